@@ -3,24 +3,40 @@
  */
 #include "common/ballot/facts.h"
 
-#include "common/base/alloc.h"
-#include "common/ledger/block.h"
-
-#include <stdlib.h>
 #include <string.h>
 
-static enum status ballot_facts(struct facts *out, const struct manifest *m)
+void facts_move_ballot(struct ballot *b, const uint8_t *to, const uint8_t *from)
+{
+	const uint8_t **const parts[] = {
+		&b->body.device, &b->body.replaced, &b->body.slip_key, &b->body.ciphertexts,
+		&b->body.proof, &b->body.text, &b->credential, &b->blinding, &b->signature,
+		&b->text_signature, &b->old_slip_key, &b->old_signature,
+	};
+
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		if (*parts[i] != NULL)
+			*parts[i] = to + (*parts[i] - from);
+}
+
+void facts_of_ballot(struct facts *out, const struct tx *tx, const struct ballot *b,
+                     const uint8_t *wire)
+{
+	*out = (struct facts){ .tx = *tx, .has_tracker = true, .ballot = *b };
+	facts_move_ballot(&out->ballot, tx->wire, wire);
+	memcpy(out->id, b->id, sizeof(out->id));
+	memcpy(out->tracker, b->body.tracker, sizeof(out->tracker));
+	out->credential = out->ballot.credential;
+	out->replaced = ballot_is_replacing(b) ? out->ballot.body.replaced : NULL;
+}
+
+static enum status ballot_facts(struct facts *out, const struct manifest *m, const struct tx *tx)
 {
 	struct ballot b;
-	enum status st = ballot_decode(&b, m, &out->tx);
+	enum status st = ballot_decode(&b, m, tx);
 
-	if (st != ST_OK)
-		return st;
-	memcpy(out->id, b.id, sizeof(out->id));
-	memcpy(out->tracker, b.body.tracker, sizeof(out->tracker));
-	out->credential = b.credential;
-	out->replaced = ballot_is_replacing(&b) ? b.body.replaced : NULL;
-	return ST_OK;
+	if (st == ST_OK)
+		facts_of_ballot(out, tx, &b, tx->wire);
+	return st;
 }
 
 static enum status test_facts(struct facts *out, const struct manifest *m)
@@ -45,7 +61,7 @@ enum status facts_read(struct facts *out, const struct manifest *m, const struct
 		tx_plain_id(out->id, tx);
 		return ST_OK;
 	}
-	st = tx->type == TX_BALLOT ? ballot_facts(out, m) : test_facts(out, m);
+	st = tx->type == TX_BALLOT ? ballot_facts(out, m, tx) : test_facts(out, m);
 	out->has_tracker = st == ST_OK;
 	return st;
 }
@@ -62,29 +78,6 @@ enum status facts_of(struct facts *out, const struct manifest *m, const uint8_t 
 	return tx.type == TX_GENESIS ? ST_PHASE : facts_read(out, m, &tx);
 }
 
-enum status facts_of_body(struct facts **out, const struct manifest *m, uint32_t n,
-                          const uint8_t *body, size_t body_len)
-{
-	struct facts *facts = alloc_zero(n + (size_t)1, sizeof(*facts));
-	enum status st = facts == NULL ? ST_NO_MEMORY : ST_OK;
-	struct reader r;
-	const uint8_t *wire;
-	size_t len;
-	struct tx tx;
-
-	*out = NULL;
-	reader_init(&r, body, body_len);
-	for (uint32_t i = 0; st == ST_OK && i < n; i++)
-		if ((st = block_item_next(&r, &wire, &len)) == ST_OK &&
-		    (st = tx_decode(&tx, wire, len)) == ST_OK)
-			st = facts_read(&facts[i], m, &tx);
-	if (st == ST_OK)
-		*out = facts;
-	else
-		free(facts);
-	return st;
-}
-
 /* Where a borrowed part lies in the copy. */
 static const uint8_t *moved(const uint8_t *wire, const struct facts *f, const uint8_t *part)
 {
@@ -99,6 +92,7 @@ void facts_copy(struct facts *out, uint8_t *wire, const struct facts *f)
 	out->tx.payload = moved(wire, f, f->tx.payload);
 	out->credential = moved(wire, f, f->credential);
 	out->replaced = moved(wire, f, f->replaced);
+	facts_move_ballot(&out->ballot, wire, f->tx.wire);
 }
 
 uint32_t facts_voter(const struct facts *f, const struct roll *roll)

@@ -15,6 +15,7 @@ struct facts {
 	uint8_t tracker[BALLOT_TRACKER_BYTES];
 	const uint8_t *credential;    /* a cast ballot's credential (borrowed); otherwise NULL */
 	const uint8_t *replaced;      /* tracker of the ballot that it replaces (borrowed), or NULL */
+	struct ballot ballot;         /* a cast ballot, decoded; points into the transaction */
 };
 
 /* Extracts the fields of a decoded transaction.  Can fail with ST_FORMAT, ST_LIMIT or ST_STYLE. */
@@ -23,10 +24,11 @@ MUST_USE enum status facts_read(struct facts *out, const struct manifest *m, con
  * for a genesis transaction, which is never sent over the network. */
 MUST_USE enum status facts_of(struct facts *out, const struct manifest *m, const uint8_t *wire,
                               size_t wire_len);
-/* Extracts the fields of the n transactions in a block body.  The results point into body.  The
- * caller frees *out. */
-MUST_USE enum status facts_of_body(struct facts **out, const struct manifest *m, uint32_t n,
-                                   const uint8_t *body, size_t body_len);
+/* Like facts_read, for a cast ballot that was decoded as b from `wire`, a copy of tx's bytes. */
+void facts_of_ballot(struct facts *out, const struct tx *tx, const struct ballot *b,
+                     const uint8_t *wire);
+/* Makes a ballot that points into `from` point into `to`, a copy of the same bytes. */
+void facts_move_ballot(struct ballot *b, const uint8_t *to, const uint8_t *from);
 /* Copies f to *out, and its transaction's bytes to wire, which must be large enough.  *out then
  * points into wire. */
 void facts_copy(struct facts *out, uint8_t *wire, const struct facts *f);

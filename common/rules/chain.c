@@ -33,6 +33,7 @@ struct verdict_cache {
 	size_t bare;      /* the oldest slot that may still have choices */
 	size_t bytes;     /* of these */
 	uint32_t *head;   /* by hash of the id: the newest slot there, counted from 1 */
+	uint32_t *by_bytes;   /* the same by hash of a ballot's last bytes, without a chain */
 	unsigned int bits;
 	uint64_t secret[INDEX_WORDS + 1];
 };
@@ -48,13 +49,14 @@ enum status verdict_cache_new(struct verdict_cache **out, size_t capacity)
 	for (c->bits = 1; (size_t)1 << c->bits < capacity; c->bits++)
 		;
 	c->ring = alloc_sparse(capacity, sizeof(*c->ring));
-	c->head = alloc_zero((size_t)1 << c->bits, sizeof(*c->head));
+	c->head = alloc_sparse((size_t)2 << c->bits, sizeof(*c->head));
 	if (c->ring == NULL || c->head == NULL) {
 		free(c->ring);
 		free(c->head);
 		free(c);
 		return ST_NO_MEMORY;
 	}
+	c->by_bytes = c->head + ((size_t)1 << c->bits);
 	rng_bytes(c->secret, sizeof(c->secret));
 	*out = c;
 	return ST_OK;
@@ -62,7 +64,7 @@ enum status verdict_cache_new(struct verdict_cache **out, size_t capacity)
 
 static size_t bytes_of(const struct choices *read)
 {
-	return read == NULL ? 0 : read->len * sizeof(read->at[0]);
+	return read == NULL ? 0 : read->len * sizeof(read->at[0]) + read->wire_len;
 }
 
 static void drop_choices(struct verdict_cache *c, struct kept *k)
@@ -95,6 +97,27 @@ static struct kept *find(const struct verdict_cache *c, const struct verdict *v)
 	while (at != 0 && memcmp(&c->ring[at - 1].verdict, v, sizeof(*v)) != 0)
 		at = c->ring[at - 1].older;
 	return at == 0 ? NULL : &c->ring[at - 1];
+}
+
+/* A ballot ends with a signature, which tells it from others.  A collision only costs a miss. */
+static uint32_t *slot_of_bytes(const struct verdict_cache *c, const uint8_t *wire, size_t len)
+{
+	const size_t tail = len < TX_ID_BYTES ? len : TX_ID_BYTES;
+
+	return &c->by_bytes[index_hash(c->secret, wire + len - tail, tail) >> (64 - c->bits)];
+}
+
+/* Like facts_read.  Comparing a ballot with a cached copy costs far less than hashing it. */
+static enum status cached_facts(struct facts *out, const struct verdict_cache *c,
+                                const struct manifest *m, const struct tx *tx)
+{
+	const uint32_t at = c == NULL ? 0 : *slot_of_bytes(c, tx->wire, tx->wire_len);
+	const struct choices *read = at == 0 ? NULL : c->ring[at - 1].read;
+
+	if (read == NULL || !election_is_read_from(read, tx))
+		return facts_read(out, m, tx);
+	facts_of_ballot(out, tx, &read->ballot, read->wire);
+	return ST_OK;
 }
 
 static void link_out(struct verdict_cache *c, const struct kept *slot)
@@ -142,6 +165,8 @@ void verdict_cache_put_read(struct verdict_cache *c, const struct verdict *v,
 	head = head_of(c, v);
 	*slot = (struct kept){ .verdict = *v, .read = read, .older = *head };
 	*head = (uint32_t)c->next + 1;
+	if (read != NULL)
+		*slot_of_bytes(c, read->wire, read->wire_len) = *head;
 	c->bytes += bytes_of(read);
 	c->next = (c->next + 1) % c->capacity;
 	for (; c->bytes > VERDICT_READ_BYTES; c->bare = (c->bare + 1) % c->capacity)
@@ -157,6 +182,30 @@ enum status chain_tx_id(uint8_t id[static TX_ID_BYTES], const struct manifest *m
 
 	if (st == ST_OK)
 		memcpy(id, f.id, TX_ID_BYTES);
+	return st;
+}
+
+enum status chain_body_facts(struct facts **out, const struct verdict_cache *cache,
+                             const struct manifest *m, uint32_t n, const uint8_t *body,
+                             size_t body_len)
+{
+	struct facts *facts = alloc_zero(n + (size_t)1, sizeof(*facts));
+	enum status st = facts == NULL ? ST_NO_MEMORY : ST_OK;
+	struct reader r;
+	const uint8_t *wire;
+	size_t len;
+	struct tx tx;
+
+	*out = NULL;
+	reader_init(&r, body, body_len);
+	for (uint32_t i = 0; st == ST_OK && i < n; i++)
+		if ((st = block_item_next(&r, &wire, &len)) == ST_OK &&
+		    (st = tx_decode(&tx, wire, len)) == ST_OK)
+			st = cached_facts(&facts[i], cache, m, &tx);
+	if (st == ST_OK)
+		*out = facts;
+	else
+		free(facts);
 	return st;
 }
 
@@ -206,6 +255,7 @@ static bool find_checked(struct known *k, const struct election_params *p, struc
 /* What can be said of an item without any signature or proof; and its id. */
 static enum status look_at(struct known *k, const struct election_params *p, struct item *it)
 {
+	struct facts f;
 	enum status st;
 
 	if (!check_is_of_phase(p->manifest, it->tx.type, p->phase))
@@ -213,11 +263,11 @@ static enum status look_at(struct known *k, const struct election_params *p, str
 	if (find_checked(k, p, it))
 		return ST_OK;
 	memcpy(it->verdict.params, p->hash, sizeof(p->hash));
-	if (it->tx.type != TX_BALLOT)
-		return chain_tx_id(it->verdict.id, p->manifest, &it->tx);
-	if ((st = ballot_decode(&it->ballot, p->manifest, &it->tx)) == ST_OK)
-		memcpy(it->verdict.id, it->ballot.id, TX_ID_BYTES);
-	return st;
+	if ((st = cached_facts(&f, k->cache, p->manifest, &it->tx)) != ST_OK)
+		return st;
+	memcpy(it->verdict.id, f.id, TX_ID_BYTES);
+	it->ballot = f.ballot;
+	return ST_OK;
 }
 
 /*
@@ -251,6 +301,7 @@ static enum status open_items(struct known *k, const struct election_params *p,
 /* Items whose verdict is not known yet, and what the check says of them. */
 struct unknown {
 	struct tx *txs;
+	const struct ballot **decoded;
 	uint32_t *place;         /* in the block */
 	enum status *results;
 	struct verdict *verdicts;
@@ -261,12 +312,13 @@ struct unknown {
 static enum status unknown_room(struct unknown *u, size_t len)
 {
 	u->txs = alloc_zero(len, sizeof(*u->txs));
+	u->decoded = alloc_zero(len, sizeof(*u->decoded));
 	u->place = alloc_zero(len, sizeof(*u->place));
 	u->results = alloc_zero(len, sizeof(*u->results));
 	u->verdicts = alloc_zero(len, sizeof(*u->verdicts));
 	u->read = alloc_zero(len, sizeof(*u->read));
 	return u->txs == NULL || u->place == NULL || u->results == NULL || u->verdicts == NULL ||
-	       u->read == NULL ? ST_NO_MEMORY : ST_OK;
+	       u->read == NULL || u->decoded == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
 static void unknown_free(struct unknown *u)
@@ -274,6 +326,7 @@ static void unknown_free(struct unknown *u)
 	for (size_t i = 0; i < u->len; i++)
 		free(u->read[i]);
 	free(u->txs);
+	free(u->decoded);
 	free(u->place);
 	free(u->results);
 	free(u->verdicts);
@@ -306,9 +359,10 @@ static enum status judge_items(struct checker *checker, const struct known *know
 		if (is_known(known, &items[i]))
 			continue;
 		u.txs[u.len] = items[i].tx;
+		u.decoded[u.len] = &items[i].ballot;
 		u.place[u.len++] = i;
 	}
-	checker_run_reading(checker, p, u.txs, u.len, u.results, u.verdicts, u.read);
+	checker_run_decoded(checker, p, u.txs, u.decoded, u.len, u.results, u.verdicts, u.read);
 	for (size_t k = 0; st == ST_OK && k < u.len; k++) {
 		if (u.results[k] != ST_OK) {
 			st = fail(fault, u.place[k], u.txs[k].type, u.results[k]);

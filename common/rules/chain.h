@@ -31,6 +31,13 @@ const struct choices *verdict_cache_read(const struct verdict_cache *c, const st
 MUST_USE enum status chain_tx_id(uint8_t id[static TX_ID_BYTES], const struct manifest *m,
                                  const struct tx *tx);
 
+/* Extracts the fields of the n transactions in a block body (ballot/facts.h), without hashing the
+ * ballots that are in the cache.  The results point into body.  The caller frees *out. */
+struct facts;
+MUST_USE enum status chain_body_facts(struct facts **out, const struct verdict_cache *cache,
+                                      const struct manifest *m, uint32_t n, const uint8_t *body,
+                                      size_t body_len);
+
 #define CHAIN_NO_ITEM UINT32_MAX
 
 /* Where a block is wrong. */

@@ -49,7 +49,7 @@ enum status chain_store_put(struct store *s, const struct manifest *m,
 	enum status st = block_body_check(h, body, body_len);
 
 	if (st == ST_OK)
-		st = facts_of_body(&facts, m, h->n_items, body, body_len);
+		st = chain_body_facts(&facts, NULL, m, h->n_items, body, body_len);
 	if (st == ST_OK)
 		st = chain_store_put_read(s, facts, h, body, body_len, certificate);
 	free(facts);

@@ -35,6 +35,11 @@ void checker_run(struct checker *c, const struct election_params *p, const struc
 void checker_run_reading(struct checker *c, const struct election_params *p, const struct tx *txs,
                          size_t len, enum status *results, struct verdict *verdicts,
                          struct choices **read);
+/* The same, for a caller that has already decoded ballots.  decoded[i] is what ballot_decode gave
+ * for txs[i], or NULL; it is ignored for other types. */
+void checker_run_decoded(struct checker *c, const struct election_params *p, const struct tx *txs,
+                         const struct ballot *const *decoded, size_t len, enum status *results,
+                         struct verdict *verdicts, struct choices **read);
 
 /* What a share says, of the sums that p has (p->sums is not NULL).  ST_FORMAT: not of the exact
  * length; ST_ELEMENT, ST_SCALAR, ST_PROOF. */

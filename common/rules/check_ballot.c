@@ -10,6 +10,7 @@
 #include "common/rules/check_ballot.h"
 
 #include "common/ballot/ballot_text.h"
+#include "common/ballot/facts.h"
 #include "common/base/alloc.h"
 #include "crypto/mem.h"
 #include "crypto/proof/batch.h"
@@ -114,12 +115,14 @@ static void read_keys(const struct group *g, struct prepared *const r[], size_t 
 }
 
 static enum status prepare_bytes(const struct election_params *p, const struct tx *tx,
-                                 struct prepared *out)
+                                 const struct ballot *decoded, struct prepared *out)
 {
 	struct roll_entry entry;
 	enum status st;
 
-	if ((st = ballot_decode(&out->b, p->manifest, tx)) != ST_OK)
+	if (decoded != NULL)
+		out->b = *decoded;
+	else if ((st = ballot_decode(&out->b, p->manifest, tx)) != ST_OK)
 		return st;
 	out->voter = roll_find(p->roll, out->b.credential);
 	if (out->voter == ROLL_NONE)
@@ -130,13 +133,14 @@ static enum status prepare_bytes(const struct election_params *p, const struct t
 
 /* 1..TOGETHER ballots */
 static void prepare_some(const struct election_params *p, const struct tx *txs, size_t len,
-                         struct prepared *out, enum status *results)
+                         const struct ballot *const *decoded, struct prepared *out,
+                         enum status *results)
 {
 	struct prepared *good[TOGETHER] = { NULL };
 	size_t good_len = 0;
 
 	for (size_t i = 0; i < len; i++) {
-		results[i] = prepare_bytes(p, &txs[i], &out[i]);
+		results[i] = prepare_bytes(p, &txs[i], decoded == NULL ? NULL : decoded[i], &out[i]);
 		if (results[i] == ST_OK)
 			good[good_len++] = &out[i];
 	}
@@ -155,7 +159,7 @@ static enum status prepare(const struct election_params *p, const struct tx *tx,
 {
 	enum status st;
 
-	prepare_some(p, tx, 1, out, &st);
+	prepare_some(p, tx, 1, NULL, out, &st);
 	return st;
 }
 
@@ -459,14 +463,18 @@ enum status check_ballot_once(const struct election_params *p, const struct tx *
 /* --- many ------------------------------------------------------------------------------------ */
 
 /* No memory: they are read again, which costs time and nothing else. */
-static struct choices *keep_choices(const struct checker *c, const struct prepared *r)
+static struct choices *keep_choices(const struct checker *c, const struct prepared *r,
+                                    const struct tx *tx)
 {
 	size_t len = r->b.body.ciphertexts_len;
-	struct choices *read = alloc_zero(1, sizeof(*read) + len * sizeof(read->at[0]));
+	struct choices *read = alloc_zero(1, sizeof(*read) + len * sizeof(read->at[0]) + tx->wire_len);
 
 	if (read == NULL)
 		return NULL;
+	read->wire = memcpy(read->at + len, tx->wire, tx->wire_len);
+	read->wire_len = tx->wire_len;
 	read->ballot = r->b;
+	facts_move_ballot(&read->ballot, read->wire, tx->wire);
 	read->voter = r->voter;
 	read->len = len;
 	ballotproof_ciphertexts(&c->work, read->at, read->len);
@@ -479,6 +487,7 @@ struct run {
 	struct batch *batch;
 	const struct election_params *p;
 	const struct tx *txs;
+	const struct ballot *const *decoded;
 	enum status *results;
 	struct verdict *verdicts;
 };
@@ -503,7 +512,7 @@ static enum status take(const struct run *run, size_t at, const struct prepared 
 		return reason_alone(p, &run->txs[at]);
 	c->items[c->items_len++] = at;
 	if (c->read != NULL)
-		c->read[at] = keep_choices(c, r);
+		c->read[at] = keep_choices(c, r, &run->txs[at]);
 	return ST_OK;
 }
 
@@ -515,7 +524,8 @@ static size_t take_some(const struct run *run, size_t at, size_t len)
 
 	while (some < TOGETHER && at + some < len && run->txs[at + some].type == TX_BALLOT)
 		some++;
-	prepare_some(run->p, &run->txs[at], some, r, &run->results[at]);
+	prepare_some(run->p, &run->txs[at], some, run->decoded == NULL ? NULL : run->decoded + at, r,
+	             &run->results[at]);
 	for (size_t i = 0; i < some; i++)
 		if (run->results[at + i] == ST_OK)
 			run->results[at + i] = take(run, at + i, &r[i]);
@@ -532,6 +542,13 @@ void checker_run_reading(struct checker *c, const struct election_params *p, con
                          size_t len, enum status *results, struct verdict *verdicts,
                          struct choices **read)
 {
+	checker_run_decoded(c, p, txs, NULL, len, results, verdicts, read);
+}
+
+void checker_run_decoded(struct checker *c, const struct election_params *p, const struct tx *txs,
+                         const struct ballot *const *decoded, size_t len, enum status *results,
+                         struct verdict *verdicts, struct choices **read)
+{
 	/* Belenios's proofs do not add up: each ballot of that kind is checked alone. */
 	bool batching = p->ballots != NULL && p->ballots->belenios == NULL &&
 	                check_is_of_phase(p->manifest, TX_BALLOT, p->phase);
@@ -540,7 +557,7 @@ void checker_run_reading(struct checker *c, const struct election_params *p, con
 		.items = CHECK_ITEMS_MAX, .terms = CHECK_TERMS_MAX, .rows = CHECK_ROWS_MAX,
 	};
 	struct run run = {
-		.c = c, .p = p, .txs = txs, .results = results, .verdicts = verdicts,
+		.c = c, .p = p, .txs = txs, .decoded = decoded, .results = results, .verdicts = verdicts,
 	};
 
 	if (b != NULL && ready(c, b, p, &room) != ST_OK) {

@@ -377,6 +377,12 @@ static enum status apply_other(struct election *e, const struct tx *tx, const ui
 	return apply_rule(e, tx);
 }
 
+bool election_is_read_from(const struct choices *read, const struct tx *tx)
+{
+	return read != NULL && read->wire_len == tx->wire_len &&
+	       memcmp(read->wire, tx->wire, tx->wire_len) == 0;
+}
+
 enum status election_apply(struct election *e, const struct tx *tx, const struct verdict *verdict)
 {
 	return election_apply_read(e, tx, verdict, NULL);
@@ -385,7 +391,8 @@ enum status election_apply(struct election *e, const struct tx *tx, const struct
 enum status election_apply_read(struct election *e, const struct tx *tx,
                                 const struct verdict *verdict, const struct choices *read)
 {
-	return election_apply_ballot(e, tx, verdict, NULL, read);
+	return election_apply_ballot(e, tx, verdict,
+	                             election_is_read_from(read, tx) ? &read->ballot : NULL, read);
 }
 
 enum status election_apply_ballot(struct election *e, const struct tx *tx,
@@ -420,13 +427,20 @@ enum status election_apply_ballot(struct election *e, const struct tx *tx,
 enum status election_would_apply(struct election *e, uint64_t time_minutes, const struct tx *tx,
                                  const struct verdict *verdict)
 {
+	return election_would_apply_read(e, time_minutes, tx, verdict, NULL);
+}
+
+enum status election_would_apply_read(struct election *e, uint64_t time_minutes,
+                                      const struct tx *tx, const struct verdict *verdict,
+                                      const struct choices *read)
+{
 	uint64_t time = time_minutes > e->now.time ? time_minutes : e->now.time;
 	enum status st;
 
 	if ((st = election_begin(e, e->now.height + 1, time)) != ST_OK)
 		return st;
 	e->is_trial = true;
-	st = election_apply(e, tx, verdict);
+	st = election_apply_read(e, tx, verdict, read);
 	e->is_trial = false;
 	election_drop(e);
 	return st;

@@ -33,11 +33,16 @@ struct verdict {
 
 /* A ballot as its check read it, so that it is read once. */
 struct choices {
-	struct ballot ballot;        /* borrows from the very bytes that were checked */
+	struct ballot ballot;        /* points into wire */
+	const uint8_t *wire;         /* a copy of the checked bytes, in the same allocation */
+	size_t wire_len;
 	uint32_t voter;              /* where it stood on the roll */
 	size_t len;
 	struct ciphertext at[];
 };
+
+/* Returns true if `read` was made from the same bytes as tx.  read may be NULL. */
+bool election_is_read_from(const struct choices *read, const struct tx *tx);
 
 /* What the header of a block must say of the state after it. */
 struct election_digest {
@@ -93,6 +98,10 @@ MUST_USE enum status election_apply_ballot(struct election *e, const struct tx *
 MUST_USE enum status election_would_apply(struct election *e, uint64_t time_minutes,
                                           const struct tx *tx,
                                           const struct verdict *verdict);
+/* The same, with `read` as for election_apply_read. */
+MUST_USE enum status election_would_apply_read(struct election *e, uint64_t time_minutes,
+                                               const struct tx *tx, const struct verdict *verdict,
+                                               const struct choices *read);
 
 /* End of the items: steps that are complete end here. */
 MUST_USE enum status election_finish(struct election *e, struct election_digest *out);

@@ -97,6 +97,7 @@ static bool fill_from_intake(struct node *n, struct work_job *job)
 			continue;
 		bytes += item->facts.tx.wire_len;
 		job->owner[job->len] = item;
+		job->decoded[job->len] = &item->facts.ballot;
 		job->txs[job->len++] = item->facts.tx;
 	}
 	n->gather_ms = 0;

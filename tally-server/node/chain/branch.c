@@ -223,8 +223,8 @@ enum status branch_stand(struct branch *b, const uint8_t id[static 32])
 enum status branch_read(const struct branch *b, struct branch_block *blk)
 {
 	return blk->facts != NULL ? ST_OK :
-	       facts_of_body(&blk->facts, b->cfg.manifest, blk->header.n_items, blk->body,
-	                     blk->header.body_len);
+	       chain_body_facts(&blk->facts, b->verdicts, b->cfg.manifest, blk->header.n_items,
+	                        blk->body, blk->header.body_len);
 }
 
 static enum status sort_ids(struct branch_block *blk)
@@ -435,7 +435,8 @@ enum status branch_try(struct branch *b, const struct tx *tx, const struct verdi
 	params_unref(p);
 	if (!fits && (st = branch_stand(b, b->tip_id)) != ST_OK)
 		return st;
-	return election_would_apply(b->cfg.election, b->cfg.minutes(), tx, v);
+	return election_would_apply_read(b->cfg.election, b->cfg.minutes(), tx, v,
+	                                 verdict_cache_read(b->verdicts, v));
 }
 
 enum status branch_try_final(struct branch *b, const struct tx *tx, const struct verdict *v)

@@ -375,6 +375,7 @@ static void fill_from(const struct branch *b, struct work_job *job, size_t *byte
 			continue;
 		*bytes += f->tx.wire_len;
 		job->owner[job->len] = NULL;
+		job->decoded[job->len] = &f->ballot;
 		job->txs[job->len++] = f->tx;
 	}
 	blk->wants_work = false;

@@ -40,8 +40,8 @@ static void *run(void *arg)
 			break;
 		w->state = RUNNING;
 		(void)pthread_mutex_unlock(&w->lock);
-		checker_run_reading(w->checker, w->job.params, w->job.txs, w->job.len, w->job.results,
-		                    w->job.verdicts, w->job.read);
+		checker_run_decoded(w->checker, w->job.params, w->job.txs, w->job.decoded, w->job.len,
+		                    w->job.results, w->job.verdicts, w->job.read);
 		(void)pthread_mutex_lock(&w->lock);
 		w->state = DONE;
 		(void)pthread_cond_broadcast(&w->changed);
@@ -55,12 +55,14 @@ static void *run(void *arg)
 static enum status job_new(struct work_job *job)
 {
 	job->txs = alloc_zero(WORK_MAX, sizeof(*job->txs));
+	job->decoded = alloc_zero(WORK_MAX, sizeof(*job->decoded));
 	job->owner = alloc_zero(WORK_MAX, sizeof(*job->owner));
 	job->results = alloc_zero(WORK_MAX, sizeof(*job->results));
 	job->verdicts = alloc_zero(WORK_MAX, sizeof(*job->verdicts));
 	job->read = alloc_zero(WORK_MAX, sizeof(*job->read));
 	return job->txs != NULL && job->owner != NULL && job->results != NULL &&
-	       job->verdicts != NULL && job->read != NULL ? ST_OK : ST_NO_MEMORY;
+	       job->verdicts != NULL && job->read != NULL && job->decoded != NULL ?
+	       ST_OK : ST_NO_MEMORY;
 }
 
 /* What nobody took. */
@@ -78,6 +80,7 @@ static void job_free(struct work_job *job)
 	drop_read(job);
 	free(job->read);
 	free(job->txs);
+	free(job->decoded);
 	free(job->owner);
 	free(job->results);
 	free(job->verdicts);

@@ -28,6 +28,7 @@ enum {
 struct work_job {
 	const struct election_params *params;   /* a reference, given back by work_take */
 	struct tx *txs;
+	const struct ballot **decoded;   /* as for checker_run_decoded */
 	void **owner;                 /* what each belongs to; not looked at */
 	size_t len;                   /* <= WORK_MAX */
 	uint8_t block[32];            /* the block they stand in; zero: none */
