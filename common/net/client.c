@@ -1,8 +1,8 @@
 /*
  * client.c: requests under way, over one socket for each node.  See client.h.
  *
- * As in link.c, libzmq's descriptor says only that something may have changed; slot_serve leaves a
- * socket when nothing can be taken from it and nothing waits that could be sent.
+ * As in link.c, libzmq's descriptor says only that something may have changed, and any call on the
+ * socket can consume that signal.  So both set may_have, and only an empty receive clears it.
  *
  * Invariant: a pending request is in exactly one state: waiting to be sent, sent, or done.
  */
@@ -46,6 +46,7 @@ struct slot {
 	struct sock sock;
 	struct tend tend;
 	uint32_t target;
+	bool may_have;               /* a message may be there */
 };
 
 struct keys {
@@ -269,6 +270,7 @@ static enum status slot_send(struct client *c, uint32_t slot)
 
 		memcpy(head, &p->number, sizeof(head));
 		p->generation = gate_generation(c->gate, s->target);
+		s->may_have = true;
 		st = sock_send(&s->sock, head, sizeof(head), p->bytes, p->len);
 		if (st != ST_OK)
 			return st == ST_AGAIN ? ST_OK : st;
@@ -307,13 +309,14 @@ static enum status slot_receive(struct client *c, uint32_t slot)
 {
 	struct slot *s = &c->slots[slot];
 	struct frame f;
-	enum status st;
+	enum status st = ST_OK;
 
 	frame_init(&f);
-	for (int i = 0; i < CLIENT_PENDING_MAX; i++) {
+	for (int i = 0; s->may_have && i < CLIENT_PENDING_MAX; i++) {
 		const char *user;
 
 		st = sock_recv(&s->sock, &f, &user);
+		s->may_have = st != ST_AGAIN;
 		if (st == ST_AGAIN || st == ST_INTERNAL)
 			break;
 		gate_delivered(c->gate, s->target, f.len);
@@ -330,16 +333,14 @@ static enum status slot_receive(struct client *c, uint32_t slot)
 static enum status slot_serve(struct client *c, uint32_t slot, bool *is_left)
 {
 	struct slot *s = &c->slots[slot];
-	bool can_receive;
 	enum status st;
 
 	if ((st = slot_send(c, slot)) != ST_OK || (st = slot_receive(c, slot)) != ST_OK)
 		return st;
-	can_receive = sock_can_receive(&s->sock);
-	gate_set_idle(c->gate, s->target, !can_receive);
-	if (can_receive || (slot_flight(c, slot) < RULE_FLIGHT &&
-			    waiting_first(c, slot) != NULL && sock_can_send(&s->sock)))
-		*is_left = true;
+	if (slot_flight(c, slot) < RULE_FLIGHT && waiting_first(c, slot) != NULL)
+		s->may_have = s->may_have || sock_can_receive(&s->sock) || sock_can_send(&s->sock);
+	gate_set_idle(c->gate, s->target, !s->may_have);
+	*is_left = *is_left || s->may_have;
 	return ST_OK;
 }
 
@@ -385,9 +386,10 @@ static void client_tend(struct client *c)
 	if (now_ms - c->tended_ms < RULE_TEND_MS)
 		return;
 	c->tended_ms = now_ms;
-	for (uint32_t i = 0; i < c->slot_count; i++)
-		tend_look(&c->slots[i].tend, c->gate, c->slots[i].target, &c->slots[i].sock,
-			  now_ms);
+	for (struct slot *s = c->slots; s < c->slots + c->slot_count; s++) {
+		tend_look(&s->tend, c->gate, s->target, &s->sock, now_ms);
+		s->may_have = true;
+	}
 }
 
 /*
@@ -418,6 +420,10 @@ static enum status client_turn(struct client *c, int wait_ms)
 	gate_set_waiting(c->gate, true);
 	st = watch_look(&c->watch, tags, &count, wait_ms);
 	gate_set_waiting(c->gate, false);
+	for (size_t i = 0; st == ST_OK && i < count; i++) {
+		c->slots[tags[i]].may_have = true;
+		st = slot_serve(c, tags[i], &is_left);
+	}
 	return st;
 }
 
