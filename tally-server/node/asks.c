@@ -57,6 +57,15 @@ bool asks_has(const struct asks *a, enum message_kind kind, const uint8_t about[
 	return false;
 }
 
+size_t asks_count(const struct asks *a, enum message_kind kind, uint32_t from)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < a->len; i++)
+		count += a->ask[i].from == from && a->ask[i].kind == kind;
+	return count;
+}
+
 uint64_t asks_deadline(const struct asks *a)
 {
 	uint64_t first = UINT64_MAX;

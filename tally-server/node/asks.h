@@ -38,6 +38,8 @@ bool asks_take(struct asks *a, struct ask *out, enum message_kind kind,
                const uint8_t about[static 32]);
 bool asks_take_due(struct asks *a, struct ask *out, uint64_t now_ms);
 bool asks_has(const struct asks *a, enum message_kind kind, const uint8_t about[static 32]);
+/* The number of requests of this kind that one kiosk is waiting for. */
+size_t asks_count(const struct asks *a, enum message_kind kind, uint32_t from);
 /* When the first of them is due; UINT64_MAX. */
 uint64_t asks_deadline(const struct asks *a);
 

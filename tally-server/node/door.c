@@ -168,7 +168,9 @@ static enum status take_in(struct node *n, const struct facts *f, const struct n
 		if (!branch_holds(n->branch, tracker, f->id) && !may_promise(n, f->tx.type, kiosk))
 			return ST_PHASE;
 		st = intake_put(n->intake, INTAKE_ASKER + kiosk->number, f);
-		return st == ST_OK || st == ST_DUPLICATE ? asks_add(n->asks, ask) : st;
+		if ((st == ST_OK || st == ST_DUPLICATE) && (st = asks_add(n->asks, ask)) == ST_OK)
+			worker_note_submission(n, kiosk->number);
+		return st;
 	}
 	if ((st = asks_add(n->asks, ask)) != ST_OK)
 		return st;

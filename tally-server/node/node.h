@@ -182,6 +182,8 @@ void finals_kiosks(struct node *n);
 
 /* Take a finished job, hand out the next. */
 void worker_pump(struct node *n);
+/* A kiosk or gateway has submitted a transaction that the worker must verify. */
+void worker_note_submission(struct node *n, uint32_t kiosk);
 /* Does what waits wait for more, until n->gather_ms? */
 bool worker_gathers(const struct node *n, uint64_t now_ms);
 

@@ -4,11 +4,13 @@
  *
  * Batch verification costs a third as much per ballot. So under load, new ballots wait briefly to
  * form a batch. They do not wait if the mempool and the newest block each have fewer than
- * GATHER_FROM transactions.
+ * GATHER_FROM transactions. Nor does a busy gateway wait for long: it sends further ballots only
+ * when it has promises for these, so waiting would limit its rate without enlarging the batch.
  */
 #include "tally-server/node/node.h"
 
 #include "common/base/clock.h"
+#include "common/net/rules.h"
 
 #include <string.h>
 
@@ -20,6 +22,7 @@ enum {
 	BUSY_GATHER_MS = 60,          /* a ballot then takes about 200 ms in all */
 	PEAK_FROM = 192,
 	PEAK_GATHER_MS = 100,
+	GATEWAY_GATHER_MS = 3,        /* for the rest of a gateway's burst */
 	GATHER_ENOUGH = 256           /* larger batches save little more */
 };
 
@@ -77,6 +80,18 @@ static void begin_gathering(struct node *n)
 {
 	if (n->gather_ms == 0 && intake_count(n->intake) > 0)
 		n->gather_ms = clock_mono_ms() + gathering_ms(n);
+}
+
+void worker_note_submission(struct node *n, uint32_t kiosk)
+{
+	const uint64_t due_ms = clock_mono_ms() + GATEWAY_GATHER_MS;
+
+	/* Only a gateway has several connections, and so more submissions than this under way. */
+	if (asks_count(n->asks, MESSAGE_SUBMIT, kiosk) <= RULE_FLIGHT)
+		return;
+	begin_gathering(n);
+	if (due_ms < n->gather_ms)
+		n->gather_ms = due_ms;
 }
 
 bool worker_gathers(const struct node *n, uint64_t now_ms)

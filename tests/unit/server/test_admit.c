@@ -247,6 +247,24 @@ static void what_comes_twice_is_promised_once_it_is_on_the_disk(void **state)
 	node_with_kiosk_free(n);
 }
 
+static void only_a_busy_gateway_cuts_short_the_wait_for_a_batch(void **state)
+{
+	struct node *n = node_with_kiosk();
+
+	know(n, 1);
+	n->gather_ms = UINT64_MAX;
+	for (uint32_t voter = 0; voter < 4; voter++)
+		assert_int_equal(bring(n, 0, LINK_KIOSK_REQUEST, voter), ST_OK);
+	assert_int_equal(bring(n, 1, LINK_KIOSK_REQUEST, 4), ST_OK);
+	assert_true(worker_gathers(n, UINT64_MAX - 1));
+	assert_int_equal(bring(n, 0, LINK_KIOSK_REQUEST, 5), ST_OK);
+	assert_false(worker_gathers(n, UINT64_MAX - 1));
+	lone_check_all(n);
+	admit_flush(n);
+	assert_int_equal(promises, 6);
+	node_with_kiosk_free(n);
+}
+
 /* Its block becomes final after the ballot was admitted, and before the log was synced. */
 static void who_waits_for_a_promise_hears_when_the_ballot_is_final(void **state)
 {
@@ -445,6 +463,7 @@ int main(void)
 		cmocka_unit_test(a_ballot_is_promised_when_the_one_it_replaces_is_final),
 		cmocka_unit_test(time_goes_on_without_blocks),
 		cmocka_unit_test(what_comes_twice_is_promised_once_it_is_on_the_disk),
+		cmocka_unit_test(only_a_busy_gateway_cuts_short_the_wait_for_a_batch),
 		cmocka_unit_test(who_waits_for_a_promise_hears_when_the_ballot_is_final),
 		cmocka_unit_test(what_came_twice_is_checked_anew_after_the_close),
 		cmocka_unit_test(what_was_promised_waits_for_the_list_of_its_kiosk),
