@@ -113,6 +113,32 @@ static void a_batch_is_one_file_and_every_ballot_gets_a_receipt(void **state)
 	gateways_free(&g);
 }
 
+/* The last ballots wait for ten seconds before their turn, but the nodes never stop working. */
+static void a_long_queue_at_slow_nodes_is_submitted_only_once(void **state)
+{
+	const struct port *port = &g.port.port;
+	struct client_event event;
+	uint32_t submissions = 0;
+
+	open_polls("queue");
+	for (uint32_t i = 0; i < GATEWAYS_VOTERS; i++) {
+		struct town_tx ballot = gateways_ballot(&g, i);
+
+		assert_int_equal(post(API_BALLOT, &ballot), 202);
+		town_tx_free(&ballot);
+	}
+	for (int turn = 1; in_spool(SPOOL_CAST) < GATEWAYS_VOTERS; turn++) {
+		assert_in_range(turn, 1, 1000);
+		gateway_tick(g.gateway, g.now_ms += 100);
+		while (turn % 14 == 0 && port->poll(port->ctx, &event, 0) == ST_OK)
+			booth_answer(g.gateway->booth, &event, g.now_ms);
+	}
+	for (uint32_t node = 0; node < g.town.n; node++)
+		submissions += g.port.submitted[node];
+	assert_int_equal(submissions, 2 * GATEWAYS_VOTERS);   /* each to f + 1 nodes */
+	gateways_free(&g);
+}
+
 static uint32_t submissions_to_node_2(uint32_t first_voter)
 {
 	uint32_t before = g.port.submitted[2];
@@ -574,6 +600,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_batch_is_one_file_and_every_ballot_gets_a_receipt),
+		cmocka_unit_test(a_long_queue_at_slow_nodes_is_submitted_only_once),
 		cmocka_unit_test(a_node_that_failed_is_avoided_until_it_answers_a_probe),
 		cmocka_unit_test(only_the_holder_can_use_up_a_cards_invalid_proofs),
 		cmocka_unit_test(one_signed_opening_is_kept_for_each_ballot_for_ten_minutes),

@@ -9,7 +9,7 @@
 #include "voter-client/gateway/api.h"
 
 #define GATEWAYS_ORIGIN "https://vote.example.org"
-enum { GATEWAYS_VOTERS = 60, GATEWAYS_NUMBER = 7, GATEWAYS_CLOSES = 29000100 };
+enum { GATEWAYS_VOTERS = 192, GATEWAYS_NUMBER = 7, GATEWAYS_CLOSES = 29000100 };
 
 struct gateways {
 	struct town town;   /* town: an election in memory */

@@ -34,6 +34,8 @@ struct relay {
 	uint32_t submitted;                  /* spool records already scanned for submission */
 	uint32_t flight[FLIGHT_MAX];         /* sequence numbers; 0: free */
 	uint32_t stored[TIMEOUT_S];          /* the spool's size 1, 2, ... seconds ago */
+	uint32_t reached[TIMEOUT_S];         /* `submitted` at the same times */
+	uint64_t moving_until_ms;            /* TIMEOUT_S after f + 1 nodes last promised a ballot */
 	uint64_t next_second_ms;
 	bool may_evict;
 	struct spool_update arrived[LIMIT_WAITING];
@@ -95,6 +97,7 @@ static bool release(struct relay *r, uint32_t sequence)
 	if (chainlink_is_promised(b->link, tracker)) {
 		chainlink_drop(b->link, tracker);
 		b->turn[sequence] = TURN_TAKEN;   /* mark it as promised by f + 1 nodes */
+		r->moving_until_ms = b->now_ms + TIMEOUT_S * UINT64_C(1000);
 	}
 	return !chainlink_is_sending(b->link, tracker) || sequence <= b->overdue;
 }
@@ -204,15 +207,27 @@ static void forget_settled(struct relay *r)
 	r->waiting_len = kept;
 }
 
-static void each_second(struct relay *r)
+/* Hands old ballots to the booth.  While the nodes keep promising ballots, the time that one spends
+ * in the queue does not count: the booth is far slower, and would make a long queue longer. */
+static void mark_overdue(struct relay *r, uint64_t now_ms)
+{
+	const uint32_t last = (now_ms < r->moving_until_ms ? r->reached : r->stored)[TIMEOUT_S - 1];
+
+	if (last > r->b->overdue)
+		r->b->overdue = last;
+	memmove(r->stored + 1, r->stored, (TIMEOUT_S - 1) * sizeof(r->stored[0]));
+	memmove(r->reached + 1, r->reached, (TIMEOUT_S - 1) * sizeof(r->reached[0]));
+	r->stored[0] = (uint32_t)spool_count(r->b->spool);
+	r->reached[0] = r->submitted;
+}
+
+static void each_second(struct relay *r, uint64_t now_ms)
 {
 	record_arrivals(r);
 	forget_settled(r);
 	index_new_records(r);
 	r->may_evict = true;
-	r->b->overdue = r->stored[TIMEOUT_S - 1];   /* the booth takes over ballots up to this one */
-	memmove(r->stored + 1, r->stored, (TIMEOUT_S - 1) * sizeof(r->stored[0]));
-	r->stored[0] = (uint32_t)spool_count(r->b->spool);
+	mark_overdue(r, now_ms);
 }
 
 void relay_hurry(struct relay *r, uint64_t now_ms)
@@ -227,7 +242,7 @@ void relay_tick(struct relay *r, uint64_t now_ms)
 
 	if (now_ms >= r->next_second_ms) {
 		r->next_second_ms = now_ms + 1000;
-		each_second(r);
+		each_second(r, now_ms);
 	}
 	chainlink_sync_within(b->link, now_ms, is_busy ? BUSY_SYNC_MS : IDLE_SYNC_MS);
 	booth_tick(b, now_ms);
