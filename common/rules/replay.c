@@ -198,6 +198,11 @@ const struct election *replay_election(const struct replay *r)
 	return r->e;
 }
 
+struct verdict_cache *replay_verdicts(struct replay *r)
+{
+	return r->verdicts;
+}
+
 const struct block_header *replay_tip(const struct replay *r)
 {
 	return &r->tip;

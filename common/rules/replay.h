@@ -52,6 +52,8 @@ MUST_USE enum status replay_read(struct replay *r, struct marshal *t);
 
 const struct manifest *replay_manifest(const struct replay *r);
 const struct election *replay_election(const struct replay *r);
+/* The replay does not verify a transaction again whose verdict is in this cache. */
+struct verdict_cache *replay_verdicts(struct replay *r);
 const struct block_header *replay_tip(const struct replay *r);
 /* The tip's id. */
 const uint8_t *replay_tip_id(const struct replay *r);

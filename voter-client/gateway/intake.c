@@ -178,15 +178,20 @@ static void verify(struct gateway *g, const struct election_params *p,
 	const struct chainview *view = chainlink_view(booth_link(g->booth));
 	struct verdict verdicts[INTAKE_BATCH_MAX];
 	enum status results[INTAKE_BATCH_MAX];
+	const struct ballot *decoded[INTAKE_BATCH_MAX];
+	struct choices *read[INTAKE_BATCH_MAX] = { NULL };
 
+	for (size_t i = 0; i < batch->len; i++)
+		decoded[i] = &batch->ballot[i];
 	if (batch->len == 1)
 		results[0] = election_check(p, &batch->tx[0], &verdicts[0]);
 	else
-		checker_run(g->checker, p, batch->tx, batch->len, results, verdicts);
+		checker_run_decoded(g->checker, p, batch->tx, decoded, batch->len, results, verdicts,
+		                    read);
 	for (size_t i = 0; i < batch->len; i++) {
 		enum status st = results[i] != ST_OK ? results[i] :
 		                 chainview_would_apply(view, relay_minute(g->relay), &batch->tx[i],
-		                                       &verdicts[i]);
+		                                       &verdicts[i], read[i]);
 
 		if (status_is_trouble(st))   /* a local failure, which says nothing about the ballot */
 			st = ST_AGAIN;

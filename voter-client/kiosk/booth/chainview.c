@@ -417,10 +417,14 @@ bool chainview_has_closing(const struct chainview *v, uint16_t kiosk)
 }
 
 enum status chainview_would_apply(const struct chainview *v, uint64_t minute, const struct tx *tx,
-                                  const struct verdict *verdict)
+                                  const struct verdict *verdict, struct choices *read)
 {
 	/* The trial is undone, so the replay's state stays as it is. */
-	return election_would_apply((struct election *)replay_election(v->replay), minute, tx, verdict);
+	const enum status st = election_would_apply_read((struct election *)replay_election(v->replay),
+	                                                 minute, tx, verdict, read);
+
+	verdict_cache_put_read(replay_verdicts(v->replay), verdict, read);
+	return st;
 }
 
 /* May this ballot of the voter still be applied, now that another of theirs is live? */

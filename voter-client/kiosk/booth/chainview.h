@@ -78,9 +78,11 @@ const uint8_t *chainview_slip_key(const struct chainview *v, uint32_t voter);
 /* Is the closing of this kiosk on the chain? */
 bool chainview_has_closing(const struct chainview *v, uint16_t kiosk);
 
-/* election_would_apply on the state of chainview_election, which must not be NULL. */
+/* election_would_apply on the state of chainview_election, which must not be NULL.  The view keeps
+ * the verdict for the block that will hold tx, and takes ownership of `read` (check.h), if any. */
 MUST_USE enum status chainview_would_apply(const struct chainview *v, uint64_t minute,
-                                           const struct tx *tx, const struct verdict *verdict);
+                                           const struct tx *tx, const struct verdict *verdict,
+                                           struct choices *read);
 
 /* Was this the first credential of a place that a paper ballot has taken?  roll may be NULL. */
 bool chainview_is_on_paper(const struct roll *roll, const uint8_t *credential);
