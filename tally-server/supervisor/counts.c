@@ -110,7 +110,7 @@ size_t counts_ends(const struct dir *home, uint64_t id)
 	return count;
 }
 
-/* A backup has no COUNT_GUARD_CHAIN, and this copy's belongs to its own end. */
+/* A backup has no COUNT_GUARD_CHAIN, and this copy's would claim that the end is its own. */
 enum status counts_merge(const struct dir *home, uint64_t id, const struct dir *other_home,
                          uint64_t other_id, bool prefers_other, struct fault *fault)
 {
@@ -122,8 +122,7 @@ enum status counts_merge(const struct dir *home, uint64_t id, const struct dir *
 	    (st = copy_markers(&record, &other, fault)) != ST_OK ||
 	    counts_ends(other_home, other_id) == 0)
 		return st;
-	if (prefers_other)
-		(void)dir_remove(&tallies, COUNT_GUARD_CHAIN);
+	(void)dir_remove(&tallies, COUNT_GUARD_CHAIN);
 	return tool_run(&other, fault, ARGV("rsync", "-rp", prefers_other ? "--ignore-times" :
 	                                    "--ignore-existing", COUNT_GUARD_LINK, record.path));
 }

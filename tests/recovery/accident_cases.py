@@ -21,8 +21,8 @@ from testlib.servers.last_steps import skip_to_count, verify_result
 from testlib.servers.nominating import Nominator, decide, on_ballot
 from testlib.servers.operated_server import restore
 from testlib.servers.partner_harness import OperatedServer, Partners
-from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, start_election, vote,
-                                           wait_open)
+from testlib.servers.restore_cases import (ADA, BEN, Trustees, backed_up_server, damage, parts,
+                                           replace, start_election, vote, wait_open)
 from testlib.servers.server_elections import member_list as named_members, prepare
 from testlib.meetings.server_meetings import Meeting
 from testlib.servers.stale_cases import (address_leads_to, alerts, boot_after_the_close,
@@ -70,6 +70,16 @@ def gap_question(s):
     """Returns the id of the question, and the time that its mail gives for --rolled-back."""
     mail = " ".join(wait_mail(s, "operator@", RESTORED).split())
     return re.search(r"approve (\w{12})", mail)[1], re.search(r"--rolled-back (\S+)", mail)[1]
+
+
+def wait_for_end(s, e):
+    s.wait_for("the end", lambda: s.pass_minutes(0.2) or
+               os.listdir(f"{s.home}/private/counts/{e.id}/tallies"))
+
+
+def wait_for_trustees_question(s):
+    s.wait_for("the trustees' question", lambda: s.pass_minutes(0.2) or
+               "no record of running" in s.operate("approve"))
 
 
 @contextlib.contextmanager
@@ -171,8 +181,7 @@ def a_held_end_is_counted_only_after_asking_about_the_replacement():
         s.roll_back(disk)
         wait_stale(s)
         has(recover(s), "keeps this disk's state")
-        s.wait_for("the question", lambda: s.pass_minutes(0.2) or
-                   "no record of running" in " ".join(s.operate("approve").split()))
+        wait_for_trustees_question(s)
         expect(e.get()["phase"], "counting", "the phase before the answer")
         expect_result(s, e, ALL, [LOST], approves=True)
 
@@ -180,7 +189,7 @@ def a_held_end_is_counted_only_after_asking_about_the_replacement():
 def dropping_a_ballot_needs_consent_and_can_be_undone():
     """This disk's ballot has a code that the backup lacks, and the backup has the later change."""
     with backed_up_server() as s:
-        e = opened(s)
+        e = opened(s, remind_with_link=True)
         s.halt()
         early = s.snapshot()
         with unreachable_backups(s):
@@ -209,6 +218,150 @@ def dropping_a_ballot_needs_consent_and_can_be_undone():
         wait_mail(s, "member1@", "vote again")
         restore(s, "--election", e.id, "--undo", "--yes")
         expect_result(s, e, {**EARLY, 77: BEN}, [LOST])
+
+
+def a_declared_rollback_does_not_make_an_uncounted_end_final():
+    """The backups return only after the server's own wait, but the trustees still ask."""
+    with backed_up_server() as s:
+        e = opened(s)
+        disk, since = s.snapshot(), minute(s.now())
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        s.pass_minutes(7 * 60)
+        with unreachable_backups(s):
+            s.roll_back(disk)
+            wait_for_end(s, e)
+            s.operate("recover", "--rolled-back", since, "--yes")
+            wait_mail(s, "operator@", "has not reached its backups")
+            s.pass_minutes(61)
+            wait_for_trustees_question(s)
+        s.pass_minutes(1)
+        wait_stale(s)
+        has(recover(s), "takes the state from the backup")
+        expect_result(s, e, ALL, [LOST], approves=True)
+
+
+def drop_ballots_after_the_close(s, e):
+    """The old disk has the later change of a card, so its state is kept."""
+    disk = s.snapshot()
+    vote(s, e, LATE)
+    e.get()
+    e.order("note", name="Kim Roe", text="The post was late.")
+    s.wait_for("the note", lambda: not os.path.exists(f"{e.folder}/private/notes-due"))
+    s.pass_minutes(2)
+    with second_history(s, disk):
+        wait_open(s, e)
+        e.get()
+        e.order("resend", member=9, address="member99@example.org", now=True)
+        wait_mail(s, "member99@", e.origin)
+        skip_to_count(e)
+        wait_for_end(s, e)
+    has(recover(s, codes=[77]), "3 recorded ballots would be dropped")
+    has(recover(s, "--yes"), "--undo")
+
+
+def ballots_of_the_backup_can_be_brought_back_until_the_count():
+    """The codes that are kept for reminders must not take that state with them at the close."""
+    with backed_up_server() as s:
+        e = opened(s, remind_with_link=True)
+        drop_ballots_after_the_close(s, e)
+        wait_for_trustees_question(s)
+        has(replace(s, e, "--undo"), "is restored")
+        wait_for_trustees_question(s)
+        expect_result(s, e, ALL, [LOST], approves=True)
+        replace(s, e, "--undo", codes=range(1, 99))
+        verify_result(e, list(ALL.values()))
+
+
+def an_end_that_was_given_up_can_be_brought_back_until_the_count():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        with second_history(s, disk):
+            vote(s, e, {9: ADA})
+            skip_to_count(e)
+            wait_for_end(s, e)
+        has(recover(s, "--yes"), "1 recorded ballot was dropped")
+        wait_for_trustees_question(s)
+        has(replace(s, e, "--undo"), "3 recorded ballots were dropped")
+        wait_for_trustees_question(s)
+        expect_result(s, e, {**EARLY, 9: ADA}, [LOST], approves=True)
+
+
+def people_are_asked_again_after_an_undo_and_their_answers_end_it():
+    with backed_up_server() as s:
+        e = start_election(s, key={"holder": "people", "people": Trustees.PEOPLE},
+                           announce_by=in_days(s, 2))
+        trustees = Trustees(s, e)
+        trustees.play_until("open")
+        vote(s, e, EARLY)
+        wait_mail(s, "member12@", e.origin)
+        drop_ballots_after_the_close(s, e)
+        for asked in 1, 2:
+            wait_mail(s, "trustee2@", "already used your key", asked)
+            s.wait_for("the release", lambda: s.pass_minutes(0.2) or
+                       not os.path.exists(f"{s.home}/hosted/{e.id}/count-held"))
+            if asked == 1:
+                replace(s, e, "--undo")
+        s.pass_minutes(61)
+        s.operate("approve", *s.wait_for("the question", s.questions), "--yes")
+        s.wait_for("the request", lambda: "decrypt" in trustees.look()[1])
+        has(replace(s, e, "--undo", codes=range(1, 99)), "has already begun")
+        trustees.play_until("final")
+        e.get()
+        e.order("announce")
+        verify_result(e, list(ALL.values()))
+
+
+def a_ballot_whose_code_is_cancelled_later_is_a_loss():
+    """The organiser of the old disk does not see that this member has voted."""
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, {6: BEN})
+        s.pass_minutes(2)
+        with second_history(s, disk):
+            wait_open(s, e)
+            e.get()
+            e.order("resend", member=6, address="member66@example.org", now=True)
+            wait_mail(s, "member66@", e.origin)
+        has(recover(s, codes=[77]), "1 recorded ballot would be dropped")
+
+
+def a_merge_is_repeated_with_a_sound_copy_of_a_damaged_backup():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        copy_folder(s.path("offsite"), s.path("sound"))
+        s.give(s.path("sound"))
+        for part in parts(s, f"{e.id}.*"):
+            damage(part)
+        s.roll_back(disk)
+        wait_stale(s)
+        has(recover(s), "is damaged")
+        recover(s, s.path("sound"))
+        expect_result(s, e, ALL, [LOST])
+
+
+def a_deletion_on_the_other_copy_is_shown_first():
+    with backed_up_server() as s:
+        e = opened(s)
+        unwanted = e.organiser.create()
+        disk = s.snapshot()
+        unwanted.delete()
+        s.operate("election", "erase", str(e.id), "--yes")
+        s.roll_back(disk)
+        wait_stale(s)
+        with Terminal(s.command("recover"), env={**s.env, "LC_ALL": "C"}) as terminal:
+            terminal.answer("recovery key", s.recovery_key)
+            terminal.answer("was deleted.*was deleted.*change nothing", 2)
+            expect(terminal.wait(), 77, terminal.screen)
+        expect([os.path.exists(one.folder) for one in (e, unwanted)], [True, True], "the folders")
 
 
 def with_one_partner_the_loss_of_the_key_needs_consent():
@@ -288,6 +441,38 @@ def an_unchecked_copy_counts_only_after_the_answer_and_a_late_declaration_is_sta
         s.operate("recover", "--rolled-back", since, "--yes")
         s.wait_for("the loss", lambda: LOST in result_page(s, e))
         wait_mail(s, "member6@", "Voting has closed")
+
+
+def a_snapshot_from_before_the_opening_is_asked_about_and_a_refusal_stays_visible():
+    with OperatedServer() as s:
+        e = start_election(s, opens=in_days(s, 0.1))
+        e.wait_phase("ready")
+        s.crash()
+        s.pass_minutes(20)
+        disk = s.start().snapshot()   # nobody can have voted during this outage
+        s.pass_minutes(130)
+        vote(s, e, ALL)
+        expect(s.operator_mail(RESTORED), [], "questions")
+        s.roll_back(disk)
+        question, since = gap_question(s)
+        s.operate("approve", question, "--no")
+        expect(s.questions(), [question], "the open questions")
+        has(s.attempt("status")[1], RESTORED)
+        s.operate("recover", "--rolled-back", since, "--yes")
+        wait_mail(s, "member6@", "vote again")
+        s.wait_for("the loss", lambda: LOST in s.fetch(e.origin + "/status/").body.decode())
+
+
+def a_second_outage_does_not_overrule_a_refusal():
+    with server_with_second_disk() as s:
+        e = opened(s)
+        for asked in 1, 2:
+            s.crash()
+            s.pass_minutes(20)
+            wait_mail(s.start(), "operator@", RESTORED, asked)
+            if asked == 1:
+                s.operate("approve", *s.questions(), "--no")
+        expect_result(s, e, EARLY, [UNCHECKED], approves=True)
 
 
 def an_empty_destination_is_no_evidence():
@@ -429,6 +614,15 @@ def calling_off_a_move_asks_whether_the_new_machine_ran():
             expect((terminal.wait(), copy_state(s)), (77, "moved"), "the answer no")
         recover(s, s.path("new-disk"))
         expect_result(s, e, ALL, [LOST])
+
+
+def a_loss_can_be_declared_on_a_server_that_stopped_for_a_move():
+    """The new machine is lost together with its backups."""
+    with backed_up_server() as s:
+        e = opened(s)
+        s.operate("move")
+        has(s.operate("recover", "--rolled-back", minute(s.now()), "--yes"), "vote again")
+        expect_result(s, e, EARLY, [LOST])
 
 
 def a_move_warns_of_the_close():

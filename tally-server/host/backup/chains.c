@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NODE_STORE "%s/data/chain.db"
+#define NODE_STORE NODE_DATA "/chain.db"
 #define EXPORT     "chain-%u.kalpis"   /* in the scratch folder */
 
 static enum status visit_block(const struct archive_record *block, chains_visitor *visit, void *ctx)

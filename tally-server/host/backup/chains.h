@@ -10,6 +10,8 @@
 #include "common/ledger/transaction.h"
 #include "tally-server/host/base/layout.h"
 
+#define NODE_DATA "%s/data"   /* in a node's folder: its store and its logs */
+
 /* A verified copy. All zeros: none has been found. */
 struct chains_copy {
 	struct path archive;

@@ -12,6 +12,7 @@
 #include "tally-server/host/backup/replay.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { NAMED_MAX = 200 };   /* naming a member reads the whole chain */
 
@@ -60,6 +61,7 @@ struct comparison {
 	struct histories_ballots *out;
 	const struct dir *work;
 	struct audit kept, other;
+	struct histories_lead kept_lead;
 	struct draft doubles;
 	bool saves;
 	struct fault *fault;
@@ -106,7 +108,8 @@ static bool is_same_member(const struct comparison *c, uint32_t place, const uin
 }
 
 /* Paper ballots are not saved, because the two copies may have numbered the papers differently. The
- * tellers are asked to type them again. */
+ * tellers are asked to type them again. A ballot from before the last change of a card may have
+ * been valid when it was cast, so it is a loss. */
 static enum status classify(void *ctx, const struct block_header *h, const struct tx *tx)
 {
 	struct comparison *c = ctx;
@@ -115,7 +118,6 @@ static enum status classify(void *ctx, const struct block_header *h, const struc
 	struct ballot ballot;
 	uint32_t place;
 
-	(void)h;
 	if (tx->type != TX_BALLOT || ballot_decode(&ballot, c->other.manifest, tx) != ST_OK)
 		return ST_OK;
 	place = roll_find(election_roll(c->other.election), ballot.credential);
@@ -126,7 +128,7 @@ static enum status classify(void *ctx, const struct block_header *h, const struc
 	           election_find_voter(e, place, &counted) == ST_OK) {
 		note_double(c, place, &counted);
 	} else if (election_was_card(e, ballot.credential)) {
-		c->out->invalid++;
+		*(h->time_min < c->kept_lead.card_change_min ? &c->out->lost : &c->out->invalid) += 1;
 	} else {
 		c->out->lost++;
 		if (c->saves && roll_find(election_roll(e), ballot.credential) == place)
@@ -147,6 +149,7 @@ enum status histories_compare(struct histories_ballots *out, const struct dir *w
 
 	*out = (struct histories_ballots){ .lost = kept->has_roll ? 0 : lead.ballots };
 	if (st != ST_OK || lead.ballots == 0 || !kept->has_roll ||
+	    (st = histories_lead(&c.kept_lead, kept, other, fault)) != ST_OK ||
 	    (st = draft_open(&c.doubles, fault)) != ST_OK)
 		return st;
 	if ((st = office_archive(&c.kept, kept->archive.text, NULL, fault)) == ST_OK &&
@@ -179,9 +182,7 @@ static enum status list_order(void *ctx, const struct block_header *h, const str
 	struct fault ignored;
 	enum status st = ST_OK;
 
-	/* Unless the organiser has written a note, every report is the server's own. */
-	if (replay_describe(tx) == NULL ||
-	    (tx->type == TX_REPORT && !dir_has(l->work, FORMAT(NOTE_FILE, 1U))))
+	if (replay_describe(tx) == NULL || tx->type == TX_REPORT)
 		return ST_OK;
 	if (has_members && l->audit.manifest == NULL)
 		st = office_archive(&l->audit, l->chain->archive.text, NULL, &ignored);
@@ -197,16 +198,23 @@ static enum status list_order(void *ctx, const struct block_header *h, const str
 	return st;
 }
 
+/* The chain does not tell the organiser's notes from the server's own reports, but the files do. */
 enum status histories_list_orders(const struct dir *work, const struct chains_copy *kept,
                                   const struct dir *other_work, const struct chains_copy *other,
                                   struct fault *fault)
 {
 	struct listing l = { .work = other_work, .chain = other };
+	char note[LIMIT_REPORT_TEXT], same[LIMIT_REPORT_TEXT];
 	enum status st = draft_open(&l.lines, fault);
 
 	if (st != ST_OK)
 		return st;
 	st = explain(chains_visit_missing(other, kept, list_order, &l), other, fault);
+	for (unsigned int n = 1; dir_get(other_work, note, sizeof(note), FORMAT(NOTE_FILE, n)); n++)
+		if (!dir_get(work, same, sizeof(same), FORMAT(NOTE_FILE, n)) || strcmp(note, same) != 0)
+			(void)fprintf(l.lines.f, "%llu\t%s\t%s\n",
+			              dir_changed_ns(other_work, FORMAT(NOTE_FILE, n)) / 60000000000ULL,
+			              replay_describe(&(struct tx){ .type = TX_REPORT }), note);
 	audit_free(&l.audit);
 	return save_list(st, &l.lines, work, HISTORIES_ORDERS, fault);
 }

@@ -21,7 +21,7 @@ MUST_USE enum status histories_lead(struct histories_lead *out, const struct cha
 /* The ballots that `other` has and `kept` lacks. */
 struct histories_ballots {
 	uint64_t doubles;    /* the member has another ballot in `kept` */
-	uint64_t invalid;    /* the code was cancelled in `kept` */
+	uint64_t invalid;    /* the code had been cancelled in `kept` by then */
 	uint64_t lost;       /* all the others */
 	uint64_t savable;    /* those of the lost ones that `kept` would still accept */
 };

@@ -18,8 +18,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define NODE_DATA "%s/data"
-
 enum { START_MS = 120000, PAUSE_US = 100000, BATCH = 256 };
 
 const char *replay_describe(const struct tx *tx)
@@ -96,6 +94,8 @@ static enum status submit(void *ctx, const struct block_header *h, const struct 
 	        ST_OK ||
 	    (r->nodes > 0 && (st = nodes_offer(r->work, REPLAY_TX, r->fault)) != ST_DENIED))
 		return st;
+	if (tx->type == TX_REPORT)   /* this history has used its number; a note is signed again */
+		return dir_mark(r->work, r->fault, STATE_NOTES_DUE);
 	clock_format_here(when, h->time_min);
 	(void)fault_set(r->fault, ST_DENIED, "an order of %s cannot be applied to that state: %s", when,
 	                fault_word(order));

@@ -3,7 +3,6 @@
  */
 #include "tally-server/supervisor/api/instance.h"
 
-#include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
 
 #define INSTANCE_FILE FOLDERS_FRONT "/instance"   /* backups omit that folder */
@@ -26,8 +25,6 @@ bool instance_read(const struct dir *home, char out[static INSTANCE_TEXT_BYTES])
 
 unsigned int instance_describe(struct call *c)
 {
-	json_t *copy = copy_check_answer(&c->settings, json_object_get(c->request.head, "query"));
-
-	return envelope_reply(&c->response, HTTP_OK, json_pack("{ss ss so*}", "instance", instance,
-	                      "client", envelope_text(&c->request, "client"), "copy", copy));
+	return envelope_reply(&c->response, HTTP_OK, json_pack("{ss ss sO*}", "instance", instance,
+	                      "client", envelope_text(&c->request, "client"), "copy", c->json));
 }

@@ -13,6 +13,7 @@ enum { INSTANCE_TEXT_BYTES = 32 + 1 };
 MUST_USE enum status instance_create(const struct dir *home, struct fault *fault);
 /* False if only a supervisor of 0.5.0 or earlier has run here. */
 bool instance_read(const struct dir *home, char out[static INSTANCE_TEXT_BYTES]);
+/* c->json is NULL, or the answer to another copy's challenge. */
 unsigned int instance_describe(struct call *c);
 
 #endif

@@ -15,7 +15,6 @@
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/api/login.h"
 #include "tally-server/supervisor/api/nominating.h"
-#include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
@@ -120,15 +119,10 @@ static unsigned int follow(struct call *c, const struct route *route)
 		return relay_answer(c);
 	if (route->handler == nominating_answer)   /* its token is a member's */
 		return nominating_answer(c);
+	if (route->handler == instance_describe)   /* it must be able to confine its readers */
+		c->json = copy_check_answer(&c->settings, json_object_get(c->request.head, "query"));
 	if (route->is_public) {
-		/* A challenge is answered from the nodes' stores, and SQLite's readers need to write. */
-		const bool is_challenge = route->handler == instance_describe &&
-			challenge_is_authentic(&c->settings, json_object_get(c->request.head, "query"));
-
-		st = confinement_enter(is_challenge ? &(struct confinement){
-			ARGV(dir_path(home, FOLDERS_ELECTIONS).text),
-			ARGV(dir_path(home, FOLDERS_PRIVATE).text, dir_path(home, FOLDERS_HOSTED).text),
-			.has_tcp = false } : &(struct confinement){
+		st = confinement_enter(&(struct confinement){
 			ARGV(dir_path(home, FOLDERS_PRIVATE).text, dir_path(home, FOLDERS_MAIL).text),
 			ARGV(dir_path(home, FOLDERS_PARTNERS).text, dir_path(home, FOLDERS_RUNNING).text),
 			.has_tcp = true });

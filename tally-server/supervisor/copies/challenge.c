@@ -6,8 +6,11 @@
  */
 #include "tally-server/supervisor/copies/challenge.h"
 
+#include "common/base/subprocess.h"
 #include "tally-server/host/backup/chains.h"
+#include "tally-server/host/base/confinement.h"
 #include "tally-server/host/state/facts.h"
+#include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/clients/confined_https.h"
 #include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/copies/stale.h"
@@ -17,6 +20,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define ASKING   "challenge %s"   /* contexts of the MACs: with the console's address, */
 #define RUNNING  "running %s"     /* and with the nonce */
@@ -45,18 +49,40 @@ static uint64_t read_counts(const struct dir *home, uint64_t id)
 	return is_over || (ends > 0 && !is_meeting) ? ALL_COUNTS : ends;
 }
 
+/* An election's service writes the nodes' stores, so their reader can open no other folder. SQLite
+ * needs to write there even to read. */
+static bool find_ballots(struct chains_ballots *out, const struct dir *work, const char *wanted)
+{
+	const char *folders[LIMIT_TRUSTEES + 1] = { NULL };
+	struct path data[LIMIT_TRUSTEES];
+	struct chains_ballots *shared;
+	int code;
+
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++) {
+		data[i] = dir_path(work, FORMAT(NODE_DATA, layout_name(NODE_FOLDER, i).text));
+		folders[i] = data[i].text;
+	}
+	if ((shared = subprocess_fork(&code, out, sizeof(*out))) != NULL) {
+		(void)child_detach(-1);
+		_exit(confinement_enter(&(struct confinement){ .write = folders }) != ST_OK ||
+		      !chains_find_ballots(shared, work, wanted));
+	}
+	out->last[sizeof(out->last) - 1] = '\0';
+	return code == 0;
+}
+
 static struct chains_ballots read_ballots(const struct dir *home, uint64_t id, const char *wanted)
 {
 	const struct election_dir dir = folders_of_election(home, id);
 	struct chains_ballots b = { .has_wanted = wanted[0] == '\0' };
 
 	if (!dir_has(&dir.work, OFFER_FILE) && dir_has(&dir.work, LAYOUT_ARCHIVE) &&
-	    !chains_find_ballots(&b, &dir.work, wanted))
+	    !find_ballots(&b, &dir.work, wanted))
 		(void)snprintf(b.last, sizeof(b.last), DAMAGED);
 	for (unsigned int i = 1; dir_has(&dir.home, FORMAT(MEETING_ROUND, i)); i++) {
 		const struct dir round = dir_child(&dir.home, FORMAT(MEETING_ROUND, i));
 
-		(void)chains_find_ballots(&b, &round, wanted);   /* its opening may have been interrupted */
+		(void)find_ballots(&b, &round, wanted);   /* its opening may have been interrupted */
 	}
 	return b;
 }
@@ -187,32 +213,21 @@ enum status challenge_check(const struct settings *s, struct fault *fault)
 	return ST_EXISTS;
 }
 
-bool challenge_is_authentic(const struct settings *s, const json_t *query)
+json_t *challenge_answer(const struct settings *s, const json_t *query,
+                         bool (*is_new)(const char *nonce), bool is_starting)
 {
 	const char *nonce = json_text(query, "nonce");
-	struct lineage l;
-	bool is_authentic;
-
-	lineage_read(&l, s);
-	is_authentic = strlen(nonce) == CHALLENGE_NONCE_TEXT - 1 &&
-	               lineage_is_mac(json_text(query, "mac"), &l, FORMAT(ASKING, s->console), nonce);
-	lineage_wipe(&l);
-	return is_authentic;
-}
-
-json_t *challenge_answer(const struct settings *s, const json_t *query, const char *own_nonce,
-                         bool is_starting)
-{
-	const char *nonce = json_text(query, "nonce");
-	json_t *answer, *list;
+	json_t *answer = NULL, *list = NULL;
 	struct lineage l;
 	char *text;
 
-	if (!challenge_is_authentic(s, query) || strcmp(nonce, own_nonce) == 0)
-		return NULL;
 	lineage_read(&l, s);
-	answer = lineage_sign(&l, FORMAT(is_starting ? STARTING : RUNNING, nonce));
-	list = list_ballots(&s->home);
+	if (strlen(nonce) == CHALLENGE_NONCE_TEXT - 1 &&
+	    lineage_is_mac(json_text(query, "mac"), &l, FORMAT(ASKING, s->console), nonce) &&
+	    is_new(nonce)) {
+		answer = lineage_sign(&l, FORMAT(is_starting ? STARTING : RUNNING, nonce));
+		list = list_ballots(&s->home);
+	}
 	if ((text = json_dumps(list, JSON_COMPACT)) != NULL) {
 		json_put_text(answer, "ballots", text);
 		json_put_text(answer, "ballots_mac",

@@ -18,11 +18,9 @@ struct decision_evidence challenge_ask(struct lineage_mark *other,
 /* For a command: ST_EXISTS if a copy answers to which this one must give way. A copy that has
  * stopped gives way to any. */
 MUST_USE enum status challenge_check(const struct settings *s, struct fault *fault);
-/* Does a request's query have a nonce with another copy's MAC, or with this one's? */
-bool challenge_is_authentic(const struct settings *s, const json_t *query);
-/* Returns the answer to a request's query, or NULL if the query does not come from another copy.
- * own_nonce is that of this copy's own last challenge. */
-json_t *challenge_answer(const struct settings *s, const json_t *query, const char *own_nonce,
-                         bool is_starting);
+/* Returns the answer to a request's query, or NULL unless its nonce is authentic and is_new accepts
+ * it. The caller must not be confined yet. */
+json_t *challenge_answer(const struct settings *s, const json_t *query,
+                         bool (*is_new)(const char *nonce), bool is_starting);
 
 #endif

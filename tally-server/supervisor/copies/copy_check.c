@@ -21,10 +21,11 @@
 #include <ctype.h>
 #include <stdatomic.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { STARTING_MS = 90000, RETRY_MS = 10000, IDLE_MIN = 60 };
+enum { STARTING_MS = 90000, RETRY_MS = 10000, IDLE_MIN = 60, NONCES = 16384 };
 
 /* This is in shared memory, so that it works on a full disk and no copy of the disk has it. */
 static struct {
@@ -32,7 +33,8 @@ static struct {
 	atomic_bool has_checked;
 	atomic_bool must_stop;            /* this copy is stale, but that could not be saved */
 	atomic_bool has_reached;          /* the destination has answered since the start */
-	char nonce[CHALLENGE_NONCE_TEXT];
+	char nonce[CHALLENGE_NONCE_TEXT]; /* of this copy's last challenge */
+	_Atomic uint64_t nonces, used[NONCES];   /* a ring of the prefixes of earlier ones */
 } *shared;
 
 struct checker {
@@ -71,12 +73,25 @@ enum copy_check_state copy_check_state(const struct dir *home)
 	return is_starting ? COPY_CHECK_STARTING : COPY_CHECK_RUNNING;
 }
 
+/* Records a nonce, and returns false if it has been sent or answered before. A copy that answered
+ * its own challenge would stop, so that must not depend on the ring. */
+static bool use_nonce(const char *nonce)
+{
+	const uint64_t prefix = strtoull(FORMAT("%.16s", nonce), NULL, 16);
+
+	for (size_t i = 0; i < NONCES; i++)
+		if (shared->used[i] == prefix)
+			return false;
+	shared->used[shared->nonces++ % NONCES] = prefix;
+	return strcmp(nonce, shared->nonce) != 0;
+}
+
 json_t *copy_check_answer(const struct settings *s, const json_t *query)
 {
 	const enum copy_check_state state = copy_check_state(&s->home);
 
 	return state == COPY_CHECK_STOPPED ? NULL :
-	       challenge_answer(s, query, shared->nonce, state == COPY_CHECK_STARTING);
+	       challenge_answer(s, query, use_nonce, state == COPY_CHECK_STARTING);
 }
 
 /* --- checking --------------------------------------------------------------------------------- */
@@ -113,6 +128,7 @@ static struct decision_evidence ask_witnesses(const struct settings *s)
 
 	(void)!lineage_create(s, NULL);   /* or at the next check */
 	e = challenge_ask(&other, shared->nonce, s);
+	(void)use_nonce(shared->nonce);   /* the request may have gone elsewhere */
 	if (decision_take(&e).must_stop && !stale_is_set(&s->home)) {
 		(void)!stale_set(s, STALE_ADDRESS, &other, NULL);   /* must_stop covers a failure */
 	} else if (!stale_is_set(&s->home) && has_destination(s) &&
@@ -140,7 +156,8 @@ static enum decision_destination judge_destination(const struct settings *s)
 	return destination_is_separate(s) ? DECISION_CONFIRMED : DECISION_NO_WITNESS;
 }
 
-/* The backup records the end of voting at the destination, where any other copy will find it. */
+/* The backup records the end of voting at the destination, where any other copy will find it. A
+ * restore may remove that end meanwhile. */
 static void update_counts(const struct checker *c, const struct settings *s,
                           struct decision_evidence e)
 {
@@ -150,7 +167,8 @@ static void update_counts(const struct checker *c, const struct settings *s,
 		(void)!backups_update(s, &ignored);   /* the monitor reports a failure */
 	e.destination = judge_destination(s);
 	for (size_t i = 0; i < c->running && copy_check_state(&s->home) == COPY_CHECK_RUNNING; i++)
-		count_hold_update(s, c->election[i].id, c->election[i].is_waiting, e);
+		count_hold_update(s, c->election[i].id, c->election[i].is_waiting &&
+		                  count_hold_is_waiting(&s->home, c->election[i].id), e);
 }
 
 /* Returns true if one of the running elections needs a check now. */

@@ -43,8 +43,25 @@ void count_hold_forget(const struct dir *home, uint64_t id)
 	withdraw_question(&hosted);
 	(void)dir_remove(&hosted, UNCONFIRMED);
 	(void)dir_remove(&hosted, MISSING);
-	if (dir_has(&hosted, COUNT_GUARD_HELD))
-		(void)!truncate(dir_path(&hosted, COUNT_GUARD_HELD).text, 0);
+}
+
+void count_hold_break(const struct dir *home, uint64_t id)
+{
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+
+	(void)!truncate(dir_path(&hosted, COUNT_GUARD_HELD).text, 0);   /* it may be missing */
+}
+
+/* The hold comes first, so that the end still counts as uncounted after a crash. */
+enum status count_hold_drop_end(const struct dir *home, uint64_t id, struct fault *fault)
+{
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	const struct dir tallies = counts_tallies(home, id);
+	const enum status st = dir_put(&hosted, fault, COUNT_GUARD_HELD, UNBROKEN);
+
+	if (st == ST_OK)
+		dir_empty(&tallies, ".");
+	return st;
 }
 
 static void release(const struct dir *home, uint64_t id)
@@ -83,6 +100,19 @@ bool count_hold_is_unbroken(const struct dir *home, uint64_t id)
 	return is_held(home, id) && dir_number(&hosted, COUNT_GUARD_HELD) != 0;
 }
 
+/* COUNT_GUARD_CHAIN exists only if this disk has made the `end`, and no merge has brought one. */
+bool count_hold_is_uncounted(const struct dir *home, uint64_t id)
+{
+	const struct election_dir dir = folders_of_election(home, id);
+	const struct dir tallies = counts_tallies(home, id), keys = folders_keys(&dir.home);
+	struct auto_question q;
+
+	return count_hold_is_unbroken(home, id) ||
+	       (dir_has(&tallies, COUNT_GUARD_CHAIN) && !dir_has(&dir.work, OFFER_FILE) &&
+	        (count_guard_awaited(FORMAT_BUFFER, &dir.work) != NULL ||
+	         auto_record_pending(&q, keys.path)));
+}
+
 bool count_hold_is_waiting(const struct dir *home, uint64_t id)
 {
 	return is_held(home, id) && counts_ends(home, id) > 0;
@@ -90,7 +120,24 @@ bool count_hold_is_waiting(const struct dir *home, uint64_t id)
 
 /* --- the evidence ----------------------------------------------------------------------------- */
 
-/* Lists the elections that have opened and are held. Returns their number. */
+/* Returns false if there is no question. */
+static bool read_answer(enum decision_answer *out, const struct dir *hosted)
+{
+	struct auto_question q;
+
+	*out = DECISION_NO_ANSWER;
+	if (!auto_record_question(&q, hosted->path))
+		return false;
+	if (!auto_record_pending(&q, hosted->path))
+		*out = auto_record_reply(hosted->path, q.id) == AUTO_APPROVED ? DECISION_APPROVED :
+		                                                                DECISION_REFUSED;
+	else if (clock_unix_min() >= dir_number(hosted, ASKED) + WAIT_MIN)
+		*out = DECISION_OVERDUE;
+	return true;
+}
+
+/* Lists the held elections in which members may have voted, and returns their number. One that has
+ * not opened on this disk may have opened before a rollback. */
 static size_t list_held(uint64_t ids[static SERVICES_MAX], const struct dir *home)
 {
 	struct file_names names;
@@ -100,9 +147,10 @@ static size_t list_held(uint64_t ids[static SERVICES_MAX], const struct dir *hom
 		return 0;
 	for (size_t i = 0; i < names.count && count < SERVICES_MAX; i++) {
 		const uint64_t id = strtoull(names.name[i], NULL, 10);
-		const struct dir work = folders_work(home, id);
+		const struct election_dir dir = folders_of_election(home, id);
 
-		if (is_held(home, id) && facts_is(&work, FACT_OPENED) && !facts_is(&work, FACT_OVER))
+		if (is_held(home, id) && !facts_is(&dir.work, FACT_OVER) &&
+		    (facts_is(&dir.work, FACT_OPENED) || facts_load_public(&dir).opens <= clock_unix_min()))
 			ids[count++] = id;
 	}
 	file_names_free(&names);
@@ -121,7 +169,8 @@ const char *count_hold_list_unbroken(char out[static DIR_TEXT], const struct dir
 	return out;
 }
 
-/* A released count cannot be taken back. An earlier answer does not cover a new gap. */
+/* A released count cannot be taken back. An earlier answer does not cover a new gap, but after a
+ * refusal the new question must not lapse. */
 void count_hold_note_gap(const struct settings *s, uint64_t from_min)
 {
 	uint64_t ids[SERVICES_MAX];
@@ -131,14 +180,16 @@ void count_hold_note_gap(const struct settings *s, uint64_t from_min)
 	for (size_t i = list_held(ids, &s->home); i-- > 0;) {
 		const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, ids[i]);
 		const unsigned long long earlier = dir_number(&hosted, GAP_FROM);
+		enum decision_answer answer;
 
 		if (counts_ends(&s->home, ids[i]) > 0 && !count_hold_is_unbroken(&s->home, ids[i]))
 			continue;
+		if (!destination_is_separate(s) ||
+		    (read_answer(&answer, &hosted) && answer == DECISION_REFUSED))
+			(void)!dir_mark(&hosted, NULL, UNCONFIRMED);
 		withdraw_question(&hosted);
 		(void)!dir_mark(&hosted, NULL, GAP_TO);
 		(void)!dir_put(&hosted, NULL, GAP_FROM, "%llu", earlier != 0 ? earlier : from_min);
-		if (!destination_is_separate(s))
-			(void)!dir_mark(&hosted, NULL, UNCONFIRMED);
 	}
 }
 
@@ -191,11 +242,11 @@ static void describe_gap(char *out, size_t size, const struct dir *hosted, unsig
 	clock_format_here(to, dir_number(hosted, GAP_TO));
 	clock_format(option, 60 * from_min, true);
 	(void)snprintf(out, size, talk_word("Was this machine restored from a snapshot? The server on "
-	               "%s has no records from %s to %s, while election %llu was open. Approve if it "
-	               "was only switched off, and no other machine has replaced it. The count waits "
-	               "for your answer, but only for an hour if backups on another disk confirm that "
-	               "this is the newest copy.\n\nIf it was restored, ballots may be lost. Then run "
-	               "this instead: %s"), machine, from, to, id,
+	               "%s has no records from %s to %s, while election %llu was running. Approve if "
+	               "it was only switched off, and no other machine has replaced it. The count "
+	               "waits for your answer, but only for an hour if backups on another disk confirm "
+	               "that this is the newest copy.\n\nIf it was restored, ballots may be lost. Then "
+	               "run this instead: %s"), machine, from, to, id,
 	               container_advice(FORMAT("sudo kalpis server recover --rolled-back %s",
 	                                       option)).text);
 }
@@ -234,22 +285,6 @@ static void ask(const struct settings *s, const struct dir *hosted, unsigned lon
 	               FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q.id)).text);
 	/* `status` shows the question too. */
 	(void)!notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL);
-}
-
-/* Returns false if there is no question. */
-static bool read_answer(enum decision_answer *out, const struct dir *hosted)
-{
-	struct auto_question q;
-
-	*out = DECISION_NO_ANSWER;
-	if (!auto_record_question(&q, hosted->path))
-		return false;
-	if (!auto_record_pending(&q, hosted->path))
-		*out = auto_record_reply(hosted->path, q.id) == AUTO_APPROVED ? DECISION_APPROVED :
-		                                                                DECISION_REFUSED;
-	else if (clock_unix_min() >= dir_number(hosted, ASKED) + WAIT_MIN)
-		*out = DECISION_OVERDUE;
-	return true;
 }
 
 bool count_hold_is_due(const struct dir *home, uint64_t id)

@@ -16,12 +16,19 @@ MUST_USE enum status count_hold_set(const struct dir *home, const struct record 
 bool count_hold_is_unbroken(const struct dir *home, uint64_t id);
 /* Writes those elections' numbers, each between two spaces. */
 const char *count_hold_list_unbroken(char out[static DIR_TEXT], const struct dir *home);
+/* Rule 1: is the hold unbroken, or has this disk made the `end` and the trustees still await an
+ * answer before they count it? */
+bool count_hold_is_uncounted(const struct dir *home, uint64_t id);
+/* Records that another copy may have counted this election. */
+void count_hold_break(const struct dir *home, uint64_t id);
+/* Deletes the record of an uncounted `end`, so that another can be counted. */
+MUST_USE enum status count_hold_drop_end(const struct dir *home, uint64_t id, struct fault *fault);
 /* After a recovery: drops the evidence and the question. The count stays held. */
 void count_hold_forget(const struct dir *home, uint64_t id);
 /* Records that another copy may have ballots that this one lacks. The count then needs approval. */
 void count_hold_note_missing(const struct dir *home, uint64_t id);
 
-/* These concern every election whose members have begun to vote, and whose count is held. The first
+/* These concern every election whose members may have voted, and whose count is held. The first
  * records that the server has no records since from_min, if that is over ten minutes ago. */
 void count_hold_note_gap(const struct settings *s, uint64_t from_min);
 MUST_USE enum status count_hold_note_unconfirmed(const struct dir *home, struct fault *fault);

@@ -31,6 +31,7 @@ struct history {
 	const struct record *r;
 	struct part_name part;
 	enum generations_stage stage;
+	enum decision_stage progress;
 	bool is_there, is_sound;
 	bool is_held;             /* any `end` has provably not been counted */
 	uint64_t ballots;         /* all that it has */
@@ -55,11 +56,7 @@ struct job {
 static enum status unpack(const struct job *j, const struct history *h, const struct dir *to,
                           struct fault *fault)
 {
-	enum status st;
-
 	folders_discard(&j->m->s->home, to);
-	if ((st = dir_make(to, fault, ".", FILE_PRIVATE)) != ST_OK)
-		return st;
 	return parts_unpack(h == &j->own ? &j->m->own : &j->m->other, h->part.text, to,
 	                    j->m->recovery_key, fault);
 }
@@ -132,7 +129,7 @@ static enum status read_both(struct job *j, struct fault *fault)
 	char held[DIR_TEXT];
 	enum status st = unpack_other(j, fault);
 
-	j->own.is_held = count_hold_is_unbroken(j->own.home, j->own.r->id);
+	j->own.is_held = count_hold_is_uncounted(j->own.home, j->own.r->id);
 	j->other.is_held = j->m->is_complete &&
 	                   dir_get(j->other.home, held, sizeof(held), STALE_FINAL) &&
 	                   strstr(held, FORMAT(" %llu ", (unsigned long long)j->other.r->id)) != NULL;
@@ -148,28 +145,19 @@ static enum status read_both(struct job *j, struct fault *fault)
 
 /* --- choosing --------------------------------------------------------------------------------- */
 
-static bool is_over(const struct job *j, const struct history *h)
-{
-	return h->stage >= (j->is_meeting ? GENERATIONS_NO_KEY : GENERATIONS_NO_MEMBERS) ||
-	       facts_is(&h->dir.work, FACT_OVER);
-}
-
-static bool has_ended(const struct job *j, const struct history *h)
-{
-	return is_over(j, h) || h->chain.has_end || h->chain.is_cancelled ||
-	       facts_is(&h->dir.work, FACT_ABANDONED);
-}
-
 static enum decision_stage stage_of(const struct job *j, const struct history *h)
 {
 	if (!h->is_there)
 		return DECISION_MISSING;
-	if (is_over(j, h))
-		return h->stage == GENERATIONS_NO_MEMBERS ? DECISION_DELETED : DECISION_OVER;
+	if (h->stage == GENERATIONS_NO_MEMBERS)
+		return DECISION_DELETED;
+	if ((j->is_meeting && h->stage == GENERATIONS_NO_KEY) || facts_is(&h->dir.work, FACT_OVER))
+		return DECISION_OVER;
 	if (h->lead.has_count)
 		return DECISION_COUNTED;
 	if (!h->chain.has_end)
-		return has_ended(j, h) ? DECISION_RELEASED : DECISION_OPEN;
+		return h->chain.is_cancelled || facts_is(&h->dir.work, FACT_ABANDONED) ? DECISION_RELEASED :
+		                                                                         DECISION_OPEN;
 	if (h == &j->other && !j->m->is_complete)
 		return DECISION_UNSEEN;
 	return h->is_held && !h->chain.is_cancelled ? DECISION_HELD : DECISION_RELEASED;
@@ -214,8 +202,8 @@ static void choose(struct job *j, const struct merging_election *election)
 {
 	const struct rank own = rank_of(&j->own, &j->other), other = rank_of(&j->other, &j->own);
 	struct decision_evidence e = {
-		.own = { stage_of(j, &j->own), j->own.lead.ballots },
-		.other = { stage_of(j, &j->other), j->other.lead.ballots },
+		.own = { j->own.progress, j->own.lead.ballots },
+		.other = { j->other.progress, j->other.lead.ballots },
 		.is_same_end = j->own.chain.has_end && memcmp(j->own.chain.end_block,
 		               j->other.chain.end_block, BLOCK_ID_BYTES) == 0,
 		/* With partners, only this disk has the key. */
@@ -238,7 +226,7 @@ static void choose(struct job *j, const struct merging_election *election)
 /* No backup has this server's part of a shared key, and one partner cannot count alone. */
 static bool loses_needed_key(const struct job *j)
 {
-	return j->kept == &j->other && j->own.chain.nodes == 2 && !is_over(j, j->kept) &&
+	return j->kept == &j->other && j->own.chain.nodes == 2 && j->kept->progress < DECISION_OVER &&
 	       dir_has(&j->own.dir.work, OFFER_FILE) &&
 	       dir_has(&j->own.dir.work, LAYOUT_AUTOMATIC_OFFER);
 }
@@ -262,7 +250,7 @@ static enum status save_ballots(struct job *j, struct fault *fault)
 	const struct chains_copy *kept = &j->kept->chain, *left = &j->left->chain;
 	struct chains_copy merged = { .digests = NULL };
 	enum status st = histories_compare(&j->ballots, work, kept, left,
-	                                   !has_ended(j, j->kept), fault);
+	                                   j->kept->progress == DECISION_OPEN, fault);
 	const uint64_t missing = j->ballots.lost;
 
 	if (st != ST_OK || j->ballots.savable == 0)
@@ -282,7 +270,8 @@ static enum status take_lost_time(const struct job *j, struct fault *fault)
 	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
 	const struct lost_time lost = lost_time_read(&newer->dir.work);
 	const enum status st = newer == j->kept || !facts_is(&newer->dir.work, FACT_OPENED) ||
-	                       is_over(j, j->kept) ? ST_OK : lost_time_save(&lost, &j->result.work);
+	                       j->kept->progress >= DECISION_OVER ? ST_OK :
+	                       lost_time_save(&lost, &j->result.work);
 
 	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);
 }
@@ -321,8 +310,8 @@ enum status merging_note_loss(const struct dir *folder, struct restore_log_entry
 
 static bool may_lack_ballots(const struct job *j)
 {
-	return !j->m->is_complete && j->other.r->is_started && !has_ended(j, &j->other) &&
-	       !is_over(j, j->kept);
+	return !j->m->is_complete && j->other.r->is_started && j->other.progress <= DECISION_OPEN &&
+	       j->kept->progress < DECISION_OVER;
 }
 
 /* If the abandoned draft has changes of its own, the loss begins where the copies diverged. */
@@ -382,7 +371,7 @@ static enum status prepare(struct job *j, struct fault *fault)
 	entry.dropped = j->ballots.lost;
 	if (entry.dropped > 0 && !j->is_meeting && j->left->lead.first_min < entry.backup_min)
 		entry.backup_min = j->left->lead.first_min;   /* the period that members are told */
-	j->has_abandoned_loss = loss_min != 0 && !has_partners && !is_over(j, j->kept);
+	j->has_abandoned_loss = loss_min != 0 && !has_partners && j->kept->progress < DECISION_OVER;
 	if (j->has_abandoned_loss) {
 		entry.loss = RESTORE_LOG_UNKNOWN;
 		entry.backup_min = loss_min < entry.backup_min ? loss_min : entry.backup_min;
@@ -397,19 +386,37 @@ static enum status prepare(struct job *j, struct fault *fault)
  * record of an `end` that was never counted would do that too, so it is dropped. */
 static enum status merge_counts(const struct job *j, struct fault *fault)
 {
-	const struct dir tallies = counts_tallies(j->own.home, j->own.r->id);
 	const struct history *first = j->decision.blocks_count ? j->left : j->kept;
+	const bool takes_record = !j->decision.forgets_end || j->left == &j->own;
 	enum status st = ST_OK;
 
 	if (j->decision.forgets_end && j->left == &j->own)
-		dir_empty(&tallies, ".");
-	if (!j->decision.forgets_end || j->left == &j->own)
+		st = count_hold_drop_end(j->own.home, j->own.r->id, fault);
+	if (takes_record && counts_ends(j->other.home, j->other.r->id) > 0)
+		count_hold_break(j->own.home, j->own.r->id);
+	if (st == ST_OK && takes_record)
 		st = counts_merge(j->own.home, j->own.r->id, j->other.home, j->other.r->id,
 		                  first == &j->other, fault);
 	return st == ST_OK ? counts_apply(&j->result.home, j->own.home, j->own.r->id, fault) : st;
 }
 
 /* --- the exchange ----------------------------------------------------------------------------- */
+
+/* If ballots of the other copy are dropped, `restore --undo` must find its state, and not this
+ * disk's, which the result includes. A part with codes would be deleted when they are erased. */
+static enum status set_other_aside(const struct job *j, struct fault *fault)
+{
+	const struct snapshot other = { j->other.dir.home, FILES_TABLE, .omits_secrets = true };
+	struct part_name name;
+	enum status st = ST_OK;
+
+	if (j->left == &j->other && j->ballots.lost > 0 &&
+	    (st = parts_pack(&j->m->own, &name, FORMAT("%llu", (unsigned long long)j->own.r->id),
+	                     &other, j->other.stage, GENERATIONS_SET_ASIDE, fault)) == ST_OK &&
+	    j->own.part.text[0] != '\0')
+		(void)dir_remove(&j->m->own.folder, j->own.part.text);
+	return st;
+}
 
 /* The gateway's spool is given up with the old folder: none of its ballots has a receipt. */
 static enum status install(struct job *j, struct fault *fault)
@@ -421,11 +428,14 @@ static enum status install(struct job *j, struct fault *fault)
 
 	layout_online(&j->result, is_in_place ? &j->own.dir.home : &stage);
 	if (!is_in_place && j->own.is_there)
-		st = packing_set_aside(&j->own.part, &j->m->own, j->own.home, j->own.r, false, fault);
+		st = packing_set_aside(&j->own.part, &j->m->own, j->own.home, j->own.r,
+		                       j->left == &j->own && facts_is(&j->other.dir.work, FACT_OPENED),
+		                       fault);
 	if (st != ST_OK || (!is_in_place && (st = unpack(j, j->kept, &stage, fault)) != ST_OK) ||
-	    (st = prepare(j, fault)) != ST_OK || (st = merge_counts(j, fault)) != ST_OK ||
-	    (st = dir_put(&j->result.home, fault, MERGED_WITH, "%d %s", j->kept == &j->other,
-	                  j->m->server.text)) != ST_OK || is_in_place)
+	    (st = prepare(j, fault)) != ST_OK || (st = set_other_aside(j, fault)) != ST_OK ||
+	    (st = merge_counts(j, fault)) != ST_OK ||
+	    (st = dir_put(&j->result.home, fault, MERGED_WITH, "%d %s %s", j->kept == &j->other,
+	                  j->m->server.text, j->other.part.text)) != ST_OK || is_in_place)
 		return st;
 	sync();
 	crash_point("recover-prepared");
@@ -449,7 +459,7 @@ static void say_invalid(enum talk_sign sign, uint64_t count)
 	                            "cancelled.", count), count);
 }
 
-static void describe(const struct job *j, const struct history *h, const char *where)
+static void describe(const struct history *h, const char *where)
 {
 	static const char *const STAGES[] = {
 		[DECISION_MISSING] = WORDS("The election is missing."),
@@ -465,7 +475,7 @@ static void describe(const struct job *j, const struct history *h, const char *w
 	const bool is_draft = h->is_there && h->stage == GENERATIONS_DRAFT;
 	const char *stage = is_draft ? talk_word("It is a draft.") :
 	                    h->chain.is_cancelled ? talk_word("The election was cancelled.") :
-	                                            talk_word(STAGES[stage_of(j, h)]);
+	                                            talk_word(STAGES[h->progress]);
 
 	talk_indented(2, "%s %s %s", where, stage, ballots == 0 ? "" :
 	              FORMAT(words_count(words_locale(), "It has %llu ballot.", "It has %llu ballots.",
@@ -480,14 +490,14 @@ static enum status preview(struct job *j, struct fault *fault)
 	uint64_t dropped, losses;
 	enum status st = j->is_meeting || dir_has(&j->kept->dir.work, OFFER_FILE) ? ST_OK :
 	                 histories_compare(&b, &j->m->scratch, &j->kept->chain, &j->left->chain,
-	                                   !has_ended(j, j->kept), fault);
+	                                   j->kept->progress == DECISION_OPEN, fault);
 
-	if (st != ST_OK || (is_over(j, j->left) && left->ballots == 0))
+	if (st != ST_OK || (j->left->progress >= DECISION_OVER && left->ballots == 0))
 		return st;
 	losses = dropped = b.lost - b.savable;
 	talk_say(TALK_PLAIN, "Election %llu (%s)", (unsigned long long)j->own.r->id, j->kept->r->name);
-	describe(j, &j->own, talk_word("On this disk:"));
-	describe(j, &j->other, talk_word("In the backup:"));
+	describe(&j->own, talk_word("On this disk:"));
+	describe(&j->other, talk_word("In the backup:"));
 	talk_say(TALK_LIST, "%s", j->kept == &j->own ? talk_word("This disk's state will be kept.") :
 	                                               talk_word("The backup's state will be kept."));
 	say_count(TALK_LIST, words_count(tag, "%llu ballot will be added from the other state.",
@@ -498,7 +508,7 @@ static enum status preview(struct job *j, struct fault *fault)
 	          "the kept state counts, even if it is the earlier one.", "%llu members voted in both "
 	          "states. Only their ballots in the kept state count, even if those are the earlier "
 	          "ones.", b.doubles), b.doubles);
-	j->m->has_doubles = j->m->has_doubles || b.doubles > 0;
+	j->m->asks_person = j->m->asks_person || b.doubles > 0;
 	if (left->card_change_min + left->order_min != 0)
 		talk_say(TALK_LIST, "The organiser will get a list of changes that no longer apply.");
 	if (may_lack_ballots(j))
@@ -534,9 +544,9 @@ static void report(const struct job *j)
 	say_invalid(TALK_PLAIN, j->ballots.invalid);
 	say_count(TALK_PLAIN, words_count(tag, "%llu recorded ballot was dropped.", "%llu recorded "
 	                                  "ballots were dropped.", j->ballots.lost), j->ballots.lost);
-	if (j->ballots.lost > 0 && j->left == &j->own && !has_ended(j, j->left) &&
-	    !has_ended(j, j->kept))
-		talk_say(TALK_PLAIN, "Until voting ends, you can go back to this disk's state with: %s",
+	if (j->ballots.lost > 0 &&
+	    j->kept->progress <= (j->kept == &j->own ? DECISION_HELD : DECISION_OPEN))
+		talk_say(TALK_PLAIN, "Until the count begins, you can take the other state instead: %s",
 		         container_advice(FORMAT("sudo kalpis server restore --election %llu --undo",
 		                                 id)).text);
 	if (j->has_abandoned_loss)
@@ -556,17 +566,18 @@ enum status merging_election(struct merging *m, struct merging_election *e, stru
 	struct job j = { .m = m, .own = { .home = &m->s->home, .r = e->own },
 	                 .other = { .home = &m->home, .r = e->other },
 	                 .is_meeting = e->own->kind == records_kind("meeting") };
-	char done[FORMAT_BYTES];
+	char done[DIR_TEXT];
 	enum status st;
 
-	if (dir_get(&own, done, sizeof(done), MERGED_WITH) && strstr(done, m->server.text) != NULL) {
-		e->takes_other = done[0] == '1';
-		return ST_OK;
-	}
 	layout_online(&j.own.dir, &own);
 	layout_online(&j.other.dir, &other);
 	dir_empty(&m->scratch, ".");
-	if ((st = read_both(&j, fault)) == ST_OK && (j.own.is_there || j.other.is_there)) {
+	if ((st = read_both(&j, fault)) == ST_OK && dir_get(&own, done, sizeof(done), MERGED_WITH) &&
+	    strstr(done, FORMAT("%s %s", m->server.text, j.other.part.text)) != NULL) {
+		e->takes_other = done[0] == '1';
+	} else if (st == ST_OK && (j.own.is_there || j.other.is_there)) {
+		j.own.progress = stage_of(&j, &j.own);
+		j.other.progress = stage_of(&j, &j.other);
 		choose(&j, e);
 		e->takes_other = j.decision.takes_other;
 		j.loses_key = loses_needed_key(&j);

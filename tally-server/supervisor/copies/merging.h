@@ -24,7 +24,7 @@ struct merging {
 	bool is_newer;                 /* the other copy is the newer one */
 	bool is_complete;              /* it had stopped before its last backup */
 	bool is_preview;               /* only say what would be kept and lost */
-	bool has_doubles;              /* the preview found a member who voted in both states */
+	bool asks_person;              /* the preview found a member's two ballots, or a deletion */
 	uint64_t losses;               /* the ballots, nominations and keys given up so far */
 	uint64_t accepted;             /* how many of those the operator has agreed to */
 };

@@ -166,7 +166,16 @@ static struct merging_election pair(struct merging *m, const struct record *own,
 		             (uint64_t)m->is_newer, own->id, other->id) != 0 };
 }
 
-/* Nothing is lost of an election that only one copy has, or that has been erased. */
+static enum status preview_deletion(struct merging *m, const json_t *row, struct fault *fault)
+{
+	(void)fault;
+	talk_say(TALK_STOP, "The election %s was deleted on the other copy, so it would be deleted "
+	         "here too, for good.", json_text(row, "name"));
+	m->asks_person = true;
+	return ST_OK;
+}
+
+/* Nothing is lost of an election that only one copy has. */
 static enum status preview_row(struct merging *m, const json_t *row, struct fault *fault)
 {
 	const uint64_t id = find_own(&m->store, json_uint(row, "id"));
@@ -174,9 +183,10 @@ static enum status preview_row(struct merging *m, const json_t *row, struct faul
 	struct record own, other;
 
 	if (!records_parse(&other, row) || !records_load(&m->store, &own, id) ||
-	    takedown_state(&m->store, id) == TAKEDOWN_ERASED ||
-	    json_uint(row, "state") == TAKEDOWN_ERASED)
+	    takedown_state(&m->store, id) == TAKEDOWN_ERASED)
 		return ST_OK;
+	if (json_uint(row, "state") == TAKEDOWN_ERASED)
+		return preview_deletion(m, row, fault);
 	e = pair(m, &own, &other);
 	return merging_election(m, &e, fault);
 }
@@ -302,7 +312,7 @@ enum status merging_run(struct merging *m, struct fault *fault)
 	static const char OTHERS[] =
 		"SELECT * FROM other.elections LEFT JOIN other.takedowns ON election = id ORDER BY id";
 	static const char DELETED_DRAFTS[] =
-		"SELECT id FROM main.elections LEFT JOIN main.origins a ON election = id WHERE NOT "
+		"SELECT id, name FROM main.elections LEFT JOIN main.origins a ON election = id WHERE NOT "
 		"is_started AND iif(a.tag IS NULL, id <= " LAST_ID("other", "elections") " AND id NOT IN "
 		"(SELECT id FROM other.elections), a.tag IN (SELECT tag FROM other.origins WHERE election "
 		"NOT IN (SELECT id FROM other.elections)))";
@@ -312,10 +322,11 @@ enum status merging_run(struct merging *m, struct fault *fault)
 	if (st == ST_OK && (st = store_connect(&m->store, &m->s->home, fault)) == ST_OK)
 		store_run(&m->store, "ATTACH ? AS other", "t", dir_path(&m->home, STORE_FILE).text);
 	m->losses = 0;
+	if (st == ST_OK)
+		st = for_each(m, DELETED_DRAFTS, m->is_preview ? preview_deletion : delete_draft, fault);
 	if (st == ST_OK && m->is_preview)
 		st = for_each(m, OTHERS, preview_row, fault);
-	else if (st == ST_OK && (st = for_each(m, DELETED_DRAFTS, delete_draft, fault)) == ST_OK &&
-	         (st = for_each(m, OTHERS, merge_row, fault)) == ST_OK &&
+	else if (st == ST_OK && (st = for_each(m, OTHERS, merge_row, fault)) == ST_OK &&
 	         (st = for_each(m, OTHERS, check_conflict, fault)) == ST_OK &&
 	         (st = takedown_publish(&m->store, &m->s->home, 0, fault)) == ST_OK &&
 	         (st = adopt_parts(m, 0, fault)) == ST_OK && m->is_newer)

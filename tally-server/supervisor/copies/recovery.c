@@ -323,13 +323,13 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 		*needs_merge = true;
 		return ST_OK;
 	}
+	if (request.rolled_back_min != 0 && (!stale_is_set(&s->home) || stale.cause == STALE_MOVED))
+		return declare(s, request, st, fault);
 	if (stale_is_set(&s->home) && st != ST_OK)
 		return advise_overruling(st, fault);
 	if (stale_is_set(&s->home))
 		return (st = confirm_call_off(s, is_marked, request.is_confirmed, fault)) == ST_OK ?
 		       with_lock(s, call_off_move, fault) : st;
-	if (request.rolled_back_min != 0)
-		return declare(s, request, st, fault);
 	if (is_marked && destination_is_separate(s))
 		talk_say(TALK_OK, "This is the newest copy of the server, so nothing was changed.");
 	else
@@ -354,9 +354,7 @@ static enum status fetch(struct merging *m, const struct offsite *from, struct f
 	    (m->server = parts_find(&m->names, PARTS_SERVER)).text[0] == '\0')
 		return parts_refuse_missing(&m->other, from->place, fault);
 	folders_remove(&m->home);
-	if ((st = dir_make(&m->home, fault, ".", FILE_PRIVATE)) == ST_OK)
-		st = parts_unpack(&m->other, m->server.text, &m->home, m->recovery_key, fault);
-	if (st == ST_SEAL)
+	if ((st = parts_unpack(&m->other, m->server.text, &m->home, m->recovery_key, fault)) == ST_SEAL)
 		fault_next(fault, "Move that file out of the backup, and repeat this command.");
 	m->is_complete = dir_has(&m->home, STALE_FINAL);
 	return st;
@@ -404,7 +402,8 @@ static enum status continue_lineage(const struct merging *m, const struct offsit
 }
 
 /* Shows what a merge would keep and lose, and gets the operator's consent to any loss. Only one of
- * a member's two ballots can ever count, so a script need not agree to that. */
+ * a member's two ballots can ever count, and a deletion was ordered before, so a script need not
+ * agree to those. */
 static enum status preview(struct merging *m, bool is_confirmed, struct fault *fault)
 {
 	struct decision_evidence e = { .has_consent = is_confirmed };
@@ -413,7 +412,7 @@ static enum status preview(struct merging *m, bool is_confirmed, struct fault *f
 	m->is_preview = true;
 	st = merging_run(m, fault);
 	m->is_preview = false;
-	e.losses = m->losses + (m->has_doubles && talk_is_terminal());
+	e.losses = m->losses + (m->asks_person && talk_is_terminal());
 	m->accepted = is_confirmed ? UINT64_MAX : m->losses;
 	return st != ST_OK || decision_take(&e).may_recover ? st : recovery_ask(fault);
 }

@@ -50,13 +50,16 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 	return folders_keys(&election);
 }
 
-/* The supervisor's own question (count_hold.h) comes before any that the trustees have. */
-static struct dir question_folder(const struct settings *s, const json_t *row)
+/* Sets the folder of the election's question, and returns true if that is open. The supervisor's
+ * own (count_hold.h) comes first. A refusal leaves that open, since the count still waits. */
+static bool find_question(struct auto_question *q, struct dir *folder, const struct settings *s,
+                          const json_t *row)
 {
-	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, json_uint(row, "id"));
-	struct auto_question q;
-
-	return auto_record_question(&q, hosted.path) ? hosted : trustee_folder(s, row);
+	*folder = folders_of(&s->home, FOLDERS_HOSTED, json_uint(row, "id"));
+	if (auto_record_question(q, folder->path))
+		return auto_record_reply(folder->path, q->id) != AUTO_APPROVED;
+	*folder = trustee_folder(s, row);
+	return auto_record_pending(q, folder->path);
 }
 
 static void say_lines(enum talk_sign sign, char *text)
@@ -227,6 +230,7 @@ static void show_end(const struct dir *trustee)
 static bool show_elections(const struct settings *s, bool *is_reachable, const json_t *rows)
 {
 	struct auto_question q;
+	struct dir folder;
 	bool is_healthy = true;
 
 	if (json_array_size(rows) == 0)
@@ -246,9 +250,9 @@ static bool show_elections(const struct settings *s, bool *is_reachable, const j
 		show_end(&trustee);
 		*is_reachable = *is_reachable && show_address(s, row);
 		is_healthy = show_election_problems(s, row) && is_healthy;
-		if (!auto_record_pending(&q, question_folder(s, row).path))
+		if (!find_question(&q, &folder, s, row))
 			continue;
-		if (strcmp(question_folder(s, row).path, trustee.path) != 0 &&
+		if (strcmp(folder.path, trustee.path) != 0 &&
 		    !count_hold_is_waiting(&s->home, json_uint(row, "id"))) {
 			say_advice(TALK_WAIT, FORMAT(talk_word("Was this machine restored? Answer before the "
 			                                       "count: sudo kalpis server approve %s"), q.id));
@@ -315,10 +319,10 @@ enum status overview_approve(const struct settings *s, const char *id, enum over
 
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows) && !(is_found && id != NULL); i++) {
 		const json_t *row = json_array_get(rows, i);
-		const struct dir folder = question_folder(s, row);
+		struct dir folder;
+		const bool is_open = find_question(&q, &folder, s, row);
 
-		if (id == NULL ? !auto_record_pending(&q, folder.path) :
-		    !auto_record_question(&q, folder.path) || strcmp(q.id, id) != 0)
+		if (id == NULL ? !is_open : !auto_record_question(&q, folder.path) || strcmp(q.id, id) != 0)
 			continue;
 		is_found = true;
 		talk_say(TALK_WAIT, "Question %s, about the election %s by %s:", q.id,

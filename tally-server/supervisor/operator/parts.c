@@ -203,7 +203,7 @@ enum status parts_unpack(const struct parts *p, const char *name, const struct d
 
 	if (st == ST_SEAL)
 		return parts_refuse(name, fault);
-	if (st == ST_OK)
+	if (st == ST_OK && (st = dir_make(to, fault, ".", FILE_PRIVATE)) == ST_OK)
 		st = tool_run(to, fault, ARGV("tar", "-xpf", dir_path(&p->work, TAR).text,
 		                              "--no-same-owner"));
 	(void)dir_remove(&p->work, TAR);

@@ -69,7 +69,7 @@ MUST_USE enum status parts_check(const struct parts *p, const char *name);
 /* These say that a file of the backup is damaged, and that `place` has no backup at all. */
 enum status parts_refuse(const char *name, struct fault *fault);
 enum status parts_refuse_missing(const struct parts *p, const char *place, struct fault *fault);
-/* Checks, decrypts and unpacks a part into an existing folder. */
+/* Checks, decrypts and unpacks a part into a folder, which it creates if necessary. */
 MUST_USE enum status parts_unpack(const struct parts *p, const char *name, const struct dir *to,
                                   const char *recovery_key, struct fault *fault);
 

@@ -8,6 +8,7 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/container.h"
+#include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/packing.h"
@@ -174,6 +175,8 @@ static enum status exchange(struct replacing *j, struct fault *fault)
 	    (st = packing_set_aside(&j->aside, j->request.parts, &j->s->home, j->r,
 	                            j->outcome.has_own_orders &&
 	                            facts_is_in(prepared, LAYOUT_WORK, FACT_OPENED), fault)) != ST_OK)
+		return st;
+	if (j->outcome.drops_end && (st = count_hold_drop_end(&j->s->home, j->r->id, fault)) != ST_OK)
 		return st;
 	sync();
 	crash_point("restore-set-aside");

@@ -75,16 +75,10 @@ static enum status download(struct job *j, struct fault *fault)
 	                            fault);
 }
 
-static enum status clear_stage(const struct job *j, struct fault *fault)
+static enum status unpack(const struct job *j, struct fault *fault)
 {
 	folders_discard(j->home, &j->stage);
-	return dir_make(&j->stage, fault, ".", FILE_PRIVATE);
-}
-
-static enum status unpack(const struct job *j, const char *name, const struct dir *to,
-                          struct fault *fault)
-{
-	return parts_unpack(&j->parts, name, to, j->request->recovery_key, fault);
+	return parts_unpack(&j->parts, j->server.text, &j->stage, j->request->recovery_key, fault);
 }
 
 /* The newest server part is used even for an older generation, because it lists the decrypted
@@ -93,16 +87,14 @@ static enum status unpack(const struct job *j, const char *name, const struct di
 static enum status unpack_server(struct job *j, struct fault *fault)
 {
 	struct file_names older = j->names;
-	enum status st = clear_stage(j, fault);
+	enum status st;
 
-	while (st == ST_OK && (st = unpack(j, j->server.text, &j->stage, fault)) == ST_SEAL &&
-	       j->request->time != NULL) {
+	while ((st = unpack(j, fault)) == ST_SEAL && j->request->time != NULL) {
 		older.count--;
 		if ((j->server = parts_find(&older, PARTS_SERVER)).text[0] == '\0')
 			break;
 		talk_say(TALK_WAIT, "The newest copy of the settings and the database is damaged, so an "
 		         "older one is used.");
-		st = ST_OK;
 	}
 	return st;
 }
@@ -341,9 +333,8 @@ enum status restore_one(const struct restore_request *request, struct fault *fau
 static enum status unpack_set_aside(struct job *j, struct fault *fault)
 {
 	const char *time = j->request->time;
-	const enum status st = clear_stage(j, fault);
 
-	for (size_t i = j->names.count; st == ST_OK && i-- > 0;) {
+	for (size_t i = j->names.count; i-- > 0;) {
 		const struct generations_part part = generations_parse(j->names.name[i]);
 
 		if (part.election != 0 || part.mark != GENERATIONS_SET_ASIDE ||
@@ -351,9 +342,9 @@ static enum status unpack_set_aside(struct job *j, struct fault *fault)
 		    (time != NULL && generations_find(&j->names.name[i], 1, time) != 0))
 			continue;
 		(void)snprintf(j->server.text, sizeof(j->server.text), "%s", j->names.name[i]);
-		return unpack(j, j->server.text, &j->stage, fault);
+		return unpack(j, fault);
 	}
-	return st != ST_OK ? st : fault_set(fault, ST_NOT_FOUND, "no database is set aside");
+	return fault_set(fault, ST_NOT_FOUND, "no database is set aside");
 }
 
 static enum status replace_database(struct job *j, struct fault *fault)

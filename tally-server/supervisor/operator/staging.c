@@ -17,6 +17,7 @@
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 
@@ -50,11 +51,8 @@ static bool has_partners(const struct staging *s)
 static enum status unpack(const struct staging *s, const char *name, const struct dir *to,
                           struct fault *fault)
 {
-	enum status st;
-
 	folders_remove(to);
-	st = dir_make(to, fault, ".", FILE_PRIVATE);
-	return st == ST_OK ? parts_unpack(s->r->parts, name, to, s->r->recovery_key, fault) : st;
+	return parts_unpack(s->r->parts, name, to, s->r->recovery_key, fault);
 }
 
 /* --- the part --------------------------------------------------------------------------------- */
@@ -270,7 +268,7 @@ static enum status compare_meeting(struct staging *s, struct fault *fault)
 }
 
 /* A part from before the enrolment lacks the files that go with a later chain. Once voting has
- * ended, nothing is taken off the chain. */
+ * ended, only an undo takes anything off the chain, and only until the count. */
 static enum status compare_election(struct staging *s, struct fault *fault)
 {
 	const struct dir record = counts_tallies(s->r->home, s->r->id);
@@ -278,13 +276,17 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 	enum status st = chains_consider(&s->newest, dir_path(&record, COUNT_GUARD_CHAIN).text, fault);
 	const bool has_files = dir_has(&s->dir.work, LAYOUT_GENESIS) &&
 	                       (!newest->has_roll || s->kept.has_roll);
-	const bool takes_newest = has_files && (!goes_back(s) || s->kept.has_end || has_partners(s));
+	const bool is_same_end = memcmp(s->kept.end_block, newest->end_block, BLOCK_ID_BYTES) == 0;
+	const bool continues_end = s->kept.has_end && (!s->r->is_undo || is_same_end);
+	const bool takes_newest = has_files && (!goes_back(s) || continues_end || has_partners(s));
 
 	if (st != ST_OK ||
 	    (takes_newest && (st = chains_consider(&s->kept, newest->archive.text, fault)) != ST_OK))
 		return st;
-	if ((newest->has_end && !s->kept.has_end) ||
-	    (!has_partners(s) && count_guard_has_other(&record, &s->dir.work, s->kept.end_block)))
+	s->out->drops_end = s->r->is_undo && !is_same_end &&
+	                    count_hold_is_uncounted(s->r->home, s->r->id);
+	if (!s->out->drops_end && ((newest->has_end && !is_same_end && !takes_newest) ||
+	    (!has_partners(s) && count_guard_has_other(&record, &s->dir.work, s->kept.end_block))))
 		return advise_later(count_guard_refuse(fault), fault);
 	if (newest->is_cancelled && !s->kept.is_cancelled)
 		return advise_later(fault_set(fault, ST_PHASE, "the election was cancelled after that "
@@ -378,7 +380,7 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 {
 	const struct dir *work = &s->dir.work;
 	const bool is_awaited = count_guard_awaited(FORMAT_BUFFER, &s->own.work) != NULL;
-	const bool lacks_record = s->r->is_server_lost || is_awaited ||
+	const bool lacks_record = s->r->is_server_lost || is_awaited || s->out->drops_end ||
 	                          (!s->has_stores && counts_changed_ns(s->r->home, s->r->id) == 0);
 	struct histories_ballots ballots;
 	enum status st = s->has_orders ? carry_files(s, fault) : ST_OK;
@@ -393,7 +395,11 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	if (st != ST_OK || (st = install_chain(s, fault)) != ST_OK || dir_has(work, HOSTED_NODES_OFF))
 		return st;
 	(void)dir_remove(work, STATE_RESULT_CURRENT);
-	if (keeps_partner_key(s) ||
+	if (s->out->drops_end) {
+		(void)dir_remove(work, STATE_ENDED);
+		st = count_guard_note_held_end(work, 0, fault);
+	}
+	if (st != ST_OK || keeps_partner_key(s) ||
 	    (lacks_record && (st = count_guard_note_restore(work, fault)) != ST_OK))
 		return st;
 	return restore_log_announce(work, s->has_orders && !s->r->is_undo ? &s->orders.work : work,

@@ -33,6 +33,7 @@ struct staging_outcome {
 	bool has_own_orders;              /* the orders came from the election's own folder */
 	bool is_too_early;                /* see election_files_is_too_early; also set on failure */
 	bool keeps_chain;                 /* that folder's nodes had nothing that is lost */
+	bool drops_end;                   /* an undo gives up an `end` that was never counted */
 };
 
 MUST_USE enum status staging_prepare(struct staging_outcome *out,
