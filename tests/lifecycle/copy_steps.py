@@ -10,12 +10,14 @@ import shutil
 import time
 
 import restoring
-from invariants import BACKUP_KEPT, DID_ITS_JOB, ENDS, STALE_STOPS, require, settle
+from invariants import (BACKUP_KEPT, DID_ITS_JOB, ENDS, ONE_COUNT, RECEIPT, STALE_STOPS,
+                        check_codes, require, settle)
+from model import MINIMUM
 from parties import has_stopped
 from testlib.servers.stale_cases import (copy_folder, full_backups, old_dns_answer, second_machine,
                                          send_backups_to, unreachable_backups)
-from steps import (ALWAYS, ANYBODY, EITHER, OPEN, SKIPPED, VOTING, WAITING, cast, last_votes,
-                   lose_server, make_backup, remove, restart, step)
+from steps import (ALWAYS, ANYBODY, EITHER, OPEN, SKIPPED, VOTING, WAITING, cast, close,
+                   last_votes, lose_server, make_backup, remove, restart, step)
 
 FATES = ("silent", "empty", "full", "rolled back", "changed")   # of a destination
 
@@ -150,6 +152,44 @@ def still_voting(life):
     seen = life.read_console()
     state = f"{seen['phase']}: {seen['problems']}"
     return seen["phase"] != "counting" and "before voting could open" not in state and state
+
+
+@step(VOTING, leads_to="counting", earliest=4, weight=3)
+def undo_merge_after_the_close(life):
+    """The snapshot has the later order, so the merge drops a ballot, which the undo brings back."""
+    site, model = life.site, life.model
+    last_votes(life, is_busy=True)
+    members = [m for m in model.yet_to_vote() if m.address]
+    if len(members) < 2 or model.turnout() < MINIMUM or model.typing_ends:
+        return close(life, is_busy=False)
+    settle(life)
+    disk = site.snapshot()
+    cast(life, members[:1])
+    draft, life.is_settled = back_up_a_new_draft(life), False
+    site.crash()
+    site.pass_minutes(2)
+    with unreachable_backups(site):
+        site.roll_back(disk)
+        restoring.wait_for_gateway(life)
+        members[1].cancel_code("online")
+        life.order("resend", member=members[1].number, address=members[1].address, now=True)
+        check_codes(life)
+        life.skip_to(model.closes + 120)
+        life.eventually(ENDS, lambda: still_voting(life), is_attended=False)
+    check_stale(life, site, draft)
+    output = site.operate("recover", "--yes", typed=site.recovery_key)
+    require(RECEIPT, "1 recorded ballot was dropped" not in output and output)
+    life.eventually(ONE_COUNT, lambda: nobody_is_asked(life), is_attended=False)
+    model.stage, model.restores = "counting", model.restores + 1
+    return restoring.restore(life, "--election", str(life.api.id), "--undo", "--yes",
+                             safe_before=life.backed_up_at)
+
+
+def nobody_is_asked(life):
+    life.site.pass_minutes(0.2)
+    if life.trustees:
+        return "restore" not in life.fetch("/state").json["trustees"][0] and "no question"
+    return "no record of running" not in life.site.operate("approve") and "no question"
 
 
 @step(VOTING, weight=2, most=1)

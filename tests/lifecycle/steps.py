@@ -297,9 +297,12 @@ def announce(life, by_itself=EITHER):
 @step(["published"], needs=["slate"], weight=6, most=1)
 def decline(life):
     """By the unopposed treasurer, which leaves the model's count as it is."""
+    if life.model.turnout() < max(MINIMUM, life.model.quorum()):
+        return SKIPPED
     life.order("decline", question=1, option=0)
     life.can_repeat_orders = False
     life.eventually(DID_ITS_JOB, lambda: life.read_console()["result"]["posts"][1]["winners"])
+    return None
 
 
 @step(OVER, leads_to="gone", weight=6)
@@ -550,6 +553,9 @@ def follow(life, plan):
                                  (["held"], "announce", {"by_itself": False})):
         if life.model.stage in stages:
             take(life, name, values)
+    if (life.model.stage == "published" and "slate" in life.model.options and
+            "decline" not in (*life.taken, *life.without)):   # few plans get far enough to draw it
+        take(life, "decline", {})
     if life.model.stage != "gone":
         settle(life)
         check_end(life)

@@ -134,8 +134,7 @@ def pdf_text(life, name):
 def report(life):
     model, text = life.model, pdf_text(life, "report.pdf")
     page = text.split("\f")[0]
-    wanted = {f"{model.turnout()} of {model.base()} ": True,
-              "checked in by mistake": model.having("mistake")}
+    wanted = {f"{model.turnout()} of {model.base()} ": True}
     has_lost_ballots = any(not ballot.counts for ballot in model.once_lost)
     if has_lost_ballots or model.restores == 0:
         wanted["restored from a backup"] = has_lost_ballots
@@ -146,6 +145,8 @@ def report(life):
     if any(votes > model.totals()[i] for i, votes in model.winners()):
         wanted["include transferred votes"] = True
     found = phrases("page 1 of the report", page, wanted)
+    found += phrases("the events", text if "next page" in page else page,   # if page 1 is full
+                     {"checked in by mistake": model.having("mistake")})
     found += phrases("the report", text, dict.fromkeys(model.notes, True))
     missing = [(i, votes) for i, votes in model.winners()
                if not re.search(rf"{CANDIDATES[i]}\D*\b{votes}\b", page)]
