@@ -27,11 +27,12 @@ static inline bool format_number_includes_8(long long format)
 	return format >= MANIFEST_FORMAT_8;
 }
 
-/* Does a contest use a counting rule that format 7 corrects? */
+/* Does a contest use a counting rule that a later format corrects? */
 static inline bool manifest_has_outdated_count(const struct manifest *m)
 {
-	for (uint16_t i = 0; i < m->contests_len; i++)
-		if (count_is_outdated(m->contests[i].rule, &m->contests[i].outcome))
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		if (count_is_outdated(c->rule, &c->outcome) ||
+		    (manifest_is_stv(c) && c->outcome.has_reopen && !c->outcome.is_format8))
 			return true;
 	return false;
 }

@@ -545,12 +545,14 @@ paths:
         required: true
         schema:
           type: string
-          enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis,
-                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt, voted.csv, paper-ballot.pdf]
+          examples: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis,
+                     cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt, voted.csv, paper-ballot.pdf]
     get:
       operationId: download
-      summary: A file that `downloads` lists
-      description: "`letters.pdf` is deleted an hour after its first download."
+      summary: A file that `downloads` or an Outcome's `rankings` names
+      description: >-
+        `letters.pdf` is deleted an hour after its first download. With nominations there are also
+        `nominations.csv` and, during the call, `call.pdf` for members without an address.
       responses:
         "200":
           description: The file, as an attachment.
@@ -874,7 +876,7 @@ components:
             plan: {$ref: "#/components/schemas/Plan"}
             state: {$ref: "#/components/schemas/State"}
             result: {$ref: "#/components/schemas/Result"}
-            nominations: {type: integer, description: "How many a draft has, once any were invited."}
+            nominations: {type: integer, description: "How many there are, once any were invited."}
             downloads: {type: array, items: {type: string}}
 
     # --- nominations ---
@@ -1049,7 +1051,7 @@ components:
           maximum: 8
           description: >-
             Set it to 8, which gives format 7 or 8 where that corrects a count with groups or `is_reopen`.
-            Below 7 such a draft keeps format 6, and for STV its `plan.format_note` has a warning.
+            Otherwise it keeps an older format, and for STV its `plan.format_note` has a warning.
         slate: {$ref: "#/components/schemas/Slate"}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
@@ -1250,6 +1252,16 @@ components:
             unopposed: {type: array, items: {type: integer}}
             no_vote: {type: array, items: {type: integer}, description: "`ballot` leaves these out."}
             declaration: {type: array, items: {type: string}, description: It replaces the election.}
+        uncontested:
+          type: array
+          description: The posts without a vote, if any.
+          items:
+            type: object
+            required: [text, options, note]
+            properties:
+              text: {type: string}
+              options: {type: array, items: {type: string}}
+              note: {type: string}
         rows_left_out: {type: integer}
         weights: {$ref: "#/components/schemas/Weights"}
         letters: {type: integer, description: Members who get a printed letter.}
@@ -1259,7 +1271,7 @@ components:
         mail_minutes: {type: integer, description: About how long it takes to mail all members.}
         reminders: {type: array, items: {type: integer}}
         counts_removed: {type: boolean, description: Removed members stay in the quorum's base.}
-        format_note: {type: string, description: Present if a feature has selected format 5 or 6.}
+        format_note: {type: string, description: Present if a feature has selected the format.}
         keep_days: {type: integer, description: The member list is kept so long after the result.}
     Preview:
       type: object
@@ -1624,7 +1636,7 @@ components:
         questions: {type: array, items: {$ref: "#/components/schemas/Outcome"}}
         posts:
           type: array
-          description: With the draft's `slate`, all outcomes in order, also those without a vote.
+          description: All outcomes in order, also those without a vote.
           items:
             type: object
             required: [question, text, outcome, winners]
@@ -1638,7 +1650,7 @@ components:
                   type: object
                   required: [option, name]
                   properties: {option: {type: integer}, name: {type: string}}
-        effect: {type: array, items: {type: string}, description: "With `posts`: which are close."}
+        effect: {type: array, items: {type: string}, description: Which outcomes are close.}
     Outcome:
       type: object
       required: [text]
@@ -1668,6 +1680,7 @@ components:
           type: array
           description: The counts before a winner declined, oldest first.
           items: {$ref: "#/components/schemas/Outcome"}
+        rankings: {type: string, description: "With STV, the name of a download in the BLT format."}
         adopted: {type: string, description: The text of a motion that was carried.}
         blank: {type: integer}
         needed: {type: integer, description: The votes that the majority required.}
@@ -1710,6 +1723,13 @@ components:
               wins_anyway: {type: boolean, description: It wins however the tie is settled.}
               label: {type: string, description: "The outcome in words, if any."}
               outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
+    Successor:
+      type: object
+      required: [question, option]
+      additionalProperties: false
+      properties:
+        question: {type: integer, minimum: 0, maximum: 63}
+        option: {type: integer, minimum: 0, maximum: 127}
     Order:
       x-table: API_ORDER_KEYS
       type: object
@@ -1747,7 +1767,7 @@ components:
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
-        | `decline` | `question`, `option`, `reason`, `keeps`, `preview` | proposes to record that a winner in `result.posts` declines; not with partners |
+        | `decline` | `question`, `option`, `reason`, `keeps`, `moves`, `preview` | proposes to record that a winner in `result.posts` declines, once all `movers` have answered; not with partners |
         | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |
@@ -1793,13 +1813,12 @@ components:
           type: array
           maxItems: 16
           description: The Receipt's `movers` who keep their later post, in the order of asking.
-          items:
-            type: object
-            required: [question, option]
-            additionalProperties: false
-            properties:
-              question: {type: integer, minimum: 0, maximum: 63}
-              option: {type: integer, minimum: 0, maximum: 127}
+          items: {$ref: "#/components/schemas/Successor"}
+        moves:
+          type: array
+          maxItems: 128
+          description: Those who give it up.
+          items: {$ref: "#/components/schemas/Successor"}
         winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0, maximum: 127}}
         text: {$ref: "#/components/schemas/Text"}
         reason: {$ref: "#/components/schemas/Text"}
@@ -1867,6 +1886,7 @@ components:
           description: Of ballots, minutes, and all sentences about the meeting.
         zone: {type: string, maxLength: 64}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
+        counting_rules: {type: integer, minimum: 0, maximum: 8, description: 8 corrects STV with `reopen`.}
         sends_links: {type: boolean, description: Members with an address get their card by email.}
         holder: {type: string, enum: [server, phones], default: server}
     AgendaItem:

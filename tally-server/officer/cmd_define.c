@@ -34,16 +34,12 @@ int run_keygen(void)
 /* A definition must not mean something else than its writer thought without a word. */
 static void tell_format(const struct manifest *m, const char *by)
 {
-	bool is_outdated = manifest_has_outdated_count(m);
-
 	if (strcmp(by, "format") == 0)
 		cli_say("note: the definition does not specify a format, so format %u is used", m->format);
 	else if (by[0] != '\0')
 		cli_say("note: the definition does not specify a format; because of \"%s\", format %u is "
 		        "used", by, m->format);
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-		is_outdated |= manifest_is_stv(c) && c->outcome.has_reopen && !c->outcome.is_format8;
-	if (is_outdated)
+	if (manifest_has_outdated_count(m))
 		(void)fprintf(stderr, "%s\n", fault_word(FAULT_TEXT("warning: this format's counting rules "
 		              "can elect a candidate whom most voters rejected: set \"format\" to 8")));
 }

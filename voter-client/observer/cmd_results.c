@@ -9,6 +9,7 @@
 #include "voter-client/observer/table.h"
 
 #include "common/audit/chronicle.h"
+#include "common/explain/result_blt.h"
 #include "common/explain/result_rule_words.h"
 #include "common/print/print.h"
 #include "common/words/words.h"
@@ -157,7 +158,8 @@ static enum status make_blt(uint8_t **out, size_t *len, const struct result *r, 
 	uint16_t contest;
 	enum status st = choose_contest(&contest, r->manifest, fault);
 
-	if (st == ST_OK && (st = table_blt(out, len, &r->contests[contest], language)) == ST_NOT_FOUND)
+	if (st == ST_OK &&
+	    (st = result_blt(out, len, &r->contests[contest], language)) == ST_NOT_FOUND)
 		return fault_set(fault, st, "the votes of this contest are not published");
 	if (st == ST_OK && result_has_rules(&r->contests[contest]))
 		(void)fprintf(stderr, "%s\n", words_in(tongue, "note: a BLT file cannot express caps or "

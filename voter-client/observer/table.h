@@ -37,9 +37,4 @@ MUST_USE enum status table_xlsx(uint8_t **out, size_t *len, const struct result 
 MUST_USE enum status table_nist(uint8_t **out, size_t *len, const struct result *r,
                                 const struct chronicle *day);
 
-/* An STV contest's rankings in BLT format, for other counting programs. The caller frees *out.
- * Errors: ST_NOT_FOUND if the rankings are not published, and ST_NO_MEMORY. */
-MUST_USE enum status table_blt(uint8_t **out, size_t *len, const struct result_contest *c,
-                               uint16_t language);
-
 #endif

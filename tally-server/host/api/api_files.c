@@ -1,31 +1,41 @@
 /*
  * api_files.c: serves the web console's downloads: the empty election form, the printable letters
- * with voting codes, and the files of the published result.
+ * with voting codes, the documents about nominations, and the files of the published result.
  */
 #include "tally-server/host/api/api_files.h"
 
 #include "common/table/zip.h"
 #include "tally-server/host/api/api_paper.h"
+#include "tally-server/host/api/nominations/documents.h"
 #include "tally-server/host/conductor/embargo.h"
+#include "tally-server/host/online/nominations/nominations.h"
+#include "tally-server/host/online/service/api_result.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum file { FORM, BLANK, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
+/* Those after BUNDLE are not in `downloads`. */
+enum file {
+	FORM, BLANK, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, NOMINEES, CALL, RANKINGS, FILES
+};
 
 static const struct {
 	const char *name, *type;
 	const char *published;   /* its name in the result's folder */
+	api_handler *make;       /* for a file that is made on request */
 } FILE_OF[FILES] = {
 	[FORM] = { "form.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 	           NULL },
-	[BLANK] = { "paper-ballot.pdf", "application/pdf", NULL },
+	[BLANK] = { "paper-ballot.pdf", "application/pdf", NULL, api_paper_print },
 	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
 	[VOTED] = { TURNOUT_LIST, "text/csv; charset=utf-8", NULL },
 	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
 	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
 	[ARCHIVE] = { LAYOUT_ARCHIVE, "application/octet-stream", LAYOUT_ARCHIVE },
 	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
+	[NOMINEES] = { "nominations.csv", "text/csv; charset=utf-8", NULL, documents_list_nominations },
+	[CALL] = { "call.pdf", "application/pdf", NULL, documents_print_call },
+	[RANKINGS] = { API_RANKINGS, "text/plain; charset=utf-8", NULL },
 };
 
 static struct dir result_folder(const struct election_dir *dir)
@@ -33,7 +43,19 @@ static struct dir result_folder(const struct election_dir *dir)
 	return embargo_holds_result(dir) ? embargo_folder(dir) : dir->result;
 }
 
-static bool is_available(const struct api *a, enum file file)
+/* Returns FILES for an unknown name. */
+static enum file find_file(const char *name)
+{
+	for (size_t question = 1; question <= LIMIT_CONTESTS; question++)
+		if (strcmp(FORMAT(API_RANKINGS, question), name) == 0)
+			return RANKINGS;
+	for (enum file file = 0; file < RANKINGS; file++)
+		if (strcmp(FILE_OF[file].name, name) == 0)
+			return file;
+	return FILES;
+}
+
+static bool is_available(const struct api *a, enum file file, const char *name)
 {
 	const struct dir result = result_folder(&a->o->dir);
 
@@ -41,15 +63,16 @@ static bool is_available(const struct api *a, enum file file)
 	       file == BLANK ? api_paper_has_ballot(a) :
 	       file == LETTERS ? dir_has(&a->o->dir.work, API_LETTERS) :
 	       file == VOTED ? dir_has(&a->o->dir.work, TURNOUT_LIST) :
-	       dir_has(&result, FILE_OF[file].published);
+	       file == NOMINEES || file == CALL ? nominations_exist(&a->o->dir) :
+	       dir_has(&result, file == RANKINGS ? name : FILE_OF[file].published);
 }
 
 json_t *api_files_list(const struct api *a)
 {
 	json_t *names = json_array();
 
-	for (enum file file = 0; file < FILES; file++)
-		if (is_available(a, file))
+	for (enum file file = 0; file <= BUNDLE; file++)
+		if (is_available(a, file, FILE_OF[file].name))
 			json_append(names, json_string(FILE_OF[file].name));
 	return names;
 }
@@ -118,7 +141,7 @@ static enum status bundle(struct envelope *out, const struct dir *result)
 	return st;
 }
 
-static enum status fetch(struct api *a, enum file file)
+static enum status fetch(struct api *a, enum file file, const char *name)
 {
 	const struct election_dir *dir = &a->o->dir;
 	const struct dir result = result_folder(dir);
@@ -128,8 +151,9 @@ static enum status fetch(struct api *a, enum file file)
 		return form_empty(&out->body, &out->len, a->language);
 	if (file == BUNDLE)
 		return bundle(out, &result);
-	if (file == VOTED)
-		return dir_read(&dir->work, TURNOUT_LIST, &out->body, &out->len, API_FILE_BYTES);
+	if (file == VOTED || file == RANKINGS)
+		return dir_read(file == VOTED ? &dir->work : &result, name, &out->body, &out->len,
+		                API_FILE_BYTES);
 	return dir_read(file == LETTERS ? &dir->work : &result,
 	                file == LETTERS ? API_LETTERS : FILE_OF[file].published, &out->body, &out->len,
 	                API_FILE_BYTES);
@@ -138,15 +162,13 @@ static enum status fetch(struct api *a, enum file file)
 enum status api_files_get(struct api *a, struct fault *fault)
 {
 	const char *name = envelope_text(&a->request, "path") + strlen(API_FILES_PATH);
-	enum file file = 0;
+	const enum file file = find_file(name);
 	enum status st;
 
-	while (file < FILES && strcmp(FILE_OF[file].name, name) != 0)
-		file++;
-	if (file == FILES || !is_available(a, file))
+	if (file == FILES || !is_available(a, file, name))
 		return fault_set(fault, ST_NOT_FOUND, "this election has no such file");
-	st = file == BLANK ? api_paper_print(a, fault) : fetch(a, file);
-	if (st != ST_OK && file == BLANK)
+	st = FILE_OF[file].make != NULL ? FILE_OF[file].make(a, fault) : fetch(a, file, name);
+	if (st != ST_OK && FILE_OF[file].make != NULL)
 		return st;
 	if (st == ST_LIMIT) {
 		(void)fault_set(fault, st, "this file is too large for the console");

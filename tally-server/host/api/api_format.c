@@ -29,8 +29,8 @@ static const char *format_note(const struct api *a, const struct manifest *m)
 	const bool is_asked = api_number(a->draft, "format") == m->format;
 
 	if (manifest_has_outdated_count(m))
-		return WORDS("This draft gets format 6, whose counting rules can elect a candidate whom "
-		             "most voters rejected. Set \"counting_rules\" to 7.");
+		return WORDS("This draft gets old counting rules, which can elect a candidate whom most "
+		             "voters rejected. Set \"counting_rules\" to 8.");
 	if (format_number_includes_8(m->format) && !is_asked)
 		return WORDS("The counting rules of this draft need format 8. Kalpis 0.7.0 cannot verify "
 		             "it.");
@@ -169,7 +169,6 @@ static const char *keep_name(struct plan *p, const json_t *object, const char *k
 
 void api_format_request(const struct api *a)
 {
-	const uint32_t rules = api_number(a->draft, "counting_rules");
 	struct plan *p = &a->o->form->plan;
 
 	if (is_format6_asked(a))
@@ -178,10 +177,8 @@ void api_format_request(const struct api *a)
 	if ((p->logo != NULL || !api_is(a->draft, "colour", "")) &&
 	    !format_number_includes_7(p->format_min))
 		p->format_min = MANIFEST_FORMAT_7;
-	/* A form may have its own rules. Those of an empty form, 7, give way to later ones. */
-	if (p->counting_rules == 0 ||
-	    (format_number_includes_7(p->counting_rules) && format_number_includes_8(rules)))
-		p->counting_rules = rules;
+	if (p->counting_rules == 0)   /* a form may have its own */
+		p->counting_rules = api_number(a->draft, "counting_rules");
 }
 
 void api_format_complete(const struct api *a)

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/api/api_slate.h"
 
+#include "common/define/rule_words.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/nominations/candidates.h"
 #include "tally-server/officer/form/form_slate.h"
@@ -144,6 +145,23 @@ static bool is_ballot_unfinished(const struct api *a)
 	return false;
 }
 
+static json_t *describe_uncontested(const struct manifest *m)
+{
+	json_t *all = m->posts_len > m->contests_len ? json_array() : NULL;
+	char note[RULE_WORDS_TEXT];
+
+	for (uint16_t k = m->contests_len; k < m->posts_len; k++) {
+		const struct manifest_contest *c = &m->contests[k];
+		json_t *names = json_array();
+
+		for (uint16_t i = 0; i < c->options_len; i++)
+			json_append(names, json_string(c->options[i].name.in[0]));
+		json_append(all, json_pack("{ss so ss}", "text", c->title.in[0], "options", names, "note",
+		                           rule_uncontested(note, c, m->languages[0])));
+	}
+	return all;
+}
+
 void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 {
 	const json_t *twice = json_array_get(json_object_get(b->slate, "twice"), 0);
@@ -171,4 +189,6 @@ void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 	}
 	if (b->slate != NULL)
 		json_put(plan, "slate", json_incref(b->slate));
+	if (b->is_whole && b->manifest != NULL && !b->lacks_vote)
+		json_put(plan, "uncontested", describe_uncontested(b->manifest));
 }

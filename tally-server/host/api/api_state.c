@@ -36,10 +36,6 @@ json_t *api_state_result(const struct api *a)
 	json_t *result = json_incref(json_object_get(all, a->language));
 
 	json_decref(all);
-	if (json_object_get(a->draft, "slate") == NULL) {
-		(void)json_object_del(result, "posts");
-		(void)json_object_del(result, "effect");
-	}
 	json_put(result, "url", json_sprintf("%s/result/", a->o->answer[ANSWER_ADDRESS]));
 	return result;
 }
@@ -289,7 +285,8 @@ static json_t *describe_started(struct api *a)
 	translate_servers(json_object_get(status, "servers"), a->language);
 	state = state_of(a, status);
 	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
-	                               "members", "ballots", "plan", "ballot", "form"));
+	                               "members", "ballots", "plan", "ballot", "form",
+	                               "nominations"));
 	copy_keys(out, status, ARGV("phase", "closes", "ballots"));
 	copy_keys(out, json_object_get(status, "schedule"), ARGV("stage"));
 	if (json_object_get(status, "voters") != NULL)

@@ -74,6 +74,25 @@ static void describe(json_t *receipt, const struct result *before, const struct 
 			posts[after->contests[post].moved_from[option]].title.in[0]));
 }
 
+/* Moving up cannot be undone, so it needs each successor's answer (slate.md 3.4). */
+static enum status check_movers(const struct order_call *c, struct fault *fault)
+{
+	const json_t *mover, *answer;
+	size_t i, k;
+
+	json_array_foreach(json_object_get(c->receipt, "movers"), i, mover) {
+		bool has_agreed = false;
+
+		json_array_foreach(json_object_get(c->keys, "moves"), k, answer)
+			has_agreed |= api_number(answer, "question") == api_number(mover, "question") &&
+			              api_number(answer, "option") == api_number(mover, "option");
+		if (!has_agreed)
+			return api_blame(c->api, "/moves", fault_set(fault, ST_FORMAT, "%s is next, but holds "
+			                 "another post. Ask which one they want.", json_text(mover, "name")));
+	}
+	return ST_OK;
+}
+
 static enum status check_winner(const struct order_call *c, struct result *r,
                                 const struct amendment *a, struct fault *fault)
 {
@@ -108,7 +127,7 @@ static enum status decline(struct order_call *c, const struct result *before,
 		describe(c->receipt, before, after, winner, c->api->language);
 	}
 	result_free(after);
-	if (st != ST_OK || order_flag(c, "preview"))
+	if (st != ST_OK || order_flag(c, "preview") || (st = check_movers(c, fault)) != ST_OK)
 		return st;
 	list.at[list.count++] = *winner;
 	return order_confirm_request(c, amendments_write(&list, &c->o->dir, fault),

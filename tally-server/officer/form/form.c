@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/define/format_number.h"
 #include "common/office/office.h"
 #include "common/table/book.h"
 #include "common/text/moment.h"
@@ -367,6 +368,7 @@ static const struct table *sheet_of(const struct book *b, const char *name)
 static enum status read_sheets(struct form *f, const struct book *b, const char *path,
                                struct fault *fault)
 {
+	const uint32_t asked = f->plan.counting_rules;
 	struct form_hours hours = { .day = "" };
 	const struct table *ballot = sheet_of(b, "ballot"), *people = sheet_of(b, "people");
 	struct form_reading r = { .f = f, .t = sheet_of(b, "election"), .hours = &hours,
@@ -379,6 +381,9 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 		return ST_FORMAT;
 	}
 	read_election(&r);
+	/* The empty form's rules, 7, give way to later ones that the caller has asked for. */
+	if (format_number_includes_7(f->plan.counting_rules) && format_number_includes_8(asked))
+		f->plan.counting_rules = asked;
 	r.t = ballot;
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)

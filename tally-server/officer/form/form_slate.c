@@ -175,6 +175,7 @@ void form_apply_slate(const struct form_reading *r)
 
 	if (r->f->found.mistakes > 0 || !(r->is_one_post || r->has_unopposed_rule || p->counts_again))
 		return;
+	p->counting_rules = MANIFEST_FORMAT_8;
 	for (uint16_t i = 0; i < p->contests; i++) {
 		struct plan_contest *c = &p->contest[i];
 

@@ -158,7 +158,7 @@ static json_t *describe_all(const struct api *a, const struct nominations *n)
 {
 	json_t *entries = json_array(), *proposals = json_array(), *index = index_proposed(n), *item;
 	const struct outbox_count queued = outbox_count_in(n->dir);
-	size_t i, without_address = 0;
+	size_t i;
 
 	json_array_foreach(n->entries, i, item) {
 		json_t *candidacy = overview_candidacy(a, n, item);
@@ -174,14 +174,12 @@ static json_t *describe_all(const struct api *a, const struct nominations *n)
 			json_append(proposals, proposal_of(n, item, json_object_get(
 				index, in_lower_case(FORMAT_BUFFER, json_text(item, "to")))));
 	json_decref(index);
-	for (i = 0; i < n->members.count; i++)
-		without_address += n->members.at[i].address[0] == '\0';
 	return json_pack("{so* so so s{so sb so so so so}}", "call", overview_call(a, n),
 	                 "nominations", entries, "proposals", proposals, "mail",
 	                 "bounced", describe_bounces(a, n),
 	                 "is_paused", bounce_inbox_is_paused(&n->dir->work),
 	                 "uninvited", api_integer(nomination_mail_uninvited(n)),
-	                 "without_address", api_integer(without_address),
+	                 "without_address", api_integer(nominations_without_address(n)),
 	                 "waiting", api_integer(queued.fresh), "refused", api_integer(queued.refused));
 }
 

@@ -22,21 +22,23 @@
 json_t *web_draft_settings(json_t *given, const char *language)
 {
 	const char *title = "", *place = "", *chair = "", *zone = "UTC", *holder = "server";
-	int sends_links = 1, checks = 0;
+	int sends_links = 1, checks = 0, rules = 0;
 
-	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b, s?i !}", "title", &title, "place",
-	                &place, "chair", &chair, "language", &language, "zone", &zone, "holder",
-	                &holder, "sends_links", &sends_links, "list_checks", &checks) != 0 ||
-	    checks < 0 || checks > 2 ||
+	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b, s?i, s?i !}", "title", &title,
+	                "place", &place, "chair", &chair, "language", &language, "zone", &zone,
+	                "holder", &holder, "sends_links", &sends_links, "list_checks", &checks,
+	                "counting_rules", &rules) != 0 ||
+	    checks < 0 || checks > 2 || rules < 0 || rules > MANIFEST_FORMAT_NEWEST ||
 	    strlen(language) != 2 || !words_has(language) || !zone_is_known(zone) ||
 	    (strcmp(holder, "server") != 0 && strcmp(holder, "phones") != 0) ||
 	    strlen(title) > LIMIT_TEXT_BYTES || strlen(place) > LIMIT_TEXT_BYTES ||
 	    strlen(chair) > LIMIT_TEXT_BYTES)
 		return NULL;
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:O*}", "title", title, "place", place,
-	                 "chair", chair, "language", language, "zone", zone, "holder", holder,
+	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:O*, s:O*}", "title", title, "place",
+	                 place, "chair", chair, "language", language, "zone", zone, "holder", holder,
 	                 "sends_links", sends_links, "list_checks",
-	                 json_object_get(given, "list_checks"));
+	                 json_object_get(given, "list_checks"), "counting_rules",
+	                 json_object_get(given, "counting_rules"));
 }
 
 /* --- loading --------------------------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/define/format_number.h"
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/meeting/agenda/state.h"
 
@@ -36,7 +37,10 @@ struct meeting *web_folder_new(const struct dir *home)
 enum status web_folder_load(struct meeting *h, struct fault *fault)
 {
 	const enum status st = meeting_load(h);
+	json_t *draft = json_read(&h->folder, WEB_DRAFT);
 
+	h->has_old_reopen_rule = !format_number_includes_8(api_number(draft, "counting_rules"));
+	json_decref(draft);
 	meeting_locate(&h->dir, h, h->round);
 	h->documents = dir_child(&h->folder, WEB_DOCUMENTS);
 	return st == ST_OK ? ST_OK :

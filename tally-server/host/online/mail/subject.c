@@ -111,6 +111,6 @@ const char *subject_button(const struct online *o, const char *name, const char 
 		return words_in(o->language, "Get my voting link");
 	if (strstr(name, "member-signin-") != name && strstr(name, "member-remind-") != name)
 		return NULL;
-	return strstr(text, "/lost") != NULL ? words_in(o->language, "Email me a new link") :
+	return strstr(text, "/lost") != NULL ? words_in(o->language, "Get a new voting link") :
 	                                       words_in(o->language, "Sign in to vote");
 }

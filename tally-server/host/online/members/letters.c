@@ -96,13 +96,13 @@ static void draw_address(struct pdf *p, const struct window *window, char *addre
 	}
 }
 
-static void draw_head(struct pdf *p, const struct job *job, const struct member *who,
-                      const char *tag)
+void letters_draw_head(struct pdf *p, const struct print_paper *paper, const struct member *who,
+                       const char *tag)
 {
-	const struct window *window = &WINDOWS[job->paper.size];
+	const struct window *window = &WINDOWS[paper->size];
 	char address[ONLINE_TEXT], number[ONLINE_TEXT];
 
-	pdf_masthead(p, job->paper.organisation);
+	pdf_masthead(p, paper->organisation);
 	if (who->postal[0] == '\0')
 		(void)members_describe(address, who);
 	else
@@ -158,14 +158,14 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	const double needed = INSTRUCTIONS_MM + (manifest_has_paper(m) ? PAPER_NOTE_MM : 0);
 
 	pdf_set_language(p, tag);
-	draw_head(p, job, who, tag);
+	letters_draw_head(p, &job->paper, who, tag);
 	if (language == 0 && o->message[0] != '\0') {
 		pdf_paragraph(p, &BODY, o->message);
 		pdf_space(p, GAP_MM);
 	}
 	if (pdf_y(p) < BODY_Y_MM || pdf_y(p) + needed > pdf_bottom(p)) {
 		pdf_new_page(p);
-		draw_head(p, job, who, tag);
+		letters_draw_head(p, &job->paper, who, tag);
 	}
 	if (m->rehearsal)
 		pdf_paragraph(p, &BOLD, words_in(tag, "REHEARSAL: this is not an election."));

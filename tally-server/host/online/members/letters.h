@@ -35,6 +35,9 @@ size_t letters_count_early(const struct online *o);
 struct print_paper letters_paper(char help[static ONLINE_TEXT], const struct online *o,
                                  const struct json_t *draft, const struct manifest *m,
                                  uint64_t deadline);
+/* Begins a letter with the masthead, and the member's address for an envelope's window. */
+void letters_draw_head(struct pdf *p, const struct print_paper *paper, const struct member *who,
+                       const char *tag);
 /* Tells the members, marks them as printed, and deletes their queued codes. Call it only once
  * the PDF has been stored, because the PDF is then the only copy of those codes. */
 MUST_USE enum status letters_confirm(const struct letters *l, const struct reissue *r,

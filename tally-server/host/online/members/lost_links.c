@@ -66,7 +66,7 @@ static const struct page {
 	        "only one in a day. Open the link in that mail. Look in your spam folder too."), NULL },
 	{ "lost-confirm.html", WORDS("Do you want a new voting link?"),
 	  WORDS("Your old link and code will stop working when the new link is sent. If you have "
-	        "already voted, your vote stays as it is."), WORDS("Replace my voting link") },
+	        "already voted, your vote stays as it is."), WORDS("Email me a new link") },
 	{ "lost-confirmed.html", WORDS("Your request has arrived"),
 	  WORDS("In a few minutes you will get a mail with your new link, or one that says what "
 	        "happens next."), NULL },

@@ -105,6 +105,15 @@ uint64_t nominations_word_limit(const struct nominations *n)
 	return words != 0 ? words : WORDS_WITHOUT_CALL;
 }
 
+size_t nominations_without_address(const struct nominations *n)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < n->members.count; i++)
+		count += n->members.at[i].address[0] == '\0';
+	return count;
+}
+
 const struct member *nominations_member(const struct nominations *n, const char *person)
 {
 	const json_t *index = json_object_get(n->people, person);

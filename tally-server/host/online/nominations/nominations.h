@@ -59,6 +59,8 @@ bool nominations_are_open(const struct nominations *n);
 /* A statement link that was sent while no call was open works until the election starts. */
 bool nominations_may_edit(const struct nominations *n, const json_t *entry);
 uint64_t nominations_word_limit(const struct nominations *n);
+/* How many members cannot be emailed the call. */
+size_t nominations_without_address(const struct nominations *n);
 
 /* These return NULL if there is none. */
 const struct member *nominations_member(const struct nominations *n, const char *person);

@@ -5,12 +5,16 @@
 
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
+#include "common/explain/result_blt.h"
 #include "common/explain/result_chart.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_summary.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/host/api_json.h"
+#include "tally-server/host/conductor/embargo.h"
+
+#include <stdlib.h>
 
 static void add_line(void *lines, const char *text)
 {
@@ -259,7 +263,11 @@ static json_t *result_of(const struct result *r, const char *language)
 	bool is_withheld = false;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		json_put(json_append(questions, question_of(c, l)), "previous", previous_of(c, l));
+		json_t *question = json_append(questions, question_of(c, l));
+
+		json_put(question, "previous", previous_of(c, l));
+		if (c->has_rounds)
+			json_put(question, "rankings", json_sprintf(API_RANKINGS, (size_t)c->index + 1));
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
 	}
 	result_decisions(&lines, r, l);
@@ -273,13 +281,26 @@ static json_t *result_of(const struct result *r, const char *language)
 	                 NULL);
 }
 
+static enum status save_rankings(const struct election_dir *dir, const struct result_contest *c,
+                                 struct fault *fault)
+{
+	const struct dir site = embargo_until(dir) != 0 ? embargo_folder(dir) : dir->result;
+	uint8_t *text;
+	size_t len;
+	const enum status st = result_blt(&text, &len, c, 0) != ST_OK ? api_no_memory(fault) :
+		dir_write(&site, fault, FORMAT(API_RANKINGS, (size_t)c->index + 1), text, len, FILE_PUBLIC);
+
+	free(text);
+	return st;
+}
+
 enum status api_result_save(const struct election_dir *dir, const struct election *e,
                             const struct stated *stated, struct fault *fault)
 {
 	const char *language;
 	struct result *r;
 	json_t *all;
-	enum status st;
+	enum status st = ST_OK;
 
 	if (election_phase(e) != PHASE_FINAL)
 		return ST_OK;
@@ -290,7 +311,11 @@ enum status api_result_save(const struct election_dir *dir, const struct electio
 	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
 		put_posts(json_put(all, language, result_of(r, language)), r,
 		          (struct result_locale){ 0, language });
-	st = json_save(&dir->home, API_RESULT, all, fault);
+	for (uint16_t i = 0; st == ST_OK && i < r->contests_len; i++)
+		if (r->contests[i].has_rounds)
+			st = save_rankings(dir, &r->contests[i], fault);
+	if (st == ST_OK)
+		st = json_save(&dir->home, API_RESULT, all, fault);
 	json_decref(all);
 	result_free(r);
 	return st;

@@ -8,9 +8,12 @@
 #include "common/rules/election.h"
 #include "tally-server/host/base/layout.h"
 
+/* In the result's folder: the rankings of an STV question, which is numbered from 1. */
+#define API_RANKINGS "rankings-%zu.blt"
+
 /* Saves the Result object (openapi.yaml) in every language, so that no request has to verify the
- * chain. The service calls it whenever it publishes the result. Does nothing unless the votes are
- * counted. */
+ * chain, and the rankings. The service calls it whenever it has published the result. Does nothing
+ * unless the votes are counted. */
 MUST_USE enum status api_result_save(const struct election_dir *dir, const struct election *e,
                                      const struct stated *stated, struct fault *fault);
 

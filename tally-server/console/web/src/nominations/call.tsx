@@ -176,8 +176,8 @@ function Delivery({ editor, mail }: { editor: Editor; mail: Mail }) {
     refused && count("%u email could not be sent.", "%u emails could not be sent.", refused),
     postal &&
       count(
-        "%u member has no email address. Tell them yourself, and type in their nominations.",
-        "%u members have no email address. Tell them yourself, and type in their nominations.",
+        "%u member has no email address. Post them the call, and type in their nominations.",
+        "%u members have no email address. Post them the call, and type in their nominations.",
         postal,
       ),
   ].filter(Boolean);
@@ -217,7 +217,9 @@ const Explanation = () => (
 
 const DIALOGS = { change: ChangeCall, resend: ResendCall, close: CloseCall };
 
-export function CallCard({ editor, all: { call, mail } }: { editor: Editor; all: Nominations }) {
+export function CallCard({ editor, all }: { editor: Editor; all: Nominations }) {
+  const { call, mail, nominations } = all;
+  const { run, error } = useAction();
   const [shown, setShown] = useState<keyof typeof DIALOGS | null>(null);
   if (call === undefined) return <Explanation />;
   const Shown = shown && DIALOGS[shown];
@@ -227,6 +229,11 @@ export function CallCard({ editor, all: { call, mail } }: { editor: Editor; all:
   const isOutdated = postsOf(editor).some((q) => !call.posts.some(({ post }) => post === q.post));
   const button = (name: keyof typeof DIALOGS, text: string) => (
     <Button id={`${name}-call`} look="word" act={() => setShown(name)}>
+      {text}
+    </Button>
+  );
+  const link = (file: string, text: string) => (
+    <Button id={`get-${file}`} look="word" act={() => run(() => editor.store.download(file))}>
       {text}
     </Button>
   );
@@ -247,10 +254,13 @@ export function CallCard({ editor, all: { call, mail } }: { editor: Editor; all:
       )}
       {call.is_open && mail && <Delivery editor={editor} mail={mail} />}
       <div class="lines">
+        {call.is_open && Boolean(mail?.without_address) && link("call.pdf", say("Print the call"))}
         {button("change", call.is_open ? say("Extend or change the call") : say("Make a new call"))}
         {call.is_open && button("resend", say("Send a member's link again"))}
         {call.is_open && button("close", say("Close nominations now"))}
+        {nominations.length > 0 && link("nominations.csv", say("Download the nominations"))}
       </div>
+      <Failure error={error} />
       {Shown && <Shown editor={editor} call={call} close={() => setShown(null)} />}
     </Card>
   );

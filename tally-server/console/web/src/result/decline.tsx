@@ -51,7 +51,9 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
   const [winners] = useState(p.winners);
   const [answers, setAnswers] = useState<readonly Answer[]>([]);
   const winner = winners[chosen ?? -1];
-  const keeps = answers.flatMap((a) => (a.keeps ? { question: a.question, option: a.option } : []));
+  const [keeps, moves] = [true, false].map((isKept) =>
+    answers.filter((a) => a.keeps === isKept).map(({ question, option }) => ({ question, option })),
+  );
   const order = { order: "decline", question: winner?.question, option: winner?.option, keeps };
   const key = JSON.stringify(order);
   const { value, error } = useLoaded(async () => {
@@ -64,7 +66,7 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
     if (!winner) throw mistake("/option", say("Please choose"));
     if (asked) throw mistake(`/keeps/${asked.question}/${asked.option}`, say("Please choose"));
     if (!preview) throw mistake("", error?.what ?? say("Loading…"));
-    await p.store.order(order);
+    await p.store.order({ ...order, moves });
   };
   return (
     <Dialog {...p} title={say("A winner declines")} action={say("Record this")} submit={submit}>

@@ -97,13 +97,17 @@ function Announce({ store, until }: { store: Store; until: number }) {
 
 function Downloads({ store }: { store: Store }) {
   const { run, error } = useAction();
+  const { downloads, result, nominations, is_deleted: isDeleted } = store.election;
   const files = Object.entries({
     "report.pdf": say("Report to sign"),
     "result.csv": say("All figures"),
     "voted.csv": say("List of who voted"),
     "result.zip": say("Copy of the result page"),
     "election.kalpis": say("File to check the count"),
-  }).filter(([file]) => store.election.downloads?.includes(file));
+  }).filter(([file]) => downloads?.includes(file));
+  const ranked = result?.questions?.filter((q) => q.rankings) ?? [];
+  for (const { rankings = "", text } of ranked) files.push([rankings, say("Rankings: %s", text)]);
+  if (nominations && !isDeleted) files.push(["nominations.csv", say("Nominations")]);
   if (files.length === 0) return null;
   return (
     <Card title={say("Downloads")}>
@@ -119,6 +123,14 @@ function Downloads({ store }: { store: Store }) {
           </Button>
         ))}
       </div>
+      {ranked.length > 0 && (
+        <Note>
+          {say(
+            "Other counting programs can read the rankings. They may elect others if you used " +
+              "limits or re-opened nominations, or if a winner declined.",
+          )}
+        </Note>
+      )}
       <Failure error={error} />
       <NoteButton store={store} />
     </Card>

@@ -7,13 +7,13 @@ import { held } from "../held_pictures.ts";
 import { Portrait } from "../nominations/parts.tsx";
 import { Redlined } from "../redlined.tsx";
 import { mistake } from "../refusal.ts";
-import { optionNames, ruleSentences } from "../setup/sentences.ts";
+import { optionNames, ruleSentences, slateSentences } from "../setup/sentences.ts";
 import { FoldedText, SHORT_TEXT } from "../setup/texts.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
-import { count, momentOf, say, zoneName } from "../words.ts";
+import { count, listOf, momentOf, say, zoneName } from "../words.ts";
 import { Approval } from "./orders.tsx";
 import type { OrderProps } from "./orders.tsx";
 
@@ -59,8 +59,8 @@ const correctionEffect = (): string =>
   );
 
 export function SignedBallot({ store, correct }: { store: Store; correct: () => void }) {
-  const { ballot = [], draft, form, state, phase, stage } = store.election;
-  const { description, questions: typed = [] } = form ? {} : draft;
+  const { ballot = [], draft, form, plan, state, phase, stage } = store.election;
+  const { description, questions: typed = [], slate } = form ? {} : draft;
   const questions = ballot.map(({ draft_question: index }, i) => typed[index ?? i]);
   const cards = (
     <div class="stack">
@@ -82,6 +82,13 @@ export function SignedBallot({ store, correct }: { store: Store; correct: () => 
             ))}
         </Card>
       ))}
+      {plan?.uncontested?.map(({ text, options, note }, i) => (
+        <Card key={`post-${i}`} title={text}>
+          {options.length > 0 && <b>{listOf(options)}</b>}
+          <Note>{note}</Note>
+        </Card>
+      ))}
+      {slate && <Note>{slateSentences(slate).join(" ")}</Note>}
     </div>
   );
   return (

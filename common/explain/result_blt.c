@@ -1,9 +1,9 @@
 /*
- * table_blt.c: exports an STV contest's votes in the BLT format, which OpenSTV and OpaVote read.
+ * result_blt.c: exports an STV contest's votes in the BLT format, which OpenSTV and OpaVote read.
  *
  * Invariant: each line is a distinct ranking with its count, and cannot be traced to a ballot.
  */
-#include "voter-client/observer/table.h"
+#include "common/explain/result_blt.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,7 +50,8 @@ static void put_all(FILE *f, const struct result_contest *contest, uint16_t lang
 	put_name(f, c->title.in[language]);
 }
 
-enum status table_blt(uint8_t **out, size_t *len, const struct result_contest *c, uint16_t language)
+enum status result_blt(uint8_t **out, size_t *len, const struct result_contest *c,
+                       uint16_t language)
 {
 	char *bytes = NULL;
 	bool failed = true;
