@@ -1650,6 +1650,7 @@ components:
                   type: object
                   required: [option, name]
                   properties: {option: {type: integer}, name: {type: string}}
+        counts_again: {type: boolean, description: If a winner declines.}
         effect: {type: array, items: {type: string}, description: Which outcomes are close.}
     Outcome:
       type: object
@@ -1767,7 +1768,7 @@ components:
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
-        | `decline` | `question`, `option`, `reason`, `keeps`, `moves`, `preview` | proposes to record that a winner in `result.posts` declines, once all `movers` have answered; not with partners |
+        | `decline` | `question`, `option`, `reason`, `keeps`, `moves`, `preview` | proposes to record that a winner in `result.posts` declines, once all `movers` have answered. With partners it needs `counts_again` |
         | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |

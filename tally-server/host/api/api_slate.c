@@ -167,10 +167,6 @@ void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 	const json_t *twice = json_array_get(json_object_get(b->slate, "twice"), 0);
 	struct fault fault;
 
-	if (b->manifest != NULL && b->manifest->counts_again && online_has_partners(a->o))
-		api_add_blocker(a, "invalid", b->slate != NULL ? "/slate/recount" : "/form",
-		                FAULT_TEXT("with partners, the votes cannot be counted again for a winner "
-		                           "who declines, because their servers stop after the result"));
 	(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
 	                json_text(twice, "name"));
 	fault_next(&fault, "Say whether one person may hold several.");

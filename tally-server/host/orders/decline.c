@@ -141,7 +141,7 @@ enum status order_decline(struct order_call *c, struct fault *fault)
 	struct result *before;
 	enum status st;
 
-	if (online_has_partners(c->o))
+	if (online_has_partners(c->o) && !c->chain.manifest->counts_again)
 		return fault_set(fault, ST_PHASE, "the partners' servers stop after the result, so this "
 		                 "cannot be added to it");
 	if ((pending_read(&c->o->dir, 0) & (PENDING_LOT | PENDING_NOTICE | PENDING_DELETION)) != 0)

@@ -166,7 +166,8 @@ static void put_vacancies(json_t *question, const struct result_contest *c)
 static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
 {
 	const enum result_status status = c->option[i].status;
-	const bool has_votes = c->ways > 0 && !c->has_pairs;   /* ways: how many tallies it has */
+	const bool is_left_out = c->has_rounds && c->is_passed_over[i] && status == RESULT_DECLINED;
+	const bool has_votes = c->ways > 0 && !c->has_pairs && !is_left_out;   /* ways: its tallies */
 
 	return json_pack("{ss so so* ss ss so* so*}", "name", c->contest->options[i].name.in[0],
 	                 "votes", has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",
@@ -236,6 +237,7 @@ static void put_posts(json_t *result, const struct result *r, struct result_loca
 	struct result_paragraph paragraph;
 	const struct result_sentences sentences = result_paragraphs(&paragraph, &effect);
 
+	json_put(result, "counts_again", json_boolean(r->manifest->counts_again));
 	result_events_conclusion(&sentences, r, l);
 	for (uint16_t k = 0; k < r->posts_len; k++) {
 		const struct result_contest *c = &r->contests[r->manifest->counting_order[k]];

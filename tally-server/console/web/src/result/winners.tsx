@@ -12,7 +12,8 @@ export function Winners({ store }: { store: Store }) {
   const winners = posts.flatMap(({ question, text: post, winners: own }) =>
     own.map((winner) => ({ ...winner, question, post })),
   );
-  const isOpen = !isDeleted && !result?.held_until && !state?.proposal && !state?.servers?.length;
+  const isRunning = !state?.servers?.length || result?.counts_again;
+  const isOpen = isRunning && !isDeleted && !result?.held_until && !state?.proposal;
   return (
     <Card>
       <div class="stack" id="winners">
