@@ -58,6 +58,8 @@ enum status documents_list_nominations(struct api *a, struct fault *fault)
 
 /* --- the call --------------------------------------------------------------------------------- */
 
+static const struct pdf_type BODY = { .points = 12 }, BOLD = { .points = 12, .is_bold = true };
+
 struct printed_call {
 	const struct online *o;
 	struct nominations n;
@@ -78,24 +80,25 @@ static void draw_letter(struct pdf *p, const struct printed_call *c, const struc
 
 	letters_draw_head(p, &c->paper, who, tag);
 	pdf_paragraph(p, &PDF_TITLE, c->title);
-	pdf_paragraph(p, &PDF_TEXT,
+	pdf_paragraph(p, &PDF_HEADING, words_in(tag, "Call for nominations"));
+	pdf_paragraph(p, &BODY,
 	              words_in(tag, "You can stand for election, or propose another member, for:"));
 	json_array_foreach(json_object_get(c->n.call, "posts"), i, post)
-		pdf_format(p, &PDF_STRONG, "• %s", json_text(post, "title"));
+		pdf_format(p, &BOLD, "• %s", json_text(post, "title"));
 	if (message[0] != '\0')
-		pdf_paragraph(p, &PDF_TEXT, message);
-	pdf_format(p, &PDF_STRONG, words_in(tag, "The deadline is %s."), c->deadline);
-	pdf_format(p, &PDF_TEXT, words_count(tag, "Fill in the lines below, and return this letter to "
+		pdf_paragraph(p, &BODY, message);
+	pdf_format(p, &BOLD, words_in(tag, "The deadline is %s."), c->deadline);
+	pdf_format(p, &BODY, words_count(tag, "Fill in the lines below, and return this letter to "
 	           "the organiser. You can add a statement of up to %u word.", "Fill in the lines "
 	           "below, and return this letter to the organiser. You can add a statement of up to "
 	           "%u words.", words), words);
 	if (needed > 0)
-		pdf_format(p, &PDF_TEXT, words_count(tag, "%u other member must support the candidate, by "
+		pdf_format(p, &BODY, words_count(tag, "%u other member must support the candidate, by "
 		           "signing on the back with their name.", "%u other members must support the "
 		           "candidate, by signing on the back with their names.", needed), needed);
-	pdf_format(p, &PDF_TEXT, words_in(tag, "Help: %s"), c->o->answer[ANSWER_ORGANISER]);
+	pdf_format(p, &BODY, words_in(tag, "Help: %s"), c->o->answer[ANSWER_ORGANISER]);
 	if (c->paper.help[0] != '\0')
-		pdf_format(p, &PDF_TEXT, words_in(tag, "Help without email: %s"), c->paper.help);
+		pdf_format(p, &BODY, words_in(tag, "Help without email: %s"), c->paper.help);
 	pdf_signatures(p, blanks, sizeof(blanks) / sizeof(blanks[0]));
 }
 
