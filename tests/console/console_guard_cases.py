@@ -211,7 +211,7 @@ def a_meetings_draft_can_be_deleted(o):
     o.go(f"#/elections/{m.api.id}/key", "key")
     expect("Delete this draft" in o.browser.text(), True, "the button")
     o.look("meeting-key")
-    o.press("discard")
+    o.open_dialog("discard", "discard-dialog")
     o.press("confirm", "list")
     m.api.get(status=404)
 

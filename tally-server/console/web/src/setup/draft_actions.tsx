@@ -8,10 +8,18 @@ import type { Summary } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 
-export function DraftActions({ editor }: { editor: { store: Store<Summary>; discard(): void } }) {
+interface Editing {
+  readonly store: Store<Summary>;
+  save(): Promise<boolean>;
+  discard(): void;
+}
+
+export function DraftActions({ editor }: { editor: Editing }) {
   const { store } = editor;
   const [dialog, setDialog] = useState("");
   const close = (): void => setDialog("");
+  // A dialog refuses a draft that changes while it is open, even by the organiser's own edits.
+  const open = (name: string) => () => editor.save().then(() => setDialog(name));
   const discard = async (revision: number): Promise<void> => {
     await store.change("DELETE", "", undefined, revision);
     editor.discard();
@@ -20,10 +28,10 @@ export function DraftActions({ editor }: { editor: { store: Store<Summary>; disc
   return (
     <>
       <div class="ticks">
-        <Button id="organisers" look="word" icon="people" act={() => setDialog("organisers")}>
+        <Button id="organisers" look="word" icon="people" act={open("organisers")}>
           {say("Add or remove organisers")}
         </Button>
-        <Button id="discard" look="word bad" icon="bin" act={() => setDialog("discard")}>
+        <Button id="discard" look="word bad" icon="bin" act={open("discard")}>
           {say("Delete this draft")}
         </Button>
       </div>
