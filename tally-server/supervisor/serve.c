@@ -270,6 +270,8 @@ static bool is_update_due(struct supervisor *s)
 		idle_wake(s->backup.pid);
 		if (s->active_until_ms <= now_ms)
 			s->active_until_ms = now_ms + 1;
+		if (services_lack_fetcher(&s->services))
+			s->update_ms = 0;
 	}
 	s->files_ns = ns;
 	s->boot_s = boot_s;

@@ -170,6 +170,21 @@ static json_t *read_demands(struct services *s, struct store *store)
 	                  clock_unix_s() - RECORDS_DRAFT_S);
 }
 
+static bool is_fetcher_due(const struct services *s, const struct services_entry *e)
+{
+	return e->service.pid != 0 && child_is_due(&e->fetcher) && fetcher_is_needed(s->home, e->id);
+}
+
+bool services_lack_fetcher(const struct services *s)
+{
+	const uint64_t now_ms = clock_mono_ms();
+
+	for (const struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++)
+		if (now_ms < e->service.started_ms + CHILD_LONG_RUN_MS && is_fetcher_due(s, e))
+			return true;
+	return false;
+}
+
 enum status services_update(struct services *s, struct fault *fault)
 {
 	static struct settings settings;
@@ -199,7 +214,7 @@ enum status services_update(struct services *s, struct fault *fault)
 			child_stop(&e->service);   /* it was stopped, or deleted during its test */
 		if (e->service.pid == 0)
 			child_stop(&e->fetcher);
-		else if (child_is_due(&e->fetcher) && fetcher_is_needed(s->home, e->id))
+		else if (is_fetcher_due(s, e))
 			child_begin(&e->fetcher, fetcher_start(s->home, e->id));
 		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0 && e->fetcher.pid == 0)
 			e->id = 0;

@@ -37,6 +37,8 @@ struct services {
 MUST_USE enum status services_open(struct services *s, struct fault *fault);
 /* Starts and stops whatever is due.  Call it after each change, and several times a minute. */
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
+/* True if a service that has just started waits for services_update to start its fetcher. */
+bool services_lack_fetcher(const struct services *s);
 /* Records the exit of a reaped child. Returns false if it does not belong to an election. */
 bool services_take_exit(struct services *s, pid_t pid, int how);   /* how: its wait status */
 /* Counts the running services, and the elections whose processes keep failing. `ids` lists

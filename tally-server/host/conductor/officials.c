@@ -145,18 +145,26 @@ enum status officials_reserve(const struct conductor *c, unsigned int count, con
 	return make_cards(c, &r, &(const struct voters){ .count = 0 }, fault);
 }
 
+enum status officials_draft_admission(const struct conductor *c, bool *is_needed, uint16_t number,
+                                      const char *keys, const char *label, const char *tx,
+                                      struct fault *fault)
+{
+	struct params_device known;
+
+	*is_needed = election_device(c->chain.election, number, &known) != ST_OK;
+	if (!*is_needed || dir_has(&c->dir.work, tx))
+		return ST_OK;
+	return written(device_admit(c->chain.election, number, PATH_OF(c, keys), label,
+	                            KEY_OF(c, LAYOUT_OFFICER_KEY), PATH_OF(c, tx), fault));
+}
+
 enum status officials_admit(const struct conductor *c, uint16_t number, const char *keys,
                             const char *label, const char *tx, struct fault *fault)
 {
-	struct params_device known;
-	enum status st = ST_OK;
+	bool is_needed;
+	const enum status st = officials_draft_admission(c, &is_needed, number, keys, label, tx, fault);
 
-	if (election_device(c->chain.election, number, &known) == ST_OK)
-		return ST_OK;
-	if (!dir_has(&c->dir.work, tx))
-		st = written(device_admit(c->chain.election, number, PATH_OF(c, keys), label,
-		                          KEY_OF(c, LAYOUT_OFFICER_KEY), PATH_OF(c, tx), fault));
-	return st == ST_OK ? nodes_submit(&c->dir.work, tx, fault) : st;
+	return st == ST_OK && is_needed ? nodes_submit(&c->dir.work, tx, fault) : st;
 }
 
 /* --- signatures ------------------------------------------------------------------------------- */

@@ -34,6 +34,10 @@ MUST_USE enum status officials_finish(const struct conductor *c, struct proposal
  * exists. */
 MUST_USE enum status officials_admit(const struct conductor *c, uint16_t number, const char *keys,
                                      const char *label, const char *tx, struct fault *fault);
+/* The same, but leaves it to the caller to submit `tx`, if *is_needed. */
+MUST_USE enum status officials_draft_admission(const struct conductor *c, bool *is_needed,
+                                               uint16_t number, const char *keys, const char *label,
+                                               const char *tx, struct fault *fault);
 /* Makes reserve cards in the new folder `out`.  codes, unless NULL, is a file with their codes. */
 MUST_USE enum status officials_reserve(const struct conductor *c, unsigned int count,
                                        const char *codes, const char *out, struct fault *fault);

@@ -1,6 +1,7 @@
 /*
  * wanted.c: the file has the interval in seconds, and then the name of each wanted file on a line.
- * A name is the server's number, from 1, and a kind of WANTED_SOURCES, such as 2.peer.
+ * A name is the server's number, from 1, and a kind of WANTED_SOURCES, such as 2.peer. The line
+ * HURRY stands for is_hurried.
  */
 #include "tally-server/host/partners/wanted.h"
 
@@ -8,6 +9,8 @@
 
 #include <stdlib.h>
 #include <string.h>
+
+#define HURRY "hurry\n"
 
 enum { INTERVAL_MAX_S = 60 };
 
@@ -36,6 +39,7 @@ void wanted_read(struct wanted *out, const struct dir *public)
 	(void)dir_get(public, text, sizeof(text), WANTED_FILE);
 	interval = strtoul(text, NULL, 10);
 	out->interval_s = interval < 1 || interval > INTERVAL_MAX_S ? 1 : (unsigned int)interval;
+	out->is_hurried = strstr(text, HURRY) != NULL;
 	for (unsigned int i = 0; i < OFFER_SERVERS_MAX; i++)
 		for (enum wanted_kind kind = 0; kind < WANTED_KINDS; kind++)
 			out->is_wanted[i][kind] = strstr(text, wanted_name(i, kind).text) != NULL;
@@ -48,7 +52,7 @@ enum status wanted_write(const struct wanted *w, const struct dir *public, struc
 
 	if (st != ST_OK)
 		return st;
-	(void)fprintf(d.f, "%u\n", w->interval_s);
+	(void)fprintf(d.f, "%u\n%s", w->interval_s, w->is_hurried ? HURRY : "");
 	for (unsigned int i = 0; i < OFFER_SERVERS_MAX; i++)
 		for (enum wanted_kind kind = 0; kind < WANTED_KINDS; kind++)
 			if (w->is_wanted[i][kind])

@@ -26,6 +26,7 @@ extern const struct wanted_source {
 
 struct wanted {
 	unsigned int interval_s;   /* between the fetcher's rounds */
+	bool is_hurried;           /* the servers are setting up the election, and await each other */
 	bool is_wanted[OFFER_SERVERS_MAX][WANTED_KINDS];
 };
 

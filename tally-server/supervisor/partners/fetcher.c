@@ -19,6 +19,7 @@
 #define PARTIAL_FILE ".%u.partial"   /* a server's archive, while it arrives */
 
 enum { BUSY_TICK_MS = 100, IDLE_TICK_MS = 500, SLOW_S = 15, START_MS = 30000 };
+enum { HURRIED_TICK_MS = 20, HURRIED_PAUSE_MS = 100, HURRY_MS = 5000 };
 enum { PEER_MS = 10000, OTHER_MS = 60000, ARCHIVE_MS = 900000 };
 enum { URL_BYTES = 128, ANSWER_BYTES = 4096 };
 
@@ -40,6 +41,7 @@ struct fetcher {
 	struct offer offer;
 	struct https *client;
 	struct job job[OFFER_SERVERS_MAX][WANTED_KINDS];
+	uint64_t public_ns, published_ms;   /* the public folder's last change, and when it was seen */
 };
 
 /* --- an election's fetcher -------------------------------------------------------------------- */
@@ -186,6 +188,27 @@ static void follow_offer(struct fetcher *f)
 		exit(EXIT_FAILURE);
 }
 
+/* Other servers answer this one's step at once or much later. So the hurry ends soon after the last
+ * change in the public folder, even if the service has hung. */
+static bool must_hurry(struct fetcher *f, const struct wanted *wanted)
+{
+	const uint64_t ns = wanted->is_hurried ? dir_changed_ns(&f->public, ".") : 0;
+
+	if (ns != f->public_ns)
+		f->published_ms = clock_mono_ms();
+	f->public_ns = ns;
+	return wanted->is_hurried && clock_mono_ms() < f->published_ms + HURRY_MS;
+}
+
+static bool is_due(const struct job *j, uint64_t interval_ms)
+{
+	const uint64_t pause_ms = UINT64_C(1000) * j->pause_s;
+
+	return !j->is_busy &&
+	       (j->began_ms == 0 ||
+	        clock_mono_ms() >= j->began_ms + (pause_ms > interval_ms ? pause_ms : interval_ms));
+}
+
 _Noreturn void fetcher_run(const struct dir *home, uint64_t id)
 {
 	static struct fetcher f;
@@ -197,28 +220,29 @@ _Noreturn void fetcher_run(const struct dir *home, uint64_t id)
 	f.sites = dir_child(home, FOLDERS_SITES);
 	for (;;) {
 		struct wanted wanted;
-		bool is_busy = false;
+		bool is_busy = false, is_hurried;
 
 		follow_offer(&f);
 		wanted_read(&wanted, &f.public);
+		is_hurried = must_hurry(&f, &wanted);
 		for (unsigned int i = 0; i < f.offer.count; i++)
 			for (enum wanted_kind kind = 0; kind < WANTED_KINDS; kind++) {
 				const struct job *j = &f.job[i][kind];
-				const uint64_t pause_s = j->pause_s > wanted.interval_s ? j->pause_s :
-				                                                          wanted.interval_s;
+				const bool is_quick = is_hurried && (kind == WANTED_PEER || kind == WANTED_MANIFEST);
 
 				if (j->is_busy && j->r.st != ST_AGAIN)
 					finish(&f, i, kind);
-				if (!j->is_busy && wanted.is_wanted[i][kind] &&
-				    (j->began_ms == 0 || clock_mono_ms() >= j->began_ms + 1000 * pause_s))
+				if (wanted.is_wanted[i][kind] &&
+				    is_due(j, is_quick ? HURRIED_PAUSE_MS : 1000 * wanted.interval_s))
 					begin(&f, i, kind);
 				is_busy = is_busy || j->is_busy;
 			}
 		log_flush();
 		if (is_busy)
-			(void)https_wait(f.client, BUSY_TICK_MS);
+			(void)https_wait(f.client, is_hurried ? HURRIED_TICK_MS : BUSY_TICK_MS);
 		else
-			(void)usleep(1000 * (wanted.interval_s > 1 ? IDLE_TICK_MS : BUSY_TICK_MS));
+			(void)usleep(1000 * (is_hurried ? HURRIED_TICK_MS :
+			                     wanted.interval_s > 1 ? IDLE_TICK_MS : BUSY_TICK_MS));
 	}
 }
 

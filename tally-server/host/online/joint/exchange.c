@@ -193,10 +193,17 @@ bool exchange_is_urgent(const struct online *o)
 	       (online_phase(o) != ONLINE_OPEN || dir_has(&o->dir.work, LAYOUT_PROPOSAL));
 }
 
-/* The offer is posted until the partner's /peer names it. */
+bool exchange_is_hurried(const struct online *o)
+{
+	return exchange_is_urgent(o) && online_phase(o) < ONLINE_OPEN;
+}
+
+/* The offer is posted until the partner's /peer names it. Asking for the manifest before home has
+ * announced it saves a round trip. */
 static enum status write_wanted(const struct online *o, struct fault *fault)
 {
-	struct wanted w = { .interval_s = exchange_is_urgent(o) ? URGENT_S : USUAL_S };
+	struct wanted w = { .interval_s = exchange_is_urgent(o) ? URGENT_S : USUAL_S,
+	                    .is_hurried = exchange_is_hurried(o) };
 
 	if (dir_has(&o->dir.work, HOSTED_NODES_OFF)) {
 		(void)dir_remove(&o->dir.public, WANTED_FILE);
@@ -208,7 +215,8 @@ static enum status write_wanted(const struct online *o, struct fault *fault)
 		w.is_wanted[i][WANTED_ANSWER] = o->own == 0 && i != 0 && online_phase(o) == ONLINE_KEYS &&
 		                                o->partners->peer[i].doc == NULL;
 	}
-	w.is_wanted[0][WANTED_MANIFEST] = wants_manifest(o);
+	w.is_wanted[0][WANTED_MANIFEST] = wants_manifest(o) ||
+		(w.is_hurried && o->own != 0 && !dir_has(&o->dir.work, LAYOUT_MANIFEST));
 	pictures_want(&w, o);
 	return wanted_write(&w, &o->dir.public, fault);
 }

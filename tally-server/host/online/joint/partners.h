@@ -59,6 +59,8 @@ void exchange_add_stated(struct stated *s, const struct online *o);
 online_step step_exchange;
 /* True if the other servers are expected to act within seconds. */
 bool exchange_is_urgent(const struct online *o);
+/* The same before voting opens, when each step of one server prompts the next of another. */
+bool exchange_is_hurried(const struct online *o);
 /* Returns the name of a server's gateway's public-key file in the work folder. */
 struct layout_name exchange_gateway_keys(const struct online *o, unsigned int server);
 

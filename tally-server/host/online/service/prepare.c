@@ -6,6 +6,7 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/conductor/invitations.h"
+#include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/conductor/officials.h"
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/joint/pictures.h"
@@ -45,16 +46,28 @@ static enum status list_voters(void *ctx, struct fault *fault)
 	return codes_list_voters(ctx, fault);
 }
 
+/* The gateways are submitted together, because each submission waits until it is final. */
 static enum status admit_devices(void *ctx, struct fault *fault)
 {
 	struct online *o = ctx;
-	enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, ONLINE_GATEWAY_KEYS,
-	                                 o->answer[ANSWER_ADDRESS], STATE_GATEWAY_TX, fault);
+	struct layout_name tx[OFFER_SERVERS_MAX] = { { STATE_GATEWAY_TX } };
+	const char *needed[OFFER_SERVERS_MAX];
+	enum status st = ST_OK;
+	size_t count = 0;
 
-	for (unsigned int i = 1; st == ST_OK && i < o->offer.count; i++)
-		st = officials_admit(&o->conductor, (uint16_t)(ONLINE_GATEWAY + i),
-		                     exchange_gateway_keys(o, i).text, o->offer.servers[i].origin,
-		                     FORMAT("gateway-%u.tx", i + 1), fault);
+	for (unsigned int i = 0; st == ST_OK && (i == 0 || i < o->offer.count); i++) {
+		const char *origin = i == 0 ? o->answer[ANSWER_ADDRESS] : o->offer.servers[i].origin;
+		bool is_needed;
+
+		if (i != 0)
+			(void)snprintf(tx[i].text, sizeof(tx[i].text), "gateway-%u.tx", i + 1);
+		st = officials_draft_admission(&o->conductor, &is_needed, (uint16_t)(ONLINE_GATEWAY + i),
+		                               exchange_gateway_keys(o, i).text, origin, tx[i].text, fault);
+		if (is_needed)
+			needed[count++] = tx[i].text;
+	}
+	if (st == ST_OK && count > 0)
+		st = nodes_submit_all(&o->dir.work, needed, count, fault);
 	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
 }
 

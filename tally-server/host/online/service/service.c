@@ -273,37 +273,52 @@ static uint64_t pause_ms(const struct online *o)
 	       o->outbox.sender.pid == 0 && !is_mailing(o) ? MINUTE_MS : IDLE_MS;
 }
 
-/* Returns a number that changes with every file from a browser, a partner or the supervisor. */
-static uint64_t inbox_time_ns(const struct online *o)
+/* Numbers that change with every event of their kind. */
+struct events {
+	uint64_t inbox_ns;      /* a file from a browser, a partner or the supervisor */
+	uint64_t partners_ns;   /* a file from a partner, or a block */
+	uint64_t minute;
+};
+
+static struct events read_events(const struct online *o)
 {
-	return dir_changed_ns(&o->dir.inbox, ".") + dir_changed_ns(&o->dir.home, WANTED_FOLDER) +
-	       (o->hosted == NULL ? 0 : dir_changed_ns(&o->hosted->folder, "."));
+	const uint64_t fetched_ns = dir_changed_ns(&o->dir.home, WANTED_FOLDER);
+
+	return (struct events){
+		.inbox_ns = dir_changed_ns(&o->dir.inbox, ".") + fetched_ns +
+		            (o->hosted == NULL ? 0 : dir_changed_ns(&o->hosted->folder, ".")),
+		.partners_ns = fetched_ns + dir_changed_ns(&o->dir.work, layout_name(NODE_WAL, 0).text),
+		.minute = clock_unix_min(),
+	};
 }
 
 /* Sleeps until a hosted election's next round (online.md 8.4). An upload ends the sleep only after
- * USUAL_MS, because anybody can upload. The last two arguments are from before the last round. */
-static void await_event(const struct online *o, uint64_t length, uint64_t inbox_ns,
-                        uint64_t began_min)
+ * USUAL_MS, because anybody can upload. `before` is from before the last round. */
+static void await_event(const struct online *o, uint64_t length, struct events before)
 {
 	const uint64_t begun_ms = clock_mono_ms();
-	const bool holds_codes = backup_delays_codes(o);
-	uint64_t wait_ms = POLL_MS, slept;
+	const bool holds_codes = backup_delays_codes(o), is_hurried = exchange_is_hurried(o);
+	uint64_t wait_ms = is_hurried ? BUSY_MS : POLL_MS, slept;
 	const int watches[] = {
 		idle_watch(o->dir.work.path, false), idle_watch(o->dir.inbox.path, false),
 		idle_watch(dir_path(&o->dir.home, WANTED_FOLDER).text, false),
 		idle_watch(dir_path(&o->dir.work, BOUNCE_INBOX).text, false),
 		idle_watch(o->hosted->folder.path, false),
 		idle_watch(dir_path(&o->hosted->folder, HOSTED_ACCOUNT).text, false),
-		length > IDLE_MS ? nodes_watch(&o->dir.work) : -1,
+		length > IDLE_MS || is_hurried ? nodes_watch(&o->dir.work) : -1,
 	};
 
 	(void)signal(SIGCHLD, on_signal);
 	while (must_stop == 0) {
 		if ((idle_wait((int)wait_ms) || watches[0] < 0) && length > IDLE_MS)
 			length = IDLE_MS;
-		if (inbox_time_ns(o) != inbox_ns && length > USUAL_MS)
+		const struct events now = read_events(o);
+
+		if (now.inbox_ns != before.inbox_ns && length > USUAL_MS)
 			length = USUAL_MS;
-		if ((slept = clock_mono_ms() - begun_ms) >= length || clock_unix_min() != began_min ||
+		if (now.partners_ns != before.partners_ns && is_hurried)
+			length = BUSY_MS;
+		if ((slept = clock_mono_ms() - begun_ms) >= length || now.minute != before.minute ||
 		    facts_is(&o->dir.work, FACT_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
 		    (holds_codes && !backup_delays_codes(o)))
 			break;
@@ -337,7 +352,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
 	o->needs_backup = true;
 	while (st == ST_OK && must_stop == 0) {
-		const uint64_t inbox_ns = inbox_time_ns(o), began_min = clock_unix_min();
+		const struct events before = read_events(o);
 
 		(void)futimens(lock, NULL);   /* the monitor reports a service whose rounds stop */
 		tick(o);
@@ -350,7 +365,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 		if (o->hosted == NULL || length <= BUSY_MS)
 			(void)usleep((useconds_t)(1000 * length));
 		else
-			await_event(o, length, inbox_ns, began_min);
+			await_event(o, length, before);
 	}
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);
