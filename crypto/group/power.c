@@ -6,6 +6,7 @@
  */
 #include "crypto/group/power.h"
 
+#include "crypto/group/fast/fast.h"
 #include "crypto/group/group_modp.h"
 #include "crypto/group/power_impl.h"
 
@@ -205,6 +206,14 @@ static void table_fill(const struct group *g, struct element *table, const struc
 	}
 }
 
+/* The backend that computes sums and tables on the curve, or NULL. */
+static const struct fast_backend *curve_backend(const struct group *g)
+{
+	const struct fast_backend *backend = g->modp == NULL ? fast_chosen() : NULL;
+
+	return backend != NULL && backend->multiples != NULL ? backend : NULL;
+}
+
 void power_table_init(const struct group *g, struct power_table *out, struct element *storage,
                       const struct element *base)
 {
@@ -212,6 +221,8 @@ void power_table_init(const struct group *g, struct power_table *out, struct ele
 
 	if (prime != NULL)
 		power_quad_table(prime, g, (struct quad_number *)(void *)storage, base);
+	else if (curve_backend(g) != NULL)
+		curve_backend(g)->comb_make(storage, (const struct fast_point *)(const void *)base);
 	else
 		table_fill(g, storage, base);
 	out->storage = storage;
@@ -269,6 +280,38 @@ static void base_multiples(const struct group *g, struct power_base *base, size_
 			g->add_var(g, &sums[i].out, &sums[i].out, &out[--len]);
 }
 
+/* On the curve, every base is a member, and four separate multiples at once are faster than shared
+ * doublings. */
+static void curve_sums(const struct group *g, struct power_base *bases, size_t bases_len,
+                       struct power_sum *sums, size_t sums_len)
+{
+	const struct fast_backend *backend = curve_backend(g);
+	struct element a[POWER_SUMS_MAX], part;
+	struct scalar k[POWER_SUMS_MAX] = { 0 };
+
+	for (size_t b = 0; b < bases_len; b++)
+		bases[b].is_member = true;
+	for (size_t i = 0; i < sums_len; i++) {
+		group_identity(g, &a[i]);
+		for (size_t b = 0; b < bases_len; b++)
+			if (has_base(&sums[i], b)) {
+				g->add_var(g, &a[i], &a[i], bases[b].at);
+				k[i] = *sums[i].k;
+			}
+	}
+	backend->multiples((struct fast_point *)(void *)a, power_words(k),
+	                   sizeof(k[0]) / sizeof(uint64_t), sums_len);
+	for (size_t i = 0; i < sums_len; i++) {
+		sums[i].out = a[i];
+		for (size_t t = 0; t < POWER_TABLES_MAX; t++)
+			if (sums[i].table[t] != NULL) {
+				backend->comb_mul((struct fast_point *)(void *)&part, sums[i].table[t]->storage,
+				                  power_words(&sums[i].by[t]));
+				g->add_var(g, &sums[i].out, &sums[i].out, &part);
+			}
+	}
+}
+
 void power_sums_var(const struct group *g, struct power_base *bases, size_t bases_len,
                     struct power_sum *sums, size_t sums_len)
 {
@@ -277,6 +320,10 @@ void power_sums_var(const struct group *g, struct power_base *bases, size_t base
 	assert(bases_len <= POWER_BASES_MAX && sums_len <= POWER_SUMS_MAX);
 	if (prime != NULL) {
 		power_quad_sums(prime, g, bases, bases_len, sums, sums_len);
+		return;
+	}
+	if (curve_backend(g) != NULL) {
+		curve_sums(g, bases, bases_len, sums, sums_len);
 		return;
 	}
 	for (size_t i = 0; i < sums_len; i++)

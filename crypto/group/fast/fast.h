@@ -87,6 +87,9 @@ struct fast_backend {
 	 * comb_mul multiplies by a scalar below the group order.  NULL: libdecaf is used instead. */
 	void (*comb_make)(void *table, const struct fast_point *base);
 	void (*comb_mul)(struct fast_point *out, const void *table, const uint64_t k[4]);
+	/* a[i] = k[i] * a[i] for each i < len, with the scalars as in fast_sum.  NULL if comb_mul
+	 * is. */
+	void (*multiples)(struct fast_point *a, const uint64_t *k, size_t stride, size_t len);
 };
 
 extern const struct fast_backend fast_portable;
@@ -102,6 +105,7 @@ void fast_windows_plain(struct fast_point sums[FAST_WINDOWS], const struct fast_
 uint32_t fast_read_avx2(struct fast_point *const out[], const uint8_t *const bytes[], size_t len);
 
 void fast_few_avx2(struct fast_point *out, const struct fast_term *terms, size_t len, void *work);
+void fast_multiples_avx2(struct fast_point *a, const uint64_t *k, size_t stride, size_t len);
 void fast_comb_make_avx2(void *table, const struct fast_point *base);
 void fast_comb_mul_avx2(struct fast_point *out, const void *table, const uint64_t k[4]);
 

@@ -1,7 +1,7 @@
 /*
  * fast_few_avx2.c: multi-scalar multiplication with few terms (fast.h), by Straus's method (1964).
  * Each point has a table of its multiples up to 2^(BITS - 1), and all points share the doublings.
- * Each lane handles a quarter of the digits.
+ * Each lane handles a quarter of the digits.  For separate multiples, each lane handles one term.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -51,9 +51,10 @@ static LANES_CODE void make_tables(struct four_row *tables, const struct fast_te
 	}
 }
 
-/* In each lane, adds the term's point multiplied by that lane's digit number `at`. */
-static LANES_CODE void add_digits(struct four_points *p, struct four_row *table,
-                                  const struct fast_term *term, size_t at)
+/* In each lane, adds a term's point multiplied by a digit.  With are_separate, lane k takes digit
+ * `at` of term k.  Otherwise it takes that digit of quarter k of the only term. */
+static LANES_CODE void add_digits(struct four_points *p, struct four_row *tables,
+                                  const struct fast_term *terms, size_t at, bool are_separate)
 {
 	struct four_row *from[LANES];
 	struct lanes a, b, c, d, minus;
@@ -62,10 +63,11 @@ static LANES_CODE void add_digits(struct four_points *p, struct four_row *table,
 	__m256d mask;
 
 	for (size_t k = 0; k < LANES; k++) {
-		int32_t digit = fast_digit(fast_digits(term, k * DIGITS + at, BITS, 1), BITS);
+		const size_t term = are_separate ? k : 0, place = are_separate ? at : k * DIGITS + at;
+		int32_t digit = fast_digit(fast_digits(&terms[term], place, BITS, 1), BITS);
 
 		negative[k] = digit >> 31;
-		from[k] = &table[digit < 0 ? -digit : digit];
+		from[k] = &tables[term * TABLE + (size_t)(digit < 0 ? -digit : digit)];
 	}
 	mask = _mm256_castsi256_pd(_mm256_loadu_si256((const __m256i *)(const void *)negative));
 	four_load(&q, from);
@@ -163,13 +165,41 @@ LANES_CODE void fast_few_avx2(struct fast_point *out, const struct fast_term *te
 		for (size_t i = 0; i < BITS && at + 1 < DIGITS; i++)
 			four_double(&sum);
 		for (size_t i = 0; i < len; i++)
-			add_digits(&sum, &tables[i * TABLE], &terms[i], at);
+			add_digits(&sum, &tables[i * TABLE], &terms[i], at, false);
 	}
 	four_export(quarters, &sum);
 	*out = quarters[LANES - 1];
 	for (size_t k = LANES - 1; k-- > 0;) {
 		double_one(out, (size_t)BITS * DIGITS);
 		fast_point_add(out, out, &quarters[k]);
+	}
+}
+
+/* --- separate multiples ----------------------------------------------------------------------- */
+
+LANES_CODE void fast_multiples_avx2(struct fast_point *a, const uint64_t *k, size_t stride,
+                                    size_t len)
+{
+	for (size_t first = 0; first < len; first += LANES) {
+		const size_t count = len - first < LANES ? len - first : LANES;
+		struct four_row tables[LANES * TABLE];
+		struct fast_term terms[LANES];
+		struct fast_point products[LANES];
+		struct four_points sum;
+
+		fast_put_terms(fast_avx2(), terms, k + first * stride, stride, a + first, count);
+		for (size_t i = count; i < LANES; i++)
+			terms[i] = terms[0];
+		make_tables(tables, (const struct fast_term *[]){ terms, terms + 1, terms + 2, terms + 3 });
+		four_identities(&sum);
+		for (size_t at = (size_t)DIGITS * LANES; at-- > 0;) {
+			for (size_t i = 0; i < BITS; i++)
+				four_double(&sum);
+			add_digits(&sum, tables, terms, at, true);
+		}
+		four_export(products, &sum);
+		for (size_t i = 0; i < count; i++)
+			a[first + i] = products[i];
 	}
 }
 

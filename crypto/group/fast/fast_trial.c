@@ -146,7 +146,7 @@ static bool agrees(const struct fast_backend *backend)
 	return is_good;
 }
 
-/* Builds the generator's table, and tests it with powers of 2^64 - 1 as scalars. */
+/* Builds the generator's table, and tests it and `multiples` with powers of 2^64 - 1 as scalars. */
 static bool test_comb(const struct fast_backend *backend)
 {
 	const struct group *g = group_ristretto255();
@@ -165,7 +165,10 @@ static bool test_comb(const struct fast_backend *backend)
 			return false;
 		g->scalar_mul(g, &k, &k, &factor);
 	}
-	return true;
+	g->generator(g, &ours);
+	g->mul_base(g, &theirs, &k);
+	backend->multiples((struct fast_point *)(void *)&ours, (const uint64_t *)(const void *)&k, 0, 1);
+	return g->is_equal(g, &ours, &theirs);
 }
 
 /* --- choosing --------------------------------------------------------------------------------- */
