@@ -73,6 +73,7 @@ static void log_exit(const char *event, int how)
 static void take_exit(struct supervisor *s, pid_t pid, int how)
 {
 	const int code = WIFEXITED(how) ? WEXITSTATUS(how) : FAILED + ROUTES_CHANGED;
+	const uint64_t was_active_until_ms = s->active_until_ms;
 
 	s->active_until_ms = clock_mono_ms() + RESTART_MS;
 	if (s->state == COPY_CHECK_STOPPED && (pid == s->backup.pid || pid == s->monitor.pid)) {
@@ -92,7 +93,10 @@ static void take_exit(struct supervisor *s, pid_t pid, int how)
 	} else if (s->workers > 0) {
 		s->workers--;
 		s->requests[code % ROUTES_CHANGED < CLASSES ? code % ROUTES_CHANGED : FAILED]++;
-		s->update_ms = code >= ROUTES_CHANGED ? 0 : s->update_ms;
+		if (code >= ROUTES_CHANGED)
+			s->update_ms = 0;
+		else   /* an open console would otherwise cause an update every second */
+			s->active_until_ms = was_active_until_ms;
 		if (!WIFEXITED(how))
 			log_exit("request-crashed", how);
 	}
