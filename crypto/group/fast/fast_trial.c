@@ -167,7 +167,8 @@ static bool test_comb(const struct fast_backend *backend)
 	}
 	g->generator(g, &ours);
 	g->mul_base(g, &theirs, &k);
-	backend->multiples((struct fast_point *)(void *)&ours, (const uint64_t *)(const void *)&k, 0, 1);
+	backend->multiples((struct fast_point *)(void *)&ours, (const uint64_t *)(const void *)&k,
+	                   0, 1);
 	return g->is_equal(g, &ours, &theirs);
 }
 

@@ -228,12 +228,12 @@ _Noreturn void fetcher_run(const struct dir *home, uint64_t id)
 		for (unsigned int i = 0; i < f.offer.count; i++)
 			for (enum wanted_kind kind = 0; kind < WANTED_KINDS; kind++) {
 				const struct job *j = &f.job[i][kind];
-				const bool is_quick = is_hurried && (kind == WANTED_PEER || kind == WANTED_MANIFEST);
+				const bool hurries = is_hurried && (kind == WANTED_PEER || kind == WANTED_MANIFEST);
 
 				if (j->is_busy && j->r.st != ST_AGAIN)
 					finish(&f, i, kind);
 				if (wanted.is_wanted[i][kind] &&
-				    is_due(j, is_quick ? HURRIED_PAUSE_MS : 1000 * wanted.interval_s))
+				    is_due(j, hurries ? HURRIED_PAUSE_MS : 1000 * wanted.interval_s))
 					begin(&f, i, kind);
 				is_busy = is_busy || j->is_busy;
 			}
