@@ -164,13 +164,8 @@ static enum status compare_removals(struct result *r)
 	*other = (struct result){ .election = r->election, .manifest = r->manifest };
 	if ((st = count_contests(other, true)) == ST_OK)
 		st = apply_decisions(other);
-	for (uint16_t i = 0; st == ST_OK && i < r->contests_len; i++) {
-		const struct outcome *a = &r->contests[i].outcome, *b = &other->contests[i].outcome;
-
-		r->contests[i].is_changed_by_removals = a->kind != b->kind ||
-			memcmp(a->is_elected, b->is_elected, sizeof(a->is_elected)) != 0 ||
-			memcmp(a->is_tied, b->is_tied, sizeof(a->is_tied)) != 0;
-	}
+	if (st == ST_OK)
+		result_compare(r, other);
 	result_free(other);
 	return st;
 }

@@ -14,6 +14,10 @@ MUST_USE enum status result_count_all(struct result *r);
 /* Counts one contest afresh. Options that are out keep their status. `waits_for` is an earlier post
  * that leaves it undecided, or MANIFEST_NONE. */
 MUST_USE enum status result_count(struct result_contest *c, uint16_t waits_for);
+/* Sets is_changed_by_removals in r, given the same election with raised bases (slate.md 3.7). */
+void result_compare(struct result *r, const struct result *raised);
+/* Has the last decision moved this option up from a later post, or tied it for that? */
+bool result_may_move_up(const struct result_contest *c, uint16_t option);
 /* Returns the set of c and the posts on which it depends (slate.md 3.5). */
 uint64_t result_depends_on(const struct result_contest *c);
 

@@ -11,6 +11,7 @@
 #include "common/base/alloc.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum status result_begin_contests(struct result *r)
 {
@@ -152,6 +153,17 @@ enum status result_count_all(struct result *r)
 	return st;
 }
 
+void result_compare(struct result *r, const struct result *raised)
+{
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct outcome *a = &r->contests[i].outcome, *b = &raised->contests[i].outcome;
+
+		r->contests[i].is_changed_by_removals = a->kind != b->kind ||
+			memcmp(a->is_elected, b->is_elected, sizeof(a->is_elected)) != 0 ||
+			memcmp(a->is_tied, b->is_tied, sizeof(a->is_tied)) != 0;
+	}
+}
+
 /* --- decisions ------------------------------------------------------------------------------- */
 
 /* protocol.md 8.10, and 3.1. Returns whether the decision is a decline that needs a new count. */
@@ -180,6 +192,22 @@ static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t op
 	return is_due;
 }
 
+/* 3.4: an option that may still win would give up the later post that its person holds. */
+static void note_held_posts(struct result *r, struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if (!has_won(c, i))
+			c->moved_from[i] = MANIFEST_NONE;
+		for (uint16_t k = 0; is_unsettled(c, i) && k < r->posts_len; k++) {
+			const uint16_t same = manifest_find_person(r->contests[k].contest,
+			                                           c->contest->options[i].person);
+
+			if (same != MANIFEST_NONE && r->contests[k].option[same].status == RESULT_ELECTED)
+				c->moved_from[i] = k;
+		}
+	}
+}
+
 enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
                           uint16_t option)
 {
@@ -201,7 +229,17 @@ enum status result_decide(struct result *r, enum decision_kind kind, uint16_t co
 			st = count_again(r, c);
 		note_winners(c);
 	}
+	for (uint16_t i = 0; r->manifest->counts_again && i < r->posts_len; i++)
+		note_held_posts(r, &r->contests[i]);
 	return st;
+}
+
+bool result_may_move_up(const struct result_contest *c, uint16_t option)
+{
+	const uint32_t last = c->result->decisions;
+
+	return c->moved_from[option] != MANIFEST_NONE &&
+	       (has_won(c, option) ? c->won_in[option] == last + 1 : c->after_decision == last);
 }
 
 bool result_next_mover(const struct result *r, uint16_t *post, uint16_t *option)
@@ -212,7 +250,7 @@ bool result_next_mover(const struct result *r, uint16_t *post, uint16_t *option)
 		const struct result_contest *c = &r->contests[r->manifest->counting_order[i]];
 
 		for (uint16_t k = 0; k < c->contest->options_len; k++) {
-			if (is_past && c->won_in[k] == r->decisions + 1 && c->moved_from[k] != MANIFEST_NONE) {
+			if (is_past && result_may_move_up(c, k)) {
 				*post = c->index;
 				*option = k;
 				return true;

@@ -4,6 +4,8 @@
  */
 #include "common/define/manifest_load.h"
 
+#include <string.h>
+
 static const char *const POST_KEYS[] = { "id", "options", "seats", "title", NULL };
 static const char *const POST_MORE_KEYS[] = { "before", "description", "link", NULL };
 static const char *const OPTION_KEYS[] = { "id", "name", NULL };
@@ -13,6 +15,16 @@ static bool elects_people(const struct manifest_contest *c)
 {
 	return c->is_uncontested ||
 	       ((c->has_outcome || manifest_is_ranked(c)) && c->outcome.budget.amount == 0);
+}
+
+/* 1.5: if a motion were counted again, a decline by "No" could carry it. */
+static bool is_motion(const struct manifest_contest *c)
+{
+	unsigned int answers = 0;
+
+	for (uint16_t i = 0; i < c->options_len; i++)
+		answers += strcmp(c->options[i].id, "yes") == 0 || strcmp(c->options[i].id, "no") == 0;
+	return answers == 2;
 }
 
 /* Lists have their own successors, and with the base "cards" nobody may know who is elected. */
@@ -48,7 +60,7 @@ static enum status load_people(struct manifest_box *box, struct manifest_contest
 	const struct jnode options = jnode_child(at, "options");
 	enum status st = ST_OK;
 
-	c->is_post = c->is_uncontested || (box->m.counts_again && elects_people(c));
+	c->is_post = c->is_uncontested || (box->m.counts_again && elects_people(c) && !is_motion(c));
 	for (uint16_t i = 0; st == ST_OK && i < c->options_len; i++) {
 		const struct jnode option = jnode_item(&options, i);
 		const struct jnode person = jnode_child(&option, "person");

@@ -10,6 +10,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 /* --- comparing names ------------------------------------------------------------------------- */
 
@@ -69,6 +70,22 @@ bool names_are_alike(const char *one, const char *other)
 			return false;
 	} while (seen != 0);
 	return true;
+}
+
+const char *names_answer(const char *name)
+{
+	static const char *const ANSWERS[][12] = {
+		{ "yes", "for", "in favour", "in favor", "approve", "ja", "dafür", "oui", "pour", "sí",
+		  "a favor" },
+		{ "no", "against", "reject", "nein", "dagegen", "non", "contre", "en contra" },
+		{ "abstain", "abstention", "enthaltung", "abstención" },
+	};
+
+	for (size_t i = 0; i < sizeof(ANSWERS) / sizeof(ANSWERS[0]); i++)
+		for (const char *const *word = ANSWERS[i]; *word != NULL; word++)
+			if (strcasecmp(name, *word) == 0)
+				return ANSWERS[i][0];
+	return "";
 }
 
 /* --- checking a definition ------------------------------------------------------------------- */
@@ -138,6 +155,28 @@ static enum status check_all(const struct jnode *root, const char *key, const ch
 	return st;
 }
 
+/* Verifiers recognise a motion by its options' ids (slate.md 1.5), but voters by their names. */
+static enum status check_motion(const struct jnode *contest)
+{
+	const json_t *options = json_object_get(contest->json, "options"), *option;
+	bool has_yes = false, has_no = false, has_ids = true;
+	size_t i;
+
+	json_array_foreach(options, i, option) {
+		void *first = json_object_iter(json_object_get(option, "name"));
+		const char *answer = names_answer(json_string_value(json_object_iter_value(first)));
+		const bool is_yes = strcmp(answer, "yes") == 0, is_no = strcmp(answer, "no") == 0;
+
+		if ((is_yes && !has_yes) || (is_no && !has_no))
+			has_ids &= strcmp(json_string_value(json_object_get(option, "id")), answer) == 0;
+		has_yes |= is_yes;
+		has_no |= is_no;
+	}
+	return !has_yes || !has_no || has_ids ? ST_OK :
+	       jnode_refuse(contest, ST_DEFINITION, "give this motion's options the ids \"yes\" and "
+	                    "\"no\", or \"if_declined\" could reverse its outcome");
+}
+
 static enum status check_contests(const struct jnode *root, const char *key)
 {
 	struct jnode contests = jnode_child(root, key);
@@ -147,6 +186,8 @@ static enum status check_contests(const struct jnode *root, const char *key)
 		struct jnode contest = jnode_item(&contests, i);
 
 		st = check_options(&contest);
+		if (st == ST_OK && json_object_get(root->json, "if_declined") != NULL)
+			st = check_motion(&contest);
 	}
 	return st;
 }

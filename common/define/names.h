@@ -16,6 +16,9 @@ bool names_is_blank(const char *name);
 /* Are the names equal, after trimming white space and collapsing each run of it to one space? */
 bool names_are_alike(const char *one, const char *other);
 
+/* Returns "yes", "no" or "abstain" if the name is a usual word for that answer, and else "". */
+const char *names_answer(const char *name);
+
 /* Checks the text of a definition that definition_compile has accepted.  Fails with ST_DEFINITION
  * or ST_NO_MEMORY. */
 MUST_USE enum status names_check(struct refusal *why, const void *text, size_t len);

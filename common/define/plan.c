@@ -4,6 +4,7 @@
 #include "common/define/plan.h"
 
 #include "common/define/manifest_load.h"
+#include "common/define/names.h"
 #include "common/define/plan_rules.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -85,8 +86,12 @@ static void fill_contests(struct plan *p)
 		make_id(p->contest[0].id, sizeof(*c), i, c->title.in[0], 'q');
 		c->max = c->max == 0 ? 1 : c->max;
 		for (uint16_t k = 0; k < c->options; k++) {
+			const char *name, *answer;
+
 			fill(p, &c->option[k].name);
-			make_id(c->option[0].id, sizeof(c->option[0]), k, c->option[k].name.in[0], 'a');
+			name = c->option[k].name.in[0];
+			answer = p->counts_again ? names_answer(name) : "";   /* slate.md 1.5 */
+			make_id(c->option[0].id, sizeof(c->option[0]), k, answer[0] ? answer : name, 'a');
 		}
 	}
 }

@@ -74,7 +74,7 @@ static void explain_removed(const struct result_sentences *to, const struct resu
 	                               "%u members were removed during the vote, and do not count "
 	                               "towards the turnout, a quorum or a majority.", r->removed),
 	    r->removed);
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+	for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++)
 		if (c->is_changed_by_removals)
 			say(to, "removed-effect", words_in(l.tag, "That changed the outcome of “%s”."),
 			    result_title(c, l).text);

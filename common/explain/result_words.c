@@ -5,6 +5,7 @@
 
 #include "common/audit/chronicle.h"
 #include "common/audit/ties.h"
+#include "common/define/names.h"
 #include "common/explain/result_rule_words.h"
 #include "common/ledger/amend.h"
 #include "common/text/bounded.h"
@@ -13,7 +14,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 /* A text about one contest, while it is being written. */
 struct draft {
@@ -155,14 +155,13 @@ const char *result_table_caption(const struct result_contest *c, struct result_l
 	       words_in(l.tag, "Votes in each round.");
 }
 
-/* Returns the first option with one of these names, ignoring case, or MANIFEST_NONE. */
-static uint16_t find_answer(const struct result_contest *c, const char *const *names,
+/* Returns the first option that gives this answer of names_answer, or MANIFEST_NONE. */
+static uint16_t find_answer(const struct result_contest *c, const char *answer,
                             struct result_locale l)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		for (const char *const *n = names; *n != NULL; n++)
-			if (strcasecmp(c->contest->options[i].name.in[l.names], *n) == 0)
-				return i;
+		if (strcmp(names_answer(c->contest->options[i].name.in[l.names]), answer) == 0)
+			return i;
 	return MANIFEST_NONE;
 }
 
@@ -173,20 +172,14 @@ static uint16_t find_answer(const struct result_contest *c, const char *const *n
  */
 static uint16_t find_yes_option(const struct result_contest *c, struct result_locale l)
 {
-	static const char *const FOR[] = { "yes", "for", "in favour", "in favor", "approve", "ja",
-	                                   "dafür", "oui", "pour", "sí", "a favor", NULL };
-	static const char *const AGAINST[] = { "no", "against", "reject", "nein", "dagegen", "non",
-	                                       "contre", "en contra", NULL };
-	static const char *const NEITHER[] = { "abstain", "abstention", "enthaltung", "abstención",
-	                                       NULL };
 	const struct manifest_contest *def = c->contest;
-	const unsigned int answers = find_answer(c, NEITHER, l) == MANIFEST_NONE ? 2 : 3;
+	const unsigned int answers = find_answer(c, "abstain", l) == MANIFEST_NONE ? 2 : 3;
 
 	if (manifest_is_ranked(def) || def->options_len != answers || def->outcome.seats != 1 ||
 	    def->outcome.budget.amount > 0 || def->outcome.apportion.method != METHOD_NONE ||
-	    find_answer(c, AGAINST, l) == MANIFEST_NONE)
+	    find_answer(c, "no", l) == MANIFEST_NONE)
 		return MANIFEST_NONE;
-	return find_answer(c, FOR, l);
+	return find_answer(c, "yes", l);
 }
 
 static bool is_motion(const struct result_contest *c, struct result_locale l)

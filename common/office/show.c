@@ -4,7 +4,7 @@
  */
 #include "common/office/show.h"
 
-#include "common/audit/result.h"
+#include "common/audit/result_count.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/define/credential.h"
@@ -183,10 +183,11 @@ static void show_new_winners(const struct result *r, const struct result_contest
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const char *name = c->contest->options[i].name.in[0];
 
-		if (c->won_in[i] != r->decisions + 1)
-			continue;
-		cli_words("", fault_word(WORDS("%s will be elected in \"%s\".")), name, post);
-		if (c->moved_from[i] != MANIFEST_NONE)
+		if (c->won_in[i] == r->decisions + 1)
+			cli_words("", fault_word(WORDS("%s will be elected in \"%s\".")), name, post);
+		else if (result_may_move_up(c, i))
+			cli_words("", fault_word(WORDS("%s may then win a tie in \"%s\".")), name, post);
+		if (result_may_move_up(c, i))
 			cli_words("", fault_word(WORDS("Ask %s first, because they would give up \"%s\". If "
 			          "they would rather keep it, do not sign this yet: first record that they "
 			          "decline \"%s\".")), name,

@@ -6,6 +6,7 @@
  * "decisions" are [kind, contest, option]. Each of its "counts" is null if withheld, or has
  * "withdrawn", "roll" and "ballots" (by heads, by weight), and "votes" and "blank" (one entry for
  * each way of counting), "papers" ([number, option, ...]) or "before" (the pairwise counts).
+ * "removed" is the number of members, each of weight 1, who are no longer on the roll.
  *
  * The answer has "steps": all posts after the count and after each decision. Or it has "refused".
  */
@@ -87,7 +88,7 @@ static void read_ranked(struct result_contest *c, const json_t *of)
 			c->pairs.before[i][j] = item(json_array_get(before, i), j);
 }
 
-static void read_counts(struct result_contest *c, const json_t *of)
+static void read_counts(struct result_contest *c, const json_t *of, uint32_t more_members)
 {
 	const struct manifest_contest *def = c->contest;
 	const json_t *ballots = json_object_get(of, "ballots");
@@ -102,7 +103,7 @@ static void read_counts(struct result_contest *c, const json_t *of)
 		return;
 	c->ways = def->count == COUNT_BOTH ? 2 : 1;
 	for (size_t w = 0; w < 2; w++)
-		c->roll[w][0] = c->roll[w][1] = item(json_object_get(of, "roll"), w);
+		c->roll[w][0] = c->roll[w][1] = item(json_object_get(of, "roll"), w) + more_members;
 	for (size_t w = 0; w < c->ways; w++) {
 		const bool is_weighted = w == 1 || def->count == COUNT_WEIGHT;
 		uint64_t *counts = c->total_counts + w * (LIMIT_OPTIONS + 1);
@@ -137,17 +138,19 @@ static json_t *post_of(const struct result_contest *c)
 		(void)json_array_append_new(vacant, json_integer(c->settled.vacant[i]));
 	for (const struct result_contest *old = c->previous; old != NULL; old = old->previous)
 		counts++;
-	return json_pack("{s:s?, s:o, s:o, s:o, s:i}", "kind", !c->has_outcome ? NULL :
+	return json_pack("{s:s?, s:o, s:o, s:o, s:i, s:b, s:I}", "kind", !c->has_outcome ? NULL :
 	                 c->is_annulled ? "annulled" : KINDS[c->outcome.kind], "options", options,
 	                 "vacant", vacant, "waits_for",
 	                 c->waits_for == MANIFEST_NONE ? json_null() : json_integer(c->waits_for),
-	                 "counts", counts);
+	                 "counts", counts, "changed", c->is_changed_by_removals, "margin",
+	                 (json_int_t)result_narrowest(c));
 }
 
-static void add_step(json_t *steps, const struct result *r)
+static void add_step(json_t *steps, struct result *r, const struct result *raised)
 {
 	json_t *posts = json_array();
 
+	result_compare(r, raised);
 	for (uint16_t i = 0; i < r->posts_len; i++)
 		(void)json_array_append_new(posts, post_of(&r->contests[i]));
 	(void)json_array_append_new(steps, posts);
@@ -162,29 +165,42 @@ static enum decision_kind kind_of(const json_t *decision)
 	       strcmp(name, "annulled") == 0 ? DECISION_ANNULLED : DECISION_OTHER;
 }
 
+static struct result *count_all(const struct manifest *m, const json_t *of, uint32_t more_members)
+{
+	struct result *r = malloc(sizeof(*r));
+
+	must(r != NULL);
+	*r = (struct result){ .manifest = m, .lot = { .seed = SEED, .seed_len = sizeof(SEED) } };
+	must_ok(result_begin_contests(r));
+	for (size_t i = 0; i < r->contests_len; i++)
+		read_counts(&r->contests[i], json_array_get(json_object_get(of, "counts"), i),
+		            more_members);
+	must_ok(result_count_all(r));
+	return r;
+}
+
 static json_t *answer(const json_t *of)
 {
 	struct refusal why;
 	struct manifest *m = compile(&why, json_object_get(of, "definition"));
 	json_t *steps, *decision;
-	struct result *r;
+	struct result *r, *raised;
 	size_t i;
 
 	if (m == NULL)
 		return json_pack("{s:o}", "refused", json_sprintf("%s: %s", why.path, why.reason));
-	must((r = calloc(1, sizeof(*r))) != NULL && (steps = json_array()) != NULL);
-	*r = (struct result){ .manifest = m, .lot = { .seed = SEED, .seed_len = sizeof(SEED) } };
-	must_ok(result_begin_contests(r));
-	for (i = 0; i < r->contests_len; i++)
-		read_counts(&r->contests[i], json_array_get(json_object_get(of, "counts"), i));
-	must_ok(result_count_all(r));
-	add_step(steps, r);
+	r = count_all(m, of, 0);
+	raised = count_all(m, of, (uint32_t)json_integer_value(json_object_get(of, "removed")));
+	must((steps = json_array()) != NULL);
+	add_step(steps, r, raised);
 	json_array_foreach(json_object_get(of, "decisions"), i, decision) {
-		must_ok(result_decide(r, kind_of(decision), (uint16_t)item(decision, 1),
-		                      (uint16_t)item(decision, 2)));
-		add_step(steps, r);
+		for (int k = 0; k < 2; k++)
+			must_ok(result_decide(k == 0 ? r : raised, kind_of(decision),
+			                      (uint16_t)item(decision, 1), (uint16_t)item(decision, 2)));
+		add_step(steps, r, raised);
 	}
 	result_free(r);
+	result_free(raised);
 	manifest_free(m);
 	return json_pack("{s:o}", "steps", steps);
 }

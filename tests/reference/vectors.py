@@ -10,6 +10,7 @@ import sys
 
 from make import corpus, memo, mutants
 from make.editing import copy_of
+from make.elections import slate
 from verify import group, hashing
 from verify.audit import Audit
 from verify.chain import MAGIC
@@ -20,7 +21,7 @@ FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "vectors
 ELECTIONS = {make.__name__: make for make in corpus.SCENARIOS
              if make.__name__ in ("hamlet", "borough", "hall", "choir", "chamber", "online",
                                   "outage", "postal", "owners", "foundation", "guild",
-                                  "union")}
+                                  "union")} | {"lodge": slate.lodge}
 SEED = "vectors"
 HEADER = 5 + 207                               # bytes in a record's header and a block's header
 NEAR = 16                                      # this many equal bytes separate two changes

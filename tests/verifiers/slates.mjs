@@ -21,7 +21,7 @@ function sumsOf(c, { votes, blank, before }) {
 }
 
 /** The parts of a final state that the result is computed from. */
-function stateOf({ definition, counts, decisions, weights }) {
+function stateOf({ definition, counts, decisions, weights, removed = 0 }) {
   const f = core.Fields.of(core.parse(Buffer.from(JSON.stringify(definition))), "manifest");
   const contests = f
     .each("contests", 1, 64)
@@ -33,6 +33,7 @@ function stateOf({ definition, counts, decisions, weights }) {
     return { contest, units: [], fate: count ? PUBLISHED : WITHHELD, ballots, weight };
   });
   const rankingsOf = (i) => counts[i].papers.flatMap(([n, ...order]) => Array(n).fill(order));
+  const entries = [...weights, ...Array(removed).fill(1)].map((weight) => ({ style: 0, weight }));
   return {
     m: {
       ...core.readSlate(f, 8, ["en"], contests),
@@ -41,8 +42,9 @@ function stateOf({ definition, counts, decisions, weights }) {
     tally: { groups, aggregates: sums.flatMap((own, group) => own.map(() => ({ group }))) },
     counts: sums.flat(),
     mixing: { rankingsOf: (i) => (counts[i] ? rankingsOf(i) : []) },
-    voters: weights.map((weight) => ({ style: 0, weight })),
-    removed: new Set(),
+    voters: entries.slice(0, weights.length),
+    roll: { entries, isVacant: () => false },
+    removed: new Set([...entries.keys()].slice(weights.length)),
     notices: counts.flatMap((count, contest) =>
       (count?.withdrawn ?? []).map((option) => ({ kind: WITHDRAWAL, contest, option, texts: [] })),
     ),
@@ -68,12 +70,14 @@ async function stepsOf(given) {
 }
 
 const countsOf = (r) => (r === null ? 0 : 1 + countsOf(r.previous));
-const describe = (r) => ({
+const describe = (r, _, all) => ({
   kind: r.outcome?.kind ?? null,
   status: r.status.map((status, i) => (r.otherPost[i] < 0 ? status : `won ${r.otherPost[i]}`)),
   vacant: r.vacant,
   waits_for: r.waitsFor < 0 ? null : r.waitsFor,
   counts: countsOf(r),
+  changed: r.isChangedByRemovals,
+  margin: core.marginOf(r, all),
 });
 
 for await (const line of createInterface({ input: process.stdin })) {

@@ -3,6 +3,7 @@ Draws small slates with decisions (docs/spec/slate.md), and compares how the thr
 them. The cases have totals in place of encrypted ballots; ../counting/slate.c has their format.
 """
 import json
+import math
 from collections import Counter
 from types import SimpleNamespace
 
@@ -17,7 +18,8 @@ METHODS = ("plurality", "approval", "points", "stv", "meek", "schulze", "borda")
 CAUSES = ("too-few-candidates", "reopen", "cap", "too-few-votes")
 FEATURES = (*METHODS, "uncontested", "weight", "both", "categories", "reopen", "no_further_places",
             "withheld", "no-quorum", "waits", "level", "lot", "won", "declined", "annulled",
-            "second count", "third count")
+            "second count", "third count", "motion", "changed by removals")
+RARE = ("changed through another post", "margin through another post")   # need 2,000 slates
 
 
 def named(ident, key="name", **more):
@@ -31,8 +33,12 @@ def draw_options(r, count):
 
 def draw_contest(r, ident, method):
     options, seats = draw_options(r, r.randint(2, 5)), r.choice((1, 1, 2, 2, 3, 4))
+    if r.random() < 0.03:
+        options = [named("yes"), named("no")]
     c = named(ident, "title", options=options, seats=seats, count="heads", order="fixed",
-              too_small="withhold", **({"quorum": 6} if r.random() < 0.05 else {}))
+              too_small="withhold")
+    if r.random() < 0.12:
+        c["quorum"] = r.choice((6, {"more_than": [1, 2]}))
     candidates, is_stv = [o["id"] for o in options], method in ("stv", "meek")
     if r.random() < 0.45:
         options.insert(r.randint(0, len(options)), named("reopening"))
@@ -87,8 +93,9 @@ def draw_decision(r, posts):
                 if not statuses or s in statuses]
 
     tied, wholes = having("level"), [(p, ALL) for p in [*posts, ALL]]
-    choices = [(8, "declined", having("elected")), (4, "declined", having()),
-               (2, "annulled", having()), (0.5, "lot", having()), (0.4, "annulled", wholes)]
+    choices = [(8, "declined", having("elected")), (1, "declined", [(0, 0), (0, 1)]),
+               (4, "declined", having()), (2, "annulled", having()), (0.5, "lot", having()),
+               (0.4, "annulled", wholes)]
     if tied:
         choices += [(12, "lot", tied), (8, "lot", having("declined", "annulled") or tied),
                     (4, "declined", tied), (6, "annulled", tied)]
@@ -110,6 +117,7 @@ def draw(r, method):
     ballots = r.choice((2, 4, 5, 8, 12, 40))
     weights = r.choices((1, 1, 2, 3), k=ballots + 1)
     case = {"methods": methods, "definition": definition, "weights": weights, "decisions": [],
+            "removed": r.choice((0, 0, ballots)),
             "counts": [draw_counts(r, c, weights, ballots) if r.random() < 0.97 else None
                        for c in definition["contests"]]}
     audit = Totals(case)
@@ -131,8 +139,11 @@ class Totals:
         m.contests = [contests.read(m, c) for c in case["definition"]["contests"]]
         manifest_slate.read(m, case["definition"])
         voters = [SimpleNamespace(index=i, weight=w) for i, w in enumerate(case["weights"])]
-        self.state = SimpleNamespace(m=m, counts=(), decisions=[], live=range(len(voters) - 1),
-                                     electorate=lambda *_: voters, lot_seed=lambda: ZEROS)
+        removed = [SimpleNamespace(index=-1, weight=1)] * case.get("removed", 0)
+        self.state = SimpleNamespace(
+            m=m, counts=(), decisions=[], live=range(len(voters) - 1), removed=removed,
+            electorate=lambda _, at_opening=False: voters + removed * at_opening,
+            lot_seed=lambda: ZEROS)
 
     def decide(self, kind, contest, option):
         self.state.decisions.append(
@@ -159,15 +170,47 @@ class Totals:
         return [{"contest": c.id, **group(x)} for c, x in zip(self.m.contests, self.counts)]
 
 
+def own_margin(audit, post):
+    """How many altered ballots could swap the last winner and the first loser, or move one of the
+    first across the votes needed. 0 is unknown, as for rankings, weights and further rules."""
+    c, answer = post.c, post.outcome
+    if c.is_ranked or c.rules or answer["kind"] != "decided" or len(answer["least"]) > 1:
+        return 0
+    group = next(g for g in audit.result() if g["contest"] == c.id)
+    if c.count == "weight" and group["weight"] != group["ballots"]:
+        return 0
+    votes = sorted((x["count"] for i, x in enumerate(group["counts"][c.blank:])
+                    if i not in post.left_out), reverse=True)
+    needed, step = answer["least"][0], c.each_max
+    gaps = [(v - needed + 1 if v >= needed else needed - v) / step for v in votes[:c.seats]]
+    gaps += [max(votes[c.seats - 1] - v, 1) / (2 * step) for v in votes[c.seats:]]
+    return math.ceil(min(gaps, default=0))
+
+
+def margin(audit, index):
+    """slate.md 3.5 and 3.6. The Python verifier reports no margins, so this is the test's own."""
+    m, posts, linked = audit.m, winners.posts_of(audit), {index}
+    for later in reversed(m.slate):
+        if later in linked:
+            linked.update(i for i in m.slate[:m.slate.index(later)]
+                          if {*m.posts[i].persons.values()} & {*m.posts[later].persons.values()})
+    if m.posts[index].is_uncontested or any(i not in posts or posts[i].counts > 1 for i in linked):
+        return 0
+    return min(own_margin(audit, posts[i]) for i in linked if not m.posts[i].is_uncontested)
+
+
 def in_python(audit):
     """By index, the posts to which slate.md applies."""
+    changed = winners.changed_by_removals(audit)
+
     def describe(post):
         vacant = outcome.vacancies(winners.limits_of(post.c), post.outcome)
         return {"kind": post.outcome["kind"], "counts": post.counts,
                 "status": [f"won {post.other_post[i].index}" if i in post.other_post else
                            post.status(i) for i in range(len(post.c.options))],
                 "vacant": [vacant.get(cause, 0) for cause in CAUSES],
-                "waits_for": post.waits_for and post.waits_for.index}
+                "waits_for": post.waits_for and post.waits_for.index,
+                "changed": post.c.id in changed, "margin": margin(audit, post.index)}
     return {index: describe(post) for index, post in winners.posts_of(audit).items()}
 
 
@@ -185,8 +228,48 @@ def in_c(cases):
 
 def agrees(ours, theirs):
     """`theirs` is by C, which has no kind or vacant seats for an annulled or withheld post."""
-    keys = ("status", "counts") if theirs["kind"] in ("annulled", None) else ours
+    always = "status", "counts", "changed", "margin"
+    keys = always if theirs["kind"] in ("annulled", None) else ours
     return all(ours[key] == theirs[key] for key in keys)
+
+
+def in_all(case):
+    audit = Totals(case)
+    python = [in_python(audit)]
+    for decision in case["decisions"]:
+        audit.decide(*decision)
+        python.append(in_python(audit))
+    return ("C", in_c([case])[0]), ("Python", python), ("TypeScript", in_typescript([case])[0])
+
+
+def check_margins():
+    """slate.md 3.6. By themselves, the contests have the margins 2, 13, 16 and 19. The third
+    depends on the first only through the second, and the fourth only on an uncontested post."""
+    def contest(ident, *names):
+        return named(ident, "title", seats=1, count="heads", order="fixed", too_small="withhold",
+                     type="choose", min=1, max=1, blank=True, needed="most", tie="lot",
+                     options=[named(name, person=name) for name in names])
+
+    def counts(first):
+        return {"roll": [41, 41], "ballots": [40, 40], "withdrawn": [], "blank": [0],
+                "votes": [[first, 40 - first, 0]]}
+
+    definition = {
+        "if_declined": "count-again",
+        "contests": [contest("first", *"abx"), contest("second", *"cdx"),
+                     contest("third", *"efd"), contest("fourth", *"ghy")],
+        "uncontested": [named("sole", "title", seats=1, options=[named("y", person="y")],
+                              before="fourth")]}
+    case = {"definition": definition, "weights": [1] * 41,
+            "counts": [counts(votes) for votes in (22, 33, 36, 39)],
+            "decisions": [["declined", 1, 0], ["declined", 4, 0]]}
+    withheld = {**case, "counts": [None, *case["counts"][1:]], "decisions": []}
+    for name, given, expected in (
+            ("linked_posts", case, [[2, 2, 19], [0, 0, 19], [0, 0, 0]]),
+            ("posts_after_a_withheld_one", withheld, [[0, 0, 19]])):
+        for who, steps in in_all(given):
+            found = [[posts[i]["margin"] for i in (1, 2, 3)] for posts in steps]
+            report(f"{who}_finds_the_margins_of_{name}", found != expected and found)
 
 
 def check_vacancy_after_lot():
@@ -206,14 +289,8 @@ def check_vacancy_after_lot():
             ("for_an_annulled_option", with_reopen, "reopen", [["annulled", 0, 3], ["lot", 0, 3]])):
         case = {"definition": {"contests": [c]}, "weights": [3, 3, 3, 1, 2, 1, 1, 1],
                 "counts": [counts], "decisions": decisions}
-        audit = Totals(case)
-        python = [in_python(audit)]
-        for decision in decisions:
-            audit.decide(*decision)
-            python.append(in_python(audit))
         expected = [[0] * len(CAUSES)] * len(decisions) + [[int(x == cause) for x in CAUSES]]
-        for who, steps in (("C", in_c([case])[0]), ("Python", python),
-                           ("TypeScript", in_typescript([case])[0])):
+        for who, steps in in_all(case):
             found = [posts[0]["vacant"] for posts in steps]
             report(f"{who}_reports_the_vacant_seat_after_a_lot_{name}", found != expected and found)
 
@@ -222,10 +299,16 @@ def features_of(case, steps):
     yield from case["methods"] + [*case["definition"]]
     yield None in case["counts"] and "withheld"
     for c in case["definition"]["contests"]:
-        yield from (*c, c["count"])
+        yield from (*c, c["count"], any(o["id"] == "yes" for o in c["options"]) and "motion")
     for index, post in (x for posts in steps for x in enumerate(posts)):
         yield from (post["kind"], post["waits_for"] is not None and "waits")
         yield from ("second count", "third count")[:post["counts"] - 1]
+        yield post["changed"] and "changed by removals"
+        c = (case["definition"]["contests"] + [{}] * 2)[index]
+        if post["changed"] and "quorum" not in c and c.get("needed_of") != "roll":
+            yield "changed through another post"
+        if post["margin"] and any(s.startswith("won") for s in post["status"]):
+            yield "margin through another post"
         yield from (status.split()[0] for status in post["status"])
         yield from ("lot" for i, status in enumerate(post["status"])
                     if status == "elected" and ["lot", index, i] in case["decisions"])
@@ -243,5 +326,6 @@ def check_slates(r, count):
         report(f"{who}_agrees_with_C_on_{count}_slates",
                wrong and [f"{len(wrong)} posts differ", min(wrong, key=len)])
     seen = Counter(name for x in zip(cases, by_c) for name in set(features_of(*x)))
-    print("slates with:", ", ".join(f"{name} {seen[name]}" for name in FEATURES))
-    report("the_slates_cover_every_feature", [name for name in FEATURES if not seen[name]])
+    print("slates with:", ", ".join(f"{name} {seen[name]}" for name in FEATURES + RARE))
+    report("the_slates_cover_every_feature",
+           [name for name in FEATURES + RARE * (count >= 2000) if not seen[name]])

@@ -274,7 +274,7 @@ static json_t *contest(const struct result_contest *c)
 		put(out, "invalid_rankings", number(c->invalid_rankings));
 	put_quorum(out, "quorum", c->quorum);
 	put_quorum(out, "quorum_weight", c->quorum_weight);
-	if (c->has_outcome && c->ways > 0 && c->result->removed > 0 &&
+	if (c->has_outcome && (c->ways > 0 || c->contest->is_uncontested) && c->result->removed > 0 &&
 	    c == &c->result->contests[c->index])   /* not for an earlier count */
 		put(out, "changed_by_removals", json_boolean(c->is_changed_by_removals));
 	if (c->waits_for != MANIFEST_NONE)

@@ -36,6 +36,10 @@ def fills_seats(c: Any) -> bool:
     return c.is_uncontested or c.is_ranked or (c.needed is not None and "budget" not in c.rules)
 
 
+def is_motion(c: Any) -> bool:
+    return {"yes", "no"} <= {ident for ident, _ in c.options}
+
+
 def read(m: Any, value: Any) -> None:
     """Sets m.posts (the contests, then the uncontested posts), m.counts_again, and m.slate: the
     indices of the posts of 1.5, in counting order."""
@@ -57,5 +61,6 @@ def read(m: Any, value: Any) -> None:
         (ids.index(one_of(post["before"], ids, "before")) if "before" in post else len(ids), 0)
         for post in more]
     m.slate = sorted((i for i, c in enumerate(m.posts)
-                      if c.is_uncontested or c.persons or (m.counts_again and fills_seats(c))),
+                      if c.is_uncontested or c.persons or
+                      (m.counts_again and fills_seats(c) and not is_motion(c))),
                      key=lambda i: positions[i])

@@ -155,13 +155,13 @@ def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
 
 
 def changed_by_removals(audit: Any) -> list[str]:
-    """outcomes.md 1.6: contest ids.  Removals affect STV only through the quorum."""
+    """outcomes.md 1.6 and slate.md 3.7: the ids of contests and uncontested posts."""
     if not audit.state.removed:
         return []
     actual, other = ({ident: (x["kind"], x["elected"], x["level"])
                       for ident, x in outcomes(audit, with_removed).items()}
                      for with_removed in (False, True))
-    return [c.id for c in audit.m.contests if actual.get(c.id) != other.get(c.id)]
+    return [c.id for c in audit.m.posts if actual.get(c.id) != other.get(c.id)]
 
 
 def settle(status: Json, seats: int, decisions: Iterable[tuple[str, str | None]]) -> Json:

@@ -3,6 +3,7 @@
 #include "common/base/file.h"
 #include "common/define/definition.h"
 #include "common/define/names.h"
+#include "common/define/plan.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/scratch.h"
@@ -404,6 +405,29 @@ static void names_refused(const char *old, const char *new, const char *path, co
 	free(text);
 }
 
+/* slate.md 1.5 */
+static void a_motion_needs_its_ids_if_winners_can_be_replaced(void **state)
+{
+	static struct plan plan = {
+		.title.in = { "Verein" }, .contests = 1, .registrar = "r", .officer = "o",
+		.contest = { { .title.in = { "Beitrag" }, .options = 2,
+		               .option = { { .name.in = { "Dafür" } }, { .name.in = { "Nein" } } } } } };
+	struct refusal why;
+	char *text;
+	size_t len;
+
+	for (int step = 0; step < 3; step++) {
+		if (step == 2)
+			plan.contest[0].option[0].id[0] = plan.contest[0].option[1].id[0] = '\0';
+		plan.counts_again = step > 0;
+		plan_complete(&plan);   /* it keeps the ids that a plan already has */
+		assert_string_equal(plan.contest[0].option[1].id, step < 2 ? "nein" : "no");
+		assert_int_equal(plan_write(&text, &len, &plan), ST_OK);
+		assert_int_equal(names_check(&why, text, len), step == 1 ? ST_DEFINITION : ST_OK);
+		free(text);
+	}
+}
+
 static void voters_can_read_names_and_tell_them_apart(void **state)
 {
 	struct refusal why;
@@ -669,6 +693,7 @@ int main(void)
 		cmocka_unit_test(bad_contests_are_refused),
 		cmocka_unit_test(a_good_definition_compiles_to_what_it_says),
 		cmocka_unit_test(a_definition_may_be_saved_by_any_editor),
+		cmocka_unit_test(a_motion_needs_its_ids_if_winners_can_be_replaced),
 		cmocka_unit_test(voters_can_read_names_and_tell_them_apart),
 		cmocka_unit_test(the_same_definition_gives_the_same_bytes),
 		cmocka_unit_test(spaces_order_and_usual_values_do_not_matter),

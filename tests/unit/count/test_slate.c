@@ -162,7 +162,7 @@ static void decide_and_check(struct result *r, const struct result_contest *c)
 	moves += moved;
 	assert_true(manifest.counts_again || moved == 0);
 	for (uint16_t post = MANIFEST_NONE, mover; result_next_mover(r, &post, &mover);)
-		moved--;
+		moved -= r->contests[post].won_in[mover] > 0;   /* the others are tied */
 	assert_int_equal(moved, 0);
 }
 

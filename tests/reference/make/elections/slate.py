@@ -1,4 +1,8 @@
-"""union: one post each, an unopposed and a vacant post, and a President who declines."""
+"""
+union: one post each, an unopposed and a vacant post, and a President who declines.
+lodge: a removal that changes later posts, and a motion that is not counted again.
+"""
+from ..parties import REMOVED
 from ..scenarios import _named
 from .base import CLOSES, PARISH, _count, _one_of, _opened, _ranked, song
 from .polling_day import DECLINED
@@ -38,4 +42,47 @@ def union(seed):
          "counts": 1},
         {"status": ["elected"], "vacant": {}, "counts": 1},
         {"status": [], "vacant": {"too-few-candidates": 2}, "counts": 1}]}
+    return e
+
+
+def _choice(ident, options, needed="most", **more):
+    return {**_one_of(ident, [], order="fixed", needed=needed, seats=1, tie="lot", **more),
+            "options": options}
+
+
+EMMY, KURT = (_named(name, person=name) for name in ("emmy", "kurt"))
+LODGE = {
+    **PARISH, "format": "kalpis/v8/manifest", "title": {"en": "Lodge"}, "closes": CLOSES,
+    "if_declined": "count-again",
+    "uncontested": [{**TREASURER, "options": [KURT], "before": "fee"}],
+    "card_changes": {"lost": 0, "proxy_given": 0, "proxy_withdrawn": 0, "removed": 1},
+    "contests": [_choice("president", [ADA, ALAN], "half", needed_of="roll"),
+                 _choice("secretary", [ADA, EMMY]), _choice("warden", [EMMY, KURT]),
+                 _choice("fee", [_named("yes"), _named("no")])],
+    "styles": [{"id": "all", "unit": "all",
+                "contests": ["president", "secretary", "warden", "fee"]}],
+}
+
+
+def lodge(seed):
+    """Ada is President with three votes of five, which would not do with the removed sixth member.
+    She declines, so nobody is President either way. But having won, she is left out as Secretary.
+    That makes Emmy Secretary instead of Warden, and Kurt Warden instead of Treasurer. "No" wins the
+    motion, and a decline by it does not carry the motion."""
+    first, second = [1, 0], [0, 1]
+    votes = {**dict.fromkeys(("ann", "bob", "cid"), first * 3 + second),
+             **dict.fromkeys(("dot", "eva"), second * 3 + first)}
+    e = _opened(LODGE, seed, [(name, 1, "all") for name in (*votes, "fay")])
+    e.block(e.changes(REMOVED, "fay"))
+    e.block(*(e.vote(name, selection)[0] for name, selection in votes.items()))
+    _count(e, 5)
+    e.block(e.decision(DECLINED, 0, 0, ["Ada has moved away."], (1, 2)))
+    e.block(e.decision(DECLINED, 3, 1, ["This makes no sense."], (1, 2)))
+    e.reported = {"posts": [
+        {"status": ["declined", "not elected"], "vacant": {"too-few-votes": 1}, "counts": 2},
+        {"status": ["won 0", "elected"], "vacant": {}, "counts": 1},
+        {"status": ["won 1", "elected"], "vacant": {}, "counts": 1},
+        {"status": ["not elected", "declined"], "vacant": {}, "counts": 1},
+        {"status": ["won 2"], "vacant": {"too-few-candidates": 1}, "counts": 1}],
+        "changed_by_removals": [1, 2, 4]}
     return e

@@ -30,6 +30,7 @@ export { G, Q, Terms } from "./engine.ts";
 export { readContest } from "./contests.ts";
 export { readSlate } from "./manifest_slate.ts";
 export { resultsOf } from "./results.ts";
+export { marginOf } from "./result_query.ts";
 export { parse } from "./json.ts";
 export { Fields } from "./members.ts";
 export { doubtOf, hasBound, isHarmless } from "./doubt.ts";

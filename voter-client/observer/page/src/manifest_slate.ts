@@ -49,9 +49,12 @@ export const personsOf = (c: Contest): string[] => c.options.flatMap((o) => o.pe
 const fillsSeats = (c: Contest): boolean =>
   c.isUncontested || c.isRanked || (c.outcome !== null && c.budget === null);
 
+const isMotion = ({ options }: Contest): boolean =>
+  ["yes", "no"].every((id) => options.some((o) => o.id === id));
+
 /** Whether slate.md §2 and §3 apply (1.5). */
 export const isPost = ({ countsAgain }: Slate, c: Contest): boolean =>
-  c.isUncontested || personsOf(c).length > 0 || (countsAgain && fillsSeats(c));
+  c.isUncontested || personsOf(c).length > 0 || (countsAgain && fillsSeats(c) && !isMotion(c));
 
 export function readSlate(
   f: Fields,

@@ -46,7 +46,7 @@ export const partOf = (count: number, whole: number): number =>
   whole === 0 ? 0 : Math.floor((count * 1000) / whole + 0.5);
 
 /** The fewest ballots that would have to change to alter the outcome, or 0 if that is unknown. */
-export function narrowestOf(r: Result): number {
+function narrowestOf(r: Result): number {
   const [c, other] = r.counts;
   if (c === undefined || other !== undefined || (c.isWeighted && c.power !== c.ballots)) return 0;
   if (r.rules !== null) return 0;
@@ -61,4 +61,11 @@ export function narrowestOf(r: Result): number {
     .map((more) => Math.ceil((more >= 0 ? more + 1 : -more) / r.eachMax));
   const all = [...swap, ...lacking];
   return all.length === 0 ? 0 : Math.min(...all);
+}
+
+/** The same, if the posts on which it depends can change too (slate.md 3.6). */
+export function marginOf(r: Result, all: readonly Result[]): number {
+  const posts = r.dependsOn.flatMap((i) => all[i] ?? []);
+  if (r.isUncontested || posts.some((p) => p.previous)) return 0;
+  return Math.min(...posts.filter((p) => !p.isUncontested).map(narrowestOf));
 }

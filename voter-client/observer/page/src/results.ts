@@ -264,6 +264,6 @@ export function resultsOf(m: Manifest, state: State, language: string, lot: Lot)
   const raised = state.removed.size > 0 ? count(true) : [];
   return count(false).map((r, i) => ({
     ...r,
-    isChangedByRemovals: !r.isUncontested && summaryOf(raised[i] ?? r) !== summaryOf(r),
+    isChangedByRemovals: summaryOf(raised[i] ?? r) !== summaryOf(r),
   }));
 }

@@ -6,7 +6,7 @@ import { isGateway } from "./gateways.ts";
 import type { Manifest } from "./manifest.ts";
 import { caught, TARGET_PERCENT, wanted } from "./odds.ts";
 import type { Machine } from "./odds.ts";
-import { narrowestOf } from "./result_query.ts";
+import { marginOf } from "./result_query.ts";
 import type { Result } from "./results.ts";
 import { number } from "./say.ts";
 import type { State } from "./state.ts";
@@ -58,10 +58,7 @@ export const auditFacts = ({ tests, kiosks, least, unaccounted }: Risk): Fact[] 
  * contest's index. */
 export function riskFacts({ machines }: Risk, r: Result, all: readonly Result[]): Fact[] {
   const title = exactly("risk-title", r.title);
-  // slate.md 3.6
-  const posts = r.dependsOn.flatMap((i) => all[i] ?? []);
-  const margins = posts.filter((p) => r.isUncontested || !p.isUncontested).map(narrowestOf);
-  const changed = posts.some((p) => p.previous) ? 0 : Math.min(...margins);
+  const changed = marginOf(r, all);
   if (changed === 0) return [title];
   return [
     title,
