@@ -33,7 +33,8 @@ static enum status check_partners(struct store *store, const struct dir *home, c
 	                json_text(row, "name"));
 	fault_why(fault, "That election has partners, and no backup has this server's part of its "
 	          "key.");
-	fault_next(fault, "Wait until it is counted and any tie is settled, or have it cancelled.");
+	fault_next(fault, "Wait until it is counted and any tie is settled, or have it cancelled. If "
+	           "it counts again when a winner declines, it runs for 30 days after the result.");
 	return ST_DENIED;
 }
 

@@ -234,7 +234,8 @@ bool partners_need_node(const struct online *o)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
 		    clock_unix_min() < election_time(e) + DAY_MIN)
 			return true;
-	return facts_is(work, FACT_TIED);
+	return facts_is(work, FACT_TIED) ||
+	       (election_manifest(e)->counts_again && online_phase(o) == ONLINE_FINAL);
 }
 
 /* --- giving up -------------------------------------------------------------------------------- */

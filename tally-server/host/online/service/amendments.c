@@ -72,9 +72,10 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 
 	if (is_possible && amendment_is_lot(a) &&
 	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
-		is_possible = amendments_is_tied(r, a->contest, a->option) && !awaited_is_refused(o);
+		is_possible = amendments_is_tied(r, a->contest, a->option);
 	result_free(r);
-	return !is_possible || clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
+	return !is_possible || (a->type == TX_DECISION && awaited_is_refused(o)) ||
+	       clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
 }
 
 bool amendments_expect_lot(const struct online *o)
@@ -141,6 +142,7 @@ enum status step_amendments(struct online *o, struct fault *fault)
 	struct amendments list;
 	const struct amendment *a = list.at;
 	const char *pending;
+	size_t done = 1;
 	enum status st;
 
 	amendments_read(&list, &o->dir);
@@ -150,20 +152,25 @@ enum status step_amendments(struct online *o, struct fault *fault)
 		return fault_set(fault, ST_FORMAT, "%s cannot be read: %s", STATE_AMENDMENTS,
 		                 fault_reason(ST_FORMAT));
 	pending = proposal_pending(&o->conductor);
-	if (amendments_find(o->conductor.chain.election, a) != 0)
+	if (amendments_find(o->conductor.chain.election, a) != 0) {
 		st = a->kind == AMENDMENT_KEEP ? ST_OK : announce(o, a, fault);
-	else if (has_lapsed(o, a))
+	} else if (has_lapsed(o, a)) {
 		st = propose_tell_lapse(o, amendments_order(a),
 		                        FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,
 		                               a->option),
 		                        fault);
-	else
+		/* The winner's decline lapses too, or it would move up a successor who wants to stay. */
+		while (done < list.count && list.at[done - 1].kind == AMENDMENT_KEEP)
+			done++;
+	} else {
 		return pending == NULL ? propose(o, a, fault) : ST_OK;
+	}
 	if (st != ST_OK)
 		return st;
 	if (pending != NULL && strcmp(pending, tx_type_name(a->type)) == 0)
 		proposal_drop(&o->conductor);
-	memmove(list.at, list.at + 1, --list.count * sizeof(list.at[0]));
+	list.count -= done;
+	memmove(list.at, list.at + done, list.count * sizeof(list.at[0]));
 	o->conductor.has_advanced = true;
 	return amendments_write(&list, &o->dir, fault);
 }
