@@ -280,7 +280,13 @@ static enum status check_form(void *context, struct fault *fault)
 	form_note_seats(o->form);
 	if ((st = form_check(o->form, name, fault)) != ST_OK)
 		return st;
-	return complete(o, fault);
+	if (!o->form->plan.counts_again)
+		return complete(o, fault);
+	(void)fault_set(fault, ST_FORMAT, "the form promises to count again if a winner declines, "
+	                "which kalpis online cannot do");
+	fault_next(fault, "In the row \"Count again if a winner declines\", write no. Or hold this "
+	           "election in the console of a Kalpis server.");
+	return ST_FORMAT;
 }
 
 enum status setup_keep_form(struct online *o, const char *path, struct fault *fault)
