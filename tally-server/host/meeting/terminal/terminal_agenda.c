@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
+#include "common/text/fold.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/agenda_file.h"
@@ -452,4 +453,68 @@ enum status meeting_ask_change(struct meeting *h, enum meeting_command command, 
 	changed = *q;
 	return confirm(h, &changed, NULL) == ST_OK ? meeting_change_question(h, q, &changed, fault) :
 	       talk_interrupted(fault);
+}
+
+/* --- candidates who have won another office -------------------------------------------------- */
+
+static const struct meeting_question *find_won(const struct meeting *h,
+                                               const struct meeting_question *q, const char *name)
+{
+	for (const struct meeting_question *won = h->question; won < h->question + h->questions; won++)
+		for (unsigned int i = 0; meeting_elects(won) && i < won->names; i++)
+			if ((meeting_seat_holders(won) >> i & 1) != 0 &&
+			    meeting_office(h, won) != meeting_office(h, q) &&
+			    fold_is_same(meeting_person(won, i), name))
+				return won;
+	return NULL;
+}
+
+/* A category that loses its last member is removed too. */
+static void remove_name(struct meeting_question *q, unsigned int name)
+{
+	struct meeting_rules *r = &q->rules;
+	const uint32_t before = (1U << name) - 1;
+	const unsigned int after = --q->names - name, groups = r->groups;
+
+	memmove(q->name + name, q->name + name + 1, after * sizeof(q->name[0]));
+	memmove(r->details + name + 1, r->details + name + 2, after * sizeof(r->details[0]));
+	r->details[q->names + 1] = (struct meeting_details){ .link = "" };
+	r->reopen -= r->reopen > name;
+	r->groups = 0;
+	for (struct meeting_group *g = r->group; g < r->group + groups; g++)
+		if ((g->members = (g->members & before) | (g->members >> 1 & ~before)) != 0)
+			r->group[r->groups++] = *g;
+}
+
+enum status meeting_ask_leave_out(struct meeting *h, struct meeting_question *q,
+                                  struct fault *fault)
+{
+	static struct meeting_question changed;
+	bool leaves;
+
+	if (host_opt.plain || q->state != MEETING_READY || !meeting_elects(q))
+		return ST_OK;
+	changed = *q;
+	for (unsigned int i = 0; i < q->names; i++) {
+		const struct meeting_question *won = find_won(h, q, meeting_person(q, i));
+
+		if (won == NULL)
+			continue;
+		talk_say(TALK_WAIT, "%s has already been elected in “%s”.", meeting_person(q, i),
+		         won->text);
+		if (q->is_motion || changed.names < (q->seats > 1 || q->rules.reopen > 0 ? 3 : 2))
+			continue;
+		if (meeting_confirm(&leaves, FORMAT(talk_word("Leave %s out of question %u?"), q->name[i],
+		                                    meeting_question_number(h, q))) != ST_OK)
+			return talk_interrupted(fault);
+		if (leaves)
+			remove_name(&changed, i - (q->names - changed.names));
+	}
+	if (changed.names == q->names)
+		return ST_OK;
+	if (changed.names == 1) {   /* members then vote yes or no, to which no category applies */
+		changed.rules.groups = 0;
+		meeting_detect_motion(&changed);
+	}
+	return meeting_change_question(h, q, &changed, fault);
 }

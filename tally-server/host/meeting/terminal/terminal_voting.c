@@ -358,7 +358,10 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 		return ST_AGAIN;
 	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
 		return talk_interrupted(fault);
-	if ((st = meeting_select(h, &s, false, fault)) == ST_OK)
+	st = meeting_select(h, &s, false, fault);
+	for (unsigned int i = 0; st == ST_OK && i < h->questions; i++)
+		st = s.question[i] ? meeting_ask_leave_out(h, &h->question[i], fault) : ST_OK;
+	if (st == ST_OK)
 		st = meeting_unlock_all(h, fault);
 	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
 		st = ask_attendance(h, fault);
@@ -442,6 +445,8 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	if (host_opt.plain && q->count_by != MEETING_HEADS)
 		return chair_refuse(fault, "Counting by shares needs a secret ballot. For a show of hands, "
 		                    "change line 7 of the question.");
+	if ((st = meeting_ask_leave_out(h, q, fault)) != ST_OK)
+		return st;
 	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);
 	if (!host_opt.plain && (q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED) &&
