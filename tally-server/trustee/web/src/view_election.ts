@@ -203,6 +203,12 @@ export function noticeCard({ m }: Election, proposal: Proposal): HTMLElement {
   );
 }
 
+/** For a decline, which is decision 2. The candidate does not sign it. */
+const successionNotes = (): Child[] => [
+  p(say("This can change who is elected, because the ballots can be counted again.")),
+  p(say("Agree only if this candidate has confirmed it to you.")),
+];
+
 function extensionBody(detail: string, { m, facts }: Election): Child[] {
   const [closes = 0, deadline = 0] = detail.split(" ").map(Number);
   const [before, after] = deadline > 0 ? [facts.membersClose, deadline] : [facts.closes, closes];
@@ -246,6 +252,7 @@ function proposalBody(proposal: Proposal, election: Election): Child[] {
     return [
       heading(say("Is this what happened?")),
       noticeCard(election, proposal),
+      ...(m.countsAgain && detail.startsWith("2 ") ? successionNotes() : []),
       p(say("If you agree, it is published. This cannot be undone.")),
     ];
   if (kind === "kiosk-closing")
