@@ -44,7 +44,7 @@ bool partners_is_silent(const struct online *o, unsigned int server);   /* its /
 /* True on a partner that has not heard from home since a gap in its own service. */
 bool partners_is_home_outdated(const struct online *o);
 bool partners_has_withdrawal(const struct online *o);   /* has another server given up? */
-/* True while another server may need this node to catch up, or to record how a tie was settled. */
+/* True while another server may need this node to catch up, or to record a lot or a decline. */
 bool partners_need_node(const struct online *o);
 /* True if this server wants that server's archive (partners.md 4.5). */
 bool partners_want_archive(const struct online *o, unsigned int server);
