@@ -1,6 +1,7 @@
 /*
- * hash_blocks.c: the SHA-256 compression function with the x86 SHA extensions.  They hold the
- * state's eight words in two vectors, (a, b, e, f) and (c, d, g, h), and do two rounds at a time.
+ * hash_blocks.c: the SHA-256 compression function with the x86 SHA extensions, or else with AVX2
+ * and BMI2.  The extensions hold the state's eight words in two vectors, (a, b, e, f) and
+ * (c, d, g, h), and do two rounds at a time.
  */
 #include "crypto/hash_blocks.h"
 
@@ -9,9 +10,12 @@
 #include <cpuid.h>
 #include <immintrin.h>
 #include <stdbool.h>
+#include <string.h>
 
 #define SHA __attribute__((target("sha,sse4.1,ssse3")))
 #define SHA_INLINE inline __attribute__((target("sha,sse4.1,ssse3"), always_inline))
+#define BMI __attribute__((target("avx2,bmi2")))
+#define BMI_INLINE inline __attribute__((target("avx2,bmi2"), always_inline))
 
 struct words {
 	__m128i abef;
@@ -46,7 +50,7 @@ static SHA_INLINE __m128i next(__m128i a, __m128i b, __m128i c, __m128i d)
 	return _mm_sha256msg2_epu32(sum, d);
 }
 
-static SHA_INLINE __m128i load(const uint8_t *p)
+static inline __attribute__((target("ssse3"), always_inline)) __m128i load(const uint8_t *p)
 {
 	const __m128i big_endian = _mm_set_epi64x(0x0c0d0e0f08090a0b, 0x0405060700010203);
 
@@ -91,14 +95,78 @@ static SHA void compress_all(uint32_t state[static 8], const uint8_t *p, size_t 
 	_mm_storeu_si128(out + 1, _mm_alignr_epi8(efgh, cdab, 8));
 }
 
+/* --- without the SHA extensions: a vectorised schedule beside scalar rounds ------------------- */
+
+typedef uint32_t four_words __attribute__((vector_size(16)));
+
+static BMI_INLINE __m128i sigma(__m128i words, int first, int second, int shift)
+{
+	const four_words v = (four_words)words;
+
+	return (__m128i)(v >> first ^ v << (32 - first) ^ v >> second ^ v << (32 - second) ^ v >> shift);
+}
+
+/* Like next.  The last two words depend on the first two, and sigma of zero is zero. */
+static BMI_INLINE __m128i next_bmi(__m128i a, __m128i b, __m128i c, __m128i d)
+{
+	__m128i sum = _mm_add_epi32(a, _mm_alignr_epi8(d, c, 4));
+
+	sum = _mm_add_epi32(sum, sigma(_mm_alignr_epi8(b, a, 4), 7, 18, 3));
+	sum = _mm_add_epi32(sum, sigma(_mm_srli_si128(d, 8), 17, 19, 10));
+	return _mm_add_epi32(sum, sigma(_mm_slli_si128(sum, 8), 17, 19, 10));
+}
+
+static BMI_INLINE uint32_t rotr(uint32_t v, int bits)
+{
+	return v >> bits | v << (32 - bits);
+}
+
+/* Round i of eight.  The state is not shifted; instead the roles a..h rotate through s. */
+static BMI_INLINE void one_round(uint32_t s[8], size_t i, uint32_t sum)
+{
+	const uint32_t a = s[(8 - i) % 8], b = s[(9 - i) % 8], c = s[(10 - i) % 8];
+	const uint32_t e = s[(12 - i) % 8], f = s[(13 - i) % 8], g = s[(14 - i) % 8];
+	uint32_t *d = &s[(11 - i) % 8], *h = &s[(15 - i) % 8];
+
+	*h += sum + (g ^ (e & (f ^ g))) + (rotr(e, 6) ^ rotr(e, 11) ^ rotr(e, 25));
+	*d += *h;
+	*h += (((a ^ b) & (b ^ c)) ^ b) + (rotr(a, 2) ^ rotr(a, 13) ^ rotr(a, 22));
+}
+
+static BMI void compress_bmi(uint32_t state[static 8], const uint8_t *p, size_t blocks)
+{
+	_Alignas(16) volatile uint32_t sums[4];   /* extracting them from a register is slower */
+
+	for (; blocks > 0; blocks--, p += 64) {
+		__m128i w[4] = { load(p), load(p + 16), load(p + 32), load(p + 48) };
+		uint32_t s[8];
+
+		memcpy(s, state, sizeof(s));
+#pragma GCC unroll 16
+		for (size_t i = 0; i < 16; i++) {
+			*(volatile __m128i *)(volatile void *)sums =
+				_mm_add_epi32(w[i % 4], _mm_load_si128((const __m128i *)(const void *)(K + 4 * i)));
+			if (i < 12)
+				w[i % 4] = next_bmi(w[i % 4], w[(i + 1) % 4], w[(i + 2) % 4], w[(i + 3) % 4]);
+#pragma GCC unroll 4
+			for (size_t k = 0; k < 4; k++)
+				one_round(s, (4 * i + k) % 8, sums[k]);
+		}
+#pragma GCC unroll 8
+		for (size_t i = 0; i < 8; i++)
+			state[i] += s[i];
+	}
+	*(volatile __m128i *)(volatile void *)sums = _mm_setzero_si128();   /* it may be secret */
+}
+
 hash_blocks *hash_blocks_for_cpu(void)
 {
 	unsigned int a, b, c, d;
 	bool has_sse = __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("sse4.1");
 
-	if (!has_sse || __get_cpuid_count(7, 0, &a, &b, &c, &d) == 0)
-		return NULL;
-	return (b & bit_SHA) != 0 ? compress_all : NULL;
+	if (has_sse && __get_cpuid_count(7, 0, &a, &b, &c, &d) != 0 && (b & bit_SHA) != 0)
+		return compress_all;
+	return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi2") ? compress_bmi : NULL;
 }
 
 #else
