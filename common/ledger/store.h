@@ -135,6 +135,10 @@ MUST_USE enum status store_tip(struct store *s, struct block_header *out,
  */
 MUST_USE enum status store_block(struct store *s, uint64_t height, struct block_header *out,
                                  uint8_t **body, size_t *body_len);
+/* The same for a caller that runs block_body_check itself: the body may be damaged. */
+MUST_USE enum status store_block_unchecked(struct store *s, uint64_t height,
+                                           struct block_header *out, uint8_t **body,
+                                           size_t *body_len);
 /* Ids and heights.  ST_NOT_FOUND. */
 MUST_USE enum status store_id_of(struct store *s, uint8_t id[static BLOCK_ID_BYTES],
                                  uint64_t height);
@@ -197,8 +201,8 @@ MUST_USE enum status store_integrity(struct store *s);
 /*
  * Read every block from from on, and compare all there is: ids, links, bodies, leaves, subtrees,
  * certificates' places.  ST_HASH, ST_PARENT, ST_FORMAT: *height is where.  Call store_integrity
- * first: only that notices a certificate which a damaged page or index hides.  Signatures and the
- * rules of the election are the audit's.
+ * first: only that notices a certificate or tracker which a damaged page or index hides.
+ * Signatures and the rules of the election are the audit's.
  */
 MUST_USE enum status store_check(struct store *s, uint64_t *height, uint64_t from);
 

@@ -76,13 +76,6 @@ static enum status check_item(struct checking *c, uint64_t height, const uint8_t
 	if (p.height != height || p.offset != offset || p.wire_len != len || p.type != tx.type ||
 	    p.has_tracker != tx_has_tracker(tx.type))
 		return ST_HASH;
-	if (p.has_tracker) {
-		struct store_place again;
-
-		st = must_be(store_item_by_prefix(c->s, &again, p.tracker));
-		if (st != ST_OK || again.leaf != p.leaf)
-			return st == ST_OK ? ST_HASH : st;
-	}
 	if (tx.type != TX_BALLOT) {
 		tx_plain_id(id, &tx);
 		if (!mem_is_equal(id, p.id, sizeof(id)))

@@ -59,13 +59,12 @@ enum status store_tip(struct store *s, struct block_header *out,
 	return st;
 }
 
-static enum status copy_body(struct store *s, enum store_query q, const struct block_header *h,
-                             uint8_t **body, size_t *body_len)
+static enum status copy_body(struct store *s, enum store_query q, uint8_t **body, size_t *body_len)
 {
 	size_t len;
 	const uint8_t *p = store_db_bytes(s->db, q, 6, &len);
 
-	if (block_body_check(h, p, len) != ST_OK)
+	if (len > BLOCK_BODY_BYTES_MAX)
 		return ST_HASH;
 	*body = malloc(len + 1);
 	if (*body == NULL)
@@ -83,8 +82,8 @@ static bool columns_agree(struct store *s, enum store_query q, const struct bloc
 	       store_db_u64(s->db, q, 4) == h->n_items && store_db_u64(s->db, q, 5) == h->log_size;
 }
 
-enum status store_block(struct store *s, uint64_t height, struct block_header *out,
-                        uint8_t **body, size_t *body_len)
+enum status store_block_unchecked(struct store *s, uint64_t height, struct block_header *out,
+                                  uint8_t **body, size_t *body_len)
 {
 	const enum store_query q = body == NULL ? STORE_Q_HEADER : STORE_Q_BLOCK;
 	uint8_t id[BLOCK_ID_BYTES];
@@ -97,9 +96,21 @@ enum status store_block(struct store *s, uint64_t height, struct block_header *o
 	    (out->height != height || !columns_agree(s, q, out)))
 		st = ST_HASH;
 	if (st == ST_OK && body != NULL)
-		st = copy_body(s, q, out, body, body_len);
+		st = copy_body(s, q, body, body_len);
 	store_db_reset(s->db, q);
 	return st;
+}
+
+enum status store_block(struct store *s, uint64_t height, struct block_header *out,
+                        uint8_t **body, size_t *body_len)
+{
+	const enum status st = store_block_unchecked(s, height, out, body, body_len);
+
+	if (st != ST_OK || body == NULL || block_body_check(out, *body, *body_len) == ST_OK)
+		return st;
+	free(*body);
+	*body = NULL;
+	return ST_HASH;
 }
 
 enum status store_id_of(struct store *s, uint8_t id[static BLOCK_ID_BYTES], uint64_t height)

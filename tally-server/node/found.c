@@ -22,6 +22,8 @@
 #include "common/base/filetype.h"
 #include "common/base/file_version.h"
 #include "common/base/log.h"
+#include "common/base/progress.h"
+#include "common/belenios/crew.h"
 #include "common/ledger/archive.h"
 #include "common/rules/chain.h"
 #include "common/rules/chain_store.h"
@@ -290,7 +292,8 @@ static enum status find_self(struct node *n, struct fault *fault)
 
 /* --- replay ---------------------------------------------------------------------------------- */
 
-enum { AHEAD = 64 };   /* so many blocks or items are read before the first of them is applied */
+/* A batch ends at so many blocks or items. */
+enum { AHEAD = 256 };
 
 struct replay_block {
 	struct block_header header;
@@ -298,43 +301,55 @@ struct replay_block {
 	size_t len;
 };
 
-struct replay {
-	struct checker *checker;
+/* Consecutive blocks, read and decoded: the points of several ballots cost less together. */
+struct replay_batch {
 	struct vouched *vouched;
+	struct replay_block block[AHEAD];
+	size_t len;
+};
+
+struct replay {
+	struct node *n;
+	struct checker *checker;
 	struct block_header parent;
 	uint64_t certified;            /* at or below: proofs were checked by a quorum */
 	uint8_t certified_id[BLOCK_ID_BYTES];
-	struct replay_block ahead[AHEAD];
-	size_t read;                   /* of these */
+	struct replay_batch *applied, *read;   /* at the same time, each on its own thread */
+	uint64_t read_height, tip;
 };
 
-static void drop_ahead(struct replay *r)
+static void drop_batch(struct replay_batch *b)
 {
-	vouched_reset(r->vouched);
-	while (r->read > 0)
-		free(r->ahead[--r->read].body);
+	if (b->vouched != NULL)
+		vouched_reset(b->vouched);
+	while (b->len > 0)
+		free(b->block[--b->len].body);
 }
 
-/* From this height on: the points of several ballots cost less together. */
-static enum status read_ahead(const struct node *n, struct replay *r, uint64_t from, uint64_t tip)
+static enum status read_batch(struct replay *r)
 {
+	struct replay_batch *to = r->read;
 	enum status st = ST_OK;
 	size_t items = 0;
 
-	drop_ahead(r);
-	while (st == ST_OK && r->read < AHEAD && items < AHEAD && from + r->read <= tip) {
-		struct replay_block *b = &r->ahead[r->read];
+	drop_batch(to);
+	while (st == ST_OK && to->len < AHEAD && items < AHEAD && r->read_height < r->tip) {
+		struct replay_block *b = &to->block[to->len];
 
-		if ((st = store_block(n->store, from + r->read, &b->header, &b->body, &b->len)) != ST_OK)
-			break;
+		/* chain_accept_checked compares the body with its hash. */
+		st = store_block_unchecked(r->n->store, r->read_height + 1, &b->header, &b->body, &b->len);
+		if (st != ST_OK)
+			return st;
 		items += b->header.n_items;
-		st = vouched_add(r->vouched, n->manifest, b->header.n_items, b->body, b->len);
-		if (st == ST_OK)
-			r->read++;
-		else
+		st = vouched_add(to->vouched, r->n->manifest, b->header.n_items, b->body, b->len);
+		if (st == ST_OK) {
+			to->len++;
+			r->read_height++;
+		} else {
 			free(b->body);
+		}
 	}
-	return st == ST_OK || st == ST_AGAIN ? vouched_end(r->vouched, n->manifest) : st;
+	return st == ST_OK || st == ST_AGAIN ? vouched_end(to->vouched, r->n->manifest) : st;
 }
 
 /* What a quorum vouches for is read and not checked again. */
@@ -342,7 +357,8 @@ static enum status replay_block(struct node *n, struct replay *r, const struct r
 {
 	const struct election_params *p = election_params(n->election);
 	const struct block_header *h = &b->header;
-	struct chain_checked items = vouched_next(r->vouched, p, h->n_items), none = { .len = 0 };
+	struct chain_checked items = vouched_next(r->applied->vouched, p, h->n_items);
+	const struct chain_checked none = { .len = 0 };
 	struct chain_fault where;
 	enum status st = ST_OK;
 
@@ -376,32 +392,63 @@ static enum status find_certified(struct node *n, struct replay *r, uint64_t tip
 	return ST_OK;
 }
 
-/* As far as it holds: *height. */
+/* Job 0 applies one batch while job 1 reads the next, so the earlier failure is reported. */
+static enum status replay_job(void *ctx, size_t worker, size_t job, struct crew_note *note)
+{
+	struct replay *r = ctx;
+	enum status st = job == 0 ? ST_OK : read_batch(r);
+
+	(void)worker, (void)note;
+	for (size_t i = 0; job == 0 && st == ST_OK && i < r->applied->len; i++)
+		st = replay_block(r->n, r, &r->applied->block[i]);
+	return st;
+}
+
+/* After a failure, *height is the block that does not hold. */
+static enum status replay_batches(struct replay *r, uint64_t *height)
+{
+	struct progress line;
+	struct crew_note note;
+	enum status st = ST_OK;
+
+	progress_begin(&line, "Reading the chain", r->tip);
+	while (st == ST_OK && r->parent.height < r->tip) {
+		struct replay_batch *next = r->read;
+
+		r->read = r->applied;
+		r->applied = next;
+		st = crew_run(2, 2, replay_job, r, &note);
+		*height = (note.index == 0 ? r->parent.height : r->read_height) + 1;
+		progress_share(&line, r->parent.height);
+	}
+	progress_end(&line);
+	return st;
+}
+
 static enum status replay_blocks(struct node *n, uint64_t *height)
 {
-	struct replay r = { 0 };
+	struct replay_batch batch[2] = { 0 };
+	struct replay r = { .n = n, .applied = &batch[0], .read = &batch[1] };
 	struct block_header tip;
 	uint8_t id[BLOCK_ID_BYTES];
 	enum status st;
 
-	*height = 0;
 	store_hold(n->store);
 	if ((st = store_tip(n->store, &tip, id)) == ST_OK &&
 	    (st = chain_genesis(&r.parent, n->election)) == ST_OK &&
-	    (st = checker_new(&r.checker)) == ST_OK && (st = vouched_new(&r.vouched)) == ST_OK)
-		st = find_certified(n, &r, tip.height);
-	while (st == ST_OK && *height < tip.height) {
-		if ((st = read_ahead(n, &r, *height + 1, tip.height)) != ST_OK)
-			*height += r.read + 1;
-		for (size_t i = 0; st == ST_OK && i < r.read; i++, ++*height)
-			st = replay_block(n, &r, &r.ahead[i]);
+	    (st = checker_new(&r.checker)) == ST_OK && (st = vouched_new(&batch[0].vouched)) == ST_OK &&
+	    (st = vouched_new(&batch[1].vouched)) == ST_OK &&
+	    (st = find_certified(n, &r, tip.height)) == ST_OK) {
+		r.tip = tip.height;
+		st = replay_batches(&r, height);
 	}
 	if (st == ST_OK)
 		branch_restart(n->branch, &r.parent);
 	store_release(n->store);
-	if (r.vouched != NULL)
-		drop_ahead(&r);
-	vouched_free(r.vouched);
+	for (size_t i = 0; i < 2; i++) {
+		drop_batch(&batch[i]);
+		vouched_free(batch[i].vouched);
+	}
 	checker_free(r.checker);
 	return st;
 }
