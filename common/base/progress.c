@@ -57,5 +57,6 @@ void progress_end(struct progress *p)
 {
 	if (p->shown_ms > 0)
 		(void)fputs("\r\x1b[K", stderr);
+	p->shown_ms = 0;
 	p->is_seen = false;
 }

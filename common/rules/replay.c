@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/marshal.h"
+#include "common/belenios/crew.h"
 #include "common/ledger/stretch.h"
 
 #include <stdlib.h>
@@ -12,11 +13,16 @@
 
 enum {
 	VERDICTS = 8192,
-	AHEAD = 64                   /* ballots: a hundredth of a second, for who must not wait long */
+	AHEAD = 1280,                /* ballots: those of a full answer from a node */
+	THREADS_MAX = 4,
+	THREAD_BALLOTS_MIN = 128     /* smaller batches cost more for each ballot */
 };
 
 /* Ballots that nobody has checked yet. */
 struct batch_ahead {
+	struct checker **checker;    /* one for each part */
+	const struct election_params *p;
+	size_t parts;
 	struct tx tx[AHEAD];
 	struct verdict verdict[AHEAD];
 	enum status result[AHEAD];
@@ -27,7 +33,7 @@ struct batch_ahead {
 struct replay {
 	const struct manifest *m;
 	struct election *e;
-	struct checker *checker;
+	struct checker *checker[THREADS_MAX];
 	struct verdict_cache *verdicts;
 	struct block_header tip;
 	struct block_header settled;
@@ -51,14 +57,15 @@ enum status replay_reset(struct replay *r)
 enum status replay_new(struct replay **out, const struct manifest *m)
 {
 	struct replay *r = alloc_zero(1, sizeof(*r));
-	enum status st = ST_NO_MEMORY;
+	enum status st = ST_OK;
 
 	*out = NULL;
 	if (r == NULL)
-		return st;
+		return ST_NO_MEMORY;
 	r->m = m;
-	if ((st = checker_new(&r->checker)) != ST_OK ||
-	    (st = verdict_cache_new(&r->verdicts, VERDICTS)) != ST_OK ||
+	for (size_t i = 0; st == ST_OK && i < THREADS_MAX; i++)
+		st = checker_new(&r->checker[i]);
+	if (st != ST_OK || (st = verdict_cache_new(&r->verdicts, VERDICTS)) != ST_OK ||
 	    (st = replay_reset(r)) != ST_OK) {
 		replay_free(r);
 		return st;
@@ -73,7 +80,8 @@ void replay_free(struct replay *r)
 		return;
 	election_free(r->e);
 	verdict_cache_free(r->verdicts);
-	checker_free(r->checker);
+	for (size_t i = 0; i < THREADS_MAX; i++)
+		checker_free(r->checker[i]);
 	free(r);
 }
 
@@ -91,7 +99,7 @@ static bool collect(struct replay *r, const struct election_params *p, struct ba
 	reader_init(&in, body, body_len);
 	while (block_item_next(&in, &item, &len) == ST_OK) {
 		if (tx_decode(&tx, item, len) != ST_OK || tx.type != TX_BALLOT ||
-		    chain_tx_id(v.id, r->m, &tx) != ST_OK)
+		    (b->len == 0 && chain_tx_id(v.id, r->m, &tx) != ST_OK))
 			continue;
 		if (b->len == AHEAD || (b->len == 0 && verdict_cache_has(r->verdicts, &v)))
 			return false;
@@ -100,23 +108,49 @@ static bool collect(struct replay *r, const struct election_params *p, struct ba
 	return true;
 }
 
+static enum status check_part(void *ctx, size_t worker, size_t part, struct crew_note *note)
+{
+	struct batch_ahead *b = ctx;
+	const size_t first = part * b->len / b->parts, end = (part + 1) * b->len / b->parts;
+
+	(void)worker, (void)note;
+	checker_run_reading(b->checker[part], b->p, b->tx + first, end - first, b->result + first,
+	                    b->verdict + first, b->read + first);
+	return ST_OK;
+}
+
+static void check_ahead(struct replay *r, const struct election_params *p, struct batch_ahead *b)
+{
+	struct crew_note note;
+
+	b->checker = r->checker;
+	b->p = p;
+	b->parts = b->len < 2 * THREAD_BALLOTS_MIN ? 1 : crew_threads(0);
+	while (b->parts > THREADS_MAX || (b->parts > 1 && b->len / b->parts < THREAD_BALLOTS_MIN))
+		b->parts--;
+	if (crew_run(b->parts, b->parts, check_part, b, &note) != ST_OK)
+		return;
+	for (size_t i = 0; i < b->len; i++)
+		if (b->result[i] == ST_OK)
+			verdict_cache_put_read(r->verdicts, &b->verdict[i], b->read[i]);
+}
+
 void replay_ahead(struct replay *r, const struct reader *at)
 {
 	const struct election_params *p = election_params(r->e);
-	struct batch_ahead *b = alloc_zero(1, sizeof(*b));
+	struct batch_ahead *b = malloc(sizeof(*b));
 	struct reader next = *at;
 	struct block_header h;
 	const uint8_t *body;
 	size_t len;
 
+	if (b != NULL)
+		b->len = 0;
 	while (b != NULL && p->ballots != NULL && p->ballots->belenios == NULL &&
 	       stretch_next(&next, &h, &body, &len) == ST_OK && collect(r, p, b, body, len))
 		;
 	if (b != NULL && b->len > 1)
-		checker_run_reading(r->checker, p, b->tx, b->len, b->result, b->verdict, b->read);
-	for (size_t i = 0; b != NULL && b->len > 1 && i < b->len; i++)
-		if (b->result[i] == ST_OK)
-			verdict_cache_put_read(r->verdicts, &b->verdict[i], b->read[i]);
+		check_ahead(r, p, b);
 	free(b);
 	params_unref(p);
 }
@@ -139,7 +173,7 @@ enum status replay_accept(struct replay *r, const struct block_header *h, const 
 	/* The journal keeps so many blocks: then they are forgotten, all at once. */
 	if (r->tip.height - r->sealed == REPLAY_UNDO_MAX)
 		seal(r);
-	st = chain_accept(r->e, r->checker, r->verdicts, &r->tip, h, body, body_len, fault);
+	st = chain_accept(r->e, r->checker[0], r->verdicts, &r->tip, h, body, body_len, fault);
 	if (st == ST_OK)
 		r->tip = *h;
 	return st;

@@ -25,8 +25,8 @@ MUST_USE enum status replay_reset(struct replay *r);
 
 /*
  * Check the ballots of the blocks that come next together, unless those of the first are known:
- * they cost a third of what each costs alone.  at: as of a stretch (stretch.h).  It decides
- * nothing, and where it fails each is checked in its turn.
+ * they cost a third of what each costs alone, and many are split among threads.  at: as of a
+ * stretch (stretch.h).  It decides nothing, and where it fails each is checked in its turn.
  */
 struct reader;
 void replay_ahead(struct replay *r, const struct reader *at);

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_MS = 1000, TABLES_MAX = 256 };
+enum { LOOK_MS = 1000, TABLES_MAX = 256, LOADING_QUIET_MS = 2000 };
 
 /* --- life ------------------------------------------------------------------------------------ */
 
@@ -69,6 +69,7 @@ enum status booth_new(struct booth **out, const struct booth_config *c, struct f
 		return fault_set(fault, ST_NO_MEMORY, "no memory");
 	b->c = *c;
 	b->logged = SERVICE_STARTING;
+	progress_begin(&b->loading, fault_word("Getting ready"), 100);
 	b->m = c->session.manifest;
 	if (b->c.minute == NULL)
 		b->c.minute = clock_unix_min;
@@ -99,6 +100,7 @@ void booth_free(struct booth *b)
 {
 	if (b == NULL)
 		return;
+	progress_end(&b->loading);
 	b->c.printer = NULL;   /* nothing is printed any more */
 	if (b->locked != NULL)
 		booth_void(b);
@@ -393,6 +395,20 @@ static void change_service(struct booth *b, enum session_service service)
 	booth_step(b, &(struct session_event){ .kind = EV_SERVICE, .number = service });
 }
 
+/* A long start shows its progress on standard error, and in steps of 5 % on the full screen. */
+static void show_loading(struct booth *b)
+{
+	const unsigned int percent = chainview_percent(chainlink_view(b->link));
+
+	if (b->first_tick_ms == 0)
+		b->first_tick_ms = b->now_ms;
+	progress_share(&b->loading, percent);
+	if (b->c.session.has_start && percent / 5 > b->session->loaded_percent / 5 && percent < 100 &&
+	    b->now_ms >= b->first_tick_ms + LOADING_QUIET_MS)
+		booth_step(b, &(struct session_event){ .kind = EV_SERVICE, .number = SERVICE_STARTING,
+		                                       .value = percent / 5 * 5 });
+}
+
 static void pass_time(struct booth *b, uint64_t now_ms)
 {
 	enum session_at at = b->session->at;
@@ -412,7 +428,11 @@ static void pass_time(struct booth *b, uint64_t now_ms)
 		booth_look_at_pending(b);
 	}
 	service = service_of(b);
-	if (service != b->session->service) {
+	if (service == SERVICE_STARTING && b->logged == SERVICE_STARTING) {
+		show_loading(b);
+		changes = b->changes;
+	} else if (service != b->session->service) {
+		progress_end(&b->loading);
 		change_service(b, service);
 		if (b->session->at == AT_OUT)
 			changes = b->changes;   /* another reason is another screen */

@@ -6,6 +6,7 @@
 #ifndef KALPIS_BOOTH_BOOTH_IMPL_H
 #define KALPIS_BOOTH_BOOTH_IMPL_H
 
+#include "common/base/progress.h"
 #include "voter-client/kiosk/booth/booth.h"
 #include "voter-client/kiosk/booth/slip_text.h"
 
@@ -81,6 +82,8 @@ struct booth {
 	uint64_t mend_ms;                  /* when to try that */
 	bool is_paused;
 	enum session_service logged;       /* the last that the event log heard of */
+	struct progress loading;           /* of the chain, after the start */
+	uint64_t first_tick_ms;
 	struct print_queue prints;
 	uint64_t now_ms;
 	uint64_t look_ms;                  /* when to look at what is pending */

@@ -16,6 +16,7 @@
 #include <string.h>
 
 enum { HELD_MAX = 16 };          /* answers in which a node must get to a certified head */
+enum { FRESH_SHARE = 32 };       /* the cache is rewritten once 1/32 of the chain is new */
 
 struct place {
 	uint64_t height;
@@ -45,6 +46,8 @@ struct chainview {
 	struct chainview_observer observer;   /* ctx is NULL: none */
 	struct chainview_memory memory;
 	uint64_t fresh;                  /* bytes of blocks that it does not have */
+	uint64_t cached;                 /* and of those that it has */
+	uint64_t said_height;            /* of the last answer's node, by its own word */
 };
 
 /* --- life ------------------------------------------------------------------------------------ */
@@ -106,6 +109,7 @@ static void recall(struct chainview *v)
 	if (!has_memory(v) ||
 	    cache_open(&m, v->memory.folder, CACHE_OF_KIOSK, v->m->election_id) != ST_OK)
 		return;
+	marshal_value(&m.stream, &v->cached, sizeof(v->cached));
 	marshal_value(&m.stream, closed, sizeof(closed));
 	keys = marshal_array(&m.stream, NULL, &voters, len, LIMIT_VOTERS);
 	if (m.stream.st == ST_OK && replay_read(v->replay, &m.stream) == ST_OK) {
@@ -120,17 +124,24 @@ static void recall(struct chainview *v)
 	cache_close(&m);
 }
 
-/* The tip is final.  No room, no folder: then the next start reads everything again. */
+/*
+ * The tip is final.  No room, no folder: then the next start reads everything again.  The cache
+ * grows with the chain, so writing it at fixed intervals, or while catching up, would take
+ * quadratic time.
+ */
 static void remember(struct chainview *v)
 {
 	size_t len = group_element_len(v->m->suite);
 	size_t voters = v->slip_keys == NULL ? 0 : election_roll(replay_election(v->replay))->count;
 	struct cache m;
 
-	if (!has_memory(v) || v->fresh < v->memory.least ||
+	if (!has_memory(v) || v->fresh < v->memory.least || v->fresh < v->cached / FRESH_SHARE ||
+	    v->final.height < v->said_height ||
 	    cache_begin(&m, v->memory.folder, CACHE_OF_KIOSK, v->m->election_id) != ST_OK)
 		return;
+	v->cached += v->fresh;
 	v->fresh = 0;
+	marshal_value(&m.stream, &v->cached, sizeof(v->cached));
 	marshal_value(&m.stream, v->closed, sizeof(v->closed));
 	v->slip_keys = marshal_array(&m.stream, v->slip_keys, &voters, len, LIMIT_VOTERS);
 	if (replay_write(v->replay, &m.stream) == ST_OK)
@@ -272,6 +283,7 @@ enum status chainview_feed(struct chainview *v, const struct message_response *m
 		return st;
 	v->held_answers += len < s.len;
 	v->taken = last;
+	v->said_height = msg->tip;
 	v->claim.height = s.head.header.height;
 	block_id(v->claim.id, &s.head.header);
 	if (s.head.header.time_min > v->head_min)
@@ -372,6 +384,13 @@ uint64_t chainview_wanted(const struct chainview *v)
 uint64_t chainview_height(const struct chainview *v)
 {
 	return replay_tip(v->replay)->height;
+}
+
+unsigned int chainview_percent(const struct chainview *v)
+{
+	const uint64_t height = chainview_height(v);
+
+	return height >= v->said_height ? 100 : (unsigned int)(100 * height / v->said_height);
 }
 
 bool chainview_has_work(const struct chainview *v)

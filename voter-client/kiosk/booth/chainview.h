@@ -63,6 +63,8 @@ MUST_USE enum status chainview_work(struct chainview *v);
 uint64_t chainview_wanted(const struct chainview *v);
 /* The height of the last block applied. */
 uint64_t chainview_height(const struct chainview *v);
+/* How much of the chain is applied, if the last node told the truth about its height. */
+unsigned int chainview_percent(const struct chainview *v);
 /* Do blocks wait for chainview_work? */
 bool chainview_has_work(const struct chainview *v);
 /* Is the tip certified, and nothing left to do? */

@@ -67,6 +67,8 @@ void words_out(const struct session *s, struct screen *out)   /* out of service 
 
 	out->title = words_in(l, words[s->service].title);
 	screen_say(out, LINE_PLAIN, words_in(l, words[s->service].text));
+	if (s->loaded_percent > 0)
+		screen_say(out, LINE_STRONG, screen_print(out, "%u %%", s->loaded_percent));
 	say_opening(s, out);
 }
 

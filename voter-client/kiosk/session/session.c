@@ -565,6 +565,7 @@ static unsigned int step(struct session *s, const struct session_event *ev)
 		return 0;
 	case EV_SERVICE:
 		assert(ev->number < SERVICE_COUNT);
+		s->loaded_percent = ev->value;
 		return serve(s, (enum session_service)ev->number);
 	case EV_LEFT:
 		return left(s, ev);

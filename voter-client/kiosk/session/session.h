@@ -217,6 +217,7 @@ struct session {
 	uint32_t spells;                  /* how often CMD_SPELL was asked for */
 	enum session_at at;
 	enum session_service service;
+	uint32_t loaded_percent;          /* of the chain, with SERVICE_STARTING; 0: not shown */
 	bool has_no_paper;                /* no ballot can be locked now */
 	enum session_slip slip;
 	uint32_t minutes_left;            /* of EV_LEFT */
