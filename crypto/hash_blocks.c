@@ -103,7 +103,8 @@ static BMI_INLINE __m128i sigma(__m128i words, int first, int second, int shift)
 {
 	const four_words v = (four_words)words;
 
-	return (__m128i)(v >> first ^ v << (32 - first) ^ v >> second ^ v << (32 - second) ^ v >> shift);
+	return (__m128i)((v >> first | v << (32 - first)) ^ (v >> second | v << (32 - second)) ^
+	                 v >> shift);
 }
 
 /* Like next.  The last two words depend on the first two, and sigma of zero is zero. */
