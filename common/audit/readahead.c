@@ -2,18 +2,21 @@
  * readahead.c: reads an archive into a ring of buffers, each of which holds a run of records.
  *
  * The records of the first buffer are returned to the caller, while a thread pool verifies the
- * ballots in the others.
+ * ballots in the others.  A terminal shows how much of the file has been read.
  */
 #include "common/audit/readahead.h"
 
 #include "common/audit/bundle.h"
 #include "common/base/alloc.h"
+#include "common/base/progress.h"
 #include "common/belenios/crew.h"   /* crew: worker threads */
+#include "common/words/words.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 enum {
 	BUFFERS = 3,                     /* one being consumed, one being verified, one waiting */
@@ -46,6 +49,7 @@ struct readahead {
 	struct hash blocks;              /* running hash of the block headers, which commit to the
 	                                  * bodies */
 	uint64_t new_bytes;              /* size of the blocks that were not skipped */
+	struct progress line;
 };
 
 static struct buffer *buffer_at(const struct readahead *a, size_t i)
@@ -151,6 +155,7 @@ static enum status read_record(struct readahead *a, struct archive_record *rec)
 {
 	enum status st = archive_read_next(&a->in, rec);
 
+	progress_share(&a->line, a->in.offset);
 	if (st == ST_OK && rec->kind == ARCHIVE_BLOCK) {
 		hash_field(&a->blocks, rec->bytes, BLOCK_HEADER_BYTES);
 		a->new_bytes += rec->len;
@@ -238,6 +243,10 @@ enum status readahead_next(struct readahead *a, const struct election *e,
 
 enum status readahead_begin(struct readahead *a)
 {
+	struct stat file;
+
+	progress_begin(&a->line, words_in(words_user_language(), "Checking the archive"),
+	               fstat(fileno(a->in.file), &file) == 0 ? (size_t)file.st_size : 0);
 	return archive_read_begin(&a->in, a->in.file);
 }
 
@@ -359,6 +368,7 @@ void readahead_free(struct readahead *a)
 		clear_buffer(a->ring[i]);
 		free(a->ring[i]);
 	}
+	progress_end(&a->line);
 	bundle_pool_free(a->pool);
 	archive_read_end(&a->in);
 	free(a);

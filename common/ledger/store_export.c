@@ -8,6 +8,7 @@
  */
 #include "common/base/crash.h"
 #include "common/base/part.h"
+#include "common/base/progress.h"
 #include "common/ledger/archive.h"
 #include "common/ledger/store.h"
 
@@ -15,19 +16,22 @@
 
 static enum status export_blocks(struct store *s, struct archive_writer *w, uint64_t tip)
 {
-	for (uint64_t height = 0; height <= tip; height++) {
+	struct progress line;
+	enum status st = ST_OK;
+
+	progress_begin(&line, fault_word("Writing the archive"), tip);
+	for (uint64_t height = 0; st == ST_OK && height <= tip; height++) {
 		struct block_header h;
 		uint8_t *body = NULL;
 		size_t body_len = 0;
-		enum status st = store_block(s, height, &h, &body, &body_len);
 
-		if (st == ST_OK)
+		if ((st = store_block(s, height, &h, &body, &body_len)) == ST_OK)
 			archive_write_block(w, &h, body, body_len);
 		free(body);
-		if (st != ST_OK)
-			return st == ST_NOT_FOUND ? ST_HASH : st;
+		progress_share(&line, height);
 	}
-	return ST_OK;
+	progress_end(&line);
+	return st == ST_NOT_FOUND ? ST_HASH : st;
 }
 
 static enum status export_sigs(struct store *s, struct archive_writer *w)

@@ -27,6 +27,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { PAGE_BYTES = 1 << 28 };   /* size limit when reading the earlier page */
@@ -114,6 +115,8 @@ static enum status mark(struct publication *p)
 static enum status copy(struct publication *p, struct fault *fault)
 {
 	static char piece[1 << 16];
+	struct progress line;
+	struct stat file;
 	enum status st;
 	FILE *from;
 	size_t len;
@@ -121,10 +124,14 @@ static enum status copy(struct publication *p, struct fault *fault)
 	if ((st = office_open(&from, opt.archive, FETCH, fault)) != ST_OK)
 		return st;
 	st = part_open(&p->copy, p->archive);
+	progress_begin(&line, fault_word("Writing the archive"),
+	               fstat(fileno(from), &file) == 0 ? (size_t)file.st_size : 0);
 	while (st == ST_OK && (len = fread(piece, 1, sizeof(piece), from)) > 0) {
 		p->copied.len += len;
 		st = fwrite(piece, 1, len, p->copy.file) == len ? ST_OK : ST_IO;
+		progress_share(&line, p->copied.len);
 	}
+	progress_end(&line);
 	if (ferror(from) != 0) {
 		(void)fclose(from);
 		return fault_set(fault, ST_IO, "%s could not be read", opt.archive);

@@ -7,35 +7,12 @@
 #include "common/audit/cache.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/base/progress.h"
-#include "common/words/words.h"
 
 #include <stdio.h>
-#include <sys/stat.h>
 
 static uint64_t clock_ns(void)
 {
 	return clock_mono_us() * 1000;
-}
-
-static void show_progress(void *line, size_t bytes)
-{
-	progress_share(line, bytes);
-}
-
-static enum status run_with_progress(struct audit *a, FILE *f, struct audit_options o)
-{
-	struct progress line;
-	struct stat file;
-	enum status st;
-
-	progress_begin(&line, words_in(tongue, "Checking the archive"),
-	               fstat(fileno(f), &file) == 0 ? (size_t)file.st_size : 0);
-	o.progress = show_progress;
-	o.progress_ctx = &line;
-	st = audit_run(a, f, &o);
-	progress_end(&line);
-	return st;
 }
 
 static enum status observe(struct audit *a, struct fault *fault)
@@ -92,7 +69,7 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 	if (st == ST_OK && has_words && poster_peek_id(f, id))
 		st = poster_match(print, opt.fingerprint, id, fault);
 	if (st == ST_OK)
-		st = run_with_progress(a, f, o);
+		st = audit_run(a, f, &o);
 	if (st == ST_OK && hook->reread != NULL && a->cause == CAUSE_NONE && a->blocks > 0)
 		st = fseek(f, 0, SEEK_SET) == 0 ? hook->reread(hook->ctx, a, f) : ST_IO;
 	(void)fclose(f);
