@@ -52,6 +52,11 @@ export class Maths {
 
   /** H of protocol.md 2.2: SHA-256 of a domain-separation tag and length-prefixed fields. */
   h(purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
+    return this.hList(purpose, fields);
+  }
+
+  /** H of more fields than a call can have arguments. */
+  hList(purpose: string, fields: readonly Uint8Array[]): Uint8Array {
     return this.digest("sha256", frames([purposeOf(purpose), ...fields], scratch));
   }
 

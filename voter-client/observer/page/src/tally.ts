@@ -106,14 +106,13 @@ export class Tally {
     );
     this.lot = hasLot ? [maths.engine.derive(maths.x(64, "lot-base", m.id)), ZERO32] : null;
     const { opened } = this;
-    this.openedDigest = maths.h(
-      "aggregates",
+    this.openedDigest = maths.hList("aggregates", [
       SUITE,
       m.id,
       u32(opened.length),
       ...opened.flat(),
       ...(this.lists.length === 0 ? [] : [u32(this.lists.length), ...this.fieldsOfLists()]),
-    );
+    ]);
   }
 
   /** The ciphertexts that the trustees decrypt. */
@@ -269,8 +268,7 @@ export class Tally {
   private digestOf(): Uint8Array {
     const units = (g: Group): Uint8Array[] =>
       this.m.format === 1 ? [] : [u32(g.units.length), ...g.units.map(u32)];
-    return this.maths.h(
-      "tally",
+    return this.maths.hList("tally", [
       this.m.id,
       ...this.groups.flatMap((g) => [
         u32(g.contest),
@@ -282,7 +280,7 @@ export class Tally {
       ]),
       ...this.aggregates.flatMap((a) => [u32(a.group), u32(a.slot), ...a.sum]),
       ...this.fieldsOfLists(),
-    );
+    ]);
   }
 }
 
