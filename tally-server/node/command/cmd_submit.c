@@ -26,6 +26,7 @@
 enum {
 	SUBMIT_TIMEOUT_MS = 30000,
 	ASK_TIMEOUT_MS = 5000,
+	FILE_MS = 250,                /* more for each file: a node is silent while it checks a roll */
 	LOOK_EVERY_MS = 20,
 	LOOK_FIRST_MS = 3,            /* at first: on one machine, a block takes a few milliseconds */
 	FIRST_LOOKS_MS = 100,
@@ -245,7 +246,7 @@ static enum status look(struct job *j, bool *none, struct fault *fault)
 	struct reader in;
 	const uint8_t *bytes;
 	size_t len;
-	enum status st = own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, fault);
+	enum status st = own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS + FILE_MS * (uint32_t)j->len, fault);
 
 	if (st != ST_OK)
 		return st;
