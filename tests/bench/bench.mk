@@ -51,6 +51,12 @@ bench:   ## print the cost of operations, in units of one point decompression
 		ENGINE=cometbft BUILD=$(BUILD) tests/bench/nodes
 	$(Q)for b in $(filter-out %/bench_election,$(BENCHES)); do $$b || exit 1; done
 
+.PHONY: bench-scale
+bench-scale:   ## hold an election of BALLOTS voters, by default a million, and measure each step
+	$(Q).ci/deps.sh install build test core release >&2
+	$(Q)+$(SUBMAKE) $(CHEAP) $(BUILD)/tests/e2e/cast $(BUILD)/voter-observer $(CORE_STATIC) >&2
+	$(Q)BUILD=$(BUILD) tests/bench/scale $(BALLOTS)
+
 .PHONY: bench-gateway
 bench-gateway:   ## only the gateway's figures: receipts, ballots a second, memory
 	$(Q).ci/deps.sh install build test >&2
