@@ -83,6 +83,8 @@ static enum status read_ballot(struct vouched *v, const struct manifest *m, size
 		return ST_NO_MEMORY;
 	v->read[at] = read;
 	read->ballot = b;
+	read->wire = v->tx[at].wire;   /* no copy: the body outlives the batch */
+	read->wire_len = v->tx[at].wire_len;
 	read->voter = ROLL_NONE;
 	read->len = len;
 	for (size_t i = 0; st == ST_OK && i < len; i++) {
