@@ -57,6 +57,12 @@ bench-scale:   ## hold an election of BALLOTS voters, by default a million, and 
 	$(Q)+$(SUBMAKE) $(CHEAP) $(BUILD)/tests/e2e/cast $(BUILD)/voter-observer $(CORE_STATIC) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/scale $(BALLOTS)
 
+.PHONY: bench-against
+bench-against:   ## compare speeds with release 0.7.0, or with AGAINST=COMMIT
+	$(Q).ci/deps.sh install build test $(SERVER_GROUPS) >&2
+	$(Q)+$(SUBMAKE) server-deps $(CHEAP) $(addprefix $(BUILD)/tests/e2e/,cast phones) >&2
+	$(Q)BUILD=$(BUILD) tests/bench/against $(AGAINST)
+
 .PHONY: bench-gateway
 bench-gateway:   ## only the gateway's figures: receipts, ballots a second, memory
 	$(Q).ci/deps.sh install build test >&2
