@@ -16,6 +16,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 static const char *const OUTCOMES[] = { "nothing to check", "held", "FAILED", "missing" };
 
@@ -251,9 +252,21 @@ static int unreadable(const char *path, const char *reason, int code)
 	return code;
 }
 
+/* A megabyte takes about two seconds. The first line of the answer overwrites this one. */
+static void show_progress(void *ctx, size_t bytes)
+{
+	size_t *shown_mb = ctx;
+
+	if (bytes / 1000000 > *shown_mb && isatty(STDERR_FILENO) == 1)
+		(void)fprintf(stderr, "Checked %zu MB\r", bytes / 1000000);
+	*shown_mb = bytes / 1000000;
+}
+
 static int verify(FILE *f, const char *path, const uint8_t *fingerprint)
 {
-	const struct audit_options o = { .jobs = 1, .fingerprint = fingerprint };
+	size_t shown_mb = 0;
+	const struct audit_options o = { .jobs = 1, .fingerprint = fingerprint,
+	                                 .progress = show_progress, .progress_ctx = &shown_mb };
 	struct audit a;
 	const enum status st = audit_run(&a, f, &o);
 	const int code = st == ST_OK ? answer(&a) : unreadable(path, status_text(st), CLI_IO);
