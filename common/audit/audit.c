@@ -76,14 +76,14 @@ static void held(struct audit *a, enum audit_check check, uint64_t count)
 		a->lines[check].outcome = AUDIT_HELD;
 }
 
-/* What was wrong in a record behind the blocks; certified.h has the blocks. */
+/* The cause as far as it is known at once.  `judge` may find that CAUSE_CHANGED was signed. */
 static enum audit_cause cause_of(const struct reading *r, enum audit_check check, enum status st)
 {
 	if (check == AUDIT_FINGERPRINT)
 		return CAUSE_STRANGER;
-	if (check != AUDIT_CERTIFICATES && readahead_kind(r->in) == ARCHIVE_BLOCK)
+	if (st == ST_FORK || (check != AUDIT_CERTIFICATES && readahead_kind(r->in) == ARCHIVE_BLOCK))
 		return CAUSE_CHANGED;
-	if (st == ST_FORK || st == ST_CONFLICT)
+	if (st == ST_CONFLICT)
 		return CAUSE_CONTRADICTION;
 	return st == ST_PARENT ? CAUSE_OLD : CAUSE_FOREIGN;
 }
@@ -377,7 +377,7 @@ static bool find_view(const struct reading *r, uint64_t view, size_t *at)
 
 /*
  * A certificate against the chain, at height *at, and the certificate before it.  ST_PARENT: its
- * block comes after the last one here, a tail was cut off.  ST_FORK: two blocks of one view.
+ * block comes after the last one here, a tail was cut off.  ST_FORK: the chain lacks its block.
  * ST_CONFLICT: a view that q nodes gave up and q nodes made final.
  */
 static enum status place_certificate(struct reading *r, const struct certificate *c, size_t *at)
@@ -386,15 +386,14 @@ static enum status place_certificate(struct reading *r, const struct certificate
 
 	if (c->type == VOTE_NULLIFY)
 		return ST_OK;   /* a block notarized in a view given up may still have descendants */
+	if (r->certificates > 0 && r->last_cert_view == c->view && r->last_cert_type == VOTE_NULLIFY)
+		return ST_CONFLICT;
 	if (is_here && memcmp(r->ids[*at], c->block, sizeof(c->block)) != 0)
 		return ST_FORK;
 	if (c->type == VOTE_NOTARIZE)
 		return ST_OK;   /* of a block that led nowhere, perhaps */
 	if (!is_here)
 		return c->view > r->a->head.view ? ST_PARENT : ST_FORK;
-	if (r->certificates > 0 && r->last_cert_view == c->view &&
-	    r->last_cert_type == VOTE_NULLIFY)
-		return ST_CONFLICT;
 	r->a->certified_height = *at;
 	r->a->certificate = *c;
 	return ST_OK;
@@ -455,7 +454,7 @@ static enum status read_certificate(struct reading *r, const struct archive_reco
 
 /*
  * A node's word against the chain.  ST_PARENT: of a head that is not reached here, a tail was cut
- * off.  ST_FORK: it vouched for another log, and this record proves it.
+ * off.  ST_FORK: it vouched for another log than this one.
  */
 static enum status place_cosignature(const struct reading *r, const struct cosignature *c)
 {
@@ -687,10 +686,12 @@ static enum status judge(struct reading *r, enum status st)
 	if (!has_failed)
 		(void)refuse(r, AUDIT_COMPLETE, st, a->head.height, CHAIN_NO_ITEM);
 	a->verdict = AUDIT_PROBLEM;
-	if (r->is_whole && certified_read(&is_signed, r->in, &r->committee, &r->refused) != ST_OK)
+	if ((r->is_whole || a->failed_st == ST_FORK) && certified_read(&is_signed, r) != ST_OK)
 		return ST_NO_MEMORY;
 	if (is_signed)
 		a->cause = CAUSE_CONTRADICTION;
+	else if (a->failed_st == ST_FORK)   /* the nodes signed only one of the two blocks */
+		a->failed_st = ST_CERTIFICATE;
 	return ST_OK;
 }
 

@@ -1,5 +1,5 @@
 /*
- * certified.c: searches the rest of an archive for a quorum certificate that covers a rejected
+ * certified.c: searches the rest of an archive for a quorum certificate that covers a disputed
  * block or one of its descendants.
  */
 #include "common/audit/certified.h"
@@ -12,14 +12,14 @@ struct link {
 	uint8_t id[BLOCK_ID_BYTES];
 };
 
-/* The rejected block and its descendants, in ascending order of view. */
+/* The disputed block and its descendants, in ascending order of view. */
 struct branch {
 	struct link *links;
 	size_t len;
 	size_t cap;
 };
 
-static enum status add(struct branch *l, const struct block_header *h)
+static enum status add(struct branch *l, uint64_t view, const uint8_t id[static BLOCK_ID_BYTES])
 {
 	if (l->len == l->cap) {
 		size_t cap = l->cap == 0 ? 16 : 2 * l->cap;
@@ -30,9 +30,8 @@ static enum status add(struct branch *l, const struct block_header *h)
 		l->links = more;
 		l->cap = cap;
 	}
-	l->links[l->len].view = h->view;
-	block_id(l->links[l->len].id, h);
-	l->len++;
+	l->links[l->len].view = view;
+	memcpy(l->links[l->len++].id, id, BLOCK_ID_BYTES);
 	return ST_OK;
 }
 
@@ -50,32 +49,43 @@ static int compare(const void *key, const void *link)
 	return (a > b) - (a < b);
 }
 
-static bool is_signed(const struct branch *l, const struct archive_record *rec,
+static bool is_signed(const struct branch *l, const struct certificate *cert,
                       const struct committee *c)
 {
-	struct certificate cert;
-	const struct link *found;
+	const struct link *found = bsearch(cert, l->links, l->len, sizeof(*l->links), compare);
 
-	if (certificate_decode(&cert, rec->bytes, rec->len) != ST_OK || cert.type == VOTE_NULLIFY)
-		return false;
-	found = bsearch(&cert, l->links, l->len, sizeof(*l->links), compare);
-	return found != NULL && memcmp(found->id, cert.block, sizeof(found->id)) == 0 &&
-	       certificate_check(&cert, c) == ST_OK;
+	return cert->type != VOTE_NULLIFY && found != NULL &&
+	       memcmp(found->id, cert->block, sizeof(found->id)) == 0 &&
+	       certificate_check(cert, c) == ST_OK;
 }
 
-enum status certified_read(bool *out, struct readahead *in, const struct committee *c,
-                           const struct block_header *h)
+enum status certified_read(bool *out, const struct reading *r)
 {
+	const struct audit *a = r->a;
 	struct branch l = { NULL, 0, 0 };
 	struct archive_record rec;
-	enum status st = add(&l, h);
+	struct certificate cert;
+	uint8_t id[BLOCK_ID_BYTES];
+	enum status st;
 
-	*out = false;
-	while (st == ST_OK && !*out && readahead_next(in, NULL, &rec) == ST_OK) {
-		if (rec.kind == ARCHIVE_BLOCK && is_next(&l, &rec.header))
-			st = add(&l, &rec.header);
-		else if (rec.kind == ARCHIVE_CERTIFICATE)
-			*out = is_signed(&l, &rec, c);
+	block_id(id, &r->refused);
+	st = r->is_whole ? add(&l, r->refused.view, id) : ST_OK;
+	for (uint64_t i = a->failed_height; !r->is_whole && i < a->blocks && st == ST_OK; i++)
+		st = add(&l, r->views[i], r->ids[i]);
+	/* The certificates that passed.  A cosignature contradicts only a block that is final. */
+	*out = r->certificates > 0 &&
+	       (a->failed == AUDIT_COSIGNATURES ? a->certified_height + 1 == a->blocks :
+	                                          r->last_cert_view == r->views[a->failed_height]);
+	for (size_t i = 0; i < r->quorums->len && st == ST_OK && !*out; i++)
+		*out = is_signed(&l, &r->quorums->batch[i].certificate, &r->committee);
+	while (st == ST_OK && !*out && readahead_next(r->in, NULL, &rec) == ST_OK) {
+		if (rec.kind == ARCHIVE_BLOCK && is_next(&l, &rec.header)) {
+			block_id(id, &rec.header);
+			st = add(&l, rec.header.view, id);
+		}
+		*out = rec.kind == ARCHIVE_CERTIFICATE &&
+		       certificate_decode(&cert, rec.bytes, rec.len) == ST_OK &&
+		       is_signed(&l, &cert, &r->committee);
 	}
 	free(l.links);
 	return st;

@@ -293,17 +293,9 @@ static enum status refuse_fork(const struct member *m, struct fault *fault)
 	return ST_FORK;
 }
 
-/* Anybody can put a real certificate behind a forged block, so a contradiction shows misbehaviour
- * only if a quorum has signed the archive's own blocks. */
-static bool is_evidence(const struct audit *a)
-{
-	return a->failed == AUDIT_COSIGNATURES ? a->certified_height + 1 == a->blocks :
-	       a->failed != AUDIT_CERTIFICATES;
-}
-
-/* Removes the archives that contradict themselves, and returns whether there were any.  One member
+/* Removes the archives that contradict themselves, and returns whether there were any.  One node
  * can make such a thing, so it must neither stop this computer nor hide the other archives.  The
- * first evidence is kept.  Evidence that also contradicts a valid archive stays, as a fork. */
+ * first is kept as evidence.  If a longer archive is valid, there is a fork instead. */
 static bool set_aside_contradictions(const struct snapshot *s)
 {
 	const struct audit_options o = { .fingerprint = s->desk.manifest->election_id };
@@ -316,9 +308,9 @@ static bool set_aside_contradictions(const struct snapshot *s)
 		struct audit a;
 
 		if (office_archive_with(&a, path, &o, &(struct fault){ .st = ST_OK }) != ST_OK &&
-		    a.cause == CAUSE_CONTRADICTION && !(is_evidence(&a) && s->desk.has_chain)) {
-			const bool keeps = is_evidence(&a) && file_make_folder(
-				member_path(s->member, MEMBER_EVIDENCE).text, FILE_PRIVATE) == ST_OK;
+		    a.cause == CAUSE_CONTRADICTION) {
+			const bool keeps = file_make_folder(member_path(s->member, MEMBER_EVIDENCE).text,
+			                                    FILE_PRIVATE) == ST_OK;
 
 			has_any |= (keeps ? rename(path, kept.text) : unlink(path)) == 0;
 		}
@@ -350,7 +342,8 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_ar
 	if (takes_archives)
 		take_archives(m, store.text);
 	st = desk_open(&s->desk, "", home.text, m->desk, fault);
-	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && set_aside_contradictions(s)) {
+	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && !s->desk.has_chain &&
+	    set_aside_contradictions(s)) {
 		desk_close(&s->desk);
 		*fault = (struct fault){ .st = ST_OK };
 		st = desk_open(&s->desk, "", home.text, m->desk, fault);
@@ -463,4 +456,27 @@ enum status drive_collect(const struct snapshot *s, enum drive_user user, struct
 		st = member_update(member_path(s->member, MEMBER_OWN_FILES, user).text, bytes, len);
 	free(bytes);
 	return member_written(s->member, st, fault);
+}
+
+/* The officer's program has its own copy of each file, so the desk is opened as it would be. */
+enum status drive_drop_registrar(struct snapshot *s, struct fault *fault)
+{
+	const struct member *m = s->member;
+	struct desk d = { .has_chain = false };
+	enum status st = drive_fill(s, DRIVE_PERSON, fault);
+
+	if (st == ST_OK && (st = desk_open(&d, drive_root(m, DRIVE_PERSON).text,
+	                                   member_path(m, MEMBER_KEYS).text, m->desk,
+	                                   fault)) == ST_OK && !d.has_chain) {
+		for (struct stick_item *f = d.stick.items; f < d.stick.items + d.stick.count; f++)
+			f->is_gone |= f->is.kind == USB_FILE_MANIFEST || f->is.role == DESK_REGISTRAR;
+		/* The service does this too, but a new ballot could be made before it has. */
+		memset(&s->roster.slot[SLOT_REGISTRAR], 0, sizeof(s->roster.slot[0]));
+		st = member_written(m, member_update(member_path(m, MEMBER_ROSTER).text, &s->roster,
+		                                     sizeof(s->roster)), fault);
+		if (st == ST_OK && (st = desk_save(&d, fault)) == ST_OK)
+			st = drive_collect(s, DRIVE_PERSON, fault);
+	}
+	desk_close(&d);
+	return st;
 }

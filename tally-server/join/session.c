@@ -218,8 +218,14 @@ static enum status do_invite(const struct session *s, struct fault *fault)
 		                 "that used it, type [replace]. To keep it, press Enter");
 	if (st != ST_OK)
 		return talk_interrupted(fault);
-	return chosen > 0 && replaces ? invite_renew(s->member, slots[chosen - 1], s->minutes, fault) :
-	       ST_OK;
+	if (chosen == 0 || !replaces)
+		return ST_OK;
+	if (slots[chosen - 1] < SLOT_HOSTS && d->manifest != NULL)
+		talk_say(TALK_PLAIN, "The ballot has this person's old key. When they have joined again, "
+		         "you will be asked to send a new ballot, which every trustee must sign.");
+	st = invite_renew(s->member, slots[chosen - 1], s->minutes, fault);
+	return st == ST_OK && slots[chosen - 1] == SLOT_REGISTRAR ?
+	       drive_drop_registrar(s->now, fault) : st;
 }
 
 static void do_watch(const struct session *s)

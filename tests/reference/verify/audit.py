@@ -176,7 +176,7 @@ class Audit:
         require((c.view, c.type) > self.last, "certificates are not in order")
         block = self.views.get(c.view)
         if c.type in (NOTARIZE, FINALIZE) and block is not None:
-            require(block.id == c.block, "nodes signed another block of this view")
+            require(block.id == c.block, "this copy's block is not the one in the certificate")
         if c.type == FINALIZE:
             require(block is not None, "a block that is not here is final")
             require(self.last != (c.view, NULLIFY), "a view is both final and given up")

@@ -606,7 +606,7 @@ static void n93_a_block_that_was_replaced_afterwards_is_refused(void **state)
 		copy(&a, &whole);
 		block_header_encode(a.rec[height].bytes, &h);
 		if (height == whole.blocks - 1)
-			refused(&a, AUDIT_CERTIFICATES, ST_FORK);
+			refused(&a, AUDIT_CERTIFICATES, ST_CERTIFICATE);
 		else
 			refused(&a, AUDIT_BLOCKS, ST_PARENT);
 	}

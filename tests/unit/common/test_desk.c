@@ -7,6 +7,7 @@
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -90,6 +91,33 @@ static void an_unsigned_lower_copy_is_ignored(void **state)
 	assert_int_equal(open_again(), ST_FORK);
 }
 
+/* Like put, but the last block has another time, behind which the real certificate stays. */
+static void put_forged(const char *name, size_t without)
+{
+	struct block_header h = t->block[t->blocks - 1 - without].header;
+	const char *path = put(name, without, 3);
+	uint8_t real[BLOCK_HEADER_BYTES], *bytes, *at;
+	size_t len;
+
+	block_header_encode(real, &h);
+	assert_int_equal(file_read(path, &bytes, &len, 1 << 24), ST_OK);
+	assert_non_null(at = memmem(bytes, len, real, sizeof(real)));
+	h.time_min++;
+	block_header_encode(at, &h);
+	assert_int_equal(file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC), ST_OK);
+	free(bytes);
+}
+
+static void forged_copies_with_real_certificates_are_ignored(void **state)
+{
+	put_forged("kalpis/higher.kalpis", 0);
+	(void)put("kalpis/good.kalpis", 1, 3);
+	put_forged("kalpis/lower.kalpis", 2);
+	assert_int_equal(open_again(), ST_OK);
+	assert_int_equal(d.chain.height, t->blocks - 2);
+	assert_int_equal(d.stick.broken, 2);
+}
+
 /* A signed invalid block is evidence, and an older valid copy must not hide it. */
 static void a_signed_invalid_copy_stops_the_workflow(void **state)
 {
@@ -143,6 +171,7 @@ int main(void)
 		AT_DESK(the_highest_copy_is_taken),
 		AT_DESK(an_unsigned_copy_is_ignored),
 		AT_DESK(an_unsigned_lower_copy_is_ignored),
+		AT_DESK(forged_copies_with_real_certificates_are_ignored),
 		AT_DESK(a_signed_invalid_copy_stops_the_workflow),
 		AT_DESK(a_lagging_server_keeps_the_newer_chain_on_the_drive),
 		AT_DESK(an_outdated_drive_is_detected),

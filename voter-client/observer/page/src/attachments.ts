@@ -13,11 +13,11 @@ import { Signers } from "./signers.ts";
 import { readText } from "./text.ts";
 
 /** Thrown when a statement signed by nodes conflicts with this chain or with another such
- * statement. */
+ * statement. `says` is null if the cause depends on later certificates (protocol.md 10.2). */
 export class Contradiction extends Error {
   constructor(
     message: string,
-    readonly says: "contradiction" | "older-copy" = "contradiction",
+    readonly says: "contradiction" | "changed" | "older-copy" | null = "contradiction",
   ) {
     super(message);
   }
@@ -34,6 +34,8 @@ export class Trailer {
   readonly cosigners: readonly [Set<number>, Set<number>] = [new Set(), new Set()];
   readonly texts = new Map<string, string>();
   readonly attachments = new Map<string, Uint8Array>();
+  /** The ids and views of this chain's blocks that a certificate contradicts. */
+  readonly disputed = new Map<string, bigint>();
   private readonly signers: Signers;
   private last = { view: 0n, type: 0 };
   /** The sort key of the previous cosignature: what it signs, then its node. */
@@ -97,27 +99,29 @@ export class Trailer {
       "the archive's entries are out of order",
     );
     this.last = { view, type };
-    this.compare(type, view, block);
+    this.compare(type, view, block, view === last.view);
     return nodes;
   }
 
   /** Throws if a certificate conflicts with the chain, and records finality (protocol.md 9.5). */
-  private compare(type: number, view: bigint, id: Uint8Array): void {
+  private compare(type: number, view: bigint, id: Uint8Array, isSameView: boolean): void {
     if (type === Nullify) {
       this.nullified = view;
       return;
+    }
+    if (type === Finalize && this.nullified === view) {
+      throw new Contradiction("a quorum of nodes both abandoned a round and made its block final");
     }
     const there = this.chain.byView.get(view);
     if (there === undefined && type === Finalize && view > this.chain.tip.view) {
       throw new Contradiction("a quorum of nodes signed a later block as final", "older-copy");
     }
     if (there === undefined ? type === Finalize : !same(there, id)) {
+      for (const [v, block] of this.chain.byView) if (v >= view) this.disputed.set(hex(block), v);
       throw new Contradiction(
         "a quorum of nodes signed a block that differs from the one in this archive",
+        isSameView && there !== undefined ? "contradiction" : null,
       );
-    }
-    if (type === Finalize && this.nullified === view) {
-      throw new Contradiction("a quorum of nodes both abandoned a round and made its block final");
     }
     if (type !== Finalize) return;
     this.finalView = view;
@@ -150,7 +154,8 @@ export class Trailer {
       throw new Contradiction("a node vouches for what has not come yet", "older-copy");
     }
     if (here.size !== size || !same(here.root, root)) {
-      throw new Contradiction("a node cosigned a different record");
+      const says = this.isFinal ? "contradiction" : "changed";
+      throw new Contradiction("a node cosigned a different record", says);
     }
     this.cosigners[head - 1]?.add(node);
   }

@@ -107,11 +107,11 @@ export class Audit {
       const isWanted = wanted !== null && same(this.maths.sha256(this.manifestBytes), wanted);
       return isWanted && check === "manifest" ? "definition" : "changed";
     }
-    if (height === null) {
+    if (height === null && this.trailer.disputed.size === 0) {
       // In an unfinished election, this may be a block whose record type was altered.
       return check === "complete" && !this.isOver ? "changed" : "foreign-record";
     }
-    const tip = height > Number(this.chain.tip.height) ? this.chain.tip : null;
+    const tip = (height ?? 0) > Number(this.chain.tip.height) ? this.chain.tip : null;
     const isSigned = await isCertifiedLater(this.maths, this.source, at, tip, this.trailer);
     return isSigned ? "contradiction" : "changed";
   }

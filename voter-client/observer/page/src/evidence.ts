@@ -26,8 +26,8 @@ function isNext(maths: Maths, bytes: Uint8Array, tip: Tip): boolean {
 }
 
 /**
- * Whether a quorum signed the rejected block at byte offset `at`, or one of its descendants. `tip`
- * is the last valid block, or null if the rejected block is already known to extend the chain.
+ * Whether a quorum signed the rejected block at byte offset `at`, a descendant or a disputed block.
+ * `tip` is the last valid block, or null if the rejected block is known to extend the chain.
  */
 export async function isCertifiedLater(
   maths: Maths,
@@ -37,15 +37,15 @@ export async function isCertifiedLater(
   trailer: Trailer,
 ): Promise<boolean> {
   const records = new Records(source);
-  /** Maps the ids of the rejected block and its descendants to their views. */
-  const refused = new Map<string, bigint>();
+  /** Maps the ids of those blocks to their views. */
+  const refused = new Map(trailer.disputed);
   records.at = at;
   try {
     for (let r = await records.next(); r !== null; r = await records.next()) {
       if (r.kind === RecordKind.block) {
-        if (refused.size === 0 && tip !== null && !isNext(maths, r.bytes, tip)) return false;
+        if (r.at === at && tip !== null && !isNext(maths, r.bytes, tip)) return false;
         const { bytes, parent, parentView, view } = readHeader(new Reader(r.bytes));
-        const isDescendant = refused.size === 0 || refused.get(hex(parent)) === parentView;
+        const isDescendant = r.at === at || refused.get(hex(parent)) === parentView;
         if (isDescendant) refused.set(hex(maths.h("block", bytes)), view);
       } else if (r.kind === RecordKind.certificate) {
         const { block, view } = trailer.signed(r.bytes);
