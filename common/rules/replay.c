@@ -20,14 +20,12 @@ enum {
 
 /* Ballots that nobody has checked yet. */
 struct batch_ahead {
-	struct checker **checker;    /* one for each part */
 	const struct election_params *p;
-	size_t parts;
 	struct tx tx[AHEAD];
 	struct verdict verdict[AHEAD];
 	enum status result[AHEAD];
 	struct choices *read[AHEAD];
-	size_t len;
+	size_t len, parts;
 };
 
 struct replay {
@@ -35,6 +33,7 @@ struct replay {
 	struct election *e;
 	struct checker *checker[THREADS_MAX];
 	struct verdict_cache *verdicts;
+	struct batch_ahead ahead;
 	struct block_header tip;
 	struct block_header settled;
 	uint64_t sealed;             /* up to here nothing can be undone; at least settled.height */
@@ -110,48 +109,38 @@ static bool collect(struct replay *r, const struct election_params *p, struct ba
 
 static enum status check_part(void *ctx, size_t worker, size_t part, struct crew_note *note)
 {
-	struct batch_ahead *b = ctx;
+	struct replay *r = ctx;
+	struct batch_ahead *b = &r->ahead;
 	const size_t first = part * b->len / b->parts, end = (part + 1) * b->len / b->parts;
 
 	(void)worker, (void)note;
-	checker_run_reading(b->checker[part], b->p, b->tx + first, end - first, b->result + first,
+	checker_run_reading(r->checker[part], b->p, b->tx + first, end - first, b->result + first,
 	                    b->verdict + first, b->read + first);
 	return ST_OK;
-}
-
-static void check_ahead(struct replay *r, const struct election_params *p, struct batch_ahead *b)
-{
-	struct crew_note note;
-
-	b->checker = r->checker;
-	b->p = p;
-	b->parts = b->len < 2 * THREAD_BALLOTS_MIN ? 1 : crew_threads(0);
-	while (b->parts > THREADS_MAX || (b->parts > 1 && b->len / b->parts < THREAD_BALLOTS_MIN))
-		b->parts--;
-	if (crew_run(b->parts, b->parts, check_part, b, &note) != ST_OK)
-		return;
-	for (size_t i = 0; i < b->len; i++)
-		if (b->result[i] == ST_OK)
-			verdict_cache_put_read(r->verdicts, &b->verdict[i], b->read[i]);
 }
 
 void replay_ahead(struct replay *r, const struct reader *at)
 {
 	const struct election_params *p = election_params(r->e);
-	struct batch_ahead *b = malloc(sizeof(*b));
+	struct batch_ahead *b = &r->ahead;
 	struct reader next = *at;
 	struct block_header h;
+	struct crew_note note;
 	const uint8_t *body;
 	size_t len;
 
-	if (b != NULL)
-		b->len = 0;
-	while (b != NULL && p->ballots != NULL && p->ballots->belenios == NULL &&
+	b->p = p;
+	b->len = 0;
+	while (p->ballots != NULL && p->ballots->belenios == NULL &&
 	       stretch_next(&next, &h, &body, &len) == ST_OK && collect(r, p, b, body, len))
 		;
-	if (b != NULL && b->len > 1)
-		check_ahead(r, p, b);
-	free(b);
+	b->parts = b->len < 2 * THREAD_BALLOTS_MIN ? 1 : crew_threads(0);
+	while (b->parts > THREADS_MAX || (b->parts > 1 && b->len / b->parts < THREAD_BALLOTS_MIN))
+		b->parts--;
+	if (b->len > 1 && crew_run(b->parts, b->parts, check_part, r, &note) == ST_OK)
+		for (size_t i = 0; i < b->len; i++)
+			if (b->result[i] == ST_OK)
+				verdict_cache_put_read(r->verdicts, &b->verdict[i], b->read[i]);
 	params_unref(p);
 }
 

@@ -292,8 +292,7 @@ static enum status find_self(struct node *n, struct fault *fault)
 
 /* --- replay ---------------------------------------------------------------------------------- */
 
-/* A batch ends at so many blocks or items. */
-enum { AHEAD = 256 };
+enum { AHEAD = 256 };   /* a batch ends at so many blocks or items */
 
 struct replay_block {
 	struct block_header header;
@@ -311,11 +310,11 @@ struct replay_batch {
 struct replay {
 	struct node *n;
 	struct checker *checker;
-	struct block_header parent;
+	struct block_header parent, tip;
 	uint64_t certified;            /* at or below: proofs were checked by a quorum */
 	uint8_t certified_id[BLOCK_ID_BYTES];
 	struct replay_batch *applied, *read;   /* at the same time, each on its own thread */
-	uint64_t read_height, tip;
+	uint64_t read_height;
 };
 
 static void drop_batch(struct replay_batch *b)
@@ -333,7 +332,7 @@ static enum status read_batch(struct replay *r)
 	size_t items = 0;
 
 	drop_batch(to);
-	while (st == ST_OK && to->len < AHEAD && items < AHEAD && r->read_height < r->tip) {
+	while (st == ST_OK && to->len < AHEAD && items < AHEAD && r->read_height < r->tip.height) {
 		struct replay_block *b = &to->block[to->len];
 
 		/* chain_accept_checked compares the body with its hash. */
@@ -342,12 +341,10 @@ static enum status read_batch(struct replay *r)
 			return st;
 		items += b->header.n_items;
 		st = vouched_add(to->vouched, r->n->manifest, b->header.n_items, b->body, b->len);
-		if (st == ST_OK) {
-			to->len++;
-			r->read_height++;
-		} else {
+		if (st == ST_OK)
+			r->read_height = to->block[to->len++].header.height;
+		else
 			free(b->body);
-		}
 	}
 	return st == ST_OK || st == ST_AGAIN ? vouched_end(to->vouched, r->n->manifest) : st;
 }
@@ -405,43 +402,30 @@ static enum status replay_job(void *ctx, size_t worker, size_t job, struct crew_
 }
 
 /* After a failure, *height is the block that does not hold. */
-static enum status replay_batches(struct replay *r, uint64_t *height)
-{
-	struct progress line;
-	struct crew_note note;
-	enum status st = ST_OK;
-
-	progress_begin(&line, "Reading the chain", r->tip);
-	while (st == ST_OK && r->parent.height < r->tip) {
-		struct replay_batch *next = r->read;
-
-		r->read = r->applied;
-		r->applied = next;
-		st = crew_run(2, 2, replay_job, r, &note);
-		*height = (note.index == 0 ? r->parent.height : r->read_height) + 1;
-		progress_share(&line, r->parent.height);
-	}
-	progress_end(&line);
-	return st;
-}
-
 static enum status replay_blocks(struct node *n, uint64_t *height)
 {
 	struct replay_batch batch[2] = { 0 };
-	struct replay r = { .n = n, .applied = &batch[0], .read = &batch[1] };
-	struct block_header tip;
+	struct replay r = { .n = n };
+	struct progress line;
+	struct crew_note note;
 	uint8_t id[BLOCK_ID_BYTES];
 	enum status st;
 
 	store_hold(n->store);
-	if ((st = store_tip(n->store, &tip, id)) == ST_OK &&
+	if ((st = store_tip(n->store, &r.tip, id)) == ST_OK &&
 	    (st = chain_genesis(&r.parent, n->election)) == ST_OK &&
 	    (st = checker_new(&r.checker)) == ST_OK && (st = vouched_new(&batch[0].vouched)) == ST_OK &&
-	    (st = vouched_new(&batch[1].vouched)) == ST_OK &&
-	    (st = find_certified(n, &r, tip.height)) == ST_OK) {
-		r.tip = tip.height;
-		st = replay_batches(&r, height);
+	    (st = vouched_new(&batch[1].vouched)) == ST_OK)
+		st = find_certified(n, &r, r.tip.height);
+	progress_begin(&line, "Reading the chain", r.tip.height);
+	for (size_t turn = 0; st == ST_OK && r.parent.height < r.tip.height; turn ^= 1) {
+		r.applied = &batch[turn];
+		r.read = &batch[turn ^ 1];
+		st = crew_run(2, 2, replay_job, &r, &note);
+		*height = (note.index == 0 ? r.parent.height : r.read_height) + 1;
+		progress_share(&line, r.parent.height);
 	}
+	progress_end(&line);
 	if (st == ST_OK)
 		branch_restart(n->branch, &r.parent);
 	store_release(n->store);

@@ -395,16 +395,17 @@ static void change_service(struct booth *b, enum session_service service)
 	booth_step(b, &(struct session_event){ .kind = EV_SERVICE, .number = service });
 }
 
-/* A long start shows its progress on standard error, and in steps of 5 % on the full screen. */
+/* A long start shows its progress in steps of 5 % on the full screen, or else on standard error. */
 static void show_loading(struct booth *b)
 {
 	const unsigned int percent = chainview_percent(chainlink_view(b->link));
 
 	if (b->first_tick_ms == 0)
 		b->first_tick_ms = b->now_ms;
-	progress_share(&b->loading, percent);
-	if (b->c.session.has_start && percent / 5 > b->session->loaded_percent / 5 && percent < 100 &&
-	    b->now_ms >= b->first_tick_ms + LOADING_QUIET_MS)
+	if (!b->c.session.has_start)
+		progress_share(&b->loading, percent);
+	else if (percent / 5 > b->session->loaded_percent / 5 && percent < 100 &&
+	         b->now_ms >= b->first_tick_ms + LOADING_QUIET_MS)
 		booth_step(b, &(struct session_event){ .kind = EV_SERVICE, .number = SERVICE_STARTING,
 		                                       .value = percent / 5 * 5 });
 }

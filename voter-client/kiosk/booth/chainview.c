@@ -124,11 +124,8 @@ static void recall(struct chainview *v)
 	cache_close(&m);
 }
 
-/*
- * The tip is final.  No room, no folder: then the next start reads everything again.  The cache
- * grows with the chain, so writing it at fixed intervals, or while catching up, would take
- * quadratic time.
- */
+/* The tip is final.  No room, no folder: then the next start reads everything again.  The cache
+ * grows with the chain, so writing it at fixed intervals would take quadratic time. */
 static void remember(struct chainview *v)
 {
 	size_t len = group_element_len(v->m->suite);
