@@ -28,7 +28,8 @@ from testlib.servers.sign_in_harness import DOMAIN, MockProvider, sign_in, wait_
 SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
-NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup"}
+NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
+                "reminders"}
 
 
 def differences(old, new, where=""):
