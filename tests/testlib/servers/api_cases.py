@@ -32,7 +32,8 @@ def people(*names, **rules):
 
 
 def in_days(s, days):
-    return time.strftime("%Y-%m-%dT%H:00", time.gmtime(s.now() + days * 86400))
+    margin = 600 * (days == 1)   # a login lasts one day, and must outlast the count
+    return time.strftime("%Y-%m-%dT%H:00", time.gmtime(s.now() + days * 86400 - margin))
 
 
 def draft(s, **changes):
