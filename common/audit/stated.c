@@ -10,13 +10,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { THINGS = STATED_COUNTS, DIGITS_MAX = 9 };
+enum { GAPS = STATED_COUNTS, THINGS, DIGITS_MAX = 9 };
 
 static const char *const KEYS[] = {
 	[STATED_UNREACHED] = "unreached=", [STATED_REMOVED] = "removed=", [STATED_PRINTED] = "printed=",
 	[STATED_REDIRECTED] = "redirected=", [STATED_BLOCKED] = "blocked=", [THINGS] = "things=",
 	[STATED_SPOILED] = "spoiled=", [STATED_UNTYPED] = "untyped=", [STATED_UNOPENED] = "unopened=",
-	[STATED_CONFIRMERS] = "confirmers=",
+	[STATED_CONFIRMERS] = "confirmers=", [GAPS] = "gaps=",
 	[STATED_MISTAKEN] = "mistaken=", [STATED_SURPLUS] = "surplus=", [STATED_INVALID] = "invalid=",
 	[STATED_RESTORES] = "restores=", [STATED_LOST] = "lost=",
 	[STATED_UNCONFIRMED] = "unconfirmed=", [STATED_STOPPED] = "stopped=",
@@ -34,7 +34,7 @@ static bool parse_item(struct stated *s, const char *item, size_t len)
 			continue;
 		n = (uint32_t)strtoul(item + at, NULL, 10);
 		if (key != THINGS)
-			s->count[key] = n;
+			*(key == GAPS ? &s->gaps : &s->count[key]) = n;
 		else if (n >= 1 && n <= LIMIT_CONTESTS)
 			s->things |= 1ULL << (n - 1);
 		else
@@ -67,11 +67,10 @@ bool stated_has_losses(const struct stated *s)
 
 const char *stated_format(char out[static STATED_TEXT], const struct stated *s)
 {
-	size_t at = 0;
+	size_t at = (size_t)snprintf(out, STATED_TEXT, "%s%u", KEYS[GAPS], s->gaps);
 
 	for (unsigned int key = 0; key < STATED_COUNTS; key++)
-		at += (size_t)snprintf(out + at, STATED_TEXT - at, "%s%s%u", at == 0 ? "" : ",", KEYS[key],
-		                       s->count[key]);
+		at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[key], s->count[key]);
 	for (unsigned int i = 0; i < LIMIT_CONTESTS; i++)
 		if (s->things >> i & 1)
 			at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[THINGS], i + 1);

@@ -35,6 +35,7 @@ enum stated_count {
 
 struct stated {
 	uint32_t count[STATED_COUNTS];
+	uint32_t gaps;       /* minutes of voting without records, for the details; raises no doubt */
 	uint64_t things;     /* bit i: contest i is about things, so winners are called "chosen" */
 	bool is_meeting;     /* the meeting may have settled a tie outside this archive */
 };

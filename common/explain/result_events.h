@@ -40,6 +40,8 @@ const char *result_events_effect(char out[static RESULT_TEXT], const struct resu
 void result_events_explain(const struct result_sentences *to, const struct result *r,
                            struct result_locale l);
 
+/* Words the publisher's gaps in service, for the result's details. */
+const char *result_events_gaps(char out[static RESULT_TEXT], uint32_t minutes, const char *tag);
 /* Returns the text of a report that is a note from an online election's organiser, or else NULL. */
 const char *result_events_note(const struct manifest *m, const struct audit_report *report);
 

@@ -179,7 +179,7 @@ void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
 static void draw_period(struct pdf *p, const struct result_sheet *s)
 {
 	const unsigned int earlier = (unsigned int)s->day->ballots_before_notice;
-	char from[WORDS_MOMENT], to[WORDS_MOMENT];
+	char from[WORDS_MOMENT], to[WORDS_MOMENT], gaps[RESULT_TEXT];
 	struct election_day day;
 	uint32_t closed;
 
@@ -196,6 +196,8 @@ static void draw_period(struct pdf *p, const struct result_sheet *s)
 		           "%u ballot was cast before the last correction or withdrawal, on %s.",
 		           "%u ballots were cast before the last correction or withdrawal, on %s.",
 		           earlier), earlier, words_moment_here(to, s->tag, (uint32_t)s->day->notice_time));
+	if (s->result->stated.gaps > 0)
+		pdf_paragraph(p, &PDF_TEXT, result_events_gaps(gaps, s->result->stated.gaps, s->tag));
 }
 
 void result_preamble(struct pdf *p, const struct result_sheet *s)

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#define FIELD "%20" PRIu64
 enum { RECENT_BITS = 64, STATED_PERCENT = 1, ALWAYS_OFFERED = 5 };
 
 struct lost_time lost_time_read(const struct dir *work)
@@ -20,13 +21,15 @@ struct lost_time lost_time_read(const struct dir *work)
 	t.until = strtoull(at, &at, 10);
 	t.recent = strtoull(at, &at, 10);
 	t.fair_close = strtoull(at, &at, 10);
+	t.gaps = *at == ' ' ? strtoull(at, &at, 10) : t.total;   /* 0.7.0 recorded no gaps */
+	t.gaps_until = strtoull(at, &at, 10);
 	return t;
 }
 
 enum status lost_time_save(const struct lost_time *t, const struct dir *work)
 {
-	const char *text = FORMAT("%20" PRIu64 " %20" PRIu64 " %20" PRIu64 " %20" PRIu64 "\n",
-	                          t->total, t->until, t->recent, t->fair_close);
+	const char *text = FORMAT(FIELD " " FIELD " " FIELD " " FIELD " " FIELD " " FIELD "\n",
+	                          t->total, t->until, t->recent, t->fair_close, t->gaps, t->gaps_until);
 
 	return dir_overwrite(work, LOST_TIME_FILE, text, strlen(text));
 }
@@ -36,12 +39,18 @@ static uint64_t shift_left(uint64_t bits, uint64_t by)
 	return by < RECENT_BITS ? bits << by : 0;
 }
 
-void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct lost_time_span voting)
+void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct lost_time_span voting,
+                   bool is_lost)
 {
 	const uint64_t from = MAX(MAX(outage.from, voting.from), t->until);
 	const uint64_t to = outage.to < voting.to ? outage.to : voting.to;
+	const uint64_t gap_to = MIN(MAX(to, outage.from + 1), voting.to);
 
-	if (from >= to)
+	if (gap_to > MAX(from, t->gaps_until)) {
+		t->gaps += gap_to - MAX(from, t->gaps_until);
+		t->gaps_until = gap_to;
+	}
+	if (from >= to || !is_lost)
 		return;
 	t->total += to - from;
 	t->recent = shift_left(t->recent, to - t->until) | ~shift_left(UINT64_MAX, to - from);

@@ -21,6 +21,7 @@ struct lost_time {
 	uint64_t until;        /* the end of the last outage */
 	uint64_t recent;       /* bit i: the minute `until - 1 - i` was lost */
 	uint64_t fair_close;   /* the closing time that would make up for all outages */
+	uint64_t gaps, gaps_until;   /* like total and until, but with short restarts and restores */
 };
 
 /* All zeros if there is no record. */
@@ -28,8 +29,10 @@ struct lost_time lost_time_read(const struct dir *work);
 /* Once the file exists, this also works on a full disk. */
 MUST_USE enum status lost_time_save(const struct lost_time *t, const struct dir *work);
 
-/* Adds the part of an outage that lies in the voting period and after the outages so far. */
-void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct lost_time_span voting);
+/* Adds the part of an outage that lies in the voting period and after the outages so far.
+ * Without is_lost, it is only a gap. Every gap takes at least a minute. */
+void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct lost_time_span voting,
+                   bool is_lost);
 uint64_t lost_time_in_last_hour(const struct lost_time *t, uint64_t closes);
 /* Is the loss more than 1% of the voting period, or partly in its last hour? */
 bool lost_time_is_stated(const struct lost_time *t, struct lost_time_span voting);

@@ -59,6 +59,7 @@ struct monitor {
 	struct problems server;
 	struct alerts to_operator;
 	uint64_t now, down_since;        /* down_since is 0 except in the first pass after downtime */
+	struct lost_time_span restart;   /* in the first pass: a downtime that is too short for that */
 	uint64_t latest;                 /* the greatest value of `now` */
 	uint64_t recovered_ms;           /* when services should have recovered from a full disk */
 	uint64_t address_told;           /* when the operator last heard of an unreachable election */
@@ -358,20 +359,21 @@ static struct lost_time_span voting_period(const struct election_dir *dir)
 	return voting.from == 0 || voting.to == 0 ? (struct lost_time_span){ 0 } : voting;
 }
 
-enum status monitor_note_outage(const struct dir *home, uint64_t id, struct lost_time_span outage)
+enum status monitor_note_outage(const struct dir *home, uint64_t id, struct lost_time_span outage,
+                                bool is_lost)
 {
 	const struct election_dir dir = folders_of_election(home, id);
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
 	const struct lost_time_span voting = voting_period(&dir);
 	struct lost_time t = lost_time_read(&dir.work);
 
-	if (voting.to == 0)
+	if (voting.to == 0 || (!is_lost && outage.from >= voting.to))
 		return ST_OK;
 	if (t.fair_close == 0 && dir_number(&hosted, FAIR_CLOSE) > voting.to) {
 		t.fair_close = dir_number(&hosted, FAIR_CLOSE);
 		t.total = t.fair_close - voting.to;
 	}
-	lost_time_add(&t, outage, voting);
+	lost_time_add(&t, outage, voting, is_lost);
 	return lost_time_save(&t, &dir.work);
 }
 
@@ -389,12 +391,14 @@ static void check_lost_time(const struct monitor *m, struct watched *w, struct p
 	if (w->voting.to == 0)
 		return;
 	problems_load(&list, &dir->work);
+	if (m->restart.from != 0)
+		(void)!monitor_note_outage(&m->s->home, w->id, m->restart, false);
 	stopped = m->down_since != 0 ? m->down_since : problems_since(&list, PROBLEM_STOPS_VOTING);
 	if (stopped != 0)
 		w->unsaved = (struct lost_time_span){ w->unsaved.to != 0 ? w->unsaved.from : stopped,
 		                                      m->now };
 	if ((w->unsaved.to != 0 || (m->now < w->voting.to && !dir_has(&dir->work, LOST_TIME_FILE))) &&
-	    monitor_note_outage(&m->s->home, w->id, w->unsaved) == ST_OK)
+	    monitor_note_outage(&m->s->home, w->id, w->unsaved, true) == ST_OK)
 		w->unsaved.to = 0;
 	t = lost_time_read(&dir->work);
 	minutes = lost_time_to_make_up(&t, w->voting);
@@ -533,7 +537,7 @@ static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumpe
 			all.of[k] = (struct problem){ .since = all.of[k].since };
 	problems_save(&all, &running);
 	(void)!dir_put(home, NULL, LAST_PASS, "%llu", (unsigned long long)m->now);   /* or next time */
-	m->down_since = 0;
+	m->down_since = m->restart.from = 0;
 	if (m->probes == 0)
 		start_probes(m);
 }
@@ -549,6 +553,7 @@ pid_t monitor_start(const struct dir *home)
 	m.mail_probed = clock_unix_min();
 	m.latest = dir_number(home, LAST_PASS);
 	m.down_since = m.latest + DOWN_MIN <= clock_unix_min() ? m.latest : 0;
+	m.restart = (struct lost_time_span){ m.down_since == 0 ? m.latest : 0, clock_unix_min() };
 	for (uint64_t next_ms = 0;;) {
 		const uint64_t ahead = clock_guard_check(), now = clock_unix_min() - ahead;
 

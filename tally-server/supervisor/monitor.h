@@ -19,9 +19,9 @@ void monitor_check_server(struct problems *found, const struct settings *s, uint
 struct problems monitor_summary(const struct dir *home);
 /* Returns the saved problems of a running election, including the server's. */
 struct problems monitor_election(const struct dir *home, uint64_t id);
-/* Adds to an election's lost voting time. Others may call it while the election is stopped. */
+/* Calls lost_time_add for an election. Others may call it while the election is stopped. */
 MUST_USE enum status monitor_note_outage(const struct dir *home, uint64_t id,
-                                         struct lost_time_span outage);
+                                         struct lost_time_span outage, bool is_lost);
 uint64_t monitor_free_mb(const struct dir *home);
 
 #endif

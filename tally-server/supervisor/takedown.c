@@ -127,7 +127,7 @@ enum status takedown_note_stop(struct store *store, const struct dir *home, uint
 
 	if (takedown_state(store, id) != TAKEDOWN_STOPPED || f.stage == STAGE_DRAFT)
 		return ST_OK;
-	(void)!monitor_note_outage(home, id, stop);   /* the result states the stop in any case */
+	(void)!monitor_note_outage(home, id, stop, true);   /* the result states the stop anyway */
 	return f.phase == ONLINE_OPEN || is_due ? dir_mark(&dir.work, fault, STATE_WAS_STOPPED) : ST_OK;
 }
 

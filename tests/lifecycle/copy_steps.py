@@ -290,6 +290,7 @@ def reboot(life, destination=("sound", *FATES), minutes=(2, 15)):
         back_up_a_new_draft(life)
         site.crash()
     site.pass_minutes(minutes)
+    life.model.was_rebooted = True
     with destination_becomes(life, destination):
         site.start()
         restoring.wait_for_gateway(life)

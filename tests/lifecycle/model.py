@@ -127,7 +127,7 @@ class Model:
         self.typing_ends = self.closes + 6 * HOUR_S if "paper" in options else 0
         self.announce_by = self.closes + 72 * HOUR_S if "held" in options else 0
         self.restores, self.once_lost, self.may_lack_spoiled = 0, [], False
-        self.was_stopped = False
+        self.was_stopped = self.was_rebooted = False
         for number in range(MEMBERS):
             self.add(weight=1 + number % 2 * ("weights" in options))
         if "paper_only" in options:

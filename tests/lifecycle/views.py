@@ -10,6 +10,7 @@ from life import local_time
 from model import CANDIDATES, MANY_SEATS, MINIMUM, PHASES
 
 IN_WORDS = "%-d %B %Y, %H:%M"
+GAPS = "The server has no records for"
 
 
 def mismatches(where, seen, **wanted):
@@ -134,7 +135,7 @@ def pdf_text(life, name):
 def report(life):
     model, text = life.model, pdf_text(life, "report.pdf")
     page = text.split("\f")[0]
-    wanted = {f"{model.turnout()} of {model.base()} ": True}
+    wanted = {f"{model.turnout()} of {model.base()} ": True, GAPS: False}
     has_lost_ballots = any(not ballot.counts for ballot in model.once_lost)
     if has_lost_ballots or model.restores == 0:
         wanted["restored from a backup"] = has_lost_ballots
@@ -148,6 +149,8 @@ def report(life):
     found += phrases("the events", text if "next page" in page else page,   # if page 1 is full
                      {"checked in by mistake": model.having("mistake")})
     found += phrases("the report", text, dict.fromkeys(model.notes, True))
+    if model.was_rebooted:
+        found += phrases("the report", text, {GAPS: True})
     missing = [(i, votes) for i, votes in model.winners()
                if not re.search(rf"{CANDIDATES[i]}\D*\b{votes}\b", page)]
     if "meek" in model.options and missing != model.winners():

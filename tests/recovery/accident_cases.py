@@ -9,6 +9,7 @@ import html
 import os
 import re
 import shutil
+import sqlite3
 import struct
 import subprocess
 import tempfile
@@ -581,6 +582,50 @@ def a_short_reboot_needs_no_separate_backups():
             expect(s.operator_mail("server approve"), [], "the questions")
 
 
+def restore_at_terminal(s, answer, *words, is_real=True):
+    """In a container, a restore with --home is no trial. answer=None expects no question."""
+    env = {**s.env, "LC_ALL": "C", **({"KALPIS_IN_CONTAINER": "1"} if is_real else {})}
+    shutil.rmtree(s.home, ignore_errors=True)
+    with Terminal(s.command("restore", s.path("offsite"), *words), env=env) as terminal:
+        terminal.answer("recovery key", s.recovery_key)
+        if answer:
+            terminal.answer("old machine switched off.*change nothing", answer)
+        expect(terminal.wait(), 77 if answer == 2 else 0, terminal.screen)
+    expect(len(glob.glob(f"{s.home}/**/server.ini", recursive=True)), int(answer != 2), "settings")
+
+
+def a_restore_asks_about_the_old_machine_and_each_gap_is_in_the_details():
+    """The restart takes two minutes and the restore 30. The 20 between them are no gap."""
+    with backed_up_server() as s:
+        e, begun = opened(s), time.monotonic()
+        s.crash()
+        s.pass_minutes(2)
+        vote(s.start(), e, {6: BEN})
+        s.wait_for("the monitor",
+                   lambda: int(read_text(s.path("home", "hosted", "monitored"))) >= s.now() // 60)
+        s.pass_minutes(20)
+        vote(s, e, {7: BEN, 8: BEN})
+        s.operate("backup")
+        s.lose()
+        s.pass_minutes(30)
+        restore_at_terminal(s, None, is_real=False)
+        restore_at_terminal(s, None, "--yes")
+        restore_at_terminal(s, 2)
+        restore_at_terminal(s, 1)
+        wait_open(s.start(), e)
+        expect_result(s, e, ALL, [LOST])
+        minutes = int(re.search(r"no records for about (\d+) minutes", result_page(s, e))[1])
+        expect(32 <= minutes <= 36 + (time.monotonic() - begun) // 30, True, f"{minutes} minutes")
+        told = str(e.get()["result"]) + wait_mail(s, "member1@", "have been counted")
+        expect(re.findall(r"no\s+records", told), [], "gaps in the API or the mail")
+        with contextlib.closing(sqlite3.connect(s.path("home", "private", "server.db"))) as db:
+            s.wait_for("the end of the service", lambda: s.pass_minutes(30) or
+                       db.execute("SELECT service FROM elections").fetchall() != [(2,)])
+        s.operate("backup")
+        s.lose()
+        restore_at_terminal(s, None)
+
+
 def a_day_without_the_backup_server_needs_no_answer():
     with server_with_second_disk() as s:
         e = opened(s, closes=in_days(s, 1.2))
@@ -601,7 +646,8 @@ def calling_off_a_move_asks_whether_the_new_machine_ran():
         old = s.snapshot()
         copy_folder(s.path("offsite"), s.path("old-disk"))
         s.lose()
-        s.restore()
+        restore_at_terminal(s, None)
+        s.start()
         vote(s, e, LATE)
         s.operate("backup")
         s.crash()

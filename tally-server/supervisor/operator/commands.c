@@ -167,7 +167,8 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 	char key[DIR_TEXT];
 	const struct restore_request request = {
 		home, s, { &work, opt->operand, (unsigned int)opt->port, .waits_if_busy = true }, key,
-		opt->at, opt->election, opt->yes, opt->undo, &is_move
+		opt->at, opt->election, opt->yes, opt->undo, &is_move,
+		.may_ask = talk_is_terminal() && !opt->yes && (opt->home == NULL || container_is_inside())
 	};
 	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
 

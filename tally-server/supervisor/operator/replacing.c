@@ -11,6 +11,7 @@
 #include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/packing.h"
 
 #include <string.h>
@@ -232,6 +233,8 @@ static enum status finish(struct replacing *j, bool has_record, struct fault *fa
 		return st;
 	crash_point("restore-finished");
 	staging_report(id, &entry);
+	(void)!monitor_note_outage(home, id, (struct lost_time_span){ entry.unix_s / 60,
+	                           clock_unix_min() }, false);
 	if (!has_record && replacing_asks_chair(home, id))
 		(void)dir_remove(home, FORMAT(STOPPED, id));
 	if ((st = resume(j, fault)) != ST_OK)

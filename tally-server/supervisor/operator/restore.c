@@ -9,8 +9,10 @@
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/supervisor/copies/moving.h"
+#include "tally-server/supervisor/copies/recovery.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/checking.h"
 #include "tally-server/supervisor/operator/control.h"
@@ -127,6 +129,8 @@ static enum status with_backup(const struct restore_request *request,
 	store_disconnect(&j.store);
 	if (dir_has(j.home, SETTINGS_FILE))
 		parts_clean(&j.parts, j.home);
+	else if (st == ST_DENIED)   /* the operator said no, and the stage has the server's secrets */
+		dir_empty(&j.stage, ".");
 	file_names_free(&j.names);
 	file_unlock(lock);
 	return st;
@@ -200,6 +204,9 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	}
 	if (st == ST_OK && (request.time != NULL || outcome.entry.backup_min != parts_minutes(newest)))
 		staging_report(id, &outcome.entry);
+	if (st == ST_OK && !request.is_move)   /* the monitor records a move */
+		(void)!monitor_note_outage(&j->stage, id, (struct lost_time_span){ outcome.entry.backup_min,
+		                           clock_unix_min() }, false);
 	if (st == ST_OK && outcome.entry.loss == RESTORE_LOG_NOTHING)
 		return moving_take_spool(&request.folder, j->home, fault);
 	if (st != ST_OK || !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
@@ -255,6 +262,17 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
+static enum status ask_about_old_machine(struct job *j, struct fault *fault)
+{
+	if (!j->request->may_ask || *j->request->is_move || store_number(&j->store, "SELECT count(*) "
+	    "FROM elections WHERE is_started AND service = ?", "n", (uint64_t)RECORDS_ALWAYS) == 0)
+		return ST_OK;
+	talk_say(TALK_WAIT, "Is the old machine switched off for good? This backup has an unfinished "
+	         "election, and two machines could publish different results. If the old one may still "
+	         "be running, switch it off first, and then repeat this command.");
+	return recovery_ask(fault);
+}
+
 static enum status replace_server(struct job *j, struct fault *fault)
 {
 	char when[CLOCK_TEXT_BYTES];
@@ -264,7 +282,8 @@ static enum status replace_server(struct job *j, struct fault *fault)
 	    (st = moving_arrive(j->request->is_move, &j->stage, j->server.text, &j->request->from,
 	                        fault)) != ST_OK ||
 	    (st = dir_make(&j->stage, fault, FOLDERS_ELECTIONS, FILE_PUBLIC)) != ST_OK ||
-	    (st = store_connect(&j->store, &j->stage, fault)) != ST_OK)
+	    (st = store_connect(&j->store, &j->stage, fault)) != ST_OK ||
+	    (st = ask_about_old_machine(j, fault)) != ST_OK)
 		return st;
 	st = j->request->time == NULL ? stage_newest(j, fault) : stage_generation(j, fault);
 	store_disconnect(&j->store);

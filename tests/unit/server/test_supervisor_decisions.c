@@ -218,6 +218,37 @@ static void a_new_server_holds_250_elections_beside_older_ones(void **state)
 	settings_release(&s);
 }
 
+static void every_gap_counts_once_and_a_restart_is_no_lost_time(void **state)
+{
+	static const struct {
+		struct lost_time_span span;
+		bool is_lost;
+		uint64_t gaps;
+	} STEPS[] = {
+		{ { 990, 999 }, false, 5 },     /* before the opening */
+		{ { 1200, 1200 }, false, 6 },
+		{ { 1200, 1201 }, false, 6 },   /* a second restart in that minute */
+		{ { 1300, 1302 }, true, 8 },
+		{ { 1300, 1304 }, true, 10 },   /* the same outage goes on */
+		{ { 1998, 2005 }, false, 12 },
+		{ { 2005, 2005 }, false, 12 },
+	};
+	const struct lost_time_span voting = { 1000, 2000 };
+	struct lost_time t;
+
+	(void)state;
+	assert_int_equal(dir_put(&home, NULL, LOST_TIME_FILE, "5 1105 31 2005"), ST_OK);   /* 0.7.0 */
+	t = lost_time_read(&home);
+	for (size_t i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++) {
+		lost_time_add(&t, STEPS[i].span, voting, STEPS[i].is_lost);
+		assert_int_equal(lost_time_save(&t, &home), ST_OK);
+		t = lost_time_read(&home);
+		assert_int_equal(t.gaps, STEPS[i].gaps);
+	}
+	assert_int_equal(t.total, 9);
+	assert_false(lost_time_is_stated(&t, voting));
+}
+
 static void lost_time_is_stated_above_one_percent_or_in_the_last_hour(void **state)
 {
 	static const struct {
@@ -241,7 +272,7 @@ static void lost_time_is_stated_above_one_percent_or_in_the_last_hour(void **sta
 		struct lost_time t = { 0 };
 
 		for (size_t k = 0; k < 2; k++) {
-			lost_time_add(&t, CASES[i].outage[k], voting);
+			lost_time_add(&t, CASES[i].outage[k], voting, true);
 			assert_int_equal(lost_time_save(&t, &home), ST_OK);
 			t = lost_time_read(&home);
 		}
@@ -268,6 +299,7 @@ int main(void)
 		CASE(settings_are_compared_with_the_providers_limits),
 		CASE(a_service_runs_only_while_it_has_work),
 		CASE(a_new_server_holds_250_elections_beside_older_ones),
+		CASE(every_gap_counts_once_and_a_restart_is_no_lost_time),
 		CASE(lost_time_is_stated_above_one_percent_or_in_the_last_hour),
 	};
 

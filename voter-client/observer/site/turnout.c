@@ -6,6 +6,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/explain/result_events.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
 
@@ -244,7 +245,7 @@ static void polls(const struct site *s)
 void site_turnout(const struct site *s)
 {
 	const bool has_kiosks = s->risk.has_stations;
-	char text[HTML_NUMBER];
+	char text[HTML_NUMBER], gaps[RESULT_TEXT];
 
 	html_section(s, "where");
 	html_fact(s, "ballots", words_count(s->tag, "%s ballot was cast.", "%s ballots were cast.",
@@ -256,6 +257,8 @@ void site_turnout(const struct site *s)
 		          html_number(text, s, s->risk.kiosks, 0));
 	html(s, "</h2>\n");
 	polls(s);
+	if (s->result->stated.gaps > 0)
+		html_paragraph(s, "stated", result_events_gaps(gaps, s->result->stated.gaps, s->tag));
 	html(s, "<p class=\"no-print\">");
 	if (s->m->publish_min > 1)
 		html_fact(s, "minimum", words_in(s->tag, "Rows with fewer than %u ballots are combined "

@@ -20,6 +20,7 @@ static void add_lost_time(struct stated *s, const struct online *o)
 	const struct lost_time_span voting = { facts_since(&o->dir.work, FACT_OPENED),
 	                                       online_closes(o) };
 
+	s->gaps = (uint32_t)(t.gaps > t.total ? t.gaps : t.total);   /* an outage can be noted late */
 	if (!lost_time_is_stated(&t, voting))
 		return;
 	s->count[STATED_INTERRUPTED] = (uint32_t)t.total;
