@@ -300,6 +300,17 @@ void result_events_explain(const struct result_sentences *to, const struct resul
 	result_events_conclusion(to, r, l);
 }
 
+const char *result_events_gaps(char out[static RESULT_TEXT], uint32_t minutes, const char *tag)
+{
+	const size_t at = (size_t)snprintf(out, RESULT_TEXT, "%s: ", words_in(tag, STATED_HEADING));
+
+	(void)snprintf(out + at, RESULT_TEXT - at, words_count(tag,
+		"The server has no records for about %u minute of the vote, for example during a restart.",
+		"The server has no records for about %u minutes of the vote, for example during a restart.",
+		minutes), minutes);
+	return out;
+}
+
 const char *result_events_note(const struct manifest *m, const struct audit_report *report)
 {
 	static const char CATEGORY[] = "other: ";
