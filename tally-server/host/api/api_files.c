@@ -6,9 +6,8 @@
 
 #include "common/table/zip.h"
 #include "tally-server/host/api/api_paper.h"
-#include "tally-server/host/api/nominations/documents.h"
+#include "tally-server/host/api/nominations/overview.h"
 #include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/online/nominations/nominations.h"
 #include "tally-server/host/online/service/api_result.h"
 
 #include <stdlib.h>
@@ -33,8 +32,8 @@ static const struct {
 	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
 	[ARCHIVE] = { LAYOUT_ARCHIVE, "application/octet-stream", LAYOUT_ARCHIVE },
 	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
-	[NOMINEES] = { "nominations.csv", "text/csv; charset=utf-8", NULL, documents_list_nominations },
-	[CALL] = { "call.pdf", "application/pdf", NULL, documents_print_call },
+	[NOMINEES] = { "nominations.csv", "text/csv; charset=utf-8", NULL, overview_list_nominations },
+	[CALL] = { "call.pdf", "application/pdf", NULL, overview_print_call },
 	[RANKINGS] = { API_RANKINGS, "text/plain; charset=utf-8", NULL },
 };
 

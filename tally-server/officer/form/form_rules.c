@@ -501,18 +501,15 @@ void form_read_rules(struct form_reading *r)
 		check_complete(r->f, &r->f->plan.contest[i]);
 }
 
-static bool has_old_reopen_rule(const struct plan *p)
-{
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->rules.reopen > 0 && c->ranked != NULL && !plan_is_compared(c))
-			return !format_number_includes_8(p->counting_rules) &&
-			       !format_number_includes_8(p->format_min);
-	return false;
-}
-
 void form_note_vacancies(struct form *f)
 {
-	if (plan_is_outdated(&f->plan) || has_old_reopen_rule(&f->plan))
+	const struct plan *p = &f->plan;
+	bool can_reopen = false;   /* under STV */
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		can_reopen |= c->rules.reopen > 0 && c->ranked != NULL && !plan_is_compared(c);
+	if (plan_is_outdated(p) || (can_reopen && !format_number_includes_8(p->format_min) &&
+	                            !format_number_includes_8(p->counting_rules)))
 		findings_note(&f->found, "this form uses old counting rules, which can elect a candidate "
 		              "whom most voters rejected. Set \"Version of the counting rules\" to 8, in a "
 		              "new form if yours lacks that row");

@@ -1,7 +1,7 @@
 /*
  * documents.c: the table of nominations, and the printed call.
  */
-#include "tally-server/host/api/nominations/documents.h"
+#include "tally-server/host/api/nominations/overview.h"
 
 #include "common/print/piece.h"
 #include "common/text/csv_cell.h"
@@ -9,7 +9,6 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/online/members/letters.h"
-#include "tally-server/host/online/nominations/nominations.h"
 
 #include <stdlib.h>
 
@@ -38,7 +37,7 @@ static void put_row(FILE *f, const struct nominations *n, const json_t *entry)
 	json_decref(supporters);
 }
 
-enum status documents_list_nominations(struct api *a, struct fault *fault)
+enum status overview_list_nominations(struct api *a, struct fault *fault)
 {
 	struct nominations n;
 	struct draft d;
@@ -56,8 +55,6 @@ enum status documents_list_nominations(struct api *a, struct fault *fault)
 	return st;
 }
 
-/* --- the call --------------------------------------------------------------------------------- */
-
 static const struct pdf_type BODY = { .points = 12 }, BOLD = { .points = 12, .is_bold = true };
 
 struct printed_call {
@@ -73,9 +70,8 @@ static void draw_letter(struct pdf *p, const struct printed_call *c, const struc
 	const char *tag = c->o->language, *message = json_text(c->n.call, "message");
 	const char *const blanks[] = { words_in(tag, "Post"), words_in(tag, "Candidate's name"),
 		                           words_in(tag, "Candidate's signature"), words_in(tag, "Date") };
-	const uint32_t needed = api_number(c->n.call, "supporters");
-	const uint32_t words = api_number(c->n.call, "words");
-	const json_t *post;
+	const json_t *call = c->n.call, *post;
+	const uint32_t needed = api_number(call, "supporters"), words = api_number(call, "words");
 	size_t i;
 
 	letters_draw_head(p, &c->paper, who, tag);
@@ -83,7 +79,7 @@ static void draw_letter(struct pdf *p, const struct printed_call *c, const struc
 	pdf_paragraph(p, &PDF_HEADING, words_in(tag, "Call for nominations"));
 	pdf_paragraph(p, &BODY,
 	              words_in(tag, "You can stand for election, or propose another member, for:"));
-	json_array_foreach(json_object_get(c->n.call, "posts"), i, post)
+	json_array_foreach(json_object_get(call, "posts"), i, post)
 		pdf_format(p, &BOLD, "• %s", json_text(post, "title"));
 	if (message[0] != '\0')
 		pdf_paragraph(p, &BODY, message);
@@ -114,7 +110,7 @@ static void draw_letters(struct pdf *p, void *context)
 		}
 }
 
-enum status documents_print_call(struct api *a, struct fault *fault)
+enum status overview_print_call(struct api *a, struct fault *fault)
 {
 	char *help = api_text_plain(json_text(a->draft, "letter_help")), unused[ONLINE_TEXT];
 	struct printed_call c = { .o = a->o };

@@ -7,6 +7,9 @@
 #include "tally-server/host/api/nominations/candidates.h"
 
 api_handler overview_get, overview_get_pictures;
+/* These fill the response's body (documents.c): a CSV file with a row for each nomination, and,
+ * while the call is open, a PDF with a letter for each member without an email address. */
+api_handler overview_list_nominations, overview_print_call;
 
 /* Adds the nominations' problems to a->problems, and `nominations` to the Election object. */
 void overview_describe(struct api *a, json_t *election);

@@ -8,13 +8,9 @@ import type { Summary } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 
-interface Editing {
-  readonly store: Store<Summary>;
-  save(): Promise<boolean>;
-  discard(): void;
-}
-
-export function DraftActions({ editor }: { editor: Editing }) {
+export function DraftActions({ editor }: {
+  editor: { store: Store<Summary>; save(): Promise<boolean>; discard(): void };
+}) {
   const { store } = editor;
   const [dialog, setDialog] = useState("");
   const close = (): void => setDialog("");
