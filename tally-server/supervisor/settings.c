@@ -262,7 +262,8 @@ enum status settings_read(struct settings *s, const char *home, struct fault *fa
 		return st;
 	path = dir_path(&s->home, SETTINGS_FILE);
 	if ((st = conf_load(&s->conf, path.text, fault)) == ST_NOT_FOUND)
-		fault_next(fault, "Run: %s", "sudo kalpis server setup");
+		fault_next(fault, "To continue from a backup, use the command \"restore\". For a new "
+		           "server, run: %s", "sudo kalpis server setup");
 	else if (st == ST_OK && (st = take_values(s, fault)) != ST_OK)
 		fault_next(fault, "Correct %s.", path.text);
 	return st;

@@ -258,7 +258,9 @@ def drop_ballots_after_the_close(s, e):
         wait_mail(s, "member99@", e.origin)
         skip_to_count(e)
         wait_for_end(s, e)
-    has(recover(s, codes=[77]), "3 recorded ballots would be dropped")
+    preview = recover(s, codes=[77])
+    for fact in "can no longer be added", "3 recorded ballots would be dropped", "your consent":
+        has(preview, fact)
     has(recover(s, "--yes"), "--undo")
 
 
@@ -328,7 +330,8 @@ def a_ballot_whose_code_is_cancelled_later_is_a_loss():
             e.get()
             e.order("resend", member=6, address="member66@example.org", now=True)
             wait_mail(s, "member66@", e.origin)
-        has(recover(s, codes=[77]), "1 recorded ballot would be dropped")
+        has(preview := recover(s, codes=[77]), "1 recorded ballot would be dropped")
+        expect("can no longer be added" in preview, False, "a claim that voting is over")
 
 
 def a_merge_is_repeated_with_a_sound_copy_of_a_damaged_backup():
@@ -520,6 +523,18 @@ def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
             has(s.attempt("status")[1], fact)
         expect(copy_state(s), "unchecked", "the server")
         expect_result(s, e, EARLY, [UNCHECKED])
+
+
+def a_rollback_is_not_declared_without_a_warning_of_the_missing_disk():
+    with server_with_second_disk() as s:
+        opened(s)
+        declare = "recover", "--rolled-back", minute(s.now() - 60)
+        expect("not mounted" in s.operate(*declare, codes=[77]), False, "a needless warning")
+        os.unlink(*glob.glob(s.path("offsite", "kalpis-lineage-*")))
+        s.operate("backup")
+        for output in s.operate("recover"), s.operate(*declare, codes=[77]):
+            has(output, "earlier backups were missing")
+            has(output, "mount it first")
 
 
 def a_snapshot_with_its_memory_is_asked_about_once_its_clock_is_set():

@@ -156,6 +156,7 @@ enum status histories_compare(struct histories_ballots *out, const struct dir *w
 	    (st = office_archive(&c.other, other->archive.text, NULL, fault)) == ST_OK &&
 	    (!saves || (st = dir_make(work, fault, REPLAY_BALLOTS, FILE_PRIVATE)) == ST_OK)) {
 		c.saves = saves && accepts_ballots(c.kept.election);
+		out->is_too_late = !c.saves && election_phase(c.kept.election) >= PHASE_OPEN;
 		(void)explain(ST_IO, other, fault);   /* unless a visit gives another reason */
 		st = chains_visit_missing(other, kept, classify, &c);
 	}

@@ -24,6 +24,7 @@ struct histories_ballots {
 	uint64_t invalid;    /* the code had been cancelled in `kept` by then */
 	uint64_t lost;       /* all the others */
 	uint64_t savable;    /* those of the lost ones that `kept` would still accept */
+	bool is_too_late;    /* `kept` has opened, and accepts no more ballots */
 };
 
 /* Classifies them, and writes HISTORIES_DOUBLES in `work` if there are any. With `saves`, it also

@@ -277,7 +277,8 @@ static void ask(const struct settings *s, const struct dir *hosted, unsigned lon
 		               "server on %s has not reached its backups since it started, so it cannot "
 		               "tell whether it is the newest copy. Refuse if its disk was rolled back, or "
 		               "if another machine has replaced it. Without an answer, it counts in an "
-		               "hour."), id, machine);
+		               "hour. After a rollback, also get the backups working, and run \"kalpis "
+		               "server recover\"."), id, machine);
 	if (dir_mark(hosted, NULL, ASKED) != ST_OK ||
 	    auto_record_ask(hosted->path, &q, &ignored) != ST_OK)
 		return;

@@ -503,6 +503,9 @@ static enum status preview(struct job *j, struct fault *fault)
 	say_count(TALK_LIST, words_count(tag, "%llu ballot will be added from the other state.",
 	                                 "%llu ballots will be added from the other state.", b.savable),
 	          b.savable);
+	if (b.is_too_late && dropped > 0)
+		talk_say(TALK_LIST, "The time for voting is over, so the other state's ballots can no "
+		         "longer be added.");
 	say_invalid(TALK_LIST, b.invalid);
 	say_count(TALK_WAIT, words_count(tag, "%llu member voted in both states. Only the ballot in "
 	          "the kept state counts, even if it is the earlier one.", "%llu members voted in both "

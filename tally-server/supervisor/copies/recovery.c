@@ -17,6 +17,7 @@
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/operator/overview.h"
 #include "tally-server/supervisor/operator/replacing.h"
 
 #include <stdlib.h>
@@ -81,6 +82,7 @@ enum status recovery_ask(struct fault *fault)
 	    choice == 1)
 		return ST_OK;
 	(void)fault_set(fault, ST_DENIED, "nothing was changed");
+	fault_why(fault, "This step needs your consent.");
 	if (!talk_is_terminal())
 		fault_next(fault, "To go ahead, repeat the command with --yes.");
 	return ST_DENIED;
@@ -269,6 +271,13 @@ enum status recovery_overrule(const struct settings *s, bool is_confirmed, struc
 	return ST_DENIED;
 }
 
+static void advise_mounting(const struct settings *s)
+{
+	if (overview_warn_of_destination(s))
+		talk_say(TALK_WAIT, "A backup disk that is not mounted may hold newer ballots. If there is "
+		         "one, mount it first, and then repeat this command.");
+}
+
 /* `st` and *fault come from the attempt to read the destination. */
 static enum status declare(const struct settings *s, struct recovery_request request,
                            enum status st, struct fault *fault)
@@ -278,6 +287,7 @@ static enum status declare(const struct settings *s, struct recovery_request req
 
 	if (st == ST_OK) {
 		talk_say(TALK_WAIT, "No newer backup was found.");
+		advise_mounting(s);
 	} else if (s->backup[0] != '\0') {
 		talk_fault(fault);
 		talk_say(TALK_WAIT, "The backups could not be checked, and may hold the missing ballots. "
@@ -335,6 +345,8 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 	else
 		talk_say(TALK_WAIT, "The backups cannot confirm that this is the newest copy of the "
 		         "server. Nothing was changed.");
+	if (st == ST_OK && !is_marked)
+		advise_mounting(s);
 	advise_declaring();
 	return st;
 }

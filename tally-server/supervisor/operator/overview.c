@@ -130,8 +130,7 @@ static bool show_problems(const struct problems *list, bool is_server_wide)
 	return is_healthy;
 }
 
-/* Backups also succeed in a mount point whose disk is missing. Returns true after a warning. */
-static bool warn_of_destination(const struct settings *s)
+bool overview_warn_of_destination(const struct settings *s)
 {
 	enum { SHOWN_MIN = 7 * 24 * 60 };
 	const uint64_t lacked = dir_number(&s->home, PARTS_WORK "/" DESTINATION_LACKED);
@@ -154,7 +153,7 @@ static bool show_server(const struct settings *s)
 {
 	const uint64_t saved = dir_number(&s->home, PARTS_WORK "/" PARTS_SAVED);
 	struct problems list = monitor_summary(&s->home), found = list;
-	const bool is_in_doubt = s->backup[0] != '\0' && warn_of_destination(s);
+	const bool is_in_doubt = s->backup[0] != '\0' && overview_warn_of_destination(s);
 	char when[CLOCK_TEXT_BYTES];
 
 	found.of[PROBLEM_DISK].since = found.of[PROBLEM_BACKUP].since = 0;
