@@ -542,6 +542,8 @@ enum status form_ask_rest(struct form *f, bool with_machines)
 	if (st == ST_OK && f->registrar.name[0] == '\0' &&
 	    (f->registrar.name = ask_text(f, false, WORDS("Who keeps the list of voters?"))) == NULL)
 		st = ST_DENIED;
+	if (st == ST_OK && fold_is_same(f->registrar.name, talk_word("me")))
+		f->registrar.name = f->officer.name;
 	if (st == ST_OK && f->trustees == 0)
 		st = ask_trustees(f);
 	if (st != ST_OK || !with_machines)

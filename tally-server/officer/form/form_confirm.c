@@ -5,11 +5,14 @@
 #include "tally-server/officer/form/form_ask.h"
 
 #include "common/base/clock.h"
+#include "common/define/names.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
+#include "common/desk/handover.h"
 #include "common/desk/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -58,7 +61,10 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 	if (c->ranked != NULL && c->ranked != plan_default_rule(true, plan_is_compared(c)))
 		talk_say(TALK_LIST, "      [%s]", talk_word(c->ranked->title));
 	for (uint16_t i = 0; i < c->options; i++)
-		talk_say(TALK_LIST, "      %s", c->option[i].name.in[0]);
+		talk_say(TALK_LIST, c->rules.seats == 1 && !c->has_no_blank &&
+		         strcmp(names_answer(c->option[i].name.in[0]), "abstain") == 0 ?
+		         WORDS("      %s [counts as a vote, and can defeat a motion; a blank does not]") :
+		         "      %s", c->option[i].name.in[0]);
 	if (c->spares > 0)
 		talk_say(TALK_LIST,
 		         words_count(words_locale(),
@@ -251,6 +257,21 @@ static enum status ask_part(struct form *f, enum form_part part, uint16_t contes
 	return st;
 }
 
+/* Under `kalpis new`, a typed question with one choice has one winner. */
+static enum status settle_typed(struct plan *p, bool *has_asked, bool *is_one_post)
+{
+	enum status st = ST_OK;
+
+	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->max == 1 && !plan_declares_winners(c))
+			c->rules.seats = 1;
+	if (!*has_asked && (*has_asked = form_limit_posts(p, true)))
+		st = answer_word(is_one_post, "Somebody stands for several posts. If they may hold only "
+		                 "the first that they win, type [one]. To allow several, press Enter");
+	(void)form_limit_posts(p, *is_one_post);
+	return st;
+}
+
 /* --- confirming ------------------------------------------------------------------------------ */
 
 enum reply { RIGHT, SEATS, CHANGE, MORE, AGAIN };
@@ -315,10 +336,13 @@ enum status form_confirm(struct form *f, bool *is_right)
 {
 	struct fault fault = { 0 };
 	struct lines l;
-	bool is_wrong = false, is_future, is_valid;
+	bool is_wrong = false, has_asked = false, is_one_post = false, is_future, is_valid;
 	enum status st = ST_AGAIN;
 
 	while (st == ST_AGAIN) {
+		if (handover_is_on() && !f->is_file &&
+		    (st = settle_typed(&f->plan, &has_asked, &is_one_post)) != ST_OK)
+			break;
 		is_future = say_all(&l, f);
 		is_valid = say_rules(f, &fault);
 		if (!is_future)

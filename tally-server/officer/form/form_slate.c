@@ -153,6 +153,23 @@ static bool is_post(const struct plan_contest *c)
 	       c->rules.method == METHOD_NONE;
 }
 
+bool form_limit_posts(struct plan *p, bool is_one_post)
+{
+	uint64_t posts = 0;
+	bool stands_twice = false;
+
+	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++) {
+		posts |= (uint64_t)(is_post(c) && plan_declares_winners(c)) << (c - p->contest);
+		for (unsigned int k = 0; k < LIMIT_OPTIONS; k++)
+			c->option[k].person = 0;
+	}
+	form_find_persons(p, is_one_post ? posts : 0);
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		for (uint16_t k = 0; k < c->options; k++)
+			stands_twice |= c->option[k].person != 0;
+	return stands_twice;
+}
+
 static void note_post(struct form *f, const struct plan_contest *c)
 {
 	const struct plan *p = &f->plan;

@@ -14,6 +14,8 @@ enum { FORM_KNOWN_PERSONS = 1000, FORM_DECLARATION_BYTES = 8192 };
  * Names match in any case and word order. The caller may first number people whom it can tell
  * apart, below FORM_KNOWN_PERSONS; two of those never match by name. */
 void form_find_persons(struct plan *p, uint64_t posts);
+/* Sets or clears "one post each" in the whole plan. Returns whether it applies to anybody. */
+bool form_limit_posts(struct plan *p, bool is_one_post);
 
 /* Can all candidates have a seat? Not if the organiser has put re-opening on the ballot. */
 bool form_is_unopposed(const struct plan_contest *c);

@@ -83,14 +83,18 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 {
 	static const struct pdf_type SMALL = { .points = 8 }, STRONG = { .points = 9, .is_bold = true };
 	const char *tag = m->languages[0];
+	char note[2 * sizeof(c->note)];
 
 	if (m->rehearsal)
 		y += 1 + pdf_write(p, x, y, wide, &STRONG,
 		                   words_in(tag, "REHEARSAL: this is not an election."));
 	if (c->style < m->styles_len)
 		y += pdf_fit(p, x, y, wide, 12, &STRONG, m->units[m->styles[c->style].unit].name.in[0]) + 1;
+	/* A bare number could be confused with the serial number in the corner. */
+	(void)snprintf(note, sizeof(note), c->note[strspn(c->note, "0123456789")] == '\0' ?
+	               words_in(tag, "For voter no. %s") : "%s", c->note);
 	if (has_note && c->note[0] != '\0')
-		y += pdf_fit(p, x, y, wide, 12, &SMALL, c->note) + 1;
+		y += pdf_fit(p, x, y, wide, 12, &SMALL, note) + 1;
 	if (c->print[0] == '\0')
 		return;
 	y += pdf_write(p, x, y + 2, wide, &SMALL, words_in(tag, "Fingerprint")) + 2;
