@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 enum reach_result next_reach(const struct snapshot *s, unsigned int from, unsigned int to)
 {
@@ -74,14 +75,19 @@ static bool awaits_officer(const struct snapshot *s)
 	const struct desk *d = &s->desk;
 	const struct member_path root = drive_root(s->member, DRIVE_PERSON);
 	char path[LIMIT_PATH_BYTES];
+	struct election_day day = { .decisions = 0 };
+	struct stat copy;
 
 	if (d->manifest == NULL && stick_find(&d->stick, USB_FILE_CARD, DESK_OFFICER, 1) != NULL &&
 	    !is_connected(s))
 		return false;
+	if (d->has_chain)
+		election_day(d->audit.election, &day);
 	if (d->has_chain && d->due.act == DUE_NOTHING)   /* the workflow awaits the officer for ever */
 		return file_join(path, sizeof(path), root.text,
 		                 DESK_FOLDER "/" STICK_RESULT_FOLDER "/election.kalpis") == ST_OK &&
-		       !file_is_there(path);
+		       (stat(path, &copy) != 0 ||   /* a decision outdates the published result */
+		        (day.decisions > 0 && (uint64_t)copy.st_size < d->chain.size));
 	return desk_awaits(d, &d->me);
 }
 
