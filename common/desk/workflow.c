@@ -112,6 +112,10 @@ static void say_other_ways(void)
 {
 	talk_say(TALK_PLAIN, "This command works with an election's USB drive. If you have none, press "
 	         "Ctrl-C and type one of these:");
+	talk_say(TALK_LIST, "%-22s %s", "kalpis new",
+	         talk_word("hold an election on the trustees' own computers"));
+	talk_say(TALK_LIST, "%-22s %s", "kalpis join",
+	         talk_word("take part with an invitation, or continue"));
 	talk_say(TALK_LIST, "%-22s %s", "kalpis try", talk_word("try an election on this computer"));
 	talk_say(TALK_LIST, "%-22s %s", "kalpis vote", talk_word("vote in an online election"));
 	talk_say(TALK_LIST, "%-22s %s", "kalpis trustee online",

@@ -267,7 +267,7 @@ static enum status replace_cards(struct keyring *s, struct fault *fault)
 		                   "card? If there are no more, press Enter")) != ST_OK || lost[0] == '\0')
 			return st;
 		if ((st = talk_choose(&envelope, 10000, "Which sealed envelope should the voter get? Type "
-		                      "its number")) != ST_OK || envelope == 0)
+		                      "the number of its reserve card")) != ST_OK || envelope == 0)
 			return st;
 		opt.envelope = lost;
 		opt.card = envelope;
