@@ -14,6 +14,7 @@ for number in $(sed -n 's/^Version: .*+deb//p' <<<"$packages" | sort -u); do
 	awk -v RS= -v ORS='\n\n' "/\nVersion: [^\n]*[+]deb$number\n/" <<<"$packages" >"$index/Packages"
 	cat >"$index/Release" <<-END
 		Origin: Kalpis
+		Codename: $index/
 		Date: $date
 		SHA256:
 		 $(sha256sum <"$index/Packages" | cut -c1-64) $(wc -c <"$index/Packages") Packages
