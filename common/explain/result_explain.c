@@ -200,6 +200,23 @@ void result_explain_ties(const struct result_sentences *to, const struct result_
 	end_paragraph(to);
 }
 
+void result_explain_lot(const struct result_sentences *to, const struct result_contest *c,
+                        struct result_locale l)
+{
+	const struct count_round *round = c->count.round;
+	unsigned int last = 0;
+
+	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED)
+		return;
+	for (unsigned int k = 1; k < c->count.rounds_len; k++)
+		for (uint16_t i = 0; i < c->contest->options_len; i++)
+			if (count_has(round[k].tied, i) && c->option[i].status == RESULT_ELECTED &&
+			    round[k].tie_round == 0 && round[k].surplus == 0)
+				last = k;
+	if (last > 0)
+		explain_stage_tie(to, c, last, l);
+}
+
 static void explain_ballot_quorum(const struct result_sentences *to, const struct result_contest *c,
                                   const char *tag)
 {

@@ -40,6 +40,10 @@ void result_explain_count(const struct result_sentences *to, const struct result
 void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
                          struct result_locale l);
 
+/* The part of result_explain_ties about the last automatic lot that spared a winner, if any. */
+void result_explain_lot(const struct result_sentences *to, const struct result_contest *c,
+                        struct result_locale l);
+
 /* Two parts of result_explain_election: who held the election, and where people could vote online.
  * The third is in result_events.h. */
 void result_explain_claims(const struct result_sentences *to, const struct result *r,

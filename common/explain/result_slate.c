@@ -12,12 +12,18 @@ static void explain_other_posts(const struct result_sentences *to, const struct 
 	const struct result_contest *posts = c->result->contests;
 
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
-		if (c->option[i].reason == RESULT_BY_OTHER_POST)
+		if (c->option[i].reason == RESULT_BY_OTHER_POST) {
+			const struct result_contest *won = &posts[c->other_post[i]];
+			const uint16_t same = manifest_find_person(won->contest, c->contest->options[i].person);
+
 			say(to, "other-posts", words_in(l.tag, "%s: Elected as %s, so not counted here."),
-			    result_name(c, i, l).text, result_title(&posts[c->other_post[i]], l).text);
-		else if (c->option[i].status == RESULT_ELECTED && c->moved_from[i] != MANIFEST_NONE)
+			    result_name(c, i, l).text, result_title(won, l).text);
+			if (same != MANIFEST_NONE && won->option[same].status == RESULT_DECLINED)
+				say(to, NULL, "%s", words_in(l.tag, "This candidate later declined that post."));
+		} else if (c->option[i].status == RESULT_ELECTED && c->moved_from[i] != MANIFEST_NONE) {
 			say(to, "other-posts", words_in(l.tag, "%s gives up the post of %s to take this one."),
 			    result_name(c, i, l).text, result_title(&posts[c->moved_from[i]], l).text);
+		}
 		end_paragraph(to);
 	}
 }

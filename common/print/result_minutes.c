@@ -89,7 +89,7 @@ static void draw_rule(struct pdf *p, double space)
 }
 
 /* Gives the totals of winners and tied options, or of all options if there are few, as in a
- * motion, or if nobody won. */
+ * motion, or if nobody won. Blank votes are added if they count towards the majority. */
 static void draw_totals(struct minutes *m, const struct result_contest *c, unsigned int way)
 {
 	uint16_t order[LIMIT_OPTIONS], len = result_order(c, way, order);
@@ -118,6 +118,10 @@ static void draw_totals(struct minutes *m, const struct result_contest *c, unsig
 		if (c->table.has_transfers && c->count.eliminated_in[bar.option] > 0)
 			at += (size_t)snprintf(text + at, sizeof(text) - at, " (%s)", bar.note);
 	}
+	if (at > 0 && c->contest->outcome.base == BASE_BALLOTS && c->contest->blank)
+		(void)snprintf(text + at, sizeof(text) - at, " · %s:\u00a0%s",
+		               words_in(m->l.tag, "Blank votes"),
+		               digits_text(name, m->l.tag, c->view[way].counts[0], c->view[way].decimals));
 	if (at > 0)
 		draw_line(m, text);
 }

@@ -119,6 +119,7 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 			(void)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
 			               result_title(c, l).text, headline);
 			result_explain_slate(&sentences, c, l);
+			result_explain_lot(&sentences, c, l);
 			len = strlen(out);
 		}
 		if (told < r->posts_len)
