@@ -91,6 +91,10 @@ static bool is_reopen(const json_t *option)
 static void find_missing(struct filling *f, size_t index, const json_t *q)
 {
 	const json_t *options = json_object_get(q, "options"), *groups = json_object_get(q, "groups");
+	/* With the rules for posts, an option that re-opens nominations is not a candidate. */
+	const bool is_empty = json_array_size(options) == 0 ||
+	                      (json_array_size(options) == 1 && is_reopen(json_array_get(options, 0)) &&
+	                       json_object_get(f->a->draft, "slate") != NULL);
 	const json_t *item;
 	size_t i, marked = 0;
 
@@ -98,13 +102,13 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 		add_missing(f, index, "text", FAULT_TEXT("write the question"));
 	if (api_is(q, "kind", "motion"))
 		return;
-	if (json_array_size(options) == 0 && api_slate_is_vacant(f->a, q))
+	if (is_empty && api_slate_is_vacant(f->a, q))
 		return;
-	if (json_array_size(options) == 0 && candidates_post(q) != 0) {
+	if (is_empty && candidates_post(q) != 0) {
 		add_empty_post(f, index);
 		return;
 	}
-	if (json_array_size(options) == 0)
+	if (is_empty)
 		add_missing(f, index, "options", FAULT_TEXT("add the names to choose from"));
 	json_array_foreach(options, i, item) {
 		if (names_is_blank(json_text(item, "name")))
