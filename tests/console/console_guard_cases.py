@@ -76,6 +76,18 @@ def the_review_shows_statements_and_the_key_holders_addresses(o):
     o.look("review-details")
 
 
+def the_review_locates_mistakes_and_shows_the_option_that_is_added(o):
+    e = kim(o).create()
+    sole = people({"name": "Ada", "statement": "I can count."}, method="stv")
+    e.put("/draft", draft(o.server, questions=[sole, people("Sam", "Sam", "Eva")], key={},
+                          slate={"unopposed": "vote"}))
+    o.go(f"#/elections/{e.id}/review", "review")
+    o.sees("type it again. (Question 2)", "#problems")
+    for words in "Ada, Re-open nominations", "automatic lot":
+        o.sees(words, ".facts")
+    expect("no statement for Re-open" in o.browser.text(), False, "a missing statement")
+
+
 def a_member_who_is_listed_twice_keeps_one_vote(o):
     e = kim(o).create()
     e.put("/draft", draft(o.server, list_checks=2))
@@ -234,6 +246,7 @@ def logging_out_does_not_wait_for_the_server(o):
 
 GUARDS = [the_trustees_card_gives_the_threshold_before_all_are_named,
           the_review_shows_statements_and_the_key_holders_addresses,
+          the_review_locates_mistakes_and_shows_the_option_that_is_added,
           two_removals_of_questions_are_not_merged_into_one,
           a_motion_with_a_withheld_result_is_not_shown_as_lost,
           the_running_page_follows_the_schedule_and_the_plan,

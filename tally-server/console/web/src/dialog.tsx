@@ -21,7 +21,7 @@ interface FormProps extends Parent {
 }
 
 export function Form({ action, submit, isDangerous, close, children }: FormProps) {
-  const { run, isBusy, error } = useAction();
+  const { run, isBusy, error, clearError } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const suffix = useContext(IdSuffix);
   const hasField =
@@ -39,8 +39,12 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
     if (refused) refused.focus();
     else if (submit) void run(() => submit().then(close));
   };
+  // A text field reports its change on losing the focus, when the buttons must not move.
+  const onChange = ({ target }: Event): void => {
+    if (hasField && (target as Element).matches("select, [type=radio]")) clearError();
+  };
   return (
-    <form ref={form} class="stack" noValidate onSubmit={onSubmit}>
+    <form ref={form} class="stack" noValidate onSubmit={onSubmit} onChange={onChange}>
       <IdSuffix.Provider value={`${suffix}-inner`}>
         <Problems.Provider value={error ? [error] : []}>{children}</Problems.Provider>
       </IdSuffix.Provider>

@@ -45,11 +45,12 @@ export interface Action {
   readonly run: (work: () => Promise<unknown>) => Promise<void>;
   readonly isBusy: boolean;
   readonly error: Problem | null;
+  readonly clearError: () => void;
 }
 
 export function useAction(): Action {
   const isRunning = useRef(false);
-  const [state, setState] = useState<Omit<Action, "run">>({ isBusy: false, error: null });
+  const [state, setState] = useState({ isBusy: false, error: null as Problem | null });
   const run = async (work: () => Promise<unknown>): Promise<void> => {
     if (isRunning.current) return;
     isRunning.current = true;
@@ -58,7 +59,7 @@ export function useAction(): Action {
     isRunning.current = false;
     setState({ isBusy: false, error });
   };
-  return { run, ...state };
+  return { run, ...state, clearError: () => setState({ ...state, error: null }) };
 }
 
 /** Calls `load` at first, and again whenever `inputs` change. The old value stays until the newest

@@ -176,8 +176,8 @@ function Delivery({ editor, mail }: { editor: Editor; mail: Mail }) {
     refused && count("%u email could not be sent.", "%u emails could not be sent.", refused),
     postal &&
       count(
-        "%u member has no email address. Post them the call, and type in their nominations.",
-        "%u members have no email address. Post them the call, and type in their nominations.",
+        "%u member has no email address. Post them the call, and add nominees under “Ballot”.",
+        "%u members have no email address. Post them the call, and add nominees under “Ballot”.",
         postal,
       ),
   ].filter(Boolean);

@@ -67,7 +67,7 @@ export function NominationsStep({ editor }: { editor: Editor }) {
   if (all === undefined) return <Failure error={error} />;
   const questions = store.election.form ? [] : (editor.draft.questions ?? []);
   const shown = questions.filter(
-    (q) => q.kind === "people" && ((all.call && q.post) || q.options?.length),
+    (q) => q.kind === "people" && ((all.call && q.post) || q.options?.some((o) => !o.is_reopen)),
   );
   const placed = shown.flatMap((q) => nominationsFor(all, q));
   const others = all.nominations.filter((c) => !placed.includes(c));

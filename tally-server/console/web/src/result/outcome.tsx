@@ -137,7 +137,7 @@ function signOf(outcome: string | undefined, kind: string | undefined, at: numbe
     if (at > 0) return null;
     return outcome === "elected"
       ? ["yes", "tick", say("Carried")]
-      : ["no", "cross", say("Not passed")];
+      : ["no", "cross", say("Not carried")];
   }
   if (outcome === "elected")
     return ["yes", "tick", kind === "people" ? say("Elected") : say("Chosen")];

@@ -73,7 +73,7 @@ export function Mail({ editor }: { editor: Editor }) {
           )}
         </Note>
       )}
-      {preview.value && (
+      {preview.value && draft.key?.holder && (
         <div class="mail" id="mail" lang={draft.language}>
           <p>
             <b>{preview.value.subject}</b>

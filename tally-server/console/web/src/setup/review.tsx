@@ -22,7 +22,7 @@ import {
   slateSentences,
 } from "./sentences.ts";
 import type { Step } from "./steps.ts";
-import { QuestionDetails, FoldedText } from "./texts.tsx";
+import { asked, QuestionDetails, FoldedText } from "./texts.tsx";
 import { WeightNote } from "./weights.tsx";
 
 /** One setting in the review, with a button that leads to its field. */
@@ -150,7 +150,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           <>
             {draft.questions?.map((q, i) => (
               <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
-                <QuestionDetails q={q} noVote={plan?.slate?.no_vote.includes(i)} />
+                <QuestionDetails {...asked(q, i, draft, plan)} />
               </Fact>
             ))}
             {slate && <Fact label={say("Posts")} value={slate} change={to("ballot")} />}

@@ -112,6 +112,7 @@ export function ruleSentences(q: Question): string[] {
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
     methodSentence(q),
+    isStv(q) ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.") : "",
     isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",
     methodOf(q) === "points" && q.choices

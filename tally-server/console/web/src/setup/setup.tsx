@@ -71,6 +71,12 @@ function Saving({ editor }: { editor: Editor }) {
   );
 }
 
+/** Away from its field, a mistake must say which question it is in. */
+function placeOf({ code, field = "" }: Problem): string {
+  const index = /^\/questions\/(\d+)/.exec(field)?.[1];
+  return index && code !== "vacant" ? ` (${say("Question %u", Number(index) + 1)})` : "";
+}
+
 const ProblemList = (p: { problems: readonly Problem[]; show: (problem: Problem) => void }) => (
   <div class="alert" id="problems" role="alert">
     <Icon shape="warning" />
@@ -81,6 +87,7 @@ const ProblemList = (p: { problems: readonly Problem[]; show: (problem: Problem)
             {problem.what}
           </Button>{" "}
           {problem.next}
+          {placeOf(problem)}
         </li>
       ))}
     </ul>

@@ -2,7 +2,7 @@
 import { Text } from "../fields.tsx";
 import { LONG_TEXT_BYTES } from "../text_limit.ts";
 import { Redlined } from "../redlined.tsx";
-import type { Question } from "../types.ts";
+import type { Draft, Election, Question } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
 import { optionNames, ruleSentences } from "./sentences.ts";
@@ -42,10 +42,19 @@ export function FoldedText({ title, parts }: { title: string; parts: (string | u
 }
 
 /** A statement cannot be added after the start, so a forgotten one must be easy to notice. */
-function MissingStatements({ q: { options = [] } }: { q: Question }) {
+function MissingStatements({ q }: { q: Question }) {
+  const options = q.options?.filter((option) => !option.is_reopen) ?? [];
   const missing = options.filter(({ statement, link }) => !statement && !link);
   if (missing.length === 0 || missing.length === options.length) return null;
   return <p>{say("There is no statement for %s.", missing.map(({ name }) => name).join("; "))}</p>;
+}
+
+/** A question as members get it: unopposed candidates face an added option, or need no vote. */
+export function asked(q: Question, i: number, { slate }: Draft, plan: Election["plan"]) {
+  const isAdded = slate?.unopposed === "vote" && plan?.slate?.unopposed.includes(i);
+  const reopen = isAdded ? [{ name: say("Re-open nominations"), is_reopen: true }] : [];
+  const options = [...(q.options ?? []), ...reopen];
+  return { q: { ...q, options }, noVote: plan?.slate?.no_vote.includes(i) };
 }
 
 export const QuestionDetails = ({ q, noVote }: { q: Question; noVote: boolean | undefined }) => (
