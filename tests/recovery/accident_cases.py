@@ -114,6 +114,27 @@ def an_end_that_was_never_counted_costs_no_ballot():
         has(read_text(s.path("home", "operator.log")), "recover (merge): done")
 
 
+def an_order_that_waited_on_the_old_disk_costs_no_ballot():
+    """The old disk changes the card when it boots. Paper keeps its chain open long enough."""
+    with backed_up_server() as s:
+        e = opened(s, paper={"until": in_days(s, 0.5), "address": "12 Ropers' Quay"})
+        e.get()
+        e.order("resend", member=9, address="member99@example.org")
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        s.pass_minutes(7 * 60)
+        with unreachable_backups(s):
+            s.roll_back(disk)
+            s.wait_for("the change", lambda: os.path.exists(f"{e.folder}/private/changes-done"))
+        s.pass_minutes(1)
+        wait_stale(s)
+        has(recover(s), "The backup's state will be kept")
+        s.wait_for("the ballots", lambda: (r := s.fetch(e.origin + "/state")).status == 200 and
+                   r.json["ballots"] == len(ALL))
+
+
 def an_extended_election_goes_on():
     with backed_up_server() as s:
         e = opened(s)

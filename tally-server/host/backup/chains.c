@@ -102,11 +102,15 @@ static bool continues(const struct chains_copy *later, const struct chains_copy 
 static enum status verify(struct chains_copy *copy)
 {
 	struct fault ignored;
+	struct election_day day;
 	struct audit audit;
 	const enum status st = office_archive(&audit, copy->archive.text, NULL, &ignored);
 
-	if (st == ST_OK)
+	if (st == ST_OK) {
+		election_day(audit.election, &day);
+		copy->closes_min = day.members_close != 0 ? day.members_close : day.closes;
 		copy->nodes = audit.manifest->trustees_len;
+	}
 	audit_free(&audit);
 	return st;
 }

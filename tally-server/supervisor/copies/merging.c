@@ -178,6 +178,13 @@ static uint64_t nominations_changed_s(const struct history *h)
 	return dir_changed_ns(&h->dir.work, STATE_NOMINATION_RECORD) / 1000000000;
 }
 
+/* An old disk that boots after the close first carries out the orders that were waiting on it. They
+ * are not newer than the other copy's, and must not cost it its ballots. */
+static uint64_t unless_late(const struct history *h, uint64_t order_min)
+{
+	return h->chain.closes_min != 0 && order_min >= h->chain.closes_min ? 0 : order_min;
+}
+
 enum { PRECEDENCE = 6, CRITERIA = PRECEDENCE + 3 };
 
 /* The first criterion that differs decides. The first PRECEDENCE of them come before ballots. */
@@ -190,7 +197,7 @@ static struct rank rank_of(const struct history *h, const struct history *rival)
 	return (struct rank){ {
 		h->is_held ? 0 : counts_ends(h->home, h->r->id), h->is_sound,
 		h->stage != GENERATIONS_DRAFT, election_files_is_too_early(&rival->dir.home, &h->dir.home),
-		h->lead.card_change_min, h->lead.order_min,
+		unless_late(h, h->lead.card_change_min), unless_late(h, h->lead.order_min),
 		h->chain.count > rival->chain.count && rival->lead.ballots == 0,
 		h->stage == GENERATIONS_DRAFT ? count_nominations(h) : 0,
 		h->stage == GENERATIONS_DRAFT ? nominations_changed_s(h) :
