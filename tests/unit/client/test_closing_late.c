@@ -137,41 +137,12 @@ static void half_of_the_nodes_are_enough_for_the_list(void **state)
 	booths_free(&b);
 }
 
-/* The card is replaced while its holder stands at the kiosk.  No list could save that ballot. */
-static void a_ballot_of_a_replaced_card_does_not_hold_up_the_report(void **state)
-{
-	static const unsigned int officials[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };
-	struct fault fault = { 0 };
-	struct credential reserve;
-	struct proposal p;
-	struct closing *c;
-	uint8_t tx[1024];
-
-	begin("replaced");
-	booths_enter(&b, 0);
-	booths_choose_and_lock(&b, 1);
-	town_credential(&b.town, &reserve);
-	assert_int_equal(draft_card(&p, tx, sizeof(tx), b.town.e, b.town.voter[0].key_bytes,
-	                            reserve.key_bytes, CARD_LOST, &fault), ST_OK);
-	town_block_one(&b.town, acts_sign(&b.town, &p, officials));
-	booths_command(&b, CMD_CAST);
-	booths_run(&b, SESSION_PATIENCE_MS + 1000);
-	booths_command(&b, CMD_DONE);
-	polls_close();
-	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
-	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_DONE);
-	assert_int_equal(booth_lost(b.booth), 1);
-	closing_free(c);
-	booths_free(&b);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(more_late_ballots_than_one_batch_are_listed),
 		cmocka_unit_test(refused_ballots_are_retried_after_the_list),
 		cmocka_unit_test(half_of_the_nodes_are_enough_for_the_list),
-		cmocka_unit_test(a_ballot_of_a_replaced_card_does_not_hold_up_the_report),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

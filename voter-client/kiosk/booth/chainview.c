@@ -490,8 +490,8 @@ enum ballot_prospect chainview_prospect(const struct chainview *v, const uint8_t
 		return PROSPECT_TAKEN;
 	/* Listing a ballot whose card was changed would hold up the count.  Before the close, an
 	 * unknown card may only mean that this view is behind. */
-	if (election_phase(e) == PHASE_CLOSED && roll != NULL &&
-	    roll_find(roll, b.credential) == ROLL_NONE)
+	if ((v->m->format >= 5 || manifest_is_remote(v->m)) && election_phase(e) == PHASE_CLOSED &&
+	    roll != NULL && roll_find(roll, b.credential) == ROLL_NONE)
 		return PROSPECT_LOST;
 	return election_phase(e) >= PHASE_ENDED ? PROSPECT_LOST : PROSPECT_OPEN;
 }
