@@ -262,6 +262,7 @@ static enum status settle_typed(struct plan *p, bool *has_asked, bool *is_one_po
 {
 	enum status st = ST_OK;
 
+	p->format_min = MANIFEST_FORMAT_5;   /* there, a replaced card's ballot delays no count */
 	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
 		if (c->max == 1 && !plan_declares_winners(c))
 			c->rules.seats = 1;
