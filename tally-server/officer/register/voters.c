@@ -370,9 +370,8 @@ enum status voters_check_notes(struct voters *v, const char *path,
 			(void)fault_set(fault, ST_DUPLICATE, "%s: lines %s and %s have the same note: %s%s%s",
 			                path, one, other, before, strcmp(note, before) == 0 ? "" : ", ",
 			                strcmp(note, before) == 0 ? "" : note);
-		findings_mistake(&v->found, v->list[noted[i].at].line, NULL, "%s already appears in row "
-		                 "%s",
-		                 note, one);
+		findings_mistake(&v->found, v->list[noted[i].at].line, NULL, "the voter \"%s\" is also in "
+		                 "row %s.  Remove one row, or give each a different number", note, one);
 	}
 	free(noted);
 	if (twice == 0)
