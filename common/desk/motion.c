@@ -20,12 +20,13 @@ static bool is_motion(enum tx_type type)
 	       type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE;
 }
 
-/* Decodes a proposal file.  Returns false unless it is a motion that the current phase allows. */
+/* Decodes a proposal file: a motion that the current phase allows, or a kiosk's late report. */
 static bool decode(struct proposal *out, const struct desk *d, const struct usb_file *s)
 {
 	return d->has_chain && s->kind == USB_FILE_PROPOSAL &&
 	       proposal_decode(out, s->bytes, s->len) == ST_OK &&
-	       is_motion((enum tx_type)out->tx[0]) &&
+	       (s->role != DESK_MACHINE ? is_motion((enum tx_type)out->tx[0]) :
+	        out->tx[0] == TX_KIOSK_CLOSING && d->params->phase == PHASE_CLOSED) &&
 	       check_is_of_phase(d->manifest, (enum tx_type)out->tx[0], d->params->phase);
 }
 

@@ -130,7 +130,7 @@ static bool awaits_kiosk(const struct snapshot *s)
 		return false;
 	if (next_is_admitted(s))
 		return !people_is_gateway(&d->me) &&
-		       !election_has_closed(d->audit.election, kiosk_number(s) - 1);
+		       election_is_owing(d->audit.election, kiosk_number(s) - 1);
 	return desk_takes_machines(d) && s->own[DRIVE_PERSON].len == 0;
 }
 

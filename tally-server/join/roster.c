@@ -60,6 +60,7 @@ static bool is_kind_of_role(enum usb_file_kind kind, enum desk_role role)
 	case USB_FILE_MACHINE:
 		return role == DESK_MACHINE;
 	case USB_FILE_PROPOSAL:
+		return is_official || role == DESK_MACHINE;
 	case USB_FILE_MEMO:
 		return is_official;
 	}

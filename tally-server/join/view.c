@@ -6,6 +6,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/handover.h"
+#include "common/desk/motion.h"
 #include "common/desk/pages.h"
 #include "common/desk/talk.h"
 #include "common/desk/workflow.h"
@@ -280,15 +281,19 @@ const char *view_more(const struct snapshot *s)
 	if (d->me.role == DESK_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
 		       WORDS("go on without a trustee who is missing") : NULL;
+	if (d->me.role == DESK_OFFICER && d->has_chain && d->due.act == DUE_NOTHING)
+		return WORDS("after a tie, draw lots if your rules say so, and record the winner here");
 	return d->has_chain ? WORDS("notices, voting hours, lost cards, ties and other changes") :
 	       d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
 }
 
 static void say_next(const struct snapshot *s, struct next next)
 {
+	if (motion_waits(&s->desk, TX_KIOSK_CLOSING))
+		talk_say(TALK_STOP, "A voting machine has late votes. They will be LOST unless enough "
+		         "trustees approve them before the count.");
 	if (next.has_request)
-		talk_say(TALK_NEXT, "The organiser asks for your approval. To read the request, type: "
-		         "more");
+		talk_say(TALK_NEXT, "You are asked for your approval. To read the request, type: more");
 	if (next_is_registrar(s) &&
 	    file_is_there(drive_home_file(s->member, DRIVE_PERSON, "cards.pdf").text))
 		talk_say(TALK_NEXT, "The voting cards are still on this computer. To print and delete "

@@ -58,7 +58,7 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
 		st = subprocess_start(&v->pid, &(struct subprocess){
 			.argv = argv, .is_sibling = true,
-			.extra = { .has_fd = role == DESK_TRUSTEE, .fd = ends[1] },
+			.extra = { .has_fd = role == DESK_TRUSTEE || role == DESK_MACHINE, .fd = ends[1] },
 		});
 		v->requests = ends[0];
 		(void)close(ends[1]);
@@ -102,7 +102,11 @@ enum status visit_run(struct visitor *v, const struct snapshot *s, enum desk_rol
 		return ST_OK;
 	v->code = 0;
 	visit_leave_signals(true, role);
-	if ((v->pid != 0 || (st = start(v, s->member, role, task, fault)) == ST_OK) && !hands_back(v))
+	st = v->pid != 0 ? ST_OK : start(v, s->member, role, task, fault);
+	while (st == ST_OK && role == DESK_MACHINE && hands_back(v))   /* with a late report */
+		if (drive_collect(s, DRIVE_PERSON, fault) != ST_OK)
+			talk_fault(fault);
+	if (st == ST_OK && !hands_back(v))
 		visit_finish(v);
 	visit_leave_signals(false, role);
 	if (st == ST_OK)

@@ -6,19 +6,39 @@
 
 #include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 
+#include <stdlib.h>
+
+static enum status show_late_report(const struct desk *d, const struct proposal *p)
+{
+	const struct person *place;
+	struct tx_closing c;
+	struct tx tx;
+	uint8_t *wire;
+	enum status st = act_unsigned(&tx, &wire, d->manifest, p);
+
+	if (st == ST_OK && (st = tx_closing_decode(&c, &tx, d->manifest->format)) == ST_OK)
+		talk_say(TALK_WAIT, "Late votes on the voting machine \"%s\": %zu of %u. The servers "
+		         "cannot tell whether they were cast in time. Ask the poll workers there, and "
+		         "agree only if they were.", (place = people_machine(&d->people, c.kiosk + 1U)) ==
+		         NULL ? "?" : place->name, c.waiting_len, c.cast);
+	free(wire);
+	return st;
+}
+
 /* Shows one proposal, and signs it if the trustee agrees.  Returns ST_AGAIN if not. */
 static enum status decide(struct keyring *s, const struct proposal *p, struct fault *fault)
 {
 	const struct desk *d = s->desk;
+	const bool is_report = p->tx[0] == TX_KIOSK_CLOSING;
 	enum status st;
 
 	talk_gap();
 	if (p->by_len > 0)
 		talk_say(TALK_PLAIN, "The election officer asks you to agree to this:");
-	else   /* only trustees sign this kind of proposal */
+	else if (!is_report)   /* only trustees sign this kind of proposal */
 		talk_say(TALK_WAIT, "You are asked to agree to the following, but the request is not "
 		         "signed. Call the election officer to check that it is genuine:");
-	if ((st = pages_motion(d->audit.election, p)) != ST_OK)
+	if ((st = is_report ? show_late_report(d, p) : pages_motion(d->audit.election, p)) != ST_OK)
 		return fault_set(fault, st, "the request cannot be shown");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = stick_approve(s, p, fault)) == ST_OK) {

@@ -191,8 +191,11 @@ static enum status act(struct keyring *s, struct agreement *a, enum handover_tas
 		return act_unattended(s, a, fault);
 	if (is_ceremony_over(d) && !keyring_has_key(s) && (st = spare_take(s, fault)) != ST_OK)
 		return st;
-	if (task == HANDOVER_MORE && motion_for(&request, d, &d->me))
-		return stick_motions(s, &was_due, &is_done, fault);
+	/* A request comes before `end`, to which only a trustee who declines it goes on. */
+	if ((task == HANDOVER_MORE || d->due.act == DUE_END) && motion_for(&request, d, &d->me) &&
+	    ((st = stick_motions(s, &was_due, &is_done, fault)) != ST_OK || task == HANDOVER_MORE ||
+	     !motion_for(&request, d, &d->me)))
+		return st;
 	if (is_ceremony_over(d))
 		return task == HANDOVER_STEP ? act_on_step(s, a, fault) :
 		       d->due.act == DUE_MIX ? stick_serve(s, fault) : ST_OK;

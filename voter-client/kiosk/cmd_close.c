@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/file.h"
+#include "common/desk/handover.h"
 #include "common/desk/talk.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
@@ -27,19 +28,42 @@ static struct booth_config config_of(const struct kiosk *k, const struct port *p
 	                              .memory = { k->memory, KIOSK_MEMORY_LEAST } };
 }
 
+/* Gives the report to `kalpis join`, which sends it while this program keeps running. */
+static bool ask_trustees(const struct closing *c, unsigned int kiosk)
+{
+	struct fault fault = { 0 };
+	struct workflow w;
+	uint8_t *report = NULL;
+	size_t len;
+	const bool is_sent = workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
+		closing_paper(c, &report, &len) == ST_OK &&
+		stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1, report, len) ==
+		ST_OK && desk_save(&w.desk, &fault) == ST_OK;
+
+	free(report);
+	desk_close(&w.desk);
+	if (is_sent)
+		talk_say(TALK_WAIT, "Some votes on this machine are late. They count only if enough "
+		         "trustees approve them on their screens. Call them now, and leave this running.");
+	return is_sent && handover_wait(0) == HANDOVER_NONE;
+}
+
 static enum closing_state drive(struct booth *b, struct closing *c, const struct port *port)
 {
 	uint64_t until = clock_mono_ms() + kiosk_opt.wait_s * 1000;
 	enum closing_state state = CLOSING_WAITS;
 	struct client_event ev;
+	bool has_asked = false;
 
 	while (kiosk_stop == 0 && clock_mono_ms() < until) {
 		int timeout = chainview_has_work(chainlink_view(booth_link(b))) ? 0 : BEAT_MS;
 
 		booth_tick(b, clock_mono_ms());
 		state = closing_step(c, clock_mono_ms());
-		if (state == CLOSING_DONE || state == CLOSING_LATE || state == CLOSING_PAPER ||
-		    state == CLOSING_CANCELLED)
+		if (state == CLOSING_PAPER && !has_asked && handover_is_on())
+			has_asked = ask_trustees(c, booth_session(b)->c.kiosk);
+		if (state == CLOSING_DONE || state == CLOSING_LATE || state == CLOSING_CANCELLED ||
+		    (state == CLOSING_PAPER && !has_asked))
 			break;
 		while (port->poll(port->ctx, &ev, timeout) == ST_OK) {
 			booth_answer(b, &ev, clock_mono_ms());

@@ -99,6 +99,9 @@ class Computer:
     def ip(self, *words):
         run("nsenter", "-t", str(self.init.pid), "-n", "ip", *words)
 
+    def set_cable(self, state):
+        run("ip", "link", "set", f"v{self.number}-{self.boots}", state)
+
     def switch_off(self):
         if self.init:
             run("ip", "link", "del", f"v{self.number}-{self.boots}")

@@ -13,9 +13,11 @@ enum { CLOSES = 29000100, A_MINUTE_MS = 60000 };
 
 static struct booths b;
 
-static void begin(const char *name)
+#define HOURS "\"closes\":29000100,\"finish_minutes\":0,"
+
+static void begin(const char *name, const char *members)
 {
-	booths_make_with(&b, name, "\"closes\":29000100,\"finish_minutes\":0,", PHASE_OPEN);
+	booths_make_with(&b, name, members, PHASE_OPEN);
 	booths_up(&b);
 	booths_minutes = b.town.minutes = CLOSES - 10;
 	booths_run(&b, 5000);
@@ -80,7 +82,7 @@ static void more_late_ballots_than_one_batch_are_listed(void **state)
 {
 	struct closing *c;
 
-	begin("many");
+	begin("many", HOURS);
 	b.port.character[2] = b.port.character[3] = NODE_SILENT;
 	b.port.is_mining = false;   /* nodes make no blocks */
 	for (uint32_t v = 0; v <= CHAINLINK_JOBS_MAX; v++)
@@ -103,7 +105,7 @@ static void refused_ballots_are_retried_after_the_list(void **state)
 {
 	struct closing *c;
 
-	begin("list");
+	begin("list", HOURS);
 	b.port.is_away = true;   /* no node answers */
 	cast(0);
 	polls_close();
@@ -117,12 +119,35 @@ static void refused_ballots_are_retried_after_the_list(void **state)
 	booths_free(&b);
 }
 
+/* The connection fails again just after the kiosk has seen its list on the chain. */
+static void refusals_from_before_the_list_void_nothing(void **state)
+{
+	struct closing *c;
+
+	begin("again", HOURS);
+	b.port.is_away = true;
+	cast(0);
+	polls_close();
+	b.port.is_away = false;
+	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_PAPER);
+	booths_run(&b, 1000);   /* so that the list arrives between two attempts to send */
+	put_on_chain(c);
+	b.port.is_away = true;
+	(void)run_until_done(c, A_MINUTE_MS);
+	b.port.is_away = false;
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_DONE);
+	assert_all_count(1);
+	closing_free(c);
+	booths_free(&b);
+}
+
 /* The kiosk is offline until after the close, and then reaches two of four nodes. */
 static void half_of_the_nodes_are_enough_for_the_list(void **state)
 {
 	struct closing *c;
 
-	begin("half");
+	begin("half", HOURS);
 	b.port.is_away = true;
 	cast(0);
 	polls_close();
@@ -137,12 +162,42 @@ static void half_of_the_nodes_are_enough_for_the_list(void **state)
 	booths_free(&b);
 }
 
+/* The card is replaced while its holder stands at the kiosk.  No list could save that ballot. */
+static void format_5_voids_the_ballot_of_a_replaced_card(void **state)
+{
+	static const unsigned int officials[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };
+	struct fault fault = { 0 };
+	struct credential reserve;
+	struct proposal p;
+	struct closing *c;
+	uint8_t tx[1024];
+
+	begin("replaced", "\"format\":5," HOURS);
+	booths_enter(&b, 0);
+	booths_choose_and_lock(&b, 1);
+	town_credential(&b.town, &reserve);
+	assert_int_equal(draft_card(&p, tx, sizeof(tx), b.town.e, b.town.voter[0].key_bytes,
+	                            reserve.key_bytes, CARD_LOST, &fault), ST_OK);
+	town_block_one(&b.town, acts_sign(&b.town, &p, officials));
+	booths_command(&b, CMD_CAST);
+	booths_run(&b, SESSION_PATIENCE_MS + 1000);
+	booths_command(&b, CMD_DONE);
+	polls_close();
+	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_DONE);
+	assert_int_equal(booth_lost(b.booth), 1);
+	closing_free(c);
+	booths_free(&b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(more_late_ballots_than_one_batch_are_listed),
 		cmocka_unit_test(refused_ballots_are_retried_after_the_list),
+		cmocka_unit_test(refusals_from_before_the_list_void_nothing),
 		cmocka_unit_test(half_of_the_nodes_are_enough_for_the_list),
+		cmocka_unit_test(format_5_voids_the_ballot_of_a_replaced_card),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -354,6 +354,8 @@ static enum closing_state after_closing(struct closing *c, const struct election
 	chainlink_drop(booth_link(c->b), c->tag);
 	if (!c->is_listed)
 		c->refused_ms = 0;   /* what was refused until now is taken from here on */
+	while (!c->is_listed && booth_refused(c->b) > 0 && booth_make_room(c->b))
+		continue;   /* they are sent afresh, so that no old refusal can void them */
 	c->is_listed = true;
 	if (manifest_has_finish(election_manifest(e)) && election_phase(e) == PHASE_CLOSED &&
 	    (!is_settled(c, now_ms) || !all_tests))
@@ -382,7 +384,7 @@ enum closing_state closing_step(struct closing *c, uint64_t now_ms)
 		return CLOSING_TESTS;
 	if (election_phase(e) > PHASE_ENDED)
 		return CLOSING_LATE;
-	if (c->wire_len == 0 && sign_closing(c, e) != ST_OK)
+	if (!chainlink_is_sending(l, c->tag) && sign_closing(c, e) != ST_OK)
 		return CLOSING_WAITS;
 	crash_point("closing-signed");
 	if (!chainlink_is_sending(l, c->tag) &&
