@@ -152,9 +152,10 @@ static void call_organiser(struct call_result *out, const struct member *m,
 	                   (const uint8_t *)"?", 1);
 	memcpy(q.secret, i->secret, sizeof(q.secret));
 	memcpy(q.signing, m->own.signing, sizeof(q.signing));
-	if (out->has_key && i->is_spare)
-		out->has_admission = exchange_fetch_once(m, secret, &i->address, out->key) == ST_OK;
-	else if (out->has_key && is_pinned(i, out->key))
+	/* ST_AGAIN: a file was replaced during the download, as the archive is after a vote. */
+	for (int n = 0; out->has_key && i->is_spare && n < 20 && (n == 0 || st == ST_AGAIN); n++)
+		out->has_admission = (st = exchange_fetch_once(m, secret, &i->address, out->key)) == ST_OK;
+	if (out->has_key && !i->is_spare && is_pinned(i, out->key))
 		out->has_admission = ask(out->admission, sizeof(out->admission), secret, i->address,
 		                         PORT_EXCHANGE, out->key, bytes, request_write(bytes, &q));
 }

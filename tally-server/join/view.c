@@ -281,9 +281,8 @@ const char *view_more(const struct snapshot *s)
 	if (d->me.role == DESK_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
 		       WORDS("go on without a trustee who is missing") : NULL;
-	if (d->me.role == DESK_OFFICER && d->has_chain && d->due.act == DUE_NOTHING)
-		return WORDS("after a tie, draw lots if your rules say so, and record the winner here");
-	return d->has_chain ? WORDS("notices, voting hours, lost cards, ties and other changes") :
+	return d->due.act == DUE_NOTHING ? WORDS("record the lot that you draw to settle a tie") :
+	       d->has_chain ? WORDS("notices, voting hours, lost cards, ties and other changes") :
 	       d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
 }
 
