@@ -72,6 +72,9 @@ enum status certified_read(bool *out, const struct reading *r)
 	st = r->is_whole ? add(&l, r->refused.view, id) : ST_OK;
 	for (uint64_t i = a->failed_height; !r->is_whole && i < a->blocks && st == ST_OK; i++)
 		st = add(&l, r->views[i], r->ids[i]);
+	*out = false;
+	if (l.len == 0)
+		return st;
 	/* The certificates that passed.  A cosignature contradicts only a block that is final. */
 	*out = r->certificates > 0 &&
 	       (a->failed == AUDIT_COSIGNATURES ? a->certified_height + 1 == a->blocks :
