@@ -488,6 +488,24 @@ def a_snapshot_from_before_the_opening_is_asked_about_and_a_refusal_stays_visibl
         s.wait_for("the loss", lambda: LOST in s.fetch(e.origin + "/status/").body.decode())
 
 
+def an_outage_between_the_test_ballot_and_the_start_does_not_hold_the_count():
+    with OperatedServer() as s:
+        e = prepare(s.login(), "Committee", member_list(12), days=0.5, minimum=5,
+                    questions=[people("Ada Quill", "Ben Stone")])
+        e.order("test")
+        wait_mail(s, "kim@example.org", "your test ballot")
+        s.crash()
+        s.pass_minutes(180)
+        s.start()
+        e.organiser.token = s.login().token
+        e.get()
+        e.order("start")
+        e.origin = e.get()["origin"]
+        vote(s, e, ALL)
+        expect_result(s, e, ALL)
+        expect(s.operator_mail(RESTORED), [], "questions")
+
+
 def a_second_outage_does_not_overrule_a_refusal():
     with server_with_second_disk() as s:
         e = opened(s)

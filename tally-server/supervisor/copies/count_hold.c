@@ -137,7 +137,8 @@ static bool read_answer(enum decision_answer *out, const struct dir *hosted)
 }
 
 /* Lists the held elections in which members may have voted, and returns their number. One that has
- * not opened on this disk may have opened before a rollback. */
+ * not opened on this disk may have opened before a rollback.
+ * A draft is held too once it has had a test ballot. */
 static size_t list_held(uint64_t ids[static SERVICES_MAX], const struct dir *home)
 {
 	struct file_names names;
@@ -149,7 +150,8 @@ static size_t list_held(uint64_t ids[static SERVICES_MAX], const struct dir *hom
 		const uint64_t id = strtoull(names.name[i], NULL, 10);
 		const struct election_dir dir = folders_of_election(home, id);
 
-		if (is_held(home, id) && !facts_is(&dir.work, FACT_OVER) &&
+		if (is_held(home, id) && facts_is(&dir.work, FACT_STARTED) &&
+		    !facts_is(&dir.work, FACT_OVER) &&
 		    (facts_is(&dir.work, FACT_OPENED) || facts_load_public(&dir).opens <= clock_unix_min()))
 			ids[count++] = id;
 	}
