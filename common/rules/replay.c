@@ -84,7 +84,8 @@ void replay_free(struct replay *r)
 	free(r);
 }
 
-/* False: enough, or the first of them is known. */
+/* Returns false if the batch is full, if its first ballot has been checked, or at a transaction
+ * that may change the parameters, and so the verdicts on later ballots. */
 static bool collect(struct replay *r, const struct election_params *p, struct batch_ahead *b,
                     const uint8_t *body, size_t body_len)
 {
@@ -97,8 +98,11 @@ static bool collect(struct replay *r, const struct election_params *p, struct ba
 	memcpy(v.params, p->hash, sizeof(v.params));
 	reader_init(&in, body, body_len);
 	while (block_item_next(&in, &item, &len) == ST_OK) {
-		if (tx_decode(&tx, item, len) != ST_OK || tx.type != TX_BALLOT ||
-		    (b->len == 0 && chain_tx_id(v.id, r->m, &tx) != ST_OK))
+		if (tx_decode(&tx, item, len) != ST_OK)
+			continue;
+		if (tx_is_alone(tx.type))
+			return false;
+		if (tx.type != TX_BALLOT || (b->len == 0 && chain_tx_id(v.id, r->m, &tx) != ST_OK))
 			continue;
 		if (b->len == AHEAD || (b->len == 0 && verdict_cache_has(r->verdicts, &v)))
 			return false;

@@ -18,9 +18,10 @@ enum { BALLOTS = 3 * 128 + 1, SCALAR_BYTES = 32 };
 
 static const uint32_t MAYOR[4] = { 0, 1, 0, 0 };
 static struct booths b;
-static unsigned int caches_saved;
+static unsigned int caches_saved, verdicts_cached;
 
 __typeof__(cache_save) __real_cache_save, __wrap_cache_save;
+__typeof__(verdict_cache_put_read) __real_verdict_cache_put_read, __wrap_verdict_cache_put_read;
 __typeof__(crew_threads) __wrap_crew_threads;
 
 void __wrap_cache_save(struct cache *m)
@@ -29,9 +30,23 @@ void __wrap_cache_save(struct cache *m)
 	__real_cache_save(m);
 }
 
+void __wrap_verdict_cache_put_read(struct verdict_cache *c, const struct verdict *v,
+                                   struct choices *read)
+{
+	verdicts_cached++;
+	__real_verdict_cache_put_read(c, v, read);
+}
+
 size_t __wrap_crew_threads(uint64_t wanted)
 {
 	return CREW_THREADS_MAX;
+}
+
+static void write_block(struct writer *w, const struct town_block *k)
+{
+	writer_u32(w, BLOCK_HEADER_BYTES + k->header.body_len);
+	block_header_write(w, &k->header);
+	writer_bytes(w, k->body, k->header.body_len);
 }
 
 /* Replays the town's chain, with this in place of its last block. */
@@ -50,9 +65,7 @@ static enum status replay_with(const struct town *t, const struct town_block *la
 	for (const struct town_block *k = t->block + 1; k < t->block + t->blocks - 1; k++)
 		assert_int_equal(replay_accept(r, &k->header, k->body, k->header.body_len, fault), ST_OK);
 	writer_init(&w, stretch, len);
-	writer_u32(&w, (uint32_t)len - 4);
-	block_header_write(&w, &last->header);
-	writer_bytes(&w, last->body, last->header.body_len);
+	write_block(&w, last);
 	reader_init(&at, stretch, len);
 	replay_ahead(r, &at);
 	st = replay_accept(r, &last->header, last->body, last->header.body_len, fault);
@@ -95,7 +108,37 @@ static void a_false_signature_is_found_on_each_of_three_threads(void **state)
 	town_free(&t);
 }
 
-static void a_long_start_shows_its_progress_and_writes_the_cache_once(void **state)
+/* Verdicts on later ballots would be useless if that transaction changed the parameters. */
+static void looking_ahead_stops_at_a_transaction_that_has_its_own_block(void **state)
+{
+	static uint8_t stretch[1 << 16];
+	const struct town_block *open;
+	struct chain_fault fault;
+	struct replay *r;
+	struct reader at;
+	struct writer w;
+
+	booths_make(&b, "ahead", "never", 3);
+	open = &b.town.block[b.town.blocks - 1];
+	assert_int_equal(replay_new(&r, b.town.m), ST_OK);
+	for (const struct town_block *k = b.town.block + 1; k <= open; k++)
+		assert_int_equal(replay_accept(r, &k->header, k->body, k->header.body_len, &fault), ST_OK);
+	writer_init(&w, stretch, sizeof(stretch));
+	for (uint32_t v = 1; v < 10; v += 2) {
+		if (v == 7)
+			write_block(&w, open);
+		town_block_one(&b.town, town_ballot(&b.town, v, 1, MAYOR, 4));
+		write_block(&w, &b.town.block[b.town.blocks - 1]);
+	}
+	reader_init(&at, stretch, w.pos);
+	verdicts_cached = 0;
+	replay_ahead(r, &at);
+	assert_int_equal(verdicts_cached, 3);
+	replay_free(r);
+	booths_free(&b);
+}
+
+static void a_long_start_shows_its_progress_and_seldom_writes_the_cache(void **state)
 {
 	static char folder[LIMIT_PATH_BYTES];
 	uint32_t percent = 0, steps = 0;
@@ -122,14 +165,15 @@ static void a_long_start_shows_its_progress_and_writes_the_cache_once(void **sta
 	assert_int_equal(booths_session(&b)->service, SERVICE_READY);
 	assert_int_equal(booths_session(&b)->loaded_percent, 0);
 	assert_in_range(steps, 10, 19);
-	assert_int_equal(caches_saved, 1);
+	assert_in_range(caches_saved, 2, 15);   /* an interrupted start could resume */
+	caches_saved = 0;
 
 	/* The chain is now as large as 32 to 64 ballots, so every second one is worth a new cache. */
 	for (uint32_t v = 57; v < 64; v += 2) {
 		town_block_one(&b.town, town_ballot(&b.town, v, 1, MAYOR, 4));
 		booths_run(&b, 3000);
 	}
-	assert_int_equal(caches_saved, 3);
+	assert_int_equal(caches_saved, 2);
 	booths_free(&b);
 }
 
@@ -137,7 +181,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_false_signature_is_found_on_each_of_three_threads),
-		cmocka_unit_test(a_long_start_shows_its_progress_and_writes_the_cache_once),
+		cmocka_unit_test(looking_ahead_stops_at_a_transaction_that_has_its_own_block),
+		cmocka_unit_test(a_long_start_shows_its_progress_and_seldom_writes_the_cache),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

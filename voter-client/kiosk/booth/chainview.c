@@ -16,7 +16,8 @@
 #include <string.h>
 
 enum { HELD_MAX = 16 };          /* answers in which a node must get to a certified head */
-enum { FRESH_SHARE = 32 };       /* the cache is rewritten once 1/32 of the chain is new */
+/* The cache is rewritten once the chain has grown by 1/32, or by 1/4 while the kiosk catches up. */
+enum { FRESH_SHARE = 32, FRESH_SHARE_BEHIND = 4 };
 
 struct place {
 	uint64_t height;
@@ -130,10 +131,10 @@ static void remember(struct chainview *v)
 {
 	size_t len = group_element_len(v->m->suite);
 	size_t voters = v->slip_keys == NULL ? 0 : election_roll(replay_election(v->replay))->count;
+	const unsigned int share = v->final.height < v->said_height ? FRESH_SHARE_BEHIND : FRESH_SHARE;
 	struct cache m;
 
-	if (!has_memory(v) || v->fresh < v->memory.least || v->fresh < v->cached / FRESH_SHARE ||
-	    v->final.height < v->said_height ||
+	if (!has_memory(v) || v->fresh < v->memory.least || v->fresh < v->cached / share ||
 	    cache_begin(&m, v->memory.folder, CACHE_OF_KIOSK, v->m->election_id) != ST_OK)
 		return;
 	v->cached += v->fresh;
