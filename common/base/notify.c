@@ -4,7 +4,9 @@
  */
 #include "common/base/notify.h"
 
+#include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -14,7 +16,8 @@
 enum { EVERY_MS = 1000 };
 
 static int manager = -1;
-static uint64_t next_ms;
+static uint64_t next_ms, next_status_ms;
+static bool has_status;
 
 void notify_open(void)
 {
@@ -41,8 +44,23 @@ static void send_state(const char *what)
 		(void)send(manager, what, strlen(what), MSG_NOSIGNAL);
 }
 
+void notify_progress(uint64_t now_ms, const char *what, unsigned int percent)
+{
+	char state[128];
+
+	if (now_ms < next_status_ms)
+		return;
+	(void)snprintf(state, sizeof(state), "STATUS=%.100s: %u%%", what, percent);
+	has_status = next_status_ms != 0;   /* a start within a second says nothing */
+	if (has_status)
+		send_state(state);
+	next_status_ms = now_ms + EVERY_MS;
+}
+
 void notify_ready(void)
 {
+	if (has_status)
+		send_state("STATUS=");
 	send_state("READY=1");
 }
 

@@ -11,7 +11,9 @@
 
 /* Connects to the socket named by NOTIFY_SOCKET.  Call this before sandboxing the process. */
 void notify_open(void);
-void notify_ready(void);
+/* Shows how far the start has come in `systemctl status`, at most once a second. */
+void notify_progress(uint64_t now_ms, const char *what, unsigned int percent);
+void notify_ready(void);   /* also clears that line */
 /* Sends a watchdog keep-alive, at most once a second.  Call this in every iteration of the main
  * loop. */
 void notify_alive(uint64_t now_ms);

@@ -53,6 +53,16 @@ void progress_share(struct progress *p, size_t done)
 	(void)fflush(stderr);
 }
 
+void progress_announce(struct progress *p, const char *what, bool is_slow)
+{
+	progress_begin(p, what, 0);
+	if (!p->is_seen || !is_slow)
+		return;
+	p->shown_ms = p->began_ms;
+	(void)fprintf(stderr, "\r%s ... \x1b[K", what);
+	(void)fflush(stderr);
+}
+
 void progress_end(struct progress *p)
 {
 	if (p->shown_ms > 0)

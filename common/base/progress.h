@@ -2,7 +2,7 @@
  * progress.h: a one-line progress indicator for slow operations.
  *
  * Invariant: nothing is written unless standard error is a terminal and the operation has already
- * taken two seconds.
+ * taken two seconds, or is expected to.
  */
 #ifndef KALPIS_BASE_PROGRESS_H
 #define KALPIS_BASE_PROGRESS_H
@@ -23,6 +23,8 @@ void progress_begin(struct progress *p, const char *what, size_t of);
 void progress_step(struct progress *p, size_t done);
 /* Like progress_step, but shows a percentage instead of a count: "Checking: 45%". */
 void progress_share(struct progress *p, size_t done);
+/* Like progress_begin, for work that cannot count its steps. With is_slow, shows `what` at once. */
+void progress_announce(struct progress *p, const char *what, bool is_slow);
 void progress_end(struct progress *p);   /* erases the progress line */
 
 #endif

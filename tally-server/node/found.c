@@ -22,6 +22,7 @@
 #include "common/base/filetype.h"
 #include "common/base/file_version.h"
 #include "common/base/log.h"
+#include "common/base/notify.h"
 #include "common/base/progress.h"
 #include "common/belenios/crew.h"
 #include "common/ledger/archive.h"
@@ -424,6 +425,8 @@ static enum status replay_blocks(struct node *n, uint64_t *height)
 		st = crew_run(2, 2, replay_job, &r, &note);
 		*height = (note.index == 0 ? r.parent.height : r.read_height) + 1;
 		progress_share(&line, r.parent.height);
+		notify_progress(clock_mono_ms(), line.what,
+		                (unsigned int)(r.parent.height * 100 / r.tip.height));
 	}
 	progress_end(&line);
 	if (st == ST_OK)

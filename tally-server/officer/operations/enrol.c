@@ -17,6 +17,7 @@
 #include <string.h>
 
 enum { CODES_BYTES_MAX = LIMIT_VOTERS * (CREDENTIAL_CODE_TYPED_MAX + 2) };
+enum { SLOW_ROLL = 100000 };   /* checking this many entries takes about a second */
 
 struct enrolment {
 	struct folder folder;
@@ -164,9 +165,12 @@ static enum status write_roll(struct enrolment *en, struct fault *fault)
 {
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	struct roll_chunk *chunks = NULL;
+	struct progress line;
 	size_t total = 0;
 	enum status st = tx == NULL ? ST_NO_MEMORY : vacant_add(&en->cards);
 
+	progress_announce(&line, fault_word("Making the roll"),
+	                  en->request->shows_progress && en->cards.count > SLOW_ROLL);
 	roll_sort(en->m->suite, en->cards.entries, en->cards.count);
 	if (st == ST_OK && (st = cut(en, &chunks, &total)) == ST_OK)
 		st = check_roll(en, chunks, total, fault);
@@ -174,6 +178,7 @@ static enum status write_roll(struct enrolment *en, struct fault *fault)
 		(void)fault_set(fault, st, "not enough memory");
 	for (size_t i = 0; st == ST_OK && i < total; i++)
 		st = write_chunk(en, tx, &chunks[i], i, total, fault);
+	progress_end(&line);
 	free(chunks);
 	free(tx);
 	return st;

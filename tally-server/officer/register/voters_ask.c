@@ -6,6 +6,7 @@
 #include "tally-server/officer/register/voters.h"
 
 #include "common/base/alloc.h"
+#include "common/base/progress.h"
 #include "common/desk/talk.h"
 #include "common/office/office.h"
 #include "common/table/book.h"
@@ -19,6 +20,7 @@
 #include <stdlib.h>
 
 enum { ROWS_SHOWN = 12 };
+enum { SLOW_BYTES = 4000000 };   /* a list of this size takes about a second */
 
 struct dialogue {
 	struct voters *v;
@@ -424,11 +426,15 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
                        bool is_review, struct fault *fault)
 {
 	struct dialogue d = { .v = out, .config = *config };
+	struct progress line;
 	enum status st, asked;
 
 	do {
 		asked = ST_OK;
-		if ((st = voters_parse(out, m, path, bytes, len, &d.config, fault)) == ST_AGAIN)
+		progress_announce(&line, fault_word("Reading the list of voters"), len > SLOW_BYTES);
+		st = voters_parse(out, m, path, bytes, len, &d.config, fault);
+		progress_end(&line);
+		if (st == ST_AGAIN)
 			asked = ask_all(&d);
 		else if (is_review && out->table != NULL && out->rows > 0)
 			asked = review(&d, path, st == ST_OK ? NULL : fault);

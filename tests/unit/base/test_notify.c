@@ -48,6 +48,14 @@ static void ready_is_sent_and_then_one_watchdog_ping_a_second(void **state)
 	assert_string_equal(received(fd), "");
 	notify_ready();
 	assert_string_equal(received(fd), "READY=1");
+	notify_progress(1000, "Reading", 1);
+	notify_progress(1999, "Reading", 2);
+	assert_string_equal(received(fd), "");
+	notify_progress(2000, "Reading", 45);
+	assert_string_equal(received(fd), "STATUS=Reading: 45%");
+	notify_ready();
+	assert_string_equal(received(fd), "STATUS=");
+	assert_string_equal(received(fd), "READY=1");
 	notify_alive(5000);
 	assert_string_equal(received(fd), "WATCHDOG=1");
 	notify_alive(5999);

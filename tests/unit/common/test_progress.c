@@ -4,6 +4,7 @@
 #include "common/base/progress.h"
 #include "tests/unit/lib/test.h"
 
+#include <pty.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -43,11 +44,35 @@ static void short_waits_and_files_get_nothing(void **state)
 	assert_string_equal(shown_after(2000, false), "");
 }
 
+static void slow_work_without_steps_is_announced_at_once(void **state)
+{
+	char text[64] = "";
+	struct progress p;
+	int master, terminal;
+	const int saved = dup(STDERR_FILENO);
+
+	(void)state;
+	assert_int_equal(openpty(&master, &terminal, NULL, NULL, NULL), 0);
+	assert_true(saved >= 0 && dup2(terminal, STDERR_FILENO) >= 0);
+	progress_announce(&p, "Quick", false);
+	progress_end(&p);
+	progress_announce(&p, "Slow", true);
+	progress_end(&p);
+	assert_true(dup2(saved, STDERR_FILENO) >= 0);
+	(void)close(saved);
+	(void)close(terminal);
+	for (size_t len = 0; len + 1 < sizeof(text) && read(master, text + len, 1) == 1;)
+		len++;
+	(void)close(master);
+	assert_string_equal(text, "\rSlow ... \x1b[K\r\x1b[K");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_long_wait_shows_a_percentage_and_then_clears_it),
 		cmocka_unit_test(short_waits_and_files_get_nothing),
+		cmocka_unit_test(slow_work_without_steps_is_announced_at_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
