@@ -186,6 +186,23 @@ static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u,
 
 /* --- the new command line --------------------------------------------------------------------- */
 
+/* A ballot number that is typed with spaces, but without quotes, arrives as four words. */
+static void join_ballot_number(char **argv)
+{
+	static char number[4 * 4 + 1];
+
+	for (size_t i = 0; i < 4; i++) {
+		const char *word = argv[2 + i];
+
+		if (word == NULL || strlen(word) != 4 || strpbrk(word, "-./") != NULL)
+			return;
+		memcpy(number + 4 * i, word, 4);
+	}
+	argv[2] = number;
+	for (argv += 3; (argv[0] = argv[3]) != NULL;)
+		argv++;
+}
+
 /* `find NUMBER FILE` names its archive in the same place as `find NUMBER URL`. */
 static void mark_archive_file(char **argv)
 {
@@ -236,6 +253,8 @@ enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fau
 	struct url u;
 	enum status st;
 
+	if (strcmp((*argv)[1], "find") == 0)
+		join_ballot_number(*argv);
 	if (!read_command_line(&c, *argv))
 		return ST_OK;
 	if (c.count == 0) {
