@@ -188,7 +188,7 @@ static void draw_period(struct pdf *p, const struct result_sheet *s)
 	uint32_t closed;
 
 	election_day(s->a->election, &day);
-	closed = day.members_close != 0 ? day.members_close : day.closes;
+	closed = election_members_close(&day);
 	if (closed == 0 || day.close_time < closed)
 		closed = (uint32_t)day.close_time;
 	pdf_heading(p, words_in(s->tag, "Voting period"));

@@ -34,7 +34,7 @@ struct verdict {
 /* A ballot as its check read it, so that it is read once. */
 struct choices {
 	struct ballot ballot;        /* points into wire */
-	const uint8_t *wire;         /* a copy of the checked bytes, in the same allocation */
+	const uint8_t *wire;         /* the checked bytes: in this allocation, or lent by vouched.c */
 	size_t wire_len;
 	uint32_t voter;              /* where it stood on the roll */
 	size_t len;
@@ -217,6 +217,11 @@ struct election_day {
 	uint64_t called_off;                /* bit c: contest c */
 };
 void election_day(const struct election *e, struct election_day *out);
+/* When voting ends for members. With paper ballots, the tellers have until `closes`. */
+static inline uint32_t election_members_close(const struct election_day *day)
+{
+	return day->members_close != 0 ? day->members_close : day->closes;
+}
 /* Would a block at this time accept ballots only from paper places? */
 bool election_is_closed_to_members(const struct election *e, uint64_t minutes);
 /* A notice in one language; text is valid until the state changes. */

@@ -125,7 +125,7 @@ static struct api_reply get_phase(const struct gateway *g)
 	writer_bytes(&w, g->c.manifest->election_id, 32);
 	writer_u8(&w, (uint8_t)polls);
 	writer_u32(&w, (uint32_t)relay_minute(g->relay));
-	writer_u32(&w, day.members_close != 0 ? day.members_close : day.closes);
+	writer_u32(&w, election_members_close(&day));
 	return success(out, w.pos);
 }
 

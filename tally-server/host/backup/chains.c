@@ -108,7 +108,7 @@ static enum status verify(struct chains_copy *copy)
 
 	if (st == ST_OK) {
 		election_day(audit.election, &day);
-		copy->closes_min = day.members_close != 0 ? day.members_close : day.closes;
+		copy->closes_min = election_members_close(&day);
 		copy->nodes = audit.manifest->trustees_len;
 	}
 	audit_free(&audit);

@@ -18,7 +18,7 @@ uint64_t online_closes(const struct online *o)
 	if (o->conductor.chain.election == NULL)
 		return answer_time(o, ANSWER_CLOSES);
 	election_day(o->conductor.chain.election, &day);
-	return day.members_close != 0 ? day.members_close : day.closes;
+	return election_members_close(&day);
 }
 
 static uint64_t quorum_of(const struct manifest *m, uint64_t members)

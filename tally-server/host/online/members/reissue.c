@@ -90,7 +90,7 @@ enum status reissue_begin(struct reissue *r, const struct online *o, struct faul
 	if (facts_is(&o->dir.work, FACT_OPENED) &&
 	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
 		election_day(r->chain.election, &day);
-		r->closes = day.members_close != 0 ? day.members_close : day.closes;
+		r->closes = election_members_close(&day);
 	}
 	return st == ST_OK ? reissue_refresh(r, fault) : st;
 }
