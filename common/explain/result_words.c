@@ -578,8 +578,12 @@ const char *result_shares(char out[static RESULT_TEXT], const struct view *v, co
 		say(&t, words_in(tag, "Percentages are of %s weighted votes."), whole);
 	else
 		say(&t, words_in(tag, "Percentages are of %s ballots."), whole);
-	if (!manifest_has_points(def) && def->blank && v->counts[0] > 0)
+	if (!manifest_has_points(def) && def->blank && v->counts[0] > 0) {
 		say(&t, "%s", words_in(tag, "Blank ballots are left out."));
+		if (def->outcome.needed != NEEDED_MOST && def->outcome.base != BASE_VOTES)
+			say(&t, "%s", words_in(tag, "The required majority is based on a larger total, which "
+			                       "includes them."));
+	}
 	if (!manifest_has_points(def) && def->max > 1)
 		say(&t, "%s", words_in(tag, "Voters could choose several options, so the total can exceed "
 		                       "a hundred percent."));

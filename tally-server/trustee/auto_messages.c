@@ -208,7 +208,7 @@ void auto_explain(struct fault *fault, const struct auto_run *run, struct auto_v
 		(void)fault_set(fault, ST_DENIED, "the automatic trustee refuses this step");
 	fault_why(fault, "%s", fault_word(REASONS[verdict.clause]));
 	if (asks)
-		fault_next(fault, "The operator can review it with: kalpis server approve %s", id);
+		fault_next(fault, "The operator can review it with: sudo kalpis server approve %s", id);
 	else if (verdict.answer == AUTO_WAIT)
 		fault_next(fault, "Run this again with a newer archive.");
 }

@@ -157,8 +157,8 @@ void stick_say_consent_to_count(enum tx_type type)
 {
 	if (handover_is_on() && (type == TX_CLOSE || type == TX_END))
 		talk_say(TALK_PLAIN, "You also agree to count the votes, which cannot be undone. If all is "
-		         "in order, this computer does so within ten minutes, without asking again. Keep "
-		         "this window open.");
+		         "in order, this computer does so within ten minutes. It asks again only if "
+		         "something is unusual, such as an absent trustee. Keep this window open.");
 }
 
 static enum status act_on_step(struct keyring *s, struct agreement *a, struct fault *fault)

@@ -5,6 +5,8 @@
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 
+#include <string.h>
+
 static void a_missing_estimate_gives_its_reason(void **state)
 {
 	static const struct manifest_contest one = { .type = CONTEST_CHOOSE };
@@ -36,6 +38,19 @@ static void a_single_vote_needs_no_note_on_percentages(void **state)
 	assert_string_equal(result_shares(text, &(struct view){ .contest = &c, .whole = 2 }, "en"),
 	                    "Percentages are of 2 ballots.");
 	assert_string_equal(result_shares(text, &(struct view){ .contest = &c, .whole = 1 }, "en"), "");
+}
+
+static void percentages_say_if_the_majority_has_another_base(void **state)
+{
+	static const uint64_t COUNTS[] = { 1, 3, 1 };   /* blank, yes, no */
+	struct manifest_contest c = { .type = CONTEST_CHOOSE, .max = 1, .blank = true,
+	                              .outcome = { .needed = NEEDED_TWO_THIRDS } };
+	const struct view v = { .contest = &c, .whole = 4, .counts = COUNTS };
+	char text[RESULT_TEXT];
+
+	assert_null(strstr(result_shares(text, &v, "en"), "majority"));
+	c.outcome.base = BASE_BALLOTS;
+	assert_non_null(strstr(result_shares(text, &v, "en"), "majority is based on a larger total"));
 }
 
 /* One kiosk, 12 ballots and 6 audits.  A fraud would have to change 3 ballots. */
@@ -72,6 +87,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_missing_estimate_gives_its_reason),
 		cmocka_unit_test(a_single_vote_needs_no_note_on_percentages),
+		cmocka_unit_test(percentages_say_if_the_majority_has_another_base),
 		cmocka_unit_test(understating_the_ballots_cast_does_not_improve_the_odds),
 	};
 

@@ -165,8 +165,8 @@ static enum status ask_operator(struct web_mail *m, const struct meeting *h, str
 	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[MEETING_MEMBERS].due_s)
 		return ST_NOT_FOUND;
 	m->card = MEETING_MEMBERS;
-	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
-	               h->origin, q.text, q.id);
+	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    sudo kalpis server approve %s\n",
+	               h->title, h->origin, q.text, q.id);
 	container_adapt(text, sizeof(text));
 	st = submit(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
 	            text, fault);

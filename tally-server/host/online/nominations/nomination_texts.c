@@ -171,9 +171,12 @@ static void write_summary(FILE *f, const struct nomination_mail *m)
 		waiting += nominations_is(entry, "waiting");
 		withdrawn += nominations_is(entry, "withdrawn");
 	}
-	(void)fprintf(f, words_count(m->o->language, "%u nomination is waiting for your decision.",
-	                             "%u nominations are waiting for your decision.", waiting),
-	              waiting);
+	if (waiting == 0)
+		(void)fputs(words_in(m->o->language, "No nomination is waiting for your decision."), f);
+	else
+		(void)fprintf(f, words_count(m->o->language, "%u nomination is waiting for your decision.",
+		                             "%u nominations are waiting for your decision.", waiting),
+		              waiting);
 	if (withdrawn > 0) {
 		(void)fputc('\n', f);
 		(void)fprintf(f, words_count(m->o->language, "%zu candidate has withdrawn.",

@@ -175,6 +175,7 @@ static enum status announce_merge(struct online *o, const char *key, char *text,
 
 	(void)snprintf(fact, sizeof(fact), "%s %s%s%s", words_in(o->language, "This election ran on "
 	               "two copies of the server, and one of them was given up."),
+	               saved == 0 ? words_in(o->language, "No ballot was taken from the other copy.") :
 	               FORMAT(words_count(o->language, "%llu ballot was saved from the other copy.",
 	                                  "%llu ballots were saved from the other copy.", saved),
 	                      saved),
