@@ -25,7 +25,7 @@ static struct booth_config config_of(const struct kiosk *k, const struct port *p
 {
 	return (struct booth_config){ .session = k->session, .key = k->key, .spool = k->spool,
 	                              .receipts = k->receipts, .slips = k->slips, .port = port,
-	                              .memory = { k->memory, KIOSK_MEMORY_LEAST } };
+	                              .memory = { .folder = k->memory, .least = KIOSK_MEMORY_LEAST } };
 }
 
 /* Gives the report to `kalpis join`, which sends it while this program keeps running. */

@@ -156,8 +156,8 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	struct face face;
 	struct booth_config c = { .session = k->session, .key = k->key, .spool = k->spool,
 	                          .receipts = k->receipts, .slips = k->slips, .port = port,
-	                          .face = &face, .memory = { k->memory, kiosk_opt.once ?
-	                          KIOSK_MEMORY_ONCE : KIOSK_MEMORY_LEAST } };
+	                          .face = &face, .memory = { .folder = k->memory, .least =
+	                          kiosk_opt.once ? KIOSK_MEMORY_ONCE : KIOSK_MEMORY_LEAST } };
 	struct run_options o = { .once = kiosk_opt.once, .day = kiosk_opt.day, .stop = &kiosk_stop,
 	                          .patience_ms = kiosk_opt.patience_s * 1000, .next = kiosk_opt.next };
 	struct peripherals aids = { .events = NULL };

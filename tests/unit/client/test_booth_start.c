@@ -150,7 +150,7 @@ static void a_long_start_shows_its_progress_and_seldom_writes_the_cache(void **s
 		town_block_one(&b.town, town_ballot(&b.town, v, 1, MAYOR, 4));
 	while (b.town.blocks < 150)
 		town_block(&b.town, NULL, 0);
-	b.memory = (struct chainview_memory){ .folder = folder };
+	b.memory = (struct chainview_memory){ .folder = folder, .least_behind = 8000 };
 	b.port.answer_blocks = 4;
 	assert_int_equal(booths_start(&b, &fault), ST_OK);
 	b.booth->c.session.has_start = true;   /* as on the full screen */
@@ -165,7 +165,7 @@ static void a_long_start_shows_its_progress_and_seldom_writes_the_cache(void **s
 	assert_int_equal(booths_session(&b)->service, SERVICE_READY);
 	assert_int_equal(booths_session(&b)->loaded_percent, 0);
 	assert_in_range(steps, 10, 19);
-	assert_in_range(caches_saved, 2, 15);   /* an interrupted start could resume */
+	assert_in_range(caches_saved, 2, 6);   /* an interrupted start could resume */
 	caches_saved = 0;
 
 	/* The chain is now as large as 32 to 64 ballots, so every second one is worth a new cache. */

@@ -16,8 +16,8 @@
 #include <string.h>
 
 enum { HELD_MAX = 16 };          /* answers in which a node must get to a certified head */
-/* The cache is rewritten once the chain has grown by 1/32, or by 1/4 while the kiosk catches up. */
-enum { FRESH_SHARE = 32, FRESH_SHARE_BEHIND = 4 };
+enum { FRESH_SHARE = 32 };       /* the cache is rewritten once 1/32 of the chain is new */
+enum { LEAST_BEHIND = 1 << 28 }; /* about half a minute's work, which an interruption may cost */
 
 struct place {
 	uint64_t height;
@@ -131,10 +131,11 @@ static void remember(struct chainview *v)
 {
 	size_t len = group_element_len(v->m->suite);
 	size_t voters = v->slip_keys == NULL ? 0 : election_roll(replay_election(v->replay))->count;
-	const unsigned int share = v->final.height < v->said_height ? FRESH_SHARE_BEHIND : FRESH_SHARE;
+	const uint64_t behind = v->memory.least_behind != 0 ? v->memory.least_behind : LEAST_BEHIND;
+	const uint64_t least = v->final.height < v->said_height ? behind : v->memory.least;
 	struct cache m;
 
-	if (!has_memory(v) || v->fresh < v->memory.least || v->fresh < v->cached / share ||
+	if (!has_memory(v) || v->fresh < least || v->fresh < v->cached / FRESH_SHARE ||
 	    cache_begin(&m, v->memory.folder, CACHE_OF_KIOSK, v->m->election_id) != ST_OK)
 		return;
 	v->cached += v->fresh;

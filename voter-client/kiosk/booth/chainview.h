@@ -21,6 +21,7 @@ struct chainview;
 struct chainview_memory {
 	const char *folder;              /* NULL or "": nowhere */
 	uint64_t least;                  /* so many bytes of new blocks are worth it */
+	uint64_t least_behind;           /* the same while it catches up; 0 for the default */
 };
 
 /* Told of every block from the first on, so the view must have no memory. */
