@@ -22,9 +22,9 @@ def kim(o):
 
 
 def new_meeting(o):
-    """The console would set its own zone and list checks, and so change the revision."""
+    """The console would set these three itself, and so change the revision."""
     m = Meeting(kim(o), "Spring meeting", ["Ann Bo", "Cem Da", "Eva Fu"], sends_links=False,
-                zone="Europe/Berlin", list_checks=2)
+                zone="Europe/Berlin", list_checks=2, counting_rules=8)
     m.api.order("agenda", text="Buy a boat?\n\nSell the van?\n")
     o.go(f"#/elections/{m.api.id}", "agenda")
     o.sees("Sell the van?")
