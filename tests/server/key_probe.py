@@ -2,7 +2,8 @@
 key_probe.py: runs a server's programs with late/key_probe.c, which tries to get at files from
 inside each process, under the confinement that the process really has.
 
-A process is named by its program, its first argument, and "started", "confined" or "connecting".
+A process is named by its program, its first argument, and "started", "confined", "brokering" or
+"connecting".
 """
 import collections
 import fnmatch

@@ -13,6 +13,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 
 static char list[1 << 15], process[256];
 static uint16_t port;
@@ -73,6 +74,15 @@ __attribute__((constructor)) static void start(int argc, char **argv)
 	probe("started");
 }
 
+/* An API process's broker (key_guard.c) may read keys, and the server can start one at any time.
+ * It has forked, and has closed its standard input, so its rule set gets that descriptor. */
+static bool is_broker(int rule_set)
+{
+	siginfo_t child;
+
+	return rule_set == STDIN_FILENO && waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) == 0;
+}
+
 long syscall(long number, ...)
 {
 	static long (*next_syscall)(long number, ...);
@@ -87,7 +97,7 @@ long syscall(long number, ...)
 	va_end(args);
 	result = next_syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 	if (number == SYS_landlock_restrict_self && result == 0 && port != 0)
-		probe("confined");
+		probe(is_broker((int)a[0]) ? "brokering" : "confined");
 	return result;
 }
 
