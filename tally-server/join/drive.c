@@ -24,7 +24,7 @@
 #define FORK        "contradiction"
 #define SUFFIX      ".kalpis"
 
-enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16 };
+enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16, LENGTH_BYTES = 4 };
 
 /* --- loading --------------------------------------------------------------------------------- */
 
@@ -360,7 +360,7 @@ bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee)
 
 static void append(FILE *list, const uint8_t *file, size_t len)
 {
-	uint8_t head[4];
+	uint8_t head[LENGTH_BYTES];
 	struct writer w;
 
 	writer_init(&w, head, sizeof(head));
@@ -455,6 +455,52 @@ enum status drive_collect(const struct snapshot *s, enum drive_user user, struct
 	if (st == ST_OK)
 		st = member_update(member_path(s->member, MEMBER_OWN_FILES, user).text, bytes, len);
 	free(bytes);
+	return member_written(s->member, st, fault);
+}
+
+/* The gateway's data folder has one subfolder, for this election. */
+static void read_report(struct file_bytes *out, const struct member *m, unsigned int number)
+{
+	struct file_names names = { .count = 0 };
+	char name[LIMIT_PATH_BYTES];
+
+	if (file_list(&names, drive_home_file(m, DRIVE_PERSON, "data").text, 1) == ST_OK &&
+	    names.count == 1) {
+		(void)snprintf(name, sizeof(name), "data/%s/report/closing-%u.proposal", names.name[0],
+		               number - 1);
+		read_bytes(out, drive_home_file(m, DRIVE_PERSON, name).text, USB_FILE_PAYLOAD_MAX);
+	}
+	file_names_free(&names);
+}
+
+enum status drive_collect_report(const struct snapshot *s, unsigned int number, struct fault *fault)
+{
+	struct usb_file is = { .kind = USB_FILE_PROPOSAL, .role = DESK_MACHINE,
+	                       .number = (uint8_t)number };
+	struct file_bytes report = { .bytes = NULL };
+	uint8_t *list = NULL;
+	enum status st = ST_OK;
+
+	read_report(&report, s->member, number);
+	if (report.len > 0) {
+		const size_t cap = report.len + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX;
+		struct writer w;
+		size_t len;
+
+		is.bytes = report.bytes;
+		is.len = report.len;
+		memcpy(is.desk, s->member->desk, sizeof(is.desk));
+		st = (list = malloc(LENGTH_BYTES + cap)) == NULL ? ST_NO_MEMORY :
+		     usb_file_encode(&is, list + LENGTH_BYTES, cap, &len);
+		if (st == ST_OK) {
+			writer_init(&w, list, LENGTH_BYTES);
+			writer_u32(&w, (uint32_t)len);
+			st = member_update(member_path(s->member, MEMBER_OWN_FILES, DRIVE_SERVER).text, list,
+			                   LENGTH_BYTES + len);
+		}
+	}
+	free(list);
+	free(report.bytes);
 	return member_written(s->member, st, fault);
 }
 

@@ -99,8 +99,7 @@ static struct member_path machine_file(const struct snapshot *s, unsigned int n,
 	return drive_home_file(s->member, DRIVE_PERSON, name);
 }
 
-/* Returns the number of this kiosk's key, or 0 if it has none. */
-static unsigned int kiosk_number(const struct snapshot *s)
+unsigned int next_machine_number(const struct snapshot *s)
 {
 	for (unsigned int n = s->desk.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES)
 		if (file_is_there(machine_file(s, n, "key").text))
@@ -110,12 +109,12 @@ static unsigned int kiosk_number(const struct snapshot *s)
 
 struct member_path next_machine_config(const struct snapshot *s)
 {
-	return machine_file(s, kiosk_number(s), "ini");
+	return machine_file(s, next_machine_number(s), "ini");
 }
 
 bool next_is_admitted(const struct snapshot *s)
 {
-	const unsigned int number = s->has_desk && s->desk.has_chain ? kiosk_number(s) : 0;
+	const unsigned int number = s->has_desk && s->desk.has_chain ? next_machine_number(s) : 0;
 	struct params_device known;
 
 	return s->member->slot >= SLOT_HOSTS && number > 0 &&
@@ -130,7 +129,7 @@ static bool awaits_kiosk(const struct snapshot *s)
 		return false;
 	if (next_is_admitted(s))
 		return !people_is_gateway(&d->me) &&
-		       election_is_owing(d->audit.election, kiosk_number(s) - 1);
+		       election_is_owing(d->audit.election, next_machine_number(s) - 1);
 	return desk_takes_machines(d) && s->own[DRIVE_PERSON].len == 0;
 }
 

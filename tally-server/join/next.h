@@ -26,6 +26,8 @@ struct next next_of(const struct snapshot *s);
 enum reach_result next_reach(const struct snapshot *s, unsigned int from, unsigned int to);
 /* Does this trustee report another ballot than the one on this computer? */
 bool next_has_other_ballot(const struct snapshot *s, unsigned int trustee);
+/* Returns the number of this kiosk's key, or 0 if it has none. */
+unsigned int next_machine_number(const struct snapshot *s);
 /* Is this kiosk admitted to the election? */
 bool next_is_admitted(const struct snapshot *s);
 struct member_path next_machine_config(const struct snapshot *s);

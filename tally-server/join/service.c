@@ -139,13 +139,18 @@ static void await_ports(const struct member *m)
 		(void)usleep(POLL_MS * 1000);
 }
 
-/* A gateway's failure is reported until it has survived a start. */
+/* A gateway's failure is reported until it has survived a start.  After the close, it may write a
+ * late report at any time. */
 static uint64_t tend_gateway(struct service *v)
 {
 	if (clock_mono_ms() < v->server_rests_ms)
 		return v->server_rests_ms;
 	if (v->server != 0)
 		v->server_trouble.st = ST_OK;
+	if (v->server != 0 && v->now->desk.has_chain && v->now->desk.params->phase == PHASE_CLOSED)
+		return clock_mono_ms() + (drive_collect_report(v->now, next_machine_number(v->now),
+		                                               &v->server_trouble) == ST_OK ?
+		                          FOLLOW_UP_MS : RESTART_MS);
 	if (v->server != 0 || !next_is_admitted(v->now))
 		return UINT64_MAX;
 	if (subprocess_start(&v->server, &(struct subprocess){
