@@ -24,6 +24,7 @@ const PUBLIC = [
   ...["sign_verify_bytes", "pok_verify", "dleq_verify", "mixing_check"], // self-checks
   ...["group_mul_var", "group_msm_var", "mix_find_numbers_var"],
   "dkg_deal_decode", // reads the deals where the chain's order has put them
+  "manifest_find_trustee", // compares public keys, whose first bytes may happen to be equal
   ...["hex_encode", "snprintf"], // the fingerprint and the end block, for the key's markers
 ];
 
