@@ -331,13 +331,16 @@ class Place:
                 pass
         return found
 
-    def shut_down(self):
-        for pid in self.servers():
+    def stop_servers(self, below=""):
+        for pid in self.servers(below):
             try:
                 os.kill(pid, signal.SIGTERM)
             except OSError:
                 pass
-        self.servers_exit()
+        return self.servers_exit(below)
+
+    def shut_down(self):
+        self.stop_servers()
         shutil.rmtree(self.root, ignore_errors=True)
 
     def servers_exit(self, below=""):
