@@ -40,7 +40,7 @@ def recover(s, *words, **how):
 def alerts(s):
     """The mails which say that the server has stopped."""
     return [text for text in s.mailbox.texts("operator@", "kalpis server recover")
-            if "--rolled-back" not in text]
+            if "--rolled-back" not in text and "server approve" not in text]
 
 
 def mails_to_members(s):
