@@ -24,7 +24,7 @@
 #define FORK        "contradiction"
 #define SUFFIX      ".kalpis"
 
-enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16, LENGTH_BYTES = 4 };
+enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16, LENGTH_BYTES = 4, ENTRIES_MAX = 1000 };
 
 /* --- loading --------------------------------------------------------------------------------- */
 
@@ -458,15 +458,16 @@ enum status drive_collect(const struct snapshot *s, enum drive_user user, struct
 	return member_written(s->member, st, fault);
 }
 
-/* The gateway's data folder has one subfolder, for this election. */
+/* The gateway's data folder has a subfolder for each election, and may have other entries. */
 static void read_report(struct file_bytes *out, const struct member *m, unsigned int number)
 {
 	struct file_names names = { .count = 0 };
 	char name[LIMIT_PATH_BYTES];
 
-	if (file_list(&names, drive_home_file(m, DRIVE_PERSON, "data").text, 1) == ST_OK &&
-	    names.count == 1) {
-		(void)snprintf(name, sizeof(name), "data/%s/report/closing-%u.proposal", names.name[0],
+	if (file_list(&names, drive_home_file(m, DRIVE_PERSON, "data").text, ENTRIES_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < names.count && out->bytes == NULL; i++) {
+		(void)snprintf(name, sizeof(name), "data/%s/report/closing-%u.proposal", names.name[i],
 		               number - 1);
 		read_bytes(out, drive_home_file(m, DRIVE_PERSON, name).text, USB_FILE_PAYLOAD_MAX);
 	}
