@@ -684,6 +684,10 @@ def a_day_without_the_backup_server_needs_no_answer():
     with server_with_second_disk() as s:
         e = opened(s, closes=in_days(s, 1.2))
         e.organiser.token = s.operate("token", e.organiser.address).split("token=")[1]
+        s.halt()
+        s.start()   # a new server would first ask its destination up to a minute from now
+        s.wait_for("the service", lambda: os.path.exists(f"{s.home}/running/{e.id}"))
+        s.operate("backup")
         with unreachable_backups(s):
             s.pass_minutes(24 * 60)
             vote(s, e, LATE)
