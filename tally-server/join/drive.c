@@ -8,6 +8,7 @@
 #include "common/desk/route.h"
 #include "common/desk/usb_copy.h"
 #include "common/ledger/archive.h"
+#include "common/office/gateway_conf.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
 
@@ -24,7 +25,7 @@
 #define FORK        "contradiction"
 #define SUFFIX      ".kalpis"
 
-enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16, LENGTH_BYTES = 4, ENTRIES_MAX = 1000 };
+enum { CHECKSUM = 32, NAME_BYTES = 48, HEAD_BYTES = 16, LENGTH_BYTES = 4 };
 
 /* --- loading --------------------------------------------------------------------------------- */
 
@@ -458,51 +459,72 @@ enum status drive_collect(const struct snapshot *s, enum drive_user user, struct
 	return member_written(s->member, st, fault);
 }
 
-/* The gateway's data folder has a subfolder for each election, and may have other entries. */
-static void read_report(struct file_bytes *out, const struct member *m, unsigned int number)
+/* Leaves out empty if there is no report. */
+static enum status read_report(struct file_bytes *out, const struct snapshot *s, const char *config,
+                               unsigned int number, struct fault *fault)
 {
-	struct file_names names = { .count = 0 };
-	char name[LIMIT_PATH_BYTES];
+	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES + NAME_BYTES];
+	struct conf c;
+	enum status st;
 
-	if (file_list(&names, drive_home_file(m, DRIVE_PERSON, "data").text, ENTRIES_MAX) != ST_OK)
-		return;
-	for (size_t i = 0; i < names.count && out->bytes == NULL; i++) {
-		(void)snprintf(name, sizeof(name), "data/%s/report/closing-%u.proposal", names.name[i],
-		               number - 1);
-		read_bytes(out, drive_home_file(m, DRIVE_PERSON, name).text, USB_FILE_PAYLOAD_MAX);
-	}
-	file_names_free(&names);
-}
-
-enum status drive_collect_report(const struct snapshot *s, unsigned int number, struct fault *fault)
-{
-	struct usb_file is = { .kind = USB_FILE_PROPOSAL, .role = DESK_MACHINE,
-	                       .number = (uint8_t)number };
-	struct file_bytes report = { .bytes = NULL };
-	uint8_t *list = NULL;
-	enum status st = ST_OK;
-
-	read_report(&report, s->member, number);
-	if (report.len > 0) {
-		const size_t cap = report.len + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX;
-		struct writer w;
-		size_t len;
-
-		is.bytes = report.bytes;
-		is.len = report.len;
-		memcpy(is.desk, s->member->desk, sizeof(is.desk));
-		st = (list = malloc(LENGTH_BYTES + cap)) == NULL ? ST_NO_MEMORY :
-		     usb_file_encode(&is, list + LENGTH_BYTES, cap, &len);
+	conf_init(&c, GATEWAY_KEYS);
+	st = conf_load(&c, config, fault);
+	if (st == ST_OK) {
+		st = gateway_folder(folder, sizeof(folder), &c, s->desk.manifest->election_id);
 		if (st == ST_OK) {
-			writer_init(&w, list, LENGTH_BYTES);
-			writer_u32(&w, (uint32_t)len);
-			st = member_update(member_path(s->member, MEMBER_OWN_FILES, DRIVE_SERVER).text, list,
-			                   LENGTH_BYTES + len);
+			(void)snprintf(path, sizeof(path), "%s/report/closing-%u.proposal", folder, number - 1);
+			st = file_read(path, &out->bytes, &out->len, USB_FILE_PAYLOAD_MAX);
+		}
+		if (st == ST_NOT_FOUND) {
+			st = ST_OK;
+		} else if (st != ST_OK) {
+			(void)fault_set(fault, st, "the report of late votes cannot be read: %s",
+			                fault_reason(st));
+			fault_next(fault, "Check the disk and the owner of %s.",
+			           conf_path(&c, "gateway", "data"));
 		}
 	}
-	free(list);
+	conf_free(&c);
+	return st;
+}
+
+static enum status write_own_file(const struct member *m, const struct usb_file *is)
+{
+	const size_t cap = is->len + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX;
+	uint8_t *file = malloc(cap);
+	char *bytes = NULL;
+	size_t file_len, len;
+	FILE *list = open_memstream(&bytes, &len);
+	enum status st = file == NULL || list == NULL ? ST_NO_MEMORY :
+	                 usb_file_encode(is, file, cap, &file_len);
+
+	if (st == ST_OK)
+		append(list, file, file_len);
+	if (list != NULL && fclose(list) != 0)
+		st = ST_NO_MEMORY;
+	if (st == ST_OK)
+		st = member_update(member_path(m, MEMBER_OWN_FILES, DRIVE_SERVER).text, bytes, len);
+	free(bytes);
+	free(file);
+	return st;
+}
+
+enum status drive_collect_report(const struct snapshot *s, const char *config, unsigned int number,
+                                 struct fault *fault)
+{
+	struct file_bytes report = { .bytes = NULL };
+	enum status st = read_report(&report, s, config, number, fault);
+
+	if (st == ST_OK && report.len > 0) {
+		struct usb_file is = { .kind = USB_FILE_PROPOSAL, .role = DESK_MACHINE,
+		                       .number = (uint8_t)number, .bytes = report.bytes,
+		                       .len = report.len };
+
+		memcpy(is.desk, s->member->desk, sizeof(is.desk));
+		st = member_written(s->member, write_own_file(s->member, &is), fault);
+	}
 	free(report.bytes);
-	return member_written(s->member, st, fault);
+	return st;
 }
 
 /* The officer's program has its own copy of each file, so the desk is opened as it would be. */

@@ -55,9 +55,9 @@ MUST_USE enum status drive_fill(const struct snapshot *s, enum drive_user user,
                                 struct fault *fault);
 MUST_USE enum status drive_collect(const struct snapshot *s, enum drive_user user,
                                    struct fault *fault);
-/* Collects the late report of the gateway with this machine number, if it has written one. */
-MUST_USE enum status drive_collect_report(const struct snapshot *s, unsigned int number,
-                                          struct fault *fault);
+/* Collects the late report, if any, of the gateway with this configuration file and number. */
+MUST_USE enum status drive_collect_report(const struct snapshot *s, const char *config,
+                                          unsigned int number, struct fault *fault);
 /* Makes the organiser discard the registrar's key and the manifest, unless the chain has begun. */
 MUST_USE enum status drive_drop_registrar(struct snapshot *s, struct fault *fault);
 /* Gives the file at `from` the second name `to`, replacing any file there. */

@@ -148,7 +148,8 @@ static uint64_t tend_gateway(struct service *v)
 	if (v->server != 0)
 		v->server_trouble.st = ST_OK;
 	if (v->server != 0 && v->now->desk.has_chain && v->now->desk.params->phase == PHASE_CLOSED)
-		return clock_mono_ms() + (drive_collect_report(v->now, next_machine_number(v->now),
+		return clock_mono_ms() + (drive_collect_report(v->now, next_machine_config(v->now).text,
+		                                               next_machine_number(v->now),
 		                                               &v->server_trouble) == ST_OK ?
 		                          FOLLOW_UP_MS : RESTART_MS);
 	if (v->server != 0 || !next_is_admitted(v->now))

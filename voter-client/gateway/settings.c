@@ -5,42 +5,11 @@
 #include "voter-client/gateway/settings.h"
 
 #include "common/base/file.h"
+#include "common/office/gateway_conf.h"
 #include "common/office/office.h"
-#include "common/text/hex.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-enum { FOLDER_ID_BYTES = 8 };
-
-static const struct conf_key KEYS[] = {
-	{ "gateway", "number", CONF_NUMBER, NULL, 0, LIMIT_KIOSKS - 1,
-	  "the number under which the election officer admitted this gateway" },
-	{ "gateway", "manifest", CONF_PATH, NULL, 1, LIMIT_PATH_BYTES, "the election: manifest.json" },
-	{ "gateway", "fingerprint", CONF_TEXT, NULL, 64, 120, "of the election, from the poster" },
-	{ "gateway", "key", CONF_PATH, "gateway.key", 1, LIMIT_PATH_BYTES, "the encrypted key file" },
-	{ "gateway", "passphrase_file", CONF_PATH, "passphrase", 1, LIMIT_PATH_BYTES,
-	  "a file with the key's passphrase" },
-	{ "gateway", "data", CONF_PATH, "data", 1, LIMIT_PATH_BYTES,
-	  "a folder for waiting ballots and closing reports" },
-	{ "gateway", "discard_waiting", CONF_NUMBER, "0", 0, 1,
-	  "1: move on to the next election even if ballots of this one are waiting" },
-	{ "gateway", "cancelled", CONF_NUMBER, "0", 0, 1,
-	  "1: refuse ballots, and tell voters that the election is cancelled" },
-	{ "http", "bind", CONF_TEXT, "127.0.0.1", 1, 64, "the IP address to listen on" },
-	{ "http", "port", CONF_NUMBER, "8440", 0, 65535, "the port to listen on; 0: any free one" },
-	{ "http", "socket", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
-	  "a Unix socket to listen on, in place of the address and the port" },
-	{ "http", "status", CONF_PATH, "", 0, LIMIT_PATH_BYTES, "a folder to serve at /status/" },
-	{ "http", "result", CONF_PATH, "", 0, LIMIT_PATH_BYTES, "a folder to serve at /result/" },
-	{ "trustees", "public", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
-	  "the folder in which `kalpis online` publishes files for trustees" },
-	{ "trustees", "inbox", CONF_PATH, "inbox", 1, LIMIT_PATH_BYTES,
-	  "a folder for the trustees' uploads" },
-	{ "log", "metrics", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
-	  "a file for Prometheus metrics, written every 15 seconds" },
-	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL }
-};
 
 static enum status load_manifest(struct gateway_settings *s, struct fault *fault)
 {
@@ -73,16 +42,13 @@ static enum status load_manifest(struct gateway_settings *s, struct fault *fault
 	return st;
 }
 
-/* Each election has a folder of its own, so that a reload can move on to the next one. */
 static enum status make_folder(struct gateway_settings *s, struct fault *fault)
 {
 	const char *data = conf_path(&s->conf, "gateway", "data");
-	char name[2 * FOLDER_ID_BYTES + 1];
 	enum status st = file_make_folder(data, FILE_PRIVATE);
 
-	hex_encode(name, s->manifest->election_id, FOLDER_ID_BYTES);
 	if (st == ST_OK || st == ST_EXISTS)
-		st = file_join(s->folder, sizeof(s->folder), data, name);
+		st = gateway_folder(s->folder, sizeof(s->folder), &s->conf, s->manifest->election_id);
 	if (st == ST_OK)
 		st = file_make_folder(s->folder, FILE_PRIVATE);
 	if (st == ST_OK || st == ST_EXISTS)
@@ -98,7 +64,7 @@ enum status gateway_settings_load(struct gateway_settings *s, const char *path,
 	enum status st;
 
 	memset(s, 0, sizeof(*s));
-	conf_init(&s->conf, KEYS);
+	conf_init(&s->conf, GATEWAY_KEYS);
 	if ((st = conf_load(&s->conf, path, fault)) != ST_OK)
 		return st;
 	s->number = (uint16_t)conf_number(&s->conf, "gateway", "number");

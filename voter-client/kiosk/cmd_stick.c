@@ -64,9 +64,7 @@ static enum status write_files(const struct desk *d, struct fault *fault)
 	if (is_gateway(d))
 		len = snprintf(text, sizeof(text), "[gateway]\nnumber = %u\nmanifest = machine-%u.json\n"
 		               "fingerprint = %s\nkey = machine-%u.key\n"
-		               "passphrase_file = machine-%u.pass\n"
-		               "# Do not change this: kalpis join sends late votes from there.\n"
-		               "data = data\n", n - 1, n, print, n, n);
+		               "passphrase_file = machine-%u.pass\n", n - 1, n, print, n, n);
 	if ((st = path_of(path, d, "json")) == ST_OK &&
 	    (st = file_write(path, d->manifest->bytes, d->manifest->len, FILE_REPLACE,
 	                     FILE_PUBLIC)) == ST_OK && (st = path_of(path, d, "ini")) == ST_OK &&
