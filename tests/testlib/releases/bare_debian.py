@@ -105,6 +105,10 @@ class Debian:
         for name in names:
             shutil.copy(*glob.glob(f"{debs}/kalpis-{name}_*+deb{version}_*.deb"), self.path(to))
 
+    def copy_source(self, to):
+        """Makes a git repository there with the current code."""
+        sh(f"bash -c '. tests/binaries/snapshot.bash && snapshot {self.path(to)}'")
+
     def boot(self, *options):
         """It shares this process's network, and gets a control group below this process's."""
         own = read("/proc/self/cgroup").decode().rpartition("0::")[2].strip()
