@@ -93,8 +93,10 @@ class Computer:
         self.ip("link", "set", "lo", "up")
 
     def inside(self):
-        ns = f"/proc/{self.init.pid}/ns"
-        return ["nsenter", f"--net={ns}/net", f"--pid={ns}/pid_for_children", f"--mount={ns}/mnt"]
+        """Without --root, entering a mount namespace would leave a chroot."""
+        init = f"/proc/{self.init.pid}"
+        return ["nsenter", f"--net={init}/ns/net", f"--pid={init}/ns/pid_for_children",
+                f"--mount={init}/ns/mnt", f"--root={init}/root", f"--wd={init}/root"]
 
     def ip(self, *words):
         run("nsenter", "-t", str(self.init.pid), "-n", "ip", *words)
