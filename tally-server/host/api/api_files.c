@@ -24,17 +24,17 @@ static const struct {
 	api_handler *make;       /* for a file that is made on request */
 } FILE_OF[FILES] = {
 	[FORM] = { "form.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-	           NULL },
+	           NULL, NULL },
 	[BLANK] = { "paper-ballot.pdf", "application/pdf", NULL, api_paper_print },
-	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
-	[VOTED] = { TURNOUT_LIST, "text/csv; charset=utf-8", NULL },
-	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
-	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
-	[ARCHIVE] = { LAYOUT_ARCHIVE, "application/octet-stream", LAYOUT_ARCHIVE },
-	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
+	[LETTERS] = { "letters.pdf", "application/pdf", NULL, NULL },
+	[VOTED] = { TURNOUT_LIST, "text/csv; charset=utf-8", NULL, NULL },
+	[REPORT] = { "report.pdf", "application/pdf", "result.pdf", NULL },
+	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv", NULL },
+	[ARCHIVE] = { LAYOUT_ARCHIVE, "application/octet-stream", LAYOUT_ARCHIVE, NULL },
+	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX, NULL },
 	[NOMINEES] = { "nominations.csv", "text/csv; charset=utf-8", NULL, overview_list_nominations },
 	[CALL] = { "call.pdf", "application/pdf", NULL, overview_print_call },
-	[RANKINGS] = { API_RANKINGS, "text/plain; charset=utf-8", NULL },
+	[RANKINGS] = { API_RANKINGS, "text/plain; charset=utf-8", NULL, NULL },
 };
 
 static struct dir result_folder(const struct election_dir *dir)
