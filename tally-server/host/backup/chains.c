@@ -109,7 +109,6 @@ static enum status verify(struct chains_copy *copy)
 	if (st == ST_OK) {
 		election_day(audit.election, &day);
 		copy->closes_min = election_members_close(&day);
-		copy->finish_min = day.closes;
 		copy->nodes = audit.manifest->trustees_len;
 	}
 	audit_free(&audit);

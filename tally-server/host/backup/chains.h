@@ -19,7 +19,6 @@ struct chains_copy {
 	size_t count;
 	uint64_t height, ballots;
 	uint64_t closes_min;                  /* the members' closing time; 0 if there is none */
-	uint64_t finish_min;                  /* the same, or the end of typing with paper ballots */
 	uint8_t end_block[BLOCK_ID_BYTES];    /* zeros before `end` */
 	bool has_roll, has_end, is_cancelled;
 	unsigned int nodes;                   /* how many the election has */

@@ -32,6 +32,8 @@ static enum status add_to_lead(void *ctx, const struct block_header *h, const st
 		lead->card_change_min = h->time_min;
 	if (tx->type == TX_EXTEND || tx->type == TX_NOTICE)
 		lead->order_min = h->time_min;
+	lead->changes += tx->type == TX_ROLL_CHANGE || tx->type == TX_CARD_CHANGE ||
+	                 tx->type == TX_EXTEND || tx->type == TX_NOTICE;
 	lead->ballots += tx->type == TX_BALLOT;
 	lead->has_count = lead->has_count || tx->type == TX_SHARE || tx->type == TX_MIX;
 	return ST_OK;

@@ -12,6 +12,7 @@ struct histories_lead {
 	uint64_t card_change_min, order_min;   /* order: an extension or a notice */
 	uint64_t first_min;                    /* of the first transaction of any kind */
 	uint64_t ballots;
+	uint64_t changes;                      /* to the roll or a card, and orders */
 	bool has_count;                        /* a decryption share or a mix step */
 };
 

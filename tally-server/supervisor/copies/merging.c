@@ -198,7 +198,7 @@ static struct rank rank_of(const struct history *h, const struct history *rival)
 		h->is_held ? 0 : counts_ends(h->home, h->r->id), h->is_sound,
 		h->stage != GENERATIONS_DRAFT, election_files_is_too_early(&rival->dir.home, &h->dir.home),
 		unless_late(h, h->lead.card_change_min), unless_late(h, h->lead.order_min),
-		rival->lead.ballots == 0 && h->chain.finish_min > rival->chain.finish_min,
+		h->lead.changes > rival->lead.changes && rival->lead.ballots == 0,
 		h->chain.count > rival->chain.count && rival->lead.ballots == 0,
 		h->stage == GENERATIONS_DRAFT ? count_nominations(h) : 0,
 		h->stage == GENERATIONS_DRAFT ? nominations_changed_s(h) :
