@@ -63,7 +63,7 @@ for release in $RELEASES; do
 	mv "$build/unpacked/kalpis-$version/build/$debs"/*.deb "$out"
 done
 rm -r "$build/unpacked"
-debian/repository.sh "$out"
+[ -z "$RELEASES" ] || debian/repository.sh "$out"
 (cd "$out" && find -- * -type f -print0 | xargs -0 sha256sum >"$build/sums" &&
 	mv "$build/sums" SHA256SUMS)
 [ -z "${TAG:-}" ] || [ -n "$tagged" ] || git tag -a "v$version" -m "Kalpis $version"
