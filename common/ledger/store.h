@@ -208,7 +208,8 @@ MUST_USE enum status store_check(struct store *s, uint64_t *height, uint64_t fro
 
 enum store_export {
 	STORE_ENOUGH,     /* the F certificate of the newest block that has one */
-	STORE_ALL         /* and whatever a fork could contradict: also who skipped which view */
+	STORE_ALL,        /* and whatever a fork could contradict: also who skipped which view */
+	STORE_CERTIFIED   /* as STORE_ALL, but no block above the newest certified one, if any */
 };
 
 /*

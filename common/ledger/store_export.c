@@ -102,11 +102,14 @@ enum status store_export(struct store *s, FILE *file, enum store_export what)
 {
 	uint8_t id[BLOCK_ID_BYTES];
 	struct archive_writer w;
+	struct certified_head newest;
 	struct block_header tip;
 	enum status st;
 
 	if ((st = store_tip(s, &tip, id)) != ST_OK)
 		return st;
+	if (what == STORE_CERTIFIED && store_certified(s, &newest, 0, tip.height) == ST_OK)
+		tip = newest.header;
 	archive_write_begin(&w, file);
 	if ((st = export_blocks(s, &w, tip.height)) != ST_OK ||
 	    (st = export_sigs(s, &w)) != ST_OK)
@@ -116,6 +119,7 @@ enum status store_export(struct store *s, FILE *file, enum store_export what)
 		st = export_newest(s, &w, tip.height);
 		break;
 	case STORE_ALL:
+	case STORE_CERTIFIED:
 		st = export_certificates(s, &w, tip.view);
 		break;
 	}

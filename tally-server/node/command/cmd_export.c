@@ -93,6 +93,7 @@ static enum status export(const struct settings *set, struct fault *fault)
 	return st;
 }
 
+/* A running node may be between two blocks that only the later one's certificate makes final. */
 enum status export_file(const char *path, struct fault *fault)
 {
 	char chain[LIMIT_PATH_BYTES];
@@ -102,7 +103,7 @@ enum status export_file(const char *path, struct fault *fault)
 
 	if (st == ST_OK && (st = settings_data(&set, chain, "chain.db")) == ST_OK &&
 	    (st = store_open(&s, chain, STORE_READ, fault)) == ST_OK &&
-	    (st = store_export_file(s, path, STORE_ALL, true)) != ST_OK)
+	    (st = store_export_file(s, path, STORE_CERTIFIED, true)) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be written: %s", path, fault_reason(st));
 	store_close(s);
 	settings_free(&set);

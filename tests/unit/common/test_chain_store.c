@@ -228,6 +228,12 @@ static void blocks_above_the_last_certificate_are_told_apart(void **state)
 	assert_int_equal(a.blocks, town->blocks);
 	audit_free(&a);
 	(void)fclose(f);
+	f = exported(s, STORE_CERTIFIED);
+	audit_file(&a, f);
+	assert_int_equal(a.lines[AUDIT_CERTIFICATES].outcome, AUDIT_HELD);
+	assert_int_equal(a.blocks, 9);
+	audit_free(&a);
+	(void)fclose(f);
 	/* A certificate of a view beyond the tip stays at home. */
 	u.view = town->block[town->blocks - 1].header.view + 1;
 	u.signers = 7;
