@@ -73,6 +73,7 @@ struct chainlink {
 	uint64_t heard_ms;        /* the last answer, or the first question */
 	uint64_t heard_from_ms[LIMIT_TRUSTEES];   /* the last answer of each node; 0: none */
 	uint32_t fed_by;          /* who sent the blocks that wait */
+	uint64_t said_tip;        /* that node's height, by its own word */
 	bool is_heeding;          /* the phase */
 	uint64_t phase_ms;        /* when to ask for it again */
 	uint32_t phase_turn;
@@ -256,11 +257,20 @@ static void probe_tick(struct chainlink *l, uint64_t now_ms)
 
 /* --- following ------------------------------------------------------------------------------- */
 
+/* An answer certifies only its last block. If the result is announced later, a relay may show no
+ * certificate after `end`, so it catches up with the chain's last blocks one at a time. */
+static bool needs_single_blocks(const struct chainlink *l)
+{
+	return l->is_relay && l->m->claims.announce_by != 0 && !l->is_ready &&
+	       !chainview_is_holding(l->view) &&
+	       chainview_wanted(l->view) + 2 * MESSAGE_BLOCKS_MAX >= l->said_tip;
+}
+
 static void sync_tick(struct chainlink *l, uint64_t now_ms)
 {
 	const struct message_request r = {
 		.kind = MESSAGE_BLOCKS, .from_height = chainview_wanted(l->view) + 1,
-		.max_bytes = MESSAGE_BLOCKS_BYTES,
+		.max_bytes = needs_single_blocks(l) ? 1 : MESSAGE_BLOCKS_BYTES,
 	};
 	struct question q = { .from = r.from_height, .node = l->fed_by };
 
@@ -349,6 +359,7 @@ static void take_blocks(struct chainlink *l, const struct question *q,
 		return;
 	}
 	l->fed_by = q->node;
+	l->said_tip = r->tip;
 	note_minute(l, before, now_ms);
 	if (chainview_is_holding(l->view) || chainview_wanted(l->view) < r->tip)
 		l->sync_ms = now_ms;   /* there is more */
