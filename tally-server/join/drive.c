@@ -478,10 +478,9 @@ static enum status read_report(struct file_bytes *out, const struct snapshot *s,
 		if (st == ST_NOT_FOUND) {
 			st = ST_OK;
 		} else if (st != ST_OK) {
-			(void)fault_set(fault, st, "the report of late votes cannot be read: %s",
+			(void)fault_set(fault, st, "%s cannot be read: %s", conf_path(&c, "gateway", "data"),
 			                fault_reason(st));
-			fault_next(fault, "Check the disk and the owner of %s.",
-			           conf_path(&c, "gateway", "data"));
+			fault_next(fault, "Check the folder's owner and the disk.");
 		}
 	}
 	conf_free(&c);
