@@ -214,8 +214,9 @@ enum store_export {
 
 /*
  * Write election.kalpis (archive.h), as of this moment: every block, the genesis signatures if
- * they are here, and the certificates.  Blocks above the newest certified one are included; the
- * audit then says that they are not certified yet.  The caller syncs and closes file.
+ * they are here, and the certificates.  Except with STORE_CERTIFIED, blocks above the newest
+ * certified one are included; the audit then says that they are not certified yet.  The caller
+ * syncs and closes file.
  */
 MUST_USE enum status store_export(struct store *s, FILE *file, enum store_export what);
 /*

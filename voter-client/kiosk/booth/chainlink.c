@@ -73,7 +73,6 @@ struct chainlink {
 	uint64_t heard_ms;        /* the last answer, or the first question */
 	uint64_t heard_from_ms[LIMIT_TRUSTEES];   /* the last answer of each node; 0: none */
 	uint32_t fed_by;          /* who sent the blocks that wait */
-	uint64_t said_tip;        /* that node's height, by its own word */
 	bool is_heeding;          /* the phase */
 	uint64_t phase_ms;        /* when to ask for it again */
 	uint32_t phase_turn;
@@ -263,7 +262,7 @@ static bool needs_single_blocks(const struct chainlink *l)
 {
 	return l->is_relay && l->m->claims.announce_by != 0 && !l->is_ready &&
 	       !chainview_is_holding(l->view) &&
-	       chainview_wanted(l->view) + 2 * MESSAGE_BLOCKS_MAX >= l->said_tip;
+	       chainview_wanted(l->view) + 2 * MESSAGE_BLOCKS_MAX >= chainview_said_height(l->view);
 }
 
 static void sync_tick(struct chainlink *l, uint64_t now_ms)
@@ -359,7 +358,6 @@ static void take_blocks(struct chainlink *l, const struct question *q,
 		return;
 	}
 	l->fed_by = q->node;
-	l->said_tip = r->tip;
 	note_minute(l, before, now_ms);
 	if (chainview_is_holding(l->view) || chainview_wanted(l->view) < r->tip)
 		l->sync_ms = now_ms;   /* there is more */

@@ -385,6 +385,11 @@ uint64_t chainview_height(const struct chainview *v)
 	return replay_tip(v->replay)->height;
 }
 
+uint64_t chainview_said_height(const struct chainview *v)
+{
+	return v->said_height;
+}
+
 unsigned int chainview_percent(const struct chainview *v)
 {
 	const uint64_t height = chainview_height(v);

@@ -62,6 +62,8 @@ MUST_USE enum status chainview_work(struct chainview *v);
 
 /* The height after which blocks are wanted, those that wait included. */
 uint64_t chainview_wanted(const struct chainview *v);
+/* The height that the node claimed in the last answer; it is not verified. */
+uint64_t chainview_said_height(const struct chainview *v);
 /* The height of the last block applied. */
 uint64_t chainview_height(const struct chainview *v);
 /* How much of the chain is applied, if the last node told the truth about its height. */
