@@ -2,7 +2,7 @@
 key_probe.py: runs a server's programs with late/key_probe.c, which tries to get at files from
 inside each process, under the confinement that the process really has.
 
-A process is named by its program, its first argument, and "started", "confined", "brokering" or
+A process is named by its program, its first argument, and "started", "confined", "launching" or
 "connecting".
 """
 import collections

@@ -7,16 +7,17 @@
  * $PROBE_PORT on loopback: a line that names the process, and then the files that were reached.
  */
 #include "common/base/broker.c"   /* NOLINT(bugprone-suspicious-include): a private copy */
+#include "common/base/idle.h"
 
 #include <dlfcn.h>
 #include <netinet/in.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 
 static char list[1 << 15], process[256];
 static uint16_t port;
+static bool was_launched;
 
 /* Can the file be read, or be given a name under which it could be read later? For a script, the
  * question is whether it can be written. */
@@ -70,17 +71,17 @@ __attribute__((constructor)) static void start(int argc, char **argv)
 	port = (uint16_t)strtoul(number, NULL, 10);
 	(void)snprintf(process, sizeof(process), "%s %s", program_invocation_short_name,
 	               argc > 1 ? argv[1] : "-");
+	was_launched = getenv(IDLE_VARIABLE) != NULL;
 	broker_attach();
 	probe("started");
 }
 
-/* An API process's broker (key_guard.c) may read keys, and the server can start one at any time.
- * It has forked, and has closed its standard input, so its rule set gets that descriptor. */
-static bool is_broker(int rule_set)
+/* The supervisor may launch a program at any time. Until it executes that program, the fork has the
+ * supervisor's name, and may rightly reach keys; so may the broker that it leaves behind. Only such
+ * a fork sets this variable (tally-server/supervisor/child.c). */
+static bool is_launching(void)
 {
-	siginfo_t child;
-
-	return rule_set == STDIN_FILENO && waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) == 0;
+	return !was_launched && getenv(IDLE_VARIABLE) != NULL;
 }
 
 long syscall(long number, ...)
@@ -97,7 +98,7 @@ long syscall(long number, ...)
 	va_end(args);
 	result = next_syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 	if (number == SYS_landlock_restrict_self && result == 0 && port != 0)
-		probe(is_broker((int)a[0]) ? "brokering" : "confined");
+		probe(is_launching() ? "launching" : "confined");
 	return result;
 }
 
