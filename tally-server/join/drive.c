@@ -111,10 +111,22 @@ static bool is_pinned_kind(enum usb_file_kind kind)
 	return kind == USB_FILE_PEOPLE || kind == USB_FILE_MANIFEST;
 }
 
+/* A person's workflow gets other trustees' mix steps only from the chain.  An author withdraws a
+ * step as soon as it is final, perhaps before this computer has that block.  The next mixer would
+ * then lose the turn for a moment, and discard any step built on the withdrawn one. */
+static bool is_withheld(const struct snapshot *s, enum drive_user user, unsigned int author,
+                        const struct usb_file *file)
+{
+	struct tx tx;
+
+	return user == DRIVE_PERSON && author != s->member->slot && desk_is_mix_step(file, &tx);
+}
+
 /* The folder is filled again before each use, so its files need not be synced.  The organiser's
  * bundle was judged by her own roster, so each file is checked against this computer's too. */
 static enum status put_files(const char *folder, unsigned int *count, const struct snapshot *s,
-                             unsigned int author, const uint8_t *list, size_t len)
+                             enum drive_user user, unsigned int author, const uint8_t *list,
+                             size_t len)
 {
 	struct bundle_file file;
 	struct reader r;
@@ -127,6 +139,7 @@ static enum status put_files(const char *folder, unsigned int *count, const stru
 		FILE *f;
 
 		if (!slot_may_send(&s->roster, author, &file.is) ||
+		    is_withheld(s, user, author, &file.is) ||
 		    (s->pinned.len > 0 && list != s->pinned.bytes && is_pinned_kind(file.is.kind)))
 			continue;
 		(void)snprintf(path, sizeof(path), "%s/%06u" SUFFIX, folder, (*count)++);
@@ -158,7 +171,7 @@ static enum status make_folder(const char *path)
 	return st == ST_EXISTS ? ST_OK : st;
 }
 
-static enum status fill(const struct snapshot *s, const char *folder)
+static enum status fill(const struct snapshot *s, enum drive_user user, const char *folder)
 {
 	char path[LIMIT_PATH_BYTES];
 	unsigned int count = 0;
@@ -166,14 +179,14 @@ static enum status fill(const struct snapshot *s, const char *folder)
 
 	if ((st = make_folder(folder)) != ST_OK ||
 	    (st = each_file(folder, remove_file, NULL)) != ST_OK ||
-	    (st = put_files(folder, &count, s, SLOT_ORGANISER, s->pinned.bytes,
+	    (st = put_files(folder, &count, s, user, SLOT_ORGANISER, s->pinned.bytes,
 	                    s->pinned.len)) != ST_OK)
 		return st;
 	for (size_t i = 0; i < DRIVE_USERS && st == ST_OK; i++)
-		st = put_files(folder, &count, s, s->member->slot, s->own[i].bytes, s->own[i].len);
+		st = put_files(folder, &count, s, user, s->member->slot, s->own[i].bytes, s->own[i].len);
 	for (unsigned int i = 0; i < SLOTS && st == ST_OK; i++)
 		if (i != s->member->slot)
-			st = put_files(folder, &count, s, i, s->bundle[i].files, s->bundle[i].files_len);
+			st = put_files(folder, &count, s, user, i, s->bundle[i].files, s->bundle[i].files_len);
 	if (st == ST_OK && (st = file_join(path, sizeof(path), folder, "election" SUFFIX)) == ST_OK)
 		st = drive_link(member_path(s->member, MEMBER_ARCHIVE).text, path);
 	return st == ST_NOT_FOUND ? ST_OK : st;
@@ -200,7 +213,7 @@ enum status drive_fill(const struct snapshot *s, enum drive_user user, struct fa
 
 	if ((st = make_folder(root.text)) == ST_OK &&
 	    (st = file_join(folder, sizeof(folder), root.text, DESK_FOLDER)) == ST_OK &&
-	    (st = fill(s, folder)) == ST_OK && user == DRIVE_PERSON &&
+	    (st = fill(s, user, folder)) == ST_OK && user == DRIVE_PERSON &&
 	    (st = file_join(keys, sizeof(keys), folder, HANDOVER_KEYS)) == ST_OK)
 		st = member_update(keys, &s->roster.slot[1], ROSTER_TRUSTEE_BYTES);
 	return member_written(s->member, st, fault);
@@ -321,7 +334,7 @@ static bool set_aside_contradictions(const struct snapshot *s)
 }
 
 /* The files go where a laptop keeps its own copy, so that desk_open need not copy the archive. */
-enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_archives,
+enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_service,
                           struct fault *fault)
 {
 	const struct member *m = s->member;
@@ -338,12 +351,12 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_ar
 	store = member_path(m, MEMBER_WORK "/%s/%s/" DESK_STORE, scratch, hex);
 	if ((st = make_folder(home.text)) != ST_OK ||
 	    (st = make_folder(member_path(m, MEMBER_WORK "/%s/%s", scratch, hex).text)) != ST_OK ||
-	    (st = fill(s, store.text)) != ST_OK)
+	    (st = fill(s, is_service ? DRIVE_SERVER : DRIVE_PERSON, store.text)) != ST_OK)
 		return member_written(m, st, fault);
-	if (takes_archives)
+	if (is_service)
 		take_archives(m, store.text);
 	st = desk_open(&s->desk, "", home.text, m->desk, fault);
-	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && !s->desk.has_chain &&
+	if (st != ST_OK && is_service && s->desk.manifest != NULL && !s->desk.has_chain &&
 	    set_aside_contradictions(s)) {
 		desk_close(&s->desk);
 		*fault = (struct fault){ .st = ST_OK };

@@ -37,9 +37,10 @@ struct snapshot {
 
 /* Loads and verifies the bundles.  Returns NULL if memory runs out. */
 struct snapshot *snapshot_load(const struct member *m);
-/* Opens s->desk, in a scratch folder of this name that only the caller may be using.  With
- * takes_archives, it also judges and removes the archives that have arrived. */
-MUST_USE enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_archives,
+/* Opens s->desk, in a scratch folder of this name that only the caller may be using.  For the
+ * service, it also judges and removes the archives that have arrived, and includes the pending mix
+ * steps of other trustees. */
+MUST_USE enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_service,
                                    struct fault *fault);
 /* Does this trustee use a replacement computer? */
 bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee);
