@@ -221,7 +221,7 @@ def one_command_brings_back_the_ballots_the_orders_and_the_later_election(s):
     recover(s)
     vote(s, s.e, {5: BEN}, refused=[3, 7])
     expect((copy_state(s), s.later.get()["title"]), ("newest", "Later"), "the later draft")
-    wait_mail(s, "member12@", "restored")
+    s.wait_for("every member's mail", lambda: len(s.mailbox.texts("member", "restored")) >= 12)
 
 
 def a_backup_made_by_hand_outlasts_later_ones(s):
@@ -266,7 +266,8 @@ def an_old_machine_that_comes_back_counts_nothing_and_the_result_is_the_receipts
     vote(s, s.e, {9: BEN})
     skip_to_count(s.e)
     verify_result(s.e, [ADA] * 3 + [BEN] * 6)
-    s.wait_for("the result's mails", lambda: len(s.mailbox.texts("member", "/result/")) >= 12)
+    s.wait_for("the result's mails, to 12 members and the former address of member 7",
+               lambda: len(s.mailbox.texts("member", "/result/")) >= 13)
     mailed = mails_to_members(s)
     with s.old_machine(disk) as old:
         wait_stale(old)
