@@ -1,4 +1,6 @@
 """terminal.py: runs a program on a pseudo-terminal, reads its output and types at it."""
+import contextlib
+import glob
 import os
 import pty
 import re
@@ -7,7 +9,8 @@ import signal
 import termios
 import time
 
-from .waiting import TIMEOUT_S
+from .files import read
+from .waiting import TIMEOUT_S, wait_for
 
 ESCAPES = re.compile(r"\x1b(\[[0-9;?]*[A-Za-z@]|[()][AB0]|[=>78])|\r")
 
@@ -22,6 +25,7 @@ class Terminal:
     def __init__(self, command, env=None, cwd=None, size=None):
         self.raw, self.read_to, self.code = b"", 0, None
         self.pid, self.fd = pty.fork()
+        self.session = self.pid
         if self.pid != 0:
             return
         try:
@@ -38,8 +42,7 @@ class Terminal:
         return self
 
     def __exit__(self, *_):
-        self.close()
-        self.hang_up()
+        self.stop()
 
     @property
     def screen(self):
@@ -114,6 +117,26 @@ class Terminal:
         if self.fd is not None:
             os.close(self.fd)
             self.fd = None
+
+    def processes(self):
+        """The names of the live processes in this terminal's session."""
+        names = []
+        for path in glob.glob("/proc/[0-9]*/stat"):
+            with contextlib.suppress(OSError):
+                name, _, rest = read(path).rpartition(b") ")
+                if rest and rest[:1] != b"Z" and int(rest.split()[3]) == self.session:
+                    names.append(name.partition(b"(")[2].decode())
+        return names
+
+    def stop(self):
+        """
+        Kills the program if it is still running, and closes the window.  A killed program's
+        children end a little later and hold their locks until then, so this waits for them.
+        """
+        self.close()
+        self.hang_up()
+        if self.code == -signal.SIGKILL:
+            wait_for(lambda: f"the end of {self.processes()}", lambda: not self.processes())
 
 
 def converse(command, answers, prompt=rb"> $", **how):

@@ -1,14 +1,12 @@
 """trial.py: a person at `kalpis try`, for its tests, its benchmark and the README's animation."""
 import collections
-import contextlib
 import csv
-import glob
 import json
 import os
 import re
 import subprocess
 
-from testlib import PROGRAMS, read, read_text
+from testlib import PROGRAMS, read_text
 from testlib.screen import DOWN, RIGHT, UP, Screen
 
 KALPIS = os.environ.get("KALPIS") or os.path.join(PROGRAMS, "kalpis")
@@ -22,10 +20,6 @@ class Trial(Screen):
         os.makedirs(self.temporary, exist_ok=True)
         super().__init__([*kalpis, "try", *arguments], {"TMPDIR": self.temporary, **(env or {})},
                          folder, size)
-        self.session = self.pid
-
-    def stop(self):
-        self.__exit__()
 
     def reply(self, *answers):
         for answer in answers:
@@ -91,13 +85,3 @@ class Trial(Screen):
                                   delimiter="\t"):
             votes[int(row["voter"])][row["contest"]][row["option"]] = int(row["value"])
         return votes
-
-    def processes(self):
-        """The names of the live processes in this terminal's session."""
-        names = []
-        for path in glob.glob("/proc/[0-9]*/stat"):
-            with contextlib.suppress(OSError):
-                name, _, rest = read(path).rpartition(b") ")
-                if rest and rest[:1] != b"Z" and int(rest.split()[3]) == self.session:
-                    names.append(name.partition(b"(")[2].decode())
-        return names
