@@ -1,13 +1,12 @@
 /*
- * desk.c: loads an election from the USB drive and the laptop's copy, verifies its chain, and
- * discards the workflow files that the chain has made obsolete.
+ * desk.c: loads an election from a transport, verifies its chain, and discards the workflow
+ * files that the chain has made obsolete.
  */
 #include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
-#include "common/desk/handover.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/office/office.h"
@@ -125,7 +124,9 @@ static bool is_needed(const struct desk *d, const struct usb_file *s)
 	return true;
 }
 
-void desk_drop_other_ends(struct desk *d)
+/* Discards the approvals of any `end` but the one that the chain calls for.  Over a network, a
+ * trustee could otherwise show each of the others a different one, and split their approvals. */
+static void drop_other_ends(struct desk *d)
 {
 	uint8_t tx[2 * TX_HASH_BYTES + 2 * LIMIT_KIOSKS];
 	struct desk_approval a;
@@ -148,8 +149,8 @@ static void drop_obsolete(struct desk *d)
 	for (size_t i = 0; i < d->stick.count; i++)
 		if (!d->stick.items[i].is_gone && !is_needed(d, &d->stick.items[i].is))
 			d->stick.items[i].is_gone = true;
-	if (handover_is_on())
-		desk_drop_other_ends(d);
+	if (d->transport.is_network)
+		drop_other_ends(d);
 }
 
 /* --- the chain ------------------------------------------------------------------------------- */
@@ -313,6 +314,8 @@ static enum status read_people(struct desk *d, struct fault *fault)
 
 	if (people != NULL && people_read(&d->people, people->bytes, people->len) == ST_OK)
 		return ST_OK;
+	if (d->transport.is_network)
+		return fault_set(fault, ST_FORMAT, "the organiser's list of people cannot be read");
 	(void)fault_set(fault, ST_FORMAT, "the list of people on this USB drive cannot be read");
 	fault_next(fault, "Give the drive to the election officer, whose laptop can restore the "
 	           "list.");
@@ -377,7 +380,9 @@ static enum status read_election(struct desk *d, struct fault *fault)
 	if (manifest == NULL)
 		return ST_OK;
 	if ((st = manifest_load(&d->manifest, &why, manifest->bytes, manifest->len)) != ST_OK)
-		return fault_set(fault, st, "the ballot on this USB drive is invalid: %s %s", why.path,
+		return fault_set(fault, st, d->transport.is_network ?
+		                 FAULT_TEXT("the ballot that the organiser sent is invalid: %s %s") :
+		                 FAULT_TEXT("the ballot on this USB drive is invalid: %s %s"), why.path,
 		                 why.reason);
 	if ((st = choose_chain(d, fault)) != ST_OK)
 		return st;
@@ -387,7 +392,7 @@ static enum status read_election(struct desk *d, struct fault *fault)
 	}
 	memo_apply(d);
 	drop_obsolete(d);
-	return !d->has_chain || (st = stick_keep(&d->stick, &d->chain)) == ST_OK ? ST_OK :
+	return !d->has_chain || (st = d->transport.keep(d)) == ST_OK ? ST_OK :
 	       fault_set(fault, st, "%s cannot be written: check that this laptop's disk is not full",
 	                 d->home);
 }
@@ -406,19 +411,14 @@ static enum status set_home(struct desk *d, const char *home, const uint8_t *des
 	       fault_set(fault, st, "the folder %s cannot be made", home);
 }
 
-static enum status read_both(struct desk *d, const char *root, const char *home,
-                             const uint8_t *desk, struct fault *fault)
+static enum status read_files(struct desk *d, struct transport transport, const char *home,
+                              const uint8_t *desk, struct fault *fault)
 {
-	char folder[LIMIT_PATH_BYTES] = "", store[LIMIT_PATH_BYTES];
-	enum status st = set_home(d, home, desk, fault);
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
-	if ((root[0] != '\0' &&
-	     (st = file_join(folder, sizeof(folder), root, DESK_FOLDER)) != ST_OK) ||
-	    (st = file_join(store, sizeof(store), d->home, DESK_STORE)) != ST_OK)
-		return fault_set(fault, st, "the folder name is too long");
-	return stick_read(&d->stick, folder, store, desk, fault);
+	*d = (struct desk){ .transport = transport };
+	st = set_home(d, home, desk, fault);
+	return st == ST_OK ? transport.read(d, desk, fault) : st;
 }
 
 /* Lists the elections of which this laptop has a copy. */
@@ -458,21 +458,27 @@ size_t desk_list(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], con
 enum status desk_peek(struct desk *d, const char *root, const char *home,
                       const uint8_t which[static USB_FILE_DESK_BYTES], struct fault *fault)
 {
+	const enum status st = read_files(d, transport_usb(root), home, which, fault);
+
+	return st == ST_OK ? read_people(d, fault) : st;
+}
+
+enum status desk_open_on(struct desk *d, struct transport transport, const char *home,
+                         const uint8_t which[static USB_FILE_DESK_BYTES], struct fault *fault)
+{
 	enum status st;
 
-	*d = (struct desk){ .has_chain = false };
-	st = read_both(d, root, home, which, fault);
-	return st == ST_OK ? read_people(d, fault) : st;
+	if ((st = read_files(d, transport, home, which, fault)) == ST_OK &&
+	    (st = read_people(d, fault)) == ST_OK && (st = read_election(d, fault)) == ST_OK &&
+	    !d->has_chain)
+		drop_renamed_cards(d);
+	return st;
 }
 
 enum status desk_open(struct desk *d, const char *root, const char *home,
                       const uint8_t which[static USB_FILE_DESK_BYTES], struct fault *fault)
 {
-	enum status st = desk_peek(d, root, home, which, fault);
-
-	if (st == ST_OK && (st = read_election(d, fault)) == ST_OK && !d->has_chain)
-		drop_renamed_cards(d);
-	return st;
+	return desk_open_on(d, transport_usb(root), home, which, fault);
 }
 
 enum status desk_move(struct desk *d, const char *root, struct fault *fault)
@@ -487,15 +493,14 @@ enum status desk_move(struct desk *d, const char *root, struct fault *fault)
 	return ST_OK;
 }
 
-enum status desk_begin(struct desk *d, const char *root, const char *home, const char *people,
-                       size_t len, struct fault *fault)
+enum status desk_begin(struct desk *d, struct transport transport, const char *home,
+                       const char *people, size_t len, struct fault *fault)
 {
 	uint8_t desk[USB_FILE_DESK_BYTES];
 	enum status st;
 
-	*d = (struct desk){ .has_chain = false };
 	rng_bytes(desk, sizeof(desk));
-	if ((st = read_both(d, root, home, desk, fault)) != ST_OK)
+	if ((st = read_files(d, transport, home, desk, fault)) != ST_OK)
 		return st;
 	if ((st = stick_add(&d->stick, USB_FILE_PEOPLE, DESK_OFFICER, 1, people, len)) != ST_OK)
 		return fault_set(fault, st, "the list of people cannot be made: %s", fault_reason(st));
@@ -528,7 +533,7 @@ enum status desk_add(struct desk *d, enum usb_file_kind kind, const void *bytes,
 
 enum status desk_save(struct desk *d, struct fault *fault)
 {
-	return stick_write(&d->stick, &d->people, d->has_chain ? &d->chain : NULL, fault);
+	return d->transport.write(d, fault);
 }
 
 void desk_close(struct desk *d)

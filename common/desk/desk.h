@@ -1,7 +1,6 @@
 /*
- * desk.h: the state of a guided workflow (struct desk): an election as stored on the USB drive that
- * officials pass around.  It loads and verifies the list of people, the workflow files
- * (see usb_file.h) and the chain, and determines who must act next.
+ * desk.h: this computer's verified copy of an election.  It loads the list of people, the workflow
+ * files (usb_file.h) and the chain from a transport, verifies them, and says whose turn it is.
  *
  * Invariant: if people act whenever desk_awaits says so, in any order, the election completes.
  */
@@ -11,6 +10,7 @@
 #include "common/audit/audit.h"
 #include "common/audit/chronicle.h"
 #include "common/desk/stick.h"
+#include "common/desk/transport.h"
 #include "common/office/act.h"
 #include "common/office/due.h"
 
@@ -21,8 +21,9 @@ enum { DESK_STEPS = 9 };
 
 struct desk {
 	char home[LIMIT_PATH_BYTES];     /* this laptop's folder for this election, with its keys */
+	struct transport transport;
 	struct people people;
-	struct stick stick;              /* the files on the USB drive and in the laptop's copy */
+	struct stick stick;              /* the files that the transport has brought */
 	struct manifest *manifest;       /* owned; NULL until there is one */
 	bool has_chain;
 	struct stick_chain chain;
@@ -46,6 +47,10 @@ size_t desk_list(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], con
 MUST_USE enum status desk_open(struct desk *d, const char *root, const char *home,
                                const uint8_t which[static USB_FILE_DESK_BYTES],
                                struct fault *fault);
+/* The same with any transport. */
+MUST_USE enum status desk_open_on(struct desk *d, struct transport transport, const char *home,
+                                  const uint8_t which[static USB_FILE_DESK_BYTES],
+                                  struct fault *fault);
 /* Like desk_open, but loads only the list of people, not the manifest or the chain. */
 MUST_USE enum status desk_peek(struct desk *d, const char *root, const char *home,
                                const uint8_t which[static USB_FILE_DESK_BYTES],
@@ -54,7 +59,7 @@ MUST_USE enum status desk_peek(struct desk *d, const char *root, const char *hom
  * drive. */
 MUST_USE enum status desk_move(struct desk *d, const char *root, struct fault *fault);
 /* Starts a new election.  people is a text in the format described in people.h. */
-MUST_USE enum status desk_begin(struct desk *d, const char *root, const char *home,
+MUST_USE enum status desk_begin(struct desk *d, struct transport transport, const char *home,
                                 const char *people, size_t len, struct fault *fault);
 /* Replaces the list of people and the definition.  Only for the officer, and only until the chain
  * exists.  The manifest and its signatures are discarded, so the trustees must sign again. */
@@ -66,12 +71,9 @@ MUST_USE enum status desk_add(struct desk *d, enum usb_file_kind kind, const voi
 /* Verifies the archive at path and makes it the current chain.  Ignores an archive that is shorter
  * than the current chain, as one from a lagging server is. */
 MUST_USE enum status desk_take_chain(struct desk *d, const char *path, struct fault *fault);
-/* Discards the approvals of any `end` but the one that the chain calls for.  Over a network, a
- * trustee could otherwise show each of the others a different one, and split their approvals. */
-void desk_drop_other_ends(struct desk *d);
 /* Creates block 0 if all trustees have signed the manifest.  Otherwise does nothing. */
 MUST_USE enum status desk_make_genesis(struct desk *d, struct fault *fault);
-/* Writes the current state to both the laptop's copy and the USB drive. */
+/* Hands the current files and chain to the transport. */
 MUST_USE enum status desk_save(struct desk *d, struct fault *fault);
 void desk_close(struct desk *d);
 

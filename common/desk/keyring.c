@@ -115,22 +115,6 @@ static enum status make_key(struct keyring *s, const struct group *suite, struct
 	return s->kind == KEYFILE_KIOSK ? ST_OK : spare_make(s, fault);
 }
 
-enum status keyring_new_key(struct keyring *s, const struct group *suite, struct fault *fault)
-{
-	char called[WORKFLOW_NAME];
-	enum status st;
-
-	workflow_name(called, &s->desk->me);
-	if ((st = talk_new_secret(s->words, called)) != ST_OK)
-		return fault_set(fault, st, "no key was made");
-	return make_key(s, suite, fault);
-}
-
-enum status keyring_second_key(struct keyring *s, struct fault *fault)
-{
-	return make_key(s, NULL, fault);
-}
-
 static enum status refuse(enum status st, struct fault *fault)
 {
 	if (st == ST_AGAIN) {
@@ -146,28 +130,56 @@ static enum status refuse(enum status st, struct fault *fault)
 	return st;
 }
 
-enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault)
+/* Asks for the words, and loads this key file with them into s->key. */
+static enum status unlock(struct keyring *s, const char *path, enum keyfile_kind kind,
+                          struct fault *fault)
 {
 	enum status st = ST_SEAL;
 
-	if (s->is_agreed && s->is_open)
-		return ST_OK;
-	talk_say(TALK_PLAIN, "%s", talk_word(what_for));
+	s->is_open = false;
 	for (unsigned int i = 0; i < TRIES && st == ST_SEAL; i++) {
-		if ((st = talk_secret(s->words)) == ST_DENIED) {
-			s->is_open = false;
+		if ((st = talk_secret(s->words)) == ST_DENIED)
 			return talk_interrupted(fault);
-		}
 		if (st != ST_OK)
 			break;
-		st = keyfile_load(s->key, s->path, s->kind, s->words);
+		st = keyfile_load(s->key, path, kind, s->words);
 		if (st == ST_SEAL)
 			talk_say(TALK_PLAIN, "      These are not your secret words. Check that you have the "
 			         "right sheet of paper.");
 	}
-	s->is_open = false;
-	if (st != ST_OK)
-		return refuse(st, fault);
-	mark_unlocked(s);
-	return ST_OK;
+	return st == ST_OK ? ST_OK : refuse(st, fault);
+}
+
+enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault)
+{
+	enum status st;
+
+	talk_say(TALK_PLAIN, "%s", talk_word(what_for));
+	if ((st = unlock(s, s->path, s->kind, fault)) == ST_OK)
+		mark_unlocked(s);
+	return st;
+}
+
+enum status keyring_new_key(struct keyring *s, const struct group *suite, struct fault *fault)
+{
+	const char *first = s->flow.options->first_key;
+	char called[WORKFLOW_NAME];
+	enum status st;
+
+	if (first != NULL && file_is_there(first)) {
+		talk_say(TALK_PLAIN, "You are also a trustee. That takes another key, which has the same "
+		         "secret words.");
+		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
+		st = unlock(s, first, KEYFILE_OFFICER, fault);
+		return st == ST_OK ? make_key(s, suite, fault) : st;
+	}
+	workflow_name(called, &s->desk->me);
+	if ((st = talk_new_secret(s->words, called)) != ST_OK)
+		return fault_set(fault, st, "no key was made");
+	return make_key(s, suite, fault);
+}
+
+enum status keyring_second_key(struct keyring *s, struct fault *fault)
+{
+	return make_key(s, NULL, fault);
 }

@@ -19,7 +19,6 @@ struct keyring {
 	struct keyfile *key;             /* in guarded memory; valid while is_open */
 	struct passphrase *words;        /* in guarded memory; the words that unlocked the key */
 	bool is_open;
-	bool is_agreed;                  /* an earlier consent covers this step: do not ask again */
 	uint64_t opened_ms;              /* when it was unlocked, by clock_mono_ms */
 };
 
@@ -61,6 +60,10 @@ MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struc
 
 /* --- the spare key (spare.c) ----------------------------------------------------------------- */
 
+/* Under `kalpis join`, a file in the home folder with the keys of this computer.  It is saved with
+ * the spare key, and the election's workflow id replaces its first bytes. */
+#define SPARE_COMPUTER "computer"
+
 MUST_USE enum status spare_make(const struct keyring *s, struct fault *fault);
 /* Compares the spare copy with the key on this laptop, and rewrites the copy if it is missing or
  * damaged.  If there is no spare drive, it warns the user and still returns ST_OK. */
@@ -77,10 +80,11 @@ MUST_USE enum status spare_put(const struct keyring *s, const void *bytes, size_
 /* Reads and decrypts the backup that spare_put wrote.  The caller frees *out.  Returns ST_NOT_FOUND
  * if there is no backup. */
 MUST_USE enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct fault *fault);
-/* Asks for the red drive, unless `folder` names it, and for the secret words.  Then decrypts the
- * HANDOVER_COMPUTER that was saved with them, which must have len bytes.  The caller wipes it. */
-MUST_USE enum status spare_get_computer(void *out, size_t len, const char *folder,
-                                        struct fault *fault);
+/* Asks for the red drive, unless `folder` names it, and for the secret words.  Then decrypts each
+ * different SPARE_COMPUTER of len bytes that was saved with them, into `out`.  *count is the room
+ * there, and becomes the number found.  The caller wipes them. */
+MUST_USE enum status spare_get_computers(void *out, size_t *count, size_t len, const char *folder,
+                                         struct fault *fault);
 /* Was the key file at this path restored from a spare drive? */
 bool spare_is_used(const char *key);
 

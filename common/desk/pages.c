@@ -244,53 +244,56 @@ enum status pages_poster(const struct manifest *m)
 	return ST_ELECTION;
 }
 
-/* Prints all digits of the hash, because an attacker who forks the chain could make a shortened
- * hash collide. */
 void pages_digits(const uint8_t hash[static 32])
 {
-	enum { LINE = 39 };   /* the length of 32 digits with their separators */
-	char digits[OFFICE_FINGERPRINT_TEXT];
+	struct notices lines = { .count = 0 };
 
-	office_fingerprint_format(digits, hash);
-	digits[LINE] = '\0';
-	talk_say(TALK_LIST, "    %s", digits);
-	talk_say(TALK_LIST, "    %s", digits + LINE + 1);
+	notices_digits(&lines, hash);
+	notices_flush(&lines);
 }
 
-void pages_digest(const struct desk *d)
+void pages_add_digest(struct notices *to, const struct desk *d)
 {
 	if (mem_is_zero(d->params->opened, sizeof(d->params->opened)))   /* the tally's digest */
 		return;
-	talk_say(TALK_PLAIN, "Another trustee may ask you for the check digits of the votes. Read out "
-	         "every digit. If that trustee's digits differ, tell every trustee to stop.");
-	pages_digits(d->params->opened);
+	notices_add(to, TALK_PLAIN, "Another trustee may ask you for the check digits of the votes. "
+	            "Read out every digit. If that trustee's digits differ, tell every trustee to "
+	            "stop.");
+	notices_digits(to, d->params->opened);
 }
 
 /* --- before a step --------------------------------------------------------------------------- */
 
-enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red)
-{
-	return pages_checklist(d->audit.election, is_red, step, &d->people);
-}
-
-enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step,
-                            const struct people *people)
+enum status pages_add_checklist(struct notices *to, const struct election *e, enum tx_type step,
+                                const struct people *people)
 {
 	struct ready r;
 	enum status st = ready_make(&r, e, step);
 
-	*is_red = r.red > 0;
 	for (size_t i = 0; i < r.count && st == ST_OK; i++) {
 		const struct ready_line *line = &r.lines[i];
 		const struct person *place = people == NULL || line->kiosk == LIMIT_KIOSKS ? NULL :
 		                             people_machine(people, line->kiosk + 1);
+		const char *name = place == NULL ? "" : place->name, *colon = place == NULL ? "" : ": ";
 
-		if (line->plain != NULL)
-			talk_say(line->colour == READY_RED ? TALK_STOP :
-			         line->colour == READY_NOTE ? TALK_WAIT : TALK_OK, "%s%s%s",
-			         place == NULL ? "" : place->name, place == NULL ? "" : ": ", line->plain);
+		if (line->colour == READY_RED)
+			notices_warn(to, TALK_STOP, "%s%s%s", name, colon,
+			             line->plain != NULL ? line->plain : line->text);
+		else if (line->plain != NULL)
+			notices_add(to, line->colour == READY_NOTE ? TALK_WAIT : TALK_OK, "%s%s%s", name, colon,
+			            line->plain);
 	}
 	ready_free(&r);
+	return st == ST_OK && to->is_incomplete ? ST_NO_MEMORY : st;
+}
+
+enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step)
+{
+	struct notices lines = { .count = 0 };
+	const enum status st = pages_add_checklist(&lines, e, step, NULL);
+
+	*is_red = lines.warnings > 0;
+	notices_flush(&lines);
 	return st;
 }
 
@@ -316,15 +319,47 @@ void pages_step(enum tx_type type, bool is_red)
 	talk_say(TALK_PLAIN, "%s", consent_text(type));
 }
 
-/* Existing scripts press Enter at every prompt that says "To go on, press Enter", so Enter accepts.
- * It signs nothing by itself, because the passphrase is asked for afterwards. */
+/* The lines of consent.h have no context, so the list that receives them is named here. */
+static struct notices *receiver;
+
+static void add_group(enum consent_kind kind, const char *label, const char *text)
+{
+	if (kind == CONSENT_WARNING)
+		notices_warn(receiver, TALK_WAIT, "%s", text);
+	else
+		notices_add(receiver, TALK_LIST, "%s: %s", label, text);
+}
+
+void pages_add_groups(struct notices *to, const struct manifest *m, const struct tally *t)
+{
+	struct consent consent = consent_of(m, 0);
+
+	consent.put = add_group;
+	receiver = to;
+	(void)consent_groups(&consent, t);   /* a small group gets a warning */
+	receiver = NULL;
+}
+
 enum status pages_groups(const struct manifest *m, const struct tally *t)
 {
-	const struct consent consent = consent_of(m, 0);
+	struct notices groups = { .count = 0 };
+	enum status st;
+
+	pages_add_groups(&groups, m, t);
+	st = groups.is_incomplete ? ST_NO_MEMORY : pages_accept_groups(&groups);
+	notices_free(&groups);
+	return st;
+}
+
+/* Existing scripts press Enter at every prompt that says "To go on, press Enter", so Enter accepts.
+ * It signs nothing by itself, because the passphrase is asked for afterwards. */
+enum status pages_accept_groups(const struct notices *groups)
+{
 	bool refuses = false;
 	enum status st = ST_OK;
 
-	if (consent_is_small(consent_groups(&consent, t)) && talk_is_terminal())
+	notices_print(groups);
+	if (groups->warnings > 0 && talk_is_terminal())
 		st = answer_word(&refuses, "Do you accept that votes may be revealed? To go on, press "
 		                 "Enter. If you do not accept it, type [no]");
 	if (st != ST_OK || !refuses)

@@ -6,6 +6,7 @@
 #define KALPIS_DESK_PAGES_H
 
 #include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/notices.h"
 
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */
@@ -21,14 +22,14 @@ bool pages_print_ballot(const struct manifest *m, bool is_folded);
 MUST_USE enum status pages_poster(const struct manifest *m);
 /* Prints all 64 hexadecimal digits of a fingerprint or digest, in two lines. */
 void pages_digits(const uint8_t hash[static 32]);
-/* Prints all 64 digits of the tally's digest, if there is a tally. */
-void pages_digest(const struct desk *d);
-/* Shows the step's checklist (ready.h) in everyday words.  Sets *is_red if going on may lose votes
- * or the result. */
-MUST_USE enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red);
-/* The same without a USB drive.  `people` names the voting machines, and may be NULL. */
-MUST_USE enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step,
-                                     const struct people *people);
+/* Adds all 64 digits of the tally's digest, if there is a tally. */
+void pages_add_digest(struct notices *to, const struct desk *d);
+/* Adds the step's checklist (ready.h) in everyday words, with a warning for whatever may lose votes
+ * or the result.  `people` names the voting machines, and may be NULL. */
+MUST_USE enum status pages_add_checklist(struct notices *to, const struct election *e,
+                                         enum tx_type step, const struct people *people);
+/* Prints that checklist, and sets *is_red if it has a warning. */
+MUST_USE enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step);
 /* After the checklist, says what a trustee agrees to. */
 void pages_step(enum tx_type type, bool is_red);
 /* Shows an official's proposal (motion.h).  ST_FORMAT: it cannot be shown, and must not be
@@ -37,9 +38,13 @@ MUST_USE enum status pages_motion(const struct election *e, const struct proposa
 /* Shows the total weight of all voters before and after a change of the roll.  Prints nothing
  * unless the manifest allows unequal weights. */
 void pages_weights(const struct manifest *m, uint64_t now, uint64_t then);
-/* Shows the groups of ballots that will be decrypted or, if t is NULL, those that may be
- * (consent.h).  If a group is so small that votes may be revealed, asks a user at a terminal to
- * accept that.  Returns ST_AGAIN if they refuse, and ST_DENIED if they quit. */
+/* Adds the groups of ballots that will be decrypted or, if t is NULL, those that may be
+ * (consent.h), with a warning if a group is so small that votes may be revealed. */
+void pages_add_groups(struct notices *to, const struct manifest *m, const struct tally *t);
+/* Prints them, and asks a user at a terminal to accept any warning.  Returns ST_AGAIN if they
+ * refuse, and ST_DENIED if they quit. */
+MUST_USE enum status pages_accept_groups(const struct notices *groups);
+/* Both in one. */
 MUST_USE enum status pages_groups(const struct manifest *m, const struct tally *t);
 /* Shows the counts in a proposed result.  Trustees sign the result only in format 1. */
 MUST_USE enum status pages_counts(const struct election *e, const struct proposal *p);

@@ -119,6 +119,15 @@ bool people_has_one_official(const struct people *p)
 	                    people_find(p, DESK_REGISTRAR, 1)->name);
 }
 
+unsigned int people_officer_trustee(const struct people *p)
+{
+	for (unsigned int i = 1; i <= p->trustees; i++)
+		if (strcmp(people_find(p, DESK_TRUSTEE, i)->name,
+		           people_find(p, DESK_OFFICER, 1)->name) == 0)
+			return i;
+	return 0;
+}
+
 const struct person *people_machine(const struct people *p, unsigned int number)
 {
 	return people_find(p, DESK_MACHINE, (number - 1) % PEOPLE_MACHINES + 1);

@@ -56,6 +56,8 @@ const struct person *people_find(const struct people *p, enum desk_role role, un
 bool people_is_gateway(const struct person *p);
 /* Are the officer and the registrar the same person? */
 bool people_has_one_official(const struct people *p);
+/* Returns the number of the trustee who has the officer's name, or 0. */
+unsigned int people_officer_trustee(const struct people *p);
 /* Returns the entry for a voting machine's location.  A replacement machine takes the old number
  * plus PEOPLE_MACHINES, so machines 1, 65 and 129 share one entry. */
 const struct person *people_machine(const struct people *p, unsigned int number);

@@ -7,7 +7,6 @@
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
@@ -25,7 +24,31 @@ static const char COMPUTER[] = ".computer";   /* a file's suffix, and the purpos
 
 static const char *const MAIN_FOLDERS[] = { "kalpis", NULL };
 
-/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none. */
+static enum status name_on(const struct desk *d, const char *folder, const struct person *owner,
+                           char out[static LIMIT_PATH_BYTES])
+{
+	char name[64], hex[17];
+
+	hex_encode(hex, d->stick.desk, 8);
+	(void)snprintf(name, sizeof(name), "%s-%s-%u.key", hex, people_role_name(owner->role),
+	               owner->number);
+	return file_join(out, LIMIT_PATH_BYTES, folder, name);
+}
+
+/* Under `kalpis join`, the organiser's further keys go onto the drive that has her first one. */
+static bool has_organisers_drive(const struct desk *d, char out[static LIMIT_PATH_BYTES])
+{
+	const struct person *organiser = people_find(&d->people, DESK_OFFICER, 1);
+	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
+
+	return d->transport.is_network && strcmp(organiser->name, d->me.name) == 0 &&
+	       usb_mount_look(out, FOLDER, MAIN_FOLDERS) == ST_OK &&
+	       file_join(folder, sizeof(folder), out, FOLDER) == ST_OK &&
+	       name_on(d, folder, organiser, path) == ST_OK && file_is_there(path);
+}
+
+/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none.  s->desk
+ * is NULL on a replacement computer that has yet to join. */
 static enum status find_spare_drive(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
 {
 	bool is_missing;
@@ -37,6 +60,8 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 		memcpy(out, s->spare, strlen(s->spare) + 1);
 		return ST_OK;
 	}
+	if (s->desk != NULL && has_organisers_drive(s->desk, out))
+		return ST_OK;
 	for (;;) {
 		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. If you do not "
 		                 "have one, type [later]");
@@ -44,23 +69,23 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 			return st == ST_OK ? ST_AGAIN : st;
 		if (usb_mount_look(out, FOLDER, MAIN_FOLDERS) == ST_OK)
 			return ST_OK;
-		talk_say(TALK_WAIT, "The red USB drive has not been found yet. If there is no free USB "
-		         "port, unplug the white drive first.");
+		talk_say(TALK_WAIT, s->desk == NULL || s->desk->transport.is_network ?
+		         WORDS("The red USB drive has not been found yet. Unplug any other USB drive, and "
+		               "open this one once in the file manager.") :
+		         WORDS("The red USB drive has not been found yet. If there is no free USB port, "
+		               "unplug the white drive first."));
 	}
 }
 
 static enum status path_on(const struct desk *d, const char *red, bool make,
                            char out[static LIMIT_PATH_BYTES])
 {
-	char folder[LIMIT_PATH_BYTES], name[64], hex[17];
+	char folder[LIMIT_PATH_BYTES];
 	enum status st = file_join(folder, sizeof(folder), red, FOLDER);
 
 	if (st == ST_OK && make && (st = file_make_folder(folder, FILE_PUBLIC)) == ST_EXISTS)
 		st = ST_OK;
-	hex_encode(hex, d->stick.desk, 8);
-	(void)snprintf(name, sizeof(name), "%s-%s-%u.key", hex, people_role_name(d->me.role),
-	               d->me.number);
-	return st == ST_OK ? file_join(out, LIMIT_PATH_BYTES, folder, name) : st;
+	return st == ST_OK ? name_on(d, folder, &d->me, out) : st;
 }
 
 /* Copies a key file.  It is encrypted, so the buffer need not be wiped. */
@@ -95,7 +120,7 @@ static enum status seal_computer(const struct keyring *s)
 	uint8_t plain[COMPUTER_BYTES], sealed[COMPUTER_BYTES + SEAL_OVERHEAD_BYTES];
 	char path[LIMIT_PATH_BYTES + sizeof(COMPUTER)];
 	size_t len = 0;
-	enum status st = file_join(path, sizeof(path), s->flow.home, HANDOVER_COMPUTER);
+	enum status st = file_join(path, sizeof(path), s->flow.home, SPARE_COMPUTER);
 
 	if (st == ST_OK && (st = file_read_into(path, plain, &len, sizeof(plain))) == ST_OK) {
 		memcpy(plain, s->desk->stick.desk, USB_FILE_DESK_BYTES);
@@ -121,12 +146,22 @@ static bool put_copy(const struct keyring *s, const char *path, bool writes)
 	return is_there;
 }
 
+/* Will the organiser make a key for another role right after this one? */
+static bool has_further_key(const struct desk *d)
+{
+	const bool is_registrar = people_has_one_official(&d->people);
+	const bool is_trustee = people_officer_trustee(&d->people) != 0;
+
+	return d->transport.is_network && (d->me.role == DESK_OFFICER ? is_registrar || is_trustee :
+	                                   d->me.role == DESK_REGISTRAR && is_registrar && is_trustee);
+}
+
 enum status spare_make(const struct keyring *s, struct fault *fault)
 {
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st;
 
-	if (handover_is_on() && (st = seal_computer(s)) != ST_OK)
+	if (s->desk->transport.is_network && (st = seal_computer(s)) != ST_OK)
 		return fault_set(fault, st, "you do not have a spare key yet");
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
@@ -140,6 +175,9 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 		return fault_set(fault, st, "you do not have a spare key yet");
 	if (path_on(s->desk, red, true, path) != ST_OK || !put_copy(s, path, true))
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
+	else if (has_further_key(s->desk))
+		talk_say(TALK_OK, "Your spare key is on the red USB drive. Leave it plugged in for your "
+		         "next key.");
 	else
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
 		         "you.");
@@ -241,31 +279,38 @@ enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct faul
 
 /* --- recovery from a lost laptop ------------------------------------------------------------- */
 
-/* A drive may hold the spare keys of several people and elections, each with their own words. */
-static enum status open_computer(void *out, size_t len, const char *folder,
-                                 const struct passphrase *words)
+/* A drive may hold the spare keys of several people and elections, each with their own words.  An
+ * organiser's words also open the copies beside her other keys. */
+static enum status open_computers(uint8_t *out, size_t *count, size_t len, const char *folder,
+                                  const struct passphrase *words)
 {
+	const size_t room = *count;
 	struct file_names names = { .count = 0 };
 	enum status st = ST_NOT_FOUND;
 
+	*count = 0;
 	if (file_list(&names, folder, SPARES_MAX) != ST_OK)
 		return st;
-	for (size_t i = 0; i < names.count && st != ST_OK; i++) {
+	for (size_t i = 0; i < names.count && *count < room; i++) {
+		uint8_t *const next = out + *count * len;
 		const char *suffix = strrchr(names.name[i], '.');
 		uint8_t sealed[COMPUTER_BYTES + SEAL_OVERHEAD_BYTES];
 		char path[LIMIT_PATH_BYTES];
 		size_t got;
 
-		if (suffix != NULL && strcmp(suffix, COMPUTER) == 0 &&
-		    file_join(path, sizeof(path), folder, names.name[i]) == ST_OK &&
-		    file_read_into(path, sealed, &got, sizeof(sealed)) == ST_OK && got == seal_len(len))
-			st = seal_open(out, &(size_t){ 0 }, sealed, got, COMPUTER, words->text, words->len);
+		if (suffix == NULL || strcmp(suffix, COMPUTER) != 0 ||
+		    file_join(path, sizeof(path), folder, names.name[i]) != ST_OK ||
+		    file_read_into(path, sealed, &got, sizeof(sealed)) != ST_OK || got != seal_len(len))
+			continue;
+		st = seal_open(next, &(size_t){ 0 }, sealed, got, COMPUTER, words->text, words->len);
+		*count += st == ST_OK && (*count == 0 || !mem_is_equal(next, out, len));
 	}
 	file_names_free(&names);
-	return st;
+	return *count > 0 ? ST_OK : st;
 }
 
-enum status spare_get_computer(void *out, size_t len, const char *folder, struct fault *fault)
+enum status spare_get_computers(void *out, size_t *count, size_t len, const char *folder,
+                                struct fault *fault)
 {
 	const struct keyring s = { .spare = folder, .words = mem_secret_alloc(sizeof(*s.words)) };
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
@@ -274,7 +319,7 @@ enum status spare_get_computer(void *out, size_t len, const char *folder, struct
 	if (st == ST_OK && (st = file_join(path, sizeof(path), red, FOLDER)) == ST_OK) {
 		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
 		if ((st = talk_secret(s.words)) == ST_OK)
-			st = open_computer(out, len, path, s.words);
+			st = open_computers(out, count, len, path, s.words);
 	}
 	mem_secret_free(s.words);
 	if (st == ST_OK)

@@ -168,6 +168,30 @@ static enum status take_item(struct stick *s, struct stick_file *f, const char *
 	return ST_OK;
 }
 
+enum status stick_take_file(struct stick *s, const uint8_t *bytes, size_t len)
+{
+	uint8_t *copy = malloc(len);
+	struct usb_file is;
+	size_t at;
+	const enum status st = copy == NULL ? ST_NO_MEMORY :
+	                       usb_file_decode(&is, memcpy(copy, bytes, len), len);
+
+	if (st == ST_OK && memcmp(is.desk, s->desk, sizeof(is.desk)) == 0)
+		return intern(s, &at, &is, copy, len, true);
+	free(copy);
+	s->foreign += st == ST_OK;
+	return st;
+}
+
+static int by_height(const void *one, const void *other)
+{
+	const struct stick_chain *a = one, *b = other;
+
+	if (a->height != b->height)
+		return a->height > b->height ? -1 : 1;
+	return a->size == b->size ? 0 : a->size > b->size ? -1 : 1;
+}
+
 enum status stick_take_chain(struct stick *s, const char *path)
 {
 	struct stick_chain *more = realloc(s->chains, (s->chains_len + 1) * sizeof(*more));
@@ -179,6 +203,7 @@ enum status stick_take_chain(struct stick *s, const char *path)
 		s->chains_len++;
 	else
 		s->broken++;
+	qsort(s->chains, s->chains_len, sizeof(*s->chains), by_height);
 	return ST_OK;
 }
 
@@ -243,13 +268,15 @@ static enum status read_place(struct stick *s, const char *folder, bool on_stick
 	return st;
 }
 
-static int by_height(const void *one, const void *other)
+enum status stick_begin(struct stick *s, const char *folder,
+                        const uint8_t desk[static USB_FILE_DESK_BYTES])
 {
-	const struct stick_chain *a = one, *b = other;
-
-	if (a->height != b->height)
-		return a->height > b->height ? -1 : 1;
-	return a->size == b->size ? 0 : a->size > b->size ? -1 : 1;
+	*s = (struct stick){ .part_max = FAT_MAX };
+	memcpy(s->desk, desk, sizeof(s->desk));
+	if (strlen(folder) >= sizeof(s->folder))
+		return ST_LIMIT;
+	memcpy(s->folder, folder, strlen(folder) + 1);
+	return ST_OK;
 }
 
 enum status stick_read(struct stick *s, const char *folder, const char *store,
@@ -257,11 +284,8 @@ enum status stick_read(struct stick *s, const char *folder, const char *store,
 {
 	enum status st;
 
-	*s = (struct stick){ .part_max = FAT_MAX };
-	memcpy(s->desk, desk, sizeof(s->desk));
-	if (strlen(folder) >= sizeof(s->folder) || strlen(store) >= sizeof(s->store))
+	if (stick_begin(s, folder, desk) != ST_OK || strlen(store) >= sizeof(s->store))
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
-	memcpy(s->folder, folder, strlen(folder) + 1);
 	memcpy(s->store, store, strlen(store) + 1);
 	if ((st = stick_unsynced_read(s)) == ST_OK && (st = read_place(s, folder, true)) == ST_OK)
 		st = read_place(s, store, false);

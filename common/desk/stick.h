@@ -42,7 +42,7 @@ struct stick {
 	uint8_t desk[USB_FILE_DESK_BYTES];   /* the election's workflow id */
 	struct stick_item *items;          /* owned */
 	size_t count;
-	struct stick_chain *chains;      /* owned; sorted by stick_read, highest first */
+	struct stick_chain *chains;      /* owned; highest first after reading */
 	size_t chains_len;
 	struct stick_file *files;        /* owned: the location of each file found */
 	size_t files_len;
@@ -55,6 +55,7 @@ struct stick {
 	unsigned int foreign;            /* number of workflow files of other elections */
 };
 
+#define STICK_PRINT_FOLDER   "1-to-print"
 #define STICK_WAITING_FOLDER "2-waiting"
 /* Holds the final archive and the result page.  Programs never read or clean this folder. */
 #define STICK_RESULT_FOLDER "3-result"
@@ -71,6 +72,14 @@ MUST_USE enum status stick_read(struct stick *s, const char *folder, const char 
                                 const uint8_t desk[static USB_FILE_DESK_BYTES],
                                 struct fault *fault);
 void stick_free(struct stick *s);
+
+/* For another transport.  stick_begin makes an empty set, whose documents go into `folder`.  Of two
+ * files that an author may have only once, stick_take_file keeps the first. */
+MUST_USE enum status stick_begin(struct stick *s, const char *folder,
+                                 const uint8_t desk[static USB_FILE_DESK_BYTES]);
+MUST_USE enum status stick_take_file(struct stick *s, const uint8_t *bytes, size_t len);
+/* Adds the archive at path to s->chains, or counts it as broken if it cannot be read. */
+MUST_USE enum status stick_take_chain(struct stick *s, const char *path);
 
 /* Returns the workflow file with this kind and author, or NULL. */
 const struct usb_file *stick_find(const struct stick *s, enum usb_file_kind kind,

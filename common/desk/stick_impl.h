@@ -20,8 +20,6 @@ struct stick_file {
 
 /* Appends f to s->files, with a copy of path. */
 MUST_USE enum status stick_list_file(struct stick *s, struct stick_file f, const char *path);
-/* Adds the archive at path to s->chains, or counts it as broken if it cannot be read. */
-MUST_USE enum status stick_take_chain(struct stick *s, const char *path);
 
 /* Checks that the file's contents after the first `skip` bytes equal `from`.  ST_IO if they
  * differ. */

@@ -16,8 +16,6 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#define TO_PRINT "1-to-print"
-
 enum { NAME = 96, MB = 1000000 };
 
 enum status stick_read_back(const char *path, size_t skip, const struct usb_copy_source *from)
@@ -290,7 +288,7 @@ enum status stick_print(const struct stick *s, const char *name, const void *byt
                         struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
-	enum status st = file_join(folder, sizeof(folder), s->folder, TO_PRINT);
+	enum status st = file_join(folder, sizeof(folder), s->folder, STICK_PRINT_FOLDER);
 
 	if (st == ST_OK && (st = file_make_folder(folder, FILE_PUBLIC)) == ST_EXISTS)
 		st = ST_OK;

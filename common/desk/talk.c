@@ -82,21 +82,24 @@ static int margin(void)
 	return (int)most + 2;
 }
 
-/* Print the label at the left edge, and return the indent of the text. */
-static int put_sign(enum talk_sign sign)
+const char *talk_label(enum talk_sign sign)
 {
-	bool colours = has_colours();
-	int indent = sign == TALK_PLAIN ? 0 : sign == TALK_LIST ? 2 : margin();
-	const char *word;
+	return sign >= TALK_OK && sign <= TALK_NEXT ? talk_word(SIGNS[sign].word) : "";
+}
 
-	if (sign == TALK_PLAIN || sign == TALK_LIST) {
-		printf("%*s", indent, "");
-		return indent;
-	}
-	word = talk_word(SIGNS[sign].word);
+int talk_indent(enum talk_sign sign)
+{
+	return talk_label(sign)[0] != '\0' ? margin() : sign == TALK_LIST ? 2 : 0;
+}
+
+/* Print the label at the left edge, and spaces up to the indent. */
+static void put_sign(enum talk_sign sign, int indent)
+{
+	const char *word = talk_label(sign);
+	const bool colours = word[0] != '\0' && has_colours();
+
 	printf("%s%s%s%*s", colours ? SIGNS[sign].colour : "", word, colours ? "\033[0m" : "",
 	       indent - (int)text_width(word, strlen(word)), "");
-	return indent;
 }
 
 /* Move a line break out of an ASCII word such as "tally-officer" or "court.example.org", because
@@ -145,17 +148,38 @@ static void put_lines(const char *text, int indent)
 	} while (at < len);
 }
 
-__attribute__((format(printf, 2, 0)))
-static void put_message(int indent, const char *format, va_list args)
-{
-	char text[TEXT];
+static const struct talk_observer *observer;
 
-	(void)vsnprintf(text, sizeof(text), format, args);
+void talk_set_observer(const struct talk_observer *own)
+{
+	observer = own;
+}
+
+static void note_wait(bool is_waiting)
+{
+	if (observer != NULL)
+		observer->asks(is_waiting);
+}
+
+__attribute__((format(printf, 3, 0)))
+static void put_message(enum talk_sign sign, int indent, const char *format, va_list args)
+{
+	char *text;
+
+	if (vasprintf(&text, format, args) < 0)
+		abort();   /* out of memory: nobody may sign without having read it */
 	for (char *c = text; *c != '\0'; c++)
 		if ((unsigned char)*c < ' ' || *c == 0x7f)
 			*c = '?';
-	put_lines(text, indent);
+	put_sign(sign, indent);
+	if (sign == TALK_VERBATIM)
+		printf("%s", text);
+	else
+		put_lines(text, indent);
 	printf("\n");
+	if (observer != NULL)
+		observer->said(sign, text);
+	free(text);
 }
 
 void talk_say(enum talk_sign sign, const char *format, ...)
@@ -163,7 +187,7 @@ void talk_say(enum talk_sign sign, const char *format, ...)
 	va_list args;
 
 	va_start(args, format);
-	put_message(put_sign(sign), talk_word(format), args);
+	put_message(sign, talk_indent(sign), talk_word(format), args);
 	va_end(args);
 }
 
@@ -171,9 +195,8 @@ void talk_indented(int indent, const char *format, ...)
 {
 	va_list args;
 
-	printf("%*s", indent, "");
 	va_start(args, format);
-	put_message(indent, format, args);
+	put_message(TALK_LIST, indent, format, args);
 	va_end(args);
 }
 
@@ -296,9 +319,22 @@ enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(question, sizeof(question), talk_word(format), args);
 	va_end(args);
+	note_wait(true);
 	while ((st = ask_once(answer, question)) == ST_AGAIN)
 		continue;
 	pager_end();
+	note_wait(false);
+	return st;
+}
+
+static enum status read_hidden(struct passphrase *out, const char *prompt, passphrase_echo *echo)
+{
+	enum status st;
+
+	note_wait(true);
+	(void)fflush(stdout);
+	st = passphrase_ask_echo(out, STDIN_FILENO, prompt, echo);
+	note_wait(false);
 	return st;
 }
 
@@ -307,8 +343,7 @@ enum status talk_ask_hidden(struct passphrase *out, const char *question)
 	enum status st;
 
 	put_lines(question, 2);
-	(void)fflush(stdout);
-	st = passphrase_ask_echo(out, STDIN_FILENO, " > ", NULL);
+	st = read_hidden(out, " > ", NULL);
 	if (st != ST_OK)
 		return st == ST_FORMAT || st == ST_LIMIT ? ST_AGAIN : st;
 	out->len -= out->len == sizeof(out->text);
@@ -393,8 +428,7 @@ static enum status correct_word(struct passphrase *typed, unsigned int unknown)
 	         talk_word(ORDINAL[unknown]));
 	(void)snprintf(prompt, sizeof(prompt), talk_word("The %s word > "),
 	               talk_word(ORDINAL[unknown]));
-	(void)fflush(stdout);
-	st = passphrase_ask_echo(word, STDIN_FILENO, prompt, NULL);
+	st = read_hidden(word, prompt, NULL);
 	if (st != ST_DENIED)
 		st = st == ST_OK && secret_correct(typed, unknown, word) ? ST_OK : ST_AGAIN;
 	mem_secret_free(word);
@@ -421,8 +455,7 @@ static enum status ask_words(struct passphrase *out, struct passphrase *typed)
 	enum status st;
 
 	do {
-		(void)fflush(stdout);
-		st = passphrase_ask_echo(typed, STDIN_FILENO, talk_word("Secret words > "), secret_echo);
+		st = read_hidden(typed, talk_word("Secret words > "), secret_echo);
 	} while (st == ST_OK && (st = interpret_hidden(typed)) == ST_AGAIN);
 	if (st != ST_OK)
 		return st;

@@ -24,7 +24,8 @@ enum talk_sign {
 	TALK_WAIT,
 	TALK_STOP,
 	TALK_NEXT,
-	TALK_LIST         /* a list item, indented by two spaces */
+	TALK_LIST,        /* a list item, indented by two spaces */
+	TALK_VERBATIM     /* a command or a path, which is never wrapped */
 };
 
 /* Longer than the longest valid text, so that the caller can detect an overlong answer. */
@@ -47,6 +48,10 @@ void talk_say(enum talk_sign sign, const char *format, ...);
 /* Like talk_say, but indents every line, and does not translate. */
 __attribute__((format(printf, 2, 3)))
 void talk_indented(int indent, const char *format, ...);
+/* The translated label of a sign, or "" if it has none. */
+const char *talk_label(enum talk_sign sign);
+/* The column at which the text of a message with this sign begins. */
+int talk_indent(enum talk_sign sign);
 void talk_gap(void);   /* prints an empty line */
 /* Clear the screen and the scrollback, if the terminal supports it. */
 void talk_clear(void);
@@ -82,6 +87,15 @@ struct talk_input {
 };
 /* Sets the hooks through which questions get their answers.  input is borrowed, not copied. */
 void talk_set_input(const struct talk_input *input);
+
+/* Follows a dialogue, without changing it. */
+struct talk_observer {
+	void (*said)(enum talk_sign sign, const char *text);
+	/* Called with true before each wait for an answer, and with false after it. */
+	void (*asks)(bool is_waiting);
+};
+/* observer is borrowed.  NULL removes it. */
+void talk_set_observer(const struct talk_observer *observer);
 
 /* Whether the line is five words from the word list, that is, probably a passphrase typed too
  * early. */

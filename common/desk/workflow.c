@@ -5,26 +5,35 @@
 #include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/cli.h"
+#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/motion.h"
 #include "common/desk/usb_mount.h"
 #include "common/desk/pick_election.h"
 #include "common/desk/route.h"
+#include "common/desk/situation_words.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
+#include "crypto/mem.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-enum { NAMES_MAX = 8, STATUS_ARCHIVE_BYTES = 1 << 24 };
+enum { STATUS_ARCHIVE_BYTES = 1 << 24 };
 
 static const char *const SPARE_FOLDERS[] = { "kalpis-spare", NULL };
 
 static void greet(const struct desk *d);
+
+static const struct person *next_holder(const struct desk *d)
+{
+	struct situation now;
+
+	situation_of(&now, d, NULL, clock_unix_min());
+	return now.next_holder;
+}
 
 /*
  * Handles a drive that holds no election.  If this laptop has an unfinished election, offers to
@@ -95,7 +104,7 @@ static void say_status(const struct workflow *m)
 		if (is_small && desk_open(&d, "", m->home, desks[i], &none) == ST_OK &&
 		    (!d.has_chain || d.due.act < DUE_NOTHING) && (me = workflow_known(&d, ANY)) != NULL) {
 			d.me = *me;
-			next = desk_next(&d);
+			next = next_holder(&d);
 			greet(&d);
 		}
 		if (next != NULL && next->role == d.me.role && next->number == d.me.number)
@@ -181,10 +190,17 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	enum status st = ST_OK;
 
 	m->desk = (struct desk){ .has_chain = false };
-	m->can_stay = o->stay;
+	m->options = o;
+	m->root[0] = '\0';
+	m->is_reloaded = m->is_older = false;
 	m->stays = false;
 	m->next = NULL;
-	if (!talk_is_terminal() && !handover_is_on()) {
+	if (o->network != NULL) {
+		(void)snprintf(m->home, sizeof(m->home), "%s", o->home);
+		return mem_is_zero(o->which, USB_FILE_DESK_BYTES) ? ST_NOT_FOUND :
+		       desk_open_on(&m->desk, *o->network, m->home, o->which, fault);
+	}
+	if (!talk_is_terminal()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
 		fault_why(fault, "It asks questions, but its input or output is redirected.");
 		fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
@@ -192,7 +208,6 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	}
 	if ((st = usb_mount_home(m->home, o->home, fault)) != ST_OK)
 		return st;
-	m->root[0] = '\0';
 	if ((st = find_root(m, o, fault)) != ST_OK)
 		return st;
 	m->medium = medium_of(m->root);
@@ -211,6 +226,11 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->is_older = st == ST_OK &&
 	              stick_is_older(&m->desk.stick, m->desk.has_chain ? &m->desk.chain : NULL);
 	return st;
+}
+
+struct transport workflow_transport(const struct workflow *m)
+{
+	return m->options->network != NULL ? *m->options->network : transport_usb(m->root);
 }
 
 /* --- identifying the user -------------------------------------------------------------------- */
@@ -269,32 +289,20 @@ static enum status pick_one(struct desk *d, const struct person *const *of, unsi
 	return st;
 }
 
-static const char INTRODUCED[] = "KALPIS_INTRODUCED";
-
-static const char *introduction(char out[static TALK_LINE], const struct person *p)
+void workflow_introduce(char out[static WORKFLOW_PERSON], const struct person *p)
 {
-	(void)snprintf(out, TALK_LINE, "%s %u %s", people_role_name(p->role), p->number, p->name);
-	return out;
+	(void)snprintf(out, WORKFLOW_PERSON, "%s %u %s", people_role_name(p->role), p->number, p->name);
 }
 
-void workflow_introduce(const struct person *p)
+static void take_introduction(struct desk *d, const enum desk_role *roles, const char *given)
 {
-	char text[TALK_LINE];
+	char text[WORKFLOW_PERSON];
 
-	(void)setenv(INTRODUCED, introduction(text, p), 1);   /* on failure, the user is asked */
-}
-
-/* An introduction is used once, because the next drive may belong to another election. */
-static void take_introduction(struct desk *d, const enum desk_role *roles)
-{
-	const char *given = getenv(INTRODUCED);
-	char text[TALK_LINE];
-
-	for (size_t i = 0; given != NULL && i < d->people.count; i++)
-		if (has_role(roles, d->people.list[i].role) &&
-		    strcmp(given, introduction(text, &d->people.list[i])) == 0)
+	for (size_t i = 0; given != NULL && i < d->people.count; i++) {
+		workflow_introduce(text, &d->people.list[i]);
+		if (has_role(roles, d->people.list[i].role) && strcmp(given, text) == 0)
 			d->me = d->people.list[i];
-	(void)unsetenv(INTRODUCED);
+	}
 }
 
 static enum status pick(struct desk *d, const enum desk_role *roles)
@@ -398,8 +406,9 @@ enum status workflow_identify(struct workflow *m, const enum desk_role *roles, s
 	const struct person *officer = people_find(&m->desk.people, DESK_OFFICER, 1);
 	enum status st = ST_OK;
 
-	if (handover_is_on()) {
-		if ((me = handover_person(&m->desk.people)) == NULL || !has_role(roles, me->role))
+	if (m->options->network != NULL) {
+		me = people_find(&m->desk.people, m->options->role, m->options->number);
+		if (me == NULL || !has_role(roles, me->role))
 			return fault_set(fault, ST_ROLE, "you are no longer on the organiser's list of people");
 		m->desk.me = *me;
 		return ST_OK;
@@ -407,7 +416,7 @@ enum status workflow_identify(struct workflow *m, const enum desk_role *roles, s
 	if (me != NULL)
 		m->desk.me = *me;
 	else if ((st = check_other(m, roles, fault)) == ST_OK)
-		take_introduction(&m->desk, roles);
+		take_introduction(&m->desk, roles, m->is_reloaded ? NULL : m->options->person);
 	if (st != ST_OK)
 		return st;
 	greet(&m->desk);
@@ -466,27 +475,12 @@ static bool passes_drive_on(enum status st)
 
 void workflow_awaited(const struct desk *d)
 {
-	unsigned int trustees = 0, need = desk_trustees_needed(d), said = 0;
+	struct notices lines = { .count = 0 };
+	struct situation now;
 
-	for (size_t i = 0; i < d->people.count; i++)
-		trustees += d->people.list[i].role == DESK_TRUSTEE && desk_awaits(d, &d->people.list[i]);
-	if (need > 0 && need < trustees)
-		talk_say(TALK_LIST,
-		         words_count(words_locale(),
-		                     "    Any %u of these trustees is enough.",
-		                     "    Any %u of these trustees are enough.", need), need);
-	for (size_t i = 0; i < d->people.count && said < NAMES_MAX; i++) {
-		const struct person *p = &d->people.list[i];
-		bool is_new = desk_awaits(d, p), is_mine = strcmp(p->name, d->me.name) == 0;
-
-		for (const struct person *q = d->people.list; q < p && p->role != DESK_SERVER; q++)
-			is_new = is_new && (strcmp(q->name, p->name) != 0 || !desk_awaits(d, q));
-		if (is_new)
-			talk_say(TALK_LIST, p->role != DESK_SERVER ? WORDS("    We are waiting for %s.") :
-			         is_mine ? WORDS("    We are waiting for your server.") :
-			         WORDS("    We are waiting for the server that %s runs."), p->name);
-		said += is_new;
-	}
+	situation_of(&now, d, NULL, clock_unix_min());
+	situation_say_awaited(&lines, &now, d);
+	notices_flush(&lines);
 }
 
 /* Does this person have a second role, such as trustee and server operator?  Then the instruction
@@ -543,7 +537,7 @@ static void say_next(struct workflow *m, bool agreed)
 {
 	const struct desk *d = &m->desk;
 	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
-	const struct person *next = m->next != NULL ? m->next : desk_next(d);
+	const struct person *next = m->next != NULL ? m->next : next_holder(d);
 	const char *comma = officer->phone[0] != '\0' ? ", " : "";
 	struct proposal motion;
 
@@ -555,7 +549,7 @@ static void say_next(struct workflow *m, bool agreed)
 	write_readme(d, agreed ? next : NULL);
 	route_write(d, agreed ? next : NULL);
 	if (d->stick.folder[0] == '\0') {
-		m->stays = m->can_stay;
+		m->stays = m->options->stay;
 		if (m->stays)
 			talk_say(TALK_PLAIN, "Leave this window open. When you get the white USB drive, just "
 			         "plug it in.");
@@ -578,7 +572,7 @@ static void say_next(struct workflow *m, bool agreed)
 	         next->role == DESK_TRUSTEE && !motion_for(&motion, d, next))
 		say_polling_day(d, next);
 	else {
-		m->stays = m->can_stay;
+		m->stays = m->options->stay;
 		if (m->stays)
 			talk_say(TALK_PLAIN, "Leave this window open. When you get the white USB drive back, "
 			         "just plug it in.");
@@ -629,7 +623,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 			                                                                * error */
 				talk_fault(&wrong);
 			code = cli_exit_code(wrong.st);
-		} else if (!handover_is_on()) {
+		} else if (!m->desk.transport.is_network) {
 			if (m->is_older)
 				talk_say(TALK_WAIT, "This USB drive was out of date and has now been updated. If "
 				         "there is a second white USB drive, put that one away and use only this "
@@ -649,5 +643,7 @@ enum status workflow_reload(struct workflow *m, const struct workflow_options *o
 	if (st == ST_TIMEOUT)
 		return st;
 	talk_gap();
-	return workflow_begin(m, o, fault);
+	st = workflow_begin(m, o, fault);
+	m->is_reloaded = true;
+	return st;
 }

@@ -12,27 +12,41 @@ struct workflow_options {
 	const char *stick;       /* the USB drive, or a shared folder used instead */
 	const char *home;        /* where this laptop keeps keys and its own copy */
 	const char *spare;       /* the drive for the spare key */
+	const char *person;      /* who the user has just said they are (workflow_introduce) */
+	const char *first_key;   /* the user's key of another role, whose words a new key gets too */
+	/* Only under `kalpis join`, which knows the election and the user. */
+	const struct transport *network;
+	const uint8_t *which;    /* the workflow id; all zeros if the election is yet to be made */
+	enum desk_role role;
+	unsigned int number;
 	bool can_be_without;     /* without a drive, use the laptop's own copy */
 	bool only_people;        /* load only the list of people, not the manifest or chain */
 	bool stay;               /* continue when the drive returns; see workflow_reload */
 };
 
+/* For a command's table of options (cli.h). */
+#define WORKFLOW_OPTION_PERSON(into) \
+	{ "person", 0, CLI_TEXT, into, "TEXT", "who you have told kalpis that you are", 0, 0, false }
+
 struct workflow {
 	char root[LIMIT_PATH_BYTES];     /* the drive's mount point; "" if there is no drive */
 	char home[LIMIT_PATH_BYTES];     /* where this laptop keeps keys and its own copy */
+	const struct workflow_options *options;   /* borrowed */
 	struct desk desk;
 	const struct person *next;       /* who gets the drive out of turn; usually NULL */
 	uint64_t medium;                 /* device number (st_dev) of root; 0 if there is no drive */
 	bool is_found;                   /* root was auto-detected, so the program can wait for it */
-	bool can_stay;                   /* a copy of workflow_options.stay */
+	bool is_reloaded;                /* the drive may now belong to another election */
 	bool is_older;                   /* the drive was outdated compared with the laptop's copy */
 	bool stays;                      /* set by workflow_end: keep waiting for the drive to return */
 };
 
-/* Finds and reads the USB drive.  Fails like desk_open, or with ST_USAGE if there is no
- * terminal. */
+/* Reads the election from o->network, or else finds and reads the USB drive.  Fails like desk_open,
+ * or with ST_USAGE if the drive's dialogue has no terminal. */
 MUST_USE enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
                                     struct fault *fault);
+/* The transport for a new election, after workflow_begin has returned ST_NOT_FOUND. */
+struct transport workflow_transport(const struct workflow *m);
 /*
  * Identifies and greets the user.  This is the person with one of these roles (a 0-terminated list)
  * whose key is on this laptop, or else the one that the user picks.  Returns ST_DENIED if they pick
@@ -40,9 +54,10 @@ MUST_USE enum status workflow_begin(struct workflow *m, const struct workflow_op
  */
 MUST_USE enum status workflow_identify(struct workflow *m, const enum desk_role *roles,
                                        struct fault *fault);
-/* Tells the workflow that this process starts next who the user has said they are, so that
- * workflow_identify does not ask again.  It grants nothing that picking a name would not. */
-void workflow_introduce(const struct person *p);
+/* Describes a person for workflow_options.person, so that workflow_identify does not ask again.  It
+ * grants nothing that picking a name would not. */
+enum { WORKFLOW_PERSON = LIMIT_TEXT_BYTES + 32 };
+void workflow_introduce(char out[static WORKFLOW_PERSON], const struct person *p);
 /* Returns the person with one of these roles whose key is on this laptop, or NULL. */
 const struct person *workflow_known(const struct desk *d, const enum desk_role *roles);
 /* workflow_name strips the affiliation: "Ruth Okafor, County Court" becomes "Ruth Okafor". */

@@ -8,7 +8,7 @@ WORDS_POT := $(BUILD)/words.pot
 # The sources whose error messages are translated, because officials, poll workers and observers
 # read them. A running node's log stays in English.
 WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
-	common/view tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
+	common/member common/view tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
 	tally-server/host/*/* \
 	tally-server/supervisor tally-server/supervisor/* tally-server/trustee voter-client/kiosk \
 	tally-server/start tally-server/join tally-server/try voter-client/watch voter-client/kiosk/remote \
@@ -19,7 +19,7 @@ WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk com
 	audit/audit_explain.c audit/audit_report.c http/https.c http/url.c ledger/report.c paper/pdf.c \
 	print/result.c rules/failure.c rules/judge_text.c \
 	rules/state.c) \
-	$(addprefix tally-server/node/command/,cmd_export.c cmd_keygen.c cmd_status.c cmd_stick.c \
+	$(addprefix tally-server/node/command/,cmd_export.c cmd_joined.c cmd_keygen.c cmd_status.c cmd_stick.c \
 	cmd_submit.c own.c stick_address.c stick_start.c stick_submit.c) \
 	$(addprefix voter-client/observer/,follow/tell.c serve/main.c)
 
@@ -43,6 +43,7 @@ $(WORDS_POT): | $(BUILD)/.has-core
 		--files-from=- --output=$@ --force-po --from-code=UTF-8 --language=C --add-comments=Translators: \
 		--add-location=file --width=100 --package-name=Kalpis --keyword --keyword=WORDS \
 		--keyword=words_in:2 --keyword=words_count:2,3 \
+		--keyword=notices_add:3 --keyword=notices_warn:3 \
 		--keyword=talk_say:2 --keyword=talk_ask:2 --keyword=talk_choose:3 --keyword=talk_word \
 		--keyword=keyring_open:2 --keyword=usb_mount_wait:4 --keyword=answer_word:2 --keyword=answer_menu:3 \
 		--keyword=viewer_show:1 --keyword=meeting_note:2 --keyword=chair_say:2 --keyword=chair_refuse:2 \

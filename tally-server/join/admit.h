@@ -10,7 +10,7 @@
 #ifndef KALPIS_JOIN_ADMIT_H
 #define KALPIS_JOIN_ADMIT_H
 
-#include "tally-server/join/member.h"
+#include "tally-server/join/plan.h"
 
 /* --- a host's exchange process --------------------------------------------------------------- */
 

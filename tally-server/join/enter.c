@@ -7,13 +7,17 @@
 #include "common/base/cli.h"
 #include "common/desk/keyring.h"
 #include "common/desk/network.h"
+#include "common/desk/busy.h"
 #include "common/desk/talk.h"
+#include "common/net/ports.h"
 #include "crypto/mem.h"
 #include "tally-server/join/admit.h"
 #include "tally-server/join/exchange.h"
+#include "tally-server/join/invite.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/publish.h"
 #include "tally-server/join/service.h"
+#include "tally-server/join/setup.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,13 +28,22 @@
 
 enum { ANSWERS_BYTES = 1 << 22 };
 
+/* The locks are kept until this process ends. */
 static enum status lock_terminal(const struct member *m, struct fault *fault)
 {
+	static char held[ROLES_MAX][MEMBER_DIR_BYTES];
+	static size_t count;
 	int lock;
-	const enum status st = file_lock(&lock, member_path(m, MEMBER_TERMINAL_LOCK).text);
+	enum status st;
 
-	if (st == ST_OK)
-		return ST_OK;
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(held[i], m->dir) == 0)
+			return ST_OK;
+	st = file_lock(&lock, member_path(m, MEMBER_TERMINAL_LOCK).text);
+	if (st == ST_OK && count < ROLES_MAX)
+		memcpy(held[count++], m->dir, sizeof(held[0]));
+	if (st != ST_AGAIN)
+		return member_locked(m, st, fault);
 	(void)fault_set(fault, ST_EXISTS, "this election is already open in another window");
 	fault_next(fault, "Use that window, or type: kalpis status");
 	return ST_EXISTS;
@@ -84,7 +97,7 @@ static enum status copy_answers(const struct member *m, const char *home, struct
 	enum status st = ST_NOT_FOUND;
 
 	while (st != ST_OK && i-- > 0)
-		st = file_read(drive_home_file(&all[i], DRIVE_PERSON, ANSWERS).text, &bytes, &len,
+		st = file_read(member_home_file(&all[i], PROGRAM_PERSON, ANSWERS).text, &bytes, &len,
 		               ANSWERS_BYTES);
 	if (st == ST_OK)
 		st = member_update(member_path(m, MEMBER_KEYS "/" ANSWERS).text, bytes, len);
@@ -106,11 +119,9 @@ static enum status status_of_officer(int code)
 
 enum status enter_new(struct member *m, const struct enter_options *o, struct fault *fault)
 {
-	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
 	struct visitor officer = { .options = &o->visit };
-	char host[NETWORK_ADDRESS];
-	struct snapshot *s;
-	enum status st, saved;
+	char host[NETWORK_ADDRESS], dir[MEMBER_DIR_BYTES];
+	enum status st, loaded;
 
 	network_own(host);
 	if ((st = find_or_create(m, o->home, NULL, fault)) != ST_OK ||
@@ -121,15 +132,30 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 	m->organiser_address = m->address;
 	if ((st = member_save(m, fault)) != ST_OK || (st = member_back_up(m, fault)) != ST_OK)
 		return st;
-	if ((s = snapshot_load(m)) == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	st = visit_run(&officer, s, DESK_OFFICER, HANDOVER_STEP, fault);
-	snapshot_free(s);
-	if (desk_list(desks, drive_root(m, DRIVE_PERSON).text, "") == 0)
-		return st == ST_OK ? status_of_officer(officer.code) : st;
-	memcpy(m->desk, desks[0], sizeof(m->desk));
-	saved = member_save(m, fault);
-	return saved == ST_OK ? st : saved;
+	st = visit_run(&officer, m, DESK_OFFICER, ROLE_REQUEST_STEP, fault);
+	memcpy(dir, m->dir, sizeof(dir));
+	if ((loaded = member_load(m, dir)) != ST_OK)   /* the officer's program adds the election */
+		return fault_set(fault, loaded, "%s cannot be read", dir);
+	return st == ST_OK && !member_has_election(m) ? status_of_officer(officer.code) : st;
+}
+
+enum status enter_own_invitation(struct member *m, const struct member *organiser,
+                                 unsigned int slot, const struct enter_options *o,
+                                 struct fault *fault)
+{
+	enum status st;
+
+	if ((st = member_create(m, o->home, fault)) != ST_OK || (st = lock_terminal(m, fault)) != ST_OK)
+		return st;
+	m->slot = slot;
+	m->organiser = organiser->own;
+	m->organiser_address = organiser->address;
+	m->has_given_address = organiser->has_given_address;
+	if ((st = member_back_up(m, fault)) != ST_OK ||
+	    (st = member_set_address(m, o->home, organiser->address.host, fault)) != ST_OK)
+		return st;
+	memcpy(m->desk, organiser->desk, sizeof(m->desk));
+	return (st = member_save(m, fault)) == ST_OK ? invite_claim(organiser, m, fault) : st;
 }
 
 /* --- kalpis join ----------------------------------------------------------------------------- */
@@ -146,6 +172,10 @@ static enum status move(struct member *m, const struct enter_options *o, struct 
 		return ST_OK;
 	if (o->address == NULL && !m->has_given_address && !probe_is_own(&before))
 		probe_own_host(found, &m->organiser_address);
+	/* An organiser who began without a network can move until the ballot is signed. */
+	if (o->address == NULL && !m->has_given_address && m->slot == SLOT_ORGANISER &&
+	    ports_loopback(before.host) != NULL && !file_is_there(member_path(m, MEMBER_PINNED).text))
+		network_own(found);
 	if (o->address == NULL && found[0] == '\0')
 		return ST_OK;
 	if ((st = set_address(m, o, found, fault)) != ST_OK ||
@@ -164,9 +194,9 @@ static enum status restore_files(struct member *m, struct fault *fault)
 
 	if (rename(member_path(m, MEMBER_BUNDLE, m->slot).text,
 	           member_path(m, MEMBER_OWN_BUNDLE).text) == 0 && (s = snapshot_load(m)) != NULL &&
-	    (st = member_update(member_path(m, MEMBER_OWN_FILES, DRIVE_PERSON).text,
-	                        s->bundle[m->slot].files, s->bundle[m->slot].files_len)) == ST_OK)
-		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->bundle[SLOT_ORGANISER].roster,
+	    (st = member_update(member_path(m, MEMBER_OWN_FILES, PROGRAM_PERSON).text,
+	                        s->held.bundle[m->slot].files, s->held.bundle[m->slot].files_len)) == ST_OK)
+		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->held.bundle[SLOT_ORGANISER].roster,
 		                   sizeof(struct roster));
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
@@ -180,28 +210,68 @@ static enum status restore_files(struct member *m, struct fault *fault)
 	return st;
 }
 
+/* The port that --address may give is for one role, so a second role gets only the host. */
+static struct enter_options beside(const struct member *first, const struct enter_options *o)
+{
+	struct enter_options same = *o;
+
+	same.address = o->address != NULL ? first->address.host : NULL;
+	return same;
+}
+
 /* A node's key is never restored, because two nodes with one key could sign a fork. */
-static enum status replace_computer(struct member *m, const struct enter_options *o,
-                                    const struct invitation *i, struct computer_keys *k,
-                                    struct fault *fault)
+static enum status replace_member(struct member *m, const struct enter_options *o,
+                                  const struct invitation *i, const struct computer_keys *k,
+                                  struct fault *fault)
 {
 	char host[ADDRESS_HOST_MAX + 1];
 	enum status st;
 
-	if ((st = spare_get_computer(k, sizeof(*k), o->visit.spare, fault)) != ST_OK ||
-	    (st = find_or_create(m, o->home, k->own.signing, fault)) != ST_OK)
-		return st;
 	if (member_has_election(m))
 		return move(m, o, fault);
-	if ((st = member_written(m, member_restore(m, k), fault)) != ST_OK ||
-	    (st = admit_request(m, host, i, fault)) != ST_OK ||
-	    (st = set_address(m, o, host, fault)) != ST_OK)
+	busy_begin(busy_print);
+	if ((st = admit_request(m, host, i, fault)) == ST_OK &&
+	    (st = set_address(m, o, host, fault)) == ST_OK) {
+		memcpy(m->desk, k->desk, sizeof(m->desk));
+		st = restore_files(m, fault);
+	}
+	busy_end();
+	return st;
+}
+
+/* The spare key of an organiser who is a trustee restores both roles.  All secret keys are stored
+ * and wiped before any child connects. */
+static enum status replace_computer(struct member *m, const struct enter_options *o,
+                                    const struct invitation *i, struct fault *fault)
+{
+	struct computer_keys k[ROLES_MAX];
+	struct member all[ROLES_MAX];
+	size_t count = ROLES_MAX;
+	bool is_new = false;
+	enum status st = spare_get_computers(k, &count, sizeof(k[0]), o->visit.spare, fault);
+
+	for (size_t n = 0; n < count && st == ST_OK; n++)
+		if ((st = find_or_create(&all[n], o->home, k[n].own.signing, fault)) == ST_OK &&
+		    !member_has_election(&all[n])) {
+			is_new = true;
+			st = member_written(&all[n], member_restore(&all[n], &k[n]), fault);
+		}
+	for (size_t n = 0; n < ROLES_MAX; n++) {
+		mem_wipe(k[n].transport, sizeof(k[n].transport));
+		mem_wipe(k[n].seed, sizeof(k[n].seed));
+	}
+	for (size_t n = 0; n < count && st == ST_OK; n++) {
+		const struct enter_options own = n == 0 ? *o : beside(&all[0], o);
+
+		st = replace_member(&all[n], &own, i, &k[n], fault);
+	}
+	if (st != ST_OK)
 		return st;
-	memcpy(m->desk, k->desk, sizeof(m->desk));
-	if ((st = restore_files(m, fault)) == ST_OK)
+	*m = all[0];
+	if (is_new)
 		talk_say(TALK_OK, "This computer has taken the place of the lost one. If you find the old "
 		         "one, do not use it. Keep the red USB drive at hand for your next step.");
-	return st;
+	return ST_OK;
 }
 
 static enum status accept_invitation(struct member *m, const struct enter_options *o,
@@ -220,19 +290,17 @@ static enum status accept_invitation(struct member *m, const struct enter_option
 		           "slash, and eight groups of five characters.");
 		return ST_FORMAT;
 	}
-	if (i.is_spare) {
-		struct computer_keys k;
-
-		st = replace_computer(m, o, &i, &k, fault);
-		mem_wipe(&k, sizeof(k));
-		return st;
-	}
+	if (i.is_spare)
+		return replace_computer(m, o, &i, fault);
 	invitation_digest(digest, i.secret);
 	if ((st = find_or_create(m, o->home, digest, fault)) != ST_OK)
 		return st;
 	if (member_has_election(m))
 		return move(m, o, fault);
-	if ((st = admit_request(m, host, &i, fault)) != ST_OK ||
+	busy_begin(busy_print);
+	st = admit_request(m, host, &i, fault);
+	busy_end();
+	if (st != ST_OK ||
 	    (m->slot < SLOT_HOSTS && ((st = member_back_up(m, fault)) != ST_OK ||
 	                              (st = set_address(m, o, host, fault)) != ST_OK)) ||
 	    (st = member_save(m, fault)) != ST_OK)
@@ -246,21 +314,28 @@ struct choice {
 	char label[2 * TALK_LINE];
 };
 
-/* Returns whether the member's election is still going on. */
-static bool describe(struct choice *out, const struct member *m)
+/* Returns whether the member's election is still going on, and it needs a window of its own. */
+static bool describe(struct choice *out, const struct member *all, size_t count)
 {
-	struct fault ignored = { .st = ST_OK };   /* the live view reports it */
-	struct snapshot *s = snapshot_load(m);
-	bool is_going_on = true;
+	static struct role r;
+	const struct member *m = &all[out->index];
+	bool is_choice = true;
 
+	r.member = *m;
 	(void)snprintf(out->label, sizeof(out->label), "%s", m->organiser_address.host);
-	if (s != NULL && snapshot_open(s, "terminal", false, &ignored) == ST_OK && s->has_desk) {
-		(void)snprintf(out->label, sizeof(out->label), "%s: %s (%s)", s->desk.people.title,
-		               s->desk.me.name, people_role_name(s->desk.me.role));
-		is_going_on = !next_is_over(s);
+	if (roles_load(&r, "terminal", NULL) == ST_OK && r.now->has_desk) {
+		const struct desk *d = &r.now->desk;
+
+		(void)snprintf(out->label, sizeof(out->label), "%s: %s (%s)", d->people.title, d->me.name,
+		               people_role_name(d->me.role));
+		is_choice = !next_is_over(r.now);
+		for (size_t i = 0; i < count && slot_is_trustee(m->slot); i++)
+			is_choice &= !roles_belong_together(&r, &all[i]) ||
+			             member_is_locked(&all[i], MEMBER_TERMINAL_LOCK);
 	}
-	snapshot_free(s);
-	return is_going_on;
+	snapshot_free(r.now);
+	r.now = NULL;
+	return is_choice;
 }
 
 /* Chooses among the roles that no other window has open, or else the newest finished one.
@@ -273,13 +348,15 @@ static enum status choose(struct member *m, const struct member *all, size_t cou
 	size_t newest = count;
 	enum status st = open == NULL ? ST_NO_MEMORY : ST_OK;
 
+	busy_begin(busy_print);
 	for (size_t i = 0; i < count && st == ST_OK; i++) {
 		if (!member_has_election(&all[i]))
 			continue;
 		newest = open[found].index = i;
 		found += !member_is_locked(&all[i], MEMBER_TERMINAL_LOCK) &&
-		         describe(&open[found], &all[i]);
+		         describe(&open[found], all, count);
 	}
+	busy_end();
 	for (unsigned int i = 0; found > 1 && i < found; i++)
 		talk_say(TALK_LIST, "%u  %s", i + 1, open[i].label);
 	if (found > 1 && (talk_choose(&chosen, found, "Which one do you need now? Type its number") !=
@@ -315,4 +392,44 @@ enum status enter_join(struct member *m, const struct enter_options *o, const ch
 		return talk_interrupted(fault);
 	command = strstr(line, "join ");
 	return accept_invitation(m, o, command == NULL ? line : command + strlen("join "), fault);
+}
+
+static bool has_same_election(const struct member *all, size_t count, const struct member *m)
+{
+	for (size_t i = 0; i < count; i++)
+		if (all[i].slot != m->slot && memcmp(all[i].desk, m->desk, sizeof(m->desk)) == 0)
+			return true;
+	return false;
+}
+
+enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
+                             const struct member *m, const struct enter_options *o,
+                             struct fault *fault)
+{
+	static struct role r;
+	struct member *all;
+	const size_t members = member_list(&all, o->home);
+	const struct enter_options same = beside(m, o);
+	const bool is_organiser = m->slot == SLOT_ORGANISER;
+	enum status st = ST_OK;
+
+	out[0] = r.member = *m;
+	*count = 1;
+	if (m->slot < SLOT_REGISTRAR && has_same_election(all, members, m)) {
+		busy_begin(busy_print);
+		st = roles_load(&r, "terminal", fault);
+		busy_end();
+	}
+	for (size_t i = 0; i < members && st == ST_OK && r.now != NULL && *count == 1; i++) {
+		if (!roles_belong_together(&r, &all[i]) || lock_terminal(&all[i], NULL) != ST_OK)
+			continue;
+		st = move(&all[i], &same, fault);
+		out[is_organiser] = all[i];
+		out[!is_organiser] = *m;
+		*count = ROLES_MAX;
+	}
+	snapshot_free(r.now);
+	r.now = NULL;
+	free(all);
+	return st;
 }

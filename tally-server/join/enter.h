@@ -5,6 +5,7 @@
 #ifndef KALPIS_JOIN_ENTER_H
 #define KALPIS_JOIN_ENTER_H
 
+#include "tally-server/join/roles.h"
 #include "tally-server/join/visit.h"
 
 struct enter_options {
@@ -21,5 +22,14 @@ MUST_USE enum status enter_new(struct member *m, const struct enter_options *o,
  * one. */
 MUST_USE enum status enter_join(struct member *m, const struct enter_options *o,
                                 const char *invitation, struct fault *fault);
+
+/* Lists m and, for an organiser who is a trustee, her other role, unless another window has it. */
+MUST_USE enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
+                                      const struct member *m, const struct enter_options *o,
+                                      struct fault *fault);
+/* Makes the organiser the trustee in this slot, whose invitation must be unused. */
+MUST_USE enum status enter_own_invitation(struct member *m, const struct member *organiser,
+                                          unsigned int slot, const struct enter_options *o,
+                                          struct fault *fault);
 
 #endif

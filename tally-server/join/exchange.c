@@ -154,7 +154,7 @@ static void note_address(struct exchange *x, unsigned int slot, const struct add
 /* Only this thread changes x->plan, so it can read it without the mutex. */
 static void answer(struct exchange *x, struct held held[static SLOTS], const struct link_event *e)
 {
-	uint8_t admission[ADMISSION_BYTES];
+	uint8_t admission[ADMISSION_BYTES], health[HEALTH_BYTES];
 	struct request q;
 	unsigned int slot = 0;
 
@@ -167,9 +167,18 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		return;
 	while (slot < SLOTS && memcmp(x->plan.roster.slot[slot].transport, e->key, 32) != 0)
 		slot++;
-	if (slot < SLOTS && q.kind == REQUEST_CHUNK)
+	if (slot == SLOTS || slot == x->member.slot)
+		return;
+	health_note(x, slot, q.kind == REQUEST_HEALTH ? &q.health : NULL);
+	if (q.kind == REQUEST_HEALTH) {
+		const struct health own = health_own(x);
+
+		health_write(health, &own);
+		(void)link_reply(x->link, &e->token, health, sizeof(health));
+	}
+	if (q.kind == REQUEST_CHUNK)
 		send_chunk(x, e, &q);
-	if (slot == SLOTS || q.kind != REQUEST_INDEX)
+	if (q.kind != REQUEST_INDEX)
 		return;
 	if (slot < SLOT_HOSTS && q.address.host[0] != '\0')
 		note_address(x, slot, &q.address);
@@ -215,7 +224,7 @@ static enum status serve(struct exchange *x, int changes)
 			(void)poll(&(struct pollfd){ .fd = changes, .events = POLLIN }, 1, -1);
 		else if ((st = link_poll(x->link, &e, release(x, held))) != ST_OK)
 			continue;
-		if (e.kind == LINK_READABLE && member_drain(changes))
+		if (e.kind == LINK_READABLE && folder_drain(changes))
 			st = follow_plan(x);
 		else if (e.kind == LINK_KIOSK_REQUEST || e.kind == LINK_READ_REQUEST)
 			answer(x, held, &e);
@@ -247,8 +256,10 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	                             .changed = PTHREAD_COND_INITIALIZER };
 	uint8_t *secret;
 	int changes = -1;
-	enum status st = exchange_confine(m);
+	enum status st;
 
+	health_open_batteries(&x.batteries, "/sys/class/power_supply");
+	st = exchange_confine(m);
 	x.member = *m;
 	x.address[SLOT_ORGANISER] = m->organiser_address;
 	x.report.is_unconfined = st == ST_NOT_FOUND;
@@ -258,12 +269,12 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	    !member_read(secret, LINK_KEY_BYTES, member_path(m, MEMBER_TRANSPORT_KEY).text) ||
 	    file_sweep(member_path(m, MEMBER_IN).text) != ST_OK ||
 	    member_update(member_path(m, MEMBER_REPORT).text, &x.report, sizeof(x.report)) != ST_OK ||
-	    member_watch(&changes, member_path(m, MEMBER_OUT).text) != ST_OK)
+	    folder_watch(&changes, member_path(m, MEMBER_OUT).text) != ST_OK)
 		return fault_set(fault, ST_IO, "the connection to the other computers cannot be set up");
 	if (m->slot < SLOT_HOSTS && (st = listen_for_members(&x, fault)) != ST_OK)
 		return st;
 	if ((st = follow_plan(&x)) == ST_OK && (st = probe_start_listening(&x)) == ST_OK &&
-	    (st = exchange_start_fetching(&x)) == ST_OK)
+	    (st = health_start(&x)) == ST_OK && (st = exchange_start_fetching(&x)) == ST_OK)
 		st = serve(&x, changes);
 	return fault_set(fault, st, "the connection to the other computers cannot be set up");
 }

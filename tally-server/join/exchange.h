@@ -1,5 +1,5 @@
 /*
- * exchange.h: the process with the sockets.  It carries out the service's plan (member.h): it
+ * exchange.h: the process with the sockets.  It carries out the service's plan (plan.h): it
  * serves bundles and the archive to other members, fetches theirs, tests connections and, for the
  * organiser, accepts invitations.
  *
@@ -10,7 +10,7 @@
 #define KALPIS_JOIN_EXCHANGE_H
 
 #include "common/net/link.h"
-#include "tally-server/join/member.h"
+#include "tally-server/join/health.h"
 
 #include <pthread.h>
 
@@ -28,6 +28,12 @@ struct exchange {
 	struct address address[SLOT_HOSTS];  /* from the hosts' bundles */
 	uint64_t offered[SLOT_HOSTS];        /* the size of the archive that each host last had */
 	struct exchange_report report;
+	struct batteries batteries;          /* constant */
+	struct exchange_contacts contacts;
+	struct last_heard {
+		uint64_t at_ms;                  /* or since when it has been expected */
+		uint64_t at_min, health_ms;      /* 0: never */
+	} heard[SLOTS];
 };
 
 /* Runs until it is killed.  Returns only if it cannot start or the network library fails. */

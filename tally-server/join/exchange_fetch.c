@@ -4,6 +4,7 @@
  */
 #include "tally-server/join/exchange.h"
 
+#include "common/base/clock.h"
 #include "common/base/thread.h"
 #include "common/net/client.h"
 
@@ -13,6 +14,7 @@
 #include <unistd.h>
 
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
+enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
 enum { PAUSE_US = 20000, FAILED_US = 1000000 };
 
 static const uint64_t ARCHIVE_BYTES = UINT64_C(4) << 30;
@@ -26,6 +28,7 @@ struct peer {
 	struct object_index index;           /* its last answer */
 	struct object_version archive;       /* the last that was fetched from it */
 	bool has_open_ports;
+	uint64_t health_due_ms;
 };
 
 static void report(const struct peer *p, enum reach_result result)
@@ -77,8 +80,31 @@ static enum status ask(const struct peer *p, const uint8_t **answer, size_t *len
                        const struct request *q, uint32_t timeout_ms)
 {
 	uint8_t bytes[REQUEST_BYTES];
+	const enum status st = client_request(p->client, answer, len, 0, bytes, request_write(bytes, q),
+	                                      timeout_ms);
 
-	return client_request(p->client, answer, len, 0, bytes, request_write(bytes, q), timeout_ms);
+	if (st == ST_OK)
+		health_note(p->x, p->slot, NULL);
+	return st;
+}
+
+/* Release 0.8.0 never answers this, and waiting for it delays the fetching, so it is then asked
+ * less often. */
+static void ask_for_health(struct peer *p)
+{
+	const struct request q = { .kind = REQUEST_HEALTH, .health = health_own(p->x) };
+	const uint8_t *answer;
+	struct health h;
+	size_t len;
+	bool has_answer;
+
+	if (clock_mono_ms() < p->health_due_ms)
+		return;
+	has_answer = ask(p, &answer, &len, &q, HEALTH_ANSWER_MS) == ST_OK &&
+	             health_read(&h, answer, len) == ST_OK;
+	if (has_answer)
+		health_note(p->x, p->slot, &h);
+	p->health_due_ms = clock_mono_ms() + (has_answer ? HEALTH_EVERY_MS : HEALTH_RETRY_MS);
 }
 
 /* Also hands over our own bundle if the host lacks it.  That is how it hears from kiosks. */
@@ -235,6 +261,7 @@ static void *follow(void *argument)
 				has_failed |= st != ST_OK && st != ST_AGAIN;
 			}
 		report(p, reaches_node(p) ? REACH_YES : REACH_NO);
+		ask_for_health(p);
 		(void)usleep(has_failed ? FAILED_US : PAUSE_US);
 	}
 	return NULL;

@@ -7,7 +7,7 @@
 #include "common/text/fold.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "tally-server/join/roster.h"
+#include "common/member/roster.h"
 
 #include <stdio.h>
 #include <string.h>

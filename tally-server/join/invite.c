@@ -55,6 +55,36 @@ void invite_format(char out[static INVITATION_TEXT], const struct invitations *a
 	invitation_format(out, &i);
 }
 
+/* Returns false if the slot has no invitation. */
+static bool claim_of(struct claim *out, const struct member *organiser, const struct member *m)
+{
+	struct invitations all;
+
+	invite_load(&all, organiser);
+	invitation_digest(out->digest, all.slot[m->slot].secret);
+	out->keys = m->own;
+	return all.slot[m->slot].expires_s != 0;
+}
+
+enum status invite_claim(const struct member *organiser, const struct member *m,
+                         struct fault *fault)
+{
+	struct claim claim;
+
+	return member_written(organiser, !claim_of(&claim, organiser, m) ? ST_NOT_FOUND :
+	                      member_update(member_path(organiser, MEMBER_CLAIM, m->slot).text, &claim,
+	                                    sizeof(claim)), fault);
+}
+
+bool invite_is_replaced(const struct member *organiser, const struct member *m)
+{
+	struct claim own, stored;
+
+	return claim_of(&own, organiser, m) &&
+	       member_read(&stored, sizeof(stored), member_path(organiser, MEMBER_CLAIM, m->slot).text) &&
+	       !mem_is_equal(&own, &stored, sizeof(own));
+}
+
 void invite_plan(struct open_invitation out[static SLOTS], struct roster *joined,
                  const struct member *m)
 {

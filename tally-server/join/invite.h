@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_INVITE_H
 #define KALPIS_JOIN_INVITE_H
 
-#include "tally-server/join/member.h"
+#include "tally-server/join/plan.h"
 
 enum { INVITE_USUAL_MINUTES = 7 * 24 * 60 };
 
@@ -22,6 +22,11 @@ MUST_USE enum status invite_renew(const struct member *m, unsigned int slot, uin
                                   struct fault *fault);
 void invite_format(char out[static INVITATION_TEXT], const struct invitations *all,
                    const struct member *m, unsigned int slot);
+/* Uses the slot's invitation for a member on the organiser's own computer. */
+MUST_USE enum status invite_claim(const struct member *organiser, const struct member *m,
+                                  struct fault *fault);
+/* Has the organiser made a new invitation for this member's slot since it joined? */
+bool invite_is_replaced(const struct member *organiser, const struct member *m);
 /* Fills in the plan's invitations, and the keys of those who have used them.  Slots without an
  * invitation keep their keys: a replacement computer has none of the old invitations. */
 void invite_plan(struct open_invitation out[static SLOTS], struct roster *joined,

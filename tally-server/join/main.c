@@ -20,11 +20,14 @@ enum { MINUTES_MAX = 366 * 24 * 60 };
 
 static struct enter_options options;
 static const char *invitation, *folder;
+static bool is_json;
 static uint64_t minutes = INVITE_USUAL_MINUTES;
 
 static int finish(enum status st, const struct fault *fault)
 {
-	if (st != ST_OK && fault->what[0] != '\0')
+	if (st != ST_OK && fault->what[0] != '\0' && is_json)
+		(void)cli_fault(fault);
+	else if (st != ST_OK && fault->what[0] != '\0')
 		talk_fault(fault);
 	return cli_done(st == ST_AGAIN ? CLI_UNSURE : cli_exit_code(st));
 }
@@ -58,7 +61,7 @@ static int take_part(bool is_new)
 		st = is_new ? enter_new(&m, &options, &fault) :
 		              enter_join(&m, &options, invitation, &fault);
 	if (st == ST_OK)
-		st = session_run(&m, &options.visit, minutes, &fault);
+		st = session_run(&m, &options, minutes, &fault);
 	return finish(st, &fault);
 }
 
@@ -77,7 +80,7 @@ static int run_status(void)
 	struct fault fault = { 0 };
 	const enum status st = find_home(&fault);
 
-	return finish(st == ST_OK ? status_print(options.home, &fault) : st, &fault);
+	return finish(st == ST_OK ? status_print(options.home, is_json, &fault) : st, &fault);
 }
 
 static int run_in_background(enum status (*run)(const struct member *m, struct fault *fault))
@@ -114,6 +117,9 @@ static int run_exchange(void)
 #define OPTION_VALID \
 	{ "valid", 'v', CLI_NUMBER, &minutes, "MINUTES", \
 	  "how long the organiser's new invitations work (default: a week)", 1, MINUTES_MAX, false }
+#define OPTION_PLAIN \
+	{ "plain", 'P', CLI_FLAG, &options.visit.is_plain, NULL, \
+	  "use line mode instead of the full screen", 0, 0, false }
 #define OPTION_END { NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 
 static const struct cli_option NEW[] = {
@@ -123,16 +129,18 @@ static const struct cli_option NEW[] = {
 	  "start with the answers of the last election on this computer", 0, 0, false },
 	{ "rehearse", 'e', CLI_FLAG, &options.visit.is_rehearsal, NULL,
 	  "mark a new election as a rehearsal on every screen and printout", 0, 0, false },
-	OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
+	OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
 };
 
 static const struct cli_option JOIN[] = {
-	{ "plain", 'P', CLI_FLAG, &options.visit.is_plain, NULL,
-	  "on a voting machine, use line mode instead of the full screen", 0, 0, false },
-	OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
+	OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
 };
 
-static const struct cli_option STATUS[] = { OPTION_HOME, OPTION_END };
+static const struct cli_option STATUS[] = {
+	{ "json", 'j', CLI_FLAG, &is_json, NULL, "print one line of JSON for each election", 0, 0,
+	  false },
+	OPTION_HOME, OPTION_END
+};
 
 static const struct cli_operand AN_INVITATION[] = {
 	{ "INVITATION", CLI_TEXT, &invitation, 0, 0, true },

@@ -3,6 +3,52 @@
  */
 #include "tally-server/join/messages.h"
 
+#include "common/desk/situation.h"
+
+bool health_is_valid(const struct health_flags *f)
+{
+	return f->node <= NODE_HEALTH_VOTING && f->is_attended <= 1 && f->is_disk_low <= 1 &&
+	       f->battery <= 101;
+}
+
+static void put_health(struct writer *w, const struct health *h)
+{
+	writer_u64(w, h->unix_s);
+	writer_u8(w, h->flags.node);
+	writer_u8(w, h->flags.is_attended);
+	writer_u8(w, h->flags.is_disk_low);
+	writer_u8(w, h->flags.battery);
+}
+
+static bool get_health(struct reader *r, struct health *h)
+{
+	return reader_u64(r, &h->unix_s) == ST_OK && reader_u8(r, &h->flags.node) == ST_OK &&
+	       reader_u8(r, &h->flags.is_attended) == ST_OK &&
+	       reader_u8(r, &h->flags.is_disk_low) == ST_OK &&
+	       reader_u8(r, &h->flags.battery) == ST_OK && h->unix_s < HEALTH_TIME_MAX &&
+	       health_is_valid(&h->flags);
+}
+
+void health_write(uint8_t out[static HEALTH_BYTES], const struct health *h)
+{
+	struct writer w;
+
+	writer_init(&w, out, HEALTH_BYTES);
+	put_health(&w, h);
+}
+
+enum status health_read(struct health *out, const uint8_t *bytes, size_t len)
+{
+	struct health h;
+	struct reader r;
+
+	reader_init(&r, bytes, len);
+	if (!get_health(&r, &h) || reader_end(&r) != ST_OK)
+		return ST_FORMAT;
+	*out = h;
+	return ST_OK;
+}
+
 size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 {
 	struct writer w;
@@ -25,6 +71,9 @@ size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 		writer_u64(&w, q->size);
 		writer_u64(&w, q->offset);
 		break;
+	case REQUEST_HEALTH:
+		put_health(&w, &q->health);
+		break;
 	}
 	return writer_end(&w, &len) == ST_OK ? len : 0;
 }
@@ -41,6 +90,8 @@ static bool read_fields(struct request *q, struct reader *r)
 	case REQUEST_CHUNK:
 		return reader_u8(r, &q->object) == ST_OK && reader_u64(r, &q->size) == ST_OK &&
 		       reader_u64(r, &q->offset) == ST_OK && q->object < OBJECTS && q->offset < q->size;
+	case REQUEST_HEALTH:
+		return get_health(r, &q->health);
 	}
 	return false;
 }
@@ -52,7 +103,7 @@ enum status request_read(struct request *out, const uint8_t *bytes, size_t len)
 	uint8_t kind;
 
 	reader_init(&r, bytes, len);
-	if (reader_u8(&r, &kind) != ST_OK || kind < REQUEST_JOIN || kind > REQUEST_CHUNK)
+	if (reader_u8(&r, &kind) != ST_OK || kind < REQUEST_JOIN || kind > REQUEST_HEALTH)
 		return ST_FORMAT;
 	q.kind = (enum request_kind)kind;
 	if (!read_fields(&q, &r) || reader_end(&r) != ST_OK)

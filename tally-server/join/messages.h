@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_MESSAGES_H
 #define KALPIS_JOIN_MESSAGES_H
 
-#include "tally-server/join/bundle.h"
+#include "common/member/bundle.h"
 #include "tally-server/join/invitation.h"
 
 enum {
@@ -14,13 +14,29 @@ enum {
 	OBJECT_CHUNK_BYTES = 1 << 20,
 	REQUEST_BYTES = BUNDLE_SMALL_BYTES + ADDRESS_TEXT_MAX + 64,
 	INDEX_BYTES = 8 + 16 * OBJECTS,
-	ADMISSION_BYTES = 2 + USB_FILE_DESK_BYTES + 32
+	ADMISSION_BYTES = 2 + USB_FILE_DESK_BYTES + 32,
+	HEALTH_BYTES = 12
 };
 
 enum request_kind {
 	REQUEST_JOIN = 1,                 /* answered by an admission */
 	REQUEST_INDEX = 2,                /* answered by an index, once it differs from `seen` */
-	REQUEST_CHUNK = 3                 /* answered by up to OBJECT_CHUNK_BYTES of an object */
+	REQUEST_CHUNK = 3,                /* answered by up to OBJECT_CHUNK_BYTES of an object */
+	REQUEST_HEALTH = 4                /* answered by the other's health, except in release 0.8.0 */
+};
+
+#define HEALTH_TIME_MAX (UINT64_C(1) << 37)
+
+struct health_flags {
+	uint8_t node;                     /* enum node_health */
+	uint8_t is_attended, is_disk_low; /* see struct computer */
+	uint8_t battery;                  /* 0: not running on battery; else 1 + its charge in per cent */
+};
+
+/* What a computer says about itself. */
+struct health {
+	uint64_t unix_s;                  /* by its clock; below HEALTH_TIME_MAX */
+	struct health_flags flags;
 };
 
 struct request {
@@ -33,6 +49,7 @@ struct request {
 	size_t bundle_len;
 	uint8_t object;                            /* CHUNK */
 	uint64_t size, offset;                     /* CHUNK */
+	struct health health;                      /* HEALTH: the sender's */
 };
 
 struct object_version {
@@ -58,6 +75,9 @@ struct admission {
 /* Returns the length, or 0 if the bundle does not fit. */
 size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q);
 MUST_USE enum status request_read(struct request *out, const uint8_t *bytes, size_t len);
+bool health_is_valid(const struct health_flags *f);
+void health_write(uint8_t out[static HEALTH_BYTES], const struct health *h);
+MUST_USE enum status health_read(struct health *out, const uint8_t *bytes, size_t len);
 void index_write(uint8_t out[static INDEX_BYTES], const struct object_index *index);
 MUST_USE enum status index_read(struct object_index *out, const uint8_t *bytes, size_t len);
 void admission_write(uint8_t out[static ADMISSION_BYTES], const struct admission *a);

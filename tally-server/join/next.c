@@ -3,100 +3,19 @@
  */
 #include "tally-server/join/next.h"
 
-#include "common/desk/motion.h"
-#include "common/office/decrypt_policy.h"
+#include "common/audit/result.h"
+#include "common/desk/workflow.h"
+#include "common/words/words.h"
 
 #include <stdio.h>
-#include <string.h>
 #include <sys/stat.h>
-
-enum reach_result next_reach(const struct snapshot *s, unsigned int from, unsigned int to)
-{
-	const struct reach *r = &s->bundle[from].reach[to];
-
-	return s->bundle[to].version != 0 && r->tag == bundle_tag(&s->bundle[to].address) ? r->result :
-	       REACH_UNKNOWN;
-}
-
-/* Do all trustees reach each other, at the addresses that their servers will have? */
-static bool is_connected(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-
-	for (unsigned int to = 1; to <= d->people.trustees; to++) {
-		if (d->manifest != NULL &&
-		    (to > d->manifest->trustees_len ||
-		     !roster_is_same_address(&d->manifest->trustees[to - 1].address,
-		                             &s->bundle[to].address)))
-			return false;
-		for (unsigned int from = 1; from <= d->people.trustees; from++)
-			if (from != to && next_reach(s, from, to) != REACH_YES)
-				return false;
-	}
-	return true;
-}
-
-bool next_has_other_ballot(const struct snapshot *s, unsigned int trustee)
-{
-	return trustee != s->member->slot &&
-	       memcmp(s->bundle[trustee].ballot, s->ballot, sizeof(s->ballot)) != 0;
-}
-
-static bool may_sign(const struct snapshot *s)
-{
-	for (unsigned int i = 1; i <= s->desk.people.trustees; i++)
-		if (next_has_other_ballot(s, i))
-			return false;
-	return is_connected(s);
-}
-
-static enum next_kind trustee_next(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-
-	if (!desk_awaits_step(d, &d->me))
-		return NEXT_NOTHING;
-	if (d->manifest == NULL)
-		return stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, d->me.number) != NULL ?
-		       NEXT_DIALOGUE : NEXT_NOTHING;
-	if (!d->has_chain)
-		return may_sign(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
-	if (d->due.act <= DUE_CONFIRM || desk_awaits_list(d, &d->me))
-		return NEXT_DIALOGUE;
-	/* Whoever ends the voting has to mix, which a spare key may do only if enough nodes cosign. */
-	if (s->member->is_replacement && d->due.act >= DUE_CLOSE &&
-	    decrypt_policy_cosigners(d->audit.election) >= d->people.trustees)
-		return NEXT_NOTHING;
-	return d->due.act == DUE_OPEN ? NEXT_OPEN : d->due.act == DUE_CLOSE ? NEXT_CLOSE : NEXT_COUNT;
-}
-
-static bool awaits_officer(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-	const struct member_path root = drive_root(s->member, DRIVE_PERSON);
-	char path[LIMIT_PATH_BYTES];
-	struct election_day day = { .decisions = 0 };
-	struct stat copy;
-
-	if (d->manifest == NULL && stick_find(&d->stick, USB_FILE_CARD, DESK_OFFICER, 1) != NULL &&
-	    !is_connected(s))
-		return false;
-	if (d->has_chain)
-		election_day(d->audit.election, &day);
-	if (d->has_chain && d->due.act == DUE_NOTHING)   /* the workflow awaits the officer for ever */
-		return file_join(path, sizeof(path), root.text,
-		                 DESK_FOLDER "/" STICK_RESULT_FOLDER "/election.kalpis") == ST_OK &&
-		       (stat(path, &copy) != 0 ||   /* a decision outdates the published result */
-		        (day.decisions > 0 && (uint64_t)copy.st_size < d->chain.size));
-	return desk_awaits(d, &d->me);
-}
 
 static struct member_path machine_file(const struct snapshot *s, unsigned int n, const char *end)
 {
 	char name[32];
 
 	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(DESK_MACHINE), n, end);
-	return drive_home_file(s->member, DRIVE_PERSON, name);
+	return member_home_file(s->member, PROGRAM_PERSON, name);
 }
 
 unsigned int next_machine_number(const struct snapshot *s)
@@ -130,7 +49,7 @@ static bool awaits_kiosk(const struct snapshot *s)
 	if (next_is_admitted(s))
 		return !people_is_gateway(&d->me) &&
 		       election_is_owing(d->audit.election, next_machine_number(s) - 1);
-	return desk_takes_machines(d) && s->own[DRIVE_PERSON].len == 0;
+	return desk_takes_machines(d) && s->held.own[PROGRAM_PERSON].len == 0;
 }
 
 bool next_is_registrar(const struct snapshot *s)
@@ -144,23 +63,108 @@ bool next_is_over(const struct snapshot *s)
 	return s->has_desk && s->desk.has_chain && s->desk.due.act >= DUE_NOTHING;
 }
 
-struct next next_of(const struct snapshot *s)
+static enum next_kind trustee_next(enum task task, const struct desk *d)
 {
-	const struct desk *d = &s->desk;
-	struct next n = { .role = slot_role(s->member->slot) };
-	struct proposal request;
+	if (task == TASK_NONE)
+		return NEXT_NOTHING;
+	if (task == TASK_OPEN || task == TASK_CLOSE)
+		return task == TASK_OPEN ? NEXT_OPEN : NEXT_CLOSE;
+	return d->has_chain && d->due.act >= DUE_END ? NEXT_COUNT : NEXT_DIALOGUE;
+}
 
-	if (!s->has_desk || s->lacks_my_key)
+/* A decision outdates the published result. */
+static bool lacks_result_files(const struct snapshot *s)
+{
+	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" STICK_RESULT_FOLDER
+	                                            "/election.kalpis");
+	struct election_day day;
+	struct stat copy;
+
+	if (!s->desk.has_chain || s->desk.due.act != DUE_NOTHING)
+		return false;
+	election_day(s->desk.audit.election, &day);
+	return stat(path.text, &copy) != 0 ||
+	       (day.decisions > 0 && (uint64_t)copy.st_size < s->desk.chain.size);
+}
+
+/* If the organiser waits for it, she can approve all machines at once. */
+static bool is_machine_being_set_up(const struct situation *s)
+{
+	for (const struct participant *p = s->of; p < s->of + s->count; p++)
+		if (p->person->role == DESK_MACHINE && p->is_awaited)
+			return true;
+	return false;
+}
+
+struct next next_of(const struct role *r)
+{
+	const struct snapshot *s = r->now;
+	struct next n = { .role = slot_role(r->member.slot), .is_advised = true };
+	const struct participant *me;
+
+	if (!role_is_sound(r))
 		return n;
+	me = role_participant(r, n.role);
 	if (n.role == DESK_TRUSTEE) {
-		n.kind = trustee_next(s);
-		n.has_request = motion_for(&request, d, &d->me);
+		n.kind = trustee_next(me->task, &s->desk);
+		n.is_advised = me->task != TASK_END || me->is_awaited_for_task;
+		n.has_request = me->has_request;
 	} else if (n.role == DESK_MACHINE) {
 		n.kind = awaits_kiosk(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
-	} else if (n.role == DESK_OFFICER && awaits_officer(s)) {
+	} else if (n.role == DESK_OFFICER && (me->task != TASK_NONE || me->has_request ||
+	                                      lacks_result_files(s))) {
 		n.kind = NEXT_DIALOGUE;
-	} else if (next_is_registrar(s) && desk_awaits(d, people_find(&d->people, DESK_REGISTRAR, 1))) {
-		n = (struct next){ .kind = NEXT_DIALOGUE, .role = DESK_REGISTRAR };
+		n.is_advised = me->task != TASK_APPROVE_MACHINES || me->has_request ||
+		               !is_machine_being_set_up(&r->situation);
 	}
+	if ((n.kind == NEXT_NOTHING || !n.is_advised) && next_is_registrar(s) &&
+	    role_participant(r, DESK_REGISTRAR)->task != TASK_NONE)
+		n = (struct next){ .kind = NEXT_DIALOGUE, .role = DESK_REGISTRAR, .is_advised = true };
 	return n;
+}
+
+const char *next_word(enum next_kind kind)
+{
+	static const char *const WORD[] = {
+		[NEXT_NOTHING] = "", [NEXT_DIALOGUE] = "go", [NEXT_OPEN] = "open", [NEXT_CLOSE] = "close",
+		[NEXT_COUNT] = "count",
+	};
+
+	return WORD[kind];
+}
+
+static bool has_tie(const struct election *e)
+{
+	uint16_t tied[LIMIT_OPTIONS];
+	struct result *r;
+	bool has_one = false;
+
+	if (result_new(&r, e, false) != ST_OK)
+		return false;
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		has_one |= result_with_status(&r->contests[i], RESULT_TIED, tied) > 0;
+	result_free(r);
+	return has_one;
+}
+
+const char *next_more(const struct role *r)
+{
+	const struct desk *d = &r->now->desk;
+
+	if (!role_is_sound(r) || workflow_is_abandoned(d))
+		return NULL;
+	if (d->me.role == DESK_MACHINE)
+		return next_is_admitted(r->now) && !people_is_gateway(&d->me) ?
+		       WORDS("start this machine, or set up its printer") : NULL;
+	if (d->me.role == DESK_TRUSTEE)
+		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
+		       WORDS("go on without a trustee who is missing") : NULL;
+	if (!d->has_chain)
+		return d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
+	if (d->due.act != DUE_NOTHING)
+		return WORDS("notices, voting hours, lost cards and other changes");
+	if (d->me.role != DESK_OFFICER)
+		return NULL;
+	return has_tie(d->audit.election) ? WORDS("record the lot that you draw to settle a tie") :
+	       WORDS("record that a winner declines, or another decision");
 }

@@ -1,15 +1,15 @@
 /*
- * next.h: decides what the person at this computer does next.  The workflow's rules (desk.h) say
- * whose turn it is.  This adds only the tests that must pass before anybody signs.
+ * next.h: what the person at this computer does next.  The situation (situation.h) says whose turn
+ * it is.  This adds only what the other computers cannot know, such as which files are here.
  */
 #ifndef KALPIS_JOIN_NEXT_H
 #define KALPIS_JOIN_NEXT_H
 
-#include "tally-server/join/drive.h"
+#include "tally-server/join/roles.h"
 
 enum next_kind {
 	NEXT_NOTHING,
-	NEXT_DIALOGUE,     /* it starts by itself, since there is no time to choose */
+	NEXT_DIALOGUE,     /* typing `go` starts it, unless it has started by itself */
 	NEXT_OPEN,         /* these three wait until a trustee asks for them */
 	NEXT_CLOSE,
 	NEXT_COUNT
@@ -17,15 +17,17 @@ enum next_kind {
 
 struct next {
 	enum next_kind kind;
-	enum desk_role role;       /* whose dialogue: the organiser may have two roles */
+	enum desk_role role;       /* whose dialogue: the organiser may be the registrar too */
+	bool is_advised;           /* false: it can be done, but waiting is better */
 	bool has_request;          /* an official's proposal awaits this trustee */
 };
 
-struct next next_of(const struct snapshot *s);
-/* Has the member in slot `from` reached the trustee `to` at that trustee's present address? */
-enum reach_result next_reach(const struct snapshot *s, unsigned int from, unsigned int to);
-/* Does this trustee report another ballot than the one on this computer? */
-bool next_has_other_ballot(const struct snapshot *s, unsigned int trustee);
+struct next next_of(const struct role *r);
+/* The word that starts it, or "" for NEXT_NOTHING. */
+const char *next_word(enum next_kind kind);
+/* Describes what the command `more` does now, untranslated.  NULL: it is not offered. */
+const char *next_more(const struct role *r);
+
 /* Returns the number of this kiosk's key, or 0 if it has none. */
 unsigned int next_machine_number(const struct snapshot *s);
 /* Is this kiosk admitted to the election? */

@@ -4,6 +4,7 @@
 #include "tally-server/join/publish.h"
 
 #include "common/base/clock.h"
+#include "common/net/ports.h"
 #include "crypto/mem.h"
 #include "tally-server/join/invite.h"
 
@@ -14,14 +15,14 @@
 /* Removes the computers that the list of people does not name, so that they can send nothing. */
 static void drop_unlisted(struct roster *offered, const struct snapshot *s)
 {
-	const struct bundle *b = &s->bundle[SLOT_ORGANISER];
+	const struct bundle *b = &s->held.bundle[SLOT_ORGANISER];
 	struct people people = { .text = NULL };
 	struct bundle_file file;
 	struct reader r;
 	enum status st;
 
-	if (s->pinned.len > 0)
-		reader_init(&r, s->pinned.bytes, s->pinned.len);
+	if (s->held.pinned.len > 0)
+		reader_init(&r, s->held.pinned.bytes, s->held.pinned.len);
 	else
 		reader_init(&r, b->files, b->files_len);
 	while ((st = bundle_next_file(&r, &file)) == ST_OK && file.is.kind != USB_FILE_PEOPLE)
@@ -40,20 +41,20 @@ static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 {
 	const struct member *m = s->member;
 	const bool is_organiser = m->slot == SLOT_ORGANISER;
-	struct roster offered = is_organiser ? s->roster : s->bundle[SLOT_ORGANISER].roster;
+	struct roster offered = is_organiser ? s->held.roster : s->held.bundle[SLOT_ORGANISER].roster;
 	bool has_changed = false;
 
 	if (is_organiser)
 		invite_plan(plan->invitation, &offered, m);
-	else if (s->bundle[SLOT_ORGANISER].version == 0)
+	else if (s->held.bundle[SLOT_ORGANISER].version == 0)
 		return false;
 	else
 		drop_unlisted(&offered, s);
 	for (unsigned int i = 1; i < SLOTS; i++) {
-		if (i == m->slot || (i < SLOT_HOSTS && s->pinned.len > 0 && roster_has(&s->roster, i)))
+		if (i == m->slot || (i < SLOT_HOSTS && s->held.pinned.len > 0 && roster_has(&s->held.roster, i)))
 			continue;
-		has_changed |= memcmp(&s->roster.slot[i], &offered.slot[i], sizeof(offered.slot[i])) != 0;
-		s->roster.slot[i] = offered.slot[i];
+		has_changed |= memcmp(&s->held.roster.slot[i], &offered.slot[i], sizeof(offered.slot[i])) != 0;
+		s->held.roster.slot[i] = offered.slot[i];
 	}
 	return has_changed;
 }
@@ -67,7 +68,7 @@ static enum status write_moved(const struct snapshot *s)
 
 	for (unsigned int i = 1; i <= s->desk.manifest->trustees_len; i++) {
 		const struct address *then = &s->desk.manifest->trustees[i - 1].address;
-		const char *now = s->bundle[i].address.host;
+		const char *now = s->held.bundle[i].address.host;
 		const char *from = then->host + (then->host[0] == '['), *to = now + (now[0] == '[');
 
 		if (i != s->member->slot && now[0] != '\0' && strcmp(now, then->host) != 0)
@@ -80,11 +81,11 @@ static enum status write_moved(const struct snapshot *s)
 
 static enum status keep_chain(struct snapshot *s)
 {
-	enum status st = s->pinned.len > 0 ? ST_OK : snapshot_pin(s);
+	enum status st = s->held.pinned.len > 0 ? ST_OK : snapshot_pin(s);
 
 	if (st == ST_OK)
 		st = write_moved(s);
-	return st == ST_OK ? drive_link(s->desk.chain.path,
+	return st == ST_OK ? member_link(s->desk.chain.path,
 	                                member_path(s->member, MEMBER_ARCHIVE).text) : st;
 }
 
@@ -112,7 +113,7 @@ static enum status sign_bundle(uint8_t **out, size_t *len, const struct member *
 static enum status write_bundle(struct snapshot *s, struct bundle *b)
 {
 	const struct member *m = s->member;
-	const struct file_bytes *old = &s->encoded[m->slot];
+	const struct file_bytes *old = &s->held.encoded[m->slot];
 	const uint64_t now = clock_unix_s() * 1000;
 	uint8_t *bytes = NULL;
 	size_t len = 0;
@@ -121,7 +122,7 @@ static enum status write_bundle(struct snapshot *s, struct bundle *b)
 	if (st == ST_OK && (len != old->len || memcmp(bytes, old->bytes, len) != 0)) {
 		free(bytes);
 		bytes = NULL;
-		s->bundle[m->slot].version = b->version = b->version < now ? now : b->version + 1;
+		s->held.bundle[m->slot].version = b->version = b->version < now ? now : b->version + 1;
 		if ((st = sign_bundle(&bytes, &len, m, b)) == ST_OK)
 			st = member_update(member_path(m, MEMBER_OWN_BUNDLE).text, bytes, len);
 	}
@@ -146,8 +147,8 @@ static void put_own_files(struct writer *w, const struct snapshot *s)
 	struct bundle_file file;
 	struct reader r;
 
-	for (size_t i = 0; i < DRIVE_USERS; i++) {
-		reader_init(&r, s->own[i].bytes, s->own[i].len);
+	for (size_t i = 0; i < MEMBER_PROGRAMS; i++) {
+		reader_init(&r, s->held.own[i].bytes, s->held.own[i].len);
 		while (bundle_next_file(&r, &file) == ST_OK)
 			if (!is_spent(s, &file))
 				writer_vec32(w, file.bytes, file.len);
@@ -157,9 +158,9 @@ static void put_own_files(struct writer *w, const struct snapshot *s)
 static enum status publish_bundle(struct snapshot *s, bool has_chain)
 {
 	const struct member *m = s->member;
-	struct bundle b = { .slot = m->slot, .version = s->bundle[m->slot].version,
-	                    .address = m->address, .roster = s->roster };
-	const size_t room = s->own[DRIVE_PERSON].len + s->own[DRIVE_SERVER].len + 1;
+	struct bundle b = { .slot = m->slot, .version = s->held.bundle[m->slot].version,
+	                    .address = m->address, .roster = s->held.roster };
+	const size_t room = s->held.own[PROGRAM_PERSON].len + s->held.own[PROGRAM_SERVER].len + 1;
 	uint8_t *files = malloc(room);
 	struct writer w;
 	enum status st;
@@ -174,7 +175,7 @@ static enum status publish_bundle(struct snapshot *s, bool has_chain)
 	/* Later results would only make everybody fetch the bundle again. */
 	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
 		if (has_chain)
-			b.reach[i] = s->bundle[m->slot].reach[i];
+			b.reach[i] = s->held.bundle[m->slot].reach[i];
 		else if (s->report.result[i] <= REACH_NO)
 			b.reach[i] = (struct reach){ s->report.tag[i], (enum reach_result)s->report.result[i] };
 	if (m->is_replacement && slot_is_trustee(m->slot))
@@ -193,6 +194,23 @@ static void plan_sizes(struct exchange_plan *plan, const struct desk *d)
 		plan->may_be_large[i] = d->due.act == DUE_MIX;
 }
 
+/* The node listens on the interface and the ports that the manifest implies, wherever it moves. */
+static void plan_node(struct exchange_plan *plan, const struct snapshot *s)
+{
+	const struct manifest *m = s->desk.manifest;
+	const struct card *own;
+
+	if (!slot_is_trustee(s->member->slot) || s->member->is_replacement || s->lacks_my_key)
+		return;
+	own = &m->trustees[s->member->slot - 1];
+	plan->node.is_expected = true;
+	plan->node.address.base = own->address.base;
+	(void)snprintf(plan->node.address.host, sizeof(plan->node.address.host), "%s",
+	               ports_loopback(own->address.host) != NULL ? own->address.host : "127.0.0.1");
+	memcpy(plan->node.key, own->curve_key, sizeof(plan->node.key));
+	plan->node.quorum = committee_quorum(m->trustees_len);
+}
+
 struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 {
 	struct snapshot *s = snapshot_load(m);
@@ -203,7 +221,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 
 	memset(&plan, 0, sizeof(plan));   /* with its padding, which is compared */
 	if (s != NULL && update_roster(s, &plan)) {
-		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->roster, sizeof(s->roster));
+		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->held.roster, sizeof(s->held.roster));
 		snapshot_free(s);
 		s = snapshot_load(m);
 	}
@@ -215,16 +233,19 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	    d->manifest != NULL && (d->has_chain || desk_make_genesis(&s->desk, fault) == ST_OK) &&
 	    d->has_chain && st == ST_OK && (st = keep_chain(s)) == ST_OK)
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
-	has_chain = plan.archive.size > 0 || s->pinned.len > 0;
+	has_chain = plan.archive.size > 0 || s->held.pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));
-	plan.roster = s->roster;
+	plan.roster = s->held.roster;
 	plan.faulty = d->manifest == NULL ? 0 : (d->manifest->trustees_len - 1u) / 3;
 	plan.tests_ports = !has_chain;
-	if (s->has_desk && d->has_chain)
+	plan.is_voting = member_is_voting(m);
+	if (s->has_desk && d->has_chain) {
 		plan_sizes(&plan, d);
+		plan_node(&plan, s);
+	}
 	/* A trustee's own node is a better source.  But until block 1, its workflow waits for the other
 	 * servers' files, which those drop as soon as they have it. */
-	plan.wants_archives = d->manifest != NULL && !member_is_voting(m) &&
+	plan.wants_archives = d->manifest != NULL && !plan.is_voting &&
 	                      (!slot_is_trustee(m->slot) || plan.archive.version == 0 ||
 	                       m->is_replacement);
 	if (st == ST_OK && (st = publish_bundle(s, has_chain)) == ST_OK)

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_PUBLISH_H
 #define KALPIS_JOIN_PUBLISH_H
 
-#include "tally-server/join/drive.h"
+#include "tally-server/join/snapshot.h"
 
 /* Returns the new state, which the caller frees, or NULL if memory runs out.  Sets *fault if
  * something failed, but still does whatever does not depend on that. */

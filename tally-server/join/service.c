@@ -5,9 +5,9 @@
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/desk/handover.h"
 #include "common/desk/motion.h"
 #include "common/desk/route.h"
+#include "common/net/lookup.h"
 #include "common/net/ports.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/publish.h"
@@ -15,15 +15,16 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/inotify.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define SERVER_INPUT "work/server.input"
-#define SERVER_LOG   "work/server.log"
+#define SERVER_LOG "work/server.log"
 
 enum {
 	POLL_MS = 20, WAIT_MS = 10000,
@@ -49,26 +50,18 @@ struct service {
 
 /* --- the server's workflow ------------------------------------------------------------------- */
 
-/* `answers` are for its prompts.  Any further prompt finds the end of input, and is declined. */
-static enum status start_server(pid_t *pid, const struct snapshot *s, const char *answers,
-                                struct fault *fault)
+static enum status start_server(pid_t *pid, const struct member *m, bool stops, struct fault *fault)
 {
-	const struct member *m = s->member;
-	const struct member_path input = member_path(m, SERVER_INPUT), log = member_path(m, SERVER_LOG);
-	enum status st = drive_fill(s, DRIVE_SERVER, fault);
+	const struct member_path log = member_path(m, SERVER_LOG);
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
 	(void)unlink(log.text);
-	handover_set(DESK_SERVER, m->slot, HANDOVER_STEP);
-	if ((st = member_update(input.text, answers, strlen(answers))) == ST_OK)
-		st = subprocess_start(pid, &(struct subprocess){
-			.argv = ARGV("tally-server", "stick", "--stick", drive_root(m, DRIVE_SERVER).text,
-			             "--home", member_path(m, MEMBER_NODE).text),
-			.is_sibling = true, .input.file = input.text, .output.file = log.text,
-			.error = SUBPROCESS_FD(STDOUT_FILENO), .group = SUBPROCESS_OWN_GROUP,
-			.orphan_signal = SIGKILL,
-		});
+	st = subprocess_start(pid, &(struct subprocess){
+		.argv = ARGV("tally-server", "joined", "--member", m->dir, stops ? "--stop" : NULL),
+		.is_sibling = true, .input = SUBPROCESS_NULL, .output.file = log.text,
+		.error = SUBPROCESS_FD(STDOUT_FILENO), .group = SUBPROCESS_OWN_GROUP,
+		.orphan_signal = SIGKILL,
+	});
 	return st == ST_OK ? ST_OK : member_not_started("tally-server", st, fault);
 }
 
@@ -77,7 +70,7 @@ static struct member_path node_file(const struct member *m, const char *end)
 	char name[64];
 
 	(void)snprintf(name, sizeof(name), "server-%u.%s", m->slot, end);
-	return drive_home_file(m, DRIVE_SERVER, name);
+	return member_home_file(m, PROGRAM_SERVER, name);
 }
 
 static bool has_published_address(const struct snapshot *s, const char *line)
@@ -109,7 +102,7 @@ static uint64_t inputs_of(const struct snapshot *s)
 	uint64_t sum = s->desk.has_chain && !is_only_voting(s) ? s->desk.chain.size : 0;
 
 	for (size_t i = 0; i < SLOTS; i++)
-		sum += s->bundle[i].version;
+		sum += s->held.bundle[i].version;
 	return sum;
 }
 
@@ -148,7 +141,7 @@ static uint64_t tend_gateway(struct service *v)
 	if (v->server != 0)
 		v->server_trouble.st = ST_OK;
 	if (v->server != 0 && v->now->desk.has_chain && v->now->desk.params->phase == PHASE_CLOSED)
-		return clock_mono_ms() + (drive_collect_report(v->now, next_machine_config(v->now).text,
+		return clock_mono_ms() + (snapshot_send_report(v->now, next_machine_config(v->now).text,
 		                                               next_machine_number(v->now),
 		                                               &v->server_trouble) == ST_OK ?
 		                          FOLLOW_UP_MS : RESTART_MS);
@@ -165,17 +158,15 @@ static uint64_t tend_gateway(struct service *v)
 static uint64_t tend_server(struct service *v)
 {
 	const struct snapshot *s = v->now;
-	char address[ADDRESS_TEXT_MAX + 1], answers[2 * sizeof(address) + 1];
+	char address[ADDRESS_TEXT_MAX + 1], line[sizeof(address) + 1];
 	uint64_t due_ms;
 
 	if (s->has_desk && people_is_gateway(&s->desk.me))
 		return tend_gateway(v);
 	address_format(address, &v->member->address);
-	(void)snprintf(answers, sizeof(answers), "%s\n", address);
-	if ((due_ms = server_due_ms(v, answers)) > clock_mono_ms())
+	(void)snprintf(line, sizeof(line), "%s\n", address);
+	if ((due_ms = server_due_ms(v, line)) > clock_mono_ms())
 		return due_ms;
-	/* The connection test holds the ports, so the address has to be confirmed. */
-	(void)snprintf(answers, sizeof(answers), "%s\n%s\n", address, address);
 	if (s->desk.has_chain)
 		await_ports(v->member);
 	v->server_at_ms = clock_mono_ms() + (v->has_node_changed ? FOLLOW_UP_MS :
@@ -183,9 +174,9 @@ static uint64_t tend_server(struct service *v)
 	v->server_rests_ms = clock_mono_ms() + RESTART_MS;
 	v->server_saw = inputs_of(s);
 	v->has_node_changed = false;
-	(void)member_drain(v->node_files);
-	return start_server(&v->server, s, s->desk.has_chain ? "" : answers, &v->server_trouble) ==
-	       ST_OK ? UINT64_MAX : v->server_rests_ms;
+	(void)folder_drain(v->node_files);
+	return start_server(&v->server, v->member, false, &v->server_trouble) == ST_OK ? UINT64_MAX :
+	       v->server_rests_ms;
 }
 
 static uint64_t ms_of(struct timeval t)
@@ -213,8 +204,7 @@ static void end_server(struct service *v, bool has_succeeded, const struct rusag
 		                                                  ms_of(used->ru_stime));
 	if (v->server_at_ms < v->server_rests_ms)
 		v->server_at_ms = v->server_rests_ms;
-	if (!is_trustee ||
-	    (drive_collect(v->now, DRIVE_SERVER, &v->server_trouble) == ST_OK && !has_succeeded)) {
+	if (!is_trustee || !has_succeeded) {
 		(void)fault_set(&v->server_trouble, ST_IO, "your server has a problem");
 		fault_next(&v->server_trouble, "The reason is at the end of the log file %s",
 		           member_path(v->member, is_trustee ? SERVER_LOG : MEMBER_LOG).text);
@@ -225,13 +215,19 @@ static void end_server(struct service *v, bool has_succeeded, const struct rusag
 
 /* --- the exchange process -------------------------------------------------------------------- */
 
+static void forget_reports(const struct member *m)
+{
+	(void)unlink(member_path(m, MEMBER_REPORT).text);
+	(void)unlink(member_path(m, MEMBER_CONTACTS).text);
+}
+
 static void end_exchange(struct service *v)
 {
 	const struct address *own = &v->member->address;
 
 	v->exchange = 0;
 	v->exchange_at_ms = clock_mono_ms() + RESTART_MS;
-	(void)unlink(member_path(v->member, MEMBER_REPORT).text);
+	forget_reports(v->member);
 	(void)fault_set(&v->exchange_trouble, ST_IO, "the connection to the other computers cannot be "
 	                "set up");
 	if (own->base != 0)
@@ -310,7 +306,7 @@ static void sleep_until(struct service *v, uint64_t until_ms)
 
 	(void)poll(fds, 3, until_ms == UINT64_MAX ? -1 : until_ms > now_ms ?
 	           (int)(until_ms - now_ms) : 0);
-	v->has_node_changed |= member_drain(v->node_files);
+	v->has_node_changed |= folder_drain(v->node_files);
 }
 
 static enum status open_descriptors(struct service *v)
@@ -324,9 +320,10 @@ static enum status open_descriptors(struct service *v)
 	if (v->node_files < 0 || sigprocmask(SIG_BLOCK, &children, NULL) != 0 ||
 	    (v->signals = signalfd(-1, &children, SFD_NONBLOCK | SFD_CLOEXEC)) < 0)
 		return ST_IO;
-	if ((st = member_watch(&v->files, v->member->dir)) == ST_OK &&
-	    (st = member_watch(&v->files, member_path(v->member, MEMBER_IN).text)) == ST_OK)
-		st = member_watch(&v->files, member_path(v->member, MEMBER_WORK).text);
+	if ((st = member_make_folder(member_path(v->member, MEMBER_LIVE_IN).text)) == ST_OK &&
+	    (st = folder_watch(&v->files, v->member->dir)) == ST_OK &&
+	    (st = folder_watch(&v->files, member_path(v->member, MEMBER_IN).text)) == ST_OK)
+		st = folder_watch(&v->files, member_path(v->member, MEMBER_WORK).text);
 	return st;
 }
 
@@ -336,6 +333,7 @@ enum status service_serve(const struct member *m, struct fault *fault)
 	int lock;
 	enum status st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 
+	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1);   /* for a node or gateway */
 	/* Somebody may hold the lock for a moment, to see whether the service runs. */
 	for (int waited = 0; st == ST_AGAIN && waited < FOLLOW_UP_MS; waited += POLL_MS) {
 		(void)usleep(POLL_MS * 1000);
@@ -351,7 +349,7 @@ enum status service_serve(const struct member *m, struct fault *fault)
 		tell_trouble(&v);
 		sleep_until(&v, first_ms < retry_ms ? first_ms : retry_ms);
 		reap(&v);
-		if (member_drain(v.files) || v.trouble.st != ST_OK)
+		if (folder_drain(v.files) || v.trouble.st != ST_OK)
 			st = refresh(&v);
 	}
 	if (v.exchange != 0 && kill(v.exchange, SIGKILL) == 0)
@@ -377,15 +375,41 @@ static enum status await_service(const struct member *m, bool runs, struct fault
 	return ST_TIMEOUT;
 }
 
+/* Tells one installation of this program from another. */
+struct build {
+	uint64_t inode, size, modified_s;
+};
+
+static struct build own_build(void)
+{
+	struct stat info = { .st_ino = 0 };
+
+	(void)stat("/proc/self/exe", &info);
+	return (struct build){ info.st_ino, (uint64_t)info.st_size, (uint64_t)info.st_mtime };
+}
+
+enum status service_renew(const struct member *m, struct fault *fault)
+{
+	const struct build own = own_build();
+	struct build running;
+
+	return !member_is_locked(m, MEMBER_SERVICE_LOCK) ||
+	       (member_read(&running, sizeof(running), member_path(m, MEMBER_SERVICE_BUILD).text) &&
+	        memcmp(&running, &own, sizeof(own)) == 0) ? ST_OK : service_stop(m, fault);
+}
+
 enum status service_start(const struct member *m, struct fault *fault)
 {
+	const struct build build = own_build();
 	const struct member_path log = member_path(m, MEMBER_LOG);
 	pid_t pid;
 
 	if (member_is_locked(m, MEMBER_SERVICE_LOCK))
 		return ST_OK;
 	(void)unlink(member_path(m, MEMBER_STOP).text);
-	(void)unlink(member_path(m, MEMBER_REPORT).text);
+	forget_reports(m);
+	if (member_update(member_path(m, MEMBER_SERVICE_BUILD).text, &build, sizeof(build)) != ST_OK)
+		(void)unlink(member_path(m, MEMBER_SERVICE_BUILD).text);   /* it is restarted once more */
 	if (subprocess_start(&pid, &(struct subprocess){
 		    .argv = ARGV("kalpis-join", "service", "--", m->dir), .is_sibling = true,
 		    .input = SUBPROCESS_NULL, .output.file = log.text,
@@ -406,12 +430,9 @@ enum status service_stop(const struct member *m, struct fault *fault)
 
 enum status service_stop_node(const struct member *m, struct fault *fault)
 {
-	struct snapshot *s = snapshot_load(m);
 	pid_t pid = 0;
-	enum status st = s == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                 start_server(&pid, s, "stop\n", fault);
+	const enum status st = start_server(&pid, m, true, fault);
 
-	snapshot_free(s);
 	(void)subprocess_wait(pid);
 	if (st != ST_OK || ports_are_free(m->address.base, ADDRESS_PORTS))
 		return st;

@@ -9,10 +9,12 @@
 #ifndef KALPIS_JOIN_SERVICE_H
 #define KALPIS_JOIN_SERVICE_H
 
-#include "tally-server/join/member.h"
+#include "common/member/member.h"
 
 /* Starts the service unless it is running. */
 MUST_USE enum status service_start(const struct member *m, struct fault *fault);
+/* Ends a service that another installation of Kalpis has started, as before an upgrade. */
+MUST_USE enum status service_renew(const struct member *m, struct fault *fault);
 /* Ends it, and waits.  A trustee's node keeps running. */
 MUST_USE enum status service_stop(const struct member *m, struct fault *fault);
 /* Stops the node of a finished election.  The service must have ended. */

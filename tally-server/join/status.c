@@ -4,94 +4,165 @@
 #include "tally-server/join/status.h"
 
 #include "common/base/cli.h"
+#include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/desk/talk.h"
-#include "common/desk/workflow.h"
+#include "common/desk/pages.h"
+#include "tally-server/join/status_json.h"
 #include "tally-server/join/view.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-/* Returns the status of the fault that it has shown, if any. */
-static enum status print_member(const struct member *m)
+static enum status print_roles(const struct roles *all, bool is_json)
 {
-	struct fault fault = { .st = ST_OK };
-	struct snapshot *s = snapshot_load(m);
-	int lock = -1;
+	const struct role *main = roles_main(all);
+	struct officials_view *v = view_compose(all);
+	bool has_step = false;
+	enum status st = v == NULL ? ST_NO_MEMORY : ST_OK;
 
-	/* Two of these commands at once would share the scratch folder. */
-	if (member_wait_for_lock(&lock, member_path(m, MEMBER_WORK "/status.lock").text) != ST_OK)
-		(void)member_written(m, ST_IO, &fault);
-	else if (s == NULL)
-		(void)fault_set(&fault, ST_NO_MEMORY, "not enough memory");
-	else if (snapshot_open(s, "status", false, &fault) == ST_OK)
-		view_state(s);
-	if (fault.st != ST_OK)
-		talk_fault(&fault);
-	else if (next_of(s).kind != NEXT_NOTHING || next_of(s).has_request)
+	if (st == ST_OK && is_json)
+		st = status_json_print(main->now->has_desk ? &main->now->desk : NULL, &main->situation,
+		                       &v->problems, main->is_connected);
+	else if (st == ST_OK)
+		view_print(v);
+	has_step = st == ST_OK && v->next.count > 0 && !workflow_is_abandoned(&main->now->desk);
+	if (has_step && !is_json)
 		talk_say(TALK_NEXT, "For your next step, type: kalpis join");
-	snapshot_free(s);
-	if (lock >= 0)
-		file_unlock(lock);
-	return fault.st;
+	view_free(v);
+	return st == ST_OK ? main->trouble.st : st;
 }
 
-static int ask_server(const char *const *argv, bool is_quiet)
+/* Two of these commands at once would share the scratch folder. */
+static enum status load(struct roles *all, int locks[static ROLES_MAX], const struct member *m,
+                        struct fault *fault)
 {
-	const struct subprocess_stream output = { .file = is_quiet ? "/dev/null" : NULL };
+	const size_t i = all->count++;
+	const enum status st = member_wait_for_lock(&locks[i],
+	                                            member_path(m, MEMBER_WORK "/status.lock").text);
 
-	(void)fflush(stdout);
-	return subprocess_run(&(struct subprocess){ .argv = argv, .is_sibling = true, .output = output,
+	all->role[i].member = *m;
+	return st == ST_OK ? roles_load(&all->role[i], "status", fault) : member_locked(m, st, fault);
+}
+
+/* Prints members[index], together with its second role, which it removes from the list.  Returns
+ * the status of the fault that it has shown, if any. */
+static enum status print_member(struct member *members, size_t count, size_t index, bool is_json)
+{
+	static struct roles all;
+	struct fault fault = { .st = ST_OK };
+	int locks[ROLES_MAX] = { -1, -1 };
+	enum status st = load(&all, locks, &members[index], &fault);
+
+	for (size_t i = index + 1; i < count && st == ST_OK && all.count == 1; i++)
+		if (members[index].slot == SLOT_ORGANISER &&
+		    roles_belong_together(&all.role[0], &members[i])) {
+			st = load(&all, locks, &members[i], &fault);
+			memset(members[i].desk, 0, sizeof(members[i].desk));
+		}
+	if (st == ST_OK) {
+		roles_survey(&all);
+		st = print_roles(&all, is_json);
+	} else if (is_json) {
+		(void)cli_fault(&fault);
+	} else {
+		talk_fault(&fault);
+	}
+	roles_free(&all);
+	all.count = 0;
+	for (size_t i = 0; i < ROLES_MAX; i++)
+		file_unlock(locks[i]);
+	return st;
+}
+
+/* --- elections with a USB drive -------------------------------------------------------------- */
+
+static int ask_server(const char *const *argv)
+{
+	return subprocess_run(&(struct subprocess){ .argv = argv, .is_sibling = true,
+	                                            .output = SUBPROCESS_NULL,
 	                                            .error = SUBPROCESS_NULL });
 }
 
 /* The drive's copy is as old as its last visit, but a server on this computer has the chain. */
-static void print_server(struct desk *d, unsigned int number)
+static bool take_servers_chain(struct desk *d, const char *config)
 {
-	char config[2 * LIMIT_PATH_BYTES], archive[2 * LIMIT_PATH_BYTES];
+	char archive[2 * LIMIT_PATH_BYTES];
 	struct fault fault = { .st = ST_OK };
 	bool is_current;
 
-	(void)snprintf(config, sizeof(config), "%s/server-%u.ini", d->home, number);
 	(void)snprintf(archive, sizeof(archive), "%s/status-%ld.kalpis", d->home, (long)getpid());
-	is_current = ask_server(ARGV("tally-server", "export", "--config", config, "--out", archive),
-	                        true) == 0 && desk_take_chain(d, archive, &fault) == ST_OK;
+	is_current = ask_server(ARGV("tally-server", "export", "--config", config, "--out", archive)) ==
+	             0 && desk_take_chain(d, archive, &fault) == ST_OK;
 	(void)unlink(archive);
-	view_heading(d);
-	view_progress(d);
-	if (!is_current)
-		talk_say(TALK_WAIT, "This is how things stood when the USB drive was last here.");
-	if (ask_server(ARGV("tally-server", "status", "--config", config), true) == 0)
-		talk_say(TALK_OK, "The server is running.");
-	else
-		talk_say(TALK_WAIT, "The server is not running properly. To start it, type: kalpis");
-	talk_say(TALK_PLAIN, "To check it in detail, type:");
-	printf("kalpis node doctor --config %s\n", cli_typed((char[CLI_TYPED_BYTES]){ 0 }, config));
+	return is_current;
 }
 
-static void print_desk(const char *home, const uint8_t which[static USB_FILE_DESK_BYTES])
+/* `config` is that of this computer's server, or "". */
+static void print_desk_text(const struct desk *d, const char *config, bool is_current)
+{
+	char turnout[VIEW_TEXT];
+
+	view_print_heading(d);
+	view_turnout(turnout, d);
+	if (turnout[0] != '\0')
+		talk_say(TALK_PLAIN, "%s", turnout);
+	if (workflow_is_abandoned(d)) {
+		talk_say(TALK_PLAIN, "No votes were counted, and there is no result.");
+	} else if (d->has_chain && d->due.act == DUE_NOTHING) {
+		talk_say(TALK_OK, "This computer has checked the election and counted this result:");
+		pages_result(d->audit.election);
+	}
+	if (!is_current)
+		talk_say(TALK_WAIT, "This is how things stood when the USB drive was last here.");
+	if (config[0] != '\0') {
+		if (ask_server(ARGV("tally-server", "status", "--config", config)) == 0)
+			talk_say(TALK_OK, "The server is running.");
+		else
+			talk_say(TALK_WAIT, "The server is not running properly. To start it, type: kalpis");
+		talk_say(TALK_PLAIN, "To check it in detail, type:");
+		talk_say(TALK_VERBATIM, "kalpis node doctor --config %s",
+		         cli_typed((char[CLI_TYPED_BYTES]){ 0 }, config));
+	}
+	if (!d->has_chain || (d->due.act != DUE_CLOSE && d->due.act < DUE_NOTHING))
+		workflow_awaited(d);
+}
+
+static enum status print_desk(const char *home, const uint8_t which[static USB_FILE_DESK_BYTES],
+                              bool is_json)
 {
 	static const enum desk_role SERVER[] = { DESK_SERVER, 0 };
+	static struct situation now;
+	char config[2 * LIMIT_PATH_BYTES] = "";
+	struct notices problems = { .count = 0 };
 	struct fault fault = { .st = ST_OK };
 	const struct person *server;
 	struct desk d;
+	const bool is_open = desk_open(&d, "", home, which, &fault) == ST_OK;
+	bool is_current = false;
+	enum status st = ST_OK;
 
-	if (desk_open(&d, "", home, which, &fault) != ST_OK) {
-		talk_fault(&fault);
+	if (!is_open) {
+		notices_fault(&problems, &fault);
 	} else if (d.has_chain && (server = workflow_known(&d, SERVER)) != NULL) {
-		print_server(&d, server->number);
-	} else {
-		view_heading(&d);
-		view_progress(&d);
-		talk_say(TALK_WAIT, "This is how things stood when the USB drive was last here.");
+		(void)snprintf(config, sizeof(config), "%s/server-%u.ini", d.home, server->number);
+		is_current = take_servers_chain(&d, config);
 	}
-	if (fault.st == ST_OK && (!d.has_chain || (d.due.act != DUE_CLOSE && d.due.act < DUE_NOTHING)))
-		workflow_awaited(&d);
+	if (is_open && is_json)
+		situation_of(&now, &d, NULL, clock_unix_min());
+	if (is_json)
+		st = status_json_print(is_open ? &d : NULL, &now, &problems, is_current);
+	else if (is_open)
+		print_desk_text(&d, config, is_current);
+	else
+		notices_print(&problems);
+	notices_free(&problems);
 	desk_close(&d);
+	return st;
 }
 
-enum status status_print(const char *home, struct fault *fault)
+enum status status_print(const char *home, bool is_json, struct fault *fault)
 {
 	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
 	const size_t with_drive = desk_list(desks, "", home);
@@ -103,11 +174,11 @@ enum status status_print(const char *home, struct fault *fault)
 	for (size_t i = 0; i < with_drive + count; i++) {
 		if (i >= with_drive && !member_has_election(&members[i - with_drive]))
 			continue;
-		if (printed++ > 0)
+		if (printed++ > 0 && !is_json)
 			talk_gap();
-		if (i < with_drive)
-			print_desk(home, desks[i]);
-		else if ((shown = print_member(&members[i - with_drive])) != ST_OK)
+		shown = i < with_drive ? print_desk(home, desks[i], is_json) :
+		                         print_member(members, count, i - with_drive, is_json);
+		if (shown != ST_OK)
 			st = shown;
 	}
 	free(members);

@@ -6,8 +6,10 @@
 
 #include "common/base/fault.h"
 
+#include <stdbool.h>
+
 /* Prints the state of every election in this home folder.  ST_NOT_FOUND if there is none.  Other
  * faults are printed, and only their status is returned. */
-MUST_USE enum status status_print(const char *home, struct fault *fault);
+MUST_USE enum status status_print(const char *home, bool is_json, struct fault *fault);
 
 #endif

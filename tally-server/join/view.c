@@ -1,334 +1,432 @@
 /*
- * view.c: the text of the live view and of `kalpis status` (view.h).
+ * view.c: composes the text of the officials' screen from the situation (view.h).
  */
 #include "tally-server/join/view.h"
 
+#include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
-#include "common/desk/handover.h"
-#include "common/desk/motion.h"
 #include "common/desk/pages.h"
-#include "common/desk/talk.h"
-#include "common/desk/workflow.h"
+#include "common/explain/result_rule_words.h"
+#include "common/member/comparison.h"
+#include "common/net/ports.h"
 #include "common/text/hex.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
-#include "crypto/mem.h"
 #include "tally-server/join/invite.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
-static const char *name_of(const struct snapshot *s, unsigned int slot)
+/* --- the election ---------------------------------------------------------------------------- */
+
+static void write_title(char out[static VIEW_TEXT], const struct desk *d)
 {
-	return slot_person(&s->desk.people, slot)->name;
+	(void)snprintf(out, VIEW_TEXT, "%s%s", d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "",
+	               d->people.title);
 }
 
-static bool is_used(const struct snapshot *s, unsigned int slot)
+void view_print_heading(const struct desk *d)
 {
-	return slot_person(&s->desk.people, slot) != NULL;
-}
+	char title[VIEW_TEXT], stage[WORKFLOW_STAGE];
 
-void view_heading(const struct desk *d)
-{
-	char stage[WORKFLOW_STAGE];
-
+	write_title(title, d);
 	workflow_stage(stage, d);
-	talk_say(TALK_PLAIN, "%s%s. %s", d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "",
-	         d->people.title, stage);
+	talk_say(TALK_PLAIN, "%s. %s", title, stage);
 }
 
-void view_progress(const struct desk *d)
+void view_turnout(char out[static VIEW_TEXT], const struct desk *d)
 {
 	struct state_summary now;
 
-	if (workflow_is_abandoned(d)) {
-		talk_say(TALK_PLAIN, "No votes were counted, and there is no result.");
-	} else if (d->has_chain && d->due.act == DUE_NOTHING) {
-		talk_say(TALK_OK, "This computer has checked the election and counted this result:");
-		pages_result(d->audit.election);
-	} else if (d->has_chain && d->due.act >= DUE_CLOSE) {
-		election_summary(d->audit.election, &now);
-		talk_say(TALK_PLAIN, words_count(words_locale(), "%u vote has been cast so far.",
-		                                 "%u votes have been cast so far.", now.live), now.live);
-	}
+	out[0] = '\0';
+	if (!d->has_chain || d->due.act < DUE_CLOSE || d->due.act >= DUE_NOTHING)
+		return;
+	election_summary(d->audit.election, &now);
+	(void)snprintf(out, VIEW_TEXT, words_count(words_locale(), "%u vote has been cast so far.",
+	                                           "%u votes have been cast so far.", now.live),
+	               now.live);
 }
 
-/* --- who has joined, and who reaches whom ---------------------------------------------------- */
-
-static void say_invitation(const struct snapshot *s, const struct invitations *all,
-                           unsigned int slot)
+static void add_note(void *to, const char *text)
 {
-	char text[INVITATION_TEXT];
+	notices_add(to, TALK_LIST, "%s", text);
+}
 
-	if (all->slot[slot].expires_s <= clock_unix_s()) {
-		talk_say(TALK_WAIT, "The invitation for %s has expired. For a new one, type: invite",
-		         name_of(s, slot));
+static void add_remark(void *to, const char *text)
+{
+	notices_add(to, TALK_PLAIN, "%s", text);
+}
+
+void view_add_result(struct notices *to, const struct desk *d)
+{
+	const struct result_locale l = { 0, words_user_language() };
+	char text[RESULT_TEXT];
+	struct result *r;
+
+	if (workflow_is_abandoned(d))
+		notices_add(to, TALK_PLAIN, "No votes were counted, and there is no result.");
+	if (!d->has_chain || d->due.act != DUE_NOTHING)
+		return;
+	if (result_new(&r, d->audit.election, false) != ST_OK) {
+		notices_add(to, TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
-	invite_format(text, all, s->member, slot);
-	talk_say(TALK_PLAIN, slot_is_trustee(slot) ? WORDS("Invitation for %s, trustee:") :
-	         slot == SLOT_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
-	         people_is_gateway(slot_person(&s->desk.people, slot)) ?
-	         WORDS("Invitation for the server of the voting website %s:") :
-	         WORDS("Invitation for the voting machine \"%s\":"), name_of(s, slot));
-	printf("kalpis join %s\n", text);
+	notices_add(to, TALK_OK, "This computer has checked the election and counted this result:");
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct result_contest *c = result_post(r, i);
+
+		notices_add(to, TALK_PLAIN, "%s: %s", result_title(c, l).text, result_headline(text, c, l));
+		result_explain_rules(&(struct result_lines){ add_note, to }, c, l);
+		result_notices(&(struct result_lines){ add_note, to }, c, l);
+	}
+	result_decisions(&(struct result_lines){ add_remark, to }, r, l);
+	result_remarks(&(struct result_lines){ add_remark, to }, r, l);
+	result_free(r);
 }
 
-static void say_absent(const struct snapshot *s)
+static void add_files(struct notices *to, const struct roles *all)
 {
-	const bool is_organiser = s->member->slot == SLOT_ORGANISER;
+	const struct role *main = roles_main(all);
+	const struct member_path documents = member_path(&all->role[0].member, MEMBER_DOCUMENTS);
+	char file[CLI_TYPED_BYTES], fingerprint[65];
+
+	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->desk.due.act == DUE_NOTHING) {
+		notices_add(to, TALK_PLAIN, "The sheet to sign (%s) and the result page (%s) are in:",
+		            STICK_PRINT_FOLDER, STICK_RESULT_FOLDER);
+		notices_add(to, TALK_VERBATIM, "%s", documents.text);
+	}
+	hex_encode(fingerprint, main->now->desk.manifest->election_id, 32);
+	notices_add(to, TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
+	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s",
+	            cli_typed(file, member_path(&main->member, MEMBER_ARCHIVE).text), fingerprint);
+}
+
+/* --- this computer --------------------------------------------------------------------------- */
+
+/* A trustee who replaces another sees the old ballot until their own server has its key. */
+static bool awaits_files(const struct snapshot *s)
+{
+	return !s->has_desk || (s->lacks_my_key && s->desk.me.role == DESK_TRUSTEE &&
+	                        !s->desk.has_chain && s->held.own[PROGRAM_PERSON].len == 0);
+}
+
+void view_add_problems(struct notices *to, const struct role *r)
+{
+	const struct member *m = &r->member;
+	struct fault trouble;
+
+	if (r->trouble.st != ST_OK) {
+		notices_fault(to, &r->trouble);
+		return;
+	}
+	if (member_is_voting(m))
+		notices_add(to, TALK_WAIT, "While this machine is in use, what follows may be out of "
+		            "date.");
+	if (!r->is_connected && !next_is_over(r->now))
+		notices_add(to, TALK_STOP, "This computer is not connected to the others, so what follows "
+		            "may be out of date. To connect it, type: kalpis join");
+	else if (member_read(&trouble, sizeof(trouble), member_path(m, MEMBER_PROBLEM).text) &&
+	         trouble.st != ST_OK)
+		notices_fault(to, &trouble);
+	if (file_is_there(member_path(m, MEMBER_EVIDENCE).text)) {
+		notices_add(to, TALK_STOP, "A server has signed a false record of this election, which "
+		            "this computer ignores. Call the observers, and give them this folder:");
+		notices_add(to, TALK_VERBATIM, "%s", member_path(m, MEMBER_EVIDENCE).text);
+	}
+	if (r->now->report.is_unconfined != 0)
+		notices_add(to, TALK_WAIT, "This computer's Linux lacks Landlock, so the program that "
+		            "talks to the network is not kept away from your files.");
+	if (r->now->lacks_my_key && !awaits_files(r->now))
+		notices_add(to, TALK_STOP, "The ballot that the organiser sent does not have your key. "
+		            "Somebody else could act in your name. Call the trustees now, and tell them "
+		            "not to sign.");
+}
+
+/* The organiser can find two ballots with the same six words, so they appear only after the code
+ * has been compared. */
+static void add_identity(struct notices *to, const struct roles *all)
+{
+	const struct role *main = roles_main(all);
+	const struct desk *d = &main->now->desk;
+	char words[WORDLIST_TEXT];
+
+	notices_add(to, TALK_PLAIN, all->count > 1 ? WORDS("You are %s, the organiser and a trustee.") :
+	            people_is_gateway(&d->me) ? WORDS("This is the server of %s.") :
+	            d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
+	            d->me.role == DESK_TRUSTEE ? WORDS("You are %s, a trustee.") :
+	            d->me.role == DESK_OFFICER ? WORDS("You are %s, the organiser.") :
+	            WORDS("You are %s, and keep the list of voters."), d->me.name);
+	if (!d->has_chain || d->due.act < DUE_OPEN || d->due.act > DUE_CLOSE || !role_is_sound(main) ||
+	    d->me.role == DESK_MACHINE)
+		return;
+	wordlist_text(words, d->manifest->election_id);
+	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
+}
+
+/* --- the computers --------------------------------------------------------------------------- */
+
+static const char *role_text(const struct role *r, const struct person *p)
+{
+	if (p->role == DESK_TRUSTEE)
+		return p->number == r->computers.officer_trustee ? talk_word("organiser, trustee") :
+		                                                   talk_word("trustee");
+	if (p->role == DESK_MACHINE)
+		return people_is_gateway(p) ? talk_word("voting website") : talk_word("voting machine");
+	return p->role == DESK_OFFICER ? talk_word("organiser") : talk_word("list of voters");
+}
+
+static void add_rows(struct officials_view *v, const struct role *r)
+{
+	const struct situation *s = &r->situation;
+
+	for (const struct participant *p = s->of; p < s->of + s->count && v->rows < SLOTS; p++) {
+		struct view_row *row = &v->row[v->rows];
+
+		/* Voting machines do not hear from each other. */
+		if (!p->has_row || (r->member.slot >= SLOT_HOSTS && p->person->role == DESK_MACHINE &&
+		                    !p->computer->is_here))
+			continue;
+		row->of = p;
+		row->role = role_text(r, p->person);
+		(void)snprintf(row->name, sizeof(row->name), "%s", p->person->name);
+		situation_state_text(row->state, p);
+		v->rows++;
+	}
+}
+
+static void add_invitations(struct officials_view *v, const struct role *organiser)
+{
+	const struct member *m = &organiser->member;
 	struct invitations all;
 	bool has_any = false;
 
-	invite_load(&all, s->member);
-	for (unsigned int slot = 1; slot < SLOTS; slot++) {
-		if (!is_used(s, slot) || roster_has(&s->roster, slot))
+	invite_load(&all, m);
+	for (struct view_row *row = v->row; row < v->row + v->rows; row++) {
+		const unsigned int slot = slot_of_person(&organiser->now->desk.people, row->of->person);
+
+		if (roster_has(&organiser->now->held.roster, slot))
 			continue;
-		if (is_organiser)
-			say_invitation(s, &all, slot);
-		else if (slot < SLOT_HOSTS)
-			talk_say(TALK_WAIT, "%s has not joined yet.", name_of(s, slot));
+		if (all.slot[slot].expires_s <= clock_unix_s()) {
+			notices_add(&v->body, TALK_WAIT, "The invitation for %s has expired. For a new one, "
+			            "type: invite", row->name);
+			continue;
+		}
+		invite_format(row->invitation, &all, m, slot);
 		has_any = true;
 	}
-	if (is_organiser && has_any)
-		talk_say(TALK_PLAIN, "Send each line privately to its owner, who types it in a terminal. "
-		         "It works once. Keep this computer switched on.");
+	if (!has_any)
+		return;
+	notices_add(&v->body, TALK_PLAIN, "Send each line privately to its owner, who types it in a "
+	            "terminal. It works once. Keep this computer switched on.");
+	if (ports_loopback(m->address.host) != NULL)
+		notices_add(&v->body, TALK_WAIT, "These invitations work only on this computer. For "
+		            "others, connect it to a network, type quit, and then: kalpis join");
+	else if (!m->has_given_address)
+		notices_add(&v->body, TALK_PLAIN, "For a VPN's address, type quit, and then: kalpis join "
+		            "--address ADDRESS");
 }
 
-static void say_connections(const struct snapshot *s)
+/* The situation knows no addresses, so the advice that needs one is added here, once. */
+static void add_obstacles(struct notices *to, const struct role *r, bool has_invitations)
 {
-	bool has_failure = false, is_testing = false;
-
-	for (unsigned int from = 1; from < SLOTS; from++)
-		for (unsigned int to = 1; to <= s->desk.people.trustees; to++) {
-			const struct address *at = &s->bundle[to].address;
-
-			if (from == to || from == SLOT_REGISTRAR || !is_used(s, from) ||
-			    s->bundle[from].version == 0 || s->bundle[to].version == 0)
-				continue;
-			is_testing |= slot_is_trustee(from) && next_reach(s, from, to) == REACH_UNKNOWN;
-			if (next_reach(s, from, to) != REACH_NO)
-				continue;
-			talk_say(TALK_STOP, "%s cannot reach %s at %s, ports %u to %u.", name_of(s, from),
-			         name_of(s, to), at->host, at->base, at->base + PORT_BLOCK - 1);
-			has_failure = true;
-		}
-	if (has_failure)
-		talk_say(TALK_PLAIN, "Nobody can sign until the trustees reach each other. Open these "
-		         "ports, or connect the computers with a VPN such as WireGuard. To use another "
-		         "address, a trustee types quit, and then: kalpis join --address ADDRESS");
-	else if (is_testing)
-		talk_say(TALK_WAIT, "The connections between the trustees are being tested.");
-}
-
-static void say_silent(const struct snapshot *s)
-{
-	const unsigned int trustees = s->desk.people.trustees;
+	const struct situation *s = &r->situation;
+	const struct desk *d = &r->now->desk;
+	bool has_absent = false, has_unreachable = false, has_silent_host = false;
 	char own[ADDRESS_TEXT_MAX + 1];
-	unsigned int silent = 0;
-	bool has_any = false;
 
-	address_format(own, &s->member->address);
-	for (unsigned int i = 1; i <= trustees; i++)
-		if (snapshot_has_lost_node(s, i) && s->report.result[i] != REACH_NO) {
-			talk_say(TALK_WAIT, "%s uses a replacement computer, which has no server.",
-			         name_of(s, i));
-			silent++;
+	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
+		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
+		has_silent_host |= o->kind == OBSTACLE_SILENT && o->who->role != DESK_MACHINE;
+		if (o->kind != OBSTACLE_NOT_JOINED)
+			situation_say_obstacle(to, o, d);
+		if (o->kind == OBSTACLE_UNREACHABLE) {
+			const struct address *at = &r->now->held.bundle[o->other->number].address;
+
+			notices_add(to, TALK_LIST, "    That is %s, ports %u to %u.", at->host, at->base,
+			            at->base + PORT_BLOCK - 1);
+			has_unreachable = true;
 		}
-	for (unsigned int slot = 0; slot < SLOT_HOSTS; slot++) {
-		if (!is_used(s, slot) || s->report.result[slot] != REACH_NO ||
-		    (slot_is_trustee(slot) && !s->desk.has_chain && s->member->slot != SLOT_ORGANISER))
-			continue;
-		talk_say(TALK_WAIT, "The computer of %s does not answer.", name_of(s, slot));
-		silent += slot_is_trustee(slot);
-		has_any = true;
 	}
-	if (has_any && s->desk.has_chain && s->member->slot < SLOT_HOSTS) {
-		talk_say(TALK_PLAIN, "If a computer is lost for good, its owner types this on another:");
-		printf("kalpis join %s" INVITATION_SPARE "\n", own);
-	}
-	if (s->desk.has_chain && silent > (trustees - 1) / 3)
-		talk_say(TALK_STOP, "Too few trustees' computers answer. If their servers are off, "
-		         "nothing can be put on record, including votes.");
-}
-
-/* --- the ballot ------------------------------------------------------------------------------ */
-
-static void say_ballot(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-	uint8_t code[32];
-
-	for (unsigned int i = 1; !d->has_chain && i <= d->people.trustees; i++)
-		if (next_has_other_ballot(s, i) && !mem_is_zero(s->bundle[i].ballot, 32))
-			talk_say(TALK_STOP, "%s has been shown a different ballot. Nobody can sign while this "
-			         "is so. Unless the organiser has just made a correction, call the other "
-			         "trustees.", name_of(s, i));
-	talk_say(TALK_PLAIN, "The election's fingerprint:");
-	pages_digits(d->manifest->election_id);
-	if (!d->has_chain && d->me.role == DESK_TRUSTEE) {
-		handover_code(code, d->manifest->election_id, &s->roster.slot[1], ROSTER_TRUSTEE_BYTES);
-		talk_say(TALK_PLAIN, "Before they sign, the trustees compare this code of 64 characters:");
-		pages_digits(code);
+	if (has_absent && !has_invitations)
+		notices_add(to, TALK_WAIT, "Those who have not joined need their invitation, which is on "
+		            "the organiser's screen.");
+	if (has_unreachable)
+		notices_add(to, TALK_PLAIN, "Nobody can sign until the trustees reach each other. Open "
+		            "these ports, or connect the computers with a VPN such as WireGuard. To use "
+		            "another address, a trustee types quit, and then: kalpis join --address "
+		            "ADDRESS");
+	if (has_silent_host && d->has_chain && r->member.slot < SLOT_HOSTS) {
+		address_format(own, &r->member.address);
+		notices_add(to, TALK_PLAIN, "If a computer is lost for good, its owner types this on "
+		            "another:");
+		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
 	}
 }
 
-static void say_trouble(const struct snapshot *s)
+static void add_body(struct officials_view *v, const struct roles *all)
 {
-	struct fault trouble;
+	const struct role *r = roles_main(all), *first = &all->role[0];
+	const struct situation *s = &r->situation;
+	const struct desk *d = &r->now->desk;
+	const bool invites = first->member.slot == SLOT_ORGANISER && first->now->has_desk;
+	const size_t before = v->body.count;
 
-	if (member_is_voting(s->member))
-		talk_say(TALK_WAIT, "While this machine is in use, what follows may be out of date.");
-	if (!member_is_locked(s->member, MEMBER_SERVICE_LOCK) && !next_is_over(s))
-		talk_say(TALK_STOP, "This computer is not connected to the others, so what follows may be "
-		         "out of date. To connect it, type: kalpis join");
-	else if (member_read(&trouble, sizeof(trouble), member_path(s->member, MEMBER_PROBLEM).text) &&
-	         trouble.st != ST_OK)
-		talk_fault(&trouble);
-	if (file_is_there(member_path(s->member, MEMBER_EVIDENCE).text)) {
-		talk_say(TALK_STOP, "A server has signed a false record of this election, which this "
-		         "computer ignores. Call the observers, and give them this folder:");
-		printf("%s\n", member_path(s->member, MEMBER_EVIDENCE).text);
+	view_add_result(&v->body, d);
+	if (!s->is_over)
+		add_rows(v, r);
+	if (invites)
+		add_invitations(v, first);
+	add_obstacles(&v->body, r, invites);
+	situation_say_awaited(&v->body, s, d);
+	if (v->body.count == before && s->is_working)
+		notices_add(&v->body, TALK_WAIT, "The computers are working on the next step.");
+	if (r->is_connected)
+		situation_say_margin(&v->body, s, d);
+	if (s->is_over) {
+		add_files(&v->body, all);
+	} else if (d->manifest != NULL && !d->has_chain && d->me.role != DESK_OFFICER) {
+		notices_add(&v->body, TALK_PLAIN, "The trustees compare this code before they sign:");
+		comparison_add_words(&v->body, d->manifest->election_id, &r->now->held.roster);
+	} else if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == DESK_TRUSTEE) {
+		pages_add_digest(&v->body, d);
+	} else if (people_is_gateway(&d->me) && next_is_admitted(r->now)) {
+		notices_add(&v->body, TALK_PLAIN, "This server is approved. Voters can reach it only if "
+		            "your web server forwards to it, by default at 127.0.0.1:8440. Its settings "
+		            "are in this file:");
+		notices_add(&v->body, TALK_VERBATIM, "%s", next_machine_config(r->now).text);
 	}
-	if (s->report.is_unconfined != 0)
-		talk_say(TALK_WAIT, "This computer's Linux lacks Landlock, so the program that talks to "
-		         "the network is not kept away from your files.");
 }
 
-static void say_awaited(const struct snapshot *s)
+/* --- what this person can do ----------------------------------------------------------------- */
+
+static void add_next(struct notices *to, const struct role *r)
 {
-	const struct desk *d = &s->desk;
-	char when[CLOCK_TEXT_BYTES];
+	static const char *const SENTENCES[] = {
+		[NEXT_DIALOGUE] = WORDS("It is your turn. When you are ready, type: go"),
+		[NEXT_OPEN] = WORDS("When the polls are to open, type: open"),
+		[NEXT_CLOSE] = WORDS("When the polls are to close, type: close"),
+		[NEXT_COUNT] = WORDS("To help with the count, type: count"),
+	};
+	const struct next next = next_of(r);
 
-	if (d->has_chain && d->due.act == DUE_OPEN && desk_trustees_needed(d) == 0 &&
-	    d->due.not_before > clock_unix_min()) {
-		clock_format_here(when, d->due.not_before);
-		talk_say(TALK_OK, "The trustees have agreed. The servers will open the polls automatically "
-		         "at %s.", when);
-	} else if (!d->has_chain || d->due.act != DUE_CLOSE || desk_count(d, TX_CLOSE) > 0) {
-		workflow_awaited(d);
-	}
-	if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == DESK_TRUSTEE)
-		pages_digest(d);
-}
-
-void view_state(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-	char file[CLI_TYPED_BYTES], fingerprint[65];
-
-	say_trouble(s);
-	/* A trustee who replaces another sees the old ballot until their own server has its key. */
-	if (!s->has_desk || (s->lacks_my_key && d->me.role == DESK_TRUSTEE && !d->has_chain &&
-	                     s->own[DRIVE_PERSON].len == 0)) {
-		talk_say(TALK_WAIT, "Waiting for the election's files from the organiser's computer.");
-		return;
-	}
-	view_heading(d);
-	talk_say(TALK_PLAIN, people_is_gateway(&d->me) ? WORDS("This is the server of %s.") :
-	         d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
-	         d->me.role == DESK_TRUSTEE ? WORDS("You are %s, a trustee.") :
-	         d->me.role == DESK_OFFICER ? WORDS("You are %s, the organiser.") :
-	         WORDS("You are %s, and keep the list of voters."), d->me.name);
-	if (s->lacks_my_key) {
-		talk_say(TALK_STOP, "The ballot that the organiser sent does not have your key. Somebody "
-		         "else could act in your name. Call the trustees now, and tell them not to sign.");
-		return;
-	}
-	if (d->manifest != NULL)
-		say_ballot(s);
-	view_progress(d);
-	if (workflow_is_abandoned(d) && d->me.role == DESK_OFFICER)
-		talk_say(TALK_PLAIN, "To start again with the same answers, type quit, and then: kalpis "
-		         "new --again");
-	if (next_is_over(s)) {
-		hex_encode(fingerprint, d->manifest->election_id, 32);
-		talk_say(TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
-		printf("kalpis verify %s --fingerprint %s\n",
-		       cli_typed(file, member_path(s->member, MEMBER_ARCHIVE).text), fingerprint);
-		return;
-	}
-	if (people_is_gateway(&d->me) && next_is_admitted(s)) {
-		talk_say(TALK_PLAIN, "This server is approved. Voters can reach it only if your web server "
-		         "forwards to it, by default at 127.0.0.1:8440. Its settings are in this file:");
-		printf("%s\n", next_machine_config(s).text);
-	}
-	say_absent(s);
-	if (!d->has_chain)
-		say_connections(s);
-	say_silent(s);
-	if (d->manifest != NULL)
-		say_awaited(s);
-	for (unsigned int slot = 1; d->manifest == NULL && slot < SLOT_HOSTS; slot++)
-		if (is_used(s, slot) && roster_has(&s->roster, slot) &&
-		    desk_awaits(d, slot_person(&d->people, slot)))
-			talk_say(TALK_LIST, "    We are waiting for %s.", name_of(s, slot));
-}
-
-/* --- commands -------------------------------------------------------------------------------- */
-
-static void say_command(const char *word, const char *what)
-{
-	talk_say(TALK_LIST, "%-7s %s", word, talk_word(what));
-}
-
-const char *view_more(const struct snapshot *s)
-{
-	const struct desk *d = &s->desk;
-
-	if (d->me.role == DESK_MACHINE)
-		return next_is_admitted(s) && !people_is_gateway(&d->me) ?
-		       WORDS("start this machine, or set up its printer") : NULL;
-	if (d->me.role == DESK_TRUSTEE)
-		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
-		       WORDS("go on without a trustee who is missing") : NULL;
-	return d->due.act == DUE_NOTHING ? WORDS("record the lot that you draw to settle a tie") :
-	       d->has_chain ? WORDS("notices, voting hours, lost cards, ties and other changes") :
-	       d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
-}
-
-static void say_next(const struct snapshot *s, struct next next)
-{
-	if (motion_waits(&s->desk, TX_KIOSK_CLOSING))
-		talk_say(TALK_STOP, "A voting machine has late votes. They will be LOST unless enough "
-		         "trustees approve them before the count.");
 	if (next.has_request)
-		talk_say(TALK_NEXT, "You are asked for your approval. To read the request, type: more");
-	if (next_is_registrar(s) &&
-	    file_is_there(drive_home_file(s->member, DRIVE_PERSON, "cards.pdf").text))
-		talk_say(TALK_NEXT, "The voting cards are still on this computer. To print and delete "
-		         "them, type: more");
-	switch (next.kind) {
-	case NEXT_NOTHING:
-		break;
-	case NEXT_DIALOGUE:
-		talk_say(TALK_NEXT, "It is your turn. When you are ready, type: go");
-		break;
-	case NEXT_OPEN:
-		talk_say(TALK_NEXT, "When the polls are to open, type: open");
-		break;
-	case NEXT_CLOSE:
-		talk_say(TALK_NEXT, "When the polls are to close, type: close");
-		break;
-	case NEXT_COUNT:
-		talk_say(TALK_NEXT, "To help with the count, type: count");
-		break;
-	}
+		notices_add(to, TALK_NEXT, "You are asked for your approval. To read the request, type: "
+		            "more");
+	if (next_is_registrar(r->now) &&
+	    file_is_there(member_home_file(&r->member, PROGRAM_PERSON, "cards.pdf").text))
+		notices_add(to, TALK_NEXT, "The voting cards are still on this computer. To print and "
+		            "delete them, type: more");
+	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
+		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
+	if (workflow_is_abandoned(&r->now->desk) && r->member.slot == SLOT_ORGANISER)
+		notices_add(to, TALK_NEXT, "To start again with the same answers, type quit, and then: "
+		            "kalpis new --again");
 }
 
-void view_commands(const struct snapshot *s, struct next next)
+static void offer(struct officials_view *v, bool is_offered, const char *word, const char *what)
 {
-	const bool is_sound = s->has_desk && !s->lacks_my_key;
+	if (is_offered)
+		v->command[v->commands++] = (struct view_command){ word, talk_word(what) };
+}
 
-	if (is_sound)
-		say_next(s, next);
-	talk_say(TALK_PLAIN, "This screen updates by itself. You can also type:");
-	if (is_sound && view_more(s) != NULL)
-		say_command("more", view_more(s));
-	if (is_sound && s->member->slot == SLOT_ORGANISER && !next_is_over(s))
-		say_command("invite", WORDS("replace somebody's invitation"));
-	if (is_sound && s->desk.has_chain)
-		say_command("watch", WORDS("see the nodes and the chain of an election, live"));
-	say_command("quit", WORDS("leave this screen; this computer goes on taking part"));
-	if (!is_sound || !s->desk.has_chain || next_is_over(s))
-		say_command("stop", WORDS("leave this screen, and stop taking part"));
+static void add_commands(struct officials_view *v, const struct roles *all)
+{
+	const struct role *main = roles_main(all), *first = &all->role[0];
+	const struct desk *d = &main->now->desk;
+	const bool is_sound = role_is_sound(main), is_over = next_is_over(main->now);
+	const char *more = next_more(main) != NULL ? next_more(main) : next_more(first);
+
+	offer(v, is_sound && d->has_chain && d->due.act == DUE_NOTHING, "details",
+	      WORDS("see the votes for each answer"));
+	offer(v, more != NULL, "more", more);
+	offer(v, role_is_sound(first) && first->member.slot == SLOT_ORGANISER && !is_over, "invite",
+	      WORDS("replace somebody's invitation"));
+	offer(v, is_sound && d->has_chain && !is_over, "code",
+	      WORDS("show the 24 words to compare with a voting machine"));
+	offer(v, is_sound && d->manifest != NULL && !is_over, "digits",
+	      WORDS("show the election's fingerprint"));
+	offer(v, is_sound && d->has_chain, "watch",
+	      WORDS("see the nodes and the chain of an election, live"));
+	offer(v, true, "quit", WORDS("leave this screen; this computer goes on taking part"));
+	offer(v, !is_sound || !d->has_chain || is_over, "stop",
+	      WORDS("leave this screen, and stop taking part"));
+}
+
+/* --- the whole view -------------------------------------------------------------------------- */
+
+struct officials_view *view_compose(const struct roles *all)
+{
+	struct officials_view *v = alloc_zero(1, sizeof(*v));
+	const struct role *main = roles_main(all);
+
+	if (v == NULL)
+		return NULL;
+	view_add_problems(&v->problems, main);
+	if (v->problems.count == 0 && all->count > 1)
+		view_add_problems(&v->problems, &all->role[main == all->role]);
+	add_commands(v, all);
+	if (awaits_files(main->now)) {
+		if (main->trouble.st == ST_OK)
+			notices_add(&v->body, TALK_WAIT, "Waiting for the election's files from the "
+			            "organiser's computer.");
+		return v;
+	}
+	write_title(v->title, &main->now->desk);
+	workflow_stage(v->stage, &main->now->desk);
+	add_identity(&v->identity, all);
+	if (!role_is_sound(main))
+		return v;
+	view_turnout(v->turnout, &main->now->desk);
+	add_body(v, all);
+	for (size_t i = 0; i < all->count; i++)
+		if (role_is_sound(&all->role[i]))
+			add_next(&v->next, &all->role[i]);
+	return v;
+}
+
+void view_free(struct officials_view *v)
+{
+	if (v == NULL)
+		return;
+	notices_free(&v->problems);
+	notices_free(&v->identity);
+	notices_free(&v->body);
+	notices_free(&v->next);
+	free(v);
+}
+
+static void print_row(const struct view_row *row)
+{
+	const struct person *p = row->of->person;
+
+	if (row->invitation[0] == '\0') {
+		talk_say(TALK_LIST, "%s (%s): %s", row->name, row->role, row->state);
+		return;
+	}
+	talk_say(TALK_PLAIN, p->role == DESK_TRUSTEE ? WORDS("Invitation for %s, trustee:") :
+	         p->role == DESK_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
+	         people_is_gateway(p) ? WORDS("Invitation for the server of the voting website %s:") :
+	         WORDS("Invitation for the voting machine \"%s\":"), row->name);
+	talk_say(TALK_VERBATIM, "kalpis join %s", row->invitation);
+}
+
+void view_print(const struct officials_view *v)
+{
+	notices_print(&v->problems);
+	if (v->title[0] != '\0')
+		talk_say(TALK_PLAIN, "%s. %s", v->title, v->stage);
+	notices_print(&v->identity);
+	if (v->turnout[0] != '\0')
+		talk_say(TALK_PLAIN, "%s", v->turnout);
+	for (size_t i = 0; i < v->rows; i++)
+		print_row(&v->row[i]);
+	notices_print(&v->body);
+}
+
+void view_add_commands(struct notices *to, const struct officials_view *v)
+{
+	notices_add(to, TALK_PLAIN, "This screen updates by itself. You can also type:");
+	for (size_t i = 0; i < v->commands; i++)
+		notices_add(to, TALK_LIST, "%-7s %s", v->command[i].word, v->command[i].what);
 }

@@ -1,5 +1,5 @@
 /*
- * visit.c: runs the guided workflow of the person at this computer (visit.h).
+ * visit.c: runs the command `joined` of the person's program (visit.h).
  */
 #include "tally-server/join/visit.h"
 
@@ -9,10 +9,12 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { ARGUMENTS_MAX = 16 };
+enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20 };
 
 static void do_nothing(int number)
 {
@@ -23,24 +25,25 @@ static void do_nothing(int number)
  * a voter at a kiosk would get a shell.  A handler, unlike SIG_IGN, is not inherited. */
 void visit_leave_signals(bool leaves, enum desk_role role)
 {
-	const struct sigaction action = { .sa_handler = leaves ? do_nothing : SIG_DFL };
+	static const int SIGNALS[] = { SIGINT, SIGQUIT, SIGTSTP };
+	static struct sigaction usual[3];
+	const struct sigaction quiet = { .sa_handler = do_nothing };
 
-	(void)sigaction(SIGINT, &action, NULL);
-	(void)sigaction(SIGQUIT, &action, NULL);
-	if (role == DESK_MACHINE)
-		(void)sigaction(SIGTSTP, &action, NULL);
+	for (size_t i = 0; i < (role == DESK_MACHINE ? 3 : 2); i++)
+		(void)sigaction(SIGNALS[i], leaves ? &quiet : &usual[i], leaves ? &usual[i] : NULL);
 }
 
 static enum status start(struct visitor *v, const struct member *m, enum desk_role role,
-                         enum handover_task task, struct fault *fault)
+                         enum role_request request, struct fault *fault)
 {
-	const struct member_path root = drive_root(m, DRIVE_PERSON), home = member_path(m, MEMBER_KEYS);
 	const struct visit_options *o = v->options;
+	const struct member_path first_key = member_home_file(v->organiser != NULL ? v->organiser : m,
+	                                                      PROGRAM_PERSON, "officer-1.key");
 	const char *argv[ARGUMENTS_MAX] = {
 		role == DESK_TRUSTEE ? "tally-trustee" : role == DESK_MACHINE ? "voter-client" :
-		"tally-officer", "stick", "--stick", root.text, "--home", home.text,
+		"tally-officer", "joined", "--member", m->dir,
 	};
-	const char **more = argv + 6;
+	const char **more = argv + 4;
 	int ends[2];
 	enum status st = ST_IO;
 
@@ -52,13 +55,18 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 		*more++ = "--definition";
 		*more++ = o->definition;
 	}
-	if (role == DESK_MACHINE ? o->is_plain : role == DESK_OFFICER && o->is_rehearsal)
-		*more = role == DESK_MACHINE ? "--plain" : "--rehearse";
-	handover_set(role, role == DESK_REGISTRAR ? 1 : slot_number(m->slot), task);
+	if (v->organiser != NULL) {
+		*more++ = "--first-key";
+		*more++ = first_key.text;
+	}
+	*more = role == DESK_MACHINE && o->is_plain ? "--plain" :
+	        role == DESK_OFFICER && o->is_rehearsal ? "--rehearse" :
+	        role == DESK_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
+	        role == DESK_REGISTRAR ? "--registrar" : NULL;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
 		st = subprocess_start(&v->pid, &(struct subprocess){
 			.argv = argv, .is_sibling = true,
-			.extra = { .has_fd = role == DESK_TRUSTEE || role == DESK_MACHINE, .fd = ends[1] },
+			.extra = { .has_fd = role == DESK_TRUSTEE, .fd = ends[1] },
 		});
 		v->requests = ends[0];
 		(void)close(ends[1]);
@@ -77,7 +85,7 @@ void visit_finish(struct visitor *v)
 	v->pid = 0;
 }
 
-static bool hands_back(const struct visitor *v)
+static bool stays(const struct visitor *v)
 {
 	char byte;
 	ssize_t len;
@@ -87,29 +95,42 @@ static bool hands_back(const struct visitor *v)
 	return len == 1;
 }
 
-enum status visit_run(struct visitor *v, const struct snapshot *s, enum desk_role role,
-                      enum handover_task task, struct fault *fault)
+enum status visit_run(struct visitor *v, const struct member *m, enum desk_role role,
+                      enum role_request request, struct fault *fault)
 {
-	const char byte = (char)task;
-	enum status st = drive_fill(s, DRIVE_PERSON, fault);
+	const char byte = (char)request;
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
 	(void)fflush(stdout);
+	visit_take_messages(NULL, m);
 	if (v->pid != 0 && send(v->requests, &byte, 1, MSG_NOSIGNAL) != 1)
 		visit_finish(v);   /* its consent has just lapsed */
-	if (v->pid == 0 && task == HANDOVER_UNATTENDED)
+	if (v->pid == 0 && request == ROLE_REQUEST_UNATTENDED)
 		return ST_OK;
 	v->code = 0;
 	visit_leave_signals(true, role);
-	st = v->pid != 0 ? ST_OK : start(v, s->member, role, task, fault);
-	while (st == ST_OK && role == DESK_MACHINE && hands_back(v))   /* with a late report */
-		if (drive_collect(s, DRIVE_PERSON, fault) != ST_OK)
-			talk_fault(fault);
-	if (st == ST_OK && !hands_back(v))
+	st = v->pid != 0 ? ST_OK : start(v, m, role, request, fault);
+	if (st == ST_OK && !stays(v))
 		visit_finish(v);
 	visit_leave_signals(false, role);
-	if (st == ST_OK)
-		st = drive_collect(s, DRIVE_PERSON, fault);
 	return st == ST_OK && v->code == SUBPROCESS_NO_EXIT ? talk_interrupted(fault) : st;
+}
+
+/* Each line begins with the number of its sign. */
+void visit_take_messages(struct notices *to, const struct member *m)
+{
+	const struct member_path path = member_path(m, MEMBER_MESSAGES);
+	struct file_bytes all = { .bytes = NULL };
+
+	if (to != NULL)
+		member_files_read(&all, path.text, MESSAGES_BYTES);
+	for (size_t at = 0, len; at < all.len; at += len + 1) {
+		const char *line = (const char *)all.bytes + at, *end = memchr(line, '\n', all.len - at);
+
+		len = end == NULL ? all.len - at : (size_t)(end - line);
+		if (len > 1 && line[0] >= '0' && line[0] <= '0' + TALK_VERBATIM)
+			notices_add(to, (enum talk_sign)(line[0] - '0'), "%.*s", (int)len - 1, line + 1);
+	}
+	free(all.bytes);
+	(void)unlink(path.text);
 }

@@ -1,12 +1,12 @@
 /*
- * visit.h: hands the person's program the folder that stands in for the USB drive, lets it use the
- * terminal, and takes the folder back (common/desk/handover.h).
+ * visit.h: starts the program of the person's role for one dialogue, and lets it use the terminal
+ * (common/member/role_program.h).
  */
 #ifndef KALPIS_JOIN_VISIT_H
 #define KALPIS_JOIN_VISIT_H
 
-#include "common/desk/handover.h"
-#include "tally-server/join/drive.h"
+#include "common/desk/notices.h"
+#include "common/member/role_program.h"
 
 #include <sys/types.h>
 
@@ -19,15 +19,18 @@ struct visit_options {
 /* A trustee's program stays between visits while its key is unlocked. */
 struct visitor {
 	const struct visit_options *options;
+	const struct member *organiser;      /* this trustee's other role, or NULL */
 	pid_t pid;                           /* 0: none is running */
-	int requests;                        /* our end of its HANDOVER_FD */
+	int requests;                        /* our end of its ROLE_REQUEST_FD */
 	int code;                            /* the last exit code */
 };
 
-/* Returns when the program has ended or handed the folder back.  It reports its own failures.
+/* Returns when the program has ended or finished the request.  It reports its own failures.
  * ST_DENIED: it was interrupted. */
-MUST_USE enum status visit_run(struct visitor *v, const struct snapshot *s, enum desk_role role,
-                               enum handover_task task, struct fault *fault);
+MUST_USE enum status visit_run(struct visitor *v, const struct member *m, enum desk_role role,
+                               enum role_request request, struct fault *fault);
+/* Adds what the program said after its last question, and forgets it.  `to` may be NULL. */
+void visit_take_messages(struct notices *to, const struct member *m);
 /* While a child uses the terminal, keeps Ctrl-C from ending this process too. */
 void visit_leave_signals(bool leaves, enum desk_role role);
 /* Makes a program that has stayed lock its key and exit. */

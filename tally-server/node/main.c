@@ -2,6 +2,7 @@
  * main.c: tally-server, a node of the ledger.
  */
 #include "common/base/sandbox.h"
+#include "common/member/role_program.h"
 #include "crypto/group/arithmetic.h"
 #include "crypto/mem.h"
 #include "tally-server/node/command/commands.h"
@@ -91,6 +92,12 @@ static const struct cli_option STICK[] = {
 	  "drive)", 0, 0, false },
 	{ "home", 'H', CLI_TEXT, &opt.flow.home, "FOLDER",
 	  "the folder for keys and election data (default: ~/.local/share/kalpis)", 0, 0, false },
+	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
+};
+
+static const struct cli_option JOINED[] = {
+	ROLE_OPTION_MEMBER(&opt.member),
+	{ "stop", 0, CLI_FLAG, &opt.stops, NULL, "stop the node instead", 0, 0, false },
 	OPT_END
 };
 
@@ -111,6 +118,7 @@ static const struct cli_command COMMANDS[] = {
 	  "Generates the server's key, starts the server, submits the signed files on the drive, and "
 	  "copies the latest archive to it.  The other commands are for "
 	  "scripts.", STICK, NULL, run_stick },
+	{ "joined", "start and supply the node; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "keygen", "generate the node's keys", NULL, KEYGEN, NULL, run_keygen },
 	{ "submit", "submit transactions to the running node",
 	  "Exits with 0 only if the node has accepted all of them or, with --wait, if all are final.",

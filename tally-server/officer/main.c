@@ -4,6 +4,7 @@
 #include "tally-server/officer/officer.h"
 
 #include "common/base/sandbox.h"
+#include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/mail/mail.h"
@@ -91,6 +92,19 @@ static const struct cli_option STICK[] = {
 	  "mark a new election as a rehearsal on every screen and printout", 0, 0, false },
 	{ "belenios", 'b', CLI_FLAG, &opt.for_belenios, NULL,
 	  "make a new election verifiable with the Belenios software as well", 0, 0, false },
+	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
+};
+
+static const struct cli_option JOINED[] = {
+	ROLE_OPTION_MEMBER(&opt.member),
+	{ "registrar", 0, CLI_FLAG, &opt.is_registrar, NULL, "act as the keeper of the list of voters",
+	  0, 0, false },
+	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",
+	  "the USB drive for your spare key (default: ask for it)", 0, 0, false },
+	{ "definition", 'd', CLI_TEXT, &opt.definition, "FILE",
+	  "take a new election's ballot and rules from this file instead of asking", 0, 0, false },
+	{ "rehearse", 'e', CLI_FLAG, &opt.rehearse, NULL,
+	  "mark a new election as a rehearsal on every screen and printout", 0, 0, false },
 	OPT_END
 };
 
@@ -393,6 +407,7 @@ static const struct cli_command COMMANDS[] = {
 	  "Finds the election's USB drive, or starts a new election on an empty one.  Shows the state "
 	  "of the election, guides you through your next step, and tells you who gets the drive next.  "
 	  "The other commands are meant for scripts.", STICK, NULL, run_stick },
+	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "here", "hold the votes of a meeting on this one computer",
 	  "Guides you from the list of members to the verified result, and explains the risks of using "
 	  "a single computer.", HERE, NULL, run_here },

@@ -73,6 +73,8 @@ struct officer_options {
 	bool may_move_up;
 	struct report_wish report;
 	struct workflow_options flow;
+	const char *member;
+	bool is_registrar;
 	bool rehearse;
 	bool for_belenios;
 	bool plain;
@@ -118,6 +120,7 @@ bool moves_successor(const struct election *e, const struct proposal *p);
 void print_readable(const struct manifest *m);
 
 int run_stick(void);
+int run_joined(void);
 int run_here(void);
 int run_keygen(void);
 int run_define(void);

@@ -22,6 +22,7 @@
 static struct workflow_options options = { .only_people = true, .can_be_without = true };
 static bool in_window;
 static const char *archive;
+static char introduction[WORKFLOW_PERSON];   /* who the user has said they are */
 
 /* The roles that a user can choose, each with the program that runs its workflow. */
 static const struct part {
@@ -124,7 +125,7 @@ static const struct part *ask_role(const struct person *suggested)
 	       line[0] != '\0') {
 		if (suggested != NULL &&
 		    (fold_is_same(line, "yes") || fold_is_same(line, talk_word("yes")))) {
-			workflow_introduce(suggested);
+			workflow_introduce(introduction, suggested);
 			return part_of(suggested);
 		}
 		if (talk_number(&number, line, "") && number >= 1 && number <= PARTS_LEN)
@@ -198,8 +199,8 @@ static int run(const char *const *argv)
 /* Pass --stick only if the user gave it: a detected drive may be remounted at another path. */
 static int start(const char *name, const struct workflow *m)
 {
-	return run(ARGV(name, "stick", "--home", m->home, options.stick == NULL ? NULL : "--stick",
-	                m->root));
+	return run(ARGV(name, "stick", "--home", m->home, "--person", introduction,
+	                options.stick == NULL ? NULL : "--stick", m->root));
 }
 
 /* Verify the archive that was named, or dropped on the desktop icon. */

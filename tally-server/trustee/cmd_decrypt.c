@@ -18,10 +18,10 @@
 #include "common/base/reader.h"
 #include "common/desk/keyring.h"
 #include "common/rules/mixing.h"
-#include "common/words/words.h"
 #include "crypto/ceremony/dkg.h"
 #include "crypto/ceremony/threshold.h"
 #include "crypto/mem.h"
+#include "tally-server/trustee/step.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -272,21 +272,14 @@ static void print_comparison(const struct visit *s)
 /* With automatic closing this is a trustee's first visit since the polls opened. */
 static void print_roll_changes(const struct election *e)
 {
-	const uint32_t removed = election_roll(e)->removed;
-	struct election_late_voters late;
+	struct notices changes = { .count = 0 };
 
-	election_late_voters(e, &late);
-	if (late.given > 0)
-		cli_say(words_count(words_locale(),
-		                    "%u late voter was added (%u voted). Ask the registrar for the name.",
-		                    "%u late voters were added, of whom %u voted. Ask the registrar for "
-		                    "their names.", late.given),
-		        late.given, late.voted);
-	if (removed > 0)
-		cli_say(words_count(words_locale(),
-		        "%u member was removed during the vote. You may ask the organiser who.",
-		        "%u members were removed during the vote. You may ask the organiser who.",
-		        removed), removed);
+	step_add_roll_changes(&changes, e);
+	if (changes.is_incomplete)
+		abort();   /* out of memory: nobody may decrypt without having read them */
+	for (size_t i = 0; i < changes.count; i++)
+		cli_say("%s", changes.list[i].text);
+	notices_free(&changes);
 }
 
 uint32_t print_sums(const struct visit *s)

@@ -26,10 +26,9 @@ static enum status act(struct keyring *s, struct fault *fault)
 		return stick_sign(s, fault);
 	if (desk_awaits_list(d, &d->me))
 		return stick_ceremony(s, fault);
-	if (due_step(d->due.act) != TX_GENESIS)
-		return stick_agree(s, due_step(d->due.act), fault);
-	if (d->due.act == DUE_SHARE || (d->due.act == DUE_MIX && desk_mixer(d) == d->me.number))
-		return stick_share(s, fault);
+	if (due_step(d->due.act) != TX_GENESIS || d->due.act == DUE_SHARE ||
+	    desk_mixer(d) == d->me.number)
+		return step_consent_ask(s, NULL, fault);
 	if (d->due.act == DUE_MIX)
 		return stick_remix(s, fault);
 	return trustee_in(d->due.by, d->me.number) ? stick_ceremony(s, fault) :
@@ -38,6 +37,10 @@ static enum status act(struct keyring *s, struct fault *fault)
 
 static void say_nothing_due(const struct desk *d)
 {
+	struct notices digest = { .count = 0 };
+
+	if (d->transport.is_network)   /* the screen of `kalpis join` says all this */
+		return;
 	if (d->has_chain && d->due.act == DUE_NOTHING) {
 		talk_say(TALK_OK, "Your laptop has checked the election and counted this result:");
 		pages_result(d->audit.election);
@@ -48,7 +51,8 @@ static void say_nothing_due(const struct desk *d)
 	talk_say(TALK_OK, "There is nothing for you to do now.");
 	workflow_awaited(d);
 	if (d->has_chain && d->params->phase == PHASE_ENDED)
-		pages_digest(d);
+		pages_add_digest(&digest, d);
+	notices_flush(&digest);
 }
 
 /* Whether the trustee can do a step now.  The trustee's public-key file includes the server's keys,
@@ -103,7 +107,7 @@ enum status stick_serve(struct keyring *s, struct fault *fault)
 		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_pending_tx(d))
 			st = stick_offer_to_skip(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
-			st = desk_mixer(d) == d->me.number ? stick_share(s, fault) : await_mixer(s, fault);
+			st = desk_mixer(d) == d->me.number ? step_consent_ask(s, NULL, fault) : await_mixer(s, fault);
 	}
 	return st;
 }
@@ -116,8 +120,6 @@ int run_stick(void)
 	enum status st;
 
 	talk_begin();
-	if (handover_is_on())
-		return stick_run_joined();
 	opt.flow.stay = opt.flow.stay || opt.flow.stick == NULL;
 	for (st = keyring_begin(&s, &opt.flow, &fault);;
 	     st = keyring_reload(&s, &opt.flow, &fault)) {

@@ -328,7 +328,7 @@ static enum status ask_approval(struct visit *v, const struct proposal *p, struc
 	if (type == TX_KIOSK_CLOSING || type == TX_MIXERS)
 		return approval_ask(v, p, fault);
 	talk_gap();
-	st = ready_has(type) ? pages_checklist(v->audit.election, &is_red, type, NULL) :
+	st = ready_has(type) ? pages_checklist(v->audit.election, &is_red, type) :
 	                       pages_motion(v->audit.election, p);
 	if (st != ST_OK)
 		return fault_set(fault, st, "the proposal cannot be shown: %s", fault_reason(st));

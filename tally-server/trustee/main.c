@@ -4,6 +4,7 @@
 #include "tally-server/trustee/trustee.h"
 
 #include "common/base/sandbox.h"
+#include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
@@ -75,6 +76,17 @@ static const struct cli_option STICK[] = {
 	  "where your key is kept (default: ~/.local/share/kalpis)", 0, 0, false },
 	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",
 	  "the USB drive for your spare key (default: ask for it)", 0, 0, false },
+	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
+};
+
+static const struct cli_option JOINED[] = {
+	ROLE_OPTION_MEMBER(&opt.member),
+	{ "more", 0, CLI_FLAG, &opt.wants_more, NULL,
+	  "offer what else you can do, instead of the step that is due", 0, 0, false },
+	{ "first-key", 0, CLI_TEXT, &opt.flow.first_key, "FILE",
+	  "your key as the organiser, whose secret words a new key gets too", 0, 0, false },
+	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",
+	  "the USB drive for your spare key (default: ask for it)", 0, 0, false },
 	OPT_END
 };
 
@@ -123,6 +135,7 @@ static const struct cli_command COMMANDS[] = {
 	  "next step, and tells you who gets the drive next.  The other commands are meant for "
 	  "scripts.", STICK,
 	  NULL, run_stick },
+	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "keygen", "make your key file", NULL, KEYGEN, NULL, run_keygen },
 	{ "card", "make your card (public-key file) for the manifest", NULL, CARD, NULL, run_card },
 	{ "sign-genesis", "review a manifest and sign it", NULL, GENESIS, NULL, run_sign_genesis },

@@ -1,8 +1,9 @@
 /*
- * stick.h: the steps of tally-trustee's guided workflow, which works through a USB drive.
+ * stick.h: the dialogues of tally-trustee's guided workflow, with a USB drive or under
+ * `kalpis join`.  Those for approvals and for decrypting are in step_consent.h.
  *
- * Each step uses the same functions as the scriptable commands, writes its output to the drive, and
- * explains it to the trustee.
+ * Each uses the same functions as the scriptable commands, and adds its output to the election's
+ * workflow files.
  *
  * Invariant: a manifest, an approval or a decryption is signed only after it was described to the
  * trustee, who agrees by typing the passphrase ("secret words").
@@ -11,23 +12,17 @@
 #define KALPIS_TRUSTEE_STICK_H
 
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/pages.h"
 #include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
-#include "tally-server/trustee/trustee.h"
+#include "tally-server/trustee/step_consent.h"
 
 /* Does every step that is due, and asks for consent to each (cmd_stick.c). */
 MUST_USE enum status stick_serve(struct keyring *s, struct fault *fault);
 
-/* --- under `kalpis join` (stick_network.c) --------------------------------------------------- */
-
-int stick_run_joined(void);
-/* Takes the place of the poster.  ST_AGAIN unless the user confirms that the other trustees have
- * the same code (handover_code). */
-MUST_USE enum status stick_compare_fingerprint(const struct desk *d);
-/* If agreeing to this step also covers the count, says so. */
-void stick_say_consent_to_count(enum tx_type type);
+/* Under `kalpis join`, takes the place of the poster (cmd_joined.c).  ST_AGAIN unless the user
+ * confirms that the others have the same code (common/member/comparison.h). */
+MUST_USE enum status stick_compare_code(const struct desk *d);
 
 /* --- before the chain (stick_sign.c) --------------------------------------------------------- */
 
@@ -38,10 +33,11 @@ MUST_USE enum status stick_sign(struct keyring *s, struct fault *fault);
 /* --- on the chain (stick_day.c) -------------------------------------------------------------- */
 
 MUST_USE enum status stick_ceremony(struct keyring *s, struct fault *fault);
-/* Asks the trustee to approve opening the polls, closing them or ending the voting, or, in an
- * election of format 1, the result. */
-MUST_USE enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *fault);
-MUST_USE enum status stick_share(struct keyring *s, struct fault *fault);   /* decryption share */
+/* Fills *v with the open key and the verified chain, both borrowed; the caller wipes v->secret.
+ * Fails if the key is bound to another election.  For a spare key, it first asks for the poster. */
+MUST_USE enum status stick_key(const struct keyring *s, struct visit *v, struct fault *fault);
+/* If this laptop uses the trustee's spare key, warns that it may be unable to decrypt. */
+void stick_say_spare_limit(const struct keyring *s);
 /*
  * Shows the officials' proposals other than phase changes, such as notices and extensions, and
  * approves those that the trustee agrees to (stick_motion.c).  *was_due is set if there was such a
@@ -52,8 +48,6 @@ MUST_USE enum status stick_motions(struct keyring *s, bool *was_due, bool *is_do
 /* Signs the proposal, and writes the approval to the drive. */
 MUST_USE enum status stick_approve(const struct keyring *s, const struct proposal *p,
                                    struct fault *fault);
-/* Returns ST_OK if this laptop may decrypt and mix now.  Otherwise *fault gives the reason. */
-MUST_USE enum status stick_may_decrypt(const struct desk *d, struct fault *fault);
 /* If trustees must compare the tally's digest before the first of them decrypts, offers to send the
  * drive to the next one, who cannot see the digest without it.  Accepting sets s->flow.next. */
 MUST_USE enum status stick_offer_round(struct keyring *s);

@@ -61,14 +61,14 @@ enum status stick_card(struct keyring *s, struct fault *fault)
 		return ST_FORMAT;
 	}
 	if (!s->is_open &&
-	    (st = keyring_open(s, handover_is_on() ? KEYRING_CONTINUE :
+	    (st = keyring_open(s, d->transport.is_network ? KEYRING_CONTINUE :
 	                       WORDS("Your server has been set up. To put your public key on the USB "
 	                             "drive, type your five secret words."), fault)) != ST_OK)
 		return st;
 	if ((st = confirm_name(s)) != ST_OK)
 		return st;
 	if ((st = trustee_card(s->key, &node, d->me.name, address, card, &len, fault)) == ST_OK &&
-	    (st = desk_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK && !handover_is_on())
+	    (st = desk_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK && !d->transport.is_network)
 		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
 	return st;
 }
@@ -112,7 +112,7 @@ static enum status check_changed(const struct desk *d, struct fault *fault)
 	if (bound_election(bound, &none) != ST_OK ||
 	    memcmp(bound, d->manifest->election_id, sizeof(bound)) == 0)
 		return ST_OK;
-	if (handover_is_on()) {
+	if (d->transport.is_network) {
 		talk_say(TALK_STOP, "This is not the ballot that you signed before. Ask the organiser what "
 		         "has changed before you sign again.");
 	} else {
@@ -151,7 +151,7 @@ static enum status review_ballot(const struct desk *d, struct fault *fault)
 	talk_gap();
 	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&
 	    (st = review_groups(d->manifest)) == ST_OK)
-		st = handover_is_on() ? stick_compare_fingerprint(d) : pages_poster(d->manifest);
+		st = d->transport.is_network ? stick_compare_code(d) : pages_poster(d->manifest);
 	if (st == ST_OK || st == ST_AGAIN)
 		return st;
 	if (st != ST_ELECTION)
@@ -188,5 +188,6 @@ enum status stick_sign(struct keyring *s, struct fault *fault)
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		missing += stick_find(&d->stick, USB_FILE_SIGNATURE, DESK_TRUSTEE, i) == NULL;
 	stick_say_missing(d, d->people.trustees, missing);
-	return desk_make_genesis(d, fault);
+	/* Over a network, each computer makes block 0 as soon as it has all signatures. */
+	return d->transport.is_network ? ST_OK : desk_make_genesis(d, fault);
 }

@@ -36,6 +36,8 @@ struct trustee_options {
 	const char *request;
 	struct report_wish report;
 	struct workflow_options flow;
+	const char *member;
+	bool wants_more;
 	bool is_meeting, has_strict_minimum;
 	bool yes;            /* do not ask: the caller has looked */
 };
@@ -146,6 +148,7 @@ MUST_USE enum status layers_make(const struct visit *v, layers_take take, void *
 MUST_USE enum status visit_try_key(const struct visit *s);
 
 int run_stick(void);
+int run_joined(void);
 int run_keygen(void);
 int run_card(void);
 int run_sign_genesis(void);

@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/file.h"
-#include "common/desk/handover.h"
 #include "common/desk/talk.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
@@ -31,21 +30,16 @@ static struct booth_config config_of(const struct kiosk *k, const struct port *p
 /* Gives the report to `kalpis join`, which sends it while this program keeps running. */
 static bool ask_trustees(const struct closing *c, unsigned int kiosk)
 {
-	struct fault fault = { 0 };
-	struct workflow w;
 	uint8_t *report = NULL;
 	size_t len;
-	const bool is_sent = workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
-		closing_paper(c, &report, &len) == ST_OK &&
-		stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1, report, len) ==
-		ST_OK && desk_save(&w.desk, &fault) == ST_OK;
+	const bool is_sent = closing_paper(c, &report, &len) == ST_OK &&
+	                     joined_send_report(report, len, kiosk);
 
 	free(report);
-	desk_close(&w.desk);
 	if (is_sent)
 		talk_say(TALK_WAIT, "Some votes on this machine are late. They count only if enough "
 		         "trustees approve them on their screens. Call them now, and leave this running.");
-	return is_sent && handover_wait(0) == HANDOVER_NONE;
+	return is_sent;
 }
 
 static enum closing_state drive(struct booth *b, struct closing *c, const struct port *port)
@@ -60,7 +54,7 @@ static enum closing_state drive(struct booth *b, struct closing *c, const struct
 
 		booth_tick(b, clock_mono_ms());
 		state = closing_step(c, clock_mono_ms());
-		if (state == CLOSING_PAPER && !has_asked && handover_is_on())
+		if (state == CLOSING_PAPER && !has_asked && kiosk_opt.member != NULL)
 			has_asked = ask_trustees(c, booth_session(b)->c.kiosk);
 		if (state == CLOSING_DONE || state == CLOSING_LATE || state == CLOSING_CANCELLED ||
 		    (state == CLOSING_PAPER && !has_asked))

@@ -1,15 +1,16 @@
 /*
  * cmd_stick.c: the guided workflow for poll workers: it sets the kiosk up from the election's USB
- * drive, and on election day starts and closes it.
+ * drive or under `kalpis join`, and on election day starts and closes it.
  */
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/usb_mount.h"
 #include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
+#include "common/member/comparison.h"
+#include "common/member/role_program.h"
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
@@ -31,7 +32,7 @@ static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk 
 
 static bool is_gateway(const struct desk *d)
 {
-	return handover_is_on() && people_is_gateway(&d->me);
+	return d->transport.is_network && people_is_gateway(&d->me);
 }
 
 /* A gateway restarts unattended, so its random passphrase is stored beside its key. */
@@ -104,7 +105,7 @@ static bool is_new(const struct keyring *s)
 
 	return desk_takes_machines(d) &&
 	       (!keyring_has_key(s) || desk_awaits(d, &d->me) ||
-	        (handover_is_on() &&
+	        (d->transport.is_network &&
 	         election_device(d->audit.election, d->me.number - 1U, &known) != ST_OK));
 }
 
@@ -127,6 +128,21 @@ static void say_printer(const struct desk *d)
 		         "same command again.");
 }
 
+/* Without this, the organiser could run a look-alike election on the machine. */
+static enum status compare_code(const struct desk *d, struct fault *fault)
+{
+	enum status st;
+
+	talk_say(TALK_PLAIN, "First check that this is the trustees' election. Ask a trustee other "
+	         "than the organiser to type code on their screen, and compare all 24 words:");
+	st = comparison_ask(d->manifest->election_id, &role_program_files()->roster);
+	if (st != ST_CONFLICT)
+		return st;
+	(void)fault_set(fault, st, "this machine has been given another election than the trustees");
+	fault_next(fault, "Do not let anybody vote on it. Tell the trustees at once.");
+	return st;
+}
+
 /* Creates or opens the machine's key, writes its configuration, and puts its public keys on the USB
  * drive. The key's passphrase of five words is kept in an envelope until election day. */
 static enum status set_up(struct keyring *s, struct fault *fault)
@@ -136,6 +152,9 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	size_t len;
 	enum status st;
 
+	if (s->desk->transport.is_network && !is_gateway(s->desk) &&
+	    (st = compare_code(s->desk, fault)) != ST_OK)
+		return st;
 	if (is_gateway(s->desk))
 		st = make_gateway_key(s, fault);
 	else if (keyring_has_key(s))
@@ -152,7 +171,7 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
 		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
 		         "election.");
-		if (handover_is_on())   /* it shows the menu once the machine is approved */
+		if (s->desk->transport.is_network)   /* it shows the menu once the machine is approved */
 			return ST_OK;
 		say_printer(s->desk);
 		talk_say(TALK_PLAIN, "The staff screen shows poll workers whether this machine is ready. "
@@ -194,6 +213,7 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 	st = keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	if (st == ST_OK) {
 		talk_say(TALK_PLAIN, "Choose six random digits.");
+		role_program_release();
 		if ((st = kiosk_ask_pin(pin, fault)) == ST_OK)
 			st = save_pin(s->desk, pin, fault);
 	}
@@ -240,6 +260,7 @@ int run_stick(void)
 	if (st == ST_OK && what == PIN)
 		st = set_pin(&s, &fault);
 	code = keyring_end(&s, st, &fault);
+	role_program_release();
 	if (what == PRINTER && code == CLI_YES)
 		return run_printer();
 	if (what != START || code != CLI_YES)
@@ -249,4 +270,29 @@ int run_stick(void)
 	kiosk_opt.speaks = true;
 	kiosk_opt.wait_s = DAY_S;
 	return run_serve();
+}
+
+int run_joined(void)
+{
+	struct fault fault = { 0 };
+
+	talk_begin();
+	if (role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE, &fault) != ST_OK)
+		return cli_fault(&fault);
+	role_program_observe();
+	return run_stick();
+}
+
+bool joined_send_report(const uint8_t *report, size_t len, unsigned int kiosk)
+{
+	struct fault fault = { 0 };
+	struct workflow w = { .stays = false };
+	const bool is_sent =
+		role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE, &fault) == ST_OK &&
+		workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
+		stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1, report, len) ==
+		ST_OK && desk_save(&w.desk, &fault) == ST_OK;
+
+	desk_close(&w.desk);
+	return is_sent;
 }

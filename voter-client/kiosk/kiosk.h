@@ -30,6 +30,7 @@ struct kiosk_options {
 	bool day;                /* serve until the polls close, then close */
 	uint64_t wait_s;
 	struct workflow_options flow;
+	const char *member;
 };
 extern struct kiosk_options kiosk_opt;
 
@@ -43,6 +44,9 @@ MUST_USE enum status kiosk_open_face(struct face *face, struct fault *fault);
 int run_serve(void);
 int run_vote(void);
 int run_stick(void);
+int run_joined(void);
+/* Under `kalpis join`, sends this kiosk's late report to the trustees. */
+bool joined_send_report(const uint8_t *report, size_t len, unsigned int kiosk);
 int run_keygen(void);
 int run_voice(void);
 int run_tests(void);

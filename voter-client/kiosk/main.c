@@ -5,6 +5,7 @@
 
 #include "common/base/log.h"
 #include "common/base/sandbox.h"
+#include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
@@ -55,6 +56,13 @@ static const struct cli_option STICK[] = {
 	  "the USB drive or shared folder (default: detected)", 0, 0, false },
 	{ "home", 'H', CLI_TEXT, &kiosk_opt.flow.home, "FOLDER",
 	  "the folder for keys and votes (default: ~/.local/share/kalpis)", 0, 0, false },
+	{ "plain", 'P', CLI_FLAG, &kiosk_opt.plain, NULL, "use line mode instead of the full screen", 0,
+	  0, false },
+	WORKFLOW_OPTION_PERSON(&kiosk_opt.flow.person), OPT_END
+};
+
+static const struct cli_option JOINED[] = {
+	ROLE_OPTION_MEMBER(&kiosk_opt.member),
 	{ "plain", 'P', CLI_FLAG, &kiosk_opt.plain, NULL, "use line mode instead of the full screen", 0,
 	  0, false },
 	OPT_END
@@ -122,6 +130,7 @@ static const struct cli_command COMMANDS[] = {
 	{ "stick", "set up, start and close this kiosk, guided, with the election's USB drive",
 	  "Asks for everything that it needs.  The other commands are for "
 	  "scripts.", STICK, NULL, run_stick },
+	{ "joined", "set up or start this kiosk; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "keygen", "generate this kiosk's keys",
 	  "kiosk.key is encrypted and stays on this computer.  Give kiosk.pub to the election "
 	  "officer.", KEYGEN, NULL,

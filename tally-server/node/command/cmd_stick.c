@@ -6,32 +6,9 @@
 #include "common/base/file.h"
 #include "common/define/terms.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/pages.h"
 #include "common/desk/route.h"
 #include "common/words/words.h"
-
-#include <stdio.h>
-
-static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
-                           const char *end)
-{
-	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/server-%u.%s", d->home, d->me.number, end);
-
-	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
-}
-
-static enum status set_paths(struct node_files *h, struct desk *d, struct fault *fault)
-{
-	h->desk = d;
-	if (path_of(h->key, d, "key") != ST_OK || path_of(h->pass, d, "pass") != ST_OK ||
-	    path_of(h->config, d, "ini") != ST_OK || path_of(h->genesis, d, "genesis") != ST_OK ||
-	    path_of(h->log, d, "log") != ST_OK ||
-	    path_of(h->address, d, "address") != ST_OK || path_of(h->chain, d, "kalpis") != ST_OK)
-		return fault_set(fault, ST_LIMIT, "the folder name is too long");
-	opt.config = h->config;
-	return ST_OK;
-}
 
 /* Print the current turnout. Trustees work offline, so they will see the turnout as it was when
  * this command last updated the USB drive. */
@@ -61,18 +38,16 @@ static void pass_on(struct workflow *m)
 
 static enum status serve(struct workflow *m, const struct node_files *h, struct fault *fault)
 {
+	char address[ADDRESS_TEXT_MAX + 1];
 	struct desk *d = h->desk;
 	enum status st;
 
 	/* Until the genesis is signed, only the key and the address can be set or corrected. */
 	if (!d->has_chain) {
-		st = handover_is_on() ? ST_OK : server_test_others(&m->next, d);
-		return st != ST_OK || m->next != NULL ? st : server_make_key(h, fault);
-	}
-	if (!file_is_there(h->key)) {
-		(void)fault_set(fault, ST_NOT_FOUND, "this server's key is not on this computer");
-		fault_next(fault, "Run the command on the computer where the key was made.");
-		return ST_NOT_FOUND;
+		if ((st = server_test_others(&m->next, d)) != ST_OK || m->next != NULL ||
+		    (st = server_address(h, address, fault)) != ST_OK)
+			return st;
+		return server_make_key(h, address, fault);
 	}
 	if ((st = server_spawn(h, fault)) != ST_OK)
 		return st;
@@ -152,7 +127,7 @@ int run_stick(void)
 		int code;
 
 		if (st == ST_OK && (st = workflow_identify(&m, roles, &fault)) == ST_OK &&
-		    (st = set_paths(&h, &m.desk, &fault)) == ST_OK)
+		    (st = server_find_files(&h, &m.desk, &fault)) == ST_OK)
 			st = visit(&m, &h, &fault);
 		code = workflow_end(&m, st, &fault);
 		if (!m.stays)

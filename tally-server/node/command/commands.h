@@ -24,6 +24,8 @@ struct server_options {
 	uint64_t wait_s;
 	struct cli_list files, configs;
 	struct workflow_options flow;
+	const char *member;
+	bool stops;
 };
 extern struct server_options opt;
 
@@ -41,6 +43,7 @@ struct node_status;
 MUST_USE enum status status_ask(struct node_status *out, struct fault *fault);
 
 int run_stick(void);
+int run_joined(void);
 int run_keygen(void);
 int run_node(void);
 int run_submit(void);

@@ -1,6 +1,6 @@
 /*
  * stick.h: shared declarations of `tally-server stick`, the guided USB workflow for a server's
- * operator.
+ * operator, and of `tally-server joined`.
  */
 #ifndef KALPIS_COMMAND_STICK_H
 #define KALPIS_COMMAND_STICK_H
@@ -22,9 +22,12 @@ struct node_files {
 	char chain[LIMIT_PATH_BYTES];    /* the most recent export of the chain */
 };
 
+/* Fills in the paths for d->me, and sets opt.config. */
+MUST_USE enum status server_find_files(struct node_files *h, struct desk *d, struct fault *fault);
 /* Create the server's key pair unless it exists, and put the public keys and the server's address
  * on the USB drive (stick_start.c). */
-MUST_USE enum status server_make_key(const struct node_files *h, struct fault *fault);
+MUST_USE enum status server_make_key(const struct node_files *h, const char *address,
+                                     struct fault *fault);
 /* Ask for the server's public address, with the previous answer as default (stick_address.c). */
 MUST_USE enum status server_address(const struct node_files *h,
                                     char address[static ADDRESS_TEXT_MAX + 1], struct fault *fault);
@@ -44,6 +47,8 @@ MUST_USE enum status server_clear_ports(const struct node_files *h, unsigned int
 /* Whether this server is running although its election is over.  Only then offer to stop it. */
 bool server_is_finished(void);
 bool server_is_responding(void);
+/* Stops this server, and returns whether its ports are free. */
+bool server_stop(const struct node_files *h);
 void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */

@@ -197,6 +197,11 @@ bool server_is_finished(void)
 	return status_ask(&now, &none) == ST_OK && now.phase >= PHASE_FINAL;
 }
 
+bool server_stop(const struct node_files *h)
+{
+	return stop(h->config, h->desk->manifest->trustees[h->desk->me.number - 1].address.base);
+}
+
 /* Enter leaves the server running, because existing scripts press it at "To go on". */
 void server_offer_stop(const struct node_files *h)
 {
@@ -205,7 +210,7 @@ void server_offer_stop(const struct node_files *h)
 	if (answer_word(&stops, "To stop the server, type [stop]. To go on, press Enter") != ST_OK ||
 	    !stops)
 		return;
-	if (stop(h->config, h->desk->manifest->trustees[h->desk->me.number - 1].address.base))
+	if (server_stop(h))
 		talk_say(TALK_OK, "The server has stopped. Its files are kept, and the same command "
 		         "starts it again.");
 	else

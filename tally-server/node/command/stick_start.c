@@ -21,6 +21,26 @@
 
 enum { START_MS = 30000, SYNC_MS = 10000, POLL_EVERY_MS = 20 };
 
+static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
+                           const char *end)
+{
+	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/server-%u.%s", d->home, d->me.number, end);
+
+	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
+}
+
+enum status server_find_files(struct node_files *h, struct desk *d, struct fault *fault)
+{
+	h->desk = d;
+	if (path_of(h->key, d, "key") != ST_OK || path_of(h->pass, d, "pass") != ST_OK ||
+	    path_of(h->config, d, "ini") != ST_OK || path_of(h->genesis, d, "genesis") != ST_OK ||
+	    path_of(h->log, d, "log") != ST_OK ||
+	    path_of(h->address, d, "address") != ST_OK || path_of(h->chain, d, "kalpis") != ST_OK)
+		return fault_set(fault, ST_LIMIT, "the folder name is too long");
+	opt.config = h->config;
+	return ST_OK;
+}
+
 /* --- the key --------------------------------------------------------------------------------- */
 
 static enum status new_key(const struct node_files *h, struct keyfile *k, struct passphrase *p,
@@ -55,9 +75,9 @@ static enum status public_keys(char text[static PUBFILE_TEXT_MAX], const struct 
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the public keys cannot be written");
 }
 
-enum status server_make_key(const struct node_files *h, struct fault *fault)
+enum status server_make_key(const struct node_files *h, const char *address, struct fault *fault)
 {
-	char address[ADDRESS_TEXT_MAX + 1], text[PUBFILE_TEXT_MAX], entry[PUBFILE_TEXT_MAX + 300];
+	char text[PUBFILE_TEXT_MAX], entry[PUBFILE_TEXT_MAX + 300];
 	struct keyfile *k = mem_secret_alloc(sizeof(*k));
 	struct passphrase *p = mem_secret_alloc(sizeof(*p));
 	size_t len;
@@ -65,7 +85,7 @@ enum status server_make_key(const struct node_files *h, struct fault *fault)
 
 	if (k == NULL || p == NULL)
 		st = fault_set(fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
-	else if ((st = server_address(h, address, fault)) == ST_OK)
+	else
 		st = new_key(h, k, p, fault);
 	if (st == ST_OK)
 		st = public_keys(text, k, h->desk->people.is.needs_engine_keys, fault);
@@ -161,8 +181,9 @@ bool server_is_in_sync(const struct node_files *h)
 		         "Check the network cable, and that this address is correct.", address);
 	else
 		talk_say(TALK_WAIT, "This server has not caught up with the others yet.");
-	talk_say(TALK_PLAIN, "The files stay on the USB drive. Run the same command again later, or "
-	         "take the drive to another server.");
+	if (!d->transport.is_network)
+		talk_say(TALK_PLAIN, "The files stay on the USB drive. Run the same command again later, "
+		         "or take the drive to another server.");
 	return false;
 }
 
@@ -170,11 +191,16 @@ enum status server_spawn(const struct node_files *h, struct fault *fault)
 {
 	const unsigned int base = h->desk->manifest->trustees[h->desk->me.number - 1].address.base;
 	uint64_t begun;
-	enum status st = write_files(h, fault);
+	enum status st;
 
-	if (st != ST_OK || server_is_responding())
+	if (!file_is_there(h->key)) {
+		(void)fault_set(fault, ST_NOT_FOUND, "this server's key is not on this computer");
+		fault_next(fault, "Run the command on the computer where the key was made.");
+		return ST_NOT_FOUND;
+	}
+	if ((st = write_files(h, fault)) != ST_OK || server_is_responding())
 		return st;
-	if (server_clear_ports(h, base) == ST_EXISTS) {
+	if (!h->desk->transport.is_network && server_clear_ports(h, base) == ST_EXISTS) {
 		(void)fault_set(fault, ST_TIMEOUT, "the server cannot start, because port %u is in use",
 		                base);
 		fault_next(fault, "Stop the other server first, then run the same command again.");

@@ -8,7 +8,6 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/remix.h"
 #include "common/wire/message.h"
@@ -316,7 +315,7 @@ static enum status fetch(const struct node_files *h, struct fault *fault)
 		st = take_chain(h, fault);
 	}
 	/* `kalpis join` runs this again whenever the chain grows. */
-	return st == ST_OK && h->desk->due.act == DUE_END && !handover_is_on() ?
+	return st == ST_OK && h->desk->due.act == DUE_END && !h->desk->transport.is_network ?
 	       await_machines(h, fault) : st;
 }
 

@@ -8,7 +8,6 @@
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
@@ -341,7 +340,7 @@ enum status form_confirm(struct form *f, bool *is_right)
 	enum status st = ST_AGAIN;
 
 	while (st == ST_AGAIN) {
-		if (handover_is_on() && !f->is_file &&
+		if (f->is_file && !f->is_file &&
 		    (st = settle_typed(&f->plan, &has_asked, &is_one_post)) != ST_OK)
 			break;
 		is_future = say_all(&l, f);

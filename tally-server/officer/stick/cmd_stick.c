@@ -1,10 +1,11 @@
 /*
- * cmd_stick.c: `tally-officer stick`, the guided USB workflow of the officer and the registrar. It
- * finds the step that is due, asks for consent, and saves the outcome on the drive (stick.h).
+ * cmd_stick.c: `tally-officer stick` and `joined`, the guided workflow of the officer and the
+ * registrar. It finds the step that is due, asks for consent, and saves the outcome (stick.h).
  */
 #include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
+#include "common/member/role_program.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,14 +25,14 @@ static enum status make_card(struct keyring *s, struct fault *fault)
 	if (!keyring_has_key(s))
 		st = keyring_new_key(s, NULL, fault);
 	else if (!s->is_open)
-		st = keyring_open(s, handover_is_on() ? KEYRING_CONTINUE :
+		st = keyring_open(s, s->desk->transport.is_network ? KEYRING_CONTINUE :
 		                  WORDS("To put your public key on the USB drive, type your five secret "
 		                        "words."), fault);
 	if (st == ST_OK)
 		st = official_card(d->me.role == DESK_OFFICER ? CARD_OFFICER : CARD_REGISTRAR, d->me.name,
 		                   s->key, card, &len, fault);
 	if (st == ST_OK && (st = desk_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK &&
-	    !handover_is_on())
+	    !s->desk->transport.is_network)
 		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
 	return st;
 }
@@ -43,7 +44,7 @@ static enum status make_cards(struct keyring *s, struct fault *fault)
 	const struct person me = d->me;
 	enum status st = make_card(s, fault);
 
-	if (st != ST_OK || !handover_is_on() || me.role != DESK_OFFICER ||
+	if (st != ST_OK || !s->desk->transport.is_network || me.role != DESK_OFFICER ||
 	    !people_has_one_official(&d->people))
 		return st;
 	d->me = *people_find(&d->people, DESK_REGISTRAR, 1);
@@ -114,7 +115,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	if (st == ST_OK && d->me.role == DESK_OFFICER && workflow_is_abandoned(d)) {
 		talk_say(TALK_PLAIN, "No votes were counted, and there is no result.");
 		stick_page(d);
-		if (!handover_is_on())
+		if (!s->desk->transport.is_network)
 			talk_say(TALK_PLAIN, "To start again, put in an empty USB drive and run the same "
 			         "command. You can reuse your earlier answers. Everybody will make a new key, "
 			         "and voters will need new cards.");
@@ -124,13 +125,13 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = stick_admit_gateways(s, &was_due, fault);
 	if (st != ST_OK || (was_due && !had_result))
 		return st;
-	if (d->me.role == DESK_OFFICER && desk_is_unconnected(d) && !handover_is_on()) {
+	if (d->me.role == DESK_OFFICER && desk_is_unconnected(d) && !s->desk->transport.is_network) {
 		talk_say(TALK_WAIT, "The servers have been started, but could not reach each other. If a "
 		         "cable or a firewall was the cause, pass the USB drive on once that is fixed.");
 		talk_say(TALK_PLAIN, "If an address is wrong, start again: put in an empty USB drive, and "
 		         "run the same command. You can reuse your answers. This election has not begun, "
 		         "so you need not cancel it.");
-	} else if (!had_result && !handover_is_on()) {
+	} else if (!had_result && !s->desk->transport.is_network) {
 		talk_say(TALK_OK, "There is nothing for you to do now.");
 		workflow_awaited(d);
 	}
@@ -144,11 +145,12 @@ static enum status serve(struct keyring *s, struct fault *fault)
 /* Start a new election on an empty drive. */
 static enum status begin(struct keyring *s, struct fault *fault)
 {
+	const struct transport transport = workflow_transport(&s->flow);
 	char *people, kept[LIMIT_PATH_BYTES], now[LIMIT_PATH_BYTES];
 	size_t len;
 	enum status st = file_join(kept, sizeof(kept), s->flow.home, STICK_ANSWERS);
 
-	if (!handover_is_on()) {
+	if (!transport.is_network) {
 		talk_say(TALK_PLAIN, "There is no election on this USB drive yet. You can create one now.");
 		talk_say(TALK_PLAIN, "If somebody gave you this drive for an existing election, it is the "
 		         "wrong one. Close this window and give it back.");
@@ -162,7 +164,7 @@ static enum status begin(struct keyring *s, struct fault *fault)
 		return st;
 	if ((st = stick_ask_election(&people, &len, NULL, kept, fault)) == ST_OK) {
 		desk_close(s->desk);
-		st = desk_begin(s->desk, s->flow.root, s->flow.home, people, len, fault);
+		st = desk_begin(s->desk, transport, s->flow.home, people, len, fault);
 	}
 	free(people);
 	if (st != ST_OK)
@@ -176,22 +178,39 @@ static enum status begin(struct keyring *s, struct fault *fault)
 	return keyring_take(s, fault);
 }
 
+static enum status run(struct keyring *s, struct fault *fault)
+{
+	enum status st = keyring_begin(s, &opt.flow, fault);
+
+	if (st == ST_NOT_FOUND && (s->flow.root[0] != '\0' || opt.flow.network != NULL))
+		st = begin(s, fault);
+	else if (st == ST_OK)
+		st = keyring_identify(s, OFFICIALS, fault);
+	opt.key = st == ST_OK ? s->path : NULL;
+	return st == ST_OK ? serve(s, fault) : st;
+}
+
 int run_stick(void)
 {
+	static struct keyring s;
 	struct fault fault = { 0 };
-	struct keyring s;
-	enum status st;
 
 	talk_begin();
-	st = keyring_begin(&s, &opt.flow, &fault);
+	return keyring_end(&s, run(&s, &fault), &fault);
+}
 
-	if (st == ST_NOT_FOUND && s.flow.root[0] != '\0')
-		st = begin(&s, &fault);
-	else if (st == ST_OK)
-		st = keyring_identify(&s, OFFICIALS, &fault);
-	if (st == ST_OK) {
-		opt.key = s.path;
-		st = serve(&s, &fault);
-	}
-	return keyring_end(&s, st, &fault);
+int run_joined(void)
+{
+	static struct keyring s;
+	struct fault fault = { 0 };
+	const enum desk_role role = opt.is_registrar ? DESK_REGISTRAR : DESK_OFFICER;
+	int code;
+
+	talk_begin();
+	if (role_program_load(&opt.flow, opt.member, role, &fault) != ST_OK)
+		return cli_fault(&fault);
+	role_program_observe();
+	code = keyring_end(&s, run(&s, &fault), &fault);
+	role_program_release();
+	return code;
 }

@@ -8,7 +8,6 @@
 #define KALPIS_OFFICER_STICK_H
 
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/pages.h"
 #include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"

@@ -70,7 +70,7 @@ static enum status write_all(char **people, size_t *len, const struct form *form
 
 	if (f == NULL)
 		return ST_NO_MEMORY;
-	if (handover_is_on())
+	if (opt.flow.network != NULL)
 		st = form_compile_text(&m, definition, definition_len, fault);
 	put_people(f, form, m);
 	manifest_free(m);
@@ -169,7 +169,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 		talk_say(TALK_WAIT, "%s", f->found.note[i]);
 	if (known != NULL)
 		keep_people(f, known);
-	if ((handover_is_on() && (st = assume_own_servers(f)) != ST_OK) ||
+	if ((opt.flow.network != NULL && (st = assume_own_servers(f)) != ST_OK) ||
 	    (st = form_ask_rest(f, true)) != ST_OK)
 		return st;
 	*is_right = opt.definition != NULL;

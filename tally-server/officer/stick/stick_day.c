@@ -45,10 +45,10 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
  * Returns whether it did. */
 static bool say_folder(const struct desk *d, const char *what)
 {
-	if (!handover_is_on())
+	if (!d->transport.is_network)
 		return false;
 	talk_say(TALK_OK, "%s", talk_word(what));
-	printf("%s/1-to-print\n", d->stick.folder);
+	talk_say(TALK_VERBATIM, "%s/" STICK_PRINT_FOLDER, d->stick.folder);
 	return true;
 }
 
@@ -62,7 +62,7 @@ static enum status print_papers(const struct desk *d, const struct manifest *m, 
 	if (st == ST_OK)
 		st = stick_print(&d->stick, "poster.pdf", bytes, len, fault);
 	free(bytes);
-	if (st == ST_OK && !handover_is_on() &&
+	if (st == ST_OK && !d->transport.is_network &&
 	    (st = print_visits(&bytes, &len, m, &d->people, PDF_A4, fault)) == ST_OK) {
 		st = stick_print(&d->stick, "visits.pdf", bytes, len, fault);
 		free(bytes);
@@ -90,11 +90,13 @@ enum status stick_reprint(const struct desk *d, struct fault *fault)
 }
 
 /* Others have handled the drive, so show the ballot again before it is printed. An officer whose
- * key is already open has just changed the ballot, and has seen it. */
+ * key is already open has just changed the ballot, and has seen it. Over a network nobody else can
+ * have changed it, so an officer who is a trustee reads it only once, before she signs it. */
 static enum status agree_to(struct keyring *s, const struct manifest *m, bool *changes,
                             struct fault *fault)
 {
-	if (s->is_open)
+	if (s->is_open ||
+	    (s->desk->transport.is_network && people_officer_trustee(&s->desk->people) != 0))
 		return ST_OK;
 	talk_gap();
 	if (pages_ballot(m, changes) != ST_OK)
@@ -226,7 +228,7 @@ enum status stick_admit(struct keyring *s, struct fault *fault)
 	for (size_t i = 0; i < d->stick.count; i++)
 		has_machines = has_machines || desk_is_new_machine(d, &d->stick.items[i]);
 	if ((has_machines && (st = admit_machines(s, fault)) != ST_OK) ||
-	    (!handover_is_on() && (st = stick_admit_gateways(s, &has_gateways, fault)) != ST_OK))
+	    (!d->transport.is_network && (st = stick_admit_gateways(s, &has_gateways, fault)) != ST_OK))
 		return st;
 	return has_machines || has_gateways ? ST_OK : ST_AGAIN;
 }
@@ -293,7 +295,8 @@ enum status stick_result(struct keyring *s, struct fault *fault)
 	else
 		talk_say(TALK_WAIT, "No errors were found, but the record of the election is not complete "
 		         "yet.");
-	pages_result(d->audit.election);
+	if (!d->transport.is_network)   /* there, the screen of `kalpis join` has it */
+		pages_result(d->audit.election);
 	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
 	    (st = save_minutes(d, fault)) == ST_OK &&
 	    !say_folder(d, WORDS("The result sheet, a spreadsheet and the minutes are in this "
@@ -303,8 +306,8 @@ enum status stick_result(struct keyring *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	stick_page(d);
-	if (handover_is_on())
-		printf("%s/%s\n", d->stick.folder, STICK_RESULT_FOLDER);
+	if (d->transport.is_network)
+		talk_say(TALK_VERBATIM, "%s/" STICK_RESULT_FOLDER, d->stick.folder);
 	else
 		talk_say(TALK_PLAIN, "Once nothing more needs to be put on record, ask the people who run "
 		         "the servers to stop them with the command \"kalpis\".");

@@ -63,6 +63,6 @@ void stick_page(const struct desk *d)
 	} else {
 		talk_say(TALK_WAIT, "The archive could not be copied to the folder \"%s\": %s. It is on "
 		         "this laptop:", STICK_RESULT_FOLDER, fault_reason(st));
-		printf("%s\n", d->chain.path);
+		talk_say(TALK_VERBATIM, "%s", d->chain.path);
 	}
 }

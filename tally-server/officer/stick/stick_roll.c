@@ -148,7 +148,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 	if (st != ST_OK || (st = stick_take_files(d, count + 1, USB_FILE_PROPOSAL, fault)) != ST_OK ||
 	    (st = stick_keep_lists(s, fault)) != ST_OK)
 		return st;
-	if (!handover_is_on())
+	if (!d->transport.is_network)
 		talk_say(TALK_OK, "The correction is ready, and now needs the election officer's approval. "
 		         "Once a server has accepted it, you will get the USB drive back to print the new "
 		         "cards.");

@@ -26,7 +26,7 @@ COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", 
            "Mary Somerville", "Niels Abel", "Sophie Germain"]
 PATIENCE_S = 240
 PROMPT = re.compile(r"(?:^|\n)((?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))\Z")
-DIGITS = r"((?:[0-9a-f]{4}\s+){15}[0-9a-f]{4})"
+CODE = re.compile(r"".join(rf"^ +{line}\.  ([a-z ]+)\n" for line in range(1, 5)), re.M)
 # These prompts belong to reading the ballot, comparing, or a warning.
 NOT_COUNTED = ["For page", "To go on, press Enter", "type same"]
 
@@ -181,21 +181,19 @@ class Person:
             if text is not None:
                 terminal.type(text)
 
-    def digits_after(self, word):
-        found = re.findall(word + r":\s+" + DIGITS, self.screen)
-        return re.sub(r"\s", "", found[-1]) if found else None
-
     def fingerprint(self):
-        return self.digits_after("fingerprint")
+        return self.report()["election"]["fingerprint"]
 
     def code(self):
-        return self.digits_after("characters")
+        """The last code to compare on this person's screen."""
+        found = CODE.findall(self.screen)
+        return " ".join(found[-1]).split() if found else None
 
     def compare(self):
         """Telephones the other trustees."""
         others = [t for t in self.town.trustees if t is not self]
         wait_for("the others' codes", lambda: all(t.code() for t in others), PATIENCE_S, 0.05)
-        return "same" if {t.code() for t in others} == {self.code()} else "different"
+        return "same" if all(t.code() == self.code() for t in others) else "different"
 
     def sees(self, pattern):
         """Waits for the pattern after the previous match. A space also matches a line break."""
@@ -232,10 +230,19 @@ class Person:
         expect(self.thread.is_alive(), False, f"still running:\n{self.screen[-2500:]}")
         return self.terminal.exit_code()
 
+    def ask_status(self, *options):
+        return subprocess.run(self.computer.command("status", *options), capture_output=True,
+                              text=True, timeout=PATIENCE_S, check=False).stdout
+
     def status(self):
-        done = subprocess.run(self.computer.command("status"), capture_output=True, text=True,
-                              timeout=PATIENCE_S, check=False)
-        return " ".join(done.stdout.split())
+        return " ".join(self.ask_status().split())
+
+    def report(self):
+        """What `kalpis status --json` says about this person's newest election."""
+        def is_mine(report):
+            return any(p["here"] and p["person"]["name"] == self.name
+                       for p in (report["election"] or {}).get("participants", []))
+        return [r for r in map(json.loads, self.ask_status("--json").splitlines()) if is_mine(r)][-1]
 
     def file_pattern(self, name):
         return f"{self.computer.home}/.local/share/kalpis/joined/*/{name}"

@@ -2,10 +2,9 @@
  * test_join_drive.c: what `kalpis join` accepts from the process with the sockets, and from other
  * trustees.
  */
-#include "common/desk/handover.h"
 #include "common/desk/motion.h"
 #include "crypto/mem.h"
-#include "tally-server/join/drive.h"
+#include "tally-server/join/snapshot.h"
 #include "tally-server/join/exchange.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
@@ -44,15 +43,15 @@ static int setup(void **state)
 	t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	assert_int_equal(member_create(&organiser, scratch_folder(), &fault), ST_OK);
 	s = snapshot_load(&organiser);
-	assert_int_equal(drive_fill(s, DRIVE_PERSON, &fault), ST_OK);
-	assert_int_equal(desk_begin(&d, drive_root(&organiser, DRIVE_PERSON).text, home, PEOPLE,
+	assert_int_equal(drive_fill(s, PROGRAM_PERSON, &fault), ST_OK);
+	assert_int_equal(desk_begin(&d, drive_root(&organiser, PROGRAM_PERSON).text, home, PEOPLE,
 	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
 	memcpy(organiser.desk, d.stick.desk, sizeof(organiser.desk));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
 	assert_int_equal(desk_save(&d, &fault), ST_OK);
 	desk_close(&d);
-	assert_int_equal(drive_collect(s, DRIVE_PERSON, &fault), ST_OK);
+	assert_int_equal(drive_collect(s, PROGRAM_PERSON, &fault), ST_OK);
 	return 0;
 }
 
@@ -253,11 +252,11 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	registrar.slot = SLOT_REGISTRAR;
 	snapshot_free(s);
 	s = snapshot_load(&registrar);
-	s->bundle[SLOT_ORGANISER] = (struct bundle){ .files = list, .files_len = 4 + len };
-	assert_int_equal(drive_fill(s, DRIVE_PERSON, &fault), ST_OK);
-	assert_int_equal(drive_collect(s, DRIVE_PERSON, &fault), ST_OK);
+	s->held.bundle[SLOT_ORGANISER] = (struct bundle){ .files = list, .files_len = 4 + len };
+	assert_int_equal(drive_fill(s, PROGRAM_PERSON, &fault), ST_OK);
+	assert_int_equal(drive_collect(s, PROGRAM_PERSON, &fault), ST_OK);
 	assert_false(member_read(list, 4 + len,
-	                         member_path(&registrar, MEMBER_OWN_FILES, DRIVE_PERSON).text));
+	                         member_path(&registrar, MEMBER_OWN_FILES, PROGRAM_PERSON).text));
 }
 
 /* Adds a trustee's approval, in a file that claims to be from trustee `author`. */

@@ -1,7 +1,7 @@
 /*
  * roster.c: maps slots to the guided workflow's roles, and says which files each may send.
  */
-#include "tally-server/join/roster.h"
+#include "common/member/roster.h"
 
 #include "crypto/mem.h"
 
@@ -38,6 +38,15 @@ const struct person *slot_person(const struct people *people, unsigned int slot)
 	if (slot == SLOT_REGISTRAR && people_has_one_official(people))
 		return NULL;
 	return people_find(people, slot_role(slot), slot_number(slot));
+}
+
+unsigned int slot_of_person(const struct people *people, const struct person *p)
+{
+	if (p->role == DESK_MACHINE)
+		return SLOT_REGISTRAR + p->number;
+	if (p->role == DESK_REGISTRAR && !people_has_one_official(people))
+		return SLOT_REGISTRAR;
+	return p->role == DESK_TRUSTEE || p->role == DESK_SERVER ? p->number : SLOT_ORGANISER;
 }
 
 static bool is_kind_of_role(enum usb_file_kind kind, enum desk_role role)
@@ -86,6 +95,11 @@ bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_f
 		return slot == SLOT_HOSTS + (number - 1) % PEOPLE_MACHINES;
 	}
 	return false;
+}
+
+bool slot_is_pinned_kind(enum usb_file_kind kind)
+{
+	return kind == USB_FILE_PEOPLE || kind == USB_FILE_MANIFEST;
 }
 
 void roster_put_address(struct writer *w, const struct address *a)

@@ -9,11 +9,11 @@
  *
  * Invariant: a bundle that bundle_read accepts has only files that its slot may send.
  */
-#ifndef KALPIS_JOIN_BUNDLE_H
-#define KALPIS_JOIN_BUNDLE_H
+#ifndef KALPIS_MEMBER_BUNDLE_H
+#define KALPIS_MEMBER_BUNDLE_H
 
+#include "common/member/roster.h"
 #include "crypto/sign.h"
-#include "tally-server/join/roster.h"
 
 enum {
 	BUNDLE_SMALL_BYTES = 256 << 10,   /* a kiosk's limit, and the most that a request carries */

@@ -4,8 +4,8 @@
  * Each computer has a slot, which follows from its role.  Those in the first SLOT_HOSTS slots
  * accept connections; kiosks only make them.
  */
-#ifndef KALPIS_JOIN_ROSTER_H
-#define KALPIS_JOIN_ROSTER_H
+#ifndef KALPIS_MEMBER_ROSTER_H
+#define KALPIS_MEMBER_ROSTER_H
 
 #include "common/base/reader.h"
 #include "common/base/writer.h"
@@ -46,8 +46,12 @@ enum desk_role slot_role(unsigned int slot);
 unsigned int slot_number(unsigned int slot);
 /* The person in this slot, or NULL if the election does not use it. */
 const struct person *slot_person(const struct people *people, unsigned int slot);
+/* The slot of the computer that this person uses. */
+unsigned int slot_of_person(const struct people *people, const struct person *p);
 /* May the computer in this slot send a file with this author and kind? */
 bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_file *file);
+/* Is this a kind of file that the organiser can no longer change once there is a chain? */
+bool slot_is_pinned_kind(enum usb_file_kind kind);
 
 /* An address as a vec8 of its text.  An empty host stands for no address. */
 void roster_put_address(struct writer *w, const struct address *a);

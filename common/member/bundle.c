@@ -1,7 +1,7 @@
 /*
  * bundle.c: encodes, signs and verifies bundles (bundle.h).
  */
-#include "tally-server/join/bundle.h"
+#include "common/member/bundle.h"
 
 #include "common/base/nonstring.h"
 #include "common/desk/stick.h"

@@ -1,0 +1,506 @@
+/*
+ * situation.c: combines the workflow's turns (turn.c) with the clock and with what is known of each
+ * computer (situation.h).
+ */
+#include "common/desk/situation.h"
+
+#include "common/desk/motion.h"
+#include "common/ledger/certificate.h"
+#include "common/office/decrypt_policy.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Nodes refuse a block whose time is more than a minute ahead of their own (consensus.md R3). */
+enum { CLOCK_TOLERANCE_S = 60, BATTERY_LOW_PERCENT = 20 };
+
+struct survey {
+	struct situation *out;
+	const struct desk *d;
+	const struct computers *computers;
+	uint64_t now_min;
+};
+
+static struct participant *find(const struct survey *v, enum desk_role role, unsigned int number)
+{
+	return &v->out->of[people_find(&v->d->people, role, number) - v->d->people.list];
+}
+
+static struct obstacle *add(const struct survey *v, enum obstacle_kind kind,
+                            const struct person *who, bool is_blocking)
+{
+	struct situation *s = v->out;
+	struct obstacle *o = &s->obstacle[s->obstacles];
+
+	*o = (struct obstacle){ .kind = kind, .who = who, .is_blocking = is_blocking };
+	s->obstacles += s->obstacles + 1 < SITUATION_OBSTACLES;   /* the last place is scratch space */
+	return o;
+}
+
+static bool is_at(const struct desk *d, enum due_act act)
+{
+	return d->has_chain && d->due.act == act;
+}
+
+/* --- computers ------------------------------------------------------------------------------- */
+
+/* Returns 0 if most clocks agree with this one.  Otherwise returns its largest difference from
+ * another, in minutes.  Of two groups of equal size, neither can be called right. */
+static unsigned int clock_error_min(const struct survey *v, const struct computer *c)
+{
+	unsigned int known = 0, agreeing = 0;
+	int64_t most_s = 0;
+
+	for (const struct participant *p = v->out->of; p < v->out->of + v->out->count; p++) {
+		int64_t apart_s;
+
+		if (!p->has_row || !p->computer->has_health)
+			continue;
+		apart_s = llabs(p->computer->clock_ahead_s - c->clock_ahead_s);
+		known++;
+		agreeing += apart_s <= CLOCK_TOLERANCE_S;
+		most_s = apart_s > most_s ? apart_s : most_s;
+	}
+	return !c->has_health || 2 * agreeing > known ? 0 : (unsigned int)((most_s + 30) / 60);
+}
+
+static enum computer_state node_state(const struct computer *c)
+{
+	if (c->is_replacement)
+		return COMPUTER_NO_NODE;
+	switch (c->has_health ? c->node : NODE_HEALTH_UNKNOWN) {
+	case NODE_HEALTH_OFF:
+		return COMPUTER_NODE_OFF;
+	case NODE_HEALTH_WAITING:
+		return COMPUTER_NODE_WAITING;
+	case NODE_HEALTH_VOTING:
+		return COMPUTER_RUNNING;
+	case NODE_HEALTH_UNKNOWN:
+		break;
+	}
+	return COMPUTER_NODE_UNKNOWN;
+}
+
+/* Returns the newest admitted machine at this location, as a kiosk index, or LIMIT_KIOSKS. */
+static unsigned int newest_kiosk(const struct desk *d, const struct person *location)
+{
+	struct params_device known;
+	unsigned int found = LIMIT_KIOSKS;
+
+	for (unsigned int k = location->number - 1U; k < LIMIT_KIOSKS; k += PEOPLE_MACHINES)
+		if (d->has_chain && election_device(d->audit.election, k, &known) == ST_OK)
+			found = k;
+	return found;
+}
+
+static bool has_closed(const struct desk *d, const struct person *p)
+{
+	const unsigned int kiosk = p->role == DESK_MACHINE ? newest_kiosk(d, p) : LIMIT_KIOSKS;
+
+	return kiosk < LIMIT_KIOSKS &&
+	       (d->params->phase > PHASE_CLOSED || !election_is_owing(d->audit.election, kiosk));
+}
+
+static enum computer_state machine_state(const struct desk *d, const struct participant *p)
+{
+	if (newest_kiosk(d, p->person) == LIMIT_KIOSKS)
+		return d->has_chain && d->due.act >= DUE_ENROL ? COMPUTER_NOT_APPROVED : COMPUTER_CONNECTED;
+	if (p->computer->has_health && !p->computer->is_attended && !people_is_gateway(p->person))
+		return COMPUTER_NOT_STARTED;
+	return d->params->phase == PHASE_CLOSED ? COMPUTER_NOT_CLOSED : COMPUTER_CONNECTED;
+}
+
+static enum computer_state state_of(const struct survey *v, const struct participant *p)
+{
+	const struct computer *c = p->computer;
+
+	if (has_closed(v->d, p->person))
+		return COMPUTER_CLOSED;   /* it may be switched off */
+	if (!c->has_joined)
+		return COMPUTER_NOT_JOINED;
+	if (c->contact != CONTACT_ANSWERS)
+		return c->contact == CONTACT_SILENT ? COMPUTER_SILENT : COMPUTER_UNKNOWN;
+	if (clock_error_min(v, c) > 0)
+		return COMPUTER_WRONG_CLOCK;
+	if (p->person->role == DESK_MACHINE)
+		return machine_state(v->d, p);
+	return p->person->role == DESK_TRUSTEE && v->d->has_chain ? node_state(c) : COMPUTER_CONNECTED;
+}
+
+static bool is_away(const struct participant *p)
+{
+	return p->state == COMPUTER_NOT_JOINED || p->state == COMPUTER_SILENT;
+}
+
+static bool is_isolated(const struct survey *v)
+{
+	unsigned int silent = 0;
+
+	for (const struct participant *p = v->out->of; p < v->out->of + v->out->count; p++) {
+		if (!p->has_row || p->computer->is_here)
+			continue;
+		if (p->computer->contact == CONTACT_ANSWERS)
+			return false;
+		silent += p->state == COMPUTER_SILENT;
+	}
+	return silent > 1;   /* of two computers, either may be at fault */
+}
+
+/* --- tasks ----------------------------------------------------------------------------------- */
+
+static enum task trustee_task(const struct desk *d, const struct person *p)
+{
+	if (d->manifest == NULL)
+		return TASK_MAKE_KEY;
+	if (!d->has_chain)
+		return TASK_SIGN;
+	if (desk_awaits_list(d, p))
+		return TASK_CEREMONY;
+	if (d->due.act <= DUE_CONFIRM)
+		return trustee_in(d->due.by, p->number) ? TASK_CEREMONY : TASK_SKIP;
+	if (desk_has_remix(d))
+		return TASK_SKIP;
+	return d->due.act == DUE_OPEN ? TASK_OPEN : d->due.act == DUE_CLOSE ? TASK_CLOSE :
+	       d->due.act == DUE_END ? TASK_END : TASK_COUNT;
+}
+
+/* Whose turn it is, according to the files and the chain alone. */
+static enum task turn_of(const struct desk *d, const struct person *p)
+{
+	if (!desk_awaits_step(d, p))
+		return TASK_NONE;
+	switch (p->role) {
+	case DESK_OFFICER:
+		if (d->has_chain)
+			return d->due.act == DUE_NOTHING ? TASK_PUBLISH : TASK_APPROVE_MACHINES;
+		return stick_find(&d->stick, USB_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
+		       TASK_SEND_BALLOT;
+	case DESK_REGISTRAR:
+		return d->has_chain ? TASK_MAKE_CARDS : TASK_MAKE_KEY;
+	case DESK_TRUSTEE:
+		return trustee_task(d, p);
+	case DESK_SERVER:
+		return TASK_SUBMIT;
+	case DESK_MACHINE:
+		break;
+	}
+	return TASK_MAKE_KEY;
+}
+
+/* The ballot has the trustees' addresses, so it is made and signed only once they work. */
+static bool is_ready_to_sign(const struct survey *v)
+{
+	const unsigned int trustees = v->d->people.trustees;
+	const trustee_set all = (trustee_set)((1U << trustees) - 1U);
+
+	for (unsigned int i = 1; i <= trustees; i++) {
+		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const struct computer *c = p->computer;
+
+		if (((c->reached | trustee_bit(i)) & all) != all || p->state == COMPUTER_WRONG_CLOCK ||
+		    (v->d->manifest != NULL && (c->lacks_ballot || c->has_moved)))
+			return false;
+	}
+	return true;
+}
+
+static unsigned int count_replacements(const struct survey *v)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
+		count += find(v, DESK_TRUSTEE, i)->computer->is_replacement;
+	return count;
+}
+
+/* Whoever ends the voting has to mix, so a spare key may close or end it only if enough nodes are
+ * left to cosign.  Returns ST_ONCE or ST_EARLY, as decrypt_policy_check does. */
+static enum status check_policy(const struct survey *v, const struct participant *p)
+{
+	const struct desk *d = v->d;
+	const struct decrypt_view view = {
+		.election = d->audit.election, .cosigners = audit_cosigners(&d->audit, COSIGNED_END),
+		.is_spare_key = p->computer->is_replacement, .minutes = v->now_min,
+	};
+
+	if (p->person->role != DESK_TRUSTEE || !d->has_chain || d->due.act < DUE_CLOSE)
+		return ST_OK;
+	if (d->due.act == DUE_MIX || d->due.act == DUE_SHARE)
+		return decrypt_policy_check(&view);
+	return view.is_spare_key && decrypt_policy_cosigners(view.election) + count_replacements(v) >
+	       d->people.trustees ? ST_ONCE : ST_OK;
+}
+
+/* Is this step held up only by work that the computers do by themselves, or by an obstacle that is
+ * reported elsewhere? */
+static bool is_premature(const struct survey *v, const struct participant *p)
+{
+	const struct desk *d = v->d;
+
+	if (p->task == TASK_MAKE_KEY && p->person->role == DESK_TRUSTEE)
+		return stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, p->person->number) == NULL;
+	if (p->task == TASK_SEND_BALLOT || p->task == TASK_SIGN)
+		return !is_ready_to_sign(v);
+	return p->task == TASK_COUNT && d->due.act == DUE_MIX && desk_count(d, TX_MIX) > 0;
+}
+
+static bool has_open_machine(const struct desk *d)
+{
+	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
+		if (election_is_owing(d->audit.election, k))
+			return true;
+	return false;
+}
+
+/* Trustees can close the polls at any time, and end the voting without a machine.  But the election
+ * does not wait for them to do so. */
+static bool is_wanted(const struct survey *v, enum task task)
+{
+	const struct desk *d = v->d;
+
+	if (task == TASK_CLOSE)
+		return desk_count(d, TX_CLOSE) > 0 ||
+		       (d->due.not_before != 0 && d->due.not_before <= v->now_min);
+	return task != TASK_NONE && (task != TASK_END || !has_open_machine(d));
+}
+
+static void settle_task(const struct survey *v, struct participant *p)
+{
+	const enum status policy = p->task == TASK_NONE ? ST_OK : check_policy(v, p);
+
+	if (p->task == TASK_SUBMIT || is_premature(v, p)) {
+		v->out->is_working |= p->task != TASK_SUBMIT || !v->d->has_chain || !v->d->due.is_automatic;
+		p->task = TASK_NONE;
+	}
+	if (policy == ST_ONCE && p->task != TASK_NONE)
+		(void)add(v, OBSTACLE_SPARE_KEY, p->person, false);
+	if (policy != ST_OK || p->task == TASK_PUBLISH)
+		p->task = TASK_NONE;
+	v->out->is_working |= p->has_request && p->person->role == DESK_SERVER;
+	p->has_request &= p->person->role != DESK_SERVER;
+	p->is_awaited_for_task = !is_away(p) && is_wanted(v, p->task);
+	p->is_awaited = p->is_awaited_for_task || (!is_away(p) && p->has_request);
+}
+
+/* --- obstacles ------------------------------------------------------------------------------- */
+
+/* Can nothing replace this person's next step? */
+static bool is_indispensable(const struct survey *v, const struct participant *p)
+{
+	const struct desk *d = v->d;
+	const enum task turn = turn_of(d, p->person);
+
+	if (p->person->role == DESK_MACHINE)
+		return is_at(d, DUE_ENROL) && d->due.lacks_machine && turn != TASK_NONE;
+	if (p->person->role == DESK_OFFICER && people_has_one_official(&d->people) &&
+	    find(v, DESK_REGISTRAR, 1)->task != TASK_NONE)
+		return true;
+	if (p->person->role == DESK_TRUSTEE)
+		return !d->has_chain || (d->due.act <= DUE_CONFIRM && turn != TASK_NONE);
+	return turn != TASK_NONE && (!d->has_chain || d->due.act <= DUE_ENROL);
+}
+
+static void check_computer(const struct survey *v, const struct participant *p)
+{
+	const struct computer *c = p->computer;
+	const bool is_needed = is_indispensable(v, p);
+	const bool is_trustee = p->person->role == DESK_TRUSTEE;
+
+	if (p->state == COMPUTER_CLOSED)
+		return;
+	if (p->state == COMPUTER_NOT_JOINED && (!v->d->has_chain || v->d->due.act < DUE_END))
+		(void)add(v, OBSTACLE_NOT_JOINED, p->person, is_needed);
+	if (p->state == COMPUTER_SILENT && !is_isolated(v))
+		add(v, OBSTACLE_SILENT, p->person, is_needed)->time = c->silent_since_min;
+	if (p->state == COMPUTER_NODE_OFF && v->d->chain.height > 0)
+		(void)add(v, OBSTACLE_NODE_OFF, p->person, false);
+	if (p->state == COMPUTER_WRONG_CLOCK)
+		add(v, OBSTACLE_CLOCK, p->person, is_trustee && !v->d->has_chain)->number =
+			clock_error_min(v, c);
+	if (is_away(p) || !c->has_health)
+		return;
+	if (p->is_awaited && !c->is_attended && !c->is_here && p->person->role != DESK_MACHINE)
+		(void)add(v, OBSTACLE_UNATTENDED, p->person, false);
+	if (c->is_on_battery && c->battery_percent <= BATTERY_LOW_PERCENT)
+		add(v, OBSTACLE_BATTERY, p->person, false)->number = c->battery_percent;
+	if (c->is_disk_low)
+		(void)add(v, OBSTACLE_DISK, p->person, false);
+}
+
+/* Before the signing.  Of the computers that cannot be reached, each row's first is named. */
+static void check_connections(const struct survey *v, const struct participant *p)
+{
+	const bool is_trustee = p->person->role == DESK_TRUSTEE;
+
+	if (is_trustee && v->d->manifest != NULL && p->computer->has_other_ballot)
+		(void)add(v, OBSTACLE_OTHER_BALLOT, p->person, true);
+	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
+		if (trustee_in(p->computer->unreached, i) && p->person->role != DESK_REGISTRAR &&
+		    find(v, DESK_TRUSTEE, i) != p) {
+			add(v, OBSTACLE_UNREACHABLE, p->person, is_trustee)->other =
+				find(v, DESK_TRUSTEE, i)->person;
+			return;
+		}
+}
+
+static void check_nodes(const struct survey *v)
+{
+	const unsigned int nodes = v->d->people.trustees, quorum = committee_quorum(nodes);
+	unsigned int running = 0, unknown = 0;
+
+	for (unsigned int i = 1; i <= nodes; i++) {
+		const enum computer_state state = find(v, DESK_TRUSTEE, i)->state;
+
+		running += state == COMPUTER_RUNNING;
+		unknown += state == COMPUTER_UNKNOWN || state == COMPUTER_NODE_UNKNOWN ||
+		           (state == COMPUTER_NODE_OFF && v->d->chain.height == 0) ||
+		           (state == COMPUTER_NODE_WAITING && v->d->chain.height == 0);
+	}
+	if (count_replacements(v) > nodes - quorum)
+		(void)add(v, OBSTACLE_NODES_LOST, NULL, true);
+	else if (running + unknown < quorum && !is_isolated(v))
+		add(v, OBSTACLE_NO_QUORUM, NULL, true)->number = quorum;
+	else if (running >= quorum && (unknown == 0 || running > quorum))
+		v->out->spare_nodes = (int)(running - quorum);
+}
+
+/* For the steps that any t trustees can take, and for the mix, which has a fixed order. */
+static void check_trustees(const struct survey *v)
+{
+	const struct desk *d = v->d;
+	const bool is_ceremony = d->due.act <= DUE_CONFIRM;
+	unsigned int able = 0, needed = v->out->trustees_needed;
+	bool is_early = false;
+
+	for (unsigned int i = 1; i <= d->people.trustees; i++) {
+		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const bool is_next = is_ceremony ? p->task == TASK_CEREMONY :
+		                     desk_mixer(d) == i && !desk_has_remix(d);
+
+		able += p->task != TASK_NONE && !is_away(p);
+		is_early |= check_policy(v, p) == ST_EARLY;
+		if (is_next && (is_away(p) || check_policy(v, p) == ST_ONCE))
+			(void)add(v, OBSTACLE_MISSING_TRUSTEE, p->person, true);
+	}
+	if (is_early)
+		add(v, OBSTACLE_TIME, NULL, true)->time = election_finish_time(d->audit.election);
+	else if (desk_has_remix(d) && able == 0 && !v->out->is_working)
+		add(v, OBSTACLE_TOO_FEW_TRUSTEES, NULL, true)->number = 1;
+	else if (d->due.act != DUE_MIX && able < needed)
+		add(v, OBSTACLE_TOO_FEW_TRUSTEES, NULL, true)->number = needed;
+}
+
+/* These follow from the chain and the clock, so the USB drive has them too. */
+static void check_chain(const struct survey *v)
+{
+	const struct desk *d = v->d;
+	const bool is_early = d->due.not_before > v->now_min;
+	const bool is_late = motion_waits(d, TX_KIOSK_CLOSING);
+	bool has_open = false;
+
+	if (is_late)
+		(void)add(v, OBSTACLE_LATE_VOTES, NULL, true);
+	for (unsigned int k = 0; d->due.act == DUE_END && k < LIMIT_KIOSKS; k++) {
+		const struct person *location = people_machine(&d->people, k + 1);
+
+		if (location == NULL || !election_is_owing(d->audit.election, k))
+			continue;
+		has_open = true;
+		if (stick_find(&d->stick, USB_FILE_PROPOSAL, DESK_MACHINE, k + 1) == NULL || !is_late)
+			add(v, OBSTACLE_MACHINE_OPEN, location, is_early || v->out->trustees_needed > 0)->time =
+				is_early ? d->due.not_before : 0;
+	}
+	if (is_early && !has_open && due_step(d->due.act) != TX_GENESIS &&
+	    v->out->trustees_needed == 0) {
+		add(v, OBSTACLE_TIME, NULL, d->due.act != DUE_CLOSE)->time = d->due.not_before;
+		v->out->is_working = desk_has_pending_tx(d);
+	}
+	v->out->is_working |= d->due.is_automatic && !is_early;
+}
+
+static int by_gravity(const void *one, const void *other)
+{
+	const struct obstacle *a = one, *b = other;
+
+	if (a->is_blocking != b->is_blocking)
+		return a->is_blocking ? -1 : 1;
+	if (a->kind != b->kind)
+		return a->kind < b->kind ? -1 : 1;
+	return a->who == b->who ? 0 : a->who == NULL || (b->who != NULL && a->who < b->who) ? -1 : 1;
+}
+
+/* --- all of it ------------------------------------------------------------------------------- */
+
+static bool has_row(const struct survey *v, const struct person *p)
+{
+	if (p->role == DESK_OFFICER)
+		return v->computers->officer_trustee == 0;
+	return p->role != DESK_SERVER &&
+	       (p->role != DESK_REGISTRAR || !people_has_one_official(&v->d->people));
+}
+
+static void survey_network(const struct survey *v)
+{
+	struct situation *s = v->out;
+	struct participant *const end = s->of + s->count;
+	bool has_request = false;
+
+	for (struct participant *p = s->of; p < end; p++) {
+		p->computer = &v->computers->of[p - s->of];
+		p->has_row = has_row(v, p->person);
+	}
+	for (struct participant *p = s->of; p < end; p++)
+		p->state = p->person->role == DESK_SERVER ? COMPUTER_UNKNOWN : state_of(v, p);
+	for (struct participant *p = s->of; p < end; p++) {
+		has_request |= p->has_request;
+		settle_task(v, p);
+	}
+	if (s->is_over && !has_request)
+		return;   /* people may have switched their computers off */
+	if (is_isolated(v))
+		(void)add(v, OBSTACLE_ISOLATED, NULL, true);
+	for (const struct participant *p = s->of; p < end; p++) {
+		if (p->has_row)
+			check_computer(v, p);
+		if (p->has_row && !v->d->has_chain)
+			check_connections(v, p);
+	}
+	if (v->d->has_chain) {
+		check_nodes(v);
+		check_trustees(v);
+	}
+}
+
+void situation_of(struct situation *out, const struct desk *d, const struct computers *computers,
+                  uint64_t now_min)
+{
+	const struct survey v = { out, d, computers, now_min };
+
+	memset(out, 0, sizeof(*out));
+	out->is_over = d->has_chain && d->due.act >= DUE_NOTHING;
+	out->count = d->people.count;
+	out->trustees_needed = desk_trustees_needed(d);
+	out->spare_nodes = SPARE_NODES_UNKNOWN;
+	for (size_t i = 0; i < out->count; i++) {
+		struct participant *p = &out->of[i];
+		struct proposal request;
+
+		p->person = &d->people.list[i];
+		p->task = turn_of(d, p->person);
+		p->has_request = motion_for(&request, d, p->person);
+		p->is_awaited_for_task = p->task != TASK_NONE;
+		p->is_awaited = p->is_awaited_for_task || p->has_request;
+	}
+	if (computers == NULL)
+		out->next_holder = desk_next(d);
+	else
+		survey_network(&v);
+	if (d->has_chain)
+		check_chain(&v);
+	qsort(out->obstacle, out->obstacles, sizeof(out->obstacle[0]), by_gravity);
+}
+
+const struct participant *situation_find(const struct situation *s, const struct person *p)
+{
+	return &s->of[p - s->of[0].person];
+}

@@ -1,0 +1,33 @@
+/*
+ * comparison.h: the one code that people compare to rule out a dishonest organiser.  It is a hash
+ * of the election's fingerprint and of the keys of the trustees' computers, shown as 24 words.
+ *
+ * Invariant: the words encode all 256 bits.  The organiser can search for two ballots whose codes
+ * agree in part, so a shorter code would be much weaker than it looks.
+ */
+#ifndef KALPIS_MEMBER_COMPARISON_H
+#define KALPIS_MEMBER_COMPARISON_H
+
+#include "common/desk/notices.h"
+#include "common/member/member.h"
+
+enum { COMPARISON_WORDS = 24 };
+
+void comparison_code(uint8_t out[static 32], const uint8_t election_id[static 32],
+                     const struct roster *r);
+/* The words are English in every language, because people with different settings compare them. */
+void comparison_words(const char *out[static COMPARISON_WORDS], const uint8_t code[static 32]);
+/* Adds the words, in four numbered lines. */
+void comparison_add_words(struct notices *to, const uint8_t election_id[static 32],
+                          const struct roster *r);
+/* Adds the fingerprint and the code in hexadecimal, as release 0.8.0 shows them. */
+void comparison_add_digits(struct notices *to, const uint8_t election_id[static 32],
+                           const struct roster *r);
+/* Shows the words, and asks whether the others have the same.  ST_AGAIN: the user will do it later.
+ * ST_CONFLICT: they differ.  ST_DENIED: the user quit. */
+MUST_USE enum status comparison_ask(const uint8_t election_id[static 32], const struct roster *r);
+
+/* The file that keeps the trustees' part of the roster as a trustee compared it. */
+struct member_path comparison_record(const struct member *m, const uint8_t election_id[static 32]);
+
+#endif

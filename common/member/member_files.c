@@ -1,0 +1,209 @@
+/*
+ * member_files.c: reads workflow files from the bundles, and stores this computer's own
+ * (member_files.h).
+ */
+#include "common/member/member_files.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define GIVEN_ARCHIVE "election.kalpis"
+
+enum { LENGTH_BYTES = 4, ARCHIVES_MAX = 2 * SLOTS };
+
+/* --- loading --------------------------------------------------------------------------------- */
+
+void member_files_read(struct file_bytes *out, const char *path, size_t max)
+{
+	if (file_read(path, &out->bytes, &out->len, max) != ST_OK)
+		out->len = 0;
+}
+
+void member_files_load(struct member_files *f, const struct member *m)
+{
+	memset(f, 0, sizeof(*f));
+	f->member = m;
+	(void)member_read(&f->roster, sizeof(f->roster), member_path(m, MEMBER_ROSTER).text);
+	f->roster.slot[SLOT_ORGANISER] = m->organiser;
+	f->roster.slot[m->slot] = m->own;
+	for (unsigned int i = 0; i < SLOTS; i++) {
+		const struct member_path path = i == m->slot ? member_path(m, MEMBER_OWN_BUNDLE) :
+		                                               member_path(m, MEMBER_BUNDLE, i);
+
+		if (!roster_has(&f->roster, i))
+			continue;
+		member_files_read(&f->encoded[i], path.text, bundle_limit(i));
+		if (bundle_read(&f->bundle[i], f->encoded[i].bytes, f->encoded[i].len, m->desk,
+		                &f->roster) != ST_OK || f->bundle[i].slot != i)
+			memset(&f->bundle[i], 0, sizeof(f->bundle[i]));
+	}
+	for (unsigned int i = 0; i < MEMBER_PROGRAMS; i++)
+		member_files_read(&f->own[i], member_path(m, MEMBER_OWN_FILES, i).text, BUNDLE_BYTES);
+	member_files_read(&f->pinned, member_path(m, MEMBER_PINNED).text, BUNDLE_BYTES);
+}
+
+void member_files_free(struct member_files *f)
+{
+	for (size_t i = 0; i < SLOTS; i++)
+		free(f->encoded[i].bytes);
+	for (size_t i = 0; i < MEMBER_PROGRAMS; i++)
+		free(f->own[i].bytes);
+	free(f->pinned.bytes);
+	memset(f, 0, sizeof(*f));
+}
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+/* A person's program gets other trustees' mix steps only from the chain.  An author withdraws a
+ * step as soon as it is final, perhaps before this computer has that block.  The next mixer would
+ * then lose the turn for a moment, and discard any step built on the withdrawn one. */
+static bool is_withheld(const struct member_files *f, unsigned int author,
+                        const struct usb_file *file)
+{
+	struct tx tx;
+
+	return f->program == PROGRAM_PERSON && author != f->member->slot && desk_is_mix_step(file, &tx);
+}
+
+/* The organiser's bundle was judged by her own roster, so each file is checked against this
+ * computer's too. */
+static enum status take_list(struct stick *into, const struct member_files *f, unsigned int author,
+                             const uint8_t *list, size_t len)
+{
+	const bool is_superseded = f->pinned.len > 0 && list != f->pinned.bytes;
+	struct bundle_file file;
+	struct reader r;
+	enum status st;
+
+	reader_init(&r, list, len);
+	while ((st = bundle_next_file(&r, &file)) == ST_OK) {
+		if (!slot_may_send(&f->roster, author, &file.is) || is_withheld(f, author, &file.is) ||
+		    (is_superseded && slot_is_pinned_kind(file.is.kind)))
+			continue;
+		if ((st = stick_take_file(into, file.bytes, file.len)) != ST_OK)
+			return st;
+	}
+	return st == ST_NOT_FOUND ? ST_OK : st;
+}
+
+static enum status each_archive(const struct member_files *f, struct stick *into)
+{
+	struct file_names names = { .count = 0 };
+	char path[LIMIT_PATH_BYTES];
+	enum status st = file_list(&names, f->archives.text, ARCHIVES_MAX);
+
+	for (size_t i = 0; i < names.count && st == ST_OK; i++)
+		if ((st = file_join(path, sizeof(path), f->archives.text, names.name[i])) == ST_OK)
+			st = into != NULL ? stick_take_chain(into, path) :
+			     unlink(path) == 0 ? ST_OK : file_status(errno);
+	file_names_free(&names);
+	return st;
+}
+
+static enum status read_all(struct desk *d, const uint8_t which[static USB_FILE_DESK_BYTES],
+                            struct fault *fault)
+{
+	const struct member_files *f = d->transport.context;
+	const struct member *m = f->member;
+	enum status st = stick_begin(&d->stick, member_path(m, MEMBER_DOCUMENTS).text, which);
+
+	if (st == ST_OK)
+		st = take_list(&d->stick, f, SLOT_ORGANISER, f->pinned.bytes, f->pinned.len);
+	for (size_t i = 0; i < MEMBER_PROGRAMS && st == ST_OK; i++)
+		st = take_list(&d->stick, f, m->slot, f->own[i].bytes, f->own[i].len);
+	for (unsigned int i = 0; i < SLOTS && st == ST_OK; i++)
+		if (i != m->slot)
+			st = take_list(&d->stick, f, i, f->bundle[i].files, f->bundle[i].files_len);
+	if (st == ST_OK)
+		st = each_archive(f, &d->stick);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be read", m->dir);
+}
+
+static enum status keep_nothing(struct desk *d)
+{
+	(void)d;
+	return ST_OK;
+}
+
+/* --- writing --------------------------------------------------------------------------------- */
+
+void member_files_append(FILE *list, const uint8_t *file, size_t len)
+{
+	uint8_t head[LENGTH_BYTES];
+	struct writer w;
+
+	writer_init(&w, head, sizeof(head));
+	writer_u32(&w, (uint32_t)len);
+	(void)fwrite(head, 1, sizeof(head), list);
+	(void)fwrite(file, 1, len, list);
+}
+
+static enum status list_own(FILE *list, const struct desk *d, const struct member_files *f)
+{
+	const struct member *m = f->member;
+	enum status st = ST_OK;
+
+	for (size_t i = 0; i < d->stick.count && st == ST_OK; i++) {
+		const struct stick_item *item = &d->stick.items[i];
+
+		if (item->is_gone || !slot_may_send(&f->roster, m->slot, &item->is) ||
+		    (item->is.role == DESK_SERVER) != (f->program == PROGRAM_SERVER))
+			continue;
+		member_files_append(list, item->bytes, item->len);
+		if (item->is.kind == USB_FILE_CARD && m->slot != SLOT_ORGANISER)
+			st = member_update(member_path(m, MEMBER_OWN_CARD).text, item->is.bytes, item->is.len);
+	}
+	return st;
+}
+
+static bool has_new_chain(const struct desk *d)
+{
+	const struct stick_chain *given = d->stick.chains_len > 0 ? &d->stick.chains[0] : NULL;
+
+	return d->has_chain &&
+	       (given == NULL || given->height != d->chain.height || given->size != d->chain.size);
+}
+
+/* The chain comes first, because the files that it has made obsolete are then dropped.  A new
+ * election gets its id last, so that a member never has one without its list of people. */
+static enum status write_own(struct desk *d, struct fault *fault)
+{
+	const struct member_files *f = d->transport.context;
+	struct member m = *f->member;
+	char *bytes = NULL;
+	size_t len;
+	FILE *list = open_memstream(&bytes, &len);
+	enum status st = list == NULL ? ST_NO_MEMORY : list_own(list, d, f);
+
+	if (list != NULL && fclose(list) != 0)
+		st = ST_NO_MEMORY;
+	if (st == ST_OK && has_new_chain(d))
+		st = member_link(d->chain.path, member_path(&m, MEMBER_OWN_ARCHIVE, f->program).text);
+	if (st == ST_OK)
+		st = member_update(member_path(&m, MEMBER_OWN_FILES, f->program).text, bytes, len);
+	free(bytes);
+	if (st != ST_OK || member_has_election(&m))
+		return member_written(&m, st, fault);
+	memcpy(m.desk, d->stick.desk, sizeof(m.desk));
+	return member_save(&m, fault);
+}
+
+enum status member_files_transport(struct transport *out, struct member_files *f,
+                                   enum member_program program, const char *reader,
+                                   struct fault *fault)
+{
+	const struct member *m = f->member;
+	enum status st;
+
+	*out = (struct transport){ read_all, keep_nothing, write_own, f, true };
+	f->program = program;
+	f->archives = member_path(m, MEMBER_WORK "/%s/archives", reader);
+	if ((st = member_make_folder(member_path(m, MEMBER_WORK "/%s", reader).text)) == ST_OK &&
+	    (st = member_make_folder(f->archives.text)) == ST_OK &&
+	    (st = each_archive(f, NULL)) == ST_OK)
+		st = member_link(member_path(m, MEMBER_ARCHIVE).text,
+		                 member_path(m, MEMBER_WORK "/%s/archives/" GIVEN_ARCHIVE, reader).text);
+	return member_written(m, st == ST_NOT_FOUND ? ST_OK : st, fault);
+}

@@ -1,0 +1,47 @@
+/*
+ * role_program.h: the side of tally-officer, tally-trustee, tally-server and voter-client when
+ * `kalpis join` starts their command `joined`.  They keep the keys, and read and write the election
+ * through the member's folder.
+ *
+ * Invariant: `kalpis join` can say which dialogue to begin, but it types nothing, and cannot consent
+ * to anything.
+ */
+#ifndef KALPIS_MEMBER_ROLE_PROGRAM_H
+#define KALPIS_MEMBER_ROLE_PROGRAM_H
+
+#include "common/desk/workflow.h"
+#include "common/member/member_files.h"
+
+enum role_request {
+	ROLE_REQUEST_NONE = 0,
+	ROLE_REQUEST_STEP = 's',         /* the step that is due */
+	ROLE_REQUEST_MORE = 'm',         /* whatever else the user can do now */
+	ROLE_REQUEST_UNATTENDED = 'u'    /* only what the user has already agreed to; ask nothing */
+};
+
+/* A trustee's program can stay between steps.  It writes a byte to this descriptor when it has
+ * finished one, and reads its next request from it. */
+enum { ROLE_REQUEST_FD = 3 };
+
+/* The option that all four commands have. */
+#define ROLE_OPTION_MEMBER(into) \
+	{ "member", 0, CLI_TEXT, into, "FOLDER", "the folder of this role in the election", 0, 0, true }
+
+/* Loads the member in `folder`, and points *o at its newest files, for workflow_begin.  Call it
+ * again before each further step.  A program serves only one member. */
+MUST_USE enum status role_program_load(struct workflow_options *o, const char *folder,
+                                       enum desk_role role, struct fault *fault);
+/* What role_program_load has loaded. */
+const struct member_files *role_program_files(void);
+
+/* From now on, shows progress between questions, and keeps what is said after the last one in
+ * MEMBER_MESSAGES.  The full screen covers the dialogue, and shows these lines instead. */
+void role_program_observe(void);
+/* Ends that, as another user of the terminal needs. */
+void role_program_release(void);
+
+/* Tells `kalpis join` that this step is finished, and waits for the next request.  Returns
+ * ROLE_REQUEST_NONE at until_ms (by clock_mono_ms), or when the caller has gone. */
+enum role_request role_program_wait(uint64_t until_ms);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * health.h: the exchange process's record of which members answer, and of what each says about its
+ * node, clock, battery and disk.  It is written to MEMBER_CONTACTS for the screens.
+ *
+ * Invariant: health is only shown.  No key is used and nothing is accepted because of it.
+ */
+#ifndef KALPIS_JOIN_HEALTH_H
+#define KALPIS_JOIN_HEALTH_H
+
+#include "tally-server/join/plan.h"
+
+struct exchange;
+
+enum { HEALTH_BATTERIES = 4 };
+
+/* Open files of each battery, which stay readable after the process has confined itself. */
+struct batteries {
+	int status[HEALTH_BATTERIES], capacity[HEALTH_BATTERIES];
+	size_t count;
+};
+
+/* `folder` is normally /sys/class/power_supply. */
+void health_open_batteries(struct batteries *out, const char *folder);
+/* Returns the value for health_flags.battery. */
+uint8_t health_read_batteries(const struct batteries *b);
+
+/* Starts the thread that watches this computer, and writes the record. */
+MUST_USE enum status health_start(struct exchange *x);
+/* This computer's health.  Any thread. */
+struct health health_own(struct exchange *x);
+/* Notes a sign of life from this slot, with its health unless that is NULL.  Any thread. */
+void health_note(struct exchange *x, unsigned int slot, const struct health *h);
+
+#endif

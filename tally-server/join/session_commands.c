@@ -1,0 +1,200 @@
+/*
+ * session_commands.c: the words that can be typed on the officials' screen (session.h).
+ */
+#include "tally-server/join/session.h"
+
+#include "common/base/subprocess.h"
+#include "common/desk/answer.h"
+#include "common/desk/pager.h"
+#include "common/desk/pages.h"
+#include "common/desk/busy.h"
+#include "common/member/comparison.h"
+#include "common/text/fold.h"
+#include "common/text/hex.h"
+#include "tally-server/join/invite.h"
+#include "tally-server/join/service.h"
+
+static const struct desk *main_desk(const struct session *s)
+{
+	return &roles_main(&s->roles)->now->desk;
+}
+
+/* Goes through the person's roles, last to first.  A trustee who has approved a request came for
+ * that alone. */
+static enum status do_more(struct session *s, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	for (size_t i = s->roles.count; i-- > 0 && st == ST_OK;) {
+		const struct role *r = &s->roles.role[i];
+		const enum desk_role role = slot_role(r->member.slot);
+		const bool had_request = next_of(r).has_request;
+
+		if (!had_request && next_more(r) == NULL)
+			continue;
+		if (role == DESK_OFFICER && next_is_registrar(r->now) && r->now->desk.has_chain &&
+		    !next_is_over(r->now))
+			st = session_visit(s, i, DESK_REGISTRAR, ROLE_REQUEST_MORE, fault);
+		if (st == ST_OK)
+			st = session_visit(s, i, role, ROLE_REQUEST_MORE, fault);
+		if (st == ST_OK && i > 0 && had_request && (st = session_refresh(s, fault)) == ST_OK &&
+		    !next_of(r).has_request)
+			break;
+	}
+	return st;
+}
+
+static enum status confirm_replacement(bool *replaces, const struct desk *d, unsigned int slot)
+{
+	struct params_device known;
+
+	if (slot >= SLOT_HOSTS && d->has_chain &&
+	    election_device(d->audit.election, slot - SLOT_HOSTS, &known) == ST_OK)
+		talk_say(TALK_WAIT, "The old machine stays approved, and can still take votes. If it "
+		         "works, leave it running until it has reported at the close. If it was stolen, "
+		         "tell the trustees.");
+	return answer_word(replaces, "The old invitation has been used. To invite another computer in "
+	                   "its place, type [replace]. To keep it, press Enter");
+}
+
+/* Trustees and the registrar are named with their keys in the manifest, so only voting machines can
+ * be replaced once it is signed. */
+static enum status do_invite(struct session *s, struct fault *fault)
+{
+	const struct role *r = &s->roles.role[0];
+	const struct desk *d = &r->now->desk;
+	unsigned int slots[SLOTS], count = 0, chosen;
+	bool replaces = true;
+	enum status st;
+
+	screen_lend(&s->screen);
+	for (unsigned int slot = d->has_chain ? SLOT_HOSTS : 1; slot < SLOTS; slot++)
+		if (slot_person(&d->people, slot) != NULL) {
+			slots[count++] = slot;
+			talk_say(TALK_LIST, "%u  %s", count, slot_person(&d->people, slot)->name);
+		}
+	if (count == 0)
+		return ST_OK;
+	st = talk_choose(&chosen, count, "Who needs a new invitation? Type the number, or press Enter");
+	if (st == ST_OK && chosen > 0 && roster_has(&r->now->held.roster, slots[chosen - 1]))
+		st = confirm_replacement(&replaces, d, slots[chosen - 1]);
+	if (st != ST_OK)
+		return talk_interrupted(fault);
+	if (chosen == 0 || !replaces)
+		return ST_OK;
+	if (slots[chosen - 1] < SLOT_HOSTS && d->manifest != NULL)
+		notices_add(&s->messages, TALK_PLAIN, "The ballot has this person's old key. When they "
+		            "have joined again, you will be asked to send a new ballot, which every "
+		            "trustee must sign.");
+	s->of[0].is_current = false;
+	st = invite_renew(&r->member, slots[chosen - 1], s->minutes, fault);
+	return st == ST_OK && slots[chosen - 1] == SLOT_REGISTRAR ?
+	       snapshot_drop_registrar(&r->member, fault) : st;
+}
+
+static void do_watch(struct session *s)
+{
+	const struct role *r = roles_main(&s->roles);
+	char fingerprint[65];
+
+	hex_encode(fingerprint, r->now->desk.manifest->election_id, 32);
+	screen_lend(&s->screen);
+	visit_leave_signals(true, r->now->desk.me.role);
+	if (subprocess_run(&(struct subprocess){
+		    .argv = ARGV("voter-watch", "watch", "--fingerprint", fingerprint, "--",
+		                 member_path(&r->member, MEMBER_ARCHIVE).text), .is_sibling = true,
+	    }) == SUBPROCESS_NOT_STARTED)
+		notices_add(&s->messages, TALK_WAIT, "For this, install the package kalpis-observer.");
+	visit_leave_signals(false, r->now->desk.me.role);
+}
+
+static enum status do_details(struct session *s, struct fault *fault)
+{
+	char line[TALK_LINE];
+
+	screen_lend(&s->screen);
+	talk_gap();
+	pager_begin();
+	pages_result(main_desk(s)->audit.election);
+	return talk_ask(line, "To go on, press Enter") == ST_OK ? ST_OK : talk_interrupted(fault);
+}
+
+static enum status do_stop(struct session *s, struct fault *fault)
+{
+	const bool is_over = next_is_over(roles_main(&s->roles)->now);
+	enum status st = ST_OK;
+
+	screen_begin_wait(&s->screen);
+	for (size_t i = 0; i < s->roles.count && st == ST_OK; i++) {
+		const struct member *m = &s->roles.role[i].member;
+
+		st = service_stop(m, fault);
+		if (st == ST_OK && slot_is_trustee(m->slot) && !m->is_replacement && is_over)
+			st = service_stop_node(m, fault);
+	}
+	busy_end();
+	if (st == ST_OK)
+		notices_add(&s->messages, TALK_OK, "This computer has stopped taking part. Its files are "
+		            "kept. To start again, type: kalpis join");
+	s->is_done = true;
+	return st;
+}
+
+static bool is_offered(const struct officials_view *v, const char *line, const char *word)
+{
+	for (size_t i = 0; i < v->commands; i++)
+		if (fold_is_same(v->command[i].word, word))
+			return fold_is_same(line, word);
+	return false;
+}
+
+static enum status obey(struct session *s, const struct officials_view *v, const char *line,
+                        struct fault *fault)
+{
+	const struct role *main = roles_main(&s->roles);
+	const struct desk *d = &main->now->desk;
+
+	if (is_offered(v, line, "more") || (next_of(main).has_request && fold_is_same(line, "more")))
+		return do_more(s, fault);
+	if (is_offered(v, line, "invite"))
+		return do_invite(s, fault);
+	if (is_offered(v, line, "details"))
+		return do_details(s, fault);
+	if (is_offered(v, line, "stop"))
+		return do_stop(s, fault);
+	if (is_offered(v, line, "watch")) {
+		do_watch(s);
+	} else if (is_offered(v, line, "code")) {
+		notices_add(&s->messages, TALK_PLAIN, "Each voting machine must show this code:");
+		comparison_add_words(&s->messages, d->manifest->election_id, &main->now->held.roster);
+	} else if (is_offered(v, line, "digits")) {
+		comparison_add_digits(&s->messages, d->manifest->election_id, &main->now->held.roster);
+	} else if (is_offered(v, line, "quit")) {
+		s->is_done = true;
+	} else if (fold_is_same(line, "help")) {
+		if (s->screen.is_full)   /* line mode lists them anyway */
+			view_add_commands(&s->messages, v);
+	} else if (line[0] != '\0') {
+		notices_add(&s->messages, TALK_WAIT, "That cannot be done now. Type one of the words "
+		            "below.");
+	}
+	return ST_OK;
+}
+
+enum status session_obey(struct session *s, const char *line, struct fault *fault)
+{
+	struct officials_view *v;
+	enum status st;
+
+	for (size_t i = s->roles.count; i-- > 0;) {
+		const struct next next = next_of(&s->roles.role[i]);
+
+		if (next.kind != NEXT_NOTHING && fold_is_same(line, next_word(next.kind)))
+			return session_visit(s, i, next.role, ROLE_REQUEST_STEP, fault);
+	}
+	if ((v = view_compose(&s->roles)) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	st = obey(s, v, line, fault);
+	view_free(v);
+	return st;
+}

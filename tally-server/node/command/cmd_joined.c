@@ -1,0 +1,48 @@
+/*
+ * cmd_joined.c: `tally-server joined`, which the service of `kalpis join` runs whenever something
+ * has changed (common/member/role_program.h).  It makes the node's key, starts the node, submits
+ * the members' transactions and exports the chain.
+ *
+ * Invariant: it asks nothing.  What it prints goes to a log.
+ */
+#include "tally-server/node/command/stick.h"
+
+#include "common/member/role_program.h"
+
+/* Release 0.8.0 submits nothing until it has every server's file USB_FILE_STARTED. */
+static enum status serve(const struct node_files *h, struct fault *fault)
+{
+	char address[ADDRESS_TEXT_MAX + 1];
+	struct desk *d = h->desk;
+	enum status st;
+
+	if (!d->has_chain) {
+		address_format(address, &role_program_files()->member->address);
+		return server_make_key(h, address, fault);
+	}
+	if (opt.stops)
+		return server_stop(h) ? ST_OK : fault_set(fault, ST_TIMEOUT, "your server has a problem");
+	if ((st = server_spawn(h, fault)) != ST_OK ||
+	    (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
+		return st;
+	if ((d->chain.height == 0 && !desk_is_unconnected(d)) || !server_is_in_sync(h))
+		return ST_OK;
+	return server_submit(h, fault);
+}
+
+int run_joined(void)
+{
+	static const enum desk_role ROLES[] = { DESK_SERVER, 0 };
+	struct fault fault = { 0 };
+	struct workflow m = { .stays = false };
+	struct node_files h;
+	enum status st;
+
+	talk_begin();
+	if ((st = role_program_load(&opt.flow, opt.member, DESK_SERVER, &fault)) == ST_OK &&
+	    (st = workflow_begin(&m, &opt.flow, &fault)) == ST_OK &&
+	    (st = workflow_identify(&m, ROLES, &fault)) == ST_OK &&
+	    (st = server_find_files(&h, &m.desk, &fault)) == ST_OK)
+		st = serve(&h, &fault);
+	return workflow_end(&m, st, &fault);
+}

@@ -1,0 +1,190 @@
+/*
+ * cmd_joined.c: `tally-trustee joined`, a trustee's guided workflow under `kalpis join`
+ * (common/member/role_program.h).
+ *
+ * Steps follow each other within seconds, so the program stays, with its key unlocked, while one
+ * consent covers the next steps.  Signing the ballot covers the key ceremony.  For the count, see
+ * step_consent.h.
+ *
+ * Invariant: the key is wiped as soon as no consent covers the next step.
+ */
+#include "tally-server/trustee/stick.h"
+
+#include "common/base/clock.h"
+#include "common/desk/motion.h"
+#include "common/member/comparison.h"
+#include "common/member/role_program.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <unistd.h>
+
+enum { CEREMONY_MS = 4 * 60 * 60 * 1000 };
+
+struct consents {
+	uint64_t ceremony_until_ms;      /* 0: none */
+	struct standing_consent count;
+};
+
+/* --- signing --------------------------------------------------------------------------------- */
+
+enum status stick_compare_code(const struct desk *d)
+{
+	const struct member_files *files = role_program_files();
+	const struct manifest *m = d->manifest;
+	const bool has_registrar = !people_has_one_official(&d->people);
+	enum status st;
+
+	talk_gap();
+	if (!has_registrar)
+		talk_say(TALK_WAIT, "The organiser also makes the voting cards, and could vote with cards "
+		         "that nobody uses. Only a separate keeper of the list would prevent that.");
+	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
+	         "computer could steal it.");
+	if (m->trustees_len < 2 && !has_registrar)
+		return ST_OK;
+	talk_say(TALK_PLAIN, "The organiser could have shown each trustee a different ballot. So talk "
+	         "to each of these people yourself, in person or on a number that you already know:");
+	for (unsigned int i = 1; i <= m->trustees_len; i++)
+		if (i != d->me.number)
+			talk_say(TALK_LIST, "    %s", m->trustees[i - 1].name);
+	if (has_registrar)
+		talk_say(TALK_LIST, "    %s, who keeps the list of voters",
+		         people_find(&d->people, DESK_REGISTRAR, 1)->name);
+	talk_say(TALK_PLAIN, "Each of them must see this code on their own screen. Compare all 24 "
+	         "words:");
+	if ((st = comparison_ask(m->election_id, &files->roster)) == ST_CONFLICT)
+		talk_say(TALK_STOP, "Nothing was signed, and the election cannot start without you. Tell "
+		         "all the other trustees not to sign.");
+	if (st != ST_OK)
+		return st == ST_CONFLICT ? ST_AGAIN : st;
+	return file_write(comparison_record(files->member, m->election_id).text, &files->roster.slot[1],
+	                  ROSTER_TRUSTEE_BYTES, FILE_REPLACE, FILE_PRIVATE);
+}
+
+/* --- requests -------------------------------------------------------------------------------- */
+
+static bool is_ceremony_over(const struct desk *d)
+{
+	return d->has_chain && d->due.act > DUE_CONFIRM && !desk_awaits_list(d, &d->me);
+}
+
+/* Returns when the consent that covers the next step lapses, or 0 if there is none. */
+static uint64_t covered_until_ms(struct consents *c, const struct desk *d)
+{
+	if (d->manifest != NULL && !is_ceremony_over(d))
+		return c->ceremony_until_ms;
+	return step_consent_holds(&c->count, d, clock_mono_ms()) ? c->count.until_ms : 0;
+}
+
+static enum status act_unattended(struct keyring *s, struct consents *c, struct fault *fault)
+{
+	const struct desk *d = s->desk;
+	enum status st;
+
+	if (!d->has_chain || covered_until_ms(c, d) == 0 || !desk_awaits_step(d, &d->me))
+		return ST_OK;
+	if (!is_ceremony_over(d))
+		return desk_awaits_list(d, &d->me) || trustee_in(d->due.by, d->me.number) ?
+		       stick_ceremony(s, fault) : ST_OK;
+	st = step_consent_use(s, &c->count, fault);
+	return st == ST_AGAIN ? ST_OK : st;
+}
+
+/* Nobody may be at the keyboard during the ceremony, so the spare key is tested before `open`. */
+static enum status act_on_step(struct keyring *s, struct consents *c, struct fault *fault)
+{
+	const struct desk *d = s->desk;
+	enum status st = ST_OK;
+
+	if (!desk_awaits_step(d, &d->me))
+		return ST_OK;
+	if (due_step(d->due.act) == TX_GENESIS)
+		return stick_serve(s, fault);
+	if (d->due.act == DUE_OPEN && !spare_is_used(s->path))
+		st = spare_test(s, fault);
+	return st == ST_OK ? step_consent_ask(s, &c->count, fault) : st;
+}
+
+static enum status act(struct keyring *s, struct consents *c, enum role_request request,
+                       struct fault *fault)
+{
+	const struct desk *d = s->desk;
+	bool was_due = false, is_done = false;
+	struct proposal motion;
+	enum status st;
+
+	if (request == ROLE_REQUEST_UNATTENDED)
+		return act_unattended(s, c, fault);
+	if (is_ceremony_over(d) && !keyring_has_key(s) && (st = spare_take(s, fault)) != ST_OK)
+		return st;
+	/* A request comes before `end`, to which only a trustee who declines it goes on. */
+	if ((request == ROLE_REQUEST_MORE || d->due.act == DUE_END) && motion_for(&motion, d, &d->me) &&
+	    ((st = stick_motions(s, &was_due, &is_done, fault)) != ST_OK ||
+	     request == ROLE_REQUEST_MORE || !motion_for(&motion, d, &d->me)))
+		return st;
+	if (is_ceremony_over(d))
+		return request == ROLE_REQUEST_STEP ? act_on_step(s, c, fault) :
+		       d->due.act == DUE_MIX ? stick_serve(s, fault) : ST_OK;
+	/* Once the share is confirmed, stick_serve would go on to opening the polls. */
+	st = d->has_chain && keyring_has_key(s) && desk_awaits_list(d, &d->me) ?
+	     stick_ceremony(s, fault) : stick_serve(s, fault);
+	c->ceremony_until_ms = s->opened_ms + CEREMONY_MS;
+	return st;
+}
+
+/* --- the loop -------------------------------------------------------------------------------- */
+
+/* Between dialogues, the terminal belongs to `kalpis join`, which shows what is said here. */
+static void use_terminal(int terminal, bool uses)
+{
+	const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+
+	(void)fflush(stdout);
+	(void)dup2(uses ? terminal : null, STDOUT_FILENO);
+	(void)dup2(uses ? terminal : null, STDERR_FILENO);
+	(void)close(null);
+}
+
+static int serve(struct keyring *s, struct consents *c, enum role_request request,
+                 uint64_t *until_ms)
+{
+	static const enum desk_role ROLES[] = { DESK_TRUSTEE, 0 };
+	struct fault fault = { 0 };
+	enum status st = role_program_load(&opt.flow, opt.member, DESK_TRUSTEE, &fault);
+
+	role_program_observe();
+	if (st == ST_OK)
+		st = s->key == NULL ? keyring_begin(s, &opt.flow, &fault) :
+		                      workflow_begin(&s->flow, &opt.flow, &fault);
+	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK) {
+		opt.key = s->path;
+		opt.yes = true;   /* typing the passphrase is the confirmation */
+		if (s->desk->has_chain)
+			bind_phase(&s->desk->audit);
+		st = act(s, c, request, &fault);
+	}
+	*until_ms = st == ST_OK && s->is_open ? covered_until_ms(c, s->desk) : 0;
+	s->flow.stays = *until_ms != 0;
+	return keyring_end(s, st, &fault);
+}
+
+int run_joined(void)
+{
+	const int terminal = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, ROLE_REQUEST_FD + 1);
+	enum role_request request = opt.wants_more ? ROLE_REQUEST_MORE : ROLE_REQUEST_STEP;
+	struct consents consents = { .ceremony_until_ms = 0 };
+	struct keyring s = { .key = NULL };
+	uint64_t until_ms;
+	int code;
+
+	talk_begin();
+	(void)signal(SIGPIPE, SIG_IGN);
+	while ((code = serve(&s, &consents, request, &until_ms)) == CLI_YES && s.flow.stays &&
+	       (request = role_program_wait(until_ms)) != ROLE_REQUEST_NONE)
+		use_terminal(terminal, request != ROLE_REQUEST_UNATTENDED);
+	role_program_release();
+	if (s.flow.stays)
+		keyring_free(&s);
+	return code;
+}

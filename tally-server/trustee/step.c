@@ -1,0 +1,232 @@
+/*
+ * step.c: prepares and takes a trustee's approvals and decryption (step.h).
+ */
+#include "tally-server/trustee/step.h"
+
+#include "common/desk/motion.h"
+#include "common/desk/pages.h"
+#include "common/office/ready.h"
+#include "common/rules/mixing.h"
+#include "common/words/words.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- approvals ------------------------------------------------------------------------------- */
+
+/* Makes the proposal that the chain calls for.  If nobody has approved that one, but somebody has
+ * approved another (an `end` that names more kiosks), takes that instead, with a warning. */
+static enum status propose(struct step *s, const struct desk *d)
+{
+	struct proposal *p = &s->proposal;
+	struct desk_approval a;
+	enum status st;
+
+	if ((p->tx = s->tx = malloc(LIMIT_TX_BYTES)) == NULL)
+		return ST_NO_MEMORY;
+	memcpy(p->election_id, d->manifest->election_id, sizeof(p->election_id));
+	st = act_propose(d->audit.election, s->type, s->tx, LIMIT_TX_BYTES, &p->tx_len);
+	if (st != ST_OK || motion_approvals_needed(d, p) < d->manifest->threshold)
+		return st;
+	for (size_t i = 0; i < d->stick.count; i++)
+		if (!d->stick.items[i].is_gone && desk_approval_read(&a, &d->stick.items[i].is) == ST_OK &&
+		    (enum tx_type)a.proposal.tx[0] == s->type && a.proposal.tx_len <= LIMIT_TX_BYTES) {
+			memcpy(s->tx, a.proposal.tx, a.proposal.tx_len);
+			p->tx_len = a.proposal.tx_len;
+			notices_warn(&s->facts, TALK_WAIT, "Another trustee agreed to this step earlier, when "
+			             "fewer voting machines had reported. You would sign the same text.");
+			return act_judge(d->audit.election, p);
+		}
+	return ST_OK;
+}
+
+static enum status prepare_approval(struct step *s, const struct desk *d, struct fault *fault)
+{
+	enum status st = propose(s, d);
+
+	if (st == ST_OK && ready_has(s->type))
+		st = pages_add_checklist(&s->facts, d->audit.election, s->type, &d->people);
+	return st == ST_OK ? ST_OK :
+	       fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
+}
+
+/* Before the polls open, checks that the key can decrypt its share of the election key, which the
+ * count will need. */
+enum status step_approve(const struct proposal *p, struct desk *d, const struct visit *key,
+                         struct fault *fault)
+{
+	size_t cap = p->tx_len + APPROVAL_BYTES + 16, len;
+	struct approval a;
+	uint8_t *bytes;
+	enum status st = p->tx[0] == TX_OPEN ? visit_try_key(key) : ST_OK;
+
+	if (st != ST_OK) {
+		(void)fault_set(fault, st, "your key cannot decrypt your share of the election key");
+		fault_next(fault, "Call the election officer before the polls open.");
+		return st;
+	}
+	if ((bytes = malloc(cap)) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	act_approve(key->params, p, key->index, &key->secret, &a);
+	if ((st = desk_approval_write(p, &a, bytes, cap, &len)) == ST_OK)
+		st = desk_add(d, USB_FILE_APPROVAL, bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+/* --- the count ------------------------------------------------------------------------------- */
+
+enum status step_may_decrypt(const struct desk *d, struct fault *fault)
+{
+	const struct decrypt_view view = share_view(&d->audit);
+
+	return share_explain(decrypt_policy_check(&view), &view, fault);
+}
+
+void step_add_roll_changes(struct notices *to, const struct election *e)
+{
+	const uint32_t removed = election_roll(e)->removed;
+	struct election_late_voters late;
+
+	election_late_voters(e, &late);
+	if (late.given > 0)
+		notices_warn(to, TALK_WAIT, words_count(words_locale(),
+		             "%u late voter was added (%u voted). Ask the registrar for the name.",
+		             "%u late voters were added, of whom %u voted. Ask the registrar for their "
+		             "names.", late.given), late.given, late.voted);
+	if (removed > 0)
+		notices_warn(to, TALK_WAIT, words_count(words_locale(),
+		             "%u member was removed during the vote. You may ask the organiser who.",
+		             "%u members were removed during the vote. You may ask the organiser who.",
+		             removed), removed);
+}
+
+/* The tally's digest is given even if this trustee need not compare it, because after a fork
+ * another trustee may have to. */
+static void add_comparison(struct notices *to, const struct desk *d)
+{
+	const struct decrypt_view view = share_view(&d->audit);
+	const unsigned int confirmers = decrypt_policy_confirmers(view.election);
+
+	if (view.cosigners >= decrypt_policy_cosigners(view.election))
+		notices_add(to, TALK_OK, "%u of %u servers confirm how voting ended.", view.cosigners,
+		            d->manifest->trustees_len);
+	else
+		notices_warn(to, TALK_WAIT, "Only %u of %u servers confirm how voting ended.",
+		             view.cosigners, d->manifest->trustees_len);
+	if (!decrypt_policy_must_compare(&view)) {
+		pages_add_digest(to, d);
+		return;
+	}
+	notices_warn(to, TALK_WAIT, "Before you go on, compare all these check digits with the other "
+	             "trustees. %u trustees, you included, must have the same. If anybody's differ, "
+	             "stop.", confirmers);
+	notices_digits(to, d->params->opened);
+	if (confirmers > d->manifest->threshold)
+		notices_add(to, TALK_PLAIN, "If a trustee is absent, ask them by telephone to confirm that "
+		            "they have not helped to count, and will not. Without that, you can wait, or "
+		            "accept a risk: dishonest trustees could get them to count a different set of "
+		            "votes, and the difference could show how somebody voted.");
+}
+
+static enum status prepare_count(struct step *s, const struct desk *d, struct fault *fault)
+{
+	const enum status st = step_may_decrypt(d, fault);
+	struct state_summary now;
+
+	if (st != ST_OK)
+		return st;
+	election_summary(d->audit.election, &now);
+	notices_add(&s->facts, TALK_OK, words_count(words_locale(),
+	            "Your laptop has checked %u vote. It comes from a voter on the list.",
+	            "Your laptop has checked all %u votes. Each comes from a voter on the list.",
+	            now.live), now.live);
+	step_add_roll_changes(&s->facts, d->audit.election);
+	add_comparison(&s->facts, d);
+	pages_add_groups(&s->groups, d->manifest, election_tally(d->audit.election));
+	return ST_OK;
+}
+
+struct layer_target {
+	struct desk *desk;
+	step_progress *progress;
+};
+
+static enum status add_layer(void *ctx, const uint8_t *tx, size_t len, size_t i, size_t of,
+                             struct fault *fault)
+{
+	const struct layer_target *to = ctx;
+
+	to->progress(i, of);
+	return desk_add(to->desk, USB_FILE_TX, tx, len, fault);
+}
+
+/* Earlier trustees' mix steps that are not on the chain yet are verified and applied first. */
+static enum status mix(struct desk *d, const struct visit *key, step_progress *progress,
+                       struct fault *fault)
+{
+	struct visit mine;
+	unsigned int blocks;
+	enum status st = desk_apply_mixes(d, &blocks);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "the votes cannot be mixed: %s", fault_reason(st));
+	mine = *key;
+	mine.params = election_params(d->audit.election);
+	if (mixing_next(mine.params) == mine.index)
+		st = layers_make(&mine, add_layer, &(struct layer_target){ d, progress }, fault);
+	else
+		st = fault_set(fault, ST_AGAIN, "the votes that the previous trustee shuffled are not on "
+		               "this USB drive");
+	sign_secret_wipe(&mine.secret);
+	params_unref(mine.params);
+	desk_undo_mixes(d, blocks);
+	return st;
+}
+
+/* Makes whichever are due: the decryption share and the mix steps.  The trustee's key is then tied
+ * to this tally. */
+static enum status decrypt(struct desk *d, const struct visit *key, step_progress *progress,
+                           struct fault *fault)
+{
+	uint8_t *tx = NULL;
+	size_t len;
+	enum status st = d->due.act == DUE_MIX ? ST_OK : share_due(key, fault);
+
+	if (st == ST_OK && share_is_due(key) && (st = share_make(key, &tx, &len, fault)) == ST_OK)
+		st = desk_add(d, USB_FILE_TX, tx, len, fault);
+	free(tx);
+	return st == ST_OK && d->due.act == DUE_MIX ? mix(d, key, progress, fault) : st;
+}
+
+/* --- any step -------------------------------------------------------------------------------- */
+
+enum status step_prepare(struct step *out, const struct desk *d, struct fault *fault)
+{
+	const bool is_count = d->due.act == DUE_MIX || d->due.act == DUE_SHARE;
+	enum status st;
+
+	*out = (struct step){ .type = is_count ? TX_SHARE : due_step(d->due.act) };
+	st = is_count ? prepare_count(out, d, fault) : prepare_approval(out, d, fault);
+	return st == ST_OK && (out->facts.is_incomplete || out->groups.is_incomplete) ?
+	       fault_set(fault, ST_NO_MEMORY, "not enough memory") : st;
+}
+
+unsigned int step_warnings(const struct step *s)
+{
+	return s->facts.warnings + s->groups.warnings;
+}
+
+enum status step_take(const struct step *s, struct desk *d, const struct visit *key,
+                      step_progress *progress, struct fault *fault)
+{
+	return s->type == TX_SHARE ? decrypt(d, key, progress, fault) :
+	                             step_approve(&s->proposal, d, key, fault);
+}
+
+void step_free(struct step *s)
+{
+	free(s->tx);
+	notices_free(&s->facts);
+	notices_free(&s->groups);
+}
