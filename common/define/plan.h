@@ -19,6 +19,9 @@ struct plan_option {
 	struct manifest_details details;
 	uint32_t cost, size;                   /* 0: not set */
 	uint32_t person;                       /* 0, or the same in all options of one person */
+	/* What the organiser said about this candidate: the name under which they stand for an earlier
+	 * post, "" if they stand for none, or NULL if nothing was said. */
+	const char *same_as;
 	const char *picture;                   /* its photograph's hash in hexadecimal, or NULL */
 };
 
@@ -64,9 +67,14 @@ struct plan_rules {
 	struct plan_subsets lists;
 };
 
+/* What the organiser said that a question is.  A definition does not record it, except that a
+ * motion's answers have the ids "yes", "no" and "abstain". */
+enum plan_kind { PLAN_UNSAID, PLAN_POST, PLAN_MOTION, PLAN_POLL };
+
 struct plan_contest {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text title;
+	enum plan_kind kind;
 	uint32_t max;                          /* most options per voter; if ranked, number of seats */
 	bool has_no_blank;                     /* blank votes are not allowed */
 	const struct count_rule *ranked;       /* the rule; NULL unless voters rank the options */

@@ -134,6 +134,14 @@ static bool read_hours(struct form_hours *h, const char *question, const char *a
 	return false;
 }
 
+static void read_yes(const struct form_reading *r, enum form_answer *out, const char *answer)
+{
+	bool is_yes;
+
+	form_keep_yes(r, &is_yes, answer);
+	*out = is_yes ? FORM_YES : FORM_NO;
+}
+
 static bool read_rule(struct form_reading *r, const char *question, const char *answer)
 {
 	struct plan *p = &r->f->plan;
@@ -155,15 +163,14 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 	else if (form_asks(question, "version of the counting rules"))
 		form_keep_number(r, &p->counting_rules, answer, MANIFEST_FORMAT_NEWEST);
 	else if (form_asks(question, "one post each"))
-		form_keep_yes(r, &r->is_one_post, answer);
+		read_yes(r, &r->f->one_post, answer);
 	else if (form_asks(question, "count again if a winner declines"))
 		form_keep_yes(r, &p->counts_again, answer);
 	else if (form_asks(question, "unopposed candidates need a vote"))
-		form_keep_yes(r, &r->needs_vote, answer);
+		read_yes(r, &r->f->needs_vote, answer);
 	else
 		return false;
 	p->has_finish = p->finish_minutes > 0;
-	r->has_unopposed_rule |= form_asks(question, "unopposed candidates need a vote");
 	return true;
 }
 
@@ -381,15 +388,19 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 		return ST_FORMAT;
 	}
 	read_election(&r);
-	/* The empty form's rules, 7, give way to later ones that the caller has asked for. */
+	/* The rules 7, which older forms have preset, give way to later ones that the caller has asked for. */
 	if (format_number_includes_7(f->plan.counting_rules) && format_number_includes_8(asked))
 		f->plan.counting_rules = asked;
 	r.t = ballot;
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)
 		form_read_rules(&r);
-	form_apply_slate(&r);
-	form_note_vacancies(f);
+	if (f->found.mistakes == 0 && f->workflow == FORM_SCRIPTED)
+		form_check_persons(f);
+	if (f->found.mistakes == 0 && f->workflow == FORM_SCRIPTED)
+		form_settle(f);
+	if (f->workflow == FORM_SCRIPTED)
+		form_note_vacancies(f);
 	if ((r.t = people) != NULL)
 		read_people(&r);
 	for (uint16_t i = 0; i < f->plan.units; i++) {

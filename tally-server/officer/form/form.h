@@ -33,6 +33,15 @@ struct form_person {
 	const char *server;      /* name of the person who runs this trustee's server */
 };
 
+/* Which workflow fills in the form. */
+enum form_workflow {
+	FORM_SCRIPTED,   /* answers may come in a fixed order, so no prompt can be added */
+	FORM_DRIVE,      /* the USB workflow, in which Enter keeps what earlier releases did */
+	FORM_NETWORK     /* `kalpis new`: each trustee's computer is their server */
+};
+
+enum form_answer { FORM_UNSAID, FORM_NO, FORM_YES };
+
 /* Too large for the stack: allocate it with form_new. */
 struct form {
 	struct plan plan;
@@ -41,12 +50,19 @@ struct form {
 	uint16_t trustees;
 	const char *machine[FORM_MACHINES];
 	uint16_t machines;
+	/* Set it before reading a file.  Unless it is FORM_SCRIPTED, the rules for posts are left to
+	 * form_confirm, which asks about whatever is in doubt. */
+	enum form_workflow workflow;
+	enum form_answer one_post;     /* may a person hold only one post? */
+	enum form_answer needs_vote;   /* do unopposed candidates need a vote? */
+	bool accepts_few_trustees;
 	bool for_belenios;       /* the election must be verifiable with Belenios */
 	bool is_file;            /* read from a file, so corrections are made in that file */
 	char file[LIMIT_PATH_BYTES];   /* if set, form_ask_name reads this file without asking */
 	bool has_machines;       /* also ask about servers and voting machines */
 	bool has_keys;           /* signing keys exist: trustees can only be renamed */
 	const struct form_origin *origins;   /* linked list, allocated in the plan's arena */
+	uint32_t contest_row[LIMIT_CONTESTS];   /* each contest's first row number in "Ballot" */
 	struct findings found;
 };
 

@@ -171,6 +171,7 @@ static void read_ballot_row(struct form_reading *r, size_t heading, unsigned int
 		return;
 	if (is_first) {
 		r->contest_row[r->f->plan.contests - 1] = r->row;
+		r->f->contest_row[r->f->plan.contests - 1] = r->t->row[r->row].number;
 		form_check_not_struck(r);
 	}
 	for (r->column = 0; r->column < r->t->row[heading].count; r->column++) {
@@ -216,7 +217,7 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 
 		r->row = r->contest_row[i];
 		r->column = names == 0 || choose == TABLE_COLUMNS_MAX ? question : choose;
-		if (r->has_unopposed_rule && names <= MAX(c->max, 1))
+		if (r->f->needs_vote != FORM_UNSAID && names <= MAX(c->max, 1))
 			continue;   /* it may be vacant or unopposed */
 		if (names == 0)
 			form_mistake(r, "\"%s\" has no names to choose from.  Add them under \"Name on the "

@@ -266,10 +266,7 @@ static enum status settle_typed(struct plan *p, bool *has_asked, bool *is_one_po
 	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
 		if (c->max == 1 && !plan_declares_winners(c))
 			c->rules.seats = 1;
-	if (!*has_asked && (*has_asked = form_limit_posts(p, true)))
-		st = answer_word(is_one_post, "Somebody stands for several posts. If they may hold only "
-		                 "the first that they win, type [one]. To allow several, press Enter");
-	(void)form_limit_posts(p, *is_one_post);
+	*has_asked = *is_one_post = false;
 	return st;
 }
 

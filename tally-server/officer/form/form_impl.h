@@ -23,8 +23,6 @@ struct form_reading {
 	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in "Ballot" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
 	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
-	bool is_one_post;
-	bool has_unopposed_rule, needs_vote;         /* whether unopposed candidates need a vote */
 };
 
 /* --- form_words.c ---------------------------------------------------------------------------- */
@@ -94,8 +92,6 @@ void form_read_ballot(struct form_reading *r);
  * from the current row. form_read_rules reads the sheet "Rules". Both are in form_rules.c. */
 void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_contest *c);
 void form_read_rules(struct form_reading *r);
-/* Applies the rules for posts on the sheet "Election", after all others (form_slate.c). */
-void form_apply_slate(const struct form_reading *r);
 /* Notes seats that must stay vacant, and names that seem meant to leave one vacant. */
 void form_note_vacancies(struct form *f);
 
@@ -104,5 +100,20 @@ bool form_read_remote(struct form_reading *r, const char *question);
 /* Checks that the other settings allow remote voting. Call it after all rows have been read. Errors
  * are recorded for the current cell. */
 void form_check_remote(const struct form_reading *r);
+
+/* --- form_settle.c --------------------------------------------------------------------------- */
+
+/* False for a vote on a budget or on party lists. */
+bool form_may_be_post(const struct plan_contest *c);
+/* Did the organiser call it a post?  If nothing was said: is no option a word such as "Yes"? */
+bool form_is_post(const struct plan_contest *c);
+bool form_has_slate_rules(const struct form *f);
+/* The contests to which the rules for posts apply, as a bit mask. */
+uint64_t form_posts(const struct form *f);
+/* Where nobody can be asked: records an error or a note for each doubt about who stands twice. */
+void form_check_persons(struct form *f);
+/* Links people, settles unopposed posts and abstentions, and records notes and errors.  It adds and
+ * removes options, so call it once, after all other rules are known. */
+void form_settle(struct form *f);
 
 #endif

@@ -1,0 +1,175 @@
+/*
+ * consequence.c: says what it takes to win a contest (protocol.md 8.7, outcomes.md §1).
+ */
+#include "common/define/consequence.h"
+
+#include "common/define/names.h"
+#include "common/define/rule_words.h"
+#include "common/text/bidi.h"
+#include "common/words/words.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { SHARE_BYTES = 256 };
+
+_Static_assert((int)CONSEQUENCE_TEXT >= (int)RULE_SENTENCE_TEXT, "rule_sentence writes into it");
+
+/* Appends a sentence. */
+__attribute__((format(printf, 2, 3)))
+static void say(char out[static CONSEQUENCE_TEXT], const char *format, ...)
+{
+	size_t len = strlen(out);
+	va_list args;
+
+	if (len > 0 && len + 1 < CONSEQUENCE_TEXT)
+		out[len++] = ' ';
+	va_start(args, format);
+	(void)vsnprintf(out + len, CONSEQUENCE_TEXT - len, format, args);
+	va_end(args);
+}
+
+/* Finds "yes", "no" or "abstain" by its id or, as in older definitions, by its name. */
+static const struct manifest_option *find_answer(const struct manifest_contest *c,
+                                                 const char *answer, uint16_t names)
+{
+	const uint16_t by_id = manifest_find_option(c, answer);
+
+	for (uint16_t i = 0; by_id == MANIFEST_NONE && i < c->options_len; i++)
+		if (strcmp(names_answer(c->options[i].name.in[names]), answer) == 0)
+			return &c->options[i];
+	return by_id == MANIFEST_NONE ? NULL : &c->options[by_id];
+}
+
+/* Returns the answer that carries the motion, or NULL if the contest is no motion. */
+static const struct manifest_option *find_assent(const struct manifest_contest *c, uint16_t names)
+{
+	const unsigned int answers = find_answer(c, "abstain", names) == NULL ? 2 : 3;
+
+	return c->options_len == answers && c->outcome.seats == 1 &&
+	       find_answer(c, "no", names) != NULL ? find_answer(c, "yes", names) : NULL;
+}
+
+/* "at least two thirds of the votes cast" */
+static const char *share_of(char out[static SHARE_BYTES], const struct outcome_rule *rule,
+                            const char *tag)
+{
+	static const char *const SHARE[] = {
+		[NEEDED_HALF] = WORDS("more than half"),
+		[NEEDED_TWO_THIRDS] = WORDS("at least two thirds"),
+		[NEEDED_THREE_QUARTERS] = WORDS("at least three quarters"),
+	};
+	static const char *const OF[] = {
+		[BASE_VOTES] = WORDS("of the votes cast"),
+		[BASE_BALLOTS] = WORDS("of all ballots, including blank ones"),
+		[BASE_CARDS] = WORDS("of the voting cards handed out"),
+		[BASE_ROLL] = WORDS("of all eligible voters"),
+	};
+	const struct quorum_share s = rule->needed_share;
+	const int len = rule->needed != NEEDED_OTHER ?
+		snprintf(out, SHARE_BYTES, "%s", words_in(tag, SHARE[rule->needed])) :
+		snprintf(out, SHARE_BYTES, s.is_more_than ? words_in(tag, "more than %u/%u") :
+		         words_in(tag, "at least %u/%u"), s.numerator, s.denominator);
+
+	(void)snprintf(out + len, SHARE_BYTES - (size_t)len, " %s", words_in(tag, OF[rule->base]));
+	return out;
+}
+
+static void say_ranked(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                       const char *tag)
+{
+	const unsigned int seats = c->outcome.seats;
+
+	if (!manifest_is_stv(c))
+		say(out, words_count(tag, "The %u name that comes first in the count wins.",
+		                     "The %u names that come first in the count win.", seats), seats);
+	else if (seats == 1)
+		say(out, "%s", words_in(tag, "A name wins with more than half of the votes, or as the last "
+		                        "one left after the others are eliminated."));
+	else
+		say(out, words_in(tag, "A name wins one of the %u seats with more than 1/%u of the votes, "
+		                  "or as one of the last left after the others are eliminated."),
+		    seats, seats + 1);
+	say(out, "%s", words_in(tag, c->rule->sentence));
+}
+
+static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                       uint16_t names, const char *tag)
+{
+	const struct manifest_option *yes = find_assent(c, names);
+	const struct outcome_rule *rule = &c->outcome;
+	char share[SHARE_BYTES];
+
+	if (yes != NULL && rule->needed == NEEDED_MOST)
+		say(out, words_in(tag, "The motion is carried if “%s” gets more votes than any other "
+		                  "answer."), bidi_isolate(yes->name.in[names]).text);
+	else if (yes != NULL)
+		say(out, words_in(tag, "The motion is carried if “%s” gets %s."),
+		    bidi_isolate(yes->name.in[names]).text, share_of(share, rule, tag));
+	else if (rule->needed != NEEDED_MOST)
+		say(out, words_in(tag, "To win, a name needs %s."), share_of(share, rule, tag));
+	else if (rule->seats == 1)
+		say(out, "%s", words_in(tag, "The name with the most votes wins."));
+	if (rule->seats > 1)
+		say(out, rule->needed == NEEDED_MOST ?
+		    words_in(tag, "The %u seats go to the names with the most votes.") :
+		    words_in(tag, "The %u seats go to those of them with the most votes; any seat left "
+		             "over stays vacant."), rule->seats);
+}
+
+static void say_abstentions(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                            uint16_t names, const char *tag)
+{
+	const struct manifest_option *abstain = find_answer(c, "abstain", names);
+	const bool needs_share = !manifest_is_ranked(c) && c->outcome.needed != NEEDED_MOST;
+
+	if (needs_share && c->outcome.base == BASE_BALLOTS)
+		say(out, "%s", words_in(tag, "An abstention has the same effect as a vote against."));
+	else if (needs_share && c->outcome.base != BASE_VOTES)
+		say(out, "%s", words_in(tag, "Abstaining or not voting has the same effect as a vote "
+		                        "against."));
+	else if (abstain != NULL)
+		say(out, words_in(tag, "“%s” counts as a vote cast, but a blank vote does not."),
+		    bidi_isolate(abstain->name.in[names]).text);
+	else if (c->blank || c->min == 0 || manifest_is_ranked(c))
+		say(out, "%s", words_in(tag, "Abstentions (blank votes) do not count."));
+	else
+		say(out, "%s", words_in(tag, "Voters cannot abstain."));
+}
+
+static bool has_conditions(const struct manifest_contest *c)
+{
+	const struct outcome_rule *r = &c->outcome;
+
+	for (uint16_t i = 0; i < c->options_len; i++)
+		if (c->options[i].person != NULL)
+			return true;
+	return r->quorum > 0 || r->quorum_weight > 0 || r->quorum_share.denominator > 0 ||
+	       r->quorum_weight_share.denominator > 0 || r->min_votes > 0 || r->categories_len > 0 ||
+	       r->has_reopen || r->apportion.threshold > 0;
+}
+
+const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                             uint16_t names, const char *tag)
+{
+	out[0] = '\0';
+	if (c->is_uncontested)
+		return rule_uncontested(out, c, tag);
+	if (!c->has_outcome && !manifest_is_ranked(c)) {
+		say(out, "%s", words_in(tag, "No winner is declared: the result only shows the votes."));
+		return out;
+	}
+	if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
+		(void)rule_sentence(out, c, 0, names, tag);   /* both have a first sentence */
+	else if (manifest_is_ranked(c))
+		say_ranked(out, c, tag);
+	else
+		say_chosen(out, c, names, tag);
+	if (c->count == COUNT_BOTH)
+		say(out, "%s", words_in(tag, "This must hold both by number of voters and by weight."));
+	say_abstentions(out, c, names, tag);
+	if (has_conditions(c))
+		say(out, "%s", words_in(tag, "Further conditions apply."));
+	return out;
+}
