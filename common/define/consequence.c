@@ -17,8 +17,8 @@ enum { SHARE_BYTES = 256 };
 _Static_assert((int)CONSEQUENCE_TEXT >= (int)RULE_SENTENCE_TEXT, "rule_sentence writes into it");
 
 /* Appends a sentence. */
-__attribute__((format(printf, 2, 3)))
-static void say(char out[static CONSEQUENCE_TEXT], const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void say(char out[static CONSEQUENCE_TEXT],
+                                                      const char *format, ...)
 {
 	size_t len = strlen(out);
 	va_list args;
@@ -48,7 +48,9 @@ static const struct manifest_option *find_assent(const struct manifest_contest *
 	const unsigned int answers = find_answer(c, "abstain", names) == NULL ? 2 : 3;
 
 	return c->options_len == answers && c->outcome.seats == 1 &&
-	       find_answer(c, "no", names) != NULL ? find_answer(c, "yes", names) : NULL;
+	               find_answer(c, "no", names) != NULL ?
+	           find_answer(c, "yes", names) :
+	           NULL;
 }
 
 /* "at least two thirds of the votes cast" */
@@ -68,9 +70,11 @@ static const char *share_of(char out[static SHARE_BYTES], const struct outcome_r
 	};
 	const struct quorum_share s = rule->needed_share;
 	const int len = rule->needed != NEEDED_OTHER ?
-		snprintf(out, SHARE_BYTES, "%s", words_in(tag, SHARE[rule->needed])) :
-		snprintf(out, SHARE_BYTES, s.is_more_than ? words_in(tag, "more than %u/%u") :
-		         words_in(tag, "at least %u/%u"), s.numerator, s.denominator);
+	                    snprintf(out, SHARE_BYTES, "%s", words_in(tag, SHARE[rule->needed])) :
+	                    snprintf(out, SHARE_BYTES,
+	                             s.is_more_than ? words_in(tag, "more than %u/%u") :
+	                                              words_in(tag, "at least %u/%u"),
+	                             s.numerator, s.denominator);
 
 	(void)snprintf(out + len, SHARE_BYTES - (size_t)len, " %s", words_in(tag, OF[rule->base]));
 	return out;
@@ -81,14 +85,17 @@ static void say_ranked(char out[static CONSEQUENCE_TEXT], const struct manifest_
 {
 	const unsigned int seats = c->outcome.seats;
 
-	if (!manifest_is_stv(c))
-		say(out, words_count(tag, "The %u name that comes first in the count wins.",
-		                     "The %u names that come first in the count win.", seats), seats);
+	if (!manifest_is_stv(c) && seats == 1)
+		say(out, "%s", words_in(tag, "The name that the count puts first wins."));
+	else if (!manifest_is_stv(c))
+		say(out, words_in(tag, "The %u seats go to the names that the count puts first."), seats);
 	else if (seats == 1)
-		say(out, "%s", words_in(tag, "A name wins with more than half of the votes, or as the last "
-		                        "one left after the others are eliminated."));
+		say(out, "%s",
+		    words_in(tag, "A name wins with more than half of the votes, or as the last "
+		                  "one left after the others are eliminated."));
 	else
-		say(out, words_in(tag, "A name wins one of the %u seats with more than 1/%u of the votes, "
+		say(out,
+		    words_in(tag, "A name wins one of the %u seats with more than 1/%u of the votes, "
 		                  "or as one of the last left after the others are eliminated."),
 		    seats, seats + 1);
 	say(out, "%s", words_in(tag, c->rule->sentence));
@@ -102,8 +109,10 @@ static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_
 	char share[SHARE_BYTES];
 
 	if (yes != NULL && rule->needed == NEEDED_MOST)
-		say(out, words_in(tag, "The motion is carried if “%s” gets more votes than any other "
-		                  "answer."), bidi_isolate(yes->name.in[names]).text);
+		say(out,
+		    words_in(tag, "The motion is carried if “%s” gets more votes than any other "
+		                  "answer."),
+		    bidi_isolate(yes->name.in[names]).text);
 	else if (yes != NULL)
 		say(out, words_in(tag, "The motion is carried if “%s” gets %s."),
 		    bidi_isolate(yes->name.in[names]).text, share_of(share, rule, tag));
@@ -112,10 +121,12 @@ static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_
 	else if (rule->seats == 1)
 		say(out, "%s", words_in(tag, "The name with the most votes wins."));
 	if (rule->seats > 1)
-		say(out, rule->needed == NEEDED_MOST ?
-		    words_in(tag, "The %u seats go to the names with the most votes.") :
-		    words_in(tag, "The %u seats go to those of them with the most votes; any seat left "
-		             "over stays vacant."), rule->seats);
+		say(out,
+		    rule->needed == NEEDED_MOST ?
+		        words_in(tag, "The %u seats go to the names with the most votes.") :
+		        words_in(tag, "The %u seats go to those of them with the most votes; any seat left "
+		                      "over stays vacant."),
+		    rule->seats);
 }
 
 static void say_abstentions(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
@@ -127,8 +138,9 @@ static void say_abstentions(char out[static CONSEQUENCE_TEXT], const struct mani
 	if (needs_share && c->outcome.base == BASE_BALLOTS)
 		say(out, "%s", words_in(tag, "An abstention has the same effect as a vote against."));
 	else if (needs_share && c->outcome.base != BASE_VOTES)
-		say(out, "%s", words_in(tag, "Abstaining or not voting has the same effect as a vote "
-		                        "against."));
+		say(out, "%s",
+		    words_in(tag, "Abstaining or not voting has the same effect as a vote "
+		                  "against."));
 	else if (abstain != NULL)
 		say(out, words_in(tag, "“%s” counts as a vote cast, but a blank vote does not."),
 		    bidi_isolate(abstain->name.in[names]).text);
@@ -161,7 +173,7 @@ const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct man
 		return out;
 	}
 	if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
-		(void)rule_sentence(out, c, 0, names, tag);   /* both have a first sentence */
+		(void)rule_sentence(out, c, 0, names, tag); /* both have a first sentence */
 	else if (manifest_is_ranked(c))
 		say_ranked(out, c, tag);
 	else

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PROMPT_BYTES = 1024, WORD_BYTES = 64 };
+enum { PROMPT_BYTES = 5 * LIMIT_TEXT_BYTES, WORD_BYTES = 64 };
 
 /* --- one keyword ----------------------------------------------------------------------------- */
 

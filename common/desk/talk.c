@@ -13,6 +13,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
+#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,7 +21,11 @@
 #include <termios.h>
 #include <unistd.h>
 
-enum { COLUMNS = 80, TRIES = 3, TEXT = 4 * LIMIT_TEXT_BYTES };   /* three ballot texts plus a
+enum {
+	COLUMNS = 80,
+	TRIES = 3,
+	TEXT = 5 * LIMIT_TEXT_BYTES
+}; /* four ballot texts plus a
                                                                   * sentence */
 
 bool talk_is_terminal(void)
@@ -258,12 +263,32 @@ void talk_set_input(const struct talk_input *own)
 	input = own;
 }
 
-static enum status ask_once(char answer[static TALK_LINE], const char *question)
+static enum status read_line(char answer[static TALK_LINE])
+{
+	if (input->read == NULL ? fgets(answer, TALK_LINE, stdin) == NULL : !input->read(answer)) {
+		printf("\n");
+		return ST_DENIED;
+	}
+	if (input->read == NULL)
+		drop_rest(answer);
+	trim(answer);
+	compose(answer);
+	return ST_OK;
+}
+
+static enum status accept_answer(char answer[static TALK_LINE], const char *question)
+{
+	saved_answers_add(question, answer);
+	return input->interpret == NULL ? ST_OK : input->interpret(answer);
+}
+
+static enum status ask_once(char answer[static TALK_LINE], const char *question,
+                            bool keeps_typeahead)
 {
 	bool has_more;
 
 	(void)fflush(stdout);
-	if (!input->keeps_typeahead)
+	if (!keeps_typeahead)
 		(void)tcflush(STDIN_FILENO, TCIFLUSH);   /* discard type-ahead */
 	do {
 		has_more = pager_show();
@@ -275,16 +300,29 @@ static enum status ask_once(char answer[static TALK_LINE], const char *question)
 		return ST_OK;
 	}
 	(void)fflush(stdout);
-	if (input->read == NULL ? fgets(answer, TALK_LINE, stdin) == NULL : !input->read(answer)) {
-		printf("\n");
-		return ST_DENIED;
-	}
-	if (input->read == NULL)
-		drop_rest(answer);
-	trim(answer);
-	compose(answer);
-	saved_answers_add(question, answer);
-	return input->interpret == NULL ? ST_OK : input->interpret(answer);
+	return read_line(answer) == ST_OK ? accept_answer(answer, question) : ST_DENIED;
+}
+
+/* A terminal hands over one line at a time, so further ones are not hidden in stdin's buffer. */
+static bool has_pasted_line(void)
+{
+	struct pollfd in = { .fd = STDIN_FILENO, .events = POLLIN };
+
+	return input->read == NULL && !input->keeps_typeahead && isatty(STDIN_FILENO) == 1 &&
+	       poll(&in, 1, 0) == 1;
+}
+
+enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
+{
+	enum status st = ST_AGAIN;
+
+	while (st == ST_AGAIN)
+		if (!has_pasted_line())
+			st = ask_once(answer, question, true); /* a paste's last line may lack its Enter */
+		else if ((st = read_line(answer)) == ST_OK)
+			st = answer[0] == '\0' ? ST_AGAIN : accept_answer(answer, question);
+	pager_end();
+	return st;
 }
 
 enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
@@ -296,7 +334,7 @@ enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(question, sizeof(question), talk_word(format), args);
 	va_end(args);
-	while ((st = ask_once(answer, question)) == ST_AGAIN)
+	while ((st = ask_once(answer, question, input->keeps_typeahead)) == ST_AGAIN)
 		continue;
 	pager_end();
 	return st;

@@ -63,6 +63,9 @@ void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const str
  */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status talk_ask(char answer[static TALK_LINE], const char *format, ...);
+/* Like talk_ask, for the further entries of a list: lines that were pasted together with the
+ * previous answer are taken without a prompt, and empty ones among them are skipped. */
+MUST_USE enum status talk_ask_next(char answer[static TALK_LINE], const char *question);
 /* Like talk_ask, but the input is not echoed.  out->text is NUL-terminated.  Returns ST_AGAIN if
  * the user just pressed Enter or the answer is too long. */
 MUST_USE enum status talk_ask_hidden(struct passphrase *out, const char *question);

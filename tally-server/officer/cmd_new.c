@@ -4,6 +4,7 @@
  */
 #include "tally-server/officer/officer.h"
 
+#include "common/define/consequence.h"
 #include "common/desk/talk.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -75,6 +76,20 @@ static enum status gather(struct form *f, struct fault *fault)
 	return st;
 }
 
+/* Without a terminal there is no summary, so notes say how each question is decided. */
+static enum status check_definition(struct form *f, struct fault *fault)
+{
+	char text[CONSEQUENCE_TEXT];
+	struct manifest *m = NULL;
+	const enum status st = form_compile(&m, f, fault);
+
+	for (uint16_t i = 0; st == ST_OK && !talk_is_terminal() && i < m->contests_len; i++)
+		findings_note(&f->found, "%s: %s", m->contests[i].title.in[0],
+		              consequence_text(text, &m->contests[i], 0, words_locale()));
+	manifest_free(m);
+	return st;
+}
+
 static enum status write_definition(struct form *f, struct fault *fault)
 {
 	char *text;
@@ -83,7 +98,7 @@ static enum status write_definition(struct form *f, struct fault *fault)
 
 	form_complete(f);
 	form_note_seats(f);
-	if ((st = form_try(f, fault)) != ST_OK)
+	if ((st = check_definition(f, fault)) != ST_OK)
 		return st;
 	if ((st = plan_write(&text, &len, &f->plan)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");

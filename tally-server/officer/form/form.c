@@ -372,6 +372,16 @@ static const struct table *sheet_of(const struct book *b, const char *name)
 	return NULL;
 }
 
+static void settle_unasked(struct form *f)
+{
+	if (f->found.mistakes == 0)
+		form_check_persons(f);
+	if (f->found.mistakes == 0)
+		form_settle(f);
+	form_note_vacancies(f);
+	f->is_settled = true;
+}
+
 static enum status read_sheets(struct form *f, const struct book *b, const char *path,
                                struct fault *fault)
 {
@@ -395,12 +405,11 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)
 		form_read_rules(&r);
-	if (f->found.mistakes == 0 && f->workflow == FORM_SCRIPTED)
-		form_check_persons(f);
-	if (f->found.mistakes == 0 && f->workflow == FORM_SCRIPTED)
-		form_settle(f);
+	form_read_kinds(&r);
+	f->has_slate_rules = f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID ||
+	                     f->plan.counts_again;
 	if (f->workflow == FORM_SCRIPTED)
-		form_note_vacancies(f);
+		settle_unasked(f);
 	if ((r.t = people) != NULL)
 		read_people(&r);
 	for (uint16_t i = 0; i < f->plan.units; i++) {

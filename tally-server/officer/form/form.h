@@ -35,9 +35,9 @@ struct form_person {
 
 /* Which workflow fills in the form. */
 enum form_workflow {
-	FORM_SCRIPTED,   /* answers may come in a fixed order, so no prompt can be added */
-	FORM_DRIVE,      /* the USB workflow, in which Enter keeps what earlier releases did */
-	FORM_NETWORK     /* `kalpis new`: each trustee's computer is their server */
+	FORM_SCRIPTED, /* answers may come in a fixed order, so no prompt can be added */
+	FORM_DRIVE,    /* the USB workflow, in which Enter keeps what earlier releases did */
+	FORM_NETWORK   /* `kalpis new`: each trustee's computer is their server */
 };
 
 enum form_answer { FORM_UNSAID, FORM_NO, FORM_YES };
@@ -53,8 +53,10 @@ struct form {
 	/* Set it before reading a file.  Unless it is FORM_SCRIPTED, the rules for posts are left to
 	 * form_confirm, which asks about whatever is in doubt. */
 	enum form_workflow workflow;
-	enum form_answer one_post;     /* may a person hold only one post? */
-	enum form_answer needs_vote;   /* do unopposed candidates need a vote? */
+	enum form_answer one_post;   /* may a person hold only one post? */
+	enum form_answer needs_vote; /* do unopposed candidates need a vote? */
+	bool has_slate_rules;        /* the file has a rule for posts, even if it names no post */
+	bool is_settled;             /* the rules for posts were applied when the file was read */
 	bool accepts_few_trustees;
 	bool for_belenios;       /* the election must be verifiable with Belenios */
 	bool is_file;            /* read from a file, so corrections are made in that file */
@@ -62,7 +64,7 @@ struct form {
 	bool has_machines;       /* also ask about servers and voting machines */
 	bool has_keys;           /* signing keys exist: trustees can only be renamed */
 	const struct form_origin *origins;   /* linked list, allocated in the plan's arena */
-	uint32_t contest_row[LIMIT_CONTESTS];   /* each contest's first row number in "Ballot" */
+	uint32_t contest_row[LIMIT_CONTESTS]; /* each contest's first row number in "Ballot" */
 	struct findings found;
 };
 

@@ -9,158 +9,29 @@
 #include "common/desk/people.h"
 #include "common/desk/saved_answers.h"
 #include "common/text/fold.h"
-#include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_prompts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum { FINISH_DEFAULT = 15, FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
-
-#define KEEP_LIST WORDS(". To keep the list, or to correct single names, press Enter")
-
-/* --- prompts for texts and lists ------------------------------------------------------------- */
-
-/* Prompts until the answer is valid text for a ballot. If may_end is set, an empty answer is
- * accepted and returned as "". Returns NULL if the user aborts. */
-static const char *ask_text(struct form *f, bool may_end, const char *question)
-{
-	char line[TALK_LINE];
-
-	while (talk_ask(line, "%s", talk_word(question)) == ST_OK) {
-		if (line[0] == '\0' && may_end)
-			return "";
-		if (line[0] != '\0' && strpbrk(line, "\t") == NULL &&
-		    text_check(line, strlen(line), LIMIT_TEXT_BYTES) == ST_OK)
-			return arena_text(&f->plan.arena, line);
-		talk_say(TALK_PLAIN, "%s", line[0] == '\0' ? talk_word("Please type an answer.") :
-		         talk_word("This text is too long, or contains a character that cannot be "
-		                   "displayed."));
-	}
-	return NULL;
-}
-
-/* Asks for a telephone number, which must have at least three digits. Returns "" if the user gives
- * none, and NULL if the user aborts. */
-static const char *ask_phone(struct form *f)
-{
-	enum { DIGITS = 3 };
-	const char *text;
-	unsigned int digits;
-
-	do {
-		text = ask_text(f, true, WORDS("Your telephone number, for the others"));
-		digits = 0;
-		for (const char *c = text; c != NULL && *c != '\0'; c++)
-			digits += *c >= '0' && *c <= '9';
-		if (text != NULL && text[0] != '\0' && digits < DIGITS)
-			talk_say(TALK_WAIT, "That is not a telephone number. If you do not have one, press "
-			         "Enter.");
-	} while (text != NULL && text[0] != '\0' && digits < DIGITS);
-	return text;
-}
-
-struct list {
-	const char **text;
-	size_t size;             /* stride between entries, in bytes */
-	unsigned int max;
-	unsigned int least;
-	const char *first;       /* prompts for the first entry and for later ones */
-	const char *next;
-	bool may_keep;           /* an empty first answer keeps the existing list */
-};
-
-static const char **text_at(const struct list *l, unsigned int index)
-{
-	return (const char **)(void *)((char *)l->text + index * l->size);
-}
-
-/* True if the name is the keyword "free place", which stands for a placeholder candidate. */
-static bool is_placeholder(const char *name)
-{
-	char word[FOLD_BYTES];
-
-	form_word(word, name);
-	return strcmp(word, FORM_FREE) == 0;
-}
-
-/* Returns true, and warns the user, if name duplicates one of the first count entries. Placeholder
- * candidates may repeat. */
-static bool is_named(const struct list *l, unsigned int count, const char *name)
-{
-	for (unsigned int i = 0; i < count && !is_placeholder(name); i++)
-		if (fold_is_same(*text_at(l, i), name)) {
-			talk_say(TALK_WAIT, "You have named %s already.", name);
-			return true;
-		}
-	return false;
-}
-
-/* Shows the texts of a list, and lets the user retype single ones. */
-static enum status correct_list(struct form *f, unsigned int count, const struct list *l)
-{
-	for (;;) {
-		const char *text, *before;
-		unsigned int chosen;
-		enum status st;
-
-		for (unsigned int i = 0; i < count; i++)
-			talk_say(TALK_LIST, "%u  %s", i + 1, *text_at(l, i));
-		st = talk_choose(&chosen, count, "To correct one of these names, type its number. If all "
-		                 "are correct, press Enter");
-		if (st != ST_OK || chosen == 0)
-			return st;
-		before = *text_at(l, chosen - 1);
-		*text_at(l, chosen - 1) = "";   /* a change of case must not count as a duplicate */
-		text = ask_text(f, false, WORDS("Type the correct name"));
-		*text_at(l, chosen - 1) = text == NULL || is_placeholder(text) || is_named(l, count, text) ?
-		                          before : text;
-		if (text == NULL)
-			return ST_DENIED;
-	}
-}
-
-/* Reads entries until an empty answer or until the list is full. *count is 0 if the user keeps the
- * existing list. */
-static enum status ask_list(struct form *f, unsigned int *count, const struct list *l)
-{
-	char question[TALK_LINE];
-
-	for (*count = 0; *count < l->max; (*count)++) {
-		const bool may_keep = l->may_keep && *count == 0;
-		const char *text;
-
-		(void)snprintf(question, sizeof(question), "%s%s",
-		               talk_word(*count == 0 ? l->first : l->next),
-		               may_keep ? talk_word(KEEP_LIST) :
-		               *count >= l->least ? talk_word(". If there are no more, press Enter") : "");
-		do
-			text = ask_text(f, may_keep || *count >= l->least, question);
-		while (text != NULL && is_named(l, *count, text));
-		if (text == NULL)
-			return ST_DENIED;
-		if (text[0] == '\0')
-			break;
-		*text_at(l, *count) = text;
-	}
-	return ST_OK;
-}
+enum { TRUSTEES_USUAL = 4 }; /* the fewest whose nodes can go on without one of them */
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
-static enum status ask_ranking(struct plan_contest *c, unsigned int names)
+/* Sets c->ranked, to NULL if voters choose. */
+static enum status ask_method(struct plan_contest *c)
 {
-	unsigned int seats = 0;
+	const unsigned int names = (unsigned int)c->options + c->spares;
 	bool is_ranked, is_compared = false;
 	enum status st = answer_order(&is_ranked, names, PLAN_RANKED_MAX);
 
 	if (st == ST_OK && is_ranked)
 		st = answer_compared(&is_compared, names);
-	if ((c->ranked = plan_default_rule(is_ranked, is_compared)) == NULL || st != ST_OK)
-		return st;
-	st = talk_choose(&seats, names - 1, "How many of them are to be elected? For one press Enter");
-	c->max = seats == 0 ? 1 : seats;
+	c->ranked = plan_default_rule(is_ranked, is_compared);
 	return st;
 }
 
@@ -168,7 +39,7 @@ static void split_placeholders(struct plan_contest *c, unsigned int count)
 {
 	c->options = 0;
 	for (unsigned int i = 0; i < count; i++)
-		if (!is_placeholder(c->option[i].name.in[0]))
+		if (!form_is_placeholder(c->option[i].name.in[0]))
 			c->option[c->options++] = c->option[i];
 	c->spares = (uint16_t)(count - c->options);
 }
@@ -176,18 +47,20 @@ static void split_placeholders(struct plan_contest *c, unsigned int count)
 /* Asks for names for placeholder candidates until the contest has one named candidate, or two if it
  * is ranked. Voters must be able to vote even if no placeholder is filled later (formats-files.md
  * 2.14). */
-static enum status require_names(struct form *f, struct plan_contest *c, const struct list *names)
+static enum status require_names(struct form *f, struct plan_contest *c,
+                                 const struct form_list *names)
 {
 	while (c->options < (c->ranked != NULL ? 2 : 1)) {
-		const char *name = ask_text(f, false, WORDS("There are too few candidates. Type a name for "
-		                                            "one of the free places"));
+		const char *name = form_ask_text(f, ASK_REQUIRED,
+		                                 WORDS("There are too few candidates. Type a name for "
+		                                       "one of the free places"));
 
 		if (name == NULL)
 			return ST_DENIED;
-		if (is_placeholder(name)) {
+		if (form_is_placeholder(name)) {
 			talk_say(TALK_WAIT, "A name is needed here, so that voters have a choice even if "
 			         "nobody else stands.");
-		} else if (!is_named(names, c->options, name)) {
+		} else if (!form_is_named(names, c->options, name)) {
 			c->option[c->options++].name.in[0] = name;
 			c->spares--;
 		}
@@ -195,47 +68,141 @@ static enum status require_names(struct form *f, struct plan_contest *c, const s
 	return ST_OK;
 }
 
-static enum status ask_contest(struct form *f, struct plan_contest *c)
+static struct form_list names_of(const struct form *f, struct plan_contest *c)
 {
-	const struct list names = { .text = &c->option[0].name.in[0], .size = sizeof(c->option[0]),
-	                            .max = LIMIT_OPTIONS, .least = 2,
-	                            .first = c->options > 0 ? WORDS("First name on the ballot") :
-	                                     WORDS("First name on the ballot (or answer, such as Yes)"),
-	                            .next = WORDS("Next name"), .may_keep = c->options > 0 };
-	unsigned int count = 0, max = 0;
-	enum status st = ask_list(f, &count, &names);
+	const bool may_keep = c->options > 0;
 
-	if (st != ST_OK || count == 0)
-		return st == ST_OK ? correct_list(f, c->options, &names) : st;
-	c->may_be_equal = false;
-	split_placeholders(c, count);
-	if (st != ST_OK || (st = ask_ranking(c, count)) != ST_OK ||
-	    (st = require_names(f, c, &names)) != ST_OK || c->ranked != NULL)
-		return st;
-	if (count > 2)
+	return (struct form_list){
+		.text = &c->option[0].name.in[0],
+		.size = sizeof(c->option[0]),
+		.max = LIMIT_OPTIONS,
+		.least = 2,
+		.first = may_keep ? WORDS("First name on the ballot") :
+		                    WORDS("First name on the ballot (or answer, such as Yes)"),
+		.next = WORDS("Next name"),
+		.may_keep = may_keep,
+		.may_be_short = f->workflow != FORM_SCRIPTED
+	};
+}
+
+/* Asks how voters vote.  `seats` is 0 for a poll. */
+static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned int seats)
+{
+	const unsigned int count = (unsigned int)c->options + c->spares;
+	const struct form_list names = names_of(f, c);
+	unsigned int max = seats;
+	enum status st = ask_method(c);
+
+	if (st == ST_OK && c->ranked != NULL && seats == 0)
+		st = talk_choose(&max, count - 1,
+		                 "How many of them are to be elected? For one press "
+		                 "Enter");
+	if (st == ST_OK)
+		st = require_names(f, c, &names);
+	if (st == ST_OK && c->ranked == NULL && seats > 1)
+		st = form_choose(&max, count - 1,
+		                 WORDS("How many of them may each voter choose in "
+		                       "\"%s\"? For %u, press Enter"),
+		                 c->title.in[0]);
+	else if (st == ST_OK && c->ranked == NULL && count > 2)
 		st = talk_choose(&max, count - 1, "How many of them may each voter choose? If it is one, "
 		                 "press Enter");
 	c->max = max == 0 ? 1 : max;
 	return st;
 }
 
+static enum status ask_post(struct form *f, struct plan_contest *c)
+{
+	const unsigned int count = (unsigned int)c->options + c->spares;
+	const struct form_list names = names_of(f, c);
+	unsigned int seats = 1;
+	enum status st = form_choose(&seats, LIMIT_OPTIONS,
+	                             WORDS("How many seats does \"%s\" have? "
+	                                   "For %u, press Enter"),
+	                             c->title.in[0]);
+
+	c->rules.seats = seats;
+	c->max = MAX(MIN(seats, count), 1);
+	if (st != ST_OK || count <= seats)
+		return st == ST_OK && c->spares > 0 ? require_names(f, c, &names) : st;
+	if ((st = ask_voting(f, c, seats)) != ST_OK || c->ranked != NULL)
+		return st;
+	return form_ask_majority(c, NEEDED_MOST);
+}
+
+static void forget_ids(struct plan_contest *c)
+{
+	for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
+		c->option[i].id[0] = '\0';
+}
+
+/* Asks what kind of question it is, and then how it is decided. */
+static enum status ask_rules(struct form *f, struct plan_contest *c)
+{
+	enum plan_kind kind = c->kind != PLAN_UNSAID      ? c->kind :
+	                      f->workflow == FORM_NETWORK ? PLAN_POST :
+	                                                    PLAN_POLL;
+	enum status st = ST_OK;
+
+	if (c->options + c->spares < 2)
+		kind = PLAN_POST;
+	else if ((st = form_ask_kind(&kind, c)) != ST_OK)
+		return st;
+	if (kind != PLAN_POLL || c->kind == PLAN_POST || c->kind == PLAN_MOTION) {
+		c->rules.seats = 0;
+		c->rules.has_needed = false;
+		c->rules.needed = NEEDED_MOST;
+		c->rules.needed_of = BASE_VOTES;
+	}
+	c->kind = kind;
+	c->ranked = NULL;
+	forget_ids(c);
+	return kind == PLAN_MOTION ? form_ask_motion(c) :
+	       kind == PLAN_POST   ? ask_post(f, c) :
+	                             ask_voting(f, c, 0);
+}
+
+static enum status ask_contest(struct form *f, struct plan_contest *c)
+{
+	const struct form_list names = names_of(f, c);
+	unsigned int count = 0;
+	enum status st = form_ask_list(f, &count, &names);
+
+	if (c->kind != PLAN_MOTION)
+		forget_ids(c); /* they are derived from the names again */
+	if (st != ST_OK || (count == 0 && names.may_keep))
+		return st == ST_OK ? form_correct_list(f, c->options, &names) : st;
+	c->may_be_equal = c->is_uncontested = false;
+	split_placeholders(c, count);
+	return f->workflow == FORM_SCRIPTED && c->kind == PLAN_UNSAID ? ask_voting(f, c, 0) :
+	                                                                ask_rules(f, c);
+}
+
 /* Asks for new contests and appends them to the existing ones. */
 static enum status ask_contests(struct form *f)
 {
 	struct plan *p = &f->plan;
-	const struct list titles = { .text = &p->contest[0].title.in[0],
-	                             .size = sizeof(p->contest[0]) };
+	const struct form_list titles = { .text = &p->contest[0].title.in[0],
+		                              .size = sizeof(p->contest[0]) };
 	enum status st = ST_OK;
 
+	if (p->contests == 0 && f->workflow != FORM_SCRIPTED)
+		talk_say(TALK_PLAIN,
+		         "Type each post or question, and then its candidates or answers. You "
+		         "can paste a list with one name on each line. If a post has one candidate or "
+		         "none, press Enter when there are no more.");
 	while (st == ST_OK && p->contests < LIMIT_CONTESTS) {
 		struct plan_contest *c = &p->contest[p->contests];
 		const char *title;
 
 		do
-			title = ask_text(f, p->contests > 0, p->contests == 0 ? WORDS("What do you vote on?") :
-			                 WORDS("What else do you vote on? If there is nothing more, press "
-			                       "Enter"));
-		while (title != NULL && is_named(&titles, p->contests, title));
+			title =
+				form_ask_text(f, p->contests > 0 ? ASK_MAY_END : ASK_REQUIRED,
+			                  p->contests == 0 ?
+			                      WORDS("What do you vote on?") :
+			                      WORDS("What else do you vote on? If there is nothing more, press "
+			                            "Enter"));
+		while (title != NULL && form_is_named(&titles, p->contests, title));
 		if (title == NULL || title[0] == '\0')
 			return title == NULL ? ST_DENIED : ST_OK;
 		*c = (struct plan_contest){ .title.in[0] = title };
@@ -250,10 +217,11 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 {
 	struct plan *p = &f->plan;
 	struct plan_contest *c = &p->contest[index];
-	const char *title = ask_text(f, p->contests > 1, p->contests > 1 ?
-	                             WORDS("What do you vote on? To leave this question out, press "
-	                                   "Enter") : WORDS("What do you vote on?"));
-	enum status st;
+	const char *title = p->contests == 1 ?
+	                        form_ask_text(f, ASK_REQUIRED, WORDS("What do you vote on?")) :
+	                        form_ask_text(f, ASK_MAY_END,
+	                                      WORDS("What do you vote on? To leave this "
+	                                            "question out, press Enter"));
 
 	if (title == NULL)
 		return ST_DENIED;
@@ -263,15 +231,39 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 		return ST_OK;
 	}
 	c->title = (struct manifest_text){ .in[0] = title };
-	if ((st = ask_contest(f, c)) != ST_OK)
-		return st;
-	c->id[0] = '\0';   /* ids are derived from the texts again */
-	for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
-		c->option[i].id[0] = '\0';
-	return ST_OK;
+	c->id[0] = '\0'; /* it is derived from the title again */
+	return ask_contest(f, c);
+}
+
+/* What was said about the candidates from this contest on must be asked again. */
+static void forget_persons(struct plan *p, uint16_t first)
+{
+	for (struct plan_contest *c = p->contest + first; c < p->contest + p->contests; c++)
+		for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
+			c->option[i].same_as = NULL;
 }
 
 /* --- people ---------------------------------------------------------------------------------- */
+
+/* Asks for a telephone number, which must have at least three digits. Returns "" if the user gives
+ * none, and NULL if the user aborts. */
+static const char *ask_phone(struct form *f, unsigned int how)
+{
+	enum { DIGITS = 3 };
+	const char *text;
+	unsigned int digits;
+
+	do {
+		text = form_ask_text(f, how | ASK_MAY_END, WORDS("Your telephone number, for the others"));
+		digits = 0;
+		for (const char *c = text; c != NULL && *c != '\0'; c++)
+			digits += *c >= '0' && *c <= '9';
+		if (text != NULL && text[0] != '\0' && digits < DIGITS)
+			talk_say(TALK_WAIT, "That is not a telephone number. If you do not have one, press "
+			                    "Enter.");
+	} while (text != NULL && text[0] != '\0' && digits < DIGITS);
+	return text;
+}
 
 /* Warns if a trustee is also a candidate. This is allowed, but the officer should be aware of
  * it. */
@@ -288,15 +280,15 @@ static void warn_if_candidate(const struct plan *p, const char *trustee)
 
 /* Lets the user correct names in one list: first the trustees, then the other people who run their
  * servers. */
-static enum status correct_trustees(struct form *f, const struct list *trustees)
+static enum status correct_trustees(struct form *f)
 {
 	const char *name[2 * LIMIT_TRUSTEES] = { NULL };
-	const struct list all = { .text = name, .size = sizeof(name[0]) };
+	const struct form_list all = { .text = name, .size = sizeof(name[0]) };
 	unsigned int server[LIMIT_TRUSTEES] = { 0 }, count = f->trustees;
 	enum status st;
 
 	for (unsigned int i = 0; i < f->trustees; i++)
-		name[i] = *text_at(trustees, i);
+		name[i] = f->trustee[i].name;
 	for (unsigned int i = 0; i < f->trustees && f->has_machines; i++) {
 		for (server[i] = 0; server[i] < count; server[i]++)
 			if (strcmp(name[server[i]], f->trustee[i].server) == 0)
@@ -304,7 +296,7 @@ static enum status correct_trustees(struct form *f, const struct list *trustees)
 		if (server[i] == count)
 			name[count++] = f->trustee[i].server;
 	}
-	st = correct_list(f, count, &all);
+	st = form_correct_list(f, count, &all);
 	for (unsigned int i = 0; i < f->trustees; i++) {
 		f->trustee[i].name = name[i];
 		if (f->has_machines)
@@ -326,38 +318,85 @@ static bool was_retyped(void)
 	char question[TALK_LINE], answer[TALK_LINE];
 
 	(void)snprintf(question, sizeof(question), "%s%s", talk_word("First trustee"),
-	               talk_word(KEEP_LIST));
+	               talk_word(FORM_KEEP_LIST));
 	if (saved_answers_find(answer, question))
 		return answer[0] != '\0';
 	saved_answers_add(question, "");
 	return false;
 }
 
+void form_warn_of_few_trustees(const struct form *f)
+{
+	if (f->trustees < TRUSTEES_USUAL)
+		talk_say(TALK_WAIT,
+		         "With fewer than four trustees, all their servers must run until the "
+		         "end. If one of these computers is lost, the election must be held again.");
+}
+
+/* Adds to the first `count` trustees, or keeps the list if it has any and none is typed. */
+static enum status add_trustees(struct form *f, unsigned int count, const struct form_list *names)
+{
+	const unsigned int first = count;
+	const enum status st = form_ask_list(f, &count, names);
+
+	if (st != ST_OK || count == 0)
+		return st == ST_OK ? correct_trustees(f) : st;
+	f->trustees = (uint16_t)count;
+	f->plan.threshold = count > first ? 0 : f->plan.threshold;
+	f->accepts_few_trustees = false;
+	for (unsigned int i = first; i < LIMIT_TRUSTEES; i++)
+		f->trustee[i] = (struct form_person){ .name = i < count ? f->trustee[i].name : NULL };
+	for (unsigned int i = first; i < count; i++)
+		warn_if_candidate(&f->plan, f->trustee[i].name);
+	return ST_OK;
+}
+
+static struct form_list trustees_of(struct form *f)
+{
+	return (struct form_list){ .text = &f->trustee[0].name,
+		                       .size = sizeof(f->trustee[0]),
+		                       .max = LIMIT_TRUSTEES,
+		                       .least = f->plan.rehearsal ? 1 : 2,
+		                       .first = WORDS("First trustee"),
+		                       .next = WORDS("Next trustee"),
+		                       .me = f->officer.name,
+		                       .may_keep = f->trustees > 0 };
+}
+
 static enum status ask_trustees(struct form *f)
 {
-	const struct list names = { .text = &f->trustee[0].name, .size = sizeof(f->trustee[0]),
-	                            .max = LIMIT_TRUSTEES, .least = f->plan.rehearsal ? 1 : 2,
-	                            .first = WORDS("First trustee"), .next = WORDS("Next trustee"),
-	                            .may_keep = f->trustees > 0 };
-	unsigned int count = 0;
+	const struct form_list names = trustees_of(f);
 	enum status st;
 
 	if (f->has_keys)
-		return was_retyped() ? ST_OK : correct_trustees(f, &names);
+		return was_retyped() ? ST_OK : correct_trustees(f);
 	talk_gap();
-	talk_say(TALK_PLAIN, "The trustees count the votes together. Choose three or more people who "
-	         "are independent of each other and are not candidates.");
-	if ((st = ask_list(f, &count, &names)) != ST_OK || count == 0)
-		return st == ST_OK ? correct_trustees(f, &names) : st;
-	f->trustees = (uint16_t)count;
-	f->plan.threshold = 0;
-	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
-		f->trustee[i] = (struct form_person){ .name = i < count ? f->trustee[i].name : NULL };
-	for (unsigned int i = 0; i < count; i++)
-		warn_if_candidate(&f->plan, f->trustee[i].name);
-	if (count == 2)
+	talk_say(TALK_PLAIN,
+	         "The trustees count the votes together. Choose four people, or more, who "
+	         "are independent of each other and are not candidates. With four, the election goes "
+	         "on if one of their computers fails. For yourself, type me.");
+	if ((st = add_trustees(f, 0, &names)) == ST_OK && f->trustees == 2)
 		talk_say(TALK_WAIT, "Both trustees are needed for the count: if either loses their key, "
-		         "there will be no result. With three trustees, any two are enough.");
+		                    "there will be no result.");
+	if (st == ST_OK && f->workflow != FORM_NETWORK)
+		form_warn_of_few_trustees(f);
+	return st;
+}
+
+/* Asks for more trustees until there are enough, or the organiser accepts the risk. */
+static enum status confirm_trustees(struct form *f)
+{
+	const struct form_list names = trustees_of(f);
+	enum status st = ST_OK;
+
+	while (st == ST_OK && f->trustees < TRUSTEES_USUAL && !f->accepts_few_trustees) {
+		st = answer_word(&f->accepts_few_trustees,
+		                 "You have named fewer than four trustees. If "
+		                 "one of these computers is lost, the election must be held again. To "
+		                 "name more trustees, press Enter. To accept that risk, type [yes]");
+		if (st == ST_OK && !f->accepts_few_trustees)
+			st = add_trustees(f, f->trustees, &names);
+	}
 	return st;
 }
 
@@ -365,7 +404,7 @@ static enum status ask_trustees(struct form *f)
  * default, trustees run their own. */
 static enum status ask_servers(struct form *f)
 {
-	bool is_known = false;
+	bool is_known = f->workflow == FORM_NETWORK;
 
 	for (unsigned int i = 0; i < f->trustees; i++)
 		is_known = is_known || (f->trustee[i].server != NULL && f->trustee[i].server[0] != '\0');
@@ -378,9 +417,9 @@ static enum status ask_servers(struct form *f)
 		(void)snprintf(question, sizeof(question),
 		               talk_word("For %s: type a name, or press Enter if they run it themselves"),
 		                         t->name);
-		if (!is_known && (t->server = ask_text(f, true, question)) == NULL)
+		if (!is_known && (t->server = form_ask_text(f, ASK_MAY_END, question)) == NULL)
 			return ST_DENIED;
-		if (t->server == NULL || t->server[0] == '\0')
+		if (f->workflow == FORM_NETWORK || t->server == NULL || t->server[0] == '\0')
 			t->server = t->name;
 	}
 	return ST_OK;
@@ -388,13 +427,15 @@ static enum status ask_servers(struct form *f)
 
 static enum status ask_machines(struct form *f)
 {
-	const struct list places = { .text = &f->machine[0], .size = sizeof(f->machine[0]),
-	                             .max = FORM_MACHINES, .least = 1,
-	                             .first = WORDS("Where will the first voting machine be?"),
-	                             .next = WORDS("And the next one") };
+	const struct form_list places = { .text = &f->machine[0],
+		                              .size = sizeof(f->machine[0]),
+		                              .max = FORM_MACHINES,
+		                              .least = 1,
+		                              .first = WORDS("Where will the first voting machine be?"),
+		                              .next = WORDS("And the next one") };
 	unsigned int count = 0;
 	bool is_settled = f->machines > 0 || f->plan.remote.gateways_len > 0;
-	enum status st = is_settled ? ST_OK : ask_list(f, &count, &places);
+	enum status st = is_settled ? ST_OK : form_ask_list(f, &count, &places);
 
 	f->machines = f->machines > 0 ? f->machines : (uint16_t)count;
 	for (uint16_t i = 0; i < f->plan.remote.gateways_len; i++)
@@ -403,15 +444,18 @@ static enum status ask_machines(struct form *f)
 	return st;
 }
 
-static enum status ask_finish(struct form *f)
+static enum status ask_finish(struct form *f, unsigned int how)
 {
-	char line[TALK_LINE];
+	char line[TALK_LINE], question[TALK_LINE];
 	unsigned long minutes = FINISH_DEFAULT;
 	enum status st;
 
-	while ((st = talk_ask(line, "After the polls close, how many minutes do voters get to finish "
-	                      "voting? For %d minutes, press Enter", FINISH_DEFAULT)) == ST_OK &&
-	       line[0] != '\0' && (!talk_number(&minutes, line, "m") || minutes > FINISH_MAX)) {
+	(void)snprintf(question, sizeof(question),
+	               talk_word("After the polls close, how many minutes "
+	                         "do voters get to finish voting? For %d minutes, press Enter"),
+	               FINISH_DEFAULT);
+	while ((st = form_ask_line(line, how, question)) == ST_OK && line[0] != '\0' &&
+	       (!talk_number(&minutes, line, "m") || minutes > FINISH_MAX)) {
 		talk_say(TALK_PLAIN, "Please type a number from 0 to %d.", FINISH_MAX);
 		minutes = FINISH_DEFAULT;
 	}
@@ -519,38 +563,62 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 				return st;
 			f->is_file = true;
 			(void)snprintf(f->file, sizeof(f->file), "%s", path);
-		} else if (line[0] != '\0' && text_check(line, strlen(line), LIMIT_TEXT_BYTES) == ST_OK) {
+		} else if (line[0] == '\0') {
+			talk_say(TALK_PLAIN, "Please type a name.");
+		} else if (form_clean_answer(line)) {
 			f->plan.title.in[0] = arena_text(&f->plan.arena, line);
 			if (f->plan.languages == 0)
 				f->plan.language[f->plan.languages++] = words_user_language();
-		} else {
-			talk_say(TALK_PLAIN, "Please type a name.");
 		}
+	}
+	return ST_OK;
+}
+
+static enum status ask_officer(struct form *f, unsigned int how_phone)
+{
+	const char *before = f->officer.name;
+	const char *name = form_ask_text(f, ASK_REQUIRED, WORDS("Your own name"));
+	const char *phone = name == NULL ? NULL : ask_phone(f, how_phone);
+
+	if (phone == NULL)
+		return ST_DENIED;
+	f->officer.name = name;
+	f->officer.phone = phone;
+	if (before[0] != '\0' && strcmp(f->registrar.name, before) == 0)
+		f->registrar.name = name;
+	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++) {
+		t->name = strcmp(t->name, before) == 0 ? name : t->name;
+		t->server = t->server != NULL && t->server[0] != '\0' && strcmp(t->server, before) == 0 ?
+		                name :
+		                t->server;
 	}
 	return ST_OK;
 }
 
 enum status form_ask_rest(struct form *f, bool with_machines)
 {
+	/* `kalpis new` leaves the settings that have a default to the summary. */
+	const unsigned int optional = f->workflow == FORM_NETWORK ? ASK_SKIPPED : ASK_REQUIRED;
 	enum status st = f->plan.contests > 0 ? ST_OK : ask_contests(f);
 
 	f->has_machines = with_machines;
-	if (st == ST_OK && f->officer.name[0] == '\0' &&
-	    ((f->officer.name = ask_text(f, false, WORDS("Your own name"))) == NULL ||
-	     (f->officer.phone = ask_phone(f)) == NULL))
-		st = ST_DENIED;
+	if (st == ST_OK && f->officer.name[0] == '\0')
+		st = ask_officer(f, optional);
 	if (st == ST_OK && f->registrar.name[0] == '\0' &&
-	    (f->registrar.name = ask_text(f, false, WORDS("Who keeps the list of voters?"))) == NULL)
+	    (f->registrar.name = form_ask_text(f, ASK_REQUIRED,
+	                                       WORDS("Who keeps the list of voters?"))) == NULL)
 		st = ST_DENIED;
 	if (st == ST_OK && fold_is_same(f->registrar.name, talk_word("me")))
 		f->registrar.name = f->officer.name;
 	if (st == ST_OK && f->trustees == 0)
 		st = ask_trustees(f);
+	if (st == ST_OK && f->workflow == FORM_NETWORK && !f->has_keys && !f->plan.rehearsal)
+		st = confirm_trustees(f);
 	if (st != ST_OK || !with_machines)
 		return st;
 	if ((st = ask_servers(f)) != ST_OK || (st = ask_machines(f)) != ST_OK)
 		return st;
-	return f->plan.has_finish ? ST_OK : ask_finish(f);
+	return f->plan.has_finish ? ST_OK : ask_finish(f, optional);
 }
 
 enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest)
@@ -562,16 +630,26 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 	p->units = p->styles = 0;   /* form_complete derives districts and styles again */
 	switch (part) {
 	case FORM_PART_NAME:
-		if ((text = ask_text(f, false, WORDS("What is the election called?"))) != NULL)
+		if ((text = form_ask_text(f, ASK_REQUIRED, WORDS("What is the election called?"))) != NULL)
 			p->title.in[0] = text;
 		return text == NULL ? ST_DENIED : ST_OK;
 	case FORM_PART_CONTEST:
+		forget_persons(p, contest);
 		return ask_contest_again(f, contest);
+	case FORM_PART_RULES:
+		forget_persons(p, contest);
+		return ask_rules(f, &p->contest[contest]);
+	case FORM_PART_ONE_POST:
+		forget_persons(p, 0);
+		f->one_post = FORM_UNSAID;
+		return ST_OK;
+	case FORM_PART_UNOPPOSED:
+		f->needs_vote = FORM_UNSAID;
+		return ST_OK;
 	case FORM_PART_MORE:
 		return ask_contests(f);
 	case FORM_PART_OFFICER:
-		f->officer.name = "";
-		break;
+		return ask_officer(f, ASK_REQUIRED);
 	case FORM_PART_REGISTRAR:
 		f->registrar.name = "";
 		break;
@@ -582,8 +660,7 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 		f->machines = 0;
 		break;
 	case FORM_PART_FINISH:
-		p->has_finish = false;
-		break;
+		return ask_finish(f, ASK_REQUIRED);
 	case FORM_PART_MINIMUM:
 		return ask_minimum(f);
 	}

@@ -18,9 +18,19 @@ MUST_USE enum status form_restart(struct form **f);
  * who runs the servers, where the voting machines are, and how long voters get to finish. */
 MUST_USE enum status form_ask_rest(struct form *f, bool with_machines);
 /* The settings that form_ask_again can ask for again. */
-enum form_part {   /* MORE: further contests; FINISH: time to finish voting; MINIMUM: publish_min */
-	FORM_PART_NAME, FORM_PART_CONTEST, FORM_PART_MORE, FORM_PART_OFFICER, FORM_PART_REGISTRAR,
-	FORM_PART_TRUSTEES, FORM_PART_MACHINES, FORM_PART_FINISH, FORM_PART_MINIMUM
+enum form_part {
+	FORM_PART_NAME,
+	FORM_PART_CONTEST,
+	FORM_PART_MORE, /* further contests */
+	FORM_PART_OFFICER,
+	FORM_PART_REGISTRAR,
+	FORM_PART_TRUSTEES,
+	FORM_PART_MACHINES,
+	FORM_PART_FINISH,  /* the time to finish voting */
+	FORM_PART_MINIMUM, /* publish_min */
+	FORM_PART_RULES,   /* a contest's kind, seats and majority */
+	FORM_PART_ONE_POST,
+	FORM_PART_UNOPPOSED /* form_confirm then asks for these */
 };
 MUST_USE enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest);
 /* Shows a summary of the election and asks the user to confirm or correct it. Call form_complete

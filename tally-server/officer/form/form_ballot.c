@@ -158,12 +158,44 @@ static bool add_option(const struct form_reading *r, struct plan_contest *c,
 	return c->options > before;
 }
 
+/* Adds the option of the current cell, unless it is a placeholder or crossed out. */
+static void read_option(struct form_reading *r, size_t heading, struct plan_contest *c,
+                        const struct plan_option *option)
+{
+	char head[FOLD_BYTES];
+
+	form_word(head, option->name.in[0]);
+	if (strcmp(head, FORM_FREE) == 0) {
+		c->spares++;
+		return;
+	}
+	if (table_is_struck(r->t, r->row, r->column)) {
+		findings_note(&r->f->found, "\"%s\" is crossed out and was left off the ballot",
+		              option->name.in[0]);
+		return;
+	}
+	if (remarks_is_total(option->name.in[0]) && strchr(option->name.in[0], ' ') == NULL)
+		findings_note(&r->f->found,
+		              "\"%s\" will be a name on the ballot.  If it is a row of "
+		              "totals, delete it",
+		              option->name.in[0]);
+	for (uint16_t i = 0; i < c->options; i++)
+		if (c->option[i].name.in[0] != NULL && option->name.in[0][0] != '\0' &&
+		    fold_is_same(c->option[i].name.in[0], option->name.in[0]))
+			form_mistake(r, "this name already appears above.  If these are two people, add "
+			                "something that tells them apart");
+	/* Without the sheet "Rules", columns such as "Cost" may be the officer's own notes. */
+	if (add_option(r, c, option) && r->rules != NULL)
+		form_read_option_rules(r, heading, c);
+}
+
 static void read_ballot_row(struct form_reading *r, size_t heading, unsigned int question,
                             unsigned int district, unsigned int name)
 {
 	struct plan_option option = { .id = "" };
 	struct plan_contest *c;
 	char head[FOLD_BYTES];
+	uint16_t before;
 	bool is_first;
 
 	r->column = question;
@@ -181,30 +213,11 @@ static void read_ballot_row(struct form_reading *r, size_t heading, unsigned int
 	r->column = district == TABLE_COLUMNS_MAX ? question : district;
 	if (is_first)
 		read_district(r, table_text(r->t, r->row, district), r->f->plan.contests - 1U);
-	if (option.name.in[0] == NULL)
-		return;
+	before = c->options;
 	r->column = name;
-	form_word(head, option.name.in[0]);
-	if (strcmp(head, FORM_FREE) == 0) {
-		c->spares++;
-		return;
-	}
-	if (table_is_struck(r->t, r->row, name)) {
-		findings_note(&r->f->found, "\"%s\" is crossed out and was left off the ballot",
-		              option.name.in[0]);
-		return;
-	}
-	if (remarks_is_total(option.name.in[0]) && strchr(option.name.in[0], ' ') == NULL)
-		findings_note(&r->f->found, "\"%s\" will be a name on the ballot.  If it is a row of "
-		              "totals, delete it", option.name.in[0]);
-	for (uint16_t i = 0; i < c->options; i++)
-		if (c->option[i].name.in[0] != NULL && option.name.in[0][0] != '\0' &&
-		    fold_is_same(c->option[i].name.in[0], option.name.in[0]))
-			form_mistake(r, "this name already appears above.  If these are two people, add "
-			             "something that tells them apart");
-	/* Without the sheet "Rules", columns such as "Cost" may be the officer's own notes. */
-	if (add_option(r, c, &option) && r->rules != NULL)
-		form_read_option_rules(r, heading, c);
+	if (option.name.in[0] != NULL)
+		read_option(r, heading, c, &option);
+	form_read_kind(r, heading, c, c->options > before);
 }
 
 /* Checks that each contest has enough names. choose is the index of the column "Choose", or
@@ -217,7 +230,9 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 
 		r->row = r->contest_row[i];
 		r->column = names == 0 || choose == TABLE_COLUMNS_MAX ? question : choose;
-		if (r->f->needs_vote != FORM_UNSAID && names <= MAX(c->max, 1))
+		if (names <= MAX(c->max, 1) &&
+		    (r->f->needs_vote != FORM_UNSAID ||
+		     (c->kind == PLAN_POST && (names == 0 || r->f->workflow != FORM_SCRIPTED))))
 			continue;   /* it may be vacant or unopposed */
 		if (names == 0)
 			form_mistake(r, "\"%s\" has no names to choose from.  Add them under \"Name on the "
@@ -246,6 +261,7 @@ void form_read_ballot(struct form_reading *r)
 	question = form_column_of(r->t, heading, "question");
 	district = form_column_of(r->t, heading, "for voters in");
 	name = form_column_of(r->t, heading, "name on the ballot");
+	r->kind = form_column_of(r->t, heading, "post or motion");
 	for (r->row = heading + 1; r->row < r->t->rows; r->row++)
 		if (!is_unused(r, question, name))
 			read_ballot_row(r, heading, question, district, name);

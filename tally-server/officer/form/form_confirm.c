@@ -3,20 +3,23 @@
  * each setting by its line number.
  */
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/form/form_impl.h"
 
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
-#include "common/define/names.h"
+#include "common/define/consequence.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
-#include "common/desk/handover.h"
 #include "common/desk/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+enum { INDENT = 5 };
 enum { USUAL_MINIMUM = 10 };   /* the default of publish_min (formats-files.md 2.1) */
 
 /* Maps each numbered line of the summary to the setting that it shows. */
@@ -24,28 +27,41 @@ struct lines {
 	struct {
 		enum form_part part;
 		uint16_t contest;
-	} of[LIMIT_CONTESTS + 8];
+	} of[2 * LIMIT_CONTESTS + 10];
 	unsigned int count;
-	bool is_file;
+	bool is_fixed; /* the next lines cannot be corrected here */
 };
 
 /* Prints a line that can be corrected, with its number, and records which setting it shows. */
 static void say_line(struct lines *l, enum form_part part, uint16_t contest, const char *text)
 {
+	if (l->is_fixed) { /* corrections are made in the file, so no number is needed */
+		talk_say(TALK_LIST, "%s", text);
+		return;
+	}
 	l->of[l->count].part = part;
 	l->of[l->count].contest = contest;
 	l->count++;
-	if (l->is_file)   /* corrections are made in the file, so no number is needed */
-		talk_say(TALK_LIST, "%s", text);
-	else
-		talk_say(TALK_LIST, "%u  %s", l->count, text);
+	talk_say(TALK_LIST, "%u  %s", l->count, text);
+}
+
+static void say_names(const struct plan_contest *c)
+{
+	for (uint16_t i = 0; i < c->options; i++)
+		talk_say(TALK_LIST, "      %s", c->option[i].name.in[0]);
 }
 
 static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 {
 	const struct plan_contest *c = &p->contest[index];
-	char text[TALK_LINE];
+	char text[2 * TALK_LINE];
 
+	if (c->is_uncontested) {
+		(void)snprintf(text, sizeof(text), talk_word("%s [no vote]"), c->title.in[0]);
+		say_line(l, FORM_PART_CONTEST, index, text);
+		say_names(c);
+		return;
+	}
 	(void)snprintf(text, sizeof(text), c->ranked != NULL ?
 	               talk_word("%s [voters rank the names; %u to be elected]") :
 	                         talk_word("%s [choose %u]"),
@@ -60,11 +76,7 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 		talk_say(TALK_LIST, "      [votes transfer to next choices; all rankings are published]");
 	if (c->ranked != NULL && c->ranked != plan_default_rule(true, plan_is_compared(c)))
 		talk_say(TALK_LIST, "      [%s]", talk_word(c->ranked->title));
-	for (uint16_t i = 0; i < c->options; i++)
-		talk_say(TALK_LIST, c->rules.seats == 1 && !c->has_no_blank &&
-		         strcmp(names_answer(c->option[i].name.in[0]), "abstain") == 0 ?
-		         WORDS("      %s [counts as a vote, and can defeat a motion; a blank does not]") :
-		         "      %s", c->option[i].name.in[0]);
+	say_names(c);
 	if (c->spares > 0)
 		talk_say(TALK_LIST,
 		         words_count(words_locale(),
@@ -118,11 +130,14 @@ static void say_people(struct lines *l, const struct form *f)
 	for (unsigned int i = 0; i < f->trustees; i++) {
 		const struct form_person *t = &f->trustee[i];
 
-		if (t->server == NULL || strcmp(t->server, t->name) == 0)
+		if (f->workflow == FORM_NETWORK && strcmp(t->name, f->officer.name) == 0)
+			talk_say(TALK_LIST, "      %s (you)", t->name);
+		else if (t->server == NULL || strcmp(t->server, t->name) == 0)
 			talk_say(TALK_LIST, "      %s", t->name);
 		else
 			talk_say(TALK_LIST, "      %s; server: %s", t->name, t->server);
 	}
+	form_warn_of_few_trustees(f);
 }
 
 static void say_day(struct lines *l, const struct form *f)
@@ -162,7 +177,7 @@ static bool say_all(struct lines *l, const struct form *f)
 	bool is_future;
 
 	l->count = 0;
-	l->is_file = f->is_file;
+	l->is_fixed = f->is_file;
 	talk_gap();
 	talk_say(TALK_PLAIN, "Please check the election:");
 	say_line(l, FORM_PART_NAME, 0, p->title.in[0]);
@@ -176,23 +191,74 @@ static bool say_all(struct lines *l, const struct form *f)
 	return is_future;
 }
 
-/* Prints the rules of each contest that has any. Returns false if the election is not valid. */
-static bool say_rules(const struct form *f, struct fault *fault)
+static void cut(char *text, const char *sentence)
+{
+	char *at = strstr(text, sentence);
+	const char *rest = at == NULL ? NULL : at + strlen(sentence);
+
+	if (at != NULL)
+		memmove(at, rest + strspn(rest, " "), strlen(rest + strspn(rest, " ")) + 1);
+}
+
+/* The signed rules that consequence_text leaves out, such as the quorum. */
+static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                               const char *tag)
+{
+	char said[RULE_WORDS_TEXT];
+
+	(void)rule_words_signed(out, c, tag);
+	if (c->outcome.apportion.method == METHOD_NONE)
+		cut(out, rule_words(said, c, tag));
+	if (c->rule != NULL)
+		cut(out, words_in(tag, c->rule->sentence));
+	/* Two names cannot both have such a majority. */
+	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+		cut(out, words_in(tag, "The count does not settle a tie."));
+	return out;
+}
+
+/* Prints what it takes to win a contest, and its other rules.  `m` is NULL if it is not valid. */
+static void say_rules_of(struct lines *l, const struct plan *p, uint16_t index,
+                         const struct manifest *m)
+{
+	const uint16_t post = m == NULL ? MANIFEST_NONE : manifest_find_post(m, p->contest[index].id);
+	const struct manifest_contest *c = post == MANIFEST_NONE ? NULL : &m->contests[post];
+	const char *tag = words_user_language();
+	char text[CONSEQUENCE_TEXT], line[CONSEQUENCE_TEXT + TALK_LINE];
+
+	(void)snprintf(line, sizeof(line), "%s%s%s", p->contest[index].title.in[0],
+	               c == NULL ? "" : talk_word(": "),
+	               c == NULL ? "" : consequence_text(text, c, 0, tag));
+	say_line(l, FORM_PART_RULES, index, line);
+	if (c == NULL || c->is_uncontested)
+		return;
+	if (other_rules(text, c, tag)[0] != '\0')
+		talk_indented(INDENT, "%s", text);
+	for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
+		if (strstr(line, text) == NULL)
+			talk_indented(INDENT, "%s", text);
+}
+
+/* Prints how winners are decided. Returns false if the election is not valid. */
+static bool say_rules(struct lines *l, const struct form *f, struct fault *fault)
 {
 	struct manifest *m = NULL;
-	const bool is_valid = form_compile(&m, f, fault) == ST_OK;
-	const char *tag = words_user_language();
-	char text[RULE_SENTENCE_TEXT];
+	const bool is_valid = f->found.mistakes == 0 && form_compile(&m, f, fault) == ST_OK;
 
-	for (uint16_t i = 0; is_valid && i < m->contests_len; i++) {
-		const struct manifest_contest *c = &m->contests[i];
-
-		if (!manifest_is_ranked(c) && rule_words_signed(text, c, tag)[0] != '\0')
-			talk_say(TALK_LIST, "%s: %s", c->title.in[0], text);
-		for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
-			talk_say(TALK_LIST, "%s: %s", c->title.in[0], text);
-	}
+	l->is_fixed |= f->is_settled;
+	talk_say(TALK_PLAIN, "How the questions are decided:");
+	for (uint16_t i = 0; i < f->plan.contests; i++)
+		say_rules_of(l, &f->plan, i, m);
 	manifest_free(m);
+	if (f->one_post != FORM_UNSAID)
+		say_line(l, FORM_PART_ONE_POST, 0,
+		         f->one_post == FORM_YES ? talk_word("Nobody may hold more than one post.") :
+		                                   talk_word("One person may hold several posts."));
+	if (f->needs_vote != FORM_UNSAID)
+		say_line(l, FORM_PART_UNOPPOSED, 0,
+		         f->needs_vote == FORM_YES ?
+		             talk_word("Unopposed candidates need a vote.") :
+		             talk_word("Unopposed candidates are elected without a vote."));
 	return is_valid;
 }
 
@@ -250,24 +316,62 @@ static enum status ask_part(struct form *f, enum form_part part, uint16_t contes
 	const bool was_ranked = c->ranked != NULL;
 	const enum status st = form_ask_again(f, part, contest);
 
-	if (part == FORM_PART_CONTEST && f->plan.contests == count && c->rules.method == METHOD_NONE &&
+	if ((part == FORM_PART_CONTEST || part == FORM_PART_RULES) && f->plan.contests == count &&
+	    c->rules.method == METHOD_NONE && c->kind != PLAN_POST && c->kind != PLAN_MOTION &&
 	    (c->max != max || (c->ranked != NULL) != was_ranked ||
 	     c->rules.seats > (uint32_t)c->options + c->spares))
 		c->rules.seats = 0;
 	return st;
 }
 
-/* Under `kalpis new`, a typed question with one choice has one winner. */
-static enum status settle_typed(struct plan *p, bool *has_asked, bool *is_one_post)
-{
-	enum status st = ST_OK;
+/* --- the ballot as it was entered ------------------------------------------------------------ */
 
-	p->format_min = MANIFEST_FORMAT_5;   /* there, a replaced card's ballot delays no count */
-	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->max == 1 && !plan_declares_winners(c))
-			c->rules.seats = 1;
-	*has_asked = *is_one_post = false;
-	return st;
+/* form_settle adds and removes options, so corrections start from a copy made before it. */
+struct entered {
+	struct plan_contest contest[LIMIT_CONTESTS];
+	struct plan_subset categories[LIMIT_CONTESTS][LIMIT_OPTIONS];
+	size_t notes;
+};
+
+static enum status settle(struct form *f, struct entered *e)
+{
+	struct plan *p = &f->plan;
+	const enum status st = f->is_settled ? ST_OK : form_ask_slate(f);
+
+	e->notes = f->found.notes;
+	if (st != ST_OK || f->is_settled)
+		return st;
+	for (uint16_t i = 0; i < p->contests; i++) {
+		e->contest[i] = p->contest[i];
+		for (uint16_t k = 0; k < p->contest[i].rules.categories.len; k++)
+			e->categories[i][k] = p->contest[i].rules.categories.at[k];
+	}
+	form_settle(f);
+	if (f->is_file)
+		form_note_vacancies(f);
+	form_complete(f);
+	return ST_OK;
+}
+
+static void unsettle(struct form *f, const struct entered *e)
+{
+	struct plan *p = &f->plan;
+
+	for (uint16_t i = 0; !f->is_settled && i < p->contests; i++) {
+		p->contest[i] = e->contest[i];
+		for (uint16_t k = 0; k < p->contest[i].rules.categories.len; k++)
+			p->contest[i].rules.categories.at[k] = e->categories[i][k];
+	}
+	f->found.notes = e->notes;
+	f->found.mistakes = 0;
+}
+
+static void say_findings(const struct findings *found, size_t first_note)
+{
+	for (size_t i = first_note; i < found->notes; i++)
+		talk_say(TALK_WAIT, "%s", found->note[i]);
+	for (size_t i = 0; i < found->mistakes && i < FINDINGS_KEPT; i++)
+		talk_say(TALK_STOP, "%s", found->mistake[i].text);
 }
 
 /* --- confirming ------------------------------------------------------------------------------ */
@@ -303,15 +407,19 @@ static enum status ask_reply(enum reply *reply, char rest[static TALK_LINE], con
 
 /* Asks for confirmation or one correction. Returns ST_AGAIN if the summary must be shown again.
  * Sets *is_wrong if the user wants to start over. */
-static enum status ask_change(struct form *f, const struct lines *l, bool *is_wrong)
+static enum status ask_change(struct form *f, const struct lines *l, const struct entered *e,
+                              bool is_valid, bool *is_wrong)
 {
 	char rest[TALK_LINE];
 	unsigned long number = 0;
 	enum reply which;
 	enum status st = ask_reply(&which, rest, f);
 
-	if (st != ST_OK || which == RIGHT)
+	if (st != ST_OK || (which == RIGHT && is_valid))
 		return st;
+	unsettle(f, e);
+	if (which == RIGHT)
+		return ST_AGAIN;
 	if (which == AGAIN) {
 		saved_answers_forget();
 		*is_wrong = true;
@@ -332,20 +440,21 @@ static enum status ask_change(struct form *f, const struct lines *l, bool *is_wr
 
 enum status form_confirm(struct form *f, bool *is_right)
 {
+	struct entered *entered = alloc_sparse(1, sizeof(*entered));
 	struct fault fault = { 0 };
 	struct lines l;
-	bool is_wrong = false, has_asked = false, is_one_post = false, is_future, is_valid;
-	enum status st = ST_AGAIN;
+	bool is_wrong = false, is_future, is_valid;
+	enum status st = entered == NULL ? ST_NO_MEMORY : f->is_settled ? ST_OK : form_ask_unsaid(f);
 
-	while (st == ST_AGAIN) {
-		if (handover_is_on() && !f->is_file &&
-		    (st = settle_typed(&f->plan, &has_asked, &is_one_post)) != ST_OK)
-			break;
+	if (f->workflow == FORM_NETWORK && !f->is_file)
+		f->plan.format_min = MANIFEST_FORMAT_5; /* there, a replaced card delays no count */
+	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN && (st = settle(f, entered)) == ST_OK;) {
 		is_future = say_all(&l, f);
-		is_valid = say_rules(f, &fault);
+		is_valid = say_rules(&l, f, &fault);
+		say_findings(&f->found, entered->notes);
 		if (!is_future)
 			talk_say(TALK_STOP, "That date is in the past.");
-		if (!is_valid)
+		if (!is_valid && f->found.mistakes == 0)
 			talk_fault(&fault);
 		if (f->is_file && (!is_future || !is_valid)) {
 			talk_say(TALK_PLAIN, "Correct the form, save it, and enter its file name again.");
@@ -354,10 +463,9 @@ enum status form_confirm(struct form *f, bool *is_right)
 			saved_answers_forget();
 			break;
 		}
-		st = ask_change(f, &l, &is_wrong);
-		if (st == ST_OK && !is_wrong && !is_valid)
-			st = ST_AGAIN;
+		st = ask_change(f, &l, entered, is_valid, &is_wrong);
 	}
+	free(entered);
 	*is_right = !is_wrong;
 	return is_wrong ? ST_OK : st;
 }

@@ -21,13 +21,18 @@ struct form_reading {
 	struct form_hours *hours;
 	uint64_t everywhere;                         /* bit mask of the contests open to all voters */
 	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in "Ballot" */
+	struct form_answers {
+		uint16_t yes, abstain; /* the marked options, from 1 */
+		size_t row;            /* of the keyword "motion" */
+	} motion[LIMIT_CONTESTS];
+	unsigned int kind;                           /* the column "Post or motion" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
 	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
 };
 
 /* --- form_words.c ---------------------------------------------------------------------------- */
 
-enum { FORM_SHEETS = 4, FORM_COLUMNS = 10 };
+enum { FORM_SHEETS = 4, FORM_COLUMNS = 12 };
 #define FORM_ORDER "in order"   /* keyword under "Choose": a ranked contest */
 #define FORM_COMPARED "compared"   /* after FORM_ORDER: pairwise comparison */
 #define FORM_EQUAL "equal"         /* after FORM_ORDER: also allow equal ranks */
@@ -88,6 +93,13 @@ unsigned int form_column_of(const struct table *t, size_t heading, const char *w
 /* Reads the sheet "Ballot" (form_ballot.c). */
 void form_read_ballot(struct form_reading *r);
 
+/* Both are in form_kinds.c.  The first reads the columns "Post or motion" and "Same person as" of
+ * the current row, whose option is the last of c if has_option is set.  The second completes the
+ * motions, after the sheet "Rules". */
+void form_read_kind(struct form_reading *r, size_t heading, struct plan_contest *c,
+                    bool has_option);
+void form_read_kinds(struct form_reading *r);
+
 /* form_read_option_rules reads the description, link, cost, list and categories of c's last option
  * from the current row. form_read_rules reads the sheet "Rules". Both are in form_rules.c. */
 void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_contest *c);
@@ -101,13 +113,33 @@ bool form_read_remote(struct form_reading *r, const char *question);
  * are recorded for the current cell. */
 void form_check_remote(const struct form_reading *r);
 
+/* Warns if the election has too few trustees to survive the loss of a computer (form_ask.c). */
+void form_warn_of_few_trustees(const struct form *f);
+
+/* --- form_doubts.c: each returns ST_DENIED if the user aborts -------------------------------- */
+
+/* Asks for a number from 1 to count, with a format that shows `title` and the number `*chosen`.
+ * Enter keeps that number. */
+MUST_USE enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
+                                 const char *title);
+/* Asks what a question is.  *kind is the answer that Enter gives. */
+MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c);
+/* Makes the contest a motion, with the answers and the majority that the user names. */
+MUST_USE enum status form_ask_motion(struct plan_contest *c);
+/* Asks for the majority, and whether abstentions count (form_majority.c). */
+MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual);
+/* Asks about those questions of a file that its rules for posts could be misapplied to. */
+MUST_USE enum status form_ask_unsaid(struct form *f);
+/* Asks what form_settle still lacks: who stands twice, and the rules for them and for the
+ * unopposed. */
+MUST_USE enum status form_ask_slate(struct form *f);
+
 /* --- form_settle.c --------------------------------------------------------------------------- */
 
 /* False for a vote on a budget or on party lists. */
 bool form_may_be_post(const struct plan_contest *c);
 /* Did the organiser call it a post?  If nothing was said: is no option a word such as "Yes"? */
 bool form_is_post(const struct plan_contest *c);
-bool form_has_slate_rules(const struct form *f);
 /* The contests to which the rules for posts apply, as a bit mask. */
 uint64_t form_posts(const struct form *f);
 /* Where nobody can be asked: records an error or a note for each doubt about who stands twice. */

@@ -3,9 +3,10 @@
  * The sheet "Rules", online.ini and the terminal use the same words for their values.
  */
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/form/form_impl.h"
 
 #include "common/define/rule_words.h"
-#include "common/desk/talk.h"
+#include "common/desk/answer.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/words/words.h"
@@ -193,6 +194,28 @@ static enum status ask_value(struct plan_rules *r, enum rule rule)
 	st = talk_choose(&chosen, count, "Type its number, or press Enter to leave it as it is");
 	if (st == ST_OK && chosen > 0)
 		store(r, rule, values[chosen - 1].meaning);
+	return st;
+}
+
+enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
+{
+	unsigned int count = 0, chosen = (unsigned int)usual + 1;
+	bool do_abstentions_count = false;
+	enum status st;
+
+	for (; MAJORITIES[count].word != NULL; count++)
+		talk_say(TALK_LIST, "%u  %s", count + 1, talk_word(MAJORITIES[count].word));
+	st = form_choose(&chosen, count,
+	                 WORDS("Which majority does \"%s\" need? Type its number, or "
+	                       "press Enter for %u"),
+	                 c->title.in[0]);
+	store(&c->rules, MAJORITY, MAJORITIES[chosen - 1].meaning);
+	if (st == ST_OK && c->rules.needed != NEEDED_MOST)
+		st = answer_word(&do_abstentions_count,
+		                 "Do abstentions count in \"%s\"? If not, press "
+		                 "Enter. If they count like votes against, type [count]",
+		                 c->title.in[0]);
+	store(&c->rules, MAJORITY_OF, do_abstentions_count ? BASE_BALLOTS : BASE_VOTES);
 	return st;
 }
 

@@ -13,7 +13,7 @@ enum { ALL_OPTIONS = LIMIT_CONTESTS * LIMIT_OPTIONS, WORDS_MAX = 12, TYPO_BYTES_
 /* --- comparing names -------------------------------------------------------------------------- */
 
 struct words {
-	char text[FOLD_BYTES];       /* the words, each ended by a NUL */
+	char text[FOLD_BYTES]; /* the words, each ended by a NUL */
 	uint8_t start[WORDS_MAX];
 	unsigned int count;
 };
@@ -49,14 +49,15 @@ static bool are_near(const char *a, const char *b)
 		a++;
 		b++;
 	}
-	return *a == '\0' || *b == '\0' || (are_long && (strcmp(a + 1, b + 1) == 0 ||
-	                                                 strcmp(a + 1, b) == 0 || strcmp(a, b + 1) == 0));
+	return *a == '\0' || *b == '\0' ||
+	       (are_long &&
+	        (strcmp(a + 1, b + 1) == 0 || strcmp(a + 1, b) == 0 || strcmp(a, b + 1) == 0));
 }
 
 static enum form_match match_words(const struct words *a, const struct words *b)
 {
 	const unsigned int fewest = a->count < b->count ? a->count : b->count;
-	unsigned int used_a = 0, used_b = 0, pairs[2] = { 0 };   /* of equal words, and of near ones */
+	unsigned int used_a = 0, used_b = 0, pairs[2] = { 0 }; /* of equal words, and of near ones */
 
 	for (unsigned int pass = 0; pass < 2 && (pass == 0 || pairs[0] > 0); pass++)
 		for (unsigned int i = 0; i < a->count; i++)
@@ -101,10 +102,13 @@ static enum form_match match(const struct name *a, const struct name *b)
 
 	if (are_equal(a, b))
 		return FORM_NAMES_EQUAL;
-	if ((found = match_words(&a->words[SEARCH_SHORT], &b->words[SEARCH_SHORT])) != FORM_NAMES_DIFFER)
+	if ((found = match_words(&a->words[SEARCH_SHORT], &b->words[SEARCH_SHORT])) !=
+	    FORM_NAMES_DIFFER)
 		return found;
 	return match_words(&a->words[SEARCH_LONG], &b->words[SEARCH_LONG]) != FORM_NAMES_DIFFER ||
-	       differ_only_in_spaces(a->folded, b->folded) ? FORM_NAMES_SIMILAR : FORM_NAMES_DIFFER;
+	               differ_only_in_spaces(a->folded, b->folded) ?
+	           FORM_NAMES_SIMILAR :
+	           FORM_NAMES_DIFFER;
 }
 
 enum form_match form_match_names(const char *one, const char *other)
@@ -162,7 +166,7 @@ enum status form_visit_namesakes(struct plan *p, uint64_t posts,
 			for (const struct candidate *e = all;
 			     st == ST_OK && e->post < c->post && c->option->same_as == NULL; e++) {
 				const struct form_namesakes pair = { e->post, c->post, e->option, c->option,
-				                                     match(&e->name, &c->name) };
+					                                 match(&e->name, &c->name) };
 
 				if (pair.match != FORM_NAMES_DIFFER && !repeats_earlier(e->option) &&
 				    (pair.match == FORM_NAMES_EQUAL) == (pass == 0))

@@ -33,11 +33,6 @@ bool form_is_post(const struct plan_contest *c)
 	return form_may_be_post(c) && (c->kind == PLAN_POST || c->kind == PLAN_UNSAID);
 }
 
-bool form_has_slate_rules(const struct form *f)
-{
-	return f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID || f->plan.counts_again;
-}
-
 uint64_t form_posts(const struct form *f)
 {
 	uint64_t posts = 0;
@@ -45,7 +40,7 @@ uint64_t form_posts(const struct form *f)
 	for (uint16_t i = 0; i < f->plan.contests; i++) {
 		const struct plan_contest *c = &f->plan.contest[i];
 
-		if (form_is_post(c) && (c->kind == PLAN_POST || form_has_slate_rules(f)))
+		if (form_is_post(c) && (c->kind == PLAN_POST || f->has_slate_rules))
 			posts |= 1ULL << i;
 	}
 	return posts;
@@ -77,13 +72,14 @@ static bool refuse_twins(struct form *f, const struct form_namesakes *pair)
 {
 	const struct plan_contest *a = pair->earlier_post, *b = pair->post;
 
-	if ((a->kind == PLAN_POST && b->kind == PLAN_POST) || b->options < 2 ||
-	    !has_answers_of(a, b) || !has_answers_of(b, a))
+	if ((a->kind == PLAN_POST && b->kind == PLAN_POST) || b->options < 2 || !has_answers_of(a, b) ||
+	    !has_answers_of(b, a))
 		return false;
 	findings_mistake(&f->found, f->contest_row[b - f->plan.contest], NULL,
 	                 "\"%s\" and \"%s\" have the same answers. Is \"%s\" a person? On the sheet "
 	                 "\"Ballot\", write post or motion for both questions in a column \"Post or "
-	                 "motion\"", a->title.in[0], b->title.in[0], pair->option->name.in[0]);
+	                 "motion\"",
+	                 a->title.in[0], b->title.in[0], pair->option->name.in[0]);
 	return true;
 }
 
@@ -100,12 +96,14 @@ static enum status judge_namesakes(void *form, const struct form_namesakes *pair
 	else if (pair->match == FORM_NAMES_REORDERED)
 		findings_mistake(&f->found, f->contest_row[pair->post - f->plan.contest], NULL,
 		                 "are \"%s\" and \"%s\" one person? On the sheet \"Ballot\", add a column "
-		                 "\"Same person as\". Beside the second name, write the first one, or "
-		                 "nobody", earlier, name);
+		                 "\"Same person as\". Beside the later name, write the earlier one, or "
+		                 "nobody",
+		                 earlier, name);
 	else
-		findings_note(&f->found, "\"%s\" and \"%s\" count as two people. If they are one, write "
-		              "the first name beside the second in the column \"Same person as\"", earlier,
-		              name);
+		findings_note(&f->found,
+		              "\"%s\" and \"%s\" count as two people. If they are one, write "
+		              "the earlier name beside the later one in the column \"Same person as\"",
+		              earlier, name);
 	return ST_OK;
 }
 
@@ -115,7 +113,8 @@ static void note_false_motion(struct form *f, const struct plan_contest *c, uint
 	for (uint16_t k = 0; c->kind == PLAN_UNSAID && form_may_be_post(c) && k < c->options; k++)
 		for (uint16_t i = 0; i < f->plan.contests; i++)
 			if ((posts >> i & 1) != 0 && has_name(&f->plan.contest[i], c->option[k].name.in[0]))
-				findings_note(&f->found, "\"%s\" was read as a motion, so %s can win both it and "
+				findings_note(&f->found,
+				              "\"%s\" was read as a motion, so %s can win both it and "
 				              "\"%s\". If it is a post, say so in the column \"Post or motion\"",
 				              c->title.in[0], c->option[k].name.in[0],
 				              f->plan.contest[i].title.in[0]);
@@ -142,8 +141,10 @@ static void drop_elected(struct form *f, struct plan_contest *c)
 		const char *name = c->option[i].name.in[0];
 
 		if (form_drop_elected(&f->plan, c, i))
-			findings_note(&f->found, "%s is unopposed for \"%s\", and so no longer stands for "
-			              "\"%s\"", name, won->title.in[0], c->title.in[0]);
+			findings_note(&f->found,
+			              "%s is unopposed for \"%s\", and so no longer stands for "
+			              "\"%s\"",
+			              name, won->title.in[0], c->title.in[0]);
 	}
 }
 
@@ -184,7 +185,7 @@ void form_settle(struct form *f)
 	const uint64_t posts = form_posts(f);
 	struct plan *p = &f->plan;
 
-	if (form_has_slate_rules(f))
+	if (f->has_slate_rules)
 		p->counting_rules = MANIFEST_FORMAT_8;
 	if (f->one_post == FORM_YES)
 		form_find_persons(p, posts);
@@ -193,13 +194,15 @@ void form_settle(struct form *f)
 		const char *abstention = form_settle_abstention(c);
 
 		if (abstention != NULL)
-			findings_note(&f->found, "in \"%s\", abstentions do not count, so the blank vote takes "
-			              "the place of \"%s\"", c->title.in[0], abstention);
+			findings_note(&f->found,
+			              "in \"%s\", abstentions do not count, so the blank vote takes "
+			              "the place of \"%s\"",
+			              c->title.in[0], abstention);
 		if ((posts >> i & 1) == 0)
 			continue;
 		c->rules.seats = form_seats(c);
 		drop_elected(f, c);
-		if (f->needs_vote != FORM_UNSAID && form_is_unopposed(c))
+		if ((f->needs_vote != FORM_UNSAID || c->options == 0) && form_is_unopposed(c))
 			form_settle_unopposed(p, c, f->needs_vote == FORM_YES);
 	}
 	for (uint16_t i = 0; i < p->contests; i++)

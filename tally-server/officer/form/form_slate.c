@@ -34,7 +34,9 @@ void form_make_motion(struct plan_contest *c, uint16_t yes, uint16_t no)
 	c->max = c->rules.seats = 1;
 	for (uint16_t i = 0; i < c->options; i++)
 		(void)snprintf(c->option[i].id, sizeof(c->option[i].id), "%s",
-		               i == yes ? "yes" : i == no ? "no" : "abstain");
+		               i == yes ? "yes" :
+		               i == no  ? "no" :
+		                          "abstain");
 }
 
 const char *form_settle_abstention(struct plan_contest *c)

@@ -38,53 +38,72 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	  "~" WORDS("How many trustees are needed to count the votes; leave empty for a majority") },
 	{ WORDS("Checked with Belenios"), WORDS("no"),
 	  "~" WORDS("yes: the count can also be checked with the Belenios software") },
-	{ WORDS("Rehearsal"), WORDS("no"), "~" WORDS("yes: every screen says that this is not a real "
-	                                             "election") },
+	{ WORDS("Rehearsal"), WORDS("no"),
+	  "~" WORDS("yes: every screen says that this is not a real "
+	            "election") },
 	{ WORDS("Website for voting"), "",
 	  "~" WORDS("Only for voting from home: vote.example.org. Use it only if voters are unlikely "
 	            "to be pressured") },
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
 	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
-	{ WORDS("Version of the counting rules"), "7",
-	  "~" WORDS("Write 8 if a ranked question can re-open nominations. Kalpis 0.7 cannot "
-	            "check that") },
+	{ WORDS("Version of the counting rules"), "8",
+	  "~" WORDS("Leave this as it is. With 7, a ranked question that can re-open nominations may "
+	            "elect a candidate whom most voters rejected") },
 	{ WORDS("One post each"), "",
 	  "~" WORDS("yes: whoever wins a post is not counted for those further down the ballot") },
 	{ WORDS("Count again if a winner declines"), "",
 	  "~" WORDS("no or empty: the seat stays vacant") },
 	{ WORDS("Unopposed candidates need a vote"), "",
-	  "~" WORDS("no: they are elected without one. yes: members can vote to re-open nominations. "
+	  "~" WORDS("no: they are elected without one. yes: members can reject them. "
 	            "With either, a post without names is vacant") },
 };
 
+/* The empty cells between the first column and the column "Post or motion". */
+#define TO_KIND "", "", "", "", "", "", "", "", ""
+
 static const char *const BALLOT[][FORM_COLUMNS] = {
 	{ "~" WORDS("Use one row for each name on the ballot.  Write the question next to the first "
-	            "name.") },
+	            "name, and in the column \"Post or motion\" write post, motion or poll.") },
 	{ "~" WORDS("For another language, add columns such as \"Question in German\" and \"Name on "
 	            "the ballot in German\".") },
 	{ "~" WORDS("Under \"Choose\", write how many names a voter may choose.  Or write \"in order\" "
 	            "to let voters rank the names; \"in order, 2\" elects two.") },
 	{ "~" WORDS("All rankings are then published, so a vote buyer could demand an unusual one.  "
-	            "\"in order, compared\" compares candidates in pairs and publishes no rankings.") },
+	            "\"in order, compared\" compares candidates in pairs and publishes no rankings."),
+	  TO_KIND,
+	  "~" WORDS("For a motion, write its majority beside the answer in favour: \"motion, more than "
+	            "half\" or \"motion, two thirds\".") },
 	{ "~" WORDS("With \"in order, compared, equal\", voters give points, and candidates with the "
-	            "same points rank equally. You can also name a method: \"in order, 2, meek\".") },
+	            "same points rank equally. You can also name a method: \"in order, 2, meek\"."),
+	  TO_KIND,
+	  "~" WORDS("If abstentions count like votes against, add \", all ballots\". Beside a third "
+	            "answer, write abstention.") },
 	{ "~" WORDS("If a candidate may be named later, write \"free place\" instead of a name.  It "
-	            "can be filled until the polls open.") },
+	            "can be filled until the polls open."),
+	  TO_KIND,
+	  "~" WORDS("Under \"Same person as\", write a candidate's other spelling from further up. For "
+	            "another person of the same name, write nobody.") },
 	/* Translators: how many names a voter may choose. */
 	{ "*" WORDS("Question"), "*" WORDS("Choose"), "*" WORDS("For voters in"),
 	  "*" WORDS("Blank vote"), "*" WORDS("Name on the ballot"), "*" WORDS("Description"),
-	  "*" WORDS("Link"), "*" WORDS("Cost"), "*" WORDS("List"), "*" WORDS("Category") },
+	  "*" WORDS("Link"), "*" WORDS("Cost"), "*" WORDS("List"), "*" WORDS("Category"),
+	  "*" WORDS("Post or motion"), "*" WORDS("Same person as") },
 	{ "", "1", WORDS("all"), WORDS("yes"), "" },
 };
 
 static const char *const PEOPLE[][FORM_COLUMNS] = {
-	{ "~" WORDS("Choose at least three trustees who are independent of each other and are not "
+	{ "~" WORDS("Choose at least four trustees who are independent of each other and are not "
 	            "candidates.") },
 	/* Translators: "Part" is a person's role in the election. */
 	{ "*" WORDS("Part"), "*" WORDS("Name"), "*" WORDS("Telephone"),
 	  "*" WORDS("Who looks after the server") },
-	{ WORDS("Officer") }, { WORDS("Registrar") }, { WORDS("Trustee") }, { WORDS("Trustee") },
-	{ WORDS("Trustee") }, { WORDS("Trustee") }, { WORDS("Voting machine") },
+	{ WORDS("Officer") },
+	{ WORDS("Registrar") },
+	{ WORDS("Trustee") },
+	{ WORDS("Trustee") },
+	{ WORDS("Trustee") },
+	{ WORDS("Trustee") },
+	{ WORDS("Voting machine") },
 	{ WORDS("Voting machine") },
 };
 
@@ -145,7 +164,7 @@ static const char *const RULES[][FORM_COLUMNS] = {
 
 const struct form_sheet FORM_SHEET[FORM_SHEETS] = {
 	{ WORDS("Election"), { 34, 36 }, ROWS(ELECTION) },
-	{ WORDS("Ballot"), { 40, 10, 24, 12, 40, 40, 30, 12, 20, 20 }, ROWS(BALLOT) },
+	{ WORDS("Ballot"), { 40, 10, 24, 12, 40, 40, 30, 12, 20, 20, 30, 30 }, ROWS(BALLOT) },
 	{ WORDS("People"), { 18, 36, 18, 36 }, ROWS(PEOPLE) },
 	{ WORDS("Rules"), { 40, 36, 20, 24 }, ROWS(RULES) },
 };
@@ -186,6 +205,11 @@ static void add_terms(void)
 	add_term(WORDS("compared"));
 	add_term(WORDS("equal"));
 	add_term(WORDS("free place"));
+	add_term(WORDS("post"));
+	add_term(WORDS("motion"));
+	add_term(WORDS("poll"));
+	add_term(WORDS("abstention"));
+	add_term(WORDS("nobody"));
 	for (unsigned int s = 0; s < FORM_SHEETS; s++) {
 		add_term(FORM_SHEET[s].name);
 		for (size_t r = 0; r < FORM_SHEET[s].rows; r++)

@@ -680,7 +680,8 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 	voters_note_forbidden(v);
 	values_note(v, r->config);
 	if (st == ST_OK && v->found.mistakes == 0 && !r->config->is_screened) {
-		screening_note(v);
+		if (!r->config->asks_eligibility)
+			screening_note(v);
 		if ((st = namesakes_note(v, r->config)) != ST_OK)
 			return fault_set(fault, st, "not enough memory");
 	}

@@ -7,7 +7,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/progress.h"
-#include "common/desk/talk.h"
+#include "common/desk/answer.h"
 #include "common/office/office.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"
@@ -15,9 +15,11 @@
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/values.h"
+#include "tally-server/officer/screening/screening.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { ROWS_SHOWN = 12 };
 enum { SLOW_BYTES = 4000000 };   /* a list of this size takes about a second */
@@ -262,6 +264,79 @@ static enum status ask(struct dialogue *d, const struct voters_question *q)
 	return ST_OK;
 }
 
+/* --- members who may have no vote ------------------------------------------------------------ */
+
+/* The undecided voters about whom screening_find reports one and the same doubt. */
+struct doubt {
+	const struct dialogue *d;
+	char what[FINDING_BYTES];
+	size_t *row, rows;
+};
+
+static void add_doubtful(void *context, size_t row, const char *reason, const char *what)
+{
+	struct doubt *doubt = context;
+	const struct dialogue *d = doubt->d;
+
+	if (d->v->fate[row] != FATE_VOTER || strcmp(reason, "hidden") == 0 ||
+	    (d->row != NULL && d->row[row] != ROW_UNDECIDED) || doubt->rows == d->v->rows)
+		return;
+	if (doubt->rows == 0)
+		(void)snprintf(doubt->what, sizeof(doubt->what), "%s", what);
+	if (strcmp(doubt->what, what) == 0)
+		doubt->row[doubt->rows++] = row;
+}
+
+static enum status ask_doubt(struct dialogue *d, const struct doubt *doubt)
+{
+	enum { KEEP, LEAVE_OUT, EACH };
+	char rest[TALK_LINE];
+	unsigned int all = EACH;
+	enum status st = ST_OK;
+
+	talk_say(TALK_WAIT,
+	         words_count(words_locale(), "In %zu row, %s", "In %zu rows, %s", doubt->rows),
+	         doubt->rows, doubt->what);
+	for (size_t i = 0; doubt->rows > 1 && i < doubt->rows && i < ROWS_SHOWN; i++)
+		say_row(d->v, doubt->row[i]);
+	if (doubt->rows > ROWS_SHOWN)
+		talk_say(TALK_LIST, "and %zu more", doubt->rows - ROWS_SHOWN);
+	if (doubt->rows > 1)
+		st = answer_menu(&all, rest,
+		                 "If they may all vote, press Enter. If none may, type [no]. To "
+		                 "decide for one at a time, type [each]");
+	for (size_t i = 0; st == ST_OK && i < doubt->rows; i++) {
+		bool is_left_out = all == LEAVE_OUT;
+
+		if (all == EACH) {
+			say_row(d->v, doubt->row[i]);
+			st = answer_word(&is_left_out, "If they may vote, press Enter. If not, type [no]");
+		}
+		if (st == ST_OK)
+			st = decide_row(d, doubt->row[i], is_left_out ? ROW_LEAVE_OUT : ROW_KEEP);
+	}
+	return st;
+}
+
+/* Asks about each doubt.  Returns ST_AGAIN if there was any. */
+static enum status ask_eligibility(struct dialogue *d)
+{
+	struct doubt doubt = { .d = d, .row = alloc_zero(d->v->rows + 1, sizeof(size_t)) };
+	enum status st = doubt.row == NULL ? ST_NO_MEMORY : ST_OK;
+	bool has_asked = false;
+
+	while (st == ST_OK) {
+		doubt.rows = 0;
+		screening_find(d->v, add_doubtful, &doubt);
+		if (doubt.rows == 0)
+			break;
+		has_asked = true;
+		st = ask_doubt(d, &doubt);
+	}
+	free(doubt.row);
+	return st == ST_OK && has_asked ? ST_AGAIN : st;
+}
+
 /* --- the review ------------------------------------------------------------------------------ */
 
 /* Discards the answers about missing and shared addresses, which covered only the rows shown at the
@@ -436,6 +511,8 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 		progress_end(&line);
 		if (st == ST_AGAIN)
 			asked = ask_all(&d);
+		else if (st == ST_OK && config->asks_eligibility)
+			asked = ask_eligibility(&d);
 		else if (is_review && out->table != NULL && out->rows > 0)
 			asked = review(&d, path, st == ST_OK ? NULL : fault);
 		if (asked != ST_OK)

@@ -420,7 +420,8 @@ static void note_row(void *context, size_t row, const char *reason, const char *
 	if (n->v->fate[row] != FATE_VOTER || strcmp(reason, "hidden") == 0 || n->count++ >= NOTES_MAX)
 		return;
 	table_row_place(place, n->v->table, row);
-	findings_note(&n->v->found, "check row %s: %s", place, what);
+	findings_note(&n->v->found, "check row %s: %s They get a vote unless you remove the row", place,
+	              what);
 }
 
 void screening_note(struct voters *v)

@@ -36,6 +36,7 @@ ANSWERS = [
     ("If something on the ballot is wrong", ""),
     ("If one of them is a voter", ""),
     ("as well, type both", ""),
+    ("a post, a motion or a poll?", ""),
     ("To look at the new ballot, type new", "new"),
 ]
 QUIET_S = 60

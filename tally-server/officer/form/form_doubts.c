@@ -1,0 +1,200 @@
+/*
+ * form_doubts.c: asks the organiser what the words on a ballot cannot tell: what kind a question
+ * is, which answer carries a motion, and whether two names are one person.
+ *
+ * Invariant: each prompt names its subject, because saved answers are found by their prompt's text.
+ */
+#include "tally-server/officer/form/form_impl.h"
+
+#include "common/define/names.h"
+#include "common/desk/answer.h"
+#include "common/words/words.h"
+#include "tally-server/officer/form/form_slate.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
+                        const char *title)
+{
+	char question[2 * TALK_LINE];
+	unsigned int typed;
+	enum status st;
+
+	(void)snprintf(question, sizeof(question), talk_word(format), title, *chosen);
+	if ((st = talk_choose(&typed, count, question)) == ST_OK && typed > 0)
+		*chosen = typed;
+	return st;
+}
+
+/* --- kinds ------------------------------------------------------------------------------------ */
+
+static bool may_be_motion(const struct plan_contest *c)
+{
+	return c->options >= 2 && c->options <= 3 && c->spares == 0;
+}
+
+enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c)
+{
+	unsigned int chosen;
+	enum status st;
+
+	talk_say(TALK_LIST, "1  A post: people are elected");
+	talk_say(TALK_LIST, "2  A motion: it is carried or not");
+	talk_say(TALK_LIST, "3  A poll: any other question");
+	for (;;) {
+		chosen = *kind == PLAN_MOTION && !may_be_motion(c) ? PLAN_POLL : *kind;
+		st = form_choose(&chosen, PLAN_POLL,
+		                 WORDS("Is \"%s\" a post, a motion or a poll? Type its "
+		                       "number, or press Enter for %u"),
+		                 c->title.in[0]);
+		if (st != ST_OK || chosen != PLAN_MOTION || may_be_motion(c))
+			break;
+		talk_say(TALK_WAIT, "A motion has one answer in favour, one against, and perhaps one to "
+		                    "abstain. You can change the answers from the summary.");
+	}
+	*kind = (enum plan_kind)chosen;
+	return st;
+}
+
+/* Returns the option, from 1, that Enter chooses for this answer.  It is never `taken`. */
+static unsigned int suggest(const struct plan_contest *c, const char *answer, unsigned int taken)
+{
+	unsigned int unknown = 0;
+
+	for (unsigned int i = c->options; i > 0; i--) {
+		const char *word = names_answer(c->option[i - 1].name.in[0]);
+
+		if (i != taken && strcmp(word, answer) == 0)
+			return i;
+		unknown = i != taken && word[0] == '\0' ? i : unknown;
+	}
+	return unknown > 0 ? unknown : taken == 1 ? 2 : 1;
+}
+
+static enum status ask_answers(struct plan_contest *c)
+{
+	unsigned int yes = suggest(c, "yes", 0), no;
+	enum status st;
+
+	for (unsigned int i = 0; i < c->options; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, c->option[i].name.in[0]);
+	st = form_choose(&yes, c->options,
+	                 WORDS("Which answer is in favour of \"%s\"? Type its number, "
+	                       "or press Enter for %u"),
+	                 c->title.in[0]);
+	do {
+		no = suggest(c, "no", yes);
+		if (st == ST_OK && c->options > 2)
+			st = form_choose(&no, c->options,
+			                 WORDS("Which answer is against \"%s\"? The third "
+			                       "one is an abstention. Type its number, or press Enter for %u"),
+			                 c->title.in[0]);
+	} while (st == ST_OK && no == yes);
+	c->ranked = NULL;
+	c->may_be_equal = false;
+	form_make_motion(c, (uint16_t)(yes - 1), (uint16_t)(no - 1));
+	return st;
+}
+
+enum status form_ask_motion(struct plan_contest *c)
+{
+	const enum status st = ask_answers(c);
+
+	return st == ST_OK ? form_ask_majority(c, NEEDED_HALF) : st;
+}
+
+enum status form_ask_unsaid(struct form *f)
+{
+	struct plan *p = &f->plan;
+	enum status st = ST_OK;
+
+	for (struct plan_contest *c = p->contest; st == ST_OK && c < p->contest + p->contests; c++) {
+		const bool seems_post = form_is_post(c);
+		enum plan_kind kind = seems_post ? PLAN_POST : PLAN_MOTION;
+
+		if (!f->has_slate_rules || c->kind != PLAN_UNSAID || !form_may_be_post(c) ||
+		    (seems_post && !may_be_motion(c)))
+			continue;
+		/* Confirming what the words suggest leaves the file's answers and rules as they are. */
+		if ((st = form_ask_kind(&kind, c)) != ST_OK || (kind == PLAN_POST) == seems_post)
+			continue;
+		c->kind = kind;
+		if (kind == PLAN_MOTION)
+			st = c->rules.has_needed ? ask_answers(c) : form_ask_motion(c);
+	}
+	return st;
+}
+
+/* --- people who stand twice, and unopposed posts ---------------------------------------------- */
+
+static enum status ask_same(void *unused, const struct form_namesakes *pair)
+{
+	const char *earlier = pair->earlier->name.in[0], *name = pair->option->name.in[0];
+	const bool are_equal = pair->match == FORM_NAMES_EQUAL;
+	bool is_typed;
+	enum status st;
+
+	(void)unused;
+	st = answer_word(
+		&is_typed,
+		are_equal ? WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? If so, press "
+	                      "Enter. If not, type [different]") :
+					WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? If not, press "
+	                      "Enter. If so, type [same]"),
+		name, pair->post->title.in[0], earlier, pair->earlier_post->title.in[0]);
+	if (st == ST_OK && is_typed != are_equal)
+		pair->option->same_as = earlier;
+	return st;
+}
+
+/* Records that the remaining candidates are new people.  Returns whether anybody stands twice. */
+static bool close_persons(struct plan *p, uint64_t posts)
+{
+	bool stands_twice = false;
+
+	for (uint16_t i = 0; i < p->contests; i++)
+		for (uint16_t k = 0; (posts >> i & 1) != 0 && k < p->contest[i].options; k++) {
+			struct plan_option *o = &p->contest[i].option[k];
+
+			o->same_as = o->same_as == NULL ? "" : o->same_as;
+			stands_twice |= o->same_as[0] != '\0';
+		}
+	return stands_twice;
+}
+
+static enum status ask_one_post(struct form *f, uint64_t posts)
+{
+	bool is_one;
+	enum status st;
+
+	if (f->one_post == FORM_NO)
+		return ST_OK;
+	if ((st = form_visit_namesakes(&f->plan, posts, ask_same, NULL)) != ST_OK ||
+	    !close_persons(&f->plan, posts) || f->one_post == FORM_YES)
+		return st;
+	st = answer_word(&is_one, "Somebody stands for several posts. If they may hold only the first "
+	                          "that they win, type [one]. To allow several, press Enter");
+	f->one_post = is_one ? FORM_YES : FORM_NO;
+	return st;
+}
+
+enum status form_ask_slate(struct form *f)
+{
+	const uint64_t posts = form_posts(f);
+	enum status st = ask_one_post(f, posts);
+
+	for (uint16_t i = 0; st == ST_OK && f->needs_vote == FORM_UNSAID && i < f->plan.contests; i++) {
+		const struct plan_contest *c = &f->plan.contest[i];
+		bool needs_vote;
+
+		if (c->kind != PLAN_POST || c->options == 0 || !form_is_unopposed(c))
+			continue;
+		st = answer_word(&needs_vote,
+		                 "\"%s\" is unopposed. To elect all unopposed candidates "
+		                 "without a vote, press Enter. If voters may reject them, type [vote]",
+		                 c->title.in[0]);
+		f->needs_vote = needs_vote ? FORM_YES : FORM_NO;
+	}
+	return st;
+}
