@@ -133,16 +133,6 @@ static void keep_people(struct form *f, const struct people *known)
 	f->for_belenios = known->is.suite != group_ristretto255();
 }
 
-/* Under `kalpis new`, each server runs on its trustee's computer. */
-static enum status assume_own_servers(struct form *f)
-{
-	const enum status st = form_ask_rest(f, false);
-
-	for (unsigned int i = 0; i < f->trustees; i++)
-		f->trustee[i].server = f->trustee[i].name;
-	return st;
-}
-
 /* Ask all questions once. *is_right is set if the user confirms the summary. */
 static enum status ask_all(struct form **form, const struct people *known, bool *is_right,
                            struct fault *fault)
@@ -153,6 +143,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	if ((st = form_restart(form)) != ST_OK)
 		return st;
 	f = *form;
+	f->workflow = opt.flow.network != NULL ? FORM_NETWORK : FORM_DRIVE;
 	f->plan.rehearsal = opt.rehearse;
 	f->for_belenios = opt.for_belenios;
 	if (opt.definition != NULL) {   /* the ballot is given, so ask only about people */
@@ -169,8 +160,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 		talk_say(TALK_WAIT, "%s", f->found.note[i]);
 	if (known != NULL)
 		keep_people(f, known);
-	if ((opt.flow.network != NULL && (st = assume_own_servers(f)) != ST_OK) ||
-	    (st = form_ask_rest(f, true)) != ST_OK)
+	if ((st = form_ask_rest(f, true)) != ST_OK)
 		return st;
 	*is_right = opt.definition != NULL;
 	if (*is_right)
