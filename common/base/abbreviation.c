@@ -18,6 +18,11 @@ static const struct {
 	{ "kalpis-host meeting",
 	  "address agenda help home listen plain rehearse | phone-trustees trustee-page" },
 	{ "kalpis-host online", "config help home json rehearse yes | hosted now" },
+	{ "kalpis-join exchange", "help" },
+	{ "kalpis-join join", "address help home plain spare valid" },
+	{ "kalpis-join new", "address again definition help home rehearse spare valid" },
+	{ "kalpis-join service", "help" },
+	{ "kalpis-join status", "help home" },
 	{ "kalpis-server approve", "help home no yes" },
 	{ "kalpis-server backup", "help home watch | list | new-key" },
 	{ "kalpis-server block", "help home lift" },
@@ -31,7 +36,7 @@ static const struct {
 	  "key-id label new-secret no-test organisers parameters pattern pkce profile remove require "
 	  "scope | case" },
 	{ "kalpis-server proxy", "help home" },
-	{ "kalpis-server recover", "check help home overrule port yes" },
+	{ "kalpis-server recover", "check help home overrule port yes | rolled-back" },
 	{ "kalpis-server restore", "help home port | at database election list yes | undo" },
 	{ "kalpis-server serve", "help home no-web run" },
 	{ "kalpis-server setup", "config help home | proxy | bounces" },
@@ -51,7 +56,7 @@ static const struct {
 	  "passphrase-file same-notes sheet style-column voters weight-column | keep leave-out | "
 	  "heading-row" },
 	{ "tally-officer decide",
-	  "archive contest fingerprint help key kind option out passphrase-file" },
+	  "archive contest fingerprint help key kind option out passphrase-file | move-up" },
 	{ "tally-officer define", "help out" },
 	{ "tally-officer device", "archive fingerprint help key keys kiosk label out passphrase-file" },
 	{ "tally-officer enrol",
@@ -135,7 +140,7 @@ static const struct {
 	{ "voter-observer compare", "fingerprint help" },
 	{ "voter-observer count",
 	  "help json reopen rule seats | after-id alias best blank candidate columns duplicates equal "
-	  "ignore no-further-places question repeated sheet weight" },
+	  "ignore no-further-places question repeated sheet weight | old-reopen-rule" },
 	{ "voter-observer evidence", "archive fingerprint help json" },
 	{ "voter-observer export", "belenios fingerprint help jobs replace" },
 	{ "voter-observer find", "archive fingerprint help" },
@@ -149,7 +154,7 @@ static const struct {
 	{ "voter-observer sheet", "fingerprint help language letter link out | meeting | stated" },
 	{ "voter-observer tested", "archive fingerprint help | evidence | card" },
 	{ "voter-observer unused", "codes fingerprint help" },
-	{ "voter-observer verify", "fingerprint gamma help jobs json | fingerprints" },
+	{ "voter-observer verify", "fingerprint gamma help jobs json | fingerprints | compare-rules" },
 };
 
 static const char *options_of(const char *command)

@@ -14,7 +14,9 @@ from network import enter_loopback
 from testlib.releases.stored_servers import StoredServers
 from testlib.servers import coop   # a sample cooperative's draft, members and ballots
 from testlib.servers import last_steps
+from testlib.servers import pictures
 from testlib.servers.api_cases import wait_mail
+from testlib.servers.nominating import Nominator, decide
 from testlib.servers.operated_server import backup_times
 from testlib.servers.paper_cases import outcomes, paper_of
 from testlib.meetings.server_meetings import Meeting
@@ -23,6 +25,7 @@ from testlib.servers.web_people import TRUSTEE_LINK
 TRUSTEES = [{"name": name, "address": f"trustee{i}@example.org"}
             for i, name in enumerate(["Ruth Okafor", "Zoë D'Arcy", "Trần Văn Minh"])]
 MAILED, VOTED = 10, 6
+POST = 7
 
 
 def in_hours(p, hours):
@@ -99,10 +102,32 @@ def begin_meeting(p):
     p.notes["meeting"] = {"id": m.api.id, "links": [m.link(card) for card in range(1, 11)]}
 
 
-def store_options(release):
+def add_pictures(e):
+    e.put("/draft", pictures.illustrate(e, e.get()["draft"]))
+
+
+def collect_nominations(p, counting_rules):
+    board, motion = coop.questions()
+    create(p, "nominations", 96, counting_rules=counting_rules,
+           questions=[{**board, "post": POST, "options": board["options"][1:]}, motion])
+    e = p.election("nominations")
+    add_pictures(e)
+    e.order("call-nominations", closes=in_hours(p, 48), words=150, supporters=0)
+    accepted, waiting, withdrawn = (Nominator(p[0], coop.MEMBERS[i].email) for i in (0, 7, 6))
+    for number, member in enumerate([accepted, waiting, withdrawn]):
+        member.act("stand", post=POST, statement="I’ll mend the roof & publish the bills.")
+        member.upload(POST, pictures.photograph(number))
+    withdrawn.act("withdraw", post=POST)
+    e.get()
+    decide(e, accepted, "accept")
+    p.notes["nominations"].update(link=waiting.token, entries=e.get("/nominations")["nominations"])
+
+
+def store_options(release, *new_programs):
     offered = promises.parse(read_text(stored.ROOT, "tests/compat/0.4.0/offered"))
+    programs = {name.split()[0] for name in offered}.union(new_programs)
     write_file(os.path.join(stored.COMPAT, release, "offered"),
-               promises.lines(promises.offered(BUILD, {name.split()[0] for name in offered})))
+               promises.lines(promises.offered(BUILD, programs)))
 
 
 def store(release, fill, *more):

@@ -11,16 +11,21 @@ import lzma
 import os
 import re
 import subprocess
+import sys
 import tempfile
 
-from testlib import ROOT, read_text
+from testlib import BUILD, ROOT, read_text
 
 STORED = f"{ROOT}/tests/compat/outputs"
 RELEASES = ["2e39e44", "62f86bd", "188d444d", "81bdd95d", "5302cdb1", "f26b7c72", "0d9a1513",
-            "c30ab140d"]
+            "c30ab140d", "67d1c7252"]
 # JSON members that are sentences for people, a check's position in its list, or the version.
 NOT_PROMISED = {"shows", "number", "Notes", "VendorApplicationId"}
+# A standalone verifier's line for a check: its name, outcome and count, and any explanation.
+CHECK = re.compile(r"^[ \d]*([a-z]+)  +((?:held|ok|missing)  +\d+).*\n", re.M)
 NEWER_FORMAT, NO_SUCH_COMMAND = 3, 2   # exit codes
+# Importing testlib gives the Python verifier compiled arithmetic.
+PYTHON = "import sys, testlib, verify.command; sys.exit(verify.command.run())"
 
 
 def archives():
@@ -38,13 +43,17 @@ def fingerprint(archive):
     return read_text(path).strip()
 
 
-def collect(programs, archive):
-    """{output: [exit code, text]}, without what these programs do not offer."""
+def collect(programs, archive, source=ROOT):
+    """{output: [exit code, text]}, without what these programs do not offer. `source` is the tree
+    that has their Python verifier."""
     found, of = {}, ["--fingerprint", fingerprint(archive)]
 
     def run(name, program, *args):
         p = subprocess.run([os.path.join(programs, program), *args], capture_output=True,
-                           check=False, env={"TZ": "UTC", "LC_ALL": "C.UTF-8", "HOME": home})
+                           check=False, env={
+                               "TZ": "UTC", "LC_ALL": "C.UTF-8", "HOME": home, "BUILD": BUILD,
+                               "PYTHONPATH": f"{source}/tests/reference:{ROOT}/tests",
+                               "PYTHONPYCACHEPREFIX": f"{BUILD}/pycache"})
         if p.returncode != NO_SUCH_COMMAND:
             found[name] = [p.returncode, p.stdout.decode()]
 
@@ -60,6 +69,8 @@ def collect(programs, archive):
                 "--contest", count["contest"], *of)
         if os.path.exists(os.path.join(programs, "kalpis-verify")):
             run("lines", "kalpis-verify", archive, of[1])
+            found["kalpis-verify"] = found["lines"]
+        run("python", sys.executable, "-c", PYTHON, archive, *of)
     return found
 
 
@@ -87,6 +98,9 @@ def parse(name, text):
         return {"columns": table.fieldnames, "rows": Rows(rows)}
     if name == "lines":
         return [line for line in text.splitlines() if re.match(r"\w+ .*\w=", line)]
+    if name in ("kalpis-verify", "python"):
+        return {"check": {check: rest.split() for check, rest in CHECK.findall(text)},
+                "text": CHECK.sub("", text).splitlines()}
     return text.splitlines()
 
 
