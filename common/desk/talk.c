@@ -21,12 +21,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-enum {
-	COLUMNS = 80,
-	TRIES = 3,
-	TEXT = 5 * LIMIT_TEXT_BYTES
-}; /* four ballot texts plus a
-                                                                  * sentence */
+enum { COLUMNS = 80, TRIES = 3 };
+enum { TEXT = 5 * LIMIT_TEXT_BYTES };   /* a question: four ballot texts plus a sentence */
 
 bool talk_is_terminal(void)
 {
@@ -339,12 +335,14 @@ enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
 {
 	enum status st = ST_AGAIN;
 
+	note_wait(true);
 	while (st == ST_AGAIN)
 		if (!has_pasted_line())
 			st = ask_once(answer, question, true); /* a paste's last line may lack its Enter */
 		else if ((st = read_line(answer)) == ST_OK)
 			st = answer[0] == '\0' ? ST_AGAIN : accept_answer(answer, question);
 	pager_end();
+	note_wait(false);
 	return st;
 }
 

@@ -10,6 +10,7 @@
 #include "common/desk/busy.h"
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
+#include "common/text/bounded.h"
 #include "crypto/mem.h"
 #include "tally-server/join/admit.h"
 #include "tally-server/join/exchange.h"
@@ -22,11 +23,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <termios.h>
+#include <unistd.h>
 
 #define USED_INVITATION "invitation"     /* the digest of the one that this member tried */
 #define ANSWERS         "answers"
 
-enum { ANSWERS_BYTES = 1 << 22 };
+enum { ANSWERS_BYTES = 1 << 22, PASTED_BYTES = 1 << 14 };
 
 /* The locks are kept until this process ends. */
 static enum status lock_terminal(const struct member *m, struct fault *fault)
@@ -370,11 +373,30 @@ static enum status choose(struct member *m, const struct member *all, size_t cou
 	return st;
 }
 
+/* A mail program may have broken the line, and a whole mail may be pasted.  What follows the
+ * invitation is discarded. */
+static enum status ask_invitation(char text[static PASTED_BYTES], struct fault *fault)
+{
+	char line[TALK_LINE];
+	struct invitation i;
+	enum status st = talk_ask(line, "Paste the invitation that the organiser sent you");
+
+	text[0] = '\0';
+	while (st == ST_OK && line[0] != '\0' && strlen(text) + strlen(line) < PASTED_BYTES) {
+		bounded_append(text, PASTED_BYTES, "", "%s", line);
+		if (invitation_parse(&i, text) != ST_FORMAT)
+			break;
+		st = talk_ask_next(line, talk_word("If the invitation has another line, paste it. If not, "
+		                                   "press Enter"));
+	}
+	(void)tcflush(STDIN_FILENO, TCIFLUSH);
+	return st == ST_OK ? ST_OK : talk_interrupted(fault);
+}
+
 enum status enter_join(struct member *m, const struct enter_options *o, const char *invitation,
                        struct fault *fault)
 {
-	char line[TALK_LINE];
-	const char *command;
+	char pasted[PASTED_BYTES];
 	struct member *all;
 	size_t count;
 	enum status st;
@@ -388,10 +410,8 @@ enum status enter_join(struct member *m, const struct enter_options *o, const ch
 		return move(m, o, fault);
 	if (st != ST_NOT_FOUND)
 		return st;
-	if (talk_ask(line, "Paste the invitation that the organiser sent you") != ST_OK)
-		return talk_interrupted(fault);
-	command = strstr(line, "join ");
-	return accept_invitation(m, o, command == NULL ? line : command + strlen("join "), fault);
+	return (st = ask_invitation(pasted, fault)) == ST_OK ? accept_invitation(m, o, pasted, fault) :
+	                                                       st;
 }
 
 static bool has_same_election(const struct member *all, size_t count, const struct member *m)

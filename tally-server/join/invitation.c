@@ -4,18 +4,20 @@
 #include "tally-server/join/invitation.h"
 
 #include "common/text/base32.h"
-#include "common/text/fold.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "common/member/roster.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 enum {
 	CHECK_AT = INVITATION_PIN_BYTES + INVITATION_SECRET_BYTES,
 	CODE_BYTES = CHECK_AT + 3,
 	GROUP = 5,
+	CODE_SYMBOLS = 8 * CODE_BYTES / 5,
 	CODE_TEXT = 56
 };
 
@@ -67,26 +69,75 @@ void invitation_format(char out[static INVITATION_TEXT], const struct invitation
 	(void)snprintf(out, INVITATION_TEXT, "%s/%s", address, text);
 }
 
+/* Copies the characters of an address that come just before `end`, without any that are not
+ * ASCII. */
+static const char *address_before(char out[static ADDRESS_TEXT_MAX + 1], const char *text,
+                                  const char *end)
+{
+	char *first = out + ADDRESS_TEXT_MAX;
+
+	*first = '\0';
+	while (end-- > text && first > out) {
+		const unsigned char c = (unsigned char)*end;
+
+		if (c <= 0x7f && !isalnum(c) && strchr(".:-[]", c) == NULL)
+			break;
+		if (c <= 0x7f)
+			*--first = (char)c;
+	}
+	return first;
+}
+
+static bool read_address(struct invitation *i, const char *text)
+{
+	return address_parse(&i->address, text, strlen(text)) == ST_OK &&
+	       i->address.base <= PORT_BASE_MAX;
+}
+
+/* The checksum covers the address, so it also tells where the address begins. */
+static enum status parse_at(struct invitation *i, const char *text, const char *slash)
+{
+	char room[ADDRESS_TEXT_MAX + 1], symbols[CODE_SYMBOLS];
+	const char *address = address_before(room, text, slash);
+	uint8_t typed[CODE_BYTES], code[CODE_BYTES];
+	size_t count = 0;
+	enum status st = ST_FORMAT;
+
+	*i = (struct invitation){
+		.is_spare = strncasecmp(slash, INVITATION_SPARE, strlen(INVITATION_SPARE)) == 0 &&
+		            !isalnum((unsigned char)slash[strlen(INVITATION_SPARE)]) &&
+		            slash[strlen(INVITATION_SPARE)] != '-',
+	};
+	if (i->is_spare)
+		return read_address(i, address) ? ST_OK : ST_FORMAT;
+	for (const char *c = slash; *c != '\0' && count < CODE_SYMBOLS; c++)
+		if (base32_value(*c) != BASE32_NONE)
+			symbols[count++] = *c;
+	if (base32_decode(typed, sizeof(typed), symbols, count) != ST_OK)
+		return ST_FORMAT;
+	memcpy(i->pin, typed, sizeof(i->pin));
+	memcpy(i->secret, typed + sizeof(i->pin), sizeof(i->secret));
+	for (; *address != '\0' && st != ST_OK; address++)
+		if (read_address(i, address)) {
+			make_code(code, i);
+			st = mem_is_equal(code, typed, sizeof(code)) ? ST_OK : ST_HASH;
+		}
+	return st;
+}
+
 enum status invitation_parse(struct invitation *out, const char *text)
 {
-	const char *from = text + strspn(text, " "), *slash = strchr(from, '/');
-	uint8_t typed[CODE_BYTES], code[CODE_BYTES];
-	struct invitation i = { .is_spare = slash != NULL && fold_is_same(slash, INVITATION_SPARE) };
+	struct invitation i;
+	enum status st = ST_FORMAT;
 
-	if (slash == NULL || address_parse(&i.address, from, (size_t)(slash - from)) != ST_OK ||
-	    i.address.base > PORT_BASE_MAX)
-		return ST_FORMAT;
-	if (i.is_spare) {
-		*out = i;
-		return ST_OK;
+	for (const char *slash = strchr(text, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+		const enum status found = parse_at(&i, text, slash);
+
+		if (found == ST_OK) {
+			*out = i;
+			return ST_OK;
+		}
+		st = found == ST_HASH ? ST_HASH : st;
 	}
-	if (base32_decode(typed, sizeof(typed), slash + 1, strlen(slash + 1)) != ST_OK)
-		return ST_FORMAT;
-	memcpy(i.pin, typed, sizeof(i.pin));
-	memcpy(i.secret, typed + sizeof(i.pin), sizeof(i.secret));
-	make_code(code, &i);
-	if (!mem_is_equal(code, typed, sizeof(code)))
-		return ST_HASH;
-	*out = i;
-	return ST_OK;
+	return st;
 }

@@ -31,8 +31,8 @@ void invitation_pin(uint8_t out[static INVITATION_PIN_BYTES], const uint8_t key[
 void invitation_digest(uint8_t out[static 32],
                        const uint8_t secret[static INVITATION_SECRET_BYTES]);
 void invitation_format(char out[static INVITATION_TEXT], const struct invitation *i);
-/* Ignores spaces, and hyphens and case in the code.  ST_HASH: mistyped.  ST_FORMAT: incomplete, or
- * not an invitation. */
+/* Finds the invitation in any text, and ignores what mail and chat programs add to it.  ST_HASH:
+ * mistyped.  ST_FORMAT: incomplete, or not an invitation. */
 MUST_USE enum status invitation_parse(struct invitation *out, const char *text);
 
 #endif

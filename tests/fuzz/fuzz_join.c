@@ -18,12 +18,17 @@ static void read_messages(const uint8_t *data, size_t len)
 	struct object_index index;
 	struct admission a;
 	struct request q;
+	struct health h;
 
 	if (request_read(&q, data, len) == ST_OK)
 		must(request_write(again, &q) == len && memcmp(again, data, len) == 0);
 	if (index_read(&index, data, len) == ST_OK) {
 		index_write(again, &index);
 		must(memcmp(again, data, len) == 0);
+	}
+	if (health_read(&h, data, len) == ST_OK) {
+		health_write(again, &h);
+		must(len == HEALTH_BYTES && memcmp(again, data, len) == 0);
 	}
 	if (admission_read(&a, data, len) == ST_OK) {
 		admission_write(again, &a);
@@ -37,7 +42,7 @@ static void read_invitation(const uint8_t *data, size_t len)
 	struct invitation one, other;
 
 	must(text != NULL);
-	if (invitation_parse(&one, text) == ST_OK) {
+	if (invitation_parse(&one, text) == ST_OK && !one.is_spare) {
 		invitation_format(again, &one);
 		must(invitation_parse(&other, again) == ST_OK &&
 		     memcmp(one.secret, other.secret, sizeof(one.secret)) == 0);

@@ -115,7 +115,7 @@ static int setup(void **state)
 	uint8_t which[USB_FILE_DESK_BYTES];
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
-	assert_int_equal(desk_begin(&d, scratch_folder(), scratch_path("home"), PEOPLE,
+	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
 	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
 	memcpy(which, d.stick.desk, sizeof(which));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
@@ -170,7 +170,7 @@ static int setup_first(void **state)
 	scratch_remove();
 	t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	town_ceremony(t, town_everyone(t));
-	assert_int_equal(desk_begin(&d, scratch_folder(), scratch_path("home"), PEOPLE,
+	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
 	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
 	d.me = *people_find(&d.people, DESK_REGISTRAR, 1);
 	d.manifest = t->m;

@@ -1,11 +1,12 @@
 /*
- * test_join_drive.c: what `kalpis join` accepts from the process with the sockets, and from other
+ * test_join_files.c: what `kalpis join` accepts from the process with the sockets, and from other
  * trustees.
  */
 #include "common/desk/motion.h"
 #include "crypto/mem.h"
-#include "tally-server/join/snapshot.h"
 #include "tally-server/join/exchange.h"
+#include "tally-server/join/setup.h"
+#include "tally-server/join/snapshot.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -38,20 +39,20 @@ static enum status restart(void)
 static int setup(void **state)
 {
 	const char *home = scratch_path("home");
+	struct transport network;
 	struct desk d;
 
 	t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	assert_int_equal(member_create(&organiser, scratch_folder(), &fault), ST_OK);
 	s = snapshot_load(&organiser);
-	assert_int_equal(drive_fill(s, PROGRAM_PERSON, &fault), ST_OK);
-	assert_int_equal(desk_begin(&d, drive_root(&organiser, PROGRAM_PERSON).text, home, PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	assert_int_equal(member_files_transport(&network, &s->held, PROGRAM_PERSON, "files", &fault),
+	                 ST_OK);
+	assert_int_equal(desk_begin(&d, network, home, PEOPLE, sizeof(PEOPLE) - 1, &fault), ST_OK);
 	memcpy(organiser.desk, d.stick.desk, sizeof(organiser.desk));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
 	assert_int_equal(desk_save(&d, &fault), ST_OK);
 	desk_close(&d);
-	assert_int_equal(drive_collect(s, PROGRAM_PERSON, &fault), ST_OK);
 	return 0;
 }
 
@@ -244,6 +245,7 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	struct usb_file memo = { .kind = USB_FILE_MEMO, .role = DESK_REGISTRAR, .number = 1,
 	                         .bytes = (const uint8_t *)"\1", .len = 1 };
 	struct member registrar = organiser;
+	struct transport network;
 	size_t len;
 
 	memcpy(memo.desk, organiser.desk, sizeof(memo.desk));
@@ -251,12 +253,20 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	list[3] = (uint8_t)len;
 	registrar.slot = SLOT_REGISTRAR;
 	snapshot_free(s);
+	assert_int_equal(unlink(member_path(&organiser, MEMBER_OWN_FILES, PROGRAM_PERSON).text), 0);
 	s = snapshot_load(&registrar);
 	s->held.bundle[SLOT_ORGANISER] = (struct bundle){ .files = list, .files_len = 4 + len };
-	assert_int_equal(drive_fill(s, PROGRAM_PERSON, &fault), ST_OK);
-	assert_int_equal(drive_collect(s, PROGRAM_PERSON, &fault), ST_OK);
-	assert_false(member_read(list, 4 + len,
-	                         member_path(&registrar, MEMBER_OWN_FILES, PROGRAM_PERSON).text));
+	assert_int_equal(member_files_transport(&network, &s->held, PROGRAM_PERSON, "files", &fault),
+	                 ST_OK);
+	for (int is_separate = 0; is_separate < 2; is_separate++) {
+		memset(&s->held.roster.slot[SLOT_REGISTRAR], is_separate, sizeof(registrar.own));
+		/* The list of people is not among these files. */
+		assert_int_equal(desk_open_on(&s->desk, network, scratch_path("home"), organiser.desk,
+		                              &fault), ST_FORMAT);
+		assert_int_equal(stick_find(&s->desk.stick, USB_FILE_MEMO, DESK_REGISTRAR, 1) != NULL,
+		                 !is_separate);
+		desk_close(&s->desk);
+	}
 }
 
 /* Adds a trustee's approval, in a file that claims to be from trustee `author`. */
@@ -318,12 +328,12 @@ static void over_a_network_only_the_end_that_is_due_counts(void **state)
 	tx_end_kiosks(&w, (const uint16_t[]){ 0 }, 1);
 	assert_int_equal(writer_end(&w, &other.tx_len), ST_OK);
 	approve(&other, 1, 1);
+	d->transport.is_network = false;
 	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
 	assert_int_equal(desk_count(d, TX_END), 1);
 	assert_false(desk_awaits_step(d, &first));
-	handover_set(DESK_TRUSTEE, 2, HANDOVER_STEP);
+	d->transport.is_network = true;
 	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
-	assert_int_equal(unsetenv("KALPIS_HANDOVER"), 0);
 	assert_int_equal(desk_count(d, TX_END), 0);
 	assert_true(desk_awaits_step(d, &first));
 }
