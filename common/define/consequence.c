@@ -31,26 +31,25 @@ __attribute__((format(printf, 2, 3))) static void say(char out[static CONSEQUENC
 }
 
 /* Finds "yes", "no" or "abstain" by its id or, as in older definitions, by its name. */
-static const struct manifest_option *find_answer(const struct manifest_contest *c,
-                                                 const char *answer, uint16_t names)
+static uint16_t find_answer(const struct manifest_contest *c, const char *answer, uint16_t names)
 {
-	const uint16_t by_id = manifest_find_option(c, answer);
+	uint16_t found = manifest_find_option(c, answer);
 
-	for (uint16_t i = 0; by_id == MANIFEST_NONE && i < c->options_len; i++)
+	for (uint16_t i = 0; found == MANIFEST_NONE && i < c->options_len; i++)
 		if (strcmp(names_answer(c->options[i].name.in[names]), answer) == 0)
-			return &c->options[i];
-	return by_id == MANIFEST_NONE ? NULL : &c->options[by_id];
+			found = i;
+	return found;
 }
 
-/* Returns the answer that carries the motion, or NULL if the contest is no motion. */
-static const struct manifest_option *find_assent(const struct manifest_contest *c, uint16_t names)
+/* Returns the answer that carries the motion, or MANIFEST_NONE if the contest is no motion. */
+static uint16_t find_assent(const struct manifest_contest *c, uint16_t names)
 {
-	const unsigned int answers = find_answer(c, "abstain", names) == NULL ? 2 : 3;
+	const unsigned int answers = find_answer(c, "abstain", names) == MANIFEST_NONE ? 2 : 3;
 
-	return c->options_len == answers && c->outcome.seats == 1 &&
-	               find_answer(c, "no", names) != NULL ?
-	           find_answer(c, "yes", names) :
-	           NULL;
+	if (c->options_len != answers || c->outcome.seats != 1 ||
+	    find_answer(c, "no", names) == MANIFEST_NONE)
+		return MANIFEST_NONE;
+	return find_answer(c, "yes", names);
 }
 
 /* "at least two thirds of the votes cast" */
@@ -104,18 +103,18 @@ static void say_ranked(char out[static CONSEQUENCE_TEXT], const struct manifest_
 static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
                        uint16_t names, const char *tag)
 {
-	const struct manifest_option *yes = find_assent(c, names);
+	const uint16_t yes = find_assent(c, names);
 	const struct outcome_rule *rule = &c->outcome;
 	char share[SHARE_BYTES];
 
-	if (yes != NULL && rule->needed == NEEDED_MOST)
+	if (yes != MANIFEST_NONE && rule->needed == NEEDED_MOST)
 		say(out,
 		    words_in(tag, "The motion is carried if “%s” gets more votes than any other "
 		                  "answer."),
-		    bidi_isolate(yes->name.in[names]).text);
-	else if (yes != NULL)
+		    bidi_isolate(c->options[yes].name.in[names]).text);
+	else if (yes != MANIFEST_NONE)
 		say(out, words_in(tag, "The motion is carried if “%s” gets %s."),
-		    bidi_isolate(yes->name.in[names]).text, share_of(share, rule, tag));
+		    bidi_isolate(c->options[yes].name.in[names]).text, share_of(share, rule, tag));
 	else if (rule->needed != NEEDED_MOST)
 		say(out, words_in(tag, "To win, a name needs %s."), share_of(share, rule, tag));
 	else if (rule->seats == 1)
@@ -132,7 +131,7 @@ static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_
 static void say_abstentions(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
                             uint16_t names, const char *tag)
 {
-	const struct manifest_option *abstain = find_answer(c, "abstain", names);
+	const uint16_t abstain = find_answer(c, "abstain", names);
 	const bool needs_share = !manifest_is_ranked(c) && c->outcome.needed != NEEDED_MOST;
 
 	if (needs_share && c->outcome.base == BASE_BALLOTS)
@@ -141,9 +140,9 @@ static void say_abstentions(char out[static CONSEQUENCE_TEXT], const struct mani
 		say(out, "%s",
 		    words_in(tag, "Abstaining or not voting has the same effect as a vote "
 		                  "against."));
-	else if (abstain != NULL)
+	else if (abstain != MANIFEST_NONE)
 		say(out, words_in(tag, "“%s” counts as a vote cast, but a blank vote does not."),
-		    bidi_isolate(abstain->name.in[names]).text);
+		    bidi_isolate(c->options[abstain].name.in[names]).text);
 	else if (c->blank || c->min == 0 || manifest_is_ranked(c))
 		say(out, "%s", words_in(tag, "Abstentions (blank votes) do not count."));
 	else

@@ -398,7 +398,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 		return ST_FORMAT;
 	}
 	read_election(&r);
-	/* The rules 7, which older forms have preset, give way to later ones that the caller has asked for. */
+	/* The preset 7 of older forms gives way to later rules that the caller has asked for. */
 	if (format_number_includes_7(f->plan.counting_rules) && format_number_includes_8(asked))
 		f->plan.counting_rules = asked;
 	r.t = ballot;

@@ -136,12 +136,20 @@ static void forget_ids(struct plan_contest *c)
 		c->option[i].id[0] = '\0';
 }
 
+/* The answer that Enter gives, and that the prompt shows. */
+static enum plan_kind suggest_kind(const struct form *f, const struct plan_contest *c)
+{
+	if (c->kind != PLAN_UNSAID)
+		return c->kind;
+	if (f->workflow != FORM_NETWORK)
+		return PLAN_POLL;
+	return form_is_post(c) ? PLAN_POST : PLAN_MOTION;
+}
+
 /* Asks what kind of question it is, and then how it is decided. */
 static enum status ask_rules(struct form *f, struct plan_contest *c)
 {
-	enum plan_kind kind = c->kind != PLAN_UNSAID      ? c->kind :
-	                      f->workflow == FORM_NETWORK ? PLAN_POST :
-	                                                    PLAN_POLL;
+	enum plan_kind kind = suggest_kind(f, c);
 	enum status st = ST_OK;
 
 	if (c->options + c->spares < 2)

@@ -19,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { INDENT = 5 };
+enum { INDENT = 5 };           /* of the rules below a question */
 enum { USUAL_MINIMUM = 10 };   /* the default of publish_min (formats-files.md 2.1) */
 
 /* Maps each numbered line of the summary to the setting that it shows. */
@@ -27,7 +27,7 @@ struct lines {
 	struct {
 		enum form_part part;
 		uint16_t contest;
-	} of[2 * LIMIT_CONTESTS + 10];
+	} of[LIMIT_CONTESTS + 10];
 	unsigned int count;
 	bool is_fixed; /* the next lines cannot be corrected here */
 };
@@ -90,6 +90,48 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 	for (uint16_t i = 0; p->units > 1 && i < p->styles; i++)
 		if ((p->style[i].contests >> index & 1) != 0)
 			talk_say(TALK_LIST, "      [for voters in %s]", p->unit[p->style[i].unit].name.in[0]);
+}
+
+static void cut(char *text, const char *sentence)
+{
+	char *at = strstr(text, sentence);
+	const char *rest = at == NULL ? NULL : at + strlen(sentence);
+
+	if (at != NULL)
+		memmove(at, rest + strspn(rest, " "), strlen(rest + strspn(rest, " ")) + 1);
+}
+
+/* The signed rules that consequence_text leaves out, such as the quorum. */
+static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                               const char *tag)
+{
+	char said[RULE_WORDS_TEXT];
+
+	(void)rule_words_signed(out, c, tag);
+	if (c->outcome.apportion.method == METHOD_NONE)
+		cut(out, rule_words(said, c, tag));
+	if (c->rule != NULL)
+		cut(out, words_in(tag, c->rule->sentence));
+	/* Two names cannot both have such a majority. */
+	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+		cut(out, words_in(tag, "The count does not settle a tie."));
+	return out;
+}
+
+/* Prints what it takes to win a contest, and its other rules. */
+static void say_rules(const struct manifest_contest *c)
+{
+	const char *tag = words_user_language();
+	char consequence[CONSEQUENCE_TEXT], text[RULE_SENTENCE_TEXT];
+
+	talk_indented(INDENT, "%s", consequence_text(consequence, c, 0, tag));
+	if (c->is_uncontested)
+		return;
+	if (other_rules(text, c, tag)[0] != '\0')
+		talk_indented(INDENT, "%s", text);
+	for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
+		if (strstr(consequence, text) == NULL)
+			talk_indented(INDENT, "%s", text);
 }
 
 /* Prints the voting hours, if they are set. Returns false if the closing time has passed. */
@@ -170,8 +212,27 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	say_line(l, FORM_PART_MINIMUM, 0, text);
 }
 
-/* Prints the summary. Returns false if the closing time has passed. */
-static bool say_all(struct lines *l, const struct form *f)
+static void say_slate(struct lines *l, const struct form *f)
+{
+	l->is_fixed |= f->is_settled;
+	if (!l->is_fixed)
+		say_line(l, FORM_PART_RULES, 0,
+		         talk_word("Each question's kind, seats and majority, as "
+		                   "shown above"));
+	if (f->one_post != FORM_UNSAID)
+		say_line(l, FORM_PART_ONE_POST, 0,
+		         f->one_post == FORM_YES ? talk_word("Nobody may hold more than one post.") :
+		                                   talk_word("One person may hold several posts."));
+	if (f->needs_vote != FORM_UNSAID)
+		say_line(l, FORM_PART_UNOPPOSED, 0,
+		         f->needs_vote == FORM_YES ?
+		             talk_word("Unopposed candidates need a vote.") :
+		             talk_word("Unopposed candidates are elected without a vote."));
+}
+
+/* Prints the summary.  `m` is NULL if the election is not valid.  Returns false if the closing time
+ * has passed. */
+static bool say_all(struct lines *l, const struct form *f, const struct manifest *m)
 {
 	const struct plan *p = &f->plan;
 	bool is_future;
@@ -182,84 +243,19 @@ static bool say_all(struct lines *l, const struct form *f)
 	talk_say(TALK_PLAIN, "Please check the election:");
 	say_line(l, FORM_PART_NAME, 0, p->title.in[0]);
 	is_future = say_hours(p);
-	for (uint16_t i = 0; i < p->contests; i++)
+	for (uint16_t i = 0; i < p->contests; i++) {
+		const uint16_t post = m == NULL ? MANIFEST_NONE : manifest_find_post(m, p->contest[i].id);
+
 		say_contest(l, p, i);
+		if (post != MANIFEST_NONE)
+			say_rules(&m->contests[post]);
+	}
 	say_day(l, f);
 	say_people(l, f);
 	if (!f->for_belenios)   /* Belenios publishes every count */
 		say_minimum(l, p);
+	say_slate(l, f);
 	return is_future;
-}
-
-static void cut(char *text, const char *sentence)
-{
-	char *at = strstr(text, sentence);
-	const char *rest = at == NULL ? NULL : at + strlen(sentence);
-
-	if (at != NULL)
-		memmove(at, rest + strspn(rest, " "), strlen(rest + strspn(rest, " ")) + 1);
-}
-
-/* The signed rules that consequence_text leaves out, such as the quorum. */
-static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
-                               const char *tag)
-{
-	char said[RULE_WORDS_TEXT];
-
-	(void)rule_words_signed(out, c, tag);
-	if (c->outcome.apportion.method == METHOD_NONE)
-		cut(out, rule_words(said, c, tag));
-	if (c->rule != NULL)
-		cut(out, words_in(tag, c->rule->sentence));
-	/* Two names cannot both have such a majority. */
-	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
-		cut(out, words_in(tag, "The count does not settle a tie."));
-	return out;
-}
-
-/* Prints what it takes to win a contest, and its other rules.  `m` is NULL if it is not valid. */
-static void say_rules_of(struct lines *l, const struct plan *p, uint16_t index,
-                         const struct manifest *m)
-{
-	const uint16_t post = m == NULL ? MANIFEST_NONE : manifest_find_post(m, p->contest[index].id);
-	const struct manifest_contest *c = post == MANIFEST_NONE ? NULL : &m->contests[post];
-	const char *tag = words_user_language();
-	char text[CONSEQUENCE_TEXT], line[CONSEQUENCE_TEXT + TALK_LINE];
-
-	(void)snprintf(line, sizeof(line), "%s%s%s", p->contest[index].title.in[0],
-	               c == NULL ? "" : talk_word(": "),
-	               c == NULL ? "" : consequence_text(text, c, 0, tag));
-	say_line(l, FORM_PART_RULES, index, line);
-	if (c == NULL || c->is_uncontested)
-		return;
-	if (other_rules(text, c, tag)[0] != '\0')
-		talk_indented(INDENT, "%s", text);
-	for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
-		if (strstr(line, text) == NULL)
-			talk_indented(INDENT, "%s", text);
-}
-
-/* Prints how winners are decided. Returns false if the election is not valid. */
-static bool say_rules(struct lines *l, const struct form *f, struct fault *fault)
-{
-	struct manifest *m = NULL;
-	const bool is_valid = f->found.mistakes == 0 && form_compile(&m, f, fault) == ST_OK;
-
-	l->is_fixed |= f->is_settled;
-	talk_say(TALK_PLAIN, "How the questions are decided:");
-	for (uint16_t i = 0; i < f->plan.contests; i++)
-		say_rules_of(l, &f->plan, i, m);
-	manifest_free(m);
-	if (f->one_post != FORM_UNSAID)
-		say_line(l, FORM_PART_ONE_POST, 0,
-		         f->one_post == FORM_YES ? talk_word("Nobody may hold more than one post.") :
-		                                   talk_word("One person may hold several posts."));
-	if (f->needs_vote != FORM_UNSAID)
-		say_line(l, FORM_PART_UNOPPOSED, 0,
-		         f->needs_vote == FORM_YES ?
-		             talk_word("Unopposed candidates need a vote.") :
-		             talk_word("Unopposed candidates are elected without a vote."));
-	return is_valid;
 }
 
 /* --- several choices, but no seats ----------------------------------------------------------- */
@@ -431,6 +427,11 @@ static enum status ask_change(struct form *f, const struct lines *l, const struc
 		st = form_ask_again(f, FORM_PART_MORE, 0);
 	} else if (!talk_number(&number, rest, "") || number == 0 || number > l->count) {
 		talk_say(TALK_PLAIN, "Please add the line number, for example: change 1");
+	} else if (l->of[number - 1].part == FORM_PART_RULES) {
+		unsigned int chosen;
+
+		if ((st = form_ask_which(&chosen, &f->plan)) == ST_OK && chosen > 0)
+			st = ask_part(f, FORM_PART_RULES, (uint16_t)(chosen - 1));
 	} else {
 		st = ask_part(f, l->of[number - 1].part, l->of[number - 1].contest);
 	}
@@ -449,8 +450,11 @@ enum status form_confirm(struct form *f, bool *is_right)
 	if (f->workflow == FORM_NETWORK && !f->is_file)
 		f->plan.format_min = MANIFEST_FORMAT_5; /* there, a replaced card delays no count */
 	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN && (st = settle(f, entered)) == ST_OK;) {
-		is_future = say_all(&l, f);
-		is_valid = say_rules(&l, f, &fault);
+		struct manifest *m = NULL;
+
+		is_valid = f->found.mistakes == 0 && form_compile(&m, f, &fault) == ST_OK;
+		is_future = say_all(&l, f, m);
+		manifest_free(m);
 		say_findings(&f->found, entered->notes);
 		if (!is_future)
 			talk_say(TALK_STOP, "That date is in the past.");

@@ -128,6 +128,8 @@ MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_conte
 MUST_USE enum status form_ask_motion(struct plan_contest *c);
 /* Asks for the majority, and whether abstentions count (form_majority.c). */
 MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual);
+/* Asks for one of the contests, from 1; 0 if none is chosen (form_majority.c). */
+MUST_USE enum status form_ask_which(unsigned int *chosen, const struct plan *p);
 /* Asks about those questions of a file that its rules for posts could be misapplied to. */
 MUST_USE enum status form_ask_unsaid(struct form *f);
 /* Asks what form_settle still lacks: who stands twice, and the rules for them and for the

@@ -264,16 +264,20 @@ static enum status ask_contest(struct form *f, uint16_t contest)
 	return st;
 }
 
+enum status form_ask_which(unsigned int *chosen, const struct plan *p)
+{
+	*chosen = 1;
+	if (p->contests == 1)
+		return ST_OK;
+	for (unsigned int i = 0; i < p->contests; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, p->contest[i].title.in[0]);
+	return talk_choose(chosen, p->contests, "For which question? Type its number");
+}
+
 enum status form_ask_rules(struct form *f)
 {
-	const struct plan *p = &f->plan;
-	unsigned int chosen = 1;
-	enum status st = ST_OK;
+	unsigned int chosen;
+	const enum status st = form_ask_which(&chosen, &f->plan);
 
-	if (p->contests > 1) {
-		for (unsigned int i = 0; i < p->contests; i++)
-			talk_say(TALK_LIST, "%u  %s", i + 1, p->contest[i].title.in[0]);
-		st = talk_choose(&chosen, p->contests, "For which question? Type its number");
-	}
 	return st != ST_OK || chosen == 0 ? st : ask_contest(f, (uint16_t)(chosen - 1));
 }

@@ -13,7 +13,7 @@
 enum form_asking {
 	ASK_REQUIRED = 0,
 	ASK_MAY_END = 1,   /* an empty answer is accepted */
-	ASK_CONTINUES = 2, /* it follows an entry of the same list, and may have been pasted with it */
+	ASK_CONTINUES = 2, /* it may have been pasted with the previous entry */
 	ASK_SKIPPED = 4    /* the user is not asked: take the saved answer, or else an empty one */
 };
 
@@ -34,8 +34,8 @@ struct form_list {
 bool form_clean_answer(char line[static TALK_LINE]);
 MUST_USE enum status form_ask_line(char line[static TALK_LINE], unsigned int how,
                                    const char *question);
-/* Prompts until the answer is valid text for a ballot.  `how` has flags of enum form_asking.  Returns
- * NULL if the user aborts. */
+/* Prompts until the answer is valid text for a ballot.  `how` has flags of enum form_asking.
+ * Returns NULL if the user aborts. */
 const char *form_ask_text(struct form *f, unsigned int how, const char *question);
 /* True if the name is the keyword "free place", which stands for a placeholder candidate. */
 bool form_is_placeholder(const char *name);

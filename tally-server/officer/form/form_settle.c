@@ -5,6 +5,7 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/define/names.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
 
@@ -180,6 +181,22 @@ static void note_contest(struct form *f, const struct plan_contest *c)
 		findings_note(&f->found, "%s: %s", c->title.in[0], fault_word(unsound));
 }
 
+/* Notes are not shown together with an error, so the advice says who is elected, if that fits. */
+static void refuse_election(struct form *f)
+{
+	char *advice = f->found.advice, text[FORM_DECLARATION_BYTES];
+	bool fits = true;
+
+	findings_mistake(&f->found, 0, NULL, "no post is contested, so no election is needed");
+	advice[0] = '\0';
+	for (uint16_t i = 0; fits && i < f->plan.contests; i++)
+		fits = bounded_printf(advice + strlen(advice), FINDING_BYTES - strlen(advice), "%s%s",
+		                      i > 0 ? " " : "",
+		                      form_declare(text, &f->plan, &f->plan.contest[i], words_locale()));
+	if (!fits)
+		advice[0] = '\0';
+}
+
 void form_settle(struct form *f)
 {
 	const uint64_t posts = form_posts(f);
@@ -208,5 +225,5 @@ void form_settle(struct form *f)
 	for (uint16_t i = 0; i < p->contests; i++)
 		note_contest(f, &p->contest[i]);
 	if (p->contests > 0 && !form_has_vote(p))
-		findings_mistake(&f->found, 0, NULL, "no post is contested, so no election is needed");
+		refuse_election(f);
 }

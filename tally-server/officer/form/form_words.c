@@ -61,6 +61,8 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 /* The empty cells between the first column and the column "Post or motion". */
 #define TO_KIND "", "", "", "", "", "", "", "", ""
 
+/* The prefixes "~" and "*" are concatenated with their strings on purpose. */
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma) */
 static const char *const BALLOT[][FORM_COLUMNS] = {
 	{ "~" WORDS("Use one row for each name on the ballot.  Write the question next to the first "
 	            "name, and in the column \"Post or motion\" write post, motion or poll.") },
@@ -107,8 +109,6 @@ static const char *const PEOPLE[][FORM_COLUMNS] = {
 	{ WORDS("Voting machine") },
 };
 
-/* The prefixes "~" and "*" are concatenated with their strings on purpose. */
-/* NOLINTBEGIN(bugprone-suspicious-missing-comma) */
 static const char *const RULES[][FORM_COLUMNS] = {
 	{ "~" WORDS("This sheet is optional. Fill in a value for each rule that you need, and copy its "
 	            "row to use it again.") },

@@ -511,7 +511,7 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 		progress_end(&line);
 		if (st == ST_AGAIN)
 			asked = ask_all(&d);
-		else if (st == ST_OK && config->asks_eligibility)
+		else if (st == ST_OK && config->asks_eligibility && out->table != NULL)
 			asked = ask_eligibility(&d);
 		else if (is_review && out->table != NULL && out->rows > 0)
 			asked = review(&d, path, st == ST_OK ? NULL : fault);

@@ -15,7 +15,7 @@
 #define BALLOT "Club|Chair|Ada|Ben||||||"
 #define START BALLOT "Anna|me|me|Ruth|Tom|"
 
-static const char *script;   /* answers, each ended by a bar */
+static const char *script; /* answers, each ended by a bar */
 
 static bool type(char answer[static TALK_LINE])
 {
@@ -79,8 +79,8 @@ static void settings_without_a_prompt_are_changed_in_the_summary_and_replayed(vo
 		struct form *f;
 
 		(void)saved_answers_begin(scratch_path("answers"));
-		f = enter(FORM_NETWORK, run == 1 ? "|" :
-		          START "Mina||Hall||change 4|5|change 5|Anna Lind|555 0142||");
+		f = enter(FORM_NETWORK,
+		          run == 1 ? "|" : START "Mina||Hall||change 4|5|change 5|Anna Lind|555 0142||");
 		saved_answers_end();
 		assert_int_equal(f->plan.finish_minutes, 5);
 		assert_string_equal(f->officer.phone, "555 0142");
@@ -92,15 +92,21 @@ static void settings_without_a_prompt_are_changed_in_the_summary_and_replayed(vo
 static size_t count_voters(const char *answers)
 {
 	static const char LIST[] = "No.;Name;Paid\n101;Ann Lee;yes\n102;Bo Ek;no\n103;Cy Moor;yes\n"
-	                           "104;Dee Lamb;no\n105;Ed Hale;yes\n106;Fay Orr;yes\n";
-	static const struct manifest_unit unit = { .id = "all", .name = { { "All" } },
-	                                           .parent = MANIFEST_NONE };
+							   "104;Dee Lamb;no\n105;Ed Hale;yes\n106;Fay Orr;yes\n";
+	static const struct manifest_unit unit = { .id = "all",
+		                                       .name = { { "All" } },
+		                                       .parent = MANIFEST_NONE };
 	static const struct manifest_style style = { .id = "all" };
-	static const struct voters_config config = { .source = FROM_DIALOGUE, .may_ask = true,
-	                                             .asks_eligibility = true };
-	const struct manifest m = { .format = MANIFEST_FORMAT_3, .languages = { "en" },
-	                            .languages_len = 1, .units = &unit, .units_len = 1,
-	                            .styles = &style, .styles_len = 1 };
+	static const struct voters_config config = { .source = FROM_DIALOGUE,
+		                                         .may_ask = true,
+		                                         .asks_eligibility = true };
+	const struct manifest m = { .format = MANIFEST_FORMAT_3,
+		                        .languages = { "en" },
+		                        .languages_len = 1,
+		                        .units = &unit,
+		                        .units_len = 1,
+		                        .styles = &style,
+		                        .styles_len = 1 };
 	struct voters v = { 0 };
 	struct fault fault;
 	size_t count;
