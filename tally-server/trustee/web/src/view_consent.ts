@@ -86,15 +86,17 @@ function ballotIn(m: Manifest, [first, ...lines]: Line[]): HTMLElement {
   if (m.languages.length > 1) section.append(el("h2", {}, `${nameOf(tag)}: `, untranslated(title)));
   section.append(...described(m, tag, say("From the organiser")));
   let [options, option]: HTMLElement[] = [];
+  // The module describes the posts in counting order, including those without a vote.
+  const posts = m.countingOrder.map((i) => m.posts[i]);
   let contest = -1;
   for (const line of withoutHashes(m, lines)) {
     const text = untranslated(line.text);
     if (line.kind === "contest") {
-      const [name, c] = [el("h2", {}, untranslated(line.label)), m.contests[++contest]];
+      const [name, c] = [el("h2", {}, untranslated(line.label)), posts[++contest]];
       options = el("ul");
       section.append(el("div", { class: "card" }, name, ...described(c, tag), options));
     }
-    const [current, index] = [m.contests[contest], options?.children.length ?? 0];
+    const [current, index] = [posts[contest], options?.children.length ?? 0];
     const statement = (): Child[] => described(current?.options[index], tag, say("Statement"));
     if (line.kind === "contest" || line.kind === "note")
       (options?.parentNode ?? section).insertBefore(el("p", RULE, text), options ?? null);
