@@ -80,15 +80,44 @@ static void count_members(struct doubt_contest *d, const struct result_contest *
 	add_unidentified(&d->weight, stated * heaviest);
 }
 
-static bool is_unaffected(const struct result_contest *c, enum result_doubt which)
+/* outcomes.md 10.8 */
+static bool is_single_seat_ranking(const struct result_contest *c)
+{
+	return c->count.rounds_len > 0 && c->rule.seats == 1 && c->rule.categories_len == 0 &&
+	       c->previous == NULL && c->waits_for == MANIFEST_NONE;
+}
+
+/* The winner's first-round votes less all others, or 0 unless that is a lead. */
+static uint64_t first_round_lead(const struct result_contest *c)
+{
+	for (uint16_t i = 0; is_single_seat_ranking(c) && i < c->contest->options_len; i++)
+		if (c->outcome.is_elected[i] && 2 * result_votes(c, 0, i) > c->count.papers)
+			return 2 * result_votes(c, 0, i) - c->count.papers;
+	return 0;
+}
+
+bool result_is_two_way_ranking(const struct result_contest *c)
+{
+	uint16_t order[LIMIT_OPTIONS];
+
+	return is_single_seat_ranking(c) && !c->rule.has_reopen && result_order(c, 0, order) == 2;
+}
+
+/* Without a `lead`, the answer is that of outcomes.md 10.3 alone. */
+static bool is_unaffected(const struct result_contest *c, enum result_doubt which, uint64_t lead)
 {
 	const struct manifest_contest *def = c->contest;
 	struct doubt_contest d = {
-		.ranked = def->rule, .is_order = def->rule == NULL && !def->has_outcome && def->max > 1,
-		.options = def->options_len, .withdrawn = c->is_passed_over,
+		.ranked = def->rule,
+		.is_order = def->rule == NULL && !def->has_outcome && def->max > 1,
+		.options = def->options_len,
+		.withdrawn = c->is_passed_over,
 		.rule = c->has_outcome ? def->outcome : (struct outcome_rule){ .seats = 1 },
-		.each_max = def->each_max, .counts_len = c->ways, .pairs = &c->pairs,
+		.each_max = def->each_max,
+		.counts_len = c->ways,
+		.pairs = &c->pairs,
 		.has_no_bound = c->previous != NULL || c->waits_for != MANIFEST_NONE,
+		.first_round_lead = lead,
 		.minimum = def->publish_small ? 0 : c->result->manifest->publish_min,
 	};
 
@@ -119,9 +148,14 @@ bool result_may_depend_on(const struct result *r, enum result_doubt which)
 	if (which == RESULT_DOUBT_ALL && result_doubt_is_unbounded(r))
 		return true;
 	for (uint16_t i = 0; i < r->contests_len; i++)
-		if (!is_unaffected(&r->contests[i], which))
+		if (!is_unaffected(&r->contests[i], which, 0))
 			return true;
 	return false;
+}
+
+bool result_own_count_is_safe(const struct result_contest *c)
+{
+	return c->contest->is_uncontested || is_unaffected(c, RESULT_DOUBT_ALL, first_round_lead(c));
 }
 
 bool result_contest_may_depend(const struct result_contest *c)
@@ -131,7 +165,7 @@ bool result_contest_may_depend(const struct result_contest *c)
 
 	for (uint16_t i = 0; i < r->contests_len; i++)
 		if (count_has(needed, i) &&
-		    (result_doubt_is_unbounded(r) || !is_unaffected(&r->contests[i], RESULT_DOUBT_ALL)))
+		    (result_doubt_is_unbounded(r) || !result_own_count_is_safe(&r->contests[i])))
 			return true;
 	return false;
 }

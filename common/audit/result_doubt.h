@@ -18,8 +18,12 @@ bool result_has_doubt(const struct result *r);
 /* Could these members have changed an outcome? True unless the rule proves that they could not.
  * The election must have been counted. */
 bool result_may_depend_on(const struct result *r, enum result_doubt which);
-/* The same for one contest, and all doubtful members. */
+/* The same for one contest and all doubtful members, with the margin of outcomes.md 10.8 too. */
 bool result_contest_may_depend(const struct result_contest *c);
+/* Is that disproved, provided that the earlier posts keep their winners? */
+bool result_own_count_is_safe(const struct result_contest *c);
+/* Do two candidates compete for one seat under STV? That margin is then the whole lead. */
+bool result_is_two_way_ranking(const struct result_contest *c);
 /* Were ballots lost, or was voting interrupted? Nobody then knows how many members it concerns. */
 bool result_doubt_is_unbounded(const struct result *r);
 

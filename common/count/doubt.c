@@ -120,6 +120,8 @@ static bool keeps_count(const struct doubt_contest *c, const struct doubt_count 
 	                      .input = { c->options, c->withdrawn, &c->rule, .pairs = c->pairs },
 	                      .m = count->is_weighted ? &c->weight : &c->heads };
 
+	if (c->first_round_lead > s.m->counted + s.m->doubtful)
+		return true;
 	if (c->rule.apportion.method != METHOD_NONE || c->rule.has_reopen || c->has_no_bound)
 		return false;
 	if (c->ranked == NULL)

@@ -35,6 +35,7 @@ struct doubt_contest {
 		unsigned int decimals;
 	} counts[2];
 	const struct count_pairs *pairs;
+	uint64_t first_round_lead; /* of a single STV winner over all others together, or 0 (10.8) */
 };
 
 bool doubt_is_harmless(const struct doubt_contest *c);

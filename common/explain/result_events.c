@@ -181,9 +181,15 @@ enum result_effect result_events_effect_of(const struct result_contest *c)
 		return EFFECT_UNBOUNDED;
 	if (has_no_rival(c))
 		return EFFECT_NO_RIVAL;
+	if (result_own_count_is_safe(c))
+		return EFFECT_INDIRECT;
+	if (result_is_two_way_ranking(c))
+		return EFFECT_CLOSE;
 	/* outcomes.md 10.3, step 4. */
 	return c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE ||
-	       c->previous != NULL ? EFFECT_UNTESTED : EFFECT_CLOSE;
+	               c->previous != NULL || c->waits_for != MANIFEST_NONE ?
+	           EFFECT_UNTESTED :
+	           EFFECT_CLOSE;
 }
 
 /* Names the kinds of doubtful members (outcomes.md 10.1) that this election has. */
@@ -253,7 +259,7 @@ static void name_contests(const struct result_sentences *to, const struct result
 void result_events_conclusion(const struct result_sentences *to, const struct result *r,
                               struct result_locale l)
 {
-	uint64_t with[EFFECT_UNBOUNDED + 1] = { 0 };
+	uint64_t with[EFFECT_INDIRECT + 1] = { 0 };
 	char cases[STATED_TEXT];
 
 	if (r->contests_len == 0 || !result_has_doubt(r))
@@ -268,6 +274,8 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 	                          (unsigned int)__builtin_popcountll(with[EFFECT_CLOSE])), l);
 	name_contests(to, r, with[EFFECT_UNTESTED],
 	              words_in(l.tag, "Their effect is not calculated for the kind of count in:"), l);
+	name_contests(to, r, with[EFFECT_INDIRECT],
+	              words_in(l.tag, "Another winner of an earlier post could change:"), l);
 	name_contests(to, r, with[EFFECT_NO_RIVAL], words_in(l.tag, "Nobody else could have won:"), l);
 	if (with[EFFECT_UNBOUNDED] != 0)
 		say(to, "effect", "%s", words_in(l.tag, "They may have mattered to every outcome."));

@@ -25,9 +25,10 @@ void result_events_list(const struct result_events *to, const struct result *r,
 enum result_effect {
 	EFFECT_NONE,
 	EFFECT_CLOSE,
-	EFFECT_UNTESTED,    /* no bound is known for its kind of count */
-	EFFECT_NO_RIVAL,    /* they could only have left seats vacant */
-	EFFECT_UNBOUNDED    /* see result_doubt_is_unbounded */
+	EFFECT_UNTESTED,  /* no bound is known for its kind of count */
+	EFFECT_NO_RIVAL,  /* they could only have left seats vacant */
+	EFFECT_UNBOUNDED, /* see result_doubt_is_unbounded */
+	EFFECT_INDIRECT   /* only by changing who wins an earlier post */
 };
 enum result_effect result_events_effect_of(const struct result_contest *c);
 /* The one statement on all outcomes. It is empty unless something raises the question. */

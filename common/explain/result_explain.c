@@ -42,8 +42,9 @@ static void explain_rounds(const struct result_sentences *to, const struct resul
 		    digits_text(text, l.tag, c->redirected, 0));
 	if (c->only_withdrawn > 0)
 		say(to, "only-withdrawn",
-		    words_count(l.tag, "%s ballot ranked nobody who is counted here.",
-		                "%s ballots ranked nobody who is counted here.", c->only_withdrawn),
+		    words_count(l.tag, "%s ballot ranks only candidates who are not counted here.",
+		                "%s ballots rank only candidates who are not counted here.",
+		                c->only_withdrawn),
 		    digits_text(text, l.tag, c->only_withdrawn, 0));
 	end_paragraph(to);
 	for (const uint16_t *s = c->table.column; s < c->table.column + c->table.columns; s++) {
@@ -200,21 +201,29 @@ void result_explain_ties(const struct result_sentences *to, const struct result_
 	end_paragraph(to);
 }
 
-void result_explain_lot(const struct result_sentences *to, const struct result_contest *c,
-                        struct result_locale l)
+/* Did an automatic lot begin this round? One between losers without votes changes nothing. */
+static bool has_lot_that_matters(const struct result_contest *c, unsigned int stage)
 {
-	const struct count_round *round = c->count.round;
-	unsigned int last = 0;
+	const struct count_round *r = &c->count.round[stage];
+	bool has_winner = false;
 
-	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED)
+	if (r->tied == 0 || r->tie_round > 0)
+		return false;
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		has_winner |= count_has(r->tied, i) && c->outcome.is_elected[i];
+	return has_winner || c->count.round[stage - 1].votes[count_source(r)] > 0;
+}
+
+void result_explain_lots(const struct result_sentences *to, const struct result_contest *c,
+                         struct result_locale l)
+{
+	if (!c->has_outcome || c->is_annulled || c->outcome.kind != OUTCOME_DECIDED)
 		return;
+	explain_tie(to, c, l);
+	end_paragraph(to);
 	for (unsigned int k = 1; k < c->count.rounds_len; k++)
-		for (uint16_t i = 0; i < c->contest->options_len; i++)
-			if (count_has(round[k].tied, i) && c->option[i].status == RESULT_ELECTED &&
-			    round[k].tie_round == 0 && round[k].surplus == 0)
-				last = k;
-	if (last > 0)
-		explain_stage_tie(to, c, last, l);
+		if (has_lot_that_matters(c, k))
+			explain_stage_tie(to, c, k, l);
 }
 
 static void explain_ballot_quorum(const struct result_sentences *to, const struct result_contest *c,
@@ -451,7 +460,26 @@ void result_explain_rules(const struct result_lines *to, const struct result_con
 
 	if (!c->contest->is_uncontested)
 		explain_rules(&sentences, c, l);
+	result_explain_lots(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
+}
+
+void result_outcome_notes(const struct result_lines *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	struct result_paragraph p;
+	const struct result_sentences sentences = result_paragraphs(&p, to);
+
+	if (!c->has_outcome || c->is_annulled)
+		return;
+	result_explain_winners(&sentences, c, l);
+	if (c->outcome.kind == OUTCOME_NO_QUORUM && result_elects_people(c))
+		result_explain_quorum(&sentences, c, l);
+	if (c->outcome.kind != OUTCOME_DECIDED)
+		return;
+	result_explain_lots(&sentences, c, l);
+	result_explain_last_seat(&sentences, c, l);
+	result_explain_vacancies(&sentences, c, l);
 }
 
 void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l)

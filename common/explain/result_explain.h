@@ -27,9 +27,18 @@ void result_explain_election(const struct result_sentences *to, const struct res
 void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l);
 
-/* The start of result_explain_seats: who is left out for another post, and earlier counts. */
+/* Parts of result_explain_seats. The first names the winners that the headline does not. */
+void result_explain_winners(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l);
+/* Who is left out for another post, and earlier counts. */
 void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l);
+/* The automatic lot that put a winner just ahead of a loser, if there was one. */
+void result_explain_last_seat(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l);
+/* Each seat that is not filled, and why. The outcome must be OUTCOME_DECIDED. */
+void result_explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l);
 
 /* The first three parts of result_explain. */
 void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,
@@ -40,9 +49,9 @@ void result_explain_count(const struct result_sentences *to, const struct result
 void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
                          struct result_locale l);
 
-/* The part of result_explain_ties about the last automatic lot that spared a winner, if any. */
-void result_explain_lot(const struct result_sentences *to, const struct result_contest *c,
-                        struct result_locale l);
+/* The part of result_explain_ties about the ties and lots that can have decided a seat. */
+void result_explain_lots(const struct result_sentences *to, const struct result_contest *c,
+                         struct result_locale l);
 
 /* Two parts of result_explain_election: who held the election, and where people could vote online.
  * The third is in result_events.h. */

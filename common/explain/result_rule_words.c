@@ -9,6 +9,8 @@
 #include "common/text/bounded.h"
 #include "common/words/words.h"
 
+#include <string.h>
+
 #define append(out, ...) bounded_append(out, RESULT_TEXT, __VA_ARGS__)
 
 static struct bidi_text list_name(const struct result_contest *c, uint16_t list,
@@ -38,18 +40,24 @@ static void say_seats(char out[static RESULT_TEXT], const struct result_contest 
 {
 	uint16_t order[LIMIT_OPTIONS], len = result_lists(c, order);
 	char first[RESULT_TEXT] = "", all[RESULT_TEXT] = "";
-	unsigned int winners = 0;
+	unsigned int named = 0, more = 0;
+	size_t bytes = 0;
 
 	for (uint16_t i = 0; i < len; i++) {
 		const uint32_t seats = c->settled.list[order[i]].seats;
 
-		if (seats > 0 && winners++ < RESULT_NAMES_MAX)
+		if (seats == 0)
+			continue;
+		bytes += strlen(list_name(c, order[i], l).text);
+		if (named++ < RESULT_NAMES_MAX || bytes <= RESULT_LIST_BYTES)
 			append(first, ", ", "%s %u", list_name(c, order[i], l).text, seats);
+		else
+			more++;
 	}
-	if (winners > RESULT_NAMES_MAX)
-		append(all, "", words_in(l.tag, "%s and %u more"), first, winners - RESULT_NAMES_MAX);
-	if (winners > 0)
-		append(out, "", words_in(l.tag, "Seats: %s"), winners > RESULT_NAMES_MAX ? all : first);
+	if (more > 0)
+		append(all, "", words_in(l.tag, "%s and %u more"), first, more);
+	if (named > 0)
+		append(out, "", words_in(l.tag, "Seats: %s"), more > 0 ? all : first);
 }
 
 const char *result_rules_headline(char out[static RESULT_TEXT], const struct result_contest *c,

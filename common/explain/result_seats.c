@@ -1,14 +1,13 @@
 /*
- * result_seats.c: explains from the count's trace who got the seats, who was passed over, and why
- * seats stay vacant (docs/spec/ranked.md §9, outcomes.md §11).
+ * result_seats.c: explains from the count's trace who got the seats, and who was passed over
+ * (docs/spec/ranked.md §9).
  */
 #include "common/explain/sentence.h"
 
-#include "common/define/format_number.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
-/* --- categories, budgets and party lists ----------------------------------------------------- */
+/* --- categories ------------------------------------------------------------------------------ */
 
 /* Lists the options that have this reason, and returns how many.  With RESULT_BY_CAP, lists
  * only those that lost because `category` was full. */
@@ -54,21 +53,6 @@ static void explain_categories(const struct result_sentences *to, const struct r
 		                "%s are passed over, because the remaining seats are reserved.", len),
 		    result_names(names, c, those, len, l));
 	end_paragraph(to);
-}
-
-/* Counts the seats that no party list could take, plus those for which a list has no candidate. */
-static uint32_t count_vacant(const struct result_contest *c)
-{
-	const struct outcome_rule *rule = &c->contest->outcome;
-	uint32_t vacant = 0, awarded = 0;
-	bool has_tie = false;
-
-	for (uint16_t i = 0; i < rule->apportion.lists_len; i++) {
-		vacant += c->settled.list[i].vacant;
-		awarded += c->settled.list[i].seats;
-		has_tie |= c->settled.list[i].reason == REASON_TIED;
-	}
-	return rule->apportion.lists_len == 0 || has_tie ? vacant : vacant + rule->seats - awarded;
 }
 
 /* --- recounts -------------------------------------------------------------------------------- */
@@ -164,7 +148,7 @@ static void explain_new_rules(const struct result_sentences *to, const struct re
 	end_paragraph(to);
 }
 
-/* --- the order of election, and vacant seats ------------------------------------------------- */
+/* --- the order of election ------------------------------------------------------------------- */
 
 /* ranked.md 7.3: names the round that ordered two who won together with equal votes. */
 static void explain_equal_winners(const struct result_sentences *to, const struct result_contest *c,
@@ -182,6 +166,29 @@ static void explain_equal_winners(const struct result_sentences *to, const struc
 		say(to, "order-round", words_in(l.tag, "%s finished level with %s, but had more votes in "
 		                                "round %u."),
 		    result_name(c, a, l).text, result_name(c, b, l).text, round);
+}
+
+/* Names the neighbours in the order of the count whom the lot separated, if the first has a seat. */
+static void explain_order_lot(const struct result_sentences *to, const struct result_contest *c,
+                              uint16_t first, uint16_t second, struct result_locale l)
+{
+	if (count_has(c->count.placed_by_lot, second) &&
+	    (c->outcome.is_elected[first] || outcome_is_reopen(&c->contest->outcome, first)))
+		say(to, "order-lot",
+		    words_in(l.tag, "%s and %s had equal votes, so an automatic lot "
+		                    "put them in this order."),
+		    result_name(c, first, l).text, result_name(c, second, l).text);
+}
+
+void result_explain_last_seat(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l)
+{
+	const uint16_t *order = c->table.by_place;
+
+	for (uint16_t i = 1; c->count.rounds_len > 0 && i < c->table.options; i++)
+		if (c->outcome.is_elected[order[i - 1]] && !c->outcome.is_elected[order[i]])
+			explain_order_lot(to, c, order[i - 1], order[i], l);
+	end_paragraph(to);
 }
 
 static void explain_order(const struct result_sentences *to, const struct result_contest *c,
@@ -206,63 +213,22 @@ static void explain_order(const struct result_sentences *to, const struct result
 			end_paragraph(to);
 	}
 	for (uint16_t i = 1; i < c->table.options; i++) {
-		if (count_has(c->count.placed_by_lot, order[i]) &&
-		    (has_won[order[i - 1]] || outcome_is_reopen(&c->contest->outcome, order[i - 1])))
-			say(to, "order-lot", words_in(l.tag, "%s and %s had equal votes, so an automatic lot "
-			                              "put them in this order."),
-			    result_name(c, order[i - 1], l).text, result_name(c, order[i], l).text);
+		explain_order_lot(to, c, order[i - 1], order[i], l);
 		if (has_won[order[i - 1]] && has_won[order[i]])
 			explain_equal_winners(to, c, order[i - 1], order[i], l);
 		end_paragraph(to);
 	}
 }
 
-static void explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
-                              struct result_locale l)
-{
-	const struct bidi_text reopen = !c->contest->outcome.has_reopen ? bidi_isolate("") :
-	                                result_name(c, c->contest->outcome.reopen, l);
-	const uint32_t *vacant = c->settled.explained;
-	uint32_t n;
-
-	if ((n = c->settled.reopened) > 0)
-		say(to, "vacancies", c->contest->outcome.no_further_places ?
-		    words_count(l.tag, "%u seat stays vacant, because “%s” ended the count.",
-		                "%u seats stay vacant, because “%s” ended the count.", n) :
-		    words_count(l.tag, "%u seat stays vacant, because “%s” won it.",
-		                "%u seats stay vacant, because “%s” won them.", n), n, reopen.text);
-	if ((n = vacant[VACANT_CANDIDATES]) > 0)
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because there were too few candidates.",
-		                "%u seats stay vacant, because there were too few candidates.", n), n);
-	if ((n = vacant[VACANT_CAP]) > 0)
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because a limit ruled out a candidate and "
-		                "nobody else qualified.", "%u seats stay vacant, because limits ruled out "
-		                "candidates and nobody else qualified.", n), n);
-	if ((n = vacant[VACANT_REOPEN] - c->settled.reopened) > 0)
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because too few candidates finished ahead of "
-		                "“%s”.", "%u seats stay vacant, because too few candidates finished ahead "
-		                "of “%s”.", n), n, reopen.text);
-	/* With one seat the headline says so, and the contest may be a motion. */
-	if ((n = vacant[VACANT_VOTES]) > 0 && (c->contest->outcome.seats > 1 ||
-	                                       c->contest->outcome.has_reopen))
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because too few candidates got the votes "
-		                "needed.", "%u seats stay vacant, because too few candidates got the votes "
-		                "needed.", n), n);
-}
-
 void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
-	const uint32_t vacant = count_vacant(c);
 	uint16_t those[LIMIT_OPTIONS], len;
 	char names[RESULT_TEXT];
 
 	if (!c->has_outcome || c->is_annulled)
 		return;
+	result_explain_winners(to, c, l);
 	result_explain_slate(to, c, l);
 	if (c->outcome.kind != OUTCOME_DECIDED)
 		return;
@@ -278,13 +244,6 @@ void result_explain_seats(const struct result_sentences *to, const struct result
 		                "%s are next in the order of the count, and win instead.", len),
 		    result_names(names, c, those, len, l));
 	end_paragraph(to);
-	/* A meeting usually votes again on seats that a plain vote leaves open. */
-	if (!result_has_things(c) &&
-	    (!c->result->stated.is_meeting || format_number_includes_6(c->result->manifest->format)))
-		explain_vacancies(to, c, l);
-	if (vacant > 0)
-		say(to, "vacant", words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.",
-		                              vacant), vacant);
-	end_paragraph(to);
+	result_explain_vacancies(to, c, l);
 	explain_new_rules(to, c, l);
 }

@@ -15,8 +15,15 @@ static void explain_other_posts(const struct result_sentences *to, const struct 
 		if (c->option[i].reason == RESULT_BY_OTHER_POST) {
 			const struct result_contest *won = &posts[c->other_post[i]];
 			const uint16_t same = manifest_find_person(won->contest, c->contest->options[i].person);
+			const bool is_annulled = same != MANIFEST_NONE &&
+			                         won->option[same].status == RESULT_ANNULLED;
 
-			say(to, "other-posts", words_in(l.tag, "%s: Elected as %s, so not counted here."),
+			say(to, "other-posts",
+			    is_annulled ?
+			        words_in(l.tag,
+			                 "%s: Not counted here, after winning the vote for %s. That win was "
+			                 "annulled later, which does not change this count.") :
+			        words_in(l.tag, "%s: Elected as %s, so not counted here."),
 			    result_name(c, i, l).text, result_title(won, l).text);
 			if (same != MANIFEST_NONE && won->option[same].status == RESULT_DECLINED)
 				say(to, NULL, "%s", words_in(l.tag, "This candidate later declined that post."));
@@ -57,30 +64,10 @@ static void explain_recount(const struct result_sentences *to, const struct resu
 	end_paragraph(to);
 }
 
-/* An uncontested post has no table, and its headline names only a few. */
-static void list_unopposed(const struct result_sentences *to, const struct result_contest *c,
-                           struct result_locale l)
-{
-	uint16_t elected[LIMIT_OPTIONS];
-	const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
-
-	for (uint16_t i = 0; len > RESULT_NAMES_MAX && i < len; i++) {
-		say(to, "unopposed", "%s%s", result_name(c, elected[i], l).text, i + 1 < len ? "," : ".");
-		if (i % NAMES_PER_PARAGRAPH == NAMES_PER_PARAGRAPH - 1 || i + 1 == len)
-			end_paragraph(to);
-	}
-}
-
 void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
-	if (c->waits_for != MANIFEST_NONE)
-		say(to, NULL, "%s", words_in(l.tag, "Somebody who stands here may still win that post, and "
-		                             "would then not be counted here."));
-	end_paragraph(to);
 	explain_other_posts(to, c, l);
-	if (c->contest->is_uncontested)
-		list_unopposed(to, c, l);
 	for (; c->previous != NULL && !c->contest->is_uncontested; c = c->previous)
 		explain_recount(to, c, l);
 }

@@ -87,15 +87,26 @@ static const char *votes_text(char out[static DIGITS_TEXT], const struct draft *
 	return digits_text(out, t->tag, votes, t->c->view[0].decimals);
 }
 
+bool result_names_fit(const struct result_contest *c, const uint16_t *options, uint16_t len,
+                      struct result_locale l)
+{
+	size_t bytes = 0;
+
+	for (uint16_t i = 0; i < len; i++)
+		bytes += strlen(result_name(c, options[i], l).text);
+	return len <= RESULT_NAMES_MAX || bytes <= RESULT_LIST_BYTES;
+}
+
 static const char *list(char out[static RESULT_TEXT], const struct draft *t,
                         const uint16_t *option, uint16_t len)
 {
-	const unsigned int before = (len <= RESULT_NAMES_MAX ? len : RESULT_NAMES_MAX) - 1u;
+	const bool fits = result_names_fit(t->c, option, len, t->l);
+	const unsigned int before = (fits ? len : RESULT_NAMES_MAX) - 1u;
 	char first[RESULT_NAMES_MAX * (sizeof(struct bidi_text) + 2)] = "";
 
 	for (unsigned int i = 0; i < before; i++)
 		bounded_append(first, sizeof(first), ", ", "%s", name(t, option[i]).text);
-	if (len > RESULT_NAMES_MAX)
+	if (!fits)
 		(void)snprintf(out, RESULT_TEXT, words_in(t->tag, "%s and %u more"), first, len - before);
 	else if (len > 1)
 		(void)snprintf(out, RESULT_TEXT, words_in(t->tag, "%s and %s"), first,
@@ -155,10 +166,14 @@ const char *result_table_caption(const struct result_contest *c, struct result_l
 	       words_in(l.tag, "Votes in each round.");
 }
 
-/* Returns the first option that gives this answer of names_answer, or MANIFEST_NONE. */
+/* Returns the option whose id is this answer, or else the first whose name means it (names_answer),
+ * or MANIFEST_NONE. */
 static uint16_t find_answer(const struct result_contest *c, const char *answer,
                             struct result_locale l)
 {
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (strcmp(c->contest->options[i].id, answer) == 0)
+			return i;
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
 		if (strcmp(names_answer(c->contest->options[i].name.in[l.names]), answer) == 0)
 			return i;
@@ -549,6 +564,10 @@ const char *result_caption(char out[static RESULT_TEXT], const struct result_con
 	if (manifest_is_compared(def))
 		say(&t, "%s", words_in(l.tag, "Each number shows how many other candidates finished "
 		                       "lower."));
+	else if (manifest_is_ranked(def) && c->redirected > 0)
+		say(&t, "%s",
+		    words_in(l.tag, "Votes after those for candidates who are not counted here "
+		                    "went to the next choice."));
 	else if (manifest_is_ranked(def))
 		say(&t, "%s", words_in(l.tag, "First choices."));
 	else if (manifest_has_points(def))

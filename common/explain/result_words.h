@@ -15,8 +15,10 @@
 #include "common/text/bidi.h"
 
 enum {
-	RESULT_TEXT = 8192,          /* buffer size */
-	RESULT_NAMES_MAX = 5         /* names per sentence; longer lists end in "and 3 more" */
+	RESULT_TEXT = 8192, /* buffer size */
+	/* A list with more names and more bytes than these ends in "and 3 more". */
+	RESULT_NAMES_MAX = 5,
+	RESULT_LIST_BYTES = 800
 };
 
 struct result_locale {
@@ -49,7 +51,10 @@ const char *result_slot_name(char out[static RESULT_TEXT], const struct result_c
 /* Joins the options' names: "Ada, Alan and Emmy".  len must be at least 1. */
 const char *result_names(char out[static RESULT_TEXT], const struct result_contest *c,
                          const uint16_t *options, uint16_t len, struct result_locale l);
-/* The same for a set of a ranked contest's options. */
+/* Does result_names give all of these names? */
+bool result_names_fit(const struct result_contest *c, const uint16_t *options, uint16_t len,
+                      struct result_locale l);
+/* result_names for a set of a ranked contest's options. */
 const char *result_set_names(char out[static RESULT_TEXT], const struct result_contest *c,
                              uint64_t set, struct result_locale l);
 /* Returns the heading of a row of result_table.h, without isolates. */
@@ -68,6 +73,10 @@ const char *result_labelled_name(char out[static RESULT_TEXT], const struct resu
 /* States the outcome: "Ada Lovelace is elected". */
 const char *result_headline(char out[static RESULT_TEXT], const struct result_contest *c,
                             struct result_locale l);
+/* Emits what must accompany a headline in every view: any winners for whom it had no room, each
+ * tie and lot, and each seat that is not filled. A plain win has none of these. */
+void result_outcome_notes(const struct result_lines *to, const struct result_contest *c,
+                          struct result_locale l);
 /* States the margin: "Ada Lovelace is 412 votes ahead of Alan Turing. That is 7.0 percentage
  * points." */
 const char *result_margin(char out[static RESULT_TEXT], const struct result_contest *c,

@@ -187,12 +187,37 @@ static void show_new_winners(const struct result *r, const struct result_contest
 			cli_words("", fault_word(WORDS("%s will be elected in \"%s\".")), name, post);
 		else if (result_may_move_up(c, i))
 			cli_words("", fault_word(WORDS("%s may then win a tie in \"%s\".")), name, post);
+		if (c->after_decision == r->decisions && c->option[i].status == RESULT_ANNULLED &&
+		    c->settled.is_elected[i])
+			cli_words("",
+			          fault_word(WORDS("A seat in \"%s\" will stay vacant, because it goes to "
+			                           "%s, whose candidacy was annulled.")),
+			          post, name);
 		if (result_may_move_up(c, i))
 			cli_words("", fault_word(WORDS("Ask %s first, because they would give up \"%s\". If "
 			          "they would rather keep it, do not sign this yet: first record that they "
 			          "decline \"%s\".")), name,
 			          r->manifest->contests[c->moved_from[i]].title.in[0], post);
 	}
+}
+
+/* slate.md 2.1 */
+static void show_annulment(const struct result_contest *c, uint16_t option)
+{
+	bool frees_nobody = false;
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		frees_nobody |= (option == AMEND_WHOLE || option == i) && c->won_in[i] > 0 &&
+		                c->contest->options[i].person != NULL;
+	if (option != AMEND_WHOLE)
+		cli_words("", "%s",
+		          fault_word(
+					  WORDS("An annulled candidate stays in the count. A seat "
+		                    "that they have, or get after somebody declines, stays vacant.")));
+	if (frees_nobody)
+		cli_words("", "%s",
+		          fault_word(WORDS("Whoever has won this post is still not counted for "
+		                           "the posts further down the ballot.")));
 }
 
 enum status show_succession(const struct election *e, const struct amend_notice *d)
@@ -207,6 +232,8 @@ enum status show_succession(const struct election *e, const struct amend_notice 
 		st = result_decide(r, (enum decision_kind)d->kind, d->contest, d->option);
 	for (uint16_t i = 0; st == ST_OK && i < r->posts_len; i++)
 		show_new_winners(r, &r->contests[m->counting_order[i]]);
+	if (st == ST_OK && r->posts_len > 0 && d->kind == DECISION_ANNULLED)
+		show_annulment(&r->contests[d->contest], d->option);
 	if (st == ST_OK && r->posts_len > 0 && d->kind == DECISION_DECLINED &&
 	    d->option != AMEND_WHOLE && r->contests[d->contest].won_in[d->option] > 0 &&
 	    m->contests[d->contest].options[d->option].person != NULL)

@@ -301,6 +301,7 @@ static void say_soft(void *ctx, const char *text)
 enum { REST_HEIGHT = 110 };        /* height of reconciliation and risks, in millimetres */
 enum { NOTE_HEIGHT = 7 };          /* of the line that points to page 2 */
 
+static const char *const CONTINUED = WORDS("Continued on the next page. Read on before you sign.");
 static const struct pdf_type LOSSES = { .points = 9, .is_bold = true };
 
 /* Says how members were kept from voting, or ballots not counted as cast. Signers must see that. */
@@ -335,24 +336,47 @@ static void sign_overflowing_page(struct pdf *p, void *ctx)
 
 	s->has_overflowed = true;
 	if (s->layout == LAYOUT_CONTINUED)   /* any other layout is discarded */
-		sign_first_page(p, s, words_in(s->tag, "Continued on the next page. Read on before you "
-		                                       "sign."));
+		sign_first_page(p, s, words_in(s->tag, CONTINUED));
+}
+
+/* The height of what sign_first_page draws. */
+static double foot_height(struct pdf *p, const struct result_sheet *s)
+{
+	char losses[RESULT_TEXT];
+
+	return signed_height(p, s) + NOTE_HEIGHT +
+	       (losses_text(losses, s)[0] == '\0' ? 0 :
+	                                            pdf_measure(p, pdf_wide(p), &LOSSES, losses) + 1.5);
+}
+
+/* Every winner stands above the signatures, even if these then leave page 1. */
+static void say_brief_summary(struct pdf *p, const struct result_sheet *s)
+{
+	result_preamble(p, s);
+	result_brief_outcomes(p, s, foot_height(p, s));
+	result_conclusion(p, s);
+	pdf_need(p, foot_height(p, s));
+	sign_first_page(p, s, words_in(s->tag, CONTINUED));
+	pdf_new_page(p);
+	pdf_heading(p, words_in(s->tag, "Results"));
+	result_decision_list(p, s);
+	result_outcomes(p, s, 0);
+	say_reports(p, s);
+	result_events(p, s);
 }
 
 /* The signatures stay on page 1, whatever else has to leave it. */
 static void say_summary(struct pdf *p, struct result_sheet *s)
 {
 	const bool is_continued = s->layout == LAYOUT_CONTINUED;
-	double foot = signed_height(p, s);
-	char losses[RESULT_TEXT];
+	const double foot = is_continued ? foot_height(p, s) : signed_height(p, s);
 
-	if (is_continued)
-		foot += NOTE_HEIGHT + (losses_text(losses, s)[0] == '\0' ? 0 :
-		                       pdf_measure(p, pdf_wide(p), &LOSSES, losses) + 1.5);
 	s->has_overflowed = false;
 	pdf_reserve(p, (struct pdf_reserve){ foot, sign_overflowing_page, s });
 	result_preamble(p, s);
+	result_decision_list(p, s);
 	result_outcomes(p, s, 0);
+	s->has_late_outcome = s->has_overflowed;
 	result_conclusion(p, s);
 	if (!is_continued)
 		result_events(p, s);
@@ -372,7 +396,8 @@ static void say_summary(struct pdf *p, struct result_sheet *s)
 
 static bool needs_other_layout(const struct result_sheet *s)
 {
-	return s->has_overflowed && s->layout != LAYOUT_CONTINUED;
+	return s->layout == LAYOUT_CONTINUED ? s->has_late_outcome :
+	                                       s->layout != LAYOUT_BRIEF && s->has_overflowed;
 }
 
 static void draw(struct pdf *p, void *ctx)
@@ -389,7 +414,10 @@ static void draw(struct pdf *p, void *ctx)
 	say_verdict(p, s);
 	if (s->has_summary) {
 		pdf_space(p, 4);
-		say_summary(p, s);
+		if (s->layout == LAYOUT_BRIEF)
+			say_brief_summary(p, s);
+		else
+			say_summary(p, s);
 		if (needs_other_layout(s))
 			return;
 		result_background(p, s);

@@ -12,8 +12,9 @@
 /* The layouts of the page that officials sign. The first that fits is used. */
 enum result_layout {
 	LAYOUT_ROOMY,
-	LAYOUT_COMPACT,     /* smaller type and spacing, and short titles beside the outcomes */
-	LAYOUT_CONTINUED    /* the same, but of the events only the losses stay on that page */
+	LAYOUT_COMPACT,   /* smaller type and spacing, and short titles beside the outcomes */
+	LAYOUT_CONTINUED, /* the same, but of the events only the losses stay on that page */
+	LAYOUT_BRIEF      /* outcomes without totals, on as many pages as they need */
 };
 
 struct result_sheet {
@@ -28,6 +29,7 @@ struct result_sheet {
 	bool has_summary;
 	enum result_layout layout;
 	bool has_overflowed;           /* the summary needed more than the first page */
+	bool has_late_outcome;         /* so did its outcomes */
 	struct risk risk;
 	struct result *result;
 };
@@ -41,8 +43,12 @@ double result_say(struct pdf *p, double x, double y, double wide, const struct p
 void result_contests(struct pdf *p, const struct result_sheet *s, double bottom);
 /* Draws each contest's outcome and totals, and leaves `room` millimetres below the last. */
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room);
-/* Draws the turnout, a common quorum, and the decisions after the count. */
+/* The same with only the winners, lots and vacant seats. */
+void result_brief_outcomes(struct pdf *p, const struct result_sheet *s, double room);
+/* Draws the turnout and a common quorum. */
 void result_preamble(struct pdf *p, const struct result_sheet *s);
+/* Draws the decisions after the count. */
+void result_decision_list(struct pdf *p, const struct result_sheet *s);
 /* Draws the statement on which outcomes the events could have mattered to. */
 void result_conclusion(struct pdf *p, const struct result_sheet *s);
 /* Draws the table of what happened during the election. */

@@ -126,14 +126,31 @@ static void draw_totals(struct minutes *m, const struct result_contest *c, unsig
 		draw_line(m, text);
 }
 
+static void draw_details(struct minutes *m, const struct result_sheet *s,
+                         const struct result_contest *c)
+{
+	const struct result_lines lines = { draw_line, m };
+	const struct result_sentences sentences = result_paragraphs(&m->paragraph, &lines);
+
+	for (unsigned int way = 0; way < c->ways; way++)
+		draw_totals(m, c, way);
+	result_explain_seats(&sentences, c, m->l);
+	if (!s->has_summary) {
+		result_explain_lots(&sentences, c, m->l);
+		return;
+	}
+	if (!result_has_one_quorum(s->result, m->l))
+		result_explain_quorum(&sentences, c, m->l);
+	result_explain_ties(&sentences, c, m->l);
+	result_notices(&lines, c, m->l);
+}
+
 static void draw_outcome(struct pdf *p, const struct result_sheet *s,
-                         const struct result_contest *c, double room)
+                         const struct result_contest *c, double room, bool is_brief)
 {
 	const struct result_locale l = { s->language, s->tag };
 	const struct style *style = style_of(s);
 	struct minutes m = { .p = p, .l = l, .style = style };
-	const struct result_lines lines = { draw_line, &m };
-	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
 	const struct bidi_text title = result_title(c, l);
 	const double side = pdf_measure(p, TITLE_COLUMN - 2, &style->text, title.text);
 	char text[RESULT_TEXT];
@@ -150,15 +167,10 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 		put(&m, style == &ROOMY ? &PDF_SOFT : &style->text, title.text);
 	}
 	put(&m, &style->outcome, text);
-	for (unsigned int way = 0; way < c->ways; way++)
-		draw_totals(&m, c, way);
-	result_explain_seats(&sentences, c, l);
-	if (!s->has_summary)
-		return;
-	if (!result_has_one_quorum(s->result, l))
-		result_explain_quorum(&sentences, c, l);
-	result_explain_ties(&sentences, c, l);
-	result_notices(&lines, c, l);
+	if (is_brief)
+		result_outcome_notes(&(struct result_lines){ draw_line, &m }, c, l);
+	else
+		draw_details(&m, s, c);
 	if (m.indent > 0 && pdf_y(p) > top && pdf_y(p) < top + side)
 		pdf_set_y(p, top + side);
 }
@@ -176,7 +188,15 @@ void result_conclusion(struct pdf *p, const struct result_sheet *s)
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
 {
 	for (uint16_t i = 0; i < s->result->posts_len; i++)
-		draw_outcome(p, s, result_post(s->result, i), i + 1 == s->result->posts_len ? room : 0);
+		draw_outcome(p, s, result_post(s->result, i), i + 1 == s->result->posts_len ? room : 0,
+		             false);
+}
+
+void result_brief_outcomes(struct pdf *p, const struct result_sheet *s, double room)
+{
+	for (uint16_t i = 0; i < s->result->posts_len; i++)
+		draw_outcome(p, s, result_post(s->result, i), i + 1 == s->result->posts_len ? room : 0,
+		             true);
 }
 
 /* Says when members could vote, and how many voted before the ballot was last amended. */
@@ -216,7 +236,13 @@ void result_preamble(struct pdf *p, const struct result_sheet *s)
 	if (result_has_one_quorum(s->result, m.l))
 		result_explain_quorum(&sentences, s->result->contests, m.l);
 	sentences.end_paragraph(sentences.ctx);
-	result_decisions(&lines, s->result, m.l);
+}
+
+void result_decision_list(struct pdf *p, const struct result_sheet *s)
+{
+	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = style_of(s) };
+
+	result_decisions(&(struct result_lines){ draw_line, &m }, s->result, m.l);
 }
 
 static void draw_source(void *minutes, const char *heading, bool is_stated)

@@ -277,6 +277,7 @@ void print_outcomes(const struct result *r)
 	const struct result_locale l = locale_of(r->manifest);
 	const struct result_lines notes = labelled(words_in(tongue, "note: "));
 	const struct result_lines decisions = labelled(words_in(tongue, "decision: "));
+	const struct result_lines indented = labelled("  ");
 	uint16_t elected[LIMIT_OPTIONS];
 	char text[RESULT_TEXT];
 
@@ -290,5 +291,6 @@ void print_outcomes(const struct result *r)
 		          result_title(c, l).text, result_headline(text, c, l));
 		for (uint16_t k = 0; len > RESULT_NAMES_MAX && k < len; k++)
 			cli_words(words_in(tongue, "  elected: "), "%s", result_name(c, elected[k], l).text);
+		result_outcome_notes(&indented, c, l);
 	}
 }

@@ -6,6 +6,7 @@
 #include "tally-server/officer/papers/papers.h"
 
 #include "common/define/rule_words.h"
+#include "common/explain/reopen_words.h"
 #include "common/define/terms.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
@@ -51,12 +52,14 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,
                          const char *tag)
 {
-	char text[RULE_SENTENCE_TEXT];
+	char text[RULE_SENTENCE_TEXT], ticks[REOPEN_TEXT];
 
 	if (c->is_uncontested || !rule_concerns_voters(c))
 		return;
 	for (unsigned int i = 0; rule_sentence(text, c, i, language, tag); i++)
 		pdf_paragraph(p, &PDF_TEXT, text);
+	if (reopen_ticks(ticks, c, language, tag)[0] != '\0')
+		pdf_paragraph(p, &PDF_TEXT, ticks);
 }
 
 void print_statement(struct pdf *p, const struct pdf_type *type, const char *name,

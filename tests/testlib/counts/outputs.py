@@ -308,7 +308,7 @@ def check_headline(e, x):
     same(f"winners in {headline!r}", is_elected, bool(x.elected))
     if x.elected:
         same(f"names in {headline!r}", [o for o in named if o in x.elected], named)
-        same(f"names in {headline!r}", len(named), len(x.elected) if len(x.elected) < 6 else 4)
+        same(f"names in {headline!r}", len(named), len(x.elected))
     same(f"annulment in {headline!r}", "annulled" in headline, x.is_annulled and x.is_counted)
     wall = e.wall.texts["body"]
     same("the wall", wall[wall.index(x.title) + 1], headline)

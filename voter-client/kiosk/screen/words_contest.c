@@ -4,6 +4,7 @@
 #include "voter-client/kiosk/screen/screen_impl.h"
 
 #include "common/define/rule_words.h"
+#include "common/explain/reopen_words.h"
 #include "common/ledger/amend.h"
 #include "common/words/digits.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -345,7 +346,7 @@ static const char *weight_text(const struct session *s, struct screen *out)
 static void say_effect(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
-	char sentence[RULE_SENTENCE_TEXT];
+	char sentence[RULE_SENTENCE_TEXT], ticks[REOPEN_TEXT];
 	const char *l = screen_language(s), *text;
 	const bool has_rules = rule_concerns_voters(c);
 
@@ -354,6 +355,8 @@ static void say_effect(const struct session *s, struct screen *out)
 	text = weight_text(s, out);
 	for (unsigned int i = 0; has_rules && rule_sentence(sentence, c, i, s->set.language, l); i++)
 		text = add_line(out, text, sentence);
+	if (reopen_ticks(ticks, c, s->set.language, l)[0] != '\0')
+		text = add_line(out, text, ticks);
 	if (text != NULL)
 		screen_say(out, LINE_PLAIN, text);
 }

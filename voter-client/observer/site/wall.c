@@ -135,9 +135,13 @@ static void draw_votes(const struct site *s, const struct result_contest *c)
 	html(s, "</p>");
 }
 
+static void draw_note(void *site, const char *text)
+{
+	html_paragraph(site, NULL, text);
+}
+
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
-	uint16_t elected[LIMIT_OPTIONS], len = result_with_status(c, RESULT_ELECTED, elected);
 	char text[RESULT_TEXT];
 
 	html(s, "<li><small>");
@@ -145,10 +149,8 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html(s, "</small><div><b>");
 	html_text(s, result_headline(text, c, site_locale(s)));
 	html(s, "</b>");
-	for (uint16_t i = 0; len > RESULT_NAMES_MAX && i < len; i++) {
-		html(s, i == 0 ? "" : ", ");
-		html_in(s, &c->contest->options[elected[i]].name);
-	}
+	result_outcome_notes(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c,
+	                     site_locale(s));
 	if (s->result->posts_len <= FEW && !c->is_annulled && !c->contest->is_uncontested)
 		draw_votes(s, c);
 	html(s, "</div></li>\n");

@@ -3,7 +3,7 @@ import type { Contest } from "verifier/contests.ts";
 import type { Details } from "verifier/details.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
-import { card, el, named, note, p, quoted } from "./dom.ts";
+import { el, named, note, p, quoted } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { NoticeKind } from "./election.ts";
 import type { Question } from "./question.ts";
@@ -43,12 +43,20 @@ function categoryRules({ contest }: Question): string[] {
   });
 }
 
-function reopenRule({ contest: c, names }: Question): string[] {
+function reopenRule({ contest: c, names, kind, max }: Question): string[] {
   const marked = names[c.reopen];
   if (marked === undefined) return [];
   const name = `\u2068${textOf(marked)}\u2069`;
+  const ticks = say(
+    "Choosing “%s” counts against every candidate, and cancels your vote for any that you also " +
+      "choose.",
+    name,
+  );
   if (!c.isRanked || c.isCompared)
-    return [say("Only candidates who finish ahead of “%s” can win.", name)];
+    return [
+      say("Only candidates who finish ahead of “%s” can win.", name),
+      ...(kind === "choose" && max > 1 ? [ticks] : []),
+    ];
   const vacancy = c.noFurtherPlaces
     ? say("If “%s” wins a seat, that seat and all later ones stay vacant.", name)
     : say("A seat that “%s” wins stays vacant.", name);
@@ -87,9 +95,11 @@ function uncontested(m: Manifest, post: Contest): Child[] {
   ];
 }
 
+/** They are folded, so that their statements push neither the ballot nor a button out of sight. */
 export function uncontestedPosts(m: Manifest): Child {
   const all = m.posts.filter((c) => c.isUncontested).flatMap((post) => uncontested(m, post));
-  return all.length === 0 ? null : card("", say("Posts without a vote"), ...all);
+  const title = el("summary", { id: "uncontested" }, say("Posts without a vote"));
+  return all.length === 0 ? null : el("details", { class: "fold" }, title, ...all);
 }
 
 /** States the majority that is needed, in the words of rule_words.c, unless the contest's title

@@ -6,6 +6,7 @@
  */
 #include "tally-server/host/online/mail/scrutineer.h"
 
+#include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "crypto/base64.h"
 #include "tally-server/host/base/json.h"
@@ -70,6 +71,31 @@ static enum status queue_list_parts(const struct online *o, const char *to, stru
 	return st;
 }
 
+/* A report holds only for the winners of the archive on which it rests. */
+static enum status queue_decisions(const struct online *o, const char *to, struct fault *fault)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	char text[2 * ONLINE_TEXT];
+	struct election_notice d;
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && election_decision_at(o->conductor.chain.election, i, 0, &d);
+	     i++) {
+		(void)snprintf(
+			text, sizeof(text),
+			words_in(o->language,
+		             "A decision about “%s” was added "
+		             "to the result:\n\n%s\n\nThis can change who is elected, and whether false "
+		             "ballots could have mattered. Download the archive again, add it to your "
+		             "copy of scrutineer.html, and read your report again:\n\n"
+		             "%s/result/election.kalpis"),
+			(d.contest == AMEND_WHOLE ? m->title : m->contests[d.contest].title).in[0], d.text,
+			o->answer[ANSWER_ADDRESS]);
+		st = queue_notice(&o->dir, FORMAT("scrutineer-decision-%zu", i + 1), to, text, fault);
+	}
+	return st;
+}
+
 static enum status queue_mails(const struct online *o, const char *to, struct fault *fault)
 {
 	enum status st;
@@ -81,7 +107,8 @@ static enum status queue_mails(const struct online *o, const char *to, struct fa
 	if ((st = appoint(o, to, fault)) != ST_OK || !facts_is(&o->dir.work, FACT_OVER) ||
 	    !dir_has(&o->dir.work, TURNOUT_LIST))
 		return st;
-	return queue_list_parts(o, to, fault);
+	st = queue_list_parts(o, to, fault);
+	return st == ST_OK ? queue_decisions(o, to, fault) : st;
 }
 
 enum status step_scrutineer(struct online *o, struct fault *fault)

@@ -52,6 +52,7 @@ static const struct {
 	{ "a-refused-", WORDS("Your request was not carried out") },
 	{ "a-removed-", WORDS("You were removed from the list of voters") },
 	{ "a-scrutineer", WORDS("You are the scrutineer") },
+	{ "a-scrutineer-decision-", WORDS("Please check your report again") },
 	{ "a-scrutineer-list-", WORDS("List of who voted") },
 	{ "a-server-", WORDS("One of the election's servers needs attention") },
 	{ "a-tellers", WORDS("Please type the paper ballots") },

@@ -116,9 +116,13 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 		               "cannot be elected. Votes that were already cast cannot be changed.\n\nThe "
 		               "organiser's statement is: %s"), name, c->title.in[0], a->text);
 	} else {
-		(void)snprintf(text, sizeof(text), words_in(o->language, "The tie in \"%s\" was settled in "
-		               "favour of %s.\n\nThe organiser's statement is: %s\n\n%s/result/"),
-		               c->title.in[0], name, a->text, o->answer[ANSWER_ADDRESS]);
+		(void)snprintf(text, ONLINE_TEXT,
+		               words_in(o->language,
+		                        "The tie in \"%s\" was settled in "
+		                        "favour of %s.\n\nThe organiser's statement is: %s\n\n"),
+		               c->title.in[0], name, a->text);
+		personal_describe_result(text + strlen(text), o,
+		                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
 	}
 	st = notices_tell_members(o, key, text, fault);
 	return st == ST_OK ? outbox_tell_organiser(o, key, text, fault) : st;

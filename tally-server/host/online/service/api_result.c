@@ -70,7 +70,7 @@ static json_t *summary_of(const struct result_contest *c, struct result_locale l
 	char text[RESULT_TEXT];
 
 	result_explain_seats(&sentences, c, l);
-	result_explain_lot(&sentences, c, l);
+	result_explain_lots(&sentences, c, l);
 	result_notices(&lines, c, l);
 	add_line(lines.ctx, result_events_effect(text, c, l.tag));
 	return lines.ctx;

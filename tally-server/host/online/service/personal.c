@@ -5,6 +5,7 @@
 
 #include "common/explain/result_events.h"
 #include "common/explain/result_summary.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/lost_links.h"
@@ -94,6 +95,61 @@ static void add_paragraph(void *out, const char *text)
 		(void)snprintf((char *)out + len, PERSONAL_RESULT_BYTES - len, "%s\n\n", text);
 }
 
+/* The posts' part of the mail. It leaves room for the turnout, the losses and the link. */
+struct posts_text {
+	char text[PERSONAL_RESULT_BYTES * 5 / 8];
+	bool is_cut;
+};
+
+static void add_post_line(void *posts, const char *text)
+{
+	struct posts_text *t = posts;
+	const size_t len = strlen(t->text);
+
+	t->is_cut = t->is_cut || !bounded_printf(t->text + len, sizeof(t->text) - len, "%s\n\n", text);
+}
+
+/* Describes as many whole posts as fit, and returns their number. */
+static uint16_t describe_posts(struct posts_text *t, const struct result *r, bool explains_slate,
+                               struct result_locale l)
+{
+	const struct result_lines lines = { add_post_line, t };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &lines);
+	char headline[RESULT_TEXT], heading[2 * RESULT_TEXT];
+
+	*t = (struct posts_text){ .is_cut = false };
+	for (uint16_t told = 0; told < r->posts_len; told++) {
+		const struct result_contest *c = result_post(r, told);
+		const size_t len = strlen(t->text);
+
+		(void)snprintf(heading, sizeof(heading), "%s\n" MAIL_HEADING "\n%s",
+		               result_title(c, l).text, result_headline(headline, c, l));
+		add_post_line(t, heading);
+		if (explains_slate)
+			result_explain_slate(&sentences, c, l);
+		result_outcome_notes(&lines, c, l);
+		if (t->is_cut) {
+			t->text[len] = '\0';
+			return told;
+		}
+	}
+	return r->posts_len;
+}
+
+/* Appends the outcomes. If space is short, the history of the slate is dropped first. */
+static uint16_t add_posts(char out[static PERSONAL_RESULT_BYTES], const struct result *r,
+                          struct result_locale l)
+{
+	struct posts_text posts;
+	uint16_t told = describe_posts(&posts, r, true, l);
+
+	if (told < r->posts_len)
+		told = describe_posts(&posts, r, false, l);
+	bounded_append(out, PERSONAL_RESULT_BYTES, "", "%s", posts.text);
+	return told;
+}
+
 void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const struct online *o,
                               const char *link)
 {
@@ -108,20 +164,10 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 	struct result *r;
 
 	if (result_new(&r, o->conductor.chain.election, false) == ST_OK) {
-		uint16_t told = 0;
+		uint16_t told;
 
 		r->stated = statements_collect(o);
-		for (; told < r->posts_len; told++) {
-			const struct result_contest *c = result_post(r, told);
-
-			if (len + strlen(result_headline(headline, c, l)) >= size / 2)
-				break;
-			(void)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
-			               result_title(c, l).text, headline);
-			result_explain_slate(&sentences, c, l);
-			result_explain_lot(&sentences, c, l);
-			len = strlen(out);
-		}
+		told = add_posts(out, r, l);
 		if (told < r->posts_len)
 			add_paragraph(out, words_in(l.tag, "The other questions are on the result page."));
 		add_paragraph(out, result_turnout(headline, r, l.tag));

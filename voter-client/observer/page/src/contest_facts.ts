@@ -20,7 +20,7 @@ import {
 } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { columnsOf, earlierCounts, hasOtherPost, orderOf, partOf } from "./result_query.ts";
-import { rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
+import { hasSeat, rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
 import { isEligible } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Compared, Count, Result } from "./results.ts";
@@ -199,6 +199,8 @@ function outcomeFacts(r: Result): Fact[] {
   const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
   const tieWinners = (r.outcome?.level ?? []).filter((i) => withStatus(r, "elected").includes(i));
   const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
+  const holders = (status: string): Value[] =>
+    namesOf(r, [...r.options.keys()].filter((i) => r.status[i] === status && hasSeat(r, i)));
   const needed = r.rule?.needed;
   const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
   return [
@@ -208,7 +210,10 @@ function outcomeFacts(r: Result): Fact[] {
     inSentence("tie-winners", ...namesOf(r, tieWinners)),
     inSentence("tied-alone", ...namesOf(r, withStatus(r, "level"))),
     inSentence("unsupported", ...namesOf(r, unsupported)),
+    inSentence("winners", ...withStatus(r, "elected").map((i) => r.options[i])),
     inSentence("vacancies", ...vacancyValues(r, seats)),
+    inSentence("declined-seats", ...holders("declined")),
+    inSentence("annulled-seats", ...holders("annulled")),
     inSentence("invalid", r.invalidRankings),
     ...(r.rules === null ? [inSentence("limits")] : ruleFacts(r, r.rules)),
   ];
@@ -229,7 +234,7 @@ function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
   return [
     inSentence("other-posts", ...others),
     inSentence("earlier-counts", ...recounts),
-    inSentence("unopposed", ...withStatus(r, "elected").map((i) => r.options[i])),
+    inSentence("either-way", ...r.winsEitherWay.map((i) => r.options[i])),
   ];
 }
 

@@ -33,4 +33,4 @@ export { resultsOf } from "./results.ts";
 export { marginOf } from "./result_query.ts";
 export { parse } from "./json.ts";
 export { Fields } from "./members.ts";
-export { doubtOf, hasBound, isHarmless } from "./doubt.ts";
+export { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";

@@ -24,6 +24,7 @@ interface Doubt {
   readonly weight: Members;
   readonly counts: readonly Votes[];
   readonly before: Pairs;
+  readonly firstRoundLead?: number;
 }
 
 type Reach = "never" | "perhaps" | "always";
@@ -79,8 +80,9 @@ export const hasBound = ({ method, rule }: Doubt): boolean =>
 function keepsCount(d: Doubt, count: Votes): boolean {
   const { method, rule } = d;
   const hasVotes = method === "votes" || method === "order";
-  if (!hasBound(d)) return false;
   const m = count.isWeighted ? d.weight : d.heads;
+  if ((d.firstRoundLead ?? 0) > m.counted + m.doubtful) return true;
+  if (!hasBound(d)) return false;
   const { elected, eligible, staysAhead } = hasVotes ? byVotes(d, m, count) : byPairs(d, m);
   const running = [...eligible.keys()].filter((i) => eligible[i] !== "never");
   if (method === "order" || rule.categories?.length || rule.budget) {
@@ -122,6 +124,27 @@ function membersOf(state: State, contest: number, isWeighted: boolean): Members 
   return { ...m, doubtful: m.counted + m.missing };
 }
 
+/** outcomes.md 10.8. */
+const isSingleSeatRanking = (r: Result): boolean =>
+  Boolean(r.rounds?.stages[0]) &&
+  r.seats === 1 &&
+  !r.rules?.categories.length &&
+  !r.previous &&
+  r.waitsFor < 0;
+
+/** The winner's first-round votes less all others, or 0 unless that is a lead. */
+function firstRoundLeadOf(r: Result): number {
+  const [votes = [], winner = -1] = [r.counts[0]?.votes, r.outcome?.elected[0]];
+  const lead = 2 * (votes[winner] ?? 0) - votes.reduce((sum, n) => sum + n, 0);
+  return isSingleSeatRanking(r) ? Math.max(lead, 0) : 0;
+}
+
+/** Whether two candidates compete for one seat under STV. That lead is then the whole margin. */
+export const isTwoWayRanking = (r: Result): boolean =>
+  isSingleSeatRanking(r) &&
+  (r.rules?.reopen ?? -1) < 0 &&
+  r.isWithdrawn.filter((isOut) => !isOut).length === 2;
+
 /** The input of outcomes.md §10, or null if the contest was called off or needs no vote. */
 export function doubtOf(state: State, r: Result, index: number, members = membersOf): Doubt | null {
   const c = state.m.contests[index];
@@ -138,6 +161,7 @@ export function doubtOf(state: State, r: Result, index: number, members = member
     weight: members(state, index, true),
     counts: r.counts,
     before: r.compared?.before ?? [],
+    firstRoundLead: firstRoundLeadOf(r),
   };
 }
 

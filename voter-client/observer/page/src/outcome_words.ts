@@ -12,12 +12,16 @@ import type { Count, Result, NoticeText } from "./results.ts";
 import { counted, number, say } from "./say.ts";
 
 const NAMES_MAX = 5;
+const LIST_BYTES = 800;
 
-/** The options' names. If there are too many, the first few followed by the number of the rest. */
+const fit = (names: readonly string[]): boolean =>
+  names.length <= NAMES_MAX || new TextEncoder().encode(names.join("")).length <= LIST_BYTES;
+
+/** The options' names. If they are too long, the first few followed by the number of the rest. */
 export function namesOf(r: Result, options: readonly number[]): (string | number)[] {
   const names = options.map((i) => r.options[i] ?? "");
   const first = names.slice(0, NAMES_MAX - 1);
-  return names.length > NAMES_MAX ? [...first, names.length - first.length] : names;
+  return fit(names) ? names : [...first, names.length - first.length];
 }
 
 function listed(r: Result, options: readonly number[]): string {
@@ -56,15 +60,16 @@ export const isAnswer = (name: string): boolean =>
   [FOR, AGAINST, NEITHER].some((answer) => answer.test(lowerCase(name)));
 
 /** The index of the "yes" option of a motion, or -1 if the contest is not a motion. */
-function approvalOf({ options, rule }: Result): number {
-  const find = (answer: RegExp): number => options.findIndex((o) => answer.test(lowerCase(o)));
+export function approvalOf({ options, ids, rule }: Result): number {
+  const find = (id: string, answer: RegExp): number =>
+    ids.includes(id) ? ids.indexOf(id) : options.findIndex((o) => answer.test(lowerCase(o)));
   const isMotion =
-    options.length === (find(NEITHER) < 0 ? 2 : 3) &&
+    options.length === (find("abstain", NEITHER) < 0 ? 2 : 3) &&
     rule?.seats === 1 &&
     !rule.budget &&
     !rule.apportion &&
-    find(AGAINST) >= 0;
-  return isMotion ? find(FOR) : -1;
+    find("no", AGAINST) >= 0;
+  return isMotion ? find("yes", FOR) : -1;
 }
 
 export const isCarried = (r: Result): boolean => r.status[approvalOf(r)] === "elected";
@@ -228,9 +233,11 @@ function winnersText(r: Result): string {
   const elected = withStatus(r, "elected");
   if (stages[1] || earlier[0]) elected.sort((a, b) => order.indexOf(a) - order.indexOf(b));
   const n = elected.length;
-  const lists = listsOf(r).flatMap(({ name, seats }) => (seats > 0 ? [`${name} ${seats}`] : []));
+  const lists = listsOf(r).filter(({ seats }) => seats > 0);
   if (lists.length > 0) {
-    const [first, more] = [lists.slice(0, NAMES_MAX).join(", "), lists.length - NAMES_MAX];
+    const named = lists.filter((_, i) => fit(lists.slice(0, i + 1).map(({ name }) => name)));
+    const first = named.map(({ name, seats }) => `${name} ${seats}`).join(", ");
+    const more = lists.length - named.length;
     return say("Seats: %s", more > 0 ? say("%s and %u more", first, more) : first);
   }
   if (n === 0) return "";

@@ -27,6 +27,10 @@ export function withStatus(r: Result, status: Status): number[] {
   return all.filter((i) => r.status[i] === status);
 }
 
+/** Whether the count or a lot gives the option a seat, whatever was decided afterwards. */
+export const hasSeat = ({ settled, outcome, byLot }: Result, option: number): boolean =>
+  [...((settled ?? outcome)?.elected ?? []), ...byLot].includes(option);
+
 export const hasOtherPost = (r: Result, option: number): boolean =>
   r.status[option] === "withdrawn" && r.otherPost[option] !== -1;
 

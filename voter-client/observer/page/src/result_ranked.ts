@@ -35,8 +35,14 @@ export function roundsOf(
     const { elected } = fromStages(newer, again, isWithdrawn);
     return again.order.filter((o) => elected.includes(o));
   };
+  const preferring = (a: number, b: number): number =>
+    piles
+      .filter(({ ranking }) => ranking.find((o) => o === a || o === b) === a)
+      .reduce((sum, p) => sum + Number(p.papers), 0);
+  const compared = c.isFormat8 && isWithdrawn[c.reopen] === false ? c.options : [];
   return {
     ...countWithCaps(count, input),
+    againstReopen: compared.map((_, i) => [preferring(i, c.reopen), preferring(c.reopen, i)]),
     format7Winners: !c.isFormat7 && hasRules(c) ? winnersUnder(false) : null,
     format8Winners: !c.isFormat8 && c.reopen >= 0 ? winnersUnder(true) : null,
     redirected: ballots(true),

@@ -57,6 +57,8 @@ export interface Rounds extends LastCount {
    * `onlyWithdrawn` ones had none. */
   readonly redirected: number;
   readonly onlyWithdrawn: number;
+  /** In format 8, each option's ballots that rank it above re-open nominations, and below it. */
+  readonly againstReopen: readonly (readonly [number, number])[];
 }
 
 /** One contest's result. Right-to-left names and texts are wrapped in Unicode bidi isolates. */
@@ -69,8 +71,11 @@ export interface Result extends Settled, ContestOutcome, Terms {
   readonly movedFrom: readonly number[];
   /** This post and those on which it depends (slate.md 3.5). */
   readonly dependsOn: readonly number[];
+  /** While it waits, the options that win however the earlier posts are decided (slate.md 2.4). */
+  readonly winsEitherWay: readonly number[];
   readonly title: string;
   readonly options: readonly string[];
+  readonly ids: readonly string[];
   /** The description of the contest and then of each option, or "". These are not isolated. */
   readonly texts: readonly string[];
   /** The number of options that have a name. The rest are unused placeholders. */
@@ -169,6 +174,7 @@ const ballotOf = (m: Manifest, c: Contest, names: readonly Notice[], language: s
     const given = names[i - c.sure];
     return given === undefined ? nameIn(language, o.name) : textIn(m, language, given);
   }),
+  ids: c.options.map((o) => o.id),
   texts: [c, ...c.options].map(({ description }) => plainIn(language, description)),
   arePoints: c.arePoints,
   max: c.max,
@@ -230,6 +236,7 @@ function resultOf(setting: Setting, contest: number, terms: Terms): Result {
     ...ballotOf(m, c, names, language),
     movedFrom: [],
     dependsOn: [],
+    winsEitherWay: [],
     named,
     hasBoth,
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),

@@ -145,12 +145,20 @@ function newRuleValues(r: Result, { format7Winners, format8Winners }: Rounds): V
 }
 
 /** Those who lost although they had a quota, or were among the last left. */
-function loserFacts(r: Result, { stages, order, rejected }: Rounds): Fact[] {
+function loserFacts(r: Result, { stages, order, rejected, againstReopen }: Rounds): Fact[] {
+  const reopen = r.rules?.reopen ?? -1;
+  const preferred = againstReopen.flatMap(([above, below], o) =>
+    above > below && stages.some((s) => eliminates(s, o))
+      ? [r.options[o], r.options[reopen], above, below]
+      : [],
+  );
   const { votes = [], quota = 0n, elected = [] } = stages.at(-1) ?? {};
   const hasSeat = (o: number) => elected.includes(o) || r.outcome?.elected.includes(o);
   const unseated = order.filter((o) => (votes[o] ?? 0n) >= quota && !hasSeat(o));
   return [
-    inSentence("rejected", ...inBallotOrder(r, rejected), r.options[r.rules?.reopen ?? -1]),
+    inSentence("rejected", ...inBallotOrder(r, rejected), r.options[reopen]),
+    inSentence("preferred", ...preferred),
+    inSentence("no-votes", ...namesOf(r, standing(r.isWithdrawn).filter((o) => o !== reopen))),
     inSentence("no-free-seat", ...inBallotOrder(r, unseated)),
   ];
 }

@@ -7,7 +7,7 @@
 import type { Day } from "./day.ts";
 import type { Fact } from "./fact.ts";
 import { factsOf, KEYS_OF_COPY } from "./facts.ts";
-import { isAnswer } from "./outcome_words.ts";
+import { approvalOf, isAnswer } from "./outcome_words.ts";
 import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
@@ -42,6 +42,7 @@ const visible = (text: string): string => text.replace(/\p{Cf}/gu, "");
 /** Returns a predicate for text that contains a digit, an option's name or a motion's outcome. */
 function factDetector({ results }: Report): (text: string) => boolean {
   const names = results
+    .filter((r) => approvalOf(r) < 0)
     .flatMap((r) => [...r.options, ...(r.rules?.listNames ?? [])])
     .map((name) => tidy(visible(name)))
     .filter((name) => name.length > 1 && !isAnswer(name)); // "A" and "No" are also ordinary words

@@ -5,6 +5,7 @@ import type { Status } from "./decisions.ts";
 import { isPost, personsOf } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
 import { WHOLE } from "./notices.ts";
+import { hasSeat } from "./result_query.ts";
 import type { Result } from "./results.ts";
 import type { Notice } from "./state.ts";
 
@@ -39,8 +40,7 @@ type Count = (post: number, terms: Terms) => Result;
 const isOpen = (status?: Status): boolean => status === "level" || status === "undecided";
 const isRunning = (status?: Status): boolean => status === "elected" || isOpen(status);
 /** 2.1: an annulled option can hold a seat too. */
-const holdsSeat = ({ settled, outcome, byLot, status }: Result, i: number): boolean =>
-  status[i] !== "declined" && [...((settled ?? outcome)?.elected ?? []), ...byLot].includes(i);
+const holdsSeat = (r: Result, i: number): boolean => r.status[i] !== "declined" && hasSeat(r, i);
 const hasWon = (p: Post, option: number): boolean => p.won.has(option);
 
 /** The first of these posts in which the person's option passes the test. */
@@ -86,6 +86,32 @@ function countFirst(slate: Slate, p: Post, earlier: readonly Post[], count: Coun
     );
   const awaited = p.result.outcome?.kind === "no-quorum" ? undefined : earlier.find(isAwaited);
   update(p, count, { removed, otherPost, decisions, waitsFor: awaited?.index ?? -1 });
+}
+
+const UNSETTLED_MAX = 5;
+
+/** 2.4, as in common/audit/result_waiting.c. */
+function winnersEitherWay(p: Post, earlier: readonly Post[], count: Count): number[] {
+  const { result, c } = p;
+  if (result.waitsFor < 0 || earlier.some((e) => e.result.previous)) return [];
+  const has = (posts: readonly Post[], i: number, test: typeof isOpen): boolean =>
+    find(posts, c.options[i]?.person ?? null, (e, k) => test(e.result.status[k])) >= 0;
+  const all = [...c.options.keys()];
+  const open = all.filter((i) => !result.isWithdrawn[i] && has(earlier, i, isOpen));
+  if (open.length > UNSETTLED_MAX) return [];
+  const allows = (e: Post, gone: readonly number[]): boolean => {
+    const { outcome, rules, hasBoth, rule, seats } = e.result;
+    if (!outcome?.level.length || hasBoth || rules) return true;
+    const losers = open.filter((i) => !gone.includes(i) && has([e], i, (s) => s === "level"));
+    return losers.length + (rule?.seats ?? seats) <= outcome.elected.length + outcome.level.length;
+  };
+  const without = (gone: readonly number[]): Result =>
+    count(p.index, { ...result, waitsFor: -1, removed: [...result.removed, ...gone] });
+  const counts = open
+    .reduce<number[][]>((sets, i) => sets.flatMap((set) => [set, [...set, i]]), [[]])
+    .filter((gone) => earlier.every((e) => allows(e, gone)))
+    .map(without);
+  return all.filter((i) => counts.every(({ status }) => status[i] === "elected"));
 }
 
 /** 3.1. */
@@ -145,6 +171,7 @@ export function countSlate(slate: Slate, decisions: readonly Notice[], count: Co
   return all.map((p) => {
     const later = posts.slice(posts.indexOf(p) + 1);
     const movedFrom = otherPostsOf(p, later).map((post, i) => (p.won.has(i) ? post : -1));
-    return { ...p.result, movedFrom, dependsOn: dependenciesOf(slate, p.index) };
+    const winsEitherWay = winnersEitherWay(p, posts.slice(0, posts.indexOf(p)), count);
+    return { ...p.result, movedFrom, winsEitherWay, dependsOn: dependenciesOf(slate, p.index) };
   });
 }

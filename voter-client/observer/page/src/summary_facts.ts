@@ -37,7 +37,7 @@ function removalFacts({ removed, results }: Report): Fact[] {
 }
 
 /** The values of enum result_effect. */
-const [NONE, CLOSE, UNTESTED, NO_RIVAL, UNBOUNDED] = [0, 1, 2, 3, 4];
+const [NONE, CLOSE, UNTESTED, NO_RIVAL, UNBOUNDED, INDIRECT] = [0, 1, 2, 3, 4, 5];
 
 const hasNoRival = (r: Result): boolean =>
   r.rules === null &&
@@ -52,7 +52,7 @@ export function effectFacts(r: Report, stated: readonly number[]): Fact[] {
   const effects = r.results.map((one, i) => {
     const effect = stated[i] ?? CLOSE;
     const isProved = effect === NO_RIVAL ? hasNoRival(one) : r.areDoubtsHarmless[i];
-    return isProved || effect === UNTESTED || effect === UNBOUNDED ? effect : CLOSE;
+    return isProved || [UNTESTED, UNBOUNDED, INDIRECT].includes(effect) ? effect : CLOSE;
   });
   const having = (effect: number): Result[] => r.results.filter((_, i) => effects[i] === effect);
   const named = (effect: number, introduction: string): string[] =>
@@ -75,6 +75,7 @@ export function effectFacts(r: Report, stated: readonly number[]): Fact[] {
     say("This election had special cases (%s).", ""),
     ...named(CLOSE, say(close)),
     ...named(UNTESTED, say("Their effect is not calculated for the kind of count in:")),
+    ...named(INDIRECT, say("Another winner of an earlier post could change:")),
     ...named(NO_RIVAL, say("Nobody else could have won:")),
     ...(rest ? [rest] : []),
   ].map((text, i) => ({ ...exactly("effect", text), hasAside: i === 0, isRequired }));
