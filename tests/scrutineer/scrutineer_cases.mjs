@@ -1,7 +1,9 @@
 /* scrutineer_cases.mjs: the scrutineer's page without its screens, on made-up elections. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { BUILD, below, run } from "../web/cases.mjs";
 
 const page = await import(resolve(BUILD, "scrutineer/core.mjs"));
@@ -60,6 +62,30 @@ function differences(register, rows, ballots, decimals = null, papers = 0) {
   return found.map(({ kind, isSerious }) => kind + (isSerious ? "!" : ""));
 }
 
+/** A real election for one seat under STV, in which Ada declines if `decisions` say so. */
+async function ranked(firstChoices, decisions = []) {
+  const plan = execFileSync("python3", ["-B", "-c", PLAN, JSON.stringify([firstChoices, decisions])], {
+    cwd: new URL(".", import.meta.url),
+  });
+  const folder = mkdtempSync(join(tmpdir(), "scrutineer-"));
+  const path = join(folder, "election.kalpis");
+  const fingerprint = execFileSync(resolve(BUILD, "tests/e2e/scripted"), [path], { input: plan });
+  const archive = new Uint8Array(readFileSync(path));
+  rmSync(folder, { recursive: true });
+  const engine = new Uint8Array(readFileSync(resolve(BUILD, "page/whole.wasm")));
+  return (await page.verify(engine, archive, String(fingerprint).trim())).contests;
+}
+
+const PLAN = `
+import json, sys
+from testlib.counts.plans import LATIN, contest, note, plan
+votes, decisions = json.loads(sys.argv[1])
+chair = contest("chair", LATIN[:len(votes)], "ranked", rule="stv")
+p = plan([chair], [[[i]] for i, n in enumerate(votes) for _ in range(n)], format=8,
+         decisions=[note(kind, "chair", "a") for kind in decisions])
+p["definition"]["if_declined"] = "count-again"
+print(json.dumps(p))`;
+
 async function verified(name) {
   const vector = JSON.parse(readFileSync(new URL(`../vectors/verify/${name}.json`, import.meta.url)));
   const engine = new Uint8Array(readFileSync(resolve(BUILD, "page/whole.wasm")));
@@ -85,6 +111,16 @@ await run({
     };
     assert.deepEqual([verdict([95, 5]), verdict([51, 49])], ["safe", "cannot tell"]);
     assert.deepEqual(committee.earlier, [president]);
+  },
+
+  async a_ranking_for_one_seat_has_a_margin_until_its_winner_declines() {
+    const verdicts = async (votes, decisions) => {
+      const comparison = everybodyVoted(Array(sum(votes)).fill(1), await ranked(votes, decisions));
+      return [1, 2].map((silent) => check(comparison, sum(votes), (i) => i >= silent).verdicts[0]);
+    };
+    assert.deepEqual(await verdicts([6, 2]), ["safe", "could matter"]);
+    assert.deepEqual(await verdicts([6, 2, 1]), ["safe", "cannot tell"]);
+    assert.deepEqual(await verdicts([6, 2, 1], ["declined"]), ["cannot tell", "cannot tell"]);
   },
 
   async a_quorum_by_weight_needs_the_registers_weights() {
@@ -201,6 +237,34 @@ await run({
       "Ed [8] ed@example.org",
     ]);
     assert.throws(() => people("Email,Shares\na@example.org,1\na@example.org,2"), /Line 3/);
+  },
+
+  lines_that_may_be_one_member_are_asked_about() {
+    const read = (text, answer) => {
+      const keys = page.readRegister(text).doubles.map(({ key }) => [key, answer]);
+      const { members, doubles } = page.readRegister(text, [], answer === undefined ? [] : keys);
+      return [new Set(members.map((m) => m.id)).size, doubles.length];
+    };
+    for (const [text, members, questions] of [
+      ["Name,Joined\nJohn Reed,2004\nCy Moor,2010\nJohn Reed,2019", 3, 1],
+      ["Name\nJohn Reed\nCy Moor\nJohn Reed", 2, 1],
+      ["No.,Name\n1,John Reed\n2,John Reed\n3,Cy Moor", 3, 0],
+      ["No.,Name\n01,Lena Lowe\n1,Lena Marsh\n3,Cy Moor", 3, 1],
+      ["No.,Name,Email\n1,Lena Lowe,l@example.org\n1,LOWE Léna,\n3,Cy Moor,", 2, 1],
+      ["Name,Email\nAnn Lee,lee@example.org\nBo Lee,lee@example.org\nCy Moor,", 3, 0],
+    ]) {
+      assert.deepEqual(read(text), [members, questions], text);
+      assert.deepEqual([read(text, true)[0], read(text, false)[0]], [3 - questions, 3], text);
+    }
+  },
+
+  a_member_who_is_listed_twice_confirms_only_one_ballot() {
+    const rows = ["Lena Lowe,7,l@example.org", "Lena LOWE,7,l@example.org", "Cy,8,c@example.org"];
+    const register = `Name,No.,Email\n${rows.join("\n")}`;
+    assert.deepEqual(differences(register, rows.map((row) => `${row},online`), [{}, {}, {}]), [
+      "twice!",
+      "extra!",
+    ]);
   },
 
   weights_are_read_with_either_decimal_sign() {

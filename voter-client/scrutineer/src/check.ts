@@ -30,7 +30,7 @@ function readInputs(work: Work, election: Election | null) {
       return null;
     }
   };
-  const register = attempt("register", () => readRegister(work.register, work.roles));
+  const register = attempt("register", () => readRegister(work.register, work.roles, work.doubles));
   const list = attempt("list", () => readVotedList(work.lists)) ?? [];
   const comparison =
     election && register?.members[0] && list[0]
@@ -45,7 +45,7 @@ let cache: { from: unknown[]; inputs: ReturnType<typeof readInputs> } | undefine
 export function checkOf({ work, election: verified }: Stored) {
   const fingerprint = fingerprintOf(work.fingerprint);
   const election = verified?.fingerprint === fingerprint ? verified : null;
-  const from = [election, work.register, work.roles, work.lists];
+  const from = [election, work.register, work.roles, work.doubles, work.lists];
   if (cache === undefined || cache.from.some((input, i) => input !== from[i]))
     cache = { from, inputs: readInputs(work, election) };
   const { inputs } = cache;

@@ -4,6 +4,7 @@
  * The list is only the server's claim, so any matching of its rows to members is safe if it uses
  * each member once. Addresses, districts and weights are always taken from the register.
  */
+import { nameKey, numberKey } from "./doubles.ts";
 import type { Ballot, Election } from "./election.ts";
 import { weightsOf } from "./register.ts";
 import type { Member, Person, Register } from "./register.ts";
@@ -52,11 +53,7 @@ export interface Comparison {
 export const groupKey = (g: Group): string =>
   `${Number(g.isPaper)} ${g.district ?? ""} ${g.weight ?? ""}`;
 
-const KEYS = {
-  address: (p: Person) => p.address,
-  number: (p: Person) => wordsOf(p.number).join("").replace(/^0+(?=.)/, ""),
-  name: (p: Person) => wordsOf(p.name).sort().join(" "),
-};
+const KEYS = { address: (p: Person) => p.address, number: numberKey, name: nameKey };
 /** The strongest evidence comes first, so that members who share an address are told apart. */
 const PASSES = [
   [KEYS.address, KEYS.number],

@@ -4,6 +4,7 @@ import {
   bestEngine,
   doubtOf,
   hasBound,
+  isTwoWayRanking,
   LocalProver,
   Maths,
   reportOf,
@@ -93,7 +94,7 @@ function contestOf(state: State, result: Result, index: number): Contest[] {
     return { roll: total(state.voters), ballots, doubtful: 0, counted: 0, missing: 0, removed: 0 };
   });
   if (c === undefined || doubt === null) return [];
-  const hasRule = hasBound(doubt) && result.counts.length > 0;
+  const hasRule = (hasBound(doubt) || isTwoWayRanking(result)) && result.counts.length > 0;
   const without = styles.filter((_, i) => !asks(i)).map(({ unit }) => unit);
   const isSplit = styles.some(({ unit }, i) => asks(i) && without.includes(unit));
   const voters = isSplit ? "some" : without.length > 0 ? "districts" : "all";

@@ -123,6 +123,12 @@ function replaceWork(work: Stored["work"]): void {
   change({});
 }
 
+const expiry = (): string =>
+  say(
+    "Some browsers, such as Safari, delete your work after seven days without a visit. Use “Save " +
+      "to a file” at the end of this page before you leave.",
+  );
+
 function storageFields(): Child[] {
   const save = (): void => {
     const file = new Blob([JSON.stringify(stored.work)], { type: "application/json" });
@@ -198,6 +204,7 @@ function stepsAtOpening(): Child[] {
       say("Write to the members before they vote"),
       labelled(say("Address of your check page (optional)"), siteHelp, field("site")),
       show(firstMessageView),
+      hint(expiry()),
     ),
   ];
 }

@@ -1,6 +1,8 @@
 /** Reads the scrutineer's own register of members. */
 import { say } from "vote/words.ts";
-import { BadInput, groupBy, readTable, wordsOf } from "./table.ts";
+import { mergeDoubles } from "./doubles.ts";
+import type { Decisions, Double, Line } from "./doubles.ts";
+import { BadInput, readTable, wordsOf } from "./table.ts";
 import type { Row } from "./table.ts";
 
 export interface Person {
@@ -25,6 +27,7 @@ export type Role = "address" | "name" | "number" | "district" | "weight" | "";
 export interface Register {
   readonly members: readonly Member[];
   readonly columns: readonly { readonly role: Role; readonly example: string }[];
+  readonly doubles: readonly Double[];
   /** The lines that are not members: titles, headings, totals and repeated rows. */
   readonly skipped: readonly number[];
 }
@@ -51,9 +54,11 @@ export const addressIn = (cell: string): string =>
 export const describe = ({ name, number, address }: Person): string =>
   [name, number && `[${number}]`, address].filter((part) => part !== "").join(" ");
 
-/** Like `describe`, in the page's language. */
-export const labelOf = (p: Person): string =>
-  describe({ ...p, number: p.number && say("member number %s", p.number) });
+/** Like `describe`, in the page's language. A namesake's line tells them from the first. */
+export function labelOf(p: Person | Member): string {
+  const label = describe({ ...p, number: p.number && say("member number %s", p.number) });
+  return "id" in p && p.id !== describe(p) ? say("%s (line %u)", label, p.line) : label;
+}
 
 const roleOf = (heading: string): Role =>
   HEADINGS.find(([, pattern]) => pattern.test(wordsOf(heading).join(" ")))?.[0] ?? "";
@@ -98,8 +103,15 @@ function columnsOf(header: Row | undefined, rows: Row[], chosen: readonly (Role 
   });
 }
 
+const differ = (a: Member, b: Member): boolean =>
+  a.weight !== b.weight || a.district !== b.district;
+
 /** `chosen` has the roles that the scrutineer gave to columns. Throws BadInput. */
-export function readRegister(text: string, chosen: readonly (Role | null)[] = []): Register {
+export function readRegister(
+  text: string,
+  chosen: readonly (Role | null)[] = [],
+  decisions: Decisions = [],
+): Register {
   const all = rowsOf(text);
   const header = headerOf(all);
   const rows = all.filter(
@@ -107,7 +119,7 @@ export function readRegister(text: string, chosen: readonly (Role | null)[] = []
   );
   const columns = columnsOf(header, rows, chosen);
   const addressAt = columns.findIndex(({ role }) => role === "address");
-  const people = rows.map(({ line, cells }): Member => {
+  const people = rows.map(({ line, cells }): Line => {
     // A line that was typed without the columns is read as a name and an address.
     const isTyped = cells.length <= addressAt && hasAddress({ line, cells });
     const roleAt = (i: number): Role | undefined => (isTyped ? "address" : columns[i]?.role);
@@ -116,19 +128,22 @@ export function readRegister(text: string, chosen: readonly (Role | null)[] = []
     const name = of("name") || (NAME.exec(of("address").slice(0, CELL_LENGTH))?.[1] ?? "");
     const person = { name, number: of("number"), address: addressIn(of("address")) };
     const [district, weight] = [of("district"), of("weight")];
-    return { ...person, id: describe(person), line, district, weight };
+    return { ...person, id: describe(person), line, district, weight, cells: cells.join("\t") };
   });
   const named = people.filter((m) => !NOBODY.test(wordsOf(m.id).join(" ")));
-  const members = [...groupBy(named, (m) => m.id)].flatMap(([id, [first, ...repeats]]) => {
-    const other = repeats.find((m) => m.weight !== first?.weight || m.district !== first.district);
-    if (other !== undefined)
+  const { members, doubles } = mergeDoubles(named, decisions);
+  for (const { first, second, isOne, isAnswered } of doubles)
+    if (isOne && !isAnswered && first.id === describe(second) && differ(first, second))
       throw new BadInput(
-        say("Line %u repeats %s with another district or weight. Keep one line.", other.line, id),
+        say(
+          "Line %u repeats %s with another district or weight. Keep one line.",
+          second.line,
+          first.id,
+        ),
       );
-    return first ?? [];
-  });
   const used = new Set(members.map((m) => m.line));
-  return { members, columns, skipped: all.map((row) => row.line).filter((n) => !used.has(n)) };
+  const skipped = all.map((row) => row.line).filter((n) => !used.has(n));
+  return { members, columns, doubles, skipped };
 }
 
 /** A weight in units of 10^-decimals, if `point` is its decimal sign; otherwise NaN. */

@@ -4,13 +4,15 @@ import type { Child } from "vote/dom.ts";
 import { say } from "vote/words.ts";
 import type { Change, Check } from "./check.ts";
 import type { Difference } from "./comparison.ts";
+import type { Double } from "./doubles.ts";
 import type { Election } from "./election.ts";
 import { groupText, weightText } from "./messages.ts";
 import { bullets, fold, hint, labelled, menu, problem } from "./parts.ts";
-import { labelOf } from "./register.ts";
+import { describe, labelOf } from "./register.ts";
 import type { Role } from "./register.ts";
 import { groupBy } from "./table.ts";
 import { hasVoted } from "./voted_list.ts";
+import type { Work } from "./work.ts";
 
 const howToAdd = (): string =>
   say(
@@ -18,9 +20,33 @@ const howToAdd = (): string =>
       "weights, copy another member's line and change it.",
   );
 
+const QUESTIONS_SHOWN = 100;
+
+/** Asks about the lines that may be one member. Further questions appear as these are answered. */
+function doublesView(doubles: readonly Double[], work: Work, change: Change): Child[] {
+  const open = new Set(doubles.filter((d) => !d.isAnswered).slice(0, QUESTIONS_SHOWN));
+  const shown = doubles.filter((d) => d.isAnswered || open.has(d));
+  return shown.map(({ key, first, second, isOne, isAnswered }) => {
+    const others = (work.doubles ?? []).filter(([other]) => other !== key);
+    const options = {
+      "": isOne ? say("Not answered: counted as one") : say("Not answered: counted as two"),
+      one: say("The same member"),
+      two: say("Two members"),
+    };
+    const set = (answer: keyof typeof options): void =>
+      change({ doubles: answer === "" ? others : [...others, [key, answer === "one"]] });
+    const question = say(
+      "Are %s in line %u and %s in line %u the same member, or two?",
+      ...[describe(first), first.line, describe(second), second.line],
+    );
+    const answer = !isAnswered ? "" : isOne ? "one" : "two";
+    return labelled(question, "", menu(`double-${first.line}-${second.line}`, options, answer, set));
+  });
+}
+
 export function registerView({ register, work, problems }: Check, change: Change): Child[] {
   if (register === null || work.register.trim() === "") return [problem(problems.register)];
-  const { members, columns, skipped } = register;
+  const { members, columns, doubles, skipped } = register;
   const roles: Record<Role, string> = {
     "": say("Not used"),
     address: say("Email address"),
@@ -38,6 +64,7 @@ export function registerView({ register, work, problems }: Check, change: Change
   const mailed = members.length - others.length;
   return [
     p(el("b", {}, say("Members: %u. With an email address: %u.", members.length, mailed))),
+    ...doublesView(doubles, work, change),
     others[0] ? fold("unmailed", say("Members without an email address"), bullets(others)) : null,
     hint(howToAdd()),
     skipped.length === 0

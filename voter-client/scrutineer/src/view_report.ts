@@ -79,7 +79,14 @@ function outcomes({ election: { contests } }: Comparison, { verdicts }: Assessme
     const label = el("b", {}, word, " –");
     return titles.length === 0 ? null : el("p", { class: "titles" }, label, ...titles);
   });
-  return section(say("Could that many false ballots have changed the outcome?"), ...lines);
+  const caveat = say(
+    "“No” holds only for these winners. If one declines, check again with the new archive.",
+  );
+  return section(
+    say("Could that many false ballots have changed the outcome?"),
+    ...lines,
+    verdicts.includes("safe") ? hint(caveat) : null,
+  );
 }
 
 function basis(check: Check, c: Comparison, a: Assessment): HTMLElement {
@@ -141,6 +148,10 @@ export function reportView(check: Check): Child[] {
   if (c === null || draw === null) return [hint(say("Draw the sample first."))];
   const a = assess(c, draw, answers);
   const differences = summaries(c.differences).map(({ title, tag }) => `${title} (${tag})`);
+  const doubles = say(
+    "This limit may be too low, because a member may be in the register twice. Answer the " +
+      "questions in step 2.",
+  );
   const report = el(
     "div",
     { id: "report" },
@@ -148,6 +159,7 @@ export function reportView(check: Check): Child[] {
     el("h3", {}, c.election.title),
     c.election.isRehearsal ? problem(say("This is a rehearsal. It does not count.")) : null,
     ...limit(c, a),
+    check.register?.doubles.some((d) => !d.isAnswered && !d.isOne) ? problem(doubles) : null,
     outcomes(c, a),
     basis(check, c, a),
     section(

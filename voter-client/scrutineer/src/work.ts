@@ -1,5 +1,6 @@
 /** The scrutineer's work, which this browser keeps between visits. */
 import type { Answer, Draw } from "./assessment.ts";
+import type { Decisions } from "./doubles.ts";
 import type { Election } from "./election.ts";
 import type { Role } from "./register.ts";
 import type { TextFile } from "./voted_list.ts";
@@ -18,7 +19,8 @@ export const emptyWork = () => ({
   /** The digests of the mails that were sent. */
   sent: [] as string[],
 });
-export type Work = ReturnType<typeof emptyWork>;
+/** Work that an earlier release saved has no `doubles`. */
+export type Work = ReturnType<typeof emptyWork> & { doubles?: Decisions };
 
 /** A saved file has no verified election, so that every report rests on this browser's check. */
 export interface Stored {
