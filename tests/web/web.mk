@@ -10,8 +10,9 @@ $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(OFFLINE_LIBS)
 
-PAGE_BUILT += $(BUILD)/tests/web/kiosk_texts
-$(BUILD)/tests/web/kiosk_texts: $(BUILD)/obj/tests/web/kiosk_texts.o $(ALL_AR)
+VIEW_AIDS := $(BUILD)/tests/web/kiosk_texts $(BUILD)/tests/web/views
+PAGE_BUILT += $(VIEW_AIDS)
+$(VIEW_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(ALL_AR)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(ALL_LIBS)
