@@ -566,8 +566,8 @@ const char *result_caption(char out[static RESULT_TEXT], const struct result_con
 		                       "lower."));
 	else if (manifest_is_ranked(def) && c->redirected > 0)
 		say(&t, "%s",
-		    words_in(l.tag, "Votes after those for candidates who are not counted here "
-		                    "went to the next choice."));
+		    words_in(l.tag, "First choices, plus votes passed on from candidates who "
+		                    "are not counted here."));
 	else if (manifest_is_ranked(def))
 		say(&t, "%s", words_in(l.tag, "First choices."));
 	else if (manifest_has_points(def))
