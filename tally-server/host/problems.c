@@ -108,6 +108,11 @@ static const struct {
 		WORDS("Renew it, and reload the web server. If Caddy should have renewed it, read its "
 		      "log."),
 		NULL },
+	[PROBLEM_NAMES] = { "names", "operator", WIDE,
+		WORDS("This server has few or no host names left. Each new election needs one."),
+		WORDS("Add names to the DNS and to the certificate. Then give the longer list to: sudo "
+		      "kalpis server setup --names LIST"),
+		NULL },
 	[PROBLEM_MAIL_DOMAIN] = { "mail-domain", "operator", MAILED,
 		WORDS("Emails to some members are paused, because their mail provider refuses them."),
 		WORDS("Check the sender's SPF, DKIM and DMARC records."),

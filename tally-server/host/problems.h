@@ -30,6 +30,7 @@ enum problem_kind {
 	PROBLEM_BACKUP,         /* backups are failing */
 	PROBLEM_BOUNCES,        /* the mailbox for bounces cannot be read */
 	PROBLEM_CERTIFICATE,    /* a TLS certificate expires soon; only the operator is told */
+	PROBLEM_NAMES,          /* the list of host names is almost used up; likewise */
 	PROBLEM_MAIL_DOMAIN,    /* mail to some domains is paused, but most members get theirs */
 	PROBLEM_MAIL_LIMIT,     /* the sending limit has been reached */
 	PROBLEM_PARTNER,        /* one of the election's servers needs attention */

@@ -19,7 +19,7 @@ static bool concerns(const struct alerts_audience *to, enum problem_kind kind)
 	if (!to->is_operator)
 		return problem_has(kind, PROBLEM_MAILS_ORGANISER);
 	return (problem_has(kind, PROBLEM_IS_FAILURE) || kind == PROBLEM_CERTIFICATE ||
-	        kind == PROBLEM_MAIL_DOMAIN) &&
+	        kind == PROBLEM_NAMES || kind == PROBLEM_MAIL_DOMAIN) &&
 	       (to->election == NULL || !problem_has(kind, PROBLEM_IS_SERVER_WIDE));
 }
 

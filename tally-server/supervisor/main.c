@@ -80,6 +80,8 @@ static const struct cli_option SETUP[] = {
 	  "take the settings from a file like server.ini, and ask nothing", 0, 0, false },
 	{ "proxy", 0, CLI_TEXT, &commands_options.proxy, "KIND",
 	  "run behind this reverse proxy: nginx, apache, traefik, caddy or none", 0, 0, false },
+	{ "names", 0, CLI_TEXT, &commands_options.names, "LIST",
+	  "give elections these host names, like vote1..30, and need no wildcard", 0, 0, false },
 	{ "bounces", 0, CLI_FLAG, &commands_options.bounces, NULL,
 	  "only set up and test the reading of bounced mail", 0, 0, false },
 	HOME_OPTION,

@@ -16,6 +16,7 @@
 #include "tally-server/supervisor/clients/confined_smtp.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/records.h"
 #include "tally-server/supervisor/services.h"
@@ -240,6 +241,8 @@ static void read_elections(struct monitor *m, struct problems *found)
 		"is_unpublished FROM elections WHERE is_started AND service = ? AND " TAKEDOWN_MAY_RUN, "n",
 		(uint64_t)RECORDS_ALWAYS);
 
+	if (rows != NULL && m->s->has_names && names_list_free(&store, m->s) < NAMES_FEW)
+		problems_add(found, PROBLEM_NAMES, NULL);
 	store_disconnect(&store);
 	if (rows == NULL) {
 		problems_add(found, PROBLEM_DATABASE, &fault);
@@ -434,7 +437,7 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 	struct problems found = m->server, list;
 	char failing[SERVICES_FAILING_BYTES];
 
-	found.of[PROBLEM_CERTIFICATE].since = 0;
+	found.of[PROBLEM_CERTIFICATE].since = found.of[PROBLEM_NAMES].since = 0;
 	if (dir_get(&m->s->home, failing, sizeof(failing), FOLDERS_FAILING) &&
 	    strstr(failing, FORMAT(" %llu,", (unsigned long long)w->id)) != NULL)
 		problems_add(&found, PROBLEM_STOPPED, NULL);

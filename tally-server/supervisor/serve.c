@@ -114,8 +114,8 @@ static void put_problems(FILE *f, const struct dir *home)
 
 	put_metric(f, "problem_since_seconds", "gauge", "When a problem began; 0 if there is none.");
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
-		if (list.of[k].since != 0 ||   /* reading bounces is optional */
-		    (k != PROBLEM_BOUNCES && k != PROBLEM_MAIL_DOMAIN))
+		if (list.of[k].since != 0 ||   /* reading bounces and listing names are optional */
+		    (k != PROBLEM_BOUNCES && k != PROBLEM_MAIL_DOMAIN && k != PROBLEM_NAMES))
 			(void)fprintf(f, "kalpis_server_problem_since_seconds{code=\"%s\",actor=\"%s\"} %llu\n",
 			              problem_name(k), problem_actor(k), 60ULL * list.of[k].since);
 }

@@ -10,6 +10,7 @@
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/names.h"
 
 #include <string.h>
 #include <strings.h>
@@ -29,6 +30,8 @@ const struct conf_key SETTINGS_KEYS[] = {
 	  "who may create elections: addresses and @domains, or * for anybody on localhost" },
 	{ "server", "check_address", CONF_NUMBER, "1", 0, 1,
 	  "0 if members can reach the public addresses, but this server cannot" },
+	{ "server", "names", CONF_TEXT, "", 0, CONF_LINE_BYTES,
+	  "without a wildcard, the names that elections get, like vote1..30" },
 	{ "tls", "certificate", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES,
 	  "a PEM file with a certificate for *.DOMAIN and its key; empty: Caddy obtains one per name" },
 	{ "mail", "from", CONF_FREE_TEXT, NULL, 3, LIMIT_TEXT_BYTES, "the sender of all mail" },
@@ -145,6 +148,10 @@ static enum status check_domain(struct settings *s, struct fault *fault)
 	s->name_max = SETTINGS_ORIGIN_BYTES - 1 - taken;
 	if (s->name_max >= SETTINGS_NAME_BYTES)
 		s->name_max = SETTINGS_NAME_BYTES - 1;
+	if (!names_list_is_valid(s))
+		return refuse(s, "server", "names", FAULT_TEXT("give up to 1000 different short names "
+		              "without the domain, like \"vote1..30 board\", but none like www or console"),
+		              fault);
 	settings_origin(s->console, s, "console");
 	s->host = strchr(s->console, '.') + 1;
 	return ST_OK;
@@ -223,6 +230,8 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->operator_name = conf_text(c, "server", "operator");
 	s->contact = conf_text(c, "server", "contact");
 	s->organisers = conf_text(c, "server", "organisers");
+	s->names = conf_text(c, "server", "names");
+	s->has_names = s->names[strspn(s->names, " ,")] != '\0';
 	s->certificate = conf_text(c, "tls", "certificate");
 	s->from = conf_text(c, "mail", "from");
 	s->checks_address = conf_number(c, "server", "check_address") != 0;

@@ -39,6 +39,8 @@ struct settings {
 	bool is_local;                    /* localhost: plain HTTP, and only rehearsals */
 	unsigned int port;                /* in public addresses; 0: the scheme's own */
 	size_t name_max;                  /* longest election name that fits an origin */
+	const char *names;                /* the fixed list that replaces a wildcard; see names.h */
+	bool has_names;
 	struct proxy_settings proxy;
 	const char *operator_name, *contact;   /* contact: the operator's email address */
 	const char *organisers;                /* who may create elections; see settings_lists */

@@ -133,7 +133,8 @@ static void keep_facts(struct call *c, const json_t *facts)
 
 	records_keep_summary(&c->store, r, facts, c->language);
 	r->is_started = r->is_started || !records_is_draft(facts);
-	if (!r->is_started && !r->is_named && !is_being_tested(r))
+	if (!r->is_started && !r->is_named && !is_being_tested(r) &&
+	    !(c->settings.has_names && service == RECORDS_ALWAYS))
 		names_derive(&c->store, r, json_text(json_object_get(facts, "summary"), "title"),
 		             c->settings.name_max);
 	store_run(&c->store, "UPDATE elections SET is_started = ?1, ran = 0, changed = ?2, "
@@ -181,6 +182,9 @@ static unsigned int set_name(struct call *c)
 		return status;
 	if (r->is_started)
 		return refuse_started(c);
+	if (c->settings.has_names)
+		return call_refuse(c, HTTP_CONFLICT, "invalid", WORDS("This server gives each election its "
+		                   "web address when it starts."), NULL, "/name");
 	if (name[0] != '\0' && !names_is_valid(name, c->settings.name_max))
 		return call_refuse_limit(c, HTTP_INVALID, WORDS("Use at most %u characters: lower-case "
 		                         "letters from a to z, digits, and single hyphens between them."),
@@ -313,6 +317,33 @@ static unsigned int refuse_unlisted(struct call *c)
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
+/* Passes on "start" or "test" under a name that the server's certificate has. A draft that has not
+ * started gives a listed name back, and any test ballot stays at its address. */
+static unsigned int pass_on_under_listed_name(struct call *c, bool is_test)
+{
+	struct record *r = &c->election;
+	const struct record before = *r;
+	unsigned int status;
+
+	if (is_test && !names_take_shared(&c->store, r))
+		return call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("This server can show only one "
+		                   "test ballot at a time, and another election is being tested."),
+		                   WORDS("Try again later. A test ends after two hours."), NULL);
+	if (!is_test && !names_list_take(&c->store, r, &c->settings))
+		return call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("The election cannot start, "
+		                   "because this server has no free web address left."),
+		                   WORDS("Ask the server's operator to add names, and then start it again. "
+		                         "Your draft is saved."), NULL);
+	status = pass_on(c);
+	if (!is_test && status < HTTP_FAILED &&
+	    (delegate_facts(c) == NULL ? !is_success(status) : records_is_draft(delegate_facts(c)))) {
+		if (!names_take(&c->store, r, before.name))
+			names_derive(&c->store, r, "draft", c->settings.name_max);
+		delegate_configure(c);
+	}
+	return status;
+}
+
 /* Handles POST /orders, an organiser's command to the election. In a draft, "start" and "test" both
  * run nodes, so ports are reserved for those nodes first. */
 static unsigned int give_order(struct call *c)
@@ -351,7 +382,8 @@ static unsigned int give_order(struct call *c)
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full",
 		                   WORDS("The server is running as many elections as it can."),
 		                   WORDS("Wait until one has ended, or ask the server's operator."), NULL);
-	return pass_on(c);
+	return c->settings.has_names ? pass_on_under_listed_name(c, strcmp(order, "test") == 0) :
+	                               pass_on(c);
 }
 
 #define HANDLER(method, path, supervisor, ...) supervisor,

@@ -54,9 +54,10 @@ static unsigned int describe_server(struct call *c)
 	const struct settings *s = &c->settings;
 
 	return envelope_reply(&c->response, HTTP_OK, json_pack(
-		"{ss sb ss ss ss ss sb so so s{sI sI sI si si si sI} so}", "address", c->caller,
+		"{ss sb ss ss ss ss sb so* so so s{sI sI sI si si si sI} so}", "address", c->caller,
 		"may_create", settings_lists(s, c->caller), "operator", s->operator_name,
 		"contact", s->contact, "domain", s->domain, "from", s->from, "is_rehearsal", s->is_local,
+		"assigns_names", s->has_names ? json_true() : NULL,
 		"partners", partners_describe(s), "providers", providers_offered(s, c->caller),
 		"limits", "elections", (json_int_t)s->elections_each_max,
 		"running", (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,

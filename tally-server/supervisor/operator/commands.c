@@ -117,9 +117,11 @@ int commands_setup(void)
 {
 	struct fault fault = { 0 };
 	struct dir home;
-	const struct questions_request request = { &home, opt->home == NULL, opt->config, opt->proxy };
+	const struct questions_request request = { &home, opt->home == NULL, opt->config, opt->proxy,
+	                                           opt->names };
 
-	if (opt->bounces && (opt->config != NULL || opt->proxy != NULL || !talk_is_terminal()))
+	if (opt->bounces && (opt->config != NULL || opt->proxy != NULL || opt->names != NULL ||
+	                     !talk_is_terminal()))
 		return misuse(FAULT_TEXT("use --bounces alone and in a terminal, or give --config a file "
 		                         "with the section [bounces]"));
 	if (opt->bounces)

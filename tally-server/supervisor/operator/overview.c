@@ -18,6 +18,7 @@
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
+#include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site_check.h"
 #include "tally-server/supervisor/records.h"
@@ -148,6 +149,20 @@ bool overview_warn_of_destination(const struct settings *s)
 	return is_here || has_lacked;
 }
 
+static void show_free_names(const struct settings *s)
+{
+	struct fault ignored;   /* read_elections has reported it */
+	struct store store;
+	const size_t count = store_connect(&store, &s->home, &ignored) == ST_OK ?
+	                     names_list_free(&store, s) : 0;
+
+	if (store.st == ST_OK)
+		talk_say(count < NAMES_FEW ? TALK_WAIT : TALK_OK, words_count(words_locale(),
+		         "%u host name is free for a new election.",
+		         "%u host names are free for new elections.", count), (unsigned int)count);
+	store_disconnect(&store);
+}
+
 /* The disk and the backups are checked again, because the monitor may not be running. */
 static bool show_server(const struct settings *s)
 {
@@ -170,6 +185,8 @@ static bool show_server(const struct settings *s)
 		         "The last complete backup is from %s.", when);
 	talk_say(list.of[PROBLEM_DISK].since == 0 ? TALK_OK : TALK_STOP,
 	         "Free space on the disk: %llu MB", (unsigned long long)monitor_free_mb(&s->home));
+	if (s->has_names)
+		show_free_names(s);
 	if (!s->checks_address)
 		talk_say(TALK_WAIT, "The public addresses are not checked. Open one from another network.");
 	if (!clock_guard_is_synchronised()) {

@@ -125,6 +125,9 @@ static enum status check_host(const struct task *t, const char *host, struct fau
 		           t->s->host);
 		return ST_FORMAT;
 	}
+	if (t->s->has_names)
+		return fault_set(fault, ST_CONFIG, "a server with partners needs a wildcard, and cannot "
+		                 "use a list of names");
 	if (strcmp(host, t->s->host) == 0)
 		return fault_set(fault, ST_FORMAT, "%s is this server itself", host);
 	for (size_t i = 0; i <= t->list.count; i++) {

@@ -5,6 +5,7 @@
 
 #include "common/http/envelope.h"
 #include "tally-server/host/system/listeners.h"
+#include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/operator/site.h"
 
 #include <string.h>
@@ -136,6 +137,19 @@ static void put_traefik(FILE *f, const struct settings *s)
  * setting both works in every version. */
 #define CADDY_NO_LOG "\tvars {\n\t\tskip_log true\n\t\tlog_skip true\n\t}\n"
 
+/* Caddy orders a certificate for each address of a site, so a list of names must be spelled out. */
+static void begin_caddy_site(FILE *f, const struct settings *s, const char *scheme,
+                             const char *host)
+{
+	char name[SETTINGS_NAME_BYTES];
+
+	if (!s->has_names)
+		(void)fprintf(f, "%s://*.%s", scheme, host);
+	for (size_t i = 0; names_list_get(name, s, i); i++)
+		(void)fprintf(f, "%s%s://%s.%s", i == 0 ? "" : ",\n", scheme, name, host);
+	(void)fputs(" {\n", f);
+}
+
 static void put_caddy(FILE *f, const struct settings *s)
 {
 	(void)fprintf(f, "# Kalpis behind Caddy: put this first in the Caddyfile, and merge the global "
@@ -144,8 +158,8 @@ static void put_caddy(FILE *f, const struct settings *s)
 	              "\tlog {\n"
 	              "\t\texclude http.log.error http.handlers.reverse_proxy\n"
 	              "\t}\n"
-	              "}\n"
-	              "https://*.%s {\n", s->host);
+	              "}\n");
+	begin_caddy_site(f, s, "https", s->host);
 	if (s->proxy.certificate[0] != '\0')
 		(void)fprintf(f, "\ttls %s %s\n", s->proxy.certificate, s->proxy.key);
 	(void)fprintf(f, CADDY_NO_LOG
@@ -154,11 +168,10 @@ static void put_caddy(FILE *f, const struct settings *s)
 	              "\t}\n"
 	              "\treverse_proxy %s\n"
 	              "}\n", BODY_MB, s->proxy.upstream);
-	if (s->port == 0)
-		(void)fprintf(f, "http://*.%s {\n"
-		              CADDY_NO_LOG
-		              "\tredir https://{host}{uri} permanent\n"
-		              "}\n", s->domain);
+	if (s->port != 0)
+		return;
+	begin_caddy_site(f, s, "http", s->domain);
+	(void)fputs(CADDY_NO_LOG "\tredir https://{host}{uri} permanent\n}\n", f);
 }
 
 void proxy_config_put(FILE *f, const struct settings *s)

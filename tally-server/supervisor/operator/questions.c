@@ -15,6 +15,7 @@
 #include "tally-server/supervisor/bounces/trial.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/copies/destination.h"
+#include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/notice.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -91,7 +92,7 @@ struct setup {
 	bool asks_proxy;        /* there is one, or another program has the ports */
 	bool asks_bounces;      /* the operator has just requested those questions */
 	bool asks_oauth;        /* likewise */
-	const char *proxy;      /* as in the request */
+	const char *proxy, *names;   /* as in the request */
 	bool is_given[STEPS];
 };
 
@@ -129,6 +130,8 @@ static void put_file(FILE *f, const struct settings *s, size_t changed, const ch
 			continue;
 		if (strcmp(k->section, "oauth") == 0 && !oauth_is_used(&s->mail.oauth) &&
 		    changed != index_of("oauth", "tenant"))
+			continue;
+		if (i == index_of("server", "names") && value[0] == '\0')
 			continue;
 		if (i == 0 || strcmp(k->section, k[-1].section) != 0)
 			(void)fprintf(f, "\n[%s]\n", k->section);
@@ -225,6 +228,8 @@ static enum status test_domain(const struct setup *u, const char *earlier, struc
 
 	if (st == ST_EXISTS)
 		return st;
+	if (names_list_check(&u->s, fault) != ST_OK)
+		return ST_CONFIG;
 	if (st == ST_NOT_FOUND && earlier[0] != '\0' && strcmp(earlier, u->s.domain) != 0)
 		return fault_set(fault, ST_EXISTS, "the domain cannot change, because there are elections "
 		                 "under %s", earlier);
@@ -273,6 +278,18 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 
 /* --- the dialogue ----------------------------------------------------------------------------- */
 
+static void introduce_names(const struct settings *s, enum step step)
+{
+	char name[SETTINGS_NAME_BYTES];
+
+	talk_say(TALK_PLAIN, "The certificate must have these names:");
+	for (size_t i = 0; names_list_get(name, s, i); i++)
+		printf("%s%s.%s", i == 0 ? "" : ",", name, s->domain);
+	printf("\n");
+	if (step == CERTIFICATE || s->proxy.kind == PROXY_CADDY)
+		talk_say(TALK_PLAIN, "If you give no file, Caddy obtains a certificate for each name.");
+}
+
 static void introduce(const struct setup *u, enum step step)
 {
 	char key[DIR_TEXT];
@@ -280,6 +297,10 @@ static void introduce(const struct setup *u, enum step step)
 	if (step == PROXY)
 		talk_say(TALK_PLAIN, "The proxy is the web server that you already run. If you type none, "
 		         "Kalpis needs ports 80 and 443 for itself.");
+	if ((step == CERTIFICATE || step == PROXY_CERTIFICATE) && u->s.has_names) {
+		introduce_names(&u->s, step);
+		return;
+	}
 	if (step == CERTIFICATE)
 		talk_say(TALK_PLAIN, "We recommend one certificate for *.%s, renewed by certbot or lego: "
 		         "see the server guide. If you give none, each election gets its own, and "
@@ -288,6 +309,9 @@ static void introduce(const struct setup *u, enum step step)
 		talk_say(TALK_PLAIN, "Each election has its own host name, so the proxy needs a "
 		         "certificate for *.%s. Certbot calls it fullchain.pem, and its key privkey.pem.",
 		         u->s.domain);
+	if (step == PROXY_CERTIFICATE)
+		talk_say(TALK_PLAIN, "To do without a wildcard, press Ctrl-C and run: %s",
+		         "sudo kalpis server setup --names vote1..30");
 	if (step == PROXY_CERTIFICATE &&
 	    (u->s.proxy.kind == PROXY_TRAEFIK || u->s.proxy.kind == PROXY_CADDY))
 		talk_say(TALK_PLAIN, "If the proxy obtains that certificate itself, give no file.");
@@ -362,7 +386,9 @@ static const char *suggest_file(char out[static TALK_LINE], const struct setup *
 /* Enter keeps the earlier answer, and "-" removes one that is optional.  ST_DENIED: interrupted. */
 static enum status ask(struct setup *u, enum step step, struct fault *fault)
 {
-	const char *question = talk_word(ASKED[step].text), *empty = ASKED[step].empty;
+	const char *question = (step == CERTIFICATE || step == PROXY_CERTIFICATE) && u->s.has_names ?
+	                       talk_word("File with the certificate") : talk_word(ASKED[step].text);
+	const char *empty = ASKED[step].empty;
 	const char *earlier = u->is_given[step] || empty != NULL ? value_of(u, step) : "";
 	char prompt[2 * TALK_LINE], line[TALK_LINE], suggested[TALK_LINE];
 	const bool is_secret = step == PASSWORD || step == BOUNCE_PASSWORD || step == OAUTH_SECRET;
@@ -407,6 +433,11 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 static enum status take_proxy_option(struct setup *u, struct fault *fault)
 {
 	return u->proxy == NULL ? ST_OK : set(u, index_of("proxy", "kind"), u->proxy, fault);
+}
+
+static enum status take_names_option(struct setup *u, struct fault *fault)
+{
+	return u->names == NULL ? ST_OK : set(u, index_of("server", "names"), u->names, fault);
 }
 
 /* Names any program that has the ports, and suggests it as the proxy. */
@@ -551,6 +582,7 @@ static enum status take_file(struct setup *u, const char *path, const char *doma
 	if ((st = read_file(u, path, true, fault)) != ST_OK ||
 	    (had_key && !u->s.has_backup_key && (st = set_backup_key(u, key, fault)) != ST_OK) ||
 	    (st = take_proxy_option(u, fault)) != ST_OK ||
+	    (st = take_names_option(u, fault)) != ST_OK ||
 	    (st = test_domain(u, domain, fault)) != ST_OK || (st = test_ports(u, fault)) != ST_OK ||
 	    (st = site_check_proxy_tls(&u->s, u->is_installed, fault)) != ST_OK ||
 	    (st = test_mail(u, fault)) != ST_OK || (st = trial_run(&u->s, fault)) != ST_OK)
@@ -582,6 +614,9 @@ static enum status set_up(struct setup *u, const char *path, bool *has_new_key, 
 	    (st = is_new ? replace_settings(u, SETTINGS_FILE, BLANK, strlen(BLANK), fault) :
 	          read_file(u, dir_path(&u->home, SETTINGS_FILE).text, false, fault)) != ST_OK)
 		return st;
+	if (u->is_asking && ((st = take_names_option(u, fault)) != ST_OK ||
+	                     (st = names_list_check(&u->s, fault)) != ST_OK))
+		return st;
 	for (enum step step = DOMAIN; step < STEPS; step++)
 		u->is_given[step] = !is_new || step == BACKUP_PORT || step == UPSTREAM;
 	(void)snprintf(domain, sizeof(domain), "%s", is_new ? "" : u->s.domain);
@@ -597,7 +632,8 @@ enum status questions_answer(const struct questions_request *request, bool *has_
                              struct fault *fault)
 {
 	struct setup u = { .home = *request->home, .is_installed = request->is_installed,
-	                   .is_asking = request->path == NULL, .proxy = request->proxy };
+	                   .is_asking = request->path == NULL, .proxy = request->proxy,
+	                   .names = request->names };
 	const enum status st = set_up(&u, request->path, has_new_key, fault);
 
 	settings_release(&u.s);

@@ -13,6 +13,7 @@ struct questions_request {
 	bool is_installed;   /* as a system service */
 	const char *path;    /* a file like server.ini; NULL: ask, and offer the current settings */
 	const char *proxy;   /* unless NULL, it replaces `kind` under [proxy] */
+	const char *names;   /* likewise for `names` under [server] */
 };
 
 /* With a file, it prints any new recovery key. */

@@ -11,6 +11,7 @@
 #include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/operator/site.h"
 
 #include <fts.h>
@@ -191,24 +192,66 @@ enum status site_check_owners(const struct dir *home, struct fault *fault)
 
 /* --- names and certificates ------------------------------------------------------------------- */
 
+static bool is_in_dns(const struct settings *s, const char *name)
+{
+	struct addrinfo *found;
+
+	if (getaddrinfo(FORMAT("%s.%s", name, s->domain), NULL, NULL, &found) != 0)
+		return false;
+	freeaddrinfo(found);
+	return true;
+}
+
 enum status site_check_dns(const struct settings *s, struct fault *fault)
 {
-	const char *name = FORMAT("test-%llu.%s", (unsigned long long)clock_unix_s(), s->domain);
-	struct addrinfo *found;
+	char name[SETTINGS_NAME_BYTES];
 
 	if (site_is_under_localhost(s))
 		return ST_OK;
-	if (getaddrinfo(name, NULL, NULL, &found) == 0) {
-		freeaddrinfo(found);
+	for (size_t i = 0; names_list_get(name, s, i); i++)
+		if (!is_in_dns(s, name)) {
+			(void)fault_set(fault, ST_CONFIG, "%s.%s is not in the DNS", name, s->domain);
+			fault_next(fault, "Add a record with this server's IP address for each name in your "
+			           "list, and for console, signin and test-ballot.");
+			return ST_CONFIG;
+		}
+	if (s->has_names || is_in_dns(s, FORMAT("test-%llu", (unsigned long long)clock_unix_s())))
 		return ST_OK;
-	}
 	(void)fault_set(fault, ST_CONFIG, "names under %s are not in the DNS", s->domain);
+	fault_why(fault, "If you cannot add a wildcard record, use a list of names: see %s.",
+	          "docs/run/proxy.md");
 	fault_next(fault, "Add a record for *.%s with this server's IP address.", s->domain);
 	return ST_CONFIG;
 }
 
+static bool is_certified(char out[static DIR_TEXT], const struct settings *s, const char *file,
+                         const char *name)
+{
+	return tool_capture(&ROOT, out, DIR_TEXT, NULL,
+	                    ARGV("openssl", "x509", "-noout", "-pubkey", "-in", file, "-checkhost",
+	                         FORMAT("%s.%s", name, s->domain))) == ST_OK &&
+	       strstr(out, "does match") != NULL;
+}
+
+/* Checks that the certificate has every name that this server uses. `out` gets its public key. */
+static enum status check_names(char out[static DIR_TEXT], const struct settings *s,
+                               const char *file, struct fault *fault)
+{
+	char name[SETTINGS_NAME_BYTES];
+
+	if (!s->has_names && !is_certified(out, s, file, "any-election"))
+		return fault_set(fault, ST_CONFIG, "there is no certificate for *.%s in %s", s->domain,
+		                 file);
+	for (size_t i = 0; names_list_get(name, s, i); i++)
+		if (!is_certified(out, s, file, name))
+			return fault_set(fault, ST_CONFIG, "there is no certificate for %s.%s in %s", name,
+			                 s->domain, file);
+	return ST_OK;
+}
+
 enum status site_check_certificate(const struct settings *s, struct fault *fault)
 {
+	char certified[DIR_TEXT];
 	enum status st;
 
 	if (s->is_local || s->certificate[0] == '\0' || s->proxy.kind != PROXY_NONE)
@@ -216,6 +259,8 @@ enum status site_check_certificate(const struct settings *s, struct fault *fault
 	home_as_root(true);
 	st = tool_run(&ROOT, fault, ARGV("runuser", "-u", "caddy", "--", "grep", "-q", "PRIVATE KEY",
 	                                 s->certificate));
+	if (st == ST_OK && s->has_names)
+		st = check_names(certified, s, s->certificate, fault);
 	home_as_root(false);
 	if (st != ST_IO)
 		return st;
@@ -232,12 +277,8 @@ static enum status check_key_pair(const struct settings *s, struct fault *fault)
 	const char *certificate = s->proxy.certificate, *key = s->proxy.key;
 	char certified[DIR_TEXT], public_key[DIR_TEXT];
 
-	if (tool_capture(&ROOT, certified, sizeof(certified), NULL,
-	                 ARGV("openssl", "x509", "-noout", "-pubkey", "-in", certificate, "-checkhost",
-	                      FORMAT("any-election.%s", s->domain))) != ST_OK ||
-	    strstr(certified, "does match") == NULL)
-		return fault_set(fault, ST_CONFIG, "there is no certificate for *.%s in %s", s->domain,
-		                 certificate);
+	if (check_names(certified, s, certificate, fault) != ST_OK)
+		return ST_CONFIG;
 	if (tool_capture(&ROOT, public_key, sizeof(public_key), NULL,
 	                 ARGV("openssl", "pkey", "-pubout", "-passin", "pass:", "-in", key)) != ST_OK ||
 	    strstr(certified, public_key) == NULL)
@@ -255,11 +296,16 @@ enum status site_check_proxy_tls(const struct settings *s, bool is_installed, st
 		return ST_OK;
 	home_as_root(true);
 	if (s->proxy.certificate[0] == '\0')
-		st = fault_set(fault, ST_CONFIG, "the proxy needs a certificate for *.%s", s->domain);
-	else if (is_installed && tool_is_unit(unit, "active"))
+		st = s->has_names ? fault_set(fault, ST_CONFIG, "the proxy needs a certificate") :
+		     fault_set(fault, ST_CONFIG, "the proxy needs a certificate for *.%s", s->domain);
+	else if ((is_installed && tool_is_unit(unit, "active")) ||
+	         (s->has_names && file_is_there(s->proxy.certificate)))
 		st = check_key_pair(s, fault);
 	home_as_root(false);
-	if (st != ST_OK)
+	if (st != ST_OK && s->has_names)
+		fault_next(fault, "Give the files of one certificate for all the names, and of its key: "
+		           "see %s.", "docs/run/proxy.md");
+	else if (st != ST_OK)
 		fault_next(fault, "Give the files of a wildcard certificate and its key: see %s.",
 		           "docs/run/proxy.md");
 	return st;
@@ -295,6 +341,7 @@ enum status site_check_console(const struct settings *s, bool is_direct, struct 
 	char instance[INSTANCE_TEXT_BYTES], output[DIR_TEXT];
 	const bool has_instance = instance_read(&s->home, instance);
 	const char *path = has_instance ? "/api/v1/instance" : "/health?only=console";
+	const char *names = FORMAT("%s.%s", s->has_names ? "console" : "*", s->domain);
 	enum status st = tool_connect(&s->home, output, sizeof(output), NULL, NULL, fault, ARGV(
 		"curl", "-q", "-sS", "--fail-with-body", "--noproxy", "*", "--max-time", "20",
 		"--max-filesize", "1M", "--header", FORMAT("X-Forwarded-For: %s", FORGED_CLIENT),
@@ -305,11 +352,10 @@ enum status site_check_console(const struct settings *s, bool is_direct, struct 
 	if (st == ST_OK && has_instance && (st = check_answer(s, output, instance, fault)) != ST_OK)
 		fault_why(fault, "The DNS record or the proxy's configuration is wrong.");
 	if (st != ST_OK && s->proxy.kind != PROXY_NONE)
-		fault_next(fault, "Check that *.%s points at your proxy, and that the proxy has loaded the "
-		           "configuration from: sudo kalpis server proxy", s->domain);
+		fault_next(fault, "Check that %s points at your proxy, and that the proxy has loaded the "
+		           "configuration from: sudo kalpis server proxy", names);
 	else if (st != ST_OK)
-		fault_next(fault, "Check that *.%s points at this server and that ports 80 and 443 are "
-		           "open. Then read: journalctl -u caddy -u kalpis-server -u kalpis-web",
-		           s->domain);
+		fault_next(fault, "Check that %s points at this server and that ports 80 and 443 are "
+		           "open. Then read: journalctl -u caddy -u kalpis-server -u kalpis-web", names);
 	return st;
 }

@@ -21,10 +21,11 @@ MUST_USE enum status site_check_owners(const struct dir *home, struct fault *fau
 struct listener site_check_rival(const struct settings *s);
 /* Fails if there is such a program. */
 MUST_USE enum status site_check_ports(const struct settings *s, struct fault *fault);
-/* Checks that host names under the server's domain resolve in DNS. A domain under localhost passes
- * without a lookup. */
+/* Checks that host names under the server's domain resolve in DNS: any name, or those of the list.
+ * A domain under localhost passes without a lookup. */
 MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
-/* Checks that Caddy's user can read the key of the wildcard certificate, if any. */
+/* Checks that Caddy's user can read the key of the certificate, if any, and that this has the
+ * names of any list. */
 MUST_USE enum status site_check_certificate(const struct settings *s, struct fault *fault);
 /* Checks that the proxy has what it needs for TLS. If it runs on this machine, its certificate must
  * cover the domain and match its key. */

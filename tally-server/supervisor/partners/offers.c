@@ -43,6 +43,8 @@ static const char *find_objection(const struct settings *s, const struct partner
 		if (i != own && !partner_list_has(list, offer->servers[i].host))
 			return "unlisted-server";
 	}
+	if (s->has_names)   /* its certificate lacks the offered name */
+		return "server-full";
 	return offer->members > s->members_max ? "too-large" : NULL;
 }
 
