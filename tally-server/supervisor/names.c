@@ -61,8 +61,8 @@ enum status names_use_for_test(const struct settings *s, const struct record *r,
 	struct file_names names = { 0 };
 	enum status st;
 
-	if (s->is_local || s->certificate[0] != '\0' || s->proxy.kind != PROXY_NONE ||
-	    s->has_names || dir_has(&tested, name))
+	if (s->is_local || s->certificate[0] != '\0' || s->proxy.kind != PROXY_NONE || s->has_names ||
+	    dir_has(&tested, name))
 		return ST_OK;
 	if ((st = dir_make(&hosted, NULL, ".", FILE_PRIVATE)) == ST_OK &&
 	    (st = dir_make(&tested, NULL, ".", FILE_PRIVATE)) == ST_OK &&
@@ -152,8 +152,9 @@ static bool get_listed(char out[static SETTINGS_NAME_BYTES], const char *list, s
 
 		if (is_parsed && index >= e.count)
 			continue;
-		if (!is_parsed || !bounded_printf(out, SETTINGS_NAME_BYTES, "%s%s", e.stem, !e.is_range ?
-		                                  "" : FORMAT("%zu", (size_t)e.first + index)))
+		if (!is_parsed ||
+		    !bounded_printf(out, SETTINGS_NAME_BYTES, "%s%s", e.stem,
+		                    !e.is_range ? "" : FORMAT("%zu", (size_t)e.first + index)))
 			out[0] = '\0';
 		return true;
 	}
@@ -176,11 +177,12 @@ bool names_list_is_valid(const struct settings *s)
 
 bool names_list_get(char out[static SETTINGS_NAME_BYTES], const struct settings *s, size_t index)
 {
-	return s->has_names && (index >= OWN_COUNT ? get_listed(out, s->names, index - OWN_COUNT) :
-	                        bounded_printf(out, SETTINGS_NAME_BYTES, "%s", OWN[index]));
+	return s->has_names &&
+	       (index >= OWN_COUNT ? get_listed(out, s->names, index - OWN_COUNT) :
+	                             bounded_printf(out, SETTINGS_NAME_BYTES, "%s", OWN[index]));
 }
 
-bool names_list_has(const struct settings *s, const char *name)
+static bool is_listed(const struct settings *s, const char *name)
 {
 	char listed[SETTINGS_NAME_BYTES];
 
@@ -204,9 +206,11 @@ size_t names_list_free(struct store *store, const struct settings *s)
 /* Another draft gives up the name, unless it is being tested or may just have started. */
 static bool claim(struct store *store, struct record *r, const char *name)
 {
-	store_run(store, "UPDATE elections SET name = 'draft-' || lower(hex(randomblob(3))), "
+	store_run(store,
+	          "UPDATE elections SET name = 'draft-' || lower(hex(randomblob(3))), "
 	          "is_named = 0 WHERE name = ? AND id != ? AND service != ? AND NOT (is_started OR "
-	          "is_changing OR is_stale)", "tnn", name, r->id, (uint64_t)RECORDS_ALWAYS);
+	          "is_changing OR is_stale)",
+	          "tnn", name, r->id, (uint64_t)RECORDS_ALWAYS);
 	return names_take(store, r, name);
 }
 
@@ -228,7 +232,7 @@ bool names_take_shared(struct store *store, struct record *r)
 enum status names_list_check(const struct settings *s, struct fault *fault)
 {
 	struct partner_list partners;
-	struct fault ignored;   /* the monitor reports a damaged database */
+	struct fault ignored; /* the monitor reports a damaged database */
 	struct store store;
 	enum status st = ST_OK;
 	json_t *rows;
@@ -237,22 +241,26 @@ enum status names_list_check(const struct settings *s, struct fault *fault)
 		return ST_OK;
 	partners_load(&partners, s);
 	if (partners.count > 0) {
-		(void)fault_set(fault, ST_CONFIG, "a server with partners needs a wildcard, and cannot use "
+		(void)fault_set(fault, ST_CONFIG,
+		                "a server with partners needs a wildcard, and cannot use "
 		                "a list of names");
 		return ST_CONFIG;
 	}
 	if (!dir_has(&s->home, STORE_FILE))
 		return ST_OK;
-	rows = store_connect(&store, &s->home, &ignored) != ST_OK ? NULL :
-	       store_rows(&store, "SELECT name FROM elections WHERE is_started AND service = ?", "n",
-	                  (uint64_t)RECORDS_ALWAYS);
+	rows = store_connect(&store, &s->home, &ignored) != ST_OK ?
+	           NULL :
+	           store_rows(&store, "SELECT name FROM elections WHERE is_started AND service = ?",
+	                      "n", (uint64_t)RECORDS_ALWAYS);
 	store_disconnect(&store);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
 		const char *name = json_text(json_array_get(rows, i), "name");
 
-		if (!names_list_has(s, name))
-			st = fault_set(fault, ST_CONFIG, "the list of names must include %s, because that "
-			               "election is running", name);
+		if (!is_listed(s, name))
+			st = fault_set(fault, ST_CONFIG,
+			               "the list of names must include %s, because that "
+			               "election is running",
+			               name);
 	}
 	json_decref(rows);
 	return st;

@@ -12,7 +12,7 @@
 
 enum { NAMES_TESTED_MAX = 4 };   /* names under which one draft may serve test ballots */
 
-enum { NAMES_LISTED_MAX = 1000, NAMES_FEW = 3 };   /* with fewer free, the operator is warned */
+enum { NAMES_LISTED_MAX = 1000, NAMES_FEW = 3 }; /* with fewer free, the operator is warned */
 
 #define NAMES_SHARED "test-ballot"
 
@@ -42,7 +42,6 @@ bool names_list_is_valid(const struct settings *s);
 /* Writes the index-th name that needs a DNS record and a place in the certificate: the server's own
  * names, and then those of the list. False: there are no more, or there is no list. */
 bool names_list_get(char out[static SETTINGS_NAME_BYTES], const struct settings *s, size_t index);
-bool names_list_has(const struct settings *s, const char *name);
 /* How many names of the list no election has ever started under. */
 size_t names_list_free(struct store *store, const struct settings *s);
 /* Gives draft r the first free name of the list. False: there is none. */

@@ -14,9 +14,12 @@ static struct store store;
 static int set_up(void **state)
 {
 	(void)state;
-	settings = (struct settings){ .home = { "/tmp/kalpis-names-XXXXXX" }, .name_max = 12,
-	                              .names = "vote1..2", .has_names = true, .host = "example.org",
-	                              .exceptions = "" };
+	settings = (struct settings){ .home = { "/tmp/kalpis-names-XXXXXX" },
+		                          .name_max = 12,
+		                          .names = "vote1..2",
+		                          .has_names = true,
+		                          .host = "example.org",
+		                          .exceptions = "" };
 	return mkdtemp(settings.home.path) == NULL ||
 	       store_connect(&store, &settings.home, NULL) != ST_OK;
 }
@@ -31,8 +34,10 @@ static int tear_down(void **state)
 
 static struct record add_draft(const char *title)
 {
-	struct record r = { .id = store_number(&store, "INSERT INTO elections (kind, creator) VALUES "
-	                                       "('election', 'kim') RETURNING id", "") };
+	struct record r = { .id = store_number(&store,
+		                                   "INSERT INTO elections (kind, creator) VALUES "
+		                                   "('election', 'kim') RETURNING id",
+		                                   "") };
 
 	names_derive(&store, &r, title, settings.name_max);
 	return r;
@@ -45,11 +50,25 @@ static void change(const struct record *r, const char *columns)
 
 static void a_malformed_list_is_refused(void **state)
 {
-	static const char *const WRONG[] = {
-		"Vote1", "vote1.example.org", "vote1.", "vote1..", "..3", "vote..3", "vote3..1",
-		"vote1...3", "vote1..vote3", "vote01..09", "vote1..3 vote2", "a www", "console",
-		"test-ballot", "thirteen-long", "elevenlong-8..10", "a1..1001", "a1..99999999999", "*"
-	};
+	static const char *const WRONG[] = { "Vote1",
+		                                 "vote1.example.org",
+		                                 "vote1.",
+		                                 "vote1..",
+		                                 "..3",
+		                                 "vote..3",
+		                                 "vote3..1",
+		                                 "vote1...3",
+		                                 "vote1..vote3",
+		                                 "vote01..09",
+		                                 "vote1..3 vote2",
+		                                 "a www",
+		                                 "console",
+		                                 "test-ballot",
+		                                 "thirteen-long",
+		                                 "elevenlong-8..10",
+		                                 "a1..1001",
+		                                 "a1..99999999999",
+		                                 "*" };
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(WRONG) / sizeof(WRONG[0]); i++) {
@@ -83,7 +102,7 @@ static void a_name_is_never_used_again_and_drafts_use_up_none(void **state)
 	assert_int_equal(names_list_free(&store, &settings), 2);
 	assert_true(names_list_take(&store, &first, &settings));
 	assert_string_equal(first.name, "vote1");
-	change(&first, "is_changing = 1");   /* its start is in progress */
+	change(&first, "is_changing = 1"); /* its start is in progress */
 	assert_true(names_list_take(&store, &second, &settings));
 	assert_string_equal(second.name, "vote2");
 	change(&first, "is_changing = 0, is_started = 1");
