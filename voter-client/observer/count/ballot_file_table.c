@@ -180,9 +180,12 @@ static unsigned int find_box_column(const struct ballot_sheet *s)
 	return c;
 }
 
-/* Do the rows from `at` on repeat those from `from` to `to`, as if they had been pasted twice? */
+/* Do the rows from `at` on repeat those from `from` to `to`, as if they had been pasted twice?
+ * A single row is often the same by chance. */
 static bool repeats_rows(const struct ballot_sheet *s, size_t at, size_t from, size_t to)
 {
+	if (at + 1 == s->end)
+		return false;
 	for (; from < to && at < s->end; from++, at++)
 		for (unsigned int c = 0; c < s->width; c++)
 			if (strcmp(table_text(s->table, at, c), table_text(s->table, from, c)) != 0)
@@ -207,8 +210,7 @@ static bool restarts_in_each_box(const struct ballot_sheet *s, unsigned int colu
 			return false;
 		if (at == s->first || number > previous)
 			continue;
-		if (number != 1 || boxes == BOXES_MAX ||
-		    (box == s->width && (previous == 1 || at + 1 == s->end)))
+		if (number != 1 || boxes == BOXES_MAX || (box == s->width && previous == 1))
 			return false;
 		start[boxes] = at;
 		for (size_t i = 0; i < boxes; i++)

@@ -176,18 +176,25 @@ static bool is_weak_ranking(const uint8_t *cell, unsigned int width)
 	return true;
 }
 
-/* On a few ballots with ties, one candidate can be part of every tie by chance. */
-static bool may_be_tied(const struct grid *g, const struct ballot_column *c)
+/* One candidate can be part of every tie. But a column with almost always the same number is more
+ * likely a detail of the voter, unless there are so few ballots that this can be chance.
+ * Several misfits are more likely another question. */
+static bool may_be_tied(const struct grid *g, const struct ballot_column *c, uint64_t misfits)
 {
+	unsigned int times[64] = { 0 };
+	const unsigned int i = (unsigned int)__builtin_ctzll(misfits);
+	bool varies = misfits == UINT64_C(1) << i;
 	char words[FOLD_BYTES];
 
 	fold_words(words, c->heading);
 	if (ballot_text_is_listed("|share|shares|unit|units|lots|proxies|anteile|parts|", words))
 		return false;
-	for (unsigned int r = 0; r < g->rows; r++)
+	for (unsigned int r = 0; r < g->rows; r++) {
 		if (!is_weak_ranking(g->cell[r], g->width))
 			return false;
-	return c->kind == HEADING_UNKNOWN && g->rows * (g->width - 2) < TIES_BY_CHANCE;
+		varies = varies && 5 * ++times[g->cell[r][i]] <= 4 * g->rows;
+	}
+	return c->kind == HEADING_UNKNOWN && (varies || g->rows * (g->width - 2) < TIES_BY_CHANCE);
 }
 
 /* Returns the set of columns that do not fit: one, or those around a run of columns that do. */
@@ -243,14 +250,14 @@ static enum status check_columns(struct ballot_sheet *s)
 			return ballot_columns_refuse_rows(s);
 		has_changed = false;
 		tied = 0;
-		for (uint64_t set = find_misfits(&g, s); set != 0; set &= set - 1) {
+		for (uint64_t misfits = find_misfits(&g, s), set = misfits; set != 0; set &= set - 1) {
 			const unsigned int i = g.column[__builtin_ctzll(set)];
 			struct ballot_column *c = &s->column[i];
 
 			if (c->is_explicit || c->filled == 0 || c->question[0] != '\0' ||
 			    is_ranked_last(&g, s, (unsigned int)__builtin_ctzll(set)))
 				continue;
-			if (may_be_tied(&g, c)) {
+			if (may_be_tied(&g, c, misfits)) {
 				tied |= set & -set;
 				continue;
 			}

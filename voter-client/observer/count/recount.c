@@ -162,6 +162,21 @@ static enum status check_similar(struct recount *r, struct fault *fault)
 	return count_rows(r, f->options->duplicates, fault);
 }
 
+static enum status compare_old_rule(struct recount *r, struct fault *fault)
+{
+	const enum ballot_duplicates kept = r->file.options->duplicates;
+	enum status st;
+
+	r->old_winners = r->winners;
+	if (!r->limits.has_reopen || !r->limits.is_format8 || r->rule->encoding != ENCODING_RANKINGS)
+		return ST_OK;
+	r->limits.is_format8 = false;
+	st = count_rows(r, kept, fault);
+	r->old_winners = r->winners;
+	r->limits.is_format8 = true;
+	return st == ST_OK ? count_rows(r, kept, fault) : st;
+}
+
 static enum status refuse_no_opinion(const struct ballot_file *f, struct fault *fault)
 {
 	const struct ballot_row *row = f->row;
@@ -184,6 +199,8 @@ enum status recount_run(struct recount *r, struct fault *fault)
 	st = f->duplicate_line != 0 ? count_duplicates(r, fault) : count_rows(r, DUPLICATES_ALL, fault);
 	if (st == ST_OK && f->similar.line != 0)
 		st = check_similar(r, fault);
+	if (st == ST_OK)
+		st = compare_old_rule(r, fault);
 	if (st != ST_OK || (r->winners & f->doubtful) == 0)
 		return st;
 	(void)fault_set(fault, ST_FORMAT, "\"%.60s\" would win a seat",

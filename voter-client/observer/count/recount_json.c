@@ -80,8 +80,12 @@ enum status recount_print_json(const struct recount *r)
 	                "needs_lot", r->has_lot || r->tied != 0, "tied", names(r, r->tied),
 	                "vacant", vacant, "notes", notes, "candidates", candidates,
 	                "decimals", (int)r->rule->decimals, "rounds", rounds, "pairs", pairs);
-	if (all == NULL)
+	if (all == NULL ||
+	    (r->old_winners != r->winners &&
+	     json_object_set_new(all, "old_rule_winners", names(r, r->old_winners)) != 0)) {
+		json_decref(all);
 		return ST_NO_MEMORY;
+	}
 	(void)json_dumpf(all, stdout, 0);   /* cli_done checks the stream */
 	printf("\n");
 	json_decref(all);

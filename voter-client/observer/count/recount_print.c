@@ -137,6 +137,15 @@ static void print_outcome(const struct recount *r)
 		tell(words_in(tongue, "Not elected, because they have no quota, and were not ranked above "
 		              "re-opening nominations more often than below it:"));
 	print_names(r, r->count.rejected);
+	if (r->old_winners == r->winners)
+		return;
+	tell(r->old_winners == 0 ?
+	         words_in(tongue, "The earlier rule for re-opening (--old-reopen-rule) would elect "
+	                          "nobody.") :
+	         words_in(tongue,
+	                  "The earlier rule for re-opening (--old-reopen-rule) would elect these "
+	                  "instead:"));
+	print_names(r, r->old_winners);
 }
 
 static void print_ballot(const struct ballot_file *f, const struct ballot_row *row)
