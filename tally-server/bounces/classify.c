@@ -35,6 +35,10 @@ static const char *const *const FAILURES = LIST(
 static const char *const *const FORWARDS = LIST("(generated from ", "(ultimately generated from ",
                                                 "(expanded from ", "external forwarding");
 
+/* What a server says of a mailbox that exists, sometimes with the code of one that does not. */
+static const char *const *const LIMITS = LIST("too many", "rate limit", "try again later",
+                                              "temporar", "too large", "too big");
+
 /* The first match wins. Status codes are patterns for fnmatch. A code and a phrase each suffice,
  * unless the row needs both. */
 static const struct cause {
@@ -98,8 +102,17 @@ static void find_status(char out[static BOUNCE_STATUS_TEXT], const char *text)
 	}
 }
 
-/* An address may contain any phrase, so the words with an @ are left out. */
-static enum bounce_verdict find_cause(const char *status, const char *text)
+static bool says_address_is_unknown(const char *words)
+{
+	for (const struct cause *c = CAUSES; c < CAUSES + sizeof(CAUSES) / sizeof(CAUSES[0]); c++)
+		if (c->verdict == BOUNCE_ADDRESS && has_any(words, c->phrases))
+			return true;
+	return false;
+}
+
+/* An address may contain any phrase, so the words with an @ are left out. *is_confirmed: the words,
+ * and not just the code, say that the address is unknown. */
+static enum bounce_verdict find_cause(bool *is_confirmed, const char *status, const char *text)
 {
 	char words[EXCERPT_TEXT_BYTES + 2] = " ";
 
@@ -111,13 +124,16 @@ static enum bounce_verdict find_cause(const char *status, const char *text)
 			words[used++] = ' ';
 		}
 	}
+	*is_confirmed = says_address_is_unknown(words);
 	for (const struct cause *c = CAUSES; c < CAUSES + sizeof(CAUSES) / sizeof(CAUSES[0]); c++) {
 		const char *const *code = c->codes;
 
 		while (*code != NULL && fnmatch(*code, status, 0) != 0)
 			code++;
 		if ((*code != NULL) + has_any(words, c->phrases) > c->needs_both)
-			return c->verdict;
+			return c->verdict == BOUNCE_ADDRESS && !*is_confirmed && has_any(words, LIMITS) ?
+			           BOUNCE_FAILED :
+			           c->verdict;
 	}
 	return BOUNCE_FAILED;
 }
@@ -225,6 +241,7 @@ struct bounce classify_mail(const struct excerpt *e)
 	const char *diagnosis = strstr(e->fields, "diagnostic-code:");
 	const char *status = strstr(e->fields, "status:"); /* a host's name can look like a code */
 	struct bounce b = { .verdict = BOUNCE_NONE };
+	bool is_confirmed = false;
 
 	memcpy(b.id, e->id, sizeof(b.id));
 	find_status(b.status, status != NULL ? status : "");
@@ -233,8 +250,8 @@ struct bounce classify_mail(const struct excerpt *e)
 	if ((b.verdict = find_outcome(e, b.status)) != BOUNCE_FAILED)
 		return b;
 	if (!(b.is_forwarded = is_forwarded(e, b.status)))
-		b.verdict = find_cause(b.status, diagnosis != NULL ? diagnosis : e->notice);
-	if (b.verdict != BOUNCE_ADDRESS)
+		b.verdict = find_cause(&is_confirmed, b.status, diagnosis != NULL ? diagnosis : e->notice);
+	if (b.verdict != BOUNCE_ADDRESS || !is_confirmed)
 		quote(b.reply, e->reply);
 	return b;
 }
