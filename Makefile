@@ -92,7 +92,7 @@ LIBNET    := $(BUILD)/lib/libknet.a
 LIBPAPER  := $(BUILD)/lib/libkpaper.a
 
 CRYPTO_LIBS := -ldecaf -lgmp -lsodium
-COMMON_LIBS := -lsqlite3 -ljansson -linih -lunistring
+COMMON_LIBS := -lsqlite3 -ljansson -linih -lidn2 -lunistring
 # Spreadsheet parsing: only for the programs that read forms and member lists.
 TABLE_LIBS  := -lexpat
 NET_LIBS    := -lzmq

@@ -33,6 +33,7 @@ LIBRARIES="
 	core          libncurses-dev       ncursesw      the kiosk's screen
 	core          libcurl4-openssl-dev libcurl       mail and HTTPS (version 7.81 or later)
 	core          libunistring-dev     unistr.h      text width and line breaks (libunistring)
+	core          libidn2-dev          libidn2       international domain names
 	core          libsqlite3-dev       sqlite3       the block store and the server's database
 	core          libjansson-dev       jansson       election definitions and reports in JSON
 	core          libinih-dev          inih          reads configuration files

@@ -34,14 +34,19 @@ static void damaged_addresses_are_cleaned_or_refused(void **state)
 	assert_true(mail_any_address(address, "root@localhost"));
 }
 
-/* The expected values are those of Python's codec "idna". */
+/* The expected values are those of Python's codec "idna", except that UTS 46 keeps "ß". */
 static void domains_become_punycode(void **state)
 {
-	static const char *const PAIRS[][2] = {
-		{ "a@Example.org", "a@Example.org" }, { "a@BÜCHER.example", "a@xn--bcher-kva.example" },
-		{ "jürgen@пример.рф", "jürgen@xn--e1afmkfd.xn--p1ai" },
-		{ "a@3年b組金八先生.jp", "a@xn--3b-ww4c5e180e575a65lsy2b.jp" }
-	};
+	static const char *const PAIRS[][2] = { { "a@Example.org", "a@Example.org" },
+		                                    { "a@BÜCHER.example", "a@xn--bcher-kva.example" },
+		                                    { "jürgen@пример.рф", "jürgen@xn--e1afmkfd.xn--p1ai" },
+		                                    { "a@3年b組金八先生.jp",
+		                                      "a@xn--3b-ww4c5e180e575a65lsy2b.jp" },
+		                                    { "a@bu\u0308cher.example", "a@xn--bcher-kva.example" },
+		                                    { "a@ｅｘａｍｐｌｅ。org", "a@example.org" },
+		                                    { "a@\ufb01sch.example", "a@fisch.example" },
+		                                    { "a@straße.example", "a@xn--strae-oqa.example" },
+		                                    { "a@☃.example", "a@xn--n3h.example" } };
 	char out[MAIL_ADDRESS_BYTES];
 
 	(void)state;
@@ -49,6 +54,8 @@ static void domains_become_punycode(void **state)
 		assert_true(punycode_address(out, sizeof(out), PAIRS[i][0]));
 		assert_string_equal(out, PAIRS[i][1]);
 	}
+	assert_false(punycode_address(out, sizeof(out), "a@x＠example.org"));
+	assert_false(punycode_address(out, sizeof(out), "a@\u00ad.example"));
 	assert_false(punycode_address(out, sizeof("a@xn--bcher-kva.example") - 1, "a@bücher.example"));
 	assert_false(punycode_address(out, sizeof(out),
 	                              "a@üabcdefghijklmnopqrstuvwxyz"
