@@ -64,7 +64,6 @@ for release in $RELEASES; do
 done
 rm -r "$build/unpacked"
 [ -z "$RELEASES" ] || debian/repository.sh "$out"
-(cd "$out" && find -- * -type f -print0 | xargs -0 sha256sum >"$build/sums" &&
-	mv "$build/sums" SHA256SUMS)
+debian/checksums.sh "$out"
 [ -z "${TAG:-}" ] || [ -n "$tagged" ] || git tag -a "v$version" -m "Kalpis $version"
 cat "$out/SHA256SUMS"
