@@ -1,6 +1,7 @@
 """
 drive_screens.py: holds the election of tests/desk/desk_election.py on a USB drive, and records what
-each official reads. 0.8.0/drive.txt has the record of that release; `…` in it matches anything.
+each official reads. tests/compat/0.8.0/drive.txt has the record of that release; `…` in it
+matches anything.
 """
 import re
 import sys
