@@ -456,7 +456,9 @@ void pages_result(const struct election *e)
 		talk_say(TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
-	for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++) {
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct result_contest *c = result_post(r, i);
+
 		for (uint16_t g = 0; g < c->groups_len; g++)
 			for (unsigned int w = 0; w < c->groups[g].ways; w++)   /* way: unweighted or weighted */
 				show_view(c, c->groups_len == 1 ? &c->view[w] : &c->groups[g].view[w], l);

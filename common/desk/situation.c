@@ -349,7 +349,8 @@ static void check_nodes(const struct survey *v)
 	unsigned int running = 0, unknown = 0;
 
 	for (unsigned int i = 1; i <= nodes; i++) {
-		const enum computer_state state = find(v, DESK_TRUSTEE, i)->state;
+		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const enum computer_state state = p->computer->is_replacement ? COMPUTER_NO_NODE : p->state;
 
 		running += state == COMPUTER_RUNNING;
 		unknown += state == COMPUTER_UNKNOWN || state == COMPUTER_NODE_UNKNOWN ||

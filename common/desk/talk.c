@@ -165,18 +165,22 @@ static void note_wait(bool is_waiting)
 __attribute__((format(printf, 3, 0)))
 static void put_message(enum talk_sign sign, int indent, const char *format, va_list args)
 {
+	enum { LABEL_MARGIN = 4 };
 	char *text;
+	int margin;
 
 	if (vasprintf(&text, format, args) < 0)
 		abort();   /* out of memory: nobody may sign without having read it */
 	for (char *c = text; *c != '\0'; c++)
 		if ((unsigned char)*c < ' ' || *c == 0x7f)
 			*c = '?';
-	put_sign(sign, indent);
+	/* A list item that continues a labelled message keeps that message's margin. */
+	margin = sign == TALK_LIST && strspn(text, " ") == LABEL_MARGIN ? LABEL_MARGIN : 0;
+	put_sign(sign, indent + margin);
 	if (sign == TALK_VERBATIM)
 		printf("%s", text);
 	else
-		put_lines(text, indent);
+		put_lines(text + margin, indent + margin);
 	printf("\n");
 	if (observer != NULL)
 		observer->said(sign, text);

@@ -336,7 +336,7 @@ static void add_sentence(void *pane, const char *text)
 
 static void add_result(struct pane *out, const struct result *r, struct result_locale l)
 {
-	char text[RESULT_TEXT];
+	char text[RESULT_TEXT], line[sizeof(struct bidi_text) + 2 + RESULT_TEXT];
 
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
@@ -344,13 +344,15 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 
 		if (i > 0)
 			pane_add(out, STYLE_PLAIN, "");
-		pane_add(out, STYLE_ACCENT,
-		         phrase("%s%s %s", title.text, strchr(title.text, '?') != NULL ? "" : ":",
-		                result_headline(text, c, l)).text);
+		(void)snprintf(line, sizeof(line), "%s%s %s", title.text,
+		               strchr(title.text, '?') != NULL ? "" : ":", result_headline(text, c, l));
+		pane_add(out, STYLE_ACCENT, line);
 		for (unsigned int way = 0; way < c->ways; way++)
 			add_counts(out, c, way, l);
 		if (c->has_rounds)
 			result_explain(&(struct result_lines){ add_sentence, out }, c, l);
+		else
+			result_outcome_notes(&(struct result_lines){ add_sentence, out }, c, l);
 	}
 }
 

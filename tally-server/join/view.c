@@ -7,7 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/pages.h"
-#include "common/explain/result_rule_words.h"
+#include "common/explain/result_words.h"
 #include "common/member/comparison.h"
 #include "common/net/ports.h"
 #include "common/text/hex.h"
@@ -77,7 +77,7 @@ void view_add_result(struct notices *to, const struct desk *d)
 		const struct result_contest *c = result_post(r, i);
 
 		notices_add(to, TALK_PLAIN, "%s: %s", result_title(c, l).text, result_headline(text, c, l));
-		result_explain_rules(&(struct result_lines){ add_note, to }, c, l);
+		result_outcome_notes(&(struct result_lines){ add_note, to }, c, l);
 		result_notices(&(struct result_lines){ add_note, to }, c, l);
 	}
 	result_decisions(&(struct result_lines){ add_remark, to }, r, l);

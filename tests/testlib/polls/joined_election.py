@@ -19,7 +19,7 @@ from testlib.terminal import ESCAPES, Terminal
 from testlib.polls.desk import codes_of
 from network import run
 
-ORGANISER, KIOSK = "Anna Lind", "Town hall, west door"
+ORGANISER, KIOSK, SECOND_KIOSK = "Anna Lind", "Town hall, west door", "Library"
 TRUSTEES = ["Ruth Okafor, County Court", "Tomás Reyes", "Mina Sato", "Omar Haddad"]
 MAYORS = ["Ada Lovelace", "Alan Turing"]
 COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", "Évariste Galois",
@@ -160,7 +160,8 @@ class Person:
         self.thread.start()
 
     def join(self, *words):
-        self.start("join", *words, *(["--plain"] if self.name == KIOSK else ["--spare", self.red]))
+        is_kiosk = self.name in (KIOSK, SECOND_KIOSK)
+        self.start("join", *words, *(["--plain"] if is_kiosk else ["--spare", self.red]))
 
     def answer_all(self, terminal):
         asked = 0
@@ -265,13 +266,15 @@ class Person:
 class Town:
     Computer = Computer
 
-    def __init__(self, root, trustees=4, voters=30, is_one_computer=False):
+    def __init__(self, root, trustees=4, voters=30, is_one_computer=False,
+                 has_separate_organiser=True):
         self.is_one_computer = is_one_computer
         self.root, self.people, self.cards, self.cast = root, [], [], []
         run("ip", "link", "add", "name", "bridge", "type", "bridge")
         run("ip", "link", "set", "bridge", "up")
         self.organiser = self.person(ORGANISER)
-        self.trustees = [self.person(name) for name in TRUSTEES[:trustees]]
+        first = self.person(TRUSTEES[0]) if has_separate_organiser else self.organiser
+        self.trustees = [first, *(self.person(name) for name in TRUSTEES[1:trustees])]
         self.kiosk = self.person(KIOSK)
         self.votes = votes(voters)
         self.definition = os.path.join(root, "election.json")
@@ -281,7 +284,7 @@ class Town:
                    "".join(f"\"Müller, Voter {i}\";M-{i:03}\r\n" for i in range(voters)))
         self.organiser.answers.update({
             "What is the election called?": "Town election", "Your own name": ORGANISER,
-            "telephone number": "555 0142", "Who keeps the list": ORGANISER,
+            "Who keeps the list": ORGANISER, "the election must be held again": "yes",
             "First trustee": TRUSTEES[0], "Next trustee": [*TRUSTEES[1:trustees], ""],
             "first voting machine": KIOSK, "And the next one": "",
             "Which file is the list": self.voters, "type printed": self.print_cards})
@@ -317,7 +320,8 @@ class Town:
         return re.findall(rf"{re.escape(name)}[^:.]*: kalpis join (\S+)", flat)[-1]
 
     def invite(self, *people):
-        for person in people or [*self.trustees, self.kiosk]:
+        others = [t for t in self.trustees if t is not self.organiser]
+        for person in people or [*others, self.kiosk]:
             person.join(self.invitation(person.name))
 
     def open_polls(self):
@@ -339,15 +343,18 @@ class Town:
             trustee.follow("more")
             trustee.sees(f"{shown}.*You have agreed")
 
-    def vote(self, count):
-        for mayor, ranking in self.votes[len(self.cast):][:count]:
-            self.kiosk.sees("your voting card")
-            marks = [mayor, "next", *([ranking, "next"] if ranking else [])]
-            for line in self.cards[len(self.cast)], "yes", *marks, "lock", "cast":
-                self.kiosk.terminal.type(line)
-            self.kiosk.sees("You have voted")
-            self.kiosk.terminal.type("done")
-            self.cast.append((mayor, ranking))
+    def marks(self, mayor, ranking):
+        return [mayor, "next", *([ranking, "next"] if ranking else [])]
+
+    def vote(self, count, kiosk=None):
+        kiosk = kiosk or self.kiosk
+        for vote in self.votes[len(self.cast):][:count]:
+            kiosk.sees("your voting card")
+            for line in self.cards[len(self.cast)], "yes", *self.marks(*vote), "lock", "cast":
+                kiosk.terminal.type(line)
+            kiosk.sees("You have voted")
+            kiosk.terminal.type("done")
+            self.cast.append(vote)
 
     def check_result(self, person):
         """Verifies the archive that this person's screen names, with all three verifiers."""
@@ -356,7 +363,10 @@ class Town:
         expect(fingerprint, person.fingerprint(), "the fingerprint in the command")
         report = json.loads(subprocess.check_output(
             [f"{PROGRAMS}/kalpis", *line.split(), "--json"]))
-        mayor, *councils = report["contests"]
+        self.check_contests(*report["contests"])
+        return archive, fingerprint
+
+    def check_contests(self, mayor, *councils):
         expect([o["votes"] for o in mayor["options"]],
                [sum(m == i for m, _ in self.cast) for i in (1, 2)], "the votes for mayor")
         if self.cast[0][1]:
@@ -364,7 +374,6 @@ class Town:
             expect([(o["votes"], o["status"] == "elected") for o in councils[0]["options"]],
                    [(first, i in (1, 4)) for i, first in enumerate(firsts)],
                    "the council's first choices and winners")
-        return archive, fingerprint
 
     def check_elsewhere(self, archive, fingerprint):
         run("python3", f"{ROOT}/tests/reference/verify", archive, "--fingerprint", fingerprint)

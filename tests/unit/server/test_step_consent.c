@@ -1,0 +1,112 @@
+/*
+ * test_step_consent.c: when a trustee's computer may decrypt without asking.
+ */
+#include "common/base/clock.h"
+#include "common/office/consent.h"
+#include "tally-server/trustee/step_consent.h"
+#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/guided_election.h"
+#include "tests/unit/lib/test.h"
+
+#define MINUTES_MS(n) (UINT64_C(60000) * (n))
+
+struct trustee_options opt;
+
+static struct guided_election *g;
+static bool has_new_warning;
+
+uint32_t __real_consent_groups(const struct consent *c, const struct tally *t);
+uint32_t __wrap_consent_groups(const struct consent *c, const struct tally *t);
+
+/* A warning that a later release might add, and that nothing else in the product knows. */
+uint32_t __wrap_consent_groups(const struct consent *c, const struct tally *t)
+{
+	if (has_new_warning)
+		c->put(CONSENT_WARNING, "", "The moon is full.");
+	return __real_consent_groups(c, t);
+}
+
+static void reach_the_count(unsigned int cosigners)
+{
+	g = guided_new(false, cosigners);
+	while (g->desk.due.act != DUE_SHARE) {
+		if (guided_advance(g))
+			continue;
+		if (g->desk.due.not_before > g->town.minutes)
+			g->town.minutes = g->desk.due.not_before;
+		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
+			if (desk_awaits_step(&g->desk, &guided_user(g, i, false)->desk->me))
+				assert_int_equal(guided_step(g), ST_OK);
+	}
+}
+
+static struct standing_consent given_at(uint64_t ms)
+{
+	return (struct standing_consent){ .until_ms = ms + MINUTES_MS(10),
+	                                  .limit_ms = ms + MINUTES_MS(120) };
+}
+
+static bool decrypts(unsigned int trustee, bool is_spare_key, struct standing_consent standing)
+{
+	const unsigned int before = desk_count(&g->desk, TX_SHARE);
+	struct fault fault = { 0 };
+	const enum status st = step_consent_use(guided_user(g, trustee, is_spare_key), &standing,
+	                                        &fault);
+
+	assert_true(st == ST_OK || st == ST_AGAIN);
+	assert_int_equal(desk_count(&g->desk, TX_SHARE), before + (st == ST_OK));
+	return st == ST_OK;
+}
+
+static void a_new_warning_stops_unattended_decryption(void **state)
+{
+	const struct standing_consent standing = given_at(clock_mono_ms());
+
+	reach_the_count(4);
+	has_new_warning = true;
+	assert_false(decrypts(1, false, standing));
+	has_new_warning = false;
+	assert_false(decrypts(1, false, (struct standing_consent){ .until_ms = 0 }));
+	assert_false(decrypts(1, true, standing));
+	assert_true(decrypts(1, false, standing));
+	guided_free(g);
+}
+
+static void a_missing_cosignature_stops_it(void **state)
+{
+	reach_the_count(3);
+	assert_false(decrypts(1, false, given_at(clock_mono_ms())));
+	guided_free(g);
+}
+
+static void progress_renews_the_consent_up_to_its_limit(void **state)
+{
+	struct standing_consent standing = given_at(0), changed = given_at(0);
+
+	reach_the_count(4);
+	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(9)));   /* voting has ended */
+	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(18)));
+	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19)));
+	changed.card_changes++;
+	assert_false(step_consent_holds(&changed, &g->desk, 0));
+
+	assert_true(decrypts(1, false, given_at(clock_mono_ms())));
+	assert_true(guided_advance(g));
+	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19)));   /* it has lapsed */
+	standing.until_ms = MINUTES_MS(116);
+	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(115)));
+	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(119)));
+	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(120)));
+	guided_free(g);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_new_warning_stops_unattended_decryption),
+		cmocka_unit_test(a_missing_cosignature_stops_it),
+		cmocka_unit_test(progress_renews_the_consent_up_to_its_limit),
+	};
+
+	return cmocka_run_group_tests(tests, test_start, NULL);
+}
