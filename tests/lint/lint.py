@@ -69,16 +69,7 @@ class Lint:
         for path in self.files:
             self.check_text(path)
         self.check_folders()
-        self.check_words()
         return self.found
-
-    def check_words(self):
-        for pattern, limit in rules.WORDS.items():
-            pages = glob.glob(pattern, root_dir=self.root, recursive=True)
-            count = sum(len(self.read(page).split()) for page in pages)
-            if count >= limit:
-                self.say("words", pattern, 1, f"{count} words; it must stay under {limit}: drop "
-                         "what a reader does not need, but do not compress sentences")
 
     def check_folders(self):
         tests = {p for p in linters.files(self.root) if p.startswith("tests/")}

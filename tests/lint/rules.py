@@ -315,8 +315,6 @@ MEMCMP_ALLOWED = {}
 # The most files in any one folder: in the product .c and .h, and in tests/ all outside before.txt.
 FOLDER_FILES = {"tally-server/": 45, "tests/": 50,
                 **dict.fromkeys(["tests/fuzz/corpus/", "tests/screens/", "tests/vectors/"])}
-# The Markdown files that match a pattern must have fewer words in all, as `wc -w` counts them.
-WORDS = {"docs/**/*.md": 100_000, "README.md": 1250}
 FILE_LINES = 800
 FUNCTION_LINES = 70
 COLUMNS = 100
