@@ -582,6 +582,13 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 	return ST_OK;
 }
 
+/* Was this role given as "me"?  Under `kalpis new`, the officer's name means the same. */
+static bool is_officer(const struct form *f, const char *name, const char *officer)
+{
+	return officer[0] != '\0' &&
+	       (name == officer || (f->workflow == FORM_NETWORK && strcmp(name, officer) == 0));
+}
+
 static enum status ask_officer(struct form *f, unsigned int how_phone)
 {
 	const char *before = f->officer.name;
@@ -592,14 +599,13 @@ static enum status ask_officer(struct form *f, unsigned int how_phone)
 		return ST_DENIED;
 	f->officer.name = name;
 	f->officer.phone = phone;
-	if (before[0] != '\0' && strcmp(f->registrar.name, before) == 0)
+	if (is_officer(f, f->registrar.name, before))
 		f->registrar.name = name;
-	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++) {
-		t->name = strcmp(t->name, before) == 0 ? name : t->name;
-		t->server = t->server != NULL && t->server[0] != '\0' && strcmp(t->server, before) == 0 ?
-		                name :
-		                t->server;
-	}
+	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++)
+		if (is_officer(f, t->name, before)) {
+			t->server = t->server != NULL && strcmp(t->server, before) == 0 ? name : t->server;
+			t->name = name;
+		}
 	return ST_OK;
 }
 
