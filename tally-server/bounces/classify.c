@@ -253,5 +253,7 @@ struct bounce classify_mail(const struct excerpt *e)
 		b.verdict = find_cause(&is_confirmed, b.status, diagnosis != NULL ? diagnosis : e->notice);
 	if (b.verdict != BOUNCE_ADDRESS || !is_confirmed)
 		quote(b.reply, e->reply);
+	if (b.verdict == BOUNCE_ADDRESS && b.reply[strspn(b.reply, DIGITS ". -")] == '\0')
+		b.reply[0] = '\0';   /* it only repeats the code */
 	return b;
 }
