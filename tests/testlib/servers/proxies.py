@@ -277,7 +277,7 @@ def a_list_of_30000_members_uploads(s):
     e.delete()
 
 
-def a_meeting_ends_in_a_verified_result(s):
+def a_meeting_ends_in_a_verified_result(s, name="agm"):
     m = Meeting(s.kim, "AGM", [f"Person {c}" for c in "ABCDEFGHIJ"])
     m.api.order("agenda", text="Raise the fee?\n")
     m.order("start")
@@ -286,7 +286,7 @@ def a_meeting_ends_in_a_verified_result(s):
     vote_on_page([m.link(i + 1) for i in range(5)], BALLOTS[:5], **s.route)
     s.wait_for("the turnout", lambda: m.view()["vote"]["ballots"] == 5)
     m.order("close", round=number, confirmed=True)
-    verify_votes(s, f"https://agm.{DOMAIN}/result/vote-1.kalpis",
+    verify_votes(s, f"https://{name}.{DOMAIN}/result/vote-1.kalpis",
                  re.search(r"\b[0-9a-f]{64}\b", m.finish())[0], BALLOTS[:5])
 
 
