@@ -6,7 +6,7 @@ TEST_CRYPTO := $(wildcard tests/unit/crypto/test_*.c)
 TEST_COMMON := $(wildcard tests/unit/base/test_*.c tests/unit/common/test_*.c \
                           tests/unit/count/test_*.c tests/unit/attacks/test_*.c)
 TEST_NET    := $(wildcard tests/unit/net/test_*.c)
-TEST_SERVER := $(wildcard tests/unit/server/test_*.c)
+TEST_SERVER := $(wildcard tests/unit/server/test_*.c tests/unit/join/test_*.c)
 TEST_CLIENT := $(wildcard tests/unit/client/test_*.c)
 test_bin = $(patsubst %.c,$(BUILD)/%,$(1))
 TESTS := $(call test_bin,$(TEST_CRYPTO) $(TEST_COMMON) $(TEST_NET) $(TEST_SERVER) $(TEST_CLIENT))

@@ -14,7 +14,7 @@
 enum { FIRST_S = 2, PRINT_EVERY_S = 10, SECOND_MS = 1000 };
 
 static struct {
-	void (*show)(unsigned int seconds);   /* NULL: no thread runs */
+	void (*show)(unsigned int seconds); /* NULL: no thread runs */
 	pthread_t thread;
 	int ends[2];
 } ticker;

@@ -380,10 +380,11 @@ static enum status read_election(struct desk *d, struct fault *fault)
 	if (manifest == NULL)
 		return ST_OK;
 	if ((st = manifest_load(&d->manifest, &why, manifest->bytes, manifest->len)) != ST_OK)
-		return fault_set(fault, st, d->transport.is_network ?
-		                 FAULT_TEXT("the ballot that the organiser sent is invalid: %s %s") :
-		                 FAULT_TEXT("the ballot on this USB drive is invalid: %s %s"), why.path,
-		                 why.reason);
+		return fault_set(fault, st,
+		                 d->transport.is_network ?
+		                     FAULT_TEXT("the ballot that the organiser sent is invalid: %s %s") :
+		                     FAULT_TEXT("the ballot on this USB drive is invalid: %s %s"),
+		                 why.path, why.reason);
 	if ((st = choose_chain(d, fault)) != ST_OK)
 		return st;
 	if (is_outdated(d)) {
@@ -392,9 +393,11 @@ static enum status read_election(struct desk *d, struct fault *fault)
 	}
 	memo_apply(d);
 	drop_obsolete(d);
-	return !d->has_chain || (st = d->transport.keep(d)) == ST_OK ? ST_OK :
-	       fault_set(fault, st, "%s cannot be written: check that this laptop's disk is not full",
-	                 d->home);
+	return !d->has_chain || (st = d->transport.keep(d)) == ST_OK ?
+	           ST_OK :
+	           fault_set(fault, st,
+	                     "%s cannot be written: check that this laptop's disk is not full",
+	                     d->home);
 }
 
 static enum status set_home(struct desk *d, const char *home, const uint8_t *desk,

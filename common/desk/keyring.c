@@ -168,7 +168,7 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 
 	if (first != NULL && file_is_there(first)) {
 		talk_say(TALK_PLAIN, "You are also a trustee. That takes another key, which has the same "
-		         "secret words.");
+		                     "secret words.");
 		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
 		st = unlock(s, first, KEYFILE_OFFICER, fault);
 		return st == ST_OK ? make_key(s, suite, fault) : st;

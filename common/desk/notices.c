@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-__attribute__((format(printf, 3, 0)))
-static void append(struct notices *n, enum talk_sign sign, const char *format, va_list args)
+__attribute__((format(printf, 3, 0))) static void append(struct notices *n, enum talk_sign sign,
+                                                         const char *format, va_list args)
 {
 	struct notice *more = realloc(n->list, (n->count + 1) * sizeof(*more));
 	char *text;
@@ -59,7 +59,7 @@ void notices_fault(struct notices *n, const struct fault *fault)
 /* An attacker who forks the chain could make a shortened hash collide. */
 void notices_digits(struct notices *n, const uint8_t hash[static 32])
 {
-	enum { LINE = 39 };   /* the length of 32 digits with their separators */
+	enum { LINE = 39 }; /* the length of 32 digits with their separators */
 	char digits[OFFICE_FINGERPRINT_TEXT];
 
 	office_fingerprint_format(digits, hash);

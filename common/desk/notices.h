@@ -9,23 +9,23 @@
 
 struct notice {
 	enum talk_sign sign;
-	char *text;                /* owned */
+	char *text; /* owned */
 };
 
 /* All zeros is an empty list. */
 struct notices {
-	struct notice *list;       /* owned */
+	struct notice *list; /* owned */
 	size_t count;
-	unsigned int warnings;     /* how many were added by notices_warn */
-	bool is_incomplete;        /* memory ran out, so a message is missing */
+	unsigned int warnings; /* how many were added by notices_warn */
+	bool is_incomplete;    /* memory ran out, so a message is missing */
 };
 
 /* Translates the format, and appends the message. */
-__attribute__((format(printf, 3, 4)))
-void notices_add(struct notices *n, enum talk_sign sign, const char *format, ...);
+__attribute__((format(printf, 3, 4))) void notices_add(struct notices *n, enum talk_sign sign,
+                                                       const char *format, ...);
 /* The same for a message that a person must read before anything is signed. */
-__attribute__((format(printf, 3, 4)))
-void notices_warn(struct notices *n, enum talk_sign sign, const char *format, ...);
+__attribute__((format(printf, 3, 4))) void notices_warn(struct notices *n, enum talk_sign sign,
+                                                        const char *format, ...);
 /* Appends an error with its reason and remedy. */
 void notices_fault(struct notices *n, const struct fault *fault);
 /* Appends all 64 hexadecimal digits of a fingerprint or digest, in two lines. */

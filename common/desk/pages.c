@@ -256,7 +256,8 @@ void pages_add_digest(struct notices *to, const struct desk *d)
 {
 	if (mem_is_zero(d->params->opened, sizeof(d->params->opened)))   /* the tally's digest */
 		return;
-	notices_add(to, TALK_PLAIN, "Another trustee may ask you for the check digits of the votes. "
+	notices_add(to, TALK_PLAIN,
+	            "Another trustee may ask you for the check digits of the votes. "
 	            "Read out every digit. If that trustee's digits differ, tell every trustee to "
 	            "stop.");
 	notices_digits(to, d->params->opened);
@@ -336,7 +337,7 @@ void pages_add_groups(struct notices *to, const struct manifest *m, const struct
 
 	consent.put = add_group;
 	receiver = to;
-	(void)consent_groups(&consent, t);   /* a small group gets a warning */
+	(void)consent_groups(&consent, t); /* a small group gets a warning */
 	receiver = NULL;
 }
 

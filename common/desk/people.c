@@ -122,8 +122,8 @@ bool people_has_one_official(const struct people *p)
 unsigned int people_officer_trustee(const struct people *p)
 {
 	for (unsigned int i = 1; i <= p->trustees; i++)
-		if (strcmp(people_find(p, DESK_TRUSTEE, i)->name,
-		           people_find(p, DESK_OFFICER, 1)->name) == 0)
+		if (strcmp(people_find(p, DESK_TRUSTEE, i)->name, people_find(p, DESK_OFFICER, 1)->name) ==
+		    0)
 			return i;
 	return 0;
 }

@@ -33,7 +33,7 @@ static struct obstacle *add(const struct survey *v, enum obstacle_kind kind,
 	struct obstacle *o = &s->obstacle[s->obstacles];
 
 	*o = (struct obstacle){ .kind = kind, .who = who, .is_blocking = is_blocking };
-	s->obstacles += s->obstacles + 1 < SITUATION_OBSTACLES;   /* the last place is scratch space */
+	s->obstacles += s->obstacles + 1 < SITUATION_OBSTACLES; /* the last place is scratch space */
 	return o;
 }
 
@@ -115,7 +115,7 @@ static enum computer_state state_of(const struct survey *v, const struct partici
 	const struct computer *c = p->computer;
 
 	if (has_closed(v->d, p->person))
-		return COMPUTER_CLOSED;   /* it may be switched off */
+		return COMPUTER_CLOSED; /* it may be switched off */
 	if (!c->has_joined)
 		return COMPUTER_NOT_JOINED;
 	if (c->contact != CONTACT_ANSWERS)
@@ -143,7 +143,7 @@ static bool is_isolated(const struct survey *v)
 			return false;
 		silent += p->state == COMPUTER_SILENT;
 	}
-	return silent > 1;   /* of two computers, either may be at fault */
+	return silent > 1; /* of two computers, either may be at fault */
 }
 
 /* --- tasks ----------------------------------------------------------------------------------- */
@@ -160,8 +160,10 @@ static enum task trustee_task(const struct desk *d, const struct person *p)
 		return trustee_in(d->due.by, p->number) ? TASK_CEREMONY : TASK_SKIP;
 	if (desk_has_remix(d))
 		return TASK_SKIP;
-	return d->due.act == DUE_OPEN ? TASK_OPEN : d->due.act == DUE_CLOSE ? TASK_CLOSE :
-	       d->due.act == DUE_END ? TASK_END : TASK_COUNT;
+	return d->due.act == DUE_OPEN  ? TASK_OPEN :
+	       d->due.act == DUE_CLOSE ? TASK_CLOSE :
+	       d->due.act == DUE_END   ? TASK_END :
+	                                 TASK_COUNT;
 }
 
 /* Whose turn it is, according to the files and the chain alone. */
@@ -174,7 +176,7 @@ static enum task turn_of(const struct desk *d, const struct person *p)
 		if (d->has_chain)
 			return d->due.act == DUE_NOTHING ? TASK_PUBLISH : TASK_APPROVE_MACHINES;
 		return stick_find(&d->stick, USB_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
-		       TASK_SEND_BALLOT;
+		                                                                  TASK_SEND_BALLOT;
 	case DESK_REGISTRAR:
 		return d->has_chain ? TASK_MAKE_CARDS : TASK_MAKE_KEY;
 	case DESK_TRUSTEE:
@@ -219,8 +221,10 @@ static enum status check_policy(const struct survey *v, const struct participant
 {
 	const struct desk *d = v->d;
 	const struct decrypt_view view = {
-		.election = d->audit.election, .cosigners = audit_cosigners(&d->audit, COSIGNED_END),
-		.is_spare_key = p->computer->is_replacement, .minutes = v->now_min,
+		.election = d->audit.election,
+		.cosigners = audit_cosigners(&d->audit, COSIGNED_END),
+		.is_spare_key = p->computer->is_replacement,
+		.minutes = v->now_min,
 	};
 
 	if (p->person->role != DESK_TRUSTEE || !d->has_chain || d->due.act < DUE_CLOSE)
@@ -228,7 +232,9 @@ static enum status check_policy(const struct survey *v, const struct participant
 	if (d->due.act == DUE_MIX || d->due.act == DUE_SHARE)
 		return decrypt_policy_check(&view);
 	return view.is_spare_key && decrypt_policy_cosigners(view.election) + count_replacements(v) >
-	       d->people.trustees ? ST_ONCE : ST_OK;
+	                                d->people.trustees ?
+	           ST_ONCE :
+	           ST_OK;
 }
 
 /* Is this step held up only by work that the computers do by themselves, or by an obstacle that is
@@ -376,7 +382,7 @@ static void check_trustees(const struct survey *v)
 	for (unsigned int i = 1; i <= d->people.trustees; i++) {
 		const struct participant *p = find(v, DESK_TRUSTEE, i);
 		const bool is_next = is_ceremony ? p->task == TASK_CEREMONY :
-		                     desk_mixer(d) == i && !desk_has_remix(d);
+		                                   desk_mixer(d) == i && !desk_has_remix(d);
 
 		able += p->task != TASK_NONE && !is_away(p);
 		is_early |= check_policy(v, p) == ST_EARLY;
@@ -457,13 +463,13 @@ static void survey_network(const struct survey *v)
 		settle_task(v, p);
 	}
 	if (s->is_over && !has_request)
-		return;   /* people may have switched their computers off */
+		return; /* people may have switched their computers off */
 	if (is_isolated(v))
 		(void)add(v, OBSTACLE_ISOLATED, NULL, true);
 	for (const struct participant *p = s->of; p < end; p++) {
 		if (p->has_row)
 			check_computer(v, p);
-		if (p->has_row && !v->d->has_chain)
+		if (p->has_row && !v->d->has_chain && !is_isolated(v))
 			check_connections(v, p);
 	}
 	if (v->d->has_chain) {

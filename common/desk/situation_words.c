@@ -37,7 +37,8 @@ static struct short_text time_of(uint64_t unix_min)
 
 	clock_format_here(then, unix_min);
 	clock_format_here(now, clock_unix_min());
-	(void)snprintf(time.text, sizeof(time.text), "%s", then + (memcmp(then, now, DATE) == 0) * DATE);
+	(void)snprintf(time.text, sizeof(time.text), "%s",
+	               memcmp(then, now, DATE) == 0 ? then + DATE : then);
 	return time;
 }
 
@@ -46,32 +47,39 @@ static struct short_text time_of(uint64_t unix_min)
 static void say_silent(struct notices *to, enum talk_sign sign, const struct obstacle *o)
 {
 	if (o->who->role == DESK_MACHINE)
-		notices_add(to, sign, "The voting machine \"%s\" does not answer. A poll worker should "
+		notices_add(to, sign,
+		            "The voting machine \"%s\" does not answer. A poll worker should "
 		            "check its power and network, and after a restart type: kalpis join",
 		            o->who->name);
 	else
-		notices_add(to, sign, "The computer of %s does not answer. Ask them to wake it and check "
-		            "its network. After a restart, they type: kalpis join", name_of(o->who).text);
+		notices_add(to, sign,
+		            "The computer of %s does not answer. Ask them to wake it and check "
+		            "its network. After a restart, they type: kalpis join",
+		            name_of(o->who).text);
 }
 
 static void say_machine_open(struct notices *to, const struct obstacle *o, const struct desk *d)
 {
-	notices_add(to, TALK_WAIT, "The voting machine \"%s\" has not reported its last votes. It does "
+	notices_add(to, TALK_WAIT,
+	            "The voting machine \"%s\" has not reported its last votes. It does "
 	            "so by itself if it is connected and started, once its last voter has finished.",
 	            o->who->name);
 	if (o->time != 0)
 		notices_add(to, TALK_LIST, "    The count cannot begin without it before %s.",
 		            time_of(o->time).text);
 	else if (d->transport.is_network)
-		notices_add(to, TALK_LIST, "    If it cannot be brought back, the trustees can type count. "
+		notices_add(to, TALK_LIST,
+		            "    If it cannot be brought back, the trustees can type count. "
 		            "Any votes that it has not sent are then lost.");
 }
 
 static void say_time(struct notices *to, const struct obstacle *o, const struct desk *d)
 {
 	if (d->due.act == DUE_OPEN)
-		notices_add(to, TALK_OK, "The trustees have agreed. The servers will open the polls "
-		            "automatically at %s.", time_of(o->time).text);
+		notices_add(to, TALK_OK,
+		            "The trustees have agreed. The servers will open the polls "
+		            "automatically at %s.",
+		            time_of(o->time).text);
 	else if (d->due.act == DUE_CLOSE)
 		notices_add(to, TALK_OK, "The polls will close automatically at %s.",
 		            time_of(o->time).text);
@@ -85,30 +93,43 @@ static void say_of_computer(struct notices *to, enum talk_sign sign, const struc
 	const struct short_text who = name_of(o->who);
 
 	if (o->kind == OBSTACLE_NOT_JOINED)
-		notices_add(to, TALK_WAIT, "%s has not joined yet, and needs the invitation from the "
-		            "organiser's screen.", who.text);
+		notices_add(to, TALK_WAIT,
+		            "%s has not joined yet, and needs the invitation from the "
+		            "organiser's screen.",
+		            who.text);
 	else if (o->kind == OBSTACLE_OTHER_BALLOT)
-		notices_add(to, sign, "%s has been shown a different ballot. Nobody can sign while this is "
+		notices_add(to, sign,
+		            "%s has been shown a different ballot. Nobody can sign while this is "
 		            "so. Unless the organiser has just made a correction, call the other trustees.",
 		            who.text);
 	else if (o->kind == OBSTACLE_NODE_OFF)
-		notices_add(to, sign, "The server of %s is not running. It restarts by itself; if not, "
-		            "that computer's screen says why.", who.text);
+		notices_add(to, sign,
+		            "The server of %s is not running. It restarts by itself; if not, "
+		            "that computer's screen says why.",
+		            who.text);
 	else if (o->kind == OBSTACLE_CLOCK)
-		notices_add(to, sign, words_count(words_locale(),
-		            "%s: this clock differs from others by %u minute. Compare it with a phone, and "
-		            "correct the date, time or time zone if they are wrong.",
-		            "%s: this clock differs from others by %u minutes. Compare it with a phone, "
-		            "and correct the date, time or time zone if they are wrong.", o->number),
-		            who.text, o->number);
+		notices_add(
+			to, sign,
+			words_count(
+				words_locale(),
+				"%s: this clock differs from others by %u minute. Compare it with a phone, and "
+				"correct the date, time or time zone if they are wrong.",
+				"%s: this clock differs from others by %u minutes. Compare it with a phone, "
+				"and correct the date, time or time zone if they are wrong.",
+				o->number),
+			who.text, o->number);
 	else if (o->kind == OBSTACLE_SPARE_KEY)
-		notices_add(to, sign, "%s uses a spare key, which cannot close the polls or count in this "
-		            "election. The other trustees must do that.", who.text);
+		notices_add(to, sign,
+		            "%s uses a spare key, which cannot close the polls or count in this "
+		            "election. The other trustees must do that.",
+		            who.text);
 	else if (o->kind == OBSTACLE_UNATTENDED)
 		notices_add(to, sign, "%s has closed the window. Ask them to type: kalpis join", who.text);
 	else if (o->kind == OBSTACLE_MISSING_TRUSTEE)
-		notices_add(to, sign, "The next step belongs to %s, who cannot take it now. To go on "
-		            "without them, the other trustees type: more", who.text);
+		notices_add(to, sign,
+		            "The next step belongs to %s, who cannot take it now. To go on "
+		            "without them, the other trustees type: more",
+		            who.text);
 	else if (o->kind == OBSTACLE_BATTERY)
 		notices_add(to, sign, "%s: the battery is down to %u %%. Plug this computer in.", who.text,
 		            o->number);
@@ -122,23 +143,30 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 	const enum talk_sign sign = o->is_blocking ? TALK_STOP : TALK_WAIT;
 
 	if (o->kind == OBSTACLE_ISOLATED)
-		notices_add(to, sign, "This computer reaches none of the others, so what it shows may be "
+		notices_add(to, sign,
+		            "This computer reaches none of the others, so what it shows may be "
 		            "out of date. Check its cable or Wi-Fi, and the router.");
 	else if (o->kind == OBSTACLE_NODES_LOST)
-		notices_add(to, sign, "Too many trustees' computers have been replaced, and a replacement "
+		notices_add(to, sign,
+		            "Too many trustees' computers have been replaced, and a replacement "
 		            "has no server. Nothing more can be put on record, so the election must be "
 		            "held again.");
 	else if (o->kind == OBSTACLE_NO_QUORUM)
-		notices_add(to, sign, "Nothing can be put on record, not even a vote, until %u of the %u "
-		            "trustees' computers are running and reach each other.", o->number,
-		            d->people.trustees);
+		notices_add(to, sign,
+		            "Nothing can be put on record, not even a vote, until %u of the %u "
+		            "trustees' computers are running and reach each other.",
+		            o->number, d->people.trustees);
 	else if (o->kind == OBSTACLE_TOO_FEW_TRUSTEES)
-		notices_add(to, sign, words_count(words_locale(),
-		            "The next step needs %u more trustee, but too few can take it now.",
-		            "The next step needs %u more trustees, but too few can take it now.",
-		            o->number), o->number);
+		notices_add(
+			to, sign,
+			words_count(words_locale(),
+		                "The next step needs %u more trustee, but too few can take it now.",
+		                "The next step needs %u more trustees, but too few can take it now.",
+		                o->number),
+			o->number);
 	else if (o->kind == OBSTACLE_LATE_VOTES)
-		notices_add(to, sign, "A voting machine has late votes. They will be LOST unless enough "
+		notices_add(to, sign,
+		            "A voting machine has late votes. They will be LOST unless enough "
 		            "trustees approve them before the count.");
 	else if (o->kind == OBSTACLE_UNREACHABLE)
 		notices_add(to, sign, "%s cannot reach %s.", name_of(o->who).text, name_of(o->other).text);
@@ -160,14 +188,17 @@ void situation_say_margin(struct notices *to, const struct situation *s, const s
 	    (s->obstacles > 0 && s->obstacle[0].kind <= OBSTACLE_NO_QUORUM))
 		return;
 	if (s->spare_nodes == SPARE_NODES_UNKNOWN)
-		notices_add(to, TALK_WAIT, "It is not known whether the election would survive the failure "
+		notices_add(to, TALK_WAIT,
+		            "It is not known whether the election would survive the failure "
 		            "of a trustee's computer.");
 	else if (spare == 0)
 		notices_add(to, TALK_WAIT, "The election stops if one more trustee's computer fails.");
 	else
-		notices_add(to, TALK_OK, words_count(words_locale(),
-		            "The election goes on even if %u trustee's computer fails.",
-		            "The election goes on even if %u trustees' computers fail.", spare), spare);
+		notices_add(to, TALK_OK,
+		            words_count(words_locale(),
+		                        "The election goes on even if %u trustee's computer fails.",
+		                        "The election goes on even if %u trustees' computers fail.", spare),
+		            spare);
 }
 
 /* --- who is awaited -------------------------------------------------------------------------- */
@@ -201,11 +232,13 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 		if (d->transport.is_network)
 			bounded_append(names, sizeof(names), ", ", "%s", name_of(p->person).text);
 		else
-			notices_add(to, TALK_LIST, p->person->role != DESK_SERVER ?
-			            WORDS("    We are waiting for %s.") :
+			notices_add(to, TALK_LIST,
+			            p->person->role != DESK_SERVER ?
+			                WORDS("    We are waiting for %s.") :
 			            d->me.role != 0 && strcmp(p->person->name, d->me.name) == 0 ?
-			            WORDS("    We are waiting for your server.") :
-			            WORDS("    We are waiting for the server that %s runs."), p->person->name);
+			                WORDS("    We are waiting for your server.") :
+			                WORDS("    We are waiting for the server that %s runs."),
+			            p->person->name);
 	}
 	if (names[0] == '\0')
 		return;
@@ -261,10 +294,19 @@ const char *situation_state_name(enum computer_state state)
 const char *situation_task_name(enum task task)
 {
 	static const char *const NAMES[] = {
-		[TASK_NONE] = "none", [TASK_MAKE_KEY] = "make-key", [TASK_SEND_BALLOT] = "send-ballot",
-		[TASK_SIGN] = "sign", [TASK_CEREMONY] = "ceremony", [TASK_MAKE_CARDS] = "make-cards",
-		[TASK_APPROVE_MACHINES] = "approve-machines", [TASK_OPEN] = "open", [TASK_CLOSE] = "close",
-		[TASK_END] = "end", [TASK_COUNT] = "count", [TASK_SKIP] = "skip", [TASK_SUBMIT] = "submit",
+		[TASK_NONE] = "none",
+		[TASK_MAKE_KEY] = "make-key",
+		[TASK_SEND_BALLOT] = "send-ballot",
+		[TASK_SIGN] = "sign",
+		[TASK_CEREMONY] = "ceremony",
+		[TASK_MAKE_CARDS] = "make-cards",
+		[TASK_APPROVE_MACHINES] = "approve-machines",
+		[TASK_OPEN] = "open",
+		[TASK_CLOSE] = "close",
+		[TASK_END] = "end",
+		[TASK_COUNT] = "count",
+		[TASK_SKIP] = "skip",
+		[TASK_SUBMIT] = "submit",
 		[TASK_PUBLISH] = "publish",
 	};
 
@@ -274,14 +316,24 @@ const char *situation_task_name(enum task task)
 const char *situation_obstacle_name(enum obstacle_kind kind)
 {
 	static const char *const NAMES[] = {
-		[OBSTACLE_ISOLATED] = "isolated", [OBSTACLE_NODES_LOST] = "nodes-lost",
-		[OBSTACLE_NO_QUORUM] = "no-quorum", [OBSTACLE_TOO_FEW_TRUSTEES] = "too-few-trustees",
-		[OBSTACLE_LATE_VOTES] = "late-votes", [OBSTACLE_OTHER_BALLOT] = "other-ballot",
-		[OBSTACLE_UNREACHABLE] = "unreachable", [OBSTACLE_NOT_JOINED] = "not-joined",
-		[OBSTACLE_SILENT] = "silent", [OBSTACLE_NODE_OFF] = "node-off", [OBSTACLE_CLOCK] = "clock",
-		[OBSTACLE_SPARE_KEY] = "spare-key", [OBSTACLE_UNATTENDED] = "window-closed",
-		[OBSTACLE_MISSING_TRUSTEE] = "missing-trustee", [OBSTACLE_MACHINE_OPEN] = "machine-open",
-		[OBSTACLE_TIME] = "time", [OBSTACLE_BATTERY] = "battery", [OBSTACLE_DISK] = "disk",
+		[OBSTACLE_ISOLATED] = "isolated",
+		[OBSTACLE_NODES_LOST] = "nodes-lost",
+		[OBSTACLE_NO_QUORUM] = "no-quorum",
+		[OBSTACLE_TOO_FEW_TRUSTEES] = "too-few-trustees",
+		[OBSTACLE_LATE_VOTES] = "late-votes",
+		[OBSTACLE_OTHER_BALLOT] = "other-ballot",
+		[OBSTACLE_UNREACHABLE] = "unreachable",
+		[OBSTACLE_NOT_JOINED] = "not-joined",
+		[OBSTACLE_SILENT] = "silent",
+		[OBSTACLE_NODE_OFF] = "node-off",
+		[OBSTACLE_CLOCK] = "clock",
+		[OBSTACLE_SPARE_KEY] = "spare-key",
+		[OBSTACLE_UNATTENDED] = "window-closed",
+		[OBSTACLE_MISSING_TRUSTEE] = "missing-trustee",
+		[OBSTACLE_MACHINE_OPEN] = "machine-open",
+		[OBSTACLE_TIME] = "time",
+		[OBSTACLE_BATTERY] = "battery",
+		[OBSTACLE_DISK] = "disk",
 	};
 
 	return NAMES[kind];

@@ -69,11 +69,13 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 			return st == ST_OK ? ST_AGAIN : st;
 		if (usb_mount_look(out, FOLDER, MAIN_FOLDERS) == ST_OK)
 			return ST_OK;
-		talk_say(TALK_WAIT, s->desk == NULL || s->desk->transport.is_network ?
-		         WORDS("The red USB drive has not been found yet. Unplug any other USB drive, and "
-		               "open this one once in the file manager.") :
-		         WORDS("The red USB drive has not been found yet. If there is no free USB port, "
-		               "unplug the white drive first."));
+		talk_say(
+			TALK_WAIT,
+			s->desk == NULL || s->desk->transport.is_network ?
+				WORDS("The red USB drive has not been found yet. Unplug any other USB drive, and "
+		              "open this one once in the file manager.") :
+				WORDS("The red USB drive has not been found yet. If there is no free USB port, "
+		              "unplug the white drive first."));
 	}
 }
 
@@ -153,7 +155,8 @@ static bool has_further_key(const struct desk *d)
 	const bool is_trustee = people_officer_trustee(&d->people) != 0;
 
 	return d->transport.is_network && (d->me.role == DESK_OFFICER ? is_registrar || is_trustee :
-	                                   d->me.role == DESK_REGISTRAR && is_registrar && is_trustee);
+	                                                                d->me.role == DESK_REGISTRAR &&
+	                                                                    is_registrar && is_trustee);
 }
 
 enum status spare_make(const struct keyring *s, struct fault *fault)
@@ -177,7 +180,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
 	else if (has_further_key(s->desk))
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Leave it plugged in for your "
-		         "next key.");
+		                  "next key.");
 	else
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
 		         "you.");

@@ -174,7 +174,7 @@ enum status stick_take_file(struct stick *s, const uint8_t *bytes, size_t len)
 	struct usb_file is;
 	size_t at;
 	const enum status st = copy == NULL ? ST_NO_MEMORY :
-	                       usb_file_decode(&is, memcpy(copy, bytes, len), len);
+	                                      usb_file_decode(&is, memcpy(copy, bytes, len), len);
 
 	if (st == ST_OK && memcmp(is.desk, s->desk, sizeof(is.desk)) == 0)
 		return intern(s, &at, &is, copy, len, true);

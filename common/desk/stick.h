@@ -42,7 +42,7 @@ struct stick {
 	uint8_t desk[USB_FILE_DESK_BYTES];   /* the election's workflow id */
 	struct stick_item *items;          /* owned */
 	size_t count;
-	struct stick_chain *chains;      /* owned; highest first after reading */
+	struct stick_chain *chains; /* owned; highest first after reading */
 	size_t chains_len;
 	struct stick_file *files;        /* owned: the location of each file found */
 	size_t files_len;
@@ -55,7 +55,7 @@ struct stick {
 	unsigned int foreign;            /* number of workflow files of other elections */
 };
 
-#define STICK_PRINT_FOLDER   "1-to-print"
+#define STICK_PRINT_FOLDER "1-to-print"
 #define STICK_WAITING_FOLDER "2-waiting"
 /* Holds the final archive and the result page.  Programs never read or clean this folder. */
 #define STICK_RESULT_FOLDER "3-result"

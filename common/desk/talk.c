@@ -22,7 +22,7 @@
 #include <unistd.h>
 
 enum { COLUMNS = 80, TRIES = 3 };
-enum { TEXT = 5 * LIMIT_TEXT_BYTES };   /* a question: four ballot texts plus a sentence */
+enum { TEXT = 5 * LIMIT_TEXT_BYTES }; /* a question: four ballot texts plus a sentence */
 
 bool talk_is_terminal(void)
 {
@@ -162,15 +162,15 @@ static void note_wait(bool is_waiting)
 		observer->asks(is_waiting);
 }
 
-__attribute__((format(printf, 3, 0)))
-static void put_message(enum talk_sign sign, int indent, const char *format, va_list args)
+__attribute__((format(printf, 3, 0))) static void put_message(enum talk_sign sign, int indent,
+                                                              const char *format, va_list args)
 {
 	enum { LABEL_MARGIN = 4 };
 	char *text;
 	int margin;
 
 	if (vasprintf(&text, format, args) < 0)
-		abort();   /* out of memory: nobody may sign without having read it */
+		abort(); /* out of memory: nobody may sign without having read it */
 	for (char *c = text; *c != '\0'; c++)
 		if ((unsigned char)*c < ' ' || *c == 0x7f)
 			*c = '?';

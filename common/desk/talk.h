@@ -19,13 +19,13 @@
 #include <stdbool.h>
 
 enum talk_sign {
-	TALK_PLAIN,       /* no label and no indent */
+	TALK_PLAIN, /* no label and no indent */
 	TALK_OK,
 	TALK_WAIT,
 	TALK_STOP,
 	TALK_NEXT,
-	TALK_LIST,        /* a list item, indented by two spaces */
-	TALK_VERBATIM     /* a command or a path, which is never wrapped */
+	TALK_LIST,    /* a list item, indented by two spaces */
+	TALK_VERBATIM /* a command or a path, which is never wrapped */
 };
 
 /* Longer than the longest valid text, so that the caller can detect an overlong answer. */

@@ -20,7 +20,7 @@ struct transport {
 	enum status (*keep)(struct desk *d);
 	/* Passes on the files and the chain that d has now, and withdraws the obsolete files. */
 	enum status (*write)(struct desk *d, struct fault *fault);
-	const void *context;       /* borrowed; for the three functions */
+	const void *context; /* borrowed; for the three functions */
 	bool is_network;
 };
 

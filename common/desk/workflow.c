@@ -197,8 +197,9 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->next = NULL;
 	if (o->network != NULL) {
 		(void)snprintf(m->home, sizeof(m->home), "%s", o->home);
-		return mem_is_zero(o->which, USB_FILE_DESK_BYTES) ? ST_NOT_FOUND :
-		       desk_open_on(&m->desk, *o->network, m->home, o->which, fault);
+		return mem_is_zero(o->which, USB_FILE_DESK_BYTES) ?
+		           ST_NOT_FOUND :
+		           desk_open_on(&m->desk, *o->network, m->home, o->which, fault);
 	}
 	if (!talk_is_terminal()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");

@@ -16,7 +16,7 @@ struct workflow_options {
 	const char *first_key;   /* the user's key of another role, whose words a new key gets too */
 	/* Only under `kalpis join`, which knows the election and the user. */
 	const struct transport *network;
-	const uint8_t *which;    /* the workflow id; all zeros if the election is yet to be made */
+	const uint8_t *which; /* the workflow id; all zeros if the election is yet to be made */
 	enum desk_role role;
 	unsigned int number;
 	bool can_be_without;     /* without a drive, use the laptop's own copy */
@@ -26,12 +26,14 @@ struct workflow_options {
 
 /* For a command's table of options (cli.h). */
 #define WORKFLOW_OPTION_PERSON(into) \
-	{ "person", 0, CLI_TEXT, into, "TEXT", "who you have told kalpis that you are", 0, 0, false }
+	{ \
+		"person", 0, CLI_TEXT, into, "TEXT", "who you have told kalpis that you are", 0, 0, false \
+	}
 
 struct workflow {
 	char root[LIMIT_PATH_BYTES];     /* the drive's mount point; "" if there is no drive */
 	char home[LIMIT_PATH_BYTES];     /* where this laptop keeps keys and its own copy */
-	const struct workflow_options *options;   /* borrowed */
+	const struct workflow_options *options; /* borrowed */
 	struct desk desk;
 	const struct person *next;       /* who gets the drive out of turn; usually NULL */
 	uint64_t medium;                 /* device number (st_dev) of root; 0 if there is no drive */

@@ -13,8 +13,8 @@
 
 enum { WORD_BITS = 11, LINE_WORDS = 6 };
 
-void comparison_code(uint8_t out[static 32], const uint8_t election_id[static 32],
-                     const struct roster *r)
+static void comparison_code(uint8_t out[static 32], const uint8_t election_id[static 32],
+                            const struct roster *r)
 {
 	struct hash h;
 
@@ -62,7 +62,8 @@ void comparison_add_digits(struct notices *to, const uint8_t election_id[static 
 	comparison_code(code, election_id, r);
 	notices_add(to, TALK_PLAIN, "The election's fingerprint:");
 	notices_digits(to, election_id);
-	notices_add(to, TALK_PLAIN, "The code to compare, as older versions show it, in 64 "
+	notices_add(to, TALK_PLAIN,
+	            "The code to compare, as older versions show it, in 64 "
 	            "characters:");
 	notices_digits(to, code);
 }
@@ -80,7 +81,8 @@ enum status comparison_ask(const uint8_t election_id[static 32], const struct ro
 		st = lines.is_incomplete ? ST_NO_MEMORY : ST_OK;
 		notices_flush(&lines);
 		if (st == ST_OK)
-			st = answer_menu(&which, rest, "If all 24 words agree, type [same]. If not, type "
+			st = answer_menu(&which, rest,
+			                 "If all 24 words agree, type [same]. If not, type "
 			                 "[different]. If another screen has only digits, type [digits]. To do "
 			                 "this later, press Enter");
 		comparison_add_digits(&lines, election_id, r);

@@ -13,8 +13,6 @@
 
 enum { COMPARISON_WORDS = 24 };
 
-void comparison_code(uint8_t out[static 32], const uint8_t election_id[static 32],
-                     const struct roster *r);
 /* The words are English in every language, because people with different settings compare them. */
 void comparison_words(const char *out[static COMPARISON_WORDS], const uint8_t code[static 32]);
 /* Adds the words, in four numbered lines. */

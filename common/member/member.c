@@ -74,8 +74,8 @@ enum status member_load(struct member *m, const char *dir)
 	memset(m, 0, sizeof(*m));
 	if (snprintf(m->dir, sizeof(m->dir), "%s", dir) >= (int)sizeof(m->dir))
 		return ST_LIMIT;
-	if ((st = file_read_into(member_path(m, MEMBER_SETTINGS).text, bytes, &len,
-	                         sizeof(bytes))) != ST_OK)
+	if ((st = file_read_into(member_path(m, MEMBER_SETTINGS).text, bytes, &len, sizeof(bytes))) !=
+	    ST_OK)
 		return st;
 	reader_init(&r, bytes, len);
 	if ((st = reader_magic(&r, MAGIC, sizeof(MAGIC))) != ST_OK ||
@@ -167,8 +167,9 @@ enum status member_locked(const struct member *m, enum status st, struct fault *
 		return ST_OK;
 	(void)fault_set(fault, st, "files in %s cannot be locked", m->dir);
 	fault_why(fault, "The folder may be on a network drive that has no locks, or on a disk that is "
-	          "full or read-only.");
-	fault_next(fault, "Name a folder on this computer's own disk: add --home FOLDER to the command.");
+	                 "full or read-only.");
+	fault_next(fault,
+	           "Name a folder on this computer's own disk: add --home FOLDER to the command.");
 	return st;
 }
 
@@ -191,7 +192,7 @@ enum status member_link(const char *from, const char *to)
 	(void)snprintf(temp, sizeof(temp), "%s.new", to);
 	(void)unlink(temp);
 	st = link(from, temp) == 0 && rename(temp, to) == 0 ? ST_OK : file_status(errno);
-	(void)unlink(temp);   /* rename keeps it if both names were already one file */
+	(void)unlink(temp); /* rename keeps it if both names were already one file */
 	return st;
 }
 

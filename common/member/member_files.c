@@ -36,7 +36,8 @@ void member_files_load(struct member_files *f, const struct member *m)
 			continue;
 		member_files_read(&f->encoded[i], path.text, bundle_limit(i));
 		if (bundle_read(&f->bundle[i], f->encoded[i].bytes, f->encoded[i].len, m->desk,
-		                &f->roster) != ST_OK || f->bundle[i].slot != i)
+		                &f->roster) != ST_OK ||
+		    f->bundle[i].slot != i)
 			memset(&f->bundle[i], 0, sizeof(f->bundle[i]));
 	}
 	for (unsigned int i = 0; i < MEMBER_PROGRAMS; i++)
@@ -96,8 +97,9 @@ static enum status each_archive(const struct member_files *f, struct stick *into
 
 	for (size_t i = 0; i < names.count && st == ST_OK; i++)
 		if ((st = file_join(path, sizeof(path), f->archives.text, names.name[i])) == ST_OK)
-			st = into != NULL ? stick_take_chain(into, path) :
-			     unlink(path) == 0 ? ST_OK : file_status(errno);
+			st = into != NULL      ? stick_take_chain(into, path) :
+			     unlink(path) == 0 ? ST_OK :
+			                         file_status(errno);
 	file_names_free(&names);
 	return st;
 }

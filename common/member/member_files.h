@@ -18,7 +18,7 @@
 #include <stdio.h>
 
 struct file_bytes {
-	uint8_t *bytes;                      /* owned */
+	uint8_t *bytes; /* owned */
 	size_t len;
 };
 
@@ -26,13 +26,13 @@ struct file_bytes {
 struct member_files {
 	const struct member *member;
 	struct roster roster;
-	struct bundle bundle[SLOTS];         /* version 0: none */
-	struct file_bytes encoded[SLOTS];    /* the bundles point into these */
-	struct file_bytes own[MEMBER_PROGRAMS];   /* possibly newer than the own bundle */
-	struct file_bytes pinned;            /* MEMBER_PINNED */
+	struct bundle bundle[SLOTS];            /* version 0: none */
+	struct file_bytes encoded[SLOTS];       /* the bundles point into these */
+	struct file_bytes own[MEMBER_PROGRAMS]; /* possibly newer than the own bundle */
+	struct file_bytes pinned;               /* MEMBER_PINNED */
 
-	enum member_program program;         /* whose files are written */
-	struct member_path archives;         /* the folder whose archives are read */
+	enum member_program program; /* whose files are written */
+	struct member_path archives; /* the folder whose archives are read */
 };
 
 /* Loads and verifies the bundles.  What is missing or invalid is left empty. */

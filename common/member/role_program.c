@@ -41,7 +41,8 @@ enum status role_program_load(struct workflow_options *o, const char *folder, en
 	o->number = slot_number(m->slot);
 	if ((st = member_files_transport(&self.transport, &self.files,
 	                                 is_server ? PROGRAM_SERVER : PROGRAM_PERSON,
-	                                 is_server ? "server" : "files", fault)) != ST_OK || is_server)
+	                                 is_server ? "server" : "files", fault)) != ST_OK ||
+	    is_server)
 		return st;
 	return member_written(m, member_make_folder(member_path(m, MEMBER_DOCUMENTS).text), fault);
 }
@@ -102,5 +103,7 @@ enum role_request role_program_wait(uint64_t until_ms)
 	if (clock_mono_ms() >= until_ms || read(ROLE_REQUEST_FD, &letter, 1) != 1)
 		return ROLE_REQUEST_NONE;
 	return letter == ROLE_REQUEST_STEP || letter == ROLE_REQUEST_MORE ||
-	       letter == ROLE_REQUEST_UNATTENDED ? (enum role_request)letter : ROLE_REQUEST_NONE;
+	               letter == ROLE_REQUEST_UNATTENDED ?
+	           (enum role_request)letter :
+	           ROLE_REQUEST_NONE;
 }

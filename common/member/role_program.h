@@ -3,8 +3,8 @@
  * `kalpis join` starts their command `joined`.  They keep the keys, and read and write the election
  * through the member's folder.
  *
- * Invariant: `kalpis join` can say which dialogue to begin, but it types nothing, and cannot consent
- * to anything.
+ * Invariant: `kalpis join` can say which dialogue to begin, but it types nothing, and cannot
+ * consent to anything.
  */
 #ifndef KALPIS_MEMBER_ROLE_PROGRAM_H
 #define KALPIS_MEMBER_ROLE_PROGRAM_H
@@ -14,9 +14,9 @@
 
 enum role_request {
 	ROLE_REQUEST_NONE = 0,
-	ROLE_REQUEST_STEP = 's',         /* the step that is due */
-	ROLE_REQUEST_MORE = 'm',         /* whatever else the user can do now */
-	ROLE_REQUEST_UNATTENDED = 'u'    /* only what the user has already agreed to; ask nothing */
+	ROLE_REQUEST_STEP = 's',      /* the step that is due */
+	ROLE_REQUEST_MORE = 'm',      /* whatever else the user can do now */
+	ROLE_REQUEST_UNATTENDED = 'u' /* only what the user has already agreed to; ask nothing */
 };
 
 /* A trustee's program can stay between steps.  It writes a byte to this descriptor when it has
@@ -25,7 +25,10 @@ enum { ROLE_REQUEST_FD = 3 };
 
 /* The option that all four commands have. */
 #define ROLE_OPTION_MEMBER(into) \
-	{ "member", 0, CLI_TEXT, into, "FOLDER", "the folder of this role in the election", 0, 0, true }
+	{ \
+		"member", 0, CLI_TEXT, into, "FOLDER", "the folder of this role in the election", 0, 0, \
+			true \
+	}
 
 /* Loads the member in `folder`, and points *o at its newest files, for workflow_begin.  Call it
  * again before each further step.  A program serves only one member. */

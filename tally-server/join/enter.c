@@ -137,7 +137,7 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 		return st;
 	st = visit_run(&officer, m, DESK_OFFICER, ROLE_REQUEST_STEP, fault);
 	memcpy(dir, m->dir, sizeof(dir));
-	if ((loaded = member_load(m, dir)) != ST_OK)   /* the officer's program adds the election */
+	if ((loaded = member_load(m, dir)) != ST_OK) /* the officer's program adds the election */
 		return fault_set(fault, loaded, "%s cannot be read", dir);
 	return st == ST_OK && !member_has_election(m) ? status_of_officer(officer.code) : st;
 }
@@ -196,11 +196,13 @@ static enum status restore_files(struct member *m, struct fault *fault)
 	enum status st = ST_NOT_FOUND;
 
 	if (rename(member_path(m, MEMBER_BUNDLE, m->slot).text,
-	           member_path(m, MEMBER_OWN_BUNDLE).text) == 0 && (s = snapshot_load(m)) != NULL &&
+	           member_path(m, MEMBER_OWN_BUNDLE).text) == 0 &&
+	    (s = snapshot_load(m)) != NULL &&
 	    (st = member_update(member_path(m, MEMBER_OWN_FILES, PROGRAM_PERSON).text,
-	                        s->held.bundle[m->slot].files, s->held.bundle[m->slot].files_len)) == ST_OK)
-		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->held.bundle[SLOT_ORGANISER].roster,
-		                   sizeof(struct roster));
+	                        s->held.bundle[m->slot].files, s->held.bundle[m->slot].files_len)) ==
+	        ST_OK)
+		st = member_update(member_path(m, MEMBER_ROSTER).text,
+		                   &s->held.bundle[SLOT_ORGANISER].roster, sizeof(struct roster));
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
 	st = s != NULL && s->has_desk && s->desk.has_chain ? ST_OK : ST_NOT_FOUND;

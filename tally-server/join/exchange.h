@@ -28,11 +28,11 @@ struct exchange {
 	struct address address[SLOT_HOSTS];  /* from the hosts' bundles */
 	uint64_t offered[SLOT_HOSTS];        /* the size of the archive that each host last had */
 	struct exchange_report report;
-	struct batteries batteries;          /* constant */
+	struct batteries batteries; /* constant */
 	struct exchange_contacts contacts;
 	struct last_heard {
-		uint64_t at_ms;                  /* or since when it has been expected */
-		uint64_t at_min, health_ms;      /* 0: never */
+		uint64_t at_ms;             /* or since when it has been expected */
+		uint64_t at_min, health_ms; /* 0: never */
 	} heard[SLOTS];
 };
 

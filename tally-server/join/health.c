@@ -21,9 +21,14 @@
 #include <unistd.h>
 
 enum {
-	TICK_US = 1000000, NODE_ANSWER_MS = 3000, STATUS_REQUEST_BYTES = 64,
-	SILENT_MS = 4 * EXCHANGE_HOLD_MS,    /* members ask each other at least once in each hold */
-	CLOCK_NOISE_S = 5, SUPPLIES_MAX = 64, DISK_LOW_BYTES = 200 << 20, VALUE_BYTES = 32
+	TICK_US = 1000000,
+	NODE_ANSWER_MS = 3000,
+	STATUS_REQUEST_BYTES = 64,
+	SILENT_MS = 4 * EXCHANGE_HOLD_MS, /* members ask each other at least once in each hold */
+	CLOCK_NOISE_S = 5,
+	SUPPLIES_MAX = 64,
+	DISK_LOW_BYTES = 200 << 20,
+	VALUE_BYTES = 32
 };
 
 /* --- this computer --------------------------------------------------------------------------- */
@@ -117,8 +122,9 @@ static enum node_health ask_node(struct client **client, const struct exchange_p
 
 	if (!plan->node.is_expected ||
 	    message_request_encode(&request, bytes, sizeof(bytes), &len) != ST_OK ||
-	    (*client == NULL && (client_open(client, NULL) != ST_OK ||
-	     client_add(*client, &only, CLIENT_READ, &plan->node.address, plan->node.key) != ST_OK)))
+	    (*client == NULL &&
+	     (client_open(client, NULL) != ST_OK ||
+	      client_add(*client, &only, CLIENT_READ, &plan->node.address, plan->node.key) != ST_OK)))
 		return NODE_HEALTH_UNKNOWN;
 	if ((st = client_request(*client, &answer, &len, 0, bytes, len, NODE_ANSWER_MS)) != ST_OK)
 		return st == ST_TIMEOUT ? NODE_HEALTH_OFF : NODE_HEALTH_UNKNOWN;
@@ -174,7 +180,8 @@ static void judge_contacts(struct exchange *x)
 		if (heard->at_ms == 0)
 			heard->at_ms = now_ms;
 		c->contact = now_ms - heard->at_ms > SILENT_MS ? CONTACT_SILENT :
-		             heard->at_min != 0 ? CONTACT_ANSWERS : CONTACT_UNKNOWN;
+		             heard->at_min != 0                ? CONTACT_ANSWERS :
+		                                                 CONTACT_UNKNOWN;
 		c->silent_since_min = c->contact == CONTACT_SILENT ? heard->at_min : 0;
 		c->has_health = heard->health_ms != 0 && now_ms - heard->health_ms <= SILENT_MS;
 	}
@@ -195,7 +202,8 @@ static void *watch(void *argument)
 		plan = x->plan;
 		(void)pthread_mutex_unlock(&x->mutex);
 		own.flags = (struct health_flags){
-			.node = (uint8_t)ask_node(&node, &plan), .battery = health_read_batteries(&x->batteries),
+			.node = (uint8_t)ask_node(&node, &plan),
+			.battery = health_read_batteries(&x->batteries),
 			.is_attended = has_window(m) && (m->slot < SLOT_HOSTS || plan.is_voting),
 			.is_disk_low = is_disk_low(m),
 		};
@@ -205,13 +213,13 @@ static void *watch(void *argument)
 		judge_contacts(x);
 		memcpy(&contacts, &x->contacts, sizeof(contacts));
 		(void)pthread_mutex_unlock(&x->mutex);
-		/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison,cert-exp42-c,cert-flp37-c): static */
+		/* NOLINTNEXTLINE(*-memory-comparison,cert-exp42-c,cert-flp37-c): static */
 		if (memcmp(&contacts, &written, sizeof(contacts)) == 0)
 			continue;
-		if (member_update(member_path(m, MEMBER_CONTACTS).text, &contacts,
-		                  sizeof(contacts)) == ST_OK)
+		if (member_update(member_path(m, MEMBER_CONTACTS).text, &contacts, sizeof(contacts)) ==
+		    ST_OK)
 			memcpy(&written, &contacts, sizeof(written));
-		else   /* the disk may be full, and an old record must not pass for the present */
+		else /* the disk may be full, and an old record must not pass for the present */
 			(void)unlink(member_path(m, MEMBER_CONTACTS).text);
 	}
 	return NULL;

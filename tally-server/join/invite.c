@@ -71,9 +71,12 @@ enum status invite_claim(const struct member *organiser, const struct member *m,
 {
 	struct claim claim;
 
-	return member_written(organiser, !claim_of(&claim, organiser, m) ? ST_NOT_FOUND :
-	                      member_update(member_path(organiser, MEMBER_CLAIM, m->slot).text, &claim,
-	                                    sizeof(claim)), fault);
+	return member_written(organiser,
+	                      !claim_of(&claim, organiser, m) ?
+	                          ST_NOT_FOUND :
+	                          member_update(member_path(organiser, MEMBER_CLAIM, m->slot).text,
+	                                        &claim, sizeof(claim)),
+	                      fault);
 }
 
 bool invite_is_replaced(const struct member *organiser, const struct member *m)
@@ -81,7 +84,8 @@ bool invite_is_replaced(const struct member *organiser, const struct member *m)
 	struct claim own, stored;
 
 	return claim_of(&own, organiser, m) &&
-	       member_read(&stored, sizeof(stored), member_path(organiser, MEMBER_CLAIM, m->slot).text) &&
+	       member_read(&stored, sizeof(stored),
+	                   member_path(organiser, MEMBER_CLAIM, m->slot).text) &&
 	       !mem_is_equal(&own, &stored, sizeof(own));
 }
 

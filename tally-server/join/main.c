@@ -118,8 +118,10 @@ static int run_exchange(void)
 	{ "valid", 'v', CLI_NUMBER, &minutes, "MINUTES", \
 	  "how long the organiser's new invitations work (default: a week)", 1, MINUTES_MAX, false }
 #define OPTION_PLAIN \
-	{ "plain", 'P', CLI_FLAG, &options.visit.is_plain, NULL, \
-	  "use line mode instead of the full screen", 0, 0, false }
+	{ \
+		"plain", 'P', CLI_FLAG, &options.visit.is_plain, NULL, \
+			"use line mode instead of the full screen", 0, 0, false \
+	}
 #define OPTION_END { NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 
 static const struct cli_option NEW[] = {
@@ -129,18 +131,22 @@ static const struct cli_option NEW[] = {
 	  "start with the answers of the last election on this computer", 0, 0, false },
 	{ "rehearse", 'e', CLI_FLAG, &options.visit.is_rehearsal, NULL,
 	  "mark a new election as a rehearsal on every screen and printout", 0, 0, false },
-	OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
+	OPTION_PLAIN,
+	OPTION_ADDRESS,
+	OPTION_VALID,
+	OPTION_SPARE,
+	OPTION_HOME,
+	OPTION_END
 };
 
-static const struct cli_option JOIN[] = {
-	OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID, OPTION_SPARE, OPTION_HOME, OPTION_END
-};
+static const struct cli_option JOIN[] = { OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID,
+	                                      OPTION_SPARE, OPTION_HOME,    OPTION_END };
 
-static const struct cli_option STATUS[] = {
-	{ "json", 'j', CLI_FLAG, &is_json, NULL, "print one line of JSON for each election", 0, 0,
-	  false },
-	OPTION_HOME, OPTION_END
-};
+static const struct cli_option STATUS[] = { { "json", 'j', CLI_FLAG, &is_json, NULL,
+	                                          "print one line of JSON for each election", 0, 0,
+	                                          false },
+	                                        OPTION_HOME,
+	                                        OPTION_END };
 
 static const struct cli_operand AN_INVITATION[] = {
 	{ "INVITATION", CLI_TEXT, &invitation, 0, 0, true },

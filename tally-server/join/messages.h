@@ -9,7 +9,7 @@
 #include "tally-server/join/invitation.h"
 
 enum {
-	OBJECT_ARCHIVE = SLOTS,           /* the objects before it are the slots' bundles */
+	OBJECT_ARCHIVE = SLOTS, /* the objects before it are the slots' bundles */
 	OBJECTS = SLOTS + 1,
 	OBJECT_CHUNK_BYTES = 1 << 20,
 	REQUEST_BYTES = BUNDLE_SMALL_BYTES + ADDRESS_TEXT_MAX + 64,
@@ -19,10 +19,10 @@ enum {
 };
 
 enum request_kind {
-	REQUEST_JOIN = 1,                 /* answered by an admission */
-	REQUEST_INDEX = 2,                /* answered by an index, once it differs from `seen` */
-	REQUEST_CHUNK = 3,                /* answered by up to OBJECT_CHUNK_BYTES of an object */
-	REQUEST_HEALTH = 4                /* answered by the other's health, except in release 0.8.0 */
+	REQUEST_JOIN = 1,  /* answered by an admission */
+	REQUEST_INDEX = 2, /* answered by an index, once it differs from `seen` */
+	REQUEST_CHUNK = 3, /* answered by up to OBJECT_CHUNK_BYTES of an object */
+	REQUEST_HEALTH = 4 /* answered by the other's health, except in release 0.8.0 */
 };
 
 #define HEALTH_TIME_MAX (UINT64_C(1) << 37)
@@ -30,12 +30,12 @@ enum request_kind {
 struct health_flags {
 	uint8_t node;                     /* enum node_health */
 	uint8_t is_attended, is_disk_low; /* see struct computer */
-	uint8_t battery;                  /* 0: not running on battery; else 1 + its charge in per cent */
+	uint8_t battery; /* 0: not running on battery; else 1 + its charge in per cent */
 };
 
 /* What a computer says about itself. */
 struct health {
-	uint64_t unix_s;                  /* by its clock; below HEALTH_TIME_MAX */
+	uint64_t unix_s; /* by its clock; below HEALTH_TIME_MAX */
 	struct health_flags flags;
 };
 

@@ -76,7 +76,7 @@ static enum next_kind trustee_next(enum task task, const struct desk *d)
 static bool lacks_result_files(const struct snapshot *s)
 {
 	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" STICK_RESULT_FOLDER
-	                                            "/election.kalpis");
+	                                                                        "/election.kalpis");
 	struct election_day day;
 	struct stat copy;
 
@@ -111,8 +111,8 @@ struct next next_of(const struct role *r)
 		n.has_request = me->has_request;
 	} else if (n.role == DESK_MACHINE) {
 		n.kind = awaits_kiosk(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
-	} else if (n.role == DESK_OFFICER && (me->task != TASK_NONE || me->has_request ||
-	                                      lacks_result_files(s))) {
+	} else if (n.role == DESK_OFFICER &&
+	           (me->task != TASK_NONE || me->has_request || lacks_result_files(s))) {
 		n.kind = NEXT_DIALOGUE;
 		n.is_advised = me->task != TASK_APPROVE_MACHINES || me->has_request ||
 		               !is_machine_being_set_up(&r->situation);
@@ -126,8 +126,8 @@ struct next next_of(const struct role *r)
 const char *next_word(enum next_kind kind)
 {
 	static const char *const WORD[] = {
-		[NEXT_NOTHING] = "", [NEXT_DIALOGUE] = "go", [NEXT_OPEN] = "open", [NEXT_CLOSE] = "close",
-		[NEXT_COUNT] = "count",
+		[NEXT_NOTHING] = "",    [NEXT_DIALOGUE] = "go", [NEXT_OPEN] = "open",
+		[NEXT_CLOSE] = "close", [NEXT_COUNT] = "count",
 	};
 
 	return WORD[kind];
@@ -155,10 +155,12 @@ const char *next_more(const struct role *r)
 		return NULL;
 	if (d->me.role == DESK_MACHINE)
 		return next_is_admitted(r->now) && !people_is_gateway(&d->me) ?
-		       WORDS("start this machine, or set up its printer") : NULL;
+		           WORDS("start this machine, or set up its printer") :
+		           NULL;
 	if (d->me.role == DESK_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
-		       WORDS("go on without a trustee who is missing") : NULL;
+		           WORDS("go on without a trustee who is missing") :
+		           NULL;
 	if (!d->has_chain)
 		return d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
 	if (d->due.act != DUE_NOTHING)
@@ -166,5 +168,5 @@ const char *next_more(const struct role *r)
 	if (d->me.role != DESK_OFFICER)
 		return NULL;
 	return has_tie(d->audit.election) ? WORDS("record the lot that you draw to settle a tie") :
-	       WORDS("record that a winner declines, or another decision");
+	                                    WORDS("record that a winner declines, or another decision");
 }

@@ -9,8 +9,8 @@
 
 enum next_kind {
 	NEXT_NOTHING,
-	NEXT_DIALOGUE,     /* typing `go` starts it, unless it has started by itself */
-	NEXT_OPEN,         /* these three wait until a trustee asks for them */
+	NEXT_DIALOGUE, /* typing `go` starts it, unless it has started by itself */
+	NEXT_OPEN,     /* these three wait until a trustee asks for them */
 	NEXT_CLOSE,
 	NEXT_COUNT
 };

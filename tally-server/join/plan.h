@@ -9,8 +9,8 @@
 #include "tally-server/join/messages.h"
 
 struct open_invitation {
-	uint8_t digest[32];                  /* invitation_digest */
-	uint64_t expires_s;                  /* 0: this slot has no invitation */
+	uint8_t digest[32]; /* invitation_digest */
+	uint64_t expires_s; /* 0: this slot has no invitation */
 };
 
 /* What the exchange process must do.  It is stored as it is in memory, since one program writes
@@ -19,25 +19,25 @@ struct exchange_plan {
 	struct member member;
 	struct roster roster;
 	struct open_invitation invitation[SLOTS];
-	struct object_version archive;       /* of MEMBER_ARCHIVE */
-	bool may_be_large[SLOTS];            /* this slot's bundle */
+	struct object_version archive; /* of MEMBER_ARCHIVE */
+	bool may_be_large[SLOTS];      /* this slot's bundle */
 	bool wants_archives;
-	unsigned int faulty;                 /* how many trustees may be dishonest: f */
-	bool is_voting;                      /* see member_is_voting */
+	unsigned int faulty; /* how many trustees may be dishonest: f */
+	bool is_voting;      /* see member_is_voting */
 	struct {
-		bool is_expected;                /* this computer has a node, and there is a chain */
-		struct address address;          /* on loopback */
-		uint8_t key[32];                 /* CURVE */
+		bool is_expected;       /* this computer has a node, and there is a chain */
+		struct address address; /* on loopback */
+		uint8_t key[32];        /* CURVE */
 		unsigned int quorum;
 	} node;
-	bool tests_ports;                    /* no node runs yet, so test its ports in its place */
+	bool tests_ports; /* no node runs yet, so test its ports in its place */
 };
 
 /* What it has found.  Every bit pattern is valid, because the reader does not trust it. */
 struct exchange_report {
 	uint64_t tag[SLOT_HOSTS];
-	uint8_t result[SLOT_HOSTS];          /* enum reach_result */
-	uint8_t is_unconfined;               /* the kernel lacks Landlock */
+	uint8_t result[SLOT_HOSTS]; /* enum reach_result */
+	uint8_t is_unconfined;      /* the kernel lacks Landlock */
 };
 
 /* Who has used an invitation. */
@@ -49,9 +49,9 @@ struct claim {
 /* What it has last heard from each member.  Every bit pattern is valid here too. */
 struct exchange_contacts {
 	struct member_contact {
-		uint64_t silent_since_min;       /* 0: unknown */
+		uint64_t silent_since_min; /* 0: unknown */
 		int64_t clock_ahead_s;
-		uint8_t contact;                 /* enum contact */
+		uint8_t contact; /* enum contact */
 		uint8_t has_health;
 		struct health_flags health;
 	} slot[SLOTS];

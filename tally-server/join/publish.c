@@ -51,9 +51,11 @@ static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 	else
 		drop_unlisted(&offered, s);
 	for (unsigned int i = 1; i < SLOTS; i++) {
-		if (i == m->slot || (i < SLOT_HOSTS && s->held.pinned.len > 0 && roster_has(&s->held.roster, i)))
+		if (i == m->slot ||
+		    (i < SLOT_HOSTS && s->held.pinned.len > 0 && roster_has(&s->held.roster, i)))
 			continue;
-		has_changed |= memcmp(&s->held.roster.slot[i], &offered.slot[i], sizeof(offered.slot[i])) != 0;
+		has_changed |= memcmp(&s->held.roster.slot[i], &offered.slot[i], sizeof(offered.slot[i])) !=
+		               0;
 		s->held.roster.slot[i] = offered.slot[i];
 	}
 	return has_changed;
@@ -85,8 +87,9 @@ static enum status keep_chain(struct snapshot *s)
 
 	if (st == ST_OK)
 		st = write_moved(s);
-	return st == ST_OK ? member_link(s->desk.chain.path,
-	                                member_path(s->member, MEMBER_ARCHIVE).text) : st;
+	return st == ST_OK ?
+	           member_link(s->desk.chain.path, member_path(s->member, MEMBER_ARCHIVE).text) :
+	           st;
 }
 
 static enum status sign_bundle(uint8_t **out, size_t *len, const struct member *m,
@@ -158,8 +161,10 @@ static void put_own_files(struct writer *w, const struct snapshot *s)
 static enum status publish_bundle(struct snapshot *s, bool has_chain)
 {
 	const struct member *m = s->member;
-	struct bundle b = { .slot = m->slot, .version = s->held.bundle[m->slot].version,
-	                    .address = m->address, .roster = s->held.roster };
+	struct bundle b = { .slot = m->slot,
+		                .version = s->held.bundle[m->slot].version,
+		                .address = m->address,
+		                .roster = s->held.roster };
 	const size_t room = s->held.own[PROGRAM_PERSON].len + s->held.own[PROGRAM_SERVER].len + 1;
 	uint8_t *files = malloc(room);
 	struct writer w;
@@ -200,7 +205,8 @@ static void plan_node(struct exchange_plan *plan, const struct snapshot *s)
 	const struct manifest *m = s->desk.manifest;
 	const struct card *own;
 
-	if (!slot_is_trustee(s->member->slot) || s->member->is_replacement || s->lacks_my_key)
+	if (m == NULL || !slot_is_trustee(s->member->slot) || s->member->is_replacement ||
+	    s->lacks_my_key)
 		return;
 	own = &m->trustees[s->member->slot - 1];
 	plan->node.is_expected = true;
@@ -221,7 +227,8 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 
 	memset(&plan, 0, sizeof(plan));   /* with its padding, which is compared */
 	if (s != NULL && update_roster(s, &plan)) {
-		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->held.roster, sizeof(s->held.roster));
+		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->held.roster,
+		                   sizeof(s->held.roster));
 		snapshot_free(s);
 		s = snapshot_load(m);
 	}

@@ -49,8 +49,9 @@ static void read_bundle(struct computer *c, const struct snapshot *s, unsigned i
 	                                              snapshot_has_lost_node(s, slot);
 	c->lacks_ballot = slot != s->member->slot && !mem_is_equal(b->ballot, s->ballot, 32);
 	c->has_other_ballot = c->lacks_ballot && !mem_is_zero(b->ballot, 32);
-	c->has_moved = m != NULL && (slot > m->trustees_len ||
-	               !roster_is_same_address(&m->trustees[slot - 1].address, &b->address));
+	c->has_moved = m != NULL &&
+	               (slot > m->trustees_len ||
+	                !roster_is_same_address(&m->trustees[slot - 1].address, &b->address));
 }
 
 /* The exchange process is not trusted, so each number is checked. */
@@ -60,9 +61,10 @@ static void read_contact(struct computer *c, const struct member_contact *from)
 	const struct health_flags *h = &from->health;
 
 	c->contact = from->contact <= CONTACT_SILENT ? (enum contact)from->contact : CONTACT_UNKNOWN;
-	c->silent_since_min = from->silent_since_min < HEALTH_TIME_MAX / 60 ? from->silent_since_min : 0;
-	c->has_health = from->has_health != 0 && health_is_valid(h) &&
-	                from->clock_ahead_s > -most_s && from->clock_ahead_s < most_s;
+	c->silent_since_min = from->silent_since_min < HEALTH_TIME_MAX / 60 ? from->silent_since_min :
+	                                                                      0;
+	c->has_health = from->has_health != 0 && health_is_valid(h) && from->clock_ahead_s > -most_s &&
+	                from->clock_ahead_s < most_s;
 	if (!c->has_health)
 		return;
 	c->node = (enum node_health)h->node;
@@ -97,8 +99,8 @@ static void survey(struct role *r, const struct roles *all)
 	}
 	/* Two members on one computer share a row for as long as they fare alike. */
 	if (shared != 0 && s->held.bundle[shared].version != 0 &&
-	    strcmp(s->held.bundle[shared].address.host,
-	           s->held.bundle[SLOT_ORGANISER].address.host) == 0 &&
+	    strcmp(s->held.bundle[shared].address.host, s->held.bundle[SLOT_ORGANISER].address.host) ==
+	        0 &&
 	    (all->count > 1 || contacts.slot[shared].contact == contacts.slot[SLOT_ORGANISER].contact))
 		r->computers.officer_trustee = shared;
 	situation_of(&r->situation, &s->desk, &r->computers, clock_unix_min());
@@ -137,7 +139,8 @@ const struct role *roles_main(const struct roles *all)
 bool roles_belong_together(const struct role *r, const struct member *other)
 {
 	const struct member *m = &r->member;
-	const unsigned int trustee = r->now->has_desk ? people_officer_trustee(&r->now->desk.people) : 0;
+	const unsigned int trustee = r->now->has_desk ? people_officer_trustee(&r->now->desk.people) :
+	                                                0;
 
 	return trustee != 0 && memcmp(m->desk, other->desk, sizeof(m->desk)) == 0 &&
 	       ((m->slot == SLOT_ORGANISER && other->slot == trustee) ||

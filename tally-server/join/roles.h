@@ -13,16 +13,16 @@ enum { ROLES_MAX = 2 };
 
 struct role {
 	struct member member;
-	struct snapshot *now;                /* owned */
-	struct fault trouble;                /* why `now` has no desk, if there is an error */
-	bool is_connected;                   /* its service runs */
-	struct computers computers;          /* these two are valid if now->has_desk */
+	struct snapshot *now;       /* owned */
+	struct fault trouble;       /* why `now` has no desk, if there is an error */
+	bool is_connected;          /* its service runs */
+	struct computers computers; /* these two are valid if now->has_desk */
 	struct situation situation;
 };
 
 /* All zeros can be freed. */
 struct roles {
-	struct role role[ROLES_MAX];         /* the organiser's comes first */
+	struct role role[ROLES_MAX]; /* the organiser's comes first */
 	size_t count;
 };
 

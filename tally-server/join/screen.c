@@ -50,7 +50,7 @@ void screen_lend(struct screen *s)
 	if (s->is_full)
 		canvas_suspend();
 	else if (s->printed != NULL)
-		printf("\n");   /* ends the prompt */
+		printf("\n"); /* ends the prompt */
 	forget_printed(s);
 	mute_errors(false);
 	s->first_line = 0;
@@ -136,7 +136,7 @@ static enum screen_input read_line(struct screen *s, char line[static TALK_LINE]
 	const ssize_t len = read(STDIN_FILENO, line, TALK_LINE - 1);
 
 	forget_printed(s);
-	if (len <= 0) {   /* Ctrl-D, or the window was closed */
+	if (len <= 0) { /* Ctrl-D, or the window was closed */
 		printf("\n");
 		return SCREEN_CLOSED;
 	}
@@ -164,8 +164,11 @@ static enum screen_input read_keys(struct screen *s, char line[static TALK_LINE]
 			s->typed[len - 1] = '\0';
 		else if (key >= ' ' && key <= '~' && len + 1 < sizeof(s->typed))
 			s->typed[len] = (char)key;
-		s->first_line += key == INPUT_DOWN ? 1 : key == INPUT_UP ? -1 :
-		                 key == INPUT_PAGE_DOWN ? page : key == INPUT_PAGE_UP ? -page : 0;
+		s->first_line += key == INPUT_DOWN      ? 1 :
+		                 key == INPUT_UP        ? -1 :
+		                 key == INPUT_PAGE_DOWN ? page :
+		                 key == INPUT_PAGE_UP   ? -page :
+		                                          0;
 	}
 	return canvas_must_stop ? SCREEN_CLOSED : SCREEN_NOTHING;
 }

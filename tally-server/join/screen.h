@@ -10,10 +10,10 @@
 /* All zeros is line mode. */
 struct screen {
 	bool is_full;
-	char typed[TALK_LINE];               /* the full screen's unfinished command */
-	int first_line;                      /* how far it has been scrolled */
-	char *printed;                       /* line mode: the view, if nothing has followed it */
-	char turnout[VIEW_TEXT];             /* the same, which is kept apart from it */
+	char typed[TALK_LINE];   /* the full screen's unfinished command */
+	int first_line;          /* how far it has been scrolled */
+	char *printed;           /* line mode: the view, if nothing has followed it */
+	char turnout[VIEW_TEXT]; /* the same, which is kept apart from it */
 };
 
 enum screen_input { SCREEN_NOTHING, SCREEN_COMMAND, SCREEN_CLOSED };

@@ -69,8 +69,8 @@ static void put_text(struct page *p, int column, enum style style, const char *t
 static void put_notices(struct page *p, const struct notices *n)
 {
 	static const enum style STYLES_OF[] = {
-		[TALK_PLAIN] = STYLE_PLAIN, [TALK_OK] = STYLE_GOOD, [TALK_WAIT] = STYLE_WARNING,
-		[TALK_STOP] = STYLE_BAD, [TALK_NEXT] = STYLE_ACCENT, [TALK_LIST] = STYLE_PLAIN,
+		[TALK_PLAIN] = STYLE_PLAIN,    [TALK_OK] = STYLE_GOOD,     [TALK_WAIT] = STYLE_WARNING,
+		[TALK_STOP] = STYLE_BAD,       [TALK_NEXT] = STYLE_ACCENT, [TALK_LIST] = STYLE_PLAIN,
 		[TALK_VERBATIM] = STYLE_PLAIN,
 	};
 
@@ -91,7 +91,8 @@ static enum style style_of(enum computer_state state)
 	if (state == COMPUTER_RUNNING || state == COMPUTER_CONNECTED || state == COMPUTER_CLOSED)
 		return STYLE_GOOD;
 	return state == COMPUTER_SILENT || state == COMPUTER_NODE_OFF || state == COMPUTER_WRONG_CLOCK ?
-	       STYLE_BAD : STYLE_WARNING;
+	           STYLE_BAD :
+	           STYLE_WARNING;
 }
 
 static void put_table(struct page *p, const struct officials_view *v)
@@ -172,7 +173,8 @@ static void draw_title(const struct officials_view *v)
 	const int stage = MAX(columns - canvas_width(v->stage) - 1, columns / 4);
 
 	(void)canvas_repeat(0, 0, columns, STYLE_BANNER, " ");
-	(void)canvas_put(0, 1, stage - 1 - GAP, STYLE_BANNER, v->title[0] != '\0' ? v->title : "Kalpis");
+	(void)canvas_put(0, 1, stage - 1 - GAP, STYLE_BANNER,
+	                 v->title[0] != '\0' ? v->title : "Kalpis");
 	(void)canvas_put(0, stage, columns - stage, STYLE_BANNER, v->stage);
 }
 
@@ -188,7 +190,8 @@ static void draw_commands(const struct screen *s, const struct officials_view *v
 	bounded_append(words, sizeof(words), "   ", "%s", "help");
 	(void)canvas_put(row, 0, canvas_columns(), STYLE_FAINT, words);
 	column = canvas_put(row + 1, 0, GAP, STYLE_STRONG, "> ");
-	column = canvas_put(row + 1, column, room, STYLE_STRONG, s->typed + MIN(MAX(len - room, 0), len));
+	column = canvas_put(row + 1, column, room, STYLE_STRONG,
+	                    s->typed + MIN(MAX(len - room, 0), len));
 	(void)canvas_put(row + 1, column, 1, STYLE_STRONG, "_");
 }
 

@@ -57,11 +57,15 @@ static enum status start_server(pid_t *pid, const struct member *m, bool stops, 
 
 	(void)unlink(log.text);
 	st = subprocess_start(pid, &(struct subprocess){
-		.argv = ARGV("tally-server", "joined", "--member", m->dir, stops ? "--stop" : NULL),
-		.is_sibling = true, .input = SUBPROCESS_NULL, .output.file = log.text,
-		.error = SUBPROCESS_FD(STDOUT_FILENO), .group = SUBPROCESS_OWN_GROUP,
-		.orphan_signal = SIGKILL,
-	});
+								   .argv = ARGV("tally-server", "joined", "--member", m->dir,
+	                                            stops ? "--stop" : NULL),
+								   .is_sibling = true,
+								   .input = SUBPROCESS_NULL,
+								   .output.file = log.text,
+								   .error = SUBPROCESS_FD(STDOUT_FILENO),
+								   .group = SUBPROCESS_OWN_GROUP,
+								   .orphan_signal = SIGKILL,
+							   });
 	return st == ST_OK ? ST_OK : member_not_started("tally-server", st, fault);
 }
 
@@ -141,10 +145,11 @@ static uint64_t tend_gateway(struct service *v)
 	if (v->server != 0)
 		v->server_trouble.st = ST_OK;
 	if (v->server != 0 && v->now->desk.has_chain && v->now->desk.params->phase == PHASE_CLOSED)
-		return clock_mono_ms() + (snapshot_send_report(v->now, next_machine_config(v->now).text,
-		                                               next_machine_number(v->now),
-		                                               &v->server_trouble) == ST_OK ?
-		                          FOLLOW_UP_MS : RESTART_MS);
+		return clock_mono_ms() +
+		       (snapshot_send_report(v->now, next_machine_config(v->now).text,
+		                             next_machine_number(v->now), &v->server_trouble) == ST_OK ?
+		            FOLLOW_UP_MS :
+		            RESTART_MS);
 	if (v->server != 0 || !next_is_admitted(v->now))
 		return UINT64_MAX;
 	if (subprocess_start(&v->server, &(struct subprocess){
@@ -175,8 +180,9 @@ static uint64_t tend_server(struct service *v)
 	v->server_saw = inputs_of(s);
 	v->has_node_changed = false;
 	(void)folder_drain(v->node_files);
-	return start_server(&v->server, v->member, false, &v->server_trouble) == ST_OK ? UINT64_MAX :
-	       v->server_rests_ms;
+	return start_server(&v->server, v->member, false, &v->server_trouble) == ST_OK ?
+	           UINT64_MAX :
+	           v->server_rests_ms;
 }
 
 static uint64_t ms_of(struct timeval t)
@@ -333,7 +339,7 @@ enum status service_serve(const struct member *m, struct fault *fault)
 	int lock;
 	enum status st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 
-	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1);   /* for a node or gateway */
+	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1); /* for a node or gateway */
 	/* Somebody may hold the lock for a moment, to see whether the service runs. */
 	for (int waited = 0; st == ST_AGAIN && waited < FOLLOW_UP_MS; waited += POLL_MS) {
 		(void)usleep(POLL_MS * 1000);
@@ -394,8 +400,11 @@ enum status service_renew(const struct member *m, struct fault *fault)
 	struct build running;
 
 	return !member_is_locked(m, MEMBER_SERVICE_LOCK) ||
-	       (member_read(&running, sizeof(running), member_path(m, MEMBER_SERVICE_BUILD).text) &&
-	        memcmp(&running, &own, sizeof(own)) == 0) ? ST_OK : service_stop(m, fault);
+	               (member_read(&running, sizeof(running),
+	                            member_path(m, MEMBER_SERVICE_BUILD).text) &&
+	                memcmp(&running, &own, sizeof(own)) == 0) ?
+	           ST_OK :
+	           service_stop(m, fault);
 }
 
 enum status service_start(const struct member *m, struct fault *fault)
@@ -409,7 +418,7 @@ enum status service_start(const struct member *m, struct fault *fault)
 	(void)unlink(member_path(m, MEMBER_STOP).text);
 	forget_reports(m);
 	if (member_update(member_path(m, MEMBER_SERVICE_BUILD).text, &build, sizeof(build)) != ST_OK)
-		(void)unlink(member_path(m, MEMBER_SERVICE_BUILD).text);   /* it is restarted once more */
+		(void)unlink(member_path(m, MEMBER_SERVICE_BUILD).text); /* it is restarted once more */
 	if (subprocess_start(&pid, &(struct subprocess){
 		    .argv = ARGV("kalpis-join", "service", "--", m->dir), .is_sibling = true,
 		    .input = SUBPROCESS_NULL, .output.file = log.text,

@@ -69,7 +69,9 @@ static struct occasion occasion_of(const struct snapshot *s, enum desk_role role
 {
 	const struct desk *d = &s->desk;
 	struct occasion o = {
-		.role = role, .step = desk_step(d), .act = d->has_chain ? d->due.act : 0,
+		.role = role,
+		.step = desk_step(d),
+		.act = d->has_chain ? d->due.act : 0,
 		.is_admitted = next_is_admitted(s),
 		.has_files = stick_find(&d->stick, USB_FILE_CARD, d->me.role, d->me.number) != NULL,
 	};
@@ -124,8 +126,8 @@ static enum status take_role(struct session *s, const struct member *m, struct f
 	s->of[i].changes = s->of[i].window = -1;
 	if ((st = member_make_folder(member_path(m, MEMBER_LIVE_IN).text)) != ST_OK ||
 	    (st = member_make_folder(member_path(m, MEMBER_LIVE_OUT).text)) != ST_OK ||
-	    (st = member_wait_for_lock(&s->of[i].window,
-	                               member_path(m, MEMBER_WINDOW_LOCK).text)) != ST_OK)
+	    (st = member_wait_for_lock(&s->of[i].window, member_path(m, MEMBER_WINDOW_LOCK).text)) !=
+	        ST_OK)
 		return member_written(m, st, fault);
 	if ((st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_IN).text)) != ST_OK ||
 	    (st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_OUT).text)) != ST_OK ||
@@ -172,8 +174,8 @@ static enum status invite_everybody(struct session *s, struct fault *fault)
 /* Has the organiser given her place as a trustee to another computer? */
 static bool is_second_role_replaced(const struct session *s)
 {
-	return s->roles.count > 1 && invite_is_replaced(&s->roles.role[0].member,
-	                                                &s->roles.role[1].member);
+	return s->roles.count > 1 &&
+	       invite_is_replaced(&s->roles.role[0].member, &s->roles.role[1].member);
 }
 
 enum status session_refresh(struct session *s, struct fault *fault)
@@ -220,7 +222,8 @@ static enum status read_command(struct session *s, struct fault *fault)
 	if (!talk_is_secret(line))
 		return session_obey(s, line, fault);
 	explicit_bzero(line, sizeof(line));
-	notices_add(&s->messages, TALK_STOP, "Those looked like your secret words, and they were "
+	notices_add(&s->messages, TALK_STOP,
+	            "Those looked like your secret words, and they were "
 	            "visible. Type them only where the screen asks for them.");
 	return ST_OK;
 }
@@ -228,7 +231,8 @@ static enum status read_command(struct session *s, struct fault *fault)
 static enum status wait_for_news(struct session *s, struct fault *fault)
 {
 	struct pollfd fds[2 + 2 * ROLES_MAX] = {
-		{ .fd = STDIN_FILENO, .events = POLLIN }, { .fd = s->contacts, .events = POLLIN },
+		{ .fd = STDIN_FILENO, .events = POLLIN },
+		{ .fd = s->contacts, .events = POLLIN },
 	};
 	nfds_t count = 2;
 
@@ -241,7 +245,7 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 	if (poll(fds, count, ROUTINE_MS) > 0 && fds[0].revents == 0)
 		(void)usleep(SETTLE_MS * 1000);
 	for (size_t i = 0; i < s->roles.count; i++)
-		if (fds[3 + 2 * i].revents != 0)   /* the trustee's consent has lapsed */
+		if (fds[3 + 2 * i].revents != 0) /* the trustee's consent has lapsed */
 			visit_finish(&s->of[i].visitor);
 	if (clock_mono_ms() >= s->messages_until_ms)
 		notices_free(&s->messages);
@@ -284,7 +288,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 	enum status st;
 
 	s = (struct session){ .options = options, .minutes = minutes, .contacts = -1 };
-	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1);   /* for a kiosk */
+	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1); /* for a kiosk */
 	if ((st = take_roles(&s, m, fault)) == ST_OK)
 		screen_open(&s.screen, options->visit.is_plain || m->slot >= SLOT_HOSTS);
 	while (st == ST_OK && !s.is_done)

@@ -32,11 +32,11 @@ struct session {
 	struct {
 		struct visitor visitor;
 		struct occasion offered;
-		uint64_t handed;                 /* the state that a staying program saw last */
-		int changes, window;             /* inotify for its files; MEMBER_WINDOW_LOCK */
-		bool is_current;                 /* its snapshot is */
+		uint64_t handed;     /* the state that a staying program saw last */
+		int changes, window; /* inotify for its files; MEMBER_WINDOW_LOCK */
+		bool is_current;     /* its snapshot is */
 	} of[ROLES_MAX];
-	int contacts;                        /* inotify for MEMBER_CONTACTS */
+	int contacts; /* inotify for MEMBER_CONTACTS */
 	struct screen screen;
 	struct notices messages;
 	uint64_t messages_until_ms;

@@ -50,11 +50,12 @@ static enum status confirm_replacement(bool *replaces, const struct desk *d, uns
 
 	if (slot >= SLOT_HOSTS && d->has_chain &&
 	    election_device(d->audit.election, slot - SLOT_HOSTS, &known) == ST_OK)
-		talk_say(TALK_WAIT, "The old machine stays approved, and can still take votes. If it "
+		talk_say(TALK_WAIT,
+		         "The old machine stays approved, and can still take votes. If it "
 		         "works, leave it running until it has reported at the close. If it was stolen, "
 		         "tell the trustees.");
 	return answer_word(replaces, "The old invitation has been used. To invite another computer in "
-	                   "its place, type [replace]. To keep it, press Enter");
+	                             "its place, type [replace]. To keep it, press Enter");
 }
 
 /* Trustees and the registrar are named with their keys in the manifest, so only voting machines can
@@ -83,13 +84,15 @@ static enum status do_invite(struct session *s, struct fault *fault)
 	if (chosen == 0 || !replaces)
 		return ST_OK;
 	if (slots[chosen - 1] < SLOT_HOSTS && d->manifest != NULL)
-		notices_add(&s->messages, TALK_PLAIN, "The ballot has this person's old key. When they "
+		notices_add(&s->messages, TALK_PLAIN,
+		            "The ballot has this person's old key. When they "
 		            "have joined again, you will be asked to send a new ballot, which every "
 		            "trustee must sign.");
 	s->of[0].is_current = false;
 	st = invite_renew(&r->member, slots[chosen - 1], s->minutes, fault);
 	return st == ST_OK && slots[chosen - 1] == SLOT_REGISTRAR ?
-	       snapshot_drop_registrar(&r->member, fault) : st;
+	           snapshot_drop_registrar(&r->member, fault) :
+	           st;
 }
 
 static void do_watch(struct session *s)
@@ -101,9 +104,10 @@ static void do_watch(struct session *s)
 	screen_lend(&s->screen);
 	visit_leave_signals(true, r->now->desk.me.role);
 	if (subprocess_run(&(struct subprocess){
-		    .argv = ARGV("voter-watch", "watch", "--fingerprint", fingerprint, "--",
-		                 member_path(&r->member, MEMBER_ARCHIVE).text), .is_sibling = true,
-	    }) == SUBPROCESS_NOT_STARTED)
+			.argv = ARGV("voter-watch", "watch", "--fingerprint", fingerprint, "--",
+	                     member_path(&r->member, MEMBER_ARCHIVE).text),
+			.is_sibling = true,
+		}) == SUBPROCESS_NOT_STARTED)
 		notices_add(&s->messages, TALK_WAIT, "For this, install the package kalpis-observer.");
 	visit_leave_signals(false, r->now->desk.me.role);
 }
@@ -134,7 +138,8 @@ static enum status do_stop(struct session *s, struct fault *fault)
 	}
 	busy_end();
 	if (st == ST_OK)
-		notices_add(&s->messages, TALK_OK, "This computer has stopped taking part. Its files are "
+		notices_add(&s->messages, TALK_OK,
+		            "This computer has stopped taking part. Its files are "
 		            "kept. To start again, type: kalpis join");
 	s->is_done = true;
 	return st;
@@ -172,10 +177,11 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	} else if (is_offered(v, line, "quit")) {
 		s->is_done = true;
 	} else if (fold_is_same(line, "help")) {
-		if (s->screen.is_full)   /* line mode lists them anyway */
+		if (s->screen.is_full) /* line mode lists them anyway */
 			view_add_commands(&s->messages, v);
 	} else if (line[0] != '\0') {
-		notices_add(&s->messages, TALK_WAIT, "That cannot be done now. Type one of the words "
+		notices_add(&s->messages, TALK_WAIT,
+		            "That cannot be done now. Type one of the words "
 		            "below.");
 	}
 	return ST_OK;

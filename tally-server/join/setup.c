@@ -24,8 +24,9 @@ static enum status put_keys(struct member *m, const struct computer_keys *k)
 	                                  sizeof(k->transport), FILE_REPLACE, FILE_PRIVATE);
 
 	m->own = k->own;
-	return st != ST_OK ? st : file_write(member_path(m, MEMBER_SIGNING_KEY).text, k->seed,
-	                                     sizeof(k->seed), FILE_REPLACE, FILE_PRIVATE);
+	return st != ST_OK ? st :
+	                     file_write(member_path(m, MEMBER_SIGNING_KEY).text, k->seed,
+	                                sizeof(k->seed), FILE_REPLACE, FILE_PRIVATE);
 }
 
 static enum status make_keys(struct member *m)
@@ -125,7 +126,7 @@ static enum status choose_address(struct member *m, const char *home, const char
 	if (a.base == 0 || a.base > PORT_BASE_MAX) {
 		(void)fault_set(fault, ST_FORMAT, "\"%s\" is not a valid address", text);
 		fault_next(fault, "Give a name or an IP address, such as court.example.org or "
-		           "192.168.1.20:4000.");
+		                  "192.168.1.20:4000.");
 		return ST_FORMAT;
 	}
 	m->address = a;

@@ -12,7 +12,7 @@
 struct computer_keys {
 	uint8_t desk[USB_FILE_DESK_BYTES], slot;
 	struct member_keys own, organiser;
-	uint8_t transport[32], seed[SIGN_SEED_BYTES];   /* secret */
+	uint8_t transport[32], seed[SIGN_SEED_BYTES]; /* secret */
 };
 
 /* Makes a folder with new keys under home. */

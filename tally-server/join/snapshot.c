@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #define TAKEN "work/service/taken"
-#define FORK  "contradiction"
+#define FORK "contradiction"
 
 enum { CHECKSUM = 32, NAME_BYTES = 48 };
 
@@ -70,7 +70,7 @@ static void take_archives(const struct member *m, const char *folder)
 		           usb_copy_open(&source, taken.text) == ST_OK) {
 			if (usb_copy_file(path, &source) != ST_OK ||
 			    stick_look(&(struct stick_chain){ .height = 0 }, path) != ST_OK)
-				(void)unlink(path);   /* it could be a workflow file in disguise */
+				(void)unlink(path); /* it could be a workflow file in disguise */
 			(void)close(source.fd);
 		}
 	}
@@ -81,8 +81,9 @@ static bool has_my_key(const struct snapshot *s)
 {
 	const struct manifest *m = s->desk.manifest;
 	const unsigned int slot = s->member->slot;
-	const struct card *named = slot == SLOT_REGISTRAR ? m->registrar :
-	                           slot <= m->trustees_len ? &m->trustees[slot - 1] : NULL;
+	const struct card *named = slot == SLOT_REGISTRAR  ? m->registrar :
+	                           slot <= m->trustees_len ? &m->trustees[slot - 1] :
+	                                                     NULL;
 	struct file_bytes mine;
 	struct card card;
 	bool has;
@@ -165,10 +166,12 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 
 	if (file_is_there(member_path(m, FORK).text))
 		return refuse_fork(m, fault);
-	if (m->slot != SLOT_ORGANISER && s->held.bundle[SLOT_ORGANISER].version == 0 && s->held.pinned.len == 0)
+	if (m->slot != SLOT_ORGANISER && s->held.bundle[SLOT_ORGANISER].version == 0 &&
+	    s->held.pinned.len == 0)
 		return ST_OK;
-	if ((st = member_files_transport(&network, &s->held, is_service ? PROGRAM_SERVER :
-	                                 PROGRAM_PERSON, scratch, fault)) != ST_OK)
+	if ((st = member_files_transport(&network, &s->held,
+	                                 is_service ? PROGRAM_SERVER : PROGRAM_PERSON, scratch,
+	                                 fault)) != ST_OK)
 		return st;
 	if (is_service)
 		take_archives(m, s->held.archives.text);
@@ -201,7 +204,8 @@ enum status snapshot_pin(struct snapshot *s)
 	if (member_read(then, sizeof(then),
 	                comparison_record(s->member, s->desk.manifest->election_id).text))
 		memcpy(&s->held.roster.slot[1], then, sizeof(then));
-	st = member_update(member_path(s->member, MEMBER_ROSTER).text, &s->held.roster, sizeof(s->held.roster));
+	st = member_update(member_path(s->member, MEMBER_ROSTER).text, &s->held.roster,
+	                   sizeof(s->held.roster));
 	if (st != ST_OK)
 		return st;
 	if ((list = open_memstream(&bytes, &len)) == NULL)
@@ -210,7 +214,7 @@ enum status snapshot_pin(struct snapshot *s)
 		if (!files->items[i].is_gone && slot_is_pinned_kind(files->items[i].is.kind))
 			member_files_append(list, files->items[i].bytes, files->items[i].len);
 	st = fclose(list) != 0 ? ST_NO_MEMORY :
-	     member_update(member_path(s->member, MEMBER_PINNED).text, bytes, len);
+	                         member_update(member_path(s->member, MEMBER_PINNED).text, bytes, len);
 	free(bytes);
 	return st;
 }
@@ -253,7 +257,7 @@ static enum status write_own_file(const struct member *m, const struct usb_file 
 	size_t file_len, len;
 	FILE *list = open_memstream(&bytes, &len);
 	enum status st = file == NULL || list == NULL ? ST_NO_MEMORY :
-	                 usb_file_encode(is, file, cap, &file_len);
+	                                                usb_file_encode(is, file, cap, &file_len);
 
 	if (st == ST_OK)
 		member_files_append(list, file, file_len);
@@ -273,9 +277,11 @@ enum status snapshot_send_report(const struct snapshot *s, const char *config, u
 	enum status st = read_report(&report, s, config, number, fault);
 
 	if (st == ST_OK && report.len > 0) {
-		struct usb_file is = { .kind = USB_FILE_PROPOSAL, .role = DESK_MACHINE,
-		                       .number = (uint8_t)number, .bytes = report.bytes,
-		                       .len = report.len };
+		struct usb_file is = { .kind = USB_FILE_PROPOSAL,
+			                   .role = DESK_MACHINE,
+			                   .number = (uint8_t)number,
+			                   .bytes = report.bytes,
+			                   .len = report.len };
 
 		memcpy(is.desk, s->member->desk, sizeof(is.desk));
 		st = member_written(s->member, write_own_file(s->member, &is), fault);
@@ -288,7 +294,7 @@ enum status snapshot_drop_registrar(const struct member *m, struct fault *fault)
 {
 	struct snapshot *s = snapshot_load(m);
 	enum status st = s == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                 snapshot_open(s, "files", false, fault);
+	                             snapshot_open(s, "files", false, fault);
 
 	if (s != NULL && st == ST_OK && !s->desk.has_chain) {
 		struct stick *files = &s->desk.stick;
@@ -298,8 +304,8 @@ enum status snapshot_drop_registrar(const struct member *m, struct fault *fault)
 			f->is_gone |= f->is.kind == USB_FILE_MANIFEST || f->is.role == DESK_REGISTRAR;
 		/* The service does this too, but a new ballot could be made before it has. */
 		memset(&roster->slot[SLOT_REGISTRAR], 0, sizeof(roster->slot[0]));
-		st = member_written(m, member_update(member_path(m, MEMBER_ROSTER).text, roster,
-		                                     sizeof(*roster)), fault);
+		st = member_written(
+			m, member_update(member_path(m, MEMBER_ROSTER).text, roster, sizeof(*roster)), fault);
 		if (st == ST_OK)
 			st = desk_save(&s->desk, fault);
 	}

@@ -12,10 +12,10 @@ struct snapshot {
 	const struct member *member;
 	struct member_files held;
 	struct exchange_report report;
-	bool has_desk;                       /* false until the list of people has arrived */
-	struct desk desk;                    /* `me` is the slot's main role */
-	uint8_t ballot[32];                  /* checksum of the desk's manifest file, or zeros */
-	bool lacks_my_key;                   /* the manifest names another key for this person */
+	bool has_desk;      /* false until the list of people has arrived */
+	struct desk desk;   /* `me` is the slot's main role */
+	uint8_t ballot[32]; /* checksum of the desk's manifest file, or zeros */
+	bool lacks_my_key;  /* the manifest names another key for this person */
 };
 
 /* Loads and verifies the bundles.  Returns NULL if memory runs out. */

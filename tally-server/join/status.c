@@ -80,9 +80,8 @@ static enum status print_member(struct member *members, size_t count, size_t ind
 
 static int ask_server(const char *const *argv)
 {
-	return subprocess_run(&(struct subprocess){ .argv = argv, .is_sibling = true,
-	                                            .output = SUBPROCESS_NULL,
-	                                            .error = SUBPROCESS_NULL });
+	return subprocess_run(&(struct subprocess){
+		.argv = argv, .is_sibling = true, .output = SUBPROCESS_NULL, .error = SUBPROCESS_NULL });
 }
 
 /* The drive's copy is as old as its last visit, but a server on this computer has the chain. */
@@ -94,7 +93,8 @@ static bool take_servers_chain(struct desk *d, const char *config)
 
 	(void)snprintf(archive, sizeof(archive), "%s/status-%ld.kalpis", d->home, (long)getpid());
 	is_current = ask_server(ARGV("tally-server", "export", "--config", config, "--out", archive)) ==
-	             0 && desk_take_chain(d, archive, &fault) == ST_OK;
+	                 0 &&
+	             desk_take_chain(d, archive, &fault) == ST_OK;
 	(void)unlink(archive);
 	return is_current;
 }

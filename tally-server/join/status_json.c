@@ -30,8 +30,9 @@ static json_t *sentences(const struct notices *n)
 
 static json_t *person(const struct person *p)
 {
-	return p == NULL ? json_null() : json_pack("{ss ss si}", "name", p->name, "role",
-	                                           people_role_name(p->role), "number", p->number);
+	return p == NULL ? json_null() :
+	                   json_pack("{ss ss si}", "name", p->name, "role", people_role_name(p->role),
+	                             "number", p->number);
 }
 
 static json_t *participants(const struct situation *s)
@@ -41,10 +42,10 @@ static json_t *participants(const struct situation *s)
 	for (const struct participant *p = s->of; p < s->of + s->count; p++)
 		if (p->computer == NULL || p->person->role != DESK_SERVER)
 			all = append(all, json_pack("{so ss ss sb sb sb}", "person", person(p->person),
-			             "computer", situation_state_name(p->state),
-			             "task", situation_task_name(p->task), "has_request", p->has_request,
-			             "awaited", p->is_awaited,
-			             "here", p->computer != NULL && p->computer->is_here));
+			                            "computer", situation_state_name(p->state), "task",
+			                            situation_task_name(p->task), "has_request", p->has_request,
+			                            "awaited", p->is_awaited, "here",
+			                            p->computer != NULL && p->computer->is_here));
 	return all;
 }
 
@@ -59,8 +60,8 @@ static json_t *obstacles(const struct situation *s, const struct desk *d)
 		situation_say_obstacle(&text, o, d);
 		clock_format(time, 60 * o->time, 1);
 		all = append(all, json_pack("{ss sb so ss? so}", "kind", situation_obstacle_name(o->kind),
-		             "blocking", o->is_blocking, "who", person(o->who),
-		             "time", o->time == 0 ? NULL : time, "text", sentences(&text)));
+		                            "blocking", o->is_blocking, "who", person(o->who), "time",
+		                            o->time == 0 ? NULL : time, "text", sentences(&text)));
 		notices_free(&text);
 	}
 	return all;
@@ -79,17 +80,16 @@ static json_t *election(const struct desk *d, const struct situation *s)
 		election_summary(d->audit.election, &now);
 	view_add_result(&result, d);
 	out = json_pack("{ss ss sb ss? si ss? sI sI si so so so so}", "title", d->people.title,
-	                "transport", d->transport.is_network ? "network" : "usb",
-	                "rehearsal", d->people.is.is_rehearsal,
-	                "fingerprint", d->manifest != NULL ? fingerprint : NULL,
-	                "step", (int)desk_step(d),
-	                "phase", d->has_chain ? election_phase_name(now.phase) : NULL,
-	                "votes", (json_int_t)now.live, "voters", (json_int_t)now.voters,
-	                "trustees_needed", (int)s->trustees_needed,
-	                "spare_nodes", s->spare_nodes == SPARE_NODES_UNKNOWN ? json_null() :
-	                               json_integer(s->spare_nodes),
-	                "participants", participants(s), "obstacles", obstacles(s, d),
-	                "result", sentences(&result));
+	                "transport", d->transport.is_network ? "network" : "usb", "rehearsal",
+	                d->people.is.is_rehearsal, "fingerprint",
+	                d->manifest != NULL ? fingerprint : NULL, "step", (int)desk_step(d), "phase",
+	                d->has_chain ? election_phase_name(now.phase) : NULL, "votes",
+	                (json_int_t)now.live, "voters", (json_int_t)now.voters, "trustees_needed",
+	                (int)s->trustees_needed, "spare_nodes",
+	                s->spare_nodes == SPARE_NODES_UNKNOWN ? json_null() :
+	                                                        json_integer(s->spare_nodes),
+	                "participants", participants(s), "obstacles", obstacles(s, d), "result",
+	                sentences(&result));
 	notices_free(&result);
 	return out;
 }
@@ -99,8 +99,9 @@ enum status status_json_print(const struct desk *d, const struct situation *s,
 {
 	json_t *all = json_pack("{so sb so}", "election", d == NULL ? json_null() : election(d, s),
 	                        "current", is_current, "problems", sentences(problems));
-	const enum status st = all == NULL ? ST_NO_MEMORY :
-	                       json_dumpf(all, stdout, JSON_COMPACT) == 0 ? ST_OK : ST_IO;
+	const enum status st = all == NULL                                ? ST_NO_MEMORY :
+	                       json_dumpf(all, stdout, JSON_COMPACT) == 0 ? ST_OK :
+	                                                                    ST_IO;
 
 	json_decref(all);
 	printf("\n");

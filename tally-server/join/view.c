@@ -22,8 +22,8 @@
 
 static void write_title(char out[static VIEW_TEXT], const struct desk *d)
 {
-	(void)snprintf(out, VIEW_TEXT, "%s%s", d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "",
-	               d->people.title);
+	(void)snprintf(out, VIEW_TEXT, "%s%s",
+	               d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "", d->people.title);
 }
 
 void view_print_heading(const struct desk *d)
@@ -43,8 +43,9 @@ void view_turnout(char out[static VIEW_TEXT], const struct desk *d)
 	if (!d->has_chain || d->due.act < DUE_CLOSE || d->due.act >= DUE_NOTHING)
 		return;
 	election_summary(d->audit.election, &now);
-	(void)snprintf(out, VIEW_TEXT, words_count(words_locale(), "%u vote has been cast so far.",
-	                                           "%u votes have been cast so far.", now.live),
+	(void)snprintf(out, VIEW_TEXT,
+	               words_count(words_locale(), "%u vote has been cast so far.",
+	                           "%u votes have been cast so far.", now.live),
 	               now.live);
 }
 
@@ -92,8 +93,9 @@ static void add_files(struct notices *to, const struct roles *all)
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
 	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->desk.due.act == DUE_NOTHING) {
-		notices_add(to, TALK_PLAIN, "The sheet to sign (%s) and the result page (%s) are in:",
-		            STICK_PRINT_FOLDER, STICK_RESULT_FOLDER);
+		notices_add(to, TALK_PLAIN,
+		            "The sheet to sign (%s) and the result page (%s) are in:", STICK_PRINT_FOLDER,
+		            STICK_RESULT_FOLDER);
 		notices_add(to, TALK_VERBATIM, "%s", documents.text);
 	}
 	hex_encode(fingerprint, main->now->desk.manifest->election_id, 32);
@@ -111,7 +113,7 @@ static bool awaits_files(const struct snapshot *s)
 	                        !s->desk.has_chain && s->held.own[PROGRAM_PERSON].len == 0);
 }
 
-void view_add_problems(struct notices *to, const struct role *r)
+static void add_problems(struct notices *to, const struct role *r)
 {
 	const struct member *m = &r->member;
 	struct fault trouble;
@@ -121,24 +123,29 @@ void view_add_problems(struct notices *to, const struct role *r)
 		return;
 	}
 	if (member_is_voting(m))
-		notices_add(to, TALK_WAIT, "While this machine is in use, what follows may be out of "
+		notices_add(to, TALK_WAIT,
+		            "While this machine is in use, what follows may be out of "
 		            "date.");
 	if (!r->is_connected && !next_is_over(r->now))
-		notices_add(to, TALK_STOP, "This computer is not connected to the others, so what follows "
+		notices_add(to, TALK_STOP,
+		            "This computer is not connected to the others, so what follows "
 		            "may be out of date. To connect it, type: kalpis join");
 	else if (member_read(&trouble, sizeof(trouble), member_path(m, MEMBER_PROBLEM).text) &&
 	         trouble.st != ST_OK)
 		notices_fault(to, &trouble);
 	if (file_is_there(member_path(m, MEMBER_EVIDENCE).text)) {
-		notices_add(to, TALK_STOP, "A server has signed a false record of this election, which "
+		notices_add(to, TALK_STOP,
+		            "A server has signed a false record of this election, which "
 		            "this computer ignores. Call the observers, and give them this folder:");
 		notices_add(to, TALK_VERBATIM, "%s", member_path(m, MEMBER_EVIDENCE).text);
 	}
 	if (r->now->report.is_unconfined != 0)
-		notices_add(to, TALK_WAIT, "This computer's Linux lacks Landlock, so the program that "
+		notices_add(to, TALK_WAIT,
+		            "This computer's Linux lacks Landlock, so the program that "
 		            "talks to the network is not kept away from your files.");
 	if (r->now->lacks_my_key && !awaits_files(r->now))
-		notices_add(to, TALK_STOP, "The ballot that the organiser sent does not have your key. "
+		notices_add(to, TALK_STOP,
+		            "The ballot that the organiser sent does not have your key. "
 		            "Somebody else could act in your name. Call the trustees now, and tell them "
 		            "not to sign.");
 }
@@ -151,12 +158,14 @@ static void add_identity(struct notices *to, const struct roles *all)
 	const struct desk *d = &main->now->desk;
 	char words[WORDLIST_TEXT];
 
-	notices_add(to, TALK_PLAIN, all->count > 1 ? WORDS("You are %s, the organiser and a trustee.") :
-	            people_is_gateway(&d->me) ? WORDS("This is the server of %s.") :
+	notices_add(to, TALK_PLAIN,
+	            all->count > 1             ? WORDS("You are %s, the organiser and a trustee.") :
+	            people_is_gateway(&d->me)  ? WORDS("This is the server of %s.") :
 	            d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
 	            d->me.role == DESK_TRUSTEE ? WORDS("You are %s, a trustee.") :
 	            d->me.role == DESK_OFFICER ? WORDS("You are %s, the organiser.") :
-	            WORDS("You are %s, and keep the list of voters."), d->me.name);
+	                                         WORDS("You are %s, and keep the list of voters."),
+	            d->me.name);
 	if (!d->has_chain || d->due.act < DUE_OPEN || d->due.act > DUE_CLOSE || !role_is_sound(main) ||
 	    d->me.role == DESK_MACHINE)
 		return;
@@ -208,8 +217,10 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 		if (roster_has(&organiser->now->held.roster, slot))
 			continue;
 		if (all.slot[slot].expires_s <= clock_unix_s()) {
-			notices_add(&v->body, TALK_WAIT, "The invitation for %s has expired. For a new one, "
-			            "type: invite", row->name);
+			notices_add(&v->body, TALK_WAIT,
+			            "The invitation for %s has expired. For a new one, "
+			            "type: invite",
+			            row->name);
 			continue;
 		}
 		invite_format(row->invitation, &all, m, slot);
@@ -217,13 +228,16 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 	}
 	if (!has_any)
 		return;
-	notices_add(&v->body, TALK_PLAIN, "Send each line privately to its owner, who types it in a "
+	notices_add(&v->body, TALK_PLAIN,
+	            "Send each line privately to its owner, who types it in a "
 	            "terminal. It works once. Keep this computer switched on.");
 	if (ports_loopback(m->address.host) != NULL)
-		notices_add(&v->body, TALK_WAIT, "These invitations work only on this computer. For "
+		notices_add(&v->body, TALK_WAIT,
+		            "These invitations work only on this computer. For "
 		            "others, connect it to a network, type quit, and then: kalpis join");
 	else if (!m->has_given_address)
-		notices_add(&v->body, TALK_PLAIN, "For a VPN's address, type quit, and then: kalpis join "
+		notices_add(&v->body, TALK_PLAIN,
+		            "For a VPN's address, type quit, and then: kalpis join "
 		            "--address ADDRESS");
 }
 
@@ -249,16 +263,19 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 		}
 	}
 	if (has_absent && !has_invitations)
-		notices_add(to, TALK_WAIT, "Those who have not joined need their invitation, which is on "
+		notices_add(to, TALK_WAIT,
+		            "Those who have not joined need their invitation, which is on "
 		            "the organiser's screen.");
 	if (has_unreachable)
-		notices_add(to, TALK_PLAIN, "Nobody can sign until the trustees reach each other. Open "
+		notices_add(to, TALK_PLAIN,
+		            "Nobody can sign until the trustees reach each other. Open "
 		            "these ports, or connect the computers with a VPN such as WireGuard. To use "
 		            "another address, a trustee types quit, and then: kalpis join --address "
 		            "ADDRESS");
 	if (has_silent_host && d->has_chain && r->member.slot < SLOT_HOSTS) {
 		address_format(own, &r->member.address);
-		notices_add(to, TALK_PLAIN, "If a computer is lost for good, its owner types this on "
+		notices_add(to, TALK_PLAIN,
+		            "If a computer is lost for good, its owner types this on "
 		            "another:");
 		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
 	}
@@ -291,7 +308,8 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	} else if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == DESK_TRUSTEE) {
 		pages_add_digest(&v->body, d);
 	} else if (people_is_gateway(&d->me) && next_is_admitted(r->now)) {
-		notices_add(&v->body, TALK_PLAIN, "This server is approved. Voters can reach it only if "
+		notices_add(&v->body, TALK_PLAIN,
+		            "This server is approved. Voters can reach it only if "
 		            "your web server forwards to it, by default at 127.0.0.1:8440. Its settings "
 		            "are in this file:");
 		notices_add(&v->body, TALK_VERBATIM, "%s", next_machine_config(r->now).text);
@@ -311,16 +329,19 @@ static void add_next(struct notices *to, const struct role *r)
 	const struct next next = next_of(r);
 
 	if (next.has_request)
-		notices_add(to, TALK_NEXT, "You are asked for your approval. To read the request, type: "
+		notices_add(to, TALK_NEXT,
+		            "You are asked for your approval. To read the request, type: "
 		            "more");
 	if (next_is_registrar(r->now) &&
 	    file_is_there(member_home_file(&r->member, PROGRAM_PERSON, "cards.pdf").text))
-		notices_add(to, TALK_NEXT, "The voting cards are still on this computer. To print and "
+		notices_add(to, TALK_NEXT,
+		            "The voting cards are still on this computer. To print and "
 		            "delete them, type: more");
 	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
 	if (workflow_is_abandoned(&r->now->desk) && r->member.slot == SLOT_ORGANISER)
-		notices_add(to, TALK_NEXT, "To start again with the same answers, type quit, and then: "
+		notices_add(to, TALK_NEXT,
+		            "To start again with the same answers, type quit, and then: "
 		            "kalpis new --again");
 }
 
@@ -362,13 +383,14 @@ struct officials_view *view_compose(const struct roles *all)
 
 	if (v == NULL)
 		return NULL;
-	view_add_problems(&v->problems, main);
+	add_problems(&v->problems, main);
 	if (v->problems.count == 0 && all->count > 1)
-		view_add_problems(&v->problems, &all->role[main == all->role]);
+		add_problems(&v->problems, &all->role[main == all->role]);
 	add_commands(v, all);
 	if (awaits_files(main->now)) {
 		if (main->trouble.st == ST_OK)
-			notices_add(&v->body, TALK_WAIT, "Waiting for the election's files from the "
+			notices_add(&v->body, TALK_WAIT,
+			            "Waiting for the election's files from the "
 			            "organiser's computer.");
 		return v;
 	}
@@ -404,10 +426,12 @@ static void print_row(const struct view_row *row)
 		talk_say(TALK_LIST, "%s (%s): %s", row->name, row->role, row->state);
 		return;
 	}
-	talk_say(TALK_PLAIN, p->role == DESK_TRUSTEE ? WORDS("Invitation for %s, trustee:") :
+	talk_say(TALK_PLAIN,
+	         p->role == DESK_TRUSTEE   ? WORDS("Invitation for %s, trustee:") :
 	         p->role == DESK_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
 	         people_is_gateway(p) ? WORDS("Invitation for the server of the voting website %s:") :
-	         WORDS("Invitation for the voting machine \"%s\":"), row->name);
+	                                WORDS("Invitation for the voting machine \"%s\":"),
+	         row->name);
 	talk_say(TALK_VERBATIM, "kalpis join %s", row->invitation);
 }
 

@@ -17,7 +17,7 @@ struct view_row {
 	char name[VIEW_TEXT];
 	const char *role;
 	char state[SITUATION_STATE_TEXT];
-	char invitation[INVITATION_TEXT];    /* "" unless the organiser has one to give out */
+	char invitation[INVITATION_TEXT]; /* "" unless the organiser has one to give out */
 };
 
 struct view_command {
@@ -26,14 +26,14 @@ struct view_command {
 
 /* It points into the roles that it was made from. */
 struct officials_view {
-	char title[VIEW_TEXT], stage[WORKFLOW_STAGE];   /* "" until the election is known */
-	char turnout[VIEW_TEXT];             /* "" unless there is one to give */
-	struct notices problems;             /* of this computer */
-	struct notices identity;             /* who the user is, and which election this is */
+	char title[VIEW_TEXT], stage[WORKFLOW_STAGE]; /* "" until the election is known */
+	char turnout[VIEW_TEXT];                      /* "" unless there is one to give */
+	struct notices problems;                      /* of this computer */
+	struct notices identity;                      /* who the user is, and which election this is */
 	struct view_row row[SLOTS];
 	size_t rows;
-	struct notices body;                 /* obstacles, who is awaited, the code, the result */
-	struct notices next;                 /* what this person should do */
+	struct notices body; /* obstacles, who is awaited, the code, the result */
+	struct notices next; /* what this person should do */
 	struct view_command command[VIEW_COMMANDS];
 	size_t commands;
 };
@@ -52,7 +52,5 @@ void view_print_heading(const struct desk *d);
 void view_add_result(struct notices *to, const struct desk *d);
 /* Writes "" before the polls open, and once the election is over. */
 void view_turnout(char out[static VIEW_TEXT], const struct desk *d);
-/* Adds this computer's own problems. */
-void view_add_problems(struct notices *to, const struct role *r);
 
 #endif

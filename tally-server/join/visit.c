@@ -40,8 +40,12 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 	const struct member_path first_key = member_home_file(v->organiser != NULL ? v->organiser : m,
 	                                                      PROGRAM_PERSON, "officer-1.key");
 	const char *argv[ARGUMENTS_MAX] = {
-		role == DESK_TRUSTEE ? "tally-trustee" : role == DESK_MACHINE ? "voter-client" :
-		"tally-officer", "joined", "--member", m->dir,
+		role == DESK_TRUSTEE ? "tally-trustee" :
+		role == DESK_MACHINE ? "voter-client" :
+							   "tally-officer",
+		"joined",
+		"--member",
+		m->dir,
 	};
 	const char **more = argv + 4;
 	int ends[2];
@@ -59,15 +63,18 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 		*more++ = "--first-key";
 		*more++ = first_key.text;
 	}
-	*more = role == DESK_MACHINE && o->is_plain ? "--plain" :
-	        role == DESK_OFFICER && o->is_rehearsal ? "--rehearse" :
+	*more = role == DESK_MACHINE && o->is_plain                  ? "--plain" :
+	        role == DESK_OFFICER && o->is_rehearsal              ? "--rehearse" :
 	        role == DESK_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
-	        role == DESK_REGISTRAR ? "--registrar" : NULL;
+	        role == DESK_REGISTRAR                               ? "--registrar" :
+	                                                               NULL;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
-		st = subprocess_start(&v->pid, &(struct subprocess){
-			.argv = argv, .is_sibling = true,
-			.extra = { .has_fd = role == DESK_TRUSTEE, .fd = ends[1] },
-		});
+		st = subprocess_start(&v->pid,
+		                      &(struct subprocess){
+								  .argv = argv,
+								  .is_sibling = true,
+								  .extra = { .has_fd = role == DESK_TRUSTEE, .fd = ends[1] },
+							  });
 		v->requests = ends[0];
 		(void)close(ends[1]);
 		if (st != ST_OK)

@@ -89,17 +89,18 @@ static const struct cli_option STICK[] = {
 	  "the USB drive or shared folder (default: detected)", 0, 0, false },
 	{ "stay", 'L', CLI_FLAG, &opt.flow.stay, NULL,
 	  "keep running, and continue when the drive is back in FOLDER (default for a detected "
-	  "drive)", 0, 0, false },
+	  "drive)",
+	  0, 0, false },
 	{ "home", 'H', CLI_TEXT, &opt.flow.home, "FOLDER",
 	  "the folder for keys and election data (default: ~/.local/share/kalpis)", 0, 0, false },
-	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
-};
-
-static const struct cli_option JOINED[] = {
-	ROLE_OPTION_MEMBER(&opt.member),
-	{ "stop", 0, CLI_FLAG, &opt.stops, NULL, "stop the node instead", 0, 0, false },
+	WORKFLOW_OPTION_PERSON(&opt.flow.person),
 	OPT_END
 };
+
+static const struct cli_option JOINED[] = { ROLE_OPTION_MEMBER(&opt.member),
+	                                        { "stop", 0, CLI_FLAG, &opt.stops, NULL,
+	                                          "stop the node instead", 0, 0, false },
+	                                        OPT_END };
 
 static const struct cli_operand A_TX[] = {
 	{ "FILE", CLI_LIST, &opt.files, 1, SUBMIT_FILES_MAX, false },
@@ -117,8 +118,10 @@ static const struct cli_command COMMANDS[] = {
 	{ "stick", "set up and run the node, guided, with the election's USB drive",
 	  "Generates the server's key, starts the server, submits the signed files on the drive, and "
 	  "copies the latest archive to it.  The other commands are for "
-	  "scripts.", STICK, NULL, run_stick },
-	{ "joined", "start and supply the node; started by kalpis join", NULL, JOINED, NULL, run_joined },
+	  "scripts.",
+	  STICK, NULL, run_stick },
+	{ "joined", "start and supply the node; started by kalpis join", NULL, JOINED, NULL,
+	  run_joined },
 	{ "keygen", "generate the node's keys", NULL, KEYGEN, NULL, run_keygen },
 	{ "submit", "submit transactions to the running node",
 	  "Exits with 0 only if the node has accepted all of them or, with --wait, if all are final.",
@@ -132,7 +135,8 @@ static const struct cli_command COMMANDS[] = {
 	  "Works while the node runs.", BACKUP, NULL, run_backup },
 	{ "restore", "set up a node again from its backup",
 	  "Does not overwrite a node's existing data.  Before the restored node signs anything, it "
-	  "asks the other nodes what it has already signed.", RESTORE, NULL, run_restore },
+	  "asks the other nodes what it has already signed.",
+	  RESTORE, NULL, run_restore },
 	{ "repair", "repair nodes that have lost data, if all are on this machine",
 	  "Stop the nodes, and name the node.ini of each.  They continue from the longest chain.",
 	  REPAIR, CONFIGS, run_repair },

@@ -92,7 +92,8 @@ static const struct cli_option STICK[] = {
 	  "mark a new election as a rehearsal on every screen and printout", 0, 0, false },
 	{ "belenios", 'b', CLI_FLAG, &opt.for_belenios, NULL,
 	  "make a new election verifiable with the Belenios software as well", 0, 0, false },
-	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
+	WORKFLOW_OPTION_PERSON(&opt.flow.person),
+	OPT_END
 };
 
 static const struct cli_option JOINED[] = {
@@ -406,26 +407,26 @@ static const struct cli_command COMMANDS[] = {
 	{ "stick", "get guidance on your next step (the default in a terminal)",
 	  "Finds the election's USB drive, or starts a new election on an empty one.  Shows the state "
 	  "of the election, guides you through your next step, and tells you who gets the drive next.  "
-	  "The other commands are meant for scripts.", STICK, NULL, run_stick },
+	  "The other commands are meant for scripts.",
+	  STICK, NULL, run_stick },
 	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "here", "hold the votes of a meeting on this one computer",
 	  "Guides you from the list of members to the verified result, and explains the risks of using "
-	  "a single computer.", HERE, NULL, run_here },
-	{ "keygen", "make your key file and your card (public-key file)",
-	  NULL, KEYGEN, NULL, run_keygen },
+	  "a single computer.",
+	  HERE, NULL, run_here },
+	{ "keygen", "make your key file and your card (public-key file)", NULL, KEYGEN, NULL,
+	  run_keygen },
 	{ "form", "write an empty election form (a spreadsheet)", NULL, FORM, NULL, run_form },
 	{ "new", "write an election definition from a form or from your answers",
-	  "In a terminal, it asks for anything that is missing from the form.", NEW, NULL,
-	  run_new },
+	  "In a terminal, it asks for anything that is missing from the form.", NEW, NULL, run_new },
 	{ "import", "convert a Belenios or NIST SP 1500-20 file to a definition",
-	  "Give the names of the trustees' card files.  They do not have to exist yet.",
-	  IMPORT, CARDS, run_import },
+	  "Give the names of the trustees' card files.  They do not have to exist yet.", IMPORT, CARDS,
+	  run_import },
 	{ "check", "check a definition for errors", NULL, NONE, A_DEFINITION, run_check },
-	{ "define", "turn a definition into the manifest that trustees sign",
-	  NULL, DEFINE, A_DEFINITION, run_define },
+	{ "define", "turn a definition into the manifest that trustees sign", NULL, DEFINE,
+	  A_DEFINITION, run_define },
 	{ "genesis", "combine the manifest with all trustees' signatures",
-	  "Give the signature files in any order.", GENESIS, SIGNATURES,
-	  run_genesis },
+	  "Give the signature files in any order.", GENESIS, SIGNATURES, run_genesis },
 	{ "check-voters", "registrar: check the register of voters",
 	  "Shows the number of voters in each district, and every error with its row.  It makes no "
 	  "cards.",
@@ -433,17 +434,17 @@ static const struct cli_command COMMANDS[] = {
 	{ "check-in", "poll worker: find a voter's envelope",
 	  "Finds voters in the register by name, by number, or from the machine-readable lines of a "
 	  "scanned identity document.  It has no access to voting codes and stores nothing.",
-	  CHECK_IN, A_REGISTER,
-	  run_check_in },
+	  CHECK_IN, A_REGISTER, run_check_in },
 	{ "enrol", "registrar: make the voting cards and the roll", NULL, ENROL, NULL, run_enrol },
 	{ "correct-roll", "registrar: correct the roll before the polls open",
 	  "Cancels the cards of voters who are not on the corrected list, and makes cards for new "
 	  "voters.  All other cards remain valid.  The officer must also sign, with propose "
-	  "--combine.", CORRECT, NULL,
-	  run_correct_roll },
+	  "--combine.",
+	  CORRECT, NULL, run_correct_roll },
 	{ "change-card", "registrar: replace a lost card with a reserve card",
 	  "This is possible while the polls are open, if the old card has not been used to vote.  The "
-	  "officer must also sign, with propose --combine.", CHANGE, NULL, run_change_card },
+	  "officer must also sign, with propose --combine.",
+	  CHANGE, NULL, run_change_card },
 	{ "device", "officer: admit a kiosk or a gateway", NULL, DEVICE, NULL, run_device },
 	{ "propose", "prepare a step, such as open or close, for the trustees to approve",
 	  "With a STEP (advance, open, close, end, result, extend, cancel), it writes a proposal for "
@@ -455,12 +456,12 @@ static const struct cli_command COMMANDS[] = {
 	  "trustees must approve it.",
 	  NOTICE, TEXTS, run_notice },
 	{ "decide", "record a decision about the result",
-	  "Give one text for each language of the election.  The trustees must approve it.",
-	  DECIDE, TEXTS,
-	  run_decide },
+	  "Give one text for each language of the election.  The trustees must approve it.", DECIDE,
+	  TEXTS, run_decide },
 	{ "report", "record evidence, a complaint or an incident",
 	  "Choose the kind of report with --evidence, --about or --category.  Reports are public and "
-	  "permanent, so do not identify any voter.", REPORT, NULL, run_report },
+	  "permanent, so do not identify any voter.",
+	  REPORT, NULL, run_report },
 	{ "print-ballots", "make sample ballots for the trustees to sign",
 	  "Writes one PDF for each ballot style.  It shows what voters will see in every language, "
 	  "followed by the rules and space for signatures.",
@@ -484,8 +485,8 @@ static const struct cli_command COMMANDS[] = {
 	  PRINT_SHOP, ADDRESS_LINES, run_print_shop },
 	{ "print-ready", "make a printable checklist for open, close or end",
 	  "Shows the same checks as propose does for that STEP, with tick boxes and space for "
-	  "signatures.", PRINT_READY,
-	  ONE_STEP, run_print_ready },
+	  "signatures.",
+	  PRINT_READY, ONE_STEP, run_print_ready },
 	{ "mail", "registrar: email the voting codes, or a reminder",
 	  "For an election with remote voting.  COLUMN is the heading or the letter of the register's "
 	  "column with email addresses.  Run it again to send the messages that are still missing.",

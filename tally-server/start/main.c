@@ -22,7 +22,7 @@
 static struct workflow_options options = { .only_people = true, .can_be_without = true };
 static bool in_window;
 static const char *archive;
-static char introduction[WORKFLOW_PERSON];   /* who the user has said they are */
+static char introduction[WORKFLOW_PERSON]; /* who the user has said they are */
 
 /* The roles that a user can choose, each with the program that runs its workflow. */
 static const struct part {

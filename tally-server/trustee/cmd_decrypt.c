@@ -276,7 +276,7 @@ static void print_roll_changes(const struct election *e)
 
 	step_add_roll_changes(&changes, e);
 	if (changes.is_incomplete)
-		abort();   /* out of memory: nobody may decrypt without having read them */
+		abort(); /* out of memory: nobody may decrypt without having read them */
 	for (size_t i = 0; i < changes.count; i++)
 		cli_say("%s", changes.list[i].text);
 	notices_free(&changes);

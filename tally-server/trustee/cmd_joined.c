@@ -22,7 +22,7 @@
 enum { CEREMONY_MS = 4 * 60 * 60 * 1000 };
 
 struct consents {
-	uint64_t ceremony_until_ms;      /* 0: none */
+	uint64_t ceremony_until_ms; /* 0: none */
 	struct standing_consent count;
 };
 
@@ -37,13 +37,15 @@ enum status stick_compare_code(const struct desk *d)
 
 	talk_gap();
 	if (!has_registrar)
-		talk_say(TALK_WAIT, "The organiser also makes the voting cards, and could vote with cards "
+		talk_say(TALK_WAIT,
+		         "The organiser also makes the voting cards, and could vote with cards "
 		         "that nobody uses. Only a separate keeper of the list would prevent that.");
 	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
-	         "computer could steal it.");
+	                    "computer could steal it.");
 	if (m->trustees_len < 2 && !has_registrar)
 		return ST_OK;
-	talk_say(TALK_PLAIN, "The organiser could have shown each trustee a different ballot. So talk "
+	talk_say(TALK_PLAIN,
+	         "The organiser could have shown each trustee a different ballot. So talk "
 	         "to each of these people yourself, in person or on a number that you already know:");
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (i != d->me.number)
@@ -52,10 +54,10 @@ enum status stick_compare_code(const struct desk *d)
 		talk_say(TALK_LIST, "    %s, who keeps the list of voters",
 		         people_find(&d->people, DESK_REGISTRAR, 1)->name);
 	talk_say(TALK_PLAIN, "Each of them must see this code on their own screen. Compare all 24 "
-	         "words:");
+	                     "words:");
 	if ((st = comparison_ask(m->election_id, &files->roster)) == ST_CONFLICT)
 		talk_say(TALK_STOP, "Nothing was signed, and the election cannot start without you. Tell "
-		         "all the other trustees not to sign.");
+		                    "all the other trustees not to sign.");
 	if (st != ST_OK)
 		return st == ST_CONFLICT ? ST_AGAIN : st;
 	return file_write(comparison_record(files->member, m->election_id).text, &files->roster.slot[1],
@@ -86,7 +88,8 @@ static enum status act_unattended(struct keyring *s, struct consents *c, struct 
 		return ST_OK;
 	if (!is_ceremony_over(d))
 		return desk_awaits_list(d, &d->me) || trustee_in(d->due.by, d->me.number) ?
-		       stick_ceremony(s, fault) : ST_OK;
+		           stick_ceremony(s, fault) :
+		           ST_OK;
 	st = step_consent_use(s, &c->count, fault);
 	return st == ST_AGAIN ? ST_OK : st;
 }
@@ -125,10 +128,12 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 		return st;
 	if (is_ceremony_over(d))
 		return request == ROLE_REQUEST_STEP ? act_on_step(s, c, fault) :
-		       d->due.act == DUE_MIX ? stick_serve(s, fault) : ST_OK;
+		       d->due.act == DUE_MIX        ? stick_serve(s, fault) :
+		                                      ST_OK;
 	/* Once the share is confirmed, stick_serve would go on to opening the polls. */
 	st = d->has_chain && keyring_has_key(s) && desk_awaits_list(d, &d->me) ?
-	     stick_ceremony(s, fault) : stick_serve(s, fault);
+	         stick_ceremony(s, fault) :
+	         stick_serve(s, fault);
 	c->ceremony_until_ms = s->opened_ms + CEREMONY_MS;
 	return st;
 }
@@ -159,7 +164,7 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 		                      workflow_begin(&s->flow, &opt.flow, &fault);
 	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK) {
 		opt.key = s->path;
-		opt.yes = true;   /* typing the passphrase is the confirmation */
+		opt.yes = true; /* typing the passphrase is the confirmation */
 		if (s->desk->has_chain)
 			bind_phase(&s->desk->audit);
 		st = act(s, c, request, &fault);

@@ -39,7 +39,7 @@ static void say_nothing_due(const struct desk *d)
 {
 	struct notices digest = { .count = 0 };
 
-	if (d->transport.is_network)   /* the screen of `kalpis join` says all this */
+	if (d->transport.is_network) /* the screen of `kalpis join` says all this */
 		return;
 	if (d->has_chain && d->due.act == DUE_NOTHING) {
 		talk_say(TALK_OK, "Your laptop has checked the election and counted this result:");
@@ -107,7 +107,8 @@ enum status stick_serve(struct keyring *s, struct fault *fault)
 		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_pending_tx(d))
 			st = stick_offer_to_skip(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
-			st = desk_mixer(d) == d->me.number ? step_consent_ask(s, NULL, fault) : await_mixer(s, fault);
+			st = desk_mixer(d) == d->me.number ? step_consent_ask(s, NULL, fault) :
+			                                     await_mixer(s, fault);
 	}
 	return st;
 }

@@ -70,13 +70,14 @@ static const struct cli_option STICK[] = {
 	{ "stick", 'S', CLI_TEXT, &opt.flow.stick, "FOLDER",
 	  "the USB drive or shared folder of the election (default: detect it)", 0, 0, false },
 	{ "stay", 'L', CLI_FLAG, &opt.flow.stay, NULL,
-	  "keep running and continue when the drive is plugged in again (default without --stick)",
-	  0, 0, false },
+	  "keep running and continue when the drive is plugged in again (default without --stick)", 0,
+	  0, false },
 	{ "home", 'H', CLI_TEXT, &opt.flow.home, "FOLDER",
 	  "where your key is kept (default: ~/.local/share/kalpis)", 0, 0, false },
 	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",
 	  "the USB drive for your spare key (default: ask for it)", 0, 0, false },
-	WORKFLOW_OPTION_PERSON(&opt.flow.person), OPT_END
+	WORKFLOW_OPTION_PERSON(&opt.flow.person),
+	OPT_END
 };
 
 static const struct cli_option JOINED[] = {
@@ -133,32 +134,34 @@ static const struct cli_command COMMANDS[] = {
 	{ "stick", "get guidance on your next step (the default in a terminal)",
 	  "Finds the election's USB drive, shows the state of the election, guides you through your "
 	  "next step, and tells you who gets the drive next.  The other commands are meant for "
-	  "scripts.", STICK,
-	  NULL, run_stick },
+	  "scripts.",
+	  STICK, NULL, run_stick },
 	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
 	{ "keygen", "make your key file", NULL, KEYGEN, NULL, run_keygen },
 	{ "card", "make your card (public-key file) for the manifest", NULL, CARD, NULL, run_card },
 	{ "sign-genesis", "review a manifest and sign it", NULL, GENESIS, NULL, run_sign_genesis },
 	{ "ceremony", "do the next step of the key ceremony",
 	  "Run it again with each newer archive.  It works out which step is due, and exits with code "
-	  "75 if there is nothing to do.", SIGN, NULL, run_ceremony },
-	{ "check-key", "check that your key file can decrypt your share of the election key",
-	  NULL, LOOK, NULL,
-	  run_check_key },
-	{ "approve", "review a proposal, such as open or close, and sign it", NULL,
-	  SIGN, A_FILE, run_approve },
+	  "75 if there is nothing to do.",
+	  SIGN, NULL, run_ceremony },
+	{ "check-key", "check that your key file can decrypt your share of the election key", NULL,
+	  LOOK, NULL, run_check_key },
+	{ "approve", "review a proposal, such as open or close, and sign it", NULL, SIGN, A_FILE,
+	  run_approve },
 	{ "decrypt", "verify the election, then help decrypt the totals", NULL, SIGN, NULL,
 	  run_decrypt },
 	{ "auto", "act as a server's automatic trustee",
 	  "Does the task sign, ceremony, approve, decrypt or erase if the policy allows it.  The exit "
 	  "code is 0 if it was done, 75 to wait, 3 if the operator must approve, and 1 if it is "
-	  "refused.", AUTO, A_TASK, run_auto },
+	  "refused.",
+	  AUTO, A_TASK, run_auto },
 	{ "tasks", "the offline part of `kalpis trustee online`, for online elections",
 	  "Type `kalpis trustee online`, which asks for your invitation link and starts this command.",
 	  TASKS, NULL, run_tasks },
 	{ "report", "record evidence, a complaint or an incident",
 	  "Choose the kind of report with --evidence, --about or --category.  Reports are public and "
-	  "permanent, so do not identify any voter.", REPORT, NULL, run_report },
+	  "permanent, so do not identify any voter.",
+	  REPORT, NULL, run_report },
 	{ "inspect", "show the current state of an election", NULL, INSPECT, A_FILE, run_inspect },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };

@@ -33,7 +33,8 @@ static enum status propose(struct step *s, const struct desk *d)
 		    (enum tx_type)a.proposal.tx[0] == s->type && a.proposal.tx_len <= LIMIT_TX_BYTES) {
 			memcpy(s->tx, a.proposal.tx, a.proposal.tx_len);
 			p->tx_len = a.proposal.tx_len;
-			notices_warn(&s->facts, TALK_WAIT, "Another trustee agreed to this step earlier, when "
+			notices_warn(&s->facts, TALK_WAIT,
+			             "Another trustee agreed to this step earlier, when "
 			             "fewer voting machines had reported. You would sign the same text.");
 			return act_judge(d->audit.election, p);
 		}
@@ -47,7 +48,7 @@ static enum status prepare_approval(struct step *s, const struct desk *d, struct
 	if (st == ST_OK && ready_has(s->type))
 		st = pages_add_checklist(&s->facts, d->audit.election, s->type, &d->people);
 	return st == ST_OK ? ST_OK :
-	       fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
+	                     fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 }
 
 /* Before the polls open, checks that the key can decrypt its share of the election key, which the
@@ -90,15 +91,22 @@ void step_add_roll_changes(struct notices *to, const struct election *e)
 
 	election_late_voters(e, &late);
 	if (late.given > 0)
-		notices_warn(to, TALK_WAIT, words_count(words_locale(),
-		             "%u late voter was added (%u voted). Ask the registrar for the name.",
-		             "%u late voters were added, of whom %u voted. Ask the registrar for their "
-		             "names.", late.given), late.given, late.voted);
+		notices_warn(
+			to, TALK_WAIT,
+			words_count(words_locale(),
+		                "%u late voter was added (%u voted). Ask the registrar for the name.",
+		                "%u late voters were added, of whom %u voted. Ask the registrar for their "
+		                "names.",
+		                late.given),
+			late.given, late.voted);
 	if (removed > 0)
-		notices_warn(to, TALK_WAIT, words_count(words_locale(),
-		             "%u member was removed during the vote. You may ask the organiser who.",
-		             "%u members were removed during the vote. You may ask the organiser who.",
-		             removed), removed);
+		notices_warn(
+			to, TALK_WAIT,
+			words_count(words_locale(),
+		                "%u member was removed during the vote. You may ask the organiser who.",
+		                "%u members were removed during the vote. You may ask the organiser who.",
+		                removed),
+			removed);
 }
 
 /* The tally's digest is given even if this trustee need not compare it, because after a fork
@@ -118,12 +126,15 @@ static void add_comparison(struct notices *to, const struct desk *d)
 		pages_add_digest(to, d);
 		return;
 	}
-	notices_warn(to, TALK_WAIT, "Before you go on, compare all these check digits with the other "
+	notices_warn(to, TALK_WAIT,
+	             "Before you go on, compare all these check digits with the other "
 	             "trustees. %u trustees, you included, must have the same. If anybody's differ, "
-	             "stop.", confirmers);
+	             "stop.",
+	             confirmers);
 	notices_digits(to, d->params->opened);
 	if (confirmers > d->manifest->threshold)
-		notices_add(to, TALK_PLAIN, "If a trustee is absent, ask them by telephone to confirm that "
+		notices_add(to, TALK_PLAIN,
+		            "If a trustee is absent, ask them by telephone to confirm that "
 		            "they have not helped to count, and will not. Without that, you can wait, or "
 		            "accept a risk: dishonest trustees could get them to count a different set of "
 		            "votes, and the difference could show how somebody voted.");
@@ -137,10 +148,13 @@ static enum status prepare_count(struct step *s, const struct desk *d, struct fa
 	if (st != ST_OK)
 		return st;
 	election_summary(d->audit.election, &now);
-	notices_add(&s->facts, TALK_OK, words_count(words_locale(),
-	            "Your laptop has checked %u vote. It comes from a voter on the list.",
-	            "Your laptop has checked all %u votes. Each comes from a voter on the list.",
-	            now.live), now.live);
+	notices_add(
+		&s->facts, TALK_OK,
+		words_count(words_locale(),
+	                "Your laptop has checked %u vote. It comes from a voter on the list.",
+	                "Your laptop has checked all %u votes. Each comes from a voter on the list.",
+	                now.live),
+		now.live);
 	step_add_roll_changes(&s->facts, d->audit.election);
 	add_comparison(&s->facts, d);
 	pages_add_groups(&s->groups, d->manifest, election_tally(d->audit.election));
@@ -176,7 +190,8 @@ static enum status mix(struct desk *d, const struct visit *key, step_progress *p
 	if (mixing_next(mine.params) == mine.index)
 		st = layers_make(&mine, add_layer, &(struct layer_target){ d, progress }, fault);
 	else
-		st = fault_set(fault, ST_AGAIN, "the votes that the previous trustee shuffled are not on "
+		st = fault_set(fault, ST_AGAIN,
+		               "the votes that the previous trustee shuffled are not on "
 		               "this USB drive");
 	sign_secret_wipe(&mine.secret);
 	params_unref(mine.params);
@@ -209,7 +224,8 @@ enum status step_prepare(struct step *out, const struct desk *d, struct fault *f
 	*out = (struct step){ .type = is_count ? TX_SHARE : due_step(d->due.act) };
 	st = is_count ? prepare_count(out, d, fault) : prepare_approval(out, d, fault);
 	return st == ST_OK && (out->facts.is_incomplete || out->groups.is_incomplete) ?
-	       fault_set(fault, ST_NO_MEMORY, "not enough memory") : st;
+	           fault_set(fault, ST_NO_MEMORY, "not enough memory") :
+	           st;
 }
 
 unsigned int step_warnings(const struct step *s)

@@ -13,11 +13,11 @@
 #include "tally-server/trustee/trustee.h"
 
 struct step {
-	enum tx_type type;           /* what is approved; TX_SHARE for decrypting and mixing */
-	struct proposal proposal;    /* unless TX_SHARE */
-	uint8_t *tx;                 /* owned: the proposal's bytes */
-	struct notices facts;        /* the checklist, or what was verified before decrypting */
-	struct notices groups;       /* for TX_SHARE: what would be decrypted */
+	enum tx_type type;        /* what is approved; TX_SHARE for decrypting and mixing */
+	struct proposal proposal; /* unless TX_SHARE */
+	uint8_t *tx;              /* owned: the proposal's bytes */
+	struct notices facts;     /* the checklist, or what was verified before decrypting */
+	struct notices groups;    /* for TX_SHARE: what would be decrypted */
 };
 
 /* Is told of each mixed list: number i of `of`. */

@@ -78,7 +78,8 @@ enum status step_consent_use(struct keyring *s, struct standing_consent *standin
 		return ST_AGAIN;
 	/* Why a step cannot be prepared is said when the trustee asks for it. */
 	st = step_prepare(&step, d, NULL) == ST_OK && step_warnings(&step) == 0 ?
-	     take(s, &step, fault) : ST_AGAIN;
+	         take(s, &step, fault) :
+	         ST_AGAIN;
 	step_free(&step);
 	return st;
 }
@@ -90,7 +91,8 @@ static enum status show_approval(const struct keyring *s, const struct step *ste
 {
 	bool is_red = false;
 	const enum status st = step->type == TX_RESULT ?
-	                       pages_counts(s->desk->audit.election, &step->proposal) : ST_OK;
+	                           pages_counts(s->desk->audit.election, &step->proposal) :
+	                           ST_OK;
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
@@ -108,7 +110,8 @@ static enum status show_count(const struct desk *d, const struct step *step, str
 
 	talk_gap();
 	if (d->due.act == DUE_MIX)
-		talk_say(TALK_PLAIN, "You are about to help count these votes. For ranked questions, your "
+		talk_say(TALK_PLAIN,
+		         "You are about to help count these votes. For ranked questions, your "
 		         "laptop first shuffles the encrypted votes, so that no vote can be traced to a "
 		         "voter.");
 	else
@@ -132,7 +135,8 @@ static enum status ask(struct keyring *s, const struct step *step,
 	if (st != ST_OK)
 		return st;
 	if (covers_count)
-		talk_say(TALK_PLAIN, "You also agree to count the votes, which cannot be undone. If all is "
+		talk_say(TALK_PLAIN,
+		         "You also agree to count the votes, which cannot be undone. If all is "
 		         "in order, this computer does so by itself. It asks again if something is "
 		         "unusual, such as an absent trustee, or after ten minutes without progress. Keep "
 		         "this window open.");
@@ -141,7 +145,8 @@ static enum status ask(struct keyring *s, const struct step *step,
 	if ((st = take(s, step, fault)) == ST_OK && covers_count)
 		*standing = (struct standing_consent){
 			.until_ms = clock_mono_ms() + STANDING_MS,
-			.limit_ms = clock_mono_ms() + STANDING_LIMIT_MS, .card_changes = card_changes(s->desk),
+			.limit_ms = clock_mono_ms() + STANDING_LIMIT_MS,
+			.card_changes = card_changes(s->desk),
 		};
 	return st;
 }

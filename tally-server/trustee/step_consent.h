@@ -18,9 +18,9 @@
 /* It lasts ten minutes, which begin again whenever the chain accepts a step of the count, for at
  * most two hours.  It ends at once if a voting card or the roll is changed.  All zeros: none. */
 struct standing_consent {
-	uint64_t until_ms, limit_ms;     /* by clock_mono_ms */
-	uint64_t card_changes;           /* when it was given */
-	uint64_t progress;               /* how far the count had come when until_ms was set */
+	uint64_t until_ms, limit_ms; /* by clock_mono_ms */
+	uint64_t card_changes;       /* when it was given */
+	uint64_t progress;           /* how far the count had come when until_ms was set */
 };
 
 /* Prepares the step that is due, asks for consent, and takes it.  ST_AGAIN: the trustee declined.

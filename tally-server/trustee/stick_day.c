@@ -91,8 +91,9 @@ enum status stick_ceremony(struct keyring *s, struct fault *fault)
 	if (found.key_opens)
 		stick_say_spare_limit(s);
 	/* Under `kalpis join`, nobody may be at the keyboard now, so the test comes before `open`. */
-	return found.key_opens && !spare_is_used(s->path) && !s->desk->transport.is_network ? spare_test(s, fault) :
-	       ST_OK;
+	return found.key_opens && !spare_is_used(s->path) && !s->desk->transport.is_network ?
+	           spare_test(s, fault) :
+	           ST_OK;
 }
 
 enum status stick_approve(const struct keyring *s, const struct proposal *p, struct fault *fault)

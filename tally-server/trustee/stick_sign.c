@@ -61,9 +61,13 @@ enum status stick_card(struct keyring *s, struct fault *fault)
 		return ST_FORMAT;
 	}
 	if (!s->is_open &&
-	    (st = keyring_open(s, d->transport.is_network ? KEYRING_CONTINUE :
-	                       WORDS("Your server has been set up. To put your public key on the USB "
-	                             "drive, type your five secret words."), fault)) != ST_OK)
+	    (st = keyring_open(s,
+	                       d->transport.is_network ?
+	                           KEYRING_CONTINUE :
+	                           WORDS(
+								   "Your server has been set up. To put your public key on the USB "
+								   "drive, type your five secret words."),
+	                       fault)) != ST_OK)
 		return st;
 	if ((st = confirm_name(s)) != ST_OK)
 		return st;

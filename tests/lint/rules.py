@@ -119,6 +119,7 @@ STAIRCASE = {
     "tests/unit/count/": OFF_NET + TEST_AIDS,
     "tests/unit/attacks/": OFF_NET + TEST_AIDS,
     "tests/unit/net/": ALL_COMMON + TEST_AIDS,
+    "tests/unit/join/": ALL_COMMON + ["tally-server/"] + TEST_AIDS,
     "tests/unit/server/": ALL_COMMON + ["tally-server/", "tests/sim/", "tests/model/",
                                           "tests/unit/server/"] + TEST_AIDS,
     "tests/unit/client/": ALL_COMMON + ["voter-client/", "tests/unit/client/"] + TEST_AIDS,

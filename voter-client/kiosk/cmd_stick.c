@@ -133,7 +133,8 @@ static enum status compare_code(const struct desk *d, struct fault *fault)
 {
 	enum status st;
 
-	talk_say(TALK_PLAIN, "First check that this is the trustees' election. Ask a trustee other "
+	talk_say(TALK_PLAIN,
+	         "First check that this is the trustees' election. Ask a trustee other "
 	         "than the organiser to type code on their screen, and compare all 24 words:");
 	st = comparison_ask(d->manifest->election_id, &role_program_files()->roster);
 	if (st != ST_CONFLICT)
@@ -171,7 +172,7 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
 		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
 		         "election.");
-		if (s->desk->transport.is_network)   /* it shows the menu once the machine is approved */
+		if (s->desk->transport.is_network) /* it shows the menu once the machine is approved */
 			return ST_OK;
 		say_printer(s->desk);
 		talk_say(TALK_PLAIN, "The staff screen shows poll workers whether this machine is ready. "
@@ -287,11 +288,12 @@ bool joined_send_report(const uint8_t *report, size_t len, unsigned int kiosk)
 {
 	struct fault fault = { 0 };
 	struct workflow w = { .stays = false };
-	const bool is_sent =
-		role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE, &fault) == ST_OK &&
-		workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
-		stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1, report, len) ==
-		ST_OK && desk_save(&w.desk, &fault) == ST_OK;
+	const bool is_sent = role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE,
+	                                       &fault) == ST_OK &&
+	                     workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
+	                     stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1,
+	                               report, len) == ST_OK &&
+	                     desk_save(&w.desk, &fault) == ST_OK;
 
 	desk_close(&w.desk);
 	return is_sent;

@@ -58,15 +58,15 @@ static const struct cli_option STICK[] = {
 	  "the folder for keys and votes (default: ~/.local/share/kalpis)", 0, 0, false },
 	{ "plain", 'P', CLI_FLAG, &kiosk_opt.plain, NULL, "use line mode instead of the full screen", 0,
 	  0, false },
-	WORKFLOW_OPTION_PERSON(&kiosk_opt.flow.person), OPT_END
-};
-
-static const struct cli_option JOINED[] = {
-	ROLE_OPTION_MEMBER(&kiosk_opt.member),
-	{ "plain", 'P', CLI_FLAG, &kiosk_opt.plain, NULL, "use line mode instead of the full screen", 0,
-	  0, false },
+	WORKFLOW_OPTION_PERSON(&kiosk_opt.flow.person),
 	OPT_END
 };
+
+static const struct cli_option JOINED[] = { ROLE_OPTION_MEMBER(&kiosk_opt.member),
+	                                        { "plain", 'P', CLI_FLAG, &kiosk_opt.plain, NULL,
+	                                          "use line mode instead of the full screen", 0, 0,
+	                                          false },
+	                                        OPT_END };
 
 static const struct cli_option KEYGEN[] = {
 	{ "out", 'o', CLI_TEXT, &kiosk_opt.out, "DIR", "the folder for kiosk.key and kiosk.pub", 0, 0,
@@ -121,36 +121,42 @@ static const struct cli_command COMMANDS[] = {
 	{ "serve", "let voters vote (the default command)",
 	  "Stop it with SIGTERM.  Exit code 65 means that the input ended in the middle of a vote.  "
 	  "With --once, 69 means that voting is not possible now: the polls are not open, or no server "
-	  "answers.", SERVE, NULL,
-	  run_serve },
+	  "answers.",
+	  SERVE, NULL, run_serve },
 	{ "vote", "vote in an online election",
 	  "Without ADDRESS, it asks for your voting link, which keeps your code out of the shell's "
 	  "history.  Exit code 0 means that the ballot has a verified receipt, and 3 that it is not "
-	  "confirmed.", VOTE, AN_ADDRESS, run_vote },
+	  "confirmed.",
+	  VOTE, AN_ADDRESS, run_vote },
 	{ "stick", "set up, start and close this kiosk, guided, with the election's USB drive",
 	  "Asks for everything that it needs.  The other commands are for "
-	  "scripts.", STICK, NULL, run_stick },
-	{ "joined", "set up or start this kiosk; started by kalpis join", NULL, JOINED, NULL, run_joined },
+	  "scripts.",
+	  STICK, NULL, run_stick },
+	{ "joined", "set up or start this kiosk; started by kalpis join", NULL, JOINED, NULL,
+	  run_joined },
 	{ "keygen", "generate this kiosk's keys",
 	  "kiosk.key is encrypted and stays on this computer.  Give kiosk.pub to the election "
-	  "officer.", KEYGEN, NULL,
-	  run_keygen },
+	  "officer.",
+	  KEYGEN, NULL, run_keygen },
 	{ "close", "after the polls close: publish the test ballots and the kiosk's report",
 	  "Run it after the polls close and before the election ends.  Exit code 75 means that not "
-	  "everything is published yet: run it again.", CLOSE, NULL, run_close },
+	  "everything is published yet: run it again.",
+	  CLOSE, NULL, run_close },
 	{ "tests", "after the polls close: save the test ballots as files",
 	  "For a kiosk that cannot reach the servers.  Submit the files one by one, in the order of "
-	  "their names.", TESTS, NULL, run_tests },
+	  "their names.",
+	  TESTS, NULL, run_tests },
 	{ "pin", "set the PIN or card that opens the staff screen",
 	  "A PIN of 6 to 32 letters or digits, or a card that a scanner reads.", PIN, NULL, run_pin },
 	{ "printer", "find the slip printer, test it and save the setting",
 	  "Searches the USB and serial ports and this computer's printers, or asks for the address of "
-	  "a network printer.  Exit code 69 means that no working printer was found.", PRINTER, NULL,
-	  run_printer },
+	  "a network printer.  Exit code 69 means that no working printer was found.",
+	  PRINTER, NULL, run_printer },
 	{ "voice", "test the kiosk's voice and list what is missing",
 	  "Speaks a sentence in each language of the election.  Exit code 1 means that a name was not "
 	  "recorded or a language has no voice; 69 means that this computer cannot play "
-	  "speech.", EVENTS, NULL, run_voice },
+	  "speech.",
+	  EVENTS, NULL, run_voice },
 	{ "events", "print the event log, for auditors",
 	  "The log is JSON, in the format of NIST SP 1500-101, version 1.", EVENTS, NULL, run_events },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }

@@ -21,8 +21,7 @@
 
 enum { START_MS = 30000, SYNC_MS = 10000, POLL_EVERY_MS = 20 };
 
-static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
-                           const char *end)
+static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d, const char *end)
 {
 	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/server-%u.%s", d->home, d->me.number, end);
 
@@ -34,8 +33,8 @@ enum status server_find_files(struct node_files *h, struct desk *d, struct fault
 	h->desk = d;
 	if (path_of(h->key, d, "key") != ST_OK || path_of(h->pass, d, "pass") != ST_OK ||
 	    path_of(h->config, d, "ini") != ST_OK || path_of(h->genesis, d, "genesis") != ST_OK ||
-	    path_of(h->log, d, "log") != ST_OK ||
-	    path_of(h->address, d, "address") != ST_OK || path_of(h->chain, d, "kalpis") != ST_OK)
+	    path_of(h->log, d, "log") != ST_OK || path_of(h->address, d, "address") != ST_OK ||
+	    path_of(h->chain, d, "kalpis") != ST_OK)
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
 	opt.config = h->config;
 	return ST_OK;
@@ -183,7 +182,7 @@ bool server_is_in_sync(const struct node_files *h)
 		talk_say(TALK_WAIT, "This server has not caught up with the others yet.");
 	if (!d->transport.is_network)
 		talk_say(TALK_PLAIN, "The files stay on the USB drive. Run the same command again later, "
-		         "or take the drive to another server.");
+		                     "or take the drive to another server.");
 	return false;
 }
 

@@ -316,7 +316,8 @@ static enum status fetch(const struct node_files *h, struct fault *fault)
 	}
 	/* `kalpis join` runs this again whenever the chain grows. */
 	return st == ST_OK && h->desk->due.act == DUE_END && !h->desk->transport.is_network ?
-	       await_machines(h, fault) : st;
+	           await_machines(h, fault) :
+	           st;
 }
 
 /* Nodes cosign the end of voting and the result only after the block is final (protocol.md 9.4), so

@@ -25,9 +25,13 @@ static enum status make_card(struct keyring *s, struct fault *fault)
 	if (!keyring_has_key(s))
 		st = keyring_new_key(s, NULL, fault);
 	else if (!s->is_open)
-		st = keyring_open(s, s->desk->transport.is_network ? KEYRING_CONTINUE :
-		                  WORDS("To put your public key on the USB drive, type your five secret "
-		                        "words."), fault);
+		st = keyring_open(s,
+		                  s->desk->transport.is_network ?
+		                      KEYRING_CONTINUE :
+		                      WORDS(
+								  "To put your public key on the USB drive, type your five secret "
+								  "words."),
+		                  fault);
 	if (st == ST_OK)
 		st = official_card(d->me.role == DESK_OFFICER ? CARD_OFFICER : CARD_REGISTRAR, d->me.name,
 		                   s->key, card, &len, fault);

@@ -295,7 +295,7 @@ enum status stick_result(struct keyring *s, struct fault *fault)
 	else
 		talk_say(TALK_WAIT, "No errors were found, but the record of the election is not complete "
 		         "yet.");
-	if (!d->transport.is_network)   /* there, the screen of `kalpis join` has it */
+	if (!d->transport.is_network) /* there, the screen of `kalpis join` has it */
 		pages_result(d->audit.election);
 	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
 	    (st = save_minutes(d, fault)) == ST_OK &&

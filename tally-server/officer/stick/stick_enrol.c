@@ -79,8 +79,9 @@ static enum status ask_left_out(const struct findings *f)
 enum status stick_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                            struct fault *fault)
 {
-	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE, .may_ask = true,
-	                                             .asks_eligibility = true };
+	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE,
+		                                         .may_ask = true,
+		                                         .asks_eligibility = true };
 	enum status st;
 
 	for (;;) {

@@ -338,8 +338,11 @@ enum status stick_countersign(struct keyring *s, bool *was_due, struct fault *fa
 	for (at = 0; st == ST_OK && motion_next(&p, d, &d->me, &at);)
 		st = countersign(s, &p, fault);
 	if (st == ST_OK)
-		talk_say(TALK_OK, d->transport.is_network ? WORDS("You have agreed.") :
-		         WORDS("You have agreed. The change takes effect once the USB drive has been taken "
-		               "to a server."));
+		talk_say(
+			TALK_OK,
+			d->transport.is_network ?
+				WORDS("You have agreed.") :
+				WORDS("You have agreed. The change takes effect once the USB drive has been taken "
+		              "to a server."));
 	return st;
 }

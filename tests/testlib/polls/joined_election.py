@@ -191,7 +191,12 @@ class Person:
         return " ".join(found[-1]).split() if found else None
 
     def compare(self):
-        """Telephones the other trustees."""
+        """A trustee telephones all the others. For a kiosk, one of them shows the code."""
+        if self.name in (KIOSK, SECOND_KIOSK):
+            helper = self.town.trustees[-1]
+            if not helper.code():
+                helper.type("code")
+            return "same" if wait_for("a code", helper.code) == self.code() else "different"
         others = [t for t in self.town.trustees if t is not self]
         wait_for("the others' codes", lambda: all(t.code() for t in others), PATIENCE_S, 0.05)
         return "same" if all(t.code() == self.code() for t in others) else "different"
@@ -243,7 +248,7 @@ class Person:
         def is_mine(report):
             return any(p["here"] and p["person"]["name"] == self.name
                        for p in (report["election"] or {}).get("participants", []))
-        return [r for r in map(json.loads, self.ask_status("--json").splitlines()) if is_mine(r)][-1]
+        return list(filter(is_mine, map(json.loads, self.ask_status("--json").splitlines())))[-1]
 
     def file_pattern(self, name):
         return f"{self.computer.home}/.local/share/kalpis/joined/*/{name}"

@@ -48,7 +48,8 @@ static int setup(void **state)
 {
 	town = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
 	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, town->m->bytes, town->m->len, &fault), ST_OK);
 	assert_int_equal(desk_save(&d, &fault), ST_OK);

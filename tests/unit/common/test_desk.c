@@ -23,7 +23,8 @@ static int setup(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
 	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	memcpy(which, d.stick.desk, sizeof(which));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);

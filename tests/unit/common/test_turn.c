@@ -31,7 +31,8 @@ static const char *after(enum desk_role role, unsigned int number, enum usb_file
 static void the_stick_goes_to_whoever_has_something_to_do(void **state)
 {
 	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	assert_int_equal(desk_step(&d), 1);
 	assert_string_equal(after(DESK_OFFICER, 1, USB_FILE_CARD), "Ben");
 	assert_string_equal(after(DESK_SERVER, 1, USB_FILE_SERVER), "Nina");

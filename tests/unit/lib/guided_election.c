@@ -19,10 +19,12 @@
 	"{\"format\": 5, \"title\": {\"en\": \"Club\"}, \"languages\": [\"en\"], \"threshold\": 3, " \
 	"\"publish_min\": 1, \"finish_minutes\": 10, \"registrar\": \"registrar.card\", " \
 	"\"trustees\": [\"t1.card\", \"t2.card\", \"t3.card\", \"t4.card\"], " \
-	"\"officer\": \"officer.card\", \"units\": [" OPTION("all") "], " \
-	"\"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [\"board\"]}], " \
-	"\"contests\": [{\"id\": \"board\", " kind ", \"title\": {\"en\": \"Board\"}, \"options\": [" \
-	OPTION("a") ", " OPTION("b") ", " OPTION("c") ", " OPTION("d") ", " OPTION("e") "]}]}"
+	"\"officer\": \"officer.card\", \"units\": [" OPTION( \
+		"all") "], " \
+			   "\"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [\"board\"]}], " \
+			   "\"contests\": [{\"id\": \"board\", " kind \
+			   ", \"title\": {\"en\": \"Board\"}, \"options\": [" OPTION("a") ", " OPTION( \
+				   "b") ", " OPTION("c") ", " OPTION("d") ", " OPTION("e") "]}]}"
 
 static const char RANKED[] = DEFINITION("\"type\": \"ranked\", \"rule\": \"stv\", \"ranks\": 4");
 static const char CHOICE[] = DEFINITION("\"type\": \"choose\", \"min\": 1, \"max\": 1");
@@ -64,7 +66,8 @@ struct guided_election *guided_new(bool is_ranked, unsigned int cosigners)
 		g->key[i].enc = g->town.self[i].key;
 	}
 	assert_int_equal(desk_begin(d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	assert_int_equal(manifest_load(&d->manifest, &why, g->town.m->bytes, g->town.m->len), ST_OK);
 	d->transport.is_network = true;
 	guided_refresh(g);
@@ -147,21 +150,17 @@ static bool submit_transactions(struct guided_election *g)
 
 static bool submit_approvals(struct guided_election *g)
 {
+	static const unsigned int SIGNERS[] = { 1, 2, 3, 0 };
 	const struct desk *d = &g->desk;
 	struct desk_approval a;
 
+	if (d->due.not_before > g->town.minutes)
+		return false;
 	for (const struct stick_item *s = d->stick.items; s < d->stick.items + d->stick.count; s++)
 		if (!s->is_gone && desk_approval_read(&a, &s->is) == ST_OK &&
 		    motion_approvals_needed(d, &a.proposal) == 0) {
-			struct town_tx tx = acts_sign(&g->town, &a.proposal,
-			                              (const unsigned int[]){ 1, 2, 3, 0 });
-			const bool is_taken = town_try(&g->town, &tx) == ST_OK;   /* `end` may be early */
-
-			if (is_taken)
-				town_block_one(&g->town, tx);
-			else
-				town_tx_free(&tx);
-			return is_taken;
+			town_block_one(&g->town, acts_sign(&g->town, &a.proposal, SIGNERS));
+			return true;
 		}
 	return false;
 }

@@ -16,7 +16,7 @@ struct guided_election {
 	struct desk desk;
 	struct keyfile key[GUIDED_TRUSTEES];
 	struct keyring ring;
-	unsigned int cosigners;      /* how many nodes are taken to have cosigned the end of voting */
+	unsigned int cosigners; /* how many nodes are taken to have cosigned the end of voting */
 };
 
 /* Begins at block 0.  A ranked question has to be mixed. */

@@ -116,7 +116,8 @@ static int setup(void **state)
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
 	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	memcpy(which, d.stick.desk, sizeof(which));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
@@ -171,7 +172,8 @@ static int setup_first(void **state)
 	t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	town_ceremony(t, town_everyone(t));
 	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault), ST_OK);
+	                            sizeof(PEOPLE) - 1, &fault),
+	                 ST_OK);
 	d.me = *people_find(&d.people, DESK_REGISTRAR, 1);
 	d.manifest = t->m;
 	take_chain();

@@ -95,7 +95,7 @@ static void the_counts_are_shown_before_they_are_signed(void **state)
 	asked = 0;
 	(void)fflush(stdout);
 	assert_non_null(freopen(scratch_path("said"), "we", stdout));
-	st = stick_agree(&s, TX_RESULT, &fault);
+	st = step_consent_ask(&s, NULL, &fault);
 	(void)fflush(stdout);
 	assert_true(dup2(terminal, STDOUT_FILENO) == STDOUT_FILENO);
 	assert_int_equal(close(terminal), 0);
@@ -111,17 +111,17 @@ static void the_counts_are_shown_before_they_are_signed(void **state)
 }
 
 /* Trustee 1 has approved an `end` that names the kiosk, which has closed since. */
-static void an_end_that_names_a_kiosk_is_not_signed_unattended(void **state)
+static void an_end_that_names_a_kiosk_has_a_warning(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	uint8_t tx[256], encoded[1024];
 	struct stick_item item = { .is = { .kind = USB_FILE_APPROVAL, .role = DESK_TRUSTEE,
 	                                   .number = 1, .bytes = encoded } };
 	struct desk d = { .has_chain = true, .stick = { .items = &item, .count = 1 } };
-	struct keyring s = { .desk = &d, .is_agreed = true };
 	struct proposal p = { .tx = tx };
 	struct fault fault = { 0 };
 	struct approval a;
+	struct step step;
 
 	memcpy(p.election_id, t->m->election_id, sizeof(p.election_id));
 	assert_int_equal(act_propose(t->e, TX_END, tx, sizeof(tx), &p.tx_len), ST_OK);
@@ -130,10 +130,12 @@ static void an_end_that_names_a_kiosk_is_not_signed_unattended(void **state)
 	town_block_one(t, acts_closing(t, NULL, 0));
 	d.manifest = t->m;
 	d.audit.election = t->e;
-	asked = 0;
+	due_of(&d.due, t->e);
 	assert_int_equal(act_judge(t->e, &p), ST_OK);
-	assert_int_equal(stick_agree(&s, TX_END, &fault), ST_OK);
-	assert_int_equal(asked, 0);
+	assert_int_equal(step_prepare(&step, &d, &fault), ST_OK);
+	assert_memory_equal(step.proposal.tx, tx, p.tx_len);
+	assert_int_equal(step_warnings(&step), 1);
+	step_free(&step);
 	tx[p.tx_len - 1] = 7;   /* there is no such kiosk */
 	assert_int_equal(act_judge(t->e, &p), ST_ROLE);
 	acts_town_free(t);
@@ -143,7 +145,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(refusing_one_proposal_shows_the_next),
-		cmocka_unit_test(an_end_that_names_a_kiosk_is_not_signed_unattended),
+		cmocka_unit_test(an_end_that_names_a_kiosk_has_a_warning),
 		cmocka_unit_test(the_counts_are_shown_before_they_are_signed),
 	};
 

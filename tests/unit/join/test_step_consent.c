@@ -43,7 +43,7 @@ static void reach_the_count(unsigned int cosigners)
 static struct standing_consent given_at(uint64_t ms)
 {
 	return (struct standing_consent){ .until_ms = ms + MINUTES_MS(10),
-	                                  .limit_ms = ms + MINUTES_MS(120) };
+		                              .limit_ms = ms + MINUTES_MS(120) };
 }
 
 static bool decrypts(unsigned int trustee, bool is_spare_key, struct standing_consent standing)
@@ -84,7 +84,7 @@ static void progress_renews_the_consent_up_to_its_limit(void **state)
 	struct standing_consent standing = given_at(0), changed = given_at(0);
 
 	reach_the_count(4);
-	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(9)));   /* voting has ended */
+	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(9))); /* voting has ended */
 	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(18)));
 	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19)));
 	changed.card_changes++;
@@ -92,7 +92,7 @@ static void progress_renews_the_consent_up_to_its_limit(void **state)
 
 	assert_true(decrypts(1, false, given_at(clock_mono_ms())));
 	assert_true(guided_advance(g));
-	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19)));   /* it has lapsed */
+	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19))); /* it has lapsed */
 	standing.until_ms = MINUTES_MS(116);
 	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(115)));
 	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(119)));

@@ -18,8 +18,12 @@ static void an_invitation_survives_mail_and_chat_programs(void **state)
 	static const struct {
 		const char *before, *between, *after;
 	} WRAPPED[] = {
-		{ "", "", "" }, { "kalpis join ", "", "." }, { "\u201c", "", "\u201d" },
-		{ "<http://", "", ">" }, { "> ", "\n> ", "" }, { "Hi Ruth/Tom, type:", " ", " Thanks, Anna" },
+		{ "", "", "" },
+		{ "kalpis join ", "", "." },
+		{ "\u201c", "", "\u201d" },
+		{ "<http://", "", ">" },
+		{ "> ", "\n> ", "" },
+		{ "Hi Ruth/Tom, type:", " ", " Thanks, Anna" },
 		{ "\u200e", "\u2011\u00ad", "\u00a0" },
 	};
 	struct invitation made = { .pin = { 1, 2, 3 }, .secret = { 4, 5, 6 } }, read;
@@ -36,7 +40,7 @@ static void an_invitation_survives_mail_and_chat_programs(void **state)
 		assert_string_equal(read.address.host, "192.168.1.20");
 		assert_memory_equal(read.secret, made.secret, sizeof(made.secret));
 	}
-	assert_int_equal(invitation_parse(&read, line + 1), ST_HASH);   /* another address */
+	assert_int_equal(invitation_parse(&read, line + 1), ST_HASH); /* another address */
 	line[half] = '\0';
 	assert_int_equal(invitation_parse(&read, line), ST_FORMAT);
 }

@@ -20,7 +20,7 @@ static struct prng r;
 static struct guided_election *g;
 static struct computers computers;
 static struct situation now;
-static bool can_act[GUIDED_TRUSTEES + 1][2];   /* with the first key, and with the spare key */
+static bool can_act[GUIDED_TRUSTEES + 1][2]; /* with the first key, and with the spare key */
 static unsigned int states, awaited, stopped;
 
 static bool one_in(size_t n)
@@ -63,8 +63,12 @@ static void set_healthy(void)
 {
 	for (size_t i = 0; i < g->desk.people.count; i++)
 		computers.of[i] = (struct computer){
-			.has_joined = true, .is_here = i == 0, .contact = CONTACT_ANSWERS, .has_health = true,
-			.node = NODE_HEALTH_VOTING, .is_attended = true,
+			.has_joined = true,
+			.is_here = i == 0,
+			.contact = CONTACT_ANSWERS,
+			.has_health = true,
+			.node = NODE_HEALTH_VOTING,
+			.is_attended = true,
 		};
 }
 
@@ -114,7 +118,8 @@ static void check_draw(void)
 	assert_true(is_anybody_called || now.is_working || now.obstacles > 0);
 	if ((may_vote < QUORUM && d->chain.height > 0) ||
 	    (d->due.act != DUE_MIX && able < desk_trustees_needed(d)) ||
-	    (able == 0 && !desk_has_pending_tx(d) && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX))) {
+	    (able == 0 && !desk_has_pending_tx(d) &&
+	     (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX))) {
 		stopped++;
 		if (now.obstacles == 0 || !now.obstacle[0].is_blocking)
 			fail_msg("no obstacle at step %u, where %u trustees can act and %u nodes may vote",
@@ -179,8 +184,9 @@ static void walk(bool is_ranked, unsigned int cosigners)
 		const bool is_voting = g->desk.due.act == DUE_CLOSE && g->town.setup == NULL;
 
 		check_this_point();
-		assert_true(((is_voting || one_in(3)) && guided_advance(g)) || let_one_act() ||
-		            guided_advance(g) || let_time_pass());
+		if (!((is_voting || one_in(3)) && guided_advance(g)) && !let_one_act() &&
+		    !guided_advance(g) && !let_time_pass())
+			fail_msg("nobody can go on at step %u", g->desk.due.act);
 	}
 	assert_int_equal(g->desk.due.act, DUE_NOTHING);
 	check_this_point();
@@ -191,7 +197,7 @@ static void whoever_is_awaited_can_act_and_a_stop_has_an_obstacle(void **state)
 {
 	prng_seed(&r, "situation");
 	walk(true, 4);
-	walk(false, 3);   /* too few nodes cosign for a spare key to decrypt */
+	walk(false, 3); /* too few nodes cosign for a spare key to decrypt */
 	print_message("%u states: %u trustees awaited, %u stopped\n", states, awaited, stopped);
 	assert_true(states > 5000 && awaited > 1000 && stopped > 1000);
 }
