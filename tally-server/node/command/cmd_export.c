@@ -13,14 +13,20 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+/* A running node may be between two blocks that only the later one's certificate makes final, so
+ * an archive ends with the newest certified block. */
 static enum status export_archive(struct store *s, struct fault *fault)
 {
+	struct certified_head newest;
 	struct block_header tip;
 	uint8_t id[BLOCK_ID_BYTES];
 	enum status st;
 
-	if ((st = store_tip(s, &tip, id)) == ST_OK)
-		st = store_export_file(s, opt.out, STORE_ALL, opt.replace);
+	if ((st = store_tip(s, &tip, id)) == ST_OK &&
+	    store_certified(s, &newest, 0, tip.height) == ST_OK)
+		tip = newest.header;
+	if (st == ST_OK)
+		st = store_export_file(s, opt.out, STORE_CERTIFIED, opt.replace);
 	if (st == ST_OK) {
 		printf("archive=%s\nheight=%" PRIu64 "\n", opt.out, tip.height);
 		return ST_OK;
@@ -93,7 +99,6 @@ static enum status export(const struct settings *set, struct fault *fault)
 	return st;
 }
 
-/* A running node may be between two blocks that only the later one's certificate makes final. */
 enum status export_file(const char *path, struct fault *fault)
 {
 	char chain[LIMIT_PATH_BYTES];
