@@ -82,8 +82,8 @@ static const char *format_of(enum stated_count which, uint32_t n, const char *ta
 {
 	switch (which) {
 	case STATED_RESTORES:
-		return words_in(tag, "The server was restored from a backup, and votes may have been "
-		                "lost.");
+		return words_in(tag, "The server was restored from a backup or cannot rule that out, and "
+		                "votes may have been lost.");
 	case STATED_LOST:
 		return words_count(tag, "At least %u ballot was lost. Its voter may have cast another that "
 		                   "counts.", "At least %u ballots were lost. Their voters may have cast "

@@ -319,3 +319,10 @@ const char *result_events_note(const struct manifest *m, const struct audit_repo
 	       !report->has_about && strncmp(report->text, CATEGORY, strlen(CATEGORY)) == 0 ?
 	       report->text + strlen(CATEGORY) : NULL;
 }
+
+const char *result_events_warning(const struct result *r, const char *tag)
+{
+	return stated_has_losses(&r->stated) ?
+	           words_in(tag, "Ballots may be missing from this result.") :
+	           "";
+}

@@ -44,5 +44,7 @@ void result_events_explain(const struct result_sentences *to, const struct resul
 const char *result_events_gaps(char out[static RESULT_TEXT], uint32_t minutes, const char *tag);
 /* Returns the text of a report that is a note from an online election's organiser, or else NULL. */
 const char *result_events_note(const struct manifest *m, const struct audit_report *report);
+/* The sentence that must come before the winners if ballots may be missing, or else "". */
+const char *result_events_warning(const struct result *r, const char *tag);
 
 #endif

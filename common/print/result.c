@@ -25,6 +25,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
 	const double mark = 9, code = 27, wide = pdf_wide(p) - code;
+	const char *warning = result_events_warning(s->result, s->tag);
 	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
 	double x = pdf_left(p), y = pdf_y(p);
 
@@ -46,6 +47,8 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	               words_in(s->tag, "The count was checked and matches the ballots."));
 	y += result_say(p, x + mark + 4, y, wide - mark - 4, &PDF_SOFT,
 	                words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
+	if (warning[0] != '\0')
+		y += 2 + pdf_write(p, x + mark + 4, y + 2, wide - mark - 4, &VERDICT, warning);
 	pdf_set_y(p, y);
 }
 

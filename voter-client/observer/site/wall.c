@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/design/design.h"
+#include "common/explain/result_events.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 
@@ -156,10 +157,16 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 
 static void draw_results(const struct site *s)
 {
+	const char *warning = result_events_warning(s->result, s->tag);
 	char turnout[RESULT_TEXT];
 
-	html_format(s, "<div class=\"result\"><ol%s>\n",
-	            s->result->posts_len <= FEW ? " class=\"few\"" : "");
+	html(s, "<div class=\"result\">");
+	if (warning[0] != '\0') {
+		html(s, "<div class=\"decided\">");
+		html_paragraph(s, NULL, warning);
+		html(s, "</div>");
+	}
+	html_format(s, "<ol%s>\n", s->result->posts_len <= FEW ? " class=\"few\"" : "");
 	for (uint16_t c = 0; c < s->result->posts_len; c++)
 		draw_contest(s, result_post(s->result, c));
 	html(s, "</ol>");
