@@ -124,7 +124,7 @@ static const struct {
 	[PROBLEM_QUESTION] = { "operator", "operator", 0,
 		WORDS("The server's operator must approve the next step."),
 		WORDS("Run: sudo kalpis server approve"),
-		WORDS("The operator is asked by email. If it takes long, get in touch.") },
+		WORDS("If this lasts, tell the server's operator.") },
 	[PROBLEM_TIME_LOST] = { "time-lost", "organiser", MAILED,
 		NULL,
 		NULL,
@@ -170,8 +170,7 @@ struct fault problem_explain(const struct problems *list, enum problem_kind kind
 	if (kind == PROBLEM_CHAIN && list->of[PROBLEM_KEYS_LOST].since != 0)
 		advice = WORDS("The votes cannot be counted, so this election must be repeated.");
 	if (!is_for_operator && advice == NULL)
-		advice = WORDS("Only the server's operator can repair this, and is told by email. If it "
-		               "lasts, get in touch.");
+		advice = WORDS("Only the server's operator can repair this. If it lasts, get in touch.");
 	if (advice != NULL)
 		fault_next(&out, "%s", words_in(language, advice));
 	container_adapt(out.next, sizeof(out.next));

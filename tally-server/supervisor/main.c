@@ -151,6 +151,8 @@ static const struct cli_option RESTORE[] = {
 static const struct cli_option RECOVER[] = {
 	{ "check", 0, CLI_FLAG, &commands_options.check, NULL,
 	  "only say whether this is the newest copy", 0, 0, false },
+	{ "keep", 0, CLI_TEXT, &commands_options.keep, "STATE",
+	  "if there is a choice, keep this state: disk or backup", 0, 0, false },
 	{ "overrule", 0, CLI_FLAG, &commands_options.overrule, NULL,
 	  "continue with this disk alone, and give up the other state", 0, 0, false },
 	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "agree to any loss without being asked", 0,

@@ -1,9 +1,10 @@
 /*
  * copies.h: the decisions about a copy of the server (docs/spec/server-copies.md, "The rules").
  *
- * copies.pml takes its decisions from here, and tests/unit/server/test_supervisor_copies.c compares
- * the product with them. Both languages read this file, so it has only macros. They take a
- * structure like decision_evidence, and the constants have the values of decision.h.
+ * copies.pml and promise.pml take their decisions from here, and
+ * tests/unit/server/test_supervisor_copies.c compares the product with them. Both languages read
+ * this file, so it has only macros. They take a structure like decision_evidence, and the constants
+ * have the values of decision.h.
  */
 #ifndef KALPIS_TESTS_MODEL_COPIES_H
 #define KALPIS_TESTS_MODEL_COPIES_H
@@ -29,6 +30,7 @@
 #define M_OVERDUE   1
 #define M_APPROVED  2
 #define M_REFUSED   3
+#define M_EXPIRED   4
 
 #ifndef M_IF
 #define M_IF(condition, a, b) ((condition) ? (a) : (b))
@@ -42,27 +44,32 @@
                               M_IF(M_IS_AS_OPEN(stage), M_OPEN, stage))
 #define M_BALLOTS_DECIDE(e) (e.own.ballots != e.other.ballots && \
 	(e.own.stage > M_OPEN || e.other.stage > M_OPEN || e.own.ballots == 0 || e.other.ballots == 0))
+#define M_BY_ORDERS(e) M_IF(e.later_order != 0, e.later_order > 0, \
+	M_IF(M_BALLOTS_DECIDE(e), e.other.ballots > e.own.ballots, e.prefers_other))
+#define M_BY_RISK(e) \
+	M_IF(e.own.at_risk != e.other.at_risk, e.other.at_risk > e.own.at_risk, M_BY_ORDERS(e))
+#define M_MAY_CHOOSE(e) (M_RANK(e, e.other.stage) == M_RANK(e, e.own.stage) && e.precedence == 0)
 #define M_TAKES_OTHER(e) (M_RANK(e, e.other.stage) > M_RANK(e, e.own.stage) || \
 	(M_RANK(e, e.other.stage) == M_RANK(e, e.own.stage) && \
-	 (e.precedence > 0 || (e.precedence == 0 && \
-	  ((M_BALLOTS_DECIDE(e) && e.other.ballots > e.own.ballots) || \
-	   (!M_BALLOTS_DECIDE(e) && e.prefers_other))))))
+	 (e.precedence > 0 || (e.precedence == 0 && M_BY_RISK(e)))))
 #define M_FORGETS_END(e, left) (!e.is_same_end && (left) == M_HELD)
 #define M_BLOCKS_COUNT(e, kept, left) (!e.is_same_end && (left) >= M_UNSEEN && (kept) < M_OVER)
 
 /* Rules 2 and 6. */
-#define M_MAY_RECOVER(e) \
-	(e.has_consent || (e.losses == 0 && (!e.has_moved || e.destination == M_CONFIRMED)))
+#define M_MAY_RECOVER(e) (e.has_consent || (e.losses == 0 && !e.has_moved))
 
 /* Rule 3. */
 #define M_IS_CHECKED(e) (e.destination == M_CONFIRMED && e.rival == M_NO_RIVAL)
 #define M_IS_UNCHECKED(e) (!M_IS_CHECKED(e) && (M_ASKS(e) || e.destination == M_UNCONFIRMED))
+#define M_MUST_WARN(e) (M_IS_UNCHECKED(e) && (e.answer != M_APPROVED || e.rival != M_NO_RIVAL))
 
 /* Rule 4. */
 #define M_ASKS(e) (e.has_long_gap || e.rival != M_NO_RIVAL || e.destination == M_SILENT)
 #define M_LAPSES(e) (M_IS_CHECKED(e) || (!e.has_long_gap && e.rival == M_NO_RIVAL))
+#define M_EXPIRES(e) (M_LAPSES(e) || (e.rival == M_NO_RIVAL && e.destination != M_SILENT))
 #define M_MAY_COUNT(e) (!M_MUST_STOP(e) && e.answer != M_REFUSED && \
-	(!M_ASKS(e) || e.answer == M_APPROVED || (e.answer == M_OVERDUE && M_LAPSES(e))))
+	(!M_ASKS(e) || e.answer == M_APPROVED || (e.answer == M_OVERDUE && M_LAPSES(e)) || \
+	 (e.answer == M_EXPIRED && M_EXPIRES(e))))
 
 /* Rule 5. */
 #define M_LACKS(e) (e.other.ballots > 0 || (e.own.ballots == 0 && e.rival == M_NOT_BEHIND))

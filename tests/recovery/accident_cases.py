@@ -19,6 +19,7 @@ from testlib import expect, read_text, wait_for
 from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
 from testlib.servers.last_steps import skip_to_count, verify_result
+from testlib.servers.mock_ssh import MockSsh
 from testlib.servers.nominating import Nominator, decide, on_ballot
 from testlib.servers.operated_server import restore
 from testlib.servers.partner_harness import OperatedServer, Partners
@@ -34,6 +35,7 @@ from testlib.servers.stale_cases import (address_leads_to, alerts, boot_after_th
 EARLY, LATE = {1: ADA, 2: ADA, 3: ADA, 4: BEN, 5: BEN}, {6: BEN, 7: BEN, 8: BEN}
 ALL = {**EARLY, **LATE}
 LOST, UNCHECKED, RESTORED = "may have been lost", "without a check", "Was this machine restored"
+MISSING = "Ballots may be missing"
 
 
 def opened(s, **changes):
@@ -43,6 +45,11 @@ def opened(s, **changes):
     if s.recovery_key:
         s.operate("backup")
     return e
+
+
+def result_text(s, e):
+    page = re.sub(r"(?s)<(head|svg)\b.*?</\1>", "", result_page(s, e))
+    return " ".join(html.unescape(re.sub(r"<[^>]+>", " ", page)).split())
 
 
 def expect_result(s, e, ballots, warnings=(), approves=False):
@@ -55,12 +62,17 @@ def expect_result(s, e, ballots, warnings=(), approves=False):
     skip_to_count(e)
     s.wait_for("the result", is_final)
     verify_result(e, list(ballots.values()))
-    text = " ".join(html.unescape(re.sub(r"<[^>]+>", " ", result_page(s, e))).split())
+    text = result_text(s, e)
     expect([w for w in (LOST, UNCHECKED) if w in text], list(warnings), "the result's warnings")
     expect("special cases (possibly lost ballots" in text or "special cases (lost ballots" in text,
            LOST in warnings, "the loss beside the winners")
-    expect(LOST in " ".join(wait_mail(s, "member1@", "have been counted").split()),
-           LOST in warnings, "the loss in the result's mail")
+    mails = s.wait_for("the members' mails", lambda: len(found := [
+        " ".join(mail.split()) for mail in s.mailbox.texts("member", "have been counted")
+        if e.origin in mail]) >= 6 and found)
+    for mail in mails:
+        expect(LOST in mail, LOST in warnings, "the loss in the result's mail")
+        expect([MISSING in re.split("Ada Quill|Ben Stone", told)[0] for told in (text, mail)],
+               [LOST in warnings] * 2, "the warning in the first lines of the page and the mail")
 
 
 def minute(unix_s):
@@ -96,6 +108,16 @@ def server_with_second_disk():
         s.set_up()
         with s:
             yield s
+
+
+def server_with_backup_host():
+    s = OperatedServer()
+    os.mkdir(s.path("offsite"))
+    s.ssh = MockSsh(s, s.path("offsite"))
+    s.env["PATH"] = s.ssh.path
+    s.configure({"backup": {"target": "localhost:."}})
+    s.set_up()
+    return s
 
 
 # --- a snapshot that boots after the close -------------------------------------------------------
@@ -180,7 +202,11 @@ def an_ended_old_machine_does_not_end_its_replacement():
             wait_stale(old)
             recover(old, codes=[73])
             has(recover(s, f"{old.home}/backup"), "keeps this disk's state")
+        s.operate("approve", *s.wait_for("the question on the outage", s.questions), "--yes")
+        s.pass_minutes(1)
         vote(s, e, {9: BEN})
+        s.wait_for("the answer's effect",
+                   lambda: not os.path.exists(f"{e.folder}/private/doubt-gap"))
         expect_result(s, e, {**ALL, 9: BEN})
 
 
@@ -231,9 +257,10 @@ def dropping_a_ballot_needs_consent_and_can_be_undone():
         s.operate("backup")
         s.roll_back(disk)
         wait_stale(s)
-        has(recover(s, codes=[77]), "1 recorded ballot would be dropped")
+        has(recover(s, "--keep=backup", codes=[77]), "1 recorded ballot would be dropped")
         with Terminal(s.command("recover"), env={**s.env, "LC_ALL": "C"}) as terminal:
             terminal.answer("recovery key", s.recovery_key)
+            terminal.answer("Number 1 is recommended.*press Enter", 2)
             terminal.answer("would be dropped.*change nothing", 1)
             terminal.sees("--undo")
             expect(terminal.wait(), 0, terminal.screen)
@@ -265,7 +292,7 @@ def a_declared_rollback_does_not_make_an_uncounted_end_final():
 
 
 def drop_ballots_after_the_close(s, e):
-    """The old disk has the later change of a card, so its state is kept."""
+    """The operator keeps the old disk's state, which has the later change of a card."""
     disk = s.snapshot()
     vote(s, e, LATE)
     e.get()
@@ -279,10 +306,10 @@ def drop_ballots_after_the_close(s, e):
         wait_mail(s, "member99@", e.origin)
         skip_to_count(e)
         wait_for_end(s, e)
-    preview = recover(s, codes=[77])
+    preview = recover(s, "--keep=disk", codes=[77])
     for fact in "can no longer be added", "3 recorded ballots would be dropped", "your consent":
         has(preview, fact)
-    has(recover(s, "--yes"), "--undo")
+    has(recover(s, "--keep=disk", "--yes"), "--undo")
 
 
 def ballots_of_the_backup_can_be_brought_back_until_the_count():
@@ -351,8 +378,10 @@ def a_ballot_whose_code_is_cancelled_later_is_a_loss():
             e.get()
             e.order("resend", member=6, address="member66@example.org", now=True)
             wait_mail(s, "member66@", e.origin)
-        has(preview := recover(s, codes=[77]), "1 recorded ballot would be dropped")
+        has(preview := recover(s, "--keep=disk", codes=[77]), "1 recorded ballot would be dropped")
+        has(preview, "Keep this disk's state. That gives up 1 ballot.")
         expect("can no longer be added" in preview, False, "a claim that voting is over")
+        has(recover(s), "takes the state from the backup")
 
 
 def a_merge_is_repeated_with_a_sound_copy_of_a_damaged_backup():
@@ -515,7 +544,7 @@ def a_second_outage_does_not_overrule_a_refusal():
             wait_mail(s.start(), "operator@", RESTORED, asked)
             if asked == 1:
                 s.operate("approve", *s.questions(), "--no")
-        expect_result(s, e, EARLY, [UNCHECKED], approves=True)
+        expect_result(s, e, EARLY, [LOST, UNCHECKED], approves=True)
 
 
 def an_empty_destination_is_no_evidence():
@@ -532,7 +561,7 @@ def an_empty_destination_is_no_evidence():
         wait_open(s, e)
         s.operate("backup")   # its own new mark proves nothing
         expect(copy_state(s), "unchecked", "the server")
-        expect_result(s, e, EARLY, [UNCHECKED])
+        expect_result(s, e, EARLY, [LOST, UNCHECKED])
 
 
 def a_full_destination_is_no_evidence():
@@ -548,7 +577,7 @@ def a_full_destination_is_no_evidence():
             wait_open(s, e)
             s.operate("backup", codes=[74])
             expect(copy_state(s), "unchecked", "the server")
-            expect_result(s, e, EARLY, [UNCHECKED])
+            expect_result(s, e, EARLY, [LOST, UNCHECKED])
 
 
 def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
@@ -561,7 +590,7 @@ def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
         for fact in "earlier backups were missing", "WAIT The last complete backup":
             has(s.attempt("status")[1], fact)
         expect(copy_state(s), "unchecked", "the server")
-        expect_result(s, e, EARLY, [UNCHECKED])
+        expect_result(s, e, EARLY, [LOST, UNCHECKED])
 
 
 def a_rollback_is_not_declared_without_a_warning_of_the_missing_disk():
@@ -610,7 +639,7 @@ def a_former_destination_says_where_the_newer_backup_is():
 
 def a_healthy_server_waits_for_nobody():
     """After a short reboot nobody is asked, and after a long one the question lapses."""
-    with server_with_second_disk() as s:
+    with server_with_backup_host() as s:
         e = opened(s)
         for minutes in 8, 45:
             expect((s.questions(), s.operator_mail(RESTORED)), ([], []), "the questions")
@@ -636,14 +665,14 @@ def a_short_reboot_needs_no_separate_backups():
             expect(s.operator_mail("server approve"), [], "the questions")
 
 
-def restore_at_terminal(s, answer, *words, is_real=True):
+def restore_at_terminal(s, answer, *words, is_real=True, question="switched off.*change nothing"):
     """In a container, a restore with --home is no trial. answer=None expects no question."""
     env = {**s.env, "LC_ALL": "C", **({"KALPIS_IN_CONTAINER": "1"} if is_real else {})}
     shutil.rmtree(s.home, ignore_errors=True)
     with Terminal(s.command("restore", s.path("offsite"), *words), env=env) as terminal:
         terminal.answer("recovery key", s.recovery_key)
         if answer:
-            terminal.answer("old machine switched off.*change nothing", answer)
+            terminal.answer(question, answer)
         expect(terminal.wait(), 77 if answer == 2 else 0, terminal.screen)
     expect(len(glob.glob(f"{s.home}/**/server.ini", recursive=True)), int(answer != 2), "settings")
 
@@ -704,7 +733,7 @@ def calling_off_a_move_asks_whether_the_new_machine_ran():
         old = s.snapshot()
         copy_folder(s.path("offsite"), s.path("old-disk"))
         s.lose()
-        restore_at_terminal(s, None)
+        restore_at_terminal(s, 1, question="last backup of a move.*has run before")
         s.start()
         vote(s, e, LATE)
         s.operate("backup")
@@ -823,7 +852,7 @@ def a_counted_election_does_not_hide_a_missing_ballot_in_another():
         skip_to_count(e)
         s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
                    "operator" in [problem["code"] for problem in e.get()["problems"]])
-        expect_result(s, e, five, [UNCHECKED], approves=True)
+        expect_result(s, e, five, [LOST, UNCHECKED], approves=True)
 
 
 def an_upgrade_can_be_repeated_after_its_rollback():

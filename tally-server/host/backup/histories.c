@@ -4,6 +4,7 @@
 #include "tally-server/host/backup/histories.h"
 
 #include "common/ballot/ballot.h"
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/define/credential.h"
 #include "common/ledger/amend.h"
@@ -34,6 +35,8 @@ static enum status add_to_lead(void *ctx, const struct block_header *h, const st
 		lead->order_min = h->time_min;
 	lead->changes += tx->type == TX_ROLL_CHANGE || tx->type == TX_CARD_CHANGE ||
 	                 tx->type == TX_EXTEND || tx->type == TX_NOTICE;
+	if (tx->type == TX_DECISION && lead->decisions++ == 0)
+		lead->first_decision_min = h->time_min;
 	lead->ballots += tx->type == TX_BALLOT;
 	lead->has_count = lead->has_count || tx->type == TX_SHARE || tx->type == TX_MIX;
 	return ST_OK;
@@ -63,11 +66,40 @@ struct comparison {
 	struct histories_ballots *out;
 	const struct dir *work;
 	struct audit kept, other;
-	struct histories_lead kept_lead;
+	uint64_t *changed_min; /* for each place: its first change that only `kept` has, or 0 */
 	struct draft doubles;
 	bool saves;
 	struct fault *fault;
 };
+
+static enum status note_changes(void *ctx, const struct block_header *h, const struct tx *tx)
+{
+	struct comparison *c = ctx;
+	const struct roll *roll = election_roll(c->kept.election);
+	struct amend_card all;
+
+	if (tx->type != TX_CARD_CHANGE || amend_card_decode(&all, tx) != ST_OK)
+		return ST_OK;
+	for (size_t i = 0; i < all.count; i++) {
+		const uint32_t place = amend_card_at(&all, i).place;
+
+		if (place < roll->count && c->changed_min[place] == 0)
+			c->changed_min[place] = h->time_min;
+	}
+	return ST_OK;
+}
+
+static enum status find_changes(struct comparison *c, const struct chains_copy *kept,
+                                const struct chains_copy *other)
+{
+	const struct roll *roll = election_roll(c->kept.election);
+
+	if (roll == NULL)
+		return ST_OK;
+	c->changed_min = alloc_zero((size_t)roll->count + 1, sizeof(*c->changed_min));
+	return c->changed_min == NULL ? ST_NO_MEMORY :
+	                                chains_visit_missing(kept, other, note_changes, c);
+}
 
 /* A minute is allowed for starting the nodes. */
 static bool accepts_ballots(const struct election *e)
@@ -110,8 +142,8 @@ static bool is_same_member(const struct comparison *c, uint32_t place, const uin
 }
 
 /* Paper ballots are not saved, because the two copies may have numbered the papers differently. The
- * tellers are asked to type them again. A ballot from before the last change of a card may have
- * been valid when it was cast, so it is a loss. */
+ * tellers are asked to type them again. A ballot from before the change of its card was valid
+ * when it was cast, so it is a loss. */
 static enum status classify(void *ctx, const struct block_header *h, const struct tx *tx)
 {
 	struct comparison *c = ctx;
@@ -130,7 +162,7 @@ static enum status classify(void *ctx, const struct block_header *h, const struc
 	           election_find_voter(e, place, &counted) == ST_OK) {
 		note_double(c, place, &counted);
 	} else if (election_was_card(e, ballot.credential)) {
-		*(h->time_min < c->kept_lead.card_change_min ? &c->out->lost : &c->out->invalid) += 1;
+		*(h->time_min < c->changed_min[place] ? &c->out->lost : &c->out->invalid) += 1;
 	} else {
 		c->out->lost++;
 		if (c->saves && roll_find(election_roll(e), ballot.credential) == place)
@@ -151,17 +183,18 @@ enum status histories_compare(struct histories_ballots *out, const struct dir *w
 
 	*out = (struct histories_ballots){ .lost = kept->has_roll ? 0 : lead.ballots };
 	if (st != ST_OK || lead.ballots == 0 || !kept->has_roll ||
-	    (st = histories_lead(&c.kept_lead, kept, other, fault)) != ST_OK ||
 	    (st = draft_open(&c.doubles, fault)) != ST_OK)
 		return st;
 	if ((st = office_archive(&c.kept, kept->archive.text, NULL, fault)) == ST_OK &&
 	    (st = office_archive(&c.other, other->archive.text, NULL, fault)) == ST_OK &&
+	    (st = explain(find_changes(&c, kept, other), kept, fault)) == ST_OK &&
 	    (!saves || (st = dir_make(work, fault, REPLAY_BALLOTS, FILE_PRIVATE)) == ST_OK)) {
 		c.saves = saves && accepts_ballots(c.kept.election);
 		out->is_too_late = !c.saves && election_phase(c.kept.election) >= PHASE_OPEN;
 		(void)explain(ST_IO, other, fault);   /* unless a visit gives another reason */
 		st = chains_visit_missing(other, kept, classify, &c);
 	}
+	free(c.changed_min);
 	audit_free(&c.kept);
 	audit_free(&c.other);
 	return save_list(st, &c.doubles, work, HISTORIES_DOUBLES, fault);

@@ -11,7 +11,8 @@
 struct histories_lead {
 	uint64_t card_change_min, order_min;   /* order: an extension or a notice */
 	uint64_t first_min;                    /* of the first transaction of any kind */
-	uint64_t ballots;
+	uint64_t first_decision_min;           /* of the first decline or lot */
+	uint64_t ballots, decisions;
 	uint64_t changes;                      /* to the roll or a card, and orders */
 	bool has_count;                        /* a decryption share or a mix step */
 };

@@ -26,6 +26,8 @@ const char *replay_describe(const struct tx *tx)
 
 	if (tx->type == TX_EXTEND)
 		return FAULT_TEXT("an extension of voting");
+	if (tx->type == TX_DECISION)
+		return FAULT_TEXT("a decline or a lot");
 	if (tx->type == TX_NOTICE || tx->type == TX_REPORT)
 		return FAULT_TEXT("a withdrawal, correction or note");
 	if (tx->type != TX_CARD_CHANGE || amend_card_decode(&card, tx) != ST_OK)

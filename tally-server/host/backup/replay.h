@@ -1,7 +1,7 @@
 /*
  * replay.h: puts the officials' later transactions back on a restored chain: changes to voting
- * cards, extensions, notices and reports. Their signatures do not depend on the ballots between
- * them, so the same bytes are submitted, and every code and paper number stays as it was.
+ * cards, extensions, notices, decisions and reports. Their signatures do not depend on the ballots
+ * between them, so the same bytes are submitted, and every code and paper number stays as it was.
  */
 #ifndef KALPIS_HOST_BACKUP_REPLAY_H
 #define KALPIS_HOST_BACKUP_REPLAY_H

@@ -234,6 +234,10 @@
 #define HISTORIES_MERGED "history-merged"   /* the numbers of saved and of invalid ballots */
 #define HISTORIES_OVERRULED "history-overruled"   /* time: a stale copy was told to continue */
 #define HISTORIES_UNCHECKED "history-unchecked"   /* time: the count went ahead without a check */
+/* See backup/doubts.h. */
+#define DOUBTS_GAP "doubt-gap"   /* the beginning and the end of an unexplained gap */
+#define DOUBTS_UNCONFIRMED "doubt-unconfirmed"   /* time: no later evidence can confirm this copy */
+#define DOUBTS_MISSING "doubt-missing"   /* time: another copy had a ballot that this one lacks */
 
 /* Written by the operator's commands. */
 #define STATE_WAS_STOPPED "was-stopped"   /* time: a stop that interrupted voting was lifted */

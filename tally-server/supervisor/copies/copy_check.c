@@ -153,7 +153,7 @@ static enum decision_destination judge_destination(const struct settings *s)
 		return DECISION_SILENT;
 	if (dir_has(&s->home, PARTS_WORK "/" DESTINATION_RESTARTED))
 		return DECISION_UNCONFIRMED;
-	return destination_is_separate(s) ? DECISION_CONFIRMED : DECISION_NO_WITNESS;
+	return destination_is_witness(s) ? DECISION_CONFIRMED : DECISION_NO_WITNESS;
 }
 
 /* The backup records the end of voting at the destination, where any other copy will find it. A
@@ -207,7 +207,8 @@ static bool is_check_due(const struct checker *c)
 }
 
 /* The start is recorded before the first check, and so before any service or backup runs. A
- * snapshot that is resumed with its memory does not start, but its clock jumps ahead. */
+ * snapshot that is resumed with its memory does not start, but its clock jumps ahead. A clock that
+ * is behind the last record cannot measure the gap yet. */
 static void check(struct checker *c, const struct settings *s)
 {
 	struct decision_evidence e;
@@ -218,10 +219,9 @@ static void check(struct checker *c, const struct settings *s)
 	c->jump_min = clock_guard_last_jump_min();
 	if (!shared->has_checked || c->gap_from_min != 0)
 		(void)!dir_mark(&s->home, NULL, PARTS_WORK "/" DESTINATION_RESTARTED);
-	if (c->gap_from_min != 0 && clock_guard_check() == 0) {
-		count_hold_note_gap(s, c->gap_from_min);
+	if (c->gap_from_min != 0 && clock_guard_check() == 0 && c->checked_min >= c->gap_from_min &&
+	    count_hold_note_gap(s, c->gap_from_min) == ST_OK)
 		c->gap_from_min = 0;
-	}
 	e = ask_witnesses(s);
 	c->checked_ms = has_destination(s) ? clock_mono_ms() : 0;
 	shared->has_checked = true;

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
+#include "tally-server/host/backup/doubts.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/supervisor/copies/destination.h"
@@ -18,31 +19,43 @@
 #include <unistd.h>
 
 /* In the folder of settings. Each holds a time. */
-#define ASKED       "count-held-since"   /* the operator was asked */
-#define GAP_FROM    "gap-from"           /* the first long gap that is not settled began */
-#define GAP_TO      "gap-to"             /* the last one ended */
-#define UNCONFIRMED "unconfirmed"        /* no later evidence can cover an earlier gap */
-#define MISSING     "missing-ballots"    /* another copy had a ballot that this one lacks */
+#define ASKED "count-held-since"  /* the question was written */
+#define TOLD "operator-told"      /* the mail server last accepted it */
+#define WAITING "count-waiting"   /* the count began to wait for the answer */
+#define UNWITNESSED "unconfirmed" /* there was a gap while no other host had the backups */
+/* Release 0.8.0 wrote these instead of DOUBTS_GAP and DOUBTS_MISSING. */
+#define OLD_GAP_FROM "gap-from"
+#define OLD_GAP_TO "gap-to"
+#define OLD_MISSING "missing-ballots"
 
 #define UNBROKEN "1"   /* COUNT_GUARD_HELD is empty if the count may once have been released */
 
-enum { WAIT_MIN = 60, LONG_GAP_MIN = 10 };
+enum { LONG_GAP_MIN = 10, OVERDUE_MIN = 60, REMIND_MIN = 8 * 60, EXPIRED_MIN = 24 * 60 };
 
-static void withdraw_question(const struct dir *hosted)
+static bool is_held(const struct dir *home, uint64_t id)
+{
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
+
+	return count_guard_is_held(&hosted, &work);
+}
+
+static enum status withdraw_question(const struct dir *hosted)
 {
 	struct fault ignored;
 
-	(void)!auto_record_ask(hosted->path, NULL, &ignored);
-	(void)dir_remove(hosted, GAP_FROM);
+	(void)dir_remove(hosted, TOLD);
+	(void)dir_remove(hosted, WAITING);
+	return auto_record_ask(hosted->path, NULL, &ignored);
 }
 
 void count_hold_forget(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
 
-	withdraw_question(&hosted);
-	(void)dir_remove(&hosted, UNCONFIRMED);
-	(void)dir_remove(&hosted, MISSING);
+	(void)!withdraw_question(&hosted);
+	(void)dir_remove(&hosted, UNWITNESSED);
+	if (is_held(home, id))
+		(void)dir_remove(&work, DOUBTS_MISSING);
 }
 
 void count_hold_break(const struct dir *home, uint64_t id)
@@ -72,25 +85,32 @@ static void release(const struct dir *home, uint64_t id)
 	count_hold_forget(home, id);
 }
 
+static void upgrade_doubts(const struct dir *hosted, const struct dir *work)
+{
+	const struct lost_time_span gap = { dir_number(hosted, OLD_GAP_FROM),
+		                                dir_number(hosted, OLD_GAP_TO) };
+
+	if (gap.from != 0 && doubts_add_gap(work, gap) == ST_OK)
+		(void)dir_remove(hosted, OLD_GAP_FROM);
+	if (dir_has(hosted, OLD_MISSING) && dir_mark(work, NULL, DOUBTS_MISSING) == ST_OK)
+		(void)dir_remove(hosted, OLD_MISSING);
+}
+
 enum status count_hold_set(const struct dir *home, const struct record *r)
 {
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, r->id);
 	const struct dir work = folders_work(home, r->id);
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 
-	if (r->kind != records_kind("meeting") && !facts_is(&work, FACT_OVER) &&
-	    !dir_has(&folder, API_RESULT))
-		return dir_put(&hosted, NULL, COUNT_GUARD_HELD, "%s", counts_ends(home, r->id) == 0 ||
-		               count_hold_is_unbroken(home, r->id) ? UNBROKEN : "");
-	release(home, r->id);
-	return ST_OK;
-}
-
-static bool is_held(const struct dir *home, uint64_t id)
-{
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
-
-	return count_guard_is_held(&hosted, &work);
+	if (r->kind == records_kind("meeting") || facts_is(&work, FACT_OVER) ||
+	    dir_has(&folder, API_RESULT)) {
+		release(home, r->id);
+		return ST_OK;
+	}
+	upgrade_doubts(&hosted, &work);
+	return dir_put(&hosted, NULL, COUNT_GUARD_HELD, "%s",
+	               counts_ends(home, r->id) == 0 || count_hold_is_unbroken(home, r->id) ? UNBROKEN :
+	                                                                                      "");
 }
 
 bool count_hold_is_unbroken(const struct dir *home, uint64_t id)
@@ -131,7 +151,10 @@ static bool read_answer(enum decision_answer *out, const struct dir *hosted)
 	if (!auto_record_pending(&q, hosted->path))
 		*out = auto_record_reply(hosted->path, q.id) == AUTO_APPROVED ? DECISION_APPROVED :
 		                                                                DECISION_REFUSED;
-	else if (clock_unix_min() >= dir_number(hosted, ASKED) + WAIT_MIN)
+	else if (dir_has(hosted, WAITING) &&
+	         clock_unix_min() >= dir_number(hosted, WAITING) + EXPIRED_MIN)
+		*out = DECISION_EXPIRED;
+	else if (clock_unix_min() >= dir_number(hosted, ASKED) + OVERDUE_MIN)
 		*out = DECISION_OVERDUE;
 	return true;
 }
@@ -171,39 +194,68 @@ const char *count_hold_list_unbroken(char out[static DIR_TEXT], const struct dir
 	return out;
 }
 
-/* A released count cannot be taken back. An earlier answer does not cover a new gap, but after a
- * refusal the new question must not lapse. */
-void count_hold_note_gap(const struct settings *s, uint64_t from_min)
+/* The count is held again whenever its service starts, but it cannot be taken back. */
+static bool may_have_been_released(const struct dir *home, uint64_t id)
 {
-	uint64_t ids[SERVICES_MAX];
+	return counts_ends(home, id) > 0 && !count_hold_is_unbroken(home, id);
+}
 
-	if (from_min == 0 || clock_unix_min() <= from_min + LONG_GAP_MIN)
-		return;
-	for (size_t i = list_held(ids, &s->home); i-- > 0;) {
+/* A meeting is never held, so its service only states the gap. */
+static enum status note_gap_in_meetings(const struct dir *home, struct lost_time_span gap)
+{
+	struct file_names names;
+	enum status st = ST_OK;
+
+	if (dir_list(home, FOLDERS_ELECTIONS, &names, PARTS_MAX) != ST_OK)
+		return ST_OK;
+	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
+		const struct election_dir dir = folders_of_election(home,
+		                                                    strtoull(names.name[i], NULL, 10));
+		json_t *view = json_read(&dir.home, STATE_MEETING_VIEW);
+
+		if (json_is_object(json_object_get(json_object_get(view, "meeting"), "vote")) &&
+		    (st = dir_make(&dir.work, NULL, ".", FILE_PRIVATE)) == ST_OK)
+			st = doubts_add_gap(&dir.work, gap);
+		json_decref(view);
+	}
+	file_names_free(&names);
+	return st;
+}
+
+/* An approval does not cover a new gap, but a refusal is never overruled. */
+enum status count_hold_note_gap(const struct settings *s, uint64_t from_min)
+{
+	const struct lost_time_span gap = { from_min, clock_unix_min() };
+	uint64_t ids[SERVICES_MAX];
+	enum status st;
+
+	if (gap.from == 0 || gap.to <= gap.from + LONG_GAP_MIN)
+		return ST_OK;
+	st = note_gap_in_meetings(&s->home, gap);
+	for (size_t i = list_held(ids, &s->home); st == ST_OK && i-- > 0;) {
 		const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, ids[i]);
-		const unsigned long long earlier = dir_number(&hosted, GAP_FROM);
+		const struct dir work = folders_work(&s->home, ids[i]);
 		enum decision_answer answer;
 
-		if (counts_ends(&s->home, ids[i]) > 0 && !count_hold_is_unbroken(&s->home, ids[i]))
+		if (may_have_been_released(&s->home, ids[i]))
 			continue;
-		if (!destination_is_separate(s) ||
-		    (read_answer(&answer, &hosted) && answer == DECISION_REFUSED))
-			(void)!dir_mark(&hosted, NULL, UNCONFIRMED);
-		withdraw_question(&hosted);
-		(void)!dir_mark(&hosted, NULL, GAP_TO);
-		(void)!dir_put(&hosted, NULL, GAP_FROM, "%llu", earlier != 0 ? earlier : from_min);
+		if (read_answer(&answer, &hosted) && answer == DECISION_REFUSED)
+			st = dir_mark(&work, NULL, DOUBTS_UNCONFIRMED);
+		if (st == ST_OK && !destination_is_witness(s))
+			st = dir_mark(&hosted, NULL, UNWITNESSED);
+		if (st == ST_OK && (st = withdraw_question(&hosted)) == ST_OK)
+			st = doubts_add_gap(&work, gap);
 	}
+	return st;
 }
 
 /* An answer to an earlier question does not cover this. */
 void count_hold_note_missing(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
-	struct fault ignored;
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
 
-	if (is_held(home, id) && !dir_has(&hosted, MISSING) &&
-	    auto_record_ask(hosted.path, NULL, &ignored) == ST_OK)
-		(void)!dir_mark(&hosted, NULL, MISSING);
+	if (is_held(home, id) && !dir_has(&work, DOUBTS_MISSING) && withdraw_question(&hosted) == ST_OK)
+		(void)!dir_mark(&work, NULL, DOUBTS_MISSING);
 }
 
 enum status count_hold_note_unconfirmed(const struct dir *home, struct fault *fault)
@@ -212,9 +264,10 @@ enum status count_hold_note_unconfirmed(const struct dir *home, struct fault *fa
 	enum status st = ST_OK;
 
 	for (size_t i = list_held(ids, home); st == ST_OK && i-- > 0;) {
-		const struct dir hosted = folders_of(home, FOLDERS_HOSTED, ids[i]);
+		const struct dir work = folders_work(home, ids[i]);
 
-		st = dir_mark(&hosted, fault, UNCONFIRMED);
+		if (!dir_has(&work, DOUBTS_UNCONFIRMED))
+			st = dir_mark(&work, fault, DOUBTS_UNCONFIRMED);
 	}
 	return st;
 }
@@ -225,8 +278,10 @@ bool count_hold_has_doubt(const struct dir *home)
 
 	for (size_t i = list_held(ids, home); i-- > 0;) {
 		const struct dir hosted = folders_of(home, FOLDERS_HOSTED, ids[i]);
+		const struct dir work = folders_work(home, ids[i]);
 
-		if (dir_has(&hosted, UNCONFIRMED) || dir_has(&hosted, MISSING))
+		if (dir_has(&hosted, UNWITNESSED) || dir_has(&work, DOUBTS_UNCONFIRMED) ||
+		    dir_has(&work, DOUBTS_MISSING))
 			return true;
 	}
 	return false;
@@ -234,42 +289,44 @@ bool count_hold_has_doubt(const struct dir *home)
 
 /* --- the question ----------------------------------------------------------------------------- */
 
-static void describe_gap(char *out, size_t size, const struct dir *hosted, unsigned long long id,
+static void describe_gap(char *out, size_t size, struct lost_time_span gap, unsigned long long id,
                          const char *machine)
 {
-	const uint64_t from_min = dir_number(hosted, GAP_FROM);
 	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES], option[CLOCK_TEXT_BYTES];
 
-	clock_format_here(from, from_min);
-	clock_format_here(to, dir_number(hosted, GAP_TO));
-	clock_format(option, 60 * from_min, true);
-	(void)snprintf(out, size, talk_word("Was this machine restored from a snapshot? The server on "
-	               "%s has no records from %s to %s, while election %llu was running. Approve if "
-	               "it was only switched off, and no other machine has replaced it. The count "
-	               "waits for your answer, but only for an hour if backups on another disk confirm "
-	               "that this is the newest copy.\n\nIf it was restored, ballots may be lost. Then "
-	               "run this instead: %s"), machine, from, to, id,
-	               container_advice(FORMAT("sudo kalpis server recover --rolled-back %s",
-	                                       option)).text);
+	clock_format_here(from, gap.from);
+	clock_format_here(to, gap.to);
+	clock_format(option, 60 * gap.from, true);
+	(void)snprintf(
+		out, size,
+		talk_word("Was this machine restored from a snapshot? The server on "
+	              "%s has no records from %s to %s, while election %llu was running. Approve if "
+	              "it was only switched off or being moved, and no other machine has run in its "
+	              "place. Unless backups on another server confirm that this is the newest copy, "
+	              "the count waits at least a day for your answer. Without one, the result says "
+	              "that ballots may be missing.\n\nIf it was restored, or another machine has "
+	              "run, ballots may be lost. Then run this instead: %s"),
+		machine, from, to, id,
+		container_advice(FORMAT("sudo kalpis server recover --rolled-back %s", option)).text);
 }
 
-static void ask(const struct settings *s, const struct dir *hosted, unsigned long long id,
+static void ask(const struct dir *hosted, const struct dir *work, unsigned long long id,
                 const struct decision_evidence *e)
 {
-	char machine[LINEAGE_MACHINE_BYTES], text[AUTO_QUESTION_TEXT + DIR_TEXT];
+	char machine[LINEAGE_MACHINE_BYTES];
 	struct auto_question q;
 	struct fault ignored;
 
 	format_random_hex(q.id, AUTO_ID_BYTES);
 	(void)lineage_machine(machine);
-	if (dir_has(hosted, MISSING))
+	if (dir_has(work, DOUBTS_MISSING))
 		(void)snprintf(q.text, sizeof(q.text), talk_word("Another copy of the server may have "
 		               "ballots for election %llu that are missing on %s. To add them while voting "
 		               "is open, point the public address at this machine, and run \"kalpis server "
 		               "recover\" on the other one. Approve only to count without them."), id,
 		               machine);
 	else if (e->has_long_gap)
-		describe_gap(q.text, sizeof(q.text), hosted, id, machine);
+		describe_gap(q.text, sizeof(q.text), doubts_gap(work), id, machine);
 	else
 		(void)snprintf(q.text, sizeof(q.text), e->rival != DECISION_NO_RIVAL ?
 		               talk_word("Election %llu is ready to be counted on %s, but an older copy of "
@@ -281,23 +338,52 @@ static void ask(const struct settings *s, const struct dir *hosted, unsigned lon
 		               "if another machine has replaced it. Without an answer, it counts in an "
 		               "hour. After a rollback, also get the backups working, and run \"kalpis "
 		               "server recover\"."), id, machine);
-	if (dir_mark(hosted, NULL, ASKED) != ST_OK ||
-	    auto_record_ask(hosted->path, &q, &ignored) != ST_OK)
+	if (dir_mark(hosted, NULL, ASKED) == ST_OK)
+		(void)!auto_record_ask(hosted->path, &q, &ignored);
+}
+
+/* Mails an unanswered question at each check until the mail server accepts it, and then reminds the
+ * operator. They also get a reminder when the count begins to wait. */
+static void mail_question(const struct settings *s, const struct dir *hosted, bool is_waiting)
+{
+	char text[AUTO_QUESTION_TEXT + DIR_TEXT];
+	struct auto_question q;
+
+	if (!auto_record_pending(&q, hosted->path))
+		return;
+	if (is_waiting && !dir_has(hosted, WAITING) && dir_mark(hosted, NULL, WAITING) == ST_OK)
+		(void)dir_remove(hosted, TOLD);
+	if (clock_unix_min() < dir_number(hosted, TOLD) + REMIND_MIN)
 		return;
 	(void)snprintf(text, sizeof(text), "%s\n\n%s", q.text, container_advice(
 	               FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q.id)).text);
-	/* `status` shows the question too. */
-	(void)!notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL);
+	if (notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL) == ST_OK)
+		(void)!dir_mark(hosted, NULL, TOLD);
 }
 
 bool count_hold_is_due(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
 	enum decision_answer answer;
 
 	if (!read_answer(&answer, &hosted))
-		return count_hold_is_waiting(home, id) || dir_has(&hosted, GAP_FROM);
+		return count_hold_is_waiting(home, id) || (is_held(home, id) && dir_has(&work, DOUBTS_GAP));
 	return answer == DECISION_APPROVED && count_hold_is_waiting(home, id);
+}
+
+/* Leaves what the result has to say. */
+static enum status record_verdict(const struct dir *hosted, const struct dir *work,
+                                  const struct decision_evidence *e, struct decision d)
+{
+	enum status st = ST_OK;
+
+	if (e->has_long_gap && !d.must_warn)
+		(void)dir_remove(work, DOUBTS_GAP);
+	if (d.must_warn && !doubts_exist(work))
+		st = dir_mark(work, NULL, DOUBTS_UNCONFIRMED);
+	return st == ST_OK && (d.is_unchecked || dir_has(hosted, UNWITNESSED)) ?
+	           dir_mark(work, NULL, HISTORIES_UNCHECKED) :
+	           st;
 }
 
 /* A gap is asked about at once, while members can still vote again. It is settled before the count
@@ -309,24 +395,32 @@ void count_hold_update(const struct settings *s, uint64_t id, bool is_waiting,
 	const struct dir work = folders_work(&s->home, id);
 	const bool is_asked = read_answer(&e.answer, &hosted);
 	const bool is_final = e.destination != DECISION_SILENT && e.destination != DECISION_UNCONFIRMED;
-	const bool lacks_ballots = dir_has(&hosted, MISSING);
+	const bool asks_doubts = !may_have_been_released(&s->home, id);   /* or they just stay */
+	const bool lacks_ballots = asks_doubts && dir_has(&work, DOUBTS_MISSING);
 	struct decision d;
 
-	e.has_long_gap = dir_has(&hosted, GAP_FROM);
+	if (!is_held(&s->home, id))
+		return;
+	e.has_long_gap = asks_doubts && dir_has(&work, DOUBTS_GAP);
 	if (lacks_ballots && e.rival == DECISION_NO_RIVAL)   /* that copy is still a reason to ask */
 		e.rival = DECISION_RIVAL_BEHIND;
-	if (is_final && dir_has(&hosted, UNCONFIRMED))
+	if (is_final && dir_has(&hosted, UNWITNESSED))
+		e.destination = DECISION_NO_WITNESS;
+	if (is_final && asks_doubts && dir_has(&work, DOUBTS_UNCONFIRMED))
 		e.destination = DECISION_UNCONFIRMED;
 	d = decision_take(&e);
 	if (facts_is(&work, FACT_OVER)) {   /* it was cancelled */
 		release(&s->home, id);
 	} else if (!d.may_count) {
 		if (!is_asked && (is_waiting || e.has_long_gap || lacks_ballots))
-			ask(s, &hosted, id, &e);
+			ask(&hosted, &work, id, &e);
+		mail_question(s, &hosted, is_waiting);
 	} else if (!is_waiting) {
-		if (is_final && !lacks_ballots)
-			withdraw_question(&hosted);
-	} else if (!d.is_unchecked || dir_mark(&work, NULL, HISTORIES_UNCHECKED) == ST_OK) {
+		if (is_final && !lacks_ballots && e.answer != DECISION_EXPIRED) {
+			(void)dir_remove(&work, DOUBTS_GAP);
+			(void)!withdraw_question(&hosted);
+		}
+	} else if (record_verdict(&hosted, &work, &e, d) == ST_OK) {
 		release(&s->home, id);
 		(void)!dir_mark(&work, NULL, STATE_ORDERED);   /* this only wakes the service sooner */
 	}

@@ -1,8 +1,8 @@
 /*
  * count_hold.h: holds an election's count until this copy has been checked
  * (docs/spec/server-copies.md §2). The service obeys COUNT_GUARD_HELD in its folder of settings,
- * where the evidence and the question to the operator are stored too. No backup has that folder.
- * Failures are retried at the next check.
+ * where the question to the operator is stored too. No backup has that folder, but it has the
+ * reasons for the question (doubts.h). Failures are retried at the next check.
  */
 #ifndef KALPIS_COPIES_COUNT_HOLD_H
 #define KALPIS_COPIES_COUNT_HOLD_H
@@ -23,14 +23,15 @@ bool count_hold_is_uncounted(const struct dir *home, uint64_t id);
 void count_hold_break(const struct dir *home, uint64_t id);
 /* Deletes the record of an uncounted `end`, so that another can be counted. */
 MUST_USE enum status count_hold_drop_end(const struct dir *home, uint64_t id, struct fault *fault);
-/* After a recovery: drops the evidence and the question. The count stays held. */
+/* After a recovery: drops the question, and any note of missing ballots. The count stays held. */
 void count_hold_forget(const struct dir *home, uint64_t id);
 /* Records that another copy may have ballots that this one lacks. The count then needs approval. */
 void count_hold_note_missing(const struct dir *home, uint64_t id);
 
 /* These concern every election whose members may have voted, and whose count is held. The first
- * records that the server has no records since from_min, if that is over ten minutes ago. */
-void count_hold_note_gap(const struct settings *s, uint64_t from_min);
+ * records that the server has no records since from_min, if that is over ten minutes ago. It does
+ * so for meetings with an open vote too. */
+MUST_USE enum status count_hold_note_gap(const struct settings *s, uint64_t from_min);
 MUST_USE enum status count_hold_note_unconfirmed(const struct dir *home, struct fault *fault);
 /* Would one of them be counted without a check, even if the destination confirmed this copy now? */
 bool count_hold_has_doubt(const struct dir *home);

@@ -26,7 +26,8 @@ static enum decision_stage rank(const struct decision_evidence *e, const struct 
 	return copy->stage == DECISION_HELD ? DECISION_OPEN : copy->stage;
 }
 
-/* While both are open, the other state's ballots can be saved, so their number does not matter. */
+/* Orders can be repeated, so ballots come first. While both states are open, most ballots can be
+ * saved, and their number does not matter. */
 static bool takes_other(const struct decision_evidence *e)
 {
 	const enum decision_stage own = rank(e, &e->own), other = rank(e, &e->other);
@@ -36,10 +37,25 @@ static bool takes_other(const struct decision_evidence *e)
 		return other > own;
 	if (e->precedence != 0)
 		return e->precedence > 0;
+	if (e->own.at_risk != e->other.at_risk)
+		return e->other.at_risk > e->own.at_risk;
+	if (e->later_order != 0)
+		return e->later_order > 0;
 	if (e->own.ballots != e->other.ballots &&
 	    (has_ended || e->own.ballots == 0 || e->other.ballots == 0))
 		return e->other.ballots > e->own.ballots;
 	return e->prefers_other;
+}
+
+/* Rule 4. A machine that cannot reach its backups after a gap may have been replaced, and must not
+ * count a second time. */
+static bool has_lapsed(const struct decision_evidence *e)
+{
+	if (e->rival != DECISION_NO_RIVAL)
+		return false;
+	if (!e->has_long_gap || e->destination == DECISION_CONFIRMED)
+		return e->answer == DECISION_OVERDUE || e->answer == DECISION_EXPIRED;
+	return e->answer == DECISION_EXPIRED && e->destination != DECISION_SILENT;
 }
 
 struct decision decision_take(const struct decision_evidence *e)
@@ -47,7 +63,6 @@ struct decision decision_take(const struct decision_evidence *e)
 	const bool has_rival = e->rival != DECISION_NO_RIVAL;
 	const bool is_checked = e->destination == DECISION_CONFIRMED && !has_rival;
 	const bool needs_answer = e->has_long_gap || has_rival || e->destination == DECISION_SILENT;
-	const bool may_lapse = is_checked || (!e->has_long_gap && !has_rival);
 	struct decision d = { .must_stop = e->destination == DECISION_NEWER || gives_way(e),
 	                      .takes_other = takes_other(e) };
 	const enum decision_stage kept = d.takes_other ? e->other.stage : e->own.stage;
@@ -55,14 +70,14 @@ struct decision decision_take(const struct decision_evidence *e)
 
 	/* Rules 3 and 4. */
 	d.may_count = !d.must_stop && e->answer != DECISION_REFUSED &&
-	              (!needs_answer || e->answer == DECISION_APPROVED ||
-	               (e->answer == DECISION_OVERDUE && may_lapse));
+	              (!needs_answer || e->answer == DECISION_APPROVED || has_lapsed(e));
 	d.is_unchecked = !is_checked && (needs_answer || e->destination == DECISION_UNCONFIRMED);
+	d.must_warn = d.is_unchecked && (e->answer != DECISION_APPROVED || has_rival);
 	/* Rule 1. */
+	d.may_choose = rank(e, &e->own) == rank(e, &e->other) && e->precedence == 0;
 	d.forgets_end = !e->is_same_end && left == DECISION_HELD;
 	d.blocks_count = !e->is_same_end && left >= DECISION_UNSEEN && kept < DECISION_OVER;
 	/* Rules 2 and 6. */
-	d.may_recover = e->has_consent ||
-	                (e->losses == 0 && (!e->has_moved || e->destination == DECISION_CONFIRMED));
+	d.may_recover = e->has_consent || (e->losses == 0 && !e->has_moved);
 	return d;
 }

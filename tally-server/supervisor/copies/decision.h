@@ -25,7 +25,7 @@ enum decision_stage {
 
 /* What the backup's destination has shown since the server started. */
 enum decision_destination {
-	DECISION_NO_WITNESS,    /* there is none, or it may share the fate of this disk */
+	DECISION_NO_WITNESS,    /* there is none, or it is on this machine */
 	DECISION_SILENT,
 	DECISION_UNCONFIRMED,   /* it lacked this copy's last mark, or has accepted no new one */
 	DECISION_CONFIRMED,
@@ -36,11 +36,18 @@ enum decision_destination {
 enum decision_rival { DECISION_NO_RIVAL, DECISION_RIVAL_BEHIND, DECISION_RIVAL_NOT_BEHIND };
 
 /* The operator's answer to the question whether the count may go ahead. */
-enum decision_answer { DECISION_NO_ANSWER, DECISION_OVERDUE, DECISION_APPROVED, DECISION_REFUSED };
+enum decision_answer {
+	DECISION_NO_ANSWER,
+	DECISION_OVERDUE,    /* there has been none for an hour */
+	DECISION_APPROVED,
+	DECISION_REFUSED,
+	DECISION_EXPIRED     /* the count has waited for one for a day */
+};
 
 struct decision_copy {
 	enum decision_stage stage;
 	uint64_t ballots;   /* those that the other copy lacks */
+	uint64_t at_risk;   /* those of them that a merge would drop if it kept the other state */
 };
 
 /* A caller leaves zero what does not concern the part of the decision that it uses. */
@@ -51,7 +58,8 @@ struct decision_evidence {
 	bool has_long_gap;     /* there are no records for over ten minutes of the voting period */
 	enum decision_answer answer;
 	bool is_same_end;
-	int precedence;        /* > 0: `other` is sounder or has the later order; < 0: `own` */
+	int precedence;        /* > 0: `other` is sounder, or the operator's choice; < 0: `own` */
+	int later_order;       /* > 0: `other` has the later order; < 0: `own` */
 	bool prefers_other;    /* if nothing else differs */
 	uint64_t losses;       /* what a recovery would give up */
 	bool has_moved;        /* this copy stopped for a move, so another may have run since */
@@ -61,7 +69,9 @@ struct decision_evidence {
 struct decision {
 	bool must_stop;
 	bool may_count;      /* otherwise the operator is asked */
-	bool is_unchecked;   /* the result must say that the count was not checked */
+	bool is_unchecked;   /* a report must say that no backup has confirmed this copy */
+	bool must_warn;      /* the result must begin by saying that ballots may be missing */
+	bool may_choose;     /* a merge could keep either state */
 	bool takes_other;    /* a merge keeps the other copy's state */
 	bool forgets_end;    /* the state that it gives up has an `end` that was never counted */
 	bool blocks_count;   /* that state may have been counted, so the kept one must not be */

@@ -149,12 +149,17 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	return st;
 }
 
+bool destination_is_witness(const struct settings *s)
+{
+	return s->backup[0] != '\0' && s->backup[0] != '/';
+}
+
 bool destination_is_separate(const struct settings *s)
 {
 	struct stat home, place;
 
 	if (s->backup[0] != '/')
-		return s->backup[0] != '\0';
+		return destination_is_witness(s);
 	return stat(s->home.path, &home) == 0 && stat(s->backup, &place) == 0 &&
 	       home.st_dev != place.st_dev;
 }

@@ -14,6 +14,8 @@
 
 /* Is there a destination, and is it on another file system than the home folder? */
 bool destination_is_separate(const struct settings *s);
+/* Is it on another host? A snapshot of this machine may include all of its disks. */
+bool destination_is_witness(const struct settings *s);
 /* Is this known mark at least the last one that the destination accepted from this disk? */
 bool destination_is_current(const struct settings *s, const struct lineage_mark *found);
 /* Reads the mark at a place. It is all zeros if there is no authentic one. ST_NOT_FOUND: the place

@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/doubts.h"
 #include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/backup/histories.h"
@@ -35,6 +36,7 @@ struct history {
 	bool is_there, is_sound;
 	bool is_held;             /* any `end` has provably not been counted */
 	uint64_t ballots;         /* all that it has */
+	uint64_t at_risk;         /* see struct decision_copy */
 	struct chains_copy chain;
 	struct histories_lead lead;
 };
@@ -45,6 +47,7 @@ struct job {
 	struct decision decision;
 	struct election_dir result;
 	bool is_meeting;
+	bool has_choice; /* each state has something that the other would not get */
 	struct histories_ballots ballots;
 	uint64_t saved;
 	bool has_abandoned_loss; /* a restore in the abandoned history may have lost ballots */
@@ -178,58 +181,58 @@ static uint64_t nominations_changed_s(const struct history *h)
 	return dir_changed_ns(&h->dir.work, STATE_NOMINATION_RECORD) / 1000000000;
 }
 
-/* An old disk that boots after the close first carries out the orders that were waiting on it. They
- * are not newer than the other copy's, and must not cost it its ballots. */
-static uint64_t unless_late(const struct history *h, uint64_t order_min)
-{
-	return h->chain.closes_min != 0 && order_min >= h->chain.closes_min ? 0 : order_min;
-}
+enum { SOUNDNESS = 4, ORDERS = SOUNDNESS + 3, CRITERIA = ORDERS + 4 };
 
-enum { PRECEDENCE = 6, CRITERIA = PRECEDENCE + 4 };
-
-/* The first criterion that differs decides. The first PRECEDENCE of them come before ballots. */
+/* The criteria form three groups, which become `precedence`, `later_order` and `prefers_other`. */
 struct rank {
 	uint64_t of[CRITERIA];
 };
 
+/* Of two lots, the first counts. */
 static struct rank rank_of(const struct history *h, const struct history *rival)
 {
-	return (struct rank){ {
-		h->is_held ? 0 : counts_ends(h->home, h->r->id), h->is_sound,
-		h->stage != GENERATIONS_DRAFT, election_files_is_too_early(&rival->dir.home, &h->dir.home),
-		unless_late(h, h->lead.card_change_min), unless_late(h, h->lead.order_min),
-		h->lead.changes > rival->lead.changes && rival->lead.ballots == 0,
-		h->chain.count > rival->chain.count && rival->lead.ballots == 0,
-		h->stage == GENERATIONS_DRAFT ? count_nominations(h) : 0,
-		h->stage == GENERATIONS_DRAFT ? nominations_changed_s(h) :
-		                                election_files_last_order_s(&h->dir.home)
-	} };
+	return (struct rank){ { h->is_held ? 0 : counts_ends(h->home, h->r->id), h->is_sound,
+		                    h->stage != GENERATIONS_DRAFT,
+		                    election_files_is_too_early(&rival->dir.home, &h->dir.home),
+		                    h->lead.decisions == 0 ? 0 : UINT64_MAX - h->lead.first_decision_min,
+		                    h->lead.card_change_min, h->lead.order_min,
+		                    h->lead.changes > rival->lead.changes && rival->lead.ballots == 0,
+		                    h->chain.count > rival->chain.count && rival->lead.ballots == 0,
+		                    h->stage == GENERATIONS_DRAFT ? count_nominations(h) : 0,
+		                    h->stage == GENERATIONS_DRAFT ?
+		                        nominations_changed_s(h) :
+		                        election_files_last_order_s(&h->dir.home) } };
 }
 
-static void choose(struct job *j, const struct merging_election *election)
+/* The first criterion that differs decides. Returns 1 for `other`, -1 for `own`, or 0. */
+static int compare(const struct rank *own, const struct rank *other, size_t from, size_t to)
 {
-	const struct rank own = rank_of(&j->own, &j->other), other = rank_of(&j->other, &j->own);
-	struct decision_evidence e = {
-		.own = { j->own.progress, j->own.lead.ballots },
-		.other = { j->other.progress, j->other.lead.ballots },
-		.is_same_end = j->own.chain.has_end && memcmp(j->own.chain.end_block,
-		               j->other.chain.end_block, BLOCK_ID_BYTES) == 0,
-		/* With partners, only this disk has the key. */
-		.prefers_other = j->own.stage == GENERATIONS_DRAFT ? election->is_other_changed_last :
-		                 j->m->is_newer && !dir_has(&j->own.dir.work, OFFER_FILE)
-	};
-
-	for (size_t i = CRITERIA; i-- > 0;)
-		if (own.of[i] != other.of[i] && i < PRECEDENCE)
-			e.precedence = other.of[i] > own.of[i] ? 1 : -1;
-		else if (own.of[i] != other.of[i])
-			e.prefers_other = other.of[i] > own.of[i];
-	j->decision = decision_take(&e);
-	j->kept = j->decision.takes_other ? &j->other : &j->own;
-	j->left = j->decision.takes_other ? &j->own : &j->other;
+	for (size_t i = from; i < to; i++)
+		if (own->of[i] != other->of[i])
+			return other->of[i] > own->of[i] ? 1 : -1;
+	return 0;
 }
 
-/* --- losses ----------------------------------------------------------------------------------- */
+static enum status count_at_risk(const struct job *j, struct history *h,
+                                 const struct history *rival, struct fault *fault)
+{
+	struct histories_ballots b = { .lost = 0 };
+	const enum status st = histories_compare(&b, &j->m->scratch, &rival->chain, &h->chain,
+	                                         rival->progress == DECISION_OPEN, fault);
+
+	h->at_risk = b.lost - b.savable;
+	return st;
+}
+
+static bool has_own_orders(const struct history *h)
+{
+	return h->lead.card_change_min + h->lead.order_min + h->lead.decisions != 0;
+}
+
+static const char *choice_key(char out[static FORMAT_BYTES], const struct job *j)
+{
+	return format_into(out, "%llu", (unsigned long long)j->own.r->id);
+}
 
 /* No backup has this server's part of a shared key, and one partner cannot count alone. */
 static bool loses_needed_key(const struct job *j)
@@ -238,6 +241,49 @@ static bool loses_needed_key(const struct job *j)
 	       dir_has(&j->own.dir.work, OFFER_FILE) &&
 	       dir_has(&j->own.dir.work, LAYOUT_AUTOMATIC_OFFER);
 }
+
+/* A meeting keeps one state whole, and partners have every ballot, so neither has a choice. */
+static enum status choose(struct job *j, const struct merging_election *election,
+                          struct fault *fault)
+{
+	const struct rank own = rank_of(&j->own, &j->other), other = rank_of(&j->other, &j->own);
+	const int preference = compare(&own, &other, ORDERS, CRITERIA);
+	const bool has_partners = dir_has(&j->own.dir.work, OFFER_FILE);
+	const json_t *choice = json_object_get(j->m->choices, choice_key(FORMAT_BUFFER, j));
+	struct decision_evidence e = {
+		.own = { j->own.progress, j->own.lead.ballots, 0 },
+		.other = { j->other.progress, j->other.lead.ballots, 0 },
+		.is_same_end = j->own.chain.has_end &&
+		               memcmp(j->own.chain.end_block, j->other.chain.end_block, BLOCK_ID_BYTES) ==
+		                   0,
+		.precedence = compare(&own, &other, 0, SOUNDNESS),
+		.later_order = compare(&own, &other, SOUNDNESS, ORDERS),
+		/* With partners, only this disk has the key. */
+		.prefers_other = preference != 0                   ? preference > 0 :
+		                 j->own.stage == GENERATIONS_DRAFT ? election->is_other_changed_last :
+		                                                     j->m->is_newer && !has_partners
+	};
+	enum status st;
+
+	if (decision_take(&e).may_choose && !j->is_meeting && !has_partners) {
+		if ((st = count_at_risk(j, &j->own, &j->other, fault)) != ST_OK ||
+		    (st = count_at_risk(j, &j->other, &j->own, fault)) != ST_OK)
+			return st;
+		e.own.at_risk = j->own.at_risk;
+		e.other.at_risk = j->other.at_risk;
+		j->has_choice = (j->own.at_risk > 0 || has_own_orders(&j->own)) &&
+		                (j->other.at_risk > 0 || has_own_orders(&j->other));
+	}
+	if (j->has_choice)
+		e.precedence = j->m->keep != 0 ? j->m->keep : (int)json_integer_value(choice);
+	j->decision = decision_take(&e);
+	j->kept = j->decision.takes_other ? &j->other : &j->own;
+	j->left = j->decision.takes_other ? &j->own : &j->other;
+	j->loses_key = loses_needed_key(j);
+	return ST_OK;
+}
+
+/* --- losses ----------------------------------------------------------------------------------- */
 
 /* The other copy may have changed since the preview, and voting may have ended. */
 static enum status admit_losses(const struct job *j, uint64_t count, struct fault *fault)
@@ -284,6 +330,18 @@ static enum status take_lost_time(const struct job *j, struct fault *fault)
 	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);
 }
 
+/* The merge explains an older disk's doubts, but not those of the newer copy. */
+static enum status take_doubts(const struct job *j, struct fault *fault)
+{
+	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
+
+	if (newer == j->kept || j->kept->progress > DECISION_HELD)
+		return ST_OK;
+	if (j->kept == &j->own)
+		doubts_clear(&j->result.work);
+	return doubts_add(&j->result.work, &newer->dir.work, fault);
+}
+
 static enum status merge_chains(struct job *j, struct fault *fault)
 {
 	const struct histories_lead *left = &j->left->lead;
@@ -291,10 +349,11 @@ static enum status merge_chains(struct job *j, struct fault *fault)
 	enum status st;
 
 	if ((st = save_ballots(j, fault)) != ST_OK || (st = take_lost_time(j, fault)) != ST_OK ||
+	    (st = take_doubts(j, fault)) != ST_OK ||
 	    (st = restore_log_discount(work, &j->left->dir.work, left->ballots, fault)) != ST_OK ||
 	    (st = histories_list_orders(work, &j->kept->chain, &j->left->dir.work, &j->left->chain,
 	                                fault)) != ST_OK ||
-	    left->ballots + left->card_change_min + left->order_min == 0)
+	    (left->ballots == 0 && !has_own_orders(j->left)))
 		return st;
 	return dir_put(work, fault, HISTORIES_MERGED, "%llu %llu", (unsigned long long)j->saved,
 	               (unsigned long long)j->ballots.invalid);
@@ -371,7 +430,8 @@ static enum status prepare(struct job *j, struct fault *fault)
 		j->ballots.lost = j->left->lead.ballots;
 	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
 		return st;
-	if ((st = admit_losses(j, j->ballots.lost + j->loses_key, fault)) != ST_OK)
+	if ((st = admit_losses(j, j->ballots.lost + j->left->lead.decisions + j->loses_key, fault)) !=
+	    ST_OK)
 		return st;
 	if (j->kept == &j->own && j->own.is_held && may_lack_ballots(j) &&
 	    (st = count_guard_note_held_end(work, 0, fault)) != ST_OK)
@@ -490,22 +550,58 @@ static void describe(const struct history *h, const char *where)
 	                                 ballots), ballots));
 }
 
-static enum status preview(struct job *j, struct fault *fault)
+static void describe_option(unsigned int number, const char *option, const struct history *left)
+{
+	const unsigned long long lost = left->at_risk;
+
+	talk_indented(2, "%u  %s %s%s%s", number, option,
+	              lost == 0 ? "" :
+	                          FORMAT(words_count(words_locale(), "That gives up %llu ballot.",
+	                                             "That gives up %llu ballots.", lost),
+	                                 lost),
+	              lost == 0 ? "" : " ",
+	              !has_own_orders(left) ?
+	                  "" :
+	                  talk_word("Some of the organiser's changes will no longer apply."));
+}
+
+static enum status offer_choice(struct job *j, const struct merging_election *e,
+                                struct fault *fault)
+{
+	unsigned int choice = 0;
+
+	talk_say(TALK_WAIT, "Each state has something that the other lacks:");
+	describe_option(1, talk_word("Keep this disk's state."), &j->other);
+	describe_option(2, talk_word("Keep the backup's state."), &j->own);
+	if (j->m->keep != 0)
+		return ST_OK;
+	talk_say(TALK_PLAIN, "Number %u is recommended. The option %s chooses the other one.",
+	         j->kept == &j->own ? 1U : 2U, j->kept == &j->own ? "--keep=backup" : "--keep=disk");
+	if (!j->m->may_ask)
+		return ST_OK;
+	if (talk_choose(&choice, 2, "Type 1 or 2, or press Enter for the recommended state") != ST_OK)
+		return fault_set(fault, ST_DENIED, "nothing was changed, because an answer is missing");
+	if (choice == 0)
+		choice = j->kept == &j->own ? 1 : 2;
+	json_put(j->m->choices, choice_key(FORMAT_BUFFER, j), json_integer(choice == 2 ? 1 : -1));
+	return choose(j, e, fault);
+}
+
+static enum status preview_losses(struct job *j, struct fault *fault)
 {
 	const struct histories_lead *left = &j->left->lead;
 	const char *tag = words_locale();
 	struct histories_ballots b = { .lost = j->is_meeting ? left->ballots : 0 };
 	uint64_t dropped, losses;
-	enum status st = j->is_meeting || dir_has(&j->kept->dir.work, OFFER_FILE) ? ST_OK :
-	                 histories_compare(&b, &j->m->scratch, &j->kept->chain, &j->left->chain,
-	                                   j->kept->progress == DECISION_OPEN, fault);
+	const enum status st = j->is_meeting || dir_has(&j->kept->dir.work, OFFER_FILE) ?
+	                           ST_OK :
+	                           histories_compare(&b, &j->m->scratch, &j->kept->chain,
+	                                             &j->left->chain,
+	                                             j->kept->progress == DECISION_OPEN, fault);
 
-	if (st != ST_OK || (j->left->progress >= DECISION_OVER && left->ballots == 0))
+	if (st != ST_OK)
 		return st;
 	losses = dropped = b.lost - b.savable;
-	talk_say(TALK_PLAIN, "Election %llu (%s)", (unsigned long long)j->own.r->id, j->kept->r->name);
-	describe(&j->own, talk_word("On this disk:"));
-	describe(&j->other, talk_word("In the backup:"));
 	talk_say(TALK_LIST, "%s", j->kept == &j->own ? talk_word("This disk's state will be kept.") :
 	                                               talk_word("The backup's state will be kept."));
 	say_count(TALK_LIST, words_count(tag, "%llu ballot will be added from the other state.",
@@ -520,7 +616,7 @@ static enum status preview(struct job *j, struct fault *fault)
 	          "states. Only their ballots in the kept state count, even if those are the earlier "
 	          "ones.", b.doubles), b.doubles);
 	j->m->asks_person = j->m->asks_person || b.doubles > 0;
-	if (left->card_change_min + left->order_min != 0)
+	if (has_own_orders(j->left))
 		talk_say(TALK_LIST, "The organiser will get a list of changes that no longer apply.");
 	if (may_lack_ballots(j))
 		talk_say(TALK_LIST, "Ballots that were cast after the last backup may be missing from both "
@@ -530,13 +626,30 @@ static enum status preview(struct job *j, struct fault *fault)
 		         "who reads the result.");
 	say_count(TALK_STOP, words_count(tag, "%llu recorded ballot would be dropped.", "%llu recorded "
 	                                 "ballots would be dropped.", dropped), dropped);
+	if (left->decisions > 0)
+		talk_say(TALK_STOP, "A decline or a lot would be dropped. Members would be told the result "
+		                    "again.");
 	if (j->kept->stage == GENERATIONS_DRAFT)
 		losses += draft_restore_compare(&j->kept->dir.work, &j->left->dir.work, true);
 	if (j->loses_key)
 		talk_say(TALK_STOP, "This server would lose its part of the key. With only one partner, "
 		         "the election could then never be counted.");
 	talk_gap();
-	return admit_losses(j, losses + j->loses_key, fault);
+	return admit_losses(j, losses + left->decisions + j->loses_key, fault);
+}
+
+static enum status preview(struct job *j, const struct merging_election *e, struct fault *fault)
+{
+	enum status st;
+
+	if (j->left->progress >= DECISION_OVER && j->left->lead.ballots + j->left->lead.decisions == 0)
+		return ST_OK;
+	talk_say(TALK_PLAIN, "Election %llu (%s)", (unsigned long long)j->own.r->id, j->kept->r->name);
+	describe(&j->own, talk_word("On this disk:"));
+	describe(&j->other, talk_word("In the backup:"));
+	if (j->has_choice && (st = offer_choice(j, e, fault)) != ST_OK)
+		return st;
+	return preview_losses(j, fault);
 }
 
 static void report(const struct job *j)
@@ -589,12 +702,11 @@ enum status merging_election(struct merging *m, struct merging_election *e, stru
 	} else if (st == ST_OK && (j.own.is_there || j.other.is_there)) {
 		j.own.progress = stage_of(&j, &j.own);
 		j.other.progress = stage_of(&j, &j.other);
-		choose(&j, e);
+		st = choose(&j, e, fault);
 		e->takes_other = j.decision.takes_other;
-		j.loses_key = loses_needed_key(&j);
-		if (m->is_preview)
-			st = preview(&j, fault);
-		else if ((st = install(&j, fault)) == ST_OK)
+		if (st == ST_OK && m->is_preview)
+			st = preview(&j, e, fault);
+		else if (st == ST_OK && (st = install(&j, fault)) == ST_OK)
 			report(&j);
 	} else if (st == ST_OK && !m->is_preview) {
 		talk_say(TALK_STOP, "Election %llu is not restored: %s", (unsigned long long)e->own->id,

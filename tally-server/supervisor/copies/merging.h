@@ -24,8 +24,11 @@ struct merging {
 	bool is_newer;                 /* the other copy is the newer one */
 	bool is_complete;              /* it had stopped before its last backup */
 	bool is_preview;               /* only say what would be kept and lost */
+	bool may_ask;                  /* the preview lets the operator choose between two states */
+	int keep;                      /* if there is a choice: 1 the other state, -1 this disk's */
+	json_t *choices;               /* unless `keep` is set: the same for each election's number */
 	bool asks_person;              /* the preview found a member's two ballots, or a deletion */
-	uint64_t losses;               /* the ballots, nominations and keys given up so far */
+	uint64_t losses;               /* the ballots, decisions, nominations and keys given up */
 	uint64_t accepted;             /* how many of those the operator has agreed to */
 };
 

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"
+#include "tally-server/host/backup/doubts.h"
 #include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
@@ -16,6 +17,7 @@
 #include "tally-server/supervisor/copies/moving.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/overview.h"
 #include "tally-server/supervisor/operator/replacing.h"
@@ -143,10 +145,26 @@ static enum status with_lock(const struct settings *s,
 	return st;
 }
 
-static enum status advise_overruling(enum status st, struct fault *fault)
+static void offer_overruling(void)
 {
 	talk_say(TALK_PLAIN, "If the backup cannot be used, you can give up the other state with: %s",
 	         container_advice("sudo kalpis server recover --overrule").text);
+}
+
+/* Explains why the other state could not be read. Nothing has been uploaded yet, so any lack of
+ * space is on this disk. */
+static enum status refuse_unread(const struct settings *s, bool may_overrule, enum status st,
+                                 struct fault *fault)
+{
+	if (monitor_free_mb(&s->home) == 0 || strstr(fault->what, "No space left") != NULL) {
+		(void)fault_set(fault, st, "this server's own disk is full");
+		fault_why(fault, "The backup must be downloaded to %s before it can be checked.",
+		          s->home.path);
+		fault_next(fault, "Free at least 1 GB, but delete none of the elections' files. Then "
+		                  "repeat this command.");
+	} else if (may_overrule) {
+		offer_overruling();
+	}
 	return fault->st = st;
 }
 
@@ -157,14 +175,10 @@ static enum status call_off_move(const struct settings *s, struct fault *fault)
 	return st == ST_OK ? resume(s, fault) : st;
 }
 
-/* A new machine that was given a copy of a local folder has left no mark in this one. */
-static enum status confirm_call_off(const struct settings *s, bool is_marked, bool is_confirmed,
-                                    struct fault *fault)
+/* The new machine may have run without leaving a mark. */
+static enum status confirm_call_off(bool is_confirmed, struct fault *fault)
 {
-	const struct decision_evidence e = {
-		.destination = is_marked && s->backup[0] != '/' ? DECISION_CONFIRMED : DECISION_NO_WITNESS,
-		.has_moved = true, .has_consent = is_confirmed
-	};
+	const struct decision_evidence e = { .has_moved = true, .has_consent = is_confirmed };
 
 	if (decision_take(&e).may_recover)
 		return ST_OK;
@@ -173,7 +187,7 @@ static enum status confirm_call_off(const struct settings *s, bool is_marked, bo
 	talk_say(TALK_PLAIN, "If it has run, it may have ballots. Switch it off, copy its backup "
 	         "folder here, give that to the user kalpis-server, and run: %s",
 	         container_advice("sudo kalpis server recover FOLDER").text);
-	(void)advise_overruling(ST_OK, fault);   /* only for its sentence */
+	offer_overruling();
 	return recovery_ask(fault);
 }
 
@@ -200,6 +214,16 @@ static enum status restate_result(struct store *store, const struct dir *work, u
 	       dir_put(work, fault, STATE_RESTORES, "%s%llu 1\n", list, since_min);
 }
 
+/* The election was over, so only declines and lots can be missing. Its organiser is told. */
+static enum status note_lost_decisions(struct store *store, const struct dir *folder, uint64_t id,
+                                       struct restore_log_entry entry, struct fault *fault)
+{
+	if (!dir_has(folder, API_RESULT) || dir_has(folder, IN_WORK(OFFER_FILE)))
+		return ST_OK;
+	store_run(store, "UPDATE elections SET is_stale = 1, ran = 0 WHERE id = ?", "n", id);
+	return merging_note_loss(folder, entry, fault);
+}
+
 /* With partners, the other servers have every ballot, and the node has guards of its own. */
 static enum status note_loss(struct store *store, const struct dir *home, const json_t *row,
                              struct fault *fault)
@@ -223,15 +247,19 @@ static enum status note_loss(struct store *store, const struct dir *home, const 
 	count_hold_forget(home, r.id);
 	if (!r.is_started)
 		return draft_restore_announce(&work, NULL, entry.backup_min, fault);
-	if (!dir_has(&work, ".") || (over_min == 0 ? r.service != RECORDS_ALWAYS :
-	                                             declared == 0 || over_min < declared))
+	if (!dir_has(&work, ".") || (over_min == 0 && r.service != RECORDS_ALWAYS))
 		return ST_OK;
+	if (over_min != 0 && (declared == 0 || over_min < declared))
+		return note_lost_decisions(store, &folder, r.id, entry, fault);
 	if ((declared == 0 && (st = dir_mark(&work, fault, HISTORIES_OVERRULED)) != ST_OK) ||
 	    dir_has(&work, OFFER_FILE) ||
 	    (over_min != 0 && (st = restate_result(store, &work, r.id, declared, fault)) != ST_OK) ||
-	    (st = merging_note_loss(&folder, entry, fault)) != ST_OK ||
-	    !replacing_asks_chair(home, r.id))
+	    (st = merging_note_loss(&folder, entry, fault)) != ST_OK)
 		return st;
+	if (over_min == 0)
+		doubts_clear(&work); /* the loss is stated instead */
+	if (!replacing_asks_chair(home, r.id))
+		return ST_OK;
 	return takedown_set(store, home, &r, TAKEDOWN_STOPPED, "", fault);
 }
 
@@ -336,11 +364,12 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 	if (request.rolled_back_min != 0 && (!stale_is_set(&s->home) || stale.cause == STALE_MOVED))
 		return declare(s, request, st, fault);
 	if (stale_is_set(&s->home) && st != ST_OK)
-		return advise_overruling(st, fault);
+		return refuse_unread(s, true, st, fault);
 	if (stale_is_set(&s->home))
-		return (st = confirm_call_off(s, is_marked, request.is_confirmed, fault)) == ST_OK ?
-		       with_lock(s, call_off_move, fault) : st;
-	if (is_marked && destination_is_separate(s))
+		return (st = confirm_call_off(request.is_confirmed, fault)) == ST_OK ?
+		           with_lock(s, call_off_move, fault) :
+		           st;
+	if (is_marked && destination_is_witness(s))
 		talk_say(TALK_OK, "This is the newest copy of the server, so nothing was changed.");
 	else
 		talk_say(TALK_WAIT, "The backups cannot confirm that this is the newest copy of the "
@@ -422,8 +451,14 @@ static enum status preview(struct merging *m, bool is_confirmed, struct fault *f
 	enum status st;
 
 	m->is_preview = true;
+	m->may_ask = !is_confirmed && talk_is_terminal();
 	st = merging_run(m, fault);
 	m->is_preview = false;
+	if (st == ST_OK && m->may_ask && m->is_newer && !m->is_complete) {
+		talk_say(TALK_WAIT, "If another machine has replaced this one, is it switched off for "
+		                    "good? Two machines could publish different results.");
+		m->asks_person = true;
+	}
 	e.losses = m->losses + (m->asks_person && talk_is_terminal());
 	m->accepted = is_confirmed ? UINT64_MAX : m->losses;
 	return st != ST_OK || decision_take(&e).may_recover ? st : recovery_ask(fault);
@@ -440,6 +475,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
                          bool is_confirmed, struct fault *fault)
 {
 	const struct settings *s = m->s;
+	struct stale other;
 	bool is_complete;
 	enum status st;
 
@@ -447,7 +483,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	if ((st = dir_make(&m->own.work, fault, PARTS_SCRATCH, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_make(&m->scratch, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = fetch(m, from, fault)) != ST_OK || (st = check_lineage(m, from, fault)) != ST_OK)
-		return m->is_newer ? advise_overruling(say_unchanged(st), fault) : say_unchanged(st);
+		return refuse_unread(s, m->is_newer, say_unchanged(st), fault);
 	(void)setenv("XDG_STATE_HOME", m->scratch.path, 1);   /* for the verifier's cache */
 	if ((st = preview(m, is_confirmed, fault)) != ST_OK)
 		return st;
@@ -458,10 +494,15 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	    (st = fetch(m, from, fault)) != ST_OK)
 		return say_unchanged(st);
 	m->is_complete = m->is_complete && is_complete;
+	other = stale_read(&m->home);
 	crash_point("recover-fetched");
 	if ((st = merging_run(m, fault)) != ST_OK ||
 	    (m->is_newer && !is_destination && (st = continue_lineage(m, from, fault)) != ST_OK))
 		return st;
+	/* A new machine may have run from a move's last backup without leaving a mark. */
+	if (m->is_complete && other.cause == STALE_MOVED &&
+	    (st = count_hold_note_gap(s, other.since_min)) != ST_OK)
+		return dir_refuse(&s->home, fault, st, DOUBTS_GAP);
 	crash_point("recover-merged");
 	return resume(s, fault);
 }
@@ -486,8 +527,11 @@ enum status recovery_merge(const struct restore_request *request, struct fault *
 	const struct dir *work = request->from.dir;
 	const struct offsite destination = backups_destination(request->settings, work);
 	const bool has_place = request->from.place != NULL;
-	struct merging m = { .s = request->settings, .recovery_key = request->recovery_key,
-	                     .home = dir_child(work, OTHER_HOME), .scratch = dir_child(work, SCRATCH) };
+	struct merging m = { .s = request->settings,
+		                 .recovery_key = request->recovery_key,
+		                 .home = dir_child(work, OTHER_HOME),
+		                 .scratch = dir_child(work, SCRATCH),
+		                 .keep = request->keep };
 	uint8_t key[SEALED_FILE_KEY_BYTES];
 	enum status st;
 	int lock;
@@ -496,6 +540,7 @@ enum status recovery_merge(const struct restore_request *request, struct fault *
 	    (st = parts_open(&m.own, request->home, key, fault)) != ST_OK ||
 	    (st = parts_lock(&m.own, &lock, fault)) != ST_OK)
 		return st;
+	m.choices = json_object();
 	m.other = m.own;
 	m.other.folder = dir_child(work, FORMAT(PARTS_SCRATCH "/%s", m.own.name));
 	parts_clean(&m.own, request->home);
@@ -503,6 +548,7 @@ enum status recovery_merge(const struct restore_request *request, struct fault *
 	           fault);
 	(void)rmdir(m.own.folder.path);   /* only if it is empty */
 	parts_clean(&m.own, request->home);
+	json_decref(m.choices);
 	file_names_free(&m.names);
 	file_unlock(lock);
 	if (st == ST_OK)

@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #define LAST_MONITORED FOLDERS_HOSTED "/monitored"   /* the monitor counts downtime from then */
-#define RESUMED        FOLDERS_HOSTED "/resumed"     /* when a recovery or a move last ended */
 
 enum { AWAIT_MS = 120000, PAUSE_US = 50000 };
 
@@ -206,7 +205,7 @@ static enum status remove_notice(struct store *store, const struct dir *home, co
 uint64_t stale_last_record_min(const struct dir *home, uint64_t jump_min)
 {
 	const uint64_t monitored = jump_min != 0 ? jump_min : dir_number(home, LAST_MONITORED);
-	const uint64_t resumed = dir_number(home, RESUMED);
+	const uint64_t resumed = dir_number(home, STALE_RESUMED);
 
 	return monitored > resumed ? monitored : resumed;
 }
@@ -217,7 +216,7 @@ enum status stale_clear(const struct dir *home, struct fault *fault)
 	enum status st;
 
 	if ((st = stale_each_election(home, STALE_RUNNING, remove_notice, fault)) != ST_OK ||
-	    (st = dir_mark(home, fault, RESUMED)) != ST_OK ||
+	    (st = dir_mark(home, fault, STALE_RESUMED)) != ST_OK ||
 	    (st = dir_put(home, fault, LAST_MONITORED, "%llu", since_min)) != ST_OK)
 		return st;
 	(void)dir_remove(home, PARTS_WORK "/" PARTS_PROBLEM);

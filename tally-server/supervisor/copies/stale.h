@@ -13,6 +13,7 @@
 /* The backup has all that this copy recorded. It holds the text of count_hold_list_unbroken. */
 #define STALE_FINAL "private/stale-final"
 #define STALE_IDLE "running/idle"      /* from the supervisor: the elections' services have ended */
+#define STALE_RESUMED "hosted/resumed" /* when a recovery or a move last ended; no gap is older */
 #define STALE_TOLD "hosted/stale-told"   /* the operator has been mailed */
 
 /* The file stores these numbers. */

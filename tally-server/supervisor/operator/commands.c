@@ -168,7 +168,8 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 	const struct restore_request request = {
 		home, s, { &work, opt->operand, (unsigned int)opt->port, .waits_if_busy = true }, key,
 		opt->at, opt->election, opt->yes, opt->undo, &is_move,
-		.may_ask = talk_is_terminal() && !opt->yes && (opt->home == NULL || container_is_inside())
+		.may_ask = talk_is_terminal() && !opt->yes && (opt->home == NULL || container_is_inside()),
+		.keep = opt->keep == NULL ? 0 : strcmp(opt->keep, "backup") == 0 ? 1 : -1
 	};
 	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
 
@@ -310,7 +311,9 @@ static enum status recover(const struct settings *s, struct fault *fault)
 		return logged(s, "recover --overrule", recovery_overrule(s, opt->yes, fault));
 	st = recovery_begin(s, &needs_merge, request, fault);
 	if (needs_merge)
-		return logged(s, "recover (merge)", with_recovery_key(recovery_merge, &s->home, s, fault));
+		return logged(s, opt->keep == NULL ? "recover (merge)" :
+		                 FORMAT("recover (merge) --keep=%s", opt->keep),
+		              with_recovery_key(recovery_merge, &s->home, s, fault));
 	return logged(s, opt->rolled_back == NULL ? "recover" :
 	                 FORMAT("recover --rolled-back %s", opt->rolled_back), st);
 }
@@ -323,6 +326,8 @@ int commands_recover(void)
 		return misuse(FAULT_TEXT("give only one of PLACE, --check, --overrule and --rolled-back"));
 	if (opt->operand != NULL && !offsite_is_place(opt->operand))
 		return misuse(FAULT_TEXT("give a folder like backup@other.example.org:kalpis"));
+	if (opt->keep != NULL && strcmp(opt->keep, "disk") != 0 && strcmp(opt->keep, "backup") != 0)
+		return misuse(FAULT_TEXT("give --keep=disk or --keep=backup"));
 	if (opt->rolled_back != NULL && rolled_back_min() == 0)
 		return misuse(FAULT_TEXT("give a past time in UTC, like 2027-03-01T18:00Z"));
 	return (code = with_settings(recover)) == CLI_YES ? (int)verdict : code;

@@ -8,6 +8,7 @@
 #include "tally-server/host/backup/chains.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/conductor/count_guard.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/copies/lineage.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -242,7 +243,8 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 		span = generations_span(names.name + i, names.count - i);
 		if ((current = packing_current(k, &s->home, names.name[i + span - 1])) == NULL)
 			continue;
-		generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), lacks_space);
+		generations_plan(keep + i, names.name + i, span, current, clock_guard_surely_passed_s(),
+		                 lacks_space);
 		for (size_t n = i; n < i + span; n++)
 			keep[n] = keep[n] || (json_object_get(pins, names.name[n]) != NULL &&
 			                      strcmp(names.name[n], current) < 0 &&

@@ -7,6 +7,7 @@
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "tally-server/host/system/tools.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 
 #include <errno.h>
@@ -142,11 +143,21 @@ bool parts_is_current(const struct part_name *name, const struct snapshot *s,
 	       strstr(name->text, FORMAT(".%s-%d", stamp, (int)stage)) != NULL;
 }
 
+/* Parts that are dated after the current one get deleted. So unless the clock is known to be right,
+ * a part is never dated before the one that it replaces. */
+static uint64_t date_after(const struct part_name *last)
+{
+	const uint64_t now_s = clock_unix_s(), last_s = generations_parse(last->text).unix_s;
+
+	return last_s > now_s && !clock_guard_is_synchronised() ? last_s + 1 : now_s;
+}
+
 enum status parts_pack(const struct parts *p, struct part_name *name, const char *subject,
                        const struct snapshot *s, enum generations_stage stage,
                        enum generations_mark mark, struct fault *fault)
 {
-	const unsigned long long begun = clock_unix_s();
+	const unsigned long long begun = mark == GENERATIONS_SET_ASIDE ? clock_unix_s() :
+	                                                                 date_after(name);
 	const char label[] = { (char)('0' + stage), (char)mark, '\0' };
 	char stamp[SNAPSHOT_STAMP_TEXT];
 	struct part_name made = { "" };

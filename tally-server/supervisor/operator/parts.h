@@ -60,7 +60,8 @@ uint64_t parts_minutes(const char *name);   /* when the part was packed, in minu
 /* Does the part `name` still match the folder of s? */
 bool parts_is_current(const struct part_name *name, const struct snapshot *s,
                       enum generations_stage stage);
-/* Packs the folder of s into a new part and sets *name. A failure leaves *name unchanged. */
+/* Packs the folder of s into a new part and sets *name. Unless the part is set aside, *name must
+ * hold its predecessor or "". A failure leaves it unchanged. */
 MUST_USE enum status parts_pack(const struct parts *p, struct part_name *name, const char *subject,
                                 const struct snapshot *s, enum generations_stage stage,
                                 enum generations_mark mark, struct fault *fault);

@@ -37,6 +37,7 @@ struct job {
 	struct part_name server;
 	struct store store;
 	struct fault left_out;     /* why the first election could not be restored */
+	bool is_first_arrival;     /* the operator says that no machine has run from this move */
 };
 
 enum status restore_check_empty(const struct dir *home, struct fault *fault)
@@ -207,6 +208,9 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	if (st == ST_OK && !request.is_move)   /* the monitor records a move */
 		(void)!monitor_note_outage(&j->stage, id, (struct lost_time_span){ outcome.entry.backup_min,
 		                           clock_unix_min() }, false);
+	if (st == ST_OK && request.is_move && !j->is_first_arrival && records_load(&j->store, &r, id) &&
+	    r.is_started)
+		st = moving_leave_gap(&j->stage, &r, fault);
 	if (st == ST_OK && outcome.entry.loss == RESTORE_LOG_NOTHING)
 		return moving_take_spool(&request.folder, j->home, fault);
 	if (st != ST_OK || !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
@@ -262,11 +266,34 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
+/* A machine that ran from a copy of the folder, or could not upload, has left no mark in it. */
+static enum status ask_about_move(struct job *j, struct fault *fault)
+{
+	unsigned int choice = 0;
+
+	talk_say(TALK_WAIT,
+	         "This is the last backup of a move. Has it been restored and started "
+	         "before, here or on another machine? Ballots that were cast there are not in it.");
+	if (talk_choose(&choice, 2,
+	                "Type 1 if this is the first time, or 2 if it has run "
+	                "before") != ST_OK ||
+	    choice == 0)
+		return fault_set(fault, ST_DENIED, "nothing was changed, because an answer is missing");
+	*j->request->is_move = j->is_first_arrival = choice == 1;
+	return ST_OK;
+}
+
 static enum status ask_about_old_machine(struct job *j, struct fault *fault)
 {
-	if (!j->request->may_ask || *j->request->is_move || store_number(&j->store, "SELECT count(*) "
-	    "FROM elections WHERE is_started AND service = ?", "n", (uint64_t)RECORDS_ALWAYS) == 0)
-		return ST_OK;
+	enum status st = ST_OK;
+
+	if (!j->request->may_ask ||
+	    store_number(&j->store,
+	                 "SELECT count(*) FROM elections WHERE "
+	                 "is_started AND service = ?",
+	                 "n", (uint64_t)RECORDS_ALWAYS) == 0 ||
+	    (*j->request->is_move && ((st = ask_about_move(j, fault)) != ST_OK || j->is_first_arrival)))
+		return st;
 	talk_say(TALK_WAIT, "Is the old machine switched off for good? This backup has an unfinished "
 	         "election, and two machines could publish different results. If the old one may still "
 	         "be running, switch it off first, and then repeat this command.");

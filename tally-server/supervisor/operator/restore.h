@@ -21,6 +21,7 @@ struct restore_request {
 	bool is_undo;           /* put back a state that was set aside */
 	bool *is_move;          /* restore_server sets it if the backup is the last one of a move */
 	bool may_ask;           /* restore_server may ask whether the old machine is off */
+	int keep;               /* for recovery_merge; see struct merging */
 };
 
 /* Refuses a home folder that already has settings or elections. Elections left by an interrupted

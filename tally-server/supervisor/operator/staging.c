@@ -36,6 +36,7 @@ struct staging {
 	struct chains_copy kept, newest;
 	struct replay_missing missing;
 	bool has_stores;                   /* `newest` has every ballot that got a receipt */
+	bool drops_orders;                 /* the later orders are only listed for the organiser */
 };
 
 static bool goes_back(const struct staging *s)
@@ -333,7 +334,7 @@ static enum status install_chain(const struct staging *s, struct fault *fault)
 	    (!is_longer && s->missing.ballots + s->missing.orders == 0))
 		return st;
 	(void)dir_remove(work, HOSTED_NODES_OFF);
-	return staging_replay(work, &s->newest, &s->kept, fault);
+	return staging_replay(work, s->drops_orders ? &s->kept : &s->newest, &s->kept, fault);
 }
 
 static bool keeps_partner_key(const struct staging *s)
@@ -352,6 +353,12 @@ static enum status carry_files(const struct staging *s, struct fault *fault)
 	enum status st = facts_is(&s->orders.work, FACT_OVER) ? embargo_set(&s->dir, 0, fault) : ST_OK;
 
 	return st == ST_OK ? files_carry(&s->dir.home, &s->orders.home, flags, fault) : st;
+}
+
+static enum status list_orders(const struct staging *s, struct fault *fault)
+{
+	s->out->entry.orders_min = s->out->entry.backup_min;
+	return histories_list_orders(&s->dir.work, &s->kept, &s->own.work, &s->newest, fault);
 }
 
 static bool has_counted(const struct dir *work)
@@ -383,7 +390,9 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	const bool lacks_record = s->r->is_server_lost || is_awaited || s->out->drops_end ||
 	                          (!s->has_stores && counts_changed_ns(s->r->home, s->r->id) == 0);
 	struct histories_ballots ballots;
-	enum status st = s->has_orders ? carry_files(s, fault) : ST_OK;
+	enum status st = s->drops_orders ? list_orders(s, fault) :
+	                 s->has_orders   ? carry_files(s, fault) :
+	                                   ST_OK;
 
 	if (st == ST_OK && goes_back(s))   /* members who voted in both states are told */
 		st = histories_compare(&ballots, work, &s->kept, &s->newest, false, fault);
@@ -465,11 +474,11 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	return is_meeting ? finish_meeting(s, fault) : finish_election(s, fault);
 }
 
-enum status staging_prepare(struct staging_outcome *out, const struct staging_request *request,
-                            struct fault *fault)
+static enum status attempt(struct staging_outcome *out, const struct staging_request *request,
+                           bool drops_orders, struct fault *fault)
 {
 	const struct dir own = folders_of(request->home, FOLDERS_ELECTIONS, request->id);
-	struct staging s = { .r = request, .out = out };
+	struct staging s = { .r = request, .out = out, .drops_orders = drops_orders };
 	enum status st;
 
 	*out = (struct staging_outcome){
@@ -485,6 +494,19 @@ enum status staging_prepare(struct staging_outcome *out, const struct staging_re
 	chains_free(&s.kept);
 	chains_free(&s.newest);
 	return st;
+}
+
+/* Only the nodes can tell whether the orders of a merged election fit the state that the merge gave
+ * up. If they do not, an undo takes that state whole, as the merge could have. */
+enum status staging_prepare(struct staging_outcome *out, const struct staging_request *request,
+                            struct fault *fault)
+{
+	const struct dir own = folders_of(request->home, FOLDERS_ELECTIONS, request->id);
+	const enum status st = attempt(out, request, false, fault);
+
+	return st == ST_DENIED && request->is_undo && dir_has(&own, MERGED_WITH) ?
+	           attempt(out, request, true, fault) :
+	           st;
 }
 
 void staging_report(uint64_t id, const struct restore_log_entry *entry)

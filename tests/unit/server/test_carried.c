@@ -383,6 +383,21 @@ static void lose_time_and_ballots(void)
 	PUT(STATE_WAS_STOPPED, "%d", NOW);
 }
 
+static void leave_gap(void)
+{
+	PUT(DOUBTS_GAP, "%d %d", NOW - 20, NOW);
+}
+
+static void leave_unconfirmed(void)
+{
+	PUT(DOUBTS_UNCONFIRMED, "%d", NOW);
+}
+
+static void miss_ballot(void)
+{
+	PUT(DOUBTS_MISSING, "%d", NOW);
+}
+
 static void merge_copies(void)
 {
 	PUT(HISTORIES_ORDERS, "%d\tan extension of voting\t\n", NOW);
@@ -506,6 +521,9 @@ static const struct scenario {
 	{ "new_letters_can_be_downloaded", download_letters, print_letters, see_downloads },
 	{ "the_tellers_work_is_kept", have_no_papers, handle_papers, see_tellers_link },
 	{ "losses_are_stated", NULL, lose_time_and_ballots, see_service },
+	{ "a_gap_is_stated", NULL, leave_gap, see_service },
+	{ "a_lack_of_evidence_is_stated", NULL, leave_unconfirmed, see_service },
+	{ "a_missing_ballot_is_stated", NULL, miss_ballot, see_service },
 	{ "a_merge_is_announced", NULL, merge_copies, see_service },
 	{ "an_overruling_keeps_its_text", NULL, report_overruling, see_service },
 	{ "a_missing_check_keeps_its_text", NULL, report_missing_check, see_service },

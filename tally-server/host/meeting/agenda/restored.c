@@ -1,5 +1,5 @@
 /*
- * restored.c: turns the restore log into notes in a meeting's record, and finds them again.
+ * restored.c: turns restores and gaps into notes in a meeting's record, and finds them again.
  *
  * They are ordinary notes, so the minutes list them and earlier releases can read the record.
  */
@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/doubts.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/record.h"
@@ -32,6 +33,28 @@ static bool is_voting(const struct meeting *h)
 	return h->is_open && h->progress == PROGRESS_VOTING;
 }
 
+static void mark_last_note(struct meeting *h, uint64_t unix_s)
+{
+	h->event[h->events - 1].n[RESTORED_S] = unix_s;
+	h->event[h->events - 1].n[ROUND] = is_voting(h) ? h->round : 0;
+}
+
+/* A meeting cannot wait for the operator to explain a gap. */
+static void note_gap(struct meeting *h, struct lost_time_span gap)
+{
+	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES];
+
+	if (gap.from == 0 || !is_voting(h) || has_note(h, RESTORED_S, 60 * gap.to))
+		return;
+	clock_format_here(from, gap.from);
+	clock_format_here(to, gap.to);
+	meeting_note(h,
+	             "The server lacks records from between %s and %s, so votes from that time may "
+	             "have been lost.",
+	             from, to);
+	mark_last_note(h, 60 * gap.to);
+}
+
 static void note(struct meeting *h, const struct restore_log_entry *entry)
 {
 	const unsigned long long dropped = entry->dropped;
@@ -43,8 +66,7 @@ static void note(struct meeting *h, const struct restore_log_entry *entry)
 	clock_format_here(when, entry->backup_min);
 	meeting_note(h, "The meeting was restored from a backup of %s. Later ballots, results and "
 	             "changes may have been lost.%s", when, dropped > 0 ? FORMAT(" %s", count) : "");
-	h->event[h->events - 1].n[RESTORED_S] = entry->unix_s;
-	h->event[h->events - 1].n[ROUND] = is_voting(h) ? h->round : 0;
+	mark_last_note(h, entry->unix_s);
 }
 
 enum status meeting_record_restores(struct meeting *h, struct fault *fault)
@@ -52,7 +74,9 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
 	const unsigned int events = h->events;
 	size_t index = 0;
+	enum status st;
 
+	note_gap(h, doubts_gap(&work));
 	while (restore_log_get(&work, index).unix_s != 0)
 		index++;
 	while (index-- > 0) {
@@ -61,7 +85,9 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 		if (entry.loss != RESTORE_LOG_NOTHING && !has_note(h, RESTORED_S, entry.unix_s))
 			note(h, &entry);
 	}
-	return h->events == events ? ST_OK : meeting_save(h, fault);
+	if ((st = h->events == events ? ST_OK : meeting_save(h, fault)) == ST_OK)
+		doubts_clear(&work);
+	return st;
 }
 
 const struct meeting_event *meeting_recent_restore(const struct meeting *h)
@@ -89,7 +115,8 @@ bool meeting_offers_repeat(const struct meeting *h)
 
 const char *meeting_loss_remark(void)
 {
-	return talk_word("The server was restored from a backup, and votes may have been lost.");
+	return talk_word("The server was restored from a backup or cannot rule that out, and votes may "
+	                 "have been lost.");
 }
 
 const char *meeting_restore_advice(const struct meeting *h, bool is_for_chair)

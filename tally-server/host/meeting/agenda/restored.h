@@ -7,7 +7,8 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Adds a note to the record for each new entry of the restore log, and saves the meeting. */
+/* Adds a note to the record for each new entry of the restore log, and for a gap during an open
+ * vote, and saves the meeting. */
 MUST_USE enum status meeting_record_restores(struct meeting *h, struct fault *fault);
 bool meeting_is_restore(const struct meeting_event *e);
 /* Returns the last restore's note until the next vote begins, and otherwise NULL. */

@@ -6,7 +6,11 @@
 
 #include "common/base/alloc.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/replay.h"
 #include "tally-server/host/conductor/nodes.h"
+#include "tally-server/host/online/service/notices.h"
+#include "tally-server/host/online/service/personal.h"
+#include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/state/members.h"
 #include "tally-server/officer/register/voters.h"
 
@@ -141,12 +145,31 @@ static enum status announce_doubles(struct online *o, const char *key, char *tex
 
 /* --- the other files -------------------------------------------------------------------------- */
 
+/* Members have been told of the decline or the lot, unless the result is still held. */
+static enum status correct_result(const struct online *o, const char *key, struct fault *fault)
+{
+	char text[ONLINE_TEXT + PERSONAL_RESULT_BYTES];
+
+	if (online_phase(o) != ONLINE_FINAL || !facts_is(&o->dir.work, FACT_OVER))
+		return ST_OK;
+	(void)snprintf(
+		text, ONLINE_TEXT, "%s\n\n",
+		words_in(o->language,
+	             "The election server was "
+	             "restored, and a decline or a lot that was announced earlier no longer applies. "
+	             "The result below replaces the earlier emails."));
+	personal_describe_result(text + strlen(text), o,
+	                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+	return notices_tell_members(o, key, text, fault);
+}
+
 /* A long list takes several mails. */
 static enum status announce_orders(struct online *o, const char *key, char *text,
                                    struct fault *fault)
 {
+	const char *decision = FORMAT("\t%s\t", replay_describe(&(struct tx){ .type = TX_DECISION }));
 	char mail[ONLINE_TEXT], when[WORDS_MOMENT];
-	enum status st = ST_OK;
+	enum status st = strstr(text, decision) != NULL ? correct_result(o, key, fault) : ST_OK;
 
 	for (unsigned int n = 1; st == ST_OK && text != NULL && text[0] != '\0'; n++) {
 		(void)snprintf(mail, sizeof(mail), "%s\n", words_in(o->language, "These changes were made "
@@ -186,6 +209,21 @@ static enum status announce_merge(struct online *o, const char *key, char *text,
 	return report(o, key, fact, fault);
 }
 
+static enum status announce_unchecked(struct online *o, const char *key, char *text,
+                                      struct fault *fault)
+{
+	char gap[ONLINE_TEXT], fact[2 * ONLINE_TEXT];
+
+	(void)text;
+	(void)restores_describe_gap(gap, o);
+	(void)snprintf(fact, sizeof(fact), "%s%s%s", gap, gap[0] == '\0' ? "" : " ",
+	               words_in(o->language,
+	                        "After a restart, no backup could confirm that the server "
+	                        "had all ballots. The votes were therefore counted without a check "
+	                        "that it is the newest copy of the server."));
+	return report(o, key, fact, fault);
+}
+
 enum status history_notices_announce(struct online *o, struct fault *fault)
 {
 	static const struct {
@@ -199,10 +237,7 @@ enum status history_notices_announce(struct online *o, struct fault *fault)
 		{ HISTORIES_OVERRULED, "restored-overruled", NULL,
 		  WORDS("The server had stopped, because a newer copy of it may exist. Its operator made "
 		        "it continue. Votes and changes on the other copy do not count.") },
-		{ HISTORIES_UNCHECKED, "unchecked", NULL,
-		  WORDS("After a restart, no backup could confirm that the server had all ballots. The "
-		        "votes were therefore counted without a check that it is the newest copy of the "
-		        "server.") },
+		{ HISTORIES_UNCHECKED, "unchecked", announce_unchecked, NULL },
 	};
 	const struct dir *work = &o->dir.work;
 	enum status st = ST_OK;

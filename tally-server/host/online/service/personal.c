@@ -111,6 +111,11 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		uint16_t told = 0;
 
 		r->stated = statements_collect(o);
+		if (stated_has_losses(&r->stated))
+			add_paragraph(out, result_events_warning(r, l.tag));
+		if (restores_describe_gap(headline, o)[0] != '\0')
+			add_paragraph(out, headline);
+		len = strlen(out);
 		for (; told < r->posts_len; told++) {
 			const struct result_contest *c = result_post(r, told);
 

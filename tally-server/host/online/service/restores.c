@@ -9,6 +9,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/doubts.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/host/online/paper/paper.h"
@@ -65,6 +66,23 @@ void restores_describe(FILE *f, const struct online *o)
 		}
 }
 
+const char *restores_describe_gap(char out[static ONLINE_TEXT], const struct online *o)
+{
+	const struct lost_time_span gap = doubts_gap(&o->dir.work);
+	char from[WORDS_MOMENT], to[WORDS_MOMENT];
+
+	out[0] = '\0';
+	if (gap.from == 0)
+		return out;
+	online_time_in_words(from, o, gap.from);
+	online_time_in_words(to, o, gap.to);
+	(void)snprintf(out, ONLINE_TEXT,
+	               words_in(o->language, "The server lacks records from between "
+	                                     "%s and %s, so votes from that time may have been lost."),
+	               from, to);
+	return out;
+}
+
 static bool is_counted(const struct dir *work, const struct restore *r)
 {
 	struct restore_log_entry entry;
@@ -80,7 +98,7 @@ static bool is_counted(const struct dir *work, const struct restore *r)
 
 struct restores_loss restores_loss(const struct online *o)
 {
-	struct restores_loss loss = { .restores = 0 };
+	struct restores_loss loss = { .restores = doubts_exist(&o->dir.work) };
 	char list[ONLINE_TEXT], *at = list;
 	struct restore_log_entry entry;
 	struct restore r;
@@ -159,8 +177,14 @@ static enum status tell_organiser(const struct online *o, const struct restore *
 		(void)snprintf(before, sizeof(before), words_in(o->language, "Recorded ballots that "
 		               "earlier restores dropped: at least %llu."), earlier);
 	online_time_in_words(when, o, missing_from);
-	(void)snprintf(orders, sizeof(orders), words_in(o->language, "Repeat the commands that you "
-	               "gave from %s on, because they may be missing. Begin with the list of members."),
+	(void)snprintf(orders, sizeof(orders),
+	               online_phase(o) == ONLINE_FINAL ?
+	                   words_in(o->language,
+	                            "Repeat the declines and lots that you recorded from %s "
+	                            "on, because they may be missing from the result.") :
+	                   words_in(o->language,
+	                            "Repeat the commands that you gave from %s on, because "
+	                            "they may be missing. Begin with the list of members."),
 	               when);
 	(void)snprintf(text, sizeof(text), "%s %s%s%s\n\n%s%s%s", fact, lost,
 	               before[0] != '\0' ? "\n\n" : "", before, missing_from != 0 ? orders :

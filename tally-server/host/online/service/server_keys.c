@@ -37,13 +37,17 @@ static const char *next_allowance(char key[static FORMAT_BYTES], const struct on
 	return NULL;
 }
 
+/* The mail is repeated daily. */
 static enum status ask_operator(const struct online *o, const struct auto_question *q,
                                 struct fault *fault)
 {
+	const uint64_t first = queue_key_time(&o->dir, FORMAT("question-%s", q->id));
+	const unsigned long long now = clock_unix_min();
+	const unsigned long long days = first == 0 || now < first ? 0 : (now - first) / DAY_MIN;
 	char text[ONLINE_TEXT + AUTO_QUESTION_TEXT], *last;
 	enum status st;
 
-	if (online_has_partners(o) && queue_key_time(&o->dir, FORMAT("question-%s", q->id)) == 0) {
+	if (online_has_partners(o) && first == 0) {
 		if (next_allowance(FORMAT_BUFFER, o) == NULL)
 			return ST_OK;
 		if ((st = queue_key_mark(&o->dir, next_allowance(FORMAT_BUFFER, o), fault)) != ST_OK)
@@ -56,11 +60,16 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	/* A command in the question itself is for another server's operator. */
 	if ((last = strrchr(text, '\n')) != NULL)
 		container_adapt(last, sizeof(text) - (size_t)(last - text));
-	st = outbox_tell_operator(o, FORMAT("question-%s", q->id), text, fault);
+	st = outbox_tell_operator(o,
+	                          days == 0 ? FORMAT("question-%s", q->id) :
+	                                      FORMAT("question-%s-%llu", q->id, days),
+	                          text, fault);
 	if (st != ST_OK || o->hosted == NULL || o->own != 0)
 		return st;
-	(void)snprintf(text, sizeof(text), words_in(o->language, "The election cannot go on until the "
-	               "server's operator (%s) approves it. The operator was asked this:\n\n%s"),
+	(void)snprintf(text, sizeof(text),
+	               words_in(o->language,
+	                        "The election cannot go on until the "
+	                        "server's operator (%s) approves it. The question is:\n\n%s"),
 	               o->hosted->operator_address, q->text);
 	return outbox_tell_organiser(o, FORMAT("waiting-%s", q->id), text, fault);
 }
