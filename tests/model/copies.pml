@@ -18,8 +18,8 @@
  * - A lost server returns after more than ten minutes, and only if its count had not been released.
  * - The clock is right. For a snapshot with its memory, setting the clock takes the boot's place.
  *
- * Moves, orders, nominations, meetings and partners are left out. RULE selects one rule's
- * assertions. OLD selects the decisions of release 0.7.0.
+ * promise.pml has moves and orders. Nominations, meetings and partners are left out. RULE selects
+ * one rule's assertions. OLD selects the decisions of release 0.7.0.
  */
 #define M_IF(condition, a, b) ((condition) -> (a) : (b))
 #include "copies.h"
@@ -30,12 +30,14 @@
 #undef M_IS_UNCHECKED
 #undef M_ASKS
 #undef M_LAPSES
+#undef M_MUST_WARN
 #undef M_GIVES_WAY
 #define M_IS_AS_OPEN(stage) false
 #define M_MAY_RECOVER(e) true
 #define M_IS_UNCHECKED(e) M_ASKS(e)
 #define M_ASKS(e) (e.destination == M_SILENT)
 #define M_LAPSES(e) true
+#define M_MUST_WARN(e) M_IS_UNCHECKED(e)
 #define M_GIVES_WAY(e) true
 #endif
 
@@ -61,11 +63,11 @@ typedef Disk {
 	byte answer
 }
 typedef Place { byte mark, ballots; byte stage = M_OPEN; bool has_next, is_stated }
-typedef Side { byte stage, ballots }
+typedef Side { byte stage, ballots, at_risk }
 typedef Evidence {
 	Side own, other;
 	byte destination, rival, answer, losses;
-	short precedence;
+	short precedence, later_order;
 	bool has_long_gap, is_same_end, prefers_other, has_moved, has_consent
 }
 
@@ -211,11 +213,12 @@ inline check(link, meets_rival)
 	:: OWN.stage == M_HELD && M_MAY_COUNT(e) ->
 		printf("machine %d releases the count\n", self);
 		OWN.stage = M_RELEASED;
-		OWN.is_stated = OWN.is_stated || M_IS_UNCHECKED(e);
+		OWN.is_stated = OWN.is_stated || M_MUST_WARN(e);
 		/* After a long gap, a ballot is missing in silence only if the operator has left the
 		 * question open beside a working destination. */
 		CHECK(4, OWN.is_stated || !is_long || receipts == OWN.ballots ||
-		         e.answer == M_OVERDUE && kind != SAME_DISK && kind != ABSENT)
+		         (e.answer == M_OVERDUE || e.answer == M_EXPIRED) && kind != SAME_DISK &&
+		         kind != ABSENT)
 	:: else
 	fi;
 	end_evidence()
@@ -311,6 +314,8 @@ end:	do
 	/* The operator. */
 	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && OWN.answer == M_NO_ANSWER ->
 		OWN.answer = M_OVERDUE }
+	:: d_step { MAY_CHECK && OWN.stage == M_HELD && OWN.answer == M_OVERDUE ->
+		OWN.answer = M_EXPIRED }
 	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && (OWN.has_gap || OWN.stage == M_HELD) ->
 		OWN.answer = (IS_STALE(self) -> M_REFUSED : M_APPROVED) }
 	:: d_step { MAY_CHECK && accident == ROLLBACK && !was_settled ->

@@ -1,0 +1,355 @@
+/*
+ * promise.pml: if a ballot with a receipt is not counted, does the result say that ballots may be
+ * missing (docs/spec/server-copies.md)?
+ *
+ * One election with two ballots runs on one machine at a time; copies.pml has two that run at once.
+ * It may be moved, and has up to two accidents: a reboot, a rollback to a snapshot, a second restore
+ * of the move's backup, or a return to the old machine. Backups go to another host, to a second
+ * disk that a snapshot may include, or nowhere. At any check they may be unreachable, and the mail
+ * server may be down. A clock may be past the close at boot. An old disk may carry out an order, and
+ * the organiser may draw a lot after the count.
+ *
+ * `excused` holds the ballots whose loss the threat model excuses. The operator may stay silent, but
+ * answers truly. A clock that hides a gap makes it a short one.
+ *
+ * RULE selects one assertion. OLD selects the decisions of release 0.8.0, except that its report of
+ * an unchecked count passes for a warning. MOVES=1 allows only the accidents of a move, and MOVES=0
+ * only the others.
+ */
+#define M_IF(condition, a, b) ((condition) -> (a) : (b))
+#include "copies.h"
+
+#ifdef OLD
+#undef M_BY_RISK
+#undef M_MAY_RECOVER
+#undef M_MUST_WARN
+#undef M_EXPIRES
+#define M_BY_RISK(e) M_BY_ORDERS(e)
+#define M_MAY_RECOVER(e) \
+	(e.has_consent || (e.losses == 0 && (!e.has_moved || e.destination == M_CONFIRMED)))
+#define M_MUST_WARN(e) M_IS_UNCHECKED(e)
+#define M_EXPIRES(e) M_LAPSES(e)
+#define IS_NEW false
+#else
+#define IS_NEW true
+#endif
+
+#ifndef ACCIDENTS
+#define ACCIDENTS 2
+#endif
+#ifndef MOVES
+#define MOVES 2
+#endif
+#ifndef RULE
+#define RULE 0
+#endif
+#define CHECK(rule, fact) assert(RULE != 0 && RULE != rule || (fact))
+
+#define PROMISE  1
+#define BALLOTS  2   /* `recover` recommends the state that drops fewer */
+#define MAIL     3   /* a question reaches the operator once the mail server works */
+#define CLOCK    4   /* voting does not end early */
+#define DECISION 5   /* a recovery drops no lot in silence */
+
+mtype = { HOST, SECOND_DISK, ABSENT, RUNNING, STOPPED, MOVED_AWAY };
+
+/* What a backup has too. */
+typedef Copy {
+	byte ballots;          /* a set */
+	byte stage = M_OPEN;
+	byte lot;              /* 0: none */
+	byte mark;             /* the last one that the destination accepted */
+	bool has_gap, is_unconfirmed, is_stated
+}
+typedef Side { byte stage, ballots, at_risk }
+typedef Evidence {
+	Side own, other;
+	byte destination, rival, answer, losses;
+	short precedence, later_order;
+	bool has_long_gap, is_same_end, prefers_other, has_moved, has_consent
+}
+
+#define DISK     0
+#define BACKUP   1
+#define SAVED    2   /* a snapshot of the disk, or the last backup of a move */
+#define SAVED_TO 3   /* the second disk at that time */
+Copy at[4];
+mtype kind, power;
+bool has_snapshot, has_moved, is_closed, is_clock_ahead, has_reached, has_order;
+bool is_asked, is_told;
+bool is_snapshot_old;        /* there has been a gap since, so no rollback to it is short */
+byte answer, accidents;
+bool is_forked;              /* the destination has a mark that this disk does not know */
+byte receipts, excused;
+bool has_hidden_loss;        /* the operator knows of an accident that the server does not */
+byte announced;              /* the last lot that members were told of */
+
+Evidence e;                  /* this and the next are used only within one step */
+bool takes_other;
+
+#define OWN at[DISK]
+#define THERE at[BACKUP]
+#define SIZE(set) (((set) & 1) + ((set) >> 1))
+#define IS_WITNESS (kind == HOST || kind == SECOND_DISK && !IS_NEW)
+
+inline copy(to, from)
+{
+	at[to].ballots = at[from].ballots;
+	at[to].stage = at[from].stage;
+	at[to].lot = at[from].lot;
+	at[to].mark = at[from].mark;
+	at[to].has_gap = at[from].has_gap;
+	at[to].is_unconfirmed = at[from].is_unconfirmed;
+	at[to].is_stated = at[from].is_stated
+}
+
+inline end_evidence()
+{
+	e.own.stage = 0; e.other.stage = 0; e.own.ballots = 0; e.other.ballots = 0;
+	e.own.at_risk = 0; e.other.at_risk = 0; e.destination = 0; e.answer = 0; e.losses = 0;
+	e.later_order = 0; e.has_long_gap = false; e.has_moved = false; e.has_consent = false;
+	takes_other = false
+}
+
+inline withdraw_question()
+{
+	is_asked = false;
+	is_told = false;
+	answer = M_NO_ANSWER
+}
+
+inline boot(after_gap)
+{
+	power = RUNNING;
+	has_reached = false;
+	is_snapshot_old = has_snapshot && (is_snapshot_old || after_gap);
+	OWN.is_unconfirmed = OWN.is_unconfirmed || after_gap && answer == M_REFUSED;
+	OWN.has_gap = OWN.has_gap || after_gap && OWN.stage <= M_HELD;
+	withdraw_question()
+}
+
+/* The disk is replaced by SAVED. Only the destination's latest mark is told from the others. */
+inline go_back(is_excused)
+{
+	accidents++;
+	has_hidden_loss = true;
+	has_order = false;
+	excused = excused | receipts & ~at[SAVED].ballots & (is_excused);
+	copy(DISK, SAVED);
+	is_forked = kind != ABSENT && THERE.mark != OWN.mark
+}
+
+inline upload()
+{
+	OWN.mark = (OWN.mark == at[SAVED].mark -> at[SAVED].mark + 1 : OWN.mark);
+	copy(BACKUP, DISK)
+}
+
+/* The loss is announced, and the operator has nothing left to tell. */
+inline state_loss()
+{
+	OWN.is_stated = OWN.is_stated || OWN.stage <= M_HELD;
+	OWN.has_gap = false;
+	OWN.is_unconfirmed = false;
+	has_hidden_loss = false;
+	power = RUNNING;
+	withdraw_question()
+}
+
+inline check(reaches_backups, reaches_mail)
+{
+	has_reached = has_reached || reaches_backups;
+	if
+	:: kind != ABSENT && reaches_backups && !is_forked -> upload()
+	:: else
+	fi;
+	e.destination =
+		(kind == ABSENT -> M_NO_WITNESS :
+		(reaches_backups && is_forked -> M_NEWER :
+		(!has_reached -> M_SILENT :
+		(OWN.is_unconfirmed -> M_UNCONFIRMED : (IS_WITNESS -> M_CONFIRMED : M_NO_WITNESS)))));
+	e.answer = answer;
+	e.has_long_gap = OWN.has_gap;
+	if
+	:: M_MUST_STOP(e) -> power = STOPPED
+	:: else ->
+		if
+		:: OWN.stage > M_HELD
+		:: OWN.stage <= M_HELD && !M_MAY_COUNT(e) && (OWN.stage == M_HELD || OWN.has_gap) ->
+			is_told = is_told || reaches_mail && (IS_NEW || !is_asked);
+			is_asked = true;
+			CHECK(MAIL, is_told || !reaches_mail)
+		:: OWN.stage == M_OPEN && M_MAY_COUNT(e) && e.destination != M_SILENT ->
+			OWN.has_gap = false;
+			withdraw_question()
+		:: OWN.stage == M_HELD && M_MAY_COUNT(e) ->
+			printf("machine 0 counts\n");
+			OWN.is_stated = OWN.is_stated || M_MUST_WARN(e) || OWN.is_unconfirmed;
+			OWN.stage = M_COUNTED;
+			CHECK(PROMISE, OWN.is_stated || (receipts & ~OWN.ballots & ~excused) == 0);
+			/* What follows depends on none of this. */
+			receipts = 0; excused = 0; OWN.has_gap = false; has_snapshot = false; has_moved = false;
+			withdraw_question()
+		:: else
+		fi
+	fi;
+	end_evidence()
+}
+
+/* The backup is never known to be complete, so a loss is always announced. */
+inline merge(consents)
+{
+	e.own.stage = OWN.stage;
+	e.other.stage = (THERE.stage == M_HELD -> M_UNSEEN : THERE.stage);
+	e.own.ballots = SIZE(OWN.ballots & ~THERE.ballots);
+	e.other.ballots = SIZE(THERE.ballots & ~OWN.ballots);
+	e.own.at_risk = (is_closed -> e.own.ballots : 0);
+	e.other.at_risk = (is_closed -> e.other.ballots : 0);
+	e.later_order = (THERE.lot != 0 && THERE.lot != OWN.lot -> 1 : (has_order -> -1 : 0));
+	e.has_consent = consents;
+	takes_other = M_TAKES_OTHER(e);
+	e.losses = (takes_other -> e.own.at_risk + (IS_NEW && OWN.lot != 0 && OWN.lot != THERE.lot) :
+	                           e.other.at_risk);
+	CHECK(BALLOTS, !M_MAY_CHOOSE(e) || (takes_other -> e.own.at_risk <= e.other.at_risk :
+	                                                   e.other.at_risk <= e.own.at_risk));
+	if
+	:: M_MAY_RECOVER(e) ->
+		printf("machine 0 recovers\n");
+		OWN.ballots = (!is_closed -> OWN.ballots | THERE.ballots :
+		              (takes_other -> THERE.ballots : OWN.ballots));
+		OWN.lot = (takes_other -> THERE.lot : OWN.lot);
+		CHECK(DECISION, OWN.lot == announced || consents);
+		announced = OWN.lot;
+		OWN.mark = THERE.mark;
+		is_forked = false;
+		state_loss()
+	:: else
+	fi;
+	end_evidence()
+}
+
+inline call_off(consents)
+{
+	e.destination = (kind == HOST -> M_CONFIRMED : M_NO_WITNESS);
+	e.has_moved = true;
+	e.has_consent = consents;
+	if
+	:: M_MAY_RECOVER(e) ->
+		printf("machine 0 calls off the move\n");
+		boot(false)
+	:: else
+	fi;
+	end_evidence()
+}
+
+inline roll_back(is_long, has_both_disks)
+{
+	printf("machine 0 is rolled back\n");
+	if
+	:: has_both_disks -> copy(BACKUP, SAVED_TO)
+	:: else
+	fi;
+	go_back((!is_long -> 3 : (kind == HOST -> 3 - THERE.ballots : 0)));
+	boot(is_long)
+}
+
+#define IS_UP (power == RUNNING)
+#define MAY_FAIL (accidents < ACCIDENTS)
+#define MAY_ROLL_BACK (MAY_FAIL && MOVES != 1 && has_snapshot)
+
+init
+{
+	atomic {
+		if
+		:: kind = HOST
+		:: kind = SECOND_DISK
+		:: kind = ABSENT
+		fi;
+		has_reached = true;
+		power = RUNNING
+	}
+end:	do
+	/* Members, the organiser and the time. */
+	:: d_step { IS_UP && !is_closed && !is_clock_ahead && OWN.stage == M_OPEN && receipts < 3 ->
+		printf("machine 0 takes a ballot\n");
+		OWN.ballots = OWN.ballots | receipts + 1;
+		receipts = 2 * receipts + 1 }
+	:: d_step { IS_UP && is_forked && OWN.stage == M_OPEN && !has_order ->
+		printf("machine 0 carries out an order\n");
+		has_order = true }
+	:: d_step { IS_UP && OWN.stage == M_COUNTED && OWN.lot == 0 ->
+		printf("machine 0 records a lot\n");
+		OWN.lot = 1 + accidents;
+		announced = OWN.lot }
+	:: d_step { !is_closed -> is_closed = true; is_clock_ahead = false }
+	:: d_step { is_clock_ahead -> is_clock_ahead = false }
+	:: d_step { IS_UP && OWN.stage == M_OPEN && (is_closed || is_clock_ahead && !IS_NEW) ->
+		printf("machine 0 ends voting\n");
+		CHECK(CLOCK, is_closed);
+		OWN.stage = M_HELD }
+	:: d_step { IS_UP && is_asked && answer == M_NO_ANSWER -> answer = M_OVERDUE }
+	:: d_step { IS_UP && answer == M_OVERDUE && OWN.stage == M_HELD -> answer = M_EXPIRED }
+
+	/* The supervisor. */
+	:: d_step { IS_UP -> check(true, true) }
+	:: d_step { IS_UP -> check(true, false) }
+	:: d_step { IS_UP -> check(false, true) }
+	:: d_step { IS_UP -> check(false, false) }
+
+	/* The operator. */
+	:: d_step { IS_UP && is_told -> answer = (has_hidden_loss -> M_REFUSED : M_APPROVED) }
+	:: d_step { power != STOPPED && has_hidden_loss && OWN.stage <= M_HELD ->
+		printf("machine 0 is declared to be rolled back\n");
+		state_loss() }
+	:: d_step { power == STOPPED && THERE.lot + OWN.lot >= announced -> merge(false) }
+	:: d_step { power == STOPPED -> merge(true) }
+	:: d_step { power == MOVED_AWAY && is_forked -> power = STOPPED }
+	:: d_step { power == MOVED_AWAY && !is_forked -> call_off(false) }
+	:: d_step { power == MOVED_AWAY && !is_forked && OWN.ballots == receipts -> call_off(true) }
+	:: d_step { IS_UP && MAY_FAIL && !has_snapshot && !has_moved && !is_forked && MOVES != 1 ->
+		has_snapshot = true;
+		is_snapshot_old = false;
+		copy(SAVED, DISK);
+		copy(SAVED_TO, BACKUP) }
+	:: d_step { IS_UP && kind != ABSENT && !has_moved && !is_forked && OWN.stage == M_OPEN &&
+	            MOVES != 0 ->
+		printf("machine 0 is moved\n");
+		upload();
+		has_snapshot = false;
+		has_moved = true;
+		OWN.has_gap = OWN.has_gap && IS_NEW;
+		OWN.is_unconfirmed = OWN.is_unconfirmed && IS_NEW;
+		copy(SAVED, DISK);
+		copy(BACKUP, DISK);
+		copy(SAVED_TO, DISK);
+		boot(false) }
+
+	/* Accidents. */
+	:: d_step { IS_UP && MAY_FAIL && MOVES != 1 -> accidents++; boot(true) }
+	:: d_step { IS_UP && MAY_FAIL && MOVES != 1 && !is_closed && RULE != PROMISE ->
+		printf("machine 0 boots with a clock that is past the close\n");
+		accidents++;
+		is_clock_ahead = true;
+		boot(true) }
+	:: d_step { MAY_ROLL_BACK && !is_snapshot_old -> roll_back(false, false) }
+	:: d_step { MAY_ROLL_BACK -> roll_back(true, false) }
+	:: d_step { MAY_ROLL_BACK && !is_snapshot_old && kind == SECOND_DISK -> roll_back(false, true) }
+	:: d_step { MAY_ROLL_BACK && kind == SECOND_DISK -> roll_back(true, true) }
+	:: d_step { MAY_FAIL && has_moved ->
+		printf("machine 0 is restored from the move's backup again\n");
+		if
+		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
+		:: else
+		fi;
+		go_back((kind == HOST -> 3 - THERE.ballots : 0));
+		boot(IS_NEW) }
+	:: d_step { MAY_FAIL && has_moved ->
+		printf("machine 0 is the old one again\n");
+		if
+		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
+		:: else
+		fi;
+		go_back(0);
+		power = MOVED_AWAY }
+	od
+}
