@@ -10,10 +10,11 @@ import shutil
 import time
 
 import restoring
-from invariants import (BACKUP_KEPT, DID_ITS_JOB, ENDS, ONE_COUNT, RECEIPT, STALE_STOPS,
+from invariants import (BACKUP_KEPT, CAN_VOTE, DID_ITS_JOB, ENDS, ONE_COUNT, RECEIPT, STALE_STOPS,
                         check_codes, require, settle)
 from model import MINIMUM
 from parties import has_stopped
+from testlib.servers.outages import set_clock_wrong
 from testlib.servers.stale_cases import (copy_folder, full_backups, old_dns_answer, second_machine,
                                          send_backups_to, unreachable_backups)
 from steps import (ALWAYS, ANYBODY, EITHER, OPEN, SKIPPED, VOTING, WAITING, cast, close,
@@ -156,7 +157,7 @@ def still_voting(life):
 
 @step(VOTING, leads_to="counting", earliest=4, weight=3)
 def undo_merge_after_the_close(life):
-    """The snapshot has the later order, so the merge drops a ballot, which the undo brings back."""
+    """The operator keeps the snapshot's later order and drops a ballot, but then undoes that."""
     site, model = life.site, life.model
     last_votes(life, is_busy=True)
     members = [m for m in model.yet_to_vote() if m.address]
@@ -177,7 +178,7 @@ def undo_merge_after_the_close(life):
         life.skip_to(model.closes + 120)
         life.eventually(ENDS, lambda: still_voting(life), is_attended=False)
     check_stale(life, site, draft)
-    output = site.operate("recover", "--yes", typed=site.recovery_key)
+    output = site.operate("recover", "--keep=disk", "--yes", typed=site.recovery_key)
     require(RECEIPT, "1 recorded ballot was dropped" not in output and output)
     life.eventually(ONE_COUNT, lambda: nobody_is_asked(life), is_attended=False)
     model.stage, model.restores = "counting", model.restores + 1
@@ -291,6 +292,7 @@ def reboot(life, destination=("sound", *FATES), minutes=(2, 15)):
         site.crash()
     site.pass_minutes(minutes)
     life.model.was_rebooted = True
+    life.model.lacks_evidence |= destination != "sound"
     with destination_becomes(life, destination):
         site.start()
         restoring.wait_for_gateway(life)
@@ -316,6 +318,86 @@ def declare_rollback(life, destination=FATES[:4], unsaved_votes=(0, 2)):
                           time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime(since)), "--yes",
                           command="recover", safe_before=since)
     make_backup(life)
+
+
+def count_unanswered(life, lost):
+    """The mail server starts late, and the operator never answers the question about the gap."""
+    site, model = life.site, life.model
+    site.mailbox.refusal, site.mailbox.refusals = b"421 Starting\r\n", 10 ** 6
+    site.start()
+    restoring.wait_for_gateway(life)
+    life.eventually(RECEIPT, lambda: not site.questions() and "no question", is_attended=False)
+    site.mailbox.refusals = 0
+    for m in lost:
+        m.ballot.recorded_since = None
+        model.once_lost.append(m.ballot)
+    model.restores, life.is_settled = model.restores + 1, False
+    life.skip_to(max(model.closes, model.typing_ends) + 120)
+    life.eventually(ENDS, lambda: still_voting(life), is_attended=False)
+    life.eventually(RECEIPT, lambda: site.pass_minutes(0.2) or not os.path.exists(
+        site.path("home", "hosted", str(life.api.id), "count-waiting")), is_attended=False)
+    site.pass_minutes(24 * 60 + 1)
+    life.eventually(ENDS, lambda: os.path.exists(
+        site.path("home", "hosted", str(life.api.id), "count-held")), is_attended=False)
+    model.stage = "counting"
+
+
+def can_lose_unanswered(life):
+    """The operator would have to answer for an old machine, and tellers would go on typing."""
+    model = life.model
+    return not (life.site.old_machine or model.typing_ends or model.closes - life.site.now() < 7200)
+
+
+@step(VOTING, leads_to="counting", earliest=3, weight=3)
+def roll_back_unanswered(life):
+    """The snapshot includes the backups."""
+    site, lost = life.site, life.model.yet_to_vote()[:1]
+    if not can_lose_unanswered(life):
+        return close(life, is_busy=False)
+    keep_destination(life)
+    disk = site.snapshot()
+    restart(life)
+    cast(life, lost)
+    site.lose()
+    site.pass_minutes(30)
+    copy_folder(disk, site.home)
+    with destination_becomes(life, "rolled back"):
+        return count_unanswered(life, lost)
+
+
+@step(VOTING, leads_to="counting", earliest=3, weight=3)
+def restore_move_twice(life):
+    site, lost = life.site, life.model.yet_to_vote()[:1]
+    if not can_lose_unanswered(life):
+        return close(life, is_busy=False)
+    move_home(life)
+    copy_folder(site.path("offsite"), site.path("earlier"))
+    restart(life)
+    cast(life, lost)
+    site.lose()
+    site.pass_minutes(30)
+    with destination_becomes(life, "rolled back"):
+        site.operate("restore", site.path("offsite"), typed=site.recovery_key)
+        return count_unanswered(life, lost)
+
+
+@step(VOTING, weight=2, most=1)
+def boot_past_the_close(life):
+    """The clock is wrong until the server has noticed that."""
+    site = life.site
+    if site.old_machine:   # it has the same clock
+        return SKIPPED
+    life.eventually(DID_ITS_JOB, lambda: not os.path.exists(
+        site.path("home", "hosted", "trusted-time")), is_attended=False)
+    site.crash()
+    set_clock_wrong(site, int(life.model.closes - site.now()) + 3600)
+    site.start()
+    life.eventually(CAN_VOTE, lambda: "clock has jumped" not in site.attempt("status")[1],
+                    is_attended=False)
+    set_clock_wrong(site, 0)
+    life.is_settled = False
+    restoring.wait_for_gateway(life)
+    return settle(life)
 
 
 @step(ALWAYS, most=1)

@@ -21,6 +21,7 @@ from parties import has_stopped
 from views import mismatches
 
 RECEIPT = "a ballot with a receipt counts, or its loss is announced"
+PROMISE = "a result that lacks a ballot with a receipt begins by saying so, and a healthy one never"
 ONCE = "no member counts twice"
 CANCELLED = "a cancelled code never votes"
 CAN_VOTE = "an eligible member has a way to vote"
@@ -134,6 +135,20 @@ def check_result(life):
                                   rows=sorted((m.address, m.voted) for m in model.members)))
 
 
+def check_promise(life):
+    """Judges by the receipts that voters got, and by what comes before the first name or number."""
+    model = life.model
+    lacks_ballot = any(b.had_receipt and not (b.counts or b.is_void) for b in model.ballots())
+    if not lacks_ballot and (model.restores or model.lacks_evidence):
+        return []
+    told = {"the page": life.fetch("/result/").body.decode().split("</head>")[-1]}
+    for m in model.members:
+        if mails := [text for text in life.site.inbox(m.address) if "Turnout:" in text]:
+            told[f"the mail to member {m.number}"] = mails[-1]
+    return [where for where, text in told.items() if lacks_ballot != (
+        "Ballots may be missing" in re.split('Who shall chair|id="results"', text)[0])]
+
+
 def check_end(life):
     if life.model.stage == "published":
         life.eventually(ENDS, lambda: check_result(life))
@@ -143,6 +158,8 @@ def check_end(life):
         life.eventually(STALE_STOPS, lambda: check_one_result(life) or
                         not has_stopped(old) and "the old machine is still running")
     check_one_result(life)
+    if life.model.stage == "published" and "promise" not in life.without:
+        life.eventually(PROMISE, lambda: check_promise(life))
     if life.model.stage == "published" and "views" not in life.without:
         life.eventually(VIEWS, lambda: views.report(life))
     if life.key_file and life.model.restores:

@@ -137,7 +137,7 @@ def report(life):
     page = text.split("\f")[0]
     wanted = {f"{model.turnout()} of {model.base()} ": True, GAPS: False}
     has_lost_ballots = any(not ballot.counts for ballot in model.once_lost)
-    if has_lost_ballots or model.restores == 0:
+    if has_lost_ballots or not (model.restores or model.lacks_evidence):
         wanted["restored from a backup"] = has_lost_ballots
     if model.restores == 0 or not model.was_stopped:   # a lost server may take the record with it
         wanted["operator stopped"] = model.was_stopped
