@@ -167,6 +167,10 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		uint16_t told;
 
 		r->stated = statements_collect(o);
+		if (stated_has_losses(&r->stated))
+			add_paragraph(out, result_events_warning(r, l.tag));
+		if (restores_describe_gap(headline, o)[0] != '\0')
+			add_paragraph(out, headline);
 		told = add_posts(out, r, l);
 		if (told < r->posts_len)
 			add_paragraph(out, words_in(l.tag, "The other questions are on the result page."));
