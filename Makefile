@@ -250,7 +250,8 @@ $(call obj,$(HOST_SRC) $(CONSOLE_SRC) $(wildcard voter-client/gateway/*.c \
 
 # The assembler embeds the style sheet and the script, which -MMD does not detect.
 $(BUILD)/obj/common/design/design.o: $(wildcard common/design/*.css)
-$(BUILD)/obj/voter-client/observer/site/style.o: voter-client/observer/site/style.css
+$(BUILD)/obj/voter-client/observer/site/style.o: voter-client/observer/site/style.css \
+                                                  voter-client/observer/site/wall.css
 $(BUILD)/obj/voter-client/observer/site/script.o: $(PAGE_SCRIPT)
 
 $(LIBCRYPTO): $(call obj,$(CRYPTO_SRC))

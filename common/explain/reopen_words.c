@@ -36,16 +36,15 @@ struct reopen_ballots reopen_compare(const struct count_pile *piles, size_t len,
 const char *reopen_vacancy(char out[static REOPEN_TEXT], unsigned int seats, const char *reopen,
                            const char *tag)
 {
-	(void)snprintf(
-		out, REOPEN_TEXT,
-		words_count(
-			tag,
-			"%u seat stays vacant, because those who were left at the end did not beat “%s”, and the "
-			"rules do not bring back eliminated candidates.",
-			"%u seats stay vacant, because those who were left at the end did not beat “%s”, and the "
-			"rules do not bring back eliminated candidates.",
-			seats),
-		seats, reopen);
+	const char *format =
+		words_count(tag,
+	                "%u seat stays vacant, because those who were left at the end did not "
+	                "beat “%s”, and the rules do not bring back eliminated candidates.",
+	                "%u seats stay vacant, because those who were left at the end did not "
+	                "beat “%s”, and the rules do not bring back eliminated candidates.",
+	                seats);
+
+	(void)snprintf(out, REOPEN_TEXT, format, seats, reopen);
 	return out;
 }
 
@@ -64,7 +63,7 @@ const char *reopen_ticks(char out[static REOPEN_TEXT], const struct manifest_con
                          uint16_t names, const char *tag)
 {
 	out[0] = '\0';
-	if (c->type == CONTEST_CHOOSE && c->max > 1 && c->outcome.has_reopen)
+	if (!manifest_is_ranked(c) && !manifest_has_points(c) && c->max > 1 && c->outcome.has_reopen)
 		(void)snprintf(out, REOPEN_TEXT,
 		               words_in(tag,
 		                        "Choosing “%s” counts against every "

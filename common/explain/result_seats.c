@@ -168,7 +168,7 @@ static void explain_equal_winners(const struct result_sentences *to, const struc
 		    result_name(c, a, l).text, result_name(c, b, l).text, round);
 }
 
-/* Names the neighbours in the order of the count whom the lot separated, if the first has a seat. */
+/* Names two neighbours in the count's order whom the lot separated, if the first has a seat. */
 static void explain_order_lot(const struct result_sentences *to, const struct result_contest *c,
                               uint16_t first, uint16_t second, struct result_locale l)
 {

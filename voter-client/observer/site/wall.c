@@ -13,7 +13,7 @@
 #include <stdlib.h>
 
 /* With more contests or options than this, the votes do not fit on the screen. */
-enum { FEW = 3 };
+enum { FEW = 3, MANY = 6 };
 
 static const char HEAD[] =
 	"<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, "
@@ -161,7 +161,9 @@ static void draw_results(const struct site *s)
 	char turnout[RESULT_TEXT];
 
 	html_format(s, "<div class=\"result\"><ol%s>\n",
-	            s->result->posts_len <= FEW ? " class=\"few\"" : "");
+	            s->result->posts_len <= FEW ? " class=\"few\"" :
+	            s->result->posts_len > MANY ? " class=\"many\"" :
+	                                          "");
 	for (uint16_t c = 0; c < s->result->posts_len; c++)
 		draw_contest(s, result_post(s->result, c));
 	html(s, "</ol>");

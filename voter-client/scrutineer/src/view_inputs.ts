@@ -40,7 +40,8 @@ function doublesView(doubles: readonly Double[], work: Work, change: Change): Ch
       ...[describe(first), first.line, describe(second), second.line],
     );
     const answer = !isAnswered ? "" : isOne ? "one" : "two";
-    return labelled(question, "", menu(`double-${first.line}-${second.line}`, options, answer, set));
+    const id = `double-${first.line}-${second.line}`;
+    return labelled(question, "", menu(id, options, answer, set));
   });
 }
 

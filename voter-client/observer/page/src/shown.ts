@@ -7,7 +7,7 @@
 import type { Day } from "./day.ts";
 import type { Fact } from "./fact.ts";
 import { factsOf, KEYS_OF_COPY } from "./facts.ts";
-import { approvalOf, isAnswer } from "./outcome_words.ts";
+import { approvalOf, isAnswer } from "./motion.ts";
 import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";

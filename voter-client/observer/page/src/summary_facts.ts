@@ -2,7 +2,7 @@
 import { isolate } from "./bidi.ts";
 import { exactly, inSentence, labelled, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
-import { isCarried } from "./outcome_words.ts";
+import { isCarried } from "./motion.ts";
 import { tidy } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import { hasOtherPost } from "./result_query.ts";
