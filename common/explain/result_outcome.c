@@ -104,9 +104,9 @@ static void explain_causes(const struct result_sentences *to, const struct resul
 		                "of “%s”.",
 		                n),
 		    n, reopen.text);
-	/* With one seat the headline says so, and the contest may be a motion. */
+	/* With one seat the headline says so unless somebody declined, and it may be a motion. */
 	if ((n = vacant[VACANT_VOTES]) > 0 &&
-	    (c->contest->outcome.seats > 1 || c->contest->outcome.has_reopen))
+	    (c->contest->outcome.seats > 1 || c->contest->outcome.has_reopen || c->previous != NULL))
 		say(to, "vacancies",
 		    words_count(l.tag,
 		                "%u seat stays vacant, because too few candidates got the votes "

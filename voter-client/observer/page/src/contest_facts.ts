@@ -190,7 +190,7 @@ function tieFacts(r: Result): Fact[] {
 function vacancyValues(r: Result, seats: number): Value[] {
   const [won, unopposed, capped, behind, rest] = r.vacancyRows.map((n) => n > 0 && n);
   const reopen = r.options[r.rules?.reopen ?? -1];
-  const explainsRest = seats > 1 || reopen !== undefined;
+  const explainsRest = seats > 1 || reopen !== undefined || r.previous !== null;
   return [won, won && reopen, unopposed, capped, behind, behind && reopen, explainsRest && rest];
 }
 
