@@ -1,7 +1,7 @@
 /*
  * keyring.c: finds and unlocks an official's key on this laptop or on the spare USB drive.
  */
-#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/keyring.h"
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -12,18 +12,18 @@
 
 enum { TRIES = 3, UNLOCKED_MS = 4 * 60 * 60 * 1000 };
 
-static enum keyfile_kind kind_of(enum desk_role role)
+static enum keyfile_kind kind_of(enum person_role role)
 {
 	switch (role) {
-	case DESK_OFFICER:
+	case PERSON_OFFICER:
 		return KEYFILE_OFFICER;
-	case DESK_REGISTRAR:
+	case PERSON_REGISTRAR:
 		return KEYFILE_REGISTRAR;
-	case DESK_TRUSTEE:
+	case PERSON_TRUSTEE:
 		return KEYFILE_TRUSTEE;
-	case DESK_SERVER:
+	case PERSON_SERVER:
 		return KEYFILE_NODE;
-	case DESK_MACHINE:
+	case PERSON_MACHINE:
 		break;
 	}
 	return KEYFILE_KIOSK;
@@ -33,8 +33,9 @@ enum status keyring_take(struct keyring *s, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 
-	s->kind = kind_of(s->desk->me.role);
-	if (desk_key_path(s->desk, s->desk->me.role, s->desk->me.number, path) != ST_OK)
+	s->kind = kind_of(s->workspace->me.role);
+	if (workspace_key_path(s->workspace, s->workspace->me.role, s->workspace->me.number, path) !=
+	    ST_OK)
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
 	s->is_open = s->is_open && strcmp(path, s->path) == 0;   /* stays unlocked if it is the same
 	                                                          * key */
@@ -48,13 +49,13 @@ enum status keyring_begin(struct keyring *s, const struct workflow_options *o, s
 		.spare = o->spare, .key = mem_secret_alloc(sizeof(*s->key)),
 		.words = mem_secret_alloc(sizeof(*s->words)),
 	};
-	s->desk = &s->flow.desk;
+	s->workspace = &s->flow.workspace;
 	if (s->key == NULL || s->words == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
 	return workflow_begin(&s->flow, o, fault);
 }
 
-enum status keyring_identify(struct keyring *s, const enum desk_role *roles, struct fault *fault)
+enum status keyring_identify(struct keyring *s, const enum person_role *roles, struct fault *fault)
 {
 	enum status st = workflow_identify(&s->flow, roles, fault);
 
@@ -103,7 +104,7 @@ bool keyring_has_key(const struct keyring *s)
 
 static enum status make_key(struct keyring *s, const struct group *suite, struct fault *fault)
 {
-	const char *name = s->desk->me.name;
+	const char *name = s->workspace->me.name;
 	enum status st;
 
 	keyfile_generate(s->key, s->kind, suite);
@@ -173,7 +174,7 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 		st = unlock(s, first, KEYFILE_OFFICER, fault);
 		return st == ST_OK ? make_key(s, suite, fault) : st;
 	}
-	workflow_name(called, &s->desk->me);
+	workflow_name(called, &s->workspace->me);
 	if ((st = talk_new_secret(s->words, called)) != ST_OK)
 		return fault_set(fault, st, "no key was made");
 	return make_key(s, suite, fault);

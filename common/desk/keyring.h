@@ -7,12 +7,12 @@
 #ifndef KALPIS_DESK_KEYRING_H
 #define KALPIS_DESK_KEYRING_H
 
-#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workflow.h"
 #include "common/wire/keyfile.h"
 
 struct keyring {
 	struct workflow flow;
-	struct desk *desk;               /* points into flow */
+	struct workspace *workspace;     /* points into flow */
 	const char *spare;               /* folder of the spare drive, if given on the command line */
 	enum keyfile_kind kind;
 	char path[LIMIT_PATH_BYTES];     /* path of the key file */
@@ -26,9 +26,9 @@ struct keyring {
 MUST_USE enum status keyring_begin(struct keyring *s, const struct workflow_options *o,
                                    struct fault *fault);
 /* Identifies the user among these roles, like workflow_identify, and sets the path of their key. */
-MUST_USE enum status keyring_identify(struct keyring *s, const enum desk_role *roles,
+MUST_USE enum status keyring_identify(struct keyring *s, const enum person_role *roles,
                                       struct fault *fault);
-/* Sets the path of the key for s->desk->me, who is already identified. */
+/* Sets the path of the key for s->workspace->me, who is already identified. */
 MUST_USE enum status keyring_take(struct keyring *s, struct fault *fault);
 /* Like workflow_end.  Also wipes the key and the secret words from memory, unless the program goes
  * on waiting for the drive to return (s->flow.stays). */

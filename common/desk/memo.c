@@ -9,12 +9,12 @@
 
 enum { CHECKSUM = 32 };
 
-static const uint8_t *checksum_of(const struct stick_item *s)
+static const uint8_t *checksum_of(const struct held_file *s)
 {
 	return s->bytes + s->len - CHECKSUM;
 }
 
-static bool lists_proposal(const struct usb_file *memo, const struct stick_item *s)
+static bool lists_proposal(const struct usb_file *memo, const struct held_file *s)
 {
 	for (size_t at = 1; at + CHECKSUM <= memo->len; at += CHECKSUM)
 		if (memcmp(memo->bytes + at, checksum_of(s), CHECKSUM) == 0)
@@ -26,53 +26,54 @@ static bool lists_proposal(const struct usb_file *memo, const struct stick_item 
  * election. */
 static bool can_be_withdrawn(const struct usb_file *is)
 {
-	struct desk_approval a;
+	struct approval_file a;
 	enum tx_type type;
 
-	if (desk_approval_read(&a, is) != ST_OK)
+	if (approval_file_read(&a, is) != ST_OK)
 		return is->kind > USB_FILE_TX;
 	type = (enum tx_type)a.proposal.tx[0];
 	return type != TX_ADVANCE && type != TX_OPEN && type != TX_CLOSE && type != TX_END &&
 	       type != TX_MIXERS && type != TX_RESULT;
 }
 
-void memo_apply(struct desk *d)
+void memo_apply(struct workspace *d)
 {
-	static const enum desk_role BY[] = { DESK_OFFICER, DESK_REGISTRAR };
+	static const enum person_role BY[] = { PERSON_OFFICER, PERSON_REGISTRAR };
 
 	for (size_t r = 0; r < sizeof(BY) / sizeof(BY[0]); r++) {
-		const struct usb_file *memo = stick_find(&d->stick, USB_FILE_MEMO, BY[r], 1);
+		const struct usb_file *memo = file_set_find(&d->files, USB_FILE_MEMO, BY[r], 1);
 
-		for (size_t i = 0; i < d->stick.count && memo != NULL; i++)
-			if (can_be_withdrawn(&d->stick.items[i].is) && lists_proposal(memo, &d->stick.items[i]))
-				d->stick.items[i].is_gone = true;
+		for (size_t i = 0; i < d->files.count && memo != NULL; i++)
+			if (can_be_withdrawn(&d->files.items[i].is) && lists_proposal(memo, &d->files.items[i]))
+				d->files.items[i].is_gone = true;
 	}
 }
 
 /* Is the file one of the current user's proposals, or an approval of one? */
-static bool is_mine(const struct desk *d, const struct stick_item *s)
+static bool is_mine(const struct workspace *d, const struct held_file *s)
 {
-	struct desk_approval a;
+	struct approval_file a;
 	struct proposal p;
 
 	if (s->is.kind == USB_FILE_PROPOSAL)
 		return s->is.role == d->me.role;
-	if (desk_approval_read(&a, &s->is) != ST_OK)
+	if (approval_file_read(&a, &s->is) != ST_OK)
 		return false;
-	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.items[i].is.kind == USB_FILE_PROPOSAL &&
-		    d->stick.items[i].is.role == d->me.role &&
-		    proposal_decode(&p, d->stick.items[i].is.bytes, d->stick.items[i].is.len) ==
-		    ST_OK && p.tx_len == a.proposal.tx_len && memcmp(p.tx, a.proposal.tx, p.tx_len) == 0)
+	for (size_t i = 0; i < d->files.count; i++)
+		if (d->files.items[i].is.kind == USB_FILE_PROPOSAL &&
+		    d->files.items[i].is.role == d->me.role &&
+		    proposal_decode(&p, d->files.items[i].is.bytes, d->files.items[i].is.len) == ST_OK &&
+		    p.tx_len == a.proposal.tx_len && memcmp(p.tx, a.proposal.tx, p.tx_len) == 0)
 			return true;
 	return false;
 }
 
-static enum status write_memo(struct desk *d, bool has_cards, bool withdraws, struct fault *fault)
+static enum status write_memo(struct workspace *d, bool has_cards, bool withdraws,
+                              struct fault *fault)
 {
-	const struct usb_file *old = stick_find(&d->stick, USB_FILE_MEMO, d->me.role, 1);
+	const struct usb_file *old = file_set_find(&d->files, USB_FILE_MEMO, d->me.role, 1);
 	size_t len = old == NULL ? 1 : old->len;
-	uint8_t *bytes = malloc(len + d->stick.count * CHECKSUM);
+	uint8_t *bytes = malloc(len + d->files.count * CHECKSUM);
 	enum status st;
 
 	if (bytes == NULL)
@@ -80,30 +81,30 @@ static enum status write_memo(struct desk *d, bool has_cards, bool withdraws, st
 	if (old != NULL)
 		memcpy(bytes, old->bytes, len);
 	bytes[0] = has_cards;
-	for (size_t i = 0; i < d->stick.count && withdraws; i++)
-		if (!d->stick.items[i].is_gone && is_mine(d, &d->stick.items[i])) {
-			memcpy(bytes + len, checksum_of(&d->stick.items[i]), CHECKSUM);
+	for (size_t i = 0; i < d->files.count && withdraws; i++)
+		if (!d->files.items[i].is_gone && is_mine(d, &d->files.items[i])) {
+			memcpy(bytes + len, checksum_of(&d->files.items[i]), CHECKSUM);
 			len += CHECKSUM;
 		}
-	st = desk_add(d, USB_FILE_MEMO, bytes, len, fault);
+	st = workspace_add(d, USB_FILE_MEMO, bytes, len, fault);
 	free(bytes);
 	memo_apply(d);
 	return st;
 }
 
-enum status memo_withdraw(struct desk *d, struct fault *fault)
+enum status memo_withdraw(struct workspace *d, struct fault *fault)
 {
 	return write_memo(d, false, true, fault);
 }
 
-bool memo_has_cards(const struct desk *d)
+bool memo_has_cards(const struct workspace *d)
 {
-	const struct usb_file *memo = stick_find(&d->stick, USB_FILE_MEMO, DESK_REGISTRAR, 1);
+	const struct usb_file *memo = file_set_find(&d->files, USB_FILE_MEMO, PERSON_REGISTRAR, 1);
 
 	return memo != NULL && memo->len > 0 && memo->bytes[0] == 1;
 }
 
-enum status memo_set_cards(struct desk *d, bool has_cards, struct fault *fault)
+enum status memo_set_cards(struct workspace *d, bool has_cards, struct fault *fault)
 {
 	return memo_has_cards(d) == has_cards ? ST_OK : write_memo(d, has_cards, false, fault);
 }

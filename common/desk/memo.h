@@ -8,16 +8,16 @@
 #ifndef KALPIS_DESK_MEMO_H
 #define KALPIS_DESK_MEMO_H
 
-#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workspace.h"
 
 /* Marks all withdrawn files for deletion.  Called when the drive is read. */
-void memo_apply(struct desk *d);
+void memo_apply(struct workspace *d);
 /* Withdraws the current user's pending proposals, and the trustees' approvals of them. */
-MUST_USE enum status memo_withdraw(struct desk *d, struct fault *fault);
+MUST_USE enum status memo_withdraw(struct workspace *d, struct fault *fault);
 
 /* Are new voting cards waiting to be printed?  If so, the registrar needs the drive once the
  * corrected roll is on the chain. */
-bool memo_has_cards(const struct desk *d);
-MUST_USE enum status memo_set_cards(struct desk *d, bool has_cards, struct fault *fault);
+bool memo_has_cards(const struct workspace *d);
+MUST_USE enum status memo_set_cards(struct workspace *d, bool has_cards, struct fault *fault);
 
 #endif

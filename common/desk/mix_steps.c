@@ -2,9 +2,9 @@
  * mix_steps.c: applies the mix steps ("layers") that are waiting on the USB drive to the election's
  * state, as the nodes will do later.
  *
- * Invariant: only verified steps are applied, and desk_undo_mixes undoes all of them.
+ * Invariant: only verified steps are applied, and workspace_undo_mixes undoes all of them.
  */
-#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workspace.h"
 
 #include "common/base/alloc.h"
 #include "common/rules/mixing.h"
@@ -13,25 +13,25 @@
 #include <string.h>
 
 struct waiting {
-	struct stick_item *item;
+	struct held_file *item;
 	struct tx tx;
 	struct verdict verdict;
 	bool is_taken;
 };
 
-bool desk_is_mix_step(const struct usb_file *s, struct tx *tx)
+bool workspace_is_mix_step(const struct usb_file *s, struct tx *tx)
 {
 	return s->kind == USB_FILE_TX && tx_decode(tx, s->bytes, s->len) == ST_OK && tx->type == TX_MIX;
 }
 
-static size_t list_waiting(const struct desk *d, struct waiting *out)
+static size_t list_waiting(const struct workspace *d, struct waiting *out)
 {
 	size_t len = 0;
 
-	for (size_t i = 0; i < d->stick.count; i++) {
-		struct stick_item *s = &d->stick.items[i];
+	for (size_t i = 0; i < d->files.count; i++) {
+		struct held_file *s = &d->files.items[i];
 
-		if (!s->is_gone && desk_is_mix_step(&s->is, &out[len].tx))
+		if (!s->is_gone && workspace_is_mix_step(&s->is, &out[len].tx))
 			out[len++].item = s;
 	}
 	return len;
@@ -74,7 +74,7 @@ static enum status apply_step(struct election *e, struct waiting *w, size_t len,
 	return ST_OK;
 }
 
-enum status desk_apply_mixes(struct desk *d, unsigned int *blocks)
+enum status workspace_apply_mixes(struct workspace *d, unsigned int *blocks)
 {
 	bool has_more = d->has_chain && d->params->phase == PHASE_ENDED && !mixing_is_done(d->params);
 	struct waiting *w;
@@ -84,7 +84,7 @@ enum status desk_apply_mixes(struct desk *d, unsigned int *blocks)
 	*blocks = 0;
 	if (!has_more)
 		return ST_OK;
-	if ((w = alloc_zero(d->stick.count + 1, sizeof(*w))) == NULL)
+	if ((w = alloc_zero(d->files.count + 1, sizeof(*w))) == NULL)
 		return ST_NO_MEMORY;
 	len = list_waiting(d, w);
 	while (len > 0 && has_more && st == ST_OK)
@@ -94,13 +94,13 @@ enum status desk_apply_mixes(struct desk *d, unsigned int *blocks)
 		w[i].item->is_gone = !w[i].is_taken;
 	free(w);
 	if (st != ST_OK) {
-		desk_undo_mixes(d, *blocks);
+		workspace_undo_mixes(d, *blocks);
 		*blocks = 0;
 	}
 	return st;
 }
 
-void desk_undo_mixes(struct desk *d, unsigned int blocks)
+void workspace_undo_mixes(struct workspace *d, unsigned int blocks)
 {
 	while (blocks > 0 && election_pop(d->audit.election) == ST_OK)
 		blocks--;

@@ -2,7 +2,7 @@
  * motion.c: reads officials' ad hoc proposals ("motions") from the USB drive, and determines whose
  * signatures they still need.
  */
-#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/motion.h"
 
 #include "common/desk/route.h"
 #include "common/ledger/amend.h"
@@ -21,19 +21,20 @@ static bool is_motion(enum tx_type type)
 }
 
 /* Decodes a proposal file: a motion that the current phase allows, or a kiosk's late report. */
-static bool decode(struct proposal *out, const struct desk *d, const struct usb_file *s)
+static bool decode(struct proposal *out, const struct workspace *d, const struct usb_file *s)
 {
 	return d->has_chain && s->kind == USB_FILE_PROPOSAL &&
 	       proposal_decode(out, s->bytes, s->len) == ST_OK &&
-	       (s->role != DESK_MACHINE ? is_motion((enum tx_type)out->tx[0]) :
-	        out->tx[0] == TX_KIOSK_CLOSING && d->params->phase == PHASE_CLOSED) &&
+	       (s->role != PERSON_MACHINE ?
+	            is_motion((enum tx_type)out->tx[0]) :
+	            out->tx[0] == TX_KIOSK_CLOSING && d->params->phase == PHASE_CLOSED) &&
 	       check_is_of_phase(d->manifest, (enum tx_type)out->tx[0], d->params->phase);
 }
 
 /* Extracts the transaction from a transaction file or a proposal file.  Returns false if there is
  * none.  The caller frees *wire. */
-static bool extract_tx(struct tx *tx, uint8_t **wire, const struct desk *d,
-                       const struct stick_item *s)
+static bool extract_tx(struct tx *tx, uint8_t **wire, const struct workspace *d,
+                       const struct held_file *s)
 {
 	struct proposal p;
 
@@ -46,16 +47,16 @@ static bool extract_tx(struct tx *tx, uint8_t **wire, const struct desk *d,
 }
 
 /* Does a pending roll correction produce the roll with this root? */
-static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
+static bool makes_roll(const struct workspace *d, const uint8_t root[static 32])
 {
 	bool found = false;
 
-	for (size_t i = 0; i < d->stick.count && !found; i++) {
+	for (size_t i = 0; i < d->files.count && !found; i++) {
 		struct amend_roll before;
 		uint8_t *wire;
 		struct tx tx;
 
-		found = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_ROLL_CHANGE &&
+		found = extract_tx(&tx, &wire, d, &d->files.items[i]) && tx.type == TX_ROLL_CHANGE &&
 		        amend_roll_decode(&before, &tx) == ST_OK && memcmp(before.new_root, root, 32) == 0;
 		free(wire);
 	}
@@ -64,7 +65,7 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 
 /* Does this roll correction apply to the current roll, or to the result of another pending
  * correction?  A large correction may be split into several that build on each other. */
-static bool has_base(const struct desk *d, const struct proposal *p)
+static bool has_base(const struct workspace *d, const struct proposal *p)
 {
 	const struct roll *roll = election_roll(d->audit.election);
 	struct amend_roll c;
@@ -78,7 +79,7 @@ static bool has_base(const struct desk *d, const struct proposal *p)
 	return found;
 }
 
-bool motion_is_current(const struct desk *d, const struct usb_file *s)
+bool motion_is_current(const struct workspace *d, const struct usb_file *s)
 {
 	struct proposal p;
 
@@ -87,10 +88,10 @@ bool motion_is_current(const struct desk *d, const struct usb_file *s)
 }
 
 /* Has the proposal already been combined into a signed transaction on the drive? */
-static bool is_combined(const struct desk *d, const struct proposal *p)
+static bool is_combined(const struct workspace *d, const struct proposal *p)
 {
-	for (size_t i = 0; i < d->stick.count; i++) {
-		const struct stick_item *s = &d->stick.items[i];
+	for (size_t i = 0; i < d->files.count; i++) {
+		const struct held_file *s = &d->files.items[i];
 
 		if (!s->is_gone && s->is.kind == USB_FILE_TX && s->is.len > p->tx_len &&
 		    memcmp(s->is.bytes, p->tx, p->tx_len) == 0)
@@ -109,7 +110,7 @@ static bool has_signed(const struct proposal *p, unsigned int official, unsigned
 
 /* Would the chain accept the proposal, and are the officials' signatures on it valid?  If it needs
  * the registrar's signature, that must be present. */
-static bool is_valid(const struct desk *d, const struct proposal *p)
+static bool is_valid(const struct workspace *d, const struct proposal *p)
 {
 	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
 
@@ -117,7 +118,7 @@ static bool is_valid(const struct desk *d, const struct proposal *p)
 	       (!needs.registrar || has_signed(p, ACT_REGISTRAR, ACT_REGISTRAR_DEPUTY));
 }
 
-bool motion_read(struct proposal *out, const struct desk *d, const struct stick_item *s)
+bool motion_read(struct proposal *out, const struct workspace *d, const struct held_file *s)
 {
 	return !s->is_gone && decode(out, d, &s->is) && !is_combined(d, out) &&
 	       is_valid(d, out);
@@ -126,17 +127,17 @@ bool motion_read(struct proposal *out, const struct desk *d, const struct stick_
 /* --- trustees' approvals --------------------------------------------------------------------- */
 
 /* Collects at most `most` approvals of the proposal, one per trustee, and returns how many. */
-static size_t approvals(struct approval *out, size_t most, const struct desk *d,
+static size_t approvals(struct approval *out, size_t most, const struct workspace *d,
                         const struct proposal *p)
 {
-	struct desk_approval a;
+	struct approval_file a;
 	trustee_set found = 0;
 	size_t count = 0;
 
-	for (size_t i = 0; i < d->stick.count && count < most; i++) {
-		const struct stick_item *s = &d->stick.items[i];
+	for (size_t i = 0; i < d->files.count && count < most; i++) {
+		const struct held_file *s = &d->files.items[i];
 
-		if (!s->is_gone && desk_approval_read(&a, &s->is) == ST_OK &&
+		if (!s->is_gone && approval_file_read(&a, &s->is) == ST_OK &&
 		    a.proposal.tx_len == p->tx_len && memcmp(a.proposal.tx, p->tx, p->tx_len) == 0 &&
 		    trustee_in((trustee_set)~found, a.approval.signer)) {
 			found |= trustee_bit(a.approval.signer);
@@ -146,7 +147,7 @@ static size_t approvals(struct approval *out, size_t most, const struct desk *d,
 	return count;
 }
 
-unsigned int motion_approvals_needed(const struct desk *d, const struct proposal *p)
+unsigned int motion_approvals_needed(const struct workspace *d, const struct proposal *p)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	unsigned int have = (unsigned int)approvals(by, LIMIT_TRUSTEES, d, p);
@@ -156,7 +157,7 @@ unsigned int motion_approvals_needed(const struct desk *d, const struct proposal
 	return d->manifest->threshold - have;
 }
 
-static bool awaits_trustee(const struct desk *d, const struct proposal *p, unsigned int number)
+static bool awaits_trustee(const struct workspace *d, const struct proposal *p, unsigned int number)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	size_t have = approvals(by, LIMIT_TRUSTEES, d, p);
@@ -169,64 +170,65 @@ static bool awaits_trustee(const struct desk *d, const struct proposal *p, unsig
 
 /* --- all roles ------------------------------------------------------------------------------- */
 
-static bool awaits(const struct desk *d, const struct proposal *p, const struct person *who)
+static bool awaits(const struct workspace *d, const struct proposal *p, const struct person *who)
 {
 	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
 	bool lacks_officer = needs.officer && !has_signed(p, ACT_OFFICER, ACT_OFFICER_DEPUTY);
 
 	switch (who->role) {
-	case DESK_OFFICER:
+	case PERSON_OFFICER:
 		return lacks_officer;
-	case DESK_TRUSTEE:
+	case PERSON_TRUSTEE:
 		return !lacks_officer && awaits_trustee(d, p, who->number);
-	case DESK_SERVER:
+	case PERSON_SERVER:
 		return who->number == route_server(d) && !lacks_officer && needs.trustees &&
 		       motion_approvals_needed(d, p) == 0;
-	case DESK_REGISTRAR:
-	case DESK_MACHINE:
+	case PERSON_REGISTRAR:
+	case PERSON_MACHINE:
 		break;
 	}
 	return false;
 }
 
-bool motion_next(struct proposal *out, const struct desk *d, const struct person *p, size_t *at)
+bool motion_next(struct proposal *out, const struct workspace *d, const struct person *p,
+                 size_t *at)
 {
-	while (*at < d->stick.count)
-		if (motion_read(out, d, &d->stick.items[(*at)++]) && awaits(d, out, p))
+	while (*at < d->files.count)
+		if (motion_read(out, d, &d->files.items[(*at)++]) && awaits(d, out, p))
 			return true;
 	return false;
 }
 
-bool motion_for(struct proposal *out, const struct desk *d, const struct person *p)
+bool motion_for(struct proposal *out, const struct workspace *d, const struct person *p)
 {
 	size_t at = 0;
 
 	return motion_next(out, d, p, &at);
 }
 
-bool motion_of(struct proposal *out, const struct desk *d, enum desk_role role)
+bool motion_of(struct proposal *out, const struct workspace *d, enum person_role role)
 {
-	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.items[i].is.role == role && motion_read(out, d, &d->stick.items[i]))
+	for (size_t i = 0; i < d->files.count; i++)
+		if (d->files.items[i].is.role == role && motion_read(out, d, &d->files.items[i]))
 			return true;
 	return false;
 }
 
-bool motion_waits(const struct desk *d, enum tx_type type)
+bool motion_waits(const struct workspace *d, enum tx_type type)
 {
 	bool waits = false;
 
-	for (size_t i = 0; i < d->stick.count && !waits; i++) {
+	for (size_t i = 0; i < d->files.count && !waits; i++) {
 		uint8_t *wire;
 		struct tx tx;
 
-		waits = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == type;
+		waits = extract_tx(&tx, &wire, d, &d->files.items[i]) && tx.type == type;
 		free(wire);
 	}
 	return waits;
 }
 
-bool motion_clashes(const struct desk *d, const struct proposal *p)
+bool motion_clashes(const struct workspace *d, const struct proposal *p)
 {
 	uint8_t *mine, *wire;
 	struct amend_card a, b;
@@ -237,8 +239,8 @@ bool motion_clashes(const struct desk *d, const struct proposal *p)
 		free(mine);
 		return false;
 	}
-	for (size_t i = 0; i < d->stick.count && !found; i++) {
-		found = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_CARD_CHANGE &&
+	for (size_t i = 0; i < d->files.count && !found; i++) {
+		found = extract_tx(&tx, &wire, d, &d->files.items[i]) && tx.type == TX_CARD_CHANGE &&
 		        amend_card_decode(&b, &tx) == ST_OK &&
 		        (a.place == b.place || memcmp(a.new_key, b.new_key, a.new_len) == 0);
 		free(wire);
@@ -247,8 +249,8 @@ bool motion_clashes(const struct desk *d, const struct proposal *p)
 	return found;
 }
 
-enum status motion_combine(const struct desk *d, const struct proposal *p, uint8_t *tx, size_t cap,
-                           size_t *len)
+enum status motion_combine(const struct workspace *d, const struct proposal *p, uint8_t *tx,
+                           size_t cap, size_t *len)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	size_t have = approvals(by, d->manifest->threshold, d, p), bad;
@@ -256,7 +258,7 @@ enum status motion_combine(const struct desk *d, const struct proposal *p, uint8
 	return act_combine(d->params, p, by, have, tx, cap, len, &bad);
 }
 
-enum status motion_add(struct desk *d, const struct proposal *p, struct fault *fault)
+enum status motion_add(struct workspace *d, const struct proposal *p, struct fault *fault)
 {
 	uint8_t *bytes = malloc(PROPOSAL_BYTES_MAX);
 	size_t len;
@@ -264,8 +266,8 @@ enum status motion_add(struct desk *d, const struct proposal *p, struct fault *f
 
 	if (bytes != NULL)
 		st = proposal_encode(p, bytes, PROPOSAL_BYTES_MAX, &len);
-	st = st == ST_OK ? desk_add(d, USB_FILE_PROPOSAL, bytes, len, fault) :
-	     fault_set(fault, st, "the file cannot be created: %s", fault_reason(st));
+	st = st == ST_OK ? workspace_add(d, USB_FILE_PROPOSAL, bytes, len, fault) :
+	                   fault_set(fault, st, "the file cannot be created: %s", fault_reason(st));
 	free(bytes);
 	return st;
 }

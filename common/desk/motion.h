@@ -11,36 +11,37 @@
 #ifndef KALPIS_DESK_MOTION_H
 #define KALPIS_DESK_MOTION_H
 
-#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workspace.h"
 
 /* Decodes the proposal in this file.  Returns true if the chain would accept it, the officials'
  * signatures on it are valid and include the registrar's where that is required, and it has not yet
  * been combined into a signed transaction. */
-bool motion_read(struct proposal *out, const struct desk *d, const struct stick_item *s);
+bool motion_read(struct proposal *out, const struct workspace *d, const struct held_file *s);
 /* Finds the first proposal that p must sign or, if p is a server, submit.  False if there is
  * none. */
-bool motion_for(struct proposal *out, const struct desk *d, const struct person *p);
+bool motion_for(struct proposal *out, const struct workspace *d, const struct person *p);
 /* Like motion_for, but starts at file index *at and advances *at past the match.  Use it both to
  * list the proposals and to sign them, so that the user signs exactly those that were listed. */
-bool motion_next(struct proposal *out, const struct desk *d, const struct person *p, size_t *at);
+bool motion_next(struct proposal *out, const struct workspace *d, const struct person *p,
+                 size_t *at);
 /* Finds a pending proposal by the official with this role. */
-bool motion_of(struct proposal *out, const struct desk *d, enum desk_role role);
+bool motion_of(struct proposal *out, const struct workspace *d, enum person_role role);
 
 /* Is a proposal or transaction of this type waiting on the drive? */
-bool motion_waits(const struct desk *d, enum tx_type type);
+bool motion_waits(const struct workspace *d, enum tx_type type);
 /* p replaces a voting card.  Does another pending change issue the same reserve card, or replace
  * the same card?  The chain would reject the second one, leaving a voter with a useless card. */
-bool motion_clashes(const struct desk *d, const struct proposal *p);
+bool motion_clashes(const struct workspace *d, const struct proposal *p);
 /* Returns how many more trustees must approve the proposal. */
-unsigned int motion_approvals_needed(const struct desk *d, const struct proposal *p);
+unsigned int motion_approvals_needed(const struct workspace *d, const struct proposal *p);
 /* Combines the proposal and its approvals into the transaction tx.  Returns ST_THRESHOLD if
  * approvals are still missing. */
-MUST_USE enum status motion_combine(const struct desk *d, const struct proposal *p, uint8_t *tx,
-                                    size_t cap, size_t *len);
+MUST_USE enum status motion_combine(const struct workspace *d, const struct proposal *p,
+                                    uint8_t *tx, size_t cap, size_t *len);
 /* Adds a proposal by the current user to the drive. */
-MUST_USE enum status motion_add(struct desk *d, const struct proposal *p, struct fault *fault);
+MUST_USE enum status motion_add(struct workspace *d, const struct proposal *p, struct fault *fault);
 
 /* Is this proposal still applicable, so that its file should be kept? */
-bool motion_is_current(const struct desk *d, const struct usb_file *s);
+bool motion_is_current(const struct workspace *d, const struct usb_file *s);
 
 #endif

@@ -252,7 +252,7 @@ void pages_digits(const uint8_t hash[static 32])
 	notices_flush(&lines);
 }
 
-void pages_add_digest(struct notices *to, const struct desk *d)
+void pages_add_digest(struct notices *to, const struct workspace *d)
 {
 	if (mem_is_zero(d->params->opened, sizeof(d->params->opened)))   /* the tally's digest */
 		return;

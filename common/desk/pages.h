@@ -5,7 +5,7 @@
 #ifndef KALPIS_DESK_PAGES_H
 #define KALPIS_DESK_PAGES_H
 
-#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workspace.h"
 #include "common/desk/notices.h"
 
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
@@ -23,7 +23,7 @@ MUST_USE enum status pages_poster(const struct manifest *m);
 /* Prints all 64 hexadecimal digits of a fingerprint or digest, in two lines. */
 void pages_digits(const uint8_t hash[static 32]);
 /* Adds all 64 digits of the tally's digest, if there is a tally. */
-void pages_add_digest(struct notices *to, const struct desk *d);
+void pages_add_digest(struct notices *to, const struct workspace *d);
 /* Adds the step's checklist (ready.h) in everyday words, with a warning for whatever may lose votes
  * or the result.  `people` names the voting machines, and may be NULL. */
 MUST_USE enum status pages_add_checklist(struct notices *to, const struct election *e,

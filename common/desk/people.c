@@ -11,11 +11,11 @@
 #include <string.h>
 
 static const char *const DESK_NAME[] = {
-	[DESK_OFFICER] = "officer", [DESK_REGISTRAR] = "registrar", [DESK_TRUSTEE] = "trustee",
-	[DESK_SERVER] = "server", [DESK_MACHINE] = "machine",
+	[PERSON_OFFICER] = "officer", [PERSON_REGISTRAR] = "registrar", [PERSON_TRUSTEE] = "trustee",
+	[PERSON_SERVER] = "server",   [PERSON_MACHINE] = "machine",
 };
 
-const char *people_role_name(enum desk_role role)
+const char *people_role_name(enum person_role role)
 {
 	return DESK_NAME[role];
 }
@@ -31,7 +31,7 @@ static char *cut(char **at, char c)
 	return begin;
 }
 
-static uint8_t count_role(const struct people *p, enum desk_role role)
+static uint8_t count_role(const struct people *p, enum person_role role)
 {
 	uint8_t count = 0;
 
@@ -47,9 +47,9 @@ static enum status read_line(struct people *p, char *line)
 	struct person new = { .name = cut(&line, '\t') };
 
 	new.phone = cut(&line, '\t');
-	for (unsigned int r = DESK_OFFICER; r <= DESK_LAST; r++)
+	for (unsigned int r = PERSON_OFFICER; r <= PERSON_LAST; r++)
 		if (strcmp(role, DESK_NAME[r]) == 0)
-			new.role = (enum desk_role)r;
+			new.role = (enum person_role)r;
 	if (new.role == 0 || *line != '\0' || new.name[0] == '\0')
 		return ST_FORMAT;
 	if (p->count == PEOPLE_MAX || strlen(new.phone) > PEOPLE_PHONE_MAX)
@@ -85,10 +85,11 @@ enum status people_read(struct people *out, const void *bytes, size_t len)
 	out->definition_len = strlen(at);
 	/* Read the settings that officials need to make their keys, without validating the rest. */
 	definition_glance(&out->is, at, out->definition_len);
-	out->trustees = count_role(out, DESK_TRUSTEE);
-	if (st == ST_OK && (out->trustees == 0 || out->trustees > LIMIT_TRUSTEES ||
-	                    count_role(out, DESK_SERVER) != out->trustees ||
-	                    count_role(out, DESK_OFFICER) != 1 || count_role(out, DESK_REGISTRAR) != 1))
+	out->trustees = count_role(out, PERSON_TRUSTEE);
+	if (st == ST_OK &&
+	    (out->trustees == 0 || out->trustees > LIMIT_TRUSTEES ||
+	     count_role(out, PERSON_SERVER) != out->trustees || count_role(out, PERSON_OFFICER) != 1 ||
+	     count_role(out, PERSON_REGISTRAR) != 1))
 		st = ST_FORMAT;
 	return st;
 }
@@ -99,7 +100,7 @@ void people_free(struct people *p)
 	*p = (struct people){ 0 };
 }
 
-const struct person *people_find(const struct people *p, enum desk_role role, unsigned int number)
+const struct person *people_find(const struct people *p, enum person_role role, unsigned int number)
 {
 	for (size_t i = 0; i < p->count; i++)
 		if (p->list[i].role == role && p->list[i].number == number)
@@ -109,28 +110,28 @@ const struct person *people_find(const struct people *p, enum desk_role role, un
 
 bool people_is_gateway(const struct person *p)
 {
-	return p->role == DESK_MACHINE &&
+	return p->role == PERSON_MACHINE &&
 	       (strncmp(p->name, "https://", 8) == 0 || strncmp(p->name, "http://", 7) == 0);
 }
 
 bool people_has_one_official(const struct people *p)
 {
-	return fold_is_same(people_find(p, DESK_OFFICER, 1)->name,
-	                    people_find(p, DESK_REGISTRAR, 1)->name);
+	return fold_is_same(people_find(p, PERSON_OFFICER, 1)->name,
+	                    people_find(p, PERSON_REGISTRAR, 1)->name);
 }
 
 unsigned int people_officer_trustee(const struct people *p)
 {
 	for (unsigned int i = 1; i <= p->trustees; i++)
-		if (strcmp(people_find(p, DESK_TRUSTEE, i)->name, people_find(p, DESK_OFFICER, 1)->name) ==
-		    0)
+		if (strcmp(people_find(p, PERSON_TRUSTEE, i)->name,
+		           people_find(p, PERSON_OFFICER, 1)->name) == 0)
 			return i;
 	return 0;
 }
 
 const struct person *people_machine(const struct people *p, unsigned int number)
 {
-	return people_find(p, DESK_MACHINE, (number - 1) % PEOPLE_MACHINES + 1);
+	return people_find(p, PERSON_MACHINE, (number - 1) % PEOPLE_MACHINES + 1);
 }
 
 /* Maps a code point to a lower-case ASCII letter or digit, removing accents from U+00C0 to U+017F.

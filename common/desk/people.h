@@ -27,7 +27,7 @@ enum {
 };
 
 struct person {
-	enum desk_role role;
+	enum person_role role;
 	uint8_t number;             /* position within the role, from 1 */
 	const char *name;
 	const char *phone;          /* "" if unknown */
@@ -49,9 +49,10 @@ MUST_USE enum status people_read(struct people *out, const void *bytes, size_t l
 void people_free(struct people *p);
 
 /* Returns a role's static name, such as "officer" or "trustee". */
-const char *people_role_name(enum desk_role role);
+const char *people_role_name(enum person_role role);
 /* Returns the person with this role and number, or NULL. */
-const struct person *people_find(const struct people *p, enum desk_role role, unsigned int number);
+const struct person *people_find(const struct people *p, enum person_role role,
+                                 unsigned int number);
 /* Under `kalpis new`, a gateway is listed as a voting machine, with its web address as its name. */
 bool people_is_gateway(const struct person *p);
 /* Are the officer and the registrar the same person? */

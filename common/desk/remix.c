@@ -8,30 +8,30 @@
 
 #include <string.h>
 
-static bool read_approval(struct desk_approval *out, const struct desk *d, size_t index)
+static bool read_approval(struct approval_file *out, const struct workspace *d, size_t index)
 {
-	return d->has_chain && d->due.act == DUE_MIX && !d->stick.items[index].is_gone &&
-	       desk_approval_read(out, &d->stick.items[index].is) == ST_OK &&
+	return d->has_chain && d->due.act == DUE_MIX && !d->files.items[index].is_gone &&
+	       approval_file_read(out, &d->files.items[index].is) == ST_OK &&
 	       out->proposal.tx[0] == TX_MIXERS;
 }
 
 /* Returns the trustees whose approvals count for this proposal. */
-static trustee_set eligible(const struct desk *d, const struct proposal *p)
+static trustee_set eligible(const struct workspace *d, const struct proposal *p)
 {
 	if (manifest_names_mixers(d->manifest))
 		return act_mixers_members(p);
-	return election_left(d->audit.election) & (trustee_set)~trustee_bit(desk_mixer(d));
+	return election_left(d->audit.election) & (trustee_set)~trustee_bit(turn_mixer(d));
 }
 
 /* Collects at most one approval per eligible trustee, and returns the set of signers. */
-static trustee_set collect(struct approval by[static LIMIT_TRUSTEES], const struct desk *d,
+static trustee_set collect(struct approval by[static LIMIT_TRUSTEES], const struct workspace *d,
                            const struct proposal *p)
 {
 	const trustee_set wanted = eligible(d, p);
 	trustee_set found = 0;
-	struct desk_approval a;
+	struct approval_file a;
 
-	for (size_t i = 0; i < d->stick.count; i++) {
+	for (size_t i = 0; i < d->files.count; i++) {
 		if (!read_approval(&a, d, i) || a.proposal.tx_len != p->tx_len ||
 		    memcmp(a.proposal.tx, p->tx, p->tx_len) != 0 ||
 		    !trustee_in(wanted & (trustee_set)~found, a.approval.signer))
@@ -42,7 +42,7 @@ static trustee_set collect(struct approval by[static LIMIT_TRUSTEES], const stru
 	return found;
 }
 
-unsigned int remix_approvals_needed(const struct desk *d, const struct proposal *p)
+unsigned int remix_approvals_needed(const struct workspace *d, const struct proposal *p)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	const unsigned int have = trustee_count(collect(by, d, p));
@@ -50,29 +50,30 @@ unsigned int remix_approvals_needed(const struct desk *d, const struct proposal 
 	return have < d->manifest->threshold ? d->manifest->threshold - have : 0;
 }
 
-static bool find_ready(struct desk_approval *out, const struct desk *d)
+static bool find_ready(struct approval_file *out, const struct workspace *d)
 {
-	for (size_t i = 0; i < d->stick.count; i++)
+	for (size_t i = 0; i < d->files.count; i++)
 		if (read_approval(out, d, i) && remix_approvals_needed(d, &out->proposal) == 0)
 			return true;
 	return false;
 }
 
-bool remix_is_ready(const struct desk *d)
+bool remix_is_ready(const struct workspace *d)
 {
-	struct desk_approval a;
+	struct approval_file a;
 
 	return find_ready(&a, d);
 }
 
-bool remix_next_for(struct proposal *out, const struct desk *d, unsigned int trustee, size_t *at)
+bool remix_next_for(struct proposal *out, const struct workspace *d, unsigned int trustee,
+                    size_t *at)
 {
 	struct approval by[LIMIT_TRUSTEES];
-	struct desk_approval a;
+	struct approval_file a;
 
 	if (remix_is_ready(d))
 		return false;
-	while (*at < d->stick.count) {
+	while (*at < d->files.count) {
 		trustee_set signers;
 
 		if (!read_approval(&a, d, (*at)++))
@@ -88,7 +89,7 @@ bool remix_next_for(struct proposal *out, const struct desk *d, unsigned int tru
 	return false;
 }
 
-bool remix_awaits(const struct desk *d, unsigned int trustee)
+bool remix_awaits(const struct workspace *d, unsigned int trustee)
 {
 	struct proposal p;
 	size_t at = 0;
@@ -96,10 +97,10 @@ bool remix_awaits(const struct desk *d, unsigned int trustee)
 	return remix_next_for(&p, d, trustee, &at);
 }
 
-enum status remix_combine(const struct desk *d, uint8_t *tx, size_t cap, size_t *len)
+enum status remix_combine(const struct workspace *d, uint8_t *tx, size_t cap, size_t *len)
 {
 	struct approval by[LIMIT_TRUSTEES];
-	struct desk_approval a;
+	struct approval_file a;
 	size_t count, bad;
 
 	if (!find_ready(&a, d))
@@ -108,7 +109,7 @@ enum status remix_combine(const struct desk *d, uint8_t *tx, size_t cap, size_t 
 	return act_combine(d->params, &a.proposal, by, count, tx, cap, len, &bad);
 }
 
-trustee_set remix_suggest(const struct desk *d, unsigned int trustee)
+trustee_set remix_suggest(const struct workspace *d, unsigned int trustee)
 {
-	return mixing_choose(d->params, trustee_bit(trustee), desk_mixer(d));
+	return mixing_choose(d->params, trustee_bit(trustee), turn_mixer(d));
 }

@@ -11,30 +11,30 @@
 #define ROUTE_FILE ".route"
 
 struct note {
-	uint8_t desk[USB_FILE_DESK_BYTES], role, number, trustees[2], servers[2];
+	uint8_t workflow_id[WORKFLOW_ID_BYTES], role, number, trustees[2], servers[2];
 };
 
-static bool note_path(char out[static LIMIT_PATH_BYTES], const struct desk *d)
+static bool note_path(char out[static LIMIT_PATH_BYTES], const struct workspace *d)
 {
-	return d->stick.folder[0] != '\0' &&
-	       file_join(out, LIMIT_PATH_BYTES, d->stick.folder, ROUTE_FILE) == ST_OK;
+	return d->files.folder[0] != '\0' &&
+	       file_join(out, LIMIT_PATH_BYTES, d->files.folder, ROUTE_FILE) == ST_OK;
 }
 
-const struct person *route_read(struct desk *d)
+const struct person *route_read(struct workspace *d)
 {
 	char path[LIMIT_PATH_BYTES];
 	struct note n;
 	size_t len;
 
 	if (!note_path(path, d) || file_read_into(path, &n, &len, sizeof(n)) != ST_OK ||
-	    len != sizeof(n) || memcmp(n.desk, d->stick.desk, sizeof(n.desk)) != 0)
+	    len != sizeof(n) || memcmp(n.workflow_id, d->files.workflow_id, sizeof(n.workflow_id)) != 0)
 		return NULL;
 	d->absent_trustees = (trustee_set)(n.trustees[0] << 8 | n.trustees[1]);
 	d->absent_servers = (trustee_set)(n.servers[0] << 8 | n.servers[1]);
-	return people_find(&d->people, (enum desk_role)n.role, n.number);
+	return people_find(&d->people, (enum person_role)n.role, n.number);
 }
 
-void route_write(const struct desk *d, const struct person *next)
+void route_write(const struct workspace *d, const struct person *next)
 {
 	char path[LIMIT_PATH_BYTES];
 	struct note n = {
@@ -43,41 +43,41 @@ void route_write(const struct desk *d, const struct person *next)
 		.servers = { (uint8_t)(d->absent_servers >> 8), (uint8_t)d->absent_servers },
 	};
 
-	memcpy(n.desk, d->stick.desk, sizeof(n.desk));
+	memcpy(n.workflow_id, d->files.workflow_id, sizeof(n.workflow_id));
 	if (note_path(path, d))
 		(void)!file_write(path, &n, sizeof(n), FILE_REPLACE, FILE_PUBLIC);
 }
 
-void route_set_absent(struct desk *d, const struct person *p, bool is_absent)
+void route_set_absent(struct workspace *d, const struct person *p, bool is_absent)
 {
-	trustee_set *set = p->role == DESK_TRUSTEE ? &d->absent_trustees : &d->absent_servers;
+	trustee_set *set = p->role == PERSON_TRUSTEE ? &d->absent_trustees : &d->absent_servers;
 
-	if (p->role == DESK_TRUSTEE || p->role == DESK_SERVER)
+	if (p->role == PERSON_TRUSTEE || p->role == PERSON_SERVER)
 		*set = (trustee_set)(is_absent ? *set | 1U << (p->number - 1) :
 		                                 *set & ~(1U << (p->number - 1)));
 }
 
-bool route_is_absent(const struct desk *d, const struct person *p)
+bool route_is_absent(const struct workspace *d, const struct person *p)
 {
-	return (p->role == DESK_TRUSTEE && trustee_in(d->absent_trustees, p->number)) ||
-	       (p->role == DESK_SERVER && trustee_in(d->absent_servers, p->number));
+	return (p->role == PERSON_TRUSTEE && trustee_in(d->absent_trustees, p->number)) ||
+	       (p->role == PERSON_SERVER && trustee_in(d->absent_servers, p->number));
 }
 
 /* Until the key is made, everybody is needed, so the order of visits means nothing. */
-void route_arrive(struct desk *d)
+void route_arrive(struct workspace *d)
 {
 	const struct person *recipient = route_read(d);
 
 	if (recipient != NULL && d->has_chain && d->params->has_key && recipient->role == d->me.role &&
-	    recipient->number != d->me.number && desk_awaits(d, recipient) &&
-	    (d->me.role == DESK_SERVER || desk_awaits(d, &d->me)))
+	    recipient->number != d->me.number && turn_awaits(d, recipient) &&
+	    (d->me.role == PERSON_SERVER || turn_awaits(d, &d->me)))
 		for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
 			if (strcmp(p->name, recipient->name) == 0)   /* a trustee may also run a server */
 				route_set_absent(d, p, true);
 	route_set_absent(d, &d->me, false);
 }
 
-unsigned int route_server(const struct desk *d)
+unsigned int route_server(const struct workspace *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		if (!trustee_in(d->absent_servers, i))

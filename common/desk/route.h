@@ -7,18 +7,18 @@
 #ifndef KALPIS_DESK_ROUTE_H
 #define KALPIS_DESK_ROUTE_H
 
-#include "common/desk/desk.h"
+#include "common/desk/workspace.h"
 
 /* Sets d->absent_trustees and d->absent_servers, and returns the drive's recipient or NULL. */
-const struct person *route_read(struct desk *d);
+const struct person *route_read(struct workspace *d);
 /* The same once d->me is known. If the user stands in for the recipient, that one is absent. */
-void route_arrive(struct desk *d);
+void route_arrive(struct workspace *d);
 /* next may be NULL. Failures are ignored, because the election does not depend on the note. */
-void route_write(const struct desk *d, const struct person *next);
+void route_write(const struct workspace *d, const struct person *next);
 
-void route_set_absent(struct desk *d, const struct person *p, bool is_absent);
-bool route_is_absent(const struct desk *d, const struct person *p);
+void route_set_absent(struct workspace *d, const struct person *p, bool is_absent);
+bool route_is_absent(const struct workspace *d, const struct person *p);
 /* The number of the server that submits for everybody: the first that is not absent. */
-unsigned int route_server(const struct desk *d);
+unsigned int route_server(const struct workspace *d);
 
 #endif

@@ -16,12 +16,12 @@ enum { CLOCK_TOLERANCE_S = 60, BATTERY_LOW_PERCENT = 20 };
 
 struct survey {
 	struct situation *out;
-	const struct desk *d;
+	const struct workspace *d;
 	const struct computers *computers;
 	uint64_t now_min;
 };
 
-static struct participant *find(const struct survey *v, enum desk_role role, unsigned int number)
+static struct participant *find(const struct survey *v, enum person_role role, unsigned int number)
 {
 	return &v->out->of[people_find(&v->d->people, role, number) - v->d->people.list];
 }
@@ -37,7 +37,7 @@ static struct obstacle *add(const struct survey *v, enum obstacle_kind kind,
 	return o;
 }
 
-static bool is_at(const struct desk *d, enum due_act act)
+static bool is_at(const struct workspace *d, enum due_act act)
 {
 	return d->has_chain && d->due.act == act;
 }
@@ -82,7 +82,7 @@ static enum computer_state node_state(const struct computer *c)
 }
 
 /* Returns the newest admitted machine at this location, as a kiosk index, or LIMIT_KIOSKS. */
-static unsigned int newest_kiosk(const struct desk *d, const struct person *location)
+static unsigned int newest_kiosk(const struct workspace *d, const struct person *location)
 {
 	struct params_device known;
 	unsigned int found = LIMIT_KIOSKS;
@@ -93,15 +93,15 @@ static unsigned int newest_kiosk(const struct desk *d, const struct person *loca
 	return found;
 }
 
-static bool has_closed(const struct desk *d, const struct person *p)
+static bool has_closed(const struct workspace *d, const struct person *p)
 {
-	const unsigned int kiosk = p->role == DESK_MACHINE ? newest_kiosk(d, p) : LIMIT_KIOSKS;
+	const unsigned int kiosk = p->role == PERSON_MACHINE ? newest_kiosk(d, p) : LIMIT_KIOSKS;
 
 	return kiosk < LIMIT_KIOSKS &&
 	       (d->params->phase > PHASE_CLOSED || !election_is_owing(d->audit.election, kiosk));
 }
 
-static enum computer_state machine_state(const struct desk *d, const struct participant *p)
+static enum computer_state machine_state(const struct workspace *d, const struct participant *p)
 {
 	if (newest_kiosk(d, p->person) == LIMIT_KIOSKS)
 		return d->has_chain && d->due.act >= DUE_ENROL ? COMPUTER_NOT_APPROVED : COMPUTER_CONNECTED;
@@ -122,9 +122,10 @@ static enum computer_state state_of(const struct survey *v, const struct partici
 		return c->contact == CONTACT_SILENT ? COMPUTER_SILENT : COMPUTER_UNKNOWN;
 	if (clock_error_min(v, c) > 0)
 		return COMPUTER_WRONG_CLOCK;
-	if (p->person->role == DESK_MACHINE)
+	if (p->person->role == PERSON_MACHINE)
 		return machine_state(v->d, p);
-	return p->person->role == DESK_TRUSTEE && v->d->has_chain ? node_state(c) : COMPUTER_CONNECTED;
+	return p->person->role == PERSON_TRUSTEE && v->d->has_chain ? node_state(c) :
+	                                                              COMPUTER_CONNECTED;
 }
 
 static bool is_away(const struct participant *p)
@@ -148,17 +149,17 @@ static bool is_isolated(const struct survey *v)
 
 /* --- tasks ----------------------------------------------------------------------------------- */
 
-static enum task trustee_task(const struct desk *d, const struct person *p)
+static enum task trustee_task(const struct workspace *d, const struct person *p)
 {
 	if (d->manifest == NULL)
 		return TASK_MAKE_KEY;
 	if (!d->has_chain)
 		return TASK_SIGN;
-	if (desk_awaits_list(d, p))
+	if (turn_awaits_list(d, p))
 		return TASK_CEREMONY;
 	if (d->due.act <= DUE_CONFIRM)
 		return trustee_in(d->due.by, p->number) ? TASK_CEREMONY : TASK_SKIP;
-	if (desk_has_remix(d))
+	if (turn_has_remix(d))
 		return TASK_SKIP;
 	return d->due.act == DUE_OPEN  ? TASK_OPEN :
 	       d->due.act == DUE_CLOSE ? TASK_CLOSE :
@@ -167,23 +168,23 @@ static enum task trustee_task(const struct desk *d, const struct person *p)
 }
 
 /* Whose turn it is, according to the files and the chain alone. */
-static enum task turn_of(const struct desk *d, const struct person *p)
+static enum task turn_of(const struct workspace *d, const struct person *p)
 {
-	if (!desk_awaits_step(d, p))
+	if (!turn_awaits_step(d, p))
 		return TASK_NONE;
 	switch (p->role) {
-	case DESK_OFFICER:
+	case PERSON_OFFICER:
 		if (d->has_chain)
 			return d->due.act == DUE_NOTHING ? TASK_PUBLISH : TASK_APPROVE_MACHINES;
-		return stick_find(&d->stick, USB_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
-		                                                                  TASK_SEND_BALLOT;
-	case DESK_REGISTRAR:
+		return file_set_find(&d->files, USB_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
+		                                                                     TASK_SEND_BALLOT;
+	case PERSON_REGISTRAR:
 		return d->has_chain ? TASK_MAKE_CARDS : TASK_MAKE_KEY;
-	case DESK_TRUSTEE:
+	case PERSON_TRUSTEE:
 		return trustee_task(d, p);
-	case DESK_SERVER:
+	case PERSON_SERVER:
 		return TASK_SUBMIT;
-	case DESK_MACHINE:
+	case PERSON_MACHINE:
 		break;
 	}
 	return TASK_MAKE_KEY;
@@ -196,7 +197,7 @@ static bool is_ready_to_sign(const struct survey *v)
 	const trustee_set all = (trustee_set)((1U << trustees) - 1U);
 
 	for (unsigned int i = 1; i <= trustees; i++) {
-		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const struct participant *p = find(v, PERSON_TRUSTEE, i);
 		const struct computer *c = p->computer;
 
 		if (((c->reached | trustee_bit(i)) & all) != all || p->state == COMPUTER_WRONG_CLOCK ||
@@ -211,7 +212,7 @@ static unsigned int count_replacements(const struct survey *v)
 	unsigned int count = 0;
 
 	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
-		count += find(v, DESK_TRUSTEE, i)->computer->is_replacement;
+		count += find(v, PERSON_TRUSTEE, i)->computer->is_replacement;
 	return count;
 }
 
@@ -219,7 +220,7 @@ static unsigned int count_replacements(const struct survey *v)
  * left to cosign.  Returns ST_ONCE or ST_EARLY, as decrypt_policy_check does. */
 static enum status check_policy(const struct survey *v, const struct participant *p)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 	const struct decrypt_view view = {
 		.election = d->audit.election,
 		.cosigners = audit_cosigners(&d->audit, COSIGNED_END),
@@ -227,7 +228,7 @@ static enum status check_policy(const struct survey *v, const struct participant
 		.minutes = v->now_min,
 	};
 
-	if (p->person->role != DESK_TRUSTEE || !d->has_chain || d->due.act < DUE_CLOSE)
+	if (p->person->role != PERSON_TRUSTEE || !d->has_chain || d->due.act < DUE_CLOSE)
 		return ST_OK;
 	if (d->due.act == DUE_MIX || d->due.act == DUE_SHARE)
 		return decrypt_policy_check(&view);
@@ -241,16 +242,17 @@ static enum status check_policy(const struct survey *v, const struct participant
  * reported elsewhere? */
 static bool is_premature(const struct survey *v, const struct participant *p)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 
-	if (p->task == TASK_MAKE_KEY && p->person->role == DESK_TRUSTEE)
-		return stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, p->person->number) == NULL;
+	if (p->task == TASK_MAKE_KEY && p->person->role == PERSON_TRUSTEE)
+		return file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, p->person->number) == NULL;
 	if (p->task == TASK_SEND_BALLOT || p->task == TASK_SIGN)
 		return !is_ready_to_sign(v);
-	return p->task == TASK_COUNT && d->due.act == DUE_MIX && desk_count(d, TX_MIX) > 0;
+	return p->task == TASK_COUNT && d->due.act == DUE_MIX &&
+	       (turn_count(d, TX_MIX) > 0 || p->computer->has_sent_mix);
 }
 
-static bool has_open_machine(const struct desk *d)
+static bool has_open_machine(const struct workspace *d)
 {
 	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
 		if (election_is_owing(d->audit.election, k))
@@ -262,10 +264,10 @@ static bool has_open_machine(const struct desk *d)
  * does not wait for them to do so. */
 static bool is_wanted(const struct survey *v, enum task task)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 
 	if (task == TASK_CLOSE)
-		return desk_count(d, TX_CLOSE) > 0 ||
+		return turn_count(d, TX_CLOSE) > 0 ||
 		       (d->due.not_before != 0 && d->due.not_before <= v->now_min);
 	return task != TASK_NONE && (task != TASK_END || !has_open_machine(d));
 }
@@ -282,8 +284,8 @@ static void settle_task(const struct survey *v, struct participant *p)
 		(void)add(v, OBSTACLE_SPARE_KEY, p->person, false);
 	if (policy != ST_OK || p->task == TASK_PUBLISH)
 		p->task = TASK_NONE;
-	v->out->is_working |= p->has_request && p->person->role == DESK_SERVER;
-	p->has_request &= p->person->role != DESK_SERVER;
+	v->out->is_working |= p->has_request && p->person->role == PERSON_SERVER;
+	p->has_request &= p->person->role != PERSON_SERVER;
 	p->is_awaited_for_task = !is_away(p) && is_wanted(v, p->task);
 	p->is_awaited = p->is_awaited_for_task || (!is_away(p) && p->has_request);
 }
@@ -293,15 +295,15 @@ static void settle_task(const struct survey *v, struct participant *p)
 /* Can nothing replace this person's next step? */
 static bool is_indispensable(const struct survey *v, const struct participant *p)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 	const enum task turn = turn_of(d, p->person);
 
-	if (p->person->role == DESK_MACHINE)
+	if (p->person->role == PERSON_MACHINE)
 		return is_at(d, DUE_ENROL) && d->due.lacks_machine && turn != TASK_NONE;
-	if (p->person->role == DESK_OFFICER && people_has_one_official(&d->people) &&
-	    find(v, DESK_REGISTRAR, 1)->task != TASK_NONE)
+	if (p->person->role == PERSON_OFFICER && people_has_one_official(&d->people) &&
+	    find(v, PERSON_REGISTRAR, 1)->task != TASK_NONE)
 		return true;
-	if (p->person->role == DESK_TRUSTEE)
+	if (p->person->role == PERSON_TRUSTEE)
 		return !d->has_chain || (d->due.act <= DUE_CONFIRM && turn != TASK_NONE);
 	return turn != TASK_NONE && (!d->has_chain || d->due.act <= DUE_ENROL);
 }
@@ -310,7 +312,7 @@ static void check_computer(const struct survey *v, const struct participant *p)
 {
 	const struct computer *c = p->computer;
 	const bool is_needed = is_indispensable(v, p);
-	const bool is_trustee = p->person->role == DESK_TRUSTEE;
+	const bool is_trustee = p->person->role == PERSON_TRUSTEE;
 
 	if (p->state == COMPUTER_CLOSED)
 		return;
@@ -325,7 +327,7 @@ static void check_computer(const struct survey *v, const struct participant *p)
 			clock_error_min(v, c);
 	if (is_away(p) || !c->has_health)
 		return;
-	if (p->is_awaited && !c->is_attended && !c->is_here && p->person->role != DESK_MACHINE)
+	if (p->is_awaited && !c->is_attended && !c->is_here && p->person->role != PERSON_MACHINE)
 		(void)add(v, OBSTACLE_UNATTENDED, p->person, false);
 	if (c->is_on_battery && c->battery_percent <= BATTERY_LOW_PERCENT)
 		add(v, OBSTACLE_BATTERY, p->person, false)->number = c->battery_percent;
@@ -336,15 +338,15 @@ static void check_computer(const struct survey *v, const struct participant *p)
 /* Before the signing.  Of the computers that cannot be reached, each row's first is named. */
 static void check_connections(const struct survey *v, const struct participant *p)
 {
-	const bool is_trustee = p->person->role == DESK_TRUSTEE;
+	const bool is_trustee = p->person->role == PERSON_TRUSTEE;
 
 	if (is_trustee && v->d->manifest != NULL && p->computer->has_other_ballot)
 		(void)add(v, OBSTACLE_OTHER_BALLOT, p->person, true);
 	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
-		if (trustee_in(p->computer->unreached, i) && p->person->role != DESK_REGISTRAR &&
-		    find(v, DESK_TRUSTEE, i) != p) {
+		if (trustee_in(p->computer->unreached, i) && p->person->role != PERSON_REGISTRAR &&
+		    find(v, PERSON_TRUSTEE, i) != p) {
 			add(v, OBSTACLE_UNREACHABLE, p->person, is_trustee)->other =
-				find(v, DESK_TRUSTEE, i)->person;
+				find(v, PERSON_TRUSTEE, i)->person;
 			return;
 		}
 }
@@ -355,7 +357,7 @@ static void check_nodes(const struct survey *v)
 	unsigned int running = 0, unknown = 0;
 
 	for (unsigned int i = 1; i <= nodes; i++) {
-		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const struct participant *p = find(v, PERSON_TRUSTEE, i);
 		const enum computer_state state = p->computer->is_replacement ? COMPUTER_NO_NODE : p->state;
 
 		running += state == COMPUTER_RUNNING;
@@ -374,15 +376,15 @@ static void check_nodes(const struct survey *v)
 /* For the steps that any t trustees can take, and for the mix, which has a fixed order. */
 static void check_trustees(const struct survey *v)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 	const bool is_ceremony = d->due.act <= DUE_CONFIRM;
 	unsigned int able = 0, needed = v->out->trustees_needed;
 	bool is_early = false;
 
 	for (unsigned int i = 1; i <= d->people.trustees; i++) {
-		const struct participant *p = find(v, DESK_TRUSTEE, i);
+		const struct participant *p = find(v, PERSON_TRUSTEE, i);
 		const bool is_next = is_ceremony ? p->task == TASK_CEREMONY :
-		                                   desk_mixer(d) == i && !desk_has_remix(d);
+		                                   turn_mixer(d) == i && !turn_has_remix(d);
 
 		able += p->task != TASK_NONE && !is_away(p);
 		is_early |= check_policy(v, p) == ST_EARLY;
@@ -391,7 +393,7 @@ static void check_trustees(const struct survey *v)
 	}
 	if (is_early)
 		add(v, OBSTACLE_TIME, NULL, true)->time = election_finish_time(d->audit.election);
-	else if (desk_has_remix(d) && able == 0 && !v->out->is_working)
+	else if (turn_has_remix(d) && able == 0 && !v->out->is_working)
 		add(v, OBSTACLE_TOO_FEW_TRUSTEES, NULL, true)->number = 1;
 	else if (d->due.act != DUE_MIX && able < needed)
 		add(v, OBSTACLE_TOO_FEW_TRUSTEES, NULL, true)->number = needed;
@@ -400,7 +402,7 @@ static void check_trustees(const struct survey *v)
 /* These follow from the chain and the clock, so the USB drive has them too. */
 static void check_chain(const struct survey *v)
 {
-	const struct desk *d = v->d;
+	const struct workspace *d = v->d;
 	const bool is_early = d->due.not_before > v->now_min;
 	const bool is_late = motion_waits(d, TX_KIOSK_CLOSING);
 	bool has_open = false;
@@ -413,14 +415,14 @@ static void check_chain(const struct survey *v)
 		if (location == NULL || !election_is_owing(d->audit.election, k))
 			continue;
 		has_open = true;
-		if (stick_find(&d->stick, USB_FILE_PROPOSAL, DESK_MACHINE, k + 1) == NULL || !is_late)
+		if (file_set_find(&d->files, USB_FILE_PROPOSAL, PERSON_MACHINE, k + 1) == NULL || !is_late)
 			add(v, OBSTACLE_MACHINE_OPEN, location, is_early || v->out->trustees_needed > 0)->time =
 				is_early ? d->due.not_before : 0;
 	}
 	if (is_early && !has_open && due_step(d->due.act) != TX_GENESIS &&
 	    v->out->trustees_needed == 0) {
 		add(v, OBSTACLE_TIME, NULL, d->due.act != DUE_CLOSE)->time = d->due.not_before;
-		v->out->is_working = desk_has_pending_tx(d);
+		v->out->is_working = turn_has_pending_tx(d);
 	}
 	v->out->is_working |= d->due.is_automatic && !is_early;
 }
@@ -440,10 +442,10 @@ static int by_gravity(const void *one, const void *other)
 
 static bool has_row(const struct survey *v, const struct person *p)
 {
-	if (p->role == DESK_OFFICER)
+	if (p->role == PERSON_OFFICER)
 		return v->computers->officer_trustee == 0;
-	return p->role != DESK_SERVER &&
-	       (p->role != DESK_REGISTRAR || !people_has_one_official(&v->d->people));
+	return p->role != PERSON_SERVER &&
+	       (p->role != PERSON_REGISTRAR || !people_has_one_official(&v->d->people));
 }
 
 static void survey_network(const struct survey *v)
@@ -457,7 +459,7 @@ static void survey_network(const struct survey *v)
 		p->has_row = has_row(v, p->person);
 	}
 	for (struct participant *p = s->of; p < end; p++)
-		p->state = p->person->role == DESK_SERVER ? COMPUTER_UNKNOWN : state_of(v, p);
+		p->state = p->person->role == PERSON_SERVER ? COMPUTER_UNKNOWN : state_of(v, p);
 	for (struct participant *p = s->of; p < end; p++) {
 		has_request |= p->has_request;
 		settle_task(v, p);
@@ -478,15 +480,15 @@ static void survey_network(const struct survey *v)
 	}
 }
 
-void situation_of(struct situation *out, const struct desk *d, const struct computers *computers,
-                  uint64_t now_min)
+void situation_of(struct situation *out, const struct workspace *d,
+                  const struct computers *computers, uint64_t now_min)
 {
 	const struct survey v = { out, d, computers, now_min };
 
 	memset(out, 0, sizeof(*out));
 	out->is_over = d->has_chain && d->due.act >= DUE_NOTHING;
 	out->count = d->people.count;
-	out->trustees_needed = desk_trustees_needed(d);
+	out->trustees_needed = turn_trustees_needed(d);
 	out->spare_nodes = SPARE_NODES_UNKNOWN;
 	for (size_t i = 0; i < out->count; i++) {
 		struct participant *p = &out->of[i];
@@ -499,7 +501,7 @@ void situation_of(struct situation *out, const struct desk *d, const struct comp
 		p->is_awaited = p->is_awaited_for_task || p->has_request;
 	}
 	if (computers == NULL)
-		out->next_holder = desk_next(d);
+		out->next_holder = turn_next(d);
 	else
 		survey_network(&v);
 	if (d->has_chain)

@@ -10,7 +10,7 @@
 #ifndef KALPIS_DESK_SITUATION_H
 #define KALPIS_DESK_SITUATION_H
 
-#include "common/desk/desk.h"
+#include "common/desk/workspace.h"
 
 /* --- input: what this computer knows of the others ------------------------------------------- */
 
@@ -32,6 +32,7 @@ struct computer {
 	bool lacks_ballot;              /* it does not have this computer's manifest */
 	bool has_other_ballot;          /* and it has another one */
 	bool has_moved;                 /* its address is not the one in the manifest */
+	bool has_sent_mix; /* it is another computer, whose mix step may not be on the chain yet */
 	trustee_set reached, unreached; /* connection tests before the signing; others are pending */
 	enum contact contact;
 	uint64_t silent_since_min; /* since 1970; 0 if unknown */
@@ -134,18 +135,18 @@ struct situation {
 	bool is_over;
 	struct participant of[PEOPLE_MAX]; /* in the order of the list of people */
 	size_t count;
-	unsigned int trustees_needed; /* see desk_trustees_needed */
+	unsigned int trustees_needed; /* see turn_trustees_needed */
 	bool is_working;              /* the computers have something to do by themselves */
 	/* How many more nodes can fail before voting stops.  Unknown unless they form a quorum. */
 	int spare_nodes;
-	const struct person *next_holder;              /* of the USB drive; see desk_next */
+	const struct person *next_holder;              /* of the USB drive; see turn_next */
 	struct obstacle obstacle[SITUATION_OBSTACLES]; /* the blocking ones first */
 	size_t obstacles;
 };
 
 /* `computers` is NULL with a USB drive.  *out points into d and `computers`. */
-void situation_of(struct situation *out, const struct desk *d, const struct computers *computers,
-                  uint64_t now_min);
+void situation_of(struct situation *out, const struct workspace *d,
+                  const struct computers *computers, uint64_t now_min);
 /* p is an entry of d->people.list. */
 const struct participant *situation_find(const struct situation *s, const struct person *p);
 

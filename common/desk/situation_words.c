@@ -21,7 +21,7 @@ static struct short_text name_of(const struct person *p)
 {
 	struct short_text name = { "" };
 
-	if (p != NULL && p->role == DESK_MACHINE)
+	if (p != NULL && p->role == PERSON_MACHINE)
 		(void)bounded_printf(name.text, sizeof(name.text), "%s", p->name);
 	else if (p != NULL)
 		workflow_name(name.text, p);
@@ -46,7 +46,7 @@ static struct short_text time_of(uint64_t unix_min)
 
 static void say_silent(struct notices *to, enum talk_sign sign, const struct obstacle *o)
 {
-	if (o->who->role == DESK_MACHINE)
+	if (o->who->role == PERSON_MACHINE)
 		notices_add(to, sign,
 		            "The voting machine \"%s\" does not answer. A poll worker should "
 		            "check its power and network, and after a restart type: kalpis join",
@@ -58,7 +58,8 @@ static void say_silent(struct notices *to, enum talk_sign sign, const struct obs
 		            name_of(o->who).text);
 }
 
-static void say_machine_open(struct notices *to, const struct obstacle *o, const struct desk *d)
+static void say_machine_open(struct notices *to, const struct obstacle *o,
+                             const struct workspace *d)
 {
 	notices_add(to, TALK_WAIT,
 	            "The voting machine \"%s\" has not reported its last votes. It does "
@@ -73,7 +74,7 @@ static void say_machine_open(struct notices *to, const struct obstacle *o, const
 		            "Any votes that it has not sent are then lost.");
 }
 
-static void say_time(struct notices *to, const struct obstacle *o, const struct desk *d)
+static void say_time(struct notices *to, const struct obstacle *o, const struct workspace *d)
 {
 	if (d->due.act == DUE_OPEN)
 		notices_add(to, TALK_OK,
@@ -138,7 +139,7 @@ static void say_of_computer(struct notices *to, enum talk_sign sign, const struc
 		            who.text);
 }
 
-void situation_say_obstacle(struct notices *to, const struct obstacle *o, const struct desk *d)
+void situation_say_obstacle(struct notices *to, const struct obstacle *o, const struct workspace *d)
 {
 	const enum talk_sign sign = o->is_blocking ? TALK_STOP : TALK_WAIT;
 
@@ -180,7 +181,7 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 		say_of_computer(to, sign, o);
 }
 
-void situation_say_margin(struct notices *to, const struct situation *s, const struct desk *d)
+void situation_say_margin(struct notices *to, const struct situation *s, const struct workspace *d)
 {
 	const unsigned int spare = (unsigned int)s->spare_nodes;
 
@@ -206,14 +207,14 @@ void situation_say_margin(struct notices *to, const struct situation *s, const s
 /* A person with two roles is named once. */
 static bool is_first_mention(const struct situation *s, const struct participant *p)
 {
-	for (const struct participant *q = s->of; q < p && p->person->role != DESK_SERVER; q++)
+	for (const struct participant *q = s->of; q < p && p->person->role != PERSON_SERVER; q++)
 		if (q->is_awaited && strcmp(q->person->name, p->person->name) == 0)
 			return false;
 	return p->is_awaited;
 }
 
 /* A full screen has no room for a line each, so over a network the names share a sentence. */
-void situation_say_awaited(struct notices *to, const struct situation *s, const struct desk *d)
+void situation_say_awaited(struct notices *to, const struct situation *s, const struct workspace *d)
 {
 	char names[NAMES_MAX * (WORKFLOW_NAME + 2) + 8] = "";
 	unsigned int trustees = 0, said = 0;
@@ -222,7 +223,7 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 	                                 "    Any %u of these trustees are enough.", need);
 
 	for (size_t i = 0; i < s->count; i++)
-		trustees += s->of[i].person->role == DESK_TRUSTEE &&
+		trustees += s->of[i].person->role == PERSON_TRUSTEE &&
 		            (d->transport.is_network ? s->of[i].is_awaited_for_task : s->of[i].is_awaited);
 	if (need > 0 && need < trustees && !d->transport.is_network)
 		notices_add(to, TALK_LIST, enough, need);
@@ -233,7 +234,7 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 			bounded_append(names, sizeof(names), ", ", "%s", name_of(p->person).text);
 		else
 			notices_add(to, TALK_LIST,
-			            p->person->role != DESK_SERVER ?
+			            p->person->role != PERSON_SERVER ?
 			                WORDS("    We are waiting for %s.") :
 			            d->me.role != 0 && strcmp(p->person->name, d->me.name) == 0 ?
 			                WORDS("    We are waiting for your server.") :

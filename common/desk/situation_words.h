@@ -9,11 +9,13 @@
 #include "common/desk/situation.h"
 
 /* Says what is in the way, who can remove it, and how. */
-void situation_say_obstacle(struct notices *to, const struct obstacle *o, const struct desk *d);
+void situation_say_obstacle(struct notices *to, const struct obstacle *o,
+                            const struct workspace *d);
 /* Says whether one more failure would stop the vote, unless an obstacle has stopped it. */
-void situation_say_margin(struct notices *to, const struct situation *s, const struct desk *d);
+void situation_say_margin(struct notices *to, const struct situation *s, const struct workspace *d);
 /* Names those who are awaited, and says how many of the trustees among them are enough. */
-void situation_say_awaited(struct notices *to, const struct situation *s, const struct desk *d);
+void situation_say_awaited(struct notices *to, const struct situation *s,
+                           const struct workspace *d);
 
 enum { SITUATION_STATE_TEXT = 256 };
 /* A computer's state, for a table: "running, on battery (18 %)". */

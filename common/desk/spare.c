@@ -3,7 +3,7 @@
  * made with the key, tested once the election key exists, and restored if the laptop is lost.  The
  * interface is in keyring.h.
  */
-#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/keyring.h"
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
@@ -24,21 +24,21 @@ static const char COMPUTER[] = ".computer";   /* a file's suffix, and the purpos
 
 static const char *const MAIN_FOLDERS[] = { "kalpis", NULL };
 
-static enum status name_on(const struct desk *d, const char *folder, const struct person *owner,
-                           char out[static LIMIT_PATH_BYTES])
+static enum status name_on(const struct workspace *d, const char *folder,
+                           const struct person *owner, char out[static LIMIT_PATH_BYTES])
 {
 	char name[64], hex[17];
 
-	hex_encode(hex, d->stick.desk, 8);
+	hex_encode(hex, d->files.workflow_id, 8);
 	(void)snprintf(name, sizeof(name), "%s-%s-%u.key", hex, people_role_name(owner->role),
 	               owner->number);
 	return file_join(out, LIMIT_PATH_BYTES, folder, name);
 }
 
 /* Under `kalpis join`, the organiser's further keys go onto the drive that has her first one. */
-static bool has_organisers_drive(const struct desk *d, char out[static LIMIT_PATH_BYTES])
+static bool has_organisers_drive(const struct workspace *d, char out[static LIMIT_PATH_BYTES])
 {
-	const struct person *organiser = people_find(&d->people, DESK_OFFICER, 1);
+	const struct person *organiser = people_find(&d->people, PERSON_OFFICER, 1);
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 
 	return d->transport.is_network && strcmp(organiser->name, d->me.name) == 0 &&
@@ -47,7 +47,7 @@ static bool has_organisers_drive(const struct desk *d, char out[static LIMIT_PAT
 	       name_on(d, folder, organiser, path) == ST_OK && file_is_there(path);
 }
 
-/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none.  s->desk
+/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none.  s->workspace
  * is NULL on a replacement computer that has yet to join. */
 static enum status find_spare_drive(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
 {
@@ -60,7 +60,7 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 		memcpy(out, s->spare, strlen(s->spare) + 1);
 		return ST_OK;
 	}
-	if (s->desk != NULL && has_organisers_drive(s->desk, out))
+	if (s->workspace != NULL && has_organisers_drive(s->workspace, out))
 		return ST_OK;
 	for (;;) {
 		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. If you do not "
@@ -71,7 +71,7 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 			return ST_OK;
 		talk_say(
 			TALK_WAIT,
-			s->desk == NULL || s->desk->transport.is_network ?
+			s->workspace == NULL || s->workspace->transport.is_network ?
 				WORDS("The red USB drive has not been found yet. Unplug any other USB drive, and "
 		              "open this one once in the file manager.") :
 				WORDS("The red USB drive has not been found yet. If there is no free USB port, "
@@ -79,7 +79,7 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 	}
 }
 
-static enum status path_on(const struct desk *d, const char *red, bool make,
+static enum status path_on(const struct workspace *d, const char *red, bool make,
                            char out[static LIMIT_PATH_BYTES])
 {
 	char folder[LIMIT_PATH_BYTES];
@@ -125,7 +125,7 @@ static enum status seal_computer(const struct keyring *s)
 	enum status st = file_join(path, sizeof(path), s->flow.home, SPARE_COMPUTER);
 
 	if (st == ST_OK && (st = file_read_into(path, plain, &len, sizeof(plain))) == ST_OK) {
-		memcpy(plain, s->desk->stick.desk, USB_FILE_DESK_BYTES);
+		memcpy(plain, s->workspace->files.workflow_id, WORKFLOW_ID_BYTES);
 		st = seal_close(sealed, plain, len, COMPUTER, s->words->text, s->words->len);
 	}
 	mem_wipe(plain, sizeof(plain));
@@ -149,14 +149,15 @@ static bool put_copy(const struct keyring *s, const char *path, bool writes)
 }
 
 /* Will the organiser make a key for another role right after this one? */
-static bool has_further_key(const struct desk *d)
+static bool has_further_key(const struct workspace *d)
 {
 	const bool is_registrar = people_has_one_official(&d->people);
 	const bool is_trustee = people_officer_trustee(&d->people) != 0;
 
-	return d->transport.is_network && (d->me.role == DESK_OFFICER ? is_registrar || is_trustee :
-	                                                                d->me.role == DESK_REGISTRAR &&
-	                                                                    is_registrar && is_trustee);
+	return d->transport.is_network &&
+	       (d->me.role == PERSON_OFFICER ?
+	            is_registrar || is_trustee :
+	            d->me.role == PERSON_REGISTRAR && is_registrar && is_trustee);
 }
 
 enum status spare_make(const struct keyring *s, struct fault *fault)
@@ -164,7 +165,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st;
 
-	if (s->desk->transport.is_network && (st = seal_computer(s)) != ST_OK)
+	if (s->workspace->transport.is_network && (st = seal_computer(s)) != ST_OK)
 		return fault_set(fault, st, "you do not have a spare key yet");
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
@@ -176,9 +177,9 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	}
 	if (st != ST_OK)
 		return fault_set(fault, st, "you do not have a spare key yet");
-	if (path_on(s->desk, red, true, path) != ST_OK || !put_copy(s, path, true))
+	if (path_on(s->workspace, red, true, path) != ST_OK || !put_copy(s, path, true))
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
-	else if (has_further_key(s->desk))
+	else if (has_further_key(s->workspace))
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Leave it plugged in for your "
 		                  "next key.");
 	else
@@ -197,7 +198,7 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 	st = find_spare_drive(s, red);
 	if (st != ST_OK && st != ST_AGAIN)
 		return fault_set(fault, st, "your spare key has not been tested");
-	if (st == ST_AGAIN || path_on(s->desk, red, true, path) != ST_OK) {
+	if (st == ST_AGAIN || path_on(s->workspace, red, true, path) != ST_OK) {
 		talk_say(TALK_WAIT, "No spare key was tested or made.");
 		return ST_OK;
 	}
@@ -217,7 +218,7 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 
 static const char PURPOSE[] = "spare lists";
 
-static enum status lists_on(const struct desk *d, const char *red,
+static enum status lists_on(const struct workspace *d, const char *red,
                             char out[static LIMIT_PATH_BYTES])
 {
 	char key[LIMIT_PATH_BYTES];
@@ -237,7 +238,7 @@ enum status spare_put(const struct keyring *s, const void *bytes, size_t len, st
 	talk_say(TALK_PLAIN, "Your lists of cards will be backed up on the red USB drive, in case this "
 	         "laptop is lost.");
 	st = sealed == NULL ? ST_NO_MEMORY : find_spare_drive(s, red);
-	if (st == ST_OK && (st = lists_on(s->desk, red, path)) == ST_OK &&
+	if (st == ST_OK && (st = lists_on(s->workspace, red, path)) == ST_OK &&
 	    (st = seal_close(sealed, bytes, len, PURPOSE, s->words->text, s->words->len)) == ST_OK)
 		st = file_write(path, sealed, seal_len(len), FILE_REPLACE, FILE_PRIVATE);
 	free(sealed);
@@ -261,7 +262,7 @@ enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct faul
 	                 find_spare_drive(s, red) : ST_OK;
 
 	*out = NULL;
-	if (st == ST_OK && (st = lists_on(s->desk, red, path)) == ST_OK)
+	if (st == ST_OK && (st = lists_on(s->workspace, red, path)) == ST_OK)
 		st = file_read(path, &sealed, &sealed_len, seal_len(SEAL_PLAIN_MAX));
 	if (st != ST_OK)
 		return st == ST_AGAIN ? ST_NOT_FOUND : st;
@@ -347,18 +348,18 @@ bool spare_is_used(const char *key)
 	return mark_path(key, path) == ST_OK && file_is_there(path);
 }
 
-static enum status say_lost(const struct desk *d, struct fault *fault)
+static enum status say_lost(const struct workspace *d, struct fault *fault)
 {
 	(void)fault_set(fault, ST_NOT_FOUND, "your key is lost and cannot be recovered");
-	if (d->manifest != NULL && d->me.role == DESK_TRUSTEE) {
-		if (desk_other_trustees(d) >= d->manifest->threshold)
+	if (d->manifest != NULL && d->me.role == PERSON_TRUSTEE) {
+		if (turn_other_trustees(d) >= d->manifest->threshold)
 			fault_why(fault, "The election can continue: any %u of the other trustees can count "
 			          "the votes.", d->manifest->threshold);
 		else
 			fault_why(fault,
 			          "There may be NO result: the count needs %u trustees, and the number "
 			          "still able to take part is %u.",
-			          d->manifest->threshold, desk_other_trustees(d));
+			          d->manifest->threshold, turn_other_trustees(d));
 	}
 	fault_next(fault, "Call the election officer today, and mention it if anything was stolen.");
 	return ST_NOT_FOUND;
@@ -367,10 +368,10 @@ static enum status say_lost(const struct desk *d, struct fault *fault)
 /* The user chose somebody else's name by mistake.  Resets the user, so that nothing is written. */
 static enum status say_other(const struct keyring *s, struct fault *fault)
 {
-	(void)fault_set(fault, ST_DENIED, "you chose the name of %s", s->desk->me.name);
+	(void)fault_set(fault, ST_DENIED, "you chose the name of %s", s->workspace->me.name);
 	fault_why(fault, "Nothing was signed or changed.");
 	fault_next(fault, "Run the same command again, and choose your own name.");
-	s->desk->me = (struct person){ .role = 0 };
+	s->workspace->me = (struct person){ .role = 0 };
 	return ST_DENIED;
 }
 
@@ -391,13 +392,13 @@ static enum status find_spare(const struct keyring *s, char path[static LIMIT_PA
 		if (st != ST_OK)
 			return fault_set(fault, st, "there is no key on this laptop");
 		if (which == LOST)
-			return say_lost(s->desk, fault);
+			return say_lost(s->workspace, fault);
 		if (which == OTHER)
 			return say_other(s, fault);
 		if (s->spare != NULL)
 			(void)snprintf(red, sizeof(red), "%s", s->spare);
 		if ((s->spare != NULL || usb_mount_look(red, FOLDER, MAIN_FOLDERS) == ST_OK) &&
-		    path_on(s->desk, red, false, path) == ST_OK && file_is_there(path))
+		    path_on(s->workspace, red, false, path) == ST_OK && file_is_there(path))
 			return ST_OK;
 		talk_say(TALK_WAIT, "The spare key has not been found yet.");
 	}
@@ -408,7 +409,7 @@ enum status spare_take(const struct keyring *s, struct fault *fault)
 	char path[LIMIT_PATH_BYTES], mark[LIMIT_PATH_BYTES], name[WORKFLOW_NAME];
 	enum status st;
 
-	workflow_name(name, &s->desk->me);
+	workflow_name(name, &s->workspace->me);
 	talk_gap();
 	talk_say(TALK_PLAIN, "%s already has a key, but it is not on this laptop.", name);
 	if ((st = find_spare(s, path, name, fault)) != ST_OK)

@@ -1,8 +1,8 @@
 /*
  * transport.h: how an election's workflow files and archives travel between computers.  There are
- * two transports: the USB drive (stick.h), and the network (common/member/member_files.h).
+ * two transports: the USB drive (file_set.h), and the network (common/member/member_files.h).
  *
- * Invariant: a transport decides nothing.  Whatever it brings is verified by desk.c.
+ * Invariant: a transport decides nothing.  Whatever it brings is verified by workspace.c.
  */
 #ifndef KALPIS_DESK_TRANSPORT_H
 #define KALPIS_DESK_TRANSPORT_H
@@ -10,16 +10,16 @@
 #include "common/base/fault.h"
 #include "common/desk/usb_file.h"
 
-struct desk;
+struct workspace;
 
 struct transport {
-	/* Fills d->stick with the files and archives of this election.  d->home is set. */
-	enum status (*read)(struct desk *d, const uint8_t which[static USB_FILE_DESK_BYTES],
+	/* Fills d->files with the files and archives of this election.  d->home is set. */
+	enum status (*read)(struct workspace *d, const uint8_t which[static WORKFLOW_ID_BYTES],
 	                    struct fault *fault);
 	/* Makes sure that d->chain.path stays readable for as long as d is open. */
-	enum status (*keep)(struct desk *d);
+	enum status (*keep)(struct workspace *d);
 	/* Passes on the files and the chain that d has now, and withdraws the obsolete files. */
-	enum status (*write)(struct desk *d, struct fault *fault);
+	enum status (*write)(struct workspace *d, struct fault *fault);
 	const void *context; /* borrowed; for the three functions */
 	bool is_network;
 };

@@ -26,7 +26,7 @@ enum status usb_file_encode(const struct usb_file *s, uint8_t *out, size_t cap, 
 
 	writer_init(&w, out, cap);
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
-	writer_bytes(&w, s->desk, sizeof(s->desk));
+	writer_bytes(&w, s->workflow_id, sizeof(s->workflow_id));
 	writer_u8(&w, (uint8_t)s->kind);
 	writer_u8(&w, (uint8_t)s->role);
 	writer_u8(&w, s->number);
@@ -43,15 +43,15 @@ static enum status read_fields(struct usb_file *out, struct reader *r)
 	uint8_t kind, role;
 	enum status st;
 
-	if ((st = reader_bytes(r, out->desk, sizeof(out->desk))) != ST_OK ||
+	if ((st = reader_bytes(r, out->workflow_id, sizeof(out->workflow_id))) != ST_OK ||
 	    (st = reader_u8(r, &kind)) != ST_OK || (st = reader_u8(r, &role)) != ST_OK ||
 	    (st = reader_u8(r, &out->number)) != ST_OK ||
 	    (st = reader_vec32(r, &out->bytes, &out->len, USB_FILE_PAYLOAD_MAX)) != ST_OK)
 		return st;
-	if (kind == 0 || kind > USB_FILE_KINDS || role == 0 || role > DESK_LAST)
+	if (kind == 0 || kind > USB_FILE_KINDS || role == 0 || role > PERSON_LAST)
 		return ST_VERSION;
 	out->kind = (enum usb_file_kind)kind;
-	out->role = (enum desk_role)role;
+	out->role = (enum person_role)role;
 	return ST_OK;
 }
 

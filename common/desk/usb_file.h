@@ -1,6 +1,6 @@
 /*
  * usb_file.h: the format of a workflow file on the election's USB drive, which records
- * its election, kind and author (formats-files.md, "the stick").
+ * its election, kind and author (formats-files.md 8).
  *
  *     magic (16 bytes) | random workflow id (16) | kind (1) | author's role (1) |
  *     author's number within the role (1) | content (u32 length, bytes) | SHA-256 of the above
@@ -37,17 +37,17 @@ enum usb_file_kind {
 };
 
 /* The role of a file's author or a key's owner. */
-enum desk_role {
-	DESK_OFFICER = 1,
-	DESK_REGISTRAR = 2,
-	DESK_TRUSTEE = 3,
-	DESK_SERVER = 4,
-	DESK_MACHINE = 5,
-	DESK_LAST = 5          /* the highest role */
+enum person_role {
+	PERSON_OFFICER = 1,
+	PERSON_REGISTRAR = 2,
+	PERSON_TRUSTEE = 3,
+	PERSON_SERVER = 4,
+	PERSON_MACHINE = 5,
+	PERSON_LAST = 5 /* the highest role */
 };
 
 enum {
-	USB_FILE_DESK_BYTES = 16,                  /* size of the random workflow id, which identifies
+	WORKFLOW_ID_BYTES = 16, /* size of the random workflow id, which identifies
 	                                            * the election */
 	USB_FILE_PAYLOAD_MAX = (LIMIT_TX_BYTES) + 1024,
 	USB_FILE_BYTES_MAX = (USB_FILE_PAYLOAD_MAX) + 128
@@ -55,9 +55,9 @@ enum {
 
 struct usb_file {
 	enum usb_file_kind kind;
-	enum desk_role role;
+	enum person_role role;
 	uint8_t number;                         /* the author's number within the role, from 1 */
-	uint8_t desk[USB_FILE_DESK_BYTES];      /* the workflow id */
+	uint8_t workflow_id[WORKFLOW_ID_BYTES]; /* the workflow id */
 	const uint8_t *bytes;                   /* borrowed */
 	size_t len;
 };

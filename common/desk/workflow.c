@@ -2,7 +2,7 @@
  * workflow.c: finds the USB drive, the chain and the user, and writes changes back at the end.  The
  * "white" drive is the one that officials pass around; a "red" drive holds a spare key.
  */
-#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workflow.h"
 
 #include "common/base/cli.h"
 #include "common/base/clock.h"
@@ -25,9 +25,9 @@ enum { STATUS_ARCHIVE_BYTES = 1 << 24 };
 
 static const char *const SPARE_FOLDERS[] = { "kalpis-spare", NULL };
 
-static void greet(const struct desk *d);
+static void greet(const struct workspace *d);
 
-static const struct person *next_holder(const struct desk *d)
+static const struct person *next_holder(const struct workspace *d)
 {
 	struct situation now;
 
@@ -42,27 +42,27 @@ static const struct person *next_holder(const struct desk *d)
  */
 static enum status replace(struct workflow *m, struct fault *fault)
 {
-	static const enum desk_role OFFICER[] = { DESK_OFFICER, 0 };
-	uint8_t which[USB_FILE_DESK_BYTES];
+	static const enum person_role OFFICER[] = { PERSON_OFFICER, 0 };
+	uint8_t which[WORKFLOW_ID_BYTES];
 	bool is_lost = false, is_new = false;
 	struct fault none = { 0 };
 	char label[PICK_ELECTION_TITLE];
 	enum status st = pick_election_unfinished(which, m->home);
 
-	if (st != ST_OK || desk_open(&m->desk, "", m->home, which, &none) != ST_OK)
+	if (st != ST_OK || workspace_open(&m->workspace, "", m->home, which, &none) != ST_OK)
 		return ST_NOT_FOUND;
-	pick_election_label(label, &m->desk);
+	pick_election_label(label, &m->workspace);
 	talk_say(TALK_WAIT, "This is not the white USB drive for %s.", label);
 	st = answer_word(&is_lost, "Plug in the white USB drive and run the same command again. If it "
 	                 "is lost, type [lost]");
-	if (st == ST_OK && !is_lost && workflow_known(&m->desk, OFFICER) != NULL)
+	if (st == ST_OK && !is_lost && workflow_known(&m->workspace, OFFICER) != NULL)
 		st = answer_word(&is_new, "To start a new election on this USB drive, type [new]. "
 		                 "Otherwise press Enter");
 	if (st != ST_OK || !is_lost)
 		return st == ST_OK && is_new ? ST_NOT_FOUND :
 		       fault_set(fault, ST_DENIED, "this is not the white USB drive");
-	if ((st = desk_move(&m->desk, m->root, fault)) == ST_OK &&
-	    (st = desk_save(&m->desk, fault)) == ST_OK)
+	if ((st = workspace_move(&m->workspace, m->root, fault)) == ST_OK &&
+	    (st = workspace_save(&m->workspace, fault)) == ST_OK)
 		talk_say(TALK_OK, "This USB drive now replaces the lost one. All election files on this "
 		         "laptop have been copied to it.");
 	return st;
@@ -78,9 +78,9 @@ static uint64_t medium_of(const char *root)
 
 static bool has_copy(const struct workflow *m)
 {
-	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
+	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 
-	return desk_list(desks, "", m->home) > 0;
+	return workspace_list(workflows, "", m->home) > 0;
 }
 
 /* Prints the status of each unfinished election from the laptop's copy, for a user without the
@@ -88,20 +88,20 @@ static bool has_copy(const struct workflow *m)
  * prompt. */
 static void say_status(const struct workflow *m)
 {
-	static const enum desk_role ANY[] = { DESK_OFFICER, DESK_REGISTRAR, DESK_TRUSTEE, DESK_SERVER,
-	                                      DESK_MACHINE, 0 };
-	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
-	size_t count = desk_list(desks, "", m->home);
+	static const enum person_role ANY[] = { PERSON_OFFICER, PERSON_REGISTRAR, PERSON_TRUSTEE,
+		                                    PERSON_SERVER,  PERSON_MACHINE,   0 };
+	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	size_t count = workspace_list(workflows, "", m->home);
 
 	for (size_t i = 0; i < count; i++) {
 		const struct person *me, *next = NULL;
 		struct fault none = { 0 };
-		struct desk d;
-		bool is_small = desk_peek(&d, "", m->home, desks[i], &none) == ST_OK &&
-		               (d.stick.chains_len == 0 || d.stick.chains[0].size < STATUS_ARCHIVE_BYTES);
+		struct workspace d;
+		bool is_small = workspace_peek(&d, "", m->home, workflows[i], &none) == ST_OK &&
+		                (d.files.chains_len == 0 || d.files.chains[0].size < STATUS_ARCHIVE_BYTES);
 
-		desk_close(&d);
-		if (is_small && desk_open(&d, "", m->home, desks[i], &none) == ST_OK &&
+		workspace_close(&d);
+		if (is_small && workspace_open(&d, "", m->home, workflows[i], &none) == ST_OK &&
 		    (!d.has_chain || d.due.act < DUE_NOTHING) && (me = workflow_known(&d, ANY)) != NULL) {
 			d.me = *me;
 			next = next_holder(&d);
@@ -113,7 +113,7 @@ static void say_status(const struct workflow *m)
 			talk_say(TALK_LIST, "The white USB drive was last sent to %s%s%s. You will get it back "
 			         "when it is your turn.", next->name, next->phone[0] != '\0' ? ", " : "",
 			         next->phone);
-		desk_close(&d);
+		workspace_close(&d);
 	}
 }
 
@@ -175,7 +175,7 @@ static enum status begin_without(struct workflow *m, const struct workflow_optio
 
 	if (st != ST_NOT_FOUND)
 		return st;
-	desk_close(&m->desk);
+	workspace_close(&m->workspace);
 	(void)fault_set(fault, st, m->root[0] == '\0' ? "no USB drive was found" :
 	                FAULT_TEXT("there is no election on this USB drive yet"));
 	fault_next(fault, "Give it to somebody who has had the white USB drive before. Their laptop "
@@ -186,10 +186,10 @@ static enum status begin_without(struct workflow *m, const struct workflow_optio
 enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
                            struct fault *fault)
 {
-	uint8_t which[USB_FILE_DESK_BYTES];
+	uint8_t which[WORKFLOW_ID_BYTES];
 	enum status st = ST_OK;
 
-	m->desk = (struct desk){ .has_chain = false };
+	m->workspace = (struct workspace){ .has_chain = false };
 	m->options = o;
 	m->root[0] = '\0';
 	m->is_reloaded = m->is_older = false;
@@ -197,9 +197,9 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->next = NULL;
 	if (o->network != NULL) {
 		(void)snprintf(m->home, sizeof(m->home), "%s", o->home);
-		return mem_is_zero(o->which, USB_FILE_DESK_BYTES) ?
+		return mem_is_zero(o->which, WORKFLOW_ID_BYTES) ?
 		           ST_NOT_FOUND :
-		           desk_open_on(&m->desk, *o->network, m->home, o->which, fault);
+		           workspace_open_on(&m->workspace, *o->network, m->home, o->which, fault);
 	}
 	if (!talk_is_terminal()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
@@ -222,10 +222,10 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	if (st != ST_OK)
 		return fault_set(fault, st, "no election was chosen");
 	if (o->only_people)
-		return desk_peek(&m->desk, m->root, m->home, which, fault);
-	st = desk_open(&m->desk, m->root, m->home, which, fault);
-	m->is_older = st == ST_OK &&
-	              stick_is_older(&m->desk.stick, m->desk.has_chain ? &m->desk.chain : NULL);
+		return workspace_peek(&m->workspace, m->root, m->home, which, fault);
+	st = workspace_open(&m->workspace, m->root, m->home, which, fault);
+	m->is_older = st == ST_OK && usb_is_older(&m->workspace.files,
+	                                          m->workspace.has_chain ? &m->workspace.chain : NULL);
 	return st;
 }
 
@@ -236,33 +236,33 @@ struct transport workflow_transport(const struct workflow *m)
 
 /* --- identifying the user -------------------------------------------------------------------- */
 
-static bool has_role(const enum desk_role *roles, enum desk_role role)
+static bool has_role(const enum person_role *roles, enum person_role role)
 {
 	while (*roles != 0 && *roles != role)
 		roles++;
 	return *roles != 0;
 }
 
-static bool has_key(const struct desk *d, const struct person *p)
+static bool has_key(const struct workspace *d, const struct person *p)
 {
 	char path[LIMIT_PATH_BYTES];
-	unsigned int last = p->role == DESK_MACHINE ? UINT8_MAX : p->number;
+	unsigned int last = p->role == PERSON_MACHINE ? UINT8_MAX : p->number;
 
 	for (unsigned int n = p->number; n <= last; n += PEOPLE_MACHINES)
-		if (desk_key_path(d, p->role, n, path) == ST_OK && file_is_there(path))
+		if (workspace_key_path(d, p->role, n, path) == ST_OK && file_is_there(path))
 			return true;
 	return false;
 }
 
 /* If several people have a key on this laptop, prefers the one whose turn it is. */
-const struct person *workflow_known(const struct desk *d, const enum desk_role *roles)
+const struct person *workflow_known(const struct workspace *d, const enum person_role *roles)
 {
 	const struct person *found = NULL;
 
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
 
-		if (has_role(roles, p->role) && has_key(d, p) && (found == NULL || !desk_awaits(d, found)))
+		if (has_role(roles, p->role) && has_key(d, p) && (found == NULL || !turn_awaits(d, found)))
 			found = p;
 	}
 	return found;
@@ -270,7 +270,7 @@ const struct person *workflow_known(const struct desk *d, const enum desk_role *
 
 /* Asks the user for their number in the list and then for confirmation, because a typing error
  * would create a key in somebody else's name. */
-static enum status pick_one(struct desk *d, const struct person *const *of, unsigned int count)
+static enum status pick_one(struct workspace *d, const struct person *const *of, unsigned int count)
 {
 	unsigned int chosen;
 	bool is_wrong = true;
@@ -295,7 +295,7 @@ void workflow_introduce(char out[static WORKFLOW_PERSON], const struct person *p
 	(void)snprintf(out, WORKFLOW_PERSON, "%s %u %s", people_role_name(p->role), p->number, p->name);
 }
 
-static void take_introduction(struct desk *d, const enum desk_role *roles, const char *given)
+static void take_introduction(struct workspace *d, const enum person_role *roles, const char *given)
 {
 	char text[WORKFLOW_PERSON];
 
@@ -306,15 +306,15 @@ static void take_introduction(struct desk *d, const enum desk_role *roles, const
 	}
 }
 
-static enum status pick(struct desk *d, const enum desk_role *roles)
+static enum status pick(struct workspace *d, const enum person_role *roles)
 {
 	const struct person *of[PEOPLE_MAX];
 	unsigned int count = 0;
 
 	talk_gap();
-	if (has_role(roles, DESK_MACHINE))
+	if (has_role(roles, PERSON_MACHINE))
 		talk_say(TALK_PLAIN, "This voting machine has not been set up yet. Where is it?");
-	else if (has_role(roles, DESK_SERVER))
+	else if (has_role(roles, PERSON_SERVER))
 		talk_say(TALK_PLAIN, "This server has not been set up yet. Whose is it?");
 	else
 		talk_say(TALK_PLAIN, "This laptop has not been used for this election yet. Who are you?");
@@ -324,11 +324,12 @@ static enum status pick(struct desk *d, const enum desk_role *roles)
 		if (!has_role(roles, p->role))
 			continue;
 		of[count++] = p;
-		talk_say(TALK_LIST, "%u  %s%s", count, p->name, p->role == DESK_OFFICER ?
-		         talk_word(", election officer") : p->role == DESK_REGISTRAR ?
-		         talk_word(", registrar") : "");
+		talk_say(TALK_LIST, "%u  %s%s", count, p->name,
+		         p->role == PERSON_OFFICER   ? talk_word(", election officer") :
+		         p->role == PERSON_REGISTRAR ? talk_word(", registrar") :
+		                                       "");
 	}
-	if (!d->has_chain && !has_role(roles, DESK_MACHINE))
+	if (!d->has_chain && !has_role(roles, PERSON_MACHINE))
 		talk_say(TALK_PLAIN, "If your name is misspelled, choose it anyway and tell the election "
 		         "officer. Names can be corrected until all trustees have signed.");
 	return pick_one(d, of, count);
@@ -341,18 +342,18 @@ void workflow_name(char out[static WORKFLOW_NAME], const struct person *p)
 	(void)snprintf(out, WORKFLOW_NAME, "%.*s", (int)len, p->name);
 }
 
-bool workflow_is_abandoned(const struct desk *d)
+bool workflow_is_abandoned(const struct workspace *d)
 {
 	return d->has_chain && d->due.act == DUE_FAILED;
 }
 
-void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d)
+void workflow_stage(char out[static WORKFLOW_STAGE], const struct workspace *d)
 {
-	unsigned int step = desk_step(d);
+	unsigned int step = turn_step(d);
 
-	if (step <= DESK_STEPS)
+	if (step <= TURN_STEPS)
 		(void)snprintf(out, WORKFLOW_STAGE, talk_word("Step %u of %u: %s."), step,
-		               (unsigned int)DESK_STEPS, talk_word(desk_step_name(step)));
+		               (unsigned int)TURN_STEPS, talk_word(turn_step_name(step)));
 	else
 		(void)snprintf(out, WORKFLOW_STAGE, "%s",
 		               d->params->phase == PHASE_CANCELLED ?
@@ -362,7 +363,7 @@ void workflow_stage(char out[static WORKFLOW_STAGE], const struct desk *d)
 }
 
 /* Prints a greeting such as "Town council 2027. Step 2 of 9: signing. Hello, Ruth Okafor." */
-static void greet(const struct desk *d)
+static void greet(const struct workspace *d)
 {
 	char name[WORKFLOW_NAME], where[WORKFLOW_STAGE], hello[WORKFLOW_NAME + 32] = "";
 	char label[PICK_ELECTION_TITLE];
@@ -371,8 +372,10 @@ static void greet(const struct desk *d)
 	pick_election_label(label, d);
 	if (d->me.role != 0) {
 		workflow_name(name, &d->me);
-		(void)snprintf(hello, sizeof(hello), d->me.role == DESK_MACHINE ?
-		               talk_word(" Voting machine: %s.") : talk_word(" Hello, %s."), name);
+		(void)snprintf(hello, sizeof(hello),
+		               d->me.role == PERSON_MACHINE ? talk_word(" Voting machine: %s.") :
+		                                              talk_word(" Hello, %s."),
+		               name);
 	}
 	talk_say(TALK_PLAIN, "%s%s. %s%s", d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "",
 	         label, where, hello);
@@ -380,17 +383,17 @@ static void greet(const struct desk *d)
 
 /* If this laptop has a key for another unfinished election, warns that this may be the wrong
  * drive. */
-static enum status check_other(const struct workflow *m, const enum desk_role *roles,
+static enum status check_other(const struct workflow *m, const enum person_role *roles,
                                struct fault *fault)
 {
 	char label[PICK_ELECTION_TITLE], other[PICK_ELECTION_TITLE];
 	bool is_both;
 	enum status st;
 
-	pick_election_other(other, &m->desk, m->home, roles);
+	pick_election_other(other, &m->workspace, m->home, roles);
 	if (other[0] == '\0')
 		return ST_OK;
-	pick_election_label(label, &m->desk);
+	pick_election_label(label, &m->workspace);
 	talk_say(TALK_STOP, "This USB drive is for another election: %s. Nothing on it was changed.",
 	         label);
 	talk_say(TALK_PLAIN, "Unplug it, plug in the one for %s, and run the same command again.",
@@ -401,28 +404,29 @@ static enum status check_other(const struct workflow *m, const enum desk_role *r
 	       fault_set(fault, ST_DENIED, "this USB drive belongs to another election");
 }
 
-enum status workflow_identify(struct workflow *m, const enum desk_role *roles, struct fault *fault)
+enum status workflow_identify(struct workflow *m, const enum person_role *roles,
+                              struct fault *fault)
 {
-	const struct person *me = workflow_known(&m->desk, roles);
-	const struct person *officer = people_find(&m->desk.people, DESK_OFFICER, 1);
+	const struct person *me = workflow_known(&m->workspace, roles);
+	const struct person *officer = people_find(&m->workspace.people, PERSON_OFFICER, 1);
 	enum status st = ST_OK;
 
 	if (m->options->network != NULL) {
-		me = people_find(&m->desk.people, m->options->role, m->options->number);
+		me = people_find(&m->workspace.people, m->options->role, m->options->number);
 		if (me == NULL || !has_role(roles, me->role))
 			return fault_set(fault, ST_ROLE, "you are no longer on the organiser's list of people");
-		m->desk.me = *me;
+		m->workspace.me = *me;
 		return ST_OK;
 	}
 	if (me != NULL)
-		m->desk.me = *me;
+		m->workspace.me = *me;
 	else if ((st = check_other(m, roles, fault)) == ST_OK)
-		take_introduction(&m->desk, roles, m->is_reloaded ? NULL : m->options->person);
+		take_introduction(&m->workspace, roles, m->is_reloaded ? NULL : m->options->person);
 	if (st != ST_OK)
 		return st;
-	greet(&m->desk);
-	if (m->desk.me.role != 0 || pick(&m->desk, roles) == ST_OK) {
-		route_arrive(&m->desk);
+	greet(&m->workspace);
+	if (m->workspace.me.role != 0 || pick(&m->workspace, roles) == ST_OK) {
+		route_arrive(&m->workspace);
 		return ST_OK;
 	}
 	(void)fault_set(fault, ST_DENIED, "you did not choose a name from the list");
@@ -436,9 +440,9 @@ enum status workflow_identify(struct workflow *m, const enum desk_role *roles, s
 /* --- ending a workflow ----------------------------------------------------------------------- */
 
 /* Writes a README for anybody who finds the drive.  No program reads it. */
-static void write_readme(const struct desk *d, const struct person *next)
+static void write_readme(const struct workspace *d, const struct person *next)
 {
-	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
+	const struct person *officer = people_find(&d->people, PERSON_OFFICER, 1);
 	char path[LIMIT_PATH_BYTES], *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -459,7 +463,7 @@ static void write_readme(const struct desk *d, const struct person *next)
 	(void)fputs(talk_word("Please do not open or rename files that end in \".kalpis\"."), f);
 	(void)fputs("\r\n", f);
 	st = fclose(f) != 0 ? ST_NO_MEMORY :
-	     file_join(path, sizeof(path), d->stick.folder, "0-READ-ME.txt");
+	                      file_join(path, sizeof(path), d->files.folder, "0-READ-ME.txt");
 	if (st == ST_OK)
 		st = file_write(path, text, len, FILE_REPLACE, FILE_PUBLIC);
 	(void)st;   /* the election does not depend on this file */
@@ -474,7 +478,7 @@ static bool passes_drive_on(enum status st)
 	return st == ST_OK || st == ST_SEAL || st == ST_ONCE || st == ST_NOT_FOUND;
 }
 
-void workflow_awaited(const struct desk *d)
+void workflow_awaited(const struct workspace *d)
 {
 	struct notices lines = { .count = 0 };
 	struct situation now;
@@ -486,7 +490,7 @@ void workflow_awaited(const struct desk *d)
 
 /* Does this person have a second role, such as trustee and server operator?  Then the instruction
  * must say which one is meant. */
-static bool has_two_roles(const struct desk *d, const struct person *p)
+static bool has_two_roles(const struct workspace *d, const struct person *p)
 {
 	for (size_t i = 0; i < d->people.count; i++)
 		if (d->people.list[i].role != p->role && strcmp(d->people.list[i].name, p->name) == 0)
@@ -494,38 +498,38 @@ static bool has_two_roles(const struct desk *d, const struct person *p)
 	return false;
 }
 
-static void say_substitute(const struct desk *d, const struct person *next)
+static void say_substitute(const struct workspace *d, const struct person *next)
 {
 	unsigned int trustees = 0;
 
 	if (!d->has_chain || !d->params->has_key || d->people.trustees == 1)
 		return;
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		trustees += desk_awaits_step(d, people_find(&d->people, DESK_TRUSTEE, i));
-	if (next->role == DESK_SERVER)
+		trustees += turn_awaits_step(d, people_find(&d->people, PERSON_TRUSTEE, i));
+	if (next->role == PERSON_SERVER)
 		talk_say(TALK_PLAIN, "If %s is absent, any other server can do the next step.", next->name);
-	else if (next->role == DESK_TRUSTEE && desk_trustees_needed(d) > 0 &&
-	         trustees > desk_trustees_needed(d))
+	else if (next->role == PERSON_TRUSTEE && turn_trustees_needed(d) > 0 &&
+	         trustees > turn_trustees_needed(d))
 		talk_say(TALK_PLAIN, "If %s is absent, another trustee can do the next step.", next->name);
 }
 
-static void say_where_to(const struct desk *d, const struct person *next)
+static void say_where_to(const struct workspace *d, const struct person *next)
 {
 	say_substitute(d, next);
-	if (next->role == DESK_SERVER && has_two_roles(d, next))
+	if (next->role == PERSON_SERVER && has_two_roles(d, next))
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s, who should run the command "
 		         "\"kalpis\" on the server.", next->name);
-	else if (next->role == DESK_MACHINE)
+	else if (next->role == PERSON_MACHINE)
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Take it to the voting machine: %s.",
 		         next->name);
 	else
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s.", next->name);
 }
 
-static void say_polling_day(const struct desk *d, const struct person *next)
+static void say_polling_day(const struct workspace *d, const struct person *next)
 {
 	say_substitute(d, next);
-	if (d->me.role != DESK_MACHINE && people_find(&d->people, DESK_MACHINE, 1) != NULL)
+	if (d->me.role != PERSON_MACHINE && people_find(&d->people, PERSON_MACHINE, 1) != NULL)
 		talk_say(TALK_NEXT, "To start a voting machine, run the command \"kalpis\" on it. It needs "
 		         "no USB drive.");
 	talk_say(TALK_NEXT, "Keep the white USB drive. When the polls are to close, give it to %s.",
@@ -536,41 +540,41 @@ static void say_polling_day(const struct desk *d, const struct person *next)
  * unless the other trustees can continue without them. */
 static void say_next(struct workflow *m, bool agreed)
 {
-	const struct desk *d = &m->desk;
-	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
+	const struct workspace *d = &m->workspace;
+	const struct person *officer = people_find(&d->people, PERSON_OFFICER, 1);
 	const struct person *next = m->next != NULL ? m->next : next_holder(d);
 	const char *comma = officer->phone[0] != '\0' ? ", " : "";
 	struct proposal motion;
 
-	if (!agreed && desk_goes_on_without_me(d) && next != NULL) {
+	if (!agreed && turn_goes_on_without_me(d) && next != NULL) {
 		talk_say(TALK_PLAIN, "The other trustees can continue without you. Please still call "
 		         "%s%s%s and explain why you did not agree.", officer->name, comma, officer->phone);
 		agreed = true;
 	}
 	write_readme(d, agreed ? next : NULL);
 	route_write(d, agreed ? next : NULL);
-	if (d->stick.folder[0] == '\0') {
+	if (d->files.folder[0] == '\0') {
 		m->stays = m->options->stay;
 		if (m->stays)
 			talk_say(TALK_PLAIN, "Leave this window open. When you get the white USB drive, just "
 			         "plug it in.");
 		return;
 	}
-	if (!agreed && (d->me.role == DESK_OFFICER || d->me.role == DESK_REGISTRAR))
+	if (!agreed && (d->me.role == PERSON_OFFICER || d->me.role == PERSON_REGISTRAR))
 		talk_say(TALK_NEXT, "Keep the white USB drive. When you are ready, run the same command "
 		         "again.");
 	else if (!agreed)
 		talk_say(TALK_NEXT, "Keep the white USB drive. Call %s%s%s and explain what happened.",
 		         officer->name, comma,
 		         officer->phone);
-	else if (workflow_is_abandoned(d) && d->me.role != DESK_OFFICER)
+	else if (workflow_is_abandoned(d) && d->me.role != PERSON_OFFICER)
 		say_where_to(d, officer);
 	else if (next == NULL)
 		talk_say(TALK_NEXT, "Keep the white USB drive with the records of this election.");
 	else if (next->role == d->me.role && next->number == d->me.number)
 		talk_say(TALK_NEXT, "Keep the white USB drive. The next step is yours too.");
-	else if (d->has_chain && d->due.act == DUE_CLOSE && d->me.role != DESK_TRUSTEE &&
-	         next->role == DESK_TRUSTEE && !motion_for(&motion, d, next))
+	else if (d->has_chain && d->due.act == DUE_CLOSE && d->me.role != PERSON_TRUSTEE &&
+	         next->role == PERSON_TRUSTEE && !motion_for(&motion, d, next))
 		say_polling_day(d, next);
 	else {
 		m->stays = m->options->stay;
@@ -587,8 +591,8 @@ enum status workflow_save(struct workflow *m, struct fault *fault)
 	enum status st = ST_OK;
 
 	while (m->root[0] != '\0' && medium_of(m->root) != m->medium) {
-		if ((st = desk_move(&m->desk, "", fault)) != ST_OK ||
-		    (st = desk_save(&m->desk, fault)) != ST_OK)
+		if ((st = workspace_move(&m->workspace, "", fault)) != ST_OK ||
+		    (st = workspace_save(&m->workspace, fault)) != ST_OK)
 			return st;
 		if (!m->is_found) {
 			(void)fault_set(fault, ST_NOT_FOUND, "the USB drive was unplugged too early");
@@ -597,13 +601,12 @@ enum status workflow_save(struct workflow *m, struct fault *fault)
 			return ST_NOT_FOUND;
 		}
 		talk_say(TALK_STOP, "The USB drive was unplugged too early. Nothing is lost.");
-		if (usb_mount_wait(m->root, "kalpis", SPARE_FOLDERS,
-		                   "Please plug it in again.") != ST_OK ||
-		    desk_move(&m->desk, m->root, fault) != ST_OK)
+		if (usb_mount_wait(m->root, "kalpis", SPARE_FOLDERS, "Please plug it in again.") != ST_OK ||
+		    workspace_move(&m->workspace, m->root, fault) != ST_OK)
 			return fault_set(fault, ST_NOT_FOUND, "the USB drive is not plugged in");
 		m->medium = medium_of(m->root);
 	}
-	return desk_save(&m->desk, fault);
+	return workspace_save(&m->workspace, fault);
 }
 
 int workflow_end(struct workflow *m, enum status st, struct fault *fault)
@@ -616,7 +619,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 		(void)talk_interrupted(fault);
 	if (code != CLI_YES)
 		talk_fault(fault);
-	if (m->desk.me.role != 0 && m->desk.people.title != NULL) {
+	if (m->workspace.me.role != 0 && m->workspace.people.title != NULL) {
 		struct fault wrong = { 0 };
 
 		if (workflow_save(m, &wrong) != ST_OK) {
@@ -624,7 +627,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 			                                                                * error */
 				talk_fault(&wrong);
 			code = cli_exit_code(wrong.st);
-		} else if (!m->desk.transport.is_network) {
+		} else if (!m->workspace.transport.is_network) {
 			if (m->is_older)
 				talk_say(TALK_WAIT, "This USB drive was out of date and has now been updated. If "
 				         "there is a second white USB drive, put that one away and use only this "
@@ -632,7 +635,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 			say_next(m, passes_drive_on(st));
 		}
 	}
-	desk_close(&m->desk);
+	workspace_close(&m->workspace);
 	return cli_done(code);
 }
 

@@ -4,7 +4,7 @@
 #include "common/member/bundle.h"
 
 #include "common/base/nonstring.h"
-#include "common/desk/stick.h"
+#include "common/desk/file_set.h"
 #include "crypto/hash.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@ static const char MAGIC[16] NONSTRING = "kalpis-bundle-1\n";
 enum { HEAD_ROOM = 1024, FILES_OF_OFFICIAL = 600, FILES_OF_TRUSTEE = 192, FILES_OF_KIOSK = 4 };
 
 _Static_assert(2 * FILES_OF_OFFICIAL + FILES_OF_TRUSTEE * LIMIT_TRUSTEES +
-               FILES_OF_KIOSK * PEOPLE_MACHINES + SLOTS < STICK_FILES_MAX,
+               FILES_OF_KIOSK * PEOPLE_MACHINES + SLOTS < FILE_SET_MAX,
                "members cannot make a folder too large to be read");
 
 size_t bundle_limit(unsigned int slot)
@@ -44,7 +44,7 @@ static struct signable message_of(const uint8_t *bytes, size_t len)
 }
 
 enum status bundle_write(uint8_t **out, size_t *len, const struct bundle *b,
-                         const uint8_t desk[static USB_FILE_DESK_BYTES],
+                         const uint8_t workflow_id[static WORKFLOW_ID_BYTES],
                          const struct sign_secret *secret)
 {
 	const size_t cap = HEAD_ROOM + sizeof(b->roster) + b->files_len;
@@ -56,7 +56,7 @@ enum status bundle_write(uint8_t **out, size_t *len, const struct bundle *b,
 		return ST_NO_MEMORY;
 	writer_init(&w, *out, cap < bundle_limit(b->slot) ? cap : bundle_limit(b->slot));
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
-	writer_bytes(&w, desk, USB_FILE_DESK_BYTES);
+	writer_bytes(&w, workflow_id, WORKFLOW_ID_BYTES);
 	writer_u8(&w, (uint8_t)b->slot);
 	writer_u64(&w, b->version);
 	roster_put_address(&w, &b->address);
@@ -84,7 +84,7 @@ enum status bundle_next_file(struct reader *r, struct bundle_file *out)
 	return st == ST_OK ? usb_file_decode(&out->is, out->bytes, out->len) : st;
 }
 
-static enum status check_files(const struct bundle *b, const uint8_t *desk,
+static enum status check_files(const struct bundle *b, const uint8_t *workflow_id,
                                const struct roster *known)
 {
 	size_t left = b->slot >= SLOT_HOSTS ? FILES_OF_KIOSK :
@@ -97,7 +97,7 @@ static enum status check_files(const struct bundle *b, const uint8_t *desk,
 	while ((st = bundle_next_file(&r, &file)) == ST_OK) {
 		if (left-- == 0)
 			return ST_LIMIT;
-		if (memcmp(file.is.desk, desk, USB_FILE_DESK_BYTES) != 0)
+		if (memcmp(file.is.workflow_id, workflow_id, WORKFLOW_ID_BYTES) != 0)
 			return ST_ELECTION;
 		if (!slot_may_send(b->slot == SLOT_ORGANISER ? &b->roster : known, b->slot, &file.is))
 			return ST_ROLE;
@@ -131,7 +131,7 @@ static enum status read_body(struct bundle *b, struct reader *r)
 }
 
 enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
-                        const uint8_t desk[static USB_FILE_DESK_BYTES], const struct roster *known)
+                        const uint8_t workflow_id[static WORKFLOW_ID_BYTES], const struct roster *known)
 {
 	struct bundle b = { .slot = 0 };
 	struct signable message;
@@ -144,7 +144,7 @@ enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
 	message = message_of(bytes, len - SIGN_BYTES);
 	reader_init(&r, bytes, len - SIGN_BYTES);
 	if ((st = reader_magic(&r, MAGIC, sizeof(MAGIC))) != ST_OK ||
-	    (st = reader_magic(&r, desk, USB_FILE_DESK_BYTES)) != ST_OK ||
+	    (st = reader_magic(&r, workflow_id, WORKFLOW_ID_BYTES)) != ST_OK ||
 	    (st = reader_u8(&r, &slot)) != ST_OK)
 		return st;
 	if (!roster_has(known, slot))
@@ -154,7 +154,7 @@ enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
 	    (st = sign_key_check(known->slot[slot].signing)) != ST_OK ||
 	    (st = sign_verify(known->slot[slot].signing, bytes + len - SIGN_BYTES,
 	                      &message)) != ST_OK ||
-	    (st = read_body(&b, &r)) != ST_OK || (st = check_files(&b, desk, known)) != ST_OK)
+	    (st = read_body(&b, &r)) != ST_OK || (st = check_files(&b, workflow_id, known)) != ST_OK)
 		return st;
 	*out = b;
 	return ST_OK;

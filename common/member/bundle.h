@@ -46,11 +46,11 @@ uint64_t bundle_tag(const struct address *a);
 
 /* Encodes and signs.  The caller frees *out. */
 MUST_USE enum status bundle_write(uint8_t **out, size_t *len, const struct bundle *b,
-                                  const uint8_t desk[static USB_FILE_DESK_BYTES],
+                                  const uint8_t workflow_id[static WORKFLOW_ID_BYTES],
                                   const struct sign_secret *secret);
 /* Decodes a bundle, and verifies it with the key that `known` has for its slot. */
 MUST_USE enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
-                                 const uint8_t desk[static USB_FILE_DESK_BYTES],
+                                 const uint8_t workflow_id[static WORKFLOW_ID_BYTES],
                                  const struct roster *known);
 
 struct bundle_file {

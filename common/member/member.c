@@ -35,9 +35,9 @@ struct member_path member_path(const struct member *m, const char *format, ...)
 struct member_path member_home_file(const struct member *m, enum member_program program,
                                     const char *name)
 {
-	char hex[2 * USB_FILE_DESK_BYTES + 1];
+	char hex[2 * WORKFLOW_ID_BYTES + 1];
 
-	hex_encode(hex, m->desk, sizeof(m->desk));
+	hex_encode(hex, m->workflow_id, sizeof(m->workflow_id));
 	return member_path(m, "%s/%s/%s", program == PROGRAM_SERVER ? MEMBER_NODE : MEMBER_KEYS, hex,
 	                   name);
 }
@@ -52,7 +52,7 @@ enum status member_save(const struct member *m, struct fault *fault)
 	writer_init(&w, bytes, sizeof(bytes));
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
 	writer_u8(&w, (uint8_t)m->slot);
-	writer_bytes(&w, m->desk, sizeof(m->desk));
+	writer_bytes(&w, m->workflow_id, sizeof(m->workflow_id));
 	writer_u8(&w, m->has_given_address);
 	writer_u8(&w, m->is_replacement);
 	roster_put_address(&w, &m->address);
@@ -80,7 +80,7 @@ enum status member_load(struct member *m, const char *dir)
 	reader_init(&r, bytes, len);
 	if ((st = reader_magic(&r, MAGIC, sizeof(MAGIC))) != ST_OK ||
 	    (st = reader_u8(&r, &slot)) != ST_OK || (st = limit_check(slot, SLOTS - 1)) != ST_OK ||
-	    (st = reader_bytes(&r, m->desk, sizeof(m->desk))) != ST_OK ||
+	    (st = reader_bytes(&r, m->workflow_id, sizeof(m->workflow_id))) != ST_OK ||
 	    (st = reader_u8(&r, &is_given)) != ST_OK ||
 	    (st = reader_u8(&r, &is_replacement)) != ST_OK ||
 	    (st = roster_get_address(&r, &m->address)) != ST_OK ||
@@ -114,7 +114,7 @@ size_t member_list(struct member **out, const char *home)
 
 bool member_has_election(const struct member *m)
 {
-	return !mem_is_zero(m->desk, sizeof(m->desk));
+	return !mem_is_zero(m->workflow_id, sizeof(m->workflow_id));
 }
 
 bool member_is_voting(const struct member *m)

@@ -58,12 +58,12 @@
 #define MEMBER_TERMINAL_LOCK "work/terminal.lock"
 #define MEMBER_SERVICE_LOCK  "work/service.lock"
 
-enum { MEMBER_DIR_BYTES = 384, MEMBERS_MAX = 256 };   /* stick.c limits the length of paths */
+enum { MEMBER_DIR_BYTES = 384, MEMBERS_MAX = 256 };   /* file_set.c limits the length of paths */
 
 struct member {
 	char dir[MEMBER_DIR_BYTES];
 	unsigned int slot;
-	uint8_t desk[USB_FILE_DESK_BYTES];   /* zeros until the election is known */
+	uint8_t workflow_id[WORKFLOW_ID_BYTES];   /* zeros until the election is known */
 	struct address address;              /* own; no host for a kiosk */
 	bool has_given_address;              /* it was not found automatically, so it is kept */
 	bool is_replacement;                 /* restored from a spare key; a trustee's has no node */

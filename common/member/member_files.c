@@ -35,7 +35,7 @@ void member_files_load(struct member_files *f, const struct member *m)
 		if (!roster_has(&f->roster, i))
 			continue;
 		member_files_read(&f->encoded[i], path.text, bundle_limit(i));
-		if (bundle_read(&f->bundle[i], f->encoded[i].bytes, f->encoded[i].len, m->desk,
+		if (bundle_read(&f->bundle[i], f->encoded[i].bytes, f->encoded[i].len, m->workflow_id,
 		                &f->roster) != ST_OK ||
 		    f->bundle[i].slot != i)
 			memset(&f->bundle[i], 0, sizeof(f->bundle[i]));
@@ -65,13 +65,14 @@ static bool is_withheld(const struct member_files *f, unsigned int author,
 {
 	struct tx tx;
 
-	return f->program == PROGRAM_PERSON && author != f->member->slot && desk_is_mix_step(file, &tx);
+	return f->program == PROGRAM_PERSON && author != f->member->slot &&
+	       workspace_is_mix_step(file, &tx);
 }
 
 /* The organiser's bundle was judged by her own roster, so each file is checked against this
  * computer's too. */
-static enum status take_list(struct stick *into, const struct member_files *f, unsigned int author,
-                             const uint8_t *list, size_t len)
+static enum status take_list(struct file_set *into, const struct member_files *f,
+                             unsigned int author, const uint8_t *list, size_t len)
 {
 	const bool is_superseded = f->pinned.len > 0 && list != f->pinned.bytes;
 	struct bundle_file file;
@@ -83,13 +84,13 @@ static enum status take_list(struct stick *into, const struct member_files *f, u
 		if (!slot_may_send(&f->roster, author, &file.is) || is_withheld(f, author, &file.is) ||
 		    (is_superseded && slot_is_pinned_kind(file.is.kind)))
 			continue;
-		if ((st = stick_take_file(into, file.bytes, file.len)) != ST_OK)
+		if ((st = file_set_take_file(into, file.bytes, file.len)) != ST_OK)
 			return st;
 	}
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-static enum status each_archive(const struct member_files *f, struct stick *into)
+static enum status each_archive(const struct member_files *f, struct file_set *into)
 {
 	struct file_names names = { .count = 0 };
 	char path[LIMIT_PATH_BYTES];
@@ -97,33 +98,33 @@ static enum status each_archive(const struct member_files *f, struct stick *into
 
 	for (size_t i = 0; i < names.count && st == ST_OK; i++)
 		if ((st = file_join(path, sizeof(path), f->archives.text, names.name[i])) == ST_OK)
-			st = into != NULL      ? stick_take_chain(into, path) :
+			st = into != NULL      ? file_set_take_chain(into, path) :
 			     unlink(path) == 0 ? ST_OK :
 			                         file_status(errno);
 	file_names_free(&names);
 	return st;
 }
 
-static enum status read_all(struct desk *d, const uint8_t which[static USB_FILE_DESK_BYTES],
+static enum status read_all(struct workspace *d, const uint8_t which[static WORKFLOW_ID_BYTES],
                             struct fault *fault)
 {
 	const struct member_files *f = d->transport.context;
 	const struct member *m = f->member;
-	enum status st = stick_begin(&d->stick, member_path(m, MEMBER_DOCUMENTS).text, which);
+	enum status st = file_set_begin(&d->files, member_path(m, MEMBER_DOCUMENTS).text, which);
 
 	if (st == ST_OK)
-		st = take_list(&d->stick, f, SLOT_ORGANISER, f->pinned.bytes, f->pinned.len);
+		st = take_list(&d->files, f, SLOT_ORGANISER, f->pinned.bytes, f->pinned.len);
 	for (size_t i = 0; i < MEMBER_PROGRAMS && st == ST_OK; i++)
-		st = take_list(&d->stick, f, m->slot, f->own[i].bytes, f->own[i].len);
+		st = take_list(&d->files, f, m->slot, f->own[i].bytes, f->own[i].len);
 	for (unsigned int i = 0; i < SLOTS && st == ST_OK; i++)
 		if (i != m->slot)
-			st = take_list(&d->stick, f, i, f->bundle[i].files, f->bundle[i].files_len);
+			st = take_list(&d->files, f, i, f->bundle[i].files, f->bundle[i].files_len);
 	if (st == ST_OK)
-		st = each_archive(f, &d->stick);
+		st = each_archive(f, &d->files);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be read", m->dir);
 }
 
-static enum status keep_nothing(struct desk *d)
+static enum status keep_nothing(struct workspace *d)
 {
 	(void)d;
 	return ST_OK;
@@ -142,16 +143,16 @@ void member_files_append(FILE *list, const uint8_t *file, size_t len)
 	(void)fwrite(file, 1, len, list);
 }
 
-static enum status list_own(FILE *list, const struct desk *d, const struct member_files *f)
+static enum status list_own(FILE *list, const struct workspace *d, const struct member_files *f)
 {
 	const struct member *m = f->member;
 	enum status st = ST_OK;
 
-	for (size_t i = 0; i < d->stick.count && st == ST_OK; i++) {
-		const struct stick_item *item = &d->stick.items[i];
+	for (size_t i = 0; i < d->files.count && st == ST_OK; i++) {
+		const struct held_file *item = &d->files.items[i];
 
 		if (item->is_gone || !slot_may_send(&f->roster, m->slot, &item->is) ||
-		    (item->is.role == DESK_SERVER) != (f->program == PROGRAM_SERVER))
+		    (item->is.role == PERSON_SERVER) != (f->program == PROGRAM_SERVER))
 			continue;
 		member_files_append(list, item->bytes, item->len);
 		if (item->is.kind == USB_FILE_CARD && m->slot != SLOT_ORGANISER)
@@ -160,9 +161,9 @@ static enum status list_own(FILE *list, const struct desk *d, const struct membe
 	return st;
 }
 
-static bool has_new_chain(const struct desk *d)
+static bool has_new_chain(const struct workspace *d)
 {
-	const struct stick_chain *given = d->stick.chains_len > 0 ? &d->stick.chains[0] : NULL;
+	const struct chain_copy *given = d->files.chains_len > 0 ? &d->files.chains[0] : NULL;
 
 	return d->has_chain &&
 	       (given == NULL || given->height != d->chain.height || given->size != d->chain.size);
@@ -170,7 +171,7 @@ static bool has_new_chain(const struct desk *d)
 
 /* The chain comes first, because the files that it has made obsolete are then dropped.  A new
  * election gets its id last, so that a member never has one without its list of people. */
-static enum status write_own(struct desk *d, struct fault *fault)
+static enum status write_own(struct workspace *d, struct fault *fault)
 {
 	const struct member_files *f = d->transport.context;
 	struct member m = *f->member;
@@ -188,7 +189,7 @@ static enum status write_own(struct desk *d, struct fault *fault)
 	free(bytes);
 	if (st != ST_OK || member_has_election(&m))
 		return member_written(&m, st, fault);
-	memcpy(m.desk, d->stick.desk, sizeof(m.desk));
+	memcpy(m.workflow_id, d->files.workflow_id, sizeof(m.workflow_id));
 	return member_save(&m, fault);
 }
 

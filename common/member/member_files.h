@@ -11,7 +11,7 @@
 #ifndef KALPIS_MEMBER_MEMBER_FILES_H
 #define KALPIS_MEMBER_MEMBER_FILES_H
 
-#include "common/desk/desk.h"
+#include "common/desk/workspace.h"
 #include "common/member/bundle.h"
 #include "common/member/member.h"
 

@@ -22,10 +22,10 @@ static struct {
 	int messages;
 } self = { .messages = -1 };
 
-enum status role_program_load(struct workflow_options *o, const char *folder, enum desk_role role,
+enum status role_program_load(struct workflow_options *o, const char *folder, enum person_role role,
                               struct fault *fault)
 {
-	const bool is_server = role == DESK_SERVER;
+	const bool is_server = role == PERSON_SERVER;
 	const struct member *m = &self.member;
 	enum status st = member_load(&self.member, folder);
 
@@ -36,7 +36,7 @@ enum status role_program_load(struct workflow_options *o, const char *folder, en
 	self.home = member_path(m, is_server ? MEMBER_NODE : MEMBER_KEYS);
 	o->home = self.home.text;
 	o->network = &self.transport;
-	o->which = m->desk;
+	o->which = m->workflow_id;
 	o->role = role;
 	o->number = slot_number(m->slot);
 	if ((st = member_files_transport(&self.transport, &self.files,

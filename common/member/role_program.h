@@ -33,7 +33,7 @@ enum { ROLE_REQUEST_FD = 3 };
 /* Loads the member in `folder`, and points *o at its newest files, for workflow_begin.  Call it
  * again before each further step.  A program serves only one member. */
 MUST_USE enum status role_program_load(struct workflow_options *o, const char *folder,
-                                       enum desk_role role, struct fault *fault);
+                                       enum person_role role, struct fault *fault);
 /* What role_program_load has loaded. */
 const struct member_files *role_program_files(void);
 

@@ -17,13 +17,13 @@ bool slot_is_trustee(unsigned int slot)
 	return slot >= 1 && slot <= LIMIT_TRUSTEES;
 }
 
-enum desk_role slot_role(unsigned int slot)
+enum person_role slot_role(unsigned int slot)
 {
 	if (slot == SLOT_ORGANISER)
-		return DESK_OFFICER;
+		return PERSON_OFFICER;
 	if (slot == SLOT_REGISTRAR)
-		return DESK_REGISTRAR;
-	return slot_is_trustee(slot) ? DESK_TRUSTEE : DESK_MACHINE;
+		return PERSON_REGISTRAR;
+	return slot_is_trustee(slot) ? PERSON_TRUSTEE : PERSON_MACHINE;
 }
 
 unsigned int slot_number(unsigned int slot)
@@ -42,34 +42,34 @@ const struct person *slot_person(const struct people *people, unsigned int slot)
 
 unsigned int slot_of_person(const struct people *people, const struct person *p)
 {
-	if (p->role == DESK_MACHINE)
+	if (p->role == PERSON_MACHINE)
 		return SLOT_REGISTRAR + p->number;
-	if (p->role == DESK_REGISTRAR && !people_has_one_official(people))
+	if (p->role == PERSON_REGISTRAR && !people_has_one_official(people))
 		return SLOT_REGISTRAR;
-	return p->role == DESK_TRUSTEE || p->role == DESK_SERVER ? p->number : SLOT_ORGANISER;
+	return p->role == PERSON_TRUSTEE || p->role == PERSON_SERVER ? p->number : SLOT_ORGANISER;
 }
 
-static bool is_kind_of_role(enum usb_file_kind kind, enum desk_role role)
+static bool is_kind_of_role(enum usb_file_kind kind, enum person_role role)
 {
-	const bool is_official = role == DESK_OFFICER || role == DESK_REGISTRAR;
+	const bool is_official = role == PERSON_OFFICER || role == PERSON_REGISTRAR;
 
 	switch (kind) {
 	case USB_FILE_PEOPLE:
 	case USB_FILE_MANIFEST:
-		return role == DESK_OFFICER;
+		return role == PERSON_OFFICER;
 	case USB_FILE_SERVER:
 	case USB_FILE_STARTED:
-		return role == DESK_SERVER;
+		return role == PERSON_SERVER;
 	case USB_FILE_CARD:
 	case USB_FILE_TX:
-		return is_official || role == DESK_TRUSTEE;
+		return is_official || role == PERSON_TRUSTEE;
 	case USB_FILE_SIGNATURE:
 	case USB_FILE_APPROVAL:
-		return role == DESK_TRUSTEE;
+		return role == PERSON_TRUSTEE;
 	case USB_FILE_MACHINE:
-		return role == DESK_MACHINE;
+		return role == PERSON_MACHINE;
 	case USB_FILE_PROPOSAL:
-		return is_official || role == DESK_MACHINE;
+		return is_official || role == PERSON_MACHINE;
 	case USB_FILE_MEMO:
 		return is_official;
 	}
@@ -83,15 +83,15 @@ bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_f
 	if (number == 0 || !is_kind_of_role(file->kind, file->role))
 		return false;
 	switch (file->role) {
-	case DESK_OFFICER:
+	case PERSON_OFFICER:
 		return slot == SLOT_ORGANISER && number == 1;
-	case DESK_REGISTRAR:
+	case PERSON_REGISTRAR:
 		return slot == (roster_has(r, SLOT_REGISTRAR) ? SLOT_REGISTRAR : SLOT_ORGANISER) &&
 		       number == 1;
-	case DESK_TRUSTEE:
-	case DESK_SERVER:
+	case PERSON_TRUSTEE:
+	case PERSON_SERVER:
 		return slot_is_trustee(slot) && slot == number;
-	case DESK_MACHINE:   /* a replacement's number is higher by a multiple of PEOPLE_MACHINES */
+	case PERSON_MACHINE:   /* a replacement's number is higher by a multiple of PEOPLE_MACHINES */
 		return slot == SLOT_HOSTS + (number - 1) % PEOPLE_MACHINES;
 	}
 	return false;

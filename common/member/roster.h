@@ -42,7 +42,7 @@ enum { ROSTER_TRUSTEE_BYTES = LIMIT_TRUSTEES * sizeof(struct member_keys) };   /
 bool roster_has(const struct roster *r, unsigned int slot);
 bool slot_is_trustee(unsigned int slot);
 /* The main role of a slot, and the number within that role. */
-enum desk_role slot_role(unsigned int slot);
+enum person_role slot_role(unsigned int slot);
 unsigned int slot_number(unsigned int slot);
 /* The person in this slot, or NULL if the election does not use it. */
 const struct person *slot_person(const struct people *people, unsigned int slot);

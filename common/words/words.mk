@@ -20,7 +20,7 @@ WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk com
 	print/result.c rules/failure.c rules/judge_text.c \
 	rules/state.c) \
 	$(addprefix tally-server/node/command/,cmd_export.c cmd_joined.c cmd_keygen.c cmd_status.c cmd_stick.c \
-	cmd_submit.c own.c stick_address.c stick_start.c stick_submit.c) \
+	cmd_submit.c own.c guided_address.c guided_start.c guided_submit.c) \
 	$(addprefix voter-client/observer/,follow/tell.c serve/main.c)
 
 # xgettext options for the TypeScript of vote.html and trustee.html.

@@ -84,7 +84,7 @@ enum status admit_answer(uint8_t out[static ADMISSION_BYTES], const struct excha
 	}
 	if (a.verdict == ADMISSION_YES) {
 		a.slot = (uint8_t)slot;
-		memcpy(a.desk, m->desk, sizeof(a.desk));
+		memcpy(a.workflow_id, m->workflow_id, sizeof(a.workflow_id));
 		memcpy(a.signing, m->own.signing, sizeof(a.signing));
 	}
 	admission_write(out, &a);
@@ -220,7 +220,7 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 	if (a.verdict != ADMISSION_YES)
 		return refuse(a.verdict, fault);
 	m->slot = a.slot;
-	memcpy(m->desk, a.desk, sizeof(m->desk));
+	memcpy(m->workflow_id, a.workflow_id, sizeof(m->workflow_id));
 	memcpy(m->organiser.transport, o.key, sizeof(o.key));
 	memcpy(m->organiser.signing, a.signing, sizeof(a.signing));
 	return ST_OK;

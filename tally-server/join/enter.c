@@ -135,7 +135,7 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 	m->organiser_address = m->address;
 	if ((st = member_save(m, fault)) != ST_OK || (st = member_back_up(m, fault)) != ST_OK)
 		return st;
-	st = visit_run(&officer, m, DESK_OFFICER, ROLE_REQUEST_STEP, fault);
+	st = visit_run(&officer, m, PERSON_OFFICER, ROLE_REQUEST_STEP, fault);
 	memcpy(dir, m->dir, sizeof(dir));
 	if ((loaded = member_load(m, dir)) != ST_OK) /* the officer's program adds the election */
 		return fault_set(fault, loaded, "%s cannot be read", dir);
@@ -157,7 +157,7 @@ enum status enter_own_invitation(struct member *m, const struct member *organise
 	if ((st = member_back_up(m, fault)) != ST_OK ||
 	    (st = member_set_address(m, o->home, organiser->address.host, fault)) != ST_OK)
 		return st;
-	memcpy(m->desk, organiser->desk, sizeof(m->desk));
+	memcpy(m->workflow_id, organiser->workflow_id, sizeof(m->workflow_id));
 	return (st = member_save(m, fault)) == ST_OK ? invite_claim(organiser, m, fault) : st;
 }
 
@@ -205,7 +205,7 @@ static enum status restore_files(struct member *m, struct fault *fault)
 		                   &s->held.bundle[SLOT_ORGANISER].roster, sizeof(struct roster));
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
-	st = s != NULL && s->has_desk && s->desk.has_chain ? ST_OK : ST_NOT_FOUND;
+	st = s != NULL && s->has_workspace && s->workspace.has_chain ? ST_OK : ST_NOT_FOUND;
 	snapshot_free(s);
 	if (st == ST_OK)
 		return member_save(m, fault);
@@ -237,7 +237,7 @@ static enum status replace_member(struct member *m, const struct enter_options *
 	busy_begin(busy_print);
 	if ((st = admit_request(m, host, i, fault)) == ST_OK &&
 	    (st = set_address(m, o, host, fault)) == ST_OK) {
-		memcpy(m->desk, k->desk, sizeof(m->desk));
+		memcpy(m->workflow_id, k->workflow_id, sizeof(m->workflow_id));
 		st = restore_files(m, fault);
 	}
 	busy_end();
@@ -328,8 +328,8 @@ static bool describe(struct choice *out, const struct member *all, size_t count)
 
 	r.member = *m;
 	(void)snprintf(out->label, sizeof(out->label), "%s", m->organiser_address.host);
-	if (roles_load(&r, "terminal", NULL) == ST_OK && r.now->has_desk) {
-		const struct desk *d = &r.now->desk;
+	if (roles_load(&r, "terminal", NULL) == ST_OK && r.now->has_workspace) {
+		const struct workspace *d = &r.now->workspace;
 
 		(void)snprintf(out->label, sizeof(out->label), "%s: %s (%s)", d->people.title, d->me.name,
 		               people_role_name(d->me.role));
@@ -419,7 +419,8 @@ enum status enter_join(struct member *m, const struct enter_options *o, const ch
 static bool has_same_election(const struct member *all, size_t count, const struct member *m)
 {
 	for (size_t i = 0; i < count; i++)
-		if (all[i].slot != m->slot && memcmp(all[i].desk, m->desk, sizeof(m->desk)) == 0)
+		if (all[i].slot != m->slot &&
+		    memcmp(all[i].workflow_id, m->workflow_id, sizeof(m->workflow_id)) == 0)
 			return true;
 	return false;
 }

@@ -75,7 +75,7 @@ bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len)
 	bool is_valid;
 
 	(void)pthread_mutex_lock(&x->mutex);
-	is_valid = bundle_read(&b, bytes, len, x->member.desk, &x->plan.roster) == ST_OK;
+	is_valid = bundle_read(&b, bytes, len, x->member.workflow_id, &x->plan.roster) == ST_OK;
 	if (is_valid && b.slot != x->member.slot && b.version > x->index.object[b.slot].version &&
 	    file_write(path_of(&x->member, b.slot).text, bytes, len, FILE_REPLACE,
 	               FILE_PRIVATE) == ST_OK)
@@ -91,7 +91,8 @@ static void load_bundle(struct exchange *x, unsigned int slot)
 	size_t len;
 
 	if (file_read(path_of(&x->member, slot).text, &bytes, &len, bundle_limit(slot)) == ST_OK &&
-	    bundle_read(&b, bytes, len, x->member.desk, &x->plan.roster) == ST_OK && b.slot == slot)
+	    bundle_read(&b, bytes, len, x->member.workflow_id, &x->plan.roster) == ST_OK &&
+	    b.slot == slot)
 		note_bundle(x, &b, len);
 	else
 		set_object(x, slot, (struct object_version){ 0, 0 });

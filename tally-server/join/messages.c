@@ -146,7 +146,7 @@ void admission_write(uint8_t out[static ADMISSION_BYTES], const struct admission
 	writer_init(&w, out, ADMISSION_BYTES);
 	writer_u8(&w, (uint8_t)a->verdict);
 	writer_u8(&w, a->slot);
-	writer_bytes(&w, a->desk, sizeof(a->desk));
+	writer_bytes(&w, a->workflow_id, sizeof(a->workflow_id));
 	writer_bytes(&w, a->signing, sizeof(a->signing));
 }
 
@@ -158,7 +158,7 @@ enum status admission_read(struct admission *out, const uint8_t *bytes, size_t l
 
 	reader_init(&r, bytes, len);
 	if (reader_u8(&r, &verdict) != ST_OK || reader_u8(&r, &a.slot) != ST_OK ||
-	    reader_bytes(&r, a.desk, sizeof(a.desk)) != ST_OK ||
+	    reader_bytes(&r, a.workflow_id, sizeof(a.workflow_id)) != ST_OK ||
 	    reader_bytes(&r, a.signing, sizeof(a.signing)) != ST_OK || reader_end(&r) != ST_OK ||
 	    verdict > ADMISSION_EXPIRED || a.slot >= SLOTS ||
 	    (verdict == ADMISSION_YES && a.slot == SLOT_ORGANISER))

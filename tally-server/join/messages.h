@@ -14,7 +14,7 @@ enum {
 	OBJECT_CHUNK_BYTES = 1 << 20,
 	REQUEST_BYTES = BUNDLE_SMALL_BYTES + ADDRESS_TEXT_MAX + 64,
 	INDEX_BYTES = 8 + 16 * OBJECTS,
-	ADMISSION_BYTES = 2 + USB_FILE_DESK_BYTES + 32,
+	ADMISSION_BYTES = 2 + WORKFLOW_ID_BYTES + 32,
 	HEALTH_BYTES = 12
 };
 
@@ -68,7 +68,7 @@ enum admission_verdict { ADMISSION_YES, ADMISSION_UNKNOWN, ADMISSION_USED, ADMIS
 struct admission {
 	enum admission_verdict verdict;   /* the rest is zero unless ADMISSION_YES */
 	uint8_t slot;
-	uint8_t desk[USB_FILE_DESK_BYTES];
+	uint8_t workflow_id[WORKFLOW_ID_BYTES];
 	uint8_t signing[32];              /* the organiser's */
 };
 

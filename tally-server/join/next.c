@@ -14,13 +14,13 @@ static struct member_path machine_file(const struct snapshot *s, unsigned int n,
 {
 	char name[32];
 
-	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(DESK_MACHINE), n, end);
+	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(PERSON_MACHINE), n, end);
 	return member_home_file(s->member, PROGRAM_PERSON, name);
 }
 
 unsigned int next_machine_number(const struct snapshot *s)
 {
-	for (unsigned int n = s->desk.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES)
+	for (unsigned int n = s->workspace.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES)
 		if (file_is_there(machine_file(s, n, "key").text))
 			return n;
 	return 0;
@@ -33,37 +33,39 @@ struct member_path next_machine_config(const struct snapshot *s)
 
 bool next_is_admitted(const struct snapshot *s)
 {
-	const unsigned int number = s->has_desk && s->desk.has_chain ? next_machine_number(s) : 0;
+	const unsigned int number = s->has_workspace && s->workspace.has_chain ?
+	                                next_machine_number(s) :
+	                                0;
 	struct params_device known;
 
 	return s->member->slot >= SLOT_HOSTS && number > 0 &&
-	       election_device(s->desk.audit.election, number - 1, &known) == ST_OK;
+	       election_device(s->workspace.audit.election, number - 1, &known) == ST_OK;
 }
 
 static bool awaits_kiosk(const struct snapshot *s)
 {
-	const struct desk *d = &s->desk;
+	const struct workspace *d = &s->workspace;
 
 	if (!d->has_chain || d->params->phase < PHASE_ENROL || d->params->phase > PHASE_CLOSED)
 		return false;
 	if (next_is_admitted(s))
 		return !people_is_gateway(&d->me) &&
 		       election_is_owing(d->audit.election, next_machine_number(s) - 1);
-	return desk_takes_machines(d) && s->held.own[PROGRAM_PERSON].len == 0;
+	return turn_takes_machines(d) && s->held.own[PROGRAM_PERSON].len == 0;
 }
 
 bool next_is_registrar(const struct snapshot *s)
 {
-	return s->member->slot == (people_has_one_official(&s->desk.people) ? SLOT_ORGANISER :
-	                                                                      SLOT_REGISTRAR);
+	return s->member->slot ==
+	       (people_has_one_official(&s->workspace.people) ? SLOT_ORGANISER : SLOT_REGISTRAR);
 }
 
 bool next_is_over(const struct snapshot *s)
 {
-	return s->has_desk && s->desk.has_chain && s->desk.due.act >= DUE_NOTHING;
+	return s->has_workspace && s->workspace.has_chain && s->workspace.due.act >= DUE_NOTHING;
 }
 
-static enum next_kind trustee_next(enum task task, const struct desk *d)
+static enum next_kind trustee_next(enum task task, const struct workspace *d)
 {
 	if (task == TASK_NONE)
 		return NEXT_NOTHING;
@@ -75,23 +77,23 @@ static enum next_kind trustee_next(enum task task, const struct desk *d)
 /* A decision outdates the published result. */
 static bool lacks_result_files(const struct snapshot *s)
 {
-	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" STICK_RESULT_FOLDER
+	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" USB_RESULT_FOLDER
 	                                                                        "/election.kalpis");
 	struct election_day day;
 	struct stat copy;
 
-	if (!s->desk.has_chain || s->desk.due.act != DUE_NOTHING)
+	if (!s->workspace.has_chain || s->workspace.due.act != DUE_NOTHING)
 		return false;
-	election_day(s->desk.audit.election, &day);
+	election_day(s->workspace.audit.election, &day);
 	return stat(path.text, &copy) != 0 ||
-	       (day.decisions > 0 && (uint64_t)copy.st_size < s->desk.chain.size);
+	       (day.decisions > 0 && (uint64_t)copy.st_size < s->workspace.chain.size);
 }
 
 /* If the organiser waits for it, she can approve all machines at once. */
 static bool is_machine_being_set_up(const struct situation *s)
 {
 	for (const struct participant *p = s->of; p < s->of + s->count; p++)
-		if (p->person->role == DESK_MACHINE && p->is_awaited)
+		if (p->person->role == PERSON_MACHINE && p->is_awaited)
 			return true;
 	return false;
 }
@@ -105,21 +107,21 @@ struct next next_of(const struct role *r)
 	if (!role_is_sound(r))
 		return n;
 	me = role_participant(r, n.role);
-	if (n.role == DESK_TRUSTEE) {
-		n.kind = trustee_next(me->task, &s->desk);
+	if (n.role == PERSON_TRUSTEE) {
+		n.kind = trustee_next(me->task, &s->workspace);
 		n.is_advised = me->task != TASK_END || me->is_awaited_for_task;
 		n.has_request = me->has_request;
-	} else if (n.role == DESK_MACHINE) {
+	} else if (n.role == PERSON_MACHINE) {
 		n.kind = awaits_kiosk(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
-	} else if (n.role == DESK_OFFICER &&
+	} else if (n.role == PERSON_OFFICER &&
 	           (me->task != TASK_NONE || me->has_request || lacks_result_files(s))) {
 		n.kind = NEXT_DIALOGUE;
 		n.is_advised = me->task != TASK_APPROVE_MACHINES || me->has_request ||
 		               !is_machine_being_set_up(&r->situation);
 	}
 	if ((n.kind == NEXT_NOTHING || !n.is_advised) && next_is_registrar(s) &&
-	    role_participant(r, DESK_REGISTRAR)->task != TASK_NONE)
-		n = (struct next){ .kind = NEXT_DIALOGUE, .role = DESK_REGISTRAR, .is_advised = true };
+	    role_participant(r, PERSON_REGISTRAR)->task != TASK_NONE)
+		n = (struct next){ .kind = NEXT_DIALOGUE, .role = PERSON_REGISTRAR, .is_advised = true };
 	return n;
 }
 
@@ -149,23 +151,23 @@ static bool has_tie(const struct election *e)
 
 const char *next_more(const struct role *r)
 {
-	const struct desk *d = &r->now->desk;
+	const struct workspace *d = &r->now->workspace;
 
 	if (!role_is_sound(r) || workflow_is_abandoned(d))
 		return NULL;
-	if (d->me.role == DESK_MACHINE)
+	if (d->me.role == PERSON_MACHINE)
 		return next_is_admitted(r->now) && !people_is_gateway(&d->me) ?
 		           WORDS("start this machine, or set up its printer") :
 		           NULL;
-	if (d->me.role == DESK_TRUSTEE)
+	if (d->me.role == PERSON_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
 		           WORDS("go on without a trustee who is missing") :
 		           NULL;
 	if (!d->has_chain)
-		return d->me.role == DESK_OFFICER ? WORDS("correct the ballot or a name") : NULL;
+		return d->me.role == PERSON_OFFICER ? WORDS("correct the ballot or a name") : NULL;
 	if (d->due.act != DUE_NOTHING)
 		return WORDS("notices, voting hours, lost cards and other changes");
-	if (d->me.role != DESK_OFFICER)
+	if (d->me.role != PERSON_OFFICER)
 		return NULL;
 	return has_tie(d->audit.election) ? WORDS("record the lot that you draw to settle a tie") :
 	                                    WORDS("record that a winner declines, or another decision");

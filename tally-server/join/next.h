@@ -17,7 +17,7 @@ enum next_kind {
 
 struct next {
 	enum next_kind kind;
-	enum desk_role role;       /* whose dialogue: the organiser may be the registrar too */
+	enum person_role role;     /* whose dialogue: the organiser may be the registrar too */
 	bool is_advised;           /* false: it can be done, but waiting is better */
 	bool has_request;          /* an official's proposal awaits this trustee */
 };

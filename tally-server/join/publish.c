@@ -68,8 +68,8 @@ static enum status write_moved(const struct snapshot *s)
 	char text[LIMIT_TRUSTEES * (2 * ADDRESS_TEXT_MAX + 8)];
 	size_t len = 0;
 
-	for (unsigned int i = 1; i <= s->desk.manifest->trustees_len; i++) {
-		const struct address *then = &s->desk.manifest->trustees[i - 1].address;
+	for (unsigned int i = 1; i <= s->workspace.manifest->trustees_len; i++) {
+		const struct address *then = &s->workspace.manifest->trustees[i - 1].address;
 		const char *now = s->held.bundle[i].address.host;
 		const char *from = then->host + (then->host[0] == '['), *to = now + (now[0] == '[');
 
@@ -88,7 +88,7 @@ static enum status keep_chain(struct snapshot *s)
 	if (st == ST_OK)
 		st = write_moved(s);
 	return st == ST_OK ?
-	           member_link(s->desk.chain.path, member_path(s->member, MEMBER_ARCHIVE).text) :
+	           member_link(s->workspace.chain.path, member_path(s->member, MEMBER_ARCHIVE).text) :
 	           st;
 }
 
@@ -105,7 +105,7 @@ static enum status sign_bundle(uint8_t **out, size_t *len, const struct member *
 	if (k != NULL &&
 	    member_read(k->seed, sizeof(k->seed), member_path(m, MEMBER_SIGNING_KEY).text)) {
 		sign_from_seed(&k->secret, key, k->seed);
-		st = bundle_write(out, len, b, m->desk, &k->secret);
+		st = bundle_write(out, len, b, m->workflow_id, &k->secret);
 	}
 	mem_secret_free(k);
 	return st;
@@ -136,9 +136,9 @@ static enum status write_bundle(struct snapshot *s, struct bundle *b)
 /* Is this a transaction that the chain already has, or can no longer take? */
 static bool is_spent(const struct snapshot *s, const struct bundle_file *file)
 {
-	const struct stick *known = &s->desk.stick;
+	const struct file_set *known = &s->workspace.files;
 
-	for (size_t i = 0; s->has_desk && file->is.kind == USB_FILE_TX && i < known->count; i++)
+	for (size_t i = 0; s->has_workspace && file->is.kind == USB_FILE_TX && i < known->count; i++)
 		if (known->items[i].len == file->len &&
 		    memcmp(known->items[i].bytes, file->bytes, file->len) == 0)
 			return known->items[i].is_gone;
@@ -191,7 +191,7 @@ static enum status publish_bundle(struct snapshot *s, bool has_chain)
 }
 
 /* Only a roll and a mix are large, and each has its own author and step. */
-static void plan_sizes(struct exchange_plan *plan, const struct desk *d)
+static void plan_sizes(struct exchange_plan *plan, const struct workspace *d)
 {
 	plan->may_be_large[people_has_one_official(&d->people) ? SLOT_ORGANISER : SLOT_REGISTRAR] =
 		d->due.act <= DUE_OPEN;
@@ -202,7 +202,7 @@ static void plan_sizes(struct exchange_plan *plan, const struct desk *d)
 /* The node listens on the interface and the ports that the manifest implies, wherever it moves. */
 static void plan_node(struct exchange_plan *plan, const struct snapshot *s)
 {
-	const struct manifest *m = s->desk.manifest;
+	const struct manifest *m = s->workspace.manifest;
 	const struct card *own;
 
 	if (m == NULL || !slot_is_trustee(s->member->slot) || s->member->is_replacement ||
@@ -221,7 +221,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 {
 	struct snapshot *s = snapshot_load(m);
 	struct exchange_plan plan;
-	const struct desk *d;
+	const struct workspace *d;
 	bool has_chain;
 	enum status st = ST_OK;
 
@@ -234,11 +234,12 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	}
 	if (s == NULL)
 		return NULL;
-	d = &s->desk;
+	d = &s->workspace;
 	/* The last trustee to sign makes block 0, but two may sign at the same moment. */
-	if (snapshot_open(s, "service", true, fault) == ST_OK && s->has_desk && !s->lacks_my_key &&
-	    d->manifest != NULL && (d->has_chain || desk_make_genesis(&s->desk, fault) == ST_OK) &&
-	    d->has_chain && st == ST_OK && (st = keep_chain(s)) == ST_OK)
+	if (snapshot_open(s, "service", true, fault) == ST_OK && s->has_workspace && !s->lacks_my_key &&
+	    d->manifest != NULL &&
+	    (d->has_chain || workspace_make_genesis(&s->workspace, fault) == ST_OK) && d->has_chain &&
+	    st == ST_OK && (st = keep_chain(s)) == ST_OK)
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
 	has_chain = plan.archive.size > 0 || s->held.pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));
@@ -246,7 +247,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	plan.faulty = d->manifest == NULL ? 0 : (d->manifest->trustees_len - 1u) / 3;
 	plan.tests_ports = !has_chain;
 	plan.is_voting = member_is_voting(m);
-	if (s->has_desk && d->has_chain) {
+	if (s->has_workspace && d->has_chain) {
 		plan_sizes(&plan, d);
 		plan_node(&plan, s);
 	}

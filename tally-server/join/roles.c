@@ -15,7 +15,7 @@ enum status roles_load(struct role *r, const char *scratch, struct fault *fault)
 	if ((r->now = snapshot_load(&r->member)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (snapshot_open(r->now, scratch, false, &r->trouble) != ST_OK)
-		r->now->has_desk = false;
+		r->now->has_workspace = false;
 	return ST_OK;
 }
 
@@ -29,13 +29,27 @@ void roles_free(struct roles *all)
 
 /* --- what is known of each computer ---------------------------------------------------------- */
 
+/* The transport withholds these steps from the workspace (member_files.c). */
+static bool has_mix_step(const struct bundle *b)
+{
+	struct bundle_file file;
+	struct reader r;
+	struct tx tx;
+
+	reader_init(&r, b->files, b->files_len);
+	while (bundle_next_file(&r, &file) == ST_OK)
+		if (workspace_is_mix_step(&file.is, &tx))
+			return true;
+	return false;
+}
+
 /* From the connection tests and the ballot that the member's bundle reports. */
 static void read_bundle(struct computer *c, const struct snapshot *s, unsigned int slot)
 {
-	const struct manifest *m = s->desk.manifest;
+	const struct manifest *m = s->workspace.manifest;
 	const struct bundle *b = &s->held.bundle[slot];
 
-	for (unsigned int to = 1; to <= s->desk.people.trustees; to++) {
+	for (unsigned int to = 1; to <= s->workspace.people.trustees; to++) {
 		const struct bundle *target = &s->held.bundle[to];
 
 		if (target->version == 0 || b->reach[to].tag != bundle_tag(&target->address))
@@ -49,6 +63,7 @@ static void read_bundle(struct computer *c, const struct snapshot *s, unsigned i
 	                                              snapshot_has_lost_node(s, slot);
 	c->lacks_ballot = slot != s->member->slot && !mem_is_equal(b->ballot, s->ballot, 32);
 	c->has_other_ballot = c->lacks_ballot && !mem_is_zero(b->ballot, 32);
+	c->has_sent_mix = s->workspace.due.act == DUE_MIX && slot != s->member->slot && has_mix_step(b);
 	c->has_moved = m != NULL &&
 	               (slot > m->trustees_len ||
 	                !roster_is_same_address(&m->trustees[slot - 1].address, &b->address));
@@ -78,7 +93,7 @@ static void read_contact(struct computer *c, const struct member_contact *from)
 static void survey(struct role *r, const struct roles *all)
 {
 	const struct snapshot *s = r->now;
-	const struct people *people = &s->desk.people;
+	const struct people *people = &s->workspace.people;
 	const unsigned int shared = people_officer_trustee(people);
 	struct exchange_contacts contacts;
 
@@ -103,14 +118,14 @@ static void survey(struct role *r, const struct roles *all)
 	        0 &&
 	    (all->count > 1 || contacts.slot[shared].contact == contacts.slot[SLOT_ORGANISER].contact))
 		r->computers.officer_trustee = shared;
-	situation_of(&r->situation, &s->desk, &r->computers, clock_unix_min());
+	situation_of(&r->situation, &s->workspace, &r->computers, clock_unix_min());
 }
 
 void roles_survey(struct roles *all)
 {
 	for (struct role *r = all->role; r < all->role + all->count; r++) {
 		r->is_connected = member_is_locked(&r->member, MEMBER_SERVICE_LOCK);
-		if (r->now->has_desk)
+		if (r->now->has_workspace)
 			survey(r, all);
 	}
 }
@@ -119,30 +134,32 @@ void roles_survey(struct roles *all)
 
 bool role_is_sound(const struct role *r)
 {
-	return r->now->has_desk && !r->now->lacks_my_key;
+	return r->now->has_workspace && !r->now->lacks_my_key;
 }
 
-const struct participant *role_participant(const struct role *r, enum desk_role which)
+const struct participant *role_participant(const struct role *r, enum person_role which)
 {
-	const unsigned int number = which == DESK_REGISTRAR ? 1 : slot_number(r->member.slot);
+	const unsigned int number = which == PERSON_REGISTRAR ? 1 : slot_number(r->member.slot);
 
-	return situation_find(&r->situation, people_find(&r->now->desk.people, which, number));
+	return situation_find(&r->situation, people_find(&r->now->workspace.people, which, number));
 }
 
 const struct role *roles_main(const struct roles *all)
 {
 	const struct role *last = &all->role[all->count - 1];
 
-	return last->now->has_desk || last->trouble.st != ST_OK ? last : &all->role[0];
+	return last->now->has_workspace || last->trouble.st != ST_OK ? last : &all->role[0];
 }
 
 bool roles_belong_together(const struct role *r, const struct member *other)
 {
 	const struct member *m = &r->member;
-	const unsigned int trustee = r->now->has_desk ? people_officer_trustee(&r->now->desk.people) :
-	                                                0;
+	const unsigned int trustee = r->now->has_workspace ?
+	                                 people_officer_trustee(&r->now->workspace.people) :
+	                                 0;
 
-	return trustee != 0 && memcmp(m->desk, other->desk, sizeof(m->desk)) == 0 &&
+	return trustee != 0 &&
+	       memcmp(m->workflow_id, other->workflow_id, sizeof(m->workflow_id)) == 0 &&
 	       ((m->slot == SLOT_ORGANISER && other->slot == trustee) ||
 	        (m->slot == trustee && other->slot == SLOT_ORGANISER)) &&
 	       mem_is_equal(&r->now->held.roster.slot[other->slot], &other->own, sizeof(other->own));

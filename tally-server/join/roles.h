@@ -14,9 +14,9 @@ enum { ROLES_MAX = 2 };
 struct role {
 	struct member member;
 	struct snapshot *now;       /* owned */
-	struct fault trouble;       /* why `now` has no desk, if there is an error */
+	struct fault trouble;       /* why `now` has no workspace, if there is an error */
 	bool is_connected;          /* its service runs */
-	struct computers computers; /* these two are valid if now->has_desk */
+	struct computers computers; /* these two are valid if now->has_workspace */
 	struct situation situation;
 };
 
@@ -33,10 +33,10 @@ MUST_USE enum status roles_load(struct role *r, const char *scratch, struct faul
 void roles_survey(struct roles *all);
 void roles_free(struct roles *all);
 
-/* Has it a desk, and a ballot that names its key? */
+/* Has it a workspace, and a ballot that names its key? */
 bool role_is_sound(const struct role *r);
-/* This role's own entry, or that of its registrar.  The role must have a desk. */
-const struct participant *role_participant(const struct role *r, enum desk_role which);
+/* This role's own entry, or that of its registrar.  The role must have a workspace. */
+const struct participant *role_participant(const struct role *r, enum person_role which);
 /* The role whose view of the election is shown.  A trustee's has the newest blocks. */
 const struct role *roles_main(const struct roles *all);
 /* Is `other` the second role of the person whose role r is?  r must be loaded. */

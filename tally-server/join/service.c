@@ -79,31 +79,31 @@ static struct member_path node_file(const struct member *m, const char *end)
 
 static bool has_published_address(const struct snapshot *s, const char *line)
 {
-	const struct usb_file *f = stick_find(&s->desk.stick, USB_FILE_SERVER, DESK_SERVER,
-	                                      s->member->slot);
+	const struct usb_file *f = file_set_find(&s->workspace.files, USB_FILE_SERVER, PERSON_SERVER,
+	                                         s->member->slot);
 
 	return f != NULL && f->len > strlen(line) && memcmp(f->bytes, line, strlen(line)) == 0;
 }
 
 static bool has_pending(const struct snapshot *s)
 {
-	const struct desk *d = &s->desk;
-	const struct person *server = people_find(&d->people, DESK_SERVER, route_server(d));
+	const struct workspace *d = &s->workspace;
+	const struct person *server = people_find(&d->people, PERSON_SERVER, route_server(d));
 	struct proposal approved;
 
-	return !d->has_chain || d->chain.height == 0 || desk_has_pending_tx(d) ||
-	       motion_for(&approved, d, server) || (!d->due.is_automatic && desk_awaits(d, server));
+	return !d->has_chain || d->chain.height == 0 || turn_has_pending_tx(d) ||
+	       motion_for(&approved, d, server) || (!d->due.is_automatic && turn_awaits(d, server));
 }
 
 static bool is_only_voting(const struct snapshot *s)
 {
-	return !has_pending(s) && s->desk.due.act == DUE_CLOSE;
+	return !has_pending(s) && s->workspace.due.act == DUE_CLOSE;
 }
 
 /* A number that grows whenever a bundle does, or the chain with anything but votes. */
 static uint64_t inputs_of(const struct snapshot *s)
 {
-	uint64_t sum = s->desk.has_chain && !is_only_voting(s) ? s->desk.chain.size : 0;
+	uint64_t sum = s->workspace.has_chain && !is_only_voting(s) ? s->workspace.chain.size : 0;
 
 	for (size_t i = 0; i < SLOTS; i++)
 		sum += s->held.bundle[i].version;
@@ -117,9 +117,10 @@ static uint64_t server_due_ms(const struct service *v, const char *address_line)
 	uint64_t due_ms = v->server_at_ms;
 
 	if (!slot_is_trustee(v->member->slot) || v->server != 0 || v->trouble.st != ST_OK ||
-	    !s->has_desk || (s->lacks_my_key && s->desk.has_chain) || v->member->is_replacement)
+	    !s->has_workspace || (s->lacks_my_key && s->workspace.has_chain) ||
+	    v->member->is_replacement)
 		return UINT64_MAX;
-	if (!s->desk.has_chain)
+	if (!s->workspace.has_chain)
 		return has_published_address(s, address_line) ? UINT64_MAX : v->server_rests_ms;
 	if (v->server_trouble.st != ST_OK)
 		return v->server_rests_ms;
@@ -144,7 +145,8 @@ static uint64_t tend_gateway(struct service *v)
 		return v->server_rests_ms;
 	if (v->server != 0)
 		v->server_trouble.st = ST_OK;
-	if (v->server != 0 && v->now->desk.has_chain && v->now->desk.params->phase == PHASE_CLOSED)
+	if (v->server != 0 && v->now->workspace.has_chain &&
+	    v->now->workspace.params->phase == PHASE_CLOSED)
 		return clock_mono_ms() +
 		       (snapshot_send_report(v->now, next_machine_config(v->now).text,
 		                             next_machine_number(v->now), &v->server_trouble) == ST_OK ?
@@ -166,13 +168,13 @@ static uint64_t tend_server(struct service *v)
 	char address[ADDRESS_TEXT_MAX + 1], line[sizeof(address) + 1];
 	uint64_t due_ms;
 
-	if (s->has_desk && people_is_gateway(&s->desk.me))
+	if (s->has_workspace && people_is_gateway(&s->workspace.me))
 		return tend_gateway(v);
 	address_format(address, &v->member->address);
 	(void)snprintf(line, sizeof(line), "%s\n", address);
 	if ((due_ms = server_due_ms(v, line)) > clock_mono_ms())
 		return due_ms;
-	if (s->desk.has_chain)
+	if (s->workspace.has_chain)
 		await_ports(v->member);
 	v->server_at_ms = clock_mono_ms() + (v->has_node_changed ? FOLLOW_UP_MS :
 	                                     has_pending(s) ? PENDING_MS : ROUTINE_MS);

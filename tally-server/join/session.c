@@ -41,7 +41,7 @@ static void keep_messages(struct session *s, const struct member *m)
 			s->messages_until_ms = UINT64_MAX;
 }
 
-enum status session_visit(struct session *s, size_t i, enum desk_role role,
+enum status session_visit(struct session *s, size_t i, enum person_role role,
                           enum role_request request, struct fault *fault)
 {
 	const struct role *r = &s->roles.role[i];
@@ -65,21 +65,21 @@ enum status session_visit(struct session *s, size_t i, enum desk_role role,
 	return st == ST_OK ? set_voting(&r->member, false, fault) : st;
 }
 
-static struct occasion occasion_of(const struct snapshot *s, enum desk_role role)
+static struct occasion occasion_of(const struct snapshot *s, enum person_role role)
 {
-	const struct desk *d = &s->desk;
+	const struct workspace *d = &s->workspace;
 	struct occasion o = {
 		.role = role,
-		.step = desk_step(d),
+		.step = turn_step(d),
 		.act = d->has_chain ? d->due.act : 0,
 		.is_admitted = next_is_admitted(s),
-		.has_files = stick_find(&d->stick, USB_FILE_CARD, d->me.role, d->me.number) != NULL,
+		.has_files = file_set_find(&d->files, USB_FILE_CARD, d->me.role, d->me.number) != NULL,
 	};
 
 	memcpy(o.ballot, s->ballot, sizeof(o.ballot));
-	for (size_t i = 0; d->has_chain && o.role == DESK_OFFICER && i < d->stick.count; i++)
-		o.machines += desk_is_new_machine(d, &d->stick.items[i]);
-	if (o.role == DESK_MACHINE || o.role == DESK_REGISTRAR || o.machines > 0)
+	for (size_t i = 0; d->has_chain && o.role == PERSON_OFFICER && i < d->files.count; i++)
+		o.machines += turn_is_new_machine(d, &d->files.items[i]);
+	if (o.role == PERSON_MACHINE || o.role == PERSON_REGISTRAR || o.machines > 0)
 		o.step = o.act = 0;   /* their dialogues span several steps */
 	return o;
 }
@@ -88,7 +88,7 @@ static struct occasion occasion_of(const struct snapshot *s, enum desk_role role
 static enum status act(struct session *s, size_t i, struct fault *fault)
 {
 	const struct role *r = &s->roles.role[i];
-	const struct desk *d = &r->now->desk;
+	const struct workspace *d = &r->now->workspace;
 	const struct next next = next_of(r);
 	struct occasion o;
 
@@ -97,11 +97,11 @@ static enum status act(struct session *s, size_t i, struct fault *fault)
 	if (!role_is_sound(r))
 		return ST_AGAIN;
 	if (s->of[i].visitor.pid != 0 && d->has_chain) {
-		const uint64_t state = d->chain.size + next.kind + d->stick.count;
+		const uint64_t state = d->chain.size + next.kind + d->files.count;
 
 		if (state != s->of[i].handed) {
 			s->of[i].handed = state;
-			return session_visit(s, i, DESK_TRUSTEE, ROLE_REQUEST_UNATTENDED, fault);
+			return session_visit(s, i, PERSON_TRUSTEE, ROLE_REQUEST_UNATTENDED, fault);
 		}
 	}
 	o = occasion_of(r->now, next.role);
@@ -151,12 +151,12 @@ static void drop_last_role(struct session *s)
 static enum status invite_everybody(struct session *s, struct fault *fault)
 {
 	const struct role *r = &s->roles.role[0];
-	const struct people *people = &r->now->desk.people;
+	const struct people *people = &r->now->workspace.people;
 	struct invitations all;
 	struct member second;
 	enum status st = ST_OK;
 
-	if (r->member.slot != SLOT_ORGANISER || !r->now->has_desk)
+	if (r->member.slot != SLOT_ORGANISER || !r->now->has_workspace)
 		return ST_OK;
 	invite_load(&all, &r->member);
 	for (unsigned int slot = 1; slot < SLOTS && st == ST_OK; slot++) {

@@ -44,7 +44,7 @@ struct session {
 };
 
 /* Runs a dialogue of role number i, or with ROLE_REQUEST_UNATTENDED a step that needs none. */
-MUST_USE enum status session_visit(struct session *s, size_t i, enum desk_role role,
+MUST_USE enum status session_visit(struct session *s, size_t i, enum person_role role,
                                    enum role_request request, struct fault *fault);
 /* Loads what has changed, and brings the situations up to date. */
 MUST_USE enum status session_refresh(struct session *s, struct fault *fault);

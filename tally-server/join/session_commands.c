@@ -14,9 +14,9 @@
 #include "tally-server/join/invite.h"
 #include "tally-server/join/service.h"
 
-static const struct desk *main_desk(const struct session *s)
+static const struct workspace *main_desk(const struct session *s)
 {
-	return &roles_main(&s->roles)->now->desk;
+	return &roles_main(&s->roles)->now->workspace;
 }
 
 /* Goes through the person's roles, last to first.  A trustee who has approved a request came for
@@ -27,14 +27,14 @@ static enum status do_more(struct session *s, struct fault *fault)
 
 	for (size_t i = s->roles.count; i-- > 0 && st == ST_OK;) {
 		const struct role *r = &s->roles.role[i];
-		const enum desk_role role = slot_role(r->member.slot);
+		const enum person_role role = slot_role(r->member.slot);
 		const bool had_request = next_of(r).has_request;
 
 		if (!had_request && next_more(r) == NULL)
 			continue;
-		if (role == DESK_OFFICER && next_is_registrar(r->now) && r->now->desk.has_chain &&
+		if (role == PERSON_OFFICER && next_is_registrar(r->now) && r->now->workspace.has_chain &&
 		    !next_is_over(r->now))
-			st = session_visit(s, i, DESK_REGISTRAR, ROLE_REQUEST_MORE, fault);
+			st = session_visit(s, i, PERSON_REGISTRAR, ROLE_REQUEST_MORE, fault);
 		if (st == ST_OK)
 			st = session_visit(s, i, role, ROLE_REQUEST_MORE, fault);
 		if (st == ST_OK && i > 0 && had_request && (st = session_refresh(s, fault)) == ST_OK &&
@@ -44,7 +44,7 @@ static enum status do_more(struct session *s, struct fault *fault)
 	return st;
 }
 
-static enum status confirm_replacement(bool *replaces, const struct desk *d, unsigned int slot)
+static enum status confirm_replacement(bool *replaces, const struct workspace *d, unsigned int slot)
 {
 	struct params_device known;
 
@@ -63,7 +63,7 @@ static enum status confirm_replacement(bool *replaces, const struct desk *d, uns
 static enum status do_invite(struct session *s, struct fault *fault)
 {
 	const struct role *r = &s->roles.role[0];
-	const struct desk *d = &r->now->desk;
+	const struct workspace *d = &r->now->workspace;
 	unsigned int slots[SLOTS], count = 0, chosen;
 	bool replaces = true;
 	enum status st;
@@ -100,16 +100,16 @@ static void do_watch(struct session *s)
 	const struct role *r = roles_main(&s->roles);
 	char fingerprint[65];
 
-	hex_encode(fingerprint, r->now->desk.manifest->election_id, 32);
+	hex_encode(fingerprint, r->now->workspace.manifest->election_id, 32);
 	screen_lend(&s->screen);
-	visit_leave_signals(true, r->now->desk.me.role);
+	visit_leave_signals(true, r->now->workspace.me.role);
 	if (subprocess_run(&(struct subprocess){
 			.argv = ARGV("voter-watch", "watch", "--fingerprint", fingerprint, "--",
 	                     member_path(&r->member, MEMBER_ARCHIVE).text),
 			.is_sibling = true,
 		}) == SUBPROCESS_NOT_STARTED)
 		notices_add(&s->messages, TALK_WAIT, "For this, install the package kalpis-observer.");
-	visit_leave_signals(false, r->now->desk.me.role);
+	visit_leave_signals(false, r->now->workspace.me.role);
 }
 
 static enum status do_details(struct session *s, struct fault *fault)
@@ -157,7 +157,7 @@ static enum status obey(struct session *s, const struct officials_view *v, const
                         struct fault *fault)
 {
 	const struct role *main = roles_main(&s->roles);
-	const struct desk *d = &main->now->desk;
+	const struct workspace *d = &main->now->workspace;
 
 	if (is_offered(v, line, "more") || (next_of(main).has_request && fold_is_same(line, "more")))
 		return do_more(s, fault);

@@ -10,7 +10,7 @@
 
 /* SPARE_COMPUTER.  It has only bytes, so it is stored as it is. */
 struct computer_keys {
-	uint8_t desk[USB_FILE_DESK_BYTES], slot;
+	uint8_t workflow_id[WORKFLOW_ID_BYTES], slot;
 	struct member_keys own, organiser;
 	uint8_t transport[32], seed[SIGN_SEED_BYTES]; /* secret */
 };

@@ -37,12 +37,12 @@ void snapshot_free(struct snapshot *s)
 {
 	if (s == NULL)
 		return;
-	desk_close(&s->desk);
+	workspace_close(&s->workspace);
 	member_files_free(&s->held);
 	free(s);
 }
 
-/* --- the desk -------------------------------------------------------------------------------- */
+/* --- the workspace --------------------------------------------------------------------------- */
 
 static struct member_path arrived(const struct member *m, unsigned int i)
 {
@@ -69,7 +69,7 @@ static void take_archives(const struct member *m, const char *folder)
 		           rename(from.text, taken.text) == 0 &&
 		           usb_copy_open(&source, taken.text) == ST_OK) {
 			if (usb_copy_file(path, &source) != ST_OK ||
-			    stick_look(&(struct stick_chain){ .height = 0 }, path) != ST_OK)
+			    chain_copy_look(&(struct chain_copy){ .height = 0 }, path) != ST_OK)
 				(void)unlink(path); /* it could be a workflow file in disguise */
 			(void)close(source.fd);
 		}
@@ -79,7 +79,7 @@ static void take_archives(const struct member *m, const char *folder)
 
 static bool has_my_key(const struct snapshot *s)
 {
-	const struct manifest *m = s->desk.manifest;
+	const struct manifest *m = s->workspace.manifest;
 	const unsigned int slot = s->member->slot;
 	const struct card *named = slot == SLOT_REGISTRAR  ? m->registrar :
 	                           slot <= m->trustees_len ? &m->trustees[slot - 1] :
@@ -89,7 +89,7 @@ static bool has_my_key(const struct snapshot *s)
 	bool has;
 
 	member_files_read(&mine, member_path(s->member, MEMBER_OWN_CARD).text, CARD_BYTES_MAX);
-	has = m->trustees_len == s->desk.people.trustees && named != NULL && mine.len > 0 &&
+	has = m->trustees_len == s->workspace.people.trustees && named != NULL && mine.len > 0 &&
 	      card_read(&card, NULL, mine.bytes, mine.len) == ST_OK &&
 	      memcmp(card.sign_key, named->sign_key, sizeof(card.sign_key)) == 0;
 	free(mine.bytes);
@@ -99,24 +99,25 @@ static bool has_my_key(const struct snapshot *s)
 static enum status describe(struct snapshot *s, struct fault *fault)
 {
 	const unsigned int slot = s->member->slot;
-	const struct person *me = slot_person(&s->desk.people, slot);
+	const struct person *me = slot_person(&s->workspace.people, slot);
 
 	if (me == NULL)
 		return fault_set(fault, ST_ROLE, "you are no longer on the organiser's list of people");
-	s->desk.me = *me;
-	s->has_desk = true;
-	for (unsigned int i = 1; i <= s->desk.people.trustees; i++)
-		route_set_absent(&s->desk, people_find(&s->desk.people, DESK_SERVER, i),
+	s->workspace.me = *me;
+	s->has_workspace = true;
+	for (unsigned int i = 1; i <= s->workspace.people.trustees; i++)
+		route_set_absent(&s->workspace, people_find(&s->workspace.people, PERSON_SERVER, i),
 		                 s->report.result[i] == REACH_NO || snapshot_has_lost_node(s, i));
-	for (size_t i = 0; i < s->desk.stick.count; i++) {
-		const struct stick_item *item = &s->desk.stick.items[i];
+	for (size_t i = 0; i < s->workspace.files.count; i++) {
+		const struct held_file *item = &s->workspace.files.items[i];
 
 		if (!item->is_gone && item->is.kind == USB_FILE_MANIFEST)
 			memcpy(s->ballot, item->bytes + item->len - CHECKSUM, CHECKSUM);
 	}
 	/* On a replacement, the trustee's program compares the fingerprint with the poster instead. */
-	s->lacks_my_key = (slot_is_trustee(slot) || (slot == SLOT_REGISTRAR && !s->desk.has_chain)) &&
-	                  s->desk.manifest != NULL && !s->member->is_replacement && !has_my_key(s);
+	s->lacks_my_key = (slot_is_trustee(slot) ||
+	                   (slot == SLOT_REGISTRAR && !s->workspace.has_chain)) &&
+	                  s->workspace.manifest != NULL && !s->member->is_replacement && !has_my_key(s);
 	return ST_OK;
 }
 
@@ -135,11 +136,11 @@ static enum status refuse_fork(const struct member *m, struct fault *fault)
  * first is kept as evidence.  If a longer archive is valid, there is a fork instead. */
 static bool set_aside_contradictions(const struct snapshot *s)
 {
-	const struct audit_options o = { .fingerprint = s->desk.manifest->election_id };
+	const struct audit_options o = { .fingerprint = s->workspace.manifest->election_id };
 	bool has_any = false;
 
-	for (size_t i = 0; i < s->desk.stick.chains_len; i++) {
-		const char *path = s->desk.stick.chains[i].path;
+	for (size_t i = 0; i < s->workspace.files.chains_len; i++) {
+		const char *path = s->workspace.files.chains[i].path;
 		const struct member_path kept = member_path(s->member, MEMBER_EVIDENCE "%s",
 		                                            strrchr(path, '/'));
 		struct audit a;
@@ -175,12 +176,12 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 		return st;
 	if (is_service)
 		take_archives(m, s->held.archives.text);
-	st = desk_open_on(&s->desk, network, home.text, m->desk, fault);
-	if (st != ST_OK && is_service && s->desk.manifest != NULL && !s->desk.has_chain &&
+	st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
+	if (st != ST_OK && is_service && s->workspace.manifest != NULL && !s->workspace.has_chain &&
 	    set_aside_contradictions(s)) {
-		desk_close(&s->desk);
+		workspace_close(&s->workspace);
 		*fault = (struct fault){ .st = ST_OK };
-		st = desk_open_on(&s->desk, network, home.text, m->desk, fault);
+		st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
 	}
 	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, FORK).text) == 0)
 		return refuse_fork(m, fault);
@@ -194,7 +195,7 @@ bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee)
 
 enum status snapshot_pin(struct snapshot *s)
 {
-	const struct stick *files = &s->desk.stick;
+	const struct file_set *files = &s->workspace.files;
 	uint8_t then[ROSTER_TRUSTEE_BYTES];
 	char *bytes = NULL;
 	size_t len;
@@ -202,7 +203,7 @@ enum status snapshot_pin(struct snapshot *s)
 	enum status st;
 
 	if (member_read(then, sizeof(then),
-	                comparison_record(s->member, s->desk.manifest->election_id).text))
+	                comparison_record(s->member, s->workspace.manifest->election_id).text))
 		memcpy(&s->held.roster.slot[1], then, sizeof(then));
 	st = member_update(member_path(s->member, MEMBER_ROSTER).text, &s->held.roster,
 	                   sizeof(s->held.roster));
@@ -232,7 +233,7 @@ static enum status read_report(struct file_bytes *out, const struct snapshot *s,
 	conf_init(&c, GATEWAY_KEYS);
 	st = conf_load(&c, config, fault);
 	if (st == ST_OK) {
-		st = gateway_folder(folder, sizeof(folder), &c, s->desk.manifest->election_id);
+		st = gateway_folder(folder, sizeof(folder), &c, s->workspace.manifest->election_id);
 		if (st == ST_OK) {
 			(void)snprintf(path, sizeof(path), "%s/report/closing-%u.proposal", folder, number - 1);
 			st = file_read(path, &out->bytes, &out->len, USB_FILE_PAYLOAD_MAX);
@@ -278,12 +279,12 @@ enum status snapshot_send_report(const struct snapshot *s, const char *config, u
 
 	if (st == ST_OK && report.len > 0) {
 		struct usb_file is = { .kind = USB_FILE_PROPOSAL,
-			                   .role = DESK_MACHINE,
+			                   .role = PERSON_MACHINE,
 			                   .number = (uint8_t)number,
 			                   .bytes = report.bytes,
 			                   .len = report.len };
 
-		memcpy(is.desk, s->member->desk, sizeof(is.desk));
+		memcpy(is.workflow_id, s->member->workflow_id, sizeof(is.workflow_id));
 		st = member_written(s->member, write_own_file(s->member, &is), fault);
 	}
 	free(report.bytes);
@@ -296,18 +297,18 @@ enum status snapshot_drop_registrar(const struct member *m, struct fault *fault)
 	enum status st = s == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
 	                             snapshot_open(s, "files", false, fault);
 
-	if (s != NULL && st == ST_OK && !s->desk.has_chain) {
-		struct stick *files = &s->desk.stick;
+	if (s != NULL && st == ST_OK && !s->workspace.has_chain) {
+		struct file_set *files = &s->workspace.files;
 		struct roster *roster = &s->held.roster;
 
-		for (struct stick_item *f = files->items; f < files->items + files->count; f++)
-			f->is_gone |= f->is.kind == USB_FILE_MANIFEST || f->is.role == DESK_REGISTRAR;
+		for (struct held_file *f = files->items; f < files->items + files->count; f++)
+			f->is_gone |= f->is.kind == USB_FILE_MANIFEST || f->is.role == PERSON_REGISTRAR;
 		/* The service does this too, but a new ballot could be made before it has. */
 		memset(&roster->slot[SLOT_REGISTRAR], 0, sizeof(roster->slot[0]));
 		st = member_written(
 			m, member_update(member_path(m, MEMBER_ROSTER).text, roster, sizeof(*roster)), fault);
 		if (st == ST_OK)
-			st = desk_save(&s->desk, fault);
+			st = workspace_save(&s->workspace, fault);
 	}
 	snapshot_free(s);
 	return st;

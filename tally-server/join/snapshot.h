@@ -12,22 +12,22 @@ struct snapshot {
 	const struct member *member;
 	struct member_files held;
 	struct exchange_report report;
-	bool has_desk;      /* false until the list of people has arrived */
-	struct desk desk;   /* `me` is the slot's main role */
-	uint8_t ballot[32]; /* checksum of the desk's manifest file, or zeros */
-	bool lacks_my_key;  /* the manifest names another key for this person */
+	bool has_workspace;         /* false until the list of people has arrived */
+	struct workspace workspace; /* `me` is the slot's main role */
+	uint8_t ballot[32];         /* checksum of the workspace's manifest file, or zeros */
+	bool lacks_my_key;          /* the manifest names another key for this person */
 };
 
 /* Loads and verifies the bundles.  Returns NULL if memory runs out. */
 struct snapshot *snapshot_load(const struct member *m);
-/* Opens s->desk, in a scratch folder of this name that only the caller may be using.  For the
+/* Opens s->workspace, in a scratch folder of this name that only the caller may be using.  For the
  * service, it also judges and removes the archives that have arrived, and includes the pending mix
  * steps of other trustees. */
 MUST_USE enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_service,
                                    struct fault *fault);
 /* Does this trustee use a replacement computer? */
 bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee);
-/* Makes the desk's list of people and manifest final, with the keys that a trustee compared. */
+/* Makes the workspace's list of people and manifest final, with the keys that a trustee compared. */
 MUST_USE enum status snapshot_pin(struct snapshot *s);
 void snapshot_free(struct snapshot *s);
 

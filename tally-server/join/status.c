@@ -23,11 +23,11 @@ static enum status print_roles(const struct roles *all, bool is_json)
 	enum status st = v == NULL ? ST_NO_MEMORY : ST_OK;
 
 	if (st == ST_OK && is_json)
-		st = status_json_print(main->now->has_desk ? &main->now->desk : NULL, &main->situation,
-		                       &v->problems, main->is_connected);
+		st = status_json_print(main->now->has_workspace ? &main->now->workspace : NULL,
+		                       &main->situation, &v->problems, main->is_connected);
 	else if (st == ST_OK)
 		view_print(v);
-	has_step = st == ST_OK && v->next.count > 0 && !workflow_is_abandoned(&main->now->desk);
+	has_step = st == ST_OK && v->next.count > 0 && !workflow_is_abandoned(&main->now->workspace);
 	if (has_step && !is_json)
 		talk_say(TALK_NEXT, "For your next step, type: kalpis join");
 	view_free(v);
@@ -59,7 +59,7 @@ static enum status print_member(struct member *members, size_t count, size_t ind
 		if (members[index].slot == SLOT_ORGANISER &&
 		    roles_belong_together(&all.role[0], &members[i])) {
 			st = load(&all, locks, &members[i], &fault);
-			memset(members[i].desk, 0, sizeof(members[i].desk));
+			memset(members[i].workflow_id, 0, sizeof(members[i].workflow_id));
 		}
 	if (st == ST_OK) {
 		roles_survey(&all);
@@ -85,7 +85,7 @@ static int ask_server(const char *const *argv)
 }
 
 /* The drive's copy is as old as its last visit, but a server on this computer has the chain. */
-static bool take_servers_chain(struct desk *d, const char *config)
+static bool take_servers_chain(struct workspace *d, const char *config)
 {
 	char archive[2 * LIMIT_PATH_BYTES];
 	struct fault fault = { .st = ST_OK };
@@ -94,13 +94,13 @@ static bool take_servers_chain(struct desk *d, const char *config)
 	(void)snprintf(archive, sizeof(archive), "%s/status-%ld.kalpis", d->home, (long)getpid());
 	is_current = ask_server(ARGV("tally-server", "export", "--config", config, "--out", archive)) ==
 	                 0 &&
-	             desk_take_chain(d, archive, &fault) == ST_OK;
+	             workspace_take_chain(d, archive, &fault) == ST_OK;
 	(void)unlink(archive);
 	return is_current;
 }
 
 /* `config` is that of this computer's server, or "". */
-static void print_desk_text(const struct desk *d, const char *config, bool is_current)
+static void print_desk_text(const struct workspace *d, const char *config, bool is_current)
 {
 	char turnout[VIEW_TEXT];
 
@@ -129,17 +129,17 @@ static void print_desk_text(const struct desk *d, const char *config, bool is_cu
 		workflow_awaited(d);
 }
 
-static enum status print_desk(const char *home, const uint8_t which[static USB_FILE_DESK_BYTES],
+static enum status print_desk(const char *home, const uint8_t which[static WORKFLOW_ID_BYTES],
                               bool is_json)
 {
-	static const enum desk_role SERVER[] = { DESK_SERVER, 0 };
+	static const enum person_role SERVER[] = { PERSON_SERVER, 0 };
 	static struct situation now;
 	char config[2 * LIMIT_PATH_BYTES] = "";
 	struct notices problems = { .count = 0 };
 	struct fault fault = { .st = ST_OK };
 	const struct person *server;
-	struct desk d;
-	const bool is_open = desk_open(&d, "", home, which, &fault) == ST_OK;
+	struct workspace d;
+	const bool is_open = workspace_open(&d, "", home, which, &fault) == ST_OK;
 	bool is_current = false;
 	enum status st = ST_OK;
 
@@ -158,14 +158,14 @@ static enum status print_desk(const char *home, const uint8_t which[static USB_F
 	else
 		notices_print(&problems);
 	notices_free(&problems);
-	desk_close(&d);
+	workspace_close(&d);
 	return st;
 }
 
 enum status status_print(const char *home, bool is_json, struct fault *fault)
 {
-	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
-	const size_t with_drive = desk_list(desks, "", home);
+	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	const size_t with_drive = workspace_list(workflows, "", home);
 	struct member *members;
 	const size_t count = member_list(&members, home);
 	size_t printed = 0;
@@ -176,7 +176,7 @@ enum status status_print(const char *home, bool is_json, struct fault *fault)
 			continue;
 		if (printed++ > 0 && !is_json)
 			talk_gap();
-		shown = i < with_drive ? print_desk(home, desks[i], is_json) :
+		shown = i < with_drive ? print_desk(home, workflows[i], is_json) :
 		                         print_member(members, count, i - with_drive, is_json);
 		if (shown != ST_OK)
 			st = shown;

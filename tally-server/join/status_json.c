@@ -40,7 +40,7 @@ static json_t *participants(const struct situation *s)
 	json_t *all = json_array();
 
 	for (const struct participant *p = s->of; p < s->of + s->count; p++)
-		if (p->computer == NULL || p->person->role != DESK_SERVER)
+		if (p->computer == NULL || p->person->role != PERSON_SERVER)
 			all = append(all, json_pack("{so ss ss sb sb sb}", "person", person(p->person),
 			                            "computer", situation_state_name(p->state), "task",
 			                            situation_task_name(p->task), "has_request", p->has_request,
@@ -49,7 +49,7 @@ static json_t *participants(const struct situation *s)
 	return all;
 }
 
-static json_t *obstacles(const struct situation *s, const struct desk *d)
+static json_t *obstacles(const struct situation *s, const struct workspace *d)
 {
 	json_t *all = json_array();
 
@@ -67,7 +67,7 @@ static json_t *obstacles(const struct situation *s, const struct desk *d)
 	return all;
 }
 
-static json_t *election(const struct desk *d, const struct situation *s)
+static json_t *election(const struct workspace *d, const struct situation *s)
 {
 	struct notices result = { .count = 0 };
 	struct state_summary now = { .live = 0 };
@@ -82,7 +82,7 @@ static json_t *election(const struct desk *d, const struct situation *s)
 	out = json_pack("{ss ss sb ss? si ss? sI sI si so so so so}", "title", d->people.title,
 	                "transport", d->transport.is_network ? "network" : "usb", "rehearsal",
 	                d->people.is.is_rehearsal, "fingerprint",
-	                d->manifest != NULL ? fingerprint : NULL, "step", (int)desk_step(d), "phase",
+	                d->manifest != NULL ? fingerprint : NULL, "step", (int)turn_step(d), "phase",
 	                d->has_chain ? election_phase_name(now.phase) : NULL, "votes",
 	                (json_int_t)now.live, "voters", (json_int_t)now.voters, "trustees_needed",
 	                (int)s->trustees_needed, "spare_nodes",
@@ -94,7 +94,7 @@ static json_t *election(const struct desk *d, const struct situation *s)
 	return out;
 }
 
-enum status status_json_print(const struct desk *d, const struct situation *s,
+enum status status_json_print(const struct workspace *d, const struct situation *s,
                               const struct notices *problems, bool is_current)
 {
 	json_t *all = json_pack("{so sb so}", "election", d == NULL ? json_null() : election(d, s),

@@ -10,7 +10,7 @@
 
 /* Prints one election as one line.  d and s are NULL if it cannot be read yet.  is_current: the
  * chain comes from a running service or server, and not from the last visit of a USB drive. */
-MUST_USE enum status status_json_print(const struct desk *d, const struct situation *s,
+MUST_USE enum status status_json_print(const struct workspace *d, const struct situation *s,
                                        const struct notices *problems, bool is_current);
 
 #endif

@@ -20,13 +20,13 @@
 
 /* --- the election ---------------------------------------------------------------------------- */
 
-static void write_title(char out[static VIEW_TEXT], const struct desk *d)
+static void write_title(char out[static VIEW_TEXT], const struct workspace *d)
 {
 	(void)snprintf(out, VIEW_TEXT, "%s%s",
 	               d->people.is.is_rehearsal ? talk_word("REHEARSAL. ") : "", d->people.title);
 }
 
-void view_print_heading(const struct desk *d)
+void view_print_heading(const struct workspace *d)
 {
 	char title[VIEW_TEXT], stage[WORKFLOW_STAGE];
 
@@ -35,7 +35,7 @@ void view_print_heading(const struct desk *d)
 	talk_say(TALK_PLAIN, "%s. %s", title, stage);
 }
 
-void view_turnout(char out[static VIEW_TEXT], const struct desk *d)
+void view_turnout(char out[static VIEW_TEXT], const struct workspace *d)
 {
 	struct state_summary now;
 
@@ -59,7 +59,7 @@ static void add_remark(void *to, const char *text)
 	notices_add(to, TALK_PLAIN, "%s", text);
 }
 
-void view_add_result(struct notices *to, const struct desk *d)
+void view_add_result(struct notices *to, const struct workspace *d)
 {
 	const struct result_locale l = { 0, words_user_language() };
 	char text[RESULT_TEXT];
@@ -92,13 +92,13 @@ static void add_files(struct notices *to, const struct roles *all)
 	const struct member_path documents = member_path(&all->role[0].member, MEMBER_DOCUMENTS);
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
-	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->desk.due.act == DUE_NOTHING) {
+	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
 		notices_add(to, TALK_PLAIN,
-		            "The sheet to sign (%s) and the result page (%s) are in:", STICK_PRINT_FOLDER,
-		            STICK_RESULT_FOLDER);
+		            "The sheet to sign (%s) and the result page (%s) are in:", USB_PRINT_FOLDER,
+		            USB_RESULT_FOLDER);
 		notices_add(to, TALK_VERBATIM, "%s", documents.text);
 	}
-	hex_encode(fingerprint, main->now->desk.manifest->election_id, 32);
+	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);
 	notices_add(to, TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
 	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s",
 	            cli_typed(file, member_path(&main->member, MEMBER_ARCHIVE).text), fingerprint);
@@ -109,8 +109,8 @@ static void add_files(struct notices *to, const struct roles *all)
 /* A trustee who replaces another sees the old ballot until their own server has its key. */
 static bool awaits_files(const struct snapshot *s)
 {
-	return !s->has_desk || (s->lacks_my_key && s->desk.me.role == DESK_TRUSTEE &&
-	                        !s->desk.has_chain && s->held.own[PROGRAM_PERSON].len == 0);
+	return !s->has_workspace || (s->lacks_my_key && s->workspace.me.role == PERSON_TRUSTEE &&
+	                             !s->workspace.has_chain && s->held.own[PROGRAM_PERSON].len == 0);
 }
 
 static void add_problems(struct notices *to, const struct role *r)
@@ -155,19 +155,19 @@ static void add_problems(struct notices *to, const struct role *r)
 static void add_identity(struct notices *to, const struct roles *all)
 {
 	const struct role *main = roles_main(all);
-	const struct desk *d = &main->now->desk;
+	const struct workspace *d = &main->now->workspace;
 	char words[WORDLIST_TEXT];
 
 	notices_add(to, TALK_PLAIN,
-	            all->count > 1             ? WORDS("You are %s, the organiser and a trustee.") :
-	            people_is_gateway(&d->me)  ? WORDS("This is the server of %s.") :
-	            d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
-	            d->me.role == DESK_TRUSTEE ? WORDS("You are %s, a trustee.") :
-	            d->me.role == DESK_OFFICER ? WORDS("You are %s, the organiser.") :
-	                                         WORDS("You are %s, and keep the list of voters."),
+	            all->count > 1               ? WORDS("You are %s, the organiser and a trustee.") :
+	            people_is_gateway(&d->me)    ? WORDS("This is the server of %s.") :
+	            d->me.role == PERSON_MACHINE ? WORDS("This is the voting machine \"%s\".") :
+	            d->me.role == PERSON_TRUSTEE ? WORDS("You are %s, a trustee.") :
+	            d->me.role == PERSON_OFFICER ? WORDS("You are %s, the organiser.") :
+	                                           WORDS("You are %s, and keep the list of voters."),
 	            d->me.name);
 	if (!d->has_chain || d->due.act < DUE_OPEN || d->due.act > DUE_CLOSE || !role_is_sound(main) ||
-	    d->me.role == DESK_MACHINE)
+	    d->me.role == PERSON_MACHINE)
 		return;
 	wordlist_text(words, d->manifest->election_id);
 	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
@@ -177,12 +177,12 @@ static void add_identity(struct notices *to, const struct roles *all)
 
 static const char *role_text(const struct role *r, const struct person *p)
 {
-	if (p->role == DESK_TRUSTEE)
+	if (p->role == PERSON_TRUSTEE)
 		return p->number == r->computers.officer_trustee ? talk_word("organiser, trustee") :
 		                                                   talk_word("trustee");
-	if (p->role == DESK_MACHINE)
+	if (p->role == PERSON_MACHINE)
 		return people_is_gateway(p) ? talk_word("voting website") : talk_word("voting machine");
-	return p->role == DESK_OFFICER ? talk_word("organiser") : talk_word("list of voters");
+	return p->role == PERSON_OFFICER ? talk_word("organiser") : talk_word("list of voters");
 }
 
 static void add_rows(struct officials_view *v, const struct role *r)
@@ -193,7 +193,7 @@ static void add_rows(struct officials_view *v, const struct role *r)
 		struct view_row *row = &v->row[v->rows];
 
 		/* Voting machines do not hear from each other. */
-		if (!p->has_row || (r->member.slot >= SLOT_HOSTS && p->person->role == DESK_MACHINE &&
+		if (!p->has_row || (r->member.slot >= SLOT_HOSTS && p->person->role == PERSON_MACHINE &&
 		                    !p->computer->is_here))
 			continue;
 		row->of = p;
@@ -212,7 +212,8 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 
 	invite_load(&all, m);
 	for (struct view_row *row = v->row; row < v->row + v->rows; row++) {
-		const unsigned int slot = slot_of_person(&organiser->now->desk.people, row->of->person);
+		const unsigned int slot = slot_of_person(&organiser->now->workspace.people,
+		                                         row->of->person);
 
 		if (roster_has(&organiser->now->held.roster, slot))
 			continue;
@@ -245,13 +246,13 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 static void add_obstacles(struct notices *to, const struct role *r, bool has_invitations)
 {
 	const struct situation *s = &r->situation;
-	const struct desk *d = &r->now->desk;
+	const struct workspace *d = &r->now->workspace;
 	bool has_absent = false, has_unreachable = false, has_silent_host = false;
 	char own[ADDRESS_TEXT_MAX + 1];
 
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
-		has_silent_host |= o->kind == OBSTACLE_SILENT && o->who->role != DESK_MACHINE;
+		has_silent_host |= o->kind == OBSTACLE_SILENT && o->who->role != PERSON_MACHINE;
 		if (o->kind != OBSTACLE_NOT_JOINED)
 			situation_say_obstacle(to, o, d);
 		if (o->kind == OBSTACLE_UNREACHABLE) {
@@ -285,8 +286,8 @@ static void add_body(struct officials_view *v, const struct roles *all)
 {
 	const struct role *r = roles_main(all), *first = &all->role[0];
 	const struct situation *s = &r->situation;
-	const struct desk *d = &r->now->desk;
-	const bool invites = first->member.slot == SLOT_ORGANISER && first->now->has_desk;
+	const struct workspace *d = &r->now->workspace;
+	const bool invites = first->member.slot == SLOT_ORGANISER && first->now->has_workspace;
 	const size_t before = v->body.count;
 
 	view_add_result(&v->body, d);
@@ -302,10 +303,10 @@ static void add_body(struct officials_view *v, const struct roles *all)
 		situation_say_margin(&v->body, s, d);
 	if (s->is_over) {
 		add_files(&v->body, all);
-	} else if (d->manifest != NULL && !d->has_chain && d->me.role != DESK_OFFICER) {
+	} else if (d->manifest != NULL && !d->has_chain && d->me.role != PERSON_OFFICER) {
 		notices_add(&v->body, TALK_PLAIN, "The trustees compare this code before they sign:");
 		comparison_add_words(&v->body, d->manifest->election_id, &r->now->held.roster);
-	} else if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == DESK_TRUSTEE) {
+	} else if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == PERSON_TRUSTEE) {
 		pages_add_digest(&v->body, d);
 	} else if (people_is_gateway(&d->me) && next_is_admitted(r->now)) {
 		notices_add(&v->body, TALK_PLAIN,
@@ -339,7 +340,7 @@ static void add_next(struct notices *to, const struct role *r)
 		            "delete them, type: more");
 	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
-	if (workflow_is_abandoned(&r->now->desk) && r->member.slot == SLOT_ORGANISER)
+	if (workflow_is_abandoned(&r->now->workspace) && r->member.slot == SLOT_ORGANISER)
 		notices_add(to, TALK_NEXT,
 		            "To start again with the same answers, type quit, and then: "
 		            "kalpis new --again");
@@ -354,7 +355,7 @@ static void offer(struct officials_view *v, bool is_offered, const char *word, c
 static void add_commands(struct officials_view *v, const struct roles *all)
 {
 	const struct role *main = roles_main(all), *first = &all->role[0];
-	const struct desk *d = &main->now->desk;
+	const struct workspace *d = &main->now->workspace;
 	const bool is_sound = role_is_sound(main), is_over = next_is_over(main->now);
 	const char *more = next_more(main) != NULL ? next_more(main) : next_more(first);
 
@@ -394,12 +395,12 @@ struct officials_view *view_compose(const struct roles *all)
 			            "organiser's computer.");
 		return v;
 	}
-	write_title(v->title, &main->now->desk);
-	workflow_stage(v->stage, &main->now->desk);
+	write_title(v->title, &main->now->workspace);
+	workflow_stage(v->stage, &main->now->workspace);
 	add_identity(&v->identity, all);
 	if (!role_is_sound(main))
 		return v;
-	view_turnout(v->turnout, &main->now->desk);
+	view_turnout(v->turnout, &main->now->workspace);
 	add_body(v, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
@@ -427,8 +428,9 @@ static void print_row(const struct view_row *row)
 		return;
 	}
 	talk_say(TALK_PLAIN,
-	         p->role == DESK_TRUSTEE   ? WORDS("Invitation for %s, trustee:") :
-	         p->role == DESK_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
+	         p->role == PERSON_TRUSTEE ? WORDS("Invitation for %s, trustee:") :
+	         p->role == PERSON_REGISTRAR ?
+	                                     WORDS("Invitation for %s, who keeps the list of voters:") :
 	         people_is_gateway(p) ? WORDS("Invitation for the server of the voting website %s:") :
 	                                WORDS("Invitation for the voting machine \"%s\":"),
 	         row->name);

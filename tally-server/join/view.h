@@ -47,10 +47,10 @@ void view_print(const struct officials_view *v);
 void view_add_commands(struct notices *to, const struct officials_view *v);
 
 /* These serve a USB drive's election too. */
-void view_print_heading(const struct desk *d);
+void view_print_heading(const struct workspace *d);
 /* Adds the outcome of every question, with each lot and vacancy, or says that there is none. */
-void view_add_result(struct notices *to, const struct desk *d);
+void view_add_result(struct notices *to, const struct workspace *d);
 /* Writes "" before the polls open, and once the election is over. */
-void view_turnout(char out[static VIEW_TEXT], const struct desk *d);
+void view_turnout(char out[static VIEW_TEXT], const struct workspace *d);
 
 #endif

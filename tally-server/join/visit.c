@@ -23,26 +23,26 @@ static void do_nothing(int number)
 
 /* The program decides what the keyboard's signals mean.  If they ended or suspended this process,
  * a voter at a kiosk would get a shell.  A handler, unlike SIG_IGN, is not inherited. */
-void visit_leave_signals(bool leaves, enum desk_role role)
+void visit_leave_signals(bool leaves, enum person_role role)
 {
 	static const int SIGNALS[] = { SIGINT, SIGQUIT, SIGTSTP };
 	static struct sigaction usual[3];
 	const struct sigaction quiet = { .sa_handler = do_nothing };
 
-	for (size_t i = 0; i < (role == DESK_MACHINE ? 3 : 2); i++)
+	for (size_t i = 0; i < (role == PERSON_MACHINE ? 3 : 2); i++)
 		(void)sigaction(SIGNALS[i], leaves ? &quiet : &usual[i], leaves ? &usual[i] : NULL);
 }
 
-static enum status start(struct visitor *v, const struct member *m, enum desk_role role,
+static enum status start(struct visitor *v, const struct member *m, enum person_role role,
                          enum role_request request, struct fault *fault)
 {
 	const struct visit_options *o = v->options;
 	const struct member_path first_key = member_home_file(v->organiser != NULL ? v->organiser : m,
 	                                                      PROGRAM_PERSON, "officer-1.key");
 	const char *argv[ARGUMENTS_MAX] = {
-		role == DESK_TRUSTEE ? "tally-trustee" :
-		role == DESK_MACHINE ? "voter-client" :
-							   "tally-officer",
+		role == PERSON_TRUSTEE ? "tally-trustee" :
+		role == PERSON_MACHINE ? "voter-client" :
+								 "tally-officer",
 		"joined",
 		"--member",
 		m->dir,
@@ -51,11 +51,11 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 	int ends[2];
 	enum status st = ST_IO;
 
-	if (o->spare != NULL && role != DESK_MACHINE) {
+	if (o->spare != NULL && role != PERSON_MACHINE) {
 		*more++ = "--spare";
 		*more++ = o->spare;
 	}
-	if (o->definition != NULL && role == DESK_OFFICER) {
+	if (o->definition != NULL && role == PERSON_OFFICER) {
 		*more++ = "--definition";
 		*more++ = o->definition;
 	}
@@ -63,17 +63,17 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 		*more++ = "--first-key";
 		*more++ = first_key.text;
 	}
-	*more = role == DESK_MACHINE && o->is_plain                  ? "--plain" :
-	        role == DESK_OFFICER && o->is_rehearsal              ? "--rehearse" :
-	        role == DESK_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
-	        role == DESK_REGISTRAR                               ? "--registrar" :
-	                                                               NULL;
+	*more = role == PERSON_MACHINE && o->is_plain                  ? "--plain" :
+	        role == PERSON_OFFICER && o->is_rehearsal              ? "--rehearse" :
+	        role == PERSON_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
+	        role == PERSON_REGISTRAR                               ? "--registrar" :
+	                                                                 NULL;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
 		st = subprocess_start(&v->pid,
 		                      &(struct subprocess){
 								  .argv = argv,
 								  .is_sibling = true,
-								  .extra = { .has_fd = role == DESK_TRUSTEE, .fd = ends[1] },
+								  .extra = { .has_fd = role == PERSON_TRUSTEE, .fd = ends[1] },
 							  });
 		v->requests = ends[0];
 		(void)close(ends[1]);
@@ -102,7 +102,7 @@ static bool stays(const struct visitor *v)
 	return len == 1;
 }
 
-enum status visit_run(struct visitor *v, const struct member *m, enum desk_role role,
+enum status visit_run(struct visitor *v, const struct member *m, enum person_role role,
                       enum role_request request, struct fault *fault)
 {
 	const char byte = (char)request;

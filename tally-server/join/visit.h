@@ -27,12 +27,12 @@ struct visitor {
 
 /* Returns when the program has ended or finished the request.  It reports its own failures.
  * ST_DENIED: it was interrupted. */
-MUST_USE enum status visit_run(struct visitor *v, const struct member *m, enum desk_role role,
+MUST_USE enum status visit_run(struct visitor *v, const struct member *m, enum person_role role,
                                enum role_request request, struct fault *fault);
 /* Adds what the program said after its last question, and forgets it.  `to` may be NULL. */
 void visit_take_messages(struct notices *to, const struct member *m);
 /* While a child uses the terminal, keeps Ctrl-C from ending this process too. */
-void visit_leave_signals(bool leaves, enum desk_role role);
+void visit_leave_signals(bool leaves, enum person_role role);
 /* Makes a program that has stayed lock its key and exit. */
 void visit_finish(struct visitor *v);
 

@@ -8,7 +8,7 @@
 #include "common/base/file.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
-#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/workflow.h"
 #include "common/desk/talk.h"
 #include "common/desk/pick_election.h"
 #include "common/desk/route.h"
@@ -26,20 +26,21 @@ static char introduction[WORKFLOW_PERSON]; /* who the user has said they are */
 
 /* The roles that a user can choose, each with the program that runs its workflow. */
 static const struct part {
-	enum desk_role roles[3];
+	enum person_role roles[3];
 	const char *program;
 	const char *who;
 } PARTS[] = {
-	{ { DESK_OFFICER, DESK_REGISTRAR, 0 }, "tally-officer",
+	{ { PERSON_OFFICER, PERSON_REGISTRAR, 0 },
+	  "tally-officer",
 	  WORDS("I am the election officer, or keep the list of voters") },
-	{ { DESK_TRUSTEE, 0 }, "tally-trustee", WORDS("I am a trustee") },
-	{ { DESK_SERVER, 0 }, "tally-server", WORDS("I look after a server") },
-	{ { DESK_MACHINE, 0 }, "voter-client", WORDS("I look after a voting machine") },
+	{ { PERSON_TRUSTEE, 0 }, "tally-trustee", WORDS("I am a trustee") },
+	{ { PERSON_SERVER, 0 }, "tally-server", WORDS("I look after a server") },
+	{ { PERSON_MACHINE, 0 }, "voter-client", WORDS("I look after a voting machine") },
 };
 enum { PARTS_LEN = sizeof(PARTS) / sizeof(PARTS[0]) };
 
 /* The role whose key is on this computer, or NULL. */
-static const struct part *find_known(const struct desk *d)
+static const struct part *find_known(const struct workspace *d)
 {
 	for (size_t i = 0; i < PARTS_LEN; i++)
 		if (workflow_known(d, PARTS[i].roles) != NULL)
@@ -51,13 +52,13 @@ static const struct part *find_known(const struct desk *d)
  * continue in the known role. Otherwise start a new election as its officer. */
 static const struct part *choose_for_empty_drive(struct workflow *m)
 {
-	uint8_t which[USB_FILE_DESK_BYTES];
+	uint8_t which[WORKFLOW_ID_BYTES];
 	const struct part *part = NULL;
 	struct fault none = { 0 };
 
 	if (pick_election_at_home(which, m->home) == ST_OK &&
-	    desk_peek(&m->desk, "", m->home, which, &none) == ST_OK)
-		part = find_known(&m->desk);
+	    workspace_peek(&m->workspace, "", m->home, which, &none) == ST_OK)
+		part = find_known(&m->workspace);
 	return part == NULL ? &PARTS[0] : part;
 }
 
@@ -72,17 +73,17 @@ static const struct part *part_of(const struct person *p)
 
 /* Whether this person's key may still have to be made.  A voting machine can be replaced at any
  * time; all other keys exist before the manifest does. */
-static bool may_need_key(const struct desk *d, const struct person *p)
+static bool may_need_key(const struct workspace *d, const struct person *p)
 {
-	return p->role == DESK_MACHINE ||
-	       (d->stick.chains_len == 0 &&
-	        stick_find(&d->stick, USB_FILE_MANIFEST, DESK_OFFICER, 1) == NULL &&
-	        stick_find(&d->stick, p->role == DESK_SERVER ? USB_FILE_SERVER : USB_FILE_CARD, p->role,
-	                   p->number) == NULL);
+	return p->role == PERSON_MACHINE ||
+	       (d->files.chains_len == 0 &&
+	        file_set_find(&d->files, USB_FILE_MANIFEST, PERSON_OFFICER, 1) == NULL &&
+	        file_set_find(&d->files, p->role == PERSON_SERVER ? USB_FILE_SERVER : USB_FILE_CARD,
+	                      p->role, p->number) == NULL);
 }
 
 /* Whether the user has this role, and its key is on this computer or could be made here. */
-static bool is_possible(const struct desk *d, const struct person *me, const struct part *part)
+static bool is_possible(const struct workspace *d, const struct person *me, const struct part *part)
 {
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
@@ -96,22 +97,24 @@ static bool is_possible(const struct desk *d, const struct person *me, const str
 
 /* Opens the election in full as *d, and names the person whose turn it is.  Returns them, or
  * NULL. */
-static const struct person *suggest(struct desk *d, const struct workflow *m)
+static const struct person *suggest(struct workspace *d, const struct workflow *m)
 {
 	struct fault none = { 0 };   /* the role's own program reports a damaged drive */
 	const struct person *next;
 
-	if (desk_open(d, m->root, m->home, m->desk.stick.desk, &none) != ST_OK)
+	if (workspace_open(d, m->root, m->home, m->workspace.files.workflow_id, &none) != ST_OK)
 		return NULL;
-	d->me = *people_find(&d->people, DESK_OFFICER, 1);   /* each round ends with the officer */
-	if ((next = desk_next(d)) != NULL)
-		talk_say(TALK_PLAIN, next->role == DESK_SERVER ?
-		         WORDS("Is this the server that %s runs? Then just type yes.") :
-		         next->role == DESK_MACHINE ?
-		         WORDS("Is this the voting machine \"%s\"? Then just type yes.") :
-		         next->role == DESK_TRUSTEE ?
-		         WORDS("Is this the laptop of %s, the trustee? Then just type yes.") :
-		         WORDS("Is this the laptop of %s? Then just type yes."), next->name);
+	d->me = *people_find(&d->people, PERSON_OFFICER, 1); /* each round ends with the officer */
+	if ((next = turn_next(d)) != NULL)
+		talk_say(TALK_PLAIN,
+		         next->role == PERSON_SERVER ?
+		             WORDS("Is this the server that %s runs? Then just type yes.") :
+		         next->role == PERSON_MACHINE ?
+		             WORDS("Is this the voting machine \"%s\"? Then just type yes.") :
+		         next->role == PERSON_TRUSTEE ?
+		             WORDS("Is this the laptop of %s, the trustee? Then just type yes.") :
+		             WORDS("Is this the laptop of %s? Then just type yes."),
+		         next->name);
 	return next;
 }
 
@@ -143,13 +146,13 @@ static const struct part *find_addressed(const struct workflow *m)
 	const struct part *part = NULL;
 	struct fault none = { 0 };
 	const struct person *to;
-	struct desk d;
+	struct workspace d;
 
-	if (desk_open(&d, m->root, m->home, m->desk.stick.desk, &none) == ST_OK &&
-	    (to = route_read(&d)) != NULL && d.due.act != DUE_CLOSE && desk_awaits(&d, to) &&
+	if (workspace_open(&d, m->root, m->home, m->workspace.files.workflow_id, &none) == ST_OK &&
+	    (to = route_read(&d)) != NULL && d.due.act != DUE_CLOSE && turn_awaits(&d, to) &&
 	    workflow_known(&d, part_of(to)->roles) == to)
 		part = part_of(to);
-	desk_close(&d);
+	workspace_close(&d);
 	return part;
 }
 
@@ -157,11 +160,11 @@ static const struct part *find_addressed(const struct workflow *m)
  * user chooses; NULL for none. */
 static const struct part *choose(const struct workflow *m)
 {
-	const struct desk *d = &m->desk;
+	const struct workspace *d = &m->workspace;
 	const struct part *part = find_known(d);
 	const struct person *me = part == NULL ? NULL : workflow_known(d, part->roles);
-	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
-	struct desk whole = { .has_chain = false };
+	const struct person *officer = people_find(&d->people, PERSON_OFFICER, 1);
+	struct workspace whole = { .has_chain = false };
 	unsigned int possible = 0;
 
 	for (size_t i = 0; me != NULL && i < PARTS_LEN; i++)
@@ -175,7 +178,7 @@ static const struct part *choose(const struct workflow *m)
 		if (me == NULL || is_possible(d, me, &PARTS[i]))
 			talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(PARTS[i].who));
 	part = ask_role(me == NULL ? suggest(&whole, m) : NULL);
-	desk_close(&whole);
+	workspace_close(&whole);
 	if (part == NULL)
 		talk_say(TALK_PLAIN, "Then you need not do anything. If this USB drive is not yours, "
 		         "please give it to %s%s%s.", officer->name, officer->phone[0] != '\0' ? ", " : "",
@@ -229,7 +232,7 @@ static int run_workflow(void)
 		part = choose(&m);
 	else if (st == ST_NOT_FOUND && m.root[0] != '\0')
 		part = choose_for_empty_drive(&m);
-	desk_close(&m.desk);
+	workspace_close(&m.workspace);
 	if (st == ST_USAGE)
 		return cli_misuse(&fault);
 	if (part != NULL)

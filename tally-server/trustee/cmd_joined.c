@@ -8,7 +8,7 @@
  *
  * Invariant: the key is wiped as soon as no consent covers the next step.
  */
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
 #include "common/desk/motion.h"
@@ -28,7 +28,7 @@ struct consents {
 
 /* --- signing --------------------------------------------------------------------------------- */
 
-enum status stick_compare_code(const struct desk *d)
+enum status guided_compare_code(const struct workspace *d)
 {
 	const struct member_files *files = role_program_files();
 	const struct manifest *m = d->manifest;
@@ -52,7 +52,7 @@ enum status stick_compare_code(const struct desk *d)
 			talk_say(TALK_LIST, "    %s", m->trustees[i - 1].name);
 	if (has_registrar)
 		talk_say(TALK_LIST, "    %s, who keeps the list of voters",
-		         people_find(&d->people, DESK_REGISTRAR, 1)->name);
+		         people_find(&d->people, PERSON_REGISTRAR, 1)->name);
 	talk_say(TALK_PLAIN, "Each of them must see this code on their own screen. Compare all 24 "
 	                     "words:");
 	if ((st = comparison_ask(m->election_id, &files->roster)) == ST_CONFLICT)
@@ -66,13 +66,13 @@ enum status stick_compare_code(const struct desk *d)
 
 /* --- requests -------------------------------------------------------------------------------- */
 
-static bool is_ceremony_over(const struct desk *d)
+static bool is_ceremony_over(const struct workspace *d)
 {
-	return d->has_chain && d->due.act > DUE_CONFIRM && !desk_awaits_list(d, &d->me);
+	return d->has_chain && d->due.act > DUE_CONFIRM && !turn_awaits_list(d, &d->me);
 }
 
 /* Returns when the consent that covers the next step lapses, or 0 if there is none. */
-static uint64_t covered_until_ms(struct consents *c, const struct desk *d)
+static uint64_t covered_until_ms(struct consents *c, const struct workspace *d)
 {
 	if (d->manifest != NULL && !is_ceremony_over(d))
 		return c->ceremony_until_ms;
@@ -81,14 +81,14 @@ static uint64_t covered_until_ms(struct consents *c, const struct desk *d)
 
 static enum status act_unattended(struct keyring *s, struct consents *c, struct fault *fault)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 	enum status st;
 
-	if (!d->has_chain || covered_until_ms(c, d) == 0 || !desk_awaits_step(d, &d->me))
+	if (!d->has_chain || covered_until_ms(c, d) == 0 || !turn_awaits_step(d, &d->me))
 		return ST_OK;
 	if (!is_ceremony_over(d))
-		return desk_awaits_list(d, &d->me) || trustee_in(d->due.by, d->me.number) ?
-		           stick_ceremony(s, fault) :
+		return turn_awaits_list(d, &d->me) || trustee_in(d->due.by, d->me.number) ?
+		           guided_ceremony(s, fault) :
 		           ST_OK;
 	st = step_consent_use(s, &c->count, fault);
 	return st == ST_AGAIN ? ST_OK : st;
@@ -97,13 +97,13 @@ static enum status act_unattended(struct keyring *s, struct consents *c, struct 
 /* Nobody may be at the keyboard during the ceremony, so the spare key is tested before `open`. */
 static enum status act_on_step(struct keyring *s, struct consents *c, struct fault *fault)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 	enum status st = ST_OK;
 
-	if (!desk_awaits_step(d, &d->me))
+	if (!turn_awaits_step(d, &d->me))
 		return ST_OK;
 	if (due_step(d->due.act) == TX_GENESIS)
-		return stick_serve(s, fault);
+		return guided_serve(s, fault);
 	if (d->due.act == DUE_OPEN && !spare_is_used(s->path))
 		st = spare_test(s, fault);
 	return st == ST_OK ? step_consent_ask(s, &c->count, fault) : st;
@@ -112,7 +112,7 @@ static enum status act_on_step(struct keyring *s, struct consents *c, struct fau
 static enum status act(struct keyring *s, struct consents *c, enum role_request request,
                        struct fault *fault)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 	bool was_due = false, is_done = false;
 	struct proposal motion;
 	enum status st;
@@ -123,17 +123,17 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 		return st;
 	/* A request comes before `end`, to which only a trustee who declines it goes on. */
 	if ((request == ROLE_REQUEST_MORE || d->due.act == DUE_END) && motion_for(&motion, d, &d->me) &&
-	    ((st = stick_motions(s, &was_due, &is_done, fault)) != ST_OK ||
+	    ((st = guided_motions(s, &was_due, &is_done, fault)) != ST_OK ||
 	     request == ROLE_REQUEST_MORE || !motion_for(&motion, d, &d->me)))
 		return st;
 	if (is_ceremony_over(d))
 		return request == ROLE_REQUEST_STEP ? act_on_step(s, c, fault) :
-		       d->due.act == DUE_MIX        ? stick_serve(s, fault) :
+		       d->due.act == DUE_MIX        ? guided_serve(s, fault) :
 		                                      ST_OK;
-	/* Once the share is confirmed, stick_serve would go on to opening the polls. */
-	st = d->has_chain && keyring_has_key(s) && desk_awaits_list(d, &d->me) ?
-	         stick_ceremony(s, fault) :
-	         stick_serve(s, fault);
+	/* Once the share is confirmed, guided_serve would go on to opening the polls. */
+	st = d->has_chain && keyring_has_key(s) && turn_awaits_list(d, &d->me) ?
+	         guided_ceremony(s, fault) :
+	         guided_serve(s, fault);
 	c->ceremony_until_ms = s->opened_ms + CEREMONY_MS;
 	return st;
 }
@@ -154,9 +154,9 @@ static void use_terminal(int terminal, bool uses)
 static int serve(struct keyring *s, struct consents *c, enum role_request request,
                  uint64_t *until_ms)
 {
-	static const enum desk_role ROLES[] = { DESK_TRUSTEE, 0 };
+	static const enum person_role ROLES[] = { PERSON_TRUSTEE, 0 };
 	struct fault fault = { 0 };
-	enum status st = role_program_load(&opt.flow, opt.member, DESK_TRUSTEE, &fault);
+	enum status st = role_program_load(&opt.flow, opt.member, PERSON_TRUSTEE, &fault);
 
 	role_program_observe();
 	if (st == ST_OK)
@@ -165,11 +165,11 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK) {
 		opt.key = s->path;
 		opt.yes = true; /* typing the passphrase is the confirmation */
-		if (s->desk->has_chain)
-			bind_phase(&s->desk->audit);
+		if (s->workspace->has_chain)
+			bind_phase(&s->workspace->audit);
 		st = act(s, c, request, &fault);
 	}
-	*until_ms = st == ST_OK && s->is_open ? covered_until_ms(c, s->desk) : 0;
+	*until_ms = st == ST_OK && s->is_open ? covered_until_ms(c, s->workspace) : 0;
 	s->flow.stays = *until_ms != 0;
 	return keyring_end(s, st, &fault);
 }

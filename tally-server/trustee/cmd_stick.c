@@ -1,11 +1,10 @@
 /*
- * cmd_stick.c: the trustee's guided workflow, in which files travel on a USB drive ("stick").  It
+ * cmd_stick.c: the trustee's guided workflow, in which files travel on a USB drive.  It
  * finds the step that is due, asks for consent, and writes that step's output to the drive.
  */
-#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
+#include "tally-server/trustee/guided.h"
 
-
-void stick_say_missing(const struct desk *d, unsigned int need, unsigned int missing)
+void guided_say_missing(const struct workspace *d, unsigned int need, unsigned int missing)
 {
 	if (missing == 0)
 		talk_say(TALK_OK, "%u of %u trustees have done this. That is enough.", need,
@@ -18,24 +17,24 @@ void stick_say_missing(const struct desk *d, unsigned int need, unsigned int mis
 
 static enum status act(struct keyring *s, struct fault *fault)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 
 	if (d->manifest == NULL)
-		return stick_card(s, fault);
+		return guided_card(s, fault);
 	if (!d->has_chain)
-		return stick_sign(s, fault);
-	if (desk_awaits_list(d, &d->me))
-		return stick_ceremony(s, fault);
+		return guided_sign(s, fault);
+	if (turn_awaits_list(d, &d->me))
+		return guided_ceremony(s, fault);
 	if (due_step(d->due.act) != TX_GENESIS || d->due.act == DUE_SHARE ||
-	    desk_mixer(d) == d->me.number)
+	    turn_mixer(d) == d->me.number)
 		return step_consent_ask(s, NULL, fault);
 	if (d->due.act == DUE_MIX)
-		return stick_remix(s, fault);
-	return trustee_in(d->due.by, d->me.number) ? stick_ceremony(s, fault) :
-	       stick_offer_to_skip(s, fault);
+		return guided_remix(s, fault);
+	return trustee_in(d->due.by, d->me.number) ? guided_ceremony(s, fault) :
+	                                             guided_offer_to_skip(s, fault);
 }
 
-static void say_nothing_due(const struct desk *d)
+static void say_nothing_due(const struct workspace *d)
 {
 	struct notices digest = { .count = 0 };
 
@@ -57,30 +56,30 @@ static void say_nothing_due(const struct desk *d)
 
 /* Whether the trustee can do a step now.  The trustee's public-key file includes the server's keys,
  * so it cannot be made until those are on the drive. */
-static bool can_act(const struct desk *d)
+static bool can_act(const struct workspace *d)
 {
-	return desk_awaits_step(d, &d->me) &&
+	return turn_awaits_step(d, &d->me) &&
 	       (d->manifest != NULL ||
-	        stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, d->me.number) != NULL);
+	        file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, d->me.number) != NULL);
 }
 
 /* Has this trustee already put a public key on the drive or into the manifest? */
-static bool had_key(const struct desk *d)
+static bool had_key(const struct workspace *d)
 {
 	return d->manifest != NULL ||
-	       stick_find(&d->stick, USB_FILE_CARD, DESK_TRUSTEE, d->me.number) != NULL;
+	       file_set_find(&d->files, USB_FILE_CARD, PERSON_TRUSTEE, d->me.number) != NULL;
 }
 
 static enum status await_mixer(struct keyring *s, struct fault *fault)
 {
-	const enum status st = stick_offer_round(s);
+	const enum status st = guided_offer_round(s);
 
-	return st != ST_OK || s->flow.next != NULL ? st : stick_remix(s, fault);
+	return st != ST_OK || s->flow.next != NULL ? st : guided_remix(s, fault);
 }
 
-enum status stick_serve(struct keyring *s, struct fault *fault)
+enum status guided_serve(struct keyring *s, struct fault *fault)
 {
-	struct desk *d = s->desk;
+	struct workspace *d = s->workspace;
 	bool was_due = !keyring_has_key(s), is_done = false;
 	enum status st = ST_OK;
 
@@ -90,24 +89,24 @@ enum status stick_serve(struct keyring *s, struct fault *fault)
 		st = had_key(d) ? spare_take(s, fault) :
 		                  keyring_new_key(s, d->people.is.suite, fault);
 	if (st == ST_OK && d->has_chain)
-		st = stick_motions(s, &was_due, &is_done, fault);
+		st = guided_motions(s, &was_due, &is_done, fault);
 	/* One step may make the next one possible, so continue while files are being added. */
 	for (size_t before = SIZE_MAX;
-	     st == ST_OK && !is_done && can_act(d) && before != d->stick.count;) {
+	     st == ST_OK && !is_done && can_act(d) && before != d->files.count;) {
 		was_due = true;
-		before = d->stick.count;
+		before = d->files.count;
 		st = act(s, fault);
 	}
-	if (st == ST_OK && d->manifest == NULL && desk_awaits(d, &d->me)) {
+	if (st == ST_OK && d->manifest == NULL && turn_awaits(d, &d->me)) {
 		talk_say(TALK_WAIT, "Your server has not been set up yet. You will get the USB drive back "
 		         "when it has.");
 	} else if (st == ST_OK && !was_due) {
 		say_nothing_due(d);
 		/* Missing trustees are known only once the chain has all transactions from the drive. */
-		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_pending_tx(d))
-			st = stick_offer_to_skip(s, fault);
+		if (d->has_chain && d->due.act <= DUE_CONFIRM && !turn_has_pending_tx(d))
+			st = guided_offer_to_skip(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
-			st = desk_mixer(d) == d->me.number ? step_consent_ask(s, NULL, fault) :
+			st = turn_mixer(d) == d->me.number ? step_consent_ask(s, NULL, fault) :
 			                                     await_mixer(s, fault);
 	}
 	return st;
@@ -115,7 +114,7 @@ enum status stick_serve(struct keyring *s, struct fault *fault)
 
 int run_stick(void)
 {
-	static const enum desk_role roles[] = { DESK_TRUSTEE, 0 };
+	static const enum person_role roles[] = { PERSON_TRUSTEE, 0 };
 	struct fault fault = { 0 };
 	struct keyring s;
 	enum status st;
@@ -129,7 +128,7 @@ int run_stick(void)
 		if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK) {
 			opt.key = s.path;
 			opt.yes = true;   /* typing the passphrase is the confirmation */
-			st = stick_serve(&s, &fault);
+			st = guided_serve(&s, &fault);
 		}
 		code = keyring_end(&s, st, &fault);
 		if (!s.flow.stays)

@@ -16,10 +16,10 @@
 
 /* Makes the proposal that the chain calls for.  If nobody has approved that one, but somebody has
  * approved another (an `end` that names more kiosks), takes that instead, with a warning. */
-static enum status propose(struct step *s, const struct desk *d)
+static enum status propose(struct step *s, const struct workspace *d)
 {
 	struct proposal *p = &s->proposal;
-	struct desk_approval a;
+	struct approval_file a;
 	enum status st;
 
 	if ((p->tx = s->tx = malloc(LIMIT_TX_BYTES)) == NULL)
@@ -28,8 +28,8 @@ static enum status propose(struct step *s, const struct desk *d)
 	st = act_propose(d->audit.election, s->type, s->tx, LIMIT_TX_BYTES, &p->tx_len);
 	if (st != ST_OK || motion_approvals_needed(d, p) < d->manifest->threshold)
 		return st;
-	for (size_t i = 0; i < d->stick.count; i++)
-		if (!d->stick.items[i].is_gone && desk_approval_read(&a, &d->stick.items[i].is) == ST_OK &&
+	for (size_t i = 0; i < d->files.count; i++)
+		if (!d->files.items[i].is_gone && approval_file_read(&a, &d->files.items[i].is) == ST_OK &&
 		    (enum tx_type)a.proposal.tx[0] == s->type && a.proposal.tx_len <= LIMIT_TX_BYTES) {
 			memcpy(s->tx, a.proposal.tx, a.proposal.tx_len);
 			p->tx_len = a.proposal.tx_len;
@@ -41,7 +41,7 @@ static enum status propose(struct step *s, const struct desk *d)
 	return ST_OK;
 }
 
-static enum status prepare_approval(struct step *s, const struct desk *d, struct fault *fault)
+static enum status prepare_approval(struct step *s, const struct workspace *d, struct fault *fault)
 {
 	enum status st = propose(s, d);
 
@@ -53,7 +53,7 @@ static enum status prepare_approval(struct step *s, const struct desk *d, struct
 
 /* Before the polls open, checks that the key can decrypt its share of the election key, which the
  * count will need. */
-enum status step_approve(const struct proposal *p, struct desk *d, const struct visit *key,
+enum status step_approve(const struct proposal *p, struct workspace *d, const struct visit *key,
                          struct fault *fault)
 {
 	size_t cap = p->tx_len + APPROVAL_BYTES + 16, len;
@@ -69,15 +69,15 @@ enum status step_approve(const struct proposal *p, struct desk *d, const struct 
 	if ((bytes = malloc(cap)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	act_approve(key->params, p, key->index, &key->secret, &a);
-	if ((st = desk_approval_write(p, &a, bytes, cap, &len)) == ST_OK)
-		st = desk_add(d, USB_FILE_APPROVAL, bytes, len, fault);
+	if ((st = approval_file_write(p, &a, bytes, cap, &len)) == ST_OK)
+		st = workspace_add(d, USB_FILE_APPROVAL, bytes, len, fault);
 	free(bytes);
 	return st;
 }
 
 /* --- the count ------------------------------------------------------------------------------- */
 
-enum status step_may_decrypt(const struct desk *d, struct fault *fault)
+enum status step_may_decrypt(const struct workspace *d, struct fault *fault)
 {
 	const struct decrypt_view view = share_view(&d->audit);
 
@@ -111,7 +111,7 @@ void step_add_roll_changes(struct notices *to, const struct election *e)
 
 /* The tally's digest is given even if this trustee need not compare it, because after a fork
  * another trustee may have to. */
-static void add_comparison(struct notices *to, const struct desk *d)
+static void add_comparison(struct notices *to, const struct workspace *d)
 {
 	const struct decrypt_view view = share_view(&d->audit);
 	const unsigned int confirmers = decrypt_policy_confirmers(view.election);
@@ -140,7 +140,7 @@ static void add_comparison(struct notices *to, const struct desk *d)
 		            "votes, and the difference could show how somebody voted.");
 }
 
-static enum status prepare_count(struct step *s, const struct desk *d, struct fault *fault)
+static enum status prepare_count(struct step *s, const struct workspace *d, struct fault *fault)
 {
 	const enum status st = step_may_decrypt(d, fault);
 	struct state_summary now;
@@ -162,7 +162,7 @@ static enum status prepare_count(struct step *s, const struct desk *d, struct fa
 }
 
 struct layer_target {
-	struct desk *desk;
+	struct workspace *workspace;
 	step_progress *progress;
 };
 
@@ -172,16 +172,16 @@ static enum status add_layer(void *ctx, const uint8_t *tx, size_t len, size_t i,
 	const struct layer_target *to = ctx;
 
 	to->progress(i, of);
-	return desk_add(to->desk, USB_FILE_TX, tx, len, fault);
+	return workspace_add(to->workspace, USB_FILE_TX, tx, len, fault);
 }
 
 /* Earlier trustees' mix steps that are not on the chain yet are verified and applied first. */
-static enum status mix(struct desk *d, const struct visit *key, step_progress *progress,
+static enum status mix(struct workspace *d, const struct visit *key, step_progress *progress,
                        struct fault *fault)
 {
 	struct visit mine;
 	unsigned int blocks;
-	enum status st = desk_apply_mixes(d, &blocks);
+	enum status st = workspace_apply_mixes(d, &blocks);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the votes cannot be mixed: %s", fault_reason(st));
@@ -195,13 +195,13 @@ static enum status mix(struct desk *d, const struct visit *key, step_progress *p
 		               "this USB drive");
 	sign_secret_wipe(&mine.secret);
 	params_unref(mine.params);
-	desk_undo_mixes(d, blocks);
+	workspace_undo_mixes(d, blocks);
 	return st;
 }
 
 /* Makes whichever are due: the decryption share and the mix steps.  The trustee's key is then tied
  * to this tally. */
-static enum status decrypt(struct desk *d, const struct visit *key, step_progress *progress,
+static enum status decrypt(struct workspace *d, const struct visit *key, step_progress *progress,
                            struct fault *fault)
 {
 	uint8_t *tx = NULL;
@@ -209,14 +209,14 @@ static enum status decrypt(struct desk *d, const struct visit *key, step_progres
 	enum status st = d->due.act == DUE_MIX ? ST_OK : share_due(key, fault);
 
 	if (st == ST_OK && share_is_due(key) && (st = share_make(key, &tx, &len, fault)) == ST_OK)
-		st = desk_add(d, USB_FILE_TX, tx, len, fault);
+		st = workspace_add(d, USB_FILE_TX, tx, len, fault);
 	free(tx);
 	return st == ST_OK && d->due.act == DUE_MIX ? mix(d, key, progress, fault) : st;
 }
 
 /* --- any step -------------------------------------------------------------------------------- */
 
-enum status step_prepare(struct step *out, const struct desk *d, struct fault *fault)
+enum status step_prepare(struct step *out, const struct workspace *d, struct fault *fault)
 {
 	const bool is_count = d->due.act == DUE_MIX || d->due.act == DUE_SHARE;
 	enum status st;
@@ -233,7 +233,7 @@ unsigned int step_warnings(const struct step *s)
 	return s->facts.warnings + s->groups.warnings;
 }
 
-enum status step_take(const struct step *s, struct desk *d, const struct visit *key,
+enum status step_take(const struct step *s, struct workspace *d, const struct visit *key,
                       step_progress *progress, struct fault *fault)
 {
 	return s->type == TX_SHARE ? decrypt(d, key, progress, fault) :

@@ -8,7 +8,7 @@
 #ifndef KALPIS_TRUSTEE_STEP_H
 #define KALPIS_TRUSTEE_STEP_H
 
-#include "common/desk/desk.h"
+#include "common/desk/workspace.h"
 #include "common/desk/notices.h"
 #include "tally-server/trustee/trustee.h"
 
@@ -25,20 +25,20 @@ typedef void step_progress(size_t i, size_t of);
 
 /* Prepares the step that is due for d->me.  Call step_free even after a failure.  ST_ONCE and
  * ST_EARLY: this key may not decrypt now (decrypt_policy.h). */
-MUST_USE enum status step_prepare(struct step *out, const struct desk *d, struct fault *fault);
+MUST_USE enum status step_prepare(struct step *out, const struct workspace *d, struct fault *fault);
 /* How many of its messages a person must read first. */
 unsigned int step_warnings(const struct step *s);
 /* Signs or decrypts exactly what was prepared, and adds the files to d, which must not have changed
  * in between. */
-MUST_USE enum status step_take(const struct step *s, struct desk *d, const struct visit *key,
+MUST_USE enum status step_take(const struct step *s, struct workspace *d, const struct visit *key,
                                step_progress *progress, struct fault *fault);
 void step_free(struct step *s);
 
 /* Adds an approval of any proposal to d. */
-MUST_USE enum status step_approve(const struct proposal *p, struct desk *d, const struct visit *key,
-                                  struct fault *fault);
+MUST_USE enum status step_approve(const struct proposal *p, struct workspace *d,
+                                  const struct visit *key, struct fault *fault);
 /* Returns ST_OK if this key may decrypt and mix now.  Otherwise *fault gives the reason. */
-MUST_USE enum status step_may_decrypt(const struct desk *d, struct fault *fault);
+MUST_USE enum status step_may_decrypt(const struct workspace *d, struct fault *fault);
 /* Adds a warning for voters who were added or removed after the polls opened. */
 void step_add_roll_changes(struct notices *to, const struct election *e);
 

@@ -5,7 +5,7 @@
 #include "tally-server/trustee/step_consent.h"
 
 #include "common/base/clock.h"
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/guided.h"
 
 enum { STANDING_MS = 10 * 60 * 1000, STANDING_LIMIT_MS = 2 * 60 * 60 * 1000 };
 
@@ -16,9 +16,9 @@ static void say_mixed(size_t i, size_t of)
 
 static enum status take(struct keyring *s, const struct step *step, struct fault *fault)
 {
-	struct desk *d = s->desk;
+	struct workspace *d = s->workspace;
 	struct visit key;
-	enum status st = stick_key(s, &key, fault);
+	enum status st = guided_key(s, &key, fault);
 
 	if (st == ST_OK)
 		st = step_take(step, d, &key, say_mixed, fault);
@@ -27,13 +27,13 @@ static enum status take(struct keyring *s, const struct step *step, struct fault
 		return st;
 	talk_say(TALK_OK, step->type == TX_SHARE ? WORDS("You have done your part.") :
 	                                           WORDS("You have agreed."));
-	stick_say_missing(d, d->manifest->threshold, desk_trustees_needed(d));
+	guided_say_missing(d, d->manifest->threshold, turn_trustees_needed(d));
 	return ST_OK;
 }
 
 /* --- standing consent ------------------------------------------------------------------------ */
 
-static uint64_t card_changes(const struct desk *d)
+static uint64_t card_changes(const struct workspace *d)
 {
 	struct election_day day;
 	uint64_t sum = 0;
@@ -45,7 +45,7 @@ static uint64_t card_changes(const struct desk *d)
 }
 
 /* A number that changes with `end`, each mix step and each decryption share. */
-static uint64_t count_progress(const struct desk *d)
+static uint64_t count_progress(const struct workspace *d)
 {
 	struct state_summary now;
 
@@ -53,7 +53,8 @@ static uint64_t count_progress(const struct desk *d)
 	return now.phase < PHASE_ENDED ? 0 : 1U + trustee_count(now.shared) + d->params->mixing.layers;
 }
 
-bool step_consent_holds(struct standing_consent *standing, const struct desk *d, uint64_t now_ms)
+bool step_consent_holds(struct standing_consent *standing, const struct workspace *d,
+                        uint64_t now_ms)
 {
 	if (now_ms >= standing->until_ms || !d->has_chain || d->due.act < DUE_CLOSE ||
 	    d->due.act >= DUE_RESULT || card_changes(d) != standing->card_changes)
@@ -69,12 +70,12 @@ bool step_consent_holds(struct standing_consent *standing, const struct desk *d,
 enum status step_consent_use(struct keyring *s, struct standing_consent *standing,
                              struct fault *fault)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 	struct step step;
 	enum status st;
 
 	if (!s->is_open || !step_consent_holds(standing, d, clock_mono_ms()) ||
-	    d->due.act == DUE_CLOSE || desk_has_remix(d) || !desk_awaits_step(d, &d->me))
+	    d->due.act == DUE_CLOSE || turn_has_remix(d) || !turn_awaits_step(d, &d->me))
 		return ST_AGAIN;
 	/* Why a step cannot be prepared is said when the trustee asks for it. */
 	st = step_prepare(&step, d, NULL) == ST_OK && step_warnings(&step) == 0 ?
@@ -91,20 +92,21 @@ static enum status show_approval(const struct keyring *s, const struct step *ste
 {
 	bool is_red = false;
 	const enum status st = step->type == TX_RESULT ?
-	                           pages_counts(s->desk->audit.election, &step->proposal) :
+	                           pages_counts(s->workspace->audit.election, &step->proposal) :
 	                           ST_OK;
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 	if (step->type == TX_OPEN)
-		stick_say_spare_limit(s);
+		guided_say_spare_limit(s);
 	for (size_t i = 0; i < step->facts.count; i++)
 		is_red |= step->facts.list[i].sign == TALK_STOP;
 	pages_step(step->type, is_red);
 	return ST_OK;
 }
 
-static enum status show_count(const struct desk *d, const struct step *step, struct fault *fault)
+static enum status show_count(const struct workspace *d, const struct step *step,
+                              struct fault *fault)
 {
 	enum status st;
 
@@ -129,9 +131,10 @@ static enum status ask(struct keyring *s, const struct step *step,
 	enum status st;
 
 	notices_print(&step->facts);
-	if (step->type == TX_SHARE && ((st = stick_offer_round(s)) != ST_OK || s->flow.next != NULL))
+	if (step->type == TX_SHARE && ((st = guided_offer_round(s)) != ST_OK || s->flow.next != NULL))
 		return st;
-	st = step->type == TX_SHARE ? show_count(s->desk, step, fault) : show_approval(s, step, fault);
+	st = step->type == TX_SHARE ? show_count(s->workspace, step, fault) :
+	                              show_approval(s, step, fault);
 	if (st != ST_OK)
 		return st;
 	if (covers_count)
@@ -146,7 +149,7 @@ static enum status ask(struct keyring *s, const struct step *step,
 		*standing = (struct standing_consent){
 			.until_ms = clock_mono_ms() + STANDING_MS,
 			.limit_ms = clock_mono_ms() + STANDING_LIMIT_MS,
-			.card_changes = card_changes(s->desk),
+			.card_changes = card_changes(s->workspace),
 		};
 	return st;
 }
@@ -155,7 +158,7 @@ enum status step_consent_ask(struct keyring *s, struct standing_consent *standin
                              struct fault *fault)
 {
 	struct step step;
-	enum status st = step_prepare(&step, s->desk, fault);
+	enum status st = step_prepare(&step, s->workspace, fault);
 
 	if (st == ST_OK)
 		st = ask(s, &step, standing, fault);

@@ -29,7 +29,8 @@ MUST_USE enum status step_consent_ask(struct keyring *s, struct standing_consent
                                       struct fault *fault);
 /* Does the consent cover the state of this election?  Renews its ten minutes if they have not
  * passed, and the count has advanced. */
-bool step_consent_holds(struct standing_consent *standing, const struct desk *d, uint64_t now_ms);
+bool step_consent_holds(struct standing_consent *standing, const struct workspace *d,
+                        uint64_t now_ms);
 /* Ends the voting or decrypts, without asking.  ST_AGAIN: it did nothing, because the consent does
  * not hold, another step is due, or this one has a warning. */
 MUST_USE enum status step_consent_use(struct keyring *s, struct standing_consent *standing,

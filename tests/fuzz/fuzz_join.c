@@ -53,7 +53,7 @@ static void read_invitation(const uint8_t *data, size_t len)
 /* A member can sign anything, so the input gets a valid signature. */
 static void read_bundle(const uint8_t *data, size_t len)
 {
-	static const uint8_t DESK[USB_FILE_DESK_BYTES], SEED[SIGN_SEED_BYTES];
+	static const uint8_t WORKFLOW_ID[WORKFLOW_ID_BYTES], SEED[SIGN_SEED_BYTES];
 	static struct roster roster;
 	const struct signable message = { .purpose = "join-bundle", .body = data, .body_len = len };
 	uint8_t *bytes = malloc(len + SIGN_BYTES), *again = NULL;
@@ -69,15 +69,16 @@ static void read_bundle(const uint8_t *data, size_t len)
 		roster.slot[i] = roster.slot[0];
 	memcpy(bytes, data, len);
 	sign_message(&secret, bytes + len, &message);
-	if (bundle_read(&b, bytes, len + SIGN_BYTES, DESK, &roster) == ST_OK) {
-		must(bundle_write(&again, &again_len, &b, DESK, &secret) == ST_OK);
+	if (bundle_read(&b, bytes, len + SIGN_BYTES, WORKFLOW_ID, &roster) == ST_OK) {
+		must(bundle_write(&again, &again_len, &b, WORKFLOW_ID, &secret) == ST_OK);
 		must(again_len == len + SIGN_BYTES && memcmp(again, bytes, again_len) == 0);
 		reader_init(&r, b.files, b.files_len);
 		while (bundle_next_file(&r, &file) == ST_OK)
-			must(slot_is_trustee(b.slot) ? file.is.number == b.slot :
-			     file.is.role != DESK_TRUSTEE && file.is.role != DESK_SERVER);
+			must(slot_is_trustee(b.slot) ?
+			         file.is.number == b.slot :
+			         file.is.role != PERSON_TRUSTEE && file.is.role != PERSON_SERVER);
 		bytes[len - 1] ^= 1;
-		must(bundle_read(&b, bytes, len + SIGN_BYTES, DESK, &roster) == ST_SIGNATURE);
+		must(bundle_read(&b, bytes, len + SIGN_BYTES, WORKFLOW_ID, &roster) == ST_SIGNATURE);
 	}
 	free(again);
 	free(bytes);

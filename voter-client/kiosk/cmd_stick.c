@@ -7,7 +7,7 @@
 #include "common/base/file.h"
 #include "common/desk/answer.h"
 #include "common/desk/usb_mount.h"
-#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/keyring.h"
 #include "common/desk/talk.h"
 #include "common/member/comparison.h"
 #include "common/member/role_program.h"
@@ -22,7 +22,7 @@
 
 enum { DAY_S = 86400 };
 
-static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
+static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
                            const char *end)
 {
 	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/machine-%u.%s", d->home, d->me.number, end);
@@ -30,7 +30,7 @@ static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk 
 	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
 }
 
-static bool is_gateway(const struct desk *d)
+static bool is_gateway(const struct workspace *d)
 {
 	return d->transport.is_network && people_is_gateway(&d->me);
 }
@@ -39,7 +39,7 @@ static bool is_gateway(const struct desk *d)
 static enum status make_gateway_key(struct keyring *s, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = path_of(path, s->desk, "pass");
+	enum status st = path_of(path, s->workspace, "pass");
 
 	(void)remove(s->path);   /* an interrupted run may have left one, which was never sent */
 	passphrase_make_key(s->words);
@@ -49,7 +49,7 @@ static enum status make_gateway_key(struct keyring *s, struct fault *fault)
 	       fault_set(fault, st, "%s cannot be written", path);
 }
 
-static enum status write_files(const struct desk *d, struct fault *fault)
+static enum status write_files(const struct workspace *d, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], text[1024], print[65];
 	unsigned int n = d->me.number;
@@ -79,7 +79,7 @@ static enum status write_files(const struct desk *d, struct fault *fault)
  * its location.  A machine that was replaced keeps its number. */
 static enum status find_number(struct keyring *s, struct fault *fault)
 {
-	struct desk *d = s->desk;
+	struct workspace *d = s->workspace;
 	unsigned int first = d->me.number, n;
 	struct params_device known;
 	enum status st = ST_OK;
@@ -100,18 +100,18 @@ static enum status find_number(struct keyring *s, struct fault *fault)
 /* `kalpis join` starts a machine that is not admitted only if its public keys were not sent. */
 static bool is_new(const struct keyring *s)
 {
-	const struct desk *d = s->desk;
+	const struct workspace *d = s->workspace;
 	struct params_device known;
 
-	return desk_takes_machines(d) &&
-	       (!keyring_has_key(s) || desk_awaits(d, &d->me) ||
+	return turn_takes_machines(d) &&
+	       (!keyring_has_key(s) || turn_awaits(d, &d->me) ||
 	        (d->transport.is_network &&
 	         election_device(d->audit.election, d->me.number - 1U, &known) != ST_OK));
 }
 
 /* Reuses the printer of an earlier election, unless it is offline: a missing printer would put the
  * kiosk out of service. */
-static void say_printer(const struct desk *d)
+static void say_printer(const struct workspace *d)
 {
 	char path[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES], device[LIMIT_PATH_BYTES];
 	struct printer_config c;
@@ -129,7 +129,7 @@ static void say_printer(const struct desk *d)
 }
 
 /* Without this, the organiser could run a look-alike election on the machine. */
-static enum status compare_code(const struct desk *d, struct fault *fault)
+static enum status compare_code(const struct workspace *d, struct fault *fault)
 {
 	enum status st;
 
@@ -153,31 +153,31 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	size_t len;
 	enum status st;
 
-	if (s->desk->transport.is_network && !is_gateway(s->desk) &&
-	    (st = compare_code(s->desk, fault)) != ST_OK)
+	if (s->workspace->transport.is_network && !is_gateway(s->workspace) &&
+	    (st = compare_code(s->workspace, fault)) != ST_OK)
 		return st;
-	if (is_gateway(s->desk))
+	if (is_gateway(s->workspace))
 		st = make_gateway_key(s, fault);
 	else if (keyring_has_key(s))
 		st = keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	else
 		st = keyring_new_key(s, NULL, fault);
-	if (st != ST_OK || (st = write_files(s->desk, fault)) != ST_OK)
+	if (st != ST_OK || (st = write_files(s->workspace, fault)) != ST_OK)
 		return st;
 	if ((st = pubfile_of(&pub, s->key)) != ST_OK ||
 	    (st = pubfile_format(&pub, text, sizeof(text), &len)) != ST_OK)
 		return fault_set(fault, st, "the public keys cannot be written");
-	if ((st = desk_add(s->desk, USB_FILE_MACHINE, text, len, fault)) == ST_OK &&
-	    !is_gateway(s->desk)) {
+	if ((st = workspace_add(s->workspace, USB_FILE_MACHINE, text, len, fault)) == ST_OK &&
+	    !is_gateway(s->workspace)) {
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
 		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
 		         "election.");
-		if (s->desk->transport.is_network) /* it shows the menu once the machine is approved */
+		if (s->workspace->transport.is_network) /* it shows the menu once the machine is approved */
 			return ST_OK;
-		say_printer(s->desk);
+		say_printer(s->workspace);
 		talk_say(TALK_PLAIN, "The staff screen shows poll workers whether this machine is ready. "
 		         "It needs a PIN: to set one, run the same command again.");
-		if (s->desk->params->phase == PHASE_OPEN)
+		if (s->workspace->params->phase == PHASE_OPEN)
 			talk_say(TALK_PLAIN, "The election officer must now approve this machine, and the USB "
 			         "drive must be taken to a server. Then run the same command again.");
 	}
@@ -185,7 +185,8 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 }
 
 /* Stores the PIN, and names it in a drop-in file of the machine's configuration. */
-static enum status save_pin(const struct desk *d, const struct passphrase *pin, struct fault *fault)
+static enum status save_pin(const struct workspace *d, const struct passphrase *pin,
+                            struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], text[64];
 	const int len = snprintf(text, sizeof(text), "[kiosk]\nstaff_pin = ../machine-%u.pin\n",
@@ -216,7 +217,7 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 		talk_say(TALK_PLAIN, "Choose six random digits.");
 		role_program_release();
 		if ((st = kiosk_ask_pin(pin, fault)) == ST_OK)
-			st = save_pin(s->desk, pin, fault);
+			st = save_pin(s->workspace, pin, fault);
 	}
 	mem_secret_free(pin);
 	return st;
@@ -224,7 +225,7 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 
 enum { START = 1, PRINTER = 2, PIN = 3 };   /* answers to the menu of ask_day */
 
-static enum status ask_day(const struct desk *d, unsigned int *what)
+static enum status ask_day(const struct workspace *d, unsigned int *what)
 {
 	char ignored[TALK_LINE];
 
@@ -243,7 +244,7 @@ static enum status ask_day(const struct desk *d, unsigned int *what)
 
 int run_stick(void)
 {
-	static const enum desk_role roles[] = { DESK_MACHINE, 0 };
+	static const enum person_role roles[] = { PERSON_MACHINE, 0 };
 	static char config[LIMIT_PATH_BYTES];
 	unsigned int what = 0;
 	struct fault fault = { 0 };
@@ -256,8 +257,9 @@ int run_stick(void)
 	st = keyring_begin(&s, &kiosk_opt.flow, &fault);
 
 	if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK &&
-	    (st = find_number(&s, &fault)) == ST_OK && (st = path_of(config, s.desk, "ini")) == ST_OK)
-		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.desk, &what);
+	    (st = find_number(&s, &fault)) == ST_OK &&
+	    (st = path_of(config, s.workspace, "ini")) == ST_OK)
+		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.workspace, &what);
 	if (st == ST_OK && what == PIN)
 		st = set_pin(&s, &fault);
 	code = keyring_end(&s, st, &fault);
@@ -278,7 +280,7 @@ int run_joined(void)
 	struct fault fault = { 0 };
 
 	talk_begin();
-	if (role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE, &fault) != ST_OK)
+	if (role_program_load(&kiosk_opt.flow, kiosk_opt.member, PERSON_MACHINE, &fault) != ST_OK)
 		return cli_fault(&fault);
 	role_program_observe();
 	return run_stick();
@@ -288,13 +290,13 @@ bool joined_send_report(const uint8_t *report, size_t len, unsigned int kiosk)
 {
 	struct fault fault = { 0 };
 	struct workflow w = { .stays = false };
-	const bool is_sent = role_program_load(&kiosk_opt.flow, kiosk_opt.member, DESK_MACHINE,
+	const bool is_sent = role_program_load(&kiosk_opt.flow, kiosk_opt.member, PERSON_MACHINE,
 	                                       &fault) == ST_OK &&
 	                     workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
-	                     stick_add(&w.desk.stick, USB_FILE_PROPOSAL, DESK_MACHINE, kiosk + 1,
-	                               report, len) == ST_OK &&
-	                     desk_save(&w.desk, &fault) == ST_OK;
+	                     file_set_add(&w.workspace.files, USB_FILE_PROPOSAL, PERSON_MACHINE,
+	                                  kiosk + 1, report, len) == ST_OK &&
+	                     workspace_save(&w.workspace, &fault) == ST_OK;
 
-	desk_close(&w.desk);
+	workspace_close(&w.workspace);
 	return is_sent;
 }

@@ -5,7 +5,7 @@
  *
  * Invariant: it asks nothing.  What it prints goes to a log.
  */
-#include "tally-server/node/command/stick.h"
+#include "tally-server/node/command/guided.h"
 
 #include "common/member/role_program.h"
 
@@ -13,7 +13,7 @@
 static enum status serve(const struct node_files *h, struct fault *fault)
 {
 	char address[ADDRESS_TEXT_MAX + 1];
-	struct desk *d = h->desk;
+	struct workspace *d = h->workspace;
 	enum status st;
 
 	if (!d->has_chain) {
@@ -23,26 +23,26 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	if (opt.stops)
 		return server_stop(h) ? ST_OK : fault_set(fault, ST_TIMEOUT, "your server has a problem");
 	if ((st = server_spawn(h, fault)) != ST_OK ||
-	    (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
+	    (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
 		return st;
-	if ((d->chain.height == 0 && !desk_is_unconnected(d)) || !server_is_in_sync(h))
+	if ((d->chain.height == 0 && !turn_is_unconnected(d)) || !server_is_in_sync(h))
 		return ST_OK;
 	return server_submit(h, fault);
 }
 
 int run_joined(void)
 {
-	static const enum desk_role ROLES[] = { DESK_SERVER, 0 };
+	static const enum person_role ROLES[] = { PERSON_SERVER, 0 };
 	struct fault fault = { 0 };
 	struct workflow m = { .stays = false };
 	struct node_files h;
 	enum status st;
 
 	talk_begin();
-	if ((st = role_program_load(&opt.flow, opt.member, DESK_SERVER, &fault)) == ST_OK &&
+	if ((st = role_program_load(&opt.flow, opt.member, PERSON_SERVER, &fault)) == ST_OK &&
 	    (st = workflow_begin(&m, &opt.flow, &fault)) == ST_OK &&
 	    (st = workflow_identify(&m, ROLES, &fault)) == ST_OK &&
-	    (st = server_find_files(&h, &m.desk, &fault)) == ST_OK)
+	    (st = server_find_files(&h, &m.workspace, &fault)) == ST_OK)
 		st = serve(&h, &fault);
 	return workflow_end(&m, st, &fault);
 }

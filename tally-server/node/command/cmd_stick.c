@@ -1,7 +1,7 @@
 /*
- * cmd_stick.c: `tally-server stick`, the guided USB workflow for a server's operator (stick.h).
+ * cmd_stick.c: `tally-server stick`, the guided USB workflow for a server's operator (guided.h).
  */
-#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
+#include "tally-server/node/command/guided.h"
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
@@ -12,7 +12,7 @@
 
 /* Print the current turnout. Trustees work offline, so they will see the turnout as it was when
  * this command last updated the USB drive. */
-static void say_turnout(const struct desk *d)
+static void say_turnout(const struct workspace *d)
 {
 	const uint32_t minimum = terms_smallest_group(d->manifest);
 	struct state_summary now;
@@ -30,16 +30,16 @@ static void say_turnout(const struct desk *d)
 /* Another server may be able to submit the files. If none has ever had peers, the officer helps. */
 static void pass_on(struct workflow *m)
 {
-	if (desk_is_unconnected(&m->desk))
-		m->next = people_find(&m->desk.people, DESK_OFFICER, 1);
+	if (turn_is_unconnected(&m->workspace))
+		m->next = people_find(&m->workspace.people, PERSON_OFFICER, 1);
 	else
-		route_set_absent(&m->desk, &m->desk.me, true);
+		route_set_absent(&m->workspace, &m->workspace.me, true);
 }
 
 static enum status serve(struct workflow *m, const struct node_files *h, struct fault *fault)
 {
 	char address[ADDRESS_TEXT_MAX + 1];
-	struct desk *d = h->desk;
+	struct workspace *d = h->workspace;
 	enum status st;
 
 	/* Until the genesis is signed, only the key and the address can be set or corrected. */
@@ -52,9 +52,9 @@ static enum status serve(struct workflow *m, const struct node_files *h, struct 
 	if ((st = server_spawn(h, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The server is running.");
-	if (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)
+	if (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)
 		return st;
-	if (d->chain.height == 0 && !desk_is_unconnected(d))
+	if (d->chain.height == 0 && !turn_is_unconnected(d))
 		return ST_OK;
 	if (!server_is_in_sync(h)) {
 		pass_on(m);
@@ -90,14 +90,14 @@ static bool stays_stopped(void)
  * the result, and may have a tie to settle. */
 static enum status visit(struct workflow *m, const struct node_files *h, struct fault *fault)
 {
-	const struct desk *d = h->desk;
+	const struct workspace *d = h->workspace;
 	/* A server that was down does not know yet what the drive shows. */
 	const bool is_over = d->has_chain && d->params->phase >= PHASE_FINAL;
 	const bool was_running = server_is_responding();
 	const bool was_finished = was_running && (is_over || server_is_finished());
 	enum status st;
 
-	if (is_over && !was_running && file_is_there(h->key) && !desk_awaits(d, &d->me) &&
+	if (is_over && !was_running && file_is_there(h->key) && !turn_awaits(d, &d->me) &&
 	    stays_stopped())
 		return ST_OK;
 	if ((st = serve(m, h, fault)) != ST_OK || !(is_over || server_is_finished()))
@@ -113,7 +113,7 @@ static enum status visit(struct workflow *m, const struct node_files *h, struct 
 
 int run_stick(void)
 {
-	static const enum desk_role roles[] = { DESK_SERVER, 0 };
+	static const enum person_role roles[] = { PERSON_SERVER, 0 };
 	struct fault fault = { 0 };
 	struct node_files h;
 	struct workflow m;
@@ -127,7 +127,7 @@ int run_stick(void)
 		int code;
 
 		if (st == ST_OK && (st = workflow_identify(&m, roles, &fault)) == ST_OK &&
-		    (st = server_find_files(&h, &m.desk, &fault)) == ST_OK)
+		    (st = server_find_files(&h, &m.workspace, &fault)) == ST_OK)
 			st = visit(&m, &h, &fault);
 		code = workflow_end(&m, st, &fault);
 		if (!m.stays)

@@ -18,31 +18,31 @@ enum who { ALL, ENOUGH, FIRST };
 
 struct visit {
 	const char *heading;         /* NULL continues the previous section */
-	enum desk_role role;
+	enum person_role role;
 	enum who who;
 	const char *what;
 };
 
 static const struct visit VISITS[] = {
-	{ WORDS("Key ceremony"), DESK_TRUSTEE, ALL, WORDS("signs the ballot") },
-	{ NULL, DESK_SERVER, ALL, WORDS("starts the server") },
-	{ NULL, DESK_TRUSTEE, ALL, WORDS("makes a share of the election key") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("uploads the files to the servers") },
-	{ NULL, DESK_TRUSTEE, ALL, WORDS("checks the key and tests the spare key") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("uploads the files to the servers") },
-	{ WORDS("Before the polls open"), DESK_MACHINE, ALL, WORDS("the voting machine is set up") },
-	{ NULL, DESK_REGISTRAR, ALL, WORDS("makes the voting cards") },
-	{ NULL, DESK_OFFICER, ALL, WORDS("approves the voting machines") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("uploads the files to the servers") },
-	{ NULL, DESK_TRUSTEE, ENOUGH, WORDS("agrees to open the polls") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("opens the polls") },
-	{ WORDS("When the polls close"), DESK_TRUSTEE, ENOUGH, WORDS("agrees to close the polls") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("waits until all voting machines have closed") },
-	{ NULL, DESK_TRUSTEE, ENOUGH, WORDS("agrees to end the voting") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("uploads the files to the servers") },
-	{ NULL, DESK_TRUSTEE, ENOUGH, WORDS("helps to decrypt the totals") },
-	{ NULL, DESK_SERVER, FIRST, WORDS("publishes the result") },
-	{ NULL, DESK_OFFICER, ALL, WORDS("prints the result") },
+	{ WORDS("Key ceremony"), PERSON_TRUSTEE, ALL, WORDS("signs the ballot") },
+	{ NULL, PERSON_SERVER, ALL, WORDS("starts the server") },
+	{ NULL, PERSON_TRUSTEE, ALL, WORDS("makes a share of the election key") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("uploads the files to the servers") },
+	{ NULL, PERSON_TRUSTEE, ALL, WORDS("checks the key and tests the spare key") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("uploads the files to the servers") },
+	{ WORDS("Before the polls open"), PERSON_MACHINE, ALL, WORDS("the voting machine is set up") },
+	{ NULL, PERSON_REGISTRAR, ALL, WORDS("makes the voting cards") },
+	{ NULL, PERSON_OFFICER, ALL, WORDS("approves the voting machines") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("uploads the files to the servers") },
+	{ NULL, PERSON_TRUSTEE, ENOUGH, WORDS("agrees to open the polls") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("opens the polls") },
+	{ WORDS("When the polls close"), PERSON_TRUSTEE, ENOUGH, WORDS("agrees to close the polls") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("waits until all voting machines have closed") },
+	{ NULL, PERSON_TRUSTEE, ENOUGH, WORDS("agrees to end the voting") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("uploads the files to the servers") },
+	{ NULL, PERSON_TRUSTEE, ENOUGH, WORDS("helps to decrypt the totals") },
+	{ NULL, PERSON_SERVER, FIRST, WORDS("publishes the result") },
+	{ NULL, PERSON_OFFICER, ALL, WORDS("prints the result") },
 };
 
 struct sheet {

@@ -3,7 +3,7 @@
  * copies fork.
  */
 #include "common/base/file.h"
-#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/motion.h"
 #include "common/office/draft.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
@@ -18,7 +18,7 @@ static const char PEOPLE[] =
 	"trustee\tRuth\t\ntrustee\tTom\t\ntrustee\tMina\t\nregistrar\tPiet\t\n\n{}";
 
 static struct town *town;
-static struct desk d;
+static struct workspace d;
 static struct fault fault;
 
 /* Writes an archive to the USB drive. */
@@ -36,29 +36,30 @@ static void put_chain(const char *name)
 
 static enum status open_again(void)
 {
-	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
+	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 
-	desk_close(&d);
+	workspace_close(&d);
 	fault = (struct fault){ .st = ST_OK };
-	assert_int_equal(desk_list(desks, scratch_folder(), ""), 1);
-	return desk_open(&d, scratch_folder(), scratch_path("home"), desks[0], &fault);
+	assert_int_equal(workspace_list(workflows, scratch_folder(), ""), 1);
+	return workspace_open(&d, scratch_folder(), scratch_path("home"), workflows[0], &fault);
 }
 
 static int setup(void **state)
 {
 	town = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
-	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
-	d.me = *people_find(&d.people, DESK_OFFICER, 1);
-	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, town->m->bytes, town->m->len, &fault), ST_OK);
-	assert_int_equal(desk_save(&d, &fault), ST_OK);
+	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
+	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, town->m->bytes, town->m->len, &fault),
+	                 ST_OK);
+	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	return 0;
 }
 
 static int teardown(void **state)
 {
-	desk_close(&d);
+	workspace_close(&d);
 	acts_town_free(town);
 	scratch_remove();
 	return 0;
@@ -72,11 +73,11 @@ static void the_newest_copy_replaces_the_older(void **state)
 	assert_int_equal(open_again(), ST_OK);
 	assert_true(d.has_chain);
 	assert_int_equal(d.chain.height, town->blocks - 1);
-	d.me = *people_find(&d.people, DESK_OFFICER, 1);
-	assert_int_equal(desk_save(&d, &fault), ST_OK);
+	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
+	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	assert_int_equal(open_again(), ST_OK);
 	assert_int_equal(d.chain.height, town->blocks - 1);
-	assert_int_equal(d.stick.chains_len, 2);   /* one on the stick, one on the laptop */
+	assert_int_equal(d.files.chains_len, 2); /* one on the drive, one on the laptop */
 }
 
 static void a_truncated_newer_copy_is_harmless(void **state)
@@ -126,9 +127,9 @@ static void only_officials_proposals_are_offered(void **state)
 	town_block_one(town, town_commit(town, 1));
 	put_chain("election.kalpis");
 	assert_int_equal(open_again(), ST_OK);
-	d.me = *people_find(&d.people, DESK_OFFICER, 1);
-	trustee = people_find(&d.people, DESK_TRUSTEE, 1);
-	server = people_find(&d.people, DESK_SERVER, 1);
+	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
+	trustee = people_find(&d.people, PERSON_TRUSTEE, 1);
+	server = people_find(&d.people, PERSON_SERVER, 1);
 	assert_int_equal(act_propose(d.audit.election, TX_ADVANCE, tx, sizeof(tx), &p.tx_len), ST_OK);
 	memcpy(p.election_id, d.manifest->election_id, sizeof(p.election_id));
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);   /* motion: a pending proposal */
@@ -146,8 +147,8 @@ static void only_officials_proposals_are_offered(void **state)
 	assert_false(motion_for(&found, &d, server));   /* nobody has agreed yet */
 	/* A trustee who declines the proposal passes the drive to whoever has the next step. */
 	d.me = *trustee;
-	assert_int_equal(desk_next(&d)->role, DESK_TRUSTEE);
-	assert_int_equal(desk_next(&d)->number, 2);
+	assert_int_equal(turn_next(&d)->role, PERSON_TRUSTEE);
+	assert_int_equal(turn_next(&d)->number, 2);
 }
 
 int main(void)

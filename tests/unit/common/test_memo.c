@@ -3,7 +3,7 @@
  * withdrawn on every laptop.
  */
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
+#include "common/desk/motion.h"
 #include "common/office/reissue.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
@@ -15,21 +15,22 @@ static const char PEOPLE[] =
 	"title\tTown council\nofficer\tAnna\t\nserver\tBen\t\ntrustee\tRuth\t\nregistrar\tPiet\t\n\n{}";
 
 static struct town *t;
-static struct desk d;
+static struct workspace d;
 static struct fault fault;
-static uint8_t which[USB_FILE_DESK_BYTES];
+static uint8_t which[WORKFLOW_ID_BYTES];
 
-static void act_as(const char *laptop, enum desk_role role)
+static void act_as(const char *laptop, enum person_role role)
 {
-	assert_int_equal(desk_open(&d, scratch_folder(), scratch_path(laptop), which, &fault), ST_OK);
+	assert_int_equal(workspace_open(&d, scratch_folder(), scratch_path(laptop), which, &fault),
+	                 ST_OK);
 	assert_true(d.has_chain);
 	d.me = *people_find(&d.people, role, 1);
 }
 
 static void save_and_close(void)
 {
-	assert_int_equal(desk_save(&d, &fault), ST_OK);
-	desk_close(&d);
+	assert_int_equal(workspace_save(&d, &fault), ST_OK);
+	workspace_close(&d);
 }
 
 static int setup(void **state)
@@ -37,12 +38,12 @@ static int setup(void **state)
 	FILE *f;
 
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	assert_int_equal(desk_begin(&d, transport_usb(scratch_folder()), scratch_path("piet"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("piet"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
-	memcpy(which, d.stick.desk, sizeof(which));
-	d.me = *people_find(&d.people, DESK_OFFICER, 1);
-	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
+	memcpy(which, d.files.workflow_id, sizeof(which));
+	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
+	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
 	save_and_close();
 	f = fopen(scratch_path("kalpis/chain.kalpis"), "wb");
 	assert_non_null(f);
@@ -53,7 +54,7 @@ static int setup(void **state)
 
 static int teardown(void **state)
 {
-	desk_close(&d);
+	workspace_close(&d);
 	acts_town_free(t);
 	scratch_remove();
 	return 0;
@@ -80,7 +81,7 @@ static void a_reserve_card_is_assigned_to_one_voter(void **state)
 
 	town_credential(t, &one);
 	town_credential(t, &other);
-	act_as("piet", DESK_REGISTRAR);
+	act_as("piet", PERSON_REGISTRAR);
 	p = replace(1, &one);
 	assert_false(motion_clashes(&d, &p));   /* motion: a pending proposal */
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
@@ -98,21 +99,21 @@ static void a_withdrawn_proposal_does_not_return_from_another_laptop(void **stat
 	struct proposal p;
 
 	town_credential(t, &one);
-	act_as("piet", DESK_REGISTRAR);
+	act_as("piet", PERSON_REGISTRAR);
 	p = replace(1, &one);
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 	save_and_close();
-	act_as("anna", DESK_OFFICER);      /* she does not agree, and has a copy */
+	act_as("anna", PERSON_OFFICER); /* she does not agree, and has a copy */
 	assert_true(motion_waits(&d, TX_CARD_CHANGE));
 	save_and_close();
-	act_as("piet", DESK_REGISTRAR);
+	act_as("piet", PERSON_REGISTRAR);
 	assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 	save_and_close();
-	act_as("anna", DESK_OFFICER);
+	act_as("anna", PERSON_OFFICER);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 	save_and_close();
-	act_as("piet", DESK_REGISTRAR);
+	act_as("piet", PERSON_REGISTRAR);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 }
 
@@ -123,22 +124,22 @@ static void saving_twice_keeps_only_the_newest_files(void **state)
 	struct proposal p;
 
 	town_credential(t, &one);
-	act_as("piet", DESK_REGISTRAR);
+	act_as("piet", PERSON_REGISTRAR);
 	p = replace(1, &one);
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 	save_and_close();
 	for (uint32_t place = 2; place <= 3; place++) {
-		act_as("piet", DESK_REGISTRAR);
+		act_as("piet", PERSON_REGISTRAR);
 		assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
-		assert_int_equal(desk_save(&d, &fault), ST_OK);
+		assert_int_equal(workspace_save(&d, &fault), ST_OK);
 		p = replace(place, &one);
 		assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 		assert_int_equal(memo_set_cards(&d, true, &fault), ST_OK);
 		save_and_close();
-		act_as("anna", DESK_OFFICER);
+		act_as("anna", PERSON_OFFICER);
 		assert_true(motion_waits(&d, TX_CARD_CHANGE));
 		assert_true(memo_has_cards(&d));
-		desk_close(&d);
+		workspace_close(&d);
 	}
 }
 

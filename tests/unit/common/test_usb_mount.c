@@ -1,5 +1,5 @@
 /*
- * test_usb_mount.c: finding the election's USB drive ("stick") among the mounted media. The red
+ * test_usb_mount.c: finding the election's USB drive among the mounted media. The red
  * drive with the spare key is not mistaken for it.
  */
 #include "common/base/file.h"
@@ -52,7 +52,7 @@ static void device(const char *name, const char *text)
 	                 ST_OK);
 }
 
-static void an_unmounted_stick_is_found(void **state)
+static void an_unmounted_drive_is_found(void **state)
 {
 	static const char *const folders[] = { "sys", "usb", "usb/sdb", "usb/sdb/sdb1", "usb/sda",
 	                                       "usb/sda/sda1" };
@@ -80,7 +80,7 @@ static void an_unmounted_stick_is_found(void **state)
 	scratch_remove();
 }
 
-static void a_stick_must_be_removed_before_it_returns(void **state)
+static void a_drive_must_be_removed_before_it_returns(void **state)
 {
 	assert_int_equal(file_make_folder(scratch_path("kalpis"), FILE_PUBLIC), ST_OK);
 	assert_int_equal(usb_mount_return(scratch_path(""), "kalpis", NONE, 0), ST_TIMEOUT);
@@ -105,7 +105,7 @@ int __wrap_usleep(useconds_t us)
 }
 
 /* The election's drive is lost, and somebody plugs in a new one. */
-static void an_empty_stick_is_noticed_as_well(void **state)
+static void an_empty_drive_is_noticed_as_well(void **state)
 {
 	assert_int_equal(file_make_folder(scratch_path("white"), FILE_PUBLIC), ST_OK);
 	assert_int_equal(file_make_folder(scratch_path("white/kalpis"), FILE_PUBLIC), ST_OK);
@@ -122,9 +122,9 @@ int main(void)
 		cmocka_unit_test(the_only_medium_is_taken),
 		cmocka_unit_test(two_media_are_ambiguous),
 		cmocka_unit_test(fixed_disks_are_ignored),
-		cmocka_unit_test(an_unmounted_stick_is_found),
-		cmocka_unit_test(a_stick_must_be_removed_before_it_returns),
-		cmocka_unit_test(an_empty_stick_is_noticed_as_well),
+		cmocka_unit_test(an_unmounted_drive_is_found),
+		cmocka_unit_test(a_drive_must_be_removed_before_it_returns),
+		cmocka_unit_test(an_empty_drive_is_noticed_as_well),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -40,19 +40,19 @@ static int setup(void **state)
 {
 	const char *home = scratch_path("home");
 	struct transport network;
-	struct desk d;
+	struct workspace d;
 
 	t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	assert_int_equal(member_create(&organiser, scratch_folder(), &fault), ST_OK);
 	s = snapshot_load(&organiser);
 	assert_int_equal(member_files_transport(&network, &s->held, PROGRAM_PERSON, "files", &fault),
 	                 ST_OK);
-	assert_int_equal(desk_begin(&d, network, home, PEOPLE, sizeof(PEOPLE) - 1, &fault), ST_OK);
-	memcpy(organiser.desk, d.stick.desk, sizeof(organiser.desk));
-	d.me = *people_find(&d.people, DESK_OFFICER, 1);
-	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
-	assert_int_equal(desk_save(&d, &fault), ST_OK);
-	desk_close(&d);
+	assert_int_equal(workspace_begin(&d, network, home, PEOPLE, sizeof(PEOPLE) - 1, &fault), ST_OK);
+	memcpy(organiser.workflow_id, d.files.workflow_id, sizeof(organiser.workflow_id));
+	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
+	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
+	assert_int_equal(workspace_save(&d, &fault), ST_OK);
+	workspace_close(&d);
 	return 0;
 }
 
@@ -129,10 +129,10 @@ static void a_folder_in_place_of_an_archive_is_ignored(void **state)
 	assert_int_equal(mkdir(member_path(&organiser, "in/archive-1").text, 0700), 0);
 	put("in/archive-1/inside.kalpis", 0);
 	assert_int_equal(restart(), ST_OK);
-	assert_false(s->desk.has_chain);
+	assert_false(s->workspace.has_chain);
 	put("in/archive-2", 0);
 	assert_int_equal(restart(), ST_OK);
-	assert_true(s->desk.has_chain);
+	assert_true(s->workspace.has_chain);
 }
 
 static void a_restart_keeps_the_evidence_of_a_fork(void **state)
@@ -155,7 +155,7 @@ static void an_invalid_signed_archive_is_kept_and_stops_nothing(void **state)
 	put("in/archive-1", 0);
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(restart(), ST_OK);
-		assert_int_equal(s->desk.chain.height, t->block[t->blocks - 2].header.height);
+		assert_int_equal(s->workspace.chain.height, t->block[t->blocks - 2].header.height);
 		assert_true(file_is_there(member_path(&organiser, "evidence/arrived-1.kalpis").text));
 	}
 }
@@ -167,7 +167,7 @@ static void an_invalid_archive_does_not_hide_one_that_arrives_with_it(void **sta
 	t->block[t->blocks - 1].header.state_hash[0] ^= 1;
 	put("in/archive-2", 0);
 	assert_int_equal(restart(), ST_OK);
-	assert_int_equal(s->desk.chain.height, t->block[t->blocks - 2].header.height);
+	assert_int_equal(s->workspace.chain.height, t->block[t->blocks - 2].header.height);
 	assert_true(file_is_there(member_path(&organiser, "evidence/arrived-2.kalpis").text));
 }
 
@@ -207,7 +207,7 @@ static void a_forged_block_accuses_no_server(void **state)
 	put(MEMBER_ARCHIVE, 2);
 	put_forged("in/archive-0", 1);
 	assert_int_equal(restart(), ST_OK);
-	assert_true(s->desk.has_chain);
+	assert_true(s->workspace.has_chain);
 	assert_false(file_is_there(member_path(&organiser, MEMBER_EVIDENCE).text));
 }
 
@@ -242,13 +242,13 @@ static void a_spare_key_does_not_stay_in_memory(void **state)
 static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 {
 	static uint8_t list[256];
-	struct usb_file memo = { .kind = USB_FILE_MEMO, .role = DESK_REGISTRAR, .number = 1,
+	struct usb_file memo = { .kind = USB_FILE_MEMO, .role = PERSON_REGISTRAR, .number = 1,
 	                         .bytes = (const uint8_t *)"\1", .len = 1 };
 	struct member registrar = organiser;
 	struct transport network;
 	size_t len;
 
-	memcpy(memo.desk, organiser.desk, sizeof(memo.desk));
+	memcpy(memo.workflow_id, organiser.workflow_id, sizeof(memo.workflow_id));
 	assert_int_equal(usb_file_encode(&memo, list + 4, sizeof(list) - 4, &len), ST_OK);
 	list[3] = (uint8_t)len;
 	registrar.slot = SLOT_REGISTRAR;
@@ -261,11 +261,11 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	for (int is_separate = 0; is_separate < 2; is_separate++) {
 		memset(&s->held.roster.slot[SLOT_REGISTRAR], is_separate, sizeof(registrar.own));
 		/* The list of people is not among these files. */
-		assert_int_equal(desk_open_on(&s->desk, network, scratch_path("home"), organiser.desk,
+		assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"), organiser.workflow_id,
 		                              &fault), ST_FORMAT);
-		assert_int_equal(stick_find(&s->desk.stick, USB_FILE_MEMO, DESK_REGISTRAR, 1) != NULL,
+		assert_int_equal(file_set_find(&s->workspace.files, USB_FILE_MEMO, PERSON_REGISTRAR, 1) != NULL,
 		                 !is_separate);
-		desk_close(&s->desk);
+		workspace_close(&s->workspace);
 	}
 }
 
@@ -276,8 +276,8 @@ static void approve(const struct proposal *p, unsigned int signer, unsigned int 
 	uint8_t bytes[1024];
 	size_t len;
 
-	assert_int_equal(desk_approval_write(p, &a, bytes, sizeof(bytes), &len), ST_OK);
-	assert_int_equal(stick_add(&s->desk.stick, USB_FILE_APPROVAL, DESK_TRUSTEE, author, bytes, len),
+	assert_int_equal(approval_file_write(p, &a, bytes, sizeof(bytes), &len), ST_OK);
+	assert_int_equal(file_set_add(&s->workspace.files, USB_FILE_APPROVAL, PERSON_TRUSTEE, author, bytes, len),
 	                 ST_OK);
 }
 
@@ -285,12 +285,12 @@ static void each_trustee_counts_once_and_for_one_proposal(void **state)
 {
 	uint8_t body[256] = { 0 }, tx[1024];
 	struct proposal plain = { .tx = body }, other;
-	struct desk *d;
+	struct workspace *d;
 	size_t len;
 
 	put("in/archive-1", 0);
 	assert_int_equal(restart(), ST_OK);
-	d = &s->desk;
+	d = &s->workspace;
 	memcpy(plain.election_id, t->m->election_id, sizeof(plain.election_id));
 	assert_int_equal(act_propose(t->e, TX_END, body, sizeof(body), &plain.tx_len), ST_OK);
 	other = plain;
@@ -298,29 +298,29 @@ static void each_trustee_counts_once_and_for_one_proposal(void **state)
 	approve(&plain, 1, 1);
 	approve(&plain, 1, 2);
 	approve(&other, 2, 2);
-	assert_int_equal(desk_count(d, TX_END), 1);
+	assert_int_equal(turn_count(d, TX_END), 1);
 	approve(&plain, 3, 3);
-	assert_int_equal(desk_count(d, TX_END), 2);
+	assert_int_equal(turn_count(d, TX_END), 2);
 	assert_int_equal(motion_combine(d, &plain, tx, sizeof(tx), &len), ST_OK);
-	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
-	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.items[i].is.kind == USB_FILE_APPROVAL)
-			assert_int_equal(d->stick.items[i].is_gone, d->stick.items[i].is.number == 2);
+	assert_int_equal(workspace_take_chain(d, d->chain.path, &fault), ST_OK);
+	for (size_t i = 0; i < d->files.count; i++)
+		if (d->files.items[i].is.kind == USB_FILE_APPROVAL)
+			assert_int_equal(d->files.items[i].is_gone, d->files.items[i].is.number == 2);
 }
 
 /* With a USB drive, the others would adopt trustee 1's `end`, which names a kiosk needlessly. */
 static void over_a_network_only_the_end_that_is_due_counts(void **state)
 {
-	const struct person first = { .role = DESK_TRUSTEE, .number = 1 };
+	const struct person first = { .role = PERSON_TRUSTEE, .number = 1 };
 	uint8_t body[256];
 	struct proposal other = { .tx = body };
 	struct writer w;
-	struct desk *d;
+	struct workspace *d;
 
 	town_block_one(t, acts_closing(t, NULL, 0));
 	put("in/archive-1", 0);
 	assert_int_equal(restart(), ST_OK);
-	d = &s->desk;
+	d = &s->workspace;
 	memcpy(other.election_id, t->m->election_id, sizeof(other.election_id));
 	writer_init(&w, body, sizeof(body));
 	tx_begin(&w, TX_END);
@@ -329,13 +329,13 @@ static void over_a_network_only_the_end_that_is_due_counts(void **state)
 	assert_int_equal(writer_end(&w, &other.tx_len), ST_OK);
 	approve(&other, 1, 1);
 	d->transport.is_network = false;
-	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
-	assert_int_equal(desk_count(d, TX_END), 1);
-	assert_false(desk_awaits_step(d, &first));
+	assert_int_equal(workspace_take_chain(d, d->chain.path, &fault), ST_OK);
+	assert_int_equal(turn_count(d, TX_END), 1);
+	assert_false(turn_awaits_step(d, &first));
 	d->transport.is_network = true;
-	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
-	assert_int_equal(desk_count(d, TX_END), 0);
-	assert_true(desk_awaits_step(d, &first));
+	assert_int_equal(workspace_take_chain(d, d->chain.path, &fault), ST_OK);
+	assert_int_equal(turn_count(d, TX_END), 0);
+	assert_true(turn_awaits_step(d, &first));
 }
 
 int main(void)

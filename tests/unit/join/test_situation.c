@@ -30,7 +30,7 @@ static bool one_in(size_t n)
 
 static const struct participant *trustee(unsigned int number)
 {
-	return situation_find(&now, people_find(&g->desk.people, DESK_TRUSTEE, number));
+	return situation_find(&now, people_find(&g->workspace.people, PERSON_TRUSTEE, number));
 }
 
 static bool is_present(const struct computer *c)
@@ -41,9 +41,9 @@ static bool is_present(const struct computer *c)
 /* Runs the step, lets the chain judge its first transaction, and takes its files away again. */
 static bool try_step(unsigned int number, bool is_spare_key)
 {
-	struct stick *files = &g->desk.stick;
+	struct file_set *files = &g->workspace.files;
 	const size_t before = files->count;
-	const bool is_blocked = desk_count(&g->desk, TX_MIX) > 0;
+	const bool is_blocked = turn_count(&g->workspace, TX_MIX) > 0;
 	bool works;
 
 	(void)guided_user(g, number, is_spare_key);
@@ -61,7 +61,7 @@ static bool try_step(unsigned int number, bool is_spare_key)
 
 static void set_healthy(void)
 {
-	for (size_t i = 0; i < g->desk.people.count; i++)
+	for (size_t i = 0; i < g->workspace.people.count; i++)
 		computers.of[i] = (struct computer){
 			.has_joined = true,
 			.is_here = i == 0,
@@ -76,10 +76,10 @@ static void set_healthy(void)
 static void draw_computers(void)
 {
 	set_healthy();
-	for (struct computer *c = computers.of + 1; c < computers.of + g->desk.people.count; c++) {
+	for (struct computer *c = computers.of + 1; c < computers.of + g->workspace.people.count; c++) {
 		c->contact = one_in(6) ? CONTACT_SILENT : one_in(12) ? CONTACT_UNKNOWN : CONTACT_ANSWERS;
 		c->has_health = c->contact == CONTACT_ANSWERS && !one_in(10);
-		c->is_replacement = g->desk.due.act > DUE_CONFIRM && one_in(8);
+		c->is_replacement = g->workspace.due.act > DUE_CONFIRM && one_in(8);
 		c->node = one_in(4) ? (enum node_health)prng_below(&r, 4) : NODE_HEALTH_VOTING;
 		c->is_attended = !one_in(6);
 		c->clock_ahead_s = one_in(12) ? 3600 : 0;
@@ -88,7 +88,7 @@ static void draw_computers(void)
 
 static void check_draw(void)
 {
-	const struct desk *d = &g->desk;
+	const struct workspace *d = &g->workspace;
 	unsigned int may_vote = 0, surely_votes = 0, able = 0;
 	bool is_anybody_called = false;
 
@@ -117,8 +117,8 @@ static void check_draw(void)
 		is_anybody_called |= p->is_awaited || p->task == TASK_CLOSE;
 	assert_true(is_anybody_called || now.is_working || now.obstacles > 0);
 	if ((may_vote < QUORUM && d->chain.height > 0) ||
-	    (d->due.act != DUE_MIX && able < desk_trustees_needed(d)) ||
-	    (able == 0 && !desk_has_pending_tx(d) &&
+	    (d->due.act != DUE_MIX && able < turn_trustees_needed(d)) ||
+	    (able == 0 && !turn_has_pending_tx(d) &&
 	     (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX))) {
 		stopped++;
 		if (now.obstacles == 0 || !now.obstacle[0].is_blocking)
@@ -133,7 +133,7 @@ static bool let_one_act(void)
 	const size_t first = prng_below(&r, GUIDED_TRUSTEES);
 
 	set_healthy();
-	situation_of(&now, &g->desk, &computers, g->town.minutes);
+	situation_of(&now, &g->workspace, &computers, g->town.minutes);
 	for (unsigned int i = 0; i < GUIDED_TRUSTEES; i++) {
 		const unsigned int number = (unsigned int)((first + i) % GUIDED_TRUSTEES) + 1;
 
@@ -148,13 +148,13 @@ static bool let_one_act(void)
 
 static void check_this_point(void)
 {
-	const bool has_step = g->desk.due.act != DUE_ENROL && g->desk.due.act < DUE_RESULT;
+	const bool has_step = g->workspace.due.act != DUE_ENROL && g->workspace.due.act < DUE_RESULT;
 
 	for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++) {
-		const bool is_tried = has_step || desk_awaits_list(&g->desk, trustee(i)->person);
+		const bool is_tried = has_step || turn_awaits_list(&g->workspace, trustee(i)->person);
 
 		can_act[i][false] = is_tried && try_step(i, false);
-		can_act[i][true] = is_tried && g->desk.due.act > DUE_CONFIRM && try_step(i, true);
+		can_act[i][true] = is_tried && g->workspace.due.act > DUE_CONFIRM && try_step(i, true);
 	}
 	for (unsigned int i = 0; i < DRAWS; i++) {
 		draw_computers();
@@ -165,9 +165,9 @@ static void check_this_point(void)
 /* The kiosk reports late, or the trustees wait until they may go on without it. */
 static bool let_time_pass(void)
 {
-	if (g->desk.due.not_before <= g->town.minutes)
+	if (g->workspace.due.not_before <= g->town.minutes)
 		return false;
-	g->town.minutes = g->desk.due.not_before;
+	g->town.minutes = g->workspace.due.not_before;
 	if (one_in(2)) {
 		town_block_one(&g->town, acts_closing(&g->town, NULL, 0));
 		guided_refresh(g);
@@ -179,16 +179,16 @@ static void walk(bool is_ranked, unsigned int cosigners)
 {
 	g = guided_new(is_ranked, cosigners);
 	set_healthy();
-	situation_of(&now, &g->desk, &computers, g->town.minutes);
-	for (unsigned int i = 0; i < STEPS_MAX && g->desk.due.act != DUE_NOTHING; i++) {
-		const bool is_voting = g->desk.due.act == DUE_CLOSE && g->town.setup == NULL;
+	situation_of(&now, &g->workspace, &computers, g->town.minutes);
+	for (unsigned int i = 0; i < STEPS_MAX && g->workspace.due.act != DUE_NOTHING; i++) {
+		const bool is_voting = g->workspace.due.act == DUE_CLOSE && g->town.setup == NULL;
 
 		check_this_point();
 		if (!((is_voting || one_in(3)) && guided_advance(g)) && !let_one_act() &&
 		    !guided_advance(g) && !let_time_pass())
-			fail_msg("nobody can go on at step %u", g->desk.due.act);
+			fail_msg("nobody can go on at step %u", g->workspace.due.act);
 	}
-	assert_int_equal(g->desk.due.act, DUE_NOTHING);
+	assert_int_equal(g->workspace.due.act, DUE_NOTHING);
 	check_this_point();
 	guided_free(g);
 }

@@ -29,13 +29,13 @@ uint32_t __wrap_consent_groups(const struct consent *c, const struct tally *t)
 static void reach_the_count(unsigned int cosigners)
 {
 	g = guided_new(false, cosigners);
-	while (g->desk.due.act != DUE_SHARE) {
+	while (g->workspace.due.act != DUE_SHARE) {
 		if (guided_advance(g))
 			continue;
-		if (g->desk.due.not_before > g->town.minutes)
-			g->town.minutes = g->desk.due.not_before;
+		if (g->workspace.due.not_before > g->town.minutes)
+			g->town.minutes = g->workspace.due.not_before;
 		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
-			if (desk_awaits_step(&g->desk, &guided_user(g, i, false)->desk->me))
+			if (turn_awaits_step(&g->workspace, &guided_user(g, i, false)->workspace->me))
 				assert_int_equal(guided_step(g), ST_OK);
 	}
 }
@@ -48,13 +48,13 @@ static struct standing_consent given_at(uint64_t ms)
 
 static bool decrypts(unsigned int trustee, bool is_spare_key, struct standing_consent standing)
 {
-	const unsigned int before = desk_count(&g->desk, TX_SHARE);
+	const unsigned int before = turn_count(&g->workspace, TX_SHARE);
 	struct fault fault = { 0 };
 	const enum status st = step_consent_use(guided_user(g, trustee, is_spare_key), &standing,
 	                                        &fault);
 
 	assert_true(st == ST_OK || st == ST_AGAIN);
-	assert_int_equal(desk_count(&g->desk, TX_SHARE), before + (st == ST_OK));
+	assert_int_equal(turn_count(&g->workspace, TX_SHARE), before + (st == ST_OK));
 	return st == ST_OK;
 }
 
@@ -84,19 +84,19 @@ static void progress_renews_the_consent_up_to_its_limit(void **state)
 	struct standing_consent standing = given_at(0), changed = given_at(0);
 
 	reach_the_count(4);
-	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(9))); /* voting has ended */
-	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(18)));
-	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19)));
+	assert_true(step_consent_holds(&standing, &g->workspace, MINUTES_MS(9))); /* voting has ended */
+	assert_true(step_consent_holds(&standing, &g->workspace, MINUTES_MS(18)));
+	assert_false(step_consent_holds(&standing, &g->workspace, MINUTES_MS(19)));
 	changed.card_changes++;
-	assert_false(step_consent_holds(&changed, &g->desk, 0));
+	assert_false(step_consent_holds(&changed, &g->workspace, 0));
 
 	assert_true(decrypts(1, false, given_at(clock_mono_ms())));
 	assert_true(guided_advance(g));
-	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(19))); /* it has lapsed */
+	assert_false(step_consent_holds(&standing, &g->workspace, MINUTES_MS(19))); /* it has lapsed */
 	standing.until_ms = MINUTES_MS(116);
-	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(115)));
-	assert_true(step_consent_holds(&standing, &g->desk, MINUTES_MS(119)));
-	assert_false(step_consent_holds(&standing, &g->desk, MINUTES_MS(120)));
+	assert_true(step_consent_holds(&standing, &g->workspace, MINUTES_MS(115)));
+	assert_true(step_consent_holds(&standing, &g->workspace, MINUTES_MS(119)));
+	assert_false(step_consent_holds(&standing, &g->workspace, MINUTES_MS(120)));
 	guided_free(g);
 }
 

@@ -6,7 +6,7 @@
 #include "common/base/file.h"
 #include "common/desk/motion.h"
 #include "common/rules/state.h"
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/guided.h"
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -43,9 +43,9 @@ void guided_refresh(struct guided_election *g)
 	assert_non_null(f = fopen(scratch_path(name), "wb"));
 	town_archive(&g->town, f, g->town.blocks > 1 ? GUIDED_TRUSTEES : 0);
 	assert_int_equal(fclose(f), 0);
-	assert_int_equal(desk_take_chain(&g->desk, scratch_path(name), &fault), ST_OK);
-	if (g->desk.params->phase >= PHASE_ENDED)
-		g->desk.audit.cosigned[COSIGNED_END - 1] = (trustee_set)((1U << g->cosigners) - 1);
+	assert_int_equal(workspace_take_chain(&g->workspace, scratch_path(name), &fault), ST_OK);
+	if (g->workspace.params->phase >= PHASE_ENDED)
+		g->workspace.audit.cosigned[COSIGNED_END - 1] = (trustee_set)((1U << g->cosigners) - 1);
 }
 
 struct guided_election *guided_new(bool is_ranked, unsigned int cosigners)
@@ -53,11 +53,11 @@ struct guided_election *guided_new(bool is_ranked, unsigned int cosigners)
 	struct guided_election *g = aligned_alloc(64, (sizeof(*g) + 63) / 64 * 64);
 	struct fault fault = { 0 };
 	struct refusal why = { "", "", 0 };
-	struct desk *d;
+	struct workspace *d;
 
 	assert_non_null(g);
 	memset(g, 0, sizeof(*g));
-	d = &g->desk;
+	d = &g->workspace;
 	g->cosigners = cosigners;
 	town_new(&g->town, GUIDED_TRUSTEES, is_ranked ? RANKED : CHOICE);
 	for (size_t i = 0; i < GUIDED_TRUSTEES; i++) {
@@ -65,8 +65,8 @@ struct guided_election *guided_new(bool is_ranked, unsigned int cosigners)
 		memcpy(g->key[i].sign_seed, g->town.trustee[i].bytes, SIGN_SEED_BYTES);
 		g->key[i].enc = g->town.self[i].key;
 	}
-	assert_int_equal(desk_begin(d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(d, transport_usb(scratch_folder()), scratch_path("home"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	assert_int_equal(manifest_load(&d->manifest, &why, g->town.m->bytes, g->town.m->len), ST_OK);
 	d->transport.is_network = true;
@@ -76,7 +76,7 @@ struct guided_election *guided_new(bool is_ranked, unsigned int cosigners)
 
 void guided_free(struct guided_election *g)
 {
-	desk_close(&g->desk);
+	workspace_close(&g->workspace);
 	town_free(&g->town);
 	free(g);
 	scratch_remove();
@@ -87,8 +87,10 @@ struct keyring *guided_user(struct guided_election *g, unsigned int trustee, boo
 	struct fault fault = { 0 };
 	char name[32];
 
-	g->ring = (struct keyring){ .desk = &g->desk, .key = &g->key[trustee - 1], .is_open = true };
-	g->desk.me = *people_find(&g->desk.people, DESK_TRUSTEE, trustee);
+	g->ring = (struct keyring){ .workspace = &g->workspace,
+		                        .key = &g->key[trustee - 1],
+		                        .is_open = true };
+	g->workspace.me = *people_find(&g->workspace.people, PERSON_TRUSTEE, trustee);
 	(void)snprintf(name, sizeof(name), "%s-%u.key", is_spare_key ? "spare" : "first", trustee);
 	(void)snprintf(g->ring.path, sizeof(g->ring.path), "%s", scratch_path(name));
 	(void)snprintf(name, sizeof(name), "spare-%u.key.from-spare", trustee);
@@ -111,7 +113,7 @@ static enum status quiet_ceremony(struct keyring *ring, struct fault *fault)
 	enum status st;
 
 	assert_non_null(stdout = fopen("/dev/null", "w"));
-	st = stick_ceremony(ring, fault);
+	st = guided_ceremony(ring, fault);
 	assert_int_equal(fclose(stdout), 0);
 	stdout = terminal;
 	return st;
@@ -119,15 +121,15 @@ static enum status quiet_ceremony(struct keyring *ring, struct fault *fault)
 
 enum status guided_step(struct guided_election *g)
 {
-	struct desk *d = &g->desk;
+	struct workspace *d = &g->workspace;
 	struct fault fault = { 0 };
 	struct visit key;
 	struct step step;
 	enum status st;
 
-	if (d->due.act <= DUE_CONFIRM || desk_awaits_list(d, &d->me))
+	if (d->due.act <= DUE_CONFIRM || turn_awaits_list(d, &d->me))
 		return quiet_ceremony(&g->ring, &fault);
-	assert_int_equal(stick_key(&g->ring, &key, &fault), ST_OK);
+	assert_int_equal(guided_key(&g->ring, &key, &fault), ST_OK);
 	if ((st = step_prepare(&step, d, &fault)) == ST_OK)
 		st = step_take(&step, d, &key, ignore_progress, &fault);
 	step_free(&step);
@@ -137,9 +139,9 @@ enum status guided_step(struct guided_election *g)
 static bool submit_transactions(struct guided_election *g)
 {
 	const size_t before = g->town.blocks;
-	const struct stick *files = &g->desk.stick;
+	const struct file_set *files = &g->workspace.files;
 
-	for (const struct stick_item *s = files->items; s < files->items + files->count; s++) {
+	for (const struct held_file *s = files->items; s < files->items + files->count; s++) {
 		const struct town_tx tx = { (uint8_t *)(uintptr_t)s->is.bytes, s->is.len };
 
 		if (!s->is_gone && s->is.kind == USB_FILE_TX && town_try(&g->town, &tx) == ST_OK)
@@ -151,13 +153,13 @@ static bool submit_transactions(struct guided_election *g)
 static bool submit_approvals(struct guided_election *g)
 {
 	static const unsigned int SIGNERS[] = { 1, 2, 3, 0 };
-	const struct desk *d = &g->desk;
-	struct desk_approval a;
+	const struct workspace *d = &g->workspace;
+	struct approval_file a;
 
 	if (d->due.not_before > g->town.minutes)
 		return false;
-	for (const struct stick_item *s = d->stick.items; s < d->stick.items + d->stick.count; s++)
-		if (!s->is_gone && desk_approval_read(&a, &s->is) == ST_OK &&
+	for (const struct held_file *s = d->files.items; s < d->files.items + d->files.count; s++)
+		if (!s->is_gone && approval_file_read(&a, &s->is) == ST_OK &&
 		    motion_approvals_needed(d, &a.proposal) == 0) {
 			town_block_one(&g->town, acts_sign(&g->town, &a.proposal, SIGNERS));
 			return true;
@@ -179,7 +181,7 @@ static void vote(struct town *t, bool is_ranked)
 bool guided_advance(struct guided_election *g)
 {
 	struct town *t = &g->town;
-	const enum due_act act = g->desk.due.act;
+	const enum due_act act = g->workspace.due.act;
 
 	if (submit_transactions(g) || submit_approvals(g))
 		;

@@ -13,7 +13,7 @@ enum { GUIDED_TRUSTEES = 4, GUIDED_THRESHOLD = 3, GUIDED_VOTERS = 12 };
 
 struct guided_election {
 	struct town town;
-	struct desk desk;
+	struct workspace workspace;
 	struct keyfile key[GUIDED_TRUSTEES];
 	struct keyring ring;
 	unsigned int cosigners; /* how many nodes are taken to have cosigned the end of voting */

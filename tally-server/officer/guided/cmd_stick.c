@@ -1,0 +1,220 @@
+/*
+ * cmd_stick.c: `tally-officer stick` and `joined`, the guided workflow of the officer and the
+ * registrar. It finds the step that is due, asks for consent, and saves the outcome (guided.h).
+ */
+#include "tally-server/officer/guided/guided.h"
+
+#include "common/base/file.h"
+#include "common/member/role_program.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { STEPS_MAX = 4 };
+
+static const enum person_role OFFICIALS[] = { PERSON_OFFICER, PERSON_REGISTRAR, 0 };
+
+/* Create the official's key if needed, and put its public-key file on the drive. */
+static enum status make_card(struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	uint8_t card[CARD_BYTES_MAX];
+	size_t len;
+	enum status st = ST_OK;
+
+	if (!keyring_has_key(s))
+		st = keyring_new_key(s, NULL, fault);
+	else if (!s->is_open)
+		st = keyring_open(s,
+		                  s->workspace->transport.is_network ?
+		                      KEYRING_CONTINUE :
+		                      WORDS(
+								  "To put your public key on the USB drive, type your five secret "
+								  "words."),
+		                  fault);
+	if (st == ST_OK)
+		st = official_card(d->me.role == PERSON_OFFICER ? CARD_OFFICER : CARD_REGISTRAR, d->me.name,
+		                   s->key, card, &len, fault);
+	if (st == ST_OK && (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK &&
+	    !s->workspace->transport.is_network)
+		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
+	return st;
+}
+
+/* Under `kalpis new`, an officer who is also the registrar has one set of words for both keys. */
+static enum status make_cards(struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	const struct person me = d->me;
+	enum status st = make_card(s, fault);
+
+	if (st != ST_OK || !s->workspace->transport.is_network || me.role != PERSON_OFFICER ||
+	    !people_has_one_official(&d->people))
+		return st;
+	d->me = *people_find(&d->people, PERSON_REGISTRAR, 1);
+	if ((st = keyring_take(s, fault)) == ST_OK && !keyring_has_key(s)) {
+		talk_gap();
+		talk_say(TALK_PLAIN, "You also keep the list of voters. That takes a second key, which has "
+		         "the same secret words. The trustees will be warned that you could vote with "
+		         "cards that nobody uses. Only a separate keeper of the list would prevent that.");
+		if ((st = keyring_second_key(s, fault)) == ST_OK)
+			st = make_card(s, fault);
+	}
+	d->me = me;
+	return st == ST_OK ? keyring_take(s, fault) : st;
+}
+
+static enum status act(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	bool changes;
+	enum status st;
+
+	if (d->manifest == NULL && file_set_find(&d->files, USB_FILE_CARD, d->me.role, 1) == NULL)
+		return make_cards(s, fault);
+	if (d->me.role == PERSON_REGISTRAR)
+		return turn_lacks_roll(d) ? guided_enrol(s, fault) : guided_cards(s, fault);
+	if (d->manifest == NULL) {
+		st = guided_define(s, fault);
+		if (st == ST_OK || st == ST_AGAIN || st == ST_SEAL || st == ST_DENIED)
+			return st;
+		talk_fault(fault);   /* an invalid ballot: show why, and offer to change it */
+		st = guided_change(s, &changes, fault);
+		return st == ST_OK && !changes ? ST_AGAIN : st;
+	}
+	return d->due.act == DUE_NOTHING ? guided_result(s, fault) : guided_admit(s, fault);
+}
+
+static enum status serve(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	bool was_due = false, had_result = false, changes;
+	enum status st = ST_OK;
+	bool had_key = d->manifest != NULL ||
+	               file_set_find(&d->files, USB_FILE_CARD, d->me.role, 1) != NULL;
+
+	if (had_key && !keyring_has_key(s) && (st = spare_take(s, fault)) == ST_OK)
+		st = guided_take_lists(s, fault);
+	if (st == ST_OK)
+		st = guided_resume_lists(s, fault);
+	if (st == ST_OK && d->me.role == PERSON_OFFICER && d->manifest != NULL &&
+	    (!d->has_chain || d->due.act <= DUE_CLOSE))
+		st = guided_reprint(d, fault);
+	if (st == ST_OK && d->me.role == PERSON_OFFICER && d->manifest != NULL && !d->has_chain) {
+		was_due = true;
+		talk_say(TALK_OK, "There is nothing for you to do now. The trustees are signing the "
+		         "ballot.");
+		st = guided_change(s, &changes, fault);
+	}
+	if (st == ST_OK && d->me.role == PERSON_OFFICER) {
+		had_result = d->has_chain && guided_has_result(d);
+		st = guided_countersign(s, &was_due, fault);
+	}
+	for (unsigned int i = 0; i < STEPS_MAX && st == ST_OK && turn_awaits_step(d, &d->me); i++) {
+		was_due = true;
+		st = act(s, fault);
+		if (d->due.act == DUE_NOTHING && d->has_chain)
+			break;
+	}
+	if (st == ST_OK && d->me.role == PERSON_OFFICER && workflow_is_abandoned(d)) {
+		talk_say(TALK_PLAIN, "No votes were counted, and there is no result.");
+		guided_page(d);
+		if (!s->workspace->transport.is_network)
+			talk_say(TALK_PLAIN, "To start again, put in an empty USB drive and run the same "
+			         "command. You can reuse your earlier answers. Everybody will make a new key, "
+			         "and voters will need new cards.");
+		return ST_OK;
+	}
+	if (st == ST_OK && !was_due && d->me.role == PERSON_OFFICER)
+		st = guided_admit_gateways(s, &was_due, fault);
+	if (st != ST_OK || (was_due && !had_result))
+		return st;
+	if (d->me.role == PERSON_OFFICER && turn_is_unconnected(d) && !s->workspace->transport.is_network) {
+		talk_say(TALK_WAIT, "The servers have been started, but could not reach each other. If a "
+		         "cable or a firewall was the cause, pass the USB drive on once that is fixed.");
+		talk_say(TALK_PLAIN, "If an address is wrong, start again: put in an empty USB drive, and "
+		         "run the same command. You can reuse your answers. This election has not begun, "
+		         "so you need not cancel it.");
+	} else if (!had_result && !s->workspace->transport.is_network) {
+		talk_say(TALK_OK, "There is nothing for you to do now.");
+		workflow_awaited(d);
+	}
+	if (d->me.role == PERSON_OFFICER && d->manifest == NULL)
+		return guided_change(s, &changes, fault);
+	if (d->me.role == PERSON_OFFICER)
+		return guided_propose(s, fault);
+	return (st = guided_cards(s, fault)) == ST_OK ? guided_correct_roll(s, fault) : st;
+}
+
+/* Start a new election on an empty drive. */
+static enum status begin(struct keyring *s, struct fault *fault)
+{
+	const struct transport transport = workflow_transport(&s->flow);
+	char *people, kept[LIMIT_PATH_BYTES], now[LIMIT_PATH_BYTES];
+	size_t len;
+	enum status st = file_join(kept, sizeof(kept), s->flow.home, GUIDED_ANSWERS);
+
+	if (!transport.is_network) {
+		talk_say(TALK_PLAIN, "There is no election on this USB drive yet. You can create one now.");
+		talk_say(TALK_PLAIN, "If somebody gave you this drive for an existing election, it is the "
+		         "wrong one. Close this window and give it back.");
+	}
+	talk_say(TALK_PLAIN, "If you have several districts or languages, type \"form\" to get a "
+	         "spreadsheet to fill in.");
+	*fault = (struct fault){ .st = ST_OK };
+	if (st != ST_OK)
+		return fault_set(fault, st, "the folder name is too long");
+	if ((st = guided_offer_answers(s->flow.home, kept)) != ST_OK)
+		return st;
+	if ((st = guided_ask_election(&people, &len, NULL, kept, fault)) == ST_OK) {
+		workspace_close(s->workspace);
+		st = workspace_begin(s->workspace, transport, s->flow.home, people, len, fault);
+	}
+	free(people);
+	if (st != ST_OK)
+		return st;
+	s->workspace->me = *people_find(&s->workspace->people, PERSON_OFFICER, 1);
+	/* Save at once, which marks this drive as the election's. */
+	if ((st = workflow_save(&s->flow, fault)) != ST_OK)
+		return st;
+	if (file_join(now, sizeof(now), s->workspace->home, GUIDED_ANSWERS) == ST_OK)
+		(void)rename(kept, now);   /* on failure, the answers must be typed again */
+	return keyring_take(s, fault);
+}
+
+static enum status run(struct keyring *s, struct fault *fault)
+{
+	enum status st = keyring_begin(s, &opt.flow, fault);
+
+	if (st == ST_NOT_FOUND && (s->flow.root[0] != '\0' || opt.flow.network != NULL))
+		st = begin(s, fault);
+	else if (st == ST_OK)
+		st = keyring_identify(s, OFFICIALS, fault);
+	opt.key = st == ST_OK ? s->path : NULL;
+	return st == ST_OK ? serve(s, fault) : st;
+}
+
+int run_stick(void)
+{
+	static struct keyring s;
+	struct fault fault = { 0 };
+
+	talk_begin();
+	return keyring_end(&s, run(&s, &fault), &fault);
+}
+
+int run_joined(void)
+{
+	static struct keyring s;
+	struct fault fault = { 0 };
+	const enum person_role role = opt.is_registrar ? PERSON_REGISTRAR : PERSON_OFFICER;
+	int code;
+
+	talk_begin();
+	if (role_program_load(&opt.flow, opt.member, role, &fault) != ST_OK)
+		return cli_fault(&fault);
+	role_program_observe();
+	code = keyring_end(&s, run(&s, &fault), &fault);
+	role_program_release();
+	return code;
+}

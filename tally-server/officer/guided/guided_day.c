@@ -1,0 +1,315 @@
+/*
+ * guided_day.c: the officer's steps in the USB workflow: preparing the ballot, registering voting
+ * machines and printing the result (guided.h).
+ */
+#include "tally-server/officer/guided/guided.h"
+
+#include "common/base/file.h"
+#include "common/define/definition.h"
+#include "common/print/print.h"
+#include "common/text/text.h"
+#include "tally-server/officer/papers/papers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- the ballot ------------------------------------------------------------------------------ */
+
+/* Read "trustee-1.card", "registrar.card" or "officer.card" from the drive. */
+static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
+{
+	const struct workspace *d = ctx;
+
+	for (size_t i = 0; i < d->people.count; i++) {
+		const struct person *p = &d->people.list[i];
+		const struct usb_file *card = file_set_find(&d->files, USB_FILE_CARD, p->role, p->number);
+		char file_name[32];
+
+		if (p->role == PERSON_TRUSTEE)
+			(void)snprintf(file_name, sizeof(file_name), "trustee-%u.card", p->number);
+		else
+			(void)snprintf(file_name, sizeof(file_name), "%s.card", people_role_name(p->role));
+		if (card == NULL || strcmp(file_name, name) != 0)
+			continue;
+		if (card->len > cap)
+			return ST_LIMIT;
+		memcpy(out, card->bytes, card->len);
+		*len = card->len;
+		return ST_OK;
+	}
+	return ST_NOT_FOUND;
+}
+
+/* Under `kalpis join` there is no USB drive to name, so this says where the documents are instead.
+ * Returns whether it did. */
+static bool say_folder(const struct workspace *d, const char *what)
+{
+	if (!d->transport.is_network)
+		return false;
+	talk_say(TALK_OK, "%s", talk_word(what));
+	talk_say(TALK_VERBATIM, "%s/" USB_PRINT_FOLDER, d->files.folder);
+	return true;
+}
+
+static enum status print_papers(const struct workspace *d, const struct manifest *m, struct fault *fault)
+{
+	char name[LIMIT_ID_BYTES + 16];
+	uint8_t *bytes;
+	size_t len;
+	enum status st = print_poster(&bytes, &len, m, PDF_A4, fault);
+
+	if (st == ST_OK)
+		st = usb_print(&d->files, "poster.pdf", bytes, len, fault);
+	free(bytes);
+	if (st == ST_OK && !d->transport.is_network &&
+	    (st = print_visits(&bytes, &len, m, &d->people, PDF_A4, fault)) == ST_OK) {
+		st = usb_print(&d->files, "visits.pdf", bytes, len, fault);
+		free(bytes);
+	}
+	for (uint16_t i = 0; i < m->styles_len && st == ST_OK; i++) {
+		(void)snprintf(name, sizeof(name), "ballot-%s.pdf", m->styles[i].id);
+		if ((st = print_ballot(&bytes, &len, m, i, PDF_A4, fault)) == ST_OK)
+			st = usb_print(&d->files, name, bytes, len, fault);
+		free(bytes);
+	}
+	return st;
+}
+
+enum status guided_reprint(const struct workspace *d, struct fault *fault)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = file_join(path, sizeof(path), d->files.folder, "1-to-print/poster.pdf");
+
+	if (st != ST_OK || file_is_there(path) || (st = print_papers(d, d->manifest, fault)) != ST_OK)
+		return st;
+	if (!say_folder(d, WORDS("The poster and the sample ballots are in this folder:")))
+		talk_say(TALK_OK, "The poster and the sample ballots have been put back on the white USB "
+		         "drive, in the folder \"1-to-print\".");
+	return ST_OK;
+}
+
+/* Others have handled the drive, so show the ballot again before it is printed. An officer whose
+ * key is already open has just changed the ballot, and has seen it. Over a network nobody else can
+ * have changed it, so an officer who is a trustee reads it only once, before she signs it. */
+static enum status agree_to(struct keyring *s, const struct manifest *m, bool *changes,
+                            struct fault *fault)
+{
+	if (s->is_open ||
+	    (s->workspace->transport.is_network && people_officer_trustee(&s->workspace->people) != 0))
+		return ST_OK;
+	talk_gap();
+	if (pages_ballot(m, changes) != ST_OK)
+		return fault_set(fault, ST_DENIED, "nothing was printed");
+	if (*changes)
+		return guided_change_now(s, fault);
+	talk_say(TALK_PLAIN, "You are about to send this ballot to the trustees for signing.");
+	return keyring_open(s, KEYRING_AGREE, fault);
+}
+
+enum status guided_define(struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	const struct card_source cards = { .read = read_card, .ctx = d };
+	struct manifest *m;
+	bool changes = false;
+	char format_by[REFUSAL_PATH_BYTES];
+	enum status st = define_compile(&m, format_by, (const uint8_t *)d->people.definition,
+	                                d->people.definition_len, &cards, "the election", fault);
+
+	if (st != ST_OK)
+		return st;
+	talk_say(TALK_OK, "All trustees, the registrar and all servers have their keys.");
+	if ((st = agree_to(s, m, &changes, fault)) == ST_OK && !changes &&
+	    (st = workspace_add(d, USB_FILE_MANIFEST, m->bytes, m->len, fault)) == ST_OK)
+		st = print_papers(d, m, fault);
+	if (st != ST_OK || changes) {
+		manifest_free(m);
+		return st;
+	}
+	d->manifest = m;
+	if (say_folder(d, WORDS("The poster and the sample ballots are in this folder:")))
+		return ST_OK;
+	talk_say(TALK_OK, "The poster and the sample ballots are ready. They are on the white USB "
+	         "drive, in the folder \"1-to-print\".");
+	talk_say(TALK_PLAIN, "Print them now, and hand a copy of each to every trustee in person. The "
+	         "file \"visits.pdf\" shows who gets the USB drive when.");
+	return ST_OK;
+}
+
+/* --- voting machines ------------------------------------------------------------------------- */
+
+enum { SUFFIX_BYTES = 4 };   /* length of the longest suffix, ", 16" */
+
+/* A machine's label: its location, cut to fit the transaction. A replacement machine gets a suffix
+ * such as ", 2". A gateway's label is its exact address. */
+static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct people *people,
+                         unsigned int number)
+{
+	const char *name = people_machine(people, number)->name;
+	unsigned int nth = (number - 1) / PEOPLE_MACHINES + 1;
+	size_t len = text_fit(name, strlen(name), TX_LABEL_BYTES - SUFFIX_BYTES);
+
+	if (people_is_gateway(people_machine(people, number)))
+		(void)snprintf(out, TX_LABEL_BYTES + 1, "%s", name);
+	else
+		(void)snprintf(out, TX_LABEL_BYTES + 1, nth == 1 ? "%.*s" : "%.*s, %u", (int)len, name,
+		               nth);
+}
+
+static enum status admit(struct keyring *s, const struct usb_file *keys, struct fault *fault)
+{
+	char name[TX_LABEL_BYTES + 1];
+	struct device dev = { .number = (uint16_t)(keys->number - 1), .label = name };
+	uint8_t tx[DEVICE_BYTES];
+	size_t len;
+	enum status st;
+
+	name_machine(name, &s->workspace->people, keys->number);
+	if (pubfile_parse(&dev.keys, (const char *)keys->bytes, keys->len) != ST_OK ||
+	    !dev.keys.is_kiosk) {
+		talk_say(TALK_WAIT, "The keys of the voting machine \"%s\" cannot be read. It must be set "
+		         "up again.", name);
+		return ST_OK;
+	}
+	if ((st = device_make(s->workspace->params, s->key, &dev, tx, &len, fault)) == ST_OK)
+		st = workspace_add(s->workspace, USB_FILE_TX, tx, len, fault);
+	return st;
+}
+
+static enum status save_ceremony_record(const struct workspace *d, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len;
+	enum status st = print_ceremony(&bytes, &len, &d->audit, PDF_A4, fault);
+
+	if (st == ST_OK)
+		st = usb_print(&d->files, "ceremony.pdf", bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+static enum status admit_machines(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	char name[LIMIT_TEXT_BYTES];
+	enum status st;
+
+	talk_say(TALK_PLAIN, "These voting machines have been set up:");
+	for (size_t i = 0; i < d->files.count; i++)
+		if (turn_is_new_machine(d, &d->files.items[i])) {
+			name_machine(name, &d->people, d->files.items[i].is.number);
+			talk_say(TALK_LIST, "    %s", name);
+		}
+	talk_gap();
+	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
+	st = keyring_open(s, KEYRING_AGREE, fault);
+	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
+		if (turn_is_new_machine(d, &d->files.items[i]))
+			st = admit(s, &d->files.items[i].is, fault);
+	if (st == ST_OK)
+		talk_say(TALK_OK, "The voting machines are approved.");
+	return st;
+}
+
+enum status guided_admit(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	bool has_machines = false, has_gateways = false;
+	enum status st;
+
+	if (d->params->phase == PHASE_ENROL) {
+		if ((st = save_ceremony_record(d, fault)) != ST_OK)
+			return st;
+		if (!say_folder(d, WORDS("The record of the key ceremony is in this folder:")))
+			talk_say(TALK_OK, "The record of the key ceremony is on the white USB drive, in the "
+			         "folder \"1-to-print\".");
+	}
+	for (size_t i = 0; i < d->files.count; i++)
+		has_machines = has_machines || turn_is_new_machine(d, &d->files.items[i]);
+	if ((has_machines && (st = admit_machines(s, fault)) != ST_OK) ||
+	    (!d->transport.is_network && (st = guided_admit_gateways(s, &has_gateways, fault)) != ST_OK))
+		return st;
+	return has_machines || has_gateways ? ST_OK : ST_AGAIN;
+}
+
+/* --- the result ------------------------------------------------------------------------------ */
+
+static enum status print_tables(const struct workspace *d, struct fault *fault)
+{
+	char *text = NULL;
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st = guided_table(&text, &len, d->audit.election);
+
+	if (st == ST_OK)
+		st = usb_print(&d->files, "result.csv", text, len, fault);
+	free(text);
+	if (st == ST_OK && (st = guided_workbook(&bytes, &len, d->audit.election)) == ST_OK)
+		st = usb_print(&d->files, "result.xlsx", bytes, len, fault);
+	free(bytes);
+	return st == ST_NO_MEMORY ? fault_set(fault, st, "not enough memory") : st;
+}
+
+static enum status save_minutes(const struct workspace *d, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len;
+	enum status st = print_minutes(&bytes, &len, d->manifest, d->chain.path, PDF_A4, fault);
+
+	if (st == ST_OK)
+		st = usb_print(&d->files, "minutes.pdf", bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+static enum status print_result(const struct workspace *d, struct fault *fault)
+{
+	const struct print_options options = { .size = PDF_A4 };
+	uint8_t *bytes;
+	size_t len;
+	enum status st = print_sheet(&bytes, &len, &d->audit, &d->chronicle, &options, fault);
+
+	if (st == ST_OK)
+		st = usb_print(&d->files, "result.pdf", bytes, len, fault);
+	free(bytes);
+	return st;
+}
+
+bool guided_has_result(const struct workspace *d)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	return d->due.act == DUE_NOTHING &&
+	       file_join(path, sizeof(path), d->files.folder, "1-to-print/result.pdf") == ST_OK &&
+	       file_is_there(path);
+}
+
+enum status guided_result(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	enum status st;
+
+	if (d->audit.verdict == AUDIT_GOOD)
+		talk_say(TALK_OK, "All checks passed.");
+	else
+		talk_say(TALK_WAIT, "No errors were found, but the record of the election is not complete "
+		         "yet.");
+	if (!d->transport.is_network) /* there, the screen of `kalpis join` has it */
+		pages_result(d->audit.election);
+	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
+	    (st = save_minutes(d, fault)) == ST_OK &&
+	    !say_folder(d, WORDS("The result sheet, a spreadsheet and the minutes are in this "
+	                         "folder:")))
+		talk_say(TALK_OK, "The result is on the white USB drive, in the folder \"1-to-print\": a "
+		         "sheet for the notice board, a spreadsheet for the press, and the minutes.");
+	if (st != ST_OK)
+		return st;
+	guided_page(d);
+	if (d->transport.is_network)
+		talk_say(TALK_VERBATIM, "%s/" USB_RESULT_FOLDER, d->files.folder);
+	else
+		talk_say(TALK_PLAIN, "Once nothing more needs to be put on record, ask the people who run "
+		         "the servers to stop them with the command \"kalpis\".");
+	return ST_OK;
+}

@@ -1,0 +1,197 @@
+/*
+ * guided_sign.c: the guided workflow before there is a chain: the trustee's public-key file, and the
+ * signature on the manifest.  See guided.h.
+ */
+#include "tally-server/trustee/guided.h"
+
+#include "common/define/terms.h"
+#include "common/desk/pager.h"
+#include "common/office/consent.h"
+#include "common/wire/pubfile.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- the public-key file ---------------------------------------------------------------------- */
+
+/* The server's file has a line with its address, followed by its public keys. */
+static enum status read_server(const struct usb_file *entry, struct pubfile *node,
+                               char address[static ADDRESS_TEXT_MAX + 1])
+{
+	const char *text = (const char *)entry->bytes, *end = memchr(text, '\n', entry->len);
+	size_t len = end == NULL ? 0 : (size_t)(end - text);
+	enum status st;
+
+	if (len == 0 || len > ADDRESS_TEXT_MAX)
+		return ST_FORMAT;
+	memcpy(address, text, len);
+	address[len] = '\0';
+	st = pubfile_parse(node, end + 1, entry->len - len - 1);
+	return st == ST_OK && node->is_kiosk ? ST_KEY : st;
+}
+
+/* Asks the trustee to confirm if their name on the drive differs from the name in their key file:
+ * the officer may have corrected it, or replaced the trustee.  Returns ST_AGAIN if the trustee says
+ * that the new name is somebody else's. */
+static enum status confirm_name(const struct keyring *s)
+{
+	bool is_other = false;
+	enum status st = ST_OK;
+
+	if (s->key->name[0] != '\0' && strcmp(s->key->name, s->workspace->me.name) != 0)
+		st = answer_word(&is_other, "The election officer has changed your name from %s to %s. To "
+		                 "go on, press Enter. If that is somebody else, type [no]", s->key->name,
+		                 s->workspace->me.name);
+	return st == ST_OK && is_other ? ST_AGAIN : st;
+}
+
+enum status guided_card(struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	char address[ADDRESS_TEXT_MAX + 1];
+	uint8_t card[CARD_BYTES_MAX];
+	struct pubfile node;
+	size_t len;
+	enum status st;
+
+	if (read_server(file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, d->me.number), &node,
+	                address) != ST_OK) {
+		(void)fault_set(fault, ST_FORMAT, "your server's file on the USB drive cannot be read");
+		fault_next(fault, "Give the white USB drive to the person who runs your server.");
+		return ST_FORMAT;
+	}
+	if (!s->is_open &&
+	    (st = keyring_open(s,
+	                       d->transport.is_network ?
+	                           KEYRING_CONTINUE :
+	                           WORDS(
+								   "Your server has been set up. To put your public key on the USB "
+								   "drive, type your five secret words."),
+	                       fault)) != ST_OK)
+		return st;
+	if ((st = confirm_name(s)) != ST_OK)
+		return st;
+	if ((st = trustee_card(s->key, &node, d->me.name, address, card, &len, fault)) == ST_OK &&
+	    (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK && !d->transport.is_network)
+		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
+	return st;
+}
+
+/* --- signing --------------------------------------------------------------------------------- */
+
+/* Makes the trustee's commitment, the first step of the key ceremony.  It needs only the manifest,
+ * so it is made when the manifest is signed. */
+static enum status commit(struct keyring *s, struct fault *fault)
+{
+	struct ceremony_findings found;
+	struct election *e = NULL;
+	struct visit v = { .key = s->key };
+	uint8_t *tx = NULL;
+	size_t len;
+	enum status st = election_new(&e, s->workspace->manifest);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "the ballot cannot be processed: %s", fault_reason(st));
+	v.audit.manifest = s->workspace->manifest;
+	v.audit.election = e;
+	v.params = election_params(e);
+	if ((st = visit_find_self(&v, fault)) == ST_OK &&
+	    (st = ceremony_make(&v, &tx, &len, &found, fault)) == ST_OK)
+		st = workspace_add(s->workspace, USB_FILE_TX, tx, len, fault);
+	free(tx);
+	sign_secret_wipe(&v.secret);
+	params_unref(v.params);
+	election_free(e);
+	return st;
+}
+
+/* Warns and asks if this trustee has already signed a different manifest. */
+static enum status check_changed(const struct workspace *d, struct fault *fault)
+{
+	struct fault none = { 0 };
+	uint8_t bound[32];
+	bool reviews;
+	enum status st;
+
+	if (bound_election(bound, &none) != ST_OK ||
+	    memcmp(bound, d->manifest->election_id, sizeof(bound)) == 0)
+		return ST_OK;
+	if (d->transport.is_network) {
+		talk_say(TALK_STOP, "This is not the ballot that you signed before. Ask the organiser what "
+		         "has changed before you sign again.");
+	} else {
+		talk_say(TALK_STOP, "This is not the ballot that you signed before. Either this USB drive "
+		         "is an older copy, or the ballot has been changed.");
+		talk_say(TALK_PLAIN, "Your earlier signature does not apply to this ballot. Ask the "
+		         "election officer before you sign again. The officer's laptop can update an older "
+		         "drive.");
+	}
+	st = answer_word(&reviews, "To stop here, press Enter. To look at the new ballot, type [new]");
+	if (st == ST_OK && !reviews)
+		st = ST_AGAIN;
+	return st == ST_OK ? bind_ask(d->manifest->election_id, fault) : st;
+}
+
+/* Under the usual minimum, a small group is unlikely, and guided_share asks if there is one. */
+static enum status review_groups(const struct manifest *m)
+{
+	const uint32_t fewest = terms_smallest_group(m);
+
+	if (fewest < PAGES_USUAL_MINIMUM)
+		return pages_groups(m, NULL);
+	if (consent_is_small(fewest))
+		talk_say(TALK_PLAIN, "If a result has fewer than %d votes, the trustees who count will be "
+		         "asked first, because so small a result can reveal votes.", CONSENT_GROUP_MIN);
+	return ST_OK;
+}
+
+static enum status review_ballot(const struct workspace *d, struct fault *fault)
+{
+	enum status st;
+
+	pager_begin();
+	talk_say(TALK_PLAIN, "Check the times and names now. Once all trustees have signed, a wrong "
+	         "opening time or rule can only be fixed by cancelling the election.");
+	talk_gap();
+	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&
+	    (st = review_groups(d->manifest)) == ST_OK)
+		st = d->transport.is_network ? guided_compare_code(d) : pages_poster(d->manifest);
+	if (st == ST_OK || st == ST_AGAIN)
+		return st;
+	if (st != ST_ELECTION)
+		return fault_set(fault, st, "nothing was signed");
+	(void)fault_set(fault, st, "the poster does not belong to this election");
+	fault_why(fault, "Nothing was signed. This USB drive may be an older copy, your poster may be "
+	          "out of date, or somebody may have changed the ballot.");
+	fault_next(fault, "Call the election officer, who has the current poster and can update an "
+	           "older drive.");
+	return st;
+}
+
+enum status guided_sign(struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	uint8_t sig[SIGN_BYTES];
+	unsigned int missing = 0;
+	enum status st;
+
+	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
+		return st;
+	talk_gap();
+	talk_say(TALK_PLAIN, "You are about to sign this ballot and these rules.");
+	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
+	    (st = manifest_sign(d->manifest, s->key, sig, fault)) != ST_OK ||
+	    (st = commit(s, fault)) != ST_OK ||
+	    (st = workspace_add(d, USB_FILE_SIGNATURE, sig, sizeof(sig), fault)) != ST_OK)
+		return st;
+	talk_say(TALK_OK, "You have signed.");
+	if (manifest_is_remote(d->manifest)) {
+		talk_say(TALK_PLAIN, "%s", fault_word(ANNOUNCE_FINGERPRINT));
+		pages_digits(d->manifest->election_id);
+	}
+	for (unsigned int i = 1; i <= d->people.trustees; i++)
+		missing += file_set_find(&d->files, USB_FILE_SIGNATURE, PERSON_TRUSTEE, i) == NULL;
+	guided_say_missing(d, d->people.trustees, missing);
+	/* Over a network, each computer makes block 0 as soon as it has all signatures. */
+	return d->transport.is_network ? ST_OK : workspace_make_genesis(d, fault);
+}
