@@ -705,6 +705,11 @@ components:
         domain: {type: string, description: What follows the name in an election's address.}
         from: {type: string, description: The sender of all mail.}
         is_rehearsal: {type: boolean, description: "On localhost, every election is a rehearsal."}
+        assigns_names:
+          type: boolean
+          description: >-
+            The server gives each election its host name at the start. Until then, `name` and
+            `origin` are provisional.
         partners:
           type: array
           description: The servers that can share the key.
@@ -1052,6 +1057,15 @@ components:
           description: >-
             Set it to 8, which gives format 7 or 8 where that corrects a count with groups or `is_reopen`.
             Otherwise it keeps an older format, and for STV its `plan.format_note` has a warning.
+        ballot_checks:
+          type: integer
+          minimum: 0
+          maximum: 1
+          description: >-
+            Set it to 1. A motion then needs `majority` and `majority_of`, and its answers get the
+            ids `yes` and `no`. Similar names need an answer in `slate.same_person`. Whoever is
+            elected unopposed leaves later questions. For Meek, `unsound` blocks the start.
+            Otherwise, the problems `unsound`, `namesakes` and `already-elected` only warn.
         slate: {$ref: "#/components/schemas/Slate"}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
@@ -1134,7 +1148,20 @@ components:
         unopposed:
           type: string
           enum: [elected, vote]
-          description: With no more candidates than seats. `vote` adds an option with `is_reopen`.
+          description: >-
+            With no more candidates than seats. `vote` adds an option with `is_reopen`, except for
+            the questions in `plan.slate.approval`.
+        same_person:
+          type: array
+          maxItems: 1000
+          description: Answers to `plan.slate.pairs`, for `one_post`.
+          items:
+            type: object
+            required: [names, is_same]
+            additionalProperties: false
+            properties:
+              names: {type: array, maxItems: 2, items: {$ref: "#/components/schemas/Text"}}
+              is_same: {type: boolean}
     Question:
       type: object
       required: [kind]
@@ -1145,6 +1172,8 @@ components:
           enum: [people, motion, options]
           description: A motion has the options yes and no, and ignores `options`.
         text: {$ref: "#/components/schemas/Text"}
+        yes_text: {$ref: "#/components/schemas/Text"}   # a motion's answer, instead of "Yes"
+        no_text: {$ref: "#/components/schemas/Text"}
         description: {$ref: "#/components/schemas/BallotText"}
         link: {$ref: "#/components/schemas/WebLink"}
         order:
@@ -1235,6 +1264,10 @@ components:
       description: What follows from the draft, for the review before the start.
       properties:
         format: {type: integer, description: The format that the election gets.}
+        consequences:
+          type: array
+          description: For each of the draft's questions, what it takes to win; "" without a vote.
+          items: {type: string}
         slate:
           type: object
           description: Present with the draft's `slate`. Numbers are indices of its `questions`.
@@ -1249,7 +1282,33 @@ components:
                 properties:
                   name: {type: string}
                   questions: {type: array, items: {type: integer}}
+            pairs:
+              type: array
+              description: Equal or similar names in two posts, unless both are nominated members.
+              items:
+                type: object
+                required: [names, questions, is_same]
+                properties:
+                  names: {type: array, items: {type: string}}
+                  questions: {type: array, items: {type: integer}}
+                  is_same: {type: boolean}
+                  needs_answer: {type: boolean, description: "`same_person` lacks them."}
+            left_out:
+              type: array
+              description: The draft's options that the ballot omits, as already elected unopposed.
+              items:
+                type: object
+                required: [name, question, option, elected_in]
+                properties:
+                  name: {type: string}
+                  question: {type: integer}
+                  option: {type: integer}
+                  elected_in: {type: integer}
             unopposed: {type: array, items: {type: integer}}
+            approval:
+              type: array
+              description: Unopposed, with several ticks. Each winner needs a majority of the ballots.
+              items: {type: integer}
             no_vote: {type: array, items: {type: integer}, description: "`ballot` leaves these out."}
             declaration: {type: array, items: {type: string}, description: It replaces the election.}
         uncontested:

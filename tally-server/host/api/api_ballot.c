@@ -5,6 +5,7 @@
  */
 #include "tally-server/host/api/api_ballot.h"
 
+#include "common/define/consequence.h"
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
@@ -39,6 +40,11 @@ struct filling {
 	bool has_title, has_bad_description;
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
+
+bool api_ballot_is_checked(const struct api *a)
+{
+	return api_number(a->draft, "ballot_checks") > 0;
+}
 
 /* Adds the election's settings to the plan, which is the editable form of a definition. */
 static enum status complete(struct api *a, bool is_test, size_t members, struct fault *fault)
@@ -88,6 +94,23 @@ static bool is_reopen(const json_t *option)
 	return json_is_true(json_object_get(option, "is_reopen"));
 }
 
+/* The defaults keep the question in the preview, and only the start waits for the answers. */
+static void check_motion(struct api *a, size_t index, const json_t *q)
+{
+	if (strcmp(names_answer(json_text(q, "yes_text")), "no") == 0 ||
+	    strcmp(names_answer(json_text(q, "no_text")), "yes") == 0)
+		api_add_blocker(a, "invalid", FORMAT("/questions/%zu/yes_text", index),
+		                FAULT_TEXT("the answers in favour and against seem to be swapped"));
+	if (!api_ballot_is_checked(a))
+		return;
+	if (api_is(q, "majority", ""))
+		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority", index),
+		                FAULT_TEXT("say which majority this motion needs"));
+	if (api_is(q, "majority_of", "") && !api_is(q, "majority", "most"))
+		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority_of", index),
+		                FAULT_TEXT("say whether abstentions count towards the majority"));
+}
+
 static void find_missing(struct filling *f, size_t index, const json_t *q)
 {
 	const json_t *options = json_object_get(q, "options"), *groups = json_object_get(q, "groups");
@@ -100,8 +123,10 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 
 	if (names_is_blank(json_text(q, "text")))
 		add_missing(f, index, "text", FAULT_TEXT("write the question"));
-	if (api_is(q, "kind", "motion"))
+	if (api_is(q, "kind", "motion")) {
+		check_motion(f->a, index, q);
 		return;
+	}
 	if (is_empty && api_slate_is_vacant(f->a, q))
 		return;
 	if (is_empty && candidates_post(q) != 0) {
@@ -190,6 +215,18 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	c->max = choices > 0 ? choices : c->max;
 }
 
+/* Without `ballot_checks`, the usual words keep the ids that are derived from them. */
+static void add_answer(struct api *a, struct plan_contest *c, const json_t *q, const char *id,
+                       const char *usual)
+{
+	const char *own = api_text_line(&a->o->form->plan, q, FORMAT("%s_text", id));
+	struct plan_option *o = &c->option[c->options++];
+
+	o->name.in[0] = own != NULL ? own : usual;
+	if (api_ballot_is_checked(a) || !api_is(q, "yes_text", "") || !api_is(q, "no_text", ""))
+		(void)snprintf(o->id, sizeof(o->id), "%s", id);
+}
+
 static void fill_contest(struct api *a, const json_t *q)
 {
 	struct plan *p = &a->o->form->plan;
@@ -203,8 +240,8 @@ static void fill_contest(struct api *a, const json_t *q)
 	c->details = details_of(p, q, "description");
 	c->has_no_blank = json_is_false(json_object_get(q, "allows_blank"));
 	if (is_motion) {
-		c->option[c->options++].name.in[0] = words_in(a->o->language, "Yes");
-		c->option[c->options++].name.in[0] = words_in(a->o->language, "No");
+		add_answer(a, c, q, "yes", words_in(a->o->language, "Yes"));
+		add_answer(a, c, q, "no", words_in(a->o->language, "No"));
 		c->max = c->rules.seats = 1;
 	} else {
 		fill_options(p, c, q);
@@ -325,21 +362,40 @@ static const struct {
 
 static void add_refusal(struct filling *f, size_t question, const char *key, struct fault *fault)
 {
-	const char *index = key + strcspn(key, "0123456789"), *part, *mark;
+	const json_t *q = json_array_get(candidates_questions(f->a), question);
+	size_t index = strtoul(key + strcspn(key, "0123456789"), NULL, 10), i = 0;
 	char field[API_FIELD_BYTES];
-	size_t i = 0;
+	const char *part, *mark;
 
 	while (fnmatch(FIELDS[i].key, key, 0) != 0)
 		i++;
 	part = FIELDS[i].field;
+	if (strncmp(part, "options/", strlen("options/")) == 0) {
+		index = api_slate_typed_option(f->b->slate, question, index);
+		part = !api_is(q, "kind", "motion") ? part : index == 0 ? "yes_text" : "no_text";
+	}
 	mark = part + strcspn(part, "#");
-	(void)snprintf(field, sizeof(field), "/questions/%zu/%.*s%.*s%s", question, (int)(mark - part),
-	               part, *mark == '#' ? (int)strspn(index, "0123456789") : 0, index,
-	               mark + (*mark == '#'));
+	(void)snprintf(field, sizeof(field), "/questions/%zu/%.*s%s%s", question, (int)(mark - part),
+	               part, *mark == '#' ? FORMAT("%zu", index) : "", mark + (*mark == '#'));
 	fault_next(fault, "%s", fault_word(FIELDS[i].remedy != NULL ? FIELDS[i].remedy :
 	                                   FAULT_TEXT("Correct it, or type it again.")));
 	api_add_problem(f->a, "invalid", field, true, fault);
 	f->left_out |= 1ULL << question;
+}
+
+/* Adds the problem `unsound` if the contest has it. Returns whether that blocks the start. */
+static bool check_soundness(const struct filling *f, size_t contest)
+{
+	const struct plan_contest *c = &f->a->o->form->plan.contest[contest];
+	const bool blocks = api_ballot_is_checked(f->a) && c->ranked != NULL;
+	struct fault fault;
+
+	if (form_unsound(c) == NULL)
+		return false;
+	(void)fault_set(&fault, ST_FORMAT, "%s", words_in(f->a->language, form_unsound(c)));
+	api_add_problem(f->a, "unsound", FORMAT("/questions/%u/method", f->question_of[contest]),
+	                blocks, &fault);
+	return blocks;
 }
 
 /* Reports a compilation error as a problem of the title or of one question, and omits that from the
@@ -375,7 +431,12 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 		return false;
 	}
 	contest = strtoul(why.path + strlen(CONTESTS), &key, 10) % LIMIT_CONTESTS;
-	add_refusal(f, f->question_of[contest], key + strspn(key, "]."), &fault);
+	key += strspn(key, "].");
+	/* The compiler's advice for Meek would lead to an unsound combination. */
+	if (strcmp(key, "reopen") == 0 && api_ballot_is_checked(f->a) && check_soundness(f, contest))
+		f->left_out |= 1ULL << f->question_of[contest];
+	else
+		add_refusal(f, f->question_of[contest], key, &fault);
 	return true;
 }
 
@@ -435,6 +496,8 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 			return st;
 		if (complete(a, is_test, dir_number(&a->o->dir.work, STATE_LISTED), &problem) == ST_OK) {
 			refuse_weighted_rankings(&f);
+			for (size_t k = 0; k < a->o->form->plan.contests; k++)
+				(void)check_soundness(&f, k);   /* its problem stops the start */
 			warn_of_vacancies(&f);
 			api_quorum_check(a);
 			b->is_whole = f.has_title && !f.has_bad_description && f.left_out == 0 &&
@@ -639,15 +702,29 @@ json_t *api_ballot_questions(const struct api_ballot *b)
 	return questions;
 }
 
+json_t *api_ballot_consequences(const struct api_ballot *b, const struct api *a)
+{
+	json_t *all = json_array();
+	char text[CONSEQUENCE_TEXT];
+
+	for (size_t i = 0; i < json_array_size(candidates_questions(a)); i++)
+		json_append(all, json_string(""));
+	for (size_t k = 0; k < b->manifest->contests_len && !b->lacks_vote; k++)
+		(void)json_array_set_new(all, api_ballot_question(b, k), api_string(
+			consequence_text(text, &b->manifest->contests[k], 0, a->language)));
+	return all;
+}
+
 json_t *api_ballot_lines(const struct manifest *m, const char *language)
 {
 	json_t *lines = json_array();
-	char text[RULE_SENTENCE_TEXT];
+	char text[RULE_SENTENCE_TEXT], consequence[CONSEQUENCE_TEXT];
 
 	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
 		json_append(lines, json_string(c->title.in[0]));
 		for (uint16_t i = 0; i < c->sure_len; i++)
 			json_append(lines, json_sprintf("– %s", c->options[i].name.in[0]));
+		json_append(lines, api_string(consequence_text(consequence, c, 0, language)));
 		if (rule_words_signed(text, c, language)[0] != '\0')
 			json_append(lines, json_string(text));
 		for (unsigned int i = 0; rule_sentence(text, c, i, 0, language); i++)

@@ -17,6 +17,8 @@ struct api_ballot {
 	json_t *slate;               /* Plan.slate, or NULL */
 };
 
+/* Has the draft asked for `ballot_checks`? */
+bool api_ballot_is_checked(const struct api *a);
 /* Builds the definition from the draft and the settings in a->o, and adds any problems to
  * a->problems. Call api_ballot_free afterwards, also after a failure. */
 MUST_USE enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
@@ -34,6 +36,8 @@ MUST_USE enum status api_ballot_check_form(struct api *a, const char *name, cons
 json_t *api_ballot_questions(const struct api_ballot *b);
 /* The index in the draft of one of the manifest's contests, which omit the posts without a vote. */
 size_t api_ballot_question(const struct api_ballot *b, size_t contest);
+/* Returns Plan.consequences, for a ballot that is whole and typed. */
+json_t *api_ballot_consequences(const struct api_ballot *b, const struct api *a);
 /* Returns a JSON array of text lines that describe the ballot and its rules. */
 json_t *api_ballot_lines(const struct manifest *m, const char *language);
 

@@ -15,6 +15,7 @@
 #include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_sign_in.h"
+#include "tally-server/host/api/api_slate.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/online/members/letters.h"
@@ -222,14 +223,28 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 	                 groups);
 }
 
+/* Returns a copy of the draft's question with only the options that were on the ballot, or NULL if
+ * the ballot came from a form. */
+static json_t *typed_question(const struct api *a, size_t index)
+{
+	const json_t *slate = json_object_get(json_object_get(a->record, "plan"), "slate");
+	const json_t *q = json_array_get(json_object_get(a->draft, "questions"), index);
+	json_t *copy = json_object_get(a->record, "form") != NULL ? NULL : json_deep_copy(q);
+	json_t *options = json_object_get(copy, "options");
+
+	(void)json_array_clear(options);
+	for (size_t i = 0; i < json_array_size(json_object_get(q, "options")); i++)
+		(void)json_array_append(options, json_array_get(json_object_get(q, "options"),
+		                                                api_slate_typed_option(slate, index, i)));
+	return copy;
+}
+
 static enum status export_run_off(json_t *draft, struct api *a, size_t index, struct fault *fault)
 {
 	json_t *result = api_state_result(a);
 	const json_t *counted = json_array_get(json_object_get(result, "questions"), index);
 	const json_t *asked = json_array_get(json_object_get(a->record, "ballot"), index);
-	const json_t *typed = json_object_get(a->record, "form") != NULL ? NULL :
-	                      json_array_get(json_object_get(a->draft, "questions"),
-	                                     MAX(index, api_number(asked, "draft_question")));
+	json_t *typed = typed_question(a, MAX(index, api_number(asked, "draft_question")));
 	enum status st = ST_OK;
 
 	if (api_number(counted, "tied_seats") == 0) {
@@ -245,6 +260,7 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 		json_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
 		                                      json_text(a->record, "title")));
 	}
+	json_decref(typed);
 	json_decref(result);
 	return st;
 }
@@ -273,6 +289,7 @@ static void drop_candidates(json_t *draft)
 	json_t *q;
 	size_t i;
 
+	(void)json_object_del(json_object_get(draft, "slate"), "same_person");
 	json_array_foreach(json_object_get(draft, "questions"), i, q) {
 		json_t *options = api_is(q, "kind", "people") ? json_object_get(q, "options") : NULL;
 

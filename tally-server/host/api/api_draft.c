@@ -373,6 +373,8 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		json_put(out, "ballot", api_ballot_questions(b));
 		api_format_describe(json_object_get(out, "plan"), a, b->manifest);
 	}
+	if (b->is_whole && !has_form)
+		json_put(json_object_get(out, "plan"), "consequences", api_ballot_consequences(b, a));
 	api_slate_describe(json_object_get(out, "plan"), a, b);
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
 	if (has_form)
@@ -639,6 +641,8 @@ static enum status draw_order(struct api_ballot *b, json_t *record, struct api *
 	if (!b->is_whole)
 		return refuse_first_problem(a, fault);
 	json_put(record, "ballot", api_ballot_questions(b));
+	json_put(json_object_get(json_object_get(record, "plan"), "slate"), "left_out",
+	         json_incref(json_object_get(b->slate, "left_out")));
 	return api_draft_save(a, fault);
 }
 

@@ -6,9 +6,10 @@
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
 #include "tally-server/host/api/nominations/candidates.h"
+#include "tally-server/host/api/nominations/persons.h"
 #include "tally-server/officer/form/form_slate.h"
 
-_Static_assert((int)NOMINATIONS_MAX < (int)FORM_KNOWN_PERSONS, "a nomination can number a person");
+#include <string.h>
 
 static const json_t *rules_of(const struct api *a)
 {
@@ -40,30 +41,35 @@ bool api_slate_is_vacant(const struct api *a, const json_t *question)
 	return was_called;
 }
 
-/* Numbers each nominated member by their first nomination, whatever their name on the ballot. */
-static void number_members(struct plan_contest *c, const json_t *q, const struct nominations *n)
+/* --- one post each ---------------------------------------------------------------------------- */
+
+static bool stands_elsewhere(const struct plan *p, const struct plan_contest *c, uint32_t person)
 {
-	const json_t *option, *other;
-	size_t i, k;
-
-	json_array_foreach(json_object_get(q, "options"), i, option) {
-		const json_t *entry = nominations_entry(n, api_number(option, "nomination"));
-
-		json_array_foreach(n->entries, k, other)
-			if (api_number(entry, "post") != 0 && c->option[i].person == 0 &&
-			    api_is(other, "person", json_text(entry, "person")))
-				c->option[i].person = (uint32_t)k + 1;
-	}
+	for (const struct plan_contest *other = p->contest; other < p->contest + p->contests; other++)
+		if (other != c && form_stands_in(other, person))
+			return true;
+	return false;
 }
 
-/* Lists the people who stand twice. Unless they can hold only one post, the plan forgets them. */
-static json_t *list_persons(struct plan *p, const uint8_t *question_of, bool is_one_post)
+/* Only those who stand for several posts keep their `person`. */
+static void forget_persons(struct plan *p, bool forgets_all)
+{
+	for (uint16_t i = 0; i < p->contests; i++)
+		for (uint16_t k = 0; k < p->contest[i].options; k++) {
+			struct plan_option *o = &p->contest[i].option[k];
+
+			if (forgets_all || !stands_elsewhere(p, &p->contest[i], o->person))
+				o->person = 0;
+		}
+}
+
+static json_t *list_persons(const struct plan *p, const uint8_t *question_of)
 {
 	json_t *by_number = json_object(), *all = json_array();
 
 	for (uint16_t i = 0; i < p->contests; i++)
 		for (uint16_t k = 0; k < p->contest[i].options; k++) {
-			struct plan_option *o = &p->contest[i].option[k];
+			const struct plan_option *o = &p->contest[i].option[k];
 			const char *key = FORMAT("%u", o->person);
 
 			if (o->person != 0 && json_object_get(by_number, key) == NULL)
@@ -71,11 +77,46 @@ static json_t *list_persons(struct plan *p, const uint8_t *question_of, bool is_
 					"{so s[]}", "name", api_string(o->name.in[0]), "questions"))));
 			json_append(json_object_get(json_object_get(by_number, key), "questions"),
 			            api_integer(question_of[i]));
-			o->person = is_one_post ? o->person : 0;
 		}
 	json_decref(by_number);
 	return all;
 }
+
+/* Takes those who are elected unopposed off a later ballot, and lists them. A draft without
+ * `ballot_checks` only gets the list. Returns whether any were taken off. */
+static bool leave_out_elected(json_t *listed, const struct api *a, uint16_t index,
+                              const uint8_t *question_of)
+{
+	const json_t *q = json_array_get(candidates_questions(a), question_of[index]);
+	struct plan *p = &a->o->form->plan;
+	struct plan_contest *c = &p->contest[index];
+	const uint16_t typed = c->options;
+
+	for (uint16_t i = 0; i < typed && api_is(rules_of(a), "unopposed", "elected"); i++) {
+		const uint16_t k = (uint16_t)(i - (typed - c->options));
+		const struct plan_contest *won = form_elected_in(p, c, k);
+		const char *name = json_text(json_array_get(json_object_get(q, "options"), i), "name");
+
+		if (won != NULL && (!api_ballot_is_checked(a) || form_drop_elected(p, c, k)))
+			json_append(listed, json_pack("{ss si si si}", "name", name, "question",
+			                              question_of[index], "option", i, "elected_in",
+			                              question_of[won - p->contest]));
+	}
+	return c->options < typed;
+}
+
+size_t api_slate_typed_option(const json_t *slate, size_t question, size_t option)
+{
+	const json_t *skipped;
+	size_t i;
+
+	json_array_foreach(json_object_get(slate, "left_out"), i, skipped)
+		option += api_number(skipped, "question") == question &&
+		          api_number(skipped, "option") <= option;
+	return option;
+}
+
+/* --- unopposed posts -------------------------------------------------------------------------- */
 
 static json_t *declaration_of(const struct api *a, const struct plan *p)
 {
@@ -89,48 +130,62 @@ static json_t *declaration_of(const struct api *a, const struct plan *p)
 	return lines;
 }
 
+/* An earlier post can make a later one unopposed, so they are settled in order. */
+static void settle_posts(struct api_ballot *b, const struct api *a, const uint8_t *question_of)
+{
+	json_t *unopposed = json_put(b->slate, "unopposed", json_array());
+	json_t *no_vote = json_put(b->slate, "no_vote", json_array());
+	json_t *approval = json_put(b->slate, "approval", json_array());
+	json_t *wasted = json_put(b->slate, api_ballot_is_checked(a) ? "left_out" : "already_elected",
+	                          json_array());
+	struct plan *p = &a->o->form->plan;
+
+	for (uint16_t i = 0; i < p->contests; i++) {
+		const json_t *q = json_array_get(candidates_questions(a), question_of[i]);
+		struct plan_contest *c = &p->contest[i];
+		const bool has_lost_some = leave_out_elected(wasted, a, i, question_of);
+		const bool has_candidates = c->options > (c->rules.reopen > 0);
+
+		if (!api_is(q, "kind", "people") || !form_is_unopposed(c) ||
+		    (!has_candidates && !has_lost_some && !api_slate_is_vacant(a, q)))
+			continue;
+		form_settle_unopposed(p, c, api_is(rules_of(a), "unopposed", "vote"));
+		if (has_candidates)
+			json_append(unopposed, api_integer(question_of[i]));
+		if (!c->is_uncontested && c->rules.reopen == 0)
+			json_append(approval, api_integer(question_of[i]));
+		if (!has_candidates || api_is(rules_of(a), "unopposed", "elected"))
+			json_append(no_vote, api_integer(question_of[i]));
+	}
+}
+
 void api_slate_apply(struct api_ballot *b, const struct api *a, const uint8_t *question_of)
 {
 	const json_t *rules = rules_of(a);
 	struct plan *p = &a->o->form->plan;
-	json_t *unopposed, *no_vote;
 	struct nominations n;
-	uint64_t posts = 0;
 
 	if (rules == NULL)
 		return;
 	json_decref(b->slate);
 	b->slate = json_object();
-	unopposed = json_put(b->slate, "unopposed", json_array());
-	no_vote = json_put(b->slate, "no_vote", json_array());
 	p->counts_again = json_is_true(json_object_get(rules, "recount"));
 	if (p->languages == 0)
 		p->language[p->languages++] = a->o->language;
 	read_nominations(&n, a);
-	for (uint16_t i = 0; i < p->contests; i++) {
-		const json_t *q = json_array_get(candidates_questions(a), question_of[i]);
-		struct plan_contest *c = &p->contest[i];
-		const bool has_candidates = c->options > (c->rules.reopen > 0);
-
-		if (!api_is(q, "kind", "people"))
-			continue;
-		posts |= 1ULL << i;
-		number_members(c, q, &n);
-		if (!form_is_unopposed(c) || (!has_candidates && !api_slate_is_vacant(a, q)))
-			continue;
-		form_settle_unopposed(p, c, api_is(rules, "unopposed", "vote"));
-		if (has_candidates)
-			json_append(unopposed, api_integer(question_of[i]));
-		if (!has_candidates || api_is(rules, "unopposed", "elected"))
-			json_append(no_vote, api_integer(question_of[i]));
-	}
+	json_put(b->slate, "pairs", persons_find(a, &n, question_of));
 	nominations_close(&n);
-	form_find_persons(p, posts);
-	json_put(b->slate, "twice", list_persons(p, question_of,
-	                                         json_is_true(json_object_get(rules, "one_post"))));
-	if (json_array_size(no_vote) == json_array_size(candidates_questions(a)) && p->contests > 0)
+	forget_persons(p, false);
+	json_put(b->slate, "twice", list_persons(p, question_of));
+	forget_persons(p, !json_is_true(json_object_get(rules, "one_post")));
+	settle_posts(b, a, question_of);
+	forget_persons(p, false);
+	if (json_array_size(json_object_get(b->slate, "no_vote")) ==
+	    json_array_size(candidates_questions(a)) && p->contests > 0)
 		json_put(b->slate, "declaration", declaration_of(a, p));
 }
+
+/* --- problems --------------------------------------------------------------------------------- */
 
 static bool is_ballot_unfinished(const struct api *a)
 {
@@ -140,7 +195,7 @@ static bool is_ballot_unfinished(const struct api *a)
 	json_array_foreach(a->problems, i, problem)
 		if (json_is_true(json_object_get(problem, "blocks")) &&
 		    (api_is(problem, "field", "/nominations") || api_is(problem, "field", "/title") ||
-		     api_is(problem, "field", "/slate/one_post")))
+		     strncmp(json_text(problem, "field"), "/slate/", strlen("/slate/")) == 0))
 			return true;
 	return false;
 }
@@ -162,16 +217,57 @@ static json_t *describe_uncontested(const struct manifest *m)
 	return all;
 }
 
-void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
+static void ask_about_persons(struct api *a, const json_t *slate)
 {
-	const json_t *twice = json_array_get(json_object_get(b->slate, "twice"), 0);
+	const json_t *twice = json_array_get(json_object_get(slate, "twice"), 0);
+	const json_t *one_post = json_object_get(rules_of(a), "one_post");
+	const json_t *pairs = json_object_get(slate, "pairs");
 	struct fault fault;
 
-	(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
-	                json_text(twice, "name"));
+	if (twice != NULL)
+		(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
+		                json_text(twice, "name"));
+	else
+		(void)fault_set(&fault, ST_FORMAT, "candidates for different posts have similar names");
 	fault_next(&fault, "Say whether one person may hold several.");
-	if (twice != NULL && json_object_get(rules_of(a), "one_post") == NULL)
+	if (one_post == NULL &&
+	    (twice != NULL || (api_ballot_is_checked(a) && json_array_size(pairs) > 0)))
 		api_add_problem(a, "missing", "/slate/one_post", true, &fault);
+	if (json_is_true(one_post))
+		persons_ask(a, pairs);
+}
+
+static bool has_index(const json_t *indices, uint32_t index)
+{
+	for (size_t i = 0; i < json_array_size(indices); i++)
+		if (json_integer_value(json_array_get(indices, i)) == index)
+			return true;
+	return false;
+}
+
+static void warn_of_wasted_votes(struct api *a, json_t *slate)
+{
+	const json_t *option;
+	struct fault fault;
+	size_t i;
+
+	json_array_foreach(json_object_get(slate, "already_elected"), i, option) {
+		const uint32_t question = api_number(option, "question");
+
+		(void)fault_set(&fault, ST_FORMAT, "%s is elected unopposed, and so cannot win question %u",
+		                json_text(option, "name"), question + 1);
+		fault_next(&fault, "Remove this name there, or set \"ballot_checks\" to 1.");
+		if (!has_index(json_object_get(slate, "no_vote"), question))
+			api_add_problem(a, "already-elected", FORMAT("/questions/%u/options/%u/name", question,
+			                api_number(option, "option")), false, &fault);
+	}
+	(void)json_object_del(slate, "already_elected");
+}
+
+void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
+{
+	ask_about_persons(a, b->slate);
+	warn_of_wasted_votes(a, b->slate);
 	if (json_array_size(json_object_get(b->slate, "unopposed")) > 0 &&
 	    api_is(rules_of(a), "unopposed", ""))
 		api_add_blocker(a, "missing", "/slate/unopposed",

@@ -13,6 +13,7 @@
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/meeting/web/web_item.h"
 #include "tally-server/host/meeting/web/web_orders.h"
 #include "tally-server/host/system/zone.h"
 
@@ -108,6 +109,19 @@ static void review_agenda(struct web_draft *d, struct meeting *h)
 	}
 }
 
+/* Warnings come last, so that the first problem says whether the meeting can start. */
+static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
+{
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		const char *warning = web_item_warning(h, q);
+
+		if (warning != NULL)
+			json_append(d->problems, json_pack(
+				"{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda", "what",
+				json_sprintf("%s%s%s", q->text, talk_word(": "), warning), "blocks", 0));
+	}
+}
+
 enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *settings,
                            struct fault *fault)
 {
@@ -129,6 +143,7 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 		(void)snprintf(h->title, MEETING_NAME, "?");
 	take_members(d, h);
 	review_agenda(d, h);
+	warn_of_agenda(d, h);
 	return ST_OK;
 }
 
@@ -180,7 +195,7 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 			forget_history(d->chair.h);
 			st = meeting_save(d->chair.h, &fault);
 		}
-	} else if (problem != NULL) {
+	} else if (json_is_true(json_object_get(problem, "blocks"))) {
 		(void)envelope_refuse(response, 422, json_text(problem, "code"),
 		                      json_text(problem, "what"), NULL,
 		                      json_text(problem, "field"));

@@ -15,6 +15,7 @@
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
 
@@ -174,6 +175,21 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	if (q->needed == NEEDED_OTHER && meeting_parse_majority(q, majority, fault) != ST_OK)
 		return ST_AGAIN;
 	return read_options(q, item, fault);
+}
+
+const char *web_item_warning(const struct meeting *h, const struct meeting_question *q)
+{
+	static struct plan_contest c;
+
+	c.ranked = q->ranked;
+	c.max = q->seats;
+	c.rules.reopen = q->rules.reopen;
+	if (form_unsound(&c) != NULL)
+		return talk_word(form_unsound(&c));
+	return !h->has_old_reopen_rule || q->ranked == NULL || q->rules.reopen == 0 ? NULL :
+	       talk_word("This meeting counts re-opened nominations by an old rule, which can elect a "
+	                 "candidate whom most voters rejected. Set \"counting_rules\" to 8 before the "
+	                 "meeting starts.");
 }
 
 /* --- writing --------------------------------------------------------------------------------- */

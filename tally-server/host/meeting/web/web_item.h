@@ -20,5 +20,7 @@ json_t *web_item_describe(const struct meeting_question *q);
 json_t *web_item_report(const struct meeting *h, const struct meeting_question *q);
 /* Returns n / 10^decimals as a JSON number. */
 json_t *web_item_figure(uint64_t n, uint64_t decimals);
+/* Returns a translated warning if the question's rules are known to go wrong, or else NULL. */
+const char *web_item_warning(const struct meeting *h, const struct meeting_question *q);
 
 #endif
