@@ -74,6 +74,7 @@ def the_preview_follows_the_ballot_and_keeps_text_as_text(o):
     o.browser.wait("document.activeElement.id === 'f-questions-1-text'")
     o.browser.type("Shall the yearly fee rise?")
     o.press("f-questions-1-majority-two-thirds")
+    o.press("f-questions-1-majority_of-votes")
     o.fill("f-quorum", "8")
     o.reach(f"{Q}-text")
     o.sees("Draft saved")

@@ -174,7 +174,8 @@ def ones_own_test_ballot_is_not_somebody_elses_change(o):
     """The dialog opens while that order is under way.  A cheaper change stands in for it."""
     e = kim(o).create()
     e.put("/files/members", member_list(6))
-    e.put("/draft", draft(o.server, format=5, list_checks=2, counting_rules=8, slate={}))
+    e.put("/draft", draft(o.server, format=5, list_checks=2, counting_rules=8, slate={},
+                          ballot_checks=1))
     with answering(o, {}):
         o.go(f"#/elections/{e.id}/review", "review")
         o.in_page("""!!(window.orders = [], window.fetch = (url, how) => url.endsWith('/orders')

@@ -37,6 +37,7 @@ def ranked_and_points_questions_can_be_tried_in_the_preview(o):
     o.press("add-1")
     o.browser.wait("document.querySelector('.phone #remove-1') !== null")
     o.look("ballot-ranked")
+    o.press(f"{Q}-other-methods")
     o.press(f"{Q}-method-points")
     o.press("more-2")
     o.sees("1 point for Cleo.", ".phone")

@@ -84,6 +84,7 @@ class Secretary(Organiser):
         self.fill("f-questions-1-text", motion["text"])
         self.fill("f-questions-1-description", coop.BYLAW)
         self.press("f-questions-1-majority-two-thirds")
+        self.press("f-questions-1-majority_of-votes")
 
     def paste_members(self, members=coop.MEMBERS):
         self.press("next", "members")

@@ -3,12 +3,12 @@ import { useState } from "preact/hooks";
 import { ChangeDialog } from "../dialog.tsx";
 import { Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
-import { methodName, methodSentence, ranked } from "../setup/sentences.ts";
+import { isUnsound, methodName, methodSentence, ranked } from "../setup/sentences.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
 import { BodyField } from "./body.tsx";
 import { hasBase, Majority } from "./majority.tsx";
-import { keysOf, NameRuleFields, nameRulesOf } from "./name_rules.tsx";
+import { keysOf, NameRuleFields, nameRulesOf, optionsOf } from "./name_rules.tsx";
 import type { NameRules } from "./name_rules.tsx";
 import { give, numberOf, tidy, tidyLines } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
@@ -68,6 +68,12 @@ const formOf = (q: Item): Form => ({
 
 const namesOf = (t: Form): string[] => t.names.split("\n").map(tidy).filter(Boolean);
 
+const hasUnsoundRules = (t: Form, method: string): boolean =>
+  isUnsound(
+    { kind: "people", seats: t.seats ?? 1, options: optionsOf(t.rules, namesOf(t)) },
+    method,
+  );
+
 /** Converts the form's values to an agenda item, without the settings whose fields are hidden. */
 function itemOf(t: Form): object {
   const names = t.kind === "motion" ? [] : namesOf(t);
@@ -76,6 +82,8 @@ function itemOf(t: Form): object {
   if (t.kind !== "motion" && names.length === 0)
     throw mistake("/names", say("Type one name on each line."));
   if (t.kind !== "motion" && !t.seats) throw mistake("/seats", say("At least one must win."));
+  if (isRanked && hasUnsoundRules(t, t.method))
+    throw mistake("/method", say("Nominations for several seats cannot be re-opened with Meek."));
   const majority = (t.isStrict && hasBase(t) ? STRICT : "") + tidy(t.amount).replace(/ ?\/ ?/, "/");
   const rules = {
     needed: t.needed,
@@ -146,18 +154,19 @@ function Candidates({ typed: t, edit }: Fields) {
   );
 }
 
-const Method = ({ typed: { method }, edit }: Fields) => (
+const Method = ({ typed, edit }: Fields) => (
   <div class="tight">
     <Select
       at="/method"
       label={say("How are the winners found?")}
-      value={method}
+      value={typed.method}
       choices={ranked.methods
         .filter((m) => !m.is_pairwise)
+        .filter((m) => m.name === typed.method || !hasUnsoundRules(typed, m.name))
         .map((m) => [m.name, methodName(m.name)])}
       set={(chosen) => edit({ method: chosen })}
     />
-    <Note>{methodSentence({ kind: "people", method })}</Note>
+    <Note>{methodSentence({ kind: "people", method: typed.method })}</Note>
   </div>
 );
 

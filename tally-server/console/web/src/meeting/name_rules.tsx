@@ -20,7 +20,7 @@ export const nameRulesOf = ({ names, reopen, caps = [], ...item }: Item): NameRu
 });
 
 /** A name that is corrected on its line keeps its category and its mark. */
-const optionsOf = ({ options = [] }: NameRules, names: string[]) =>
+export const optionsOf = ({ options = [] }: NameRules, names: string[]) =>
   names.map((name, i) => {
     const isCorrected = options.length === names.length && !names.includes(options[i]?.name ?? "");
     return { ...(options.find((o) => o.name === name) ?? (isCorrected ? options[i] : {})), name };

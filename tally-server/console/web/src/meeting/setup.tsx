@@ -217,7 +217,9 @@ export function Setup({
   useEffect(() => fillDefaults(editor), []);
   const next = async (): Promise<void> => {
     if (!(await editor.save())) return;
-    const problem = store.election.problems.find((p) => step === "key" || stepOf(p.field) === step);
+    const problem = store.election.problems.find(
+      (p) => p.blocks && (step === "key" || stepOf(p.field) === step),
+    );
     if (problem) {
       setTried([...tried, stepOf(problem.field)]);
       go(linkOf(stepOf(problem.field)));
@@ -246,7 +248,7 @@ export function Setup({
   );
   const saving = <span class="note">{editor.isSaved ? say("Draft saved") : say("Saving…")}</span>;
   const problems = store.election.problems.filter(
-    (p) => tried.includes(step) || p.code === "invalid",
+    (p) => tried.includes(step) || p.code === "invalid" || !p.blocks,
   );
   return (
     <Page

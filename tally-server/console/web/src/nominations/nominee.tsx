@@ -9,9 +9,9 @@ import { LINE_BYTES } from "../text_limit.ts";
 import type { Candidacy, ItemOf, Nominations, Option, Order, Pictures } from "../types.ts";
 import { Button, Chip, Failure, Note } from "../ui.tsx";
 import type { Parent, Sign } from "../ui.tsx";
-import { say } from "../words.ts";
+import { count, listOf, say } from "../words.ts";
 import { give } from "./order.ts";
-import { holdAll, Portrait, signOf, stands, supportersOf } from "./parts.tsx";
+import { holdAll, Portrait, signOf, stands, supportersOf, Terms } from "./parts.tsx";
 
 type Decision = NonNullable<Order["decision"]>;
 /** The indices of a question and of one of its options. */
@@ -125,6 +125,52 @@ async function decide(editor: Editor, c: Candidacy, decision: Decision, reason =
   const { id: nomination, version } = c;
   await give(editor, { order: "decide-nomination", nomination, version, decision, reason });
   setTimeout(() => document.getElementById(`nomination-${c.id}`)?.focus({ preventScroll: true }));
+}
+
+/** Accepts the new nominations that meet all conditions, as they were when the dialog opened. */
+export function AcceptAll({ editor, nominations }: { editor: Editor; nominations: Candidacy[] }) {
+  const [listed, setListed] = useState<Candidacy[] | null>(null);
+  const ready = nominations.filter((c) => c.state === "waiting" && !c.ballot && !c.lacks.length);
+  const label = (n: number) => count("Accept %u nomination", "Accept all %u nominations", n);
+  const postOf = (c: Candidacy) => editor.draft.questions?.find((q) => q.post === c.post)?.text;
+  // After a failure, the list keeps only those that are still to be accepted.
+  const submit = async (): Promise<void> => {
+    const left = [...(listed ?? [])];
+    try {
+      for (const { id: nomination, version } of listed ?? []) {
+        await give(editor, { order: "decide-nomination", nomination, version, decision: "accept" });
+        left.shift();
+      }
+    } finally {
+      if (left.length > 0) setListed(left);
+    }
+    editor.store.tell(say("The candidates are told by email."));
+  };
+  return (
+    <>
+      {ready.length > 1 && (
+        <div class="line">
+          <Button id="accept-all" look="btn go" act={() => setListed(ready)}>
+            {label(ready.length)}
+          </Button>
+        </div>
+      )}
+      {listed && (
+        <Dialog
+          title={say("Put these candidates on the ballot?")}
+          action={label(listed.length)}
+          submit={submit}
+          close={() => setListed(null)}>
+          <Terms
+            rows={[...new Set(listed.map(postOf))].map((post) => [
+              post ?? "",
+              listOf(listed.filter((c) => postOf(c) === post).map((c) => c.name)),
+            ])}
+          />
+        </Dialog>
+      )}
+    </>
+  );
 }
 
 function DecisionDialog(p: Props & { decision: Decision; close: () => void }) {

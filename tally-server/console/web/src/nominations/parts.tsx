@@ -14,9 +14,10 @@ export async function hold(hash: string, bytes: Uint8Array): Promise<void> {
   held.notify();
 }
 
+export const decoded = (base64: string) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
+
 export async function holdAll(pictures: Pictures): Promise<void> {
-  for (const [hash, text] of Object.entries(pictures))
-    await hold(hash, Uint8Array.from(atob(text), (c) => c.charCodeAt(0)));
+  for (const [hash, text] of Object.entries(pictures)) await hold(hash, decoded(text));
 }
 
 export function Portrait({ hash = "" }: { hash: string | undefined }) {

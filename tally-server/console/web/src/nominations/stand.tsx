@@ -2,14 +2,14 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Dialog, Form } from "../dialog.tsx";
 import { acceptDrops } from "../drops.ts";
-import { Group, Text, Tick } from "../fields.tsx";
+import { focusField, Group, Text, Tick } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
 import { countWords } from "../text_limit.ts";
 import { Button, Failure, Note } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { openCrop } from "./crop.ts";
 import type { Crop } from "./crop.ts";
-import { AsOnBallot, hold, Portrait, stands } from "./parts.tsx";
+import { AsOnBallot, decoded, hold, Portrait, stands } from "./parts.tsx";
 import type { Visit } from "./visit.ts";
 
 /** Without a file, it is the one that the server has. An empty hash is no photograph. */
@@ -116,10 +116,23 @@ export function StandForm(p: { visit: Visit; post: number; close: () => void }) 
     else if (!hash && own?.picture) await visit.act({ action: "remove-photograph", post });
     visit.tell(say("Your nomination is saved."));
   };
+  const other = page.own.find((c) => c !== own && stands(c) && (c.statement || c.picture));
+  const reuse = (): void => {
+    const picture = other?.picture ?? "";
+    const bytes = page.pictures[picture];
+    setStatement(other?.statement ?? "");
+    if (bytes) setPhotograph({ hash: picture, file: new Blob([decoded(bytes)]) });
+    focusField("/statement");
+  };
   const action = own && stands(own) ? say("Save my changes") : say("Agree to stand");
   return (
     <Form action={action} submit={submit} close={p.close}>
       {page.needs_name && <Text at="/name" label={say("Your name")} value={name} set={setName} />}
+      {other && !statement && !hash && (
+        <Button id="reuse" look="word" icon="copy" act={reuse}>
+          {say("Use the statement and photograph of my other nomination")}
+        </Button>
+      )}
       <Statement value={statement} limit={page.words} set={setStatement} />
       <PhotographField hash={hash} set={setPhotograph} />
       <section class="inset tight">

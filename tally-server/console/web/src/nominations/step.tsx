@@ -7,7 +7,7 @@ import type { Nominations, Question } from "../types.ts";
 import { Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, language, say } from "../words.ts";
 import { CallCard, NewCall } from "./call.tsx";
-import { Nominee, ProposalRow, TypedRow } from "./nominee.tsx";
+import { AcceptAll, Nominee, ProposalRow, TypedRow } from "./nominee.tsx";
 
 const POLL_MS = 8000;
 
@@ -76,6 +76,7 @@ export function NominationsStep({ editor }: { editor: Editor }) {
       <div class="stack">
         <Failure error={error} />
         {!all.call && <NewCall editor={editor} />}
+        <AcceptAll editor={editor} nominations={placed} />
         {shown.map((q, i) => (
           <Post key={i} editor={editor} all={all} q={q} index={questions.indexOf(q)} />
         ))}

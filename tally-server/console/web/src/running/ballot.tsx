@@ -8,7 +8,7 @@ import { Portrait } from "../nominations/parts.tsx";
 import { Redlined } from "../redlined.tsx";
 import { mistake } from "../refusal.ts";
 import { optionNames, ruleSentences, slateSentences } from "../setup/sentences.ts";
-import { FoldedText, SHORT_TEXT } from "../setup/texts.tsx";
+import { FoldedText, SHORT_TEXT, signedQuestions } from "../setup/texts.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
@@ -60,8 +60,8 @@ const correctionEffect = (): string =>
 
 export function SignedBallot({ store, correct }: { store: Store; correct: () => void }) {
   const { ballot = [], draft, form, plan, state, phase, stage } = store.election;
-  const { description, questions: typed = [], slate } = form ? {} : draft;
-  const questions = ballot.map(({ draft_question: index }, i) => typed[index ?? i]);
+  const { description, slate } = form ? {} : draft;
+  const questions = signedQuestions(store.election);
   const cards = (
     <div class="stack">
       {description && (

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { ChangeDialog, OrderDialog } from "../dialog.tsx";
 import { Moment, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
+import { signedQuestions } from "../setup/texts.tsx";
 import type { Store } from "../store.ts";
 import type { Election } from "../types.ts";
 import { Inset, Note } from "../ui.tsx";
@@ -133,18 +134,15 @@ export function ExtendDialog(p: OrderProps) {
 
 /** The candidates who can still withdraw. Each is a pair: the question's and the option's index,
  * separated by a space, and the text to show. */
-export function candidatesOf({
-  ballot = [],
-  draft,
-  form,
-  state,
-}: Election): (readonly [string, string])[] {
+export function candidatesOf(election: Election): (readonly [string, string])[] {
+  const { ballot = [], state } = election;
+  const typed = signedQuestions(election);
   const gone = new Set(state?.withdrawn?.map((pair) => pair.join(" ")));
-  for (const [q, { options = [] }] of (form ? [] : (draft.questions ?? [])).entries())
-    gone.add(`${q} ${options.findIndex((option) => option.is_reopen)}`);
+  for (const [q, question] of typed.entries())
+    gone.add(`${q} ${question?.options?.findIndex((option) => option.is_reopen) ?? -1}`);
   const contests = ballot
     .map((contest, q) => ({ ...contest, q }))
-    .filter(({ q }) => form !== undefined || draft.questions?.[q]?.kind !== "motion");
+    .filter(({ q }) => typed[q]?.kind !== "motion");
   return contests
     .flatMap(({ text, options, q }) =>
       options.map(

@@ -156,6 +156,29 @@ function Original({ row: { row, same_as: other }, decisions, decide }: ListProps
   );
 }
 
+/** Offers the addresses in a row's other columns, such as "Alt Email". */
+function OtherAddresses({ row, findings, decisions, decide }: ListProps & { row: Row }) {
+  const isChosen = (address: string): boolean =>
+    decisions.rows?.some((d) => d.address === address && d.rows?.includes(row.row)) ?? false;
+  return (row.cells ?? []).map((cell, i) => {
+    const address = cell.trim();
+    const heading = headingOf(findings.headings?.[i] ?? "", i);
+    const use = () => decide(withDecision(decisions, [row.row], { choice: "address", address }));
+    if (i === findings.columns?.email || !/^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(address)) return null;
+    return (
+      <div key={i}>
+        <Button
+          id={`use-address-${row.row}-${i}`}
+          look="word"
+          {...(isChosen(address) && { icon: "tick" })}
+          act={use}>
+          {say("For %s, use %s from the column “%s”", rowText(row), address, heading)}
+        </Button>
+      </div>
+    );
+  });
+}
+
 function whoIn({ sample = [], rows = [] }: Doubt): string {
   const named = sample.slice(0, 3).map((row) => `${rowText(row)} (${say("row %u", row.row)})`);
   const more = rows.length - named.length;
@@ -177,6 +200,7 @@ function OneDoubt(p: DoubtProps & { index: number; isFirst: boolean }) {
       <div>
         {rowText(row)} <span class="note">{say("row %u", row.row)}</span>
         <Original {...p} row={row} />
+        {topic === "no-address" && <OtherAddresses {...p} row={row} />}
       </div>
       <RowChoice
         {...p}
@@ -195,6 +219,9 @@ function OneDoubt(p: DoubtProps & { index: number; isFirst: boolean }) {
           <b>{doubt.what}</b> {doubt.is_open && doubt.next}
           <Note>{whoIn(doubt)}</Note>
           {rows.length === 1 && doubt.sample?.[0] && <Original {...p} row={doubt.sample[0]} />}
+          {topic === "no-address" &&
+            !isSplit &&
+            doubt.sample?.map((row) => <OtherAddresses key={row.row} {...p} row={row} />)}
           {isAboutRows && rows.length > 1 && (
             <Button id={idOf(`${at}/split`)} look="word" act={() => setSplit(!isSplit)}>
               {isSplit ? say("Hide the rows") : say("Decide one by one")}

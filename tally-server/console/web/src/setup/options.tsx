@@ -7,16 +7,12 @@ import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import { PictureField } from "./pictures.tsx";
 import type { QuestionProps } from "./question.tsx";
-import { orderName } from "./sentences.ts";
-import { movedUp, withItem } from "./steps.ts";
+import { newPostNumber, orderName } from "./sentences.ts";
+import { listedLines, movedUp, withItem } from "./steps.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
-/** One option for each line on the clipboard, without a word processor's bullets or numbers. */
-function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
-  const text = clipboardData?.getData("text") ?? "";
-  const lines = text.replace(/^(\d+[.)]\t|•)/gm, "").split(/[\r\n]+/);
-  return lines.map((line) => ({ name: line.replace(/\s+/g, " ").trim() })).filter((o) => o.name);
-}
+const pastedOptions = ({ clipboardData }: ClipboardEvent): Option[] =>
+  listedLines(clipboardData?.getData("text") ?? "").map((name) => ({ name }));
 
 const isEmpty = (option: Option): boolean => !option.name && !option.statement && !option.picture;
 const hasDetails = (option: Option): boolean => (option.statement ?? option.link) !== undefined;
@@ -137,7 +133,7 @@ export function PostField({ q, at, edit }: QuestionProps) {
   const set = (isOn: boolean): void => {
     const earlier = last.current.text === q.text && last.current.post;
     last.current = q;
-    edit({ post: isOn ? earlier || 1 + Math.floor(Math.random() * 1e9) : 0 });
+    edit({ post: isOn ? earlier || newPostNumber() : 0 });
   };
   return (
     <Tick

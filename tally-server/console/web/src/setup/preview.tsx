@@ -20,6 +20,7 @@ import {
   seatsOf,
   ticksOf,
 } from "./sentences.ts";
+import { asked } from "./texts.tsx";
 
 /** The question's majority, which the voting page states above the options. */
 function outcomeOf(q: Question): Contest["outcome"] {
@@ -44,8 +45,8 @@ function contestOf(q: Question, tag: string, person: string | null): Contest {
   const contest: Partial<Contest> = {
     title: names(q.text),
     ...details(q.description, q.link),
-    options: given.map((o) => ({
-      id: "",
+    options: given.map((o, i) => ({
+      id: isMotion ? (i === 0 ? "yes" : "no") : "",
       name: names(o.name),
       ...details(o.statement, o.link),
       cost: 0,
@@ -97,9 +98,10 @@ export function Preview(p: {
   useObserved(held);
   const { questions = [], language: tag = "en" } = p.draft;
   const index = Math.min(p.current, questions.length - 1);
-  const q = questions[index];
-  const { no_vote: skipped, twice } = p.store.election.plan?.slate ?? {};
-  const noVote = skipped?.includes(index);
+  const { plan } = p.store.election;
+  const typed = questions[index];
+  const { q, noVote } = (typed && asked(typed, index, p.draft, plan)) ?? {};
+  const twice = plan?.slate?.twice;
   const isOnePost = p.draft.slate?.one_post && twice?.some((t) => t.questions.includes(index));
   const screen = useRef<HTMLDivElement>(null);
   const shown = JSON.stringify([q, noVote, isOnePost, index, questions.length, tag]);

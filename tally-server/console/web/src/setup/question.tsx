@@ -1,10 +1,10 @@
 /** The editor of one question. */
 import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Majority, Question } from "../types.ts";
+import type { Majority, Method, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
-import { say } from "../words.ts";
+import { count, say } from "../words.ts";
 import { Groups } from "./groups.tsx";
 import { NameOrder, Options, PostField } from "./options.tsx";
 import { ReopenField, ReopenNotice } from "./reopen.tsx";
@@ -13,6 +13,7 @@ import {
   isPairwise,
   isRanked,
   isStv,
+  isUnsound,
   majorityName,
   majorityOf,
   methodName,
@@ -34,6 +35,7 @@ export interface QuestionProps {
 }
 
 const MAX_OPTIONS = 128;
+const USUAL_METHODS: readonly Method[] = ["most", "stv"];
 const MAJORITIES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
 const BASES = ["votes", "ballots", "members"] as const;
 
@@ -77,22 +79,28 @@ const Points = ({ q, at, edit }: QuestionProps) => (
   />
 );
 
-function Methods({ q, at, edit }: QuestionProps) {
+export function Methods({ q, at, edit }: QuestionProps) {
+  const others = [...ranked.methods.map(({ name }) => name), "points"].filter(
+    (method) => !USUAL_METHODS.includes(method) && (method === q.method || !isUnsound(q, method)),
+  );
+  const choice = (method: Method) => (
+    <Choice
+      key={method}
+      at={`${at}/method/${method}`}
+      group={`${at}/method`}
+      label={methodName(method)}
+      isOn={methodOf(q) === method}
+      set={() => edit(withMethod(method))}>
+      <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
+    </Choice>
+  );
   return (
     <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
-      <div class="three">
-        {["most", ...ranked.methods.map(({ name }) => name), "points"].map((method) => (
-          <Choice
-            key={method}
-            at={`${at}/method/${method}`}
-            group={`${at}/method`}
-            label={methodName(method)}
-            isOn={methodOf(q) === method}
-            set={() => edit(withMethod(method))}>
-            <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
-          </Choice>
-        ))}
-      </div>
+      <div class="two">{USUAL_METHODS.map(choice)}</div>
+      <details open={others.includes(methodOf(q))}>
+        <summary id={idOf(`${at}/other-methods`)}>{say("Other methods")}</summary>
+        <div class="two">{others.map(choice)}</div>
+      </details>
       {isPairwise(q) && (
         <Tick
           at={`${at}/allows_equal`}
@@ -105,9 +113,10 @@ function Methods({ q, at, edit }: QuestionProps) {
   );
 }
 
+/** A motion has no answer until the organiser gives one, because only the bylaws know it. */
 function MajorityFields({ q, at, edit }: QuestionProps) {
   const isMotion = q.kind === "motion";
-  const majority = majorityOf(q);
+  const majority = isMotion ? q.majority : majorityOf(q);
   const choices = (isMotion ? MAJORITIES : (["most", ...MAJORITIES] as const)).map(
     (m) => [m, majorityName(m)] as const,
   );
@@ -120,17 +129,7 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
         choices={choices}
         set={(chosen) => edit({ majority: chosen })}
       />
-      {majority !== "most" && (
-        <Select
-          at={`${at}/majority_of`}
-          label={say("What the share is counted of")}
-          look="bare"
-          value={q.majority_of ?? "votes"}
-          choices={BASES.map((base) => [base, baseName(base)])}
-          set={(base) => edit({ majority_of: base })}
-        />
-      )}
-      {isMotion && majority !== "most" && (
+      {isMotion && majority && majority !== "most" && (
         <Note>
           {say(
             "For example, out of 300, at least %u must say yes.",
@@ -138,9 +137,34 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
           )}
         </Note>
       )}
+      {majority !== "most" && (
+        <Pick
+          at={`${at}/majority_of`}
+          label={say("What the share is counted of")}
+          value={q.majority_of ?? (isMotion ? null : "votes")}
+          choices={BASES.map((base) => [base, baseName(base)])}
+          set={(base) => edit({ majority_of: base })}
+        />
+      )}
     </div>
   );
 }
+
+const Answers = ({ q, at, edit }: QuestionProps) => (
+  <div class="two">
+    {(["yes_text", "no_text"] as const).map((key, i) => (
+      <Text
+        key={key}
+        at={`${at}/${key}`}
+        label={i === 0 ? say("Answer in favour") : say("Answer against")}
+        placeholder={i === 0 ? say("Yes") : say("No")}
+        maxBytes={LINE_BYTES}
+        value={q[key]}
+        set={(text) => edit({ [key]: text })}
+      />
+    ))}
+  </div>
+);
 
 const Description = ({ q, at, edit }: QuestionProps) => (
   <LongField
@@ -166,7 +190,7 @@ function MoreRules(p: QuestionProps) {
         {method ? say("Explanation and further rules") : say("Link and further rules")}
       </summary>
       <div class="stack">
-        {method && <Description {...p} />}
+        {method ? <Description {...p} /> : <Answers {...p} />}
         <LinkField at={`${at}/link`} value={q.link} set={(link) => edit({ link })} />
         {method === "most" && (
           <Numeric
@@ -207,6 +231,28 @@ function MoreRules(p: QuestionProps) {
   );
 }
 
+/** A finished post in one line. The children are the buttons that move and remove it. */
+export function FoldedPost(p: Parent & { q: Question; index: number; open: () => void }) {
+  const { q, index } = p;
+  const names = q.options?.filter((o) => !o.is_reopen).length ?? 0;
+  const facts = [
+    count("%u seat", "%u seats", seatsOf(q)),
+    q.post && names === 0 ? say("Nominations") : count("%u candidate", "%u candidates", names),
+    methodName(methodOf(q)),
+  ];
+  return (
+    <section class="card folded" id={idOf(`/questions/${index}`)}>
+      <h2>
+        <Button id={`open-question-${index}`} look="link" act={p.open}>
+          <bdi>{q.text}</bdi>
+        </Button>
+      </h2>
+      <Note>{facts.join(" · ")}</Note>
+      {p.children}
+    </section>
+  );
+}
+
 /** The card that edits one question. The children are the buttons that move and remove it. */
 export function QuestionCard({
   q,
@@ -222,16 +268,12 @@ export function QuestionCard({
     ["options", say("Choose between options")],
   ] as const;
   // A motion keeps the options, which it ignores, so that a wrong click loses no typing.
-  const setKind = (kind: Question["kind"]): void =>
-    kind === "motion" || q.kind === "motion"
-      ? p.edit({
-          kind,
-          seats: 1,
-          choices: 0,
-          method: "most",
-          majority: kind === "motion" ? "half" : "most",
-        })
-      : p.edit({ kind });
+  const setKind = (kind: Question["kind"]): void => {
+    const fresh: Question = { ...q, kind, seats: 1, choices: 0, method: "most" };
+    delete fresh.majority;
+    delete fresh.majority_of;
+    set(kind === "motion" || q.kind === "motion" ? fresh : { ...q, kind });
+  };
   return (
     <section class="card" id={idOf(at)}>
       <div class="line wrap">

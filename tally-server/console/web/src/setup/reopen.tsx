@@ -3,7 +3,7 @@ import { focusField, idOf, Select, Tick } from "../fields.tsx";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { QuestionProps } from "./question.tsx";
-import { blockingSentence, isStv, reopenSentence, seatsOf } from "./sentences.ts";
+import { blockingSentence, isStv, isUnsound, methodOf, reopenSentence, seatsOf } from "./sentences.ts";
 
 const PHRASES = [
   /re\W?open\W+(the )?nomination|none of th|^no ?(one|body)$/i,
@@ -22,7 +22,7 @@ function mark({ q, edit }: QuestionProps, index: number): void {
 /** Only the organiser turns this rule on. It stays visible for as long as it is on. */
 function NoFurtherPlaces({ q, at, edit }: QuestionProps) {
   const applies = isStv(q) && seatsOf(q) > 1 && q.options?.some((option) => option.is_reopen);
-  if (!applies && !q.no_further_places) return null;
+  if ((!applies || isUnsound(q, methodOf(q))) && !q.no_further_places) return null;
   return (
     <div>
       <Tick

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
-import { go, linkTo } from "../frame.tsx";
+import { go, linkTo, useServer } from "../frame.tsx";
 import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
@@ -124,6 +124,7 @@ const DateFacts = ({ draft, change }: { draft: Draft; change: () => unknown }) =
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
+  const hasAddress = !useServer().assigns_names;
   const to = (step: Step) => () => go(linkTo(id, step));
   const hasQuorum = draft.quorum || draft.quorum_share || draft.quorum_weight_share;
   const quorum = quorumSentences(hasQuorum ? draft : { quorum: plan?.minimum ?? 0 }).join(". ");
@@ -169,19 +170,23 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         {signIn && (
           <Fact label={say("Sign-in")} value={signIn.label} change={to("members")}>
             <p>{signInCaveat(signIn.label)}</p>
-            <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
+            {hasAddress && (
+              <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
+            )}
           </Fact>
         )}
         <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
           <KeyDetails draft={draft} />
         </Fact>
         <DateFacts draft={draft} change={to("key")} />
-        <Fact
-          id="change-host"
-          label={say("Web address")}
-          value={origin.replace(/^.*\/\//, "")}
-          change={() => setNaming(true)}
-        />
+        {hasAddress && (
+          <Fact
+            id="change-host"
+            label={say("Web address")}
+            value={origin.replace(/^.*\/\//, "")}
+            change={() => setNaming(true)}
+          />
+        )}
       </ul>
       <details>
         <summary>{say("This address is public")}</summary>
@@ -249,7 +254,7 @@ export function StartDialog({
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
   const warnings = store.election.problems.filter(
-    ({ code }) => ["far-ahead", "approval", "old-partner", "vacant"].includes(code),
+    ({ code }) => ["far-ahead", "approval", "old-partner", "vacant", "unsound"].includes(code),
   );
   return (
     <OrderDialog

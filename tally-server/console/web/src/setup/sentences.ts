@@ -19,6 +19,13 @@ export const isRanked = (q: Question): boolean => !["most", "points"].includes(m
 export const isPairwise = (q: Question): boolean => ruleOf(methodOf(q))?.is_pairwise === true;
 export const isStv = (q: Question): boolean => isRanked(q) && !isPairwise(q);
 
+/** With several seats, Meek's method and re-opening can elect people whom most voters reject. */
+export const isUnsound = (q: Question, method: Method): boolean =>
+  method === "meek" && seatsOf(q) > 1 && (q.options ?? []).some((o) => o.is_reopen);
+
+/** Nominations refer to a post by this number. */
+export const newPostNumber = (): number => 1 + Math.floor(Math.random() * 1e9);
+
 /** The changes that select a method. They reset the settings that depend on it. */
 export const withMethod = (method: Method): Partial<Question> => ({
   method,
@@ -106,9 +113,9 @@ export function groupSentences({ name = "", min, max }: Group): string[] {
   return [min ? reserved(min) : "", typeof max === "number" ? cap(max) : ""];
 }
 
-/** Describes a question's voting rules in sentences. */
-export function ruleSentences(q: Question): string[] {
-  const majority = majorityOf(q);
+/** Describes a question's voting rules. The server's `consequence` says what it takes to win. */
+export function ruleSentences(q: Question, consequence = ""): string[] {
+  const majority = consequence ? "most" : majorityOf(q);
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
     methodSentence(q),
@@ -138,7 +145,7 @@ export function ruleSentences(q: Question): string[] {
 
 export const optionNames = (q: Question): string[] =>
   q.kind === "motion"
-    ? [say("Yes"), say("No")]
+    ? [q.yes_text || say("Yes"), q.no_text || say("No")]
     : (q.options ?? []).map(({ name = "", group }) => (group ? `${name} (${group})` : name));
 
 /** A question's wording, description, options, statements and rules, as lines of text. */

@@ -5,7 +5,7 @@ import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { Icon } from "../icons.tsx";
-import type { Draft, Language, Problem } from "../types.ts";
+import type { Draft, Language, Problem, Question } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
 import { Access } from "./access.tsx";
@@ -122,6 +122,10 @@ const nextLabel = (following = ""): string =>
 
 const USES_US_LETTER = OWN_ZONE.startsWith("America/") && /-(US|CA|MX)$/.test(navigator.language);
 
+/** Earlier drafts could leave a motion's majority to these defaults. New motions are asked. */
+const withMajority = (q: Question): Question =>
+  q.kind === "motion" ? { majority: "half", majority_of: "votes", ...q } : q;
+
 /** Fills the draft with defaults that the browser knows. Each can be changed in its step. */
 function useDefaults(editor: Editor): void {
   const { address } = useServer();
@@ -132,6 +136,9 @@ function useDefaults(editor: Editor): void {
       ...(draft.format ? {} : { format: 5 }),
       ...(draft.counting_rules ? {} : { remind_non_voters: draft.remind_non_voters ?? true }),
       ...(draft.slate ? {} : { counting_rules: 8, slate: {} }),
+      ...(draft.ballot_checks
+        ? {}
+        : { ballot_checks: 1, questions: draft.questions?.map(withMajority) ?? [] }),
       ...(draft.list_checks ? {} : { list_checks: 2, strict_minimum: true }),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),

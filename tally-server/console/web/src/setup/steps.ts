@@ -55,3 +55,11 @@ export const withItem = <T>(items: readonly T[], index: number, changes: Partial
 /** A copy of a list in which an item has changed places with the one before it. */
 export const movedUp = <T>(items: readonly T[], index: number): T[] =>
   items.map((item, i) => items[i === index ? i - 1 : i === index - 1 ? index : i] ?? item);
+
+/** The lines of a pasted list, without a word processor's bullets or numbers. */
+export const listedLines = (text: string): string[] =>
+  text
+    .replace(/^(\d+[.)]\t|•)/gm, "")
+    .split(/[\r\n]+/)
+    .map((line) => line.replace(/\s+/g, " ").trim())
+    .filter(Boolean);

@@ -5,7 +5,7 @@ import { Redlined } from "../redlined.tsx";
 import type { Draft, Election, Question } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import { optionNames, ruleSentences } from "./sentences.ts";
+import { majorityOf, optionNames, ruleSentences, withMethod } from "./sentences.ts";
 
 type Props = Parameters<typeof Text>[0];
 
@@ -49,15 +49,30 @@ function MissingStatements({ q }: { q: Question }) {
   return <p>{say("There is no statement for %s.", missing.map(({ name }) => name).join("; "))}</p>;
 }
 
-/** A question as members get it: unopposed candidates face an added option, or need no vote. */
+/** A question as members get it, after the rules for the posts have changed it. */
 export function asked(q: Question, i: number, { slate }: Draft, plan: Election["plan"]) {
-  const isAdded = slate?.unopposed === "vote" && plan?.slate?.unopposed.includes(i);
-  const reopen = isAdded ? [{ name: say("Re-open nominations"), is_reopen: true }] : [];
-  const options = [...(q.options ?? []), ...reopen];
-  return { q: { ...q, options }, noVote: plan?.slate?.no_vote.includes(i) };
+  const { unopposed, approval, left_out: out = [], no_vote: skipped } = plan?.slate ?? {};
+  const isApproval = approval?.includes(i);
+  const isAdded = slate?.unopposed === "vote" && unopposed?.includes(i) && !isApproval;
+  const options = [
+    ...(q.options ?? []).filter((o) => !out.some((x) => x.question === i && x.name === o.name)),
+    ...(isAdded ? [{ name: say("Re-open nominations"), is_reopen: true }] : []),
+  ];
+  const majority = majorityOf(q) === "most" ? "half" : majorityOf(q);
+  const base = q.majority_of === "members" ? "members" : "ballots";
+  const ticks = { ...withMethod("most"), min_votes: q.min_votes ?? 0, majority };
+  const changed: Question = { ...q, options, ...(isApproval && { ...ticks, majority_of: base }) };
+  return { q: changed, noVote: skipped?.includes(i), consequence: plan?.consequences?.[i] };
 }
 
-export const QuestionDetails = ({ q, noVote }: { q: Question; noVote: boolean | undefined }) => (
+/** The draft's question for each one on the ballot. A spreadsheet form has none. */
+export const signedQuestions = ({ ballot = [], draft, form, plan }: Election) =>
+  ballot.map(({ draft_question: index }, i) => {
+    const q = form ? undefined : draft.questions?.[index ?? i];
+    return q && asked(q, index ?? i, draft, plan).q;
+  });
+
+export const QuestionDetails = ({ q, noVote, consequence }: ReturnType<typeof asked>) => (
   <>
     <FoldedText title={say("Full text")} parts={[q.description, q.link]} />
     <p>
@@ -68,6 +83,9 @@ export const QuestionDetails = ({ q, noVote }: { q: Question; noVote: boolean | 
         <FoldedText key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
       ))}
     {q.kind !== "motion" && <MissingStatements q={q} />}
-    <Note>{noVote ? say("No vote is held for this post.") : ruleSentences(q).join(" ")}</Note>
+    {consequence && <p class="consequence">{consequence}</p>}
+    <Note>
+      {noVote ? say("No vote is held for this post.") : ruleSentences(q, consequence).join(" ")}
+    </Note>
   </>
 );

@@ -4,9 +4,13 @@ import type { Editor } from "../editor.ts";
 import { idOf, Pick, Tick } from "../fields.tsx";
 import { isRanked, withMethod } from "../setup/sentences.ts";
 import { withItem } from "../setup/steps.ts";
-import type { Question, Slate } from "../types.ts";
+import type { ItemOf, Plan, Question, Slate } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import { listOf, say } from "../words.ts";
+
+export { PostsDialog } from "./posts.tsx";
+
+type Pair = ItemOf<NonNullable<Plan["slate"]>["pairs"]>;
 
 interface Props {
   readonly editor: Editor;
@@ -42,11 +46,48 @@ function WastedVotes({ editor, index }: Props & { index: number }) {
   );
 }
 
+/** The draft is read first, so that an answer shows before the server has it. */
+function SamePerson({ editor, pair, index }: Props & { pair: Pair; index: number }) {
+  const { names, questions } = pair;
+  const answers = editor.draft.slate?.same_person ?? [];
+  const own = answers.find((a) => [...a.names].sort().join("\n") === [...names].sort().join("\n"));
+  const isSame = own?.is_same ?? (pair.needs_answer ? undefined : pair.is_same);
+  const [first = "", second = ""] = names;
+  const [here = "", there = ""] = questions.map((i) => postName(editor, i));
+  return (
+    <Pick
+      at={`/slate/same_person/${index}`}
+      label={say("Are %s in “%s” and %s in “%s” one person?", first, here, second, there)}
+      value={isSame === undefined ? null : isSame ? "yes" : "no"}
+      choices={[
+        ["yes", say("Yes")],
+        ["no", say("No")],
+      ]}
+      set={(answer) =>
+        setRule(editor, {
+          same_person: [...answers.filter((a) => a !== own), { names, is_same: answer === "yes" }],
+        })
+      }
+    />
+  );
+}
+
 function OnePost({ editor }: Props) {
-  const twice = editor.store.election.plan?.slate?.twice ?? [];
+  const { twice = [], pairs = [], left_out: out = [] } = editor.store.election.plan?.slate ?? {};
   const isOne = editor.draft.slate?.one_post;
-  const later = new Set(twice.flatMap(({ questions }) => questions.slice(1)));
-  if (twice.length === 0 && isOne === undefined) return null;
+  const isLeftOut = (i: number, earlier: readonly number[]): boolean =>
+    out.some((o) => o.question === i && earlier.includes(o.elected_in));
+  const later = new Set(
+    twice.flatMap(({ questions }) => questions.slice(1).filter((i) => !isLeftOut(i, questions))),
+  );
+  const leftOut = ({ name, elected_in: won, question }: ItemOf<typeof out>): string =>
+    say(
+      "%s is elected unopposed for “%s”, and so is not on the ballot for “%s”.",
+      name,
+      postName(editor, won),
+      postName(editor, question),
+    );
+  if (twice.length + pairs.length === 0 && isOne === undefined) return null;
   return (
     <div class="tight">
       <Pick
@@ -63,9 +104,10 @@ function OnePost({ editor }: Props) {
         texts={twice.map((p) => say("%s stands for %s.", p.name, postNames(editor, p.questions)))}
       />
       <Note>
-        {say("With one post each, whoever wins a post is not counted for those further down.")}{" "}
-        {say("Write one person's name the same way each time, and different people's differently.")}
+        {say("With one post each, whoever wins a post is not counted for those further down.")}
       </Note>
+      {isOne && pairs.map((pair, i) => <SamePerson key={i} editor={editor} pair={pair} index={i} />)}
+      <Paragraphs texts={out.map(leftOut)} />
       {isOne && [...later].map((i) => <WastedVotes key={i} editor={editor} index={i} />)}
     </div>
   );
@@ -83,7 +125,7 @@ function Unopposed({ editor }: Props) {
         value={rule}
         choices={[
           ["elected", say("They are elected without a vote")],
-          ["vote", say("Members vote for them, or to re-open nominations")],
+          ["vote", say("Members vote on them")],
         ]}
         set={(unopposed) => setRule(editor, { unopposed })}
       />
