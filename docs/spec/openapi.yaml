@@ -1816,6 +1816,7 @@ components:
         | `remind-trustee` | `trustee` | mails a trustee their link again |
         | `ask-to-count` | `trustee` | asks a trustee who has `count_without` to count now |
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
+        | `replace-trustee` | `trustee`, `name`, `address` | invites somebody else in place of a trustee whose `task` is `card` |
         | `extend` | `closes` | proposes a later closing time |
         | `find-members` | `lines` | looks members up by name, number or address, and changes nothing |
         | `check-in` | `members` | checks their envelopes in; `state.paper` later has the outcomes |
@@ -1840,7 +1841,7 @@ components:
                  call-nominations, resend-call, close-nominations, request-statement,
                  decide-nomination,
                  replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce,
-                 decline]
+                 decline, replace-trustee]
         member: {type: integer, minimum: 1}
         members: {type: array, maxItems: 500, items: {type: integer, minimum: 1}}
         lines: {type: array, maxItems: 500, items: {type: string, maxLength: 254}}

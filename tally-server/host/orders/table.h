@@ -34,6 +34,8 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	      .needs = { "nomination", "version", "decision" }) \
 	ORDER("replace-partner", order_replace_partner, NULL, BY_ORGANISER, IN(PREPARING), \
 	      .needs = { "partner", "with" }, .check = order_replace_partner_check) \
+	ORDER("replace-trustee", order_replace_trustee, NULL, BY_ORGANISER, IN(PREPARING), \
+	      .needs = { "trustee", "name", "address" }) \
 	ORDER("add", order_add, &ADD, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS) \
 	ORDER("resend", order_resend, &RESEND, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS, \
 	      .needs = { "member" }, .waits = PENDING_CODE) \

@@ -12,6 +12,7 @@
 #include "tally-server/host/online/joint/pictures.h"
 #include "tally-server/host/online/members/codes.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/setup/setup.h"
 
 #include <stdlib.h>
 
@@ -149,7 +150,7 @@ enum status step_conduct(struct online *o, struct fault *fault)
 	struct fault own = { 0 };
 	enum status st = online_has_partners(o) ? partners_prepare(o, fault) : ST_OK, taken = ST_OK;
 
-	if (st != ST_OK)
+	if (st != ST_OK || (st = setup_invite_replacements(o, fault)) != ST_OK)
 		return st;
 	configure(o);
 	agreement_drop_outdated(o);

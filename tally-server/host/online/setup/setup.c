@@ -9,6 +9,7 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
+#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/state/delivery.h"
 
 #include <errno.h>
@@ -90,6 +91,32 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 		st = invitation_make_token(work, i, fault);
 	if (st == ST_OK)
 		(void)dir_remove(work, name);
+	return st;
+}
+
+enum status setup_note_invited(const struct online *o, unsigned int trustee, const char *answer,
+                               struct fault *fault)
+{
+	const char *name = FORMAT(SETUP_INVITED, trustee + 1);
+
+	return dir_has(&o->dir.work, name) ? ST_OK :
+	       dir_put(&o->dir.work, fault, name, "%u %s", online_trustees(o), answer);
+}
+
+enum status setup_invite_replacements(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	char id[INVITATION_ID];
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++) {
+		if (!dir_has(work, FORMAT(SETUP_INVITED, i + 1)))
+			continue;
+		objection_drop(&o->dir, i);
+		(void)dir_remove(work, FORMAT(STATE_AWAITED, i + 1));
+		if ((st = replace_trustee(o, i, fault)) == ST_OK && invitation_id(id, work, i))
+			st = notices_invite(o, i, FORMAT("invitation-%u-%.16s", i + 1, id), fault);
+	}
 	return st;
 }
 

@@ -1,4 +1,5 @@
 /** Panels of a running election: sign-in, mail, trustees and backup. */
+import { useState } from "preact/hooks";
 import { Address, CopyButton } from "../address.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
@@ -9,6 +10,7 @@ import { Button, Card, Chip, Failure, Inset, isBeforeVoting, Note } from "../ui.
 import type { Sign } from "../ui.tsx";
 import { count, momentOf, number, say } from "../words.ts";
 import { deliverySigns } from "./members.tsx";
+import { ReplaceTrustee } from "./replace_trustee.tsx";
 import { Servers } from "./servers.tsx";
 
 const ALWAYS_SHOWN: readonly Delivery[] = ["sent", "waiting", "refused"];
@@ -97,6 +99,7 @@ export const awaitsKeyHolders = ({ state: { trustees = [], servers = [] } = {} }
 
 export function KeyHolders({ store }: { store: Store }) {
   const { run, error } = useAction();
+  const [replaced, setReplaced] = useState<number | null>(null);
   const { trustees = [], threshold = 0 } = store.election.state ?? {};
   const { key } = store.election.draft;
   const absent = trustees.find((trustee) => trustee.count_without)?.count_without;
@@ -123,6 +126,15 @@ export function KeyHolders({ store }: { store: Store }) {
                 {say("Remind")}
               </Button>
             )}
+            {task === "card" && isBeforeVoting(store.election.phase) && (
+              <Button
+                id={`replace-trustee-${trustee}`}
+                look="word"
+                label={say("Replace %s", name)}
+                act={() => setReplaced(trustee)}>
+                {say("Replace")}
+              </Button>
+            )}
             {count_without && (
               <Button
                 id={`ask-to-count-${trustee}`}
@@ -135,6 +147,9 @@ export function KeyHolders({ store }: { store: Store }) {
           </li>
         ))}
       </ul>
+      {replaced !== null && (
+        <ReplaceTrustee store={store} trustee={replaced} close={() => setReplaced(null)} />
+      )}
       <Failure error={error} />
       <Note>
         {absent

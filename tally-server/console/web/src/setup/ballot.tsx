@@ -151,6 +151,11 @@ function Questions({ editor, onFocus }: { editor: Editor; onFocus: (index: numbe
   );
   return (
     <>
+      <div class="line">
+        <Button id="add-posts" look="btn small" icon="plus" act={() => setListing(true)}>
+          {say("Add a list of posts")}
+        </Button>
+      </div>
       {questions.map((q, i) => (
         <div key={i} onFocusIn={() => onFocus(i)}>
           {canFold(q, i) && !opened.includes(i) ? (
@@ -166,9 +171,6 @@ function Questions({ editor, onFocus }: { editor: Editor; onFocus: (index: numbe
         <div class="line wrap" {...attributes}>
           <Button id="add-question" icon="plus" act={() => add(newQuestion())}>
             {say("Add an election of people")}
-          </Button>
-          <Button id="add-posts" icon="plus" act={() => setListing(true)}>
-            {say("Add a list of posts")}
           </Button>
           <Button id="add-motion" icon="plus" act={() => add({ kind: "motion", text: "" })}>
             {say("Add a yes or no question")}

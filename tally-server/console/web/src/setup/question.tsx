@@ -242,12 +242,14 @@ export function FoldedPost(p: Parent & { q: Question; index: number; open: () =>
   ];
   return (
     <section class="card folded" id={idOf(`/questions/${index}`)}>
-      <h2>
-        <Button id={`open-question-${index}`} look="link" act={p.open}>
-          <bdi>{q.text}</bdi>
-        </Button>
-      </h2>
-      <Note>{facts.join(" · ")}</Note>
+      <div class="grow">
+        <h2>
+          <Button id={`open-question-${index}`} look="link" act={p.open}>
+            <bdi>{q.text}</bdi>
+          </Button>
+        </h2>
+        <Note>{facts.join(" · ")}</Note>
+      </div>
       {p.children}
     </section>
   );

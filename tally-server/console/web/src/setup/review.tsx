@@ -18,6 +18,7 @@ import {
   collusionRisk,
   defaultOpeningOf,
   keySentence,
+  leftOutSentence,
   signInCaveat,
   slateSentences,
 } from "./sentences.ts";
@@ -154,7 +155,11 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
                 <QuestionDetails {...asked(q, i, draft, plan)} />
               </Fact>
             ))}
-            {slate && <Fact label={say("Posts")} value={slate} change={to("ballot")} />}
+            {slate && (
+              <Fact label={say("Posts")} value={slate} change={to("ballot")}>
+                <Paragraphs texts={plan?.slate?.left_out?.map((o) => leftOutSentence(draft, o))} />
+              </Fact>
+            )}
             <Fact label={turnout} value={quorum} change={to("ballot")}>
               {needed && <p>{needed}</p>}
               {minimumNote}

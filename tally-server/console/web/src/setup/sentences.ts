@@ -1,5 +1,5 @@
 /** A draft's rules in words, for the editor and the review. */
-import type { Group, Key, Majority, Method, Question, Server, Slate } from "../types.ts";
+import type { Draft, Group, Key, Majority, Method, Question, Server, Slate } from "../types.ts";
 import { count, language, listOf, say } from "../words.ts";
 
 /** The server's counting rules for ranked questions. They are known from the login on. */
@@ -43,6 +43,17 @@ export const slateSentences = ({ one_post: isOne, unopposed, recount }: Slate = 
     unopposed === "vote" ? say("Unopposed candidates need a vote.") : "",
     recount ? say("If a winner declines, the votes are counted again.") : "",
   ].filter(Boolean);
+
+export const leftOutSentence = (
+  { questions = [] }: Draft,
+  o: { name: string; question: number; elected_in: number },
+): string =>
+  say(
+    "%s is elected unopposed for “%s”, and so is not on the ballot for “%s”.",
+    o.name,
+    questions[o.elected_in]?.text ?? "",
+    questions[o.question]?.text ?? "",
+  );
 
 export const orderName = (order: Question["order"] = "fixed"): string =>
   ({
@@ -118,7 +129,7 @@ export function ruleSentences(q: Question, consequence = ""): string[] {
   const majority = consequence ? "most" : majorityOf(q);
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
-    methodSentence(q),
+    consequence && isRanked(q) ? "" : methodSentence(q),
     isStv(q) ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.") : "",
     isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",

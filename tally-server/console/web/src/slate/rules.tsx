@@ -2,7 +2,7 @@
 import { copier } from "../address.tsx";
 import type { Editor } from "../editor.ts";
 import { idOf, Pick, Tick } from "../fields.tsx";
-import { isRanked, withMethod } from "../setup/sentences.ts";
+import { isRanked, leftOutSentence, withMethod } from "../setup/sentences.ts";
 import { withItem } from "../setup/steps.ts";
 import type { ItemOf, Plan, Question, Slate } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
@@ -80,13 +80,6 @@ function OnePost({ editor }: Props) {
   const later = new Set(
     twice.flatMap(({ questions }) => questions.slice(1).filter((i) => !isLeftOut(i, questions))),
   );
-  const leftOut = ({ name, elected_in: won, question }: ItemOf<typeof out>): string =>
-    say(
-      "%s is elected unopposed for “%s”, and so is not on the ballot for “%s”.",
-      name,
-      postName(editor, won),
-      postName(editor, question),
-    );
   if (twice.length + pairs.length === 0 && isOne === undefined) return null;
   return (
     <div class="tight">
@@ -107,7 +100,7 @@ function OnePost({ editor }: Props) {
         {say("With one post each, whoever wins a post is not counted for those further down.")}
       </Note>
       {isOne && pairs.map((pair, i) => <SamePerson key={i} editor={editor} pair={pair} index={i} />)}
-      <Paragraphs texts={out.map(leftOut)} />
+      <Paragraphs texts={out.map((o) => leftOutSentence(editor.draft, o))} />
       {isOne && [...later].map((i) => <WastedVotes key={i} editor={editor} index={i} />)}
     </div>
   );
