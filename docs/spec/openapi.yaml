@@ -2032,6 +2032,7 @@ components:
                   state: {type: string, enum: [waiting, open, done, dropped]}
                   follows: {type: integer, description: The election whose seats it fills; 0 is none.}
                   is_run_off: {type: boolean}
+                  consequence: {type: string, description: "In a draft: what it takes to win."}
                   amends: {type: integer, description: The motion that it amends; 0 is none.}
                   earlier: {type: array, items: {type: string}, description: Earlier wordings.}
                   allows_hands: {type: boolean}

@@ -497,7 +497,7 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 		if (complete(a, is_test, dir_number(&a->o->dir.work, STATE_LISTED), &problem) == ST_OK) {
 			refuse_weighted_rankings(&f);
 			for (size_t k = 0; k < a->o->form->plan.contests; k++)
-				(void)check_soundness(&f, k);   /* its problem stops the start */
+				(void)check_soundness(&f, k); /* its problem stops the start */
 			warn_of_vacancies(&f);
 			api_quorum_check(a);
 			b->is_whole = f.has_title && !f.has_bad_description && f.left_out == 0 &&
@@ -710,8 +710,9 @@ json_t *api_ballot_consequences(const struct api_ballot *b, const struct api *a)
 	for (size_t i = 0; i < json_array_size(candidates_questions(a)); i++)
 		json_append(all, json_string(""));
 	for (size_t k = 0; k < b->manifest->contests_len && !b->lacks_vote; k++)
-		(void)json_array_set_new(all, api_ballot_question(b, k), api_string(
-			consequence_text(text, &b->manifest->contests[k], 0, a->language)));
+		(void)json_array_set_new(all, api_ballot_question(b, k),
+		                         api_string(consequence_text(text, &b->manifest->contests[k], 0,
+		                                                     a->language)));
 	return all;
 }
 

@@ -98,9 +98,9 @@ static bool leave_out_elected(json_t *listed, const struct api *a, uint16_t inde
 		const char *name = json_text(json_array_get(json_object_get(q, "options"), i), "name");
 
 		if (won != NULL && (!api_ballot_is_checked(a) || form_drop_elected(p, c, k)))
-			json_append(listed, json_pack("{ss si si si}", "name", name, "question",
-			                              question_of[index], "option", i, "elected_in",
-			                              question_of[won - p->contest]));
+			json_append(listed,
+			            json_pack("{ss si si si}", "name", name, "question", question_of[index],
+			                      "option", i, "elected_in", question_of[won - p->contest]));
 	}
 	return c->options < typed;
 }
@@ -181,7 +181,8 @@ void api_slate_apply(struct api_ballot *b, const struct api *a, const uint8_t *q
 	settle_posts(b, a, question_of);
 	forget_persons(p, false);
 	if (json_array_size(json_object_get(b->slate, "no_vote")) ==
-	    json_array_size(candidates_questions(a)) && p->contests > 0)
+	        json_array_size(candidates_questions(a)) &&
+	    p->contests > 0)
 		json_put(b->slate, "declaration", declaration_of(a, p));
 }
 
@@ -258,8 +259,10 @@ static void warn_of_wasted_votes(struct api *a, json_t *slate)
 		                json_text(option, "name"), question + 1);
 		fault_next(&fault, "Remove this name there, or set \"ballot_checks\" to 1.");
 		if (!has_index(json_object_get(slate, "no_vote"), question))
-			api_add_problem(a, "already-elected", FORMAT("/questions/%u/options/%u/name", question,
-			                api_number(option, "option")), false, &fault);
+			api_add_problem(a, "already-elected",
+			                FORMAT("/questions/%u/options/%u/name", question,
+			                       api_number(option, "option")),
+			                false, &fault);
 	}
 	(void)json_object_del(slate, "already_elected");
 }

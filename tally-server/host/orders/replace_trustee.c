@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { REPLACEMENTS_MAX = 20 };   /* each sends mail to an address that the organiser chooses */
+enum { REPLACEMENTS_MAX = 20 }; /* each sends mail to an address that the organiser chooses */
 
 static enum status count_replacement(struct order_call *c, uint32_t *number, struct fault *fault)
 {
@@ -46,13 +46,16 @@ static enum status try_person(struct order_call *c, unsigned int trustee, struct
 		(void)snprintf(text, sizeof(text), "%s <%s>", name + strspn(name, " "), address);
 	free(name);
 	if (!has_name)
-		return api_blame(c->api, "/name", fault_set(fault, ST_FORMAT, "write this person's name, "
-		                                            "without an address or quotation marks"));
+		return api_blame(c->api, "/name",
+		                 fault_set(fault, ST_FORMAT,
+		                           "write this person's name, "
+		                           "without an address or quotation marks"));
 	if (!has_address)
 		return api_blame(c->api, "/address",
 		                 fault_set(fault, ST_FORMAT, "give this person's email address"));
-	return answer_try(c->o, ANSWER_TRUSTEE_1 + trustee, text, fault) == ST_OK ? ST_OK :
-	       api_blame(c->api, "/name", ST_FORMAT);
+	return answer_try(c->o, ANSWER_TRUSTEE_1 + trustee, text, fault) == ST_OK ?
+	           ST_OK :
+	           api_blame(c->api, "/name", ST_FORMAT);
 }
 
 /* A copy of the election takes its trustees from the draft. */
@@ -62,8 +65,9 @@ static enum status update_draft(struct order_call *c, unsigned int trustee, stru
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	(void)answer_trustee(c->o, trustee, name, address);
-	(void)json_array_set_new(people, trustee, json_pack("{so so}", "name", api_string(name),
-	                                                    "address", api_string(address)));
+	(void)json_array_set_new(people, trustee,
+	                         json_pack("{so so}", "name", api_string(name), "address",
+	                                   api_string(address)));
 	return api_draft_save(c->api, fault);
 }
 
@@ -84,16 +88,20 @@ enum status order_replace_trustee(struct order_call *c, struct fault *fault)
 	if ((st = try_person(c, trustee, fault)) != ST_OK)
 		return st;
 	if (strcmp(before, o->answer[ANSWER_TRUSTEE_1 + trustee]) == 0)
-		return api_blame(c->api, "/name", fault_set(fault, ST_FORMAT, "give another name or "
-		                                            "another address"));
+		return api_blame(c->api, "/name",
+		                 fault_set(fault, ST_FORMAT,
+		                           "give another name or "
+		                           "another address"));
 	if ((st = count_replacement(c, &number, fault)) != ST_OK ||
 	    (st = setup_note_invited(o, trustee, before, fault)) != ST_OK ||
 	    (st = answer_save(o, ANSWER_TRUSTEE_1 + trustee, fault)) != ST_OK ||
 	    (st = update_draft(c, trustee, fault)) != ST_OK)
 		return st;
 	st = queue_notice(&o->dir, FORMAT("trustee-replaced-%u", number), to,
-	                  words_in(o->language, "The organiser has invited somebody else, or another "
+	                  words_in(o->language,
+	                           "The organiser has invited somebody else, or another "
 	                           "address, as a trustee in your place. Your link no longer works. If "
-	                           "you did not expect this, tell the other trustees."), fault);
+	                           "you did not expect this, tell the other trustees."),
+	                  fault);
 	return order_confirm(c, st, WORDS("The new trustee is being invited."));
 }

@@ -15,18 +15,18 @@
 enum { CANDIDACIES_MAX = LIMIT_CONTESTS * LIMIT_OPTIONS, APART_MAX = 4000, PAIRS_MAX = 1000 };
 
 struct candidacy {
-	const char *name;            /* NULL: this option is no candidate */
+	const char *name; /* NULL: this option is no candidate */
 	uint8_t contest;
-	struct candidacy *person;    /* the candidacy that stands for its person */
-	uint64_t contests;           /* of that one: bit i is contest i */
-	const char *member;          /* of that one: "" unless it is a nominated member */
+	struct candidacy *person; /* the candidacy that stands for its person */
+	uint64_t contests;        /* of that one: bit i is contest i */
+	const char *member;       /* of that one: "" unless it is a nominated member */
 };
 
 struct matching {
 	const struct api *a;
 	struct plan *plan;
 	const uint8_t *question_of;
-	json_t *answers;             /* name, other name: true or false */
+	json_t *answers; /* name, other name: true or false */
 	json_t *pairs;
 	struct candidacy all[CANDIDACIES_MAX], *end;
 	struct candidacy *first[LIMIT_CONTESTS];
@@ -48,7 +48,8 @@ static json_t *read_answers(const struct api *a)
 	json_t *answers = json_object(), *item;
 	size_t i;
 
-	json_array_foreach(json_object_get(json_object_get(a->draft, "slate"), "same_person"), i, item) {
+	json_array_foreach(json_object_get(json_object_get(a->draft, "slate"), "same_person"), i,
+	                   item) {
 		const json_t *names = json_object_get(item, "names");
 		json_t *both = json_pack("{sO* sO*}", "a", json_array_get(names, 0), "b",
 		                         json_array_get(names, 1));
@@ -76,7 +77,8 @@ static void add_contest(struct matching *m, uint8_t contest, const json_t *q,
 
 		*m->end = (struct candidacy){
 			is_candidate ? c->option[i].name.in[0] : NULL, contest, m->end, 1ULL << contest,
-			is_candidate && api_number(entry, "post") != 0 ? json_text(entry, "person") : "" };
+			is_candidate && api_number(entry, "post") != 0 ? json_text(entry, "person") : ""
+		};
 	}
 }
 
@@ -154,17 +156,18 @@ static void compare(struct matching *m, struct candidacy *x, struct candidacy *y
                     enum form_match match)
 {
 	const json_t *answer = json_object_get(json_object_get(m->answers, x->name), y->name);
-	const bool is_open = answer == NULL && (match != FORM_NAMES_EQUAL ||
-	                                        have_same_names(m, x->contest, y->contest));
+	const bool is_open = answer == NULL &&
+	                     (match != FORM_NAMES_EQUAL || have_same_names(m, x->contest, y->contest));
 	const bool is_same = answer != NULL ? json_is_true(answer) :
-	                     !is_open || (!api_ballot_is_checked(m->a) && is_assumed_same(x, y, match));
+	                                      !is_open || (!api_ballot_is_checked(m->a) &&
+	                                                   is_assumed_same(x, y, match));
 
 	if (!can_join(x->person, y->person) || are_apart(m, x->person, y->person))
 		return;
-	list_pair(m, json_pack("{s[oo] s[ii] sb so*}", "names", api_string(x->name),
-	                       api_string(y->name), "questions", m->question_of[x->contest],
-	                       m->question_of[y->contest], "is_same", is_same, "needs_answer",
-	                       is_open ? json_true() : NULL));
+	list_pair(m,
+	          json_pack("{s[oo] s[ii] sb so*}", "names", api_string(x->name), api_string(y->name),
+	                    "questions", m->question_of[x->contest], m->question_of[y->contest],
+	                    "is_same", is_same, "needs_answer", is_open ? json_true() : NULL));
 	if (is_same) {
 		join(m, x->person, y->person);
 	} else if (m->apart_count < APART_MAX) {
@@ -244,13 +247,14 @@ json_t *persons_find(const struct api *a, const struct nominations *n, const uin
 		add_contest(&m, i, q, n);
 	}
 	join_members(&m);
-	(void)!form_visit_namesakes(p, posts, count_equal, &m);   /* none of these can fail */
+	(void)!form_visit_namesakes(p, posts, count_equal, &m); /* none of these can fail */
 	(void)!form_visit_namesakes(p, posts, compare_equal, &m);
 	(void)!form_visit_namesakes(p, posts, compare_similar, &m);
 	join_answered(&m);
 	for (const struct candidacy *c = m.all; c < m.end; c++)
-		p->contest[c->contest].option[c - m.first[c->contest]].person =
-			(uint32_t)(c->person - m.all) + 1;
+		p->contest[c->contest].option[c - m.first[c->contest]].person = (uint32_t)(c->person -
+		                                                                           m.all) +
+		                                                                1;
 	json_decref(m.answers);
 	return m.pairs;
 }
@@ -274,14 +278,18 @@ void persons_ask(struct api *a, const json_t *pairs)
 			(void)fault_set(&fault, ST_FORMAT, "say whether \"%s\" and \"%s\" are one person",
 			                first, second);
 		else if (json_is_true(json_object_get(pair, "is_same")))
-			(void)fault_set(&fault, ST_FORMAT, "\"%s\" and \"%s\" are taken for one person, who "
-			                "can win only one post", first, second);
+			(void)fault_set(&fault, ST_FORMAT,
+			                "\"%s\" and \"%s\" are taken for one person, who "
+			                "can win only one post",
+			                first, second);
 		else
-			(void)fault_set(&fault, ST_FORMAT, "\"%s\" and \"%s\" are taken for two people, who "
-			                "can each win a post", first, second);
+			(void)fault_set(&fault, ST_FORMAT,
+			                "\"%s\" and \"%s\" are taken for two people, who "
+			                "can each win a post",
+			                first, second);
 		if (form_match_names(first, second) == FORM_NAMES_EQUAL)
 			fault_next(&fault, "Two questions have the same answers. If those are not people, "
-			           "change the kind of question.");
+			                   "change the kind of question.");
 		else if (!is_checked)
 			fault_next(&fault, "Confirm or correct this in \"slate.same_person\".");
 		api_add_problem(a, is_checked ? "missing" : "namesakes",

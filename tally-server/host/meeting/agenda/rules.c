@@ -134,6 +134,18 @@ enum status meeting_check_rules(const struct meeting *h, const struct meeting_qu
 	return is_valid ? ST_OK : ST_AGAIN;
 }
 
+const char *meeting_consequence(char out[static CONSEQUENCE_TEXT], const struct meeting *h,
+                                const struct meeting_question *q)
+{
+	struct fault ignored;
+	struct manifest *m = compile(h, q, &ignored);
+	const char *text = m == NULL ? NULL :
+	                               consequence_text(out, &m->contests[0], 0, words_user_language());
+
+	manifest_free(m);
+	return text;
+}
+
 static void show_details(const char *name, const char *facts, const struct meeting_details *d)
 {
 	if (facts[0] != '\0' || d->description[0] != '\0' || d->link[0] != '\0')

@@ -7,6 +7,7 @@
 #ifndef KALPIS_HOST_MEETING_AGENDA_RULES_H
 #define KALPIS_HOST_MEETING_AGENDA_RULES_H
 
+#include "common/define/consequence.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
 /* Does r have a rule that affects who wins? */
@@ -22,6 +23,9 @@ unsigned int meeting_rules_seats(const struct meeting_rules *r, unsigned int sea
 void meeting_rules_write(FILE *f, const struct meeting_rules *r);
 bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *text);
 
+/* Says what it takes to win. Returns out, or NULL if the rules are refused. */
+const char *meeting_consequence(char out[static CONSEQUENCE_TEXT], const struct meeting *h,
+                                const struct meeting_question *q);
 /* Refuses rules that cannot be met together. */
 MUST_USE enum status meeting_check_rules(const struct meeting *h, const struct meeting_question *q,
                                          struct fault *fault);

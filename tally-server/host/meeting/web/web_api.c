@@ -16,6 +16,7 @@
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/api_json.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/meeting/agenda/rules.h"
 #include "tally-server/host/meeting/documents/minutes.h"
 #include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/web/web_abandon.h"
@@ -73,7 +74,12 @@ static json_t *describe_draft(const struct call *c)
 	struct fault ignored;
 	json_t *view = web_draft_open(&d, c->h, c->settings, &ignored) != ST_OK ? NULL :
 	               web_chair_describe(&d.chair);
+	const json_t *agenda = json_object_get(json_object_get(view, "meeting"), "agenda");
+	char text[CONSEQUENCE_TEXT];
 
+	for (size_t i = 0; i < json_array_size(agenda); i++)
+		json_put(json_array_get(agenda, i), "consequence",
+		         json_string(meeting_consequence(text, c->h, &c->h->question[i])));
 	(void)json_object_update_new(view, json_pack("{s:s, s:O, s:O*}", "phase", "draft", "problems",
 	                                             d.problems, "problem",
 	                                             json_array_get(d.problems, 0)));

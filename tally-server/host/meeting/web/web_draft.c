@@ -116,9 +116,10 @@ static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 		const char *warning = web_item_warning(h, q);
 
 		if (warning != NULL)
-			json_append(d->problems, json_pack(
-				"{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda", "what",
-				json_sprintf("%s%s%s", q->text, talk_word(": "), warning), "blocks", 0));
+			json_append(d->problems,
+			            json_pack("{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda",
+			                      "what", json_sprintf("%s%s%s", q->text, talk_word(": "), warning),
+			                      "blocks", 0));
 	}
 }
 

@@ -186,10 +186,12 @@ const char *web_item_warning(const struct meeting *h, const struct meeting_quest
 	c.rules.reopen = q->rules.reopen;
 	if (form_unsound(&c) != NULL)
 		return talk_word(form_unsound(&c));
-	return !h->has_old_reopen_rule || q->ranked == NULL || q->rules.reopen == 0 ? NULL :
-	       talk_word("This meeting counts re-opened nominations by an old rule, which can elect a "
-	                 "candidate whom most voters rejected. Set \"counting_rules\" to 8 before the "
-	                 "meeting starts.");
+	return !h->has_old_reopen_rule || q->ranked == NULL || q->rules.reopen == 0 ?
+	           NULL :
+	           talk_word(
+				   "This meeting counts re-opened nominations by an old rule, which can elect a "
+				   "candidate whom most voters rejected. Set \"counting_rules\" to 8 before the "
+				   "meeting starts.");
 }
 
 /* --- writing --------------------------------------------------------------------------------- */

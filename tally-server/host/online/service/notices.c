@@ -84,11 +84,14 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 static const char *advice_on_silence(const struct online *o)
 {
 	if (!facts_is(&o->dir.work, FACT_OPENED))
-		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To "
-		                     "replace a trustee, run: kalpis online change"), WORDS("Voting cannot "
-		                     "open before all trustees are ready. In the console, you can replace "
-		                     "one who has not made a key. Otherwise, cancel this election and "
-		                     "start a copy of it."));
+		return online_advice(
+			o,
+			WORDS("Voting cannot open before all trustees are ready. To "
+		          "replace a trustee, run: kalpis online change"),
+			WORDS("Voting cannot "
+		          "open before all trustees are ready. In the console, you can replace "
+		          "one who has not made a key. Otherwise, cancel this election and "
+		          "start a copy of it."));
 	return words_in(o->language, "Any %u trustees are enough.");
 }
 

@@ -99,8 +99,9 @@ enum status setup_note_invited(const struct online *o, unsigned int trustee, con
 {
 	const char *name = FORMAT(SETUP_INVITED, trustee + 1);
 
-	return dir_has(&o->dir.work, name) ? ST_OK :
-	       dir_put(&o->dir.work, fault, name, "%u %s", online_trustees(o), answer);
+	return dir_has(&o->dir.work, name) ?
+	           ST_OK :
+	           dir_put(&o->dir.work, fault, name, "%u %s", online_trustees(o), answer);
 }
 
 enum status setup_invite_replacements(const struct online *o, struct fault *fault)

@@ -41,7 +41,8 @@ export function AgendaEditor({ store, show }: ScreenProps) {
               <span class="disc">{q.number}</span>
               <p class="grow">
                 <b class="block">{q.text}</b>{" "}
-                <span class="note">{termsOf(q, store.election.meeting)}</span>
+                <span class="note">{termsOf(q, store.election.meeting)}</span>{" "}
+                <span class="block note">{q.consequence}</span>
               </p>
               {move(q, movable[i - 1], "up")}
               {move(q, movable[i + 1], "down")}
