@@ -136,12 +136,20 @@ static void forget_ids(struct plan_contest *c)
 		c->option[i].id[0] = '\0';
 }
 
+/* The answer that Enter gives, and that the prompt shows. */
+static enum plan_kind suggest_kind(const struct form *f, const struct plan_contest *c)
+{
+	if (c->kind != PLAN_UNSAID)
+		return c->kind;
+	if (f->workflow != FORM_NETWORK)
+		return PLAN_POLL;
+	return form_is_post(c) ? PLAN_POST : PLAN_MOTION;
+}
+
 /* Asks what kind of question it is, and then how it is decided. */
 static enum status ask_rules(struct form *f, struct plan_contest *c)
 {
-	enum plan_kind kind = c->kind != PLAN_UNSAID      ? c->kind :
-	                      f->workflow == FORM_NETWORK ? PLAN_POST :
-	                                                    PLAN_POLL;
+	enum plan_kind kind = suggest_kind(f, c);
 	enum status st = ST_OK;
 
 	if (c->options + c->spares < 2)
@@ -574,6 +582,13 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 	return ST_OK;
 }
 
+/* Was this role given as "me"?  Under `kalpis new`, the officer's name means the same. */
+static bool is_officer(const struct form *f, const char *name, const char *officer)
+{
+	return officer[0] != '\0' &&
+	       (name == officer || (f->workflow == FORM_NETWORK && strcmp(name, officer) == 0));
+}
+
 static enum status ask_officer(struct form *f, unsigned int how_phone)
 {
 	const char *before = f->officer.name;
@@ -584,14 +599,13 @@ static enum status ask_officer(struct form *f, unsigned int how_phone)
 		return ST_DENIED;
 	f->officer.name = name;
 	f->officer.phone = phone;
-	if (before[0] != '\0' && strcmp(f->registrar.name, before) == 0)
+	if (is_officer(f, f->registrar.name, before))
 		f->registrar.name = name;
-	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++) {
-		t->name = strcmp(t->name, before) == 0 ? name : t->name;
-		t->server = t->server != NULL && t->server[0] != '\0' && strcmp(t->server, before) == 0 ?
-		                name :
-		                t->server;
-	}
+	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++)
+		if (is_officer(f, t->name, before)) {
+			t->server = t->server != NULL && strcmp(t->server, before) == 0 ? name : t->server;
+			t->name = name;
+		}
 	return ST_OK;
 }
 
