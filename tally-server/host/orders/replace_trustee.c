@@ -2,7 +2,7 @@
  * replace_trustee.c: invites somebody else in place of a trustee who has not made a key.
  *
  * No manifest exists yet, so nothing that was signed changes. The service withdraws the old link
- * before it next reads the trustees' uploads (setup_invite_replacements).
+ * before it next reads the trustees' uploads (service/prepare.c).
  */
 #include "tally-server/host/orders/order.h"
 

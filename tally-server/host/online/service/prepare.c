@@ -7,11 +7,13 @@
 #include "common/words/words.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/nodes.h"
+#include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/conductor/officials.h"
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/joint/pictures.h"
 #include "tally-server/host/online/members/codes.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/setup/setup.h"
 
 #include <stdlib.h>
@@ -145,12 +147,29 @@ static void configure(struct online *o)
 		configure_partners(o);
 }
 
+static enum status invite_replacements(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	char id[INVITATION_ID];
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++) {
+		if (!dir_has(work, FORMAT(SETUP_INVITED, i + 1)))
+			continue;
+		objection_drop(&o->dir, i);
+		(void)dir_remove(work, FORMAT(STATE_AWAITED, i + 1));
+		if ((st = setup_replace_trustee(o, i, fault)) == ST_OK && invitation_id(id, work, i))
+			st = notices_invite(o, i, FORMAT("invitation-%u-%.16s", i + 1, id), fault);
+	}
+	return st;
+}
+
 enum status step_conduct(struct online *o, struct fault *fault)
 {
 	struct fault own = { 0 };
 	enum status st = online_has_partners(o) ? partners_prepare(o, fault) : ST_OK, taken = ST_OK;
 
-	if (st != ST_OK || (st = setup_invite_replacements(o, fault)) != ST_OK)
+	if (st != ST_OK || (st = invite_replacements(o, fault)) != ST_OK)
 		return st;
 	configure(o);
 	agreement_drop_outdated(o);

@@ -9,7 +9,6 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
-#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/state/delivery.h"
 
 #include <errno.h>
@@ -69,8 +68,7 @@ static struct path describe_invited(const struct online *o, unsigned int i)
 	return p;
 }
 
-/* After setup_reopen, a trustee for whom anything has changed needs a new key and link. */
-static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
+enum status setup_replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const char *name = FORMAT(SETUP_INVITED, i + 1);
@@ -104,23 +102,6 @@ enum status setup_note_invited(const struct online *o, unsigned int trustee, con
 	           dir_put(&o->dir.work, fault, name, "%u %s", online_trustees(o), answer);
 }
 
-enum status setup_invite_replacements(const struct online *o, struct fault *fault)
-{
-	const struct dir *work = &o->dir.work;
-	char id[INVITATION_ID];
-	enum status st = ST_OK;
-
-	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++) {
-		if (!dir_has(work, FORMAT(SETUP_INVITED, i + 1)))
-			continue;
-		objection_drop(&o->dir, i);
-		(void)dir_remove(work, FORMAT(STATE_AWAITED, i + 1));
-		if ((st = replace_trustee(o, i, fault)) == ST_OK && invitation_id(id, work, i))
-			st = notices_invite(o, i, FORMAT("invitation-%u-%.16s", i + 1, id), fault);
-	}
-	return st;
-}
-
 /* Renames the previous election's result folder to result-TIME. The gateway serves it as
  * /result-TIME/, and the status page links to it. */
 static enum status archive_result(const struct online *o, struct fault *fault)
@@ -146,7 +127,7 @@ enum status setup_start(struct online *o, struct fault *fault)
 	if (st == ST_OK)
 		st = setup_with_ballot(o, write_definition, NULL, fault);
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES_MAX; i++)
-		st = replace_trustee(o, i, fault);
+		st = setup_replace_trustee(o, i, fault);
 	if (st == ST_OK)
 		st = archive_result(o, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_STARTED) : st;

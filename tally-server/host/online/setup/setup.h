@@ -82,8 +82,10 @@ MUST_USE enum status setup_start_with(struct online *o, const struct setup_defin
 /* Records the answer for which a trustee's link was made, before that answer is changed. */
 MUST_USE enum status setup_note_invited(const struct online *o, unsigned int trustee,
                                         const char *answer, struct fault *fault);
-/* Withdraws the links of the trustees whose answer has changed since, and mails new ones. */
-MUST_USE enum status setup_invite_replacements(const struct online *o, struct fault *fault);
+/* If that answer has changed since then or since setup_reopen, gives trustee i a new link, and
+ * forgets their key. */
+MUST_USE enum status setup_replace_trustee(const struct online *o, unsigned int i,
+                                           struct fault *fault);
 /* Takes an election whose voting has not opened back to its setup, with all answers. Trustees who
  * are people keep their keys, unless the genesis block exists or the election was cancelled. */
 MUST_USE enum status setup_reopen(struct online *o, struct fault *fault);

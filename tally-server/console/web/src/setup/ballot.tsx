@@ -1,29 +1,22 @@
 /** Step 1 of the setup: editing the ballot's questions, beside a preview. */
-import { useContext, useState } from "preact/hooks";
-import { Dialog } from "../dialog.tsx";
+import { useState } from "preact/hooks";
 import { Downloaded } from "../downloaded.tsx";
 import type { Editor } from "../editor.ts";
-import { focusField, Numeric, Problems, Select, Text, useField } from "../fields.tsx";
+import { Numeric, Select, Text, useField } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
 import { linkTo } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Question } from "../types.ts";
 import { Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { languageName, LANGUAGES, say } from "../words.ts";
 import { BrandFields, PictureStore } from "./pictures.tsx";
 import { Preview } from "./preview.tsx";
-import { FoldedPost, QuestionCard } from "./question.tsx";
+import { Questions } from "./questions.tsx";
 import { QuorumFields } from "./quorum.tsx";
-import { movedUp } from "./steps.ts";
 import { LongField } from "./texts.tsx";
 import { useUpload } from "./upload.ts";
 
-export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
-
-const MAX_QUESTIONS = 64;
-const FOLD_FROM = 3;
 const MAX_BALLOTS = 1_000_000;
 
 /** Downloads and uploads the spreadsheet form, for ballots that this editor cannot describe. */
@@ -78,130 +71,6 @@ function SpreadsheetForm({ store }: { store: Store }) {
       </div>
       {buttons}
     </Card>
-  );
-}
-
-/** From three posts on, those that are finished and not being edited are folded. */
-function useFolding(questions: readonly Question[]) {
-  const problems = useContext(Problems);
-  const [opened, setOpened] = useState<readonly number[]>([]);
-  const posts = questions.filter((q) => q.kind === "people");
-  const canFold = (q: Question, i: number): boolean =>
-    posts.length >= FOLD_FROM &&
-    posts.includes(q) &&
-    Boolean(q.text && (q.post || q.is_vacant || q.options?.length)) &&
-    !problems.some((p) => p.blocks && p.field?.startsWith(`/questions/${i}/`));
-  return { opened, setOpened, canFold };
-}
-
-function Questions({ editor, onFocus }: { editor: Editor; onFocus: (index: number) => void }) {
-  const [toRemove, setToRemove] = useState<Question | null>(null);
-  const [isListing, setListing] = useState(false);
-  const { attributes, message } = useField("/questions");
-  const questions = editor.draft.questions ?? [];
-  const { opened, setOpened, canFold } = useFolding(questions);
-  const show = (open: readonly number[], focus: number): void => {
-    setOpened(open);
-    setTimeout(() => focusField(`/questions/${focus}/text`));
-  };
-  const set = (all: Question[], focus: number): void => {
-    editor.edit({ questions: all });
-    show([], focus);
-  };
-  const remove = (q: Question): void =>
-    set(
-      questions.filter((other) => other !== q),
-      0,
-    );
-  const add = (q: Question): void => set([...questions, q], questions.length);
-  const tools = (q: Question, i: number) => (
-    <>
-      <Button
-        look="icon"
-        icon="up"
-        label={say("Move question %u up", i + 1)}
-        isDimmed={i === 0}
-        act={() => set(movedUp(questions, i), i - 1)}
-      />
-      <Button
-        id={`remove-question-${i}`}
-        look="icon"
-        icon="bin"
-        label={say("Remove question %u", i + 1)}
-        act={() => (q.text || q.options?.length ? setToRemove(q) : remove(q))}
-      />
-    </>
-  );
-  const card = (q: Question, i: number) => (
-    <div onFocusIn={() => setOpened((old) => (old.includes(i) ? old : [...old, i]))}>
-      <QuestionCard
-        q={q}
-        index={i}
-        set={(changed) =>
-          editor.edit({ questions: questions.map((old) => (old === q ? changed : old)) })
-        }>
-        {canFold(q, i) && (
-          <Button id={`fold-question-${i}`} look="word" act={() => show([], i)}>
-            {say("Done")}
-          </Button>
-        )}
-        {tools(q, i)}
-      </QuestionCard>
-    </div>
-  );
-  return (
-    <>
-      <div class="line">
-        <Button id="add-posts" look="btn small" icon="plus" act={() => setListing(true)}>
-          {say("Add a list of posts")}
-        </Button>
-      </div>
-      {questions.map((q, i) => (
-        <div key={i} onFocusIn={() => onFocus(i)}>
-          {canFold(q, i) && !opened.includes(i) ? (
-            <FoldedPost q={q} index={i} open={() => show([i], i)}>
-              {tools(q, i)}
-            </FoldedPost>
-          ) : (
-            card(q, i)
-          )}
-        </div>
-      ))}
-      {questions.length < MAX_QUESTIONS && (
-        <div class="line wrap" {...attributes}>
-          <Button id="add-question" icon="plus" act={() => add(newQuestion())}>
-            {say("Add an election of people")}
-          </Button>
-          <Button id="add-motion" icon="plus" act={() => add({ kind: "motion", text: "" })}>
-            {say("Add a yes or no question")}
-          </Button>
-        </div>
-      )}
-      {isListing && (
-        <Downloaded
-          from="slate"
-          draw={(slate) => (
-            <slate.PostsDialog
-              questions={questions}
-              max={MAX_QUESTIONS}
-              set={set}
-              close={() => setListing(false)}
-            />
-          )}
-        />
-      )}
-      {message}
-      {toRemove && (
-        <Dialog
-          title={say("Remove this question?")}
-          action={say("Remove the question")}
-          isDangerous
-          close={() => setToRemove(null)}
-          submit={() => Promise.resolve(toRemove).then(remove)}>
-          <p>{toRemove.text}</p>
-        </Dialog>
-      )}
-    </>
   );
 }
 

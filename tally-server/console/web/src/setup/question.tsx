@@ -1,29 +1,24 @@
 /** The editor of one question. */
-import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
+import { idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Majority, Method, Question } from "../types.ts";
+import type { Majority, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
-import { count, say } from "../words.ts";
+import { say } from "../words.ts";
 import { Groups } from "./groups.tsx";
+import { Methods } from "./methods.tsx";
 import { NameOrder, Options, PostField } from "./options.tsx";
 import { ReopenField, ReopenNotice } from "./reopen.tsx";
 import {
   baseName,
-  isPairwise,
   isRanked,
   isStv,
-  isUnsound,
   majorityName,
   majorityOf,
-  methodName,
   methodOf,
-  methodSentence,
   pointsOf,
-  ranked,
   seatsOf,
   ticksOf,
-  withMethod,
 } from "./sentences.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
@@ -35,7 +30,6 @@ export interface QuestionProps {
 }
 
 const MAX_OPTIONS = 128;
-const USUAL_METHODS: readonly Method[] = ["most", "stv"];
 const MAJORITIES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
 const BASES = ["votes", "ballots", "members"] as const;
 
@@ -78,40 +72,6 @@ const Points = ({ q, at, edit }: QuestionProps) => (
     set={(n) => edit({ points: n ?? 0 })}
   />
 );
-
-export function Methods({ q, at, edit }: QuestionProps) {
-  const others = [...ranked.methods.map(({ name }) => name), "points"].filter(
-    (method) => !USUAL_METHODS.includes(method) && (method === q.method || !isUnsound(q, method)),
-  );
-  const choice = (method: Method) => (
-    <Choice
-      key={method}
-      at={`${at}/method/${method}`}
-      group={`${at}/method`}
-      label={methodName(method)}
-      isOn={methodOf(q) === method}
-      set={() => edit(withMethod(method))}>
-      <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
-    </Choice>
-  );
-  return (
-    <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
-      <div class="two">{USUAL_METHODS.map(choice)}</div>
-      <details open={others.includes(methodOf(q))}>
-        <summary id={idOf(`${at}/other-methods`)}>{say("Other methods")}</summary>
-        <div class="two">{others.map(choice)}</div>
-      </details>
-      {isPairwise(q) && (
-        <Tick
-          at={`${at}/allows_equal`}
-          label={say("Members may give several choices the same rank.")}
-          isOn={q.allows_equal ?? false}
-          set={(isOn) => edit({ allows_equal: isOn })}
-        />
-      )}
-    </Group>
-  );
-}
 
 /** A motion has no answer until the organiser gives one, because only the bylaws know it. */
 function MajorityFields({ q, at, edit }: QuestionProps) {
@@ -228,30 +188,6 @@ function MoreRules(p: QuestionProps) {
         )}
       </div>
     </details>
-  );
-}
-
-/** A finished post in one line. The children are the buttons that move and remove it. */
-export function FoldedPost(p: Parent & { q: Question; index: number; open: () => void }) {
-  const { q, index } = p;
-  const names = q.options?.filter((o) => !o.is_reopen).length ?? 0;
-  const facts = [
-    count("%u seat", "%u seats", seatsOf(q)),
-    q.post && names === 0 ? say("Nominations") : count("%u candidate", "%u candidates", names),
-    methodName(methodOf(q)),
-  ];
-  return (
-    <section class="card folded" id={idOf(`/questions/${index}`)}>
-      <div class="grow">
-        <h2>
-          <Button id={`open-question-${index}`} look="link" act={p.open}>
-            <bdi>{q.text}</bdi>
-          </Button>
-        </h2>
-        <Note>{facts.join(" · ")}</Note>
-      </div>
-      {p.children}
-    </section>
   );
 }
 

@@ -3,7 +3,14 @@ import { focusField, idOf, Select, Tick } from "../fields.tsx";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { QuestionProps } from "./question.tsx";
-import { blockingSentence, isStv, isUnsound, methodOf, reopenSentence, seatsOf } from "./sentences.ts";
+import {
+  blockingSentence,
+  isStv,
+  isUnsound,
+  methodOf,
+  reopenSentence,
+  seatsOf,
+} from "./sentences.ts";
 
 const PHRASES = [
   /re\W?open\W+(the )?nomination|none of th|^no ?(one|body)$/i,

@@ -6,7 +6,7 @@ import { go, linkTo, useServer } from "../frame.tsx";
 import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
-import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { count, languageName, localMomentOf, say, zoneName } from "../words.ts";
 import { announcementOf, readersOfList } from "./disclosure.tsx";
 import { DraftActions } from "./draft_actions.tsx";
 import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
@@ -16,7 +16,6 @@ import { ballotsNeeded, MinimumNote, quorumSentences } from "./quorum.tsx";
 import {
   caveatOf,
   collusionRisk,
-  defaultOpeningOf,
   keySentence,
   leftOutSentence,
   signInCaveat,
@@ -24,6 +23,7 @@ import {
 } from "./sentences.ts";
 import type { Step } from "./steps.ts";
 import { asked, QuestionDetails, FoldedText } from "./texts.tsx";
+import { timeline } from "./timeline.ts";
 import { WeightNote } from "./weights.tsx";
 
 /** One setting in the review, with a button that leads to its field. */
@@ -122,6 +122,25 @@ const DateFacts = ({ draft, change }: { draft: Draft; change: () => unknown }) =
   </>
 );
 
+function QuestionFacts(p: { draft: Draft; plan: Election["plan"]; change: () => unknown }) {
+  const { draft, plan, change } = p;
+  const slate = slateSentences(draft.slate).join(" ");
+  return (
+    <>
+      {draft.questions?.map((q, i) => (
+        <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={change}>
+          <QuestionDetails {...asked(q, i, draft, plan)} />
+        </Fact>
+      ))}
+      {slate && (
+        <Fact label={say("Posts")} value={slate} change={change}>
+          <Paragraphs texts={plan?.slate?.left_out?.map((o) => leftOutSentence(draft, o))} />
+        </Fact>
+      )}
+    </>
+  );
+}
+
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
@@ -131,7 +150,6 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const quorum = quorumSentences(hasQuorum ? draft : { quorum: plan?.minimum ?? 0 }).join(". ");
   const turnout = hasQuorum ? say("Quorum") : say("Minimum turnout");
   const needed = draft.quorum_share && say("%u of %u", ballotsNeeded(draft, members), members);
-  const slate = slateSentences(draft.slate).join(" ");
   const minimumNote = <MinimumNote minimum={plan?.minimum} />;
   return (
     <Card title={say("You cannot change these after the start")}>
@@ -150,16 +168,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           </Fact>
         ) : (
           <>
-            {draft.questions?.map((q, i) => (
-              <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
-                <QuestionDetails {...asked(q, i, draft, plan)} />
-              </Fact>
-            ))}
-            {slate && (
-              <Fact label={say("Posts")} value={slate} change={to("ballot")}>
-                <Paragraphs texts={plan?.slate?.left_out?.map((o) => leftOutSentence(draft, o))} />
-              </Fact>
-            )}
+            <QuestionFacts draft={draft} plan={plan} change={to("ballot")} />
             <Fact label={turnout} value={quorum} change={to("ballot")}>
               {needed && <p>{needed}</p>}
               {minimumNote}
@@ -200,54 +209,6 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
       {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
     </Card>
   );
-}
-
-/** The schedule after the election is started: pairs of a time and what happens then. */
-function timeline(
-  { opens, closes, key, zone, paper, announce_by: latest }: Draft,
-  { plan = {}, members = 0 }: Election,
-): string[][] {
-  const byPeople = key?.holder === "people";
-  const { letters = 0, sign_in: signing = 0 } = plan;
-  const links = members - letters - signing;
-  const mails = [
-    signing && count("%u member can sign in.", "%u members can sign in.", signing),
-    links && count("%u member is emailed a link.", "%u members are emailed their links.", links),
-  ]
-    .filter(Boolean)
-    .join(" ");
-  const duration = plan.mail_minutes
-    ? count("That takes about %u minute.", "That takes about %u minutes.", plan.mail_minutes)
-    : "";
-  const opening = opens ? localMomentOf(opens) : (defaultOpeningOf(key) ?? say("Now"));
-  const reminders = plan.reminders?.map((time) => dayOf(time, zone)) ?? [];
-  return [
-    byPeople
-      ? [
-          say("Now"),
-          say(
-            "The trustees are asked to make their keys. " +
-              "Voting cannot open until all have done so.",
-          ),
-        ]
-      : [],
-    key?.holder === "partners"
-      ? [say("Now"), say("The partners are asked, and the servers make the key together.")]
-      : [],
-    [opening, `${say("Voting opens.")} ${mails} ${duration}`],
-    reminders.length > 0 ? [listOf([...new Set(reminders)]), say("Members are reminded.")] : [],
-    paper && closes ? [localMomentOf(closes), say("The members' deadline, also for papers.")] : [],
-    [
-      closes ? localMomentOf(paper?.until ?? closes) : "–",
-      byPeople
-        ? say("The trustees are asked to count the votes.")
-        : say("The server counts the votes."),
-    ],
-    [
-      latest ? say("By %s", localMomentOf(latest)) : say("After the count"),
-      say("Members get the result."),
-    ],
-  ].filter((pair) => pair.length > 0);
 }
 
 export function StartDialog({

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
 import { Numeric, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
-import { Methods } from "../setup/question.tsx";
+import { Methods } from "../setup/methods.tsx";
 import { newPostNumber } from "../setup/sentences.ts";
 import { listedLines } from "../setup/steps.ts";
 import type { Question } from "../types.ts";

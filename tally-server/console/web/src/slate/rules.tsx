@@ -99,7 +99,8 @@ function OnePost({ editor }: Props) {
       <Note>
         {say("With one post each, whoever wins a post is not counted for those further down.")}
       </Note>
-      {isOne && pairs.map((pair, i) => <SamePerson key={i} editor={editor} pair={pair} index={i} />)}
+      {isOne &&
+        pairs.map((pair, i) => <SamePerson key={i} editor={editor} pair={pair} index={i} />)}
       <Paragraphs texts={out.map((o) => leftOutSentence(editor.draft, o))} />
       {isOne && [...later].map((i) => <WastedVotes key={i} editor={editor} index={i} />)}
     </div>
