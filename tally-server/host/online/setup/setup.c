@@ -68,8 +68,7 @@ static struct path describe_invited(const struct online *o, unsigned int i)
 	return p;
 }
 
-/* After setup_reopen, a trustee for whom anything has changed needs a new key and link. */
-static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
+enum status setup_replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const char *name = FORMAT(SETUP_INVITED, i + 1);
@@ -91,6 +90,16 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 	if (st == ST_OK)
 		(void)dir_remove(work, name);
 	return st;
+}
+
+enum status setup_note_invited(const struct online *o, unsigned int trustee, const char *answer,
+                               struct fault *fault)
+{
+	const char *name = FORMAT(SETUP_INVITED, trustee + 1);
+
+	return dir_has(&o->dir.work, name) ?
+	           ST_OK :
+	           dir_put(&o->dir.work, fault, name, "%u %s", online_trustees(o), answer);
 }
 
 /* Renames the previous election's result folder to result-TIME. The gateway serves it as
@@ -118,7 +127,7 @@ enum status setup_start(struct online *o, struct fault *fault)
 	if (st == ST_OK)
 		st = setup_with_ballot(o, write_definition, NULL, fault);
 	for (unsigned int i = 0; st == ST_OK && i < ONLINE_TRUSTEES_MAX; i++)
-		st = replace_trustee(o, i, fault);
+		st = setup_replace_trustee(o, i, fault);
 	if (st == ST_OK)
 		st = archive_result(o, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_STARTED) : st;

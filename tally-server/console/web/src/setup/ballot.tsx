@@ -1,28 +1,22 @@
 /** Step 1 of the setup: editing the ballot's questions, beside a preview. */
 import { useState } from "preact/hooks";
-import { Dialog } from "../dialog.tsx";
 import { Downloaded } from "../downloaded.tsx";
 import type { Editor } from "../editor.ts";
-import { focusField, Numeric, Select, Text, useField } from "../fields.tsx";
+import { Numeric, Select, Text, useField } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
 import { linkTo } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Question } from "../types.ts";
 import { Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { languageName, LANGUAGES, say } from "../words.ts";
 import { BrandFields, PictureStore } from "./pictures.tsx";
 import { Preview } from "./preview.tsx";
-import { QuestionCard } from "./question.tsx";
+import { Questions } from "./questions.tsx";
 import { QuorumFields } from "./quorum.tsx";
-import { movedUp } from "./steps.ts";
 import { LongField } from "./texts.tsx";
 import { useUpload } from "./upload.ts";
 
-export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
-
-const MAX_QUESTIONS = 64;
 const MAX_BALLOTS = 1_000_000;
 
 /** Downloads and uploads the spreadsheet form, for ballots that this editor cannot describe. */
@@ -77,73 +71,6 @@ function SpreadsheetForm({ store }: { store: Store }) {
       </div>
       {buttons}
     </Card>
-  );
-}
-
-function Questions({ editor, onFocus }: { editor: Editor; onFocus: (index: number) => void }) {
-  const [toRemove, setToRemove] = useState<Question | null>(null);
-  const { attributes, message } = useField("/questions");
-  const questions = editor.draft.questions ?? [];
-  const set = (all: Question[], focus: number): void => {
-    editor.edit({ questions: all });
-    setTimeout(() => focusField(`/questions/${focus}/text`));
-  };
-  const remove = (q: Question): void =>
-    set(
-      questions.filter((other) => other !== q),
-      0,
-    );
-  const add = (q: Question): void => set([...questions, q], questions.length);
-  return (
-    <>
-      {questions.map((q, i) => (
-        <div key={i} onFocusIn={() => onFocus(i)}>
-          <QuestionCard
-            q={q}
-            index={i}
-            set={(changed) =>
-              editor.edit({ questions: questions.map((old) => (old === q ? changed : old)) })
-            }>
-            {i > 0 && (
-              <Button
-                look="icon"
-                icon="up"
-                label={say("Move question %u up", i + 1)}
-                act={() => set(movedUp(questions, i), i - 1)}
-              />
-            )}
-            <Button
-              id={`remove-question-${i}`}
-              look="icon"
-              icon="bin"
-              label={say("Remove question %u", i + 1)}
-              act={() => (q.text || q.options?.length ? setToRemove(q) : remove(q))}
-            />
-          </QuestionCard>
-        </div>
-      ))}
-      {questions.length < MAX_QUESTIONS && (
-        <div class="line wrap" {...attributes}>
-          <Button id="add-question" icon="plus" act={() => add(newQuestion())}>
-            {say("Add an election of people")}
-          </Button>
-          <Button id="add-motion" icon="plus" act={() => add({ kind: "motion", text: "" })}>
-            {say("Add a yes or no question")}
-          </Button>
-        </div>
-      )}
-      {message}
-      {toRemove && (
-        <Dialog
-          title={say("Remove this question?")}
-          action={say("Remove the question")}
-          isDangerous
-          close={() => setToRemove(null)}
-          submit={() => Promise.resolve(toRemove).then(remove)}>
-          <p>{toRemove.text}</p>
-        </Dialog>
-      )}
-    </>
   );
 }
 

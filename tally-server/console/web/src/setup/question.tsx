@@ -1,28 +1,24 @@
 /** The editor of one question. */
-import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
+import { idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Majority, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
 import { Groups } from "./groups.tsx";
+import { Methods } from "./methods.tsx";
 import { NameOrder, Options, PostField } from "./options.tsx";
 import { ReopenField, ReopenNotice } from "./reopen.tsx";
 import {
   baseName,
-  isPairwise,
   isRanked,
   isStv,
   majorityName,
   majorityOf,
-  methodName,
   methodOf,
-  methodSentence,
   pointsOf,
-  ranked,
   seatsOf,
   ticksOf,
-  withMethod,
 } from "./sentences.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
@@ -77,37 +73,10 @@ const Points = ({ q, at, edit }: QuestionProps) => (
   />
 );
 
-function Methods({ q, at, edit }: QuestionProps) {
-  return (
-    <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
-      <div class="three">
-        {["most", ...ranked.methods.map(({ name }) => name), "points"].map((method) => (
-          <Choice
-            key={method}
-            at={`${at}/method/${method}`}
-            group={`${at}/method`}
-            label={methodName(method)}
-            isOn={methodOf(q) === method}
-            set={() => edit(withMethod(method))}>
-            <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
-          </Choice>
-        ))}
-      </div>
-      {isPairwise(q) && (
-        <Tick
-          at={`${at}/allows_equal`}
-          label={say("Members may give several choices the same rank.")}
-          isOn={q.allows_equal ?? false}
-          set={(isOn) => edit({ allows_equal: isOn })}
-        />
-      )}
-    </Group>
-  );
-}
-
+/** A motion has no answer until the organiser gives one, because only the bylaws know it. */
 function MajorityFields({ q, at, edit }: QuestionProps) {
   const isMotion = q.kind === "motion";
-  const majority = majorityOf(q);
+  const majority = isMotion ? q.majority : majorityOf(q);
   const choices = (isMotion ? MAJORITIES : (["most", ...MAJORITIES] as const)).map(
     (m) => [m, majorityName(m)] as const,
   );
@@ -120,17 +89,7 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
         choices={choices}
         set={(chosen) => edit({ majority: chosen })}
       />
-      {majority !== "most" && (
-        <Select
-          at={`${at}/majority_of`}
-          label={say("What the share is counted of")}
-          look="bare"
-          value={q.majority_of ?? "votes"}
-          choices={BASES.map((base) => [base, baseName(base)])}
-          set={(base) => edit({ majority_of: base })}
-        />
-      )}
-      {isMotion && majority !== "most" && (
+      {isMotion && majority && majority !== "most" && (
         <Note>
           {say(
             "For example, out of 300, at least %u must say yes.",
@@ -138,9 +97,34 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
           )}
         </Note>
       )}
+      {majority !== "most" && (
+        <Pick
+          at={`${at}/majority_of`}
+          label={say("What the share is counted of")}
+          value={q.majority_of ?? (isMotion ? null : "votes")}
+          choices={BASES.map((base) => [base, baseName(base)])}
+          set={(base) => edit({ majority_of: base })}
+        />
+      )}
     </div>
   );
 }
+
+const Answers = ({ q, at, edit }: QuestionProps) => (
+  <div class="two">
+    {(["yes_text", "no_text"] as const).map((key, i) => (
+      <Text
+        key={key}
+        at={`${at}/${key}`}
+        label={i === 0 ? say("Answer in favour") : say("Answer against")}
+        placeholder={i === 0 ? say("Yes") : say("No")}
+        maxBytes={LINE_BYTES}
+        value={q[key]}
+        set={(text) => edit({ [key]: text })}
+      />
+    ))}
+  </div>
+);
 
 const Description = ({ q, at, edit }: QuestionProps) => (
   <LongField
@@ -166,7 +150,7 @@ function MoreRules(p: QuestionProps) {
         {method ? say("Explanation and further rules") : say("Link and further rules")}
       </summary>
       <div class="stack">
-        {method && <Description {...p} />}
+        {method ? <Description {...p} /> : <Answers {...p} />}
         <LinkField at={`${at}/link`} value={q.link} set={(link) => edit({ link })} />
         {method === "most" && (
           <Numeric
@@ -222,16 +206,12 @@ export function QuestionCard({
     ["options", say("Choose between options")],
   ] as const;
   // A motion keeps the options, which it ignores, so that a wrong click loses no typing.
-  const setKind = (kind: Question["kind"]): void =>
-    kind === "motion" || q.kind === "motion"
-      ? p.edit({
-          kind,
-          seats: 1,
-          choices: 0,
-          method: "most",
-          majority: kind === "motion" ? "half" : "most",
-        })
-      : p.edit({ kind });
+  const setKind = (kind: Question["kind"]): void => {
+    const fresh: Question = { ...q, kind, seats: 1, choices: 0, method: "most" };
+    delete fresh.majority;
+    delete fresh.majority_of;
+    set(kind === "motion" || q.kind === "motion" ? fresh : { ...q, kind });
+  };
   return (
     <section class="card" id={idOf(at)}>
       <div class="line wrap">

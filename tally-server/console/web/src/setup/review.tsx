@@ -2,11 +2,11 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
-import { go, linkTo } from "../frame.tsx";
+import { go, linkTo, useServer } from "../frame.tsx";
 import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
-import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { count, languageName, localMomentOf, say, zoneName } from "../words.ts";
 import { announcementOf, readersOfList } from "./disclosure.tsx";
 import { DraftActions } from "./draft_actions.tsx";
 import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
@@ -16,13 +16,14 @@ import { ballotsNeeded, MinimumNote, quorumSentences } from "./quorum.tsx";
 import {
   caveatOf,
   collusionRisk,
-  defaultOpeningOf,
   keySentence,
+  leftOutSentence,
   signInCaveat,
   slateSentences,
 } from "./sentences.ts";
 import type { Step } from "./steps.ts";
 import { asked, QuestionDetails, FoldedText } from "./texts.tsx";
+import { timeline } from "./timeline.ts";
 import { WeightNote } from "./weights.tsx";
 
 /** One setting in the review, with a button that leads to its field. */
@@ -121,15 +122,34 @@ const DateFacts = ({ draft, change }: { draft: Draft; change: () => unknown }) =
   </>
 );
 
+function QuestionFacts(p: { draft: Draft; plan: Election["plan"]; change: () => unknown }) {
+  const { draft, plan, change } = p;
+  const slate = slateSentences(draft.slate).join(" ");
+  return (
+    <>
+      {draft.questions?.map((q, i) => (
+        <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={change}>
+          <QuestionDetails {...asked(q, i, draft, plan)} />
+        </Fact>
+      ))}
+      {slate && (
+        <Fact label={say("Posts")} value={slate} change={change}>
+          <Paragraphs texts={plan?.slate?.left_out?.map((o) => leftOutSentence(draft, o))} />
+        </Fact>
+      )}
+    </>
+  );
+}
+
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
+  const hasAddress = !useServer().assigns_names;
   const to = (step: Step) => () => go(linkTo(id, step));
   const hasQuorum = draft.quorum || draft.quorum_share || draft.quorum_weight_share;
   const quorum = quorumSentences(hasQuorum ? draft : { quorum: plan?.minimum ?? 0 }).join(". ");
   const turnout = hasQuorum ? say("Quorum") : say("Minimum turnout");
   const needed = draft.quorum_share && say("%u of %u", ballotsNeeded(draft, members), members);
-  const slate = slateSentences(draft.slate).join(" ");
   const minimumNote = <MinimumNote minimum={plan?.minimum} />;
   return (
     <Card title={say("You cannot change these after the start")}>
@@ -148,12 +168,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           </Fact>
         ) : (
           <>
-            {draft.questions?.map((q, i) => (
-              <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
-                <QuestionDetails {...asked(q, i, draft, plan)} />
-              </Fact>
-            ))}
-            {slate && <Fact label={say("Posts")} value={slate} change={to("ballot")} />}
+            <QuestionFacts draft={draft} plan={plan} change={to("ballot")} />
             <Fact label={turnout} value={quorum} change={to("ballot")}>
               {needed && <p>{needed}</p>}
               {minimumNote}
@@ -169,19 +184,23 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         {signIn && (
           <Fact label={say("Sign-in")} value={signIn.label} change={to("members")}>
             <p>{signInCaveat(signIn.label)}</p>
-            <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
+            {hasAddress && (
+              <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
+            )}
           </Fact>
         )}
         <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
           <KeyDetails draft={draft} />
         </Fact>
         <DateFacts draft={draft} change={to("key")} />
-        <Fact
-          id="change-host"
-          label={say("Web address")}
-          value={origin.replace(/^.*\/\//, "")}
-          change={() => setNaming(true)}
-        />
+        {hasAddress && (
+          <Fact
+            id="change-host"
+            label={say("Web address")}
+            value={origin.replace(/^.*\/\//, "")}
+            change={() => setNaming(true)}
+          />
+        )}
       </ul>
       <details>
         <summary>{say("This address is public")}</summary>
@@ -190,54 +209,6 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
       {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
     </Card>
   );
-}
-
-/** The schedule after the election is started: pairs of a time and what happens then. */
-function timeline(
-  { opens, closes, key, zone, paper, announce_by: latest }: Draft,
-  { plan = {}, members = 0 }: Election,
-): string[][] {
-  const byPeople = key?.holder === "people";
-  const { letters = 0, sign_in: signing = 0 } = plan;
-  const links = members - letters - signing;
-  const mails = [
-    signing && count("%u member can sign in.", "%u members can sign in.", signing),
-    links && count("%u member is emailed a link.", "%u members are emailed their links.", links),
-  ]
-    .filter(Boolean)
-    .join(" ");
-  const duration = plan.mail_minutes
-    ? count("That takes about %u minute.", "That takes about %u minutes.", plan.mail_minutes)
-    : "";
-  const opening = opens ? localMomentOf(opens) : (defaultOpeningOf(key) ?? say("Now"));
-  const reminders = plan.reminders?.map((time) => dayOf(time, zone)) ?? [];
-  return [
-    byPeople
-      ? [
-          say("Now"),
-          say(
-            "The trustees are asked to make their keys. " +
-              "Voting cannot open until all have done so.",
-          ),
-        ]
-      : [],
-    key?.holder === "partners"
-      ? [say("Now"), say("The partners are asked, and the servers make the key together.")]
-      : [],
-    [opening, `${say("Voting opens.")} ${mails} ${duration}`],
-    reminders.length > 0 ? [listOf([...new Set(reminders)]), say("Members are reminded.")] : [],
-    paper && closes ? [localMomentOf(closes), say("The members' deadline, also for papers.")] : [],
-    [
-      closes ? localMomentOf(paper?.until ?? closes) : "–",
-      byPeople
-        ? say("The trustees are asked to count the votes.")
-        : say("The server counts the votes."),
-    ],
-    [
-      latest ? say("By %s", localMomentOf(latest)) : say("After the count"),
-      say("Members get the result."),
-    ],
-  ].filter((pair) => pair.length > 0);
 }
 
 export function StartDialog({
@@ -249,7 +220,7 @@ export function StartDialog({
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
   const warnings = store.election.problems.filter(
-    ({ code }) => ["far-ahead", "approval", "old-partner", "vacant"].includes(code),
+    ({ code }) => ["far-ahead", "approval", "old-partner", "vacant", "unsound"].includes(code),
   );
   return (
     <OrderDialog

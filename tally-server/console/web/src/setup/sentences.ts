@@ -1,5 +1,5 @@
 /** A draft's rules in words, for the editor and the review. */
-import type { Group, Key, Majority, Method, Question, Server, Slate } from "../types.ts";
+import type { Draft, Group, Key, Majority, Method, Question, Server, Slate } from "../types.ts";
 import { count, language, listOf, say } from "../words.ts";
 
 /** The server's counting rules for ranked questions. They are known from the login on. */
@@ -19,6 +19,13 @@ export const isRanked = (q: Question): boolean => !["most", "points"].includes(m
 export const isPairwise = (q: Question): boolean => ruleOf(methodOf(q))?.is_pairwise === true;
 export const isStv = (q: Question): boolean => isRanked(q) && !isPairwise(q);
 
+/** With several seats, Meek's method and re-opening can elect people whom most voters reject. */
+export const isUnsound = (q: Question, method: Method): boolean =>
+  method === "meek" && seatsOf(q) > 1 && (q.options ?? []).some((o) => o.is_reopen);
+
+/** Nominations refer to a post by this number. */
+export const newPostNumber = (): number => 1 + Math.floor(Math.random() * 1e9);
+
 /** The changes that select a method. They reset the settings that depend on it. */
 export const withMethod = (method: Method): Partial<Question> => ({
   method,
@@ -36,6 +43,17 @@ export const slateSentences = ({ one_post: isOne, unopposed, recount }: Slate = 
     unopposed === "vote" ? say("Unopposed candidates need a vote.") : "",
     recount ? say("If a winner declines, the votes are counted again.") : "",
   ].filter(Boolean);
+
+export const leftOutSentence = (
+  { questions = [] }: Draft,
+  o: { name: string; question: number; elected_in: number },
+): string =>
+  say(
+    "%s is elected unopposed for “%s”, and so is not on the ballot for “%s”.",
+    o.name,
+    questions[o.elected_in]?.text ?? "",
+    questions[o.question]?.text ?? "",
+  );
 
 export const orderName = (order: Question["order"] = "fixed"): string =>
   ({
@@ -106,12 +124,12 @@ export function groupSentences({ name = "", min, max }: Group): string[] {
   return [min ? reserved(min) : "", typeof max === "number" ? cap(max) : ""];
 }
 
-/** Describes a question's voting rules in sentences. */
-export function ruleSentences(q: Question): string[] {
-  const majority = majorityOf(q);
+/** Describes a question's voting rules. The server's `consequence` says what it takes to win. */
+export function ruleSentences(q: Question, consequence = ""): string[] {
+  const majority = consequence ? "most" : majorityOf(q);
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
-    methodSentence(q),
+    consequence && isRanked(q) ? "" : methodSentence(q),
     isStv(q) ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.") : "",
     isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",
@@ -138,7 +156,7 @@ export function ruleSentences(q: Question): string[] {
 
 export const optionNames = (q: Question): string[] =>
   q.kind === "motion"
-    ? [say("Yes"), say("No")]
+    ? [q.yes_text || say("Yes"), q.no_text || say("No")]
     : (q.options ?? []).map(({ name = "", group }) => (group ? `${name} (${group})` : name));
 
 /** A question's wording, description, options, statements and rules, as lines of text. */
