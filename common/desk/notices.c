@@ -79,6 +79,14 @@ void notices_flush(struct notices *n)
 	notices_free(n);
 }
 
+bool notices_have_stop(const struct notices *n)
+{
+	for (size_t i = 0; i < n->count; i++)
+		if (n->list[i].sign == TALK_STOP)
+			return true;
+	return false;
+}
+
 void notices_free(struct notices *n)
 {
 	for (size_t i = 0; i < n->count; i++)

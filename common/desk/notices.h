@@ -35,6 +35,7 @@ void notices_print(const struct notices *n);
 /* Prints the list, and frees it. */
 void notices_flush(struct notices *n);
 /* Leaves an empty list. */
+bool notices_have_stop(const struct notices *n);
 void notices_free(struct notices *n);
 
 #endif

@@ -280,6 +280,8 @@ enum status pages_add_checklist(struct notices *to, const struct election *e, en
 		if (line->colour == READY_RED)
 			notices_warn(to, TALK_STOP, "%s%s%s", name, colon,
 			             line->plain != NULL ? line->plain : line->text);
+		else if (line->is_about_privacy && line->plain != NULL)
+			notices_warn(to, TALK_WAIT, "%s", line->plain);
 		else if (line->plain != NULL)
 			notices_add(to, line->colour == READY_NOTE ? TALK_WAIT : TALK_OK, "%s%s%s", name, colon,
 			            line->plain);
@@ -293,7 +295,7 @@ enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type
 	struct notices lines = { .count = 0 };
 	const enum status st = pages_add_checklist(&lines, e, step, NULL);
 
-	*is_red = lines.warnings > 0;
+	*is_red = notices_have_stop(&lines);
 	notices_flush(&lines);
 	return st;
 }

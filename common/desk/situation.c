@@ -45,7 +45,8 @@ static bool is_at(const struct workspace *d, enum due_act act)
 /* --- computers ------------------------------------------------------------------------------- */
 
 /* Returns 0 if most clocks agree with this one.  Otherwise returns its largest difference from
- * another, in minutes.  Of two groups of equal size, neither can be called right. */
+ * another, in minutes.  Of two groups of equal size, neither can be called right.  Voting
+ * machines have no say, so that they cannot hold up the signing. */
 static unsigned int clock_error_min(const struct survey *v, const struct computer *c)
 {
 	unsigned int known = 0, agreeing = 0;
@@ -54,7 +55,7 @@ static unsigned int clock_error_min(const struct survey *v, const struct compute
 	for (const struct participant *p = v->out->of; p < v->out->of + v->out->count; p++) {
 		int64_t apart_s;
 
-		if (!p->has_row || !p->computer->has_health)
+		if (!p->has_row || !p->computer->has_health || p->person->role == PERSON_MACHINE)
 			continue;
 		apart_s = llabs(p->computer->clock_ahead_s - c->clock_ahead_s);
 		known++;
@@ -360,8 +361,11 @@ static void check_nodes(const struct survey *v)
 		const struct participant *p = find(v, PERSON_TRUSTEE, i);
 		const enum computer_state state = p->computer->is_replacement ? COMPUTER_NO_NODE : p->state;
 
+		/* A node with a wrong clock may vote for some blocks, and refuse others. */
 		running += state == COMPUTER_RUNNING;
 		unknown += state == COMPUTER_UNKNOWN || state == COMPUTER_NODE_UNKNOWN ||
+		           (state == COMPUTER_WRONG_CLOCK && p->computer->node != NODE_HEALTH_OFF &&
+		            p->computer->node != NODE_HEALTH_WAITING) ||
 		           (state == COMPUTER_NODE_OFF && v->d->chain.height == 0) ||
 		           (state == COMPUTER_NODE_WAITING && v->d->chain.height == 0);
 	}

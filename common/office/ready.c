@@ -192,6 +192,8 @@ static enum status say_rare_weight(struct ready *r, const struct expected *x, co
 		                     "voters have the same weight.",
 		                     "\"%s\": the result may reveal how %u people voted, because few other "
 		                     "voters have the same weight.", few[c]), contest->title.in[0], few[c]);
+		if (r->st == ST_OK)
+			r->lines[r->count - 1].is_about_privacy = true;
 	}
 	return st;
 }

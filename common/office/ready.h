@@ -22,6 +22,7 @@ struct ready_line {
 	char *plain;                /* owned; in everyday words, or NULL if there is no such version */
 	unsigned int kiosk;         /* the kiosk that the line is about, or LIMIT_KIOSKS */
 	unsigned int not_closed;    /* the same, but only if that kiosk has not closed */
+	bool is_about_privacy;      /* a note that no trustee may miss */
 };
 
 struct ready {

@@ -6,7 +6,7 @@
  * consent covers the next steps.  Signing the ballot covers the key ceremony.  For the count, see
  * step_consent.h.
  *
- * Invariant: the key is wiped as soon as no consent covers the next step.
+ * Invariant: the key is wiped when the consent ends, or the trustee declines a step.
  */
 #include "tally-server/trustee/guided.h"
 

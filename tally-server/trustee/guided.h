@@ -6,7 +6,8 @@
  * workflow files.
  *
  * Invariant: a manifest, an approval or a decryption is signed only after it was described to the
- * trustee, who agrees by typing the passphrase ("secret words").
+ * trustee, who agrees by typing the passphrase ("secret words"), or under a standing consent
+ * (step_consent.h).
  */
 #ifndef KALPIS_TRUSTEE_GUIDED_H
 #define KALPIS_TRUSTEE_GUIDED_H

@@ -5,6 +5,7 @@
 #include "tally-server/trustee/step_consent.h"
 
 #include "common/base/clock.h"
+#include "common/desk/motion.h"
 #include "tally-server/trustee/guided.h"
 
 enum { STANDING_MS = 10 * 60 * 1000, STANDING_LIMIT_MS = 2 * 60 * 60 * 1000 };
@@ -67,6 +68,14 @@ bool step_consent_holds(struct standing_consent *standing, const struct workspac
 	return true;
 }
 
+/* Ending the voting would make a request to cancel, or to accept late votes, impossible. */
+static bool has_request_before_end(const struct workspace *d)
+{
+	struct proposal request;
+
+	return d->due.act == DUE_END && (motion_for(&request, d, &d->me) || motion_waits(d, TX_CANCEL));
+}
+
 enum status step_consent_use(struct keyring *s, struct standing_consent *standing,
                              struct fault *fault)
 {
@@ -75,7 +84,8 @@ enum status step_consent_use(struct keyring *s, struct standing_consent *standin
 	enum status st;
 
 	if (!s->is_open || !step_consent_holds(standing, d, clock_mono_ms()) ||
-	    d->due.act == DUE_CLOSE || turn_has_remix(d) || !turn_awaits_step(d, &d->me))
+	    d->due.act == DUE_CLOSE || turn_has_remix(d) || has_request_before_end(d) ||
+	    !turn_awaits_step(d, &d->me))
 		return ST_AGAIN;
 	/* Why a step cannot be prepared is said when the trustee asks for it. */
 	st = step_prepare(&step, d, NULL) == ST_OK && step_warnings(&step) == 0 ?
@@ -90,7 +100,6 @@ enum status step_consent_use(struct keyring *s, struct standing_consent *standin
 static enum status show_approval(const struct keyring *s, const struct step *step,
                                  struct fault *fault)
 {
-	bool is_red = false;
 	const enum status st = step->type == TX_RESULT ?
 	                           pages_counts(s->workspace->audit.election, &step->proposal) :
 	                           ST_OK;
@@ -99,9 +108,7 @@ static enum status show_approval(const struct keyring *s, const struct step *ste
 		return fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 	if (step->type == TX_OPEN)
 		guided_say_spare_limit(s);
-	for (size_t i = 0; i < step->facts.count; i++)
-		is_red |= step->facts.list[i].sign == TALK_STOP;
-	pages_step(step->type, is_red);
+	pages_step(step->type, notices_have_stop(&step->facts));
 	return ST_OK;
 }
 

@@ -45,7 +45,7 @@ def draft(model):
         "format_5": {"format": 5},
         "format_6": {"format": 6},
         "format_7": {"format": 7, "counting_rules": 7},
-        "slate": {"counting_rules": 8,
+        "slate": {"counting_rules": 8, "ballot_checks": 1,
                   "slate": {"one_post": True, "recount": True, "unopposed": "elected"}}}
     unopposed = {"kind": "people", "text": "Treasurer", "options": [{"name": "Wei Zhang"}]}
     question = {"kind": "people", "text": "Who shall chair?",

@@ -416,6 +416,7 @@ const char *const site_said[] = {
 	WORDS("They could not have changed any other outcome."),
 	WORDS("This election had special cases (%s)."),
 	WORDS("Their effect is not calculated for the kind of count in:"),
+	WORDS("Another winner of an earlier post could change:"),
 	WORDS("Nobody else could have won:"),
 	WORDS("The special cases (%s) may have mattered to this outcome."),
 	WORDS("From the publisher’s own records, which the checks do not cover"),
