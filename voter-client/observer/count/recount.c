@@ -98,6 +98,8 @@ static enum status count_rows(struct recount *r, enum ballot_duplicates kept, st
 	}
 	if (st == ST_OK && (st = count_run(&r->count, r->rule, &in)) == ST_OK)
 		summarise(r);
+	for (uint16_t i = 0; st == ST_OK && r->limits.has_reopen && i < in.options; i++)
+		r->against_reopen[i] = reopen_compare(in.piles, in.piles_len, i, r->limits.reopen);
 	free(in.piles);
 	return st == ST_NO_MEMORY ? ballot_file_lacks_memory(f, fault) : st;
 }

@@ -9,6 +9,7 @@
 #define KALPIS_OBSERVER_COUNT_RECOUNT_H
 
 #include "common/count/count.h"
+#include "common/explain/reopen_words.h"
 #include "voter-client/observer/count/ballot_file.h"
 
 struct recount {
@@ -18,6 +19,7 @@ struct recount {
 	/* recount_run sets the rest. */
 	struct count count;
 	struct count_pairs pairs;
+	struct reopen_ballots against_reopen[RANKING_OPTIONS_MAX];
 	uint32_t ballots;            /* without those that --duplicates leaves out */
 	uint32_t blank;              /* ballots that rank nobody, or only withdrawn candidates */
 	uint64_t winners, tied;      /* sets, as in count.h */

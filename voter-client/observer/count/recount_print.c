@@ -108,12 +108,27 @@ static void print_vacancies(const struct recount *r)
 	};
 	const struct outcome *o = &r->count.outcome;
 	const unsigned int open = r->limits.seats - o->elected;
+	const uint16_t reopen = r->limits.reopen;
+	uint64_t preferred = o->explained[VACANT_REOPEN] > 0 ? reopen_preferred(&r->count) : 0;
+	const unsigned int unwon = preferred != 0 ? o->explained[VACANT_REOPEN] - o->reopened : 0;
+	char text[REOPEN_TEXT];
 
 	if (open > 0)
 		tell(words_count(tongue, "%u seat stays vacant.", "%u seats stay vacant.", open), open);
-	for (unsigned int i = 0; i < VACANT_CAUSES; i++)
-		if (o->explained[i] > 0 && CAUSES[i] != NULL)
-			tell_more("%u %s", o->explained[i], words_in(tongue, CAUSES[i]));
+	for (unsigned int i = 0; i < VACANT_CAUSES; i++) {
+		const unsigned int seats = o->explained[i] - (i == VACANT_REOPEN ? unwon : 0);
+
+		if (seats > 0 && CAUSES[i] != NULL)
+			tell_more("%u %s", seats, words_in(tongue, CAUSES[i]));
+	}
+	if (unwon > 0)
+		tell_more("%s", reopen_vacancy(text, unwon, r->file.name[reopen], tongue));
+	for (; preferred != 0; preferred &= preferred - 1) {
+		const uint16_t i = (uint16_t)__builtin_ctzll(preferred);
+
+		tell_more("%s", reopen_preference(text, r->against_reopen[i], r->file.name[i],
+		                                  r->file.name[reopen], tongue));
+	}
 }
 
 static void print_outcome(const struct recount *r)
