@@ -239,6 +239,44 @@ static void a_spare_key_does_not_stay_in_memory(void **state)
 }
 
 /* The organiser's bundle verifies if its own roster leaves the registrar out. */
+static bool is_taken_from(unsigned int slot, enum person_role role, enum tx_type type)
+{
+	static uint8_t list[256];
+	const uint8_t tx[] = { (uint8_t)type, 0 };
+	struct usb_file file = {
+		.kind = USB_FILE_TX, .role = role, .number = 1, .bytes = tx, .len = 2
+	};
+	struct member reader = organiser;
+	struct transport network;
+	bool is_taken;
+	size_t len;
+
+	memcpy(file.workflow_id, organiser.workflow_id, sizeof(file.workflow_id));
+	assert_int_equal(usb_file_encode(&file, list + 4, sizeof(list) - 4, &len), ST_OK);
+	list[3] = (uint8_t)len;
+	reader.slot = 2;
+	snapshot_free(s);
+	s = snapshot_load(&reader);
+	s->held.bundle[slot] = (struct bundle){ .files = list, .files_len = 4 + len };
+	assert_int_equal(member_files_transport(&network, &s->held, PROGRAM_SERVER, "files", &fault),
+	                 ST_OK);
+	assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"),
+	                                   organiser.workflow_id, &fault),
+	                 ST_FORMAT); /* there is no list of people */
+	is_taken = file_set_find(&s->workspace.files, USB_FILE_TX, role, 1) != NULL;
+	workspace_close(&s->workspace);
+	return is_taken;
+}
+
+static void no_official_can_hold_up_the_count_with_a_ballot(void **state)
+{
+	assert_true(is_taken_from(1, PERSON_TRUSTEE, TX_SHARE));
+	assert_false(is_taken_from(1, PERSON_TRUSTEE, TX_BALLOT));
+	assert_false(is_taken_from(1, PERSON_TRUSTEE, TX_DEVICE));
+	assert_true(is_taken_from(SLOT_ORGANISER, PERSON_OFFICER, TX_DEVICE));
+	assert_false(is_taken_from(SLOT_ORGANISER, PERSON_OFFICER, TX_BALLOT));
+}
+
 static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 {
 	static uint8_t list[256];
@@ -353,6 +391,7 @@ int main(void)
 		JOINED(a_large_archive_needs_more_than_f_trustees),
 		JOINED(a_spare_key_does_not_stay_in_memory),
 		JOINED(the_organiser_cannot_send_a_separate_registrars_files),
+		JOINED(no_official_can_hold_up_the_count_with_a_ballot),
 		JOINED(each_trustee_counts_once_and_for_one_proposal),
 		JOINED(over_a_network_only_the_end_that_is_due_counts),
 	};
