@@ -145,8 +145,9 @@ static enum status intern(struct file_set *s, size_t *at, const struct usb_file 
 		return ST_NO_MEMORY;
 	}
 	s->items = more;
-	more[s->count++] = (struct held_file){ .is = *is, .bytes = bytes, .len = len,
-	                                        .is_ahead = is_ahead };
+	more[s->count++] = (struct held_file){
+		.is = *is, .bytes = bytes, .len = len, .is_ahead = is_ahead
+	};
 	return ST_OK;
 }
 
@@ -269,7 +270,7 @@ static enum status read_place(struct file_set *s, const char *folder, bool on_dr
 }
 
 enum status file_set_begin(struct file_set *s, const char *folder,
-                        const uint8_t workflow_id[static WORKFLOW_ID_BYTES])
+                           const uint8_t workflow_id[static WORKFLOW_ID_BYTES])
 {
 	*s = (struct file_set){ .part_max = FAT_MAX };
 	memcpy(s->workflow_id, workflow_id, sizeof(s->workflow_id));
@@ -280,7 +281,7 @@ enum status file_set_begin(struct file_set *s, const char *folder,
 }
 
 enum status usb_read(struct file_set *s, const char *folder, const char *store,
-                       const uint8_t workflow_id[static WORKFLOW_ID_BYTES], struct fault *fault)
+                     const uint8_t workflow_id[static WORKFLOW_ID_BYTES], struct fault *fault)
 {
 	enum status st;
 
@@ -334,7 +335,8 @@ enum status usb_move(struct file_set *s, const char *folder)
 	return folder[0] == '\0' ? ST_OK : read_place(s, folder, true);
 }
 
-size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES], const char *folder)
+size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+                     const char *folder)
 {
 	struct file_names names;
 	size_t count = 0;
@@ -365,8 +367,7 @@ size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYT
 /* --- workflow files --------------------------------------------------------------------------- */
 
 const struct usb_file *file_set_find(const struct file_set *s, enum usb_file_kind kind,
-                                  enum person_role role,
-                               unsigned int number)
+                                     enum person_role role, unsigned int number)
 {
 	for (size_t i = 0; i < s->count; i++) {
 		const struct usb_file *is = &s->items[i].is;
@@ -378,7 +379,7 @@ const struct usb_file *file_set_find(const struct file_set *s, enum usb_file_kin
 }
 
 enum status file_set_add(struct file_set *s, enum usb_file_kind kind, enum person_role role,
-                      unsigned int number, const void *bytes, size_t len)
+                         unsigned int number, const void *bytes, size_t len)
 {
 	struct usb_file is = { .kind = kind, .role = role, .number = (uint8_t)number, .bytes = bytes,
 	                      .len = len };

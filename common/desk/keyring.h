@@ -56,7 +56,7 @@ MUST_USE enum status keyring_second_key(struct keyring *s, struct fault *fault);
 MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault);
 #define KEYRING_CONTINUE \
 	WORDS("To continue, type your five secret words. To stop, just press Enter.")
-#define KEYRING_AGREE "To agree, type your five secret words. To stop, just press Enter."
+#define KEYRING_AGREE WORDS("To agree, type your five secret words. To stop, just press Enter.")
 
 /* --- the spare key (spare.c) ----------------------------------------------------------------- */
 

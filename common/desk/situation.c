@@ -385,6 +385,10 @@ static void check_trustees(const struct survey *v)
 	unsigned int able = 0, needed = v->out->trustees_needed;
 	bool is_early = false;
 
+	/* These obstacles come first, and have the same cause. */
+	for (size_t i = 0; i < v->out->obstacles; i++)
+		if (v->out->obstacle[i].kind <= OBSTACLE_NO_QUORUM)
+			return;
 	for (unsigned int i = 1; i <= d->people.trustees; i++) {
 		const struct participant *p = find(v, PERSON_TRUSTEE, i);
 		const bool is_next = is_ceremony ? p->task == TASK_CEREMONY :

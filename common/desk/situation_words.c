@@ -68,10 +68,13 @@ static void say_machine_open(struct notices *to, const struct obstacle *o,
 	if (o->time != 0)
 		notices_add(to, TALK_LIST, "    The count cannot begin without it before %s.",
 		            time_of(o->time).text);
-	else if (d->transport.is_network)
+	if (d->transport.is_network)
 		notices_add(to, TALK_LIST,
-		            "    If it cannot be brought back, the trustees can type count. "
-		            "Any votes that it has not sent are then lost.");
+		            o->time != 0 ?
+		                WORDS("    After that, the trustees can type count. Any votes that it has "
+		                      "not sent are then lost.") :
+		                WORDS("    If it cannot be brought back, the trustees can type count. "
+		                      "Any votes that it has not sent are then lost."));
 }
 
 static void say_time(struct notices *to, const struct obstacle *o, const struct workspace *d)
@@ -245,6 +248,10 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 		return;
 	if (said > NAMES_MAX)
 		bounded_append(names, sizeof(names), ", ", "%s", "…");
+	if (d->has_chain && d->due.act == DUE_OPEN && turn_count(d, TX_OPEN) > 0 && need > 0)
+		notices_add(to, TALK_PLAIN, "The trustees have begun to approve opening the polls.");
+	if (d->has_chain && d->due.act == DUE_CLOSE && turn_count(d, TX_CLOSE) > 0 && need > 0)
+		notices_add(to, TALK_PLAIN, "The trustees have begun to approve closing the polls.");
 	notices_add(to, TALK_WAIT, "We are waiting for %s.", names);
 	if (need > 0 && need < trustees)
 		notices_add(to, TALK_LIST, enough, need);

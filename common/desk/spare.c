@@ -47,8 +47,8 @@ static bool has_organisers_drive(const struct workspace *d, char out[static LIMI
 	       name_on(d, folder, organiser, path) == ST_OK && file_is_there(path);
 }
 
-/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none.  s->workspace
- * is NULL on a replacement computer that has yet to join. */
+/* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none.
+ * s->workspace is NULL on a replacement computer that has yet to join. */
 static enum status find_spare_drive(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
 {
 	bool is_missing;

@@ -93,6 +93,11 @@ int talk_indent(enum talk_sign sign)
 	return talk_label(sign)[0] != '\0' ? margin() : sign == TALK_LIST ? 2 : 0;
 }
 
+bool talk_continues(enum talk_sign sign, const char *text)
+{
+	return sign == TALK_LIST && strspn(text, " ") == 4;
+}
+
 /* Print the label at the left edge, and spaces up to the indent. */
 static void put_sign(enum talk_sign sign, int indent)
 {
@@ -165,22 +170,20 @@ static void note_wait(bool is_waiting)
 __attribute__((format(printf, 3, 0))) static void put_message(enum talk_sign sign, int indent,
                                                               const char *format, va_list args)
 {
-	enum { LABEL_MARGIN = 4 };
 	char *text;
-	int margin;
 
 	if (vasprintf(&text, format, args) < 0)
 		abort(); /* out of memory: nobody may sign without having read it */
 	for (char *c = text; *c != '\0'; c++)
 		if ((unsigned char)*c < ' ' || *c == 0x7f)
 			*c = '?';
-	/* A list item that continues a labelled message keeps that message's margin. */
-	margin = sign == TALK_LIST && strspn(text, " ") == LABEL_MARGIN ? LABEL_MARGIN : 0;
-	put_sign(sign, indent + margin);
+	if (talk_continues(sign, text))
+		indent = talk_indent(TALK_WAIT);
+	put_sign(sign, indent);
 	if (sign == TALK_VERBATIM)
 		printf("%s", text);
 	else
-		put_lines(text + margin, indent + margin);
+		put_lines(talk_continues(sign, text) ? text + strspn(text, " ") : text, indent);
 	printf("\n");
 	if (observer != NULL)
 		observer->said(sign, text);

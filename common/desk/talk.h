@@ -52,6 +52,8 @@ void talk_indented(int indent, const char *format, ...);
 const char *talk_label(enum talk_sign sign);
 /* The column at which the text of a message with this sign begins. */
 int talk_indent(enum talk_sign sign);
+/* A list item that begins with four spaces continues a labelled message, and has its margin. */
+bool talk_continues(enum talk_sign sign, const char *text);
 void talk_gap(void);   /* prints an empty line */
 /* Clear the screen and the scrollback, if the terminal supports it. */
 void talk_clear(void);

@@ -112,7 +112,7 @@ void usb_parts_free(struct file_set *s)
 /* --- reassembling ---------------------------------------------------------------------------- */
 
 static const struct usb_part *find(const struct file_set *s, const struct head *like,
-                                     uint32_t number)
+                                   uint32_t number)
 {
 	for (size_t i = 0; i < s->parts_len; i++) {
 		const struct head *h = &s->parts[i].header;
@@ -214,9 +214,8 @@ static enum status write_part(const char *path, const struct head *h,
 	return st == ST_OK ? usb_read_back(path, HEAD_BYTES, part) : st;
 }
 
-enum status usb_parts_write(struct file_set *s, const char *folder,
-                              const struct chain_copy *chain,
-                              const struct usb_copy_source *archive)
+enum status usb_parts_write(struct file_set *s, const char *folder, const struct chain_copy *chain,
+                            const struct usb_copy_source *archive)
 {
 	const uint64_t each = s->part_max - HEAD_BYTES, len = archive->len;
 	struct head h = { .height = chain->height, .size = len,

@@ -15,7 +15,7 @@
 
 #define LIST "not-on-the-stick"
 
-enum { SUM = 32, LIST_MAX = FILE_SET_MAX * SUM };   /* each file ends with its SHA-256 */
+enum { SUM = 32, LIST_MAX = FILE_SET_MAX * SUM }; /* each file ends with its SHA-256 */
 
 static enum status list_path(const struct file_set *s, char out[static LIMIT_PATH_BYTES])
 {

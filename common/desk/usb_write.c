@@ -71,8 +71,8 @@ static bool has_copy(const struct file_set *s, size_t item, bool on_drive)
 	return false;
 }
 
-static enum status write_items(struct file_set *s, const struct people *people,
-                              const char *folder, bool on_drive)
+static enum status write_items(struct file_set *s, const struct people *people, const char *folder,
+                               bool on_drive)
 {
 	char waiting[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], name[NAME], last[NAME] = "";
 	unsigned int nth = 1;
@@ -256,7 +256,7 @@ static uint64_t missing_megabytes(const struct file_set *s, const struct chain_c
 }
 
 enum status usb_write(struct file_set *s, const struct people *people,
-                        const struct chain_copy *chain, struct fault *fault)
+                      const struct chain_copy *chain, struct fault *fault)
 {
 	struct chain_copy own;
 	enum status st = ST_OK;
@@ -285,7 +285,7 @@ enum status usb_write(struct file_set *s, const struct people *people,
 }
 
 enum status usb_print(const struct file_set *s, const char *name, const void *bytes, size_t len,
-                        struct fault *fault)
+                      struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st = file_join(folder, sizeof(folder), s->folder, USB_PRINT_FOLDER);

@@ -43,8 +43,8 @@ struct workflow {
 	bool stays;                      /* set by workflow_end: keep waiting for the drive to return */
 };
 
-/* Reads the election from o->network, or else finds and reads the USB drive.  Fails like workspace_open,
- * or with ST_USAGE if the drive's dialogue has no terminal. */
+/* Reads the election from o->network, or else finds and reads the USB drive.  Fails like
+ * workspace_open, or with ST_USAGE if the drive's dialogue has no terminal. */
 MUST_USE enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
                                     struct fault *fault);
 /* The transport for a new election, after workflow_begin has returned ST_NOT_FOUND. */

@@ -78,8 +78,7 @@ static bool is_current_approval(const struct workspace *d, const struct usb_file
 	struct approval_file a;
 
 	return approval_file_read(&a, s) == ST_OK && s->role == PERSON_TRUSTEE &&
-	       a.approval.signer == s->number &&
-	       act_judge(d->audit.election, &a.proposal) == ST_OK &&
+	       a.approval.signer == s->number && act_judge(d->audit.election, &a.proposal) == ST_OK &&
 	       act_check(d->params, &a.proposal, &a.approval) == ST_OK;
 }
 
@@ -265,14 +264,15 @@ enum status workspace_take_chain(struct workspace *d, const char *path, struct f
 
 /* Collects and checks the trustees' signatures of the manifest, in the trustees' order.  Returns
  * ST_AGAIN if some are missing. */
-static enum status collect(const struct workspace *d, uint8_t (*sigs)[TX_SIG_BYTES], struct fault *fault)
+static enum status collect(const struct workspace *d, uint8_t (*sigs)[TX_SIG_BYTES],
+                           struct fault *fault)
 {
 	unsigned int trustee;
 	enum status st;
 
 	for (unsigned int i = 0; i < d->manifest->trustees_len; i++) {
 		const struct usb_file *entry = file_set_find(&d->files, USB_FILE_SIGNATURE, PERSON_TRUSTEE,
-		                                          i + 1);
+		                                             i + 1);
 
 		if (entry == NULL || entry->len != TX_SIG_BYTES)
 			return ST_AGAIN;
@@ -302,8 +302,9 @@ enum status workspace_make_genesis(struct workspace *d, struct fault *fault)
 	    (st = file_join(path, sizeof(path), d->home, "genesis.kalpis")) == ST_OK)
 		st = file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC);
 	free(bytes);
-	return st == ST_OK ? workspace_take_chain(d, path, fault) :
-	       fault_set(fault, st, "the election record cannot be started: %s", fault_reason(st));
+	return st == ST_OK ?
+	           workspace_take_chain(d, path, fault) :
+	           fault_set(fault, st, "the election record cannot be started: %s", fault_reason(st));
 }
 
 /* --- opening --------------------------------------------------------------------------------- */
@@ -373,7 +374,8 @@ static void drop_renamed_cards(struct workspace *d)
 
 static enum status read_election(struct workspace *d, struct fault *fault)
 {
-	const struct usb_file *manifest = file_set_find(&d->files, USB_FILE_MANIFEST, PERSON_OFFICER, 1);
+	const struct usb_file *manifest = file_set_find(&d->files, USB_FILE_MANIFEST, PERSON_OFFICER,
+	                                                1);
 	struct refusal why = { "", "", 0 };
 	enum status st;
 
@@ -447,19 +449,20 @@ static size_t list_home(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_
 	return count;
 }
 
-size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES], const char *root,
-                 const char *home)
+size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+                      const char *root, const char *home)
 {
 	char folder[LIMIT_PATH_BYTES];
 
 	if (root[0] == '\0')
 		return list_home(workflows, home);
 	return file_join(folder, sizeof(folder), root, USB_FOLDER) == ST_OK ?
-	       usb_workflows(workflows, folder) : 0;
+	           usb_workflows(workflows, folder) :
+	           0;
 }
 
 enum status workspace_peek(struct workspace *d, const char *root, const char *home,
-                      const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
+                           const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
 {
 	const enum status st = read_files(d, transport_usb(root), home, which, fault);
 
@@ -467,7 +470,7 @@ enum status workspace_peek(struct workspace *d, const char *root, const char *ho
 }
 
 enum status workspace_open_on(struct workspace *d, struct transport transport, const char *home,
-                         const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
+                              const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
 {
 	enum status st;
 
@@ -479,7 +482,7 @@ enum status workspace_open_on(struct workspace *d, struct transport transport, c
 }
 
 enum status workspace_open(struct workspace *d, const char *root, const char *home,
-                      const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
+                           const uint8_t which[static WORKFLOW_ID_BYTES], struct fault *fault)
 {
 	return workspace_open_on(d, transport_usb(root), home, which, fault);
 }
@@ -497,7 +500,7 @@ enum status workspace_move(struct workspace *d, const char *root, struct fault *
 }
 
 enum status workspace_begin(struct workspace *d, struct transport transport, const char *home,
-                       const char *people, size_t len, struct fault *fault)
+                            const char *people, size_t len, struct fault *fault)
 {
 	uint8_t workflow_id[WORKFLOW_ID_BYTES];
 	enum status st;
@@ -510,7 +513,8 @@ enum status workspace_begin(struct workspace *d, struct transport transport, con
 	return read_people(d, fault);
 }
 
-enum status workspace_change(struct workspace *d, const char *people, size_t len, struct fault *fault)
+enum status workspace_change(struct workspace *d, const char *people, size_t len,
+                             struct fault *fault)
 {
 	struct people before = d->people;
 	enum status st = file_set_add(&d->files, USB_FILE_PEOPLE, PERSON_OFFICER, 1, people, len);
@@ -518,15 +522,16 @@ enum status workspace_change(struct workspace *d, const char *people, size_t len
 	d->people = (struct people){ .text = NULL };
 	st = st == ST_OK ? read_people(d, fault) :
 	     fault_set(fault, st, "the ballot cannot be changed: %s", fault_reason(st));
-	d->me = st == ST_OK ? *people_find(&d->people, PERSON_OFFICER, 1) : (struct person){ .role = 0 };
+	d->me = st == ST_OK ? *people_find(&d->people, PERSON_OFFICER, 1) :
+	                      (struct person){ .role = 0 };
 	drop_renamed_cards(d);
 	drop_manifest(d);
 	people_free(&before);
 	return st;
 }
 
-enum status workspace_add(struct workspace *d, enum usb_file_kind kind, const void *bytes, size_t len,
-                     struct fault *fault)
+enum status workspace_add(struct workspace *d, enum usb_file_kind kind, const void *bytes,
+                          size_t len, struct fault *fault)
 {
 	enum status st = file_set_add(&d->files, kind, d->me.role, d->me.number, bytes, len);
 
@@ -548,8 +553,8 @@ void workspace_close(struct workspace *d)
 	*d = (struct workspace){ .has_chain = false };
 }
 
-enum status workspace_key_path(const struct workspace *d, enum person_role role, unsigned int number,
-                          char out[static LIMIT_PATH_BYTES])
+enum status workspace_key_path(const struct workspace *d, enum person_role role,
+                               unsigned int number, char out[static LIMIT_PATH_BYTES])
 {
 	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/%s-%u.key", d->home, people_role_name(role),
 	                   number);

@@ -1,6 +1,7 @@
 /*
- * workspace.h: this computer's verified copy of an election.  It loads the list of people, the workflow
- * files (usb_file.h) and the chain from a transport, verifies them, and says whose turn it is.
+ * workspace.h: this computer's verified copy of an election.  It loads the list of people, the
+ * workflow files (usb_file.h) and the chain from a transport, verifies them, and says whose turn it
+ * is.
  *
  * Invariant: if people act whenever turn_awaits says so, in any order, the election completes.
  */
@@ -14,8 +15,8 @@
 #include "common/office/act.h"
 #include "common/office/due.h"
 
-#define USB_FOLDER "kalpis"   /* on the USB drive */
-#define USB_STORE  "papers"   /* the laptop's copy of it, in the election's home folder */
+#define USB_FOLDER "kalpis" /* on the USB drive */
+#define USB_STORE "papers"  /* the laptop's copy of it, in the election's home folder */
 
 enum { TURN_STEPS = 9 };
 
@@ -23,7 +24,7 @@ struct workspace {
 	char home[LIMIT_PATH_BYTES];     /* this laptop's folder for this election, with its keys */
 	struct transport transport;
 	struct people people;
-	struct file_set files;              /* the files that the transport has brought */
+	struct file_set files;           /* the files that the transport has brought */
 	struct manifest *manifest;       /* owned; NULL until there is one */
 	bool has_chain;
 	struct chain_copy chain;
@@ -37,40 +38,43 @@ struct workspace {
 
 /* Lists the elections on the drive mounted at root, or those that this laptop has copies of if root
  * is "".  Returns how many. */
-size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES], const char *root,
-                 const char *home);
+size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+                      const char *root, const char *home);
 /*
  * Loads and verifies the election `which`.  root is the drive or network share that contains the
  * folder `kalpis`, or "" to use only the laptop's copy.  home is the laptop's data folder.  Returns
  * ST_FORK if two copies contradict each other.  Call workspace_close even after a failure.
  */
 MUST_USE enum status workspace_open(struct workspace *d, const char *root, const char *home,
-                               const uint8_t which[static WORKFLOW_ID_BYTES],
-                               struct fault *fault);
+                                    const uint8_t which[static WORKFLOW_ID_BYTES],
+                                    struct fault *fault);
 /* The same with any transport. */
-MUST_USE enum status workspace_open_on(struct workspace *d, struct transport transport, const char *home,
-                                  const uint8_t which[static WORKFLOW_ID_BYTES],
-                                  struct fault *fault);
+MUST_USE enum status workspace_open_on(struct workspace *d, struct transport transport,
+                                       const char *home,
+                                       const uint8_t which[static WORKFLOW_ID_BYTES],
+                                       struct fault *fault);
 /* Like workspace_open, but loads only the list of people, not the manifest or the chain. */
 MUST_USE enum status workspace_peek(struct workspace *d, const char *root, const char *home,
-                               const uint8_t which[static WORKFLOW_ID_BYTES],
-                               struct fault *fault);
+                                    const uint8_t which[static WORKFLOW_ID_BYTES],
+                                    struct fault *fault);
 /* Switches to the drive at root, after the previous one was lost or unplugged.  "" means no
  * drive. */
 MUST_USE enum status workspace_move(struct workspace *d, const char *root, struct fault *fault);
 /* Starts a new election.  people is a text in the format described in people.h. */
-MUST_USE enum status workspace_begin(struct workspace *d, struct transport transport, const char *home,
-                                const char *people, size_t len, struct fault *fault);
+MUST_USE enum status workspace_begin(struct workspace *d, struct transport transport,
+                                     const char *home, const char *people, size_t len,
+                                     struct fault *fault);
 /* Replaces the list of people and the definition.  Only for the officer, and only until the chain
  * exists.  The manifest and its signatures are discarded, so the trustees must sign again. */
 MUST_USE enum status workspace_change(struct workspace *d, const char *people, size_t len,
-                                 struct fault *fault);
+                                      struct fault *fault);
 /* Adds a workflow file with the current user as its author. */
 MUST_USE enum status workspace_add(struct workspace *d, enum usb_file_kind kind, const void *bytes,
-                              size_t len, struct fault *fault);
+                                   size_t len, struct fault *fault);
 /* Verifies the archive at path and makes it the current chain.  Ignores an archive that is shorter
  * than the current chain, as one from a lagging server is. */
-MUST_USE enum status workspace_take_chain(struct workspace *d, const char *path, struct fault *fault);
+MUST_USE enum status workspace_take_chain(struct workspace *d, const char *path,
+                                          struct fault *fault);
 /* Creates block 0 if all trustees have signed the manifest.  Otherwise does nothing. */
 MUST_USE enum status workspace_make_genesis(struct workspace *d, struct fault *fault);
 /* Hands the current files and chain to the transport. */
@@ -78,8 +82,8 @@ MUST_USE enum status workspace_save(struct workspace *d, struct fault *fault);
 void workspace_close(struct workspace *d);
 
 /* Builds the path of a key file: d->home/ROLE-NUMBER.key. */
-MUST_USE enum status workspace_key_path(const struct workspace *d, enum person_role role, unsigned int number,
-                                   char out[static LIMIT_PATH_BYTES]);
+MUST_USE enum status workspace_key_path(const struct workspace *d, enum person_role role,
+                                        unsigned int number, char out[static LIMIT_PATH_BYTES]);
 
 /* --- mixing (mix_steps.c) -------------------------------------------------------------------- */
 
@@ -87,9 +91,9 @@ MUST_USE enum status workspace_key_path(const struct workspace *d, enum person_r
 bool workspace_is_mix_step(const struct usb_file *s, struct tx *tx);
 /*
  * Each trustee mixes the previous trustee's output. So that the drive need not visit a server in
- * between, workspace_apply_mixes verifies the mix steps that are waiting on the drive and applies them
- * to the election's state in tentative blocks, whose number it stores in *blocks. Unusable steps
- * are marked for deletion. workspace_undo_mixes undoes that many blocks.
+ * between, workspace_apply_mixes verifies the mix steps that are waiting on the drive and applies
+ * them to the election's state in tentative blocks, whose number it stores in *blocks. Unusable
+ * steps are marked for deletion. workspace_undo_mixes undoes that many blocks.
  */
 MUST_USE enum status workspace_apply_mixes(struct workspace *d, unsigned int *blocks);
 void workspace_undo_mixes(struct workspace *d, unsigned int blocks);

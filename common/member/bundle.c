@@ -15,7 +15,8 @@ static const char MAGIC[16] NONSTRING = "kalpis-bundle-1\n";
 enum { HEAD_ROOM = 1024, FILES_OF_OFFICIAL = 600, FILES_OF_TRUSTEE = 192, FILES_OF_KIOSK = 4 };
 
 _Static_assert(2 * FILES_OF_OFFICIAL + FILES_OF_TRUSTEE * LIMIT_TRUSTEES +
-               FILES_OF_KIOSK * PEOPLE_MACHINES + SLOTS < FILE_SET_MAX,
+                       FILES_OF_KIOSK * PEOPLE_MACHINES + SLOTS <
+                   FILE_SET_MAX,
                "members cannot make a folder too large to be read");
 
 size_t bundle_limit(unsigned int slot)
@@ -131,7 +132,8 @@ static enum status read_body(struct bundle *b, struct reader *r)
 }
 
 enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
-                        const uint8_t workflow_id[static WORKFLOW_ID_BYTES], const struct roster *known)
+                        const uint8_t workflow_id[static WORKFLOW_ID_BYTES],
+                        const struct roster *known)
 {
 	struct bundle b = { .slot = 0 };
 	struct signable message;
@@ -152,8 +154,8 @@ enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_t len,
 	b.slot = slot;
 	if ((st = limit_check(len, bundle_limit(slot))) != ST_OK ||
 	    (st = sign_key_check(known->slot[slot].signing)) != ST_OK ||
-	    (st = sign_verify(known->slot[slot].signing, bytes + len - SIGN_BYTES,
-	                      &message)) != ST_OK ||
+	    (st = sign_verify(known->slot[slot].signing, bytes + len - SIGN_BYTES, &message)) !=
+	        ST_OK ||
 	    (st = read_body(&b, &r)) != ST_OK || (st = check_files(&b, workflow_id, known)) != ST_OK)
 		return st;
 	*out = b;

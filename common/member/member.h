@@ -19,7 +19,7 @@
 #include "common/base/file.h"
 #include "common/member/roster.h"
 
-#define MEMBER_FOLDER        "joined"          /* in the home folder */
+#define MEMBER_FOLDER "joined" /* in the home folder */
 #define MEMBER_SETTINGS      "member"
 #define MEMBER_SIGNING_KEY   "signing.key"
 #define MEMBER_ROSTER        "roster"
@@ -34,12 +34,12 @@
 #define MEMBER_LOG           "work/service.log"
 #define MEMBER_MOVED         "work/moved"      /* the nodes' new addresses (lookup.h) */
 #define MEMBER_IS_VOTING     "work/voting"     /* one byte while this kiosk is in use */
-#define MEMBER_OWN_FILES     "work/files-%u"   /* for each enum member_program */
-#define MEMBER_OWN_ARCHIVE   "work/archive-%u" /* the same: exported, and not yet adopted */
-#define MEMBER_OWN_CARD      "work/card"       /* the person's public-key file */
-#define MEMBER_PINNED        "work/pinned"     /* the chain's list of people and manifest */
-#define MEMBER_DOCUMENTS     "work/files/kalpis"
-#define MEMBER_MESSAGES      "work/messages"   /* what a dialogue said after its last question */
+#define MEMBER_OWN_FILES "work/files-%u"       /* for each enum member_program */
+#define MEMBER_OWN_ARCHIVE "work/archive-%u"   /* the same: exported, and not yet adopted */
+#define MEMBER_OWN_CARD "work/card"            /* the person's public-key file */
+#define MEMBER_PINNED "work/pinned"            /* the chain's list of people and manifest */
+#define MEMBER_DOCUMENTS "work/files/kalpis"
+#define MEMBER_MESSAGES "work/messages"        /* what a dialogue said after its last question */
 #define MEMBER_PROBLEM       "out/problem"     /* why the service cannot go on */
 #define MEMBER_TRANSPORT_KEY "out/transport.key"
 #define MEMBER_PLAN          "out/plan"
@@ -50,20 +50,20 @@
 #define MEMBER_CLAIM         "in/claim-%u"
 #define MEMBER_REPORT        "in/report"
 /* These change often, so they are in folders where nobody is woken by them. */
-#define MEMBER_LIVE_IN       "in/live"
-#define MEMBER_LIVE_OUT      "out/live"
-#define MEMBER_CONTACTS      "in/live/contacts"
-#define MEMBER_WINDOW_LOCK   "out/live/window.lock"
-#define MEMBER_SERVICE_BUILD "work/service.build"   /* identifies the program that runs it */
+#define MEMBER_LIVE_IN "in/live"
+#define MEMBER_LIVE_OUT "out/live"
+#define MEMBER_CONTACTS "in/live/contacts"
+#define MEMBER_WINDOW_LOCK "out/live/window.lock"
+#define MEMBER_SERVICE_BUILD "work/service.build" /* identifies the program that runs it */
 #define MEMBER_TERMINAL_LOCK "work/terminal.lock"
 #define MEMBER_SERVICE_LOCK  "work/service.lock"
 
-enum { MEMBER_DIR_BYTES = 384, MEMBERS_MAX = 256 };   /* file_set.c limits the length of paths */
+enum { MEMBER_DIR_BYTES = 384, MEMBERS_MAX = 256 }; /* file_set.c limits the length of paths */
 
 struct member {
 	char dir[MEMBER_DIR_BYTES];
 	unsigned int slot;
-	uint8_t workflow_id[WORKFLOW_ID_BYTES];   /* zeros until the election is known */
+	uint8_t workflow_id[WORKFLOW_ID_BYTES]; /* zeros until the election is known */
 	struct address address;              /* own; no host for a kiosk */
 	bool has_given_address;              /* it was not found automatically, so it is kept */
 	bool is_replacement;                 /* restored from a spare key; a trustee's has no node */

@@ -91,7 +91,7 @@ bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_f
 	case PERSON_TRUSTEE:
 	case PERSON_SERVER:
 		return slot_is_trustee(slot) && slot == number;
-	case PERSON_MACHINE:   /* a replacement's number is higher by a multiple of PEOPLE_MACHINES */
+	case PERSON_MACHINE: /* a replacement's number is higher by a multiple of PEOPLE_MACHINES */
 		return slot == SLOT_HOSTS + (number - 1) % PEOPLE_MACHINES;
 	}
 	return false;

@@ -180,18 +180,16 @@ static enum status say_rare_weight(struct ready *r, const struct expected *x, co
 	enum status st = rare_weights_count(few, t, x->roll, x->cast, enough);
 
 	for (uint16_t c = 0; st == ST_OK && c < x->m->contests_len; c++) {
-		const struct manifest_contest *contest = &x->m->contests[c];
-
 		if (few[c] == 0)
 			continue;
 		say(r, READY_NOTE, "contest \"%s\" adds up weights, and %u voters have one that fewer than "
-		    "%u share: the totals may reveal how they voted", contest->id, few[c], enough);
-		in_words(r,
-		         words_count(words_locale(),
+		    "%u share: the totals may reveal how they voted", x->m->contests[c].id, few[c], enough);
+		in_words(r, words_count(words_locale(),
 		                     "\"%s\": the result may reveal how %u person voted, because few other "
 		                     "voters have the same weight.",
 		                     "\"%s\": the result may reveal how %u people voted, because few other "
-		                     "voters have the same weight.", few[c]), contest->title.in[0], few[c]);
+		                     "voters have the same weight.", few[c]),
+		         x->m->contests[c].title.in[0], few[c]);
 		if (r->st == ST_OK)
 			r->lines[r->count - 1].is_about_privacy = true;
 	}

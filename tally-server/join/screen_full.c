@@ -78,7 +78,9 @@ static void put_notices(struct page *p, const struct notices *n)
 		const size_t spaces = strspn(m->text, " ");
 
 		put(p, 0, STYLES_OF[m->sign], talk_label(m->sign), strlen(talk_label(m->sign)));
-		put_text(p, talk_indent(m->sign) + (int)spaces,
+		put_text(p,
+		         talk_continues(m->sign, m->text) ? talk_indent(TALK_WAIT) :
+		                                            talk_indent(m->sign) + (int)spaces,
 		         m->sign == TALK_NEXT || m->sign == TALK_VERBATIM ? STYLE_STRONG : STYLE_PLAIN,
 		         m->text + spaces, m->sign != TALK_VERBATIM);
 	}

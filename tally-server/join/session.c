@@ -247,7 +247,8 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 	for (size_t i = 0; i < s->roles.count; i++)
 		if (fds[3 + 2 * i].revents != 0) /* the trustee's consent has lapsed */
 			visit_finish(&s->of[i].visitor);
-	if (clock_mono_ms() >= s->messages_until_ms)
+	if (clock_mono_ms() >= s->messages_until_ms ||
+	    (s->messages_until_ms != UINT64_MAX && next_is_over(roles_main(&s->roles)->now)))
 		notices_free(&s->messages);
 	return fds[0].revents != 0 || s->screen.is_full ? read_command(s, fault) : ST_OK;
 }

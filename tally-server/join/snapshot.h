@@ -27,7 +27,8 @@ MUST_USE enum status snapshot_open(struct snapshot *s, const char *scratch, bool
                                    struct fault *fault);
 /* Does this trustee use a replacement computer? */
 bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee);
-/* Makes the workspace's list of people and manifest final, with the keys that a trustee compared. */
+/* Makes the workspace's list of people and manifest final, with the keys that a trustee
+ * compared. */
 MUST_USE enum status snapshot_pin(struct snapshot *s);
 void snapshot_free(struct snapshot *s);
 

@@ -17,6 +17,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* --- the election ---------------------------------------------------------------------------- */
 
@@ -77,7 +78,9 @@ void view_add_result(struct notices *to, const struct workspace *d)
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 
-		notices_add(to, TALK_PLAIN, "%s: %s", result_title(c, l).text, result_headline(text, c, l));
+		notices_add(to, TALK_PLAIN, "%s%s %s", result_title(c, l).text,
+		            strchr(result_title(c, l).text, '?') != NULL ? "" : ":",
+		            result_headline(text, c, l));
 		result_outcome_notes(&(struct result_lines){ add_note, to }, c, l);
 		result_notices(&(struct result_lines){ add_note, to }, c, l);
 	}
@@ -276,8 +279,8 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 	if (has_silent_host && d->has_chain && r->member.slot < SLOT_HOSTS) {
 		address_format(own, &r->member.address);
 		notices_add(to, TALK_PLAIN,
-		            "If a computer is lost for good, its owner types this on "
-		            "another:");
+		            "Only if a computer is lost for good, its owner types this on another. "
+		            "That needs the red drive, and does not bring back a server.");
 		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
 	}
 }

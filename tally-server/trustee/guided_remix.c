@@ -1,6 +1,6 @@
 /*
- * guided_remix.c: the step of the guided workflow in which a trustee proposes or approves restarting
- * the mixing (shuffling) of the ballots, because another trustee has stalled it.
+ * guided_remix.c: the step of the guided workflow in which a trustee proposes or approves
+ * restarting the mixing (shuffling) of the ballots, because another trustee has stalled it.
  */
 #include "tally-server/trustee/guided.h"
 
@@ -68,7 +68,8 @@ static enum status offer_waiting(struct keyring *s, struct fault *fault)
 }
 
 /* Suggests *members as the new mixers, and lets the trustee type a different set. */
-static enum status choose_members(trustee_set *members, const struct workspace *d, struct fault *fault)
+static enum status choose_members(trustee_set *members, const struct workspace *d,
+                                  struct fault *fault)
 {
 	const struct manifest *m = d->manifest;
 	char line[TALK_LINE];

@@ -1,6 +1,6 @@
 /*
- * guided_sign.c: the guided workflow before there is a chain: the trustee's public-key file, and the
- * signature on the manifest.  See guided.h.
+ * guided_sign.c: the guided workflow before there is a chain: the trustee's public-key file, and
+ * the signature on the manifest.  See guided.h.
  */
 #include "tally-server/trustee/guided.h"
 
@@ -39,9 +39,10 @@ static enum status confirm_name(const struct keyring *s)
 	enum status st = ST_OK;
 
 	if (s->key->name[0] != '\0' && strcmp(s->key->name, s->workspace->me.name) != 0)
-		st = answer_word(&is_other, "The election officer has changed your name from %s to %s. To "
-		                 "go on, press Enter. If that is somebody else, type [no]", s->key->name,
-		                 s->workspace->me.name);
+		st = answer_word(&is_other,
+		                 "The election officer has changed your name from %s to %s. To "
+		                 "go on, press Enter. If that is somebody else, type [no]",
+		                 s->key->name, s->workspace->me.name);
 	return st == ST_OK && is_other ? ST_AGAIN : st;
 }
 
@@ -72,7 +73,8 @@ enum status guided_card(struct keyring *s, struct fault *fault)
 	if ((st = confirm_name(s)) != ST_OK)
 		return st;
 	if ((st = trustee_card(s->key, &node, d->me.name, address, card, &len, fault)) == ST_OK &&
-	    (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK && !d->transport.is_network)
+	    (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK &&
+	    !d->transport.is_network)
 		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
 	return st;
 }

@@ -23,7 +23,8 @@ struct node_files {
 };
 
 /* Fills in the paths for d->me, and sets opt.config. */
-MUST_USE enum status server_find_files(struct node_files *h, struct workspace *d, struct fault *fault);
+MUST_USE enum status server_find_files(struct node_files *h, struct workspace *d,
+                                       struct fault *fault);
 /* Create the server's key pair unless it exists, and put the public keys and the server's address
  * on the USB drive (guided_start.c). */
 MUST_USE enum status server_make_key(const struct node_files *h, const char *address,

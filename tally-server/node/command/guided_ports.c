@@ -199,7 +199,8 @@ bool server_is_finished(void)
 
 bool server_stop(const struct node_files *h)
 {
-	return stop(h->config, h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
+	return stop(h->config,
+	            h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
 }
 
 /* Enter leaves the server running, because existing scripts press it at "To go on". */

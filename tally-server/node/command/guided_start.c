@@ -21,7 +21,8 @@
 
 enum { START_MS = 30000, SYNC_MS = 10000, POLL_EVERY_MS = 20 };
 
-static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct workspace *d, const char *end)
+static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
+                           const char *end)
 {
 	int len = snprintf(out, LIMIT_PATH_BYTES, "%s/server-%u.%s", d->home, d->me.number, end);
 
@@ -103,14 +104,15 @@ enum status server_make_key(const struct node_files *h, const char *address, str
 static enum status write_files(const struct node_files *h, struct fault *fault)
 {
 	char text[2 * LIMIT_PATH_BYTES];
-	const char *interface =
-		ports_loopback(h->workspace->manifest->trustees[h->workspace->me.number - 1].address.host);
+	const char *interface = ports_loopback(
+		h->workspace->manifest->trustees[h->workspace->me.number - 1].address.host);
 	uint8_t *genesis;
 	size_t genesis_len;
 	int len = snprintf(text, sizeof(text),
 	                   "[node]\nkey = server-%u.key\npassphrase_file = server-%u.pass\n"
-	                   "genesis = server-%u.genesis\ndata = server-%u.data\n", h->workspace->me.number,
-	                   h->workspace->me.number, h->workspace->me.number, h->workspace->me.number);
+	                   "genesis = server-%u.genesis\ndata = server-%u.data\n",
+	                   h->workspace->me.number, h->workspace->me.number, h->workspace->me.number,
+	                   h->workspace->me.number);
 	enum status st = ST_OK;
 
 	if (interface != NULL)
@@ -123,8 +125,9 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 	}
 	if (st == ST_OK && !file_is_there(h->config))   /* keep manual changes */
 		st = file_write(h->config, text, (size_t)len, FILE_NEW, FILE_PUBLIC);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the server's files cannot be written in %s",
-	                                       h->workspace->home);
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the server's files cannot be written in %s",
+	                               h->workspace->home);
 }
 
 /* Start the server in its own session, so that it keeps running when this window is closed. */
@@ -151,7 +154,8 @@ bool server_is_responding(void)
 static bool has_others(const struct workspace *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		if (i != d->me.number && file_set_find(&d->files, USB_FILE_STARTED, PERSON_SERVER, i) != NULL)
+		if (i != d->me.number &&
+		    file_set_find(&d->files, USB_FILE_STARTED, PERSON_SERVER, i) != NULL)
 			return true;
 	return d->chain.height > 0 && d->people.trustees > 1;
 }
@@ -188,7 +192,8 @@ bool server_is_in_sync(const struct node_files *h)
 
 enum status server_spawn(const struct node_files *h, struct fault *fault)
 {
-	const unsigned int base = h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base;
+	const unsigned int base =
+		h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base;
 	uint64_t begun;
 	enum status st;
 

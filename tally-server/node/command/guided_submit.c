@@ -48,7 +48,7 @@ static enum status pack(struct submission *c, const void *tx, size_t len, const 
 	if (st == ST_OK) {
 		opt.files.word[c->count] = c->path[c->count];
 		c->by[c->count] = s == NULL ? NULL :
-		                  people_find(&c->node->workspace->people, s->role, s->number);
+		                              people_find(&c->node->workspace->people, s->role, s->number);
 	}
 	c->count += st == ST_OK;
 	return st;
@@ -106,8 +106,7 @@ static enum status pack_step(struct submission *c)
 	enum status st;
 
 	if (type == TX_GENESIS || need == 0 || turn_count(d, type) < need ||
-	    (remixes && !remix_is_ready(d)) ||
-	    (type == TX_OPEN && !may_open(c)))
+	    (remixes && !remix_is_ready(d)) || (type == TX_OPEN && !may_open(c)))
 		return ST_OK;
 	if (d->due.not_before > clock_unix_min() && c->opens == 0) {
 		clock_format_here(when, d->due.not_before);

@@ -129,7 +129,8 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = guided_admit_gateways(s, &was_due, fault);
 	if (st != ST_OK || (was_due && !had_result))
 		return st;
-	if (d->me.role == PERSON_OFFICER && turn_is_unconnected(d) && !s->workspace->transport.is_network) {
+	if (d->me.role == PERSON_OFFICER && turn_is_unconnected(d) &&
+	    !s->workspace->transport.is_network) {
 		talk_say(TALK_WAIT, "The servers have been started, but could not reach each other. If a "
 		         "cable or a firewall was the cause, pass the USB drive on once that is fixed.");
 		talk_say(TALK_PLAIN, "If an address is wrong, start again: put in an empty USB drive, and "

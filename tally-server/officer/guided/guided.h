@@ -53,7 +53,7 @@ uint64_t guided_weights(const struct voters *v);
 MUST_USE enum status guided_folder(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
                                    unsigned int nth);
 unsigned int guided_folders(const struct workspace *d);
-MUST_USE enum status usb_location(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
+MUST_USE enum status guided_file(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
                                   unsigned int nth, const char *name); /* a file in that folder */
 /* Whether the nth folder's list of cards matches the roll on the chain. */
 bool guided_is_issued(const struct workspace *d, unsigned int nth);

@@ -88,8 +88,9 @@ static enum status check_trustees(const struct form *f, const struct people *kno
 
 	for (unsigned int i = 0; i < f->trustees && !is_moved; i++)
 		for (unsigned int k = 0; k < known->trustees; k++)
-			is_moved = is_moved || (k != i && strcmp(f->trustee[i].name,
-			                                 people_find(known, PERSON_TRUSTEE, k + 1)->name) == 0);
+			is_moved = is_moved ||
+			           (k != i && strcmp(f->trustee[i].name,
+			                             people_find(known, PERSON_TRUSTEE, k + 1)->name) == 0);
 	if (!is_moved)
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "the number or the order of the trustees in the form has "
@@ -126,7 +127,8 @@ static void keep_people(struct form *f, const struct people *known)
 
 		if (t->server == NULL || t->server[0] == '\0')
 			t->server = strcmp(before, people_find(known, PERSON_TRUSTEE, i + 1)->name) == 0 ?
-			            t->name : before;
+			                t->name :
+			                before;
 	}
 	f->has_keys = true;
 	f->plan.rehearsal = known->is.is_rehearsal;
@@ -173,7 +175,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 }
 
 enum status guided_ask_election(char **people, size_t *len, const struct people *known,
-                               const char *kept, struct fault *fault)
+                                const char *kept, struct fault *fault)
 {
 	struct form *form = NULL;
 	char *definition = NULL;
@@ -247,7 +249,8 @@ enum status guided_change_now(struct keyring *s, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(kept, sizeof(kept), s->workspace->home, GUIDED_ANSWERS)) == ST_OK &&
-	    (st = guided_ask_election(&people, &len, keeps_people ? known : NULL, kept, fault)) == ST_OK)
+	    (st = guided_ask_election(&people, &len, keeps_people ? known : NULL, kept, fault)) ==
+	        ST_OK)
 		st = workspace_change(s->workspace, people, len, fault);
 	free(people);
 	return st;

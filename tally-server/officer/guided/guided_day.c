@@ -52,7 +52,8 @@ static bool say_folder(const struct workspace *d, const char *what)
 	return true;
 }
 
-static enum status print_papers(const struct workspace *d, const struct manifest *m, struct fault *fault)
+static enum status print_papers(const struct workspace *d, const struct manifest *m,
+                                struct fault *fault)
 {
 	char name[LIMIT_ID_BYTES + 16];
 	uint8_t *bytes;
@@ -228,7 +229,8 @@ enum status guided_admit(struct keyring *s, struct fault *fault)
 	for (size_t i = 0; i < d->files.count; i++)
 		has_machines = has_machines || turn_is_new_machine(d, &d->files.items[i]);
 	if ((has_machines && (st = admit_machines(s, fault)) != ST_OK) ||
-	    (!d->transport.is_network && (st = guided_admit_gateways(s, &has_gateways, fault)) != ST_OK))
+	    (!d->transport.is_network &&
+	     (st = guided_admit_gateways(s, &has_gateways, fault)) != ST_OK))
 		return st;
 	return has_machines || has_gateways ? ST_OK : ST_AGAIN;
 }

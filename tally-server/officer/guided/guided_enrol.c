@@ -77,7 +77,7 @@ static enum status ask_left_out(const struct findings *f)
 }
 
 enum status guided_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
-                           struct fault *fault)
+                            struct fault *fault)
 {
 	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE,
 		                                         .may_ask = true,
@@ -169,7 +169,8 @@ static bool has_reserve(const char *folder)
 	return file_join(path, sizeof(path), folder, FOLDER_RESERVE) == ST_OK && file_is_there(path);
 }
 
-static enum status print_and_delete(const struct workspace *d, const char *folder, struct fault *fault)
+static enum status print_and_delete(const struct workspace *d, const char *folder,
+                                    struct fault *fault)
 {
 	char pdf[LIMIT_PATH_BYTES];
 	bool is_printed;
@@ -221,8 +222,9 @@ static bool has_cards(const char *folder)
 static enum status offer_again(struct workspace *d, unsigned int nth, struct fault *fault)
 {
 	return nth == guided_folders(d) && !motion_waits(d, TX_ROLL_CHANGE) &&
-	       check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase) ?
-	       guided_take_files(d, nth, USB_FILE_PROPOSAL, fault) : ST_OK;
+	               check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase) ?
+	           guided_take_files(d, nth, USB_FILE_PROPOSAL, fault) :
+	           ST_OK;
 }
 
 /* Offers unprinted cards for printing. A card is useless unless it is on the roll, so the first

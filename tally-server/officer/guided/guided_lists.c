@@ -27,7 +27,7 @@ static enum status append(uint8_t **all, size_t *len, const struct workspace *d,
 	uint8_t *bytes = NULL, *more;
 	struct writer w;
 	size_t file_len, written;
-	enum status st = usb_location(path, d, nth, FILES[which]);
+	enum status st = guided_file(path, d, nth, FILES[which]);
 
 	if (st != ST_OK || !file_is_there(path))
 		return st;
@@ -102,7 +102,7 @@ static enum status unpack(const struct workspace *d, const uint8_t *all, size_t 
 		if ((st = guided_folder(folder, d, nth)) == ST_OK &&
 		    (st = file_make_folder(folder, FILE_PRIVATE)) == ST_EXISTS)
 			st = ST_OK;
-		if (st == ST_OK && (st = usb_location(path, d, nth, FILES[which])) == ST_OK)
+		if (st == ST_OK && (st = guided_file(path, d, nth, FILES[which])) == ST_OK)
 			st = file_write(path, bytes, file_len, FILE_REPLACE, FILE_PRIVATE);
 	}
 	return st;

@@ -53,16 +53,21 @@ void guided_page(const struct workspace *d)
 
 	(void)fflush(stdout);
 	if (st == ST_OK && publish(d, folder)) {
-		talk_say(TALK_OK, "The folder \"%s\" has the result page, index.html, and the archive of "
-		         "the whole election, election.kalpis.", USB_RESULT_FOLDER);
+		talk_say(TALK_OK,
+		         "The folder \"%s\" has the result page, index.html, and the archive of "
+		         "the whole election, election.kalpis.",
+		         USB_RESULT_FOLDER);
 	} else if (st == ST_OK && (st = copy_archive(d, folder)) == ST_OK) {
-		talk_say(TALK_WAIT, "The folder \"%s\" has the archive of the whole election, "
+		talk_say(TALK_WAIT,
+		         "The folder \"%s\" has the archive of the whole election, "
 		         "election.kalpis, but the result page could not be made. Check that the package "
 		         "kalpis-observer is installed, and run the same command again.",
 		         USB_RESULT_FOLDER);
 	} else {
-		talk_say(TALK_WAIT, "The archive could not be copied to the folder \"%s\": %s. It is on "
-		         "this laptop:", USB_RESULT_FOLDER, fault_reason(st));
+		talk_say(TALK_WAIT,
+		         "The archive could not be copied to the folder \"%s\": %s. It is on "
+		         "this laptop:",
+		         USB_RESULT_FOLDER, fault_reason(st));
 		talk_say(TALK_VERBATIM, "%s", d->chain.path);
 	}
 }

@@ -21,7 +21,8 @@
 
 enum { CARD_BYTES = 1024 };
 
-enum status guided_folder(char out[static LIMIT_PATH_BYTES], const struct workspace *d, unsigned int nth)
+enum status guided_folder(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
+                          unsigned int nth)
 {
 	char name[24] = "voters";
 
@@ -40,8 +41,8 @@ unsigned int guided_folders(const struct workspace *d)
 	return count;
 }
 
-enum status usb_location(char out[static LIMIT_PATH_BYTES], const struct workspace *d, unsigned int nth,
-                       const char *name)
+enum status guided_file(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
+                        unsigned int nth, const char *name)
 {
 	char folder[LIMIT_PATH_BYTES];
 	enum status st = guided_folder(folder, d, nth);
@@ -65,7 +66,7 @@ bool guided_is_issued(const struct workspace *d, unsigned int nth)
 	struct fault none = { 0 };
 	struct roll_entry entry;
 	uint64_t *prints = NULL, print;
-	bool matches = roll != NULL && usb_location(path, d, nth, FOLDER_ISSUED) == ST_OK &&
+	bool matches = roll != NULL && guided_file(path, d, nth, FOLDER_ISSUED) == ST_OK &&
 	               voters_read_issued(&issued, d->manifest, path, &none) == ST_OK &&
 	               issued.count == roll_voters(roll) &&
 	               (prints = alloc_zero(issued.count + 1, sizeof(*prints))) != NULL;
@@ -108,7 +109,7 @@ static enum status confirm_changes(void *ctx, const struct correction *what, str
 }
 
 enum status guided_take_files(struct workspace *d, unsigned int nth, enum usb_file_kind kind,
-                             struct fault *fault)
+                              struct fault *fault)
 {
 	const bool is_roll = kind == USB_FILE_TX;
 	const size_t max = is_roll ? LIMIT_TX_BYTES : PROPOSAL_BYTES_MAX;
@@ -119,7 +120,7 @@ enum status guided_take_files(struct workspace *d, unsigned int nth, enum usb_fi
 
 	for (unsigned int i = 0; st == ST_OK; i++) {
 		(void)snprintf(name, sizeof(name), is_roll ? "roll-%04u.tx" : "change-%04u.proposal", i);
-		if ((st = usb_location(path, d, nth, name)) != ST_OK || !file_is_there(path))
+		if ((st = guided_file(path, d, nth, name)) != ST_OK || !file_is_there(path))
 			break;
 		if ((st = office_read(&bytes, &len, path, max, fault)) == ST_OK)
 			st = workspace_add(d, kind, bytes, len, fault);
@@ -141,7 +142,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 	opt.issued = issued;
 	/* The newest correction may never have reached the chain, so try older lists too. */
 	for (unsigned int i = count; i > 0; i--)
-		if ((st = usb_location(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
+		if ((st = guided_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
 		    (st = correct_with(&d->audit, d->params, v, &ask, fault)) != ST_ROLL)
 			break;
 	opt.out = opt.issued = NULL;
@@ -203,13 +204,13 @@ static enum status find_card(const struct workspace *d, struct proposal *p,
                              uint8_t tx[static CARD_BYTES], struct fault *fault)
 {
 	char issued[LIMIT_PATH_BYTES], reserve[LIMIT_PATH_BYTES];
-	enum status st = usb_location(reserve, d, 1, FOLDER_RESERVE);
+	enum status st = guided_file(reserve, d, 1, FOLDER_RESERVE);
 
 	opt.archive = d->chain.path;
 	opt.issued = issued;
 	opt.reserve = reserve;
 	for (unsigned int i = guided_folders(d); i > 0; i--)
-		if ((st = usb_location(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
+		if ((st = guided_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
 		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, fault)) != ST_ROLL &&
 		     st != ST_NOT_FOUND))
 			break;

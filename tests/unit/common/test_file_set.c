@@ -88,7 +88,8 @@ static char *path_of(const char *folder, const char *name)
 	return path;
 }
 
-static void has(enum usb_file_kind kind, enum person_role role, unsigned int number, const char *text)
+static void has(enum usb_file_kind kind, enum person_role role, unsigned int number,
+                const char *text)
 {
 	const struct usb_file *found = file_set_find(&s, kind, role, number);
 
@@ -331,7 +332,8 @@ static void an_unsynced_change_takes_precedence(void **state)
 	                 ST_OK);
 	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
-		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i], strlen(text[i])),
+		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
+		                              strlen(text[i])),
 		                 ST_OK);
 		assert_int_equal(rename(waiting, aside), 0);
 		assert_int_equal(file_write(waiting, "", 0, FILE_NEW, FILE_PUBLIC), ST_OK);
@@ -368,7 +370,8 @@ static void a_returning_drive_is_updated(void **state)
 	                 ST_OK);
 	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
-		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i], strlen(text[i])),
+		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
+		                              strlen(text[i])),
 		                 ST_OK);
 		assert_int_equal(usb_move(&s, ""), ST_OK);
 		assert_int_equal(usb_write(&s, &people, NULL, &fault), ST_OK);

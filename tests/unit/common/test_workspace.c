@@ -1,5 +1,6 @@
 /*
- * test_workspace.c: which copy of the chain the USB workflow (struct workspace) uses, and when it stops.
+ * test_workspace.c: which copy of the chain the USB workflow (struct workspace) uses, and when it
+ * stops.
  */
 #include "common/desk/workspace.h"
 #include "common/base/file.h"
@@ -15,15 +16,15 @@ static const char PEOPLE[] =
 	"title\tTown council\nofficer\tAnna\t\nserver\tBen\t\ntrustee\tRuth\t\nregistrar\tPiet\t\n\n{}";
 
 static struct town *t;
-static struct workspace d;   /* the state of the USB workflow */
+static struct workspace d; /* the state of the USB workflow */
 static struct fault fault;
 static uint8_t which[WORKFLOW_ID_BYTES];
 
 static int setup(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	memcpy(which, d.files.workflow_id, sizeof(which));
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);

@@ -280,8 +280,11 @@ static void no_official_can_hold_up_the_count_with_a_ballot(void **state)
 static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 {
 	static uint8_t list[256];
-	struct usb_file memo = { .kind = USB_FILE_MEMO, .role = PERSON_REGISTRAR, .number = 1,
-	                         .bytes = (const uint8_t *)"\1", .len = 1 };
+	struct usb_file memo = { .kind = USB_FILE_MEMO,
+		                     .role = PERSON_REGISTRAR,
+		                     .number = 1,
+		                     .bytes = (const uint8_t *)"\1",
+		                     .len = 1 };
 	struct member registrar = organiser;
 	struct transport network;
 	size_t len;
@@ -299,9 +302,11 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	for (int is_separate = 0; is_separate < 2; is_separate++) {
 		memset(&s->held.roster.slot[SLOT_REGISTRAR], is_separate, sizeof(registrar.own));
 		/* The list of people is not among these files. */
-		assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"), organiser.workflow_id,
-		                              &fault), ST_FORMAT);
-		assert_int_equal(file_set_find(&s->workspace.files, USB_FILE_MEMO, PERSON_REGISTRAR, 1) != NULL,
+		assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"),
+		                                   organiser.workflow_id, &fault),
+		                 ST_FORMAT);
+		assert_int_equal(file_set_find(&s->workspace.files, USB_FILE_MEMO, PERSON_REGISTRAR, 1) !=
+		                     NULL,
 		                 !is_separate);
 		workspace_close(&s->workspace);
 	}
@@ -315,7 +320,8 @@ static void approve(const struct proposal *p, unsigned int signer, unsigned int 
 	size_t len;
 
 	assert_int_equal(approval_file_write(p, &a, bytes, sizeof(bytes), &len), ST_OK);
-	assert_int_equal(file_set_add(&s->workspace.files, USB_FILE_APPROVAL, PERSON_TRUSTEE, author, bytes, len),
+	assert_int_equal(file_set_add(&s->workspace.files, USB_FILE_APPROVAL, PERSON_TRUSTEE, author,
+	                              bytes, len),
 	                 ST_OK);
 }
 

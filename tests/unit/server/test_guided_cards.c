@@ -115,19 +115,22 @@ static int setup(void **state)
 	uint8_t which[WORKFLOW_ID_BYTES];
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
-	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	memcpy(which, d.files.workflow_id, sizeof(which));
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
 	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
 	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	workspace_close(&d);
-	assert_int_equal(workspace_open(&d, scratch_folder(), scratch_path("home"), which, &fault), ST_OK);
+	assert_int_equal(workspace_open(&d, scratch_folder(), scratch_path("home"), which, &fault),
+	                 ST_OK);
 	d.me = *people_find(&d.people, PERSON_REGISTRAR, 1);
 	take_chain();
 	put_issued();
-	s = (struct keyring){ .workspace = &d, .is_open = true, .key = mem_secret_alloc(sizeof(*s.key)) };
+	s = (struct keyring){ .workspace = &d,
+		                  .is_open = true,
+		                  .key = mem_secret_alloc(sizeof(*s.key)) };
 	assert_non_null(s.key);
 	memcpy(s.key->sign_seed, t->registrar.bytes, sizeof(s.key->sign_seed));
 	printed = kept = 0;
@@ -171,8 +174,8 @@ static int setup_first(void **state)
 	scratch_remove();
 	t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	town_ceremony(t, town_everyone(t));
-	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"), PEOPLE,
-	                            sizeof(PEOPLE) - 1, &fault),
+	assert_int_equal(workspace_begin(&d, transport_usb(scratch_folder()), scratch_path("home"),
+	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	d.me = *people_find(&d.people, PERSON_REGISTRAR, 1);
 	d.manifest = t->m;
@@ -210,7 +213,7 @@ static void new_cards_are_printed_when_the_correction_is_in_the_election(void **
 	assert_false(turn_awaits(&d, &d.me));
 	town_block_one(t, acts_sign(t, &p, OFFICER));
 	take_chain();
-	assert_true(turn_awaits(&d, &d.me));         /* the drive comes back for the cards */
+	assert_true(turn_awaits(&d, &d.me)); /* the drive comes back for the cards */
 	assert_int_equal(guided_cards(&s, &fault), ST_OK);
 	assert_int_equal(printed, 1);
 	assert_false(memo_has_cards(&d));
@@ -226,7 +229,7 @@ static void a_refused_correction_can_be_replaced(void **state)
 	assert_true(motion_of(&p, &d, PERSON_REGISTRAR));
 	correct("10");
 	assert_int_equal(printed, 0);
-	assert_int_equal(guided_folders(&d), 2);   /* the first roll's, and one correction's */
+	assert_int_equal(guided_folders(&d), 2); /* the first roll's, and one correction's */
 	assert_true(motion_of(&next, &d, PERSON_REGISTRAR));
 	assert_true(next.tx_len != p.tx_len || memcmp(next.tx, p.tx, p.tx_len) != 0);
 }

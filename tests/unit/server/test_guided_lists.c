@@ -1,6 +1,6 @@
 /*
- * test_guided_lists.c: after the registrar's laptop is lost, the spare USB drive and the five secret
- * words restore the list of issued cards.
+ * test_guided_lists.c: after the registrar's laptop is lost, the spare USB drive and the five
+ * secret words restore the list of issued cards.
  *
  * The user is faked with --wrap.
  */

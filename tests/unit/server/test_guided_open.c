@@ -129,8 +129,10 @@ static void visit(char format, int opens)
 		struct approval a = acts_approve(t, &p, i + 1);
 		struct usb_file *is = &items[i].is;
 
-		*is = (struct usb_file){ .kind = USB_FILE_APPROVAL, .role = PERSON_TRUSTEE,
-		                       .number = (uint8_t)(i + 1), .bytes = encoded[i] };
+		*is = (struct usb_file){ .kind = USB_FILE_APPROVAL,
+			                     .role = PERSON_TRUSTEE,
+			                     .number = (uint8_t)(i + 1),
+			                     .bytes = encoded[i] };
 		assert_int_equal(approval_file_write(&p, &a, encoded[i], sizeof(encoded[i]), &is->len),
 		                 ST_OK);
 	}
@@ -187,11 +189,16 @@ static void the_author_of_a_refused_proposal_is_named(void **state)
 		"registrar\tPiet\t\n\n{}";
 	static const uint8_t PAPER[] = { TX_CARD_CHANGE, 0 };
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	struct held_file item = { .is = { .kind = USB_FILE_TX, .role = PERSON_OFFICER, .number = 1,
-	                                     .bytes = PAPER, .len = sizeof(PAPER) } };
-	struct workspace d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
-	                  .params = election_params(t->e),
-	                  .files = { .items = &item, .count = 1 } };
+	struct held_file item = { .is = { .kind = USB_FILE_TX,
+		                              .role = PERSON_OFFICER,
+		                              .number = 1,
+		                              .bytes = PAPER,
+		                              .len = sizeof(PAPER) } };
+	struct workspace d = { .has_chain = true,
+		                   .manifest = t->m,
+		                   .audit.election = t->e,
+		                   .params = election_params(t->e),
+		                   .files = { .items = &item, .count = 1 } };
 	const struct node_files h = { .workspace = &d };
 	struct fault fault = { 0 };
 	int terminal = dup(STDOUT_FILENO);
@@ -222,8 +229,9 @@ static void the_author_of_a_refused_proposal_is_named(void **state)
 static unsigned int visit_at_the_end(trustee_set nodes)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
-	struct workspace d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
-	                  .due.act = DUE_SHARE };
+	struct workspace d = {
+		.has_chain = true, .manifest = t->m, .audit.election = t->e, .due.act = DUE_SHARE
+	};
 	const struct node_files h = { .workspace = &d };
 	struct fault fault = { 0 };
 

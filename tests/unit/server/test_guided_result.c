@@ -45,10 +45,12 @@ static void refusing_one_proposal_shows_the_next(void **state)
 	static uint8_t tx[2][4096], encoded[2][8192];
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
 	struct held_file items[2] = { 0 };
-	struct workspace d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
-	                  .params = election_params(t->e),
-	                  .files = { .items = items, .count = 2 },
-	                  .me = { .role = PERSON_TRUSTEE, .number = 1 } };
+	struct workspace d = { .has_chain = true,
+		                   .manifest = t->m,
+		                   .audit.election = t->e,
+		                   .params = election_params(t->e),
+		                   .files = { .items = items, .count = 2 },
+		                   .me = { .role = PERSON_TRUSTEE, .number = 1 } };
 	struct keyring s = { .workspace = &d };
 	struct fault fault = { 0 };
 	bool was_due = false, is_all = false;
@@ -64,12 +66,13 @@ static void refusing_one_proposal_shows_the_next(void **state)
 		                 ST_OK);
 		p.by[0] = acts_approve(t, &p, ACT_OFFICER);
 		p.by_len = 1;
-		*is = (struct usb_file){ .kind = USB_FILE_PROPOSAL, .role = PERSON_OFFICER, .number = 1,
-		                       .bytes = encoded[i] };
+		*is = (struct usb_file){
+			.kind = USB_FILE_PROPOSAL, .role = PERSON_OFFICER, .number = 1, .bytes = encoded[i]
+		};
 		assert_int_equal(proposal_encode(&p, encoded[i], sizeof(encoded[i]), &is->len), ST_OK);
 	}
 	asked = 0;
-	assert_int_equal(guided_motions(&s, &was_due, &is_all, &fault), ST_OK);   /* proposals */
+	assert_int_equal(guided_motions(&s, &was_due, &is_all, &fault), ST_OK); /* proposals */
 	assert_int_equal(asked, 2);
 	params_unref(d.params);
 	acts_town_free(t);
@@ -115,8 +118,9 @@ static void an_end_that_names_a_kiosk_has_a_warning(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	uint8_t tx[256], encoded[1024];
-	struct held_file item = { .is = { .kind = USB_FILE_APPROVAL, .role = PERSON_TRUSTEE,
-	                                   .number = 1, .bytes = encoded } };
+	struct held_file item = {
+		.is = { .kind = USB_FILE_APPROVAL, .role = PERSON_TRUSTEE, .number = 1, .bytes = encoded }
+	};
 	struct workspace d = { .has_chain = true, .files = { .items = &item, .count = 1 } };
 	struct proposal p = { .tx = tx };
 	struct fault fault = { 0 };
