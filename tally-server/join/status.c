@@ -46,6 +46,20 @@ static enum status load(struct roles *all, int locks[static ROLES_MAX], const st
 	return st == ST_OK ? roles_load(&all->role[i], "status", fault) : member_locked(m, st, fault);
 }
 
+/* Folders that were made within one second are listed in any order. */
+static void put_organiser_first(struct member *members, size_t count, size_t index)
+{
+	const struct member first = members[index];
+
+	for (size_t i = index + 1; i < count; i++)
+		if (members[i].slot == SLOT_ORGANISER &&
+		    memcmp(members[i].workflow_id, first.workflow_id, sizeof(first.workflow_id)) == 0) {
+			members[index] = members[i];
+			members[i] = first;
+			return;
+		}
+}
+
 /* Prints members[index], together with its second role, which it removes from the list.  Returns
  * the status of the fault that it has shown, if any. */
 static enum status print_member(struct member *members, size_t count, size_t index, bool is_json)
@@ -53,8 +67,10 @@ static enum status print_member(struct member *members, size_t count, size_t ind
 	static struct roles all;
 	struct fault fault = { .st = ST_OK };
 	int locks[ROLES_MAX] = { -1, -1 };
-	enum status st = load(&all, locks, &members[index], &fault);
+	enum status st;
 
+	put_organiser_first(members, count, index);
+	st = load(&all, locks, &members[index], &fault);
 	for (size_t i = index + 1; i < count && st == ST_OK && all.count == 1; i++)
 		if (members[index].slot == SLOT_ORGANISER &&
 		    roles_belong_together(&all.role[0], &members[i])) {
