@@ -13,7 +13,7 @@
 struct trustee_options opt;
 
 static struct guided_election *g;
-static bool has_new_warning;
+static bool has_new_warning, is_cancellation_waiting;
 
 uint32_t __real_consent_groups(const struct consent *c, const struct tally *t);
 uint32_t __wrap_consent_groups(const struct consent *c, const struct tally *t);
@@ -26,18 +26,18 @@ uint32_t __wrap_consent_groups(const struct consent *c, const struct tally *t)
 	return __real_consent_groups(c, t);
 }
 
+bool __wrap_motion_waits(const struct workspace *d, enum tx_type type);
+
+bool __wrap_motion_waits(const struct workspace *d, enum tx_type type)
+{
+	(void)d;
+	return is_cancellation_waiting && type == TX_CANCEL;
+}
+
 static void reach_the_count(unsigned int cosigners)
 {
 	g = guided_new(false, cosigners);
-	while (g->workspace.due.act != DUE_SHARE) {
-		if (guided_advance(g))
-			continue;
-		if (g->workspace.due.not_before > g->town.minutes)
-			g->town.minutes = g->workspace.due.not_before;
-		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
-			if (turn_awaits_step(&g->workspace, &guided_user(g, i, false)->workspace->me))
-				assert_int_equal(guided_step(g), ST_OK);
-	}
+	guided_run_until(g, DUE_SHARE);
 }
 
 static struct standing_consent given_at(uint64_t ms)
@@ -69,6 +69,22 @@ static void a_new_warning_stops_unattended_decryption(void **state)
 	assert_false(decrypts(1, false, (struct standing_consent){ .until_ms = 0 }));
 	assert_false(decrypts(1, true, standing));
 	assert_true(decrypts(1, false, standing));
+	guided_free(g);
+}
+
+static void a_request_to_cancel_comes_before_the_end_of_voting(void **state)
+{
+	struct standing_consent standing = given_at(clock_mono_ms());
+	struct fault fault = { 0 };
+
+	g = guided_new(false, 4);
+	guided_run_until(g, DUE_END);
+	town_block_one(&g->town, acts_closing(&g->town, NULL, 0));
+	guided_refresh(g);
+	is_cancellation_waiting = true;
+	assert_int_equal(step_consent_use(guided_user(g, 1, false), &standing, &fault), ST_AGAIN);
+	is_cancellation_waiting = false;
+	assert_int_equal(step_consent_use(guided_user(g, 1, false), &standing, &fault), ST_OK);
 	guided_free(g);
 }
 
@@ -104,6 +120,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_warning_stops_unattended_decryption),
+		cmocka_unit_test(a_request_to_cancel_comes_before_the_end_of_voting),
 		cmocka_unit_test(a_missing_cosignature_stops_it),
 		cmocka_unit_test(progress_renews_the_consent_up_to_its_limit),
 	};

@@ -4,6 +4,7 @@
 #include "tests/unit/lib/guided_election.h"
 
 #include "common/base/file.h"
+#include "common/count/ranking.h"
 #include "common/desk/motion.h"
 #include "common/rules/state.h"
 #include "tally-server/trustee/guided.h"
@@ -25,6 +26,8 @@
 			   "\"contests\": [{\"id\": \"board\", " kind \
 			   ", \"title\": {\"en\": \"Board\"}, \"options\": [" OPTION("a") ", " OPTION( \
 				   "b") ", " OPTION("c") ", " OPTION("d") ", " OPTION("e") "]}]}"
+
+enum { ROUNDS_MAX = 100 };
 
 static const char RANKED[] = DEFINITION("\"type\": \"ranked\", \"rule\": \"stv\", \"ranks\": 4");
 static const char CHOICE[] = DEFINITION("\"type\": \"choose\", \"min\": 1, \"max\": 1");
@@ -167,14 +170,17 @@ static bool submit_approvals(struct guided_election *g)
 	return false;
 }
 
+/* Half of the voters rank only one candidate, and the others only a second, so that they tie. */
 static void vote(struct town *t, bool is_ranked)
 {
 	const uint32_t first[] = { 1, 0, 0, 0, 0 };
+	const uint32_t second = ranking_number(&(struct ranking){ 1, { 1 } }, 5, 4);
 	struct town_tx ballots[GUIDED_VOTERS];
 
 	assert_int_equal(ballot_setup_new(&t->setup, t->m, &t->e->now.keys->y, 4), ST_OK);
 	for (uint32_t i = 0; i < GUIDED_VOTERS; i++)
-		ballots[i] = town_ballot(t, i, 0, first, is_ranked ? 1 : 5);
+		ballots[i] = town_ballot(t, i, 0, is_ranked && i % 2 == 1 ? &second : first,
+		                         is_ranked ? 1 : 5);
 	town_block(t, ballots, GUIDED_VOTERS);
 }
 
@@ -195,4 +201,18 @@ bool guided_advance(struct guided_election *g)
 		return false;
 	guided_refresh(g);
 	return true;
+}
+
+void guided_run_until(struct guided_election *g, enum due_act act)
+{
+	for (unsigned int round = 0; round < ROUNDS_MAX && g->workspace.due.act != act; round++) {
+		if (guided_advance(g))
+			continue;
+		if (g->workspace.due.not_before > g->town.minutes)
+			g->town.minutes = g->workspace.due.not_before;
+		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
+			if (turn_awaits_step(&g->workspace, &guided_user(g, i, false)->workspace->me))
+				assert_int_equal(guided_step(g), ST_OK);
+	}
+	assert_int_equal(g->workspace.due.act, act);
 }

@@ -31,5 +31,7 @@ enum status guided_step(struct guided_election *g);
 /* Does what nobody has to be asked for, or what others than the trustees do: it submits their
  * files, enrols, votes or counts.  Returns false if there is nothing of that kind. */
 bool guided_advance(struct guided_election *g);
+/* Lets everybody act until this is due. */
+void guided_run_until(struct guided_election *g, enum due_act act);
 
 #endif
