@@ -1,23 +1,20 @@
 /*
  * enter.c: the beginning of `kalpis new` and `kalpis join` (enter.h).
  */
-#include "tally-server/join/enter.h"
+#include "tally-server/join/enter_impl.h"
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
-#include "common/desk/keyring.h"
 #include "common/desk/network.h"
 #include "common/desk/busy.h"
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
 #include "common/text/bounded.h"
-#include "crypto/mem.h"
-#include "tally-server/join/admit.h"
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/admit.h"
+#include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/next.h"
-#include "tally-server/join/publish.h"
-#include "tally-server/join/service.h"
+#include "tally-server/join/service/service.h"
 #include "tally-server/join/setup.h"
 
 #include <stdio.h>
@@ -52,10 +49,8 @@ static enum status lock_terminal(const struct member *m, struct fault *fault)
 	return ST_EXISTS;
 }
 
-/* Finds the member that has tried this invitation or has this signing key, or with NULL one that
- * `kalpis new` did not finish.  Otherwise creates one. */
-static enum status find_or_create(struct member *m, const char *home, const uint8_t *digest,
-                                  struct fault *fault)
+enum status enter_find_or_create(struct member *m, const char *home, const uint8_t *digest,
+                                 struct fault *fault)
 {
 	struct member *all;
 	size_t i = member_list(&all, home);
@@ -83,8 +78,8 @@ static enum status find_or_create(struct member *m, const char *home, const uint
 	return lock_terminal(m, fault);
 }
 
-static enum status set_address(struct member *m, const struct enter_options *o, const char *found,
-                               struct fault *fault)
+enum status enter_set_address(struct member *m, const struct enter_options *o, const char *found,
+                              struct fault *fault)
 {
 	m->has_given_address = o->address != NULL;
 	return member_set_address(m, o->home, o->address != NULL ? o->address : found, fault);
@@ -127,8 +122,8 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 	enum status st, loaded;
 
 	network_own(host);
-	if ((st = find_or_create(m, o->home, NULL, fault)) != ST_OK ||
-	    (st = set_address(m, o, host[0] != '\0' ? host : "127.0.0.1", fault)) != ST_OK ||
+	if ((st = enter_find_or_create(m, o->home, NULL, fault)) != ST_OK ||
+	    (st = enter_set_address(m, o, host[0] != '\0' ? host : "127.0.0.1", fault)) != ST_OK ||
 	    (o->reuses_answers && (st = copy_answers(m, o->home, fault)) != ST_OK))
 		return st;
 	m->organiser = m->own;
@@ -163,9 +158,7 @@ enum status enter_own_invitation(struct member *m, const struct member *organise
 
 /* --- kalpis join ----------------------------------------------------------------------------- */
 
-/* Takes the address that the user gave.  Otherwise, if the computer has lost the address that was
- * found for it, finds the new one. */
-static enum status move(struct member *m, const struct enter_options *o, struct fault *fault)
+enum status enter_move(struct member *m, const struct enter_options *o, struct fault *fault)
 {
 	const struct address before = m->address;
 	char found[ADDRESS_HOST_MAX + 1] = "";
@@ -181,7 +174,7 @@ static enum status move(struct member *m, const struct enter_options *o, struct 
 		network_own(found);
 	if (o->address == NULL && found[0] == '\0')
 		return ST_OK;
-	if ((st = set_address(m, o, found, fault)) != ST_OK ||
+	if ((st = enter_set_address(m, o, found, fault)) != ST_OK ||
 	    roster_is_same_address(&before, &m->address))
 		return st;
 	talk_say(TALK_WAIT, "This computer has a new address, %s, and is telling the others.",
@@ -189,94 +182,12 @@ static enum status move(struct member *m, const struct enter_options *o, struct 
 	return service_stop(m, fault);
 }
 
-/* Continues from the lost computer's last bundle, and saves the member if there is a chain. */
-static enum status restore_files(struct member *m, struct fault *fault)
-{
-	struct snapshot *s = NULL;
-	enum status st = ST_NOT_FOUND;
-
-	if (rename(member_path(m, MEMBER_BUNDLE, m->slot).text,
-	           member_path(m, MEMBER_OWN_BUNDLE).text) == 0 &&
-	    (s = snapshot_load(m)) != NULL &&
-	    (st = member_update(member_path(m, MEMBER_OWN_FILES, PROGRAM_PERSON).text,
-	                        s->held.bundle[m->slot].files, s->held.bundle[m->slot].files_len)) ==
-	        ST_OK)
-		st = member_update(member_path(m, MEMBER_ROSTER).text,
-		                   &s->held.bundle[SLOT_ORGANISER].roster, sizeof(struct roster));
-	snapshot_free(s);
-	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
-	st = s != NULL && s->has_workspace && s->workspace.has_chain ? ST_OK : ST_NOT_FOUND;
-	snapshot_free(s);
-	if (st == ST_OK)
-		return member_save(m, fault);
-	(void)fault_set(fault, st, "that computer has no signed ballot of your election");
-	fault_next(fault, "If the trustees have not all signed yet, you need no spare key: ask for a "
-	           "new invitation. An organiser starts again with: kalpis new");
-	return st;
-}
-
-/* The port that --address may give is for one role, so a second role gets only the host. */
-static struct enter_options beside(const struct member *first, const struct enter_options *o)
+struct enter_options enter_beside(const struct member *first, const struct enter_options *o)
 {
 	struct enter_options same = *o;
 
 	same.address = o->address != NULL ? first->address.host : NULL;
 	return same;
-}
-
-/* A node's key is never restored, because two nodes with one key could sign a fork. */
-static enum status replace_member(struct member *m, const struct enter_options *o,
-                                  const struct invitation *i, const struct computer_keys *k,
-                                  struct fault *fault)
-{
-	char host[ADDRESS_HOST_MAX + 1];
-	enum status st;
-
-	if (member_has_election(m))
-		return move(m, o, fault);
-	busy_begin(busy_print);
-	if ((st = admit_request(m, host, i, fault)) == ST_OK &&
-	    (st = set_address(m, o, host, fault)) == ST_OK) {
-		memcpy(m->workflow_id, k->workflow_id, sizeof(m->workflow_id));
-		st = restore_files(m, fault);
-	}
-	busy_end();
-	return st;
-}
-
-/* The spare key of an organiser who is a trustee restores both roles.  All secret keys are stored
- * and wiped before any child connects. */
-static enum status replace_computer(struct member *m, const struct enter_options *o,
-                                    const struct invitation *i, struct fault *fault)
-{
-	struct computer_keys k[ROLES_MAX];
-	struct member all[ROLES_MAX];
-	size_t count = ROLES_MAX;
-	bool is_new = false;
-	enum status st = spare_get_computers(k, &count, sizeof(k[0]), o->visit.spare, fault);
-
-	for (size_t n = 0; n < count && st == ST_OK; n++)
-		if ((st = find_or_create(&all[n], o->home, k[n].own.signing, fault)) == ST_OK &&
-		    !member_has_election(&all[n])) {
-			is_new = true;
-			st = member_written(&all[n], member_restore(&all[n], &k[n]), fault);
-		}
-	for (size_t n = 0; n < ROLES_MAX; n++) {
-		mem_wipe(k[n].transport, sizeof(k[n].transport));
-		mem_wipe(k[n].seed, sizeof(k[n].seed));
-	}
-	for (size_t n = 0; n < count && st == ST_OK; n++) {
-		const struct enter_options own = n == 0 ? *o : beside(&all[0], o);
-
-		st = replace_member(&all[n], &own, i, &k[n], fault);
-	}
-	if (st != ST_OK)
-		return st;
-	*m = all[0];
-	if (is_new)
-		talk_say(TALK_OK, "This computer has taken the place of the lost one. If you find the old "
-		         "one, do not use it. Keep the red USB drive at hand for your next step.");
-	return ST_OK;
 }
 
 static enum status accept_invitation(struct member *m, const struct enter_options *o,
@@ -296,18 +207,18 @@ static enum status accept_invitation(struct member *m, const struct enter_option
 		return ST_FORMAT;
 	}
 	if (i.is_spare)
-		return replace_computer(m, o, &i, fault);
+		return enter_replace_computer(m, o, &i, fault);
 	invitation_digest(digest, i.secret);
-	if ((st = find_or_create(m, o->home, digest, fault)) != ST_OK)
+	if ((st = enter_find_or_create(m, o->home, digest, fault)) != ST_OK)
 		return st;
 	if (member_has_election(m))
-		return move(m, o, fault);
+		return enter_move(m, o, fault);
 	busy_begin(busy_print);
 	st = admit_request(m, host, &i, fault);
 	busy_end();
 	if (st != ST_OK ||
 	    (m->slot < SLOT_HOSTS && ((st = member_back_up(m, fault)) != ST_OK ||
-	                              (st = set_address(m, o, host, fault)) != ST_OK)) ||
+	                              (st = enter_set_address(m, o, host, fault)) != ST_OK)) ||
 	    (st = member_save(m, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "Your invitation has been accepted.");
@@ -409,7 +320,7 @@ enum status enter_join(struct member *m, const struct enter_options *o, const ch
 	st = choose(m, all, count, fault);
 	free(all);
 	if (st == ST_OK && (st = lock_terminal(m, fault)) == ST_OK)
-		return move(m, o, fault);
+		return enter_move(m, o, fault);
 	if (st != ST_NOT_FOUND)
 		return st;
 	return (st = ask_invitation(pasted, fault)) == ST_OK ? accept_invitation(m, o, pasted, fault) :
@@ -432,7 +343,7 @@ enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
 	static struct role r;
 	struct member *all;
 	const size_t members = member_list(&all, o->home);
-	const struct enter_options same = beside(m, o);
+	const struct enter_options same = enter_beside(m, o);
 	const bool is_organiser = m->slot == SLOT_ORGANISER;
 	enum status st = ST_OK;
 
@@ -446,7 +357,7 @@ enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
 	for (size_t i = 0; i < members && st == ST_OK && r.now != NULL && *count == 1; i++) {
 		if (!roles_belong_together(&r, &all[i]) || lock_terminal(&all[i], NULL) != ST_OK)
 			continue;
-		st = move(&all[i], &same, fault);
+		st = enter_move(&all[i], &same, fault);
 		out[is_organiser] = all[i];
 		out[!is_organiser] = *m;
 		*count = ROLES_MAX;

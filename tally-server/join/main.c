@@ -8,9 +8,9 @@
 #include "common/desk/usb_mount.h"
 #include "crypto/mem.h"
 #include "tally-server/join/enter.h"
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/invite.h"
-#include "tally-server/join/service.h"
+#include "tally-server/join/service/service.h"
 #include "tally-server/join/session.h"
 #include "tally-server/join/status.h"
 

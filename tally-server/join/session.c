@@ -9,7 +9,7 @@
 #include "common/desk/busy.h"
 #include "common/net/lookup.h"
 #include "tally-server/join/invite.h"
-#include "tally-server/join/service.h"
+#include "tally-server/join/service/service.h"
 
 #include <poll.h>
 #include <stdlib.h>

@@ -12,7 +12,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "tally-server/join/invite.h"
-#include "tally-server/join/service.h"
+#include "tally-server/join/service/service.h"
 
 static const struct workspace *main_desk(const struct session *s)
 {

@@ -4,7 +4,7 @@
  */
 #include "common/desk/motion.h"
 #include "crypto/mem.h"
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/setup.h"
 #include "tally-server/join/snapshot.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */

@@ -4,7 +4,7 @@
  */
 #include "common/member/comparison.h"
 #include "common/text/wordlist.h"
-#include "tally-server/join/health.h"
+#include "tally-server/join/exchange/health.h"
 #include "tally-server/join/invitation.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

@@ -1,7 +1,7 @@
 /*
  * exchange.c: follows the plan, and answers other members' requests (exchange.h).
  */
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/clock.h"
 #include "common/base/sandbox.h"
@@ -10,7 +10,7 @@
 #include "common/net/lookup.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
-#include "tally-server/join/admit.h"
+#include "tally-server/join/exchange/admit.h"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -2,7 +2,7 @@
  * exchange_fetch.c: one thread for each other host asks for its index, and fetches what is newer.
  * A slow or dishonest host therefore delays nothing that another host can supply.
  */
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/clock.h"
 #include "common/base/thread.h"

@@ -1,14 +1,14 @@
 /*
  * admit.c: both sides of using an invitation (admit.h).
  */
-#include "tally-server/join/admit.h"
+#include "tally-server/join/exchange/admit.h"
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
 #include "common/base/thread.h"
 #include "common/net/client.h"
 #include "crypto/mem.h"
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 
 #include <fcntl.h>
 #include <stdio.h>

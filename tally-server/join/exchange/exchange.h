@@ -6,11 +6,11 @@
  * Invariant: it has no terminal, and holds only the transport key, which can sign nothing.  Its
  * readers verify everything that it stores.
  */
-#ifndef KALPIS_JOIN_EXCHANGE_H
-#define KALPIS_JOIN_EXCHANGE_H
+#ifndef KALPIS_JOIN_EXCHANGE_EXCHANGE_H
+#define KALPIS_JOIN_EXCHANGE_EXCHANGE_H
 
 #include "common/net/link.h"
-#include "tally-server/join/health.h"
+#include "tally-server/join/exchange/health.h"
 
 #include <pthread.h>
 

@@ -4,8 +4,8 @@
  *
  * Invariant: health is only shown.  No key is used and nothing is accepted because of it.
  */
-#ifndef KALPIS_JOIN_HEALTH_H
-#define KALPIS_JOIN_HEALTH_H
+#ifndef KALPIS_JOIN_EXCHANGE_HEALTH_H
+#define KALPIS_JOIN_EXCHANGE_HEALTH_H
 
 #include "tally-server/join/plan.h"
 

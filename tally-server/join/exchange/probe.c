@@ -5,7 +5,7 @@
  * The test shows only that a port is open.  That the host is the right one follows from the
  * authenticated exchange with the same address.
  */
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/thread.h"
 #include "common/net/lookup.h"

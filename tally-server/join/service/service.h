@@ -6,8 +6,8 @@
  *
  * Invariant: it has no sockets, never asks for a passphrase, and cannot unlock a person's key.
  */
-#ifndef KALPIS_JOIN_SERVICE_H
-#define KALPIS_JOIN_SERVICE_H
+#ifndef KALPIS_JOIN_SERVICE_SERVICE_H
+#define KALPIS_JOIN_SERVICE_SERVICE_H
 
 #include "common/member/member.h"
 

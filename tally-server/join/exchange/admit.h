@@ -7,8 +7,8 @@
  *
  * Invariant: an invitation admits one pair of keys, which may repeat the request.
  */
-#ifndef KALPIS_JOIN_ADMIT_H
-#define KALPIS_JOIN_ADMIT_H
+#ifndef KALPIS_JOIN_EXCHANGE_ADMIT_H
+#define KALPIS_JOIN_EXCHANGE_ADMIT_H
 
 #include "tally-server/join/plan.h"
 

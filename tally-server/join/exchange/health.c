@@ -2,14 +2,14 @@
  * health.c: asks this computer's node, battery and disk for their state, and keeps the record of
  * health.h.
  */
-#include "tally-server/join/health.h"
+#include "tally-server/join/exchange/health.h"
 
 #include "common/base/clock.h"
 #include "common/base/thread.h"
 #include "common/desk/situation.h"
 #include "common/net/client.h"
 #include "common/wire/message.h"
-#include "tally-server/join/exchange.h"
+#include "tally-server/join/exchange/exchange.h"
 
 #include <errno.h>
 #include <fcntl.h>

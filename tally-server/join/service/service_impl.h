@@ -1,0 +1,46 @@
+/*
+ * service_impl.h: the state of the service (service.h), and the parts of its loop.  Each `tend`
+ * function returns when it wants to be called again, by clock_mono_ms, or UINT64_MAX.
+ */
+#ifndef KALPIS_JOIN_SERVICE_SERVICE_IMPL_H
+#define KALPIS_JOIN_SERVICE_SERVICE_IMPL_H
+
+#include "tally-server/join/service/service.h"
+#include "tally-server/join/snapshot.h"
+
+#include <sys/resource.h>
+#include <sys/types.h>
+
+enum {
+	POLL_MS = 20,
+	WAIT_MS = 10000,
+	RESTART_MS = 3000,   /* after a child has failed */
+	FOLLOW_UP_MS = 1000, /* the node's last write may not have been committed yet */
+	PENDING_MS = 15000,  /* while something waits for other nodes, or for its time */
+	ROUTINE_MS = 600000,
+	VOTING_MS = 2000,
+	VOTING_SHARE = 20 /* limit the cost of exporting the chain for each vote */
+};
+
+struct service {
+	const struct member *member;
+	struct snapshot *now;
+	int files, node_files, signals; /* inotify, inotify and signalfd */
+	int node_watch;
+	pid_t exchange, server;  /* `server` can also be a gateway */
+	uint64_t exchange_at_ms; /* when to start it again */
+	uint64_t server_at_ms, server_rests_ms;
+	uint64_t server_saw; /* what it was last given: see inputs_of */
+	bool has_node_changed;
+	struct fault trouble, exchange_trouble, server_trouble;
+};
+
+/* Runs a trustee's server workflow when it has something to do, or keeps a gateway running. */
+uint64_t service_tend_server(struct service *v);
+uint64_t service_tend_gateway(struct service *v);
+/* To be called when v->server has exited. */
+void service_end_server(struct service *v, bool has_succeeded, const struct rusage *used);
+/* Removes what an exchange process has reported, so that it cannot pass for the present. */
+void service_forget_reports(const struct member *m);
+
+#endif
