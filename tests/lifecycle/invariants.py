@@ -24,6 +24,7 @@ RECEIPT = "a ballot with a receipt counts, or its loss is announced"
 PROMISE = "a result that lacks a ballot with a receipt begins by saying so, and a healthy one never"
 ONCE = "no member counts twice"
 CANCELLED = "a cancelled code never votes"
+REPLACED = "a replaced trustee is not listed, and their link never works"
 CAN_VOTE = "an eligible member has a way to vote"
 ONE_COUNT = "there is at most one count"
 ONE_RESULT = "members are never told two results"
@@ -206,6 +207,16 @@ def check_rows(life):
         require(ROWS, file_rows.without_row(folder))
 
 
+def wrong_trustees(life):
+    shown = [t["name"] for t in life.fetch("/state").json["trustees"]]
+    if shown != [person["name"] for person in life.trustees.people]:
+        return f"the trustees are {shown}"
+    tokens = [life.trustees.token_of(i) for i in range(len(shown))]
+    working = [token for token in tokens + life.trustees.cancelled
+               if life.site.fetch(life.origin + "/invitation", "POST", token).status == 200]
+    return working != tokens and f"the invitations {working} work, instead of {tokens}"
+
+
 def progress(life):
     """The public state costs no process, so it is polled before the other views."""
     model, state = life.model, life.fetch("/state").json
@@ -236,6 +247,8 @@ def settle(life):
                     else ENDS, lambda: check_one_count(life) or progress(life))
     if is_open:
         check_codes(life)
+    if is_open and "replaced_trustee" in model.options:
+        life.eventually(REPLACED, lambda: wrong_trustees(life))
     if is_open and life.logo:
         life.eventually(VIEWS, lambda: pictures_missing(life))
     if "views" not in life.without:

@@ -20,7 +20,8 @@ OPTIONS = ["people", "paper", "weights", "quorum", "held", "voted_list", "format
            "single_entry", "paper_only", "listed_twice", "format_6", "reopen", "many_seats", "meek",
            "rankings", "scheduled", "format_7", "no_further_places", "pictures",
            "nominations", "draft_folder_lost", "draft_server_lost", "two_drafts",
-           "longer_old_draft", "slate"]
+           "longer_old_draft", "slate", "replaced_trustee", "replacement_crashes",
+           "replacement_lost"]
 CANDIDATES = ["Zoë D'Arcy", "Trần Văn Minh", "Ruth Okafor"]
 MEMBERS, MINIMUM, HOUR_S = 9, 5, 3600
 REOPEN, MANY_SEATS = 2, 4   # the option that can re-open nominations; more seats than options
@@ -41,6 +42,8 @@ def allowed(options):
         refused += ["draft_folder_lost", "draft_server_lost", "two_drafts"]
     if not {"nominations", "two_drafts"} <= set(options):
         refused += ["longer_old_draft"]
+    if not {"people", "replaced_trustee"} <= set(options):
+        refused += ["replaced_trustee", "replacement_crashes", "replacement_lost"]
     if "many_seats" in options:   # its candidates would be unopposed
         refused += ["slate"]
     return [option for option in options if option not in refused]

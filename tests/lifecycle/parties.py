@@ -80,9 +80,17 @@ class Trustees(web_people.Election):
     def __init__(self, site, origin):
         super().__init__(origin, site.folder, site.env)
         self.site, self.counting, self.decrypted = site, 0, []
+        self.people, self.away = list(self.PEOPLE), set()
+        self.cancelled = []   # the tokens of invitations that were withdrawn
 
     def connect(self):
         return self.site.connect(self.origin)
+
+    def token_of(self, trustee):
+        """From the newest link in their mail, or None."""
+        mails = " ".join(self.site.inbox(self.people[trustee]["address"]))
+        links = web_people.TRUSTEE_LINK.findall(mails)
+        return links[-1][1].encode() if links else None
 
     def make_answer(self, trustee, task):
         if task != "decrypt":
@@ -99,15 +107,14 @@ class Trustees(web_people.Election):
 
     def play(self, state):
         self.known, self.tokens = state, {}
-        for i, person in enumerate(self.PEOPLE):
-            link = web_people.TRUSTEE_LINK.search(" ".join(self.site.inbox(person["address"])))
-            task = state["trustees"][i]["task"]
-            if link and "restore" in state["trustees"][i]:
+        for i in (i for i in range(len(self.people)) if i not in self.away):
+            token, task = self.token_of(i), state["trustees"][i]["task"]
+            if token and "restore" in state["trustees"][i]:
                 answer = "counted" if self.decrypted else "not-counted"
-                self.fetch("/paper", f"{link[2]}kalpis-restore {state['trustees'][i]['restore']} "
-                                     f"{answer}".encode())
-            if link and i < {"decrypt": self.counting, "approve": 2}.get(task, 3):
-                self.tokens[i] = link[2].encode()
+                self.fetch("/paper", token + f"kalpis-restore {state['trustees'][i]['restore']} "
+                                             f"{answer}".encode())
+            if token and i < {"decrypt": self.counting, "approve": 2}.get(task, 3):
+                self.tokens[i] = token
         try:
             self.play_trustees()
         except AssertionError as refusal:   # the election can move on while a trustee works

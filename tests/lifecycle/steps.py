@@ -13,6 +13,7 @@ from testlib import read
 from testlib.servers import bounces
 import invariants
 import restoring
+import trustee_steps
 import views
 from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_end, check_erased,
                         check_one_count, check_photographs_erased, files_with, require, settle,
@@ -541,6 +542,8 @@ def follow(life, plan):
     life.start()
     if life.trustees and "early_backup" not in life.without:
         back_up(life)   # nothing happens until they act, so this is from before the opening
+    if "replaced_trustee" in life.model.options:
+        trustee_steps.replace_trustee(life)
     if life.model.stage == "waiting":
         settle(life)
     else:
