@@ -166,6 +166,8 @@ enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 	k->receipts = conf_path(&k->conf, "kiosk", "receipts");
 	k->slips = conf_path(&k->conf, "kiosk", "slips");
 	k->page = conf_text(&k->conf, "kiosk", "page");
+	if (k->page[0] == '\0')
+		k->page = website_find(k->website, k->manifest->details.description.in[0]);
 	k->events = conf_path(&k->conf, "kiosk", "events");
 	k->staff_pin = conf_path(&k->conf, "kiosk", "staff_pin");
 	k->printer = (struct printer_config){

@@ -16,7 +16,7 @@
  *	printer = /dev/usb/lp0            optional: else slips are files, and nothing else
  *	printer_width = 576
  *	printer_speed = 115200
- *	page = https://vote.example.org/  optional: for the QR codes on slips
+ *	page = https://vote.example.org/  optional: else the manifest's website, if any
  *	events = events.log               optional
  *	staff_pin = staff.pin             optional: else there is no staff screen
  *	[voice]                           optional, with all in it
@@ -29,6 +29,7 @@
 
 #include "common/base/conf.h"
 #include "common/define/manifest.h"
+#include "common/desk/website.h"
 #include "common/wire/keyfile.h"
 #include "voter-client/kiosk/printer/printer.h"
 #include "voter-client/kiosk/session/session.h"
@@ -48,6 +49,7 @@ struct kiosk {
 	const char *receipts;
 	const char *slips;
 	const char *page;                /* "": none */
+	char website[WEBSITE_BYTES];     /* the manifest's, to which `page` may point */
 	const char *events;              /* "": none */
 	const char *staff_pin;           /* "": there is no staff screen */
 	struct printer_config printer;   /* device "": none */

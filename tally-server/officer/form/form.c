@@ -3,6 +3,7 @@
  * and leaves "Ballot" and "Rules" to form_ballot.c and form_rules.c.
  */
 #include "tally-server/officer/form/form_impl.h"
+#include "tally-server/officer/form/form_website.h"
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
@@ -252,7 +253,7 @@ static void refuse_question(struct form_reading *r)
 static void read_election(struct form_reading *r)
 {
 	char question[FOLD_BYTES];
-	size_t heading;
+	size_t heading, website = SIZE_MAX;
 
 	form_check_strikes(r);
 	r->answer = 1;
@@ -271,9 +272,13 @@ static void read_election(struct form_reading *r)
 			    form_asks(question, "languages") != (pass == 0))
 				continue;
 			form_check_not_struck(r);
-			if (!read_answer(r, question, answer))
+			if (form_asks(question, "website for the result"))
+				website = r->row;
+			else if (!read_answer(r, question, answer))
 				refuse_question(r);
 		}
+	if ((r->row = website) != SIZE_MAX)
+		form_read_website(r);
 	go_to(r, "website for voting");
 	form_check_remote(r);
 	r->f->plan.opens = moment(r, "polls open at", r->hours->opens);

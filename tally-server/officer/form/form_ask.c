@@ -11,6 +11,7 @@
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_prompts.h"
+#include "tally-server/officer/form/form_website.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -677,6 +678,8 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 		return ask_finish(f, ASK_REQUIRED);
 	case FORM_PART_MINIMUM:
 		return ask_minimum(f);
+	case FORM_PART_WEBSITE:
+		return form_ask_website(f);
 	}
 	return form_ask_rest(f, f->has_machines);
 }

@@ -11,6 +11,7 @@
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
 #include "common/desk/saved_answers.h"
+#include "common/desk/website.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
@@ -27,7 +28,7 @@ struct lines {
 	struct {
 		enum form_part part;
 		uint16_t contest;
-	} of[LIMIT_CONTESTS + 10];
+	} of[LIMIT_CONTESTS + 11];
 	unsigned int count;
 	bool is_fixed; /* the next lines cannot be corrected here */
 };
@@ -230,6 +231,20 @@ static void say_slate(struct lines *l, const struct form *f)
 		             talk_word("Unopposed candidates are elected without a vote."));
 }
 
+/* This line comes last, because scripts rely on the numbers of the others. */
+static void say_website(struct lines *l, const struct form *f)
+{
+	char link[WEBSITE_BYTES], text[TALK_LINE];
+
+	l->is_fixed = f->is_file;
+	if (website_find(link, f->plan.description.in[0])[0] == '\0' &&
+	    (f->workflow != FORM_NETWORK || f->for_belenios))
+		return;
+	(void)snprintf(text, sizeof(text), talk_word("Website where voters can check their slips: %s"),
+	               link[0] != '\0' ? website_shown(link) : talk_word("none"));
+	say_line(l, FORM_PART_WEBSITE, 0, text);
+}
+
 /* Prints the summary.  `m` is NULL if the election is not valid.  Returns false if the closing time
  * has passed. */
 static bool say_all(struct lines *l, const struct form *f, const struct manifest *m)
@@ -255,6 +270,7 @@ static bool say_all(struct lines *l, const struct form *f, const struct manifest
 	if (!f->for_belenios)   /* Belenios publishes every count */
 		say_minimum(l, p);
 	say_slate(l, f);
+	say_website(l, f);
 	return is_future;
 }
 

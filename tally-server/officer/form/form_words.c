@@ -56,6 +56,9 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	{ WORDS("Unopposed candidates need a vote"), "",
 	  "~" WORDS("no: they are elected without one. yes: members can reject them. "
 	            "With either, a post without names is vacant") },
+	{ WORDS("Website for the result"), "",
+	  "~" WORDS("Where you will put the result page, like example.org/election. The cards, the "
+	            "poster and the slips then show this address") },
 };
 
 /* The empty cells between the first column and the column "Post or motion". */

@@ -9,6 +9,7 @@
 
 #include "common/base/progress.h"
 #include "common/define/credential.h"
+#include "common/desk/website.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/link.h"
@@ -101,6 +102,21 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 	(void)pdf_write(p, x, y, wide, &STRONG, c->print);
 }
 
+/* Print the website for the result, if there is one. Returns where the next text begins. */
+static double write_website(struct pdf *p, const struct manifest *m, double x, double y,
+                            double wide)
+{
+	static const struct pdf_type SMALL = { .points = 8 };
+	static const struct pdf_type ADDRESS = { .points = 10, .is_bold = true };
+	char link[WEBSITE_BYTES];
+
+	if (website_find(link, m->details.description.in[0])[0] == '\0')
+		return y;
+	y += pdf_write(p, x, y, wide, &SMALL,
+	               words_in(m->languages[0], "After the count, check your ballot at"));
+	return y + pdf_fit(p, x, y, wide, 9, &ADDRESS, website_shown(link)) + 2;
+}
+
 /* The body of a card for kiosk voting only. */
 static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
                             const struct print_card *c, double x, double y, double wide,
@@ -115,6 +131,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	y += side - quiet + 2;
 	y += pdf_write(p, x, y, wide, &SMALL, words_in(m->languages[0], "Your voting code"));
 	y = write_code(p, x, y, wide, c->code) + 3;
+	y = write_website(p, m, x, y, wide);
 	write_advice(p, m, c->print[0] == '\0' ? FOR_MEETING : FOR_ONE, x, y, wide, bottom);
 }
 
@@ -171,6 +188,7 @@ static void write_for_phone(struct pdf *p, const struct print_pile *pile,
 	}
 	wide -= m->remote.gateways_len > 1 ? check - quiet : 0;
 	y = write_addresses(p, m, x, y, wide - (m->remote.gateways_len > 1 ? 0 : kiosk)) + 2;
+	y = write_website(p, m, x, y, wide);
 	write_advice(p, m, FOR_PHONES, x, y, wide, bottom);
 	mem_wipe(link, sizeof(link));
 }

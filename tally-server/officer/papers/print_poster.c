@@ -4,6 +4,7 @@
 #include "tally-server/officer/papers/papers.h"
 
 #include "common/base/version.h"
+#include "common/desk/website.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
@@ -54,8 +55,8 @@ static void write_digits(struct pdf *p, const struct manifest *m)
 }
 
 static const char EXPLANATION[] = WORDS("This fingerprint identifies the election, and the six "
-                                        "words are a short form of it. Take a photo: you will need "
-                                        "it to check the result at home.");
+                                        "words are a short form of it. Take a photo, and compare "
+                                        "it with the fingerprint on the result.");
 
 /* List the ballot's languages that have a distinct translation of the explanation. */
 static uint16_t list_languages(uint16_t out[static LIMIT_LANGUAGES], const struct manifest *m)
@@ -80,6 +81,23 @@ static void write_explanations(struct pdf *p, const struct manifest *m)
 		pdf_set_language(p, words_has(m->languages[shown[i]]) ? m->languages[shown[i]] : "en");
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &BODY, text) + 4);
 	}
+}
+
+static void write_website(struct pdf *p, const struct manifest *m)
+{
+	static const struct pdf_type LABEL = { .points = 22 };
+	static const struct pdf_type ADDRESS = { .points = 26, .is_bold = true };
+	const char *tag = m->languages[0];
+	char link[WEBSITE_BYTES];
+
+	if (website_find(link, m->details.description.in[0])[0] == '\0')
+		return;
+	pdf_set_language(p, words_has(tag) ? tag : "en");
+	pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), 10, &LABEL,
+	                     words_in(tag, "After the count, check your ballot at")) + 1);
+	pdf_set_language(p, "en");
+	pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), 14, &ADDRESS,
+	                     website_shown(link)) + 6);
 }
 
 static bool has_title_before(const struct manifest *m, uint16_t language)
@@ -173,6 +191,7 @@ static void draw(struct pdf *p, void *ctx)
 	pdf_set_language(p, "en");             /* words and digits always read left to right */
 	write_words(p, m);
 	write_digits(p, m);
+	write_website(p, m);
 	write_explanations(p, m);
 	if (manifest_is_remote(m))
 		write_remote(p, m);

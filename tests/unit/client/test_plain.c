@@ -403,7 +403,8 @@ static const char SOUTH[] =
 	"Your ballot is being cast. Please wait.\n"
 	"You have voted. Your ballot is in the public record, in sealed form.\n"
 	"NUMBER.\n"
-	"Keep your paper slip. You can use its number to check that your ballot is counted.\n"
+	"Keep your paper slip. After the count, look up this number on the election officer's result "
+	"page.\n"
 	"Take your slip. Then you can go. No slip? Call a poll worker. When you are done, type done.\n";
 
 /* Write `with` in the place of every `what` of text. */

@@ -258,8 +258,8 @@ static void a_text_of_several_lines_is_spoken_to_its_end(void **state)
 	s->at = AT_END;
 	s->end = END_RECORDED;
 	assert_speaks("ending", END_RECORDED);
-	assert_said("send it as soon as it can.\nKeep your paper slip. Look up its number "
-	            "tomorrow.\n");
+	assert_said("send it as soon as it can.\nKeep your paper slip. After the count, look up "
+	            "this number on the election officer's result page.\n");
 }
 
 static void points_are_counted_aloud(void **state)

@@ -121,7 +121,7 @@ enum status booth_write_slip(const struct booth *b, const struct spool_record *r
 	if (b->c.is_gateway)
 		return ST_OK;
 	booth_slip(b, &slip, r, half, fate, height);
-	len = slip_text(text, b->m, &slip, b->sign);
+	len = slip_text(text, b->m, &slip, b->sign, b->c.page);
 	return booth_write_paper(b, PAPER_SLIP, r->tracker, text, len);
 }
 

@@ -6,6 +6,7 @@
 
 #include "common/ballot/ballot.h"
 #include "common/ballot/slip_code.h"
+#include "common/desk/website.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
@@ -99,6 +100,7 @@ static void add_card(struct sheet *out, const struct slip *s, const struct slip_
 void slip_paper_end(struct sheet *out, const struct slip *slip, const struct slip_print *p)
 {
 	const struct slip_ending e = slip_ending_of(slip);
+	char advice[WEBSITE_SENTENCE_BYTES];
 
 	begin(out, p);
 	sheet_add(out, "line", "%s", "");
@@ -107,6 +109,8 @@ void slip_paper_end(struct sheet *out, const struct slip *slip, const struct sli
 	add_number(out, slip->top.tracker);
 	sheet_add(out, "text", "%s", say(p, e.text));
 	sheet_add(out, "text", "%s", say(p, e.next));
+	if (e.has_look_up)
+		sheet_add(out, "text", "%s", website_advice(advice, language_of(p), p->page));
 	add_card(out, slip, p);
 	if (slip->smart[0] != '\0')   /* Belenios's "smart ballot tracker" */
 		sheet_add(out, "small", say(p, WORDS("Belenios tracking number: %s")), slip->smart);

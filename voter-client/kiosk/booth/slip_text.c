@@ -6,6 +6,7 @@
 #include "voter-client/kiosk/booth/slip_text.h"
 
 #include "common/ballot/ballot.h"
+#include "common/desk/website.h"
 #include "common/text/base32.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
@@ -91,19 +92,18 @@ struct slip_ending slip_ending_of(const struct slip *s)
 			WORDS("RECORDED"),
 			WORDS("This machine has stored your ballot and will send it as soon as it can. Do not "
 			      "vote again."),
-			WORDS("Keep this slip. Look up its number tomorrow.") };
+			WORDS("Keep this slip to check that your ballot is counted."), true };
 	switch (s->fate) {
 	case SLIP_CAST:
 		return (struct slip_ending){
 			WORDS("CAST"),
 			WORDS("You have voted. Your ballot is in the public record."),
-			WORDS("Keep this slip. You can use its number to check that your ballot is counted.") };
+			WORDS("Keep this slip to check that your ballot is counted."), true };
 	case SLIP_TESTED:
 		return (struct slip_ending){
 			WORDS("TEST - NOT COUNTED"),
 			WORDS("This ballot was opened to test the machine. You have not voted with it."),
-			WORDS("After the count, look up its number on the result page. It must show your "
-			      "choices.") };
+			WORDS("The result page must show the choices that you made."), true };
 	case SLIP_VOID:
 		break;
 	}
@@ -112,16 +112,19 @@ struct slip_ending slip_ending_of(const struct slip *s)
 		s->is_lost ? WORDS("It did not reach the election in time.") :
 		             WORDS("You have not voted with this ballot."),
 		s->is_lost ? WORDS("Take this slip to the election officer.") :
-		             WORDS("Your card still works: ask a poll worker.") };
+		             WORDS("Your card still works: ask a poll worker."), false };
 }
 
-static void print_ending(struct paper *p, const struct slip *s)
+static void print_ending(struct paper *p, const struct slip *s, const char *page)
 {
 	const struct slip_ending e = slip_ending_of(s);
+	char advice[WEBSITE_SENTENCE_BYTES];
 
 	print_wrapped(p, e.head);
 	print_wrapped(p, e.text);
 	print_wrapped(p, e.next);
+	if (e.has_look_up)
+		print_wrapped(p, website_advice(advice, "en", page));
 	if (s->half == SLIP_DECIDED && s->fate == SLIP_CAST)
 		print(p, "At or before block %llu.\n", (unsigned long long)s->height);
 }
@@ -144,14 +147,14 @@ static void print_smart(struct paper *p, const struct slip *s)
 }
 
 static void print_second(struct paper *p, const struct manifest *m, const struct slip *s,
-                         const struct sign_secret *kiosk)
+                         const struct sign_secret *kiosk, const char *page)
 {
 	uint8_t sig[SIGN_BYTES];
 
 	if (s->half == SLIP_TOP_ONLY)
 		return;
 	print(p, "\n- - - - - - - - - - - - - - - - - - - - -\n\n");
-	print_ending(p, s);
+	print_ending(p, s, page);
 	print_fingerprint(p, s);
 	print_smart(p, s);
 	if (s->half == SLIP_WAITING)
@@ -162,12 +165,12 @@ static void print_second(struct paper *p, const struct manifest *m, const struct
 }
 
 size_t slip_text(char out[static SLIP_TEXT_MAX], const struct manifest *m, const struct slip *slip,
-                 const struct sign_secret *kiosk)
+                 const struct sign_secret *kiosk, const char *page)
 {
 	struct paper p = { .out = out, .cap = SLIP_TEXT_MAX };
 
 	print_top(&p, m, slip, kiosk);
-	print_second(&p, m, slip, kiosk);
+	print_second(&p, m, slip, kiosk, page);
 	return p.len;
 }
 

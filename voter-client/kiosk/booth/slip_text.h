@@ -45,12 +45,14 @@ struct slip_ending {
 	const char *head;
 	const char *text;
 	const char *next;
+	bool has_look_up;   /* website_advice follows */
 };
 struct slip_ending slip_ending_of(const struct slip *s);
 
-/* Text and a NUL; returns its length.  Signs with the kiosk's key. */
+/* Text and a NUL; returns its length.  Signs with the kiosk's key.  page is the address of the
+ * election's public page, or "". */
 size_t slip_text(char out[static SLIP_TEXT_MAX], const struct manifest *m, const struct slip *slip,
-                 const struct sign_secret *kiosk);
+                 const struct sign_secret *kiosk, const char *page);
 /* The folded paper with the secret code.  out is secret. */
 size_t slip_secret_text(char out[static SLIP_SECRET_TEXT_MAX],
                         const uint8_t tracker[static 32], const struct credential_code *code);

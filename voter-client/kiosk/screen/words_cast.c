@@ -7,6 +7,7 @@
 #include "voter-client/kiosk/screen/screen_impl.h"
 
 #include "common/base/clock.h"
+#include "common/desk/website.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
@@ -52,6 +53,19 @@ static void say_number(const struct session *s, struct screen *out, const char *
 	out->code = out->code_brief = number;
 	if (s->c.page != NULL && s->c.page[0] != '\0')
 		out->code = screen_print(out, "%s#%s", s->c.page, number);
+}
+
+/* Adds to `text` where the number can be looked up. */
+static const char *with_advice(const struct session *s, struct screen *out, const char *text)
+{
+	const char *l = screen_language(s);
+	char advice[WEBSITE_SENTENCE_BYTES];
+
+	if (s->c.is_meeting && (s->c.page == NULL || s->c.page[0] == '\0'))
+		return screen_print(out, "%s %s", text,
+		                    words_in(l, "After the count, look up this number on the chair's "
+		                                "result page."));
+	return screen_print(out, "%s %s", text, website_advice(advice, l, s->c.page));
 }
 
 void words_decide(const struct session *s, struct screen *out)
@@ -153,7 +167,7 @@ void words_recorded(const struct session *s, struct screen *out)
 
 static void say_same(const struct session *s, struct screen *out)
 {
-	const char *l = screen_language(s);
+	const char *l = screen_language(s), *note;
 
 	out->title = words_in(l, "Finish this test after the count");
 	/* This heads every page, so the voter reads it while the choices are on the screen. */
@@ -164,11 +178,11 @@ static void say_same(const struct session *s, struct screen *out)
 	words_recorded(s, out);
 	if (s->c.prints_nothing)
 		say_number(s, out, s->tracker);
-	screen_say(out, LINE_PLAIN, screen_print(out, "%s %s", s->c.prints_nothing ?
-	           words_in(l, "Note your choices and the number.") :
-	           words_in(l, "Note your choices on your slip."),
-	           words_in(l, "After the count, look up the number on the result page. If it shows "
-	                       "other choices, tell the election officer.")));
+	note = with_advice(s, out, s->c.prints_nothing ?
+	                   words_in(l, "Note your choices and the number.") :
+	                   words_in(l, "Note your choices on your slip."));
+	screen_say(out, LINE_PLAIN, screen_print(out, "%s %s", note,
+	           words_in(l, "If it shows other choices, tell the election officer.")));
 	out->status = s->no_tests_left ?
 	              words_in(l, "This machine has reached its limit of tests. Vote at another one.") :
 	              words_not_yet(s);
@@ -219,14 +233,14 @@ static const struct ending ENDING[END_COUNT] = {
 	[END_VOTED] = {
 		SIGN_VOTED, WORDS("You have voted"),
 		WORDS("Your ballot is in the public record, in sealed form."),
-		WORDS("Keep your paper slip. You can use its number to check that your ballot is counted."),
+		WORDS("Keep your paper slip."),
 		WORDS("Thank you. You can go now.") },
 	[END_RECORDED] = {
 		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("Do not vote again. You have done all you need to do."),
 		WORDS("The connection to the election office is down. This machine will keep your ballot "
 		      "safe and send it as soon as it can.\n\n"
-		      "Keep your paper slip. Look up its number tomorrow."),
+		      "Keep your paper slip."),
 		WORDS("Waiting to be sent. Do not vote again.") },
 	[END_KEPT] = {
 		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
@@ -288,11 +302,10 @@ static const struct ending ENDING[END_COUNT] = {
 
 /* Replaces the texts that mention a slip, at a kiosk without a printer. */
 static const char *const WITHOUT_SLIP[END_COUNT] = {
-	[END_VOTED] = WORDS("Write the number down, or photograph it. After the count, you can use it "
-	                    "to check that your ballot was included."),
+	[END_VOTED] = WORDS("Write the number down, or photograph it."),
 	[END_RECORDED] = WORDS("The connection to the election office is down. This machine will keep "
 	                       "your ballot safe and send it as soon as it can.\n\n"
-	                       "Keep the number. Look it up once the votes are counted."),
+	                       "Keep the number."),
 	[END_KEPT] = WORDS("This machine will keep your ballot safe and send it as soon as it can. "
 	                   "Keep the number.\n\n"
 	                   "If you have not voted here, tell a poll worker now."),
@@ -344,6 +357,13 @@ static void say_closing(const struct session *s, struct screen *out)
 	           "The polls close on %.10s at %s."), text, text + 11));
 }
 
+/* words_remote.c and words_meeting.c have advice of their own. */
+static bool needs_advice(const struct session *s)
+{
+	return s->c.remote == NULL &&
+	       (s->end == END_VOTED || (s->end == END_RECORDED && !s->c.is_meeting));
+}
+
 void words_end(const struct session *s, struct screen *out)
 {
 	const struct ending *e = is_earlier(s) ? &EARLIER : &ENDING[s->end];
@@ -361,7 +381,8 @@ void words_end(const struct session *s, struct screen *out)
 	}
 	say_numbers(s, out);
 	if (text != NULL)
-		screen_say(out, LINE_PLAIN, words_in(l, text));
+		screen_say(out, LINE_PLAIN, needs_advice(s) ? with_advice(s, out, words_in(l, text)) :
+		                                              words_in(l, text));
 	say_closing(s, out);
 	if (e->sign == SIGN_VOTED)
 		say_slip(s, out);

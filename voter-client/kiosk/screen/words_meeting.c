@@ -35,7 +35,7 @@ static const struct rewording SENTENCES[] = {
 	  "If you have not voted here, tell a poll worker now.",
 	  WORDS("If that was not you, tell the chair now.") },
 	{ "The connection to the election office is down. This machine will keep your ballot safe and "
-	  "send it as soon as it can.\n\nKeep the number. Look it up once the votes are counted.",
+	  "send it as soon as it can.\n\nKeep the number.",
 	  WORDS("This machine will send your ballot as soon as it can. Write the number down and tell "
 	        "the chair now.") },
 	{ "Your choices were deleted. If you arrived in time, tell a poll worker now.",

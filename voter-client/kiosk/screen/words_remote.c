@@ -220,8 +220,7 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 static const struct rewording SENTENCES[] = {
 	{ "Your ballot is in the public record, in sealed form.",
 	  WORDS("Your ballot is recorded, and this device has checked its receipt.") },
-	{ "Write the number down, or photograph it. After the count, you can use it to check that your "
-	  "ballot was included.",
+	{ "Write the number down, or photograph it.",
 	  WORDS("Write the number down, to find it in the result. To check your vote, first use your "
 	        "link or code on another device: it must show the same number.") },
 	{ "Have your voting card ready.", WORDS("Have your voting code ready.") },
