@@ -78,6 +78,13 @@ enum status fetch_file(const char *file, const char *origin, const char *path, c
 	                path, false, fault);
 }
 
+enum status fetch_public(const char *file, const char *origin, const char *path, size_t max_bytes,
+                         struct fault *fault)
+{
+	return download(file, (struct https_request){ .is_public = true, .max_bytes = max_bytes },
+	                origin, path, false, fault);
+}
+
 static bool is_https(const char *url)
 {
 	return strncasecmp(url, "https://", strlen("https://")) == 0;
@@ -88,7 +95,7 @@ enum status fetch_archive(const char *file, struct url *u, bool is_guess, struct
 	for (unsigned int i = 0; i <= REDIRECTS_MAX; i++) {
 		char path[2 * URL_BYTES], location[URL_BYTES] = "";
 		const struct https_request r = { .max_bytes = FETCH_CHAIN_BYTES, .location = location,
-		                                 .location_size = sizeof(location) };
+		                                 .location_size = sizeof(location), .is_public = true };
 		struct url target;
 		enum status st;
 

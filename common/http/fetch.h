@@ -15,7 +15,10 @@ MUST_USE enum status fetch_request(struct https_request *r, const char *origin, 
 /* The same into a file, which is replaced only by a complete download. `body` may be NULL. */
 MUST_USE enum status fetch_file(const char *file, const char *origin, const char *path,
                                 const char *body, size_t max_bytes, struct fault *fault);
-/* Downloads an archive like fetch_file, but follows redirects, and leaves their target in *u. If
+/* Like fetch_file, for a file that is public and that the caller verifies (see is_public). */
+MUST_USE enum status fetch_public(const char *file, const char *origin, const char *path,
+                                  size_t max_bytes, struct fault *fault);
+/* Downloads an archive like fetch_public, but follows redirects, and leaves their target in *u. If
  * the address is a guess, a response that is not an archive counts as ST_NOT_FOUND. */
 MUST_USE enum status fetch_archive(const char *file, struct url *u, bool is_guess,
                                    struct fault *fault);

@@ -78,7 +78,7 @@ static bool is_loopback(const struct transfer *t)
 
 /* Sets t->host. The authority may have only the characters of a host name and a port, so libcurl
  * cannot read another host from the URL than this function does. */
-static bool is_allowed(struct transfer *t, const char *url)
+static bool is_allowed(struct transfer *t, const char *url, bool is_public)
 {
 	const bool is_plain = strncmp(url, "http://", strlen("http://")) == 0;
 	const char *host;
@@ -92,7 +92,9 @@ static bool is_allowed(struct transfer *t, const char *url)
 		return false;
 	memcpy(t->host, host, len);
 	t->is_plain = is_plain;
-	return is_listed(t->policy->hosts, t->host) && (!is_plain || is_loopback(t));
+	return is_listed(t->policy->hosts, t->host) &&
+	       (!is_plain || is_loopback(t) ||
+	        (is_public && t->policy->is_users_choice && strchr(t->host, ':') != NULL));
 }
 
 static curl_socket_t on_socket(void *context, curlsocktype purpose, struct curl_sockaddr *to)
@@ -320,7 +322,7 @@ void https_start(struct https *h, struct https_request *r)
 	while (t->r != NULL)
 		t++;
 	*t = (struct transfer){ .policy = &h->policy };
-	if (!is_allowed(t, r->url)) {
+	if (!is_allowed(t, r->url, r->is_public)) {
 		r->st = fault_set(&r->fault, ST_DENIED, "%s is not an HTTPS address of a listed host",
 		                  r->url);
 		return;

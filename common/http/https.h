@@ -3,7 +3,8 @@
  *
  * Invariant: it connects only to listed hosts, and only at addresses that the address filter allows
  * after name resolution. It follows no redirect, limits size and time, and uses a proxy only for a
- * user's own command. Plain HTTP is allowed only for `localhost` and names under it.
+ * user's own command. Plain HTTP is allowed only for `localhost` and names under it, and for
+ * requests that are marked as public.
  */
 #ifndef KALPIS_HOST_HTTPS_H
 #define KALPIS_HOST_HTTPS_H
@@ -40,6 +41,9 @@ struct https_request {
 	void *context;
 	char *location;               /* if not NULL, it receives the absolute URL of a redirect */
 	size_t location_size;
+	/* It has no secret, and the caller verifies the response. If the user named the host with a
+	 * port, as the address of a hall's public page has, plain HTTP is allowed. */
+	bool is_public;
 	bool wants_validity;          /* asks for valid_from_s and valid_until_s */
 	size_t max_bytes;             /* of the response's body */
 	unsigned int timeout_ms;      /* for everything, including name resolution */

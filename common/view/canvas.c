@@ -23,7 +23,7 @@ static const char KEEP_ORDER[] = "\033[8l", REORDER[] = "\033[8h";
 volatile sig_atomic_t canvas_must_stop;
 static SCREEN *terminal;
 static bool has_symbols, has_letters, keeps_order;
-static attr_t attributes[STYLES];
+static attr_t attributes[STYLES], white_on_black;
 
 static void on_signal(int number)
 {
@@ -66,6 +66,9 @@ static void choose_attributes(void)
 		attributes[i] = has_colour && init_pair((short)(i + 1), pair[0], pair[1]) == OK ?
 		                (attr_t)COLOR_PAIR(i + 1) | LOOKS[i].coloured : LOOKS[i].plain;
 	}
+	if (has_colour && init_pair(STYLES + 1, COLORS >= 256 ? 231 : COLOR_WHITE,
+	                            COLORS >= 256 ? 16 : COLOR_BLACK) == OK)
+		white_on_black = (attr_t)COLOR_PAIR(STYLES + 1);
 }
 
 /* The C locale says nothing about the terminal, and is the default in containers.  It gets ASCII
@@ -239,6 +242,18 @@ int canvas_wrap(int row, int column, int rows, int width, enum style style, cons
 		text += take + skip;
 	}
 	return used;
+}
+
+bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_dark)
+{
+	static const char *const HALVES[] = { "█", "▀", "▄", " " };
+
+	if (!has_symbols || white_on_black == 0)
+		return false;
+	(void)attrset((int)white_on_black);
+	(void)mvaddstr(row, column, HALVES[2 * is_upper_dark + is_lower_dark]);
+	(void)attrset(A_NORMAL);
+	return true;
 }
 
 int canvas_key(void)

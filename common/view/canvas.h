@@ -42,6 +42,9 @@ int canvas_put(int row, int column, int width, enum style style, const char *tex
 int canvas_repeat(int row, int column, int count, enum style style, const char *symbol);
 /* Wraps text into at most `rows` rows, and returns how many it used. */
 int canvas_wrap(int row, int column, int rows, int width, enum style style, const char *text);
+/* Draws two squares in one cell, each black or white whatever the terminal's colours. Returns
+ * false if the terminal cannot. */
+bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_dark);
 /* Does not wait. */
 int canvas_key(void);
 

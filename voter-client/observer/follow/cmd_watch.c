@@ -8,6 +8,7 @@
 #include "common/office/office.h"
 #include "common/office/poster.h"
 #include "common/words/words.h"
+#include "voter-client/observer/follow/confine.h"
 #include "voter-client/observer/follow/node_addresses.h"
 
 #include <inttypes.h>
@@ -114,12 +115,14 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 	r.presence_path = there;
 	r.begun = copy_height(c);
 	r.notice.folder = follow_opt.publish;
+	r.notice.address = follow_opt.hall;
 	if (file_join(there, sizeof(there), c->folder, "presence") != ST_OK ||
 	    presence_load(&r.presence, there, c->m->trustees_len) == ST_FORMAT) {
 		(void)fault_set(fault, ST_FORMAT, "%s is not what was saved there", there);
 		fault_next(fault, "Move it away: how long nodes were heard begins anew.");
 		return cli_fault(fault);
 	}
+	r.presence.is_trial = follow_opt.trial;
 	if (file_join(heads, sizeof(heads), c->folder, "heads") != ST_OK ||
 	    lookout_new(&r.w, port, c, vault, heads, interval, &listener, fault) != ST_OK)
 		return cli_fault(fault);
@@ -130,6 +133,7 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 	if (r.failed == ST_OK)
 		r.failed = presence_save(&r.presence, there);
 	code = conclude(&r, fault);
+	ballot_numbers_free(&r.notice.numbers);
 	reports_free(&r.reports);
 	lookout_free(r.w);
 	return code;
@@ -188,6 +192,19 @@ static const char *in_tongue(const char *text)
 	return words_in(words_user_language(), text);
 }
 
+static enum status enter_hall(struct fault *fault)
+{
+	enum status st;
+
+	if (follow_opt.publish == NULL)
+		return fault_set(fault, ST_USAGE, "--hall needs --publish");
+	if (!file_is_folder(follow_opt.folder) &&
+	    (st = file_make_folder(follow_opt.folder, FILE_PUBLIC)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be made", follow_opt.folder);
+	st = confine_monitor(&follow_opt);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s", fault_reason(st));
+}
+
 int run_watch(void)
 {
 	struct copy_source from = { .archive = follow_opt.archive, .manifest = follow_opt.manifest };
@@ -211,6 +228,10 @@ int run_watch(void)
 		(void)fault_set(&fault, st, "%s cannot be made", follow_opt.publish);
 		return cli_fault(&fault);
 	}
+	if (follow_opt.hall != NULL && (st = enter_hall(&fault)) != ST_OK)
+		return st == ST_USAGE ? cli_misuse(&fault) : cli_fault(&fault);
+	if (follow_opt.trial)
+		follow_opt.interval_s = 1;
 	from.fingerprint = print;
 	take_signals();
 	return follow_calmly(&from);

@@ -21,9 +21,11 @@ struct follow_options {
 	const char *manifest;
 	const char *out;
 	const char *publish;
+	const char *hall;             /* the page's address */
 	struct cli_list nodes;        /* "2=host:port" */
 	uint64_t interval_s;
 	uint64_t timeout_s;
+	bool trial;
 	bool once;
 	bool until_end;
 	bool json;

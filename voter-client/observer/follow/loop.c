@@ -13,6 +13,7 @@
 
 enum {
 	POLL_MS = 100,
+	HALL_POLL_MS = 500,           /* it runs all day, on a laptop's battery */
 	SAVE_MS = 60 * 1000,          /* between copies of who was there */
 	GAP_ROUNDS = 3,               /* without any: nobody watched */
 	STILL_MS = 10 * 60 * 1000
@@ -132,6 +133,7 @@ static bool is_over(struct follow_run *r, const volatile sig_atomic_t *stop, uin
 
 void follow_loop(struct follow_run *r, const volatile sig_atomic_t *stop)
 {
+	const int poll_ms = follow_opt.hall != NULL ? HALL_POLL_MS : POLL_MS;
 	struct telling t = { .rounds = 0 };
 	uint64_t since = clock_mono_ms(), now = since, height = 0;
 	struct client_event ev;
@@ -144,7 +146,7 @@ void follow_loop(struct follow_run *r, const volatile sig_atomic_t *stop)
 	for (look(r); !is_over(r, stop, since, now); look(r)) {
 		notify_alive(now);
 		lookout_tick(r->w, now, clock_unix_s());
-		st = r->port->poll(r->port->ctx, &ev, has_worked ? 0 : POLL_MS);
+		st = r->port->poll(r->port->ctx, &ev, has_worked ? 0 : poll_ms);
 		now = clock_mono_ms();
 		if (st == ST_OK)
 			lookout_answer(r->w, &ev, now);

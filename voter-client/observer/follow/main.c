@@ -39,6 +39,10 @@ static const struct cli_option WATCH[] = {
 	{ "json", 'j', CLI_FLAG, &follow_opt.json, NULL, "one JSON object a line", 0, 0, false },
 	{ "publish", 'p', CLI_TEXT, &follow_opt.publish, "FOLDER",
 	  "keep the public page there, and renew it as the election goes on", 0, 0, false },
+	{ "hall", 0, CLI_TEXT, &follow_opt.hall, "ADDRESS",
+	  "with --publish: the page is served at this address, and looks up slips", 0, 0, false },
+	{ "trial", 0, CLI_FLAG, &follow_opt.trial, NULL,
+	  "show each ballot on the page at once; not for a real election", 0, 0, false },
 	OPT_END
 };
 

@@ -12,6 +12,7 @@
 #include "common/text/hex.h"
 #include "voter-client/observer/site/site.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -113,23 +114,82 @@ bool notice_is_due(struct notice *n, const struct lookout_view *v, size_t report
 	                 (v->is_level ? 0 : NOTICE_MS);
 }
 
+static enum status put_state(const struct notice *n, const struct copy *c,
+                             const struct site_live *live)
+{
+	char path[LIMIT_PATH_BYTES], print[65], text[512];
+	const enum status st = file_join(path, sizeof(path), n->folder, "state.json");
+	int len;
+
+	hex_encode(print, c->m->election_id, 32);
+	len = snprintf(text, sizeof(text), "{\"fingerprint\":\"%s\",\"phase\":\"%s\",\"turnout\":%" PRIu64
+	               ",\"voters\":%u,\"nodes\":%u,\"agreeing\":%u,\"time\":%" PRIu64 "}\n", print,
+	               election_phase_name(live->phase), live->turnout, live->roll, live->nodes,
+	               site_live_agreeing(live), live->now);
+	return st == ST_OK ? file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PUBLIC) : st;
+}
+
+/* The numbers change only with the turnout. After a restart between two steps, as many ballots are
+ * shown as the turnout counts, which are no more than before. */
+static enum status add_hall(struct site_live *live, struct notice *n, const struct copy *c,
+                            const struct lookout_view *v)
+{
+	enum status st = ST_OK;
+
+	if (live->turnout != n->turnout || v->phase >= PHASE_ENDED)
+		st = ballot_numbers_read(&n->numbers, c,
+		                         live->turnout == v->ballots ? UINT64_MAX : live->turnout);
+	live->address = n->address;
+	live->election = replay_election(c->replay);
+	live->number = n->numbers.number == NULL ? NULL : n->numbers.number[0];
+	live->numbers = n->numbers.count;
+	live->has_too_many = n->numbers.is_full;
+	return st == ST_OK ? put_state(n, c, live) : st;
+}
+
+/* Has the phase or the turnout changed, which a hall's page shows at once? */
+static bool is_urgent(const struct notice *n, const struct copy *c, const struct lookout_view *v,
+                      struct presence *p)
+{
+	return n->address != NULL && n->written_ms != 0 && !n->is_failing && v->is_level &&
+	       (v->phase != n->shown.phase ||
+	        (v->phase >= PHASE_OPEN && presence_turnout(p, v->phase, v->ballots, c->m->publish_min,
+	                                                    clock_unix_s()) != n->turnout));
+}
+
+static bool is_index_due(const struct notice *n, const struct lookout_view *v,
+                         const struct site_live *live, size_t reports, uint64_t now_ms)
+{
+	return n->address == NULL || n->index_ms == 0 || n->is_failing ||
+	       now_ms >= n->index_ms + NOTICE_STILL_MS || n->turnout != live->turnout ||
+	       n->reports != reports || n->shown.phase != v->phase ||
+	       memcmp(n->shown.stand, v->stand, sizeof(v->stand)) != 0;
+}
+
 void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
                  struct presence *p, const struct reports *r, uint64_t now_ms)
 {
 	struct audit said = r->said;
 	struct site_live live;
+	bool has_index;
 	enum status st = ST_OK;
 
 	if (n->folder == NULL || n->is_over || c->is_batch ||
-	    !notice_is_due(n, v, r->said.reports_len, now_ms))
+	    !(is_urgent(n, c, v, p) || notice_is_due(n, v, r->said.reports_len, now_ms)))
 		return;
 	said.manifest = c->m;
 	describe_state(&live, n, c, v, p);
+	has_index = is_index_due(n, v, &live, r->said.reports_len, now_ms);
+	if (n->address != NULL)
+		st = add_hall(&live, n, c, v);
 	for (uint16_t i = 0; st == ST_OK && i < 2 * c->m->languages_len; i++)
-		st = put(n, c, &live, &said, i / 2, i % 2 == 1);
+		if (has_index || i % 2 == 1)
+			st = put(n, c, &live, &said, i / 2, i % 2 == 1);
 	n->shown = *v;
+	n->turnout = live.turnout;
 	n->reports = r->said.reports_len;
 	n->written_ms = now_ms;
+	n->index_ms = has_index ? now_ms : n->index_ms;
 	note(n, st);
 }
 
@@ -151,13 +211,21 @@ void notice_end(struct notice *n, const struct copy *c, uint64_t now_ms)
 	char archive[LIMIT_PATH_BYTES], print[65];
 	enum status st;
 
-	if (n->folder == NULL || n->is_over || now_ms < n->again_ms)
+	if (n->folder == NULL || (n->is_over && n->result_height == copy_height(c)) ||
+	    now_ms < n->again_ms)
 		return;
 	hex_encode(print, c->m->election_id, 32);
 	if ((st = copy_export(c, archive)) == ST_OK)
-		st = run(ARGV("voter-observer", "publish", "--replace", "--fingerprint", print, "--",
-		              archive, n->folder));
-	n->is_over = st == ST_OK;
-	n->again_ms = now_ms + NOTICE_STILL_MS;
+		st = run(n->address == NULL ?
+		         ARGV("voter-observer", "publish", "--replace", "--fingerprint", print, "--",
+		              archive, n->folder) :
+		         ARGV("voter-observer", "publish", "--replace", "--fingerprint", print,
+		              "--no-documents", "--link", n->address, "--", archive, n->folder));
+	if (st == ST_OK) {
+		n->is_over = true;
+		n->result_height = copy_height(c);
+	} else {
+		n->again_ms = now_ms + NOTICE_STILL_MS;
+	}
 	note(n, st);
 }

@@ -5,10 +5,14 @@
  * Invariant: the live page is replaced atomically, at most every NOTICE_MS. While the local copy of
  * the chain is behind the nodes, the first page is delayed by up to NOTICE_STILL_MS, so that it
  * does not show an open election as not yet begun.
+ *
+ * In a hall, the page also has the ballot numbers. It is then large, so a new block alone does not
+ * renew it. A new phase or turnout renews it at once.
  */
 #ifndef KALPIS_FOLLOW_NOTICE_H
 #define KALPIS_FOLLOW_NOTICE_H
 
+#include "voter-client/observer/follow/ballot_numbers.h"
 #include "voter-client/observer/follow/lookout.h"
 #include "voter-client/observer/follow/presence.h"
 #include "voter-client/observer/follow/reports.h"
@@ -19,6 +23,10 @@ enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
 
 struct notice {
 	const char *folder;          /* NULL without --publish */
+	const char *address;         /* NULL without --hall */
+	struct ballot_numbers numbers;   /* in a hall: those that the turnout includes */
+	uint64_t turnout;            /* on the last page */
+	uint64_t index_ms;           /* last write of the large page */
 	struct lookout_view shown;   /* what the last page showed */
 	size_t reports;              /* the number of reports on it */
 	struct site_step step[SITE_STEPS];   /* the first turnout changes of this run */
@@ -26,6 +34,7 @@ struct notice {
 	uint64_t begun_ms;           /* when the nodes first answered, or 0 */
 	uint64_t written_ms;         /* last write in this run, or 0 */
 	uint64_t again_ms;           /* earliest next attempt at the result page */
+	uint64_t result_height;      /* of the archive that the result page was made from */
 	bool is_over;                /* the result page has been written */
 	bool is_failing;             /* the last page could not be written */
 };
@@ -36,7 +45,7 @@ bool notice_is_due(struct notice *n, const struct lookout_view *v, size_t report
 /* Write the live page if it is due. A write error is reported once, and the write is retried. */
 void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
                  struct presence *p, const struct reports *r, uint64_t now_ms);
-/* Publish the final result with voter-observer. Call repeatedly until n->is_over. */
+/* Publish the final result with voter-observer, and again after each later decision. */
 void notice_end(struct notice *n, const struct copy *c, uint64_t now_ms);
 
 #endif

@@ -63,8 +63,9 @@ uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_
 	/* If the clock was set back since the turnout was last published, restart the interval. */
 	if (unix_s < p->turnout_at)
 		p->turnout_at = unix_s;
-	if (phase < PHASE_ENDED && (live < p->turnout + least || live == p->turnout ||
-	                            unix_s < p->turnout_at + PRESENCE_STEP_S))
+	if (phase < PHASE_ENDED &&
+	    (live == p->turnout ||
+	     (!p->is_trial && (live < p->turnout + least || unix_s < p->turnout_at + PRESENCE_STEP_S))))
 		return p->turnout;
 	p->turnout = live;
 	p->turnout_at = unix_s;

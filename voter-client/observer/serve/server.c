@@ -1,27 +1,28 @@
 /*
- * server.c: a static file server on loopback, built on libmicrohttpd (server.h).
+ * server.c: a static file server, built on libmicrohttpd (server.h).
  */
 #include "voter-client/observer/serve/server.h"
 
 #include "common/base/alloc.h"
+#include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/http/peers.h"
 #include "common/http/static_file.h"
-#include "voter-client/observer/serve/listener.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <microhttpd.h>
-#include <netinet/in.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-enum { CONNECTIONS_MAX = 64, IDLE_S = 30 };
+enum { TICK_MS = 1000 };
 
 struct server {
-	int folder;
-	struct MHD_Daemon *daemon;
+	int folder[SERVER_FOLDERS_MAX];
+	size_t folders;
+	struct peers peers;
 };
 
 static enum MHD_Result respond(struct MHD_Connection *c, unsigned int code, struct MHD_Response *r,
@@ -41,42 +42,44 @@ static enum MHD_Result respond(struct MHD_Connection *c, unsigned int code, stru
 	return sent;
 }
 
-static enum MHD_Result refuse(struct MHD_Connection *c, unsigned int code, const char *why)
+static enum MHD_Result refuse(struct peer *c, unsigned int code, const char *why)
 {
-	return respond(c, code, MHD_create_response_from_buffer(strlen(why), (void *)(uintptr_t)why,
-	               MHD_RESPMEM_PERSISTENT), "text/plain; charset=utf-8", static_file_strict_policy);
+	return respond(c->connection, code, peers_constant(why, strlen(why)),
+	               "text/plain; charset=utf-8", static_file_strict_policy);
 }
 
-static enum MHD_Result answer(void *ctx, struct MHD_Connection *c, const char *url,
-                              const char *method, const char *version, const char *upload,
-                              size_t *upload_len, void **state)
+static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)
 {
-	const struct server *s = ctx;
-	struct static_file file;
-
-	(void)version;
-	(void)upload;
-	(void)upload_len;
-	(void)state;
+	(void)ctx;
+	(void)path;
 	if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0)
 		return refuse(c, MHD_HTTP_METHOD_NOT_ALLOWED, "This place only shows files.\n");
-	if (!static_file_open(&file, s->folder, url))
+	if (peers_expect_body(c, 0, false) != ST_OK)
+		return refuse(c, MHD_HTTP_BAD_REQUEST, "This place only shows files.\n");
+	return MHD_YES;
+}
+
+static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
+{
+	const struct server *s = ctx;
+	struct MHD_Response *r;
+	struct static_file file;
+	size_t i = 0;
+
+	(void)method;
+	while (i < s->folders && !static_file_open(&file, s->folder[i], path))
+		i++;
+	if (i == s->folders)
 		return refuse(c, MHD_HTTP_NOT_FOUND, "There is no such file here.\n");
-	return respond(c, MHD_HTTP_OK, MHD_create_response_from_fd64(file.size, file.fd), file.type,
-	               file.policy);
+	if ((r = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
+		(void)close(file.fd);
+	c->is_downloading = true;
+	return respond(c->connection, MHD_HTTP_OK, r, file.type, file.policy);
 }
 
 /* --- starting and stopping ------------------------------------------------------------------- */
 
-enum status server_listen(int *listener, uint16_t port)
-{
-	const struct sockaddr_in here = { .sin_family = AF_INET, .sin_port = htons(port),
-	                                  .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
-
-	return listener_open(listener, (const struct sockaddr *)&here, sizeof(here));
-}
-
-enum status server_start(struct server **out, const char *folder, int listener)
+enum status server_start(struct server **out, const char *const *folders, int listener)
 {
 	struct server *s = alloc_zero(1, sizeof(*s));
 	enum status st = ST_OK;
@@ -84,19 +87,17 @@ enum status server_start(struct server **out, const char *folder, int listener)
 	*out = NULL;
 	if (s == NULL)
 		return ST_NO_MEMORY;
-	s->folder = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (s->folder < 0)
-		st = errno == ENOTDIR ? ST_FORMAT : file_status(errno);
-	if (st == ST_OK) {
-		s->daemon = MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD, 0, NULL, NULL, answer, s,
-		                             MHD_OPTION_LISTEN_SOCKET, listener,
-		                             MHD_OPTION_CONNECTION_LIMIT, (unsigned int)CONNECTIONS_MAX,
-		                             MHD_OPTION_CONNECTION_TIMEOUT, (unsigned int)IDLE_S,
-		                             MHD_OPTION_END);
-		if (s->daemon == NULL)
-			st = ST_NO_MEMORY;
+	while (st == ST_OK && s->folders < SERVER_FOLDERS_MAX && folders[s->folders] != NULL) {
+		const int fd = open(folders[s->folders], O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+		if (fd < 0)
+			st = errno == ENOTDIR ? ST_FORMAT : file_status(errno);
+		else
+			s->folder[s->folders++] = fd;
 	}
-	if (st != ST_OK) {
+	s->peers = (struct peers){ .begin = begin, .answer = answer, .ctx = s,
+	                           .peer_size = sizeof(struct peer) };
+	if (st != ST_OK || (st = peers_listen(&s->peers, listener)) != ST_OK) {
 		server_stop(s);
 		return st;
 	}
@@ -106,18 +107,29 @@ enum status server_start(struct server **out, const char *folder, int listener)
 
 uint16_t server_port(const struct server *s)
 {
-	const union MHD_DaemonInfo *info = MHD_get_daemon_info(s->daemon, MHD_DAEMON_INFO_BIND_PORT);
+	const union MHD_DaemonInfo *info =
+		MHD_get_daemon_info(s->peers.daemon, MHD_DAEMON_INFO_BIND_PORT);
 
 	return info == NULL ? 0 : info->port;
+}
+
+void server_run(struct server *s, int stop)
+{
+	struct pollfd fds[] = { { .fd = stop, .events = POLLIN },
+	                        { .fd = peers_descriptor(&s->peers), .events = POLLIN } };
+
+	while (fds[0].revents == 0) {
+		(void)poll(fds, 2, peers_has_work(&s->peers) ? 0 : s->peers.listed > 0 ? TICK_MS : -1);
+		peers_run(&s->peers, clock_mono_ms());
+	}
 }
 
 void server_stop(struct server *s)
 {
 	if (s == NULL)
 		return;
-	if (s->daemon != NULL)
-		MHD_stop_daemon(s->daemon);
-	if (s->folder >= 0)
-		(void)close(s->folder);
+	peers_stop(&s->peers);
+	for (size_t i = 0; i < s->folders; i++)
+		(void)close(s->folder[i]);
 	free(s);
 }

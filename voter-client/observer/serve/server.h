@@ -1,8 +1,8 @@
 /*
- * server.h: serves a folder of static files to browsers on this computer.
+ * server.h: serves folders of static files to browsers.
  *
- * Invariant: it listens only on the loopback address, and serves only regular files directly in the
- * folder.
+ * Invariant: it answers only GET and HEAD, and only with regular files directly in its folders. Its
+ * connections are bounded as common/http/peers.h describes.
  */
 #ifndef KALPIS_OBSERVER_SERVE_SERVER_H
 #define KALPIS_OBSERVER_SERVE_SERVER_H
@@ -11,15 +11,16 @@
 
 #include <stdint.h>
 
+enum { SERVER_FOLDERS_MAX = 2 };
+
 struct server;
 
-/* Open a listening socket on 127.0.0.1. Port 0 selects a free port. The errors are those of
- * listener_open. */
-MUST_USE enum status server_listen(int *listener, uint16_t port);
-/* Start serving the folder in a new thread. On success the server owns the listener. ST_NOT_FOUND
- * or ST_FORMAT: the path is not a folder. */
-MUST_USE enum status server_start(struct server **out, const char *folder, int listener);
+/* `folders` ends with NULL, and the first that has a file serves it. On success the server owns the
+ * listener. ST_NOT_FOUND or ST_FORMAT: a path is not a folder. */
+MUST_USE enum status server_start(struct server **out, const char *const *folders, int listener);
 uint16_t server_port(const struct server *s);
+/* Answers requests until the descriptor `stop` is readable. */
+void server_run(struct server *s, int stop);
 void server_stop(struct server *s);
 
 #endif

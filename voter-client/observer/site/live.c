@@ -4,13 +4,14 @@
 #include "voter-client/observer/site/site.h"
 
 #include "common/audit/view.h"
+#include "common/base/clock.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { MINUTE_S = 60 };
+enum { MINUTE_S = 60, HTML_COMMAND_BYTES = 320 };
 
 const char *site_phase(const struct site *s, enum election_phase phase)
 {
@@ -38,11 +39,18 @@ const char *site_phase(const struct site *s, enum election_phase phase)
 
 enum { CLOCK_TEXT = WORDS_DATE + 16, DAY_MIN = 24 * 60 };
 
+/* A hall's readers are in this computer's time zone. */
 static const char *clock_text(char out[static CLOCK_TEXT], const struct site *s, uint64_t unix_s)
 {
 	unsigned int minutes = (unsigned int)(unix_s / MINUTE_S % DAY_MIN);
-	char day[WORDS_DATE];
+	char day[WORDS_DATE], here[CLOCK_TEXT_BYTES];
 
+	if (s->live->address != NULL) {
+		clock_format_here(here, unix_s / MINUTE_S);
+		(void)snprintf(out, CLOCK_TEXT, "%s, %.5s",
+		               words_local_date(day, s->tag, (uint32_t)(unix_s / MINUTE_S)), here + 11);
+		return out;
+	}
 	(void)snprintf(out, CLOCK_TEXT, "%s, %02u:%02u UTC",
 	               words_date(day, s->tag, (uint32_t)(unix_s / MINUTE_S)), minutes / 60,
 	               minutes % 60);
@@ -63,7 +71,9 @@ void site_live_why(const struct site *s)
 		         clock_text(text, s, (uint64_t)s->live->closes * MINUTE_S));
 		html(s, " ");
 	}
-	html_say(s, words_in(s->tag, "An observer keeps this page up to date. Last update: %s."),
+	html_say(s, s->live->address != NULL ?
+	         words_in(s->tag, "This page comes from an official’s computer. Last update: %s.") :
+	         words_in(s->tag, "An observer keeps this page up to date. Last update: %s."),
 	         clock_text(text, s, s->live->now));
 }
 
@@ -143,19 +153,31 @@ static void node_row(const struct site *s, unsigned int i)
 	html(s, "</td></tr>\n");
 }
 
+unsigned int site_live_agreeing(const struct site_live *live)
+{
+	unsigned int agree = 0;
+
+	for (unsigned int i = 0; i < live->nodes; i++)
+		agree += live->node[i].state == SITE_AGREES;
+	return agree;
+}
+
+void site_live_agreement(const struct site *s)
+{
+	html_say(s, words_count(s->tag, "%u of %u node shows the same record.",
+	                        "%u of %u nodes show the same record.", s->live->nodes),
+	         site_live_agreeing(s->live), s->live->nodes);
+}
+
 static void nodes(const struct site *s)
 {
 	static const char *const COLUMNS[] = {
 		WORDS("Node"), WORDS("Last block"), WORDS("Reachable"), WORDS("Longest outage"), NULL
 	};
 	const struct site_live *l = s->live;
-	unsigned int agree = 0;
 
-	for (unsigned int i = 0; i < l->nodes; i++)
-		agree += l->node[i].state == SITE_AGREES;
 	html_section(s, "nodes");
-	html_say(s, words_count(s->tag, "%u of %u node shows the same record.",
-	                        "%u of %u nodes show the same record.", l->nodes), agree, l->nodes);
+	site_live_agreement(s);
 	html(s, "</h2>\n<p>");
 	html_say(s, words_in(s->tag, "Each trustee runs one server, called a node. Most nodes must "
 	                     "agree on every ballot."));
@@ -171,6 +193,24 @@ static void nodes(const struct site *s)
 
 /* --- the page -------------------------------------------------------------------------------- */
 
+static void links(const struct site *s)
+{
+	char name[SITE_NAME], typed[HTML_COMMAND_BYTES];
+
+	html(s, "<div class=\"block\"><h3>");
+	html_text(s, words_in(s->tag, "With a program on your computer"));
+	html(s, "</h3>\n<p>");
+	html_text(s, words_in(s->tag, "To watch the election without trusting this page, type this, "
+	                      "with the fingerprint from the poster:"));
+	html(s, "</p>\n");
+	(void)snprintf(typed, sizeof(typed), "watch %.300s", s->live->address);
+	html_command_of(s, "kalpis", typed, "--fingerprint");
+	html(s, "</div>\n<p>");
+	html_link(s, site_name(name, s->m, s->language, "wall", "html"),
+	          words_in(s->tag, "[This page for a projector]"));
+	html(s, "</p>\n");
+}
+
 enum status site_live_make(char **out, size_t *len, const struct audit *a,
                            const struct site_live *live, uint16_t language)
 {
@@ -182,6 +222,8 @@ enum status site_live_make(char **out, size_t *len, const struct audit *a,
 	if ((s.out = open_memstream(out, len)) == NULL)
 		return ST_NO_MEMORY;
 	site_head(&s);
+	if (live->address != NULL && live->phase >= PHASE_OPEN && live->phase <= PHASE_FINAL)
+		site_live_slip(&s);
 	turnout(&s);
 	nodes(&s);
 	site_reports(&s);
@@ -189,7 +231,12 @@ enum status site_live_make(char **out, size_t *len, const struct audit *a,
 	html_say(&s, words_in(s.tag, "After the election, anybody can check the count."));
 	html(&s, "</h2></header>\n<div>");
 	site_fingerprint(&s);
-	html(&s, "</div></section>\n</div>\n</main>\n</body>\n</html>\n");
+	if (live->address != NULL)
+		links(&s);
+	html(&s, "</div></section>\n</div>\n</main>\n");
+	if (live->address != NULL)
+		site_script(&s);
+	html(&s, "</body>\n</html>\n");
 	failed = ferror(s.out) != 0;
 	if (fclose(s.out) == 0 && !failed)
 		return ST_OK;

@@ -1,9 +1,9 @@
 /*
  * live.h: the public page during voting, made from a monitor's view of the nodes. It shows the
- * phase, turnout, nodes and reports, but no result, archive or ballot lookup.
+ * phase, turnout, nodes and reports, but no result. In a hall it also looks up ballot numbers.
  *
- * Invariant: it reveals nothing about single ballots. The caller must supply the turnout in coarse
- * steps.
+ * Invariant: it does not reveal when a ballot arrived. The caller must supply the turnout and the
+ * ballot numbers in coarse steps.
  */
 #ifndef KALPIS_OBSERVER_SITE_LIVE_H
 #define KALPIS_OBSERVER_SITE_LIVE_H
@@ -40,7 +40,21 @@ struct site_live {
 		unsigned int heard;          /* availability in thousandths */
 		uint64_t longest_s;          /* longest outage, or 0 */
 	} node[LIMIT_TRUSTEES];
+
+	const char *address;         /* of a hall's page; NULL: the rest is unused */
+	const struct election *election;
+	const uint8_t *number;       /* sorted, with BALLOT_PREFIX_BYTES each */
+	size_t numbers;
+	bool has_too_many;           /* `number` is incomplete, and is not shown */
 };
+
+struct site;
+
+unsigned int site_live_agreeing(const struct site_live *live);
+/* The sentence that says how many nodes agree. */
+void site_live_agreement(const struct site *s);
+/* A hall's section for looking up a ballot (slip.c). */
+void site_live_slip(const struct site *s);
 
 /* Render the live page in one of the manifest's languages. Only the manifest and reports of *a are
  * used. The caller frees *out. Error: ST_NO_MEMORY. */

@@ -1,5 +1,5 @@
 /*
- * slip.c: the result page's section for looking up a ballot by its number.
+ * slip.c: the section for looking up a ballot by its number.
  *
  * The numbers are embedded in sorted order, and the script searches them. Without JavaScript, or if
  * there are too many to embed, voters use the command shown.
@@ -40,14 +40,14 @@ static void numbers(const struct site *s, const char *name, enum ballot_fate fat
 }
 
 /* Embed the kiosks' public keys, with which the script verifies a slip's QR code. */
-static void keys(const struct site *s)
+static void keys(const struct site *s, const struct election *e)
 {
 	struct params_device device;
 	char hex[2 * sizeof(device.sign_key) + 1];
 
 	html_format(s, "<template id=\"kiosks\">\n%s\n", group_name(s->m->suite));
 	for (unsigned int k = 0; k <= LIMIT_KIOSKS; k++) {
-		if (election_device(s->a->election, k, &device) != ST_OK || !device.known)
+		if (election_device(e, k, &device) != ST_OK || !device.known)
 			continue;
 		hex_encode(hex, device.sign_key, sizeof(device.sign_key));
 		html_format(s, "%u %s\n", k, hex);
@@ -100,6 +100,34 @@ static void openings(const struct site *s)
 	html(s, "</template>\n");
 }
 
+void site_live_slip(const struct site *s)
+{
+	const struct site_live *l = s->live;
+	char number[BALLOT_TRACKER_TEXT], typed[320];
+
+	html_section(s, "slip");
+	html_text(s, words_in(s->tag, "Use your slip to check that your ballot has arrived."));
+	html(s, "</h2>\n<p>");
+	html_say(s, words_in(s->tag, "Anybody can look up any number. The answer never shows who voted "
+	                     "or how."));
+	html(s, "</p></header>\n<div>\n<div id=\"lookup\" data-slips data-live><p>");
+	html_text(s, words_in(s->tag, "With a program on your computer"));
+	html(s, "</p>\n");
+	(void)snprintf(typed, sizeof(typed), "find NUMBER %.300s", l->address);
+	html_command_of(s, "kalpis", typed, "--fingerprint");
+	html(s, "</div>\n");
+	if (!l->has_too_many) {
+		html(s, "<template id=\"slips\">\ncounted ");
+		for (size_t i = 0; i < l->numbers; i++) {
+			base32_encode(number, 0, l->number + i * BALLOT_PREFIX_BYTES, BALLOT_PREFIX_BYTES);
+			html(s, number);
+		}
+		html(s, "\n</template>\n");
+		keys(s, l->election);
+	}
+	html(s, "</div></section>\n");
+}
+
 void site_slip(const struct site *s)
 {
 	html_section(s, "slip");
@@ -127,7 +155,7 @@ void site_slip(const struct site *s)
 		numbers(s, "replaced", FATE_REPLACED, false);
 		numbers(s, "tested", FATE_TESTED, false);
 		html(s, "</template>\n");
-		keys(s);
+		keys(s, s->a->election);
 		openings(s);
 	}
 	html(s, "</div></section>\n");

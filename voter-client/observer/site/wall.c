@@ -1,26 +1,37 @@
 /*
  * wall.c: a page for a wall display, with the turnout during voting and the winners afterwards. It
- * has no script, and reloads itself every minute.
+ * has no script, and reloads itself. In a hall it also shows how to reach the public page.
  */
 #include "voter-client/observer/site/site.h"
 
 #include "common/base/clock.h"
 #include "common/design/design.h"
 #include "common/explain/result_events.h"
+#include "common/paper/qr.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* With more contests or options than this, the votes do not fit on the screen. */
 enum { FEW = 3, MANY = 6 };
+enum { RELOAD_S = 60, HALL_RELOAD_S = 10 };
 
 static const char HEAD[] =
 	"<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, "
-	"initial-scale=1\">\n<meta http-equiv=\"refresh\" content=\"60\">\n<meta "
+	"initial-scale=1\">\n<meta http-equiv=\"refresh\" content=\"%u\">\n<meta "
 	"http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
 	"'unsafe-inline'; img-src data:\">\n<title>";
+
+/* An address with plain HTTP is on the hall's own network, and so on no paper. NULL otherwise. */
+static const char *hall_address(const struct site *s)
+{
+	const char *link = s->live != NULL ? s->live->address : s->publisher.link;
+
+	return link != NULL && strncmp(link, "http://", strlen("http://")) == 0 ? link : NULL;
+}
 
 static void draw_title(const struct site *s)
 {
@@ -43,7 +54,7 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, "<!doctype html>\n<html lang=\"");
 	html_text(s, words_has(s->tag) ? s->tag : "en");
 	html(s, "\">\n<head>\n");
-	html(s, HEAD);
+	html_format(s, HEAD, hall_address(s) != NULL ? HALL_RELOAD_S : RELOAD_S);
 	html_text(s, headline);
 	html(s, "</title>\n<style>\n");
 	html(s, design_tokens);
@@ -113,6 +124,10 @@ static void draw_turnout(const struct site *s)
 	}
 	html(s, "<p class=\"t\">");
 	html_text(s, words_in(s->tag, "Nobody can see a result yet. It will appear here."));
+	if (l->address != NULL) {
+		html(s, "</p>\n<p class=\"t\">");
+		site_live_agreement(s);
+	}
 	html(s, "</p></section>\n");
 	draw_day(s);
 }
@@ -181,11 +196,35 @@ static void draw_results(const struct site *s)
 	html(s, "</div></div>");
 }
 
+static void draw_address(const struct site *s, const char *address)
+{
+	struct qr code;
+
+	html(s, "<aside>");
+	if (qr_text(&code, address, QR_RECOVERS_15) == ST_OK) {
+		html_format(s, "<svg aria-hidden=\"true\" viewBox=\"%d %d %d %d\"><path d=\"", -QR_QUIET,
+		            -QR_QUIET, code.side + 2 * QR_QUIET, code.side + 2 * QR_QUIET);
+		for (int y = 0; y < code.side; y++)
+			for (int x = 0; x < code.side; x++)
+				if (qr_is_dark(&code, x, y))
+					html_format(s, "M%d %dh1v1h-1z", x, y);
+		html(s, "\"/></svg>");
+	}
+	html(s, "<p>");
+	html_text(s, words_in(s->tag, "Check your slip here, on this hall’s network:"));
+	html(s, " <b>");
+	html_text(s, address);
+	html(s, "</b></p></aside>\n");
+}
+
 static void draw_foot(const struct site *s)
 {
 	char words[WORDLIST_TEXT];
 
-	html(s, "</main>\n<footer><p>");
+	html(s, "</main>\n");
+	if (hall_address(s) != NULL)
+		draw_address(s, hall_address(s));
+	html(s, "<footer><p>");
 	/* The wall page has no verifier, so its footer says when or where to check the count. */
 	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
 	                                "count.") :

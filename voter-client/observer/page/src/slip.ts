@@ -118,6 +118,29 @@ function answerFor(fate: Fate): Answer {
   }
 }
 
+/** Before the result, the page has only the numbers of cast ballots, and gets them in steps. */
+function liveAnswer(isFound: boolean, others: readonly string[]): Answer {
+  if (isFound) {
+    return {
+      shape: "yes",
+      title: say("This ballot has arrived."),
+      lines: [say("It is in the public record, encrypted. The result page will show whether it " +
+        "was counted.")],
+    };
+  }
+  return {
+    shape: "unsure",
+    title: say("This number is not shown yet."),
+    lines: [
+      others.length === 0
+        ? say("Check the number again.")
+        : say("Did you mean %s?", others.map(grouped).join(" / ")),
+      say("New ballots appear in groups, at most every 15 minutes, and all of them once voting " +
+        "has ended. Test ballots appear with the result. Reload this page later."),
+    ],
+  };
+}
+
 /** The answer to show for a slip. `election` is the id of this page's election, in hex. */
 export async function fateOf(
   slip: Slip,
@@ -125,6 +148,7 @@ export async function fateOf(
   election: string,
   kiosks: Kiosks,
   hasSlips = true,
+  isLive = false,
 ): Promise<Answer> {
   if (slip.election !== null && slip.election !== election) {
     return {
@@ -134,14 +158,18 @@ export async function fateOf(
     };
   }
   const found = [...ballots].find(([, all]) => isIn(slip.number, all))?.[0];
+  const alike = (): string[] =>
+    [...ballots.values()].flatMap((all) => near(slip.number, all)).slice(0, 3);
+  // The page may be older than the kiosk, and then cannot judge its signature.
+  if (isLive && found === undefined) return liveAnswer(false, alike());
   const judged = slip.paper === null ? null : await judge(slip.paper, found, kiosks);
   if (judged !== null) return judged;
   if (found !== undefined) {
-    const answer = answerFor(found);
+    const answer = isLive ? liveAnswer(true, []) : answerFor(found);
     const signed = slip.paper === null ? [] : [say("The machine signed this slip.")];
     return { ...answer, lines: [...answer.lines, ...signed] };
   }
-  const others = [...ballots.values()].flatMap((all) => near(slip.number, all)).slice(0, 3);
+  const others = alike();
   return {
     shape: "unsure",
     title: say("No ballot has this number."),
@@ -196,7 +224,8 @@ export class Lookup {
   }
 
   private fateOf(slip: Slip): Promise<Answer> {
-    return fateOf(slip, this.ballots, this.election, this.kiosks, this.hasSlips);
+    const isLive = this.place.hasAttribute("data-live");
+    return fateOf(slip, this.ballots, this.election, this.kiosks, this.hasSlips, isLive);
   }
 
   show(): void {

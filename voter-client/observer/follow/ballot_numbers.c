@@ -1,0 +1,37 @@
+/*
+ * ballot_numbers.c: collects the ballot numbers for the live page (ballot_numbers.h).
+ */
+#include "voter-client/observer/follow/ballot_numbers.h"
+
+#include "voter-client/observer/site/day.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int compare(const void *a, const void *b)
+{
+	return memcmp(a, b, BALLOT_PREFIX_BYTES);
+}
+
+enum status ballot_numbers_read(struct ballot_numbers *n, const struct copy *c, uint64_t most)
+{
+	struct store_place item;
+	enum status st = ST_OK;
+
+	if (n->number == NULL && (n->number = calloc(SITE_SLIPS_MAX, sizeof(*n->number))) == NULL)
+		return ST_NO_MEMORY;
+	while (n->count < most && !n->is_full &&
+	       (st = store_item_by_leaf(c->store, &item, n->leaf)) == ST_OK) {
+		n->leaf++;
+		if (item.type == TX_BALLOT && !(n->is_full = n->count == SITE_SLIPS_MAX))
+			memcpy(n->number[n->count++], item.tracker, BALLOT_PREFIX_BYTES);
+	}
+	qsort(n->number, n->count, sizeof(*n->number), compare);
+	return st == ST_NOT_FOUND ? ST_OK : st;
+}
+
+void ballot_numbers_free(struct ballot_numbers *n)
+{
+	free(n->number);
+	*n = (struct ballot_numbers){ .count = 0 };
+}
