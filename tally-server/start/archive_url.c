@@ -245,6 +245,13 @@ static char *fingerprint_option(bool *is_unsure, const char *command, const stru
 	return is_in_link || *is_unsure ? option : NULL;
 }
 
+/* Only a hall's public page has plain HTTP on another computer. */
+static bool is_in_a_hall(const struct url *u)
+{
+	return starts_with(u->origin, "http://") && !starts_with(u->origin, "http://127.") &&
+	       strstr(u->origin, "localhost") == NULL;
+}
+
 enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fault)
 {
 	static char *words[WORDS_MAX + 2], options[PLACES_MAX][LIMIT_PATH_BYTES + 2];
@@ -275,6 +282,10 @@ enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fau
 	if (strcmp(c.command, "monitor") == 0)
 		(void)fprintf(stderr, "%s\n", fault_word("If the nodes' own ports are not public, use: "
 		                                         "kalpis watch ADDRESS"));
+	if (strcmp(c.command, "verify") == 0 && is_in_a_hall(&u))
+		(void)fprintf(stderr, "%s\n\n", fault_word("One computer's copy can lack the newest blocks, "
+		              "such as a decision after the count. To ask all the nodes, use: kalpis watch "
+		              "ADDRESS"));
 	if (!c.has_fingerprint && !is_one_of(c.command, " attach card "))
 		fingerprint = fingerprint_option(is_unsure, c.command, &u, options[0] + 2);
 	for (int i = 0, count = 0; (*argv)[i] != NULL; i++) {

@@ -10,12 +10,16 @@
 #include "common/office/poster.h"
 #include "common/rules/chain_store.h"
 #include "common/view/pane.h"
+#include "common/view/public_page.h"
 #include "crypto/mem.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 enum { DRIVE_FILES_MAX = 65536 };
+
+static const char NODES_CHARACTERS[] =
+	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-:[]=\n";
 
 static enum status refuse(const char *name, struct fault *fault)
 {
@@ -27,6 +31,25 @@ static enum status refuse(const char *name, struct fault *fault)
 	          "manifest, the election's USB drive or a node's data folder.");
 	fault_next(fault, "Name one of these. To watch an election of your own, type: kalpis try");
 	return fault->st;
+}
+
+/* A hall's public page only introduces the election. Its blocks come from the nodes themselves,
+ * which prove their identity, so the page cannot hide any. */
+static enum status meet_nodes(struct location *l, struct fault *fault)
+{
+	size_t len = 0;
+	enum status st = fetch_public(l->file, l->origin, "/" PUBLIC_PAGE_NODES, sizeof(l->nodes) - 1,
+	                              fault);
+
+	if (st == ST_OK && (file_read_into(l->file, l->nodes, &len, sizeof(l->nodes) - 1) != ST_OK ||
+	                    strspn(l->nodes, NODES_CHARACTERS) != len))
+		st = ST_NOT_FOUND;
+	if (st == ST_OK)
+		st = fetch_public(l->file, l->origin, "/" PUBLIC_PAGE_MANIFEST, LIMIT_MANIFEST_BYTES,
+		                  fault);
+	if (st != ST_OK)
+		l->nodes[0] = '\0';
+	return st;
 }
 
 static enum status download(struct location *l, const char *address, const char *folder,
@@ -43,10 +66,11 @@ static enum status download(struct location *l, const char *address, const char 
 	}
 	mem_wipe(&url, sizeof(url));
 	if (st == ST_OK)
-		st = fetch_file(l->file, l->origin, "/chain", NULL, FETCH_CHAIN_BYTES, fault);
+		st = fetch_public(l->file, l->origin, "/chain", FETCH_CHAIN_BYTES, fault);
 	if (st == ST_NOT_FOUND || st == ST_DENIED)
-		st = fetch_file(l->file, l->origin, "/result/election.kalpis", NULL, FETCH_CHAIN_BYTES,
-		                fault);
+		st = fetch_public(l->file, l->origin, "/result/election.kalpis", FETCH_CHAIN_BYTES, fault);
+	if (st == ST_NOT_FOUND)
+		st = meet_nodes(l, fault);
 	if (st != ST_NOT_FOUND)
 		return st;
 	(void)fault_set(fault, st, "no election could be loaded from %s", l->origin);
@@ -144,6 +168,8 @@ enum status locate_election(struct location *out, const char *name, const char *
 		out->source.manifest = out->file;
 	else
 		return refuse(out->origin[0] != '\0' ? out->origin : out->file, fault);
+	if (out->nodes[0] != '\0')
+		out->origin[0] = '\0';
 	if (out->source.fingerprint == NULL)
 		memcpy(out->fingerprint, own, sizeof(own));
 	out->source.fingerprint = out->fingerprint;

@@ -7,10 +7,13 @@
 #include "common/http/url.h"
 #include "voter-client/observer/follow/copy.h"
 
+enum { LOCATE_NODES_BYTES = LIMIT_TRUSTEES * (ADDRESS_TEXT_MAX + 5) };
+
 /* It starts zeroed, and must not move. */
 struct location {
 	struct copy_source source;
 	char origin[URL_ORIGIN_BYTES];     /* "": follow the nodes */
+	char nodes[LOCATE_NODES_BYTES];    /* from a public page: lines like "2=host:port", or "" */
 	char evidence[LIMIT_PATH_BYTES];   /* a node's folder of evidence, or "" */
 	char file[LIMIT_PATH_BYTES];
 	uint8_t fingerprint[ELECTION_ID_BYTES];

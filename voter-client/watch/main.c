@@ -14,6 +14,7 @@
 #include "voter-client/watch/locate.h"
 #include "voter-client/watch/node_feed.h"
 
+#include <string.h>
 #include <unistd.h>
 
 enum { STEP_MS = 1000, ONCE_STEP_MS = 50, FRAME_MS = 200, NODE_S = 1, GATEWAY_S = 5 };
@@ -106,13 +107,27 @@ static enum status serve_parent(struct monitor *w, struct fault *fault)
 	return st;
 }
 
-static enum status follow(struct monitor *w, const struct location *l, struct fault *fault)
+/* The user's --node comes last, and so overrides the addresses from a public page. */
+static struct cli_list list_addresses(char *lines)
+{
+	static const char *words[2 * LIMIT_TRUSTEES];
+	struct cli_list all = { .word = words };
+
+	for (const char *line; all.count < LIMIT_TRUSTEES && (line = strsep(&lines, "\n")) != NULL;)
+		if (line[0] != '\0')
+			words[all.count++] = line;
+	for (size_t i = 0; i < options.nodes.count; i++)
+		words[all.count++] = options.nodes.word[i];
+	return all;
+}
+
+static enum status follow(struct monitor *w, struct location *l, struct fault *fault)
 {
 	const bool has_screen = !options.is_plain && !options.is_once && canvas_open();
 	const bool has_gateways = l->origin[0] != '\0';
 	const uint32_t usual_s = has_gateways ? GATEWAY_S : NODE_S;
 	const struct node_feed_settings settings = {
-		.addresses = options.nodes, .timeout_ms = LOOKOUT_TIMEOUT_MS,
+		.addresses = list_addresses(l->nodes), .timeout_ms = LOOKOUT_TIMEOUT_MS,
 		.interval_ms = 1000 * (options.interval_s != 0 ? (uint32_t)options.interval_s : usual_s),
 	};
 	enum status st;
@@ -187,8 +202,9 @@ static const struct cli_operand OPERANDS[] = {
 
 static const struct cli_command COMMANDS[] = {
 	{ "watch", "see the nodes and the chain of an election, live",
-	  "ELECTION is an https:// address, an archive, a manifest, the election's USB drive or a "
-	  "node's data folder.  Every block is verified before it is shown.\n\n"
+	  "ELECTION is the address of a voting page or of a hall's public page, an archive, a "
+	  "manifest, the election's USB drive or a node's data folder.  Every block is verified "
+	  "before it is shown.\n\n"
 	  "Exit code 0: the view was up to date.  1: it found misbehaviour.  3: too few nodes "
 	  "answered, or no fingerprint was given.", OPTIONS, OPERANDS, run },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }

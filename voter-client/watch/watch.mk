@@ -8,7 +8,8 @@ $(eval $(call program,kalpis-try,tally-server/try/main.c $(TRY_SRC),$(LIBHOST) $
 
 .PHONY: try-deps demo-kiosk animation bench-watch
 try-deps: $(WORDS_MO) $(addprefix $(BUILD)/,kalpis kalpis-try voter-watch voter-client \
-                        voter-observer tally-server tally-signer tally-trustee)
+                        voter-observer voter-follow voter-page tally-server tally-signer \
+                        tally-trustee)
 
 # Exit code 3 means that the user stopped early.
 demo-kiosk:   ## `kalpis try`: your own election, with the kiosk and a live view of the chain
