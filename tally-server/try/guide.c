@@ -55,6 +55,7 @@ static struct phrase entry_point(void)
 
 void guide_help(const void *trial, struct pane *out)
 {
+	const struct trial *t = trial;
 	char typed[CLI_TYPED_BYTES];
 
 	pane_add(out, STYLE_PLAIN, phrase("%s %s\n\n", caveat(), real_guides().text).text);
@@ -66,7 +67,11 @@ void guide_help(const void *trial, struct pane *out)
 	         "lets a trustee decrypt. To observe from another terminal, type:"));
 	pane_add(out, STYLE_ACCENT,
 	         phrase("  %s watch %s\n\n", entry_point().text,
-	                cli_typed(typed, ((const struct trial *)trial)->out.path)).text);
+	                cli_typed(typed, t->out.path)).text);
+	if (t->page_url[0] != '\0')
+		pane_add(out, STYLE_PLAIN,
+		         phrase("%s\n\n", phrase(talk_word("For voters and observers: %s"),
+		                                 t->page_url).text).text);
 }
 
 static const char *voting_advice(const struct trial *t, bool is_one_down)
@@ -107,6 +112,15 @@ static struct phrase decryption_advice(const struct trial *t)
 	       phrase("%s %s", step.text, talk_word("Trustees do not need their own node."));
 }
 
+/* The advice has two lines, of which the page gets one that is free. */
+static struct phrase with_page(const struct trial *t, const char *advice)
+{
+	if (t->page_url[0] == '\0' || canvas_width(advice) > canvas_columns() - 2)
+		return phrase("%s", advice);
+	return phrase("%s\n%s", advice,
+	              phrase(talk_word("For voters and observers: %s"), t->page_url).text);
+}
+
 static struct phrase advice_of(const struct trial *t)
 {
 	const enum election_phase phase = t->relay.watcher.progress.summary.phase;
@@ -134,7 +148,7 @@ static struct phrase advice_of(const struct trial *t)
 		return phrase(talk_word("Three nodes are enough. Press %u to restart the other, and watch "
 		                        "it catch up."), down);
 	if (phase == PHASE_OPEN && !t->wants_close)
-		return phrase("%s", voting_advice(t, down > 0));
+		return with_page(t, voting_advice(t, down > 0));
 	if (phase == PHASE_ENDED)
 		return decryption_advice(t);
 	return phrase("%s", phase < PHASE_ENDED ? talk_word("The trustees are closing the polls.") :

@@ -12,12 +12,14 @@
 #include "tally-server/try/simulation.h"
 #include "tally-server/try/visit.h"
 
+#include <netinet/in.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #define COPY_FOLDER "watch"
+#define PAGE_FOLDER "public"
 
 enum { STEP_MS = 100, INTERVAL_MS = 150, TIMEOUT_MS = 3000, POLL_US = 5000, REAP_MS = 5000 };
 
@@ -74,6 +76,8 @@ static enum status check_children(struct trial *t, struct fault *fault)
 		}
 		note_nodes(t);
 	}
+	if (!public_page_is_running(&t->page))
+		t->page_url[0] = '\0';
 	if (t->conductor == 0 || waitpid(t->conductor, &how, WNOHANG) <= 0)
 		return ST_OK;
 	t->conductor = 0;
@@ -88,12 +92,45 @@ static void end_children(struct trial *t)
 	const uint64_t until_ms = clock_mono_ms() + REAP_MS;
 
 	relay_stop(&t->relay);
+	public_page_stop(&t->page);
 	kill_child(&t->conductor);
 	kill_child(&t->simulation.kiosk);
 	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++)
 		kill_child(&t->node[i]);
 	while (waitpid(-1, NULL, WNOHANG) >= 0 && clock_mono_ms() < until_ms)
 		(void)usleep(POLL_US);
+}
+
+/* Returns 0 if there is none. */
+static uint16_t find_free_port(void)
+{
+	struct sockaddr_in here = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+	socklen_t len = sizeof(here);
+	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+	if (fd < 0)
+		return 0;
+	if (bind(fd, (const struct sockaddr *)&here, len) != 0 ||
+	    getsockname(fd, (struct sockaddr *)&here, &len) != 0)
+		here.sin_port = 0;
+	(void)close(fd);
+	return ntohs(here.sin_port);
+}
+
+/* The page of a real election's hall, but only for this computer. A rehearsal goes on without it. */
+static void start_page(struct trial *t)
+{
+	static const char *const UNMOVED[LIMIT_TRUSTEES];
+	const struct path folder = dir_path(&t->work, PAGE_FOLDER), log = dir_path(&t->work, LAYOUT_LOG);
+	const struct public_page_settings settings = {
+		.folder = folder.text, .log = log.text, .is_trial = true,
+		.address = { .host = "127.0.0.1", .base = find_free_port() },
+	};
+	const struct manifest *m = t->relay.watcher.m;
+
+	if (settings.address.base != 0 && public_page_record(folder.text, m, UNMOVED) == ST_OK &&
+	    public_page_start(&t->page, m, &settings) == ST_OK)
+		public_page_url(t->page_url, &settings.address);
 }
 
 static enum status start(struct trial *t, struct fault *fault)
@@ -123,7 +160,9 @@ static enum status start(struct trial *t, struct fault *fault)
 	t->view = (struct dashboard){ .watcher = &t->relay.watcher, .add_help = guide_help, .ctx = t,
 	                              .own_ballot = t->own_ballot,
 	                              .badge = talk_word("REHEARSAL: this computer holds all keys") };
-	return relay_start(&t->relay, &settings, fault);
+	if ((st = relay_start(&t->relay, &settings, fault)) == ST_OK)
+		start_page(t);
+	return st;
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */

@@ -9,6 +9,7 @@
 
 #include "common/define/credential.h"
 #include "common/view/dashboard.h"
+#include "common/view/public_page.h"
 #include "common/view/relay.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/officer/register/voters.h"
@@ -47,6 +48,8 @@ struct trial {
 	uint64_t started_ms[TRIAL_TRUSTEES];
 	struct relay relay;
 	struct dashboard view;
+	struct public_page page;
+	char page_url[PUBLIC_PAGE_URL_BYTES];   /* "" unless the page runs */
 
 	struct {
 		bool is_on, is_fast;
