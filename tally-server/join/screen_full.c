@@ -11,6 +11,7 @@
 #include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/view/canvas.h"
+#include "tally-server/join/public_view.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -180,6 +181,22 @@ static void draw_title(const struct officials_view *v)
 	(void)canvas_put(0, stage, columns - stage, STYLE_BANNER, v->stage);
 }
 
+/* The public page's QR code goes below the text, if there is room for it. */
+static void draw_qr(const char *url, int top, int rows)
+{
+	struct qr code;
+	int side;
+
+	if (qr_text(&code, url, QR_RECOVERS_7) != ST_OK)
+		return;
+	side = code.side + 2 * PUBLIC_VIEW_MARGIN;
+	for (int y = 0; (side + 1) / 2 <= rows && GAP + side <= canvas_columns() && y < side; y += 2)
+		for (int x = 0; x < side; x++)
+			if (!canvas_put_squares(top + y / 2, GAP + x, public_view_is_dark(&code, x, y),
+			                        public_view_is_dark(&code, x, y + 1)))
+				return;
+}
+
 static void draw_commands(const struct screen *s, const struct officials_view *v)
 {
 	const int row = canvas_rows() - COMMAND_ROWS, room = canvas_columns() - 4;
@@ -219,6 +236,7 @@ void screen_draw(struct screen *s, const struct officials_view *v, const struct 
 	s->first_line = MAX(MIN(s->first_line, lines - room), 0);
 	page = (struct page){ .first = s->first_line, .end = s->first_line + room, .top = 1 };
 	put_page(&page, v, messages, layout);
+	draw_qr(v->page, 2 + lines, room - lines - 1);
 	draw_commands(s, v);
 	canvas_show();
 }

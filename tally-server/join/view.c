@@ -14,6 +14,7 @@
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/public_view.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -373,6 +374,8 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	      WORDS("show the election's fingerprint"));
 	offer(v, is_sound && d->has_chain, "watch",
 	      WORDS("see the nodes and the chain of an election, live"));
+	offer(v, is_sound && main->member.slot < SLOT_HOSTS, "page",
+	      WORDS("show the public page's QR code, or switch the page off or on"));
 	offer(v, true, "quit", WORDS("leave this screen; this computer goes on taking part"));
 	offer(v, !is_sound || !d->has_chain || is_over, "stop",
 	      WORDS("leave this screen, and stop taking part"));
@@ -404,6 +407,7 @@ struct officials_view *view_compose(const struct roles *all)
 	if (!role_is_sound(main))
 		return v;
 	view_turnout(v->turnout, &main->now->workspace);
+	public_view_add(v, all);
 	add_body(v, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))

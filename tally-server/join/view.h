@@ -7,10 +7,11 @@
 
 #include "common/desk/situation_words.h"
 #include "common/desk/workflow.h"
+#include "common/view/public_page.h"
 #include "tally-server/join/invitation.h"
 #include "tally-server/join/next.h"
 
-enum { VIEW_TEXT = LIMIT_TEXT_BYTES + 128, VIEW_COMMANDS = 12 };
+enum { VIEW_TEXT = LIMIT_TEXT_BYTES + 128, VIEW_COMMANDS = 14 };
 
 struct view_row {
 	const struct participant *of;
@@ -28,6 +29,7 @@ struct view_command {
 struct officials_view {
 	char title[VIEW_TEXT], stage[WORKFLOW_STAGE]; /* "" until the election is known */
 	char turnout[VIEW_TEXT];                      /* "" unless there is one to give */
+	char page[PUBLIC_PAGE_URL_BYTES];             /* "" unless phones can reach a public page */
 	struct notices problems;                      /* of this computer */
 	struct notices identity;                      /* who the user is, and which election this is */
 	struct view_row row[SLOTS];

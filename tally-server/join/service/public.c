@@ -1,0 +1,210 @@
+/*
+ * public.c: decides when a host serves its public page, and keeps the page's record up to date
+ * (public.h).
+ */
+#include "tally-server/join/service/public.h"
+
+#include "common/base/clock.h"
+#include "common/desk/situation.h"
+#include "common/net/ports.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#define FOLDER "public"
+#define STATE  MEMBER_LIVE_OUT "/public"
+#define SWITCH "public-off" /* has one byte while the page is switched off */
+
+enum {
+	PORT_PUBLIC = 30,
+	LISTEN_MS = 1000,   /* between looks for another member */
+	MOVED_MS = 15000,   /* until those who answered at an earlier address count as silent */
+	SURVIVE_MS = 3000,
+	RETRY_MS = 10000
+};
+
+/* Stored as it is in memory. */
+struct report {
+	struct address address;
+	uint8_t state;
+};
+
+/* --- files for the screen -------------------------------------------------------------------- */
+
+static void report(const struct public_service *p, const struct member *m, enum public_state state)
+{
+	struct report r;
+
+	memset(&r, 0, sizeof(r)); /* with its padding, which is compared */
+	memcpy(r.address.host, p->address.host, strlen(p->address.host));
+	r.address.base = p->address.base;
+	r.state = (uint8_t)state;
+	/* If this fails, the screen names no page. */
+	if (state == PUBLIC_NONE || member_make_folder(member_path(m, MEMBER_LIVE_OUT).text) != ST_OK ||
+	    member_update(member_path(m, STATE).text, &r, sizeof(r)) != ST_OK)
+		(void)unlink(member_path(m, STATE).text);
+}
+
+enum public_state public_read_state(struct address *address, const struct member *m)
+{
+	struct report r;
+
+	if (!member_read(&r, sizeof(r), member_path(m, STATE).text) || r.state > PUBLIC_BROKEN)
+		return PUBLIC_NONE;
+	*address = r.address;
+	address->host[sizeof(address->host) - 1] = '\0';
+	return (enum public_state)r.state;
+}
+
+bool public_is_switched_off(const struct member *m)
+{
+	char byte;
+
+	return member_read(&byte, 1, member_path(m, SWITCH).text);
+}
+
+enum status public_switch(const struct member *m, bool is_on, struct fault *fault)
+{
+	return member_written(m, member_update(member_path(m, SWITCH).text, "1", !is_on), fault);
+}
+
+/* --- when to serve --------------------------------------------------------------------------- */
+
+static bool is_on_my_host(const struct snapshot *s, unsigned int slot)
+{
+	return strcmp(s->held.bundle[slot].address.host, s->member->address.host) == 0;
+}
+
+/* An organiser who is also a trustee needs only the trustee's page. */
+static bool has_page(const struct snapshot *s)
+{
+	unsigned int second;
+
+	if (s->member->slot >= SLOT_HOSTS || !s->has_workspace || !s->workspace.has_chain ||
+	    s->lacks_my_key)
+		return false;
+	second = people_officer_trustee(&s->workspace.people);
+	return s->member->slot != SLOT_ORGANISER || second == 0 || !is_on_my_host(s, second);
+}
+
+static bool hears_another_member(const struct snapshot *s)
+{
+	struct exchange_contacts contacts;
+
+	if (ports_loopback(s->member->address.host) != NULL)
+		return true;
+	(void)member_read(&contacts, sizeof(contacts), member_path(s->member, MEMBER_CONTACTS).text);
+	for (unsigned int i = 0; i < SLOTS; i++)
+		if (i != s->member->slot && contacts.slot[i].contact == CONTACT_ANSWERS &&
+		    !is_on_my_host(s, i))
+			return true;
+	return false;
+}
+
+static void follow_address(struct public_service *p, const struct member *m)
+{
+	struct address now = m->address;
+
+	now.base += PORT_PUBLIC;
+	if (roster_is_same_address(&now, &p->address))
+		return;
+	public_page_stop(&p->page);
+	*p = (struct public_service){
+		.address = now, .not_before_ms = p->address.base == 0 ? 0 : clock_mono_ms() + MOVED_MS
+	};
+}
+
+/* --- the record ------------------------------------------------------------------------------ */
+
+/* A number that grows with the archive, and whenever a trustee's address may have changed. */
+static uint64_t inputs_of(const struct snapshot *s)
+{
+	uint64_t sum = s->workspace.chain.size;
+
+	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
+		sum += s->held.bundle[i].version;
+	return sum;
+}
+
+/* The archive is the one that the service has verified, under a second name. */
+static enum status record(struct public_service *p, const struct snapshot *s)
+{
+	const struct member *m = s->member;
+	const struct member_path folder = member_path(m, FOLDER);
+	const char *hosts[LIMIT_TRUSTEES];
+	char archive[LIMIT_PATH_BYTES];
+	enum status st;
+
+	if (p->recorded == inputs_of(s))
+		return ST_OK;
+	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++) {
+		const char *host = i == m->slot ? m->address.host : s->held.bundle[i].address.host;
+
+		hosts[i - 1] = host[0] != '\0' ? host : NULL;
+	}
+	if ((st = public_page_record(folder.text, s->workspace.manifest, hosts)) == ST_OK &&
+	    (st = public_page_path(archive, folder.text, PUBLIC_PAGE_ARCHIVE)) == ST_OK &&
+	    (st = member_link(member_path(m, MEMBER_ARCHIVE).text, archive)) == ST_OK)
+		p->recorded = inputs_of(s);
+	return st;
+}
+
+/* --- the programs ---------------------------------------------------------------------------- */
+
+static enum status start(struct public_service *p, const struct snapshot *s)
+{
+	const struct member *m = s->member;
+	const struct member_path folder = member_path(m, FOLDER);
+
+	return public_page_start(&p->page, s->workspace.manifest, &(struct public_page_settings){
+		.folder = folder.text, .address = p->address, .may_be_forwarded = m->has_given_address,
+		.own_node = slot_is_trustee(m->slot) && !m->is_replacement ? m->slot : 0 });
+}
+
+static enum public_state fail(struct public_service *p)
+{
+	public_page_stop(&p->page);
+	p->has_failed = true;
+	p->not_before_ms = clock_mono_ms() + RETRY_MS;
+	return PUBLIC_BROKEN;
+}
+
+static enum public_state serve(struct public_service *p, const struct snapshot *s)
+{
+	const uint64_t now_ms = clock_mono_ms();
+
+	if (p->page.monitor != 0) {
+		if (!public_page_is_running(&p->page) || record(p, s) != ST_OK)
+			return fail(p);
+		p->has_failed &= now_ms < p->not_before_ms;
+	} else if (now_ms >= p->not_before_ms) {
+		p->is_heard = p->is_heard || hears_another_member(s);
+		p->not_before_ms = now_ms + (p->is_heard ? SURVIVE_MS : LISTEN_MS);
+		if (p->is_heard && (record(p, s) != ST_OK || start(p, s) != ST_OK))
+			return fail(p);
+	}
+	return p->has_failed ? PUBLIC_BROKEN : p->page.monitor != 0 ? PUBLIC_SERVING : PUBLIC_ALONE;
+}
+
+uint64_t public_tend(struct public_service *p, const struct snapshot *s)
+{
+	enum public_state state = !has_page(s)                      ? PUBLIC_NONE :
+	                          public_is_switched_off(s->member) ? PUBLIC_OFF :
+	                                                              PUBLIC_SERVING;
+
+	follow_address(p, s->member);
+	if (state != PUBLIC_SERVING) {
+		public_page_stop(&p->page);
+		report(p, s->member, state);
+		return UINT64_MAX;
+	}
+	state = serve(p, s);
+	report(p, s->member, state);
+	return state == PUBLIC_SERVING ? UINT64_MAX : p->not_before_ms;
+}
+
+void public_stop(struct public_service *p, const struct member *m)
+{
+	public_page_stop(&p->page);
+	report(p, m, PUBLIC_NONE);
+}

@@ -1,0 +1,45 @@
+/*
+ * public.h: keeps a host's public page running from the start of the chain
+ * (docs/spec/public-page.md).
+ *
+ * Invariant: the page is served only at an address at which another member has answered, so a
+ * laptop that is taken to another network shows nothing there.
+ */
+#ifndef KALPIS_JOIN_SERVICE_PUBLIC_H
+#define KALPIS_JOIN_SERVICE_PUBLIC_H
+
+#include "common/view/public_page.h"
+#include "tally-server/join/snapshot.h"
+
+enum public_state {
+	PUBLIC_NONE,    /* there is no chain, or this member has no page */
+	PUBLIC_OFF,     /* the user has switched it off */
+	PUBLIC_ALONE,   /* no other member has answered at this address yet */
+	PUBLIC_SERVING,
+	PUBLIC_BROKEN
+};
+
+/* It starts zeroed. */
+struct public_service {
+	struct public_page page;
+	struct address address;  /* the page's */
+	bool is_heard;           /* another member has answered there */
+	bool has_failed;         /* and has not survived a start since */
+	uint64_t not_before_ms;  /* of the next decision */
+	uint64_t recorded;       /* what the record was made from: see inputs_of */
+};
+
+/* Returns when it wants to be called again, by clock_mono_ms, or UINT64_MAX. Call it also when a
+ * child has ended. */
+uint64_t public_tend(struct public_service *p, const struct snapshot *s);
+void public_stop(struct public_service *p, const struct member *m);
+
+/* --- for the officials' screen --------------------------------------------------------------- */
+
+/* What the member's service last reported. With PUBLIC_SERVING or PUBLIC_BROKEN, *address is the
+ * page's. */
+enum public_state public_read_state(struct address *address, const struct member *m);
+bool public_is_switched_off(const struct member *m);
+MUST_USE enum status public_switch(const struct member *m, bool is_on, struct fault *fault);
+
+#endif
