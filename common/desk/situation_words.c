@@ -149,7 +149,8 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 	if (o->kind == OBSTACLE_ISOLATED)
 		notices_add(to, sign,
 		            "This computer reaches none of the others, so what it shows may be "
-		            "out of date. Check its cable or Wi-Fi, and the router.");
+		            "out of date. Check its cable or Wi-Fi, and the router. Guest Wi-Fi often "
+		            "keeps its computers apart; a phone's hotspot or your own router does not.");
 	else if (o->kind == OBSTACLE_NODES_LOST)
 		notices_add(to, sign,
 		            "Too many trustees' computers have been replaced, and a replacement "

@@ -53,6 +53,7 @@
 #define MEMBER_LIVE_IN "in/live"
 #define MEMBER_LIVE_OUT "out/live"
 #define MEMBER_CONTACTS "in/live/contacts"
+#define MEMBER_TYPED_ADDRESS "out/live/typed-address" /* of any other host, as a hint */
 #define MEMBER_WINDOW_LOCK "out/live/window.lock"
 #define MEMBER_SERVICE_BUILD "work/service.build" /* identifies the program that runs it */
 #define MEMBER_TERMINAL_LOCK "work/terminal.lock"

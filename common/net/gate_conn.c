@@ -206,8 +206,9 @@ void conn_dial(struct gate *g, struct gate_conn *c, uint64_t now_ms)
 	c->must_dial = false;
 	c->is_dialling = true;
 	count = resolve_get(r->resolve, known);
-	if (r->backoff_ms > 0)
-		resolve_again(r->resolve);   /* the last try failed: it may have moved */
+	/* The host may have moved, and whoever has its old address may accept connections. */
+	if (r->dial_after_ms != 0)
+		resolve_again(r->resolve);
 	if (count == 0) {
 		conn_kill(g, c);
 		return;

@@ -5,14 +5,12 @@
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
-#include "common/desk/network.h"
 #include "common/desk/busy.h"
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
-#include "common/text/bounded.h"
 #include "tally-server/join/exchange/admit.h"
-#include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/nearby/own_address.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/setup.h"
@@ -20,13 +18,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <termios.h>
-#include <unistd.h>
 
 #define USED_INVITATION "invitation"     /* the digest of the one that this member tried */
 #define ANSWERS         "answers"
 
-enum { ANSWERS_BYTES = 1 << 22, PASTED_BYTES = 1 << 14 };
+enum { ANSWERS_BYTES = 1 << 22 };
 
 /* The locks are kept until this process ends. */
 static enum status lock_terminal(const struct member *m, struct fault *fault)
@@ -118,12 +114,12 @@ static enum status status_of_officer(int code)
 enum status enter_new(struct member *m, const struct enter_options *o, struct fault *fault)
 {
 	struct visitor officer = { .options = &o->visit };
-	char host[NETWORK_ADDRESS], dir[MEMBER_DIR_BYTES];
+	char host[ADDRESS_HOST_MAX + 1], dir[MEMBER_DIR_BYTES];
 	enum status st, loaded;
 
-	network_own(host);
+	own_address_first(host);
 	if ((st = enter_find_or_create(m, o->home, NULL, fault)) != ST_OK ||
-	    (st = enter_set_address(m, o, host[0] != '\0' ? host : "127.0.0.1", fault)) != ST_OK ||
+	    (st = enter_set_address(m, o, host, fault)) != ST_OK ||
 	    (o->reuses_answers && (st = copy_answers(m, o->home, fault)) != ST_OK))
 		return st;
 	m->organiser = m->own;
@@ -164,15 +160,14 @@ enum status enter_move(struct member *m, const struct enter_options *o, struct f
 	char found[ADDRESS_HOST_MAX + 1] = "";
 	enum status st;
 
-	if (m->slot >= SLOT_HOSTS)
+	if (m->slot >= SLOT_HOSTS || (o->address == NULL && m->has_given_address))
 		return ST_OK;
-	if (o->address == NULL && !m->has_given_address && !probe_is_own(&before))
-		probe_own_host(found, &m->organiser_address);
+	if (ports_loopback(before.host) == NULL)
+		own_address_now(found, m, &(struct exchange_report){ .is_unconfined = false });
 	/* An organiser who began without a network can move until the ballot is signed. */
-	if (o->address == NULL && !m->has_given_address && m->slot == SLOT_ORGANISER &&
-	    ports_loopback(before.host) != NULL && !file_is_there(member_path(m, MEMBER_PINNED).text))
-		network_own(found);
-	if (o->address == NULL && found[0] == '\0')
+	else if (m->slot == SLOT_ORGANISER && !file_is_there(member_path(m, MEMBER_PINNED).text))
+		own_address_first(found);
+	else if (o->address == NULL)
 		return ST_OK;
 	if ((st = enter_set_address(m, o, found, fault)) != ST_OK ||
 	    roster_is_same_address(&before, &m->address))
@@ -191,30 +186,21 @@ struct enter_options enter_beside(const struct member *first, const struct enter
 }
 
 static enum status accept_invitation(struct member *m, const struct enter_options *o,
-                                     const char *text, struct fault *fault)
+                                     const struct invitation *i, struct fault *fault)
 {
 	char host[ADDRESS_HOST_MAX + 1];
-	struct invitation i;
 	uint8_t digest[32];
-	enum status st = invitation_parse(&i, text);
+	enum status st;
 
-	if (st != ST_OK) {
-		(void)fault_set(fault, ST_FORMAT, "%s", fault_word(st == ST_HASH ?
-		                FAULT_TEXT("this invitation has a typing error") :
-		                FAULT_TEXT("this is not a complete invitation")));
-		fault_next(fault, "Copy the whole line that the organiser sent you. It has an address, a "
-		           "slash, and eight groups of five characters.");
-		return ST_FORMAT;
-	}
-	if (i.is_spare)
-		return enter_replace_computer(m, o, &i, fault);
-	invitation_digest(digest, i.secret);
+	if (i->is_spare)
+		return enter_replace_computer(m, o, i, fault);
+	invitation_digest(digest, i->secret);
 	if ((st = enter_find_or_create(m, o->home, digest, fault)) != ST_OK)
 		return st;
 	if (member_has_election(m))
 		return enter_move(m, o, fault);
 	busy_begin(busy_print);
-	st = admit_request(m, host, &i, fault);
+	st = admit_request(m, host, i, fault);
 	busy_end();
 	if (st != ST_OK ||
 	    (m->slot < SLOT_HOSTS && ((st = member_back_up(m, fault)) != ST_OK ||
@@ -286,45 +272,68 @@ static enum status choose(struct member *m, const struct member *all, size_t cou
 	return st;
 }
 
-/* A mail program may have broken the line, and a whole mail may be pasted.  What follows the
- * invitation is discarded. */
-static enum status ask_invitation(char text[static PASTED_BYTES], struct fault *fault)
+/* Gives the address to each unfinished election's exchange process.  Returns whether there is
+ * one. */
+static bool pass_on_address(const struct member *all, size_t count, const struct address *at)
 {
-	char line[TALK_LINE];
-	struct invitation i;
-	enum status st = talk_ask(line, "Paste the invitation that the organiser sent you");
+	struct choice c = { .index = 0 };
+	bool has_any = false;
 
-	text[0] = '\0';
-	while (st == ST_OK && line[0] != '\0' && strlen(text) + strlen(line) < PASTED_BYTES) {
-		bounded_append(text, PASTED_BYTES, "", "%s", line);
-		if (invitation_parse(&i, text) != ST_FORMAT)
-			break;
-		st = talk_ask_next(line, talk_word("If the invitation has another line, paste it. If not, "
-		                                   "press Enter"));
-	}
-	(void)tcflush(STDIN_FILENO, TCIFLUSH);
-	return st == ST_OK ? ST_OK : talk_interrupted(fault);
+	for (; c.index < count; c.index++)
+		if (member_has_election(&all[c.index]) && describe(&c, all, count)) {
+			for (size_t i = 0; i < count; i++)
+				if (memcmp(all[i].workflow_id, all[c.index].workflow_id, WORKFLOW_ID_BYTES) == 0)
+					has_any |= enter_hint(&all[i], at) == ST_OK;
+		}
+	if (has_any)
+		talk_say(TALK_OK, "This computer will look for the others at %s.", at->host);
+	return has_any;
 }
 
-enum status enter_join(struct member *m, const struct enter_options *o, const char *invitation,
+enum status enter_hint(const struct member *m, const struct address *at)
+{
+	char text[ADDRESS_TEXT_MAX + 1];
+	const enum status st = member_make_folder(member_path(m, MEMBER_LIVE_OUT).text);
+
+	address_format(text, at);
+	return st == ST_OK ?
+	           member_update(member_path(m, MEMBER_TYPED_ADDRESS).text, text, strlen(text)) :
+	           st;
+}
+
+/* Continues with a role that this computer has.  ST_NOT_FOUND: it has none, or if an address was
+ * typed, none that is unfinished. */
+static enum status resume(struct member *m, const struct enter_options *o,
+                          const struct address *typed, struct fault *fault)
+{
+	struct member *all;
+	const size_t count = member_list(&all, o->home);
+	enum status st = typed == NULL || pass_on_address(all, count, typed) ?
+	                     choose(m, all, count, fault) :
+	                     ST_NOT_FOUND;
+
+	free(all);
+	if (st != ST_OK)
+		return st;
+	if (typed != NULL && member_is_locked(m, MEMBER_TERMINAL_LOCK))
+		return ST_EXISTS;
+	return (st = lock_terminal(m, fault)) == ST_OK ? enter_move(m, o, fault) : st;
+}
+
+enum status enter_join(struct member *m, const struct enter_options *o, const char *text,
                        struct fault *fault)
 {
-	char pasted[PASTED_BYTES];
-	struct member *all;
-	size_t count;
-	enum status st;
+	struct invitation i;
+	struct address at;
+	const bool is_address = text != NULL && invitation_parse_address(&at, text);
+	enum status st = ST_NOT_FOUND;
 
-	if (invitation != NULL)
-		return accept_invitation(m, o, invitation, fault);
-	count = member_list(&all, o->home);
-	st = choose(m, all, count, fault);
-	free(all);
-	if (st == ST_OK && (st = lock_terminal(m, fault)) == ST_OK)
-		return enter_move(m, o, fault);
+	if ((text == NULL || is_address) && !o->is_nearby)
+		st = resume(m, o, is_address ? &at : NULL, fault);
 	if (st != ST_NOT_FOUND)
 		return st;
-	return (st = ask_invitation(pasted, fault)) == ST_OK ? accept_invitation(m, o, pasted, fault) :
-	                                                       st;
+	st = enter_get_invitation(&i, text, fault);
+	return st == ST_OK ? accept_invitation(m, o, &i, fault) : st;
 }
 
 static bool has_same_election(const struct member *all, size_t count, const struct member *m)

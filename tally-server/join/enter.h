@@ -12,16 +12,20 @@ struct enter_options {
 	const char *home;
 	const char *address;                 /* NULL: keep it, or find it out */
 	bool reuses_answers;
+	bool is_nearby; /* join another election, even if this computer has one */
 	struct visit_options visit;
 };
 
 /* Asks for a new election.  ST_AGAIN: the officer's program ended without one, and has said why. */
 MUST_USE enum status enter_new(struct member *m, const struct enter_options *o,
                                struct fault *fault);
-/* Uses an invitation.  If it is NULL, continues with a role that this computer has, or asks for
- * one. */
-MUST_USE enum status enter_join(struct member *m, const struct enter_options *o,
-                                const char *invitation, struct fault *fault);
+/* Uses the invitation in the text.  If the text is NULL or only an address, it continues with a role
+ * that this computer has, or else gets an invitation.  ST_EXISTS, without a fault: another window
+ * has the election, and the address has been passed on. */
+MUST_USE enum status enter_join(struct member *m, const struct enter_options *o, const char *text,
+                                struct fault *fault);
+/* Lets the member look for the other hosts at this address. */
+MUST_USE enum status enter_hint(const struct member *m, const struct address *at);
 
 /* Lists m and, for an organiser who is a trustee, her other role, unless another window has it. */
 MUST_USE enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,

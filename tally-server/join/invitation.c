@@ -4,6 +4,7 @@
 #include "tally-server/join/invitation.h"
 
 #include "common/text/base32.h"
+#include "common/text/bounded.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "common/member/roster.h"
@@ -140,4 +141,18 @@ enum status invitation_parse(struct invitation *out, const char *text)
 		st = found == ST_HASH ? ST_HASH : st;
 	}
 	return st;
+}
+
+bool invitation_parse_address(struct address *out, const char *text)
+{
+	char with_port[ADDRESS_TEXT_MAX + 1];
+	struct invitation i;
+
+	if (strpbrk(text, ".[") == NULL ||
+	    !(read_address(&i, text) ||
+	      (bounded_printf(with_port, sizeof(with_port), "%s:%u", text, PORT_FIRST) &&
+	       read_address(&i, with_port))))
+		return false;
+	*out = i.address;
+	return true;
 }

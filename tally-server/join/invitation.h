@@ -34,5 +34,7 @@ void invitation_format(char out[static INVITATION_TEXT], const struct invitation
 /* Finds the invitation in any text, and ignores what mail and chat programs add to it.  ST_HASH:
  * mistyped.  ST_FORMAT: incomplete, or not an invitation. */
 MUST_USE enum status invitation_parse(struct invitation *out, const char *text);
+/* Is the whole text a host with a dot or brackets, perhaps with a port? */
+bool invitation_parse_address(struct address *out, const char *text);
 
 #endif

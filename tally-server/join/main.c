@@ -10,6 +10,7 @@
 #include "tally-server/join/enter.h"
 #include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/nearby/pairing_process.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/session.h"
 #include "tally-server/join/status.h"
@@ -60,6 +61,8 @@ static int take_part(bool is_new)
 	if (st == ST_OK)
 		st = is_new ? enter_new(&m, &options, &fault) :
 		              enter_join(&m, &options, invitation, &fault);
+	if (st == ST_EXISTS && fault.st == ST_OK)
+		return cli_done(CLI_YES);
 	if (st == ST_OK)
 		st = session_run(&m, &options, minutes, &fault);
 	return finish(st, &fault);
@@ -87,12 +90,13 @@ static int run_in_background(enum status (*run)(const struct member *m, struct f
 {
 	struct fault fault = { 0 };
 	struct member m;
-	const enum status st = member_load(&m, folder);
+	const enum status st = folder == NULL ? ST_OK : member_load(&m, folder);
 
 	talk_begin();
 	if (st != ST_OK)
 		(void)fault_set(&fault, st, "%s cannot be read", folder);
-	return st == ST_OK && run(&m, &fault) == ST_OK ? CLI_YES : cli_fault(&fault);
+	return st == ST_OK && run(folder == NULL ? NULL : &m, &fault) == ST_OK ? CLI_YES :
+	                                                                         cli_fault(&fault);
 }
 
 static int run_service(void)
@@ -103,6 +107,11 @@ static int run_service(void)
 static int run_exchange(void)
 {
 	return run_in_background(exchange_run);
+}
+
+static int run_pairing(void)
+{
+	return run_in_background(pairing_serve);
 }
 
 #define OPTION_HOME \
@@ -139,8 +148,16 @@ static const struct cli_option NEW[] = {
 	OPTION_END
 };
 
-static const struct cli_option JOIN[] = { OPTION_PLAIN, OPTION_ADDRESS, OPTION_VALID,
-	                                      OPTION_SPARE, OPTION_HOME,    OPTION_END };
+static const struct cli_option JOIN[] = {
+	{ "nearby", 'n', CLI_FLAG, &options.is_nearby, NULL,
+	  "join an election in this room, even if this computer already has one", 0, 0, false },
+	OPTION_PLAIN,
+	OPTION_ADDRESS,
+	OPTION_VALID,
+	OPTION_SPARE,
+	OPTION_HOME,
+	OPTION_END
+};
 
 static const struct cli_option STATUS[] = { { "json", 'j', CLI_FLAG, &is_json, NULL,
 	                                          "print one line of JSON for each election", 0, 0,
@@ -158,19 +175,26 @@ static const struct cli_operand A_FOLDER[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
+static const struct cli_operand ANY_FOLDER[] = { { "FOLDER", CLI_TEXT, &folder, 0, 0, true },
+	                                             { NULL, CLI_TEXT, NULL, 0, 0, false } };
+
 static const struct cli_command COMMANDS[] = {
 	{ "new", "hold an election on the trustees' own computers",
 	  "Asks for the ballot and the people, and shows an invitation for each trustee and voting "
-	  "machine.", NEW, NULL, run_new },
+	  "machine.",
+	  NEW, NULL, run_new },
 	{ "join", "take part with an invitation, or continue",
-	  "Without an invitation, it continues the election that this computer takes part in.", JOIN,
-	  AN_INVITATION, run_join },
+	  "Without an invitation, it continues the election that this computer takes part in, or looks "
+	  "for one nearby. If the others are not found, give the address of any one of them.",
+	  JOIN, AN_INVITATION, run_join },
 	{ "status", "see where your election stands, and who is awaited", NULL, STATUS, NULL,
 	  run_status },
 	{ "service", "run one role's background process; started by join", NULL, NULL, A_FOLDER,
 	  run_service },
 	{ "exchange", "run its network connections; started by service", NULL, NULL, A_FOLDER,
 	  run_exchange },
+	{ "pairing", "connect two computers in one room; started by join", NULL, NULL, ANY_FOLDER,
+	  run_pairing },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 

@@ -3,8 +3,15 @@
  */
 #include "tally-server/join/plan.h"
 
+#include <string.h>
 #include <sys/inotify.h>
 #include <unistd.h>
+
+bool report_reached(struct address *out, const struct exchange_report *r, unsigned int slot)
+{
+	return address_parse(out, r->reached[slot], strnlen(r->reached[slot], ADDRESS_TEXT_MAX)) ==
+	       ST_OK;
+}
 
 enum status folder_watch(int *fd, const char *folder)
 {

@@ -38,7 +38,11 @@ struct exchange_report {
 	uint64_t tag[SLOT_HOSTS];
 	uint8_t result[SLOT_HOSTS]; /* enum reach_result */
 	uint8_t is_unconfined;      /* the kernel lacks Landlock */
+	char reached[SLOT_HOSTS][ADDRESS_TEXT_MAX + 1]; /* see report_reached */
 };
+
+/* Gives the address at which this host answers now.  Returns false if it does not. */
+bool report_reached(struct address *out, const struct exchange_report *r, unsigned int slot);
 
 /* Who has used an invitation. */
 struct claim {

@@ -61,8 +61,8 @@ static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 	return has_changed;
 }
 
-/* Lists the trustees who announce another host than the manifest has, for this computer's node or
- * kiosk.  A node keeps its ports. */
+/* Lists the trustees who answer at another host than the manifest has, or else state one, for this
+ * computer's node or kiosk.  A node keeps its ports. */
 static enum status write_moved(const struct snapshot *s)
 {
 	char text[LIMIT_TRUSTEES * (2 * ADDRESS_TEXT_MAX + 8)];
@@ -70,7 +70,9 @@ static enum status write_moved(const struct snapshot *s)
 
 	for (unsigned int i = 1; i <= s->workspace.manifest->trustees_len; i++) {
 		const struct address *then = &s->workspace.manifest->trustees[i - 1].address;
-		const char *now = s->held.bundle[i].address.host;
+		struct address reached;
+		const char *now = report_reached(&reached, &s->report, i) ? reached.host :
+		                                                            s->held.bundle[i].address.host;
 		const char *from = then->host + (then->host[0] == '['), *to = now + (now[0] == '[');
 
 		if (i != s->member->slot && now[0] != '\0' && strcmp(now, then->host) != 0)

@@ -178,6 +178,23 @@ static bool is_second_role_replaced(const struct session *s)
 	       invite_is_replaced(&s->roles.role[0].member, &s->roles.role[1].member);
 }
 
+/* The service changes the member's file when this computer gets a new address. */
+static void follow_address(struct session *s, struct member *m)
+{
+	struct member stored;
+
+	if (member_load(&stored, m->dir) != ST_OK ||
+	    roster_is_same_address(&stored.address, &m->address))
+		return;
+	m->address = stored.address;
+	if (m != &s->roles.role[0].member)
+		return;
+	if (s->messages.count == 0)
+		s->messages_until_ms = clock_mono_ms() + MESSAGES_MS;
+	notices_add(&s->messages, TALK_WAIT,
+	            "This computer has a new address, %s, and is telling the others.", m->address.host);
+}
+
 enum status session_refresh(struct session *s, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -191,6 +208,7 @@ enum status session_refresh(struct session *s, struct fault *fault)
 		const bool has_changed = folder_drain(s->of[i].changes) || !s->of[i].is_current;
 
 		s->of[i].is_current = true;
+		follow_address(s, &s->roles.role[i].member);
 		if ((st = service_start(&s->roles.role[i].member, fault)) == ST_OK && has_changed)
 			st = roles_load(&s->roles.role[i], "terminal", fault);
 		if (st == ST_OK && i == 0)
@@ -205,6 +223,22 @@ enum status session_refresh(struct session *s, struct fault *fault)
 
 /* --- the loop -------------------------------------------------------------------------------- */
 
+/* The other screens show a command with an address, which can also be typed here. */
+static bool takes_address(struct session *s, const char *line)
+{
+	const char *last = strrchr(line, ' ');
+	struct address at;
+
+	if (!invitation_parse_address(&at, strncmp(line, "kalpis join ", 12) == 0 ? last + 1 : line))
+		return false;
+	for (size_t i = 0; i < s->roles.count; i++)
+		if (enter_hint(&s->roles.role[i].member, &at) != ST_OK)
+			return false;
+	s->messages_until_ms = clock_mono_ms() + MESSAGES_MS;
+	notices_add(&s->messages, TALK_OK, "This computer will look for the others at %s.", at.host);
+	return true;
+}
+
 static enum status read_command(struct session *s, struct fault *fault)
 {
 	char line[TALK_LINE];
@@ -217,6 +251,8 @@ static enum status read_command(struct session *s, struct fault *fault)
 	s->messages_until_ms = UINT64_MAX;
 	for (size_t i = 0; i < s->roles.count && line[0] == '\0'; i++)
 		s->of[i].is_current = false;
+	if (takes_address(s, line))
+		return ST_OK;
 	if (!s->screen.is_full)
 		return answer_is_secret(line) ? ST_OK : session_obey(s, line, fault);
 	if (!talk_is_secret(line))

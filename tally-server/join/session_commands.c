@@ -12,6 +12,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/service/service.h"
 
 static const struct workspace *main_desk(const struct session *s)
@@ -163,6 +164,10 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		return do_more(s, fault);
 	if (is_offered(v, line, "invite"))
 		return do_invite(s, fault);
+	if (is_offered(v, line, "pair")) {
+		screen_lend(&s->screen);
+		return pairing_invite(s->roles.role[0].now, s->minutes, fault);
+	}
 	if (is_offered(v, line, "details"))
 		return do_details(s, fault);
 	if (is_offered(v, line, "stop"))

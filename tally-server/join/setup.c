@@ -16,8 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { FIRST_PORT = 4000 };
-
 static enum status put_keys(struct member *m, const struct computer_keys *k)
 {
 	const enum status st = file_write(member_path(m, MEMBER_TRANSPORT_KEY).text, k->transport,
@@ -96,7 +94,7 @@ static unsigned int find_block(const struct member *m, const char *home)
 {
 	struct member *all;
 	const size_t count = member_list(&all, home);
-	unsigned int base = FIRST_PORT;
+	unsigned int base = PORT_FIRST;
 
 	for (; base + PORT_BLOCK <= PORT_BASE_MAX; base += PORT_BLOCK) {
 		bool is_taken = false;

@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
+#include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
 #include "common/member/comparison.h"
@@ -15,6 +16,7 @@
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/public_view.h"
+#include "tally-server/join/nearby/pairing_dialogue.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -208,6 +210,20 @@ static void add_rows(struct officials_view *v, const struct role *r)
 	}
 }
 
+static void add_other_ways(struct notices *to, const struct member *m)
+{
+	struct network_interface all[NETWORK_INTERFACES];
+	const size_t count = m->has_given_address ? 0 : network_list(all);
+
+	notices_add(to, TALK_PLAIN, "A computer in this room needs no invitation. Type: pair");
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(all[i].host, m->address.host) != 0)
+			notices_add(to, TALK_PLAIN,
+			            "If the others are on this computer's other network or VPN, type quit, and "
+			            "then: kalpis join --address %s",
+			            all[i].host);
+}
+
 static void add_invitations(struct officials_view *v, const struct role *organiser)
 {
 	const struct member *m = &organiser->member;
@@ -240,10 +256,8 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 		notices_add(&v->body, TALK_WAIT,
 		            "These invitations work only on this computer. For "
 		            "others, connect it to a network, type quit, and then: kalpis join");
-	else if (!m->has_given_address)
-		notices_add(&v->body, TALK_PLAIN,
-		            "For a VPN's address, type quit, and then: kalpis join "
-		            "--address ADDRESS");
+	else
+		add_other_ways(&v->body, m);
 }
 
 /* The situation knows no addresses, so the advice that needs one is added here, once. */
@@ -251,11 +265,12 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 {
 	const struct situation *s = &r->situation;
 	const struct workspace *d = &r->now->workspace;
-	bool has_absent = false, has_unreachable = false, has_silent_host = false;
+	bool has_absent = false, has_unreachable = false, has_silent = false, has_silent_host = false;
 	char own[ADDRESS_TEXT_MAX + 1];
 
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
+		has_silent |= o->kind == OBSTACLE_SILENT || o->kind == OBSTACLE_ISOLATED;
 		has_silent_host |= o->kind == OBSTACLE_SILENT && o->who->role != PERSON_MACHINE;
 		if (o->kind != OBSTACLE_NOT_JOINED)
 			situation_say_obstacle(to, o, d);
@@ -277,6 +292,11 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 		            "these ports, or connect the computers with a VPN such as WireGuard. To use "
 		            "another address, a trustee types quit, and then: kalpis join --address "
 		            "ADDRESS");
+	if (has_silent && r->member.slot < SLOT_HOSTS)
+		notices_add(to, TALK_PLAIN,
+		            "If a computer is on this network but is not found within a minute, type this "
+		            "on it: kalpis join %s",
+		            r->member.address.host);
 	if (has_silent_host && d->has_chain && r->member.slot < SLOT_HOSTS) {
 		address_format(own, &r->member.address);
 		notices_add(to, TALK_PLAIN,
@@ -361,13 +381,15 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	const struct role *main = roles_main(all), *first = &all->role[0];
 	const struct workspace *d = &main->now->workspace;
 	const bool is_sound = role_is_sound(main), is_over = next_is_over(main->now);
+	const bool invites = role_is_sound(first) && first->member.slot == SLOT_ORGANISER && !is_over;
 	const char *more = next_more(main) != NULL ? next_more(main) : next_more(first);
 
 	offer(v, is_sound && d->has_chain && d->due.act == DUE_NOTHING, "details",
 	      WORDS("see the votes for each answer"));
 	offer(v, more != NULL, "more", more);
-	offer(v, role_is_sound(first) && first->member.slot == SLOT_ORGANISER && !is_over, "invite",
-	      WORDS("replace somebody's invitation"));
+	offer(v, invites && pairing_is_needed(first->now), "pair",
+	      WORDS("let a computer in this room join without an invitation"));
+	offer(v, invites, "invite", WORDS("replace somebody's invitation"));
 	offer(v, is_sound && d->has_chain && !is_over, "code",
 	      WORDS("show the 24 words to compare with a voting machine"));
 	offer(v, is_sound && d->manifest != NULL && !is_over, "digits",

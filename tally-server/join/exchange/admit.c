@@ -124,6 +124,14 @@ static bool ask(uint8_t *out, size_t len, const uint8_t *secret, struct address 
 	return st == ST_OK && answer_len == len;
 }
 
+bool admit_fetch_key(uint8_t out[static 32], const struct address *at)
+{
+	uint8_t well_known[LINK_KEY_BYTES];
+
+	return link_public(well_known, WELL_KNOWN) == ST_OK &&
+	       ask(out, LINK_KEY_BYTES, NULL, *at, PORT_KEY, well_known, (const uint8_t *)"?", 1);
+}
+
 static bool is_pinned(const struct invitation *i, const uint8_t key[static LINK_KEY_BYTES])
 {
 	uint8_t pin[INVITATION_PIN_BYTES];
@@ -137,19 +145,17 @@ static void call_organiser(struct call_result *out, const struct member *m,
                            const struct invitation *i)
 {
 	struct request q = { .kind = REQUEST_JOIN };
-	uint8_t secret[LINK_KEY_BYTES], well_known[LINK_KEY_BYTES], bytes[REQUEST_BYTES];
+	uint8_t secret[LINK_KEY_BYTES], bytes[REQUEST_BYTES];
 	const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	enum status st = setsid() < 0 ? ST_DENIED : ST_OK;
 
 	for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
 		st = dup2(null, fd) < 0 ? ST_DENIED : st;
 	if (st != ST_OK || ((st = exchange_confine(m)) != ST_OK && st != ST_NOT_FOUND) ||
-	    !member_read(secret, sizeof(secret), member_path(m, MEMBER_TRANSPORT_KEY).text) ||
-	    link_public(well_known, WELL_KNOWN) != ST_OK)
+	    !member_read(secret, sizeof(secret), member_path(m, MEMBER_TRANSPORT_KEY).text))
 		return;
 	probe_own_host(out->own_host, &i->address);
-	out->has_key = ask(out->key, sizeof(out->key), NULL, i->address, PORT_KEY, well_known,
-	                   (const uint8_t *)"?", 1);
+	out->has_key = admit_fetch_key(out->key, &i->address);
 	memcpy(q.secret, i->secret, sizeof(q.secret));
 	memcpy(q.signing, m->own.signing, sizeof(q.signing));
 	/* ST_AGAIN: a file was replaced during the download, as the archive is after a vote. */
@@ -200,8 +206,10 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 		                FAULT_TEXT("no computer of your election answers at %s") :
 		                FAULT_TEXT("the organiser's computer does not answer at %s"),
 		                i->address.host);
-		fault_why(fault, "All computers must be on one network, have public addresses, or share a "
-		          "VPN such as WireGuard.");
+		fault_why(fault,
+		          "All computers must be on one network, have public addresses, or share a "
+		          "VPN such as WireGuard. Guest Wi-Fi often keeps its computers apart; a phone's "
+		          "hotspot or your own router does not.");
 		fault_next(fault, "Check that it is switched on and accepts connections on ports %u to %u. "
 		           "Then run the same command again.", i->address.base,
 		           i->address.base + PORT_BLOCK - 1);

@@ -22,6 +22,8 @@ MUST_USE enum status admit_answer(uint8_t out[static ADMISSION_BYTES],
 
 /* --- the newcomer ---------------------------------------------------------------------------- */
 
+/* Asks a host for its transport key, which the caller must authenticate. */
+bool admit_fetch_key(uint8_t out[static 32], const struct address *at);
 /* Uses the invitation, in a confined child process.  Fills in the member's slot, election and
  * organiser.  own_host is the address from which this computer reached the organiser.  With a
  * spare key, it only fetches the election's files into the member's in/. */

@@ -30,7 +30,9 @@ struct held {
 
 enum status exchange_confine(const struct member *m)
 {
-	const struct member_path in = member_path(m, MEMBER_IN), out = member_path(m, MEMBER_OUT);
+	static const struct member_path NONE = { "/dev/null" };
+	const struct member_path in = m != NULL ? member_path(m, MEMBER_IN) : NONE;
+	const struct member_path out = m != NULL ? member_path(m, MEMBER_OUT) : NONE;
 	enum status st = lookup_start();
 
 	gate_use_loopback();
@@ -65,7 +67,7 @@ static void note_bundle(struct exchange *x, const struct bundle *b, size_t len)
 {
 	set_object(x, b->slot, (struct object_version){ b->version, len });
 	if (b->slot < SLOT_HOSTS)
-		x->address[b->slot] = b->address;
+		announce_hint(x, b->slot, HINT_STATED, &b->address);
 	(void)pthread_cond_broadcast(&x->changed);
 }
 
@@ -143,12 +145,12 @@ static void send_chunk(const struct exchange *x, const struct link_event *e,
 }
 
 /* The sender's bundle has its address too, but may be too large to come with a request. */
-static void note_address(struct exchange *x, unsigned int slot, const struct address *a)
+static void note_request(struct exchange *x, unsigned int slot, const struct address *stated)
 {
 	(void)pthread_mutex_lock(&x->mutex);
-	if (!roster_is_same_address(&x->address[slot], a))
-		(void)pthread_cond_broadcast(&x->changed);
-	x->address[slot] = *a;
+	x->asked_ms[slot] = clock_mono_ms();
+	if (slot < SLOT_HOSTS && stated->host[0] != '\0')
+		announce_hint(x, slot, HINT_STATED, stated);
 	(void)pthread_mutex_unlock(&x->mutex);
 }
 
@@ -170,6 +172,7 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		slot++;
 	if (slot == SLOTS || slot == x->member.slot)
 		return;
+	note_request(x, slot, &q.address);
 	health_note(x, slot, q.kind == REQUEST_HEALTH ? &q.health : NULL);
 	if (q.kind == REQUEST_HEALTH) {
 		const struct health own = health_own(x);
@@ -181,8 +184,6 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		send_chunk(x, e, &q);
 	if (q.kind != REQUEST_INDEX)
 		return;
-	if (slot < SLOT_HOSTS && q.address.host[0] != '\0')
-		note_address(x, slot, &q.address);
 	if (q.bundle_len > 0)
 		(void)exchange_accept(x, q.bundle, q.bundle_len);   /* the index shows the outcome */
 	held[slot] = (struct held){ e->token, q.seen, clock_mono_ms() + EXCHANGE_HOLD_MS };
@@ -262,7 +263,7 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	health_open_batteries(&x.batteries, "/sys/class/power_supply");
 	st = exchange_confine(m);
 	x.member = *m;
-	x.address[SLOT_ORGANISER] = m->organiser_address;
+	hints_add(&x.hints[SLOT_ORGANISER], HINT_STATED, &m->organiser_address);
 	x.report.is_unconfined = st == ST_NOT_FOUND;
 	rng_bytes(&x.index.generation, sizeof(x.index.generation));
 	if ((st != ST_OK && st != ST_NOT_FOUND) ||
@@ -275,7 +276,8 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	if (m->slot < SLOT_HOSTS && (st = listen_for_members(&x, fault)) != ST_OK)
 		return st;
 	if ((st = follow_plan(&x)) == ST_OK && (st = probe_start_listening(&x)) == ST_OK &&
-	    (st = health_start(&x)) == ST_OK && (st = exchange_start_fetching(&x)) == ST_OK)
+	    (st = health_start(&x)) == ST_OK && (st = announce_start(&x)) == ST_OK &&
+	    (st = exchange_start_fetching(&x)) == ST_OK)
 		st = serve(&x, changes);
 	return fault_set(fault, st, "the connection to the other computers cannot be set up");
 }

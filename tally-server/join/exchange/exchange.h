@@ -11,6 +11,7 @@
 
 #include "common/net/link.h"
 #include "tally-server/join/exchange/health.h"
+#include "tally-server/join/nearby/hints.h"
 
 #include <pthread.h>
 
@@ -25,7 +26,8 @@ struct exchange {
 	struct link *link;                   /* NULL for a kiosk */
 	struct exchange_plan plan;
 	struct object_index index;
-	struct address address[SLOT_HOSTS];  /* from the hosts' bundles */
+	struct hints hints[SLOT_HOSTS];      /* where each host may be */
+	uint64_t asked_ms[SLOTS];            /* when each member last sent a request; 0: never */
 	uint64_t offered[SLOT_HOSTS];        /* the size of the archive that each host last had */
 	struct exchange_report report;
 	struct batteries batteries; /* constant */
@@ -40,7 +42,7 @@ struct exchange {
 MUST_USE enum status exchange_run(const struct member *m, struct fault *fault);
 
 /* Restricts this process to the member's in/ and out/, and keeps it from other processes' Unix
- * sockets.  ST_NOT_FOUND: the kernel lacks Landlock. */
+ * sockets.  If m is NULL, it gets no folder.  ST_NOT_FOUND: the kernel lacks Landlock. */
 MUST_USE enum status exchange_confine(const struct member *m);
 /* Stores a bundle if it verifies and is newer than the stored one.  Any thread. */
 bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len);
@@ -52,6 +54,13 @@ MUST_USE enum status exchange_start_fetching(struct exchange *x);
 MUST_USE enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
                                          const struct address *at, const uint8_t key[static 32]);
 
+/* --- finding the hosts (announce.c) ---------------------------------------------------------- */
+
+MUST_USE enum status announce_start(struct exchange *x);
+/* Adds an address to try for a host.  The caller holds the mutex. */
+void announce_hint(struct exchange *x, unsigned int slot, enum hint_source source,
+                   const struct address *at);
+
 /* --- connection tests (probe.c) -------------------------------------------------------------- */
 
 /* The interface on which a host with this address listens: loopback if it is there, else all. */
@@ -60,8 +69,6 @@ const char *probe_interface(const struct address *own);
 MUST_USE enum status probe_start_listening(struct exchange *x);
 /* Can the member in slot `from` connect to every port that it will need on trustee `to`'s node? */
 bool probe_node(const struct address *node, unsigned int from, unsigned int to);
-/* Does this computer have this IP address? */
-bool probe_is_own(const struct address *a);
 /* Writes the address from which this computer reaches a host, or "" if there is no route. */
 void probe_own_host(char out[static ADDRESS_HOST_MAX + 1], const struct address *to);
 

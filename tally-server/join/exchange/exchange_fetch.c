@@ -23,7 +23,8 @@ struct peer {
 	struct exchange *x;
 	unsigned int slot;
 	struct client *client;               /* NULL until it has joined */
-	struct address address;
+	struct address address, stated;      /* where it is tried, and where it says that it is */
+	bool has_no_answer;                  /* at that address */
 	uint8_t key[LINK_KEY_BYTES];
 	struct object_index index;           /* its last answer */
 	struct object_version archive;       /* the last that was fetched from it */
@@ -31,15 +32,23 @@ struct peer {
 	uint64_t health_due_ms;
 };
 
+/* The result concerns the stated address, because that is the one that goes into the manifest. */
 static void report(const struct peer *p, enum reach_result result)
 {
 	struct exchange *x = p->x;
-	const uint64_t tag = bundle_tag(&p->address);
+	const uint64_t tag = bundle_tag(&p->stated);
+	char reached[ADDRESS_TEXT_MAX + 1] = "";
 
 	(void)pthread_mutex_lock(&x->mutex);
-	if (x->report.tag[p->slot] != tag || x->report.result[p->slot] != result) {
+	if (!p->has_no_answer) {
+		address_format(reached, &p->address);
+		hints_add(&x->hints[p->slot], HINT_WORKED, &p->address);
+	}
+	if (x->report.tag[p->slot] != tag || x->report.result[p->slot] != result ||
+	    strcmp(x->report.reached[p->slot], reached) != 0) {
 		x->report.tag[p->slot] = tag;
 		x->report.result[p->slot] = (uint8_t)result;
+		memcpy(x->report.reached[p->slot], reached, sizeof(reached));
 		if (member_update(member_path(&x->member, MEMBER_REPORT).text, &x->report,
 		                  sizeof(x->report)) != ST_OK)
 			x->report.result[p->slot] = REACH_UNKNOWN;   /* so that it is written next time */
@@ -47,26 +56,31 @@ static void report(const struct peer *p, enum reach_result result)
 	(void)pthread_mutex_unlock(&x->mutex);
 }
 
-/* Waits until the host has joined.  Then connects, or connects again if it has a new key or
- * address. */
+/* Waits until the host has joined, and connects.  A connection that works is given up only if the
+ * host has a new key, or states a new address. */
 static bool connect_to(struct peer *p)
 {
 	struct exchange *x = p->x;
-	struct peer now = { .x = x, .slot = p->slot };
+	struct hints *hints = &x->hints[p->slot];
+	struct peer now = { .x = x, .slot = p->slot, .address = p->address };
 	struct address at;
 	uint32_t only;
 
 	(void)pthread_mutex_lock(&x->mutex);
-	while (!roster_has(&x->plan.roster, p->slot) || x->address[p->slot].host[0] == '\0')
+	while (!roster_has(&x->plan.roster, p->slot) || hints_are_empty(hints))
 		(void)pthread_cond_wait(&x->changed, &x->mutex);
-	now.address = at = x->address[p->slot];
+	now.stated = hints->list[HINT_STATED].at;
+	if (p->client == NULL || p->has_no_answer || !roster_is_same_address(&p->stated, &now.stated))
+		now.address = hints_next(hints);
 	memcpy(now.key, x->plan.roster.slot[p->slot].transport, sizeof(now.key));
 	(void)pthread_mutex_unlock(&x->mutex);
+	p->stated = now.stated;
 	if (p->client != NULL && roster_is_same_address(&p->address, &now.address) &&
 	    memcmp(p->key, now.key, sizeof(now.key)) == 0)
 		return true;
 	client_close(p->client);
 	*p = now;
+	at = now.address;
 	at.base += PORT_EXCHANGE;
 	if (client_open(&p->client, x->secret) == ST_OK &&
 	    client_add(p->client, &only, CLIENT_KIOSK, &at, p->key) != ST_OK) {
@@ -232,7 +246,7 @@ static bool reaches_node(struct peer *p)
 	tests = x->plan.tests_ports && slot_is_trustee(p->slot);
 	(void)pthread_mutex_unlock(&x->mutex);
 	if (tests && !p->has_open_ports)
-		p->has_open_ports = probe_node(&p->address, x->member.slot, p->slot);
+		p->has_open_ports = probe_node(&p->stated, x->member.slot, p->slot);
 	return !tests || p->has_open_ports;
 }
 
@@ -247,7 +261,8 @@ static void *follow(void *argument)
 			(void)usleep(FAILED_US);
 			continue;
 		}
-		if (ask_for_index(p) != ST_OK) {
+		p->has_no_answer = ask_for_index(p) != ST_OK;
+		if (p->has_no_answer) {
 			p->index = (struct object_index){ .generation = 0 };
 			p->has_open_ports = false;
 			report(p, REACH_NO);
@@ -276,7 +291,7 @@ enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
 
 	x.member = *m;
 	x.secret = secret;
-	x.address[p.slot] = *at;
+	hints_add(&x.hints[p.slot], HINT_STATED, at);
 	memcpy(x.plan.roster.slot[p.slot].transport, key, LINK_KEY_BYTES);
 	x.plan.wants_archives = true;
 	st = connect_to(&p) ? ask_for_index(&p) : ST_IO;

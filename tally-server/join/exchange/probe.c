@@ -151,15 +151,6 @@ bool probe_node(const struct address *node, unsigned int from, unsigned int to)
 	        is_open(node, address_port_peer(node, from - 1, ADDRESS_BULK)));
 }
 
-bool probe_is_own(const struct address *a)
-{
-	const int fd = listen_at(a->host, 0);
-
-	if (fd >= 0)
-		(void)close(fd);
-	return fd >= 0;
-}
-
 /* Connecting a datagram socket chooses the route, but sends nothing. */
 void probe_own_host(char out[static ADDRESS_HOST_MAX + 1], const struct address *to)
 {

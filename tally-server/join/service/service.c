@@ -42,6 +42,15 @@ static void end_exchange(struct service *v)
 	           member_path(v->member, MEMBER_LOG).text);
 }
 
+void service_restart_exchange(struct service *v)
+{
+	if (v->exchange != 0 && kill(v->exchange, SIGKILL) == 0)
+		(void)subprocess_wait(v->exchange);
+	v->exchange = 0;
+	v->exchange_at_ms = 0;
+	service_forget_reports(v->member);
+}
+
 static uint64_t tend_exchange(struct service *v)
 {
 	const uint64_t now_ms = clock_mono_ms();
@@ -105,6 +114,11 @@ static enum status refresh(struct service *v)
 	return v->now == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
+static uint64_t earlier(uint64_t a_ms, uint64_t b_ms)
+{
+	return a_ms < b_ms ? a_ms : b_ms;
+}
+
 static void sleep_until(struct service *v, uint64_t until_ms)
 {
 	struct pollfd fds[] = {
@@ -139,8 +153,9 @@ static enum status open_descriptors(struct service *v)
 	return st;
 }
 
-enum status service_serve(const struct member *m, struct fault *fault)
+enum status service_serve(const struct member *member, struct fault *fault)
 {
+	struct member own = *member, *m = &own;
 	struct service v = { .member = m, .files = -1, .node_watch = -1 };
 	int lock;
 	enum status st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
@@ -154,12 +169,14 @@ enum status service_serve(const struct member *m, struct fault *fault)
 	if (st == ST_OK && (st = open_descriptors(&v)) == ST_OK)
 		st = refresh(&v);
 	while (st == ST_OK && !file_is_there(member_path(m, MEMBER_STOP).text)) {
-		const uint64_t exchange_ms = tend_exchange(&v), server_ms = service_tend_server(&v);
-		const uint64_t retry_ms = v.trouble.st == ST_OK ? UINT64_MAX : clock_mono_ms() + RESTART_MS;
-		const uint64_t first_ms = exchange_ms < server_ms ? exchange_ms : server_ms;
+		uint64_t until_ms = service_tend_address(&v, m);
 
+		until_ms = earlier(until_ms, tend_exchange(&v));
+		until_ms = earlier(until_ms, service_tend_server(&v));
+		if (v.trouble.st != ST_OK)
+			until_ms = earlier(until_ms, clock_mono_ms() + RESTART_MS);
 		tell_trouble(&v);
-		sleep_until(&v, first_ms < retry_ms ? first_ms : retry_ms);
+		sleep_until(&v, until_ms);
 		reap(&v);
 		if (folder_drain(v.files) || v.trouble.st != ST_OK)
 			st = refresh(&v);

@@ -4,7 +4,8 @@
  * For a trustee it also runs the server's guided workflow, which starts the node and submits the
  * others' transactions.
  *
- * Invariant: it has no sockets, never asks for a passphrase, and cannot unlock a person's key.
+ * Invariant: it receives nothing from the network, never asks for a passphrase, and cannot unlock a
+ * person's key.
  */
 #ifndef KALPIS_JOIN_SERVICE_SERVICE_H
 #define KALPIS_JOIN_SERVICE_SERVICE_H

@@ -29,6 +29,7 @@ struct service {
 	int node_watch;
 	pid_t exchange, server;  /* `server` can also be a gateway */
 	uint64_t exchange_at_ms; /* when to start it again */
+	uint64_t address_at_ms;
 	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw; /* what it was last given: see inputs_of */
 	bool has_node_changed;
@@ -38,6 +39,9 @@ struct service {
 /* Runs a trustee's server workflow when it has something to do, or keeps a gateway running. */
 uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
+/* Updates *m, which is v->member, if this computer has a new address. */
+uint64_t service_tend_address(struct service *v, struct member *m);
+void service_restart_exchange(struct service *v);
 /* To be called when v->server has exited. */
 void service_end_server(struct service *v, bool has_succeeded, const struct rusage *used);
 /* Removes what an exchange process has reported, so that it cannot pass for the present. */

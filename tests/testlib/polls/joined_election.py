@@ -24,7 +24,7 @@ TRUSTEES = ["Ruth Okafor, County Court", "Tomás Reyes", "Mina Sato", "Omar Hadd
 MAYORS = ["Ada Lovelace", "Alan Turing"]
 COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", "Évariste Galois",
            "Mary Somerville", "Niels Abel", "Sophie Germain"]
-PATIENCE_S = 240
+PATIENCE_S = int(os.environ.get("PATIENCE") or 240)
 PROMPT = re.compile(r"(?:^|\n)((?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))\Z")
 CODE = re.compile(r"".join(rf"^ +{line}\.  ([a-z ]+)\n" for line in range(1, 5)), re.M)
 # These prompts belong to reading the ballot, comparing, or a warning.
@@ -100,6 +100,13 @@ class Computer:
 
     def ip(self, *words):
         run("nsenter", "-t", str(self.init.pid), "-n", "ip", *words)
+
+    def set_address(self, address):
+        """As a new lease from the router does, while everything keeps running."""
+        self.ip("addr", "flush", "dev", "eth", "scope", "global")
+        self.ip("addr", "add", f"{address}/{64 if ':' in address else 16}", "dev", "eth",
+                *(["nodad"] if ":" in address else []))
+        self.address = address
 
     def set_cable(self, state):
         run("ip", "link", "set", f"v{self.number}-{self.boots}", state)
@@ -294,6 +301,14 @@ class Town:
             "first voting machine": KIOSK, "And the next one": "",
             "Which file is the list": self.voters, "type printed": self.print_cards})
 
+    def with_one_question(self):
+        """Leaves out the council, whose count needs a mix."""
+        ballot = json.loads(read(self.definition))
+        ballot["styles"][0]["contests"].remove(ballot["contests"].pop()["id"])
+        write_file(self.definition, json.dumps(ballot))
+        self.votes = [(mayor, "") for mayor, _ in self.votes]
+        return self
+
     def folder(self, name):
         os.makedirs(path := os.path.join(self.root, name), exist_ok=True)
         return path
@@ -328,6 +343,24 @@ class Town:
         others = [t for t in self.trustees if t is not self.organiser]
         for person in people or [*others, self.kiosk]:
             person.join(self.invitation(person.name))
+
+    def pair(self, *people, options=()):
+        """The organiser types `pair`, and each side types the digits on the other's screen."""
+        anna = self.organiser
+        anna.answers.update({"Whose computer is next": None, "type its six digits": None})
+        anna.type("pair")
+        for person in people:
+            person.answers.update({"number of your election": None, "shows four digits": None})
+            anna.terminal.type(anna.sees(rf"(\d+)  {person.name[:10]}.*?is next")[1])
+            anna.sees("kalpis join --nearby")
+            person.join(*options)
+            if not options:
+                person.terminal.type(person.sees(r"(\d)  Town election.*?an invitation")[1])
+            anna.terminal.type(person.sees(r"six digits: (\d+ \d+).*?To stop, press Enter")[1])
+            person.terminal.type(anna.sees(r"type these four: (\d+)")[1])
+            person.sees("invitation has been accepted")
+        if "is next" in anna.sees("To go on, press Enter|is next")[0]:
+            anna.terminal.type("")
 
     def open_polls(self):
         self.trustees[-1].sees("type: open")
