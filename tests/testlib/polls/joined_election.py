@@ -384,13 +384,13 @@ class Town:
     def marks(self, mayor, ranking):
         return [mayor, "next", *([ranking, "next"] if ranking else [])]
 
-    def vote(self, count, kiosk=None):
+    def vote(self, count, kiosk=None, may_wait=False):
         kiosk = kiosk or self.kiosk
         for vote in self.votes[len(self.cast):][:count]:
             kiosk.sees("your voting card")
             for line in self.cards[len(self.cast)], "yes", *self.marks(*vote), "lock", "cast":
                 kiosk.terminal.type(line)
-            kiosk.sees("You have voted")
+            kiosk.sees("You have voted" + may_wait * "|waiting to be sent")
             kiosk.terminal.type("done")
             self.cast.append(vote)
 
