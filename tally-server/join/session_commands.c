@@ -13,6 +13,7 @@
 #include "common/text/hex.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
+#include "tally-server/join/public_view.h"
 #include "tally-server/join/service/service.h"
 
 static const struct workspace *main_desk(const struct session *s)
@@ -170,6 +171,10 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	}
 	if (is_offered(v, line, "details"))
 		return do_details(s, fault);
+	if (is_offered(v, line, "page")) {
+		screen_lend(&s->screen);
+		return public_view_ask(&s->roles, fault);
+	}
 	if (is_offered(v, line, "stop"))
 		return do_stop(s, fault);
 	if (is_offered(v, line, "watch")) {
