@@ -293,10 +293,11 @@ static enum status put_pictures(struct publication *p, uint16_t language, struct
 
 static enum status put_wall(struct publication *p, uint16_t language, struct fault *fault)
 {
+	const struct site_publisher publisher = { .link = opt.link, .brand = &p->brand };
 	char *page = NULL;
 	size_t len = 0;
 
-	if (site_wall_result(&page, &len, p->result, &p->brand, language) != ST_OK)
+	if (site_wall_result(&page, &len, p->result, &publisher, language) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	return put_named(p, language, "wall", "html", (uint8_t *)page, len, fault);
 }

@@ -78,7 +78,7 @@ MUST_USE enum status site_make(char **out, size_t *len, const struct audit *a,
 MUST_USE enum status site_wall_make(char **out, size_t *len, const struct audit *a,
                                     const struct site_live *live, uint16_t language);
 MUST_USE enum status site_wall_result(char **out, size_t *len, const struct result *r,
-                                      const struct brand *brand, uint16_t language);
+                                      const struct site_publisher *publisher, uint16_t language);
 /* The stem of the file name of a contest's picture, to pass to site_name: "contest-1" for the first
  * contest. */
 const char *site_picture(char out[static SITE_NAME / 2], uint16_t contest);

@@ -269,8 +269,8 @@ enum status site_wall_make(char **out, size_t *len, const struct audit *a,
 }
 
 enum status site_wall_result(char **out, size_t *len, const struct result *r,
-                             const struct brand *brand, uint16_t language)
+                             const struct site_publisher *publisher, uint16_t language)
 {
 	return draw_wall(out, len, &(struct site){ .m = r->manifest, .result = r,
-	                                           .publisher.brand = brand, .language = language });
+	                                           .publisher = *publisher, .language = language });
 }
