@@ -29,7 +29,7 @@ uint64_t service_tend_address(struct service *v, struct member *m)
 	if (strcmp(moved.address.host, m->address.host) != 0 && member_save(&moved, NULL) == ST_OK) {
 		(void)fprintf(stderr, "This computer's address is now %s.\n", moved.address.host);
 		m->address = moved.address; /* saving has caused a refresh, which publishes it */
-		service_restart_exchange(v);
+		service_stop_exchange(v);
 	}
 	return v->address_at_ms;
 }

@@ -42,7 +42,7 @@ static void end_exchange(struct service *v)
 	           member_path(v->member, MEMBER_LOG).text);
 }
 
-void service_restart_exchange(struct service *v)
+void service_stop_exchange(struct service *v)
 {
 	if (v->exchange != 0 && kill(v->exchange, SIGKILL) == 0)
 		(void)subprocess_wait(v->exchange);
@@ -173,6 +173,7 @@ enum status service_serve(const struct member *member, struct fault *fault)
 
 		until_ms = earlier(until_ms, tend_exchange(&v));
 		until_ms = earlier(until_ms, service_tend_server(&v));
+		until_ms = earlier(until_ms, public_tend(&v.public, v.now));
 		if (v.trouble.st != ST_OK)
 			until_ms = earlier(until_ms, clock_mono_ms() + RESTART_MS);
 		tell_trouble(&v);
@@ -181,8 +182,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		if (folder_drain(v.files) || v.trouble.st != ST_OK)
 			st = refresh(&v);
 	}
-	if (v.exchange != 0 && kill(v.exchange, SIGKILL) == 0)
-		(void)subprocess_wait(v.exchange);
+	public_stop(&v.public, m);
+	service_stop_exchange(&v);
 	if (v.server != 0 && kill(v.server, slot_is_trustee(m->slot) ? SIGKILL : SIGTERM) == 0)
 		(void)subprocess_wait(v.server);
 	snapshot_free(v.now);

@@ -5,6 +5,7 @@
 #ifndef KALPIS_JOIN_SERVICE_SERVICE_IMPL_H
 #define KALPIS_JOIN_SERVICE_SERVICE_IMPL_H
 
+#include "tally-server/join/service/public.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/snapshot.h"
 
@@ -33,6 +34,7 @@ struct service {
 	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw; /* what it was last given: see inputs_of */
 	bool has_node_changed;
+	struct public_service public;
 	struct fault trouble, exchange_trouble, server_trouble;
 };
 
@@ -41,7 +43,8 @@ uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
 /* Updates *m, which is v->member, if this computer has a new address. */
 uint64_t service_tend_address(struct service *v, struct member *m);
-void service_restart_exchange(struct service *v);
+/* The loop starts it again. */
+void service_stop_exchange(struct service *v);
 /* To be called when v->server has exited. */
 void service_end_server(struct service *v, bool has_succeeded, const struct rusage *used);
 /* Removes what an exchange process has reported, so that it cannot pass for the present. */
