@@ -12,7 +12,7 @@
 
 enum { TRIES = 3, UNLOCKED_MS = 4 * 60 * 60 * 1000 };
 
-static enum keyfile_kind kind_of(enum person_role role)
+enum keyfile_kind keyring_kind(enum person_role role)
 {
 	switch (role) {
 	case PERSON_OFFICER:
@@ -33,7 +33,7 @@ enum status keyring_take(struct keyring *s, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 
-	s->kind = kind_of(s->workspace->me.role);
+	s->kind = keyring_kind(s->workspace->me.role);
 	if (workspace_key_path(s->workspace, s->workspace->me.role, s->workspace->me.number, path) !=
 	    ST_OK)
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
@@ -116,8 +116,38 @@ static enum status make_key(struct keyring *s, const struct group *suite, struct
 	return s->kind == KEYFILE_KIOSK ? ST_OK : spare_make(s, fault);
 }
 
-static enum status refuse(enum status st, struct fault *fault)
+/* Under `kalpis join`, says what happens without the words. */
+static void say_if_forgotten(const struct workspace *d)
 {
+	const bool is_trustee = d->me.role == PERSON_TRUSTEE;
+
+	talk_say(TALK_PLAIN, "If your secret words are lost, so is your key. Nobody can recover them, "
+	                     "and your spare key needs them too.");
+	if (!d->has_chain)
+		talk_say(TALK_PLAIN,
+		         d->me.role == PERSON_OFFICER ?
+		             WORDS("In that case, start again: type stop, and then: kalpis new --again") :
+		             WORDS("In that case, ask the organiser for a new invitation. To make one, the "
+		                   "organiser types: invite"));
+	else if (is_trustee && turn_other_trustees(d) >= d->manifest->threshold)
+		talk_say(TALK_PLAIN,
+		         "In that case, leave this computer running, because its server still works. Tell "
+		         "the other trustees, %u of whom can go on without you. If their screens wait for "
+		         "you alone, they type: more",
+		         d->manifest->threshold);
+	else if (is_trustee || d->due.act <= DUE_ENROL)
+		talk_say(TALK_PLAIN, "In that case, the election cannot be finished, and must be held "
+		                     "again.");
+	else
+		talk_say(TALK_PLAIN, "In that case, the trustees can still open the polls and count the "
+		                     "votes, but you can make no more changes.");
+}
+
+static enum status refuse(const struct workspace *d, enum status st, struct fault *fault)
+{
+	if (d->transport.is_network && d->me.role != PERSON_MACHINE &&
+	    (st == ST_AGAIN || st == ST_SEAL))
+		say_if_forgotten(d);
 	if (st == ST_AGAIN) {
 		talk_say(TALK_OK, "You have not agreed. Nothing was signed.");
 		return st;
@@ -127,7 +157,9 @@ static enum status refuse(enum status st, struct fault *fault)
 	(void)fault_set(fault, st, "these are not your secret words");
 	fault_why(fault, "Nothing is lost, and you are not locked out. Take your time to find the "
 	          "words that you wrote down.");
-	fault_next(fault, "Then run the same command again. The others can continue in the meantime.");
+	if (!d->transport.is_network) /* there, the screen says what to type */
+		fault_next(fault, "Then run the same command again. The others can continue in the "
+		                  "meantime.");
 	return st;
 }
 
@@ -148,7 +180,7 @@ static enum status unlock(struct keyring *s, const char *path, enum keyfile_kind
 			talk_say(TALK_PLAIN, "      These are not your secret words. Check that you have the "
 			         "right sheet of paper.");
 	}
-	return st == ST_OK ? ST_OK : refuse(st, fault);
+	return st == ST_OK ? ST_OK : refuse(s->workspace, st, fault);
 }
 
 enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault)

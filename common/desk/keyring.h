@@ -14,6 +14,7 @@ struct keyring {
 	struct workflow flow;
 	struct workspace *workspace;     /* points into flow */
 	const char *spare;               /* folder of the spare drive, if given on the command line */
+	const char *node;                /* under `kalpis join`: a trustee's node files, less the suffix */
 	enum keyfile_kind kind;
 	char path[LIMIT_PATH_BYTES];     /* path of the key file */
 	struct keyfile *key;             /* in guarded memory; valid while is_open */
@@ -80,11 +81,32 @@ MUST_USE enum status spare_put(const struct keyring *s, const void *bytes, size_
 /* Reads and decrypts the backup that spare_put wrote.  The caller frees *out.  Returns ST_NOT_FOUND
  * if there is no backup. */
 MUST_USE enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct fault *fault);
+/* Has the node's key of the trustee with this key file been saved on the spare drive?  Release
+ * 0.8.0 did not save it. */
+bool spare_has_node(const char *key);
+/* Asks for the secret words, and saves the spare key again, with the node's key. */
+MUST_USE enum status spare_renew(struct keyring *s, struct fault *fault);
+
+/* The red drive, on a computer that takes the place of a lost one. */
+struct spare_drive {
+	char root[LIMIT_PATH_BYTES];
+	struct passphrase *words; /* the caller's, in guarded memory */
+};
+
 /* Asks for the red drive, unless `folder` names it, and for the secret words.  Then decrypts each
  * different SPARE_COMPUTER of len bytes that was saved with them, into `out`.  *count is the room
  * there, and becomes the number found.  The caller wipes them. */
-MUST_USE enum status spare_get_computers(void *out, size_t *count, size_t len, const char *folder,
-                                         struct fault *fault);
+MUST_USE enum status spare_get_computers(struct spare_drive *drive, void *out, size_t *count,
+                                         size_t len, const char *folder, struct fault *fault);
+/* Opens the key of d->me, without copying it. */
+MUST_USE enum status spare_open_key(struct keyfile *out, const struct spare_drive *drive,
+                                    const struct workspace *d);
+/* Writes the key and the passphrase of the node of d->me, to `node` with their suffixes.
+ * ST_NOT_FOUND: the drive does not have them. */
+MUST_USE enum status spare_restore_node(const char *node, const struct spare_drive *drive,
+                                        const struct workspace *d);
+/* The kind of key that a role has. */
+enum keyfile_kind keyring_kind(enum person_role role);
 /* Was the key file at this path restored from a spare drive? */
 bool spare_is_used(const char *key);
 

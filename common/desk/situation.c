@@ -67,7 +67,7 @@ static unsigned int clock_error_min(const struct survey *v, const struct compute
 
 static enum computer_state node_state(const struct computer *c)
 {
-	if (c->is_replacement)
+	if (c->has_lost_node)
 		return COMPUTER_NO_NODE;
 	switch (c->has_health ? c->node : NODE_HEALTH_UNKNOWN) {
 	case NODE_HEALTH_OFF:
@@ -132,6 +132,12 @@ static enum computer_state state_of(const struct survey *v, const struct partici
 static bool is_away(const struct participant *p)
 {
 	return p->state == COMPUTER_NOT_JOINED || p->state == COMPUTER_SILENT;
+}
+
+/* A trustee without the secret words may try again, but nobody waits for that. */
+static bool is_unavailable(const struct participant *p)
+{
+	return is_away(p) || p->computer->is_locked;
 }
 
 static bool is_isolated(const struct survey *v)
@@ -208,17 +214,26 @@ static bool is_ready_to_sign(const struct survey *v)
 	return true;
 }
 
-static unsigned int count_replacements(const struct survey *v)
+static unsigned int count_lost_nodes(const struct survey *v)
 {
 	unsigned int count = 0;
 
 	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
-		count += find(v, PERSON_TRUSTEE, i)->computer->is_replacement;
+		count += find(v, PERSON_TRUSTEE, i)->computer->has_lost_node;
 	return count;
 }
 
-/* Whoever ends the voting has to mix, so a spare key may close or end it only if enough nodes are
- * left to cosign.  Returns ST_ONCE or ST_EARLY, as decrypt_policy_check does. */
+static trustee_set replaced_trustees(const struct survey *v)
+{
+	trustee_set set = 0;
+
+	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
+		set |= find(v, PERSON_TRUSTEE, i)->computer->is_replacement ? trustee_bit(i) : 0;
+	return set;
+}
+
+/* Whoever ends the voting has to mix, so a spare key that needs cosignatures may close or end it
+ * only if enough nodes are left.  Returns ST_ONCE or ST_EARLY, as decrypt_policy_check does. */
 static enum status check_policy(const struct survey *v, const struct participant *p)
 {
 	const struct workspace *d = v->d;
@@ -227,14 +242,18 @@ static enum status check_policy(const struct survey *v, const struct participant
 		.cosigners = audit_cosigners(&d->audit, COSIGNED_END),
 		.is_spare_key = p->computer->is_replacement,
 		.minutes = v->now_min,
+		.replaced_cosigners = trustee_count(replaced_trustees(v) &
+		                                    d->audit.cosigned[COSIGNED_END - 1]),
+		.has_declared = !p->computer->needs_cosignatures, /* or will, when asked */
 	};
 
 	if (p->person->role != PERSON_TRUSTEE || !d->has_chain || d->due.act < DUE_CLOSE)
 		return ST_OK;
 	if (d->due.act == DUE_MIX || d->due.act == DUE_SHARE)
 		return decrypt_policy_check(&view);
-	return view.is_spare_key && decrypt_policy_cosigners(view.election) + count_replacements(v) >
-	                                d->people.trustees ?
+	return !view.has_declared &&
+	               decrypt_policy_cosigners(view.election) + count_lost_nodes(v) >
+	                   d->people.trustees ?
 	           ST_ONCE :
 	           ST_OK;
 }
@@ -287,8 +306,8 @@ static void settle_task(const struct survey *v, struct participant *p)
 		p->task = TASK_NONE;
 	v->out->is_working |= p->has_request && p->person->role == PERSON_SERVER;
 	p->has_request &= p->person->role != PERSON_SERVER;
-	p->is_awaited_for_task = !is_away(p) && is_wanted(v, p->task);
-	p->is_awaited = p->is_awaited_for_task || (!is_away(p) && p->has_request);
+	p->is_awaited_for_task = !is_unavailable(p) && is_wanted(v, p->task);
+	p->is_awaited = p->is_awaited_for_task || (!is_unavailable(p) && p->has_request);
 }
 
 /* --- obstacles ------------------------------------------------------------------------------- */
@@ -309,6 +328,17 @@ static bool is_indispensable(const struct survey *v, const struct participant *p
 	return turn != TASK_NONE && (!d->has_chain || d->due.act <= DUE_ENROL);
 }
 
+/* After a restart, a node is started only once its computer reaches enough others. */
+static bool has_enough_computers(const struct survey *v)
+{
+	const unsigned int nodes = v->d->people.trustees;
+	unsigned int present = 0;
+
+	for (unsigned int i = 1; i <= nodes; i++)
+		present += !is_away(find(v, PERSON_TRUSTEE, i));
+	return present >= committee_quorum(nodes) || !situation_can_replace_node(v->d);
+}
+
 static void check_computer(const struct survey *v, const struct participant *p)
 {
 	const struct computer *c = p->computer;
@@ -321,8 +351,12 @@ static void check_computer(const struct survey *v, const struct participant *p)
 		(void)add(v, OBSTACLE_NOT_JOINED, p->person, is_needed);
 	if (p->state == COMPUTER_SILENT && !is_isolated(v))
 		add(v, OBSTACLE_SILENT, p->person, is_needed)->time = c->silent_since_min;
-	if (p->state == COMPUTER_NODE_OFF && v->d->chain.height > 0)
+	if (p->state == COMPUTER_NODE_OFF && v->d->chain.height > 0 && has_enough_computers(v))
 		(void)add(v, OBSTACLE_NODE_OFF, p->person, false);
+	if (c->is_locked)
+		(void)add(v, OBSTACLE_SECRET_WORDS, p->person, false);
+	if (c->has_old_spare)
+		(void)add(v, OBSTACLE_OLD_SPARE, p->person, false);
 	if (p->state == COMPUTER_WRONG_CLOCK)
 		add(v, OBSTACLE_CLOCK, p->person, is_trustee && !v->d->has_chain)->number =
 			clock_error_min(v, c);
@@ -359,7 +393,7 @@ static void check_nodes(const struct survey *v)
 
 	for (unsigned int i = 1; i <= nodes; i++) {
 		const struct participant *p = find(v, PERSON_TRUSTEE, i);
-		const enum computer_state state = p->computer->is_replacement ? COMPUTER_NO_NODE : p->state;
+		const enum computer_state state = p->computer->has_lost_node ? COMPUTER_NO_NODE : p->state;
 
 		/* A node with a wrong clock may vote for some blocks, and refuse others. */
 		running += state == COMPUTER_RUNNING;
@@ -369,7 +403,7 @@ static void check_nodes(const struct survey *v)
 		           (state == COMPUTER_NODE_OFF && v->d->chain.height == 0) ||
 		           (state == COMPUTER_NODE_WAITING && v->d->chain.height == 0);
 	}
-	if (count_replacements(v) > nodes - quorum)
+	if (count_lost_nodes(v) > nodes - quorum)
 		(void)add(v, OBSTACLE_NODES_LOST, NULL, true);
 	else if (running + unknown < quorum && !is_isolated(v))
 		add(v, OBSTACLE_NO_QUORUM, NULL, true)->number = quorum;
@@ -394,9 +428,9 @@ static void check_trustees(const struct survey *v)
 		const bool is_next = is_ceremony ? p->task == TASK_CEREMONY :
 		                                   turn_mixer(d) == i && !turn_has_remix(d);
 
-		able += p->task != TASK_NONE && !is_away(p);
+		able += p->task != TASK_NONE && !is_unavailable(p);
 		is_early |= check_policy(v, p) == ST_EARLY;
-		if (is_next && (is_away(p) || check_policy(v, p) == ST_ONCE))
+		if (is_next && (is_unavailable(p) || check_policy(v, p) == ST_ONCE))
 			(void)add(v, OBSTACLE_MISSING_TRUSTEE, p->person, true);
 	}
 	if (is_early)
@@ -515,6 +549,11 @@ void situation_of(struct situation *out, const struct workspace *d,
 	if (d->has_chain)
 		check_chain(&v);
 	qsort(out->obstacle, out->obstacles, sizeof(out->obstacle[0]), by_gravity);
+}
+
+bool situation_can_replace_node(const struct workspace *d)
+{
+	return committee_quorum(d->people.trustees) < d->people.trustees;
 }
 
 const struct participant *situation_find(const struct situation *s, const struct person *p)

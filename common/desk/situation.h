@@ -28,7 +28,11 @@ enum node_health {
 struct computer {
 	bool has_joined;
 	bool is_here;                   /* it is this computer */
-	bool is_replacement;            /* restored from a spare key; a trustee's has no node */
+	bool is_replacement;            /* a trustee's, restored from a spare key */
+	bool has_lost_node;             /* and the spare drive did not have the node's key */
+	bool needs_cosignatures;        /* and its owner cannot make the declaration instead */
+	bool has_old_spare;             /* it is this computer, whose spare drive lacks that key */
+	bool is_locked;                 /* its trustee has failed to type the secret words */
 	bool lacks_ballot;              /* it does not have this computer's manifest */
 	bool has_other_ballot;          /* and it has another one */
 	bool has_moved;                 /* its address is not the one in the manifest */
@@ -101,7 +105,7 @@ struct participant {
 
 enum obstacle_kind {
 	OBSTACLE_ISOLATED,         /* this computer reaches no other */
-	OBSTACLE_NODES_LOST,       /* for good: replacements have no node */
+	OBSTACLE_NODES_LOST,       /* for good: too many replacements have no node */
 	OBSTACLE_NO_QUORUM,        /* number: how many nodes are needed */
 	OBSTACLE_TOO_FEW_TRUSTEES, /* number: how many more must take the step */
 	OBSTACLE_LATE_VOTES,
@@ -112,10 +116,12 @@ enum obstacle_kind {
 	OBSTACLE_NODE_OFF,
 	OBSTACLE_CLOCK,           /* number: the largest difference, in minutes */
 	OBSTACLE_SPARE_KEY,       /* `who` cannot take this step with a spare key */
+	OBSTACLE_SECRET_WORDS,    /* `who` has failed to type them */
 	OBSTACLE_UNATTENDED,      /* `who` is needed, but has closed the window */
 	OBSTACLE_MISSING_TRUSTEE, /* the others can go on without `who` */
 	OBSTACLE_MACHINE_OPEN,    /* time: from when the voting can end without it, or 0 for now */
 	OBSTACLE_TIME,            /* time: when the step that is due takes effect */
+	OBSTACLE_OLD_SPARE,       /* `who` should renew it */
 	OBSTACLE_BATTERY,         /* number: per cent */
 	OBSTACLE_DISK
 };
@@ -147,6 +153,8 @@ struct situation {
 /* `computers` is NULL with a USB drive.  *out points into d and `computers`. */
 void situation_of(struct situation *out, const struct workspace *d,
                   const struct computers *computers, uint64_t now_min);
+/* Are there enough trustees for a new node to pass its guard (consensus.md R15)? */
+bool situation_can_replace_node(const struct workspace *d);
 /* p is an entry of d->people.list. */
 const struct participant *situation_find(const struct situation *s, const struct person *p);
 

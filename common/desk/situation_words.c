@@ -91,6 +91,40 @@ static void say_time(struct notices *to, const struct obstacle *o, const struct 
 		notices_add(to, TALK_WAIT, "The count cannot begin before %s.", time_of(o->time).text);
 }
 
+static void say_too_few(struct notices *to, enum talk_sign sign, const struct obstacle *o)
+{
+	notices_add(to, sign,
+	            words_count(words_locale(),
+	                        "The next step needs %u more trustee, but too few can take it now.",
+	                        "The next step needs %u more trustees, but too few can take it now.",
+	                        o->number),
+	            o->number);
+	notices_add(to, TALK_LIST,
+	            "    If that cannot be put right, there is no result, and the election must be "
+	            "held again.");
+}
+
+/* The obstacles that concern one trustee's key. */
+static void say_of_key(struct notices *to, enum talk_sign sign, const struct obstacle *o)
+{
+	const struct short_text who = name_of(o->who);
+
+	if (o->kind == OBSTACLE_SPARE_KEY)
+		notices_add(to, sign,
+		            "%s uses a spare key, which cannot close the polls or count in this "
+		            "election. The other trustees must do that.",
+		            who.text);
+	else if (o->kind == OBSTACLE_SECRET_WORDS)
+		notices_add(to, sign,
+		            "%s did not type the right secret words, and cannot sign or count without "
+		            "them. That computer should stay on, because its server still works.",
+		            who.text);
+	else
+		notices_add(to, sign,
+		            "The key of your server is not on your red USB drive, so a replacement for "
+		            "this computer would have no server. To save it there, type: more");
+}
+
 /* The obstacles that concern one computer. */
 static void say_of_computer(struct notices *to, enum talk_sign sign, const struct obstacle *o)
 {
@@ -122,11 +156,6 @@ static void say_of_computer(struct notices *to, enum talk_sign sign, const struc
 				"and correct the date, time or time zone if they are wrong.",
 				o->number),
 			who.text, o->number);
-	else if (o->kind == OBSTACLE_SPARE_KEY)
-		notices_add(to, sign,
-		            "%s uses a spare key, which cannot close the polls or count in this "
-		            "election. The other trustees must do that.",
-		            who.text);
 	else if (o->kind == OBSTACLE_UNATTENDED)
 		notices_add(to, sign, "%s has closed the window. Ask them to type: kalpis join", who.text);
 	else if (o->kind == OBSTACLE_MISSING_TRUSTEE)
@@ -153,8 +182,8 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 		            "keeps its computers apart; a phone's hotspot or your own router does not.");
 	else if (o->kind == OBSTACLE_NODES_LOST)
 		notices_add(to, sign,
-		            "Too many trustees' computers have been replaced, and a replacement "
-		            "has no server. Nothing more can be put on record, so the election must be "
+		            "Too many trustees' computers have been replaced, and their replacements "
+		            "have no server. Nothing more can be put on record, so the election must be "
 		            "held again.");
 	else if (o->kind == OBSTACLE_NO_QUORUM)
 		notices_add(to, sign,
@@ -162,13 +191,10 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 		            "trustees' computers are running and reach each other.",
 		            o->number, d->people.trustees);
 	else if (o->kind == OBSTACLE_TOO_FEW_TRUSTEES)
-		notices_add(
-			to, sign,
-			words_count(words_locale(),
-		                "The next step needs %u more trustee, but too few can take it now.",
-		                "The next step needs %u more trustees, but too few can take it now.",
-		                o->number),
-			o->number);
+		say_too_few(to, sign, o);
+	else if (o->kind == OBSTACLE_SPARE_KEY || o->kind == OBSTACLE_SECRET_WORDS ||
+	         o->kind == OBSTACLE_OLD_SPARE)
+		say_of_key(to, sign, o);
 	else if (o->kind == OBSTACLE_LATE_VOTES)
 		notices_add(to, sign,
 		            "A voting machine has late votes. They will be LOST unless enough "
@@ -337,6 +363,8 @@ const char *situation_obstacle_name(enum obstacle_kind kind)
 		[OBSTACLE_NODE_OFF] = "node-off",
 		[OBSTACLE_CLOCK] = "clock",
 		[OBSTACLE_SPARE_KEY] = "spare-key",
+		[OBSTACLE_SECRET_WORDS] = "secret-words",
+		[OBSTACLE_OLD_SPARE] = "old-spare",
 		[OBSTACLE_UNATTENDED] = "window-closed",
 		[OBSTACLE_MISSING_TRUSTEE] = "missing-trustee",
 		[OBSTACLE_MACHINE_OPEN] = "machine-open",

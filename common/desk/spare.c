@@ -6,6 +6,8 @@
 #include "common/desk/keyring.h"
 
 #include "common/base/file.h"
+#include "common/base/reader.h"
+#include "common/base/writer.h"
 #include "common/desk/answer.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/hex.h"
@@ -18,9 +20,26 @@
 
 #define FOLDER "kalpis-spare"
 
-enum { KEYFILE_MAX = 1 << 16, COMPUTER_BYTES = 512, SPARES_MAX = 1024 };
+enum { KEYFILE_MAX = 1 << 16, COMPUTER_BYTES = 512, NODE_BYTES = 4096, SPARES_MAX = 1024 };
 
-static const char COMPUTER[] = ".computer";   /* a file's suffix, and the purpose of its seal */
+/* Each is the suffix of a file beside the key, and the purpose of its seal. */
+static const char COMPUTER[] = ".computer", NODE[] = ".node";
+/* An empty file with this suffix says that the drive has NODE. */
+static const char NODE_IS_SAVED[] = ".node-saved";
+/* What NODE holds, each as a vec32. */
+static const char *const NODE_FILES[] = { ".pass", ".key" };
+
+struct suffixed {
+	char text[LIMIT_PATH_BYTES + sizeof(NODE_IS_SAVED)];
+};
+
+static struct suffixed with_suffix(const char *path, const char *suffix)
+{
+	struct suffixed out;
+
+	(void)snprintf(out.text, sizeof(out.text), "%s%s", path, suffix);
+	return out;
+}
 
 static const char *const MAIN_FOLDERS[] = { "kalpis", NULL };
 
@@ -120,7 +139,7 @@ static bool is_same(const char *one, const char *other)
 static enum status seal_computer(const struct keyring *s)
 {
 	uint8_t plain[COMPUTER_BYTES], sealed[COMPUTER_BYTES + SEAL_OVERHEAD_BYTES];
-	char path[LIMIT_PATH_BYTES + sizeof(COMPUTER)];
+	char path[LIMIT_PATH_BYTES];
 	size_t len = 0;
 	enum status st = file_join(path, sizeof(path), s->flow.home, SPARE_COMPUTER);
 
@@ -129,23 +148,56 @@ static enum status seal_computer(const struct keyring *s)
 		st = seal_close(sealed, plain, len, COMPUTER, s->words->text, s->words->len);
 	}
 	mem_wipe(plain, sizeof(plain));
-	(void)snprintf(path, sizeof(path), "%s%s", s->path, COMPUTER);
-	return st == ST_OK ? file_write(path, sealed, seal_len(len), FILE_REPLACE, FILE_PRIVATE) : st;
+	return st == ST_OK ? file_write(with_suffix(s->path, COMPUTER).text, sealed, seal_len(len),
+	                                FILE_REPLACE, FILE_PRIVATE) :
+	                     st;
+}
+
+/* The same for a trustee's node.  Release 0.8.0 opens COMPUTER only if it has its own size. */
+static enum status seal_node(const struct keyring *s)
+{
+	uint8_t file[NODE_BYTES], plain[NODE_BYTES], sealed[NODE_BYTES + SEAL_OVERHEAD_BYTES];
+	struct writer w;
+	size_t len = 0;
+	enum status st = ST_OK;
+
+	writer_init(&w, plain, sizeof(plain));
+	for (size_t i = 0; i < 2 && st == ST_OK; i++)
+		if ((st = file_read_into(with_suffix(s->node, NODE_FILES[i]).text, file, &len,
+		                         sizeof(file))) == ST_OK)
+			writer_vec32(&w, file, len);
+	if (st == ST_OK && (st = writer_end(&w, &len)) == ST_OK)
+		st = seal_close(sealed, plain, len, NODE, s->words->text, s->words->len);
+	mem_wipe(file, sizeof(file));
+	mem_wipe(plain, sizeof(plain));
+	return st == ST_OK ? file_write(with_suffix(s->path, NODE).text, sealed, seal_len(len),
+	                                FILE_REPLACE, FILE_PRIVATE) :
+	                     st;
+}
+
+bool spare_has_node(const char *key)
+{
+	return file_is_there(with_suffix(key, NODE_IS_SAVED).text);
 }
 
 /* Copies the key, and the computer's keys if there are any.  Only compares them unless `writes`. */
 static bool put_copy(const struct keyring *s, const char *path, bool writes)
 {
-	char from[LIMIT_PATH_BYTES + sizeof(COMPUTER)], to[sizeof(from)];
-	bool is_there = true;
+	const char *const suffixes[] = { "", COMPUTER, NODE };
 
-	for (int i = 0; i < 2 && is_there; i++) {
-		(void)snprintf(from, sizeof(from), "%s%s", s->path, i == 0 ? "" : COMPUTER);
-		(void)snprintf(to, sizeof(to), "%s%s", path, i == 0 ? "" : COMPUTER);
-		if (i == 0 || file_is_there(from))
-			is_there = (!writes || copy(from, to, FILE_REPLACE) == ST_OK) && is_same(from, to);
+	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
+		const struct suffixed from = with_suffix(s->path, suffixes[i]);
+		const struct suffixed to = with_suffix(path, suffixes[i]);
+
+		if ((i > 0 && !file_is_there(from.text)) || is_same(from.text, to.text))
+			continue;
+		if (!writes || copy(from.text, to.text, FILE_REPLACE) != ST_OK ||
+		    !is_same(from.text, to.text))
+			return false;
 	}
-	return is_there;
+	return !file_is_there(with_suffix(s->path, NODE).text) ||
+	       file_write(with_suffix(s->path, NODE_IS_SAVED).text, "", 0, FILE_REPLACE,
+	                  FILE_PRIVATE) == ST_OK;
 }
 
 /* Will the organiser make a key for another role right after this one? */
@@ -165,7 +217,8 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st;
 
-	if (s->workspace->transport.is_network && (st = seal_computer(s)) != ST_OK)
+	if ((s->workspace->transport.is_network && (st = seal_computer(s)) != ST_OK) ||
+	    (s->node != NULL && (st = seal_node(s)) != ST_OK))
 		return fault_set(fault, st, "you do not have a spare key yet");
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
@@ -185,6 +238,27 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	else
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
 		         "you.");
+	return ST_OK;
+}
+
+enum status spare_renew(struct keyring *s, struct fault *fault)
+{
+	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
+	enum status st;
+
+	talk_gap();
+	talk_say(TALK_PLAIN, "Your spare key will be saved on the red USB drive, together with the key "
+	                     "of your server.");
+	if ((st = keyring_open(s, KEYRING_CONTINUE, fault)) != ST_OK)
+		return st;
+	if ((st = seal_node(s)) == ST_OK && (st = find_spare_drive(s, red)) == ST_OK &&
+	    (st = path_on(s->workspace, red, true, path)) == ST_OK && !put_copy(s, path, true))
+		st = ST_IO;
+	if (st != ST_OK)
+		return st == ST_AGAIN ? st :
+		                        fault_set(fault, st, "your spare key was not renewed: %s",
+		                                  fault_reason(st));
+	talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with you.");
 	return ST_OK;
 }
 
@@ -313,25 +387,57 @@ static enum status open_computers(uint8_t *out, size_t *count, size_t len, const
 	return *count > 0 ? ST_OK : st;
 }
 
-enum status spare_get_computers(void *out, size_t *count, size_t len, const char *folder,
-                                struct fault *fault)
+enum status spare_get_computers(struct spare_drive *drive, void *out, size_t *count, size_t len,
+                                const char *folder, struct fault *fault)
 {
-	const struct keyring s = { .spare = folder, .words = mem_secret_alloc(sizeof(*s.words)) };
-	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
-	enum status st = s.words == NULL ? ST_NO_MEMORY : find_spare_drive(&s, red);
+	const struct keyring s = { .spare = folder, .words = drive->words };
+	char path[LIMIT_PATH_BYTES];
+	enum status st = s.words == NULL ? ST_NO_MEMORY : find_spare_drive(&s, drive->root);
 
-	if (st == ST_OK && (st = file_join(path, sizeof(path), red, FOLDER)) == ST_OK) {
+	if (st == ST_OK && (st = file_join(path, sizeof(path), drive->root, FOLDER)) == ST_OK) {
 		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
 		if ((st = talk_secret(s.words)) == ST_OK)
 			st = open_computers(out, count, len, path, s.words);
 	}
-	mem_secret_free(s.words);
 	if (st == ST_OK)
 		return ST_OK;
 	(void)fault_set(fault, st, "no spare key was opened");
+	fault_why(fault, "Without both the red drive and its secret words, a lost computer cannot be "
+	                 "replaced. The others' screens say whether the election goes on without it.");
 	fault_next(fault, "Check that you have your own red USB drive and secret words. Then run the "
 	           "same command again.");
 	return st;
+}
+
+enum status spare_open_key(struct keyfile *out, const struct spare_drive *drive,
+                           const struct workspace *d)
+{
+	char path[LIMIT_PATH_BYTES];
+	const enum status st = path_on(d, drive->root, false, path);
+
+	return st == ST_OK ? keyfile_load(out, path, keyring_kind(d->me.role), drive->words) : st;
+}
+
+enum status spare_restore_node(const char *node, const struct spare_drive *drive,
+                               const struct workspace *d)
+{
+	uint8_t plain[NODE_BYTES], sealed[NODE_BYTES + SEAL_OVERHEAD_BYTES];
+	char path[LIMIT_PATH_BYTES];
+	const uint8_t *file;
+	struct reader r;
+	size_t got, len = 0;
+	enum status st = path_on(d, drive->root, false, path);
+
+	if (st == ST_OK &&
+	    (st = file_read_into(with_suffix(path, NODE).text, sealed, &got, sizeof(sealed))) == ST_OK)
+		st = seal_open(plain, &len, sealed, got, NODE, drive->words->text, drive->words->len);
+	reader_init(&r, plain, len);
+	for (size_t i = 0; i < 2 && st == ST_OK; i++)
+		if ((st = reader_vec32(&r, &file, &len, NODE_BYTES)) == ST_OK)
+			st = file_write(with_suffix(node, NODE_FILES[i]).text, file, len, FILE_REPLACE,
+			                FILE_PRIVATE);
+	mem_wipe(plain, sizeof(plain));
+	return st == ST_OK ? reader_end(&r) : st;
 }
 
 static enum status mark_path(const char *key, char out[static LIMIT_PATH_BYTES])

@@ -4,6 +4,8 @@
  */
 #include "common/member/member_files.h"
 
+#include "common/member/replacement.h"
+
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +21,20 @@ void member_files_read(struct file_bytes *out, const char *path, size_t max)
 {
 	if (file_read(path, &out->bytes, &out->len, max) != ST_OK)
 		out->len = 0;
+}
+
+/* The service makes the key report, and it is published after the other files. */
+static void add_key_report(struct file_bytes *list, const struct member *m)
+{
+	struct file_bytes report = { .bytes = NULL };
+	uint8_t *both;
+
+	member_files_read(&report, member_path(m, MEMBER_KEY_REPORT).text, USB_FILE_BYTES_MAX);
+	if (report.len > 0 && (both = realloc(list->bytes, list->len + report.len)) != NULL) {
+		memcpy(both + list->len, report.bytes, report.len);
+		*list = (struct file_bytes){ both, list->len + report.len };
+	}
+	free(report.bytes);
 }
 
 void member_files_load(struct member_files *f, const struct member *m)
@@ -42,6 +58,7 @@ void member_files_load(struct member_files *f, const struct member *m)
 	}
 	for (unsigned int i = 0; i < MEMBER_PROGRAMS; i++)
 		member_files_read(&f->own[i], member_path(m, MEMBER_OWN_FILES, i).text, BUNDLE_BYTES);
+	add_key_report(&f->own[PROGRAM_SERVER], m);
 	member_files_read(&f->pinned, member_path(m, MEMBER_PINNED).text, BUNDLE_BYTES);
 }
 
@@ -97,7 +114,8 @@ static enum status take_list(struct file_set *into, const struct member_files *f
 	reader_init(&r, list, len);
 	while ((st = bundle_next_file(&r, &file)) == ST_OK) {
 		if (!slot_may_send(&f->roster, author, &file.is) || is_withheld(f, author, &file.is) ||
-		    is_of_another_role(&file.is) || (is_superseded && slot_is_pinned_kind(file.is.kind)))
+		    is_of_another_role(&file.is) || replacement_is_report(&file.is) ||
+		    (is_superseded && slot_is_pinned_kind(file.is.kind)))
 			continue;
 		if ((st = file_set_take_file(into, file.bytes, file.len)) != ST_OK)
 			return st;

@@ -14,13 +14,17 @@ static unsigned int overlapping(unsigned int all, unsigned int dishonest)
 	return (all + dishonest) / 2 + 1;
 }
 
-unsigned int decrypt_policy_cosigners(const struct election *e)
+/* The nodes of excluded trustees still cosign, and may cosign both sides of a fork. */
+static unsigned int dishonest_nodes(const struct election *e)
 {
 	const struct manifest *m = election_manifest(e);
-	const unsigned int excluded = m->trustees_len - trustee_count(election_left(e));
 
-	/* The nodes of excluded trustees still cosign, and may cosign both sides of a fork. */
-	return overlapping(m->trustees_len, m->threshold - 1u + excluded);
+	return m->threshold - 1u + m->trustees_len - trustee_count(election_left(e));
+}
+
+unsigned int decrypt_policy_cosigners(const struct election *e)
+{
+	return overlapping(election_manifest(e)->trustees_len, dishonest_nodes(e));
 }
 
 unsigned int decrypt_policy_confirmers(const struct election *e)
@@ -28,20 +32,26 @@ unsigned int decrypt_policy_confirmers(const struct election *e)
 	return overlapping(trustee_count(election_left(e)), election_manifest(e)->threshold - 1u);
 }
 
-static bool is_cosigned(const struct decrypt_view *v)
+/* These cosigners share at least cosigners + gamma - n nodes with any gamma others. */
+bool decrypt_policy_is_cosigned(const struct decrypt_view *v)
 {
-	return v->cosigners >= decrypt_policy_cosigners(v->election);
+	const unsigned int gamma = decrypt_policy_cosigners(v->election);
+
+	return v->cosigners >= gamma &&
+	       v->cosigners + gamma > election_manifest(v->election)->trustees_len +
+	                                  dishonest_nodes(v->election) + v->replaced_cosigners;
 }
 
 bool decrypt_policy_must_compare(const struct decrypt_view *v)
 {
 	/* In a remote election one operator may run every node. */
-	return !is_cosigned(v) || v->is_spare_key || manifest_is_remote(election_manifest(v->election));
+	return !decrypt_policy_is_cosigned(v) || v->is_spare_key || v->has_replacement ||
+	       manifest_is_remote(election_manifest(v->election));
 }
 
 enum status decrypt_policy_check(const struct decrypt_view *v)
 {
-	if (v->is_spare_key && !is_cosigned(v))
+	if (v->is_spare_key && !decrypt_policy_is_cosigned(v) && !v->has_declared)
 		return ST_ONCE;   /* the lost key may have decrypted another tally */
 	if (election_manifest(v->election)->day.closes_automatically &&
 	    v->minutes + CLOCK_SLACK_MINUTES < election_finish_time(v->election))

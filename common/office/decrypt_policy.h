@@ -16,6 +16,10 @@ struct decrypt_view {
 	unsigned int cosigners;     /* nodes that have cosigned the log up to `end` */
 	bool is_spare_key;          /* restored from backup, without a record of past decryptions */
 	uint64_t minutes;           /* this computer's time, in minutes since 1970 */
+	/* Only `kalpis join` knows these. */
+	bool has_replacement;            /* some trustee's computer has been replaced */
+	unsigned int replaced_cosigners; /* cosigners whose key may have run on two computers */
+	bool has_declared; /* this trustee never agreed to close or count on an earlier computer */
 };
 
 /* Returns the cosigning quorum, Gamma. If this many nodes cosign one `end` block, no other `end`
@@ -25,14 +29,17 @@ unsigned int decrypt_policy_cosigners(const struct election *e);
 /* Returns how many trustees, including this one, must see the same digest of the encrypted tally to
  * rule out a fork without relying on cosignatures. */
 unsigned int decrypt_policy_confirmers(const struct election *e);
+/* Do the cosignatures rule out that another `end` has Gamma of them?  A replaced node may have
+ * cosigned both, although its trustee is honest. */
+bool decrypt_policy_is_cosigned(const struct decrypt_view *v);
 /* Must the trustee compare the digest of the encrypted tally with the other trustees before
  * decrypting? An automatic trustee does not compare: it waits until all nodes have cosigned,
  * or asks its operator (auto_policy.h). */
 bool decrypt_policy_must_compare(const struct decrypt_view *v);
 /*
- * May this trustee decrypt and mix? Returns ST_ONCE if the trustee uses a spare key and too few
- * nodes have cosigned. Returns ST_EARLY if the election closes automatically and, by this
- * computer's clock, its finish time is more than a minute away.
+ * May this trustee decrypt and mix? Returns ST_ONCE if the trustee uses a spare key, too few
+ * nodes have cosigned, and there is no declaration. Returns ST_EARLY if the election closes
+ * automatically and, by this computer's clock, its finish time is more than a minute away.
  */
 MUST_USE enum status decrypt_policy_check(const struct decrypt_view *v);
 /* May this trustee approve the step?  `mixers` is refused if the trustee could not mix

@@ -159,6 +159,8 @@ const char *next_more(const struct role *r)
 		return next_is_admitted(r->now) && !people_is_gateway(&d->me) ?
 		           WORDS("start this machine, or set up its printer") :
 		           NULL;
+	if (replacement_has_old_spare(&r->member, d))
+		return WORDS("renew your spare key");
 	if (d->me.role == PERSON_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
 		           WORDS("go on without a trustee who is missing") :

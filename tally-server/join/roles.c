@@ -16,6 +16,13 @@ enum status roles_load(struct role *r, const char *scratch, struct fault *fault)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (snapshot_open(r->now, scratch, false, &r->trouble) != ST_OK)
 		r->now->has_workspace = false;
+	memset(&r->replacements, 0, sizeof(r->replacements));
+	if (r->now->has_workspace && r->now->workspace.has_chain)
+		replacements_read(&r->replacements, &r->now->held, r->now->workspace.manifest);
+	if (r->replacements.is_retired) {
+		(void)replacement_refuse(&r->trouble);
+		r->now->has_workspace = false;
+	}
 	return ST_OK;
 }
 
@@ -59,14 +66,27 @@ static void read_bundle(struct computer *c, const struct snapshot *s, unsigned i
 	}
 	if (!slot_is_trustee(slot))
 		return;
-	c->is_replacement = slot == s->member->slot ? s->member->is_replacement :
-	                                              snapshot_has_lost_node(s, slot);
 	c->lacks_ballot = slot != s->member->slot && !mem_is_equal(b->ballot, s->ballot, 32);
 	c->has_other_ballot = c->lacks_ballot && !mem_is_zero(b->ballot, 32);
 	c->has_sent_mix = s->workspace.due.act == DUE_MIX && slot != s->member->slot && has_mix_step(b);
 	c->has_moved = m != NULL &&
 	               (slot > m->trustees_len ||
 	                !roster_is_same_address(&m->trustees[slot - 1].address, &b->address));
+}
+
+/* A replacement without a notice may run release 0.8.0, which has no declaration. */
+static void read_key(struct computer *c, const struct role *r, unsigned int trustee)
+{
+	const struct replacements *known = &r->replacements;
+	const bool is_own = trustee == r->member.slot;
+
+	c->has_lost_node = is_own ? r->member.is_replacement : snapshot_has_lost_node(r->now, trustee);
+	c->is_replacement = c->has_lost_node || replacements_have(known, trustee);
+	c->needs_cosignatures = c->is_replacement &&
+	                        (!replacements_have(known, trustee) ||
+	                         (known->key_flags[trustee] & KEY_MAY_HAVE_COUNTED) != 0);
+	c->is_locked = (known->key_flags[trustee] & KEY_IS_LOCKED) != 0;
+	c->has_old_spare = is_own && replacement_has_old_spare(&r->member, &r->now->workspace);
 }
 
 /* The exchange process is not trusted, so each number is checked. */
@@ -110,6 +130,8 @@ static void survey(struct role *r, const struct roles *all)
 		for (size_t k = 0; k < all->count; k++)
 			c->is_here |= all->role[k].member.slot == slot;
 		read_bundle(c, s, slot);
+		if (slot_is_trustee(slot))
+			read_key(c, r, slot);
 		read_contact(c, &contacts.slot[slot]);
 	}
 	/* Two members on one computer share a row for as long as they fare alike. */

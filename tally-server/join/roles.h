@@ -7,6 +7,7 @@
 #define KALPIS_JOIN_ROLES_H
 
 #include "common/desk/situation.h"
+#include "common/member/replacement.h"
 #include "tally-server/join/snapshot.h"
 
 enum { ROLES_MAX = 2 };
@@ -16,6 +17,7 @@ struct role {
 	struct snapshot *now;       /* owned */
 	struct fault trouble;       /* why `now` has no workspace, if there is an error */
 	bool is_connected;          /* its service runs */
+	struct replacements replacements;
 	struct computers computers; /* these two are valid if now->has_workspace */
 	struct situation situation;
 };

@@ -13,6 +13,7 @@
 #include "common/base/clock.h"
 #include "common/desk/motion.h"
 #include "common/member/comparison.h"
+#include "common/member/replacement.h"
 #include "common/member/role_program.h"
 
 #include <fcntl.h>
@@ -129,7 +130,8 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 	if (is_ceremony_over(d))
 		return request == ROLE_REQUEST_STEP ? act_on_step(s, c, fault) :
 		       d->due.act == DUE_MIX        ? guided_serve(s, fault) :
-		                                      ST_OK;
+		       replacement_has_old_spare(role_program_files()->member, d) ? spare_renew(s, fault) :
+		                                                                    ST_OK;
 	/* Once the share is confirmed, guided_serve would go on to opening the polls. */
 	st = d->has_chain && keyring_has_key(s) && turn_awaits_list(d, &d->me) ?
 	         guided_ceremony(s, fault) :
@@ -151,10 +153,31 @@ static void use_terminal(int terminal, bool uses)
 	(void)close(null);
 }
 
+/* The files are read anew for each request, so a standing consent sees a new replacement. */
+static enum status follow_replacements(const struct workspace *d, struct fault *fault)
+{
+	struct replacements known = { .trustees = 0 };
+
+	if (d->has_chain)
+		replacements_read(&known, role_program_files(), d->manifest);
+	opt.replaced = known.trustees;
+	opt.has_declared = false;
+	return known.is_retired ? replacement_refuse(fault) : ST_OK;
+}
+
+/* Lets the others' screens stop waiting for a trustee who has lost the secret words.  It only helps
+ * the screens, so a failure is ignored. */
+static void note_words(const struct keyring *s, enum status st)
+{
+	if (st == ST_SEAL || s->is_open)
+		(void)!replacement_set_flag(role_program_files()->member, KEY_IS_LOCKED, !s->is_open);
+}
+
 static int serve(struct keyring *s, struct consents *c, enum role_request request,
                  uint64_t *until_ms)
 {
 	static const enum person_role ROLES[] = { PERSON_TRUSTEE, 0 };
+	static struct member_path node;
 	struct fault fault = { 0 };
 	enum status st = role_program_load(&opt.flow, opt.member, PERSON_TRUSTEE, &fault);
 
@@ -162,12 +185,16 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 	if (st == ST_OK)
 		st = s->key == NULL ? keyring_begin(s, &opt.flow, &fault) :
 		                      workflow_begin(&s->flow, &opt.flow, &fault);
-	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK) {
+	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK &&
+	    (st = follow_replacements(s->workspace, &fault)) == ST_OK) {
+		node = replacement_node_files(role_program_files()->member);
+		s->node = node.text;
 		opt.key = s->path;
 		opt.yes = true; /* typing the passphrase is the confirmation */
 		if (s->workspace->has_chain)
 			bind_phase(&s->workspace->audit);
 		st = act(s, c, request, &fault);
+		note_words(s, st);
 	}
 	*until_ms = st == ST_OK && s->is_open ? covered_until_ms(c, s->workspace) : 0;
 	s->flow.stays = *until_ms != 0;

@@ -39,6 +39,9 @@ MUST_USE enum status guided_ceremony(struct keyring *s, struct fault *fault);
 MUST_USE enum status guided_key(const struct keyring *s, struct visit *v, struct fault *fault);
 /* If this laptop uses the trustee's spare key, warns that it may be unable to decrypt. */
 void guided_say_spare_limit(const struct keyring *s);
+/* Under `kalpis join`, if the count is due and a spare key lacks cosignatures, asks for its owner's
+ * declaration (protocol.md 9.4), and sets opt.has_declared.  Anything but ST_OK ends the step. */
+MUST_USE enum status guided_declare(const struct keyring *s, struct fault *fault);
 /*
  * Shows the officials' proposals other than phase changes, such as notices and extensions, and
  * approves those that the trustee agrees to (guided_motion.c).  *was_due is set if there was such a

@@ -4,6 +4,8 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
+#include "common/member/replacement.h"
+#include "common/member/role_program.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -59,7 +61,7 @@ void guided_say_spare_limit(const struct keyring *s)
 	const struct workspace *d = s->workspace;
 	const unsigned int wanted = decrypt_policy_cosigners(d->audit.election);
 
-	if (!spare_is_used(s->path))
+	if (!spare_is_used(s->path) || d->transport.is_network)
 		return;
 	if (wanted > d->manifest->trustees_len)
 		talk_say(TALK_WAIT, "This laptop uses your spare key, which cannot help to count in this "
@@ -167,6 +169,47 @@ enum status guided_offer_to_skip(struct keyring *s, struct fault *fault)
 }
 
 /* --- the count ------------------------------------------------------------------------------- */
+
+static enum status refuse_to_count(struct fault *fault)
+{
+	(void)fault_set(fault, ST_ONCE, "your spare key cannot help with this count");
+	fault_why(fault, "The lost computer may have helped to count a different set of votes, and the "
+	                 "difference could show how somebody voted.");
+	fault_next(fault, "Tell the other trustees, and do not confirm their check digits. Leave this "
+	                  "computer running.");
+	return ST_ONCE;
+}
+
+enum status guided_declare(const struct keyring *s, struct fault *fault)
+{
+	enum { NEVER = 1, DID = 2 };
+	const struct workspace *d = s->workspace;
+	const struct decrypt_view view = share_view(&d->audit);
+	const struct member *m = role_program_files()->member;
+	char rest[TALK_LINE];
+	unsigned int which;
+
+	if (!d->transport.is_network || (d->due.act != DUE_MIX && d->due.act != DUE_SHARE) ||
+	    decrypt_policy_check(&view) != ST_ONCE)
+		return ST_OK;
+	if ((replacement_own_flags(m) & KEY_MAY_HAVE_COUNTED) != 0)
+		return refuse_to_count(fault);
+	talk_gap();
+	talk_say(TALK_WAIT, "This computer uses your spare key, and cannot tell whether a computer "
+	                    "that you used before has already helped to count. Counting twice could "
+	                    "show how somebody voted.");
+	if (answer_menu(&which, rest,
+	                "Did you agree to close the polls, to end the voting or to count on an earlier "
+	                "computer? If you are sure that you did not, type [never]. If you did, or "
+	                "cannot remember, type [yes]. To answer later, press Enter") != ST_OK)
+		return fault_set(fault, ST_DENIED, "nothing was signed");
+	opt.has_declared = which == NEVER;
+	if (which != DID)
+		return opt.has_declared ? ST_OK : ST_AGAIN;
+	return member_written(m, replacement_set_flag(m, KEY_MAY_HAVE_COUNTED, true), fault) == ST_OK ?
+	           refuse_to_count(fault) :
+	           ST_IO;
+}
 
 enum status guided_offer_round(struct keyring *s)
 {

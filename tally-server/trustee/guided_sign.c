@@ -6,6 +6,7 @@
 
 #include "common/define/terms.h"
 #include "common/desk/pager.h"
+#include "common/desk/situation.h"
 #include "common/office/consent.h"
 #include "common/wire/pubfile.h"
 
@@ -180,6 +181,10 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
 		return st;
 	talk_gap();
+	if (d->transport.is_network && !situation_can_replace_node(d))
+		talk_say(TALK_WAIT, "There are fewer than four trustees. If one of these computers is "
+		                    "lost, the election must be held again. By signing, you accept that "
+		                    "risk.");
 	talk_say(TALK_PLAIN, "You are about to sign this ballot and these rules.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = manifest_sign(d->manifest, s->key, sig, fault)) != ST_OK ||

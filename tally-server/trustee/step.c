@@ -109,6 +109,20 @@ void step_add_roll_changes(struct notices *to, const struct election *e)
 			removed);
 }
 
+/* A replaced trustee has no record of the digits that the lost computer may have decrypted. */
+static void add_replacements(struct notices *to, const struct workspace *d, bool is_cosigned)
+{
+	for (unsigned int i = 1; i <= d->manifest->trustees_len; i++)
+		if (trustee_in(opt.replaced, i) && i != d->me.number)
+			notices_warn(to, TALK_WAIT,
+			             is_cosigned ?
+			                 WORDS("The computer of %s has been replaced.") :
+			                 WORDS("The computer of %s has been replaced. Ask whether they agreed "
+			                       "to close the polls or to count on the old one. If so, treat "
+			                       "them as an absent trustee who may have helped to count."),
+			             d->manifest->trustees[i - 1].name);
+}
+
 /* The tally's digest is given even if this trustee need not compare it, because after a fork
  * another trustee may have to. */
 static void add_comparison(struct notices *to, const struct workspace *d)
@@ -122,6 +136,7 @@ static void add_comparison(struct notices *to, const struct workspace *d)
 	else
 		notices_warn(to, TALK_WAIT, "Only %u of %u servers confirm how voting ended.",
 		             view.cosigners, d->manifest->trustees_len);
+	add_replacements(to, d, decrypt_policy_is_cosigned(&view));
 	if (!decrypt_policy_must_compare(&view)) {
 		pages_add_digest(to, d);
 		return;

@@ -165,9 +165,11 @@ enum status step_consent_ask(struct keyring *s, struct standing_consent *standin
                              struct fault *fault)
 {
 	struct step step;
-	enum status st = step_prepare(&step, s->workspace, fault);
+	enum status st = guided_declare(s, fault);
 
-	if (st == ST_OK)
+	if (st != ST_OK)
+		return st;
+	if ((st = step_prepare(&step, s->workspace, fault)) == ST_OK)
 		st = ask(s, &step, standing, fault);
 	step_free(&step);
 	return st;

@@ -38,6 +38,8 @@ struct trustee_options {
 	struct workflow_options flow;
 	const char *member;
 	bool wants_more;
+	trustee_set replaced; /* under `kalpis join`: those whose computers have been replaced */
+	bool has_declared;    /* see decrypt_view; it holds for one dialogue */
 	bool is_meeting, has_strict_minimum;
 	bool yes;            /* do not ask: the caller has looked */
 };

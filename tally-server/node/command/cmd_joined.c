@@ -7,7 +7,21 @@
  */
 #include "tally-server/node/command/guided.h"
 
+#include "common/member/replacement.h"
 #include "common/member/role_program.h"
+
+static enum status start(const struct node_files *h, struct fault *fault)
+{
+	struct replacements known;
+	enum status st = ST_OK;
+
+	replacements_read(&known, role_program_files(), h->workspace->manifest);
+	if (known.is_retired)
+		return replacement_refuse(fault);
+	if (known.is_replacement)
+		st = server_require_guard(h, fault);
+	return st == ST_OK ? server_spawn(h, fault) : st;
+}
 
 /* Release 0.8.0 submits nothing until it has every server's file USB_FILE_STARTED. */
 static enum status serve(const struct node_files *h, struct fault *fault)
@@ -22,7 +36,7 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	}
 	if (opt.stops)
 		return server_stop(h) ? ST_OK : fault_set(fault, ST_TIMEOUT, "your server has a problem");
-	if ((st = server_spawn(h, fault)) != ST_OK ||
+	if ((st = start(h, fault)) != ST_OK ||
 	    (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
 		return st;
 	if ((d->chain.height == 0 && !turn_is_unconnected(d)) || !server_is_in_sync(h))

@@ -54,6 +54,9 @@ void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */
 bool server_is_in_sync(const struct node_files *h);
+/* For a key that was restored from a spare drive: makes its first start one under the guard of
+ * consensus.md R15.  Later calls change nothing. */
+MUST_USE enum status server_require_guard(const struct node_files *h, struct fault *fault);
 /* Start the server for this election, unless it is already running. */
 MUST_USE enum status server_spawn(const struct node_files *h, struct fault *fault);
 

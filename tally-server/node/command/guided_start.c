@@ -9,10 +9,12 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
+#include "common/desk/usb_copy.h"
 #include "common/net/ports.h"
 #include "common/wire/message.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
+#include "tally-server/log/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,8 +108,7 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 	char text[2 * LIMIT_PATH_BYTES];
 	const char *interface = ports_loopback(
 		h->workspace->manifest->trustees[h->workspace->me.number - 1].address.host);
-	uint8_t *genesis;
-	size_t genesis_len;
+	struct usb_copy_source chain;
 	int len = snprintf(text, sizeof(text),
 	                   "[node]\nkey = server-%u.key\npassphrase_file = server-%u.pass\n"
 	                   "genesis = server-%u.genesis\ndata = server-%u.data\n",
@@ -117,14 +118,31 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 
 	if (interface != NULL)
 		len += snprintf(text + len, sizeof(text) - (size_t)len, "[net]\nbind = %s\n", interface);
-	if (!file_is_there(h->genesis)) {
-		st = file_read(h->workspace->chain.path, &genesis, &genesis_len, USB_FILE_BYTES_MAX);
-		if (st == ST_OK)
-			st = file_write(h->genesis, genesis, genesis_len, FILE_SAME, FILE_PUBLIC);
-		free(genesis);
+	/* A replacement begins with the whole chain so far. */
+	if (!file_is_there(h->genesis) &&
+	    (st = usb_copy_open(&chain, h->workspace->chain.path)) == ST_OK) {
+		st = usb_copy_file(h->genesis, &chain);
+		(void)close(chain.fd);
 	}
 	if (st == ST_OK && !file_is_there(h->config))   /* keep manual changes */
 		st = file_write(h->config, text, (size_t)len, FILE_NEW, FILE_PUBLIC);
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the server's files cannot be written in %s",
+	                               h->workspace->home);
+}
+
+/* A key that is known to have been used, and has no logs, has amnesia.  The chain's height is no
+ * evidence, because the computer that supplied the chain may have withheld blocks. */
+enum status server_require_guard(const struct node_files *h, struct fault *fault)
+{
+	const uint8_t *election = h->workspace->manifest->election_id;
+	char path[LIMIT_PATH_BYTES];
+	struct memory past;
+	bool is_known;
+	enum status st = path_of(path, h->workspace, "key.elections");
+
+	if (st == ST_OK && (st = memory_read(path, election, &is_known, &past)) == ST_OK && !is_known)
+		st = memory_write(path, election, &(struct memory){ .votes = 1, .node = 1 });
 	return st == ST_OK ? ST_OK :
 	                     fault_set(fault, st, "the server's files cannot be written in %s",
 	                               h->workspace->home);

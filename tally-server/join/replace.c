@@ -1,0 +1,84 @@
+/*
+ * replace.c: follows the notices of replacements, and advises when to replace (replace.h).
+ */
+#include "tally-server/join/replace.h"
+
+#include "common/ledger/certificate.h"
+#include "tally-server/join/invitation.h"
+
+bool replace_follow(const struct snapshot *s, struct fault *fault)
+{
+	struct replacements known;
+	enum status st;
+
+	if (!s->has_workspace || !s->workspace.has_chain || s->member->slot >= SLOT_HOSTS)
+		return false;
+	replacements_read(&known, &s->held, s->workspace.manifest);
+	st = replacements_report(&known, s->member);
+	if (fault->st == ST_OK)
+		(void)member_written(s->member, st, fault);
+	return known.is_retired;
+}
+
+/* The exchange process reports a host as reached after it has fetched that host's bundles. */
+bool replace_is_ruled_out(const struct snapshot *s)
+{
+	static bool has_heard;
+	const struct workspace *d = &s->workspace;
+	const unsigned int nodes = d->people.trustees;
+	unsigned int heard = 1;
+
+	if (!d->has_chain || d->chain.height == 0 || d->due.act >= DUE_NOTHING ||
+	    !situation_can_replace_node(d))
+		return true;
+	for (unsigned int i = 1; i <= nodes; i++)
+		heard += i != s->member->slot && s->report.result[i] == REACH_YES;
+	has_heard |= heard >= committee_quorum(nodes);
+	return has_heard;
+}
+
+static void add_advice_before_chain(struct notices *to, bool is_organiser)
+{
+	notices_add(to, TALK_PLAIN,
+	            is_organiser ?
+	                WORDS("If the organiser's computer is lost for good, the organiser starts again "
+	                      "on another one, and types: kalpis new") :
+	                WORDS("If a computer is lost for good, its owner needs a new invitation. For "
+	                      "that, the organiser types: invite"));
+}
+
+/* Without a quorum, a new node never passes its guard, and the old one would be retired. */
+void replace_add_advice(struct notices *to, const struct role *r)
+{
+	const struct situation *s = &r->situation;
+	bool has_host = false, has_trustee = false, has_organiser = false, has_quorum = true;
+	char own[ADDRESS_TEXT_MAX + 1];
+
+	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
+		if (o->kind == OBSTACLE_NODES_LOST)
+			return;
+		has_quorum &= o->kind != OBSTACLE_NO_QUORUM;
+		if (o->kind != OBSTACLE_SILENT || o->who->role == PERSON_MACHINE)
+			continue;
+		has_host = true;
+		has_trustee |= o->who->role == PERSON_TRUSTEE;
+		has_organiser |= o->who->role == PERSON_OFFICER ||
+		                 (o->who->role == PERSON_TRUSTEE &&
+		                  o->who->number == r->computers.officer_trustee);
+	}
+	if (!has_host || r->member.slot >= SLOT_HOSTS)
+		return;
+	if (!r->now->workspace.has_chain) {
+		add_advice_before_chain(to, has_organiser);
+	} else if (has_trustee && !has_quorum) {
+		notices_add(to, TALK_PLAIN,
+		            "A spare key cannot help until enough computers are back. If they are lost "
+		            "for good, the election must be held again.");
+	} else {
+		address_format(own, &r->member.address);
+		notices_add(to, TALK_PLAIN,
+		            "Only if a computer is lost for good, its owner types this on another. That "
+		            "needs the red drive and the secret words.");
+		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
+	}
+}
