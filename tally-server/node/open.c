@@ -8,6 +8,7 @@
 #include "common/base/log.h"
 #include "common/base/notify.h"
 #include "common/base/sandbox.h"
+#include "common/net/isolate.h"
 #include "common/net/lookup.h"
 #include "crypto/mem.h"
 
@@ -66,7 +67,7 @@ static enum status confine(const struct node *n, struct fault *fault)
 		"/etc/protocols", "/etc/ld.so.cache", "/etc/localtime", NULL
 	};
 	struct log_line line;
-	enum status st = sandbox_folders(write, read);
+	enum status st = isolate_is_asked() ? isolate(write, read) : sandbox_folders(write, read);
 
 	if (st == ST_NOT_FOUND) {
 		log_begin(&line, LOG_LEVEL_WARN, "no-landlock");

@@ -148,8 +148,8 @@ static void reap(struct remote *r, int wait_ms)
 			note_end(r, status);
 			return;
 		}
-		if (waited >= wait_ms)
-			(void)kill(r->pid, SIGKILL);
+		if (waited >= wait_ms && kill(r->pid, SIGKILL) != 0)
+			return;   /* an isolated node cannot signal it, but it dies with the node */
 		(void)poll(NULL, 0, 10);
 	}
 }

@@ -8,6 +8,9 @@
 #include "common/base/clock.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
+#include "common/base/subprocess.h"
+#include "common/net/isolate.h"
+#include "common/net/lookup.h"
 #include "voter-client/gateway/metrics.h"
 #include "voter-client/gateway/node_port.h"
 #include "voter-client/gateway/settings.h"
@@ -358,6 +361,28 @@ static void finish_requests(struct server *server)
 	while (http_is_serving(server->http) && clock_mono_ms() < deadline_ms);
 }
 
+/* Under `kalpis join`.  A reload can then name no further folders. */
+static enum status confine(const char *config, const struct gateway_settings *s,
+                           struct fault *fault)
+{
+	char own[LIMIT_PATH_BYTES], metrics[LIMIT_PATH_BYTES];
+	struct log_line line;
+	enum status st;
+
+	(void)snprintf(own, sizeof(own), "%s", config);
+	(void)snprintf(metrics, sizeof(metrics), "%s", s->metrics);
+	st = isolate(ARGV("/dev/null", s->folder, metrics[0] == '\0' ? NULL : dirname(metrics)),
+	             ARGV("/usr", "/lib", "/lib64", "/dev/urandom", "/etc/localtime", dirname(own),
+	                  s->status_folder, s->result_folder));
+	if (st == ST_NOT_FOUND) {
+		log_begin(&line, LOG_LEVEL_WARN, "no-landlock");
+		log_end(&line);
+		return ST_OK;
+	}
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "the gateway cannot start: %s",
+	                                       fault_reason(st));
+}
+
 enum status serve_gateway(const char *config, struct fault *fault)
 {
 	struct server server = { .config = config };
@@ -365,11 +390,14 @@ enum status serve_gateway(const char *config, struct fault *fault)
 	struct gateway_settings *s;
 	enum status st;
 
+	if (isolate_is_asked() && (st = lookup_start()) != ST_OK)
+		return fault_set(fault, st, "the gateway cannot start: %s", fault_reason(st));
 	catch_signals();
 	(void)has_new_config(&server);
 	if ((st = load_settings(&s, config, fault)) != ST_OK)
 		return st;
-	if ((st = listen_for_browsers(&server, s, fault)) != ST_OK)
+	if ((st = listen_for_browsers(&server, s, fault)) != ST_OK ||
+	    (isolate_is_asked() && (st = confine(config, s, fault)) != ST_OK))
 		free_settings(s);
 	else if (s->manifest == NULL)
 		server.settings = s;

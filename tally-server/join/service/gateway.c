@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
+#include "common/net/isolate.h"
 #include "tally-server/join/next.h"
 
 #include <signal.h>
@@ -26,7 +27,8 @@ uint64_t service_tend_gateway(struct service *v)
 		            RESTART_MS);
 	if (v->server != 0 || !next_is_admitted(v->now))
 		return UINT64_MAX;
-	if (subprocess_start(&v->server, &(struct subprocess){
+	if (isolate_children() != ST_OK ||
+	    subprocess_start(&v->server, &(struct subprocess){
 										 .argv = ARGV("voter-gateway", "--config",
 	                                                  next_machine_config(v->now).text),
 										 .is_sibling = true,
