@@ -23,17 +23,17 @@ static bool lists_proposal(const struct usb_file *memo, const struct held_file *
 }
 
 /* An official who could withdraw the trustees' approvals of a regular step could stop the
- * election. */
+ * election.  One who could withdraw a voting machine's late report could drop its votes. */
 static bool can_be_withdrawn(const struct usb_file *is)
 {
 	struct approval_file a;
 	enum tx_type type;
 
 	if (approval_file_read(&a, is) != ST_OK)
-		return is->kind > USB_FILE_TX;
+		return is->kind > USB_FILE_TX && is->role != PERSON_MACHINE;
 	type = (enum tx_type)a.proposal.tx[0];
 	return type != TX_ADVANCE && type != TX_OPEN && type != TX_CLOSE && type != TX_END &&
-	       type != TX_MIXERS && type != TX_RESULT;
+	       type != TX_MIXERS && type != TX_RESULT && type != TX_KIOSK_CLOSING;
 }
 
 void memo_apply(struct workspace *d)

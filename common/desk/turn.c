@@ -220,8 +220,10 @@ static bool awaits_trustee(const struct workspace *d, const struct person *p)
 		return !has_item(d, USB_FILE_SIGNATURE, p);
 	if (turn_awaits_list(d, p))
 		return true;
+	/* Over a network, one trustee's proposal to mix again must not take the mixer's turn away. */
 	if (turn_has_remix(d))
-		return remix_awaits(d, p->number);
+		return remix_awaits(d, p->number) ||
+		       (d->transport.is_network && p->number == turn_mixer(d) && !remix_is_ready(d));
 	if (d->due.act == DUE_MIX)
 		return p->number == turn_mixer(d);
 	type = trustee_tx(d->due.act);

@@ -3,6 +3,7 @@
  */
 #include "common/member/roster.h"
 
+#include "common/ledger/transaction.h"
 #include "crypto/mem.h"
 
 #include <string.h>
@@ -95,6 +96,25 @@ bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_f
 		return slot == SLOT_HOSTS + (number - 1) % PEOPLE_MACHINES;
 	}
 	return false;
+}
+
+bool slot_is_foreign_tx(const struct usb_file *file)
+{
+	static const struct {
+		enum tx_type type;
+		enum person_role role;
+	} MADE_BY[] = {
+		{ TX_DKG_COMMIT, PERSON_TRUSTEE },   { TX_DKG_DEAL, PERSON_TRUSTEE },
+		{ TX_DKG_COMPLAIN, PERSON_TRUSTEE }, { TX_DKG_CONFIRM, PERSON_TRUSTEE },
+		{ TX_SHARE, PERSON_TRUSTEE },        { TX_MIX, PERSON_TRUSTEE },
+		{ TX_ROLL, PERSON_REGISTRAR },       { TX_DEVICE, PERSON_OFFICER },
+		{ TX_ROLL_CHANGE, PERSON_OFFICER },  { TX_CARD_CHANGE, PERSON_OFFICER },
+	};
+
+	for (size_t i = 0; i < sizeof(MADE_BY) / sizeof(MADE_BY[0]) && file->len > 0; i++)
+		if (file->bytes[0] == MADE_BY[i].type && file->role == MADE_BY[i].role)
+			return false;
+	return file->kind == USB_FILE_TX;
 }
 
 bool slot_is_pinned_kind(enum usb_file_kind kind)

@@ -51,6 +51,9 @@ const struct person *slot_person(const struct people *people, unsigned int slot)
 unsigned int slot_of_person(const struct people *people, const struct person *p);
 /* May the computer in this slot send a file with this author and kind? */
 bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_file *file);
+/* Is this a transaction that its author's role does not make?  A node takes a kiosk's transaction
+ * only from that kiosk, for example, so one that came as a workflow file would stay pending. */
+bool slot_is_foreign_tx(const struct usb_file *file);
 /* Is this a kind of file that the organiser can no longer change once there is a chain? */
 bool slot_is_pinned_kind(enum usb_file_kind kind);
 
