@@ -91,6 +91,36 @@ enum status comparison_ask(const uint8_t election_id[static 32], const struct ro
 	return st != ST_OK || which == SAME ? st : which == DIFFERENT ? ST_CONFLICT : ST_AGAIN;
 }
 
+enum status comparison_refuse_deputies(const struct manifest *m, struct fault *fault)
+{
+	const struct card *deputy = m->day.registrar_deputy != NULL ? m->day.registrar_deputy :
+	                                                              m->day.officer_deputy;
+
+	if (deputy == NULL)
+		return ST_OK;
+	(void)fault_set(fault, ST_ROLE, "the ballot that the organiser sent names a deputy: %s",
+	                deputy->name);
+	fault_why(fault, "Kalpis appoints no deputies in this kind of election. Whoever has that key "
+	                 "could help to replace voters' cards.");
+	fault_next(fault, "Call the trustees now, and tell them not to sign.");
+	return ST_ROLE;
+}
+
+struct check_number comparison_check_number(const struct usb_file *keys)
+{
+	enum { GROUP = 10000 };
+	uint8_t d[HASH256_BYTES];
+	struct check_number number;
+	struct hash h;
+
+	hash256_purpose(&h, "join-machine");
+	hash_field(&h, keys->bytes, keys->len);
+	hash256_final(&h, d);
+	(void)snprintf(number.text, sizeof(number.text), "%04u %04u", (d[0] * 256U + d[1]) % GROUP,
+	               (d[2] * 256U + d[3]) % GROUP);
+	return number;
+}
+
 struct member_path comparison_record(const struct member *m, const uint8_t election_id[static 32])
 {
 	char name[sizeof("compared-") + 64];

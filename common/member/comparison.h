@@ -8,6 +8,7 @@
 #ifndef KALPIS_MEMBER_COMPARISON_H
 #define KALPIS_MEMBER_COMPARISON_H
 
+#include "common/define/manifest.h"
 #include "common/desk/notices.h"
 #include "common/member/member.h"
 
@@ -24,6 +25,18 @@ void comparison_add_digits(struct notices *to, const uint8_t election_id[static 
 /* Shows the words, and asks whether the others have the same.  ST_AGAIN: the user will do it later.
  * ST_CONFLICT: they differ.  ST_DENIED: the user quit. */
 MUST_USE enum status comparison_ask(const uint8_t election_id[static 32], const struct roster *r);
+
+/* Refuses a ballot that names a deputy.  `kalpis new` appoints none, and with a key that she calls
+ * the registrar's deputy, the organiser could change the roll by herself. */
+MUST_USE enum status comparison_refuse_deputies(const struct manifest *m, struct fault *fault);
+
+/* Eight digits that tell the organiser which machine has sent these public keys.  They can be short,
+ * because an invitation admits one computer: if a stranger has used it, the real machine has no
+ * number to imitate. */
+struct check_number {
+	char text[sizeof("1234 5678")];
+};
+struct check_number comparison_check_number(const struct usb_file *keys);
 
 /* The file that keeps the trustees' part of the roster as a trustee compared it. */
 struct member_path comparison_record(const struct member *m, const uint8_t election_id[static 32]);

@@ -4,6 +4,7 @@
 #include "tally-server/join/service/service_impl.h"
 
 #include "common/base/subprocess.h"
+#include "tally-server/join/service/autostart.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -60,7 +61,8 @@ enum status service_start(const struct member *m, struct fault *fault)
 	service_forget_reports(m);
 	if (member_update(member_path(m, MEMBER_SERVICE_BUILD).text, &build, sizeof(build)) != ST_OK)
 		(void)unlink(member_path(m, MEMBER_SERVICE_BUILD).text); /* it is restarted once more */
-	if (subprocess_start(&pid, &(struct subprocess){
+	if (!autostart_install(m) &&
+	    subprocess_start(&pid, &(struct subprocess){
 								   .argv = ARGV("kalpis-join", "service", "--", m->dir),
 								   .is_sibling = true,
 								   .input = SUBPROCESS_NULL,
@@ -77,6 +79,8 @@ enum status service_stop(const struct member *m, struct fault *fault)
 	const enum status st = file_write(member_path(m, MEMBER_STOP).text, "", 0, FILE_REPLACE,
 	                                  FILE_PRIVATE);
 
-	return st == ST_OK ? await_service(m, false, fault) :
-	                     fault_set(fault, st, "%s cannot be written", m->dir);
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s cannot be written", m->dir);
+	autostart_remove(m);
+	return await_service(m, false, fault);
 }

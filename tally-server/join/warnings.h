@@ -1,0 +1,17 @@
+/*
+ * warnings.h: what the officials' screen says besides the situation: what other members have tried
+ * without the right to, and what could make this computer drop out.
+ */
+#ifndef KALPIS_JOIN_WARNINGS_H
+#define KALPIS_JOIN_WARNINGS_H
+
+#include "common/desk/notices.h"
+#include "tally-server/join/roles.h"
+
+/* Both need a sound main role. */
+void warnings_of_election(struct notices *to, const struct roles *all);
+void warnings_of_computer(struct notices *to, const struct roles *all);
+/* Warns if this folder is in RAM.  To be called before any key is made there. */
+void warnings_print_folder(const char *folder);
+
+#endif
