@@ -67,7 +67,7 @@ struct member {
 	uint8_t workflow_id[WORKFLOW_ID_BYTES]; /* zeros until the election is known */
 	struct address address;              /* own; no host for a kiosk */
 	bool has_given_address;              /* it was not found automatically, so it is kept */
-	bool is_replacement;                 /* restored from a spare key; a trustee's has no node */
+	bool is_replacement;                 /* restored from a spare key, without a node */
 	struct address organiser_address;    /* the one that this member joined at */
 	struct member_keys own, organiser;
 };

@@ -211,6 +211,8 @@ enum status session_refresh(struct session *s, struct fault *fault)
 		follow_address(s, &s->roles.role[i].member);
 		if ((st = service_start(&s->roles.role[i].member, fault)) == ST_OK && has_changed)
 			st = roles_load(&s->roles.role[i], "terminal", fault);
+		if (st == ST_OK && s->roles.role[i].replacements.is_retired)
+			st = replacement_refuse(fault);
 		if (st == ST_OK && i == 0)
 			st = invite_everybody(s, fault);
 	}

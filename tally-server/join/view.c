@@ -15,6 +15,7 @@
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/replace.h"
 #include "tally-server/join/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 
@@ -265,13 +266,11 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 {
 	const struct situation *s = &r->situation;
 	const struct workspace *d = &r->now->workspace;
-	bool has_absent = false, has_unreachable = false, has_silent = false, has_silent_host = false;
-	char own[ADDRESS_TEXT_MAX + 1];
+	bool has_absent = false, has_unreachable = false, has_silent = false;
 
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
 		has_silent |= o->kind == OBSTACLE_SILENT || o->kind == OBSTACLE_ISOLATED;
-		has_silent_host |= o->kind == OBSTACLE_SILENT && o->who->role != PERSON_MACHINE;
 		if (o->kind != OBSTACLE_NOT_JOINED)
 			situation_say_obstacle(to, o, d);
 		if (o->kind == OBSTACLE_UNREACHABLE) {
@@ -297,13 +296,7 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 		            "If a computer is on this network but is not found within a minute, type this "
 		            "on it: kalpis join %s",
 		            r->member.address.host);
-	if (has_silent_host && d->has_chain && r->member.slot < SLOT_HOSTS) {
-		address_format(own, &r->member.address);
-		notices_add(to, TALK_PLAIN,
-		            "Only if a computer is lost for good, its owner types this on another. "
-		            "That needs the red drive, and does not bring back a server.");
-		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
-	}
+	replace_add_advice(to, r);
 }
 
 static void add_body(struct officials_view *v, const struct roles *all)

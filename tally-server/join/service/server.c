@@ -9,6 +9,7 @@
 #include "common/desk/motion.h"
 #include "common/desk/route.h"
 #include "common/net/ports.h"
+#include "tally-server/join/replace.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -86,7 +87,7 @@ static uint64_t server_due_ms(const struct service *v, const char *address_line)
 
 	if (!slot_is_trustee(v->member->slot) || v->server != 0 || v->trouble.st != ST_OK ||
 	    !s->has_workspace || (s->lacks_my_key && s->workspace.has_chain) ||
-	    v->member->is_replacement)
+	    v->member->is_replacement || !replace_is_ruled_out(s))
 		return UINT64_MAX;
 	if (!s->workspace.has_chain)
 		return has_published_address(s, address_line) ? UINT64_MAX : v->server_rests_ms;

@@ -7,6 +7,7 @@
 #include "common/base/subprocess.h"
 #include "common/net/lookup.h"
 #include "tally-server/join/publish.h"
+#include "tally-server/join/replace.h"
 
 #include <poll.h>
 #include <signal.h>
@@ -111,6 +112,7 @@ static enum status refresh(struct service *v)
 	snapshot_free(v->now);
 	v->trouble = (struct fault){ .st = ST_OK };
 	v->now = publish_refresh(v->member, &v->trouble);
+	v->is_retired = v->now != NULL && replace_follow(v->now, &v->trouble);
 	return v->now == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
@@ -166,9 +168,11 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		(void)usleep(POLL_MS * 1000);
 		st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 	}
-	if (st == ST_OK && (st = open_descriptors(&v)) == ST_OK)
+	if (st == ST_OK && (st = open_descriptors(&v)) == ST_OK) {
+		service_forget_reports(m);
 		st = refresh(&v);
-	while (st == ST_OK && !file_is_there(member_path(m, MEMBER_STOP).text)) {
+	}
+	while (st == ST_OK && !v.is_retired && !file_is_there(member_path(m, MEMBER_STOP).text)) {
 		uint64_t until_ms = service_tend_address(&v, m);
 
 		until_ms = earlier(until_ms, tend_exchange(&v));
@@ -186,6 +190,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 	service_stop_exchange(&v);
 	if (v.server != 0 && kill(v.server, slot_is_trustee(m->slot) ? SIGKILL : SIGTERM) == 0)
 		(void)subprocess_wait(v.server);
+	if (v.is_retired && slot_is_trustee(m->slot) && service_stop_node(m, fault) != ST_OK)
+		st = ST_TIMEOUT;
 	snapshot_free(v.now);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s", fault_reason(st));
 }

@@ -34,6 +34,7 @@ struct service {
 	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw; /* what it was last given: see inputs_of */
 	bool has_node_changed;
+	bool is_retired; /* another computer has taken its place */
 	struct public_service public;
 	struct fault trouble, exchange_trouble, server_trouble;
 };
