@@ -10,6 +10,7 @@
 #include "common/net/ports.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/join/next.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -90,6 +91,18 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 
 /* --- ports ----------------------------------------------------------------------------------- */
 
+static bool is_finished(const struct member *m)
+{
+	struct snapshot *s = snapshot_load(m);
+	const bool is_over = s != NULL &&
+	                     snapshot_open(s, "ports", false, &(struct fault){ .st = ST_OK }) == ST_OK &&
+	                     next_is_over(s);
+
+	snapshot_free(s);
+	return is_over;
+}
+
+/* An unfinished election keeps its ports even while nothing listens on them. */
 static unsigned int find_block(const struct member *m, const char *home)
 {
 	struct member *all;
@@ -97,12 +110,13 @@ static unsigned int find_block(const struct member *m, const char *home)
 	unsigned int base = PORT_FIRST;
 
 	for (; base + PORT_BLOCK <= PORT_BASE_MAX; base += PORT_BLOCK) {
-		bool is_taken = false;
+		bool is_taken = !ports_are_free(base, PORT_BLOCK);
 
-		for (size_t i = 0; i < count; i++)
-			is_taken |= strcmp(all[i].dir, m->dir) != 0 &&
-			            abs((int)all[i].address.base - (int)base) < PORT_BLOCK;
-		if (!is_taken && ports_are_free(base, PORT_BLOCK))
+		for (size_t i = 0; i < count && !is_taken; i++)
+			is_taken = strcmp(all[i].dir, m->dir) != 0 &&
+			           abs((int)all[i].address.base - (int)base) < PORT_BLOCK &&
+			           !is_finished(&all[i]);
+		if (!is_taken)
 			break;
 	}
 	free(all);
