@@ -14,6 +14,7 @@
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/session.h"
 #include "tally-server/join/status.h"
+#include "tally-server/join/warnings.h"
 
 #include <stdlib.h>
 
@@ -58,6 +59,8 @@ static int take_part(bool is_new)
 		fault_next(&fault, "Run it in a terminal window. In scripts, use the other commands.");
 		return cli_misuse(&fault);
 	}
+	if (st == ST_OK)
+		warnings_print_folder(options.home);
 	if (st == ST_OK)
 		st = is_new ? enter_new(&m, &options, &fault) :
 		              enter_join(&m, &options, invitation, &fault);

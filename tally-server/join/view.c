@@ -18,6 +18,7 @@
 #include "tally-server/join/replace.h"
 #include "tally-server/join/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
+#include "tally-server/join/warnings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -423,7 +424,9 @@ struct officials_view *view_compose(const struct roles *all)
 		return v;
 	view_turnout(v->turnout, &main->now->workspace);
 	public_view_add(v, all);
+	warnings_of_election(&v->body, all);
 	add_body(v, all);
+	warnings_of_computer(&v->body, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
 			add_next(&v->next, &all->role[i]);

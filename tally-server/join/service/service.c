@@ -8,6 +8,8 @@
 #include "common/net/lookup.h"
 #include "tally-server/join/publish.h"
 #include "tally-server/join/replace.h"
+#include "tally-server/join/service/autostart.h"
+#include "tally-server/join/service/inhibitor.h"
 
 #include <poll.h>
 #include <signal.h>
@@ -178,6 +180,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		until_ms = earlier(until_ms, tend_exchange(&v));
 		until_ms = earlier(until_ms, service_tend_server(&v));
 		until_ms = earlier(until_ms, public_tend(&v.public, v.now));
+		until_ms = earlier(until_ms, inhibitor_tend(v.now));
+		autostart_follow(v.now);
 		if (v.trouble.st != ST_OK)
 			until_ms = earlier(until_ms, clock_mono_ms() + RESTART_MS);
 		tell_trouble(&v);

@@ -135,10 +135,12 @@ class Computer:
         return remote in read(f"/proc/{self.init.pid}/net/tcp").decode()
 
     def command(self, *words, term="dumb"):
-        """nsenter stays as the parent, and must survive Ctrl-C as a shell would."""
+        """nsenter stays as the parent, and must survive Ctrl-C as a shell would. This machine's
+        own logind and user session are out of reach."""
         return ["env", "--ignore-signal=INT", *self.inside(),
                 "setpriv", "--securebits", "+noroot", "--bounding-set=-all", "--inh-caps=-all",
                 "env", "--default-signal=INT", "-u", "XDG_DATA_HOME", f"HOME={self.home}",
+                "DBUS_SYSTEM_BUS_ADDRESS=disabled:", "DBUS_SESSION_BUS_ADDRESS=disabled:",
                 f"TERM={term}", "LC_ALL=C", os.path.join(PROGRAMS, "kalpis"), *words]
 
 
