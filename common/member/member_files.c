@@ -86,21 +86,6 @@ static bool is_withheld(const struct member_files *f, unsigned int author,
 	       workspace_is_mix_step(file, &tx);
 }
 
-/* A node takes a kiosk's transaction only from that kiosk.  One that came as a workflow file would
- * stay pending for ever, and no step is submitted while a transaction is pending. */
-static bool is_of_another_role(const struct usb_file *file)
-{
-	const unsigned int type = file->len > 0 ? file->bytes[0] : 0;
-
-	if (file->kind != USB_FILE_TX)
-		return false;
-	if (file->role == PERSON_TRUSTEE)
-		return (type < TX_DKG_COMMIT || type > TX_DKG_CONFIRM) && type != TX_SHARE &&
-		       type != TX_MIX;
-	return type == TX_BALLOT || type == TX_TEST || type == TX_KIOSK_CLOSING ||
-	       (type >= TX_EVIDENCE && type <= TX_INCIDENT);
-}
-
 /* The organiser's bundle was judged by her own roster, so each file is checked against this
  * computer's too. */
 static enum status take_list(struct file_set *into, const struct member_files *f,
@@ -114,7 +99,7 @@ static enum status take_list(struct file_set *into, const struct member_files *f
 	reader_init(&r, list, len);
 	while ((st = bundle_next_file(&r, &file)) == ST_OK) {
 		if (!slot_may_send(&f->roster, author, &file.is) || is_withheld(f, author, &file.is) ||
-		    is_of_another_role(&file.is) || replacement_is_report(&file.is) ||
+		    slot_is_foreign_tx(&file.is) || replacement_is_report(&file.is) ||
 		    (is_superseded && slot_is_pinned_kind(file.is.kind)))
 			continue;
 		if ((st = file_set_take_file(into, file.bytes, file.len)) != ST_OK)

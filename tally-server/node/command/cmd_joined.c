@@ -9,6 +9,9 @@
 
 #include "common/member/replacement.h"
 #include "common/member/role_program.h"
+#include "common/net/isolate.h"
+
+#include <string.h>
 
 static enum status start(const struct node_files *h, struct fault *fault)
 {
@@ -36,6 +39,9 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	}
 	if (opt.stops)
 		return server_stop(h) ? ST_OK : fault_set(fault, ST_TIMEOUT, "your server has a problem");
+	/* CometBFT talks to its node through Unix sockets. */
+	if (strcmp(d->manifest->engine, "kalpis") == 0 && (st = isolate_children()) != ST_OK)
+		return fault_set(fault, st, "not enough memory");
 	if ((st = start(h, fault)) != ST_OK ||
 	    (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
 		return st;
