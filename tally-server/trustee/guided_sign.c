@@ -7,6 +7,7 @@
 #include "common/define/terms.h"
 #include "common/desk/pager.h"
 #include "common/desk/situation.h"
+#include "common/member/comparison.h"
 #include "common/office/consent.h"
 #include "common/wire/pubfile.h"
 
@@ -178,6 +179,8 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 	unsigned int missing = 0;
 	enum status st;
 
+	if (d->transport.is_network && (st = comparison_refuse_deputies(d->manifest, fault)) != ST_OK)
+		return st;
 	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
 		return st;
 	talk_gap();

@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/define/definition.h"
+#include "common/member/comparison.h"
 #include "common/print/print.h"
 #include "common/text/text.h"
 #include "tally-server/officer/papers/papers.h"
@@ -200,9 +201,17 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 	for (size_t i = 0; i < d->files.count; i++)
 		if (turn_is_new_machine(d, &d->files.items[i])) {
 			name_machine(name, &d->people, d->files.items[i].is.number);
-			talk_say(TALK_LIST, "    %s", name);
+			if (d->transport.is_network)
+				talk_say(TALK_LIST, "    %s, check number %s", name,
+				         comparison_check_number(&d->files.items[i].is).text);
+			else
+				talk_say(TALK_LIST, "    %s", name);
 		}
 	talk_gap();
+	if (d->transport.is_network)
+		talk_say(TALK_WAIT, "An approval cannot be taken back. First look at each machine's own "
+		         "screen, or call whoever set it up. If it does not show this number, somebody "
+		         "else has used its invitation: press Enter, and then type invite.");
 	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
 	st = keyring_open(s, KEYRING_AGREE, fault);
 	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
