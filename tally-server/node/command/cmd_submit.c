@@ -26,12 +26,13 @@
 enum {
 	SUBMIT_TIMEOUT_MS = 30000,
 	ASK_TIMEOUT_MS = 5000,
-	FILE_MS = 250,                /* more for each file: a node is silent while it checks a roll */
+	FILE_MS = 250, /* more for each file: a node is silent while it checks a roll */
 	LOOK_EVERY_MS = 20,
-	LOOK_FIRST_MS = 3,            /* at first: on one machine, a block takes a few milliseconds */
+	LOOK_FIRST_MS = 3, /* at first: on one machine, a block takes a few milliseconds */
 	FIRST_LOOKS_MS = 100,
 	STALL_EVERY_MS = 250,
-	LOOK_BACK_MS = 3000           /* not found by then: it may have been there before */
+	RECENT_BLOCKS = 32, /* are searched after FIRST_LOOKS_MS */
+	LOOK_BACK_MS = 3000 /* not found by then: it may have been there before */
 };
 
 struct item {
@@ -47,6 +48,7 @@ struct job {
 	size_t len;
 	size_t refused, final;
 	uint64_t next;                /* height to look at */
+	uint64_t oldest, span;        /* the lowest height looked at; the last look back's blocks */
 	struct submit_said *said;     /* where it is kept what became of each; NULL: it is printed */
 };
 
@@ -275,48 +277,75 @@ static enum status note_tip(struct job *j, struct fault *fault)
 	enum status st = own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, fault);
 
 	if (st == ST_OK && r.answer == ANSWER_OK)
-		j->next = r.node.height + 1;
+		j->next = j->oldest = r.node.height + 1;
 	return st;
 }
 
-static bool is_stalled(struct job *j)
+/* All zeros but `pending` if the node does not answer. */
+static struct node_status status_of(struct job *j)
 {
 	const struct message_request req = { .kind = MESSAGE_STATUS };
 	struct fault ignored = { 0 };
 	struct message_response r;
 
-	return own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, &ignored) == ST_OK &&
-	       r.answer == ANSWER_OK && r.node.is_stalled;
+	return own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, &ignored) == ST_OK && r.answer == ANSWER_OK ?
+	           r.node :
+	           (struct node_status){ .pending = UINT32_MAX };
+}
+
+static bool is_settled(const struct job *j)
+{
+	return j->final + j->refused >= j->len;
+}
+
+/* A node also promises a transaction that is final already.  Searches the blocks before those that
+ * were looked at, twice as many each time. */
+static enum status look_back(struct job *j, struct fault *fault)
+{
+	const uint64_t next = j->next, until = j->oldest;
+	bool none = false;
+	enum status st = ST_OK;
+
+	j->span = j->span == 0 ? 1 : 2 * j->span;
+	j->next = j->oldest = until > j->span ? until - j->span : 1;
+	while (st == ST_OK && !none && j->next < until && !is_settled(j))
+		st = look(j, &none, fault);
+	j->next = next;
+	return st;
 }
 
 static enum status wait_final(struct job *j, struct fault *fault)
 {
 	uint64_t begun = clock_mono_ms(), stall_ms = STALL_EVERY_MS;
-	bool none = false, looked_back = false;
+	/* If nothing waits in the node, what it has promised is final. */
+	bool is_old = !is_settled(j) && status_of(j).pending == 0, none = false, has_repeated = false;
 	enum status st = ST_OK;
 
-	while (j->final + j->refused < j->len) {
-		uint64_t waited = clock_mono_ms() - begun;
+	while (st == ST_OK && !is_settled(j)) {
+		const uint64_t waited = clock_mono_ms() - begun;
 
+		if (none && j->oldest > 1 &&
+		    (is_old || (waited > FIRST_LOOKS_MS && j->span < RECENT_BLOCKS))) {
+			st = look_back(j, fault);
+			continue;
+		}
 		if (none && waited > opt.wait_s * 1000)
 			return ST_TIMEOUT;
 		if (none && opt.unless_stalled && waited >= stall_ms) {
-			if (is_stalled(j))
+			if (status_of(j).is_stalled)
 				return ST_TIMEOUT;
 			stall_ms = waited + STALL_EVERY_MS;
 		}
-		if (none && !looked_back && waited > LOOK_BACK_MS) {
-			looked_back = true;
-			j->next = 1;
-			if ((st = submit_all(j, true, fault)) != ST_OK)
-				return st;
+		if (none && !has_repeated && waited > LOOK_BACK_MS) {
+			is_old = has_repeated = true;
+			st = submit_all(j, true, fault);
 		} else if (none) {
 			(void)usleep((waited < FIRST_LOOKS_MS ? LOOK_FIRST_MS : LOOK_EVERY_MS) * 1000);
 		}
-		if ((st = look(j, &none, fault)) != ST_OK)
-			return st;
+		if (st == ST_OK)
+			st = look(j, &none, fault);
 	}
-	return ST_OK;
+	return st;
 }
 
 /* --- all of it ------------------------------------------------------------------------------- */
