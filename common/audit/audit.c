@@ -339,6 +339,8 @@ static void end_blocks(struct reading *r)
 	if (r->is_past_blocks || r->a->manifest == NULL)
 		return;
 	r->is_past_blocks = true;
+	r->place = readahead_place(r->in);
+	memcpy(r->block_lines, r->a->lines, sizeof(r->block_lines));
 	audit_cache_save(r);
 }
 
@@ -538,7 +540,8 @@ static enum status read_all(struct reading *r)
 	size_t checked = 0;
 	enum status st, before;
 
-	if ((st = readahead_begin(r->in)) != ST_OK)
+	st = r->a->blocks == 0 ? readahead_begin(r->in) : readahead_resume(r->in, &r->place);
+	if (st != ST_OK)
 		return refuse_file(r, st);
 	while ((st = readahead_next(r->in, r->a->election, &rec)) == ST_OK) {
 		enum audit_check line = line_of(&rec);
@@ -695,32 +698,46 @@ static enum status judge(struct reading *r, enum status st)
 	return ST_OK;
 }
 
+enum status reading_run(struct reading *r, FILE *file)
+{
+	enum status st;
+
+	if (r->a->blocks == 0) {
+		r->closings = alloc_zero(LIMIT_KIOSKS, sizeof(*r->closings));
+		r->quorums = alloc_sparse(1, sizeof(*r->quorums));
+		if (r->closings == NULL || r->quorums == NULL || checker_new(&r->checker) != ST_OK)
+			return ST_NO_MEMORY;
+	}
+	if (readahead_new(&r->in, file, r->o->jobs) != ST_OK)
+		return ST_NO_MEMORY;
+	st = read_all(r);
+	audit_cache_end(r);
+	st = judge(r, st);
+	readahead_free(r->in);
+	r->in = NULL;
+	return st == ST_OK && r->a->election != NULL ? election_give_names(r->a->election) : st;
+}
+
+void reading_free(struct reading *r)
+{
+	if (r->quorums != NULL)
+		quorums_free(r->quorums);
+	free(r->quorums);
+	checker_free(r->checker);
+	free(r->ids);
+	free(r->views);
+	free(r->closings);
+}
+
 enum status audit_run(struct audit *out, FILE *file, const struct audit_options *options)
 {
 	struct reading r = { .a = out, .o = options };
 	enum status st;
 
 	*out = (struct audit){ .verdict = AUDIT_UNDECIDED };
-	r.closings = alloc_zero(LIMIT_KIOSKS, sizeof(*r.closings));
-	r.quorums = alloc_sparse(1, sizeof(*r.quorums));
-	if (r.closings == NULL || r.quorums == NULL || (st = checker_new(&r.checker)) != ST_OK ||
-	    (st = readahead_new(&r.in, file, options->jobs)) != ST_OK) {
-		checker_free(r.checker);
-		free(r.closings);
-		free(r.quorums);
-		return ST_NO_MEMORY;
-	}
-	st = read_all(&r);
-	audit_cache_end(&r);
-	st = judge(&r, st);
-	readahead_free(r.in);
-	quorums_free(r.quorums);
-	free(r.quorums);
-	checker_free(r.checker);
-	free(r.ids);
-	free(r.views);
-	free(r.closings);
-	return st == ST_OK && out->election != NULL ? election_give_names(out->election) : st;
+	st = reading_run(&r, file);
+	reading_free(&r);
+	return st;
 }
 
 void audit_free(struct audit *a)

@@ -8,6 +8,8 @@
  */
 #include "common/audit/audit_impl.h"
 
+#include "common/audit/audit_resume.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -165,10 +167,12 @@ void audit_cache_save(struct reading *r)
 	struct cache *m = &r->memory;
 
 	/* "memory" in these field names means the verification cache. */
-	if (!may_cache(r) || readahead_fresh(r->in) < r->o->memory_least ||
-	    !election_is_lasting(a->election) ||   /* cannot be serialised */
+	if (!may_cache(r) || r->place.new_bytes < r->o->memory_least ||
+	    (r->is_resumable && r->place.new_bytes < r->place.end / AUDIT_CACHE_SHARE) ||
+	    !election_is_lasting(a->election) || /* cannot be serialised */
 	    cache_begin(m, r->o->memory, CACHE_OF_ARCHIVE, a->manifest->election_id) != ST_OK)
 		return;
+	r->place.new_bytes = 0;
 	readahead_blocks(r->in, p.hash);
 	memcpy(p.lines, a->lines, sizeof(p.lines));
 	memcpy(p.head_id, a->head_id, sizeof(p.head_id));

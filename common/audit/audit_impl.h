@@ -40,7 +40,14 @@ struct reading {
 	bool is_past_blocks;              /* all blocks have been read */
 	struct cache memory;             /* the cache file being written, if is_remembering */
 	bool is_remembering;
+	bool is_resumable;            /* see audit_resume.h */
+	struct readahead_place place; /* this and the next are set after the last block */
+	struct audit_line block_lines[AUDIT_CHECKS];
 };
+
+/* Reads the file to its verdict, as audit_run does.  If r has blocks, the file continues them. */
+MUST_USE enum status reading_run(struct reading *r, FILE *file);
+void reading_free(struct reading *r);
 
 /*
  * Called after block 0. If the cache may be used and this program has already verified the same

@@ -103,6 +103,15 @@ enum status quorums_next(struct quorums *q)
 	return ST_OK;
 }
 
+void quorums_restart(struct quorums *q)
+{
+	free(q->known);
+	q->known = q->held;
+	q->known_len = q->held_len;
+	q->held = NULL;
+	q->held_len = 0;
+}
+
 void quorums_free(struct quorums *q)
 {
 	free(q->held);

@@ -41,6 +41,8 @@ void quorums_check(struct quorums *q, const struct committee *c, size_t threads)
 /* Records the batch as valid and starts a new one.  Every st must be ST_OK.  Can fail with
  * ST_NO_MEMORY. */
 MUST_USE enum status quorums_next(struct quorums *q);
+/* Starts again with the first batch of another archive.  This run's valid batches become known. */
+void quorums_restart(struct quorums *q);
 void quorums_free(struct quorums *q);
 
 #endif

@@ -46,9 +46,7 @@ struct readahead {
 	enum status end;                 /* the status that ended reading, or ST_OK */
 	enum archive_kind kind;
 	uint64_t offset;
-	struct hash blocks;              /* running hash of the block headers, which commit to the
-	                                  * bodies */
-	uint64_t new_bytes;              /* size of the blocks that were not skipped */
+	struct readahead_place blocks;
 	struct progress line;
 };
 
@@ -153,12 +151,16 @@ static bool may_change_params(const struct archive_record *rec)
 /* Reads the next record.  If it is a block, adds its header to the running hash. */
 static enum status read_record(struct readahead *a, struct archive_record *rec)
 {
+	const uint64_t offset = a->in.offset;
 	enum status st = archive_read_next(&a->in, rec);
 
 	progress_share(&a->line, a->in.offset);
 	if (st == ST_OK && rec->kind == ARCHIVE_BLOCK) {
-		hash_field(&a->blocks, rec->bytes, BLOCK_HEADER_BYTES);
-		a->new_bytes += rec->len;
+		hash_field(&a->blocks.headers, rec->bytes, BLOCK_HEADER_BYTES);
+		a->blocks.count++;
+		a->blocks.tip_offset = offset;
+		a->blocks.end = a->in.offset;
+		a->blocks.new_bytes += rec->len;
 	}
 	return st;
 }
@@ -250,18 +252,28 @@ enum status readahead_begin(struct readahead *a)
 	return archive_read_begin(&a->in, a->in.file);
 }
 
+enum status readahead_resume(struct readahead *a, const struct readahead_place *place)
+{
+	a->blocks = *place;
+	a->in.records = place->count;
+	a->in.offset = place->end;
+	a->in.last = ARCHIVE_BLOCK;
+	a->in.buf = malloc(ARCHIVE_RECORD_MAX);
+	return a->in.buf == NULL ? ST_NO_MEMORY : ST_OK;
+}
+
 /* --- skipping cached blocks ------------------------------------------------------------------ */
 
 void readahead_blocks(const struct readahead *a, uint8_t hash[static 32])
 {
-	struct hash h = a->blocks;
+	struct hash h = a->blocks.headers;
 
 	hash256_final(&h, hash);
 }
 
-uint64_t readahead_fresh(const struct readahead *a)
+struct readahead_place readahead_place(const struct readahead *a)
 {
-	return a->new_bytes;
+	return a->blocks;
 }
 
 /* Reads blocks 1 to blocks - 1, and returns whether the running hash then equals `hash`. */
@@ -286,7 +298,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
                            readahead_each *each, void *ctx)
 {
 	const struct archive_reader in = a->in;
-	const struct hash before = a->blocks;
+	const struct readahead_place before = a->blocks;
 	const off_t place = ftello(in.file);
 	bool is_known;
 
@@ -302,7 +314,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	}
 	if (is_known && each != NULL && !skip_blocks(a, blocks, hash, each, ctx))
 		return ST_IO;
-	a->new_bytes = 0;
+	a->blocks.new_bytes = 0;
 	return is_known ? ST_OK : ST_NOT_FOUND;
 }
 
@@ -345,7 +357,7 @@ enum status readahead_new(struct readahead **out, FILE *file, unsigned int jobs)
 	if (a == NULL)
 		return ST_NO_MEMORY;
 	a->in.file = file;
-	hash256_init(&a->blocks);
+	hash256_init(&a->blocks.headers);
 	for (size_t i = 0; i < BUFFERS; i++) {
 		a->ring[i] = alloc_sparse(1, sizeof(*a->ring[i]));
 		has_buffers = has_buffers && a->ring[i] != NULL;

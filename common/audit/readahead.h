@@ -14,8 +14,17 @@
 
 #include "common/ledger/archive.h"
 #include "common/rules/chain.h"
+#include "crypto/hash.h"
 
 struct readahead;
+
+/* The blocks that have been read. */
+struct readahead_place {
+	uint64_t count;
+	uint64_t tip_offset, end; /* of the last one's record */
+	struct hash headers;      /* running hash of the headers, which commit to the bodies */
+	uint64_t new_bytes;       /* size of those that were not skipped */
+};
 
 /* jobs is the number of verifying threads, or 0 for one per CPU.  Can fail with ST_NO_MEMORY. */
 MUST_USE enum status readahead_new(struct readahead **out, FILE *file, unsigned int jobs);
@@ -25,6 +34,8 @@ void readahead_free(struct readahead *a);
  * record, or NULL if there is none yet.  Snapshots borrow from e, so do not roll e back while there
  * are records left to read. */
 MUST_USE enum status readahead_begin(struct readahead *a);
+/* Instead of readahead_begin: the file's position stands for the end of these blocks. */
+MUST_USE enum status readahead_resume(struct readahead *a, const struct readahead_place *place);
 MUST_USE enum status readahead_next(struct readahead *a, const struct election *e,
                                     struct archive_record *out);
 /*
@@ -37,10 +48,9 @@ typedef void readahead_each(void *ctx, const struct archive_record *rec);
 MUST_USE enum status readahead_skip(struct readahead *a, uint64_t blocks,
                                     const uint8_t hash[static 32], readahead_each *each,
                                     void *ctx);
-/* Call these after the last block was returned.  They give the hash of all blocks, and the size in
- * bytes of the blocks that were not skipped. */
+/* Call these after the last block was returned.  The first gives the hash of all blocks. */
 void readahead_blocks(const struct readahead *a, uint8_t hash[static 32]);
-uint64_t readahead_fresh(const struct readahead *a);
+struct readahead_place readahead_place(const struct readahead *a);
 
 /* Returns the verification results for the last record's ballots.  Valid until the next record is
  * read. */

@@ -11,6 +11,7 @@
 
 #include "common/base/file.h"
 #include "common/desk/file_set_impl.h"
+#include "common/desk/kept_chain.h"
 #include "common/ledger/archive.h"
 #include "common/ledger/transaction.h"
 
@@ -35,12 +36,18 @@ static enum status read_genesis(struct chain_copy *out, const struct archive_rec
 	return st;
 }
 
-static enum status read_blocks(struct chain_copy *out, FILE *f)
+/* Skips the blocks that this process has verified already. */
+static enum status read_blocks(struct chain_copy *out, const char *path, FILE *f)
 {
 	struct archive_reader a = { 0 };
 	struct archive_record r;
+	struct archive_place kept;
 	enum status st = archive_read_begin(&a, f);
 
+	if (st == ST_OK && kept_chain_look(out, &kept, path, fileno(f))) {
+		a.records = out->height + 1;
+		st = fseeko(f, (off_t)kept.end, SEEK_SET) == 0 ? ST_OK : ST_IO;
+	}
 	while (st == ST_OK && (st = archive_read_next(&a, &r)) == ST_OK) {
 		if (r.kind != ARCHIVE_BLOCK)
 			continue;
@@ -66,9 +73,9 @@ enum status chain_copy_look(struct chain_copy *out, const char *path)
 		(void)fclose(f);
 		return ST_LIMIT;
 	}
+	st = read_blocks(out, path, f);
 	memcpy(out->path, path, strlen(path) + 1);
 	out->size = (uint64_t)info.st_size;
-	st = read_blocks(out, f);
 	(void)fclose(f);
 	return st;
 }

@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
+#include "common/desk/kept_chain.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/office/office.h"
@@ -157,8 +158,13 @@ static void drop_obsolete(struct workspace *d)
 static void forget_chain(struct workspace *d)
 {
 	if (d->has_chain) {
+		const struct kept_chain *kept = kept_chain_of(&d->audit);
+
 		params_unref(d->params);
-		audit_free(&d->audit);
+		if (kept != NULL)
+			kept_chain_release(kept);
+		else
+			audit_free(&d->audit);
 	}
 	d->params = NULL;
 	d->has_chain = false;
@@ -168,6 +174,18 @@ static void record_tx(void *ctx, const struct audit *a, const struct tx *tx, uin
 {
 	(void)height;
 	chronicle_add(ctx, a, tx);
+}
+
+static void set_chain(struct workspace *d, const struct audit *a, const struct chronicle *day,
+                      const struct chain_copy *c)
+{
+	forget_chain(d);
+	d->audit = *a;
+	d->chronicle = *day;
+	d->chain = *c;
+	d->has_chain = true;
+	d->params = election_params(a->election);
+	due_of(&d->due, a->election);
 }
 
 /* Verifies archive c and, on success, makes it the current chain.  Sets *is_evidence if it is
@@ -180,22 +198,22 @@ static enum status check_chain(struct workspace *d, const struct chain_copy *c, 
 		.fingerprint = d->manifest->election_id, .each = record_tx, .ctx = &day,
 		.hears_again = true,   /* call record_tx for cached blocks too */
 	};
+	const struct kept_chain *kept;
 	struct audit a;
-	enum status st = office_archive_with(&a, c->path, &o, fault);
+	enum status st;
 
-	*is_evidence = a.cause == CAUSE_CONTRADICTION;
-	if (st != ST_OK) {
-		audit_free(&a);
+	if (d->transport.is_network) {
+		if ((st = kept_chain_verify(&kept, is_evidence, c->path, o.fingerprint, fault)) == ST_OK)
+			set_chain(d, &kept->audit, &kept->chronicle, &kept->copy);
 		return st;
 	}
-	forget_chain(d);
-	d->audit = a;
-	d->chronicle = day;
-	d->chain = *c;
-	d->has_chain = true;
-	d->params = election_params(a.election);
-	due_of(&d->due, a.election);
-	return ST_OK;
+	st = office_archive_with(&a, c->path, &o, fault);
+	*is_evidence = a.cause == CAUSE_CONTRADICTION;
+	if (st == ST_OK)
+		set_chain(d, &a, &day, c);
+	else
+		audit_free(&a);
+	return st;
 }
 
 static enum status refuse_fork(const struct chain_copy *a, const struct chain_copy *b,
@@ -228,15 +246,18 @@ static enum status choose_chain(struct workspace *d, struct fault *fault)
 	bool is_evidence;
 
 	for (size_t i = 0; i < s->chains_len; i++) {
-		const struct chain_copy *c = &s->chains[i];
+		struct chain_copy *c = &s->chains[i];
 
 		if (memcmp(c->election_id, d->manifest->election_id, 32) != 0)
 			continue;
-		if (!d->has_chain && check_chain(d, c, &is_evidence, fault) != ST_OK) {
-			if (is_evidence)
+		if (!d->has_chain) {
+			if (check_chain(d, c, &is_evidence, fault) == ST_OK)
+				*c = d->chain; /* the file may have grown since it was listed */
+			else if (is_evidence)
 				return fault->st;
-			d->files.broken++;
-		} else if (d->has_chain && c->height <= d->chain.height &&
+			else
+				d->files.broken++;
+		} else if (c->height <= d->chain.height &&
 		           chain_copy_has_block(d->chain.path, c->height, c->tip) == ST_FORK) {
 			if (is_signed(d, c))
 				return refuse_fork(&d->chain, c, fault);

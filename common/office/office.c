@@ -7,6 +7,7 @@
 #include "common/base/broker.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/office/office_judge.h"
 #include "common/text/base32.h"
 #include "common/text/hex.h"
 
@@ -74,7 +75,7 @@ enum status office_open(FILE **out, const char *path, const char *from, struct f
 	return ST_IO;
 }
 
-static enum status judge(const struct audit *a, const char *path, struct fault *fault)
+enum status office_judge(const struct audit *a, const char *path, struct fault *fault)
 {
 	if (a->cause != CAUSE_NONE)
 		return audit_explain(fault, a, path);
@@ -130,7 +131,7 @@ enum status office_archive_with(struct audit *a, const char *path, const struct 
 	if (st != ST_OK)
 		return fault_set(fault, st, "%s could not be checked: %s", path,
 		                 fault_reason(st));
-	return judge(a, path, fault);
+	return office_judge(a, path, fault);
 }
 
 /* --- fingerprints ---------------------------------------------------------------------------- */
