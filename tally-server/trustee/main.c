@@ -4,6 +4,7 @@
 #include "tally-server/trustee/trustee.h"
 
 #include "common/base/sandbox.h"
+#include "common/desk/kept_chain.h"
 #include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -120,6 +121,8 @@ static const struct cli_option TASKS[] = {
 	OPT_END
 };
 
+static const struct cli_option NO_OPTIONS[] = { OPT_END };
+
 static const struct cli_operand A_TASK[] = {
 	{ "TASK", CLI_TEXT, &opt.task, 0, 0, false },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
@@ -130,6 +133,19 @@ static const struct cli_operand A_FILE[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
+/* Verifying fills this program's cache, so that little is left to verify at the close. */
+static int run_precheck(void)
+{
+	const struct kept_chain *chain;
+	struct fault fault = { 0 };
+	bool is_evidence;
+
+	if (kept_chain_verify(&chain, &is_evidence, opt.file, NULL, &fault) != ST_OK)
+		return cli_fault(&fault);
+	kept_chain_release(chain);
+	return cli_done(CLI_YES);
+}
+
 static const struct cli_command COMMANDS[] = {
 	{ "stick", "get guidance on your next step (the default in a terminal)",
 	  "Finds the election's USB drive, shows the state of the election, guides you through your "
@@ -137,6 +153,8 @@ static const struct cli_command COMMANDS[] = {
 	  "scripts.",
 	  STICK, NULL, run_stick },
 	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
+	{ "precheck", "verify the votes so far; started by kalpis join", NULL, NO_OPTIONS, A_FILE,
+	  run_precheck },
 	{ "keygen", "make your key file", NULL, KEYGEN, NULL, run_keygen },
 	{ "card", "make your card (public-key file) for the manifest", NULL, CARD, NULL, run_card },
 	{ "sign-genesis", "review a manifest and sign it", NULL, GENESIS, NULL, run_sign_genesis },
