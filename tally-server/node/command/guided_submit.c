@@ -8,8 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/motion.h"
-#include "common/desk/remix.h"
+#include "common/desk/submission.h"
 #include "common/wire/message.h"
 #include "common/words/words.h"
 
@@ -34,8 +33,9 @@ struct submission {
 };
 
 /* Add a transaction to the batch. s is its file on the drive, or NULL if it combines several. */
-static enum status pack(struct submission *c, const void *tx, size_t len, const struct usb_file *s)
+static enum status pack(void *ctx, const void *tx, size_t len, const struct usb_file *s)
 {
+	struct submission *c = ctx;
 	char name[NAME];
 	enum status st;
 
@@ -56,18 +56,6 @@ static enum status pack(struct submission *c, const void *tx, size_t len, const 
 
 /* --- approvals ------------------------------------------------------------------------------- */
 
-/* Make a signed transaction of the first proposal of this type that has enough approvals. */
-static enum status combine(const struct workspace *d, enum tx_type type, uint8_t *tx, size_t *len)
-{
-	struct approval_file a;
-
-	for (size_t i = 0; i < d->files.count; i++)
-		if (!d->files.items[i].is_gone && approval_file_read(&a, &d->files.items[i].is) == ST_OK &&
-		    (enum tx_type)a.proposal.tx[0] == type && motion_approvals_needed(d, &a.proposal) == 0)
-			return motion_combine(d, &a.proposal, tx, LIMIT_TX_BYTES, len);
-	return ST_THRESHOLD;
-}
-
 /*
  * Whether to submit `open` now. Trustees may sign it days before the vote. Running the command
  * counts as the operator's consent. But if the command has stayed running and the election has no
@@ -87,8 +75,8 @@ static bool may_open(struct submission *c)
 			is_now = false;
 		}
 	}
-	if (d->due.not_before > clock_unix_min() && manifest_keeps_hours(d->manifest))
-		c->opens = d->due.not_before;   /* the nodes hold it (protocol.md 7.6) */
+	if (d->due.not_before > clock_unix_min() && submission_is_held(d, TX_OPEN))
+		c->opens = d->due.not_before;
 	c->has_opened = true;
 	return is_now;
 }
@@ -96,17 +84,10 @@ static bool may_open(struct submission *c)
 static enum status pack_step(struct submission *c)
 {
 	const struct workspace *d = c->node->workspace;
-	bool advances = turn_has_advance(d);
-	bool remixes = turn_has_remix(d);
-	enum tx_type type = advances ? TX_ADVANCE : remixes ? TX_MIXERS : due_step(d->due.act);
-	unsigned int need = advances || remixes ? d->manifest->threshold : d->due.need;
+	const enum tx_type type = submission_step(d);
 	char when[CLOCK_TEXT_BYTES];
-	uint8_t *tx;
-	size_t len;
-	enum status st;
 
-	if (type == TX_GENESIS || need == 0 || turn_count(d, type) < need ||
-	    (remixes && !remix_is_ready(d)) || (type == TX_OPEN && !may_open(c)))
+	if (type == TX_GENESIS || (type == TX_OPEN && !may_open(c)))
 		return ST_OK;
 	if (d->due.not_before > clock_unix_min() && c->opens == 0) {
 		clock_format_here(when, d->due.not_before);
@@ -114,54 +95,13 @@ static enum status pack_step(struct submission *c)
 		         "before %s. Run the same command again then.", when);
 		return ST_OK;
 	}
-	tx = malloc(LIMIT_TX_BYTES);
-	if (tx == NULL)
-		return ST_NO_MEMORY;
-	st = remixes ? remix_combine(d, tx, LIMIT_TX_BYTES, &len) : combine(d, type, tx, &len);
-	if (st == ST_OK)
-		st = pack(c, tx, len, NULL);
-	free(tx);
-	return st;
-}
-
-/* Add the officials' proposals that enough trustees have approved. */
-static enum status pack_motions(struct submission *c)
-{
-	const struct workspace *d = c->node->workspace;
-	uint8_t *tx = malloc(LIMIT_TX_BYTES);
-	struct proposal p;
-	size_t len;
-	enum status st = tx == NULL ? ST_NO_MEMORY : ST_OK;
-
-	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
-		if (motion_read(&p, d, &d->files.items[i]) && motion_approvals_needed(d, &p) == 0 &&
-		    motion_combine(d, &p, tx, LIMIT_TX_BYTES, &len) == ST_OK)
-			st = pack(c, tx, len, &d->files.items[i].is);
-	free(tx);
-	return st;
-}
-
-/* Whether this is a mix step that must wait until the previous one is on the chain. */
-static bool is_later(const struct workspace *d, const struct usb_file *s)
-{
-	struct tx_mix mix;
-	struct tx tx;
-
-	return workspace_is_mix_step(s, &tx) && tx_mix_decode(&mix, &tx) == ST_OK &&
-	       mix.layer != d->params->mixing.layers;
+	return submission_list_step(d, pack, c);
 }
 
 static enum status pack_all(struct submission *c)
 {
-	const struct file_set *s = &c->node->workspace->files;
-	enum status st = c->node->workspace->has_chain ? pack_motions(c) : ST_OK;
+	const enum status st = submission_list_files(c->node->workspace, pack, c);
 
-	for (size_t i = 0; i < s->count && st == ST_OK; i++)
-		if (!s->items[i].is_gone && s->items[i].is.kind == USB_FILE_TX &&
-		    !is_later(c->node->workspace, &s->items[i].is))
-			st = pack(c, s->items[i].is.bytes, s->items[i].is.len, &s->items[i].is);
-	/* Submit individual contributions first, because the transaction that ends the current step
-	 * would leave them out. */
 	return st == ST_OK && c->count == 0 ? pack_step(c) : st;
 }
 
