@@ -10,17 +10,18 @@
 #include "common/base/part.h"
 #include "common/base/progress.h"
 #include "common/ledger/archive.h"
-#include "common/ledger/store.h"
+#include "common/ledger/store_tail.h"
 
 #include <stdlib.h>
 
-static enum status export_blocks(struct store *s, struct archive_writer *w, uint64_t tip)
+static enum status export_blocks(struct store *s, struct archive_writer *w, uint64_t first,
+                                 uint64_t tip)
 {
 	struct progress line;
 	enum status st = ST_OK;
 
 	progress_begin(&line, fault_word("Writing the archive"), tip);
-	for (uint64_t height = 0; st == ST_OK && height <= tip; height++) {
+	for (uint64_t height = first; st == ST_OK && height <= tip; height++) {
 		struct block_header h;
 		uint8_t *body = NULL;
 		size_t body_len = 0;
@@ -98,34 +99,43 @@ static enum status export_cosignatures(struct store *s, struct archive_writer *w
 	return ST_OK;
 }
 
-enum status store_export(struct store *s, FILE *file, enum store_export what)
+enum status store_export_tail(struct store *s, FILE *file, uint64_t first,
+                              const struct block_header *tip, enum store_export what)
 {
-	uint8_t id[BLOCK_ID_BYTES];
-	struct archive_writer w;
-	struct certified_head newest;
-	struct block_header tip;
+	struct archive_writer w = { .file = file, .records = first };
 	enum status st;
 
-	if ((st = store_tip(s, &tip, id)) != ST_OK)
-		return st;
-	if (what == STORE_CERTIFIED && store_certified(s, &newest, 0, tip.height) == ST_OK)
-		tip = newest.header;
-	archive_write_begin(&w, file);
-	if ((st = export_blocks(s, &w, tip.height)) != ST_OK ||
+	if (first == 0)
+		archive_write_begin(&w, file);
+	if ((st = export_blocks(s, &w, first, tip->height)) != ST_OK ||
 	    (st = export_sigs(s, &w)) != ST_OK)
 		return st;
 	switch (what) {
 	case STORE_ENOUGH:
-		st = export_newest(s, &w, tip.height);
+		st = export_newest(s, &w, tip->height);
 		break;
 	case STORE_ALL:
 	case STORE_CERTIFIED:
-		st = export_certificates(s, &w, tip.view);
+		st = export_certificates(s, &w, tip->view);
 		break;
 	}
 	if (st == ST_OK)
-		st = export_cosignatures(s, &w, &tip);
+		st = export_cosignatures(s, &w, tip);
 	return st == ST_OK ? archive_write_end(&w) : st;
+}
+
+enum status store_export(struct store *s, FILE *file, enum store_export what)
+{
+	uint8_t id[BLOCK_ID_BYTES];
+	struct certified_head newest;
+	struct block_header tip;
+	const enum status st = store_tip(s, &tip, id);
+
+	if (st != ST_OK)
+		return st;
+	if (what == STORE_CERTIFIED && store_certified(s, &newest, 0, tip.height) == ST_OK)
+		tip = newest.header;
+	return store_export_tail(s, file, 0, &tip, what);
 }
 
 /* --- into a file ------------------------------------------------------------------------------ */

@@ -62,9 +62,12 @@ size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 		writer_bytes(&w, q->signing, sizeof(q->signing));
 		break;
 	case REQUEST_INDEX:
+	case REQUEST_CHANGES:
 		writer_u64(&w, q->seen);
 		roster_put_address(&w, &q->address);
 		writer_vec32(&w, q->bundle, q->bundle_len);
+		if (q->kind == REQUEST_CHANGES)
+			writer_u8(&w, q->is_urgent);
 		break;
 	case REQUEST_CHUNK:
 		writer_u8(&w, q->object);
@@ -78,6 +81,18 @@ size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 	return writer_end(&w, &len) == ST_OK ? len : 0;
 }
 
+static bool get_index_request(struct reader *r, struct request *q)
+{
+	uint8_t is_urgent = 0;
+
+	if (reader_u64(r, &q->seen) != ST_OK || roster_get_address(r, &q->address) != ST_OK ||
+	    reader_vec32(r, &q->bundle, &q->bundle_len, BUNDLE_SMALL_BYTES) != ST_OK ||
+	    (q->kind == REQUEST_CHANGES && reader_u8(r, &is_urgent) != ST_OK))
+		return false;
+	q->is_urgent = is_urgent != 0;
+	return is_urgent <= 1;
+}
+
 static bool read_fields(struct request *q, struct reader *r)
 {
 	switch (q->kind) {
@@ -85,8 +100,8 @@ static bool read_fields(struct request *q, struct reader *r)
 		return reader_bytes(r, q->secret, sizeof(q->secret)) == ST_OK &&
 		       reader_bytes(r, q->signing, sizeof(q->signing)) == ST_OK;
 	case REQUEST_INDEX:
-		return reader_u64(r, &q->seen) == ST_OK && roster_get_address(r, &q->address) == ST_OK &&
-		       reader_vec32(r, &q->bundle, &q->bundle_len, BUNDLE_SMALL_BYTES) == ST_OK;
+	case REQUEST_CHANGES:
+		return get_index_request(r, q);
 	case REQUEST_CHUNK:
 		return reader_u8(r, &q->object) == ST_OK && reader_u64(r, &q->size) == ST_OK &&
 		       reader_u64(r, &q->offset) == ST_OK && q->object < OBJECTS && q->offset < q->size;
@@ -103,7 +118,7 @@ enum status request_read(struct request *out, const uint8_t *bytes, size_t len)
 	uint8_t kind;
 
 	reader_init(&r, bytes, len);
-	if (reader_u8(&r, &kind) != ST_OK || kind < REQUEST_JOIN || kind > REQUEST_HEALTH)
+	if (reader_u8(&r, &kind) != ST_OK)
 		return ST_FORMAT;
 	q.kind = (enum request_kind)kind;
 	if (!read_fields(&q, &r) || reader_end(&r) != ST_OK)
@@ -137,6 +152,47 @@ enum status index_read(struct object_index *out, const uint8_t *bytes, size_t le
 		if ((st = reader_u64(&r, &out->object[i].version)) == ST_OK)
 			st = reader_u64(&r, &out->object[i].size);
 	return st;
+}
+
+size_t changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
+                     const bool has_changed[static OBJECTS])
+{
+	struct writer w;
+
+	writer_init(&w, out, CHANGES_BYTES_MAX);
+	writer_u64(&w, index->generation);
+	for (uint8_t i = 0; i < OBJECTS; i++) {
+		if (!has_changed[i])
+			continue;
+		writer_u8(&w, i);
+		writer_u64(&w, index->object[i].version);
+		writer_u64(&w, index->object[i].size);
+		if (i == OBJECT_ARCHIVE) {
+			writer_u64(&w, index->place.tip_offset);
+			writer_bytes(&w, index->place.tip, sizeof(index->place.tip));
+		}
+	}
+	return w.pos;
+}
+
+enum status changes_read(struct object_index *index, const uint8_t *bytes, size_t len)
+{
+	struct object_index now = *index;
+	struct reader r;
+	uint8_t i = 0;
+
+	reader_init(&r, bytes, len);
+	if (reader_u64(&r, &now.generation) != ST_OK)
+		return ST_FORMAT;
+	for (unsigned int least = 0; reader_left(&r) > 0; least = i + 1u)
+		if (reader_u8(&r, &i) != ST_OK || i < least || i >= OBJECTS ||
+		    reader_u64(&r, &now.object[i].version) != ST_OK ||
+		    reader_u64(&r, &now.object[i].size) != ST_OK ||
+		    (i == OBJECT_ARCHIVE && (reader_u64(&r, &now.place.tip_offset) != ST_OK ||
+		                             reader_bytes(&r, now.place.tip, BLOCK_ID_BYTES) != ST_OK)))
+			return ST_FORMAT;
+	*index = now;
+	return ST_OK;
 }
 
 void admission_write(uint8_t out[static ADMISSION_BYTES], const struct admission *a)

@@ -5,6 +5,7 @@
 #ifndef KALPIS_JOIN_MESSAGES_H
 #define KALPIS_JOIN_MESSAGES_H
 
+#include "common/ledger/archive_place.h"
 #include "common/member/bundle.h"
 #include "tally-server/join/invitation.h"
 
@@ -14,6 +15,7 @@ enum {
 	OBJECT_CHUNK_BYTES = 1 << 20,
 	REQUEST_BYTES = BUNDLE_SMALL_BYTES + ADDRESS_TEXT_MAX + 64,
 	INDEX_BYTES = 8 + 16 * OBJECTS,
+	CHANGES_BYTES_MAX = 16 + BLOCK_ID_BYTES + 17 * OBJECTS,
 	ADMISSION_BYTES = 2 + WORKFLOW_ID_BYTES + 32,
 	HEALTH_BYTES = 12
 };
@@ -22,7 +24,9 @@ enum request_kind {
 	REQUEST_JOIN = 1,  /* answered by an admission */
 	REQUEST_INDEX = 2, /* answered by an index, once it differs from `seen` */
 	REQUEST_CHUNK = 3, /* answered by up to OBJECT_CHUNK_BYTES of an object */
-	REQUEST_HEALTH = 4 /* answered by the other's health, except in release 0.8.0 */
+	/* Release 0.8.0 answers none of the rest. */
+	REQUEST_HEALTH = 4, /* answered by the other's health */
+	REQUEST_CHANGES = 5 /* like REQUEST_INDEX, but answered by what has changed since `seen` */
 };
 
 #define HEALTH_TIME_MAX (UINT64_C(1) << 37)
@@ -47,6 +51,7 @@ struct request {
 	struct address address;                    /* INDEX: the sender's own, if it has one */
 	const uint8_t *bundle;                     /* INDEX: the sender's own, or empty; borrowed */
 	size_t bundle_len;
+	bool is_urgent;                            /* CHANGES: answer even if nothing has */
 	uint8_t object;                            /* CHUNK */
 	uint64_t size, offset;                     /* CHUNK */
 	struct health health;                      /* HEALTH: the sender's */
@@ -61,6 +66,7 @@ struct object_version {
 struct object_index {
 	uint64_t generation;              /* changes with the rest */
 	struct object_version object[OBJECTS];
+	struct archive_place place; /* of the archive, without `end`; only in changes */
 };
 
 enum admission_verdict { ADMISSION_YES, ADMISSION_UNKNOWN, ADMISSION_USED, ADMISSION_EXPIRED };
@@ -80,6 +86,11 @@ void health_write(uint8_t out[static HEALTH_BYTES], const struct health *h);
 MUST_USE enum status health_read(struct health *out, const uint8_t *bytes, size_t len);
 void index_write(uint8_t out[static INDEX_BYTES], const struct object_index *index);
 MUST_USE enum status index_read(struct object_index *out, const uint8_t *bytes, size_t len);
+/* Lists the objects for which has_changed is set, and returns the length. */
+size_t changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
+                     const bool has_changed[static OBJECTS]);
+/* Applies changes to *index. */
+MUST_USE enum status changes_read(struct object_index *index, const uint8_t *bytes, size_t len);
 void admission_write(uint8_t out[static ADMISSION_BYTES], const struct admission *a);
 MUST_USE enum status admission_read(struct admission *out, const uint8_t *bytes, size_t len);
 

@@ -20,6 +20,8 @@ struct exchange_plan {
 	struct roster roster;
 	struct open_invitation invitation[SLOTS];
 	struct object_version archive; /* of MEMBER_ARCHIVE */
+	struct archive_place place;    /* the same */
+	uint8_t refusals[SLOT_HOSTS];  /* counts what the service has refused from each host */
 	bool may_be_large[SLOTS];      /* this slot's bundle */
 	bool wants_archives;
 	unsigned int faulty; /* how many trustees may be dishonest: f */

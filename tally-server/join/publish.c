@@ -4,6 +4,7 @@
 #include "tally-server/join/publish.h"
 
 #include "common/base/clock.h"
+#include "common/desk/kept_chain.h"
 #include "common/net/ports.h"
 #include "crypto/mem.h"
 #include "tally-server/join/invite.h"
@@ -219,6 +220,15 @@ static void plan_node(struct exchange_plan *plan, const struct snapshot *s)
 	plan->node.quorum = committee_quorum(m->trustees_len);
 }
 
+static void plan_refusals(struct exchange_plan *plan, const struct snapshot *s)
+{
+	struct exchange_plan before;
+
+	(void)member_read(&before, sizeof(before), member_path(s->member, MEMBER_PLAN).text);
+	for (size_t i = 0; i < SLOT_HOSTS; i++)
+		plan->refusals[i] = (uint8_t)(before.refusals[i] + s->arrivals.is_refused[i]);
+}
+
 struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 {
 	struct snapshot *s = snapshot_load(m);
@@ -241,8 +251,11 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	if (snapshot_open(s, "service", true, fault) == ST_OK && s->has_workspace && !s->lacks_my_key &&
 	    d->manifest != NULL &&
 	    (d->has_chain || workspace_make_genesis(&s->workspace, fault) == ST_OK) && d->has_chain &&
-	    st == ST_OK && (st = keep_chain(s)) == ST_OK)
+	    st == ST_OK && (st = keep_chain(s)) == ST_OK) {
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
+		plan.place = kept_chain_of(&d->audit)->place;
+	}
+	plan_refusals(&plan, s);
 	has_chain = plan.archive.size > 0 || s->held.pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));
 	plan.roster = s->held.roster;

@@ -6,17 +6,16 @@
 
 #include "common/base/alloc.h"
 #include "common/desk/route.h"
-#include "common/desk/usb_copy.h"
 #include "common/member/comparison.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
+#include "tally-server/join/archive_tail.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#define TAKEN "work/service/taken"
 #define FORK "contradiction"
 
 enum { CHECKSUM = 32, NAME_BYTES = 48 };
@@ -43,39 +42,6 @@ void snapshot_free(struct snapshot *s)
 }
 
 /* --- the workspace --------------------------------------------------------------------------- */
-
-static struct member_path arrived(const struct member *m, unsigned int i)
-{
-	return i < SLOT_HOSTS ? member_path(m, MEMBER_PEER_ARCHIVE, i) :
-	                        member_path(m, MEMBER_OWN_ARCHIVE, i - SLOT_HOSTS);
-}
-
-/* Moves the archives that have arrived into the folder.  Those from the exchange process are
- * copied, because it could still change a file after the file has been verified.  They are first
- * renamed over an empty file, which fails for a folder. */
-static void take_archives(const struct member *m, const char *folder)
-{
-	const struct member_path taken = member_path(m, TAKEN);
-
-	for (unsigned int i = 0; i < SLOT_HOSTS + MEMBER_PROGRAMS; i++) {
-		const struct member_path from = arrived(m, i);
-		char path[LIMIT_PATH_BYTES + NAME_BYTES];
-		struct usb_copy_source source;
-
-		(void)snprintf(path, sizeof(path), "%s/arrived-%u.kalpis", folder, i);
-		if (i >= SLOT_HOSTS) {
-			(void)rename(from.text, path);
-		} else if (file_is_there(from.text) && member_update(taken.text, "", 0) == ST_OK &&
-		           rename(from.text, taken.text) == 0 &&
-		           usb_copy_open(&source, taken.text) == ST_OK) {
-			if (usb_copy_file(path, &source) != ST_OK ||
-			    chain_copy_look(&(struct chain_copy){ .height = 0 }, path) != ST_OK)
-				(void)unlink(path); /* it could be a workflow file in disguise */
-			(void)close(source.fd);
-		}
-	}
-	(void)unlink(taken.text);
-}
 
 static bool has_my_key(const struct snapshot *s)
 {
@@ -173,12 +139,13 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 	if (m->slot != SLOT_ORGANISER && s->held.bundle[SLOT_ORGANISER].version == 0 &&
 	    s->held.pinned.len == 0)
 		return ST_OK;
-	if ((st = member_files_transport(&network, &s->held,
+	if ((st = member_written(m, archive_tail_recover(m), fault)) != ST_OK ||
+	    (st = member_files_transport(&network, &s->held,
 	                                 is_service ? PROGRAM_SERVER : PROGRAM_PERSON, scratch,
 	                                 fault)) != ST_OK)
 		return st;
-	if (is_service)
-		take_archives(m, s->held.archives.text);
+	if (is_service && (st = arrivals_take(&s->arrivals, &s->held)) != ST_OK)
+		return member_written(m, st, fault);
 	st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
 	if (st != ST_OK && is_service && s->workspace.manifest != NULL && !s->workspace.has_chain &&
 	    set_aside_contradictions(s)) {
@@ -186,6 +153,7 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 		*fault = (struct fault){ .st = ST_OK };
 		st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
 	}
+	arrivals_judge(&s->arrivals, &s->workspace);
 	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, FORK).text) == 0)
 		return refuse_fork(m, fault);
 	return st == ST_OK ? describe(s, fault) : st;

@@ -5,13 +5,14 @@
 #ifndef KALPIS_JOIN_SNAPSHOT_H
 #define KALPIS_JOIN_SNAPSHOT_H
 
-#include "common/member/member_files.h"
+#include "tally-server/join/arrivals.h"
 #include "tally-server/join/plan.h"
 
 struct snapshot {
 	const struct member *member;
 	struct member_files held;
 	struct exchange_report report;
+	struct arrivals arrivals;   /* only for the service */
 	bool has_workspace;         /* false until the list of people has arrived */
 	struct workspace workspace; /* `me` is the slot's main role */
 	uint8_t ballot[32];         /* checksum of the workspace's manifest file, or zeros */

@@ -26,6 +26,7 @@ struct held {
 	struct link_token token;
 	uint64_t seen;
 	uint64_t until_ms;                   /* 0: none */
+	bool wants_changes;
 };
 
 enum status exchange_confine(const struct member *m)
@@ -58,7 +59,7 @@ static void set_object(struct exchange *x, unsigned int object, struct object_ve
 	if (memcmp(&x->index.object[object], &v, sizeof(v)) == 0)
 		return;
 	x->index.object[object] = v;
-	x->index.generation++;
+	x->changed_in[object] = ++x->index.generation - x->first_generation;
 	if (x->link != NULL)
 		link_wake(x->link);
 }
@@ -112,6 +113,10 @@ static enum status follow_plan(struct exchange *x)
 		return ST_FORMAT;
 	(void)pthread_mutex_lock(&x->mutex);
 	before = x->plan.roster;
+	if (x->queue[OBJECT_ARCHIVE].is_delivered &&
+	    (memcmp(&x->plan.archive, &plan.archive, sizeof(plan.archive)) != 0 ||
+	     memcmp(x->plan.refusals, plan.refusals, sizeof(plan.refusals)) != 0))
+		x->queue[OBJECT_ARCHIVE].is_taken = false;
 	x->plan = plan;
 	for (unsigned int i = 0; i < SLOTS; i++) {
 		if (i == x->member.slot ||
@@ -120,6 +125,7 @@ static enum status follow_plan(struct exchange *x)
 		if (roster_has(&plan.roster, i))
 			memcpy(keys[count++], plan.roster.slot[i].transport, LINK_KEY_BYTES);
 	}
+	x->index.place = plan.place;
 	set_object(x, OBJECT_ARCHIVE, plan.archive);
 	(void)pthread_cond_broadcast(&x->changed);
 	(void)pthread_mutex_unlock(&x->mutex);
@@ -182,30 +188,50 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 	}
 	if (q.kind == REQUEST_CHUNK)
 		send_chunk(x, e, &q);
-	if (q.kind != REQUEST_INDEX)
+	if (q.kind != REQUEST_INDEX && q.kind != REQUEST_CHANGES)
 		return;
 	if (q.bundle_len > 0)
 		(void)exchange_accept(x, q.bundle, q.bundle_len);   /* the index shows the outcome */
-	held[slot] = (struct held){ e->token, q.seen, clock_mono_ms() + EXCHANGE_HOLD_MS };
+	held[slot] = (struct held){ e->token, q.seen,
+		                        clock_mono_ms() + (q.is_urgent ? 0 : EXCHANGE_HOLD_MS),
+		                        q.kind == REQUEST_CHANGES };
+}
+
+/* A generation that this process has not had gets all objects.  The caller holds the mutex. */
+static size_t write_index(uint8_t out[static CHANGES_BYTES_MAX], const struct exchange *x,
+                          const struct held *h)
+{
+	const uint64_t seen = h->seen - x->first_generation;
+	bool has_changed[OBJECTS];
+
+	if (!h->wants_changes) {
+		index_write(out, &x->index);
+		return INDEX_BYTES;
+	}
+	for (size_t i = 0; i < OBJECTS; i++)
+		has_changed[i] = x->changed_in[i] > seen ||
+		                 seen > x->index.generation - x->first_generation;
+	return changes_write(out, &x->index, has_changed);
 }
 
 /* Answers the held requests that are due.  Returns the time until the next one is, or -1. */
 static int release(struct exchange *x, struct held held[static SLOTS])
 {
 	const uint64_t now_ms = clock_mono_ms();
-	uint8_t bytes[INDEX_BYTES];
-	uint64_t generation;
+	uint8_t bytes[CHANGES_BYTES_MAX];
 	int wait_ms = -1;
 
-	(void)pthread_mutex_lock(&x->mutex);
-	generation = x->index.generation;
-	index_write(bytes, &x->index);
-	(void)pthread_mutex_unlock(&x->mutex);
 	for (struct held *h = held; h < held + SLOTS; h++) {
+		size_t len = 0;
+
 		if (h->until_ms == 0)
 			continue;
-		if (h->seen != generation || h->until_ms <= now_ms) {
-			(void)link_reply(x->link, &h->token, bytes, sizeof(bytes));   /* it asks again */
+		(void)pthread_mutex_lock(&x->mutex);
+		if (h->seen != x->index.generation || h->until_ms <= now_ms)
+			len = write_index(bytes, x, h);
+		(void)pthread_mutex_unlock(&x->mutex);
+		if (len > 0) {
+			(void)link_reply(x->link, &h->token, bytes, len); /* it asks again */
 			h->until_ms = 0;
 		} else if (wait_ms < 0 || h->until_ms - now_ms < (uint64_t)wait_ms) {
 			wait_ms = (int)(h->until_ms - now_ms);
@@ -265,7 +291,8 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	x.member = *m;
 	hints_add(&x.hints[SLOT_ORGANISER], HINT_STATED, &m->organiser_address);
 	x.report.is_unconfined = st == ST_NOT_FOUND;
-	rng_bytes(&x.index.generation, sizeof(x.index.generation));
+	rng_bytes(&x.first_generation, sizeof(x.first_generation));
+	x.index.generation = x.first_generation;
 	if ((st != ST_OK && st != ST_NOT_FOUND) ||
 	    (x.secret = secret = mem_secret_alloc(LINK_KEY_BYTES)) == NULL ||
 	    !member_read(secret, LINK_KEY_BYTES, member_path(m, MEMBER_TRANSPORT_KEY).text) ||

@@ -10,6 +10,7 @@
 #define KALPIS_JOIN_EXCHANGE_EXCHANGE_H
 
 #include "common/net/link.h"
+#include "tally-server/join/exchange/fetch_queue.h"
 #include "tally-server/join/exchange/health.h"
 #include "tally-server/join/nearby/hints.h"
 
@@ -22,12 +23,15 @@ struct exchange {
 	struct member member;                /* constant */
 	const uint8_t *secret;               /* constant: the transport key */
 	pthread_mutex_t mutex;               /* guards the rest */
-	pthread_cond_t changed;              /* the plan or an address has changed */
+	pthread_cond_t changed;              /* the plan, an address or a queue has changed */
 	struct link *link;                   /* NULL for a kiosk */
 	struct exchange_plan plan;
 	struct object_index index;
 	struct hints hints[SLOT_HOSTS];      /* where each host may be */
 	uint64_t asked_ms[SLOTS];            /* when each member last sent a request; 0: never */
+	uint64_t first_generation;    /* constant: of the index */
+	uint64_t changed_in[OBJECTS]; /* how many generations later each object last changed */
+	struct fetch_queue queue[OBJECTS];
 	uint64_t offered[SLOT_HOSTS];        /* the size of the archive that each host last had */
 	struct exchange_report report;
 	struct batteries batteries; /* constant */

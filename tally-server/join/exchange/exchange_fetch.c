@@ -1,13 +1,16 @@
 /*
  * exchange_fetch.c: one thread for each other host asks for its index, and fetches what is newer.
- * A slow or dishonest host therefore delays nothing that another host can supply.
+ * Of the archive, it fetches what follows this member's blocks.  The threads take turns at anything
+ * large (fetch_queue.h).
  */
 #include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/clock.h"
 #include "common/base/thread.h"
 #include "common/net/client.h"
+#include "tally-server/join/exchange/archive_part.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -16,6 +19,10 @@
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
 enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
 enum { PAUSE_US = 20000, FAILED_US = 1000000 };
+enum { QUEUED_BYTES = 32 << 10, QUEUE_MS = 1000, STRIKE_MS = 500, STRIKES_MAX = 9 };
+enum { ONCE_TRIES = 4096 };
+
+#define BUNDLE_PART "in/bundle-part-%u"
 
 static const uint64_t ARCHIVE_BYTES = UINT64_C(4) << 30;
 
@@ -27,10 +34,27 @@ struct peer {
 	bool has_no_answer;                  /* at that address */
 	uint8_t key[LINK_KEY_BYTES];
 	struct object_index index;           /* its last answer */
-	struct object_version archive;       /* the last that was fetched from it */
+	bool is_current;                     /* it has answered what release 0.8.0 does not */
+	bool is_urgent;                      /* something waits for its turn, so no request is held */
 	bool has_open_ports;
 	uint64_t health_due_ms;
 };
+
+/* What has been fetched from a host.  Only its thread uses this, but unlike struct peer it outlasts
+ * a connection. */
+static struct source {
+	struct object_version part;      /* the offer that its archive_part was last written for */
+	struct object_version delivered; /* the last archive that was fetched completely */
+	bool is_under_way;               /* the transfer has had its turn, and goes on */
+	bool is_borrowed, is_whole;      /* the part, or the last delivery */
+	bool needs_whole;                /* its chain seems to differ from ours */
+	uint8_t tip[BLOCK_ID_BYTES];     /* the last that was compared with our chain */
+	uint8_t refusals;                /* as in the plan */
+	unsigned int strikes;
+	uint64_t rests_until_ms;
+	unsigned int bundle_slot; /* what BUNDLE_PART has the start of */
+	struct object_version bundle;
+} sources[SLOT_HOSTS];
 
 /* The result concerns the stated address, because that is the one that goes into the manifest. */
 static void report(const struct peer *p, enum reach_result result)
@@ -116,6 +140,10 @@ static void ask_for_health(struct peer *p)
 		return;
 	has_answer = ask(p, &answer, &len, &q, HEALTH_ANSWER_MS) == ST_OK &&
 	             health_read(&h, answer, len) == ST_OK;
+	if (has_answer && !p->is_current) {
+		p->is_current = true;
+		p->index.generation = 0; /* an index lacks the tip, so ask for everything again */
+	}
 	if (has_answer)
 		health_note(p->x, p->slot, &h);
 	p->health_due_ms = clock_mono_ms() + (has_answer ? HEALTH_EVERY_MS : HEALTH_RETRY_MS);
@@ -125,8 +153,10 @@ static void ask_for_health(struct peer *p)
 static enum status ask_for_index(struct peer *p)
 {
 	struct exchange *x = p->x;
-	struct request q = { .kind = REQUEST_INDEX, .seen = p->index.generation,
-	                     .address = x->member.address };
+	struct request q = { .kind = p->is_current ? REQUEST_CHANGES : REQUEST_INDEX,
+		                 .seen = p->index.generation,
+		                 .address = x->member.address,
+		                 .is_urgent = p->is_urgent };
 	const uint8_t *answer;
 	uint8_t *own = NULL;
 	size_t len;
@@ -143,35 +173,42 @@ static enum status ask_for_index(struct peer *p)
 	}
 	st = ask(p, &answer, &len, &q, ANSWER_MS);
 	free(own);
-	return st == ST_OK ? index_read(&p->index, answer, len) : st;
+	p->is_urgent = false;
+	if (st != ST_OK)
+		return st;
+	return p->is_current ? changes_read(&p->index, answer, len) :
+	                       index_read(&p->index, answer, len);
 }
 
-/* Writes an object to a new temporary file, which the caller removes even after a failure. */
-static enum status download(const struct peer *p, char temp[static LIMIT_PATH_BYTES],
-                            unsigned int object)
+/* Appends an object from `offset` on, and closes the file.  ST_AGAIN: the object has changed. */
+static enum status download(const struct peer *p, FILE *file, unsigned int object, uint64_t offset)
 {
-	struct request q = { .kind = REQUEST_CHUNK, .object = (uint8_t)object,
-	                     .size = p->index.object[object].size };
-	int fd = -1;
-	enum status st = file_temp(&fd, temp, member_path(&p->x->member, MEMBER_PEER_ARCHIVE,
-	                                                  p->slot).text);
+	struct request q = { .kind = REQUEST_CHUNK,
+		                 .object = (uint8_t)object,
+		                 .size = p->index.object[object].size,
+		                 .offset = offset };
+	enum status st = ST_OK;
 
 	while (st == ST_OK && q.offset < q.size) {
-		const uint64_t left = q.size - q.offset;
 		const uint8_t *chunk;
 		size_t len;
 
 		if ((st = ask(p, &chunk, &len, &q, CHUNK_MS)) != ST_OK)
 			break;
-		if (len != (left < OBJECT_CHUNK_BYTES ? left : OBJECT_CHUNK_BYTES))
+		if (len != MIN(q.size - q.offset, OBJECT_CHUNK_BYTES))
 			st = ST_AGAIN;
-		else if (write(fd, chunk, len) != (ssize_t)len)
+		else if (fwrite(chunk, 1, len, file) != len || fflush(file) != 0)
 			st = ST_IO;
 		q.offset += len;
 	}
-	if (fd >= 0 && close(fd) != 0)
-		st = ST_IO;
-	return st;
+	return fclose(file) == 0 ? st : ST_IO;
+}
+
+/* --- what is wanted, and whose turn it is ---------------------------------------------------- */
+
+static bool is_same(struct object_version a, struct object_version b)
+{
+	return a.version == b.version && a.size == b.size;
 }
 
 static bool is_longer(struct object_version a, struct object_version than)
@@ -196,46 +233,216 @@ uint64_t exchange_archive_limit(const struct exchange *x)
 	return MIN(2 * MIN(real, ARCHIVE_BYTES) + BUNDLE_USUAL_BYTES, ARCHIVE_BYTES);
 }
 
+/* The caller holds the mutex. */
 static bool is_wanted(const struct peer *p, unsigned int object)
 {
 	const struct object_version offered = p->index.object[object];
+	const struct source *s = &sources[p->slot];
+	const struct exchange *x = p->x;
+
+	if (offered.size == 0)
+		return false;
+	if (object == OBJECT_ARCHIVE)
+		return x->plan.wants_archives && offered.size > ARCHIVE_MAGIC_BYTES &&
+		       offered.size <= exchange_archive_limit(x) && clock_mono_ms() >= s->rests_until_ms &&
+		       (s->needs_whole ||
+		        (is_longer(offered, x->plan.archive) && !is_same(offered, s->delivered)));
+	return object != x->member.slot && roster_has(&x->plan.roster, object) &&
+	       (x->plan.may_be_large[object] || offered.size <= BUNDLE_USUAL_BYTES) &&
+	       offered.size <= bundle_limit(object) &&
+	       offered.version > x->index.object[object].version;
+}
+
+/* Returns whether the object is to be fetched now.  Waits for up to QUEUE_MS, so that the thread
+ * does not neglect the rest.  A transfer without `queued_bytes` needs no turn. */
+static bool await_turn(struct peer *p, unsigned int object, uint64_t queued_bytes)
+{
 	struct exchange *x = p->x;
+	struct fetch_queue *q = &x->queue[object];
+	struct timespec until;
+	bool wants, has_turn = false;
+	int error = 0;
+
+	(void)clock_gettime(CLOCK_REALTIME, &until);
+	until.tv_sec += QUEUE_MS / 1000;
+	(void)pthread_mutex_lock(&x->mutex);
+	while ((wants = is_wanted(p, object)) &&
+	       !(has_turn = queued_bytes == 0 ||
+	                    fetch_queue_ask(q, p->slot, queued_bytes, clock_mono_ms())) &&
+	       error == 0)
+		error = pthread_cond_timedwait(&x->changed, &x->mutex, &until);
+	if (q->host[p->slot].ticket != 0)
+		(void)pthread_cond_broadcast(&x->changed); /* another may be first now */
+	if (!wants)
+		fetch_queue_leave(q, p->slot);
+	q->host[p->slot].is_away = true;
+	(void)pthread_mutex_unlock(&x->mutex);
+	p->is_urgent |= wants && !has_turn;
+	return wants && has_turn;
+}
+
+static void end_turn(const struct peer *p, unsigned int object)
+{
+	(void)pthread_mutex_lock(&p->x->mutex);
+	fetch_queue_leave(&p->x->queue[object], p->slot);
+	(void)pthread_cond_broadcast(&p->x->changed);
+	(void)pthread_mutex_unlock(&p->x->mutex);
+}
+
+/* --- bundles --------------------------------------------------------------------------------- */
+
+/* Completes BUNDLE_PART, which may have the start of this bundle already. */
+static enum status download_bundle(const struct peer *p, const char *path, unsigned int slot)
+{
+	struct source *s = &sources[p->slot];
+	const bool resumes = s->bundle_slot == slot && is_same(s->bundle, p->index.object[slot]);
+	FILE *file = fopen(path, resumes ? "abe" : "wbe");
+
+	s->bundle_slot = slot;
+	s->bundle = p->index.object[slot];
+	return file == NULL ? ST_IO : download(p, file, slot, (uint64_t)ftello(file));
+}
+
+static enum status fetch_bundle(struct peer *p, unsigned int slot)
+{
+	const uint64_t size = p->index.object[slot].size;
+	struct member_path path;
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st;
+
+	if (!await_turn(p, slot, size > QUEUED_BYTES ? size : 0))
+		return ST_OK;
+	path = member_path(&p->x->member, BUNDLE_PART, p->slot);
+	if ((st = download_bundle(p, path.text, slot)) == ST_OK) {
+		if ((st = file_read(path.text, &bytes, &len, BUNDLE_BYTES)) == ST_OK &&
+		    !exchange_accept(p->x, bytes, len))
+			st = ST_SIGNATURE;
+		(void)unlink(path.text);
+	}
+	free(bytes);
+	end_turn(p, slot);
+	return st;
+}
+
+/* --- the archive ----------------------------------------------------------------------------- */
+
+/* A host that wastes this computer's work is asked ever less often. */
+static void strike(struct source *s)
+{
+	s->rests_until_ms = clock_mono_ms() + ((uint64_t)STRIKE_MS << s->strikes);
+	s->strikes += s->strikes < STRIKES_MAX;
+}
+
+static bool lacks_tip(const struct peer *p)
+{
+	const int fd = open(member_path(&p->x->member, MEMBER_ARCHIVE).text, O_RDONLY | O_CLOEXEC);
+	const bool lacks = fd >= 0 && !archive_has_tip(fd, &p->index.place);
+
+	(void)close(fd);
+	return lacks;
+}
+
+/* Decides whether the host's whole archive is needed, so that the service can see if there is a
+ * fork.  It is if our chain lacks its last block, or if its tail did not fit. */
+static void compare_chains(const struct peer *p, struct archive_place *own)
+{
+	const struct object_version offered = p->index.object[OBJECT_ARCHIVE];
+	struct source *s = &sources[p->slot];
+	struct exchange *x = p->x;
+	struct object_version have;
+	uint8_t refusals;
 	bool wants;
 
 	(void)pthread_mutex_lock(&x->mutex);
-	x->offered[p->slot] = p->index.object[OBJECT_ARCHIVE].size;
-	if (object == OBJECT_ARCHIVE)
-		wants = x->plan.wants_archives && offered.size <= exchange_archive_limit(x) &&
-		        is_longer(offered, x->plan.archive) &&
-		        memcmp(&offered, &p->archive, sizeof(offered)) != 0;
-	else
-		wants = object != x->member.slot && roster_has(&x->plan.roster, object) &&
-		        (x->plan.may_be_large[object] || offered.size <= BUNDLE_USUAL_BYTES) &&
-		        offered.size <= bundle_limit(object) &&
-		        offered.version > x->index.object[object].version;
+	x->offered[p->slot] = offered.size;
+	have = x->plan.archive;
+	*own = x->plan.place;
+	refusals = x->plan.refusals[p->slot];
+	wants = x->plan.wants_archives;
 	(void)pthread_mutex_unlock(&x->mutex);
-	return wants && offered.size > 0;
-}
-
-static enum status fetch(struct peer *p, unsigned int object)
-{
-	char temp[LIMIT_PATH_BYTES] = "";
-	uint8_t *bytes = NULL;
-	size_t len;
-	enum status st = download(p, temp, object);
-
-	if (st == ST_OK && object == OBJECT_ARCHIVE) {
-		p->archive = p->index.object[object];
-		st = file_name(temp, member_path(&p->x->member, MEMBER_PEER_ARCHIVE, p->slot).text,
-		               FILE_REPLACE);
-	} else if (st == ST_OK && (st = file_read(temp, &bytes, &len, BUNDLE_BYTES)) == ST_OK &&
-	           !exchange_accept(p->x, bytes, len)) {
-		st = ST_SIGNATURE;
+	if (refusals != s->refusals) {
+		s->refusals = refusals;
+		s->needs_whole = !s->is_borrowed && !s->is_whole;
+		s->delivered = (struct object_version){ 0, 0 };
+		strike(s);
 	}
-	(void)unlink(temp);
-	free(bytes);
-	return st;
+	if (!wants || have.size == 0 || offered.size == 0)
+		return;
+	if (offered.version > have.version) {
+		s->needs_whole |= offered.size <= own->end && !is_same(offered, s->delivered);
+	} else if (p->index.place.tip_offset != 0 &&
+	           memcmp(s->tip, p->index.place.tip, sizeof(s->tip)) != 0) {
+		memcpy(s->tip, p->index.place.tip, sizeof(s->tip));
+		s->needs_whole |= lacks_tip(p);
+	}
+	if (!s->needs_whole && !is_longer(offered, have)) {
+		archive_part_remove(&x->member, p->slot);
+		s->is_under_way = false;
+	}
 }
+
+static enum status download_archive(const struct peer *p)
+{
+	const struct object_version offered = p->index.object[OBJECT_ARCHIVE];
+	struct source *s = &sources[p->slot];
+	struct part_wish wish = {
+		.own_end = ARCHIVE_MAGIC_BYTES,
+		.size = offered.size,
+		.is_same_offer = is_same(offered, s->part),
+	};
+	struct archive_part part;
+	enum status st;
+
+	(void)pthread_mutex_lock(&p->x->mutex);
+	if (!s->needs_whole)
+		wish.own_end = MAX(wish.own_end, p->x->plan.place.end);
+	(void)pthread_mutex_unlock(&p->x->mutex);
+	if (offered.size <= wish.own_end)
+		return ST_AGAIN;
+	/* Another host's bytes may be false, so a host that was refused once starts without them. */
+	if (!s->needs_whole && !s->is_under_way && s->strikes == 0)
+		wish.borrow_end = MIN(p->index.place.tip_offset, offered.size);
+	if ((st = archive_part_open(&part, &p->x->member, p->slot, &wish)) != ST_OK)
+		return st;
+	s->part = offered;
+	s->is_whole = wish.own_end == ARCHIVE_MAGIC_BYTES;
+	s->is_borrowed = part.is_new ? part.is_borrowed : s->is_borrowed;
+	return download(p, part.file, OBJECT_ARCHIVE, part.offset);
+}
+
+/* Release 0.8.0 does not name its last block, so only its tail shows a fork, and it gets no turn. */
+static enum status fetch_archive(struct peer *p)
+{
+	const struct object_version offered = p->index.object[OBJECT_ARCHIVE];
+	struct source *s = &sources[p->slot];
+	struct fetch_queue *q = &p->x->queue[OBJECT_ARCHIVE];
+	struct archive_place own;
+	bool is_queued;
+	enum status st;
+
+	compare_chains(p, &own);
+	is_queued = p->is_current && !s->is_under_way && !s->needs_whole;
+	if (!await_turn(p, OBJECT_ARCHIVE, is_queued ? MAX(offered.size, own.end + 1) - own.end : 0))
+		return ST_OK;
+	st = download_archive(p);
+	if ((s->is_under_way = st == ST_AGAIN))
+		return st;
+	(void)pthread_mutex_lock(&p->x->mutex);
+	if (st == ST_OK && (st = archive_part_deliver(&p->x->member, p->slot)) == ST_OK)
+		q->is_delivered |= q->holder == p->slot;
+	(void)pthread_mutex_unlock(&p->x->mutex);
+	end_turn(p, OBJECT_ARCHIVE);
+	if (st != ST_OK)
+		return st;
+	s->delivered = offered;
+	if (s->needs_whole)
+		strike(s);
+	s->needs_whole = false;
+	return ST_OK;
+}
+
+/* --- the threads ----------------------------------------------------------------------------- */
 
 static bool reaches_node(struct peer *p)
 {
@@ -248,6 +455,11 @@ static bool reaches_node(struct peer *p)
 	if (tests && !p->has_open_ports)
 		p->has_open_ports = probe_node(&p->stated, x->member.slot, p->slot);
 	return !tests || p->has_open_ports;
+}
+
+static bool is_failure(enum status st)
+{
+	return st != ST_OK && st != ST_AGAIN;
 }
 
 static void *follow(void *argument)
@@ -264,19 +476,19 @@ static void *follow(void *argument)
 		p->has_no_answer = ask_for_index(p) != ST_OK;
 		if (p->has_no_answer) {
 			p->index = (struct object_index){ .generation = 0 };
-			p->has_open_ports = false;
+			p->has_open_ports = p->is_current = sources[p->slot].is_under_way = false;
+			p->health_due_ms = 0;
+			end_turn(p, OBJECT_ARCHIVE);
 			report(p, REACH_NO);
 			(void)usleep(FAILED_US);
 			continue;
 		}
-		for (unsigned int object = 0; object < OBJECTS; object++)
-			if (is_wanted(p, object)) {
-				const enum status st = fetch(p, object);
-
-				has_failed |= st != ST_OK && st != ST_AGAIN;
-			}
+		for (unsigned int slot = 0; slot < SLOTS; slot++)
+			has_failed |= is_failure(fetch_bundle(p, slot));
 		report(p, reaches_node(p) ? REACH_YES : REACH_NO);
 		ask_for_health(p);
+		if (p->index.generation != 0)
+			has_failed |= is_failure(fetch_archive(p));
 		(void)usleep(has_failed ? FAILED_US : PAUSE_US);
 	}
 	return NULL;
@@ -285,7 +497,8 @@ static void *follow(void *argument)
 enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
                                 const struct address *at, const uint8_t key[static 32])
 {
-	static struct exchange x = { .mutex = PTHREAD_MUTEX_INITIALIZER };
+	static struct exchange x = { .mutex = PTHREAD_MUTEX_INITIALIZER,
+		                         .changed = PTHREAD_COND_INITIALIZER };
 	struct peer p = { .x = &x, .slot = 1 };   /* the user chose this host, so it is believed */
 	enum status st;
 
@@ -296,12 +509,16 @@ enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
 	x.plan.wants_archives = true;
 	st = connect_to(&p) ? ask_for_index(&p) : ST_IO;
 	for (unsigned int slot = 0; slot < SLOT_HOSTS && st == ST_OK; slot++) {
-		char temp[LIMIT_PATH_BYTES] = "";
+		const struct member_path part = member_path(m, BUNDLE_PART, p.slot);
 
-		if (p.index.object[slot].size <= BUNDLE_BYTES && (st = download(&p, temp, slot)) == ST_OK)
-			st = file_name(temp, member_path(m, MEMBER_BUNDLE, slot).text, FILE_REPLACE);
+		if (p.index.object[slot].size <= BUNDLE_BYTES &&
+		    (st = download_bundle(&p, part.text, slot)) == ST_OK)
+			st = file_name(part.text, member_path(m, MEMBER_BUNDLE, slot).text, FILE_REPLACE);
 	}
-	return st == ST_OK && is_wanted(&p, OBJECT_ARCHIVE) ? fetch(&p, OBJECT_ARCHIVE) : st;
+	/* The archive may grow meanwhile. */
+	for (int i = 0; i < ONCE_TRIES && st == ST_OK && (st = fetch_archive(&p)) == ST_AGAIN; i++)
+		st = i + 1 < ONCE_TRIES ? ask_for_index(&p) : ST_AGAIN;
+	return st;
 }
 
 enum status exchange_start_fetching(struct exchange *x)
@@ -313,6 +530,7 @@ enum status exchange_start_fetching(struct exchange *x)
 		pthread_t thread;
 
 		peers[slot] = (struct peer){ .x = x, .slot = slot };
+		sources[slot].refusals = x->plan.refusals[slot];
 		if (slot != x->member.slot)
 			st = thread_start(&thread, follow, &peers[slot]);
 	}
