@@ -2,6 +2,7 @@
  * cast.c: voters for tests of whole elections: many ballots, made beforehand, sent as kiosks do.
  *
  *	cast keygen SECRET PUB                       a kiosk's keys; PUB goes to the officer
+ *	cast unlock KEY PASSPHRASE SECRET            the keys of a real kiosk, from its key file
  *	cast make ARCHIVE SECRET FOLDER CARD...      a ballot for each card: option 0, 1, 2, ...
  *	                                             CARD may be a folder of them
  *	cast send ARCHIVE SECRET NODE FLIGHT FILE... to one node (0..), at most FLIGHT under way;
@@ -32,6 +33,7 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "crypto/sign.h"
+#include "tests/unit/lib/cheap_seal.h"
 
 #include <inttypes.h>
 #include <stdatomic.h>
@@ -126,6 +128,18 @@ static int keygen(const char *secret, const char *pub)
 	return 0;
 }
 
+static int unlock(const char *key, const char *passphrase, const char *secret)
+{
+	static struct keyfile k;
+	static struct passphrase p;
+
+	cheap_seal();
+	need(passphrase_file(&p, passphrase), passphrase);
+	need(keyfile_load(&k, key, KEYFILE_KIOSK, &p), key);
+	need(file_write(secret, &k, sizeof(k), FILE_NEW, FILE_PRIVATE), secret);
+	return 0;
+}
+
 /* --- ballots --------------------------------------------------------------------------------- */
 
 /* The voting code stands on the card in a line of its own, behind four spaces. */
@@ -165,7 +179,8 @@ static uint16_t style_of(const struct credential *c)
 	return entry.style;
 }
 
-/* One option in every contest: the nth, counting round. */
+/* One option in every contest: the nth, counting round.  A ranking begins with it, and must be
+ * one number (ranked.md 1). */
 static void choose(uint32_t *selections, uint16_t style, size_t nth)
 {
 	const struct manifest *m = manifest;
@@ -174,8 +189,12 @@ static void choose(uint32_t *selections, uint16_t style, size_t nth)
 	for (uint16_t i = 0; i < s->contests_len; i++) {
 		const struct manifest_style_contest *sc = &s->contests[i];
 		const struct manifest_contest *c = &m->contests[sc->contest];
+		const size_t each = c->rankings / c->options_len; /* rankings with one first choice */
 
-		selections[sc->first + (size_t)c->blank + nth % c->options_len] = 1;
+		if (c->rankings > 0)
+			selections[sc->first] = (uint32_t)(1 + nth % c->options_len * each + nth * 7919 % each);
+		else
+			selections[sc->first + (size_t)c->blank + nth % c->options_len] = 1;
 	}
 }
 
@@ -628,6 +647,8 @@ int main(int argc, char **argv)
 	need(crypto_init(), "crypto");
 	if (argc == 4 && strcmp(argv[1], "keygen") == 0)
 		return keygen(argv[2], argv[3]);
+	if (argc == 5 && strcmp(argv[1], "unlock") == 0)
+		return unlock(argv[2], argv[3], argv[4]);
 	if (argc < 5)
 		die("usage", ST_USAGE);
 	if (strcmp(argv[1], "make") == 0) {
