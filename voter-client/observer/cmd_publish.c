@@ -20,6 +20,7 @@
 #include "common/print/print.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "crypto/base64.h"
 #include "crypto/hash.h"
 
 #include <assert.h>
@@ -30,7 +31,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PAGE_BYTES = 1 << 28 };   /* size limit when reading the earlier page */
+enum {
+	PAGE_BYTES = 1 << 28,   /* size limit when reading the earlier page */
+	EMBED_BYTES = 10000000  /* a larger archive would make the page too large for a mail */
+};
 
 struct publication {
 	uint64_t began_ms;
@@ -164,6 +168,28 @@ static enum status check(struct publication *p, struct fault *fault)
 	return audit_explain(fault, &p->a, given);
 }
 
+static enum status embed(struct publication *p, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len;
+	enum status st;
+
+	if (!opt.embeds || p->copied.len > EMBED_BYTES)
+		return ST_OK;
+	if ((st = file_read(p->copy.temp, &bytes, &len, EMBED_BYTES)) != ST_OK)
+		return refuse(fault, st, p->page);
+	if ((p->copied.base64 = malloc(BASE64_CHARS(len))) != NULL)
+		base64_encode(p->copied.base64, bytes, len);
+	free(bytes);
+	return p->copied.base64 != NULL ? ST_OK : refuse(fault, ST_NO_MEMORY, p->page);
+}
+
+/* A page that embeds its archive links to no pictures, so they are not made. */
+static bool has_pictures(const struct publication *p)
+{
+	return !opt.omits_documents && p->copied.base64 == NULL;
+}
+
 /* --- removing an earlier page's files --------------------------------------------------------- */
 
 static bool is_written(const struct publication *p, const char *tag)
@@ -202,7 +228,7 @@ static enum status clear_language(const struct publication *p, const char *tag, 
 		    (opt.omits_documents && strcmp(FILES[i][1], "pdf") == 0))
 			st = clear_file(FILES[i][0], tag, FILES[i][1], fault);
 	for (uint16_t c = 0; st == ST_OK && c < LIMIT_CONTESTS; c++)
-		if (!is_kept || opt.omits_documents || !site_has_tables(&p->a) ||
+		if (!is_kept || !has_pictures(p) || !site_has_tables(&p->a) ||
 		    c >= p->a.manifest->contests_len)
 			st = clear_file(site_picture(stem, c), tag, "png", fault);
 	return st;
@@ -317,7 +343,7 @@ static enum status put_language(struct publication *p, uint16_t language, struct
 	if (st != ST_OK || !site_has_tables(&p->a))
 		return st;
 	if ((st = put_tables(p, language, fault)) != ST_OK ||
-	    (!opt.omits_documents && (st = put_pictures(p, language, fault)) != ST_OK))
+	    (has_pictures(p) && (st = put_pictures(p, language, fault)) != ST_OK))
 		return st;
 	return put_wall(p, language, fault);
 }
@@ -363,7 +389,7 @@ static enum status publish(struct publication *p, struct fault *fault)
 	if ((st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
 		return st;
 	fault_speak(NULL);   /* untranslated: each page translates the findings itself */
-	if ((st = check(p, fault)) != ST_OK)
+	if ((st = check(p, fault)) != ST_OK || (st = embed(p, fault)) != ST_OK)
 		return st;
 	if (p->result != NULL)
 		p->result->stated = p->stated;
@@ -405,6 +431,7 @@ int run_publish(void)
 		code = cli_fault(&fault);
 	}
 	part_drop(&p.copy);
+	free(p.copied.base64);
 	site_day_free(&p.day);
 	result_free(p.result);
 	audit_free(&p.a);

@@ -129,6 +129,8 @@ static const struct cli_option PUBLISH[] = {
 	OPT_MEETING,
 	{ "no-documents", 0, CLI_FLAG, &opt.omits_documents, NULL,
 	  "leave out the printable sheet and the pictures", 0, 0, false },
+	{ "embed", 0, CLI_FLAG, &opt.embeds, NULL,
+	  "put an archive of up to 10 MB inside the page, so that it works alone", 0, 0, false },
 	{ "logo", 0, CLI_TEXT, &opt.logo, "FILE", "the PNG file of the election's logo", 0, 0, false },
 	{ "colour", 0, CLI_TEXT, &opt.colour, "RGB", "the organisation's colour, like #1a6b4f", 0, 0,
 	  false },

@@ -41,6 +41,7 @@ struct observer_options {
 	const char *logo, *colour;
 	bool has_one_operator;
 	bool omits_documents;
+	bool embeds;
 	bool is_meeting;
 	bool is_letter;           /* paper as in North America */
 	struct cli_list files;

@@ -117,7 +117,7 @@ static void downloads(const struct site *s)
 {
 	char name[SITE_NAME];
 
-	if (site_has_tables(s->a)) {
+	if (site_has_tables(s->a) && s->copy->base64 == NULL) {
 		html(s, "<div class=\"block\"><h3>");
 		html_text(s, words_in(s->tag, "Downloads"));
 		html(s, "</h3>\n<p>");

@@ -62,7 +62,7 @@ static void preview(const struct site *s)
 	tag(s, "name=\"description\" property=\"og:description\"", s->m->contests_len > 1 ?
 	    result_headline(text, &s->result->contests[1], site_locale(s)) :
 	    words_in(s->tag, "The publisher has checked this count."));
-	if (link == NULL || s->publisher.omits_documents)
+	if (link == NULL || s->publisher.omits_documents || s->copy->base64 != NULL)
 		return;
 	len = folder_len(link);
 	(void)snprintf(text, sizeof(text), "%.*s%s%s", (int)len, link,

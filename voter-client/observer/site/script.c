@@ -77,6 +77,8 @@ void site_script(const struct site *s)
 {
 	if (words_has(s->tag) && strcmp(s->tag, "en") != 0)
 		translations(s);
+	if (s->copy != NULL && s->copy->base64 != NULL)
+		html_format(s, "<template id=\"embedded\">%s</template>\n", s->copy->base64);
 	html(s, "<script>");
 	html(s, site_verify);
 	html(s, "</script>\n");

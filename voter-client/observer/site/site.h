@@ -60,6 +60,7 @@ struct site {
 struct site_copy {
 	uint64_t len;                     /* bytes */
 	char mark[65];                    /* identifies this copy (page/src/report.ts) */
+	char *base64;                     /* unless NULL, the page embeds it, and offers no downloads */
 };
 
 /* style.css and wall.css, NUL-terminated. */

@@ -1,6 +1,7 @@
 /** The entry point of the script on the public result page. */
 import { falseBars } from "./bars.ts";
 import { ChainView } from "./chain_view.ts";
+import { embeddedArchive } from "./embedded.ts";
 import { unfoldAll, watchFolds } from "./folds.ts";
 import { openedView } from "./opened_view.ts";
 import { Kiosks } from "./paper.ts";
@@ -56,7 +57,8 @@ const shown = new Shown(document.documentElement, falseBars());
 foldAgain();
 watchFolds();
 const chain = showChain();
-const checker = place === null ? null : new Checker(place, shown, chain);
+const embedded = embeddedArchive(dataOf("embedded"));
+const checker = place === null ? null : new Checker(place, shown, chain, embedded);
 checker?.show();
 void checker?.checkUnasked();
 showLookup(chain);

@@ -6,6 +6,7 @@ import { checkOutcome } from "./checked.ts";
 import { countedResult, differences, table } from "./counted.ts";
 import { box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
+import { ARCHIVE } from "./embedded.ts";
 import { partyText } from "./facts.ts";
 import type { Report } from "./report.ts";
 import { number, say } from "./say.ts";
@@ -42,7 +43,6 @@ function details(r: Report, compared: Comparison): Child[] {
 
 /** Larger archives are checked only on request, because mobile data can be expensive. */
 const UNASKED_BYTES = 20e6;
-const ARCHIVE = "election.kalpis";
 
 export class Checker {
   /** The running check was started by the page, not by the reader. */
@@ -69,6 +69,8 @@ export class Checker {
     private readonly place: HTMLElement,
     private readonly page: Shown,
     private readonly chain: ChainView | null,
+    /** The archive inside the page, which is checked unless the reader chooses another. */
+    private readonly embedded: File | null,
   ) {}
 
   show(): void {
@@ -106,24 +108,32 @@ export class Checker {
       event.preventDefault();
       this.check();
     });
+    if (this.embedded !== null)
+      this.chosen.textContent = say("or leave this empty, to check the archive inside this page");
     this.place.replaceChildren(form, this.status);
   }
 
-  /** Fetches and checks the archive beside the page, if served over HTTP and small enough. */
-  async checkUnasked(): Promise<void> {
-    const { hasResult, bytes, fingerprint } = this.page;
-    const typed = typedOf(fingerprint);
-    if (!location.protocol.startsWith("http") || !hasResult || typeof typed === "number") return;
-    const method = bytes > UNASKED_BYTES ? "HEAD" : "GET";
-    const began = Date.now();
+  /** Fetches the archive beside the page, if served over HTTP and small enough. */
+  private async fetchArchive(): Promise<File | null> {
+    if (!location.protocol.startsWith("http")) return null;
+    const method = this.page.bytes > UNASKED_BYTES ? "HEAD" : "GET";
     // Revalidating is not enough: a server that compares dates may miss a replaced archive.
     const blob = await fetch(ARCHIVE, { method, cache: "no-store" })
       .then((response) => (response.ok ? response.blob() : null))
       .catch(() => null);
-    if (this.files.length > 0) return; // the reader has chosen a file meanwhile
+    if (this.files.length > 0) return null; // the reader has chosen a file meanwhile
     if (blob === null) showBand(unreachable());
-    if (blob === null || method === "HEAD") return;
-    this.start(await this.prepare(), [new File([blob], ARCHIVE)], typed, began);
+    return blob === null || method === "HEAD" ? null : new File([blob], ARCHIVE);
+  }
+
+  /** Checks the page's own archive, if it can be had without asking the reader. */
+  async checkUnasked(): Promise<void> {
+    const typed = typedOf(this.page.fingerprint);
+    if (!this.page.hasResult || typeof typed === "number") return;
+    const began = Date.now();
+    const file = this.embedded ?? (await this.fetchArchive());
+    if (file === null) return;
+    this.start(await this.prepare(), [file], typed, began);
     this.isUnasked = true;
     if (this.workers.length > 0) showProgress(0);
   }
@@ -151,7 +161,8 @@ export class Checker {
 
   private check(): void {
     const typed = typedOf(this.print.value);
-    if (this.files.length === 0) {
+    const files = this.files.length === 0 && this.embedded !== null ? [this.embedded] : this.files;
+    if (files.length === 0) {
       this.ask(
         say("Which archive?"),
         say("Choose the file election.kalpis, or drop it above."),
@@ -164,7 +175,7 @@ export class Checker {
     } else {
       const began = Date.now();
       this.prepare().then(
-        (workers) => this.start(workers, this.files, typed, began),
+        (workers) => this.start(workers, files, typed, began),
         (e: unknown) => this.fail(String(e)),
       );
     }
