@@ -1,0 +1,309 @@
+/*
+ * result_folder.c: has `voter-observer publish` write the result, and moves its files into the
+ * election's visible folder (result_folder.h).
+ *
+ * A hidden record in that folder only grows.  Its first line is the election's fingerprint.  Each
+ * other line identifies a file that was put there, or a version that was saved completely.
+ */
+#include "tally-server/join/result_folder.h"
+
+#include "common/base/cli.h"
+#include "common/base/scratch.h"
+#include "common/base/subprocess.h"
+#include "common/desk/website.h"
+#include "common/text/bounded.h"
+#include "common/text/hex.h"
+#include "common/text/text.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define RECORD  ".kalpis-result"
+#define STAGING ".kalpis-new"
+#define PROBLEM MEMBER_LIVE_OUT "/result.problem"
+#define LOCK    "../result.lock" /* shared by the two roles of an organiser who is a trustee */
+#define VERSION "\nversion "
+
+enum { TITLE_BYTES = 80, NAMESAKES = 99, FILES_MAX = 1024, RECORD_BYTES = 1 << 22, LINE = 512 };
+
+struct folder {
+	char path[LIMIT_PATH_BYTES];
+	char fingerprint[65];
+	char *record; /* owned; NULL if the folder does not exist yet */
+};
+
+static struct member_path inside(const char *folder, const char *name)
+{
+	struct member_path path;
+
+	if (file_join(path.text, sizeof(path.text), folder, name) != ST_OK)
+		path.text[0] = '\0'; /* no operation succeeds on this */
+	return path;
+}
+
+/* --- finding the folder ---------------------------------------------------------------------- */
+
+/* Keeps what common file systems allow, so that the folder can be copied to any drive.  A
+ * manifest's title has no control characters. */
+static void name_after(char out[static TITLE_BYTES + 1], const char *title)
+{
+	const size_t len = text_fit(title, strlen(title), TITLE_BYTES);
+	size_t used = 0;
+
+	for (size_t i = 0; i < len; i++)
+		if (strchr(" /\\:*?\"<>|$`", title[i]) == NULL)
+			out[used++] = title[i];
+		else if (used > 0 && out[used - 1] != ' ')
+			out[used++] = ' ';
+	while (used > 0 && (out[used - 1] == ' ' || out[used - 1] == '.'))
+		used--;
+	out[used] = '\0';
+}
+
+static bool read_record(struct folder *f, const char *path)
+{
+	uint8_t *bytes;
+	size_t len;
+
+	if (file_read(inside(path, RECORD).text, &bytes, &len, RECORD_BYTES) != ST_OK)
+		return false;
+	if (strncmp((char *)bytes, f->fingerprint, strlen(f->fingerprint)) == 0)
+		f->record = (char *)bytes;
+	else
+		free(bytes);
+	return f->record != NULL;
+}
+
+/* Finds this election's folder, or else the first free name.  The prefix keeps a title from
+ * making a hidden folder, or one that means something to another program. */
+static enum status find(struct folder *f, const struct manifest *m)
+{
+	const char *home = getenv("HOME");
+	char title[TITLE_BYTES + 1], path[LIMIT_PATH_BYTES], number[8] = "";
+	struct stat info;
+
+	*f = (struct folder){ .record = NULL };
+	hex_encode(f->fingerprint, m->election_id, sizeof(m->election_id));
+	name_after(title, m->title.in[0]);
+	if (home == NULL || home[0] != '/')
+		return ST_NOT_FOUND;
+	for (unsigned int n = 1; n <= NAMESAKES && f->record == NULL; n++) {
+		if (n > 1)
+			(void)snprintf(number, sizeof(number), " (%u)", n);
+		if (!bounded_printf(path, sizeof(path), "%s/Kalpis%s%s%s%s", home,
+		                    m->rehearsal ? " REHEARSAL" : "", title[0] == '\0' ? "" : " - ", title,
+		                    number))
+			return ST_LIMIT;
+		if (lstat(path, &info) != 0 ? f->path[0] == '\0' :
+		                              S_ISDIR(info.st_mode) && read_record(f, path))
+			memcpy(f->path, path, sizeof(path));
+	}
+	return f->path[0] != '\0' ? ST_OK : ST_EXISTS;
+}
+
+static bool has_version(const struct folder *f, unsigned int version)
+{
+	unsigned long saved = 0;
+
+	for (const char *at = f->record; at != NULL && (at = strstr(at, VERSION)) != NULL; at++)
+		saved = strtoul(at + strlen(VERSION), NULL, 10);
+	return saved >= version && file_is_there(inside(f->path, "index.html").text) &&
+	       file_is_there(inside(f->path, "election.kalpis").text);
+}
+
+bool result_folder_is_due(const struct snapshot *s)
+{
+	return s->member->slot < SLOT_HOSTS && s->has_workspace && s->workspace.has_chain &&
+	       s->workspace.due.act == DUE_NOTHING;
+}
+
+unsigned int result_folder_version(const struct snapshot *s)
+{
+	struct election_day day;
+
+	election_day(s->workspace.audit.election, &day);
+	return 1 + 2U * day.decisions + (s->workspace.audit.verdict == AUDIT_GOOD);
+}
+
+bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct snapshot *s)
+{
+	struct folder f;
+	const bool is_current = find(&f, s->workspace.manifest) == ST_OK &&
+	                        has_version(&f, result_folder_version(s));
+
+	memcpy(path, f.path, sizeof(f.path));
+	free(f.record);
+	return is_current;
+}
+
+/* --- filling it ------------------------------------------------------------------------------ */
+
+static enum status add_to_record(const struct folder *f, const char *line)
+{
+	FILE *record = fopen(inside(f->path, RECORD).text, "ae");
+	bool is_written;
+
+	if (record == NULL)
+		return file_status(errno);
+	is_written = fputs(line, record) >= 0 && fflush(record) == 0 && fsync(fileno(record)) == 0;
+	return fclose(record) == 0 && is_written ? ST_OK : ST_IO;
+}
+
+/* Writes the record's line for a file, which renaming does not change.  False if it is missing. */
+static bool identify(char line[static LINE], const char *folder, const char *name)
+{
+	struct stat info;
+
+	return lstat(inside(folder, name).text, &info) == 0 &&
+	       bounded_printf(line, LINE, "\nfile %s %lld %lld.%09ld", name, (long long)info.st_size,
+	                      (long long)info.st_mtim.tv_sec, (long)info.st_mtim.tv_nsec);
+}
+
+/* A file that the user has changed or put there gets another name. */
+static enum status keep_users_file(const struct folder *f, const char *name)
+{
+	char line[LINE];
+	struct stat info;
+
+	if (!identify(line, f->path, name) || (f->record != NULL && strstr(f->record, line) != NULL))
+		return ST_OK;
+	for (unsigned int n = 1; n <= NAMESAKES; n++)
+		if (bounded_printf(line, sizeof(line), "edited-%u-%s", n, name) &&
+		    lstat(inside(f->path, line).text, &info) != 0)
+			return rename(inside(f->path, name).text, inside(f->path, line).text) == 0 ?
+			           ST_OK :
+			           file_status(errno);
+	return ST_EXISTS;
+}
+
+/* Removes the files of earlier versions that the new one lacks, since they show an old result. */
+static enum status remove_outdated(const struct folder *f, const char *staging)
+{
+	struct file_names old = { .count = 0 };
+	char line[LINE];
+	enum status st = f->record == NULL ? ST_OK : file_list(&old, f->path, FILES_MAX * FILES_MAX);
+
+	for (size_t i = 0; st == ST_OK && i < old.count; i++)
+		if (!file_is_there(inside(staging, old.name[i]).text) &&
+		    identify(line, f->path, old.name[i]) && strstr(f->record, line) != NULL &&
+		    unlink(inside(f->path, old.name[i]).text) != 0)
+			st = file_status(errno);
+	file_names_free(&old);
+	return st;
+}
+
+static enum status move_in(const struct folder *f, const char *staging, unsigned int version)
+{
+	struct file_names new = { .count = 0 };
+	char line[LINE];
+	enum status st = remove_outdated(f, staging);
+
+	if (st == ST_OK)
+		st = file_list(&new, staging, FILES_MAX);
+	for (size_t i = 0; st == ST_OK && i < new.count; i++) {
+		const char *name = new.name[i];
+
+		if ((st = keep_users_file(f, name)) == ST_OK &&
+		    (st = identify(line, staging, name) ? add_to_record(f, line) : ST_IO) == ST_OK)
+			st = file_name(inside(staging, name).text, inside(f->path, name).text, FILE_REPLACE);
+	}
+	file_names_free(&new);
+	(void)snprintf(line, sizeof(line), VERSION "%u", version);
+	return st == ST_OK ? add_to_record(f, line) : st;
+}
+
+static enum status run_publish(const struct folder *f, const char *staging,
+                               const struct snapshot *s)
+{
+	const struct member_path archive = member_path(s->member, MEMBER_ARCHIVE);
+	const struct member_path log = member_path(s->member, MEMBER_LOG);
+	char link[WEBSITE_BYTES];
+	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
+	const int code = subprocess_run(&(struct subprocess){
+		.argv = ARGV("voter-observer", "publish", archive.text, staging, "--embed", "--fingerprint",
+		             f->fingerprint, has_link ? "--link" : NULL, link),
+		.is_sibling = true,
+		.input = SUBPROCESS_NULL, .output = SUBPROCESS_NULL, .error.file = log.text,
+	});
+
+	return code == CLI_YES || (code == CLI_UNSURE && s->workspace.audit.verdict != AUDIT_GOOD) ?
+	           ST_OK :
+	           ST_IO;
+}
+
+static enum status create(const struct folder *f)
+{
+	enum status st = file_make_folder(f->path, FILE_PUBLIC);
+
+	if (st == ST_OK && (st = file_write(inside(f->path, RECORD).text, f->fingerprint,
+	                                    strlen(f->fingerprint), FILE_NEW, FILE_PUBLIC)) != ST_OK)
+		(void)rmdir(f->path);
+	return st;
+}
+
+static enum status renew(const struct folder *f, const struct snapshot *s)
+{
+	const struct member_path staging = inside(f->path, STAGING);
+	enum status st = f->record == NULL ? create(f) : ST_OK;
+
+	if (st != ST_OK)
+		return st;
+	scratch_remove(staging.text);
+	if ((st = run_publish(f, staging.text, s)) == ST_OK)
+		st = move_in(f, staging.text, result_folder_version(s));
+	scratch_remove(staging.text);
+	return st;
+}
+
+enum status result_folder_save(const struct snapshot *s, struct fault *fault)
+{
+	const struct member *m = s->member;
+	struct folder f;
+	int lock;
+	enum status st = member_wait_for_lock(&lock, member_path(m, LOCK).text);
+
+	if (st != ST_OK)
+		return member_locked(m, st, fault);
+	if ((st = find(&f, s->workspace.manifest)) == ST_OK &&
+	    !has_version(&f, result_folder_version(s)))
+		st = renew(&f, s);
+	free(f.record);
+	file_unlock(lock);
+	(void)unlink(member_path(m, PROBLEM).text);
+	if (st == ST_OK)
+		return ST_OK;
+	(void)fault_set(fault, st, "the result cannot be saved in %s",
+	                f.path[0] != '\0' ? f.path : "$HOME");
+	fault_next(fault, "Check that you can write there, and that the disk is not full. More may be "
+	           "at the end of the log file %s", member_path(m, MEMBER_LOG).text);
+	if (member_update(member_path(m, PROBLEM).text, fault, sizeof(*fault)) != ST_OK)
+		(void)fprintf(stderr, "%s\n", fault->what);
+	return st;
+}
+
+/* --- the screen ------------------------------------------------------------------------------ */
+
+void result_folder_describe(struct notices *to, const struct snapshot *s)
+{
+	char path[LIMIT_PATH_BYTES], link[WEBSITE_BYTES];
+	struct fault problem;
+
+	if (!result_folder_is_current(path, s)) {
+		if (member_read(&problem, sizeof(problem), member_path(s->member, PROBLEM).text))
+			notices_fault(to, &problem);
+		else
+			notices_add(to, TALK_WAIT, "The files of this result have not been saved yet.");
+		return;
+	}
+	notices_add(to, TALK_PLAIN,
+	            s->workspace.audit.verdict == AUDIT_GOOD ?
+	                WORDS("The sheet to sign and the page for checking slips (index.html) are in:") :
+	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
+	notices_add(to, TALK_VERBATIM, "%s", path);
+	if (website_find(link, s->workspace.manifest->details.description.in[0])[0] != '\0')
+		notices_add(to, TALK_PLAIN, "For the voters, the organiser must put them at %s", link);
+}

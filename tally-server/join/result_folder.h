@@ -1,0 +1,30 @@
+/*
+ * result_folder.h: the visible folder in which an official's computer saves the result: the sheet
+ * to sign, the tables, the archive, and the page that verifies it.  It is in the user's home
+ * folder, and named after the election.
+ *
+ * Invariant: only a file that was saved here for this election, and has not changed since, is ever
+ * replaced.
+ */
+#ifndef KALPIS_JOIN_RESULT_FOLDER_H
+#define KALPIS_JOIN_RESULT_FOLDER_H
+
+#include "common/desk/notices.h"
+#include "tally-server/join/snapshot.h"
+
+/* Is this an official, and is there a result? */
+bool result_folder_is_due(const struct snapshot *s);
+
+/* The others need result_folder_is_due. */
+
+/* Grows with each decision, and once the archive has all its signatures.  It is never 0. */
+unsigned int result_folder_version(const struct snapshot *s);
+/* Does the folder have this version, or a later one?  If so, `path` names it. */
+bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct snapshot *s);
+/* Creates or renews the folder, unless it is current.  That takes as long as a verification.  A
+ * failure is also recorded for result_folder_describe. */
+MUST_USE enum status result_folder_save(const struct snapshot *s, struct fault *fault);
+/* Says where the result is, or why it is not there. */
+void result_folder_describe(struct notices *to, const struct snapshot *s);
+
+#endif
