@@ -132,11 +132,9 @@ function liveAnswer(isFound: boolean, others: readonly string[]): Answer {
     shape: "unsure",
     title: say("This number is not shown yet."),
     lines: [
-      others.length === 0
-        ? say("Check the number again.")
-        : say("Did you mean %s?", others.map(grouped).join(" / ")),
       say("New ballots appear in groups, at most every 15 minutes, and all of them once voting " +
         "has ended. Test ballots appear with the result. Reload this page later."),
+      ...(others.length === 0 ? [] : [say("Did you mean %s?", others.map(grouped).join(" / "))]),
     ],
   };
 }
