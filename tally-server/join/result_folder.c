@@ -121,7 +121,8 @@ bool result_folder_is_due(const struct snapshot *s)
 	       s->workspace.due.act == DUE_NOTHING;
 }
 
-unsigned int result_folder_version(const struct snapshot *s)
+/* Grows with each decision, and once the archive has all its signatures.  It is never 0. */
+static unsigned int version_of(const struct snapshot *s)
 {
 	struct election_day day;
 
@@ -133,7 +134,7 @@ bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct s
 {
 	struct folder f;
 	const bool is_current = find(&f, s->workspace.manifest) == ST_OK &&
-	                        has_version(&f, result_folder_version(s));
+	                        has_version(&f, version_of(s));
 
 	memcpy(path, f.path, sizeof(f.path));
 	free(f.record);
@@ -254,7 +255,7 @@ static enum status renew(const struct folder *f, const struct snapshot *s)
 		return st;
 	scratch_remove(staging.text);
 	if ((st = run_publish(f, staging.text, s)) == ST_OK)
-		st = move_in(f, staging.text, result_folder_version(s));
+		st = move_in(f, staging.text, version_of(s));
 	scratch_remove(staging.text);
 	return st;
 }
@@ -269,7 +270,7 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 	if (st != ST_OK)
 		return member_locked(m, st, fault);
 	if ((st = find(&f, s->workspace.manifest)) == ST_OK &&
-	    !has_version(&f, result_folder_version(s)))
+	    !has_version(&f, version_of(s)))
 		st = renew(&f, s);
 	free(f.record);
 	file_unlock(lock);

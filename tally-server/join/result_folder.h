@@ -17,9 +17,7 @@ bool result_folder_is_due(const struct snapshot *s);
 
 /* The others need result_folder_is_due. */
 
-/* Grows with each decision, and once the archive has all its signatures.  It is never 0. */
-unsigned int result_folder_version(const struct snapshot *s);
-/* Does the folder have this version, or a later one?  If so, `path` names it. */
+/* Does the folder have this result with all its decisions?  If so, `path` names it. */
 bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct snapshot *s);
 /* Creates or renews the folder, unless it is current.  That takes as long as a verification.  A
  * failure is also recorded for result_folder_describe. */

@@ -27,16 +27,15 @@ static _Noreturn void save(const struct snapshot *s)
 
 uint64_t service_tend_result(const struct snapshot *s)
 {
-	static unsigned int version;
-	static uint64_t next_ms;
+	static uint64_t size, next_ms;
 	static pid_t child;
 	const uint64_t now_ms = clock_mono_ms();
 	char path[LIMIT_PATH_BYTES];
 
 	if (!result_folder_is_due(s))
 		return UINT64_MAX;
-	if (version != result_folder_version(s)) {
-		version = result_folder_version(s);
+	if (size != s->workspace.chain.size) {
+		size = s->workspace.chain.size;
 		next_ms = now_ms + (s->workspace.audit.verdict == AUDIT_GOOD ? 0 : SIGNATURES_MS);
 	}
 	if (child > 0 && kill(child, 0) == 0) /* its end wakes the service */
