@@ -135,14 +135,14 @@ const char *next_word(enum next_kind kind)
 	return WORD[kind];
 }
 
-static bool has_tie(const struct election *e)
+bool next_has_tie(const struct election *e)
 {
 	uint16_t tied[LIMIT_OPTIONS];
 	struct result *r;
 	bool has_one = false;
 
 	if (result_new(&r, e, false) != ST_OK)
-		return false;
+		return true;
 	for (uint16_t i = 0; i < r->contests_len; i++)
 		has_one |= result_with_status(&r->contests[i], RESULT_TIED, tied) > 0;
 	result_free(r);
@@ -171,6 +171,7 @@ const char *next_more(const struct role *r)
 		return WORDS("notices, voting hours, lost cards and other changes");
 	if (d->me.role != PERSON_OFFICER)
 		return NULL;
-	return has_tie(d->audit.election) ? WORDS("record the lot that you draw to settle a tie") :
-	                                    WORDS("record that a winner declines, or another decision");
+	return next_has_tie(d->audit.election) ?
+	           WORDS("record the lot that you draw to settle a tie") :
+	           WORDS("record that a winner declines, or another decision");
 }

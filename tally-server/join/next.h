@@ -36,5 +36,7 @@ struct member_path next_machine_config(const struct snapshot *s);
 /* Does this computer have the registrar's role, alone or with the officer's? */
 bool next_is_registrar(const struct snapshot *s);
 bool next_is_over(const struct snapshot *s);
+/* Does the result wait for a lot?  Also true if memory runs out. */
+bool next_has_tie(const struct election *e);
 
 #endif

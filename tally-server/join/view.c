@@ -19,6 +19,7 @@
 #include "tally-server/join/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/warnings.h"
+#include "tally-server/join/result_folder.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -100,10 +101,11 @@ static void add_files(struct notices *to, const struct roles *all)
 	const struct member_path documents = member_path(&all->role[0].member, MEMBER_DOCUMENTS);
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
+	if (result_folder_is_due(main->now))
+		result_folder_describe(to, main->now);
 	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
-		notices_add(to, TALK_PLAIN,
-		            "The sheet to sign (%s) and the result page (%s) are in:", USB_PRINT_FOLDER,
-		            USB_RESULT_FOLDER);
+		notices_add(to, TALK_PLAIN, "The minutes and the other documents (%s) are in:",
+		            USB_PRINT_FOLDER);
 		notices_add(to, TALK_VERBATIM, "%s", documents.text);
 	}
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);

@@ -10,6 +10,7 @@
 #include "tally-server/join/replace.h"
 #include "tally-server/join/service/autostart.h"
 #include "tally-server/join/service/inhibitor.h"
+#include "tally-server/join/service/result.h"
 
 #include <poll.h>
 #include <signal.h>
@@ -181,6 +182,7 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		until_ms = earlier(until_ms, service_tend_server(&v));
 		until_ms = earlier(until_ms, public_tend(&v.public, v.now));
 		until_ms = earlier(until_ms, inhibitor_tend(v.now));
+		until_ms = earlier(until_ms, service_tend_result(v.now));
 		autostart_follow(v.now);
 		if (v.trouble.st != ST_OK)
 			until_ms = earlier(until_ms, clock_mono_ms() + RESTART_MS);
