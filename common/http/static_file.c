@@ -4,6 +4,7 @@
  */
 #include "common/http/static_file.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -41,14 +42,22 @@ static const char *name_of(const char *url)
 	return name;
 }
 
+enum { LEASE_MS = 5000, LEASE_POLL_MS = 5 };
+
 /* Open the file that the URL names. Returns -1 unless it is a regular file. Symbolic links are
  * refused, as they could lead out of the folder. */
 static int open_file(int folder, const char *url, struct stat *info)
 {
 	const char *name = name_of(url);
-	int fd = name == NULL ? -1 :
-	         openat(folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	int fd = -1;
 
+	/* A writer may hold a lease on the file for a moment. */
+	for (int waited = 0; name != NULL && waited < LEASE_MS; waited += LEASE_POLL_MS) {
+		fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+		if (fd >= 0 || errno != EWOULDBLOCK)
+			break;
+		(void)usleep(LEASE_POLL_MS * 1000);
+	}
 	if (fd >= 0 && (fstat(fd, info) != 0 || !S_ISREG(info->st_mode))) {
 		(void)close(fd);
 		return -1;
