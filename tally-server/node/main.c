@@ -120,7 +120,7 @@ static const struct cli_command COMMANDS[] = {
 	  "copies the latest archive to it.  The other commands are for "
 	  "scripts.",
 	  STICK, NULL, run_stick },
-	{ "joined", "start and supply the node; started by kalpis join", NULL, JOINED, NULL,
+	{ "joined", "set up or start the node; started by kalpis join", NULL, JOINED, NULL,
 	  run_joined },
 	{ "keygen", "generate the node's keys", NULL, KEYGEN, NULL, run_keygen },
 	{ "submit", "submit transactions to the running node",

@@ -253,10 +253,7 @@ static enum status fetch(const struct node_files *h, struct fault *fault)
 		await_result();
 		st = take_chain(h, fault);
 	}
-	/* `kalpis join` runs this again whenever the chain grows. */
-	return st == ST_OK && h->workspace->due.act == DUE_END && !h->workspace->transport.is_network ?
-	           await_machines(h, fault) :
-	           st;
+	return st == ST_OK && h->workspace->due.act == DUE_END ? await_machines(h, fault) : st;
 }
 
 /* Nodes cosign the end of voting and the result only after the block is final (protocol.md 9.4), so
