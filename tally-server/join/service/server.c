@@ -242,8 +242,8 @@ static bool is_only_voting(const struct workspace *d)
 
 static void watch_node(struct service *v)
 {
-	v->node_watch = inotify_add_watch(v->node_files, node_file(v->member, "data/chain.db-wal").text,
-	                                  IN_MODIFY);
+	(void)inotify_add_watch(v->node_files, node_file(v->member, "data/chain.db-wal").text,
+	                        IN_MODIFY);
 	/* The node closes this file when it ends. */
 	(void)inotify_add_watch(v->node_files, node_file(v->member, "data/lock").text, IN_CLOSE_WRITE);
 }
@@ -381,12 +381,11 @@ uint64_t service_tend_server(struct service *v)
 	return MIN(job_ms, look_ms);
 }
 
-void service_end_server(struct service *v, bool has_succeeded, const struct rusage *used)
+void service_end_server(struct service *v, bool has_succeeded)
 {
 	const bool is_trustee = slot_is_trustee(v->member->slot);
 	const uint64_t now_ms = clock_mono_ms();
 
-	(void)used;
 	v->server = 0;
 	v->server_trouble.st = ST_OK;
 	v->server_rests_ms = node.job == JOB_START ? now_ms + POLL_MS : 0;

@@ -82,15 +82,14 @@ static uint64_t tend_exchange(struct service *v)
 static void reap(struct service *v)
 {
 	struct signalfd_siginfo info;
-	struct rusage used;
 	int status;
 	pid_t pid;
 
 	while (read(v->signals, &info, sizeof(info)) > 0)
 		continue;
-	while ((pid = wait4(-1, &status, WNOHANG, &used)) > 0)
+	while ((pid = waitpid(-1, &status, WNOHANG)) > 0)
 		if (pid == v->server)
-			service_end_server(v, WIFEXITED(status) && WEXITSTATUS(status) == 0, &used);
+			service_end_server(v, WIFEXITED(status) && WEXITSTATUS(status) == 0);
 		else if (pid == v->exchange)
 			end_exchange(v);
 }
@@ -161,7 +160,7 @@ static enum status open_descriptors(struct service *v)
 enum status service_serve(const struct member *member, struct fault *fault)
 {
 	struct member own = *member, *m = &own;
-	struct service v = { .member = m, .files = -1, .node_watch = -1 };
+	struct service v = { .member = m, .files = -1 };
 	int lock;
 	enum status st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 

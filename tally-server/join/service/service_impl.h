@@ -9,25 +9,21 @@
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/snapshot.h"
 
-#include <sys/resource.h>
 #include <sys/types.h>
 
 enum {
 	POLL_MS = 20,
 	WAIT_MS = 10000,
 	RESTART_MS = 3000,   /* after a child has failed */
-	FOLLOW_UP_MS = 1000, /* the node's last write may not have been committed yet */
+	FOLLOW_UP_MS = 1000,
 	PENDING_MS = 15000,  /* while something waits for other nodes, or for its time */
-	ROUTINE_MS = 600000,
-	VOTING_MS = 2000,
-	VOTING_SHARE = 20 /* limit the cost of exporting the chain for each vote */
+	VOTING_MS = 2000     /* the least time between two exports of votes */
 };
 
 struct service {
 	const struct member *member;
 	struct snapshot *now;
 	int files, node_files, signals; /* inotify, inotify and signalfd */
-	int node_watch;
 	pid_t exchange, server;  /* `server` can also be a gateway */
 	uint64_t exchange_at_ms; /* when to start it again */
 	uint64_t address_at_ms;
@@ -39,7 +35,7 @@ struct service {
 	struct fault trouble, exchange_trouble, server_trouble;
 };
 
-/* Runs a trustee's server workflow when it has something to do, or keeps a gateway running. */
+/* Tends a trustee's node, or keeps a gateway running. */
 uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
 /* Updates *m, which is v->member, if this computer has a new address. */
@@ -47,7 +43,7 @@ uint64_t service_tend_address(struct service *v, struct member *m);
 /* The loop starts it again. */
 void service_stop_exchange(struct service *v);
 /* To be called when v->server has exited. */
-void service_end_server(struct service *v, bool has_succeeded, const struct rusage *used);
+void service_end_server(struct service *v, bool has_succeeded);
 /* Removes what an exchange process has reported, so that it cannot pass for the present. */
 void service_forget_reports(const struct member *m);
 

@@ -1,7 +1,6 @@
 /*
- * cmd_joined.c: `tally-server joined`, which the service of `kalpis join` runs whenever something
- * has changed (common/member/role_program.h).  It makes the node's key, starts the node, submits
- * the members' transactions and exports the chain.
+ * cmd_joined.c: `tally-server joined`, with which the service of `kalpis join` makes the node's
+ * key, and starts or stops the node (common/member/role_program.h).
  *
  * Invariant: it asks nothing.  What it prints goes to a log.
  */
@@ -42,12 +41,9 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	/* CometBFT talks to its node through Unix sockets. */
 	if (strcmp(d->manifest->engine, "kalpis") == 0 && (st = isolate_children()) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	if ((st = start(h, fault)) != ST_OK ||
-	    (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK))
+	if ((st = start(h, fault)) != ST_OK || d->chain.height > 0)
 		return st;
-	if ((d->chain.height == 0 && !turn_is_unconnected(d)) || !server_is_in_sync(h))
-		return ST_OK;
-	return server_submit(h, fault);
+	return workspace_add(d, USB_FILE_STARTED, "", 0, fault);
 }
 
 int run_joined(void)

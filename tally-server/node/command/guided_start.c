@@ -202,9 +202,8 @@ bool server_is_in_sync(const struct node_files *h)
 		         "Check the network cable, and that this address is correct.", address);
 	else
 		talk_say(TALK_WAIT, "This server has not caught up with the others yet.");
-	if (!d->transport.is_network)
-		talk_say(TALK_PLAIN, "The files stay on the USB drive. Run the same command again later, "
-		                     "or take the drive to another server.");
+	talk_say(TALK_PLAIN, "The files stay on the USB drive. Run the same command again later, or "
+	                     "take the drive to another server.");
 	return false;
 }
 
