@@ -161,6 +161,12 @@ static bool has_conditions(const struct manifest_contest *c)
 	       r->has_reopen || r->apportion.threshold > 0;
 }
 
+/* The first rule_sentence of a budget or of party lists says how they are decided. */
+static bool is_allocation(const struct manifest_contest *c)
+{
+	return c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE;
+}
+
 const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
                              uint16_t names, const char *tag)
 {
@@ -171,8 +177,8 @@ const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct man
 		say(out, "%s", words_in(tag, "No winner is declared: the result only shows the votes."));
 		return out;
 	}
-	if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
-		(void)rule_sentence(out, c, 0, names, tag); /* both have a first sentence */
+	if (is_allocation(c))
+		(void)rule_sentence(out, c, 0, names, tag);
 	else if (manifest_is_ranked(c))
 		say_ranked(out, c, tag);
 	else
@@ -183,4 +189,44 @@ const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct man
 	if (has_conditions(c))
 		say(out, "%s", words_in(tag, "Further conditions apply."));
 	return out;
+}
+
+static void cut(char *text, const char *sentence)
+{
+	char *at = strstr(text, sentence);
+	const char *rest = at == NULL ? NULL : at + strlen(sentence);
+
+	if (at != NULL)
+		memmove(at, rest + strspn(rest, " "), strlen(rest + strspn(rest, " ")) + 1);
+}
+
+/* The signed rules that consequence_text leaves out, such as the quorum. */
+static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                               const char *tag)
+{
+	char said[RULE_WORDS_TEXT];
+
+	(void)rule_words_signed(out, c, tag);
+	if (c->outcome.apportion.method == METHOD_NONE)
+		cut(out, rule_words(said, c, tag));
+	if (c->rule != NULL)
+		cut(out, words_in(tag, c->rule->sentence));
+	/* Two names cannot both have such a majority. */
+	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+		cut(out, words_in(tag, "The count does not settle a tie."));
+	return out;
+}
+
+bool consequence_paragraph(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                           unsigned int index, uint16_t names, const char *tag)
+{
+	if (index == 0)
+		(void)consequence_text(out, c, names, tag);
+	else if (c->is_uncontested)
+		return false;
+	else if (index == 1)
+		(void)other_rules(out, c, tag);
+	else
+		return rule_sentence(out, c, index - 2 + is_allocation(c), names, tag);
+	return true;
 }

@@ -1,5 +1,5 @@
 /*
- * consequence.h: tells the organiser what it takes to win a question, and whether abstentions
+ * consequence.h: tells organisers and signers what it takes to win, and whether abstentions
  * count.  The text is computed from the compiled contest, and so from the rules that will count it.
  */
 #ifndef KALPIS_DEFINE_CONSEQUENCE_H
@@ -17,5 +17,9 @@ enum { CONSEQUENCE_TEXT = 2048 };
  */
 const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
                              uint16_t names, const char *tag);
+/* Writes one paragraph of a contest's rules: first consequence_text, and then the rules that it
+ * leaves out.  A paragraph may be empty.  Returns false if `index` is past the last one. */
+bool consequence_paragraph(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                           unsigned int index, uint16_t names, const char *tag);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "common/office/consent.h"
 
+#include "common/define/consequence.h"
 #include "common/define/rule_words.h"
 #include "common/define/terms.h"
 #include "common/text/bidi.h"
@@ -234,13 +235,12 @@ static void put_option(const struct consent *c, const struct manifest_contest *c
 static void put_contest(const struct consent *c, uint16_t index)
 {
 	const struct manifest_contest *contest = &c->m->contests[index];
-	char rule[RULE_SENTENCE_TEXT];
+	char rule[CONSEQUENCE_TEXT];
 
 	put_heading(c, contest);
 	if (c->m->weights_reveal)
 		put_weights(c, contest);
-	put(c, CONSENT_NOTE, "", "%s", rule_words_signed(rule, contest, c->language));
-	for (unsigned int i = 0; rule_sentence(rule, contest, i, c->names, c->language); i++)
+	for (unsigned int i = 0; consequence_paragraph(rule, contest, i, c->names, c->language); i++)
 		put(c, CONSENT_NOTE, "", "%s", rule);
 	if (contest->publish_small)
 		put(c, CONSENT_NOTE, "", "%s", words_in(c->language, "This result is published even if "

@@ -5,6 +5,7 @@
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/form/form_impl.h"
 
+#include "common/define/consequence.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
 #include "common/text/fold.h"
@@ -167,8 +168,8 @@ enum status form_set_rule(struct form *f, uint16_t contest, const char *key, con
 
 void form_say_rules(const struct form *f, uint16_t contest)
 {
-	const char *tag = words_user_language();
-	char text[RULE_SENTENCE_TEXT];
+	const struct manifest_contest *c;
+	char text[CONSEQUENCE_TEXT];
 	struct manifest *m = NULL;
 	struct fault fault;
 
@@ -176,10 +177,10 @@ void form_say_rules(const struct form *f, uint16_t contest)
 		talk_fault(&fault);
 		return;
 	}
-	if (rule_words_signed(text, &m->contests[contest], tag)[0] != '\0')
-		talk_say(TALK_LIST, "    %s", text);
-	for (unsigned int i = 0; rule_sentence(text, &m->contests[contest], i, 0, tag); i++)
-		talk_say(TALK_LIST, "    %s", text);
+	c = &m->contests[manifest_find_post(m, f->plan.contest[contest].id)];
+	for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_user_language()); i++)
+		if (text[0] != '\0')
+			talk_say(TALK_LIST, "    %s", text);
 	manifest_free(m);
 }
 

@@ -13,7 +13,8 @@ lint: | $(TRUSTEE_TOOLS)
 # --- the module: sources of kalpis-verify and tally-trustee ----------------------------------
 # The sources of the messages that the module returns to the page.
 MODULE_WORDS := $(sort $(filter common/count/%,$(CORE_SRC))) $(patsubst %,common/%.c, \
-                office/consent define/rule_sentences define/rule_words define/terms words/digits)
+                office/consent define/consequence define/rule_sentences define/rule_words \
+                define/terms words/digits)
 MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c,$(CORE_SRC)) \
               $(wildcard $(TRUSTEE_WEB)/module/*.c) $(MODULE_WORDS) common/text/bidi.c \
               $(patsubst %,tally-server/trustee/%.c, \
@@ -21,7 +22,7 @@ MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c,$(CORE_SRC)) \
               $(patsubst %,common/%.c, \
               audit/audit_explain base/passphrase_make base/secret office/act office/act_closing \
               office/decrypt_policy office/draft office/due office/office rules/failure \
-              text/number text/plain \
+              define/names text/number text/plain \
               text/wordlist_french text/wordlist_german text/wordlist_spanish wire/keyfile \
               wire/pubfile) \
               $(patsubst %,crypto/%.c, \

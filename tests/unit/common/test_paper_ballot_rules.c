@@ -85,12 +85,12 @@ static void a_plan_has_format_5_only_if_it_needs_it(void **state)
 	assert_format(MANIFEST_FORMAT_5);
 }
 
-/* Joins the notes without their prefixes. */
+/* Joins the lines of a description, without their prefixes. */
 static void keep_note(enum consent_kind kind, const char *label, const char *text)
 {
 	const size_t len = strlen(shown);
 
-	if (kind == CONSENT_NOTE)
+	if (kind == CONSENT_NOTE && (text[0] == '>' || strncmp(text, "Description: ", 13) == 0))
 		(void)snprintf(shown + len, sizeof(shown) - len, "%s", strchr(text, ' ') + 1);
 }
 
