@@ -60,6 +60,8 @@ static enum status gather(struct form *f, struct fault *fault)
 	bool is_right = true;
 	enum status st = ST_OK;
 
+	if (opt.asks_kinds && talk_is_terminal())
+		f->workflow = FORM_DRIVE;
 	if (opt.form != NULL && ((st = form_read(f, opt.form, fault)) != ST_OK ||
 	                         (st = findings_judge(&f->found, opt.form, fault)) != ST_OK))
 		return st;
@@ -128,6 +130,9 @@ int run_new(void)
 
 	if (talk_is_terminal())
 		talk_begin();
+	if (talk_is_terminal() && opt.form == NULL && !opt.asks_kinds)
+		talk_say(TALK_WAIT, "Do you vote on posts or motions? Then start again with --kinds, to be "
+		                    "asked about their seats and majorities.");
 	st = f == NULL ? fault_set(&fault, ST_NO_MEMORY, "not enough memory") : gather(f, &fault);
 	while (st == ST_AGAIN && form_restart(&f) == ST_OK)
 		st = gather(f, &fault);

@@ -120,6 +120,8 @@ static const struct cli_option FORM[] = {
 
 static const struct cli_option NEW[] = {
 	{ "form", 'F', CLI_TEXT, &opt.form, "FILE", "the completed form", 0, 0, false },
+	{ "kinds", 0, CLI_FLAG, &opt.asks_kinds, NULL,
+	  "ask whether each question is a post or a motion, and which majority it needs", 0, 0, false },
 	OPT_OUT("the definition"), OPT_END
 };
 

@@ -78,6 +78,7 @@ struct officer_options {
 	bool rehearse;
 	bool for_belenios;
 	bool plain;
+	bool asks_kinds;
 	struct cli_list files;
 };
 extern struct officer_options opt;

@@ -32,6 +32,15 @@ def enter(who):
     return json.JSONDecoder().raw_decode(stored, stored.index('{\n  "format"'))[0]
 
 
+def enter_by_command(who):
+    """Gives the same answers to `tally-officer new --kinds`.  Returns the definition."""
+    out = os.path.join(who.home, "definition.json")
+    who.arguments = lambda: [who.command[0], "new", "--kinds", "--out", out]
+    if who.visit() != 0:
+        raise AssertionError(who.screen)
+    return json.loads(read(out))
+
+
 def write_form(folder, election, ballot, rules=None):
     """`ballot` and `rules` begin with their headings."""
     path = os.path.join(tempfile.mkdtemp(dir=folder), "form.xlsx")
