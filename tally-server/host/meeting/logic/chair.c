@@ -5,6 +5,7 @@
 #include "tally-server/host/meeting/logic/chair.h"
 
 #include "tally-server/host/base/program.h"
+#include "tally-server/host/meeting/logic/meeting.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -26,7 +27,7 @@ const struct chair_view *chair_view(void)
 
 void chair_say(enum talk_sign sign, const char *format, ...)
 {
-	char text[4 * LIMIT_TEXT_BYTES];
+	char text[MEETING_OUTCOME_BYTES + LIMIT_TEXT_BYTES];
 	va_list args;
 
 	va_start(args, format);

@@ -45,7 +45,9 @@
 enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };   /* the last two: bytes */
 enum { MEETING_BODY = 20000 + 1 };   /* the whole text of a question */
 enum { MEETING_TRUSTEES = HOST_NODES, MEETING_THRESHOLD = 2 };
-enum { MEETING_OUTCOME_BYTES = 2000, MEETING_SUBJECT = 81 };   /* an outcome, a short title */
+enum { MEETING_SUBJECT = 81 };   /* bytes of a short title */
+/* Bytes of an outcome in words, which can name every option with its votes. */
+enum { MEETING_OUTCOME_BYTES = MEETING_OPTIONS * (MEETING_NAME + 64) + 400 };
 enum { MEETING_VOTES_MIN = 3 };  /* fewer votes would reveal how people voted */
 enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEETING_LAPTOPS = 8 };
 #define MEETING_CARDS "cards.pdf"          /* a document: all voting cards; secret */

@@ -5,6 +5,7 @@
 #include "tally-server/host/meeting/round/results.h"
 
 #include "common/define/format_number.h"
+#include "common/define/names.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
@@ -193,11 +194,31 @@ static const char *weighting_name(const struct meeting_figures *w)
 	return w->is_shares ? talk_word("By shares") : talk_word("By heads");
 }
 
+/* Returns the first name that is a word for this answer, or q->names. */
+static unsigned int find_answer(const struct meeting_question *q, const char *answer)
+{
+	unsigned int i = 0;
+
+	while (i < q->names && strcmp(names_answer(q->name[i]), answer) != 0)
+		i++;
+	return i;
+}
+
+/* The result page also reports a choice such as "For" or "Against" as carried or not. */
+static bool is_carried_or_not(const struct meeting_question *q)
+{
+	return q->is_motion || (q->seats == 1 && q->ranked == NULL &&
+	                        q->names == 2U + (find_answer(q, "abstain") < q->names) &&
+	                        find_answer(q, "yes") < q->names && find_answer(q, "no") < q->names);
+}
+
 /* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
 static void format_motion(char *out, const struct meeting_question *q, const struct counted *c)
 {
-	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") :
-	                                                 talk_word("Not carried");
+	const unsigned int yes = q->is_motion ? 0 : find_answer(q, "yes");
+	const unsigned int no = q->is_motion ? 1 : find_answer(q, "no");
+	const char *verdict = c->outcome.is_elected[yes] ? talk_word("Carried") :
+	                                                   talk_word("Not carried");
 
 	(void)snprintf(out, MEETING_OUTCOME_BYTES, "%s", c->ways == 1 ? "" : FORMAT("%s.", verdict));
 	for (unsigned int i = 0; i < c->ways; i++) {
@@ -206,8 +227,8 @@ static void format_motion(char *out, const struct meeting_question *q, const str
 
 		bounded_append(out, MEETING_OUTCOME_BYTES, " ", talk_word("%s: %s yes, %s no, %s blank."),
 		               c->ways == 1 ? verdict : weighting_name(w),
-		               figure(FORMAT_BUFFER, w, w->votes[0]), figure(FORMAT_BUFFER, w, w->votes[1]),
-		               figure(FORMAT_BUFFER, w, w->blank));
+		               figure(FORMAT_BUFFER, w, w->votes[yes]),
+		               figure(FORMAT_BUFFER, w, w->votes[no]), figure(FORMAT_BUFFER, w, w->blank));
 		if (needed > 0)
 			bounded_append(out, MEETING_OUTCOME_BYTES, "",
 			               w->is_shares ? talk_word(" %s shares were needed.") :
@@ -230,7 +251,7 @@ static const char *verdict_words(const struct meeting_question *q, unsigned int 
 
 static const char *winner_mark(const struct meeting_question *q, bool has_won)
 {
-	return !has_won || q->is_motion ? "" : q->has_things ? talk_word("chosen") :
+	return !has_won || is_carried_or_not(q) ? "" : q->has_things ? talk_word("chosen") :
 	       talk_word("elected");
 }
 
@@ -250,7 +271,7 @@ static void format_elected(char *out, const struct meeting_question *q, const st
 	const struct meeting_figures *w = &c->way[0];
 	size_t len = 0;
 
-	for (unsigned int i = 0; i < q->names && len < MEETING_OUTCOME_BYTES / 2; i++)
+	for (unsigned int i = 0; i < q->names; i++)
 		if (c->outcome.is_elected[i])
 			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s (%s%s)",
 			                        len > 0 ? ", " : "", bidi_isolate(q->name[i]).text,
@@ -277,7 +298,7 @@ static void format_outcome(const struct meeting *h, struct meeting_question *q,
 		(void)snprintf(text, MEETING_OUTCOME_BYTES,
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
 		               (unsigned long long)c->ballots, q->quorum);
-	else if (q->is_motion)
+	else if (is_carried_or_not(q))
 		format_motion(text, q, c);
 	else
 		format_elected(text, q, c);
@@ -422,15 +443,14 @@ static enum status conclude_ranked(struct meeting *h, struct meeting_question *q
                                    struct fault *fault)
 {
 	const struct result_locale l = locale();
-	char names[RESULT_TEXT] = "";
+	char names[MEETING_OPTIONS * (MEETING_NAME + 16)] = "";
 	size_t len = 0;
 
-	for (unsigned int i = 0; i < c->table.options && len < MEETING_OUTCOME_BYTES / 2; i++)
+	for (unsigned int i = 0; i < c->table.options; i++)
 		if (c->option[c->table.row[i]].status == RESULT_ELECTED)
 			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
 			                        result_name(c, c->table.row[i], l).text);
-	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s%s%s",
-	               (int)text_fit(names, len, MEETING_OUTCOME_BYTES / 2), names, len > 0 ? " " : "",
+	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%s%s", names, len > 0 ? " " : "",
 	               verdict_words(q, len == 0 ? 0 : c->count.outcome.elected));
 	if (len > 0)
 		append_open_seats(q->outcome, q, c->count.outcome.elected);
