@@ -14,8 +14,9 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 
-enum { USUAL_PORT = 4000, MIX_PATIENCE_MIN = 2 };
+enum { USUAL_PORT = 4000, MIX_PATIENCE_MIN = 2, DISK_FULL_BYTES = 4 << 20 };
 
 /* --- the election ---------------------------------------------------------------------------- */
 
@@ -153,6 +154,18 @@ void warnings_print_folder(const char *folder)
 	         "This computer keeps its keys and the election in memory only, and loses them when it "
 	         "is switched off. For a real election, name a folder on a disk: add --home FOLDER to "
 	         "the command.");
+}
+
+/* Everything else that fails then has this cause, and cannot write it to its log. */
+void warnings_of_disk(struct notices *to, const struct member *m)
+{
+	struct statvfs disk;
+
+	if (statvfs(m->dir, &disk) == 0 && disk.f_blocks > 0 &&
+	    (uint64_t)disk.f_bavail * disk.f_frsize < DISK_FULL_BYTES)
+		notices_add(to, TALK_STOP,
+		            "This computer's disk is full, which can stop its part in the election. Delete "
+		            "other files, and empty the wastebasket.");
 }
 
 /* Other desktops may suspend whatever logind says.  A console has no idle timer. */

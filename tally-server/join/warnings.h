@@ -11,6 +11,8 @@
 /* Both need a sound main role. */
 void warnings_of_election(struct notices *to, const struct roles *all);
 void warnings_of_computer(struct notices *to, const struct roles *all);
+/* Says so if the member's disk is full. */
+void warnings_of_disk(struct notices *to, const struct member *m);
 /* Warns if this folder is in RAM.  To be called before any key is made there. */
 void warnings_print_folder(const char *folder);
 
