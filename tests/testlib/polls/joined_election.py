@@ -156,7 +156,8 @@ class Person:
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
-            "To go on, press Enter": "", "To start it": "start", "Plug in the red": ""}
+            "To go on, press Enter": "", "To start it": "start", "Plug in the red": "",
+            "type destroy": ""}
 
     @property
     def screen(self):
