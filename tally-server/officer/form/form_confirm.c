@@ -8,7 +8,6 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/define/consequence.h"
-#include "common/define/rule_words.h"
 #include "common/desk/answer.h"
 #include "common/desk/saved_answers.h"
 #include "common/desk/website.h"
@@ -93,45 +92,13 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 			talk_say(TALK_LIST, "      [for voters in %s]", p->unit[p->style[i].unit].name.in[0]);
 }
 
-static void cut(char *text, const char *sentence)
-{
-	char *at = strstr(text, sentence);
-	const char *rest = at == NULL ? NULL : at + strlen(sentence);
-
-	if (at != NULL)
-		memmove(at, rest + strspn(rest, " "), strlen(rest + strspn(rest, " ")) + 1);
-}
-
-/* The signed rules that consequence_text leaves out, such as the quorum. */
-static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
-                               const char *tag)
-{
-	char said[RULE_WORDS_TEXT];
-
-	(void)rule_words_signed(out, c, tag);
-	if (c->outcome.apportion.method == METHOD_NONE)
-		cut(out, rule_words(said, c, tag));
-	if (c->rule != NULL)
-		cut(out, words_in(tag, c->rule->sentence));
-	/* Two names cannot both have such a majority. */
-	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
-		cut(out, words_in(tag, "The count does not settle a tie."));
-	return out;
-}
-
 /* Prints what it takes to win a contest, and its other rules. */
 static void say_rules(const struct manifest_contest *c)
 {
-	const char *tag = words_user_language();
-	char consequence[CONSEQUENCE_TEXT], text[RULE_SENTENCE_TEXT];
+	char text[CONSEQUENCE_TEXT];
 
-	talk_indented(INDENT, "%s", consequence_text(consequence, c, 0, tag));
-	if (c->is_uncontested)
-		return;
-	if (other_rules(text, c, tag)[0] != '\0')
-		talk_indented(INDENT, "%s", text);
-	for (unsigned int k = 0; rule_sentence(text, c, k, 0, tag); k++)
-		if (strstr(consequence, text) == NULL)
+	for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_user_language()); i++)
+		if (text[0] != '\0')
 			talk_indented(INDENT, "%s", text);
 }
 
