@@ -9,6 +9,7 @@
 #include "common/net/ports.h"
 
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define FOLDER "public"
@@ -18,9 +19,9 @@
 enum {
 	PORT_PUBLIC = 30,
 	LISTEN_MS = 1000,   /* between looks for another member */
-	MOVED_MS = 15000,   /* until those who answered at an earlier address count as silent */
 	SURVIVE_MS = 3000,
-	RETRY_MS = 10000
+	RETRY_MS = 10000,
+	COPY_BYTES_PER_MS = 100
 };
 
 /* Stored as it is in memory. */
@@ -30,6 +31,11 @@ struct report {
 };
 
 /* --- files for the screen -------------------------------------------------------------------- */
+
+void public_forget_state(const struct member *m)
+{
+	(void)unlink(member_path(m, STATE).text);
+}
 
 static void report(const struct public_service *p, const struct member *m, enum public_state state)
 {
@@ -42,7 +48,7 @@ static void report(const struct public_service *p, const struct member *m, enum 
 	/* If this fails, the screen names no page. */
 	if (state == PUBLIC_NONE || member_make_folder(member_path(m, MEMBER_LIVE_OUT).text) != ST_OK ||
 	    member_update(member_path(m, STATE).text, &r, sizeof(r)) != ST_OK)
-		(void)unlink(member_path(m, STATE).text);
+		public_forget_state(m);
 }
 
 enum public_state public_read_state(struct address *address, const struct member *m)
@@ -101,6 +107,7 @@ static bool hears_another_member(const struct snapshot *s)
 	return false;
 }
 
+/* The service forgets who has answered when its address changes. */
 static void follow_address(struct public_service *p, const struct member *m)
 {
 	struct address now = m->address;
@@ -109,30 +116,25 @@ static void follow_address(struct public_service *p, const struct member *m)
 	if (roster_is_same_address(&now, &p->address))
 		return;
 	public_page_stop(&p->page);
-	*p = (struct public_service){
-		.address = now, .not_before_ms = p->address.base == 0 ? 0 : clock_mono_ms() + MOVED_MS
-	};
+	*p = (struct public_service){ .address = now };
 }
 
 /* --- the record ------------------------------------------------------------------------------ */
 
-/* A number that grows with the archive, and whenever a trustee's address may have changed. */
+/* A number that grows whenever a trustee's address may have changed. */
 static uint64_t inputs_of(const struct snapshot *s)
 {
-	uint64_t sum = s->workspace.chain.size;
+	uint64_t sum = 1;
 
 	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
 		sum += s->held.bundle[i].version;
 	return sum;
 }
 
-/* The archive is the one that the service has verified, under a second name. */
-static enum status record(struct public_service *p, const struct snapshot *s)
+static enum status record_nodes(struct public_service *p, const struct snapshot *s)
 {
 	const struct member *m = s->member;
-	const struct member_path folder = member_path(m, FOLDER);
 	const char *hosts[LIMIT_TRUSTEES];
-	char archive[LIMIT_PATH_BYTES];
 	enum status st;
 
 	if (p->recorded == inputs_of(s))
@@ -142,11 +144,40 @@ static enum status record(struct public_service *p, const struct snapshot *s)
 
 		hosts[i - 1] = host[0] != '\0' ? host : NULL;
 	}
-	if ((st = public_page_record(folder.text, s->workspace.manifest, hosts)) == ST_OK &&
-	    (st = public_page_path(archive, folder.text, PUBLIC_PAGE_ARCHIVE)) == ST_OK &&
-	    (st = member_link(member_path(m, MEMBER_ARCHIVE).text, archive)) == ST_OK)
-		p->recorded = inputs_of(s);
+	st = public_page_record(member_path(m, FOLDER).text, s->workspace.manifest, hosts);
+	p->recorded = st == ST_OK ? inputs_of(s) : 0;
 	return st;
+}
+
+/*
+ * The page's archive is the service's own file under a second name, and grows with it.  If it is
+ * being downloaded when blocks arrive, the service writes a new file (archive_tail.h).  While the
+ * polls are open, the page then keeps the old one for a time, so that visitors cannot make this
+ * computer write more than COPY_BYTES_PER_MS.
+ */
+static enum status record_archive(struct public_service *p, const struct snapshot *s)
+{
+	const struct member_path own = member_path(s->member, MEMBER_ARCHIVE);
+	const uint64_t now_ms = clock_mono_ms();
+	char shown[LIMIT_PATH_BYTES];
+	struct stat a, b;
+	const enum status st = public_page_path(shown, member_path(s->member, FOLDER).text,
+	                                        PUBLIC_PAGE_ARCHIVE);
+
+	p->is_archive_old = stat(own.text, &a) != 0 || stat(shown, &b) != 0 || a.st_ino != b.st_ino;
+	if (st != ST_OK || !p->is_archive_old ||
+	    (now_ms < p->relink_ms && s->workspace.params->phase == PHASE_OPEN))
+		return st;
+	p->is_archive_old = false;
+	p->relink_ms = now_ms + s->workspace.chain.size / COPY_BYTES_PER_MS;
+	return member_link(own.text, shown);
+}
+
+static enum status record(struct public_service *p, const struct snapshot *s)
+{
+	const enum status st = record_nodes(p, s);
+
+	return st == ST_OK ? record_archive(p, s) : st;
 }
 
 /* --- the programs ---------------------------------------------------------------------------- */
@@ -158,7 +189,7 @@ static enum status start(struct public_service *p, const struct snapshot *s)
 
 	return public_page_start(&p->page, s->workspace.manifest, &(struct public_page_settings){
 		.folder = folder.text, .address = p->address, .may_be_forwarded = m->has_given_address,
-		.own_node = slot_is_trustee(m->slot) && !m->is_replacement ? m->slot : 0 });
+		.own_node = slot_is_trustee(m->slot) ? m->slot : 0 });
 }
 
 static enum public_state fail(struct public_service *p)
@@ -200,11 +231,13 @@ uint64_t public_tend(struct public_service *p, const struct snapshot *s)
 	}
 	state = serve(p, s);
 	report(p, s->member, state);
-	return state == PUBLIC_SERVING ? UINT64_MAX : p->not_before_ms;
+	if (state != PUBLIC_SERVING)
+		return p->not_before_ms;
+	return p->is_archive_old ? p->relink_ms : UINT64_MAX;
 }
 
 void public_stop(struct public_service *p, const struct member *m)
 {
 	public_page_stop(&p->page);
-	report(p, m, PUBLIC_NONE);
+	public_forget_state(m);
 }

@@ -26,7 +26,9 @@ struct public_service {
 	bool is_heard;           /* another member has answered there */
 	bool has_failed;         /* and has not survived a start since */
 	uint64_t not_before_ms;  /* of the next decision */
-	uint64_t recorded;       /* what the record was made from: see inputs_of */
+	uint64_t recorded;       /* what the list of nodes was made from: see inputs_of */
+	bool is_archive_old;     /* the page keeps an earlier file, until relink_ms */
+	uint64_t relink_ms;
 };
 
 /* Returns when it wants to be called again, by clock_mono_ms, or UINT64_MAX. Call it also when a
@@ -39,6 +41,8 @@ void public_stop(struct public_service *p, const struct member *m);
 /* What the member's service last reported. With PUBLIC_SERVING or PUBLIC_BROKEN, *address is the
  * page's. */
 enum public_state public_read_state(struct address *address, const struct member *m);
+/* Removes that report, so that it cannot pass for the present after a restart. */
+void public_forget_state(const struct member *m);
 bool public_is_switched_off(const struct member *m);
 MUST_USE enum status public_switch(const struct member *m, bool is_on, struct fault *fault);
 

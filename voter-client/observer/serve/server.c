@@ -17,12 +17,20 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TICK_MS = 1000 };
+enum { TICK_MS = 1000, LEASE_TRIES = 100, LEASE_US = 10000 };
+/* A download keeps its file on the disk even after the file has been replaced. */
+enum { DOWNLOAD_MS = 30 * 60 * 1000 };
+
+struct visitor {
+	struct peer peer;
+	uint64_t until_ms;   /* of its download */
+};
 
 struct server {
 	int folder[SERVER_FOLDERS_MAX];
 	size_t folders;
 	struct peers peers;
+	uint64_t limited_ms;   /* see limit_downloads */
 };
 
 static enum MHD_Result respond(struct MHD_Connection *c, unsigned int code, struct MHD_Response *r,
@@ -59,6 +67,20 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 	return MHD_YES;
 }
 
+/* An archive that grows in place is under a lease for a moment, and cannot be opened meanwhile. */
+static bool open_file(struct static_file *out, int folder, const char *path)
+{
+	for (int i = 0; i < LEASE_TRIES; i++) {
+		errno = 0;
+		if (static_file_open(out, folder, path))
+			return true;
+		if (errno != EWOULDBLOCK)
+			break;
+		(void)usleep(LEASE_US);
+	}
+	return false;
+}
+
 static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const struct server *s = ctx;
@@ -67,13 +89,14 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 	size_t i = 0;
 
 	(void)method;
-	while (i < s->folders && !static_file_open(&file, s->folder[i], path))
+	while (i < s->folders && !open_file(&file, s->folder[i], path))
 		i++;
 	if (i == s->folders)
 		return refuse(c, MHD_HTTP_NOT_FOUND, "There is no such file here.\n");
 	if ((r = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
 		(void)close(file.fd);
 	c->is_downloading = true;
+	((struct visitor *)c)->until_ms = s->peers.now_ms + DOWNLOAD_MS;
 	return respond(c->connection, MHD_HTTP_OK, r, file.type, file.policy);
 }
 
@@ -96,7 +119,7 @@ enum status server_start(struct server **out, const char *const *folders, int li
 			s->folder[s->folders++] = fd;
 	}
 	s->peers = (struct peers){ .begin = begin, .answer = answer, .ctx = s,
-	                           .peer_size = sizeof(struct peer) };
+	                           .peer_size = sizeof(struct visitor) };
 	if (st != ST_OK || (st = peers_listen(&s->peers, listener)) != ST_OK) {
 		server_stop(s);
 		return st;
@@ -113,6 +136,15 @@ uint16_t server_port(const struct server *s)
 	return info == NULL ? 0 : info->port;
 }
 
+static void limit_downloads(struct server *s)
+{
+	if (s->peers.now_ms < s->limited_ms + TICK_MS)
+		return;
+	s->limited_ms = s->peers.now_ms;
+	for (struct peer *c = TAILQ_FIRST(&s->peers.list); c != NULL; c = TAILQ_NEXT(c, link))
+		c->is_downloading &= s->peers.now_ms < ((const struct visitor *)c)->until_ms;
+}
+
 void server_run(struct server *s, int stop)
 {
 	struct pollfd fds[] = { { .fd = stop, .events = POLLIN },
@@ -121,6 +153,7 @@ void server_run(struct server *s, int stop)
 	while (fds[0].revents == 0) {
 		(void)poll(fds, 2, peers_has_work(&s->peers) ? 0 : s->peers.listed > 0 ? TICK_MS : -1);
 		peers_run(&s->peers, clock_mono_ms());
+		limit_downloads(s);
 	}
 }
 
