@@ -194,7 +194,9 @@ class FirefoxPhone(Voter, WebDriverKeys, Firefox):
     prefs = PREFS | {"network.proxy.allow_hijacking_localhost": False,
                      "dom.disable_beforeunload": True}
 
-    def __init__(self, authority=None):
+    def __init__(self, authority=None, host=None):
+        if host is not None:
+            self.prefs = self.prefs | {"network.proxy.no_proxies_on": host}
         super().__init__()
         self.display(WIDTH, "light")
         if authority is not None:
