@@ -127,20 +127,21 @@ static void say_if_forgotten(const struct workspace *d)
 		talk_say(TALK_PLAIN,
 		         d->me.role == PERSON_OFFICER ?
 		             WORDS("In that case, start again: type stop, and then: kalpis new --again") :
-		             WORDS("In that case, ask the organiser for a new invitation. To make one, the "
-		                   "organiser types: invite"));
+		             WORDS(
+						 "In that case, type stop, and ask the organiser for a new invitation. To "
+						 "make one, the organiser types: invite"));
 	else if (is_trustee && turn_other_trustees(d) >= d->manifest->threshold)
 		talk_say(TALK_PLAIN,
 		         "In that case, leave this computer running, because its server still works. Tell "
-		         "the other trustees, %u of whom can go on without you. If their screens wait for "
-		         "you alone, they type: more",
+		         "the other trustees, who can go on as long as %u of them have their keys. If the "
+		         "next step is yours alone, they type: more",
 		         d->manifest->threshold);
 	else if (is_trustee || d->due.act <= DUE_ENROL)
 		talk_say(TALK_PLAIN, "In that case, the election cannot be finished, and must be held "
 		                     "again.");
 	else
-		talk_say(TALK_PLAIN, "In that case, the trustees can still open the polls and count the "
-		                     "votes, but you can make no more changes.");
+		talk_say(TALK_PLAIN, "In that case, the trustees can still finish the election, "
+		                     "but you can make no more changes.");
 }
 
 static enum status refuse(const struct workspace *d, enum status st, struct fault *fault)
@@ -155,11 +156,13 @@ static enum status refuse(const struct workspace *d, enum status st, struct faul
 	if (st != ST_SEAL)
 		return fault_set(fault, st, "your key cannot be opened: %s", fault_reason(st));
 	(void)fault_set(fault, st, "these are not your secret words");
+	if (d->transport.is_network) {
+		fault_why(fault, "You are not locked out. If you find your words, try again.");
+		return st;
+	}
 	fault_why(fault, "Nothing is lost, and you are not locked out. Take your time to find the "
 	          "words that you wrote down.");
-	if (!d->transport.is_network) /* there, the screen says what to type */
-		fault_next(fault, "Then run the same command again. The others can continue in the "
-		                  "meantime.");
+	fault_next(fault, "Then run the same command again. The others can continue in the meantime.");
 	return st;
 }
 

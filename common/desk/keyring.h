@@ -14,7 +14,7 @@ struct keyring {
 	struct workflow flow;
 	struct workspace *workspace;     /* points into flow */
 	const char *spare;               /* folder of the spare drive, if given on the command line */
-	const char *node;                /* under `kalpis join`: a trustee's node files, less the suffix */
+	const char *node; /* under `kalpis join`: a trustee's node files, less the suffix */
 	enum keyfile_kind kind;
 	char path[LIMIT_PATH_BYTES];     /* path of the key file */
 	struct keyfile *key;             /* in guarded memory; valid while is_open */

@@ -266,17 +266,20 @@ void pages_add_digest(struct notices *to, const struct workspace *d)
 /* --- before a step --------------------------------------------------------------------------- */
 
 enum status pages_add_checklist(struct notices *to, const struct election *e, enum tx_type step,
-                                const struct people *people)
+                                const struct workspace *d)
 {
 	struct ready r;
 	enum status st = ready_make(&r, e, step);
 
 	for (size_t i = 0; i < r.count && st == ST_OK; i++) {
 		const struct ready_line *line = &r.lines[i];
-		const struct person *place = people == NULL || line->kiosk == LIMIT_KIOSKS ? NULL :
-		                             people_machine(people, line->kiosk + 1);
+		const struct person *place = d == NULL || line->kiosk == LIMIT_KIOSKS ?
+		                                 NULL :
+		                                 people_machine(&d->people, line->kiosk + 1);
 		const char *name = place == NULL ? "" : place->name, *colon = place == NULL ? "" : ": ";
 
+		if (line->is_about_spare_keys && d != NULL && d->transport.is_network)
+			continue;
 		if (line->colour == READY_RED)
 			notices_warn(to, TALK_STOP, "%s%s%s", name, colon,
 			             line->plain != NULL ? line->plain : line->text);

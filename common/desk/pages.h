@@ -25,9 +25,9 @@ void pages_digits(const uint8_t hash[static 32]);
 /* Adds all 64 digits of the tally's digest, if there is a tally. */
 void pages_add_digest(struct notices *to, const struct workspace *d);
 /* Adds the step's checklist (ready.h) in everyday words, with a warning for whatever may lose votes
- * or the result.  `people` names the voting machines, and may be NULL. */
+ * or the result.  d gives the transport and the voting machines' names, and may be NULL. */
 MUST_USE enum status pages_add_checklist(struct notices *to, const struct election *e,
-                                         enum tx_type step, const struct people *people);
+                                         enum tx_type step, const struct workspace *d);
 /* Prints that checklist, and sets *is_red if it has a warning. */
 MUST_USE enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step);
 /* After the checklist, says what a trustee agrees to. */

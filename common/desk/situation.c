@@ -251,9 +251,8 @@ static enum status check_policy(const struct survey *v, const struct participant
 		return ST_OK;
 	if (d->due.act == DUE_MIX || d->due.act == DUE_SHARE)
 		return decrypt_policy_check(&view);
-	return !view.has_declared &&
-	               decrypt_policy_cosigners(view.election) + count_lost_nodes(v) >
-	                   d->people.trustees ?
+	return !view.has_declared && decrypt_policy_cosigners(view.election) + count_lost_nodes(v) >
+	                                 d->people.trustees ?
 	           ST_ONCE :
 	           ST_OK;
 }

@@ -255,9 +255,9 @@ enum status spare_renew(struct keyring *s, struct fault *fault)
 	    (st = path_on(s->workspace, red, true, path)) == ST_OK && !put_copy(s, path, true))
 		st = ST_IO;
 	if (st != ST_OK)
-		return st == ST_AGAIN ? st :
-		                        fault_set(fault, st, "your spare key was not renewed: %s",
-		                                  fault_reason(st));
+		return st == ST_AGAIN ?
+		           st :
+		           fault_set(fault, st, "your spare key was not renewed: %s", fault_reason(st));
 	talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with you.");
 	return ST_OK;
 }

@@ -87,7 +87,8 @@ enum status replacement_sign(uint64_t *version, const struct member_files *f,
 
 enum status replacement_refuse(struct fault *fault)
 {
-	(void)fault_set(fault, ST_CONFLICT, "this computer has been replaced, and no longer takes part");
+	(void)fault_set(fault, ST_CONFLICT,
+	                "this computer has been replaced, and no longer takes part");
 	fault_why(fault, "Another computer took its place, with your red USB drive and secret words.");
 	fault_next(fault, "Use only the new computer. If it was not you who set it up, tell the "
 	                  "organiser and all trustees at once.");

@@ -477,6 +477,8 @@ static void say_spare_keys(struct ready *r, const struct election *e)
 		in_words(r, "A spare key can be used for the count only if %u of the %u servers confirm "
 		         "how voting ended.", needed, nodes);
 	}
+	if (r->st == ST_OK && (needed > nodes || nodes > 1))
+		r->lines[r->count - 1].is_about_spare_keys = true;
 }
 
 static void say_trustees(struct ready *r, const struct election *e)

@@ -59,7 +59,9 @@ static void tell_votes(struct fault *out, const struct evidence *e, const char *
 	(void)fault_set(out, ST_CONFLICT, "DOUBLE VOTE: in consensus round %llu, %s signed two "
 	                "conflicting votes: %s and %s", (unsigned long long)e->a.view,
 	                who, a, b);
-	fault_why(out, "An honest node never signs both, because that could split the record in two.");
+	fault_why(out,
+	          "An honest node never signs both, because that could split the record in two. "
+	          "If this node's computer was replaced, two computers may have run with its key.");
 }
 
 static void tell_block(struct fault *out, const struct evidence *e, const struct judgement *j,

@@ -111,8 +111,9 @@ static enum status take_over(struct member *m, const struct snapshot *s,
 	if (st == ST_OK)
 		st = outdate_bundles(m, s, version, k);
 	mem_secret_free(k);
-	return st == ST_OK ? ST_OK :
-	                     fault_set(fault, st, "your spare key cannot be used: %s", fault_reason(st));
+	return st == ST_OK ?
+	           ST_OK :
+	           fault_set(fault, st, "your spare key cannot be used: %s", fault_reason(st));
 }
 
 /* --- the member ------------------------------------------------------------------------------ */

@@ -3,7 +3,9 @@
  */
 #include "tally-server/join/replace.h"
 
+#include "common/desk/pages.h"
 #include "common/ledger/certificate.h"
+#include "common/text/wordlist.h"
 #include "tally-server/join/invitation.h"
 
 bool replace_follow(const struct snapshot *s, struct fault *fault)
@@ -41,10 +43,25 @@ static void add_advice_before_chain(struct notices *to, bool is_organiser)
 {
 	notices_add(to, TALK_PLAIN,
 	            is_organiser ?
-	                WORDS("If the organiser's computer is lost for good, the organiser starts again "
-	                      "on another one, and types: kalpis new") :
+	                WORDS(
+						"If the organiser's computer is lost for good, the organiser starts again "
+						"on another one, and types: kalpis new") :
 	                WORDS("If a computer is lost for good, its owner needs a new invitation. For "
 	                      "that, the organiser types: invite"));
+}
+
+/* A spare key is confirmed with the poster, which may not be printed yet.  Later, every screen has
+ * its words anyway. */
+static void add_poster(struct notices *to, const struct role *r)
+{
+	const struct workspace *d = &r->now->workspace;
+	char words[WORDLIST_TEXT];
+
+	if (r->replacements.trustees == 0 || d->due.act >= DUE_OPEN || d->me.role != PERSON_TRUSTEE ||
+	    trustee_in(r->replacements.trustees, d->me.number))
+		return;
+	wordlist_text(words, d->manifest->election_id);
+	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
 }
 
 /* Without a quorum, a new node never passes its guard, and the old one would be retired. */
@@ -54,6 +71,7 @@ void replace_add_advice(struct notices *to, const struct role *r)
 	bool has_host = false, has_trustee = false, has_organiser = false, has_quorum = true;
 	char own[ADDRESS_TEXT_MAX + 1];
 
+	add_poster(to, r);
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		if (o->kind == OBSTACLE_NODES_LOST)
 			return;
@@ -81,4 +99,14 @@ void replace_add_advice(struct notices *to, const struct role *r)
 		            "needs the red drive and the secret words.");
 		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
 	}
+}
+
+void replace_add_digest(struct notices *to, const struct role *r)
+{
+	if ((r->replacements.key_flags[r->member.slot] & KEY_MAY_HAVE_COUNTED) == 0)
+		pages_add_digest(to, &r->now->workspace);
+	else
+		notices_add(to, TALK_PLAIN,
+		            "If another trustee asks for your check digits, say that your lost computer "
+		            "may have helped to count.");
 }

@@ -17,5 +17,7 @@ bool replace_follow(const struct snapshot *s, struct fault *fault);
 bool replace_is_ruled_out(const struct snapshot *s);
 /* Says what to do if a computer that does not answer is lost for good. */
 void replace_add_advice(struct notices *to, const struct role *r);
+/* Gives a trustee the tally's digest to confirm, unless the lost computer may have seen another. */
+void replace_add_digest(struct notices *to, const struct role *r);
 
 #endif

@@ -247,9 +247,12 @@ out:
 struct decrypt_view share_view(const struct audit *a)
 {
 	return (struct decrypt_view){
-		.election = a->election, .cosigners = audit_cosigners(a, COSIGNED_END),
-		.is_spare_key = spare_is_used(opt.key), .minutes = clock_unix_min(),
-		.has_replacement = opt.replaced != 0, .has_declared = opt.has_declared,
+		.election = a->election,
+		.cosigners = audit_cosigners(a, COSIGNED_END),
+		.is_spare_key = spare_is_used(opt.key),
+		.minutes = clock_unix_min(),
+		.has_replacement = opt.replaced != 0,
+		.has_declared = opt.has_declared,
 		.replaced_cosigners = trustee_count(opt.replaced & a->cosigned[COSIGNED_END - 1]),
 	};
 }

@@ -23,6 +23,9 @@ enum status guided_key(const struct keyring *s, struct visit *v, struct fault *f
 	if (spare_is_used(s->path) && bound_election(bound, &none) != ST_OK) {
 		/* A key restored from the spare copy is not bound to an election, so the trustee confirms
 		 * the fingerprint on the election's printed poster. */
+		if (d->transport.is_network && d->due.act <= DUE_CLOSE)
+			talk_say(TALK_PLAIN, "If you have no poster, the other trustees' screens show its "
+			                     "words.");
 		if ((st = pages_poster(d->manifest)) != ST_OK ||
 		    (st = bind_election(d->manifest->election_id, fault)) != ST_OK)
 			return fault_set(fault, st == ST_AGAIN ? ST_DENIED : st,

@@ -46,7 +46,7 @@ static enum status prepare_approval(struct step *s, const struct workspace *d, s
 	enum status st = propose(s, d);
 
 	if (st == ST_OK && ready_has(s->type))
-		st = pages_add_checklist(&s->facts, d->audit.election, s->type, &d->people);
+		st = pages_add_checklist(&s->facts, d->audit.election, s->type, d);
 	return st == ST_OK ? ST_OK :
 	                     fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 }

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 enum { DRAWS = 150, QUORUM = 3, STEPS_MAX = 100 };
+enum key { FIRST_KEY, SPARE_KEY, DECLARED_SPARE_KEY, KEYS };
 
 struct trustee_options opt;
 
@@ -20,7 +21,7 @@ static struct prng r;
 static struct guided_election *g;
 static struct computers computers;
 static struct situation now;
-static bool can_act[GUIDED_TRUSTEES + 1][2]; /* with the first key, and with the spare key */
+static bool can_act[GUIDED_TRUSTEES + 1][KEYS];
 static unsigned int states, awaited, stopped;
 
 static bool one_in(size_t n)
@@ -39,15 +40,17 @@ static bool is_present(const struct computer *c)
 }
 
 /* Runs the step, lets the chain judge its first transaction, and takes its files away again. */
-static bool try_step(unsigned int number, bool is_spare_key)
+static bool try_step(unsigned int number, enum key key)
 {
 	struct file_set *files = &g->workspace.files;
 	const size_t before = files->count;
 	const bool is_blocked = turn_count(&g->workspace, TX_MIX) > 0;
 	bool works;
 
-	(void)guided_user(g, number, is_spare_key);
+	(void)guided_user(g, number, key != FIRST_KEY);
+	opt.has_declared = key == DECLARED_SPARE_KEY;
 	works = guided_step(g) == ST_OK && files->count > before;
+	opt.has_declared = false;
 	if (works && files->items[before].is.kind == USB_FILE_TX && !is_blocked) {
 		const struct usb_file *made = &files->items[before].is;
 		const struct town_tx tx = { (uint8_t *)(uintptr_t)made->bytes, made->len };
@@ -79,11 +82,32 @@ static void draw_computers(void)
 	for (struct computer *c = computers.of + 1; c < computers.of + g->workspace.people.count; c++) {
 		c->contact = one_in(6) ? CONTACT_SILENT : one_in(12) ? CONTACT_UNKNOWN : CONTACT_ANSWERS;
 		c->has_health = c->contact == CONTACT_ANSWERS && !one_in(10);
-		c->is_replacement = g->workspace.due.act > DUE_CONFIRM && one_in(8);
+		c->is_replacement = g->workspace.due.act > DUE_CONFIRM && one_in(6);
+		c->has_lost_node = c->is_replacement && one_in(2);
+		c->needs_cosignatures = c->is_replacement && one_in(2);
+		c->is_locked = one_in(12);
 		c->node = one_in(4) ? (enum node_health)prng_below(&r, 4) : NODE_HEALTH_VOTING;
 		c->is_attended = !one_in(6);
 		c->clock_ahead_s = one_in(12) ? 3600 : 0;
 	}
+}
+
+static enum key key_of(const struct computer *c)
+{
+	return !c->is_replacement ? FIRST_KEY : c->needs_cosignatures ? SPARE_KEY : DECLARED_SPARE_KEY;
+}
+
+/* Two replaced nodes of four are too many for the cosignatures to rule out a fork. */
+static bool may_act(unsigned int number)
+{
+	const enum key key = key_of(trustee(number)->computer);
+	const enum due_act act = g->workspace.due.act;
+	unsigned int replaced = 0;
+
+	for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
+		replaced += trustee(i)->computer->is_replacement;
+	return can_act[number][key] &&
+	       !(key == SPARE_KEY && replaced > 1 && (act == DUE_MIX || act == DUE_SHARE));
 }
 
 static void check_draw(void)
@@ -96,13 +120,13 @@ static void check_draw(void)
 	for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++) {
 		const struct participant *p = trustee(i);
 		const struct computer *c = p->computer;
-		const bool has_node = is_present(c) && !c->is_replacement;
+		const bool has_node = is_present(c) && !c->has_lost_node;
 		const bool votes = has_node && c->has_health && c->node == NODE_HEALTH_VOTING;
-		const bool acts = is_present(c) && can_act[i][c->is_replacement];
+		const bool acts = is_present(c) && !c->is_locked && may_act(i);
 
 		assert_true(p->state != COMPUTER_RUNNING || votes);
 		assert_true(!p->is_awaited || acts);
-		assert_true(p->task == TASK_NONE || can_act[i][c->is_replacement]);
+		assert_true(p->task == TASK_NONE || may_act(i));
 		may_vote += has_node && (votes || !c->has_health || c->node == NODE_HEALTH_UNKNOWN);
 		surely_votes += votes;
 		able += acts;
@@ -153,8 +177,10 @@ static void check_this_point(void)
 	for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++) {
 		const bool is_tried = has_step || turn_awaits_list(&g->workspace, trustee(i)->person);
 
-		can_act[i][false] = is_tried && try_step(i, false);
-		can_act[i][true] = is_tried && g->workspace.due.act > DUE_CONFIRM && try_step(i, true);
+		for (enum key key = FIRST_KEY; key < KEYS; key++)
+			can_act[i][key] = is_tried &&
+			                  (key == FIRST_KEY || g->workspace.due.act > DUE_CONFIRM) &&
+			                  try_step(i, key);
 	}
 	for (unsigned int i = 0; i < DRAWS; i++) {
 		draw_computers();

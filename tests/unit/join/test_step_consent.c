@@ -95,6 +95,51 @@ static void a_missing_cosignature_stops_it(void **state)
 	guided_free(g);
 }
 
+static void nobody_who_knows_of_a_replacement_decrypts_unattended(void **state)
+{
+	const struct standing_consent standing = given_at(clock_mono_ms());
+
+	reach_the_count(4);
+	opt.has_declared = true;
+	for (unsigned int replaced = 1; replaced <= GUIDED_TRUSTEES; replaced++) {
+		opt.replaced = trustee_bit(replaced);
+		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
+			assert_false(decrypts(i, i == replaced, standing));
+	}
+	opt.has_declared = false;
+	opt.replaced = 0;
+	assert_true(decrypts(1, false, standing));
+	guided_free(g);
+}
+
+/* Trustee 1 has typed the secret words for a spare key. */
+static enum status count_with_spare(unsigned int cosigners, trustee_set replaced, bool has_declared)
+{
+	enum status st;
+
+	reach_the_count(cosigners);
+	opt.replaced = replaced;
+	opt.has_declared = has_declared;
+	(void)guided_user(g, 1, true);
+	st = guided_step(g);
+	assert_int_equal(turn_count(&g->workspace, TX_SHARE), st == ST_OK);
+	opt.has_declared = false;
+	opt.replaced = 0;
+	guided_free(g);
+	return st;
+}
+
+static void a_spare_key_needs_gamma_cosignatures_or_a_declaration(void **state)
+{
+	const trustee_set one = trustee_bit(1), two = one | trustee_bit(2);
+
+	assert_int_equal(count_with_spare(4, one, false), ST_OK);
+	assert_int_equal(count_with_spare(3, one, false), ST_ONCE);
+	assert_int_equal(count_with_spare(3, one, true), ST_OK);
+	/* If the other two trustees are dishonest, both old nodes may have cosigned another end. */
+	assert_int_equal(count_with_spare(4, two, false), ST_ONCE);
+}
+
 static void progress_renews_the_consent_up_to_its_limit(void **state)
 {
 	struct standing_consent standing = given_at(0), changed = given_at(0);
@@ -122,6 +167,8 @@ int main(void)
 		cmocka_unit_test(a_new_warning_stops_unattended_decryption),
 		cmocka_unit_test(a_request_to_cancel_comes_before_the_end_of_voting),
 		cmocka_unit_test(a_missing_cosignature_stops_it),
+		cmocka_unit_test(nobody_who_knows_of_a_replacement_decrypts_unattended),
+		cmocka_unit_test(a_spare_key_needs_gamma_cosignatures_or_a_declaration),
 		cmocka_unit_test(progress_renews_the_consent_up_to_its_limit),
 	};
 
