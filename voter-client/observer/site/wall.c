@@ -25,12 +25,20 @@ static const char HEAD[] =
 	"http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
 	"'unsafe-inline'; img-src data:\">\n<title>";
 
-/* An address with plain HTTP is on the hall's own network, and so on no paper. NULL otherwise. */
+/* An address such as http://192.168.1.20:4030 is on the hall's own network, and so on no paper.
+ * Returns NULL for any other. */
 static const char *hall_address(const struct site *s)
 {
-	const char *link = s->live != NULL ? s->live->address : s->publisher.link;
+	static const char SCHEME[] = "http://";
+	const char *link = s->publisher.link, *host;
 
-	return link != NULL && strncmp(link, "http://", strlen("http://")) == 0 ? link : NULL;
+	if (s->live != NULL)
+		return s->live->address;
+	if (link == NULL || strncmp(link, SCHEME, strlen(SCHEME)) != 0)
+		return NULL;
+	host = link + strlen(SCHEME);
+	return strchr(host, ':') != NULL && strchr(host, '/') == NULL &&
+	       strstr(host, "localhost") == NULL ? link : NULL;
 }
 
 static void draw_title(const struct site *s)
