@@ -27,6 +27,7 @@ void service_forget_reports(const struct member *m)
 {
 	(void)unlink(member_path(m, MEMBER_REPORT).text);
 	(void)unlink(member_path(m, MEMBER_CONTACTS).text);
+	public_forget_state(m);
 }
 
 static void end_exchange(struct service *v)
