@@ -327,7 +327,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 		notices_add(&v->body, TALK_PLAIN, "The trustees compare this code before they sign:");
 		comparison_add_words(&v->body, d->manifest->election_id, &r->now->held.roster);
 	} else if (d->has_chain && d->params->phase == PHASE_ENDED && d->me.role == PERSON_TRUSTEE) {
-		pages_add_digest(&v->body, d);
+		replace_add_digest(&v->body, r);
 	} else if (people_is_gateway(&d->me) && next_is_admitted(r->now)) {
 		notices_add(&v->body, TALK_PLAIN,
 		            "This server is approved. Voters can reach it only if "
