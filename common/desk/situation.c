@@ -166,7 +166,7 @@ static enum task trustee_task(const struct workspace *d, const struct person *p)
 		return TASK_CEREMONY;
 	if (d->due.act <= DUE_CONFIRM)
 		return trustee_in(d->due.by, p->number) ? TASK_CEREMONY : TASK_SKIP;
-	if (turn_has_remix(d))
+	if (turn_has_remix(d) && !(d->transport.is_network && p->number == turn_mixer(d)))
 		return TASK_SKIP;
 	return d->due.act == DUE_OPEN  ? TASK_OPEN :
 	       d->due.act == DUE_CLOSE ? TASK_CLOSE :

@@ -128,6 +128,7 @@ static void add_problems(struct notices *to, const struct role *r)
 	const struct member *m = &r->member;
 	struct fault trouble;
 
+	warnings_of_disk(to, m);
 	if (r->trouble.st != ST_OK) {
 		notices_fault(to, &r->trouble);
 		return;
