@@ -120,16 +120,19 @@ static enum status make_key(struct keyring *s, const struct group *suite, struct
 static void say_if_forgotten(const struct workspace *d)
 {
 	const bool is_trustee = d->me.role == PERSON_TRUSTEE;
+	const bool is_organiser = d->me.role == PERSON_OFFICER ||
+	                          (d->me.role == PERSON_REGISTRAR && people_has_one_official(&d->people));
 
 	talk_say(TALK_PLAIN, "If your secret words are lost, so is your key. Nobody can recover them, "
 	                     "and your spare key needs them too.");
-	if (!d->has_chain)
-		talk_say(TALK_PLAIN,
-		         d->me.role == PERSON_OFFICER ?
-		             WORDS("In that case, start again: type stop, and then: kalpis new --again") :
-		             WORDS(
-						 "In that case, type stop, and ask the organiser for a new invitation. To "
-						 "make one, the organiser types: invite"));
+	if (!d->has_chain && d->me.role != PERSON_OFFICER)
+		talk_say(TALK_PLAIN, "In that case, type stop, and ask the organiser for a new invitation. "
+		                     "To make one, the organiser types: invite");
+	else if (!d->has_chain)
+		talk_say(TALK_PLAIN, "In that case, start again: type stop, and then: kalpis new --again");
+	else if (is_organiser && d->due.act <= DUE_ENROL)
+		talk_say(TALK_PLAIN, "In that case, start again, and invite everybody anew: type quit, and "
+		                     "then: kalpis new --again");
 	else if (is_trustee && turn_other_trustees(d) >= d->manifest->threshold)
 		talk_say(TALK_PLAIN,
 		         "In that case, leave this computer running, because its server still works. Tell "

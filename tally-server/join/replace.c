@@ -64,6 +64,21 @@ static void add_poster(struct notices *to, const struct role *r)
 	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
 }
 
+/* After the close, no machine can be added, and the situation says what to do without one. */
+static void add_machine_advice(struct notices *to, const struct role *r)
+{
+	const struct situation *s = &r->situation;
+	const struct workspace *d = &r->now->workspace;
+	bool has_machine = false;
+
+	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++)
+		has_machine |= o->kind == OBSTACLE_SILENT && o->who->role == PERSON_MACHINE;
+	if (has_machine && (!d->has_chain || d->due.act <= DUE_CLOSE))
+		notices_add(to, TALK_PLAIN,
+		            "If a voting machine is lost or broken, another computer can take its place. "
+		            "For that, the organiser types: invite");
+}
+
 /* Without a quorum, a new node never passes its guard, and the old one would be retired. */
 void replace_add_advice(struct notices *to, const struct role *r)
 {
@@ -72,6 +87,7 @@ void replace_add_advice(struct notices *to, const struct role *r)
 	char own[ADDRESS_TEXT_MAX + 1];
 
 	add_poster(to, r);
+	add_machine_advice(to, r);
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		if (o->kind == OBSTACLE_NODES_LOST)
 			return;

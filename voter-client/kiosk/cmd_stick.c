@@ -237,6 +237,9 @@ static enum status ask_day(const struct workspace *d, unsigned int *what)
 	         "close.");
 	talk_say(TALK_PLAIN, "The machine's secret words are in your envelope. Type them when you are "
 	         "asked for a passphrase.");
+	if (d->transport.is_network && turn_takes_machines(d))
+		talk_say(TALK_PLAIN, "If they are lost, this machine needs a new invitation. For that, the "
+		                     "organiser types: invite");
 	return answer_menu(what, ignored, "To start it, type [start]. To set up its printer, "
 	                   "type [printer]. To set the PIN of the staff screen, type [pin]. "
 	                   "To stop, just press Enter");
