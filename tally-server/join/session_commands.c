@@ -7,14 +7,13 @@
 #include "common/desk/answer.h"
 #include "common/desk/pager.h"
 #include "common/desk/pages.h"
-#include "common/desk/busy.h"
 #include "common/member/comparison.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/public_view.h"
-#include "tally-server/join/service/service.h"
+#include "tally-server/join/session_stop.h"
 
 static const struct workspace *main_desk(const struct session *s)
 {
@@ -125,28 +124,6 @@ static enum status do_details(struct session *s, struct fault *fault)
 	return talk_ask(line, "To go on, press Enter") == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
-static enum status do_stop(struct session *s, struct fault *fault)
-{
-	const bool is_over = next_is_over(roles_main(&s->roles)->now);
-	enum status st = ST_OK;
-
-	screen_begin_wait(&s->screen);
-	for (size_t i = 0; i < s->roles.count && st == ST_OK; i++) {
-		const struct member *m = &s->roles.role[i].member;
-
-		st = service_stop(m, fault);
-		if (st == ST_OK && slot_is_trustee(m->slot) && !m->is_replacement && is_over)
-			st = service_stop_node(m, fault);
-	}
-	busy_end();
-	if (st == ST_OK)
-		notices_add(&s->messages, TALK_OK,
-		            "This computer has stopped taking part. Its files are "
-		            "kept. To start again, type: kalpis join");
-	s->is_done = true;
-	return st;
-}
-
 static bool is_offered(const struct officials_view *v, const char *line, const char *word)
 {
 	for (size_t i = 0; i < v->commands; i++)
@@ -176,7 +153,7 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		return public_view_ask(&s->roles, fault);
 	}
 	if (is_offered(v, line, "stop"))
-		return do_stop(s, fault);
+		return session_stop(s, fault);
 	if (is_offered(v, line, "watch")) {
 		do_watch(s);
 	} else if (is_offered(v, line, "code")) {
