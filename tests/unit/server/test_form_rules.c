@@ -4,6 +4,7 @@
  */
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
+#include "common/desk/website.h"
 #include "common/table/xlsx_write.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -282,6 +283,44 @@ static void a_new_form_gets_format_7_where_the_rules_differ(void **state)
 	assert_non_null(strstr(refusal, "an option to re-open"));
 }
 
+static void the_website_for_the_result_ends_the_introduction(void **state)
+{
+	char link[WEBSITE_BYTES];
+
+	election = ELECTION "Website for the result|Example.org/Vote\nLanguages|English, German\n"
+	           "Introduction for voters|Welcome.\n";
+	(void)accepted(MOTION, NULL);
+	assert_string_equal(m->details.description.in[0], "Welcome.\n\nThe result will be published "
+	                    "at https://example.org/Vote#slip");
+	for (size_t i = 0; i < 2; i++)
+		assert_string_equal(website_find(link, m->details.description.in[i]),
+		                    "https://example.org/Vote");
+	election = ELECTION "Website for the result|no\n";
+	(void)accepted(MOTION, NULL);
+	assert_null(m->details.description.in[0]);
+	election = ELECTION "Website for the result|192.168.1.20\n";
+	assert_null(compile(MOTION, NULL));
+	assert_non_null(strstr(refusal, "B3 Election: \"192.168.1.20\" cannot be used"));
+	election = ELECTION;
+}
+
+static void only_a_public_link_to_the_look_up_names_a_website(void **state)
+{
+	static const char *const NONE[] = {
+		NULL, "", "#slip", "See https://example.org/candidates", "https://example.org#slip too",
+		"https://example.org#a#slip", "http://example.org#slip", "https://example.org:4030#slip",
+		"https://10.0.0.2/#slip", "https://hall.local#slip", "https://laptop/#slip",
+	};
+	char link[WEBSITE_BYTES], typed[2 * WEBSITE_BYTES];
+
+	for (size_t i = 0; i < sizeof(NONE) / sizeof(NONE[0]); i++)
+		assert_string_equal(website_find(link, NONE[i]), "");
+	for (int extra = 0; extra < 2; extra++) {
+		(void)snprintf(typed, sizeof(typed), "https://example.org/%0*d", 80 + extra, 1);
+		assert_int_equal(website_parse(link, typed), extra == 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -295,6 +334,8 @@ int main(void)
 		cmocka_unit_test(seats_are_shared_among_lists),
 		cmocka_unit_test(all_names_are_ranked_unless_the_form_says_fewer),
 		cmocka_unit_test(a_form_without_the_sheet_means_what_it_always_did),
+		cmocka_unit_test(the_website_for_the_result_ends_the_introduction),
+		cmocka_unit_test(only_a_public_link_to_the_look_up_names_a_website),
 		cmocka_unit_test(a_refusal_names_the_cell_and_the_reason),
 	};
 
