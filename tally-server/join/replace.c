@@ -39,15 +39,16 @@ bool replace_is_ruled_out(const struct snapshot *s)
 	return has_heard;
 }
 
-static void add_advice_before_chain(struct notices *to, bool is_organiser)
+static void add_advice_before_chain(struct notices *to, bool has_organiser, bool has_other)
 {
-	notices_add(to, TALK_PLAIN,
-	            is_organiser ?
-	                WORDS(
-						"If the organiser's computer is lost for good, the organiser starts again "
-						"on another one, and types: kalpis new") :
-	                WORDS("If a computer is lost for good, its owner needs a new invitation. For "
-	                      "that, the organiser types: invite"));
+	if (has_other)
+		notices_add(to, TALK_PLAIN,
+		            "If a computer is lost for good, its owner needs a new invitation. For that, "
+		            "the organiser types: invite");
+	if (has_organiser)
+		notices_add(to, TALK_PLAIN,
+		            "If the organiser's computer is lost for good, the organiser starts again on "
+		            "another one, and types: kalpis new");
 }
 
 /* A spare key is confirmed with the poster, which may not be printed yet.  Later, every screen has
@@ -83,7 +84,7 @@ static void add_machine_advice(struct notices *to, const struct role *r)
 void replace_add_advice(struct notices *to, const struct role *r)
 {
 	const struct situation *s = &r->situation;
-	bool has_host = false, has_trustee = false, has_organiser = false, has_quorum = true;
+	bool has_other = false, has_trustee = false, has_organiser = false, has_quorum = true;
 	char own[ADDRESS_TEXT_MAX + 1];
 
 	add_poster(to, r);
@@ -94,16 +95,17 @@ void replace_add_advice(struct notices *to, const struct role *r)
 		has_quorum &= o->kind != OBSTACLE_NO_QUORUM;
 		if (o->kind != OBSTACLE_SILENT || o->who->role == PERSON_MACHINE)
 			continue;
-		has_host = true;
 		has_trustee |= o->who->role == PERSON_TRUSTEE;
-		has_organiser |= o->who->role == PERSON_OFFICER ||
-		                 (o->who->role == PERSON_TRUSTEE &&
-		                  o->who->number == r->computers.officer_trustee);
+		if (o->who->role == PERSON_OFFICER ||
+		    (o->who->role == PERSON_TRUSTEE && o->who->number == r->computers.officer_trustee))
+			has_organiser = true;
+		else
+			has_other = true;
 	}
-	if (!has_host || r->member.slot >= SLOT_HOSTS)
+	if (!(has_organiser || has_other) || r->member.slot >= SLOT_HOSTS)
 		return;
 	if (!r->now->workspace.has_chain) {
-		add_advice_before_chain(to, has_organiser);
+		add_advice_before_chain(to, has_organiser, has_other);
 	} else if (has_trustee && !has_quorum) {
 		notices_add(to, TALK_PLAIN,
 		            "A spare key cannot help until enough computers are back. If they are lost "
