@@ -126,6 +126,13 @@ static enum status verify(struct entry *e, FILE *file, const uint8_t *fingerprin
 	           read_on(e, file, fingerprint, fault);
 }
 
+/* An audit that began without a fingerprint can never reach AUDIT_GOOD. */
+static bool has_fingerprint(const struct kept_chain *k, const uint8_t fingerprint[static 32])
+{
+	return k->audit.lines[AUDIT_FINGERPRINT].outcome == AUDIT_HELD &&
+	       memcmp(k->copy.election_id, fingerprint, 32) == 0;
+}
+
 enum status kept_chain_verify(const struct kept_chain **out, bool *is_evidence, const char *path,
                               const uint8_t *fingerprint, struct fault *fault)
 {
@@ -138,8 +145,7 @@ enum status kept_chain_verify(const struct kept_chain **out, bool *is_evidence, 
 	if (st != ST_OK)
 		return st;
 	e = find_continued(path, fileno(file));
-	if (e == NULL ||
-	    (fingerprint != NULL && memcmp(e->chain.copy.election_id, fingerprint, 32) != 0)) {
+	if (e == NULL || (fingerprint != NULL && !has_fingerprint(&e->chain, fingerprint))) {
 		if ((e = alloc_zero(1, sizeof(*e))) == NULL) {
 			(void)fclose(file);
 			return fault_set(fault, ST_NO_MEMORY, "not enough memory");

@@ -20,8 +20,9 @@ enum { NAME_BYTES = 48 };
 
 /* Moves an arrival to `copy`.  One from the exchange process is copied, because it could still
  * change a file after the file has been verified.  It is first renamed over an empty file, which
- * fails for a folder. */
-static bool take_file(const char *copy, const struct member *m, unsigned int source)
+ * fails for a folder.  If it cannot be copied, it is refused, so that it is fetched again. */
+static bool take_file(struct arrivals *a, const char *copy, const struct member *m,
+                      unsigned int source)
 {
 	const struct member_path from = source < SLOT_HOSTS ?
 	                                    member_path(m, MEMBER_PEER_ARCHIVE, source) :
@@ -38,6 +39,7 @@ static bool take_file(const char *copy, const struct member *m, unsigned int sou
 	if (member_update(taken.text, "", 0) == ST_OK && rename(from.text, taken.text) == 0 &&
 	    usb_copy_open(&file, taken.text) == ST_OK) {
 		has_copy = usb_copy_file(copy, &file) == ST_OK;
+		a->is_refused[source] = !has_copy;
 		(void)close(file.fd);
 	}
 	(void)unlink(taken.text);
@@ -170,7 +172,7 @@ enum status arrivals_take(struct arrivals *out, const struct member_files *f)
 
 	memset(out, 0, sizeof(*out));
 	for (unsigned int source = 0; source < ARRIVAL_SOURCES && st == ST_OK; source++)
-		if (take_file(copy.text, f->member, source))
+		if (take_file(out, copy.text, f->member, source))
 			st = take(out, f, source, copy.text);
 	(void)unlink(copy.text);
 	return st;

@@ -13,8 +13,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -224,6 +226,35 @@ static void a_large_archive_needs_more_than_f_trustees(void **state)
 	assert_int_equal(exchange_archive_limit(&x), 4 * large);
 }
 
+static void a_tail_at_the_start_leaves_the_fingerprint_checked(void **state)
+{
+	const uint8_t only_an_offset[8] = { [7] = 9 };
+
+	put(MEMBER_ARCHIVE, 0);
+	assert_int_equal(member_update(member_path(&organiser, "in/archive-1").text, only_an_offset,
+	                               sizeof(only_an_offset)),
+	                 ST_OK);
+	assert_int_equal(restart(), ST_OK);
+	assert_int_equal(s->workspace.audit.lines[AUDIT_FINGERPRINT].outcome, AUDIT_HELD);
+}
+
+/* The exchange process fetches an offer again only after a refusal. */
+static void an_archive_without_room_for_its_copy_is_refused(void **state)
+{
+	struct rlimit before;
+	enum status st;
+
+	put("in/archive-1", 0);
+	assert_int_equal(getrlimit(RLIMIT_FSIZE, &before), 0);
+	assert_true(signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
+	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 1024, before.rlim_max }), 0);
+	st = restart();
+	assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
+	assert_int_equal(st, ST_OK);
+	assert_false(s->workspace.has_chain);
+	assert_true(s->arrivals.is_refused[1]);
+}
+
 static void a_spare_key_does_not_stay_in_memory(void **state)
 {
 	struct computer_keys k;
@@ -395,6 +426,8 @@ int main(void)
 		JOINED(a_forged_block_is_not_a_fork),
 		JOINED(a_forged_block_accuses_no_server),
 		JOINED(a_large_archive_needs_more_than_f_trustees),
+		JOINED(a_tail_at_the_start_leaves_the_fingerprint_checked),
+		JOINED(an_archive_without_room_for_its_copy_is_refused),
 		JOINED(a_spare_key_does_not_stay_in_memory),
 		JOINED(the_organiser_cannot_send_a_separate_registrars_files),
 		JOINED(no_official_can_hold_up_the_count_with_a_ballot),
