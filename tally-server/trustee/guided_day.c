@@ -202,9 +202,10 @@ enum status guided_declare(const struct keyring *s, struct fault *fault)
 	                    "that you used before has already helped to count. Counting twice could "
 	                    "show how somebody voted.");
 	if (answer_menu(&which, rest,
-	                "Did you agree to close the polls, to end the voting or to count on an earlier "
-	                "computer? If you are sure that you did not, type [never]. If you did, or "
-	                "cannot remember, type [yes]. To answer later, press Enter") != ST_OK)
+	                "Before you set up your spare key here, did you agree to close the polls, to "
+	                "end the voting or to count, on this or any other computer? If you are sure "
+	                "that you did not, type [never]. If you did, or cannot remember, type [yes]. "
+	                "To answer later, press Enter") != ST_OK)
 		return fault_set(fault, ST_DENIED, "nothing was signed");
 	opt.has_declared = which == NEVER;
 	if (which != DID)
