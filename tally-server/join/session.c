@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/desk/answer.h"
 #include "common/desk/busy.h"
+#include "common/desk/network.h"
 #include "common/net/lookup.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/service/service.h"
@@ -225,13 +226,15 @@ enum status session_refresh(struct session *s, struct fault *fault)
 
 /* --- the loop -------------------------------------------------------------------------------- */
 
-/* The other screens show a command with an address, which can also be typed here. */
+/* The other screens show a command with an address, which can also be typed here.  A name counts
+ * only in that command, because it is looked up, and secret words with dots look like one. */
 static bool takes_address(struct session *s, const char *line)
 {
-	const char *last = strrchr(line, ' ');
+	const bool is_command = strncmp(line, "kalpis join ", 12) == 0;
 	struct address at;
 
-	if (!invitation_parse_address(&at, strncmp(line, "kalpis join ", 12) == 0 ? last + 1 : line))
+	if (!invitation_parse_address(&at, is_command ? strrchr(line, ' ') + 1 : line) ||
+	    !(is_command || network_is_numeric(at.host)))
 		return false;
 	for (size_t i = 0; i < s->roles.count; i++)
 		if (enter_hint(&s->roles.role[i].member, &at) != ST_OK)
