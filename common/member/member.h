@@ -21,6 +21,7 @@
 
 #define MEMBER_FOLDER "joined" /* in the home folder */
 #define MEMBER_SETTINGS      "member"
+#define MEMBER_RETIRED "member.retired" /* the settings, once another folder has the role */
 #define MEMBER_SIGNING_KEY   "signing.key"
 #define MEMBER_ROSTER        "roster"
 #define MEMBER_INVITATIONS   "invitations"

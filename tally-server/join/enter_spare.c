@@ -180,7 +180,7 @@ static enum status set_aside_retired(const char *home, const uint8_t *signing, s
 		    member_has_election(&r.member) && (st = roles_load(&r, "spare", fault)) == ST_OK &&
 		    r.replacements.is_retired &&
 		    rename(member_path(&r.member, MEMBER_SETTINGS).text,
-		           member_path(&r.member, MEMBER_SETTINGS ".retired").text) != 0)
+		           member_path(&r.member, MEMBER_RETIRED).text) != 0)
 			st = member_written(&r.member, ST_IO, fault);
 	}
 	snapshot_free(r.now);

@@ -121,13 +121,15 @@ bool result_folder_is_due(const struct snapshot *s)
 	       s->workspace.due.act == DUE_NOTHING;
 }
 
-/* Grows with each decision, and once the archive has all its signatures.  It is never 0. */
+/* Grows with each decision, and with the archive's signatures.  It is never 0. */
 static unsigned int version_of(const struct snapshot *s)
 {
+	const struct audit *a = &s->workspace.audit;
 	struct election_day day;
 
-	election_day(s->workspace.audit.election, &day);
-	return 1 + 2U * day.decisions + (s->workspace.audit.verdict == AUDIT_GOOD);
+	election_day(a->election, &day);
+	return (1 + 2U * day.decisions + (a->verdict == AUDIT_GOOD)) * (2 * LIMIT_TRUSTEES + 1) +
+	       audit_cosigners(a, COSIGNED_END) + audit_cosigners(a, COSIGNED_RESULT);
 }
 
 bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct snapshot *s)

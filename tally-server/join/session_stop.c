@@ -14,6 +14,7 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -78,12 +79,36 @@ static bool remove_all_but(const char *folder, const char *kept)
 	return is_gone;
 }
 
+/* A computer that was replaced, and then took over again, has the same keys in its old folder. */
+static bool remove_retired(const struct member *m)
+{
+	struct file_names names = { .count = 0 };
+	bool is_gone = file_list(&names, member_path(m, "..").text, MEMBERS_MAX) == ST_OK;
+
+	for (size_t i = 0; i < names.count; i++) {
+		const struct member_path old = member_path(m, "../%.100s", names.name[i]);
+		struct file_bytes settings = { .bytes = NULL };
+
+		member_files_read(&settings,
+		                  member_path(m, "../%.100s/" MEMBER_RETIRED, names.name[i]).text,
+		                  LIMIT_PATH_BYTES);
+		if (settings.len > 0 && memmem(settings.bytes, settings.len, &m->own, sizeof(m->own))) {
+			scratch_remove(old.text);
+			is_gone &= !file_is_there(old.text);
+		}
+		free(settings.bytes);
+	}
+	file_names_free(&names);
+	return is_gone;
+}
+
 /* The organiser keeps her documents, such as the minutes.  The settings go first, so that a folder
  * that is half removed is never taken for a member. */
 static enum status destroy(const struct member *m, struct fault *fault)
 {
 	bool is_gone = unlink(member_path(m, MEMBER_SETTINGS).text) == 0;
 
+	is_gone &= remove_retired(m);
 	if (m->slot == SLOT_ORGANISER) {
 		is_gone &= remove_all_but(m->dir, MEMBER_WORK);
 		is_gone &= remove_all_but(member_path(m, MEMBER_WORK).text, "files");

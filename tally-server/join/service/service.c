@@ -198,6 +198,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		(void)subprocess_wait(v.server);
 	if (v.is_retired && slot_is_trustee(m->slot) && service_stop_node(m, fault) != ST_OK)
 		st = ST_TIMEOUT;
+	if (v.is_retired && st == ST_OK)
+		autostart_remove(m);
 	snapshot_free(v.now);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s", fault_reason(st));
 }

@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TICK_MS = 1000, LEASE_TRIES = 100, LEASE_US = 10000 };
+enum { TICK_MS = 1000 };
 /* A download keeps its file on the disk even after the file has been replaced. */
 enum { DOWNLOAD_MS = 30 * 60 * 1000 };
 
@@ -67,20 +67,6 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 	return MHD_YES;
 }
 
-/* An archive that grows in place is under a lease for a moment, and cannot be opened meanwhile. */
-static bool open_file(struct static_file *out, int folder, const char *path)
-{
-	for (int i = 0; i < LEASE_TRIES; i++) {
-		errno = 0;
-		if (static_file_open(out, folder, path))
-			return true;
-		if (errno != EWOULDBLOCK)
-			break;
-		(void)usleep(LEASE_US);
-	}
-	return false;
-}
-
 static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const struct server *s = ctx;
@@ -89,7 +75,7 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 	size_t i = 0;
 
 	(void)method;
-	while (i < s->folders && !open_file(&file, s->folder[i], path))
+	while (i < s->folders && !static_file_open(&file, s->folder[i], path))
 		i++;
 	if (i == s->folders)
 		return refuse(c, MHD_HTTP_NOT_FOUND, "There is no such file here.\n");
