@@ -304,7 +304,8 @@ void result_folder_describe(struct notices *to, const struct snapshot *s)
 	}
 	notices_add(to, TALK_PLAIN,
 	            s->workspace.audit.verdict == AUDIT_GOOD ?
-	                WORDS("The sheet to sign and the page for checking slips (index.html) are in:") :
+	                WORDS("The sheet to sign and the page for checking slips (index.html) are "
+	                      "in:") :
 	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
 	notices_add(to, TALK_VERBATIM, "%s", path);
 	if (website_find(link, s->workspace.manifest->details.description.in[0])[0] != '\0')
