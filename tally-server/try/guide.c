@@ -53,6 +53,11 @@ static struct phrase entry_point(void)
 	return phrase("%s", cli_typed(typed, path));
 }
 
+static struct phrase page_line(const struct trial *t)
+{
+	return phrase(talk_word("For voters and observers: %s"), t->page_url);
+}
+
 void guide_help(const void *trial, struct pane *out)
 {
 	const struct trial *t = trial;
@@ -62,16 +67,14 @@ void guide_help(const void *trial, struct pane *out)
 	pane_add(out, STYLE_PLAIN, talk_word("Nodes hold no share of the key. A trustee whose node is "
 	                                     "down can still decrypt."));
 	pane_add(out, STYLE_PLAIN, "");
+	if (t->page_url[0] != '\0')
+		pane_add(out, STYLE_PLAIN, phrase("%s\n\n", page_line(t).text).text);
 	pane_add(out, STYLE_PLAIN, talk_word("Press v to vote. s starts the simulated voters, f speeds "
 	         "them up, and p pauses them. 1 to 4 kill or restart a node. c closes the polls, and d "
 	         "lets a trustee decrypt. To observe from another terminal, type:"));
 	pane_add(out, STYLE_ACCENT,
 	         phrase("  %s watch %s\n\n", entry_point().text,
 	                cli_typed(typed, t->out.path)).text);
-	if (t->page_url[0] != '\0')
-		pane_add(out, STYLE_PLAIN,
-		         phrase("%s\n\n", phrase(talk_word("For voters and observers: %s"),
-		                                 t->page_url).text).text);
 }
 
 static const char *voting_advice(const struct trial *t, bool is_one_down)
@@ -117,8 +120,7 @@ static struct phrase with_page(const struct trial *t, const char *advice)
 {
 	if (t->page_url[0] == '\0' || canvas_width(advice) > canvas_columns() - 2)
 		return phrase("%s", advice);
-	return phrase("%s\n%s", advice,
-	              phrase(talk_word("For voters and observers: %s"), t->page_url).text);
+	return phrase("%s\n%s", advice, page_line(t).text);
 }
 
 static struct phrase advice_of(const struct trial *t)

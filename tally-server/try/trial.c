@@ -117,11 +117,12 @@ static uint16_t find_free_port(void)
 	return ntohs(here.sin_port);
 }
 
-/* The page of a real election's hall, but only for this computer. A rehearsal goes on without it. */
+/* A hall's public page, but only for this computer. If it fails, the rehearsal goes on. */
 static void start_page(struct trial *t)
 {
 	static const char *const UNMOVED[LIMIT_TRUSTEES];
-	const struct path folder = dir_path(&t->work, PAGE_FOLDER), log = dir_path(&t->work, LAYOUT_LOG);
+	const struct path folder = dir_path(&t->work, PAGE_FOLDER);
+	const struct path log = dir_path(&t->work, LAYOUT_LOG);
 	const struct public_page_settings settings = {
 		.folder = folder.text, .log = log.text, .is_trial = true,
 		.address = { .host = "127.0.0.1", .base = find_free_port() },
