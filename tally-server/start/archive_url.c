@@ -283,9 +283,9 @@ enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fau
 		(void)fprintf(stderr, "%s\n", fault_word("If the nodes' own ports are not public, use: "
 		                                         "kalpis watch ADDRESS"));
 	if (strcmp(c.command, "verify") == 0 && is_in_a_hall(&u))
-		(void)fprintf(stderr, "%s\n\n", fault_word("One computer's copy can lack the newest blocks, "
-		              "such as a decision after the count. To ask all the nodes, use: kalpis watch "
-		              "ADDRESS"));
+		(void)fprintf(stderr, "%s\n\n", fault_word("One computer's copy can lack the newest "
+		              "blocks, such as a decision after the count. To ask all the nodes, use: "
+		              "kalpis watch ADDRESS"));
 	if (!c.has_fingerprint && !is_one_of(c.command, " attach card "))
 		fingerprint = fingerprint_option(is_unsure, c.command, &u, options[0] + 2);
 	for (int i = 0, count = 0; (*argv)[i] != NULL; i++) {

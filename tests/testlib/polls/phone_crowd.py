@@ -78,7 +78,8 @@ async def main(address, phones, slows):
         await asyncio.sleep(0.1)
     print("ready" if len(connected) == len(tasks) else "failed", flush=True)
     await asyncio.to_thread(sys.stdin.read)
-    print(json.dumps({"failed": 0, **figures, "page_s": sorted(seconds)[len(seconds) // 2]}))
+    print(json.dumps({"pages": 0, "failed": 0, **figures,
+                      "page_s": sorted(seconds)[len(seconds) // 2]}))
 
 
 most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]

@@ -122,7 +122,8 @@ static enum status put_state(const struct notice *n, const struct copy *c,
 	int len;
 
 	hex_encode(print, c->m->election_id, 32);
-	len = snprintf(text, sizeof(text), "{\"fingerprint\":\"%s\",\"phase\":\"%s\",\"turnout\":%" PRIu64
+	len = snprintf(text, sizeof(text),
+	               "{\"fingerprint\":\"%s\",\"phase\":\"%s\",\"turnout\":%" PRIu64
 	               ",\"voters\":%u,\"nodes\":%u,\"agreeing\":%u,\"time\":%" PRIu64 "}\n", print,
 	               election_phase_name(live->phase), live->turnout, live->roll, live->nodes,
 	               site_live_agreeing(live), live->now);
