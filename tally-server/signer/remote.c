@@ -149,7 +149,7 @@ static void reap(struct remote *r, int wait_ms)
 			return;
 		}
 		if (waited >= wait_ms && kill(r->pid, SIGKILL) != 0)
-			return;   /* an isolated node cannot signal it, but it dies with the node */
+			return; /* an isolated node cannot signal it, but it dies with the node */
 		(void)poll(NULL, 0, 10);
 	}
 }

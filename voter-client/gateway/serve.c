@@ -379,8 +379,8 @@ static enum status confine(const char *config, const struct gateway_settings *s,
 		log_end(&line);
 		return ST_OK;
 	}
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the gateway cannot start: %s",
-	                                       fault_reason(st));
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the gateway cannot start: %s", fault_reason(st));
 }
 
 enum status serve_gateway(const char *config, struct fault *fault)

@@ -17,7 +17,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#define OVER       "work/over"
+#define OVER "work/over"
 #define OUR_LINGER "../lingering" /* it was off until a unit needed it */
 
 #define SYSTEMCTL(...) succeeds(ARGV("systemctl", "--user", __VA_ARGS__))

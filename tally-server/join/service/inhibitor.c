@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #define AWAKE_LOCK "work/awake.lock"
-#define REASON     "An election is in progress"
+#define REASON "An election is in progress"
 
 enum { RETRY_MS = 10000, GNOME_RENEW_MS = 60000 };
 #define GNOME_HOLD_S "130" /* overlaps the next one, because GNOME may suspend in any gap */
@@ -69,15 +69,15 @@ static void ask_logind(const struct member *m)
 	if (pipe2(ends, O_CLOEXEC) != 0)
 		return;
 	self.pipe = ends[1];
-	(void)!subprocess_start(
-		&pid, &(struct subprocess){
-				  .argv = ARGV("systemd-inhibit", "--what=sleep:handle-lid-switch", "--mode=block",
-	                           "--who=Kalpis", "--why", REASON, "flock", "--no-fork", lock.text,
-	                           "cat"),
-				  .input = SUBPROCESS_FD(ends[0]),
-				  .error = SUBPROCESS_NULL,
-				  .group = SUBPROCESS_OWN_GROUP,
-			  });
+	(void)!subprocess_start(&pid,
+	                        &(struct subprocess){
+								.argv = ARGV("systemd-inhibit", "--what=sleep:handle-lid-switch",
+	                                         "--mode=block", "--who=Kalpis", "--why", REASON,
+	                                         "flock", "--no-fork", lock.text, "cat"),
+								.input = SUBPROCESS_FD(ends[0]),
+								.error = SUBPROCESS_NULL,
+								.group = SUBPROCESS_OWN_GROUP,
+							});
 	(void)close(ends[0]);
 }
 
