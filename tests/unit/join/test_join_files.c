@@ -4,6 +4,7 @@
  */
 #include "common/desk/motion.h"
 #include "crypto/mem.h"
+#include "tally-server/join/exchange/archive_part.h"
 #include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/setup.h"
 #include "tally-server/join/snapshot.h"
@@ -211,6 +212,268 @@ static void a_forged_block_accuses_no_server(void **state)
 	assert_int_equal(restart(), ST_OK);
 	assert_true(s->workspace.has_chain);
 	assert_false(file_is_there(member_path(&organiser, MEMBER_EVIDENCE).text));
+}
+
+/* --- tails ----------------------------------------------------------------------------------- */
+
+static struct file_bytes bytes_of(const char *name)
+{
+	struct file_bytes b;
+
+	assert_int_equal(file_read(member_path(&organiser, "%s", name).text, &b.bytes, &b.len, 1 << 24),
+	                 ST_OK);
+	return b;
+}
+
+static void assert_same_files(const char *one, const char *other)
+{
+	const struct file_bytes a = bytes_of(one), b = bytes_of(other);
+
+	assert_int_equal(a.len, b.len);
+	assert_memory_equal(a.bytes, b.bytes, a.len);
+	free(a.bytes);
+	free(b.bytes);
+}
+
+/* Where the blocks end in the chain less its last `without` blocks. */
+static uint64_t blocks_end(size_t without)
+{
+	uint64_t end = ARCHIVE_MAGIC_BYTES;
+
+	for (size_t i = 0; i < t->blocks - without; i++)
+		end += ARCHIVE_RECORD_HEAD_BYTES + BLOCK_HEADER_BYTES + t->block[i].header.body_len;
+	return end;
+}
+
+/* Writes the bytes of the file "whole" from `offset` on, less the last `cut`, as a tail. */
+static void put_tail(const char *name, uint64_t offset, size_t cut)
+{
+	const struct file_bytes whole = bytes_of("whole");
+	FILE *f = fopen(member_path(&organiser, "%s", name).text, "wb");
+
+	archive_tail_begin(f, offset);
+	assert_int_equal(fwrite(whole.bytes + offset, whole.len - offset - cut, 1, f), 1);
+	assert_int_equal(fclose(f), 0);
+	free(whole.bytes);
+}
+
+static void flip(const char *name, uint64_t offset)
+{
+	const struct file_bytes b = bytes_of(name);
+
+	b.bytes[offset] ^= 1;
+	assert_int_equal(member_update(member_path(&organiser, "%s", name).text, b.bytes, b.len), ST_OK);
+	free(b.bytes);
+}
+
+static void start_without(size_t blocks)
+{
+	put("whole", 0);
+	put("before", blocks);
+	put(MEMBER_ARCHIVE, blocks);
+	assert_int_equal(restart(), ST_OK);
+}
+
+static void a_tail_gives_the_state_of_the_whole_archive(void **state)
+{
+	FILE *f;
+	struct audit fresh;
+	struct stat before, after;
+
+	start_without(t->blocks - 2);
+	assert_int_equal(stat(member_path(&organiser, MEMBER_ARCHIVE).text, &before), 0);
+	for (size_t without = t->blocks - 2; without-- > 0;) {
+		put("whole", without);
+		put_tail("in/archive-1", blocks_end(without + 1), 0);
+		assert_int_equal(restart(), ST_OK);
+		assert_same_files(MEMBER_ARCHIVE, "whole");
+		assert_int_equal(s->workspace.chain.height, t->blocks - 1 - without);
+	}
+	assert_int_equal(stat(member_path(&organiser, MEMBER_ARCHIVE).text, &after), 0);
+	assert_int_equal(after.st_ino, before.st_ino);
+	assert_int_equal(after.st_size, s->workspace.chain.size);
+	f = fopen(member_path(&organiser, "whole").text, "rb");
+	assert_int_equal(
+		audit_run(&fresh, f, &(struct audit_options){ .fingerprint = t->m->election_id }), ST_OK);
+	for (size_t i = AUDIT_CONSTITUTION; i < AUDIT_CHECKS; i++) {
+		assert_int_equal(s->workspace.audit.lines[i].outcome, fresh.lines[i].outcome);
+		assert_int_equal(s->workspace.audit.lines[i].count, fresh.lines[i].count);
+	}
+	assert_int_not_equal(s->workspace.chronicle.closed, 0);
+	audit_free(&fresh);
+	assert_int_equal(fclose(f), 0);
+}
+
+static void a_reader_keeps_the_archive_that_it_opened(void **state)
+{
+	struct stat info;
+	uint64_t size;
+	int fd;
+
+	start_without(2);
+	size = s->workspace.chain.size;
+	fd = open_file(MEMBER_ARCHIVE);
+	put_tail("in/archive-1", blocks_end(2), 0);
+	assert_int_equal(restart(), ST_OK);
+	assert_same_files(MEMBER_ARCHIVE, "whole");
+	assert_int_equal(fstat(fd, &info), 0);
+	assert_int_equal(info.st_nlink, 0);
+	assert_int_equal(info.st_size, size);
+	assert_int_equal(close(fd), 0);
+}
+
+static void the_known_blocks_of_a_tail_are_not_stored(void **state)
+{
+	start_without(1);
+	put_tail("in/archive-1", blocks_end(3), 0);
+	flip("in/archive-1", TAIL_HEAD_BYTES + blocks_end(2) - blocks_end(3) - 1); /* in a body */
+	assert_int_equal(restart(), ST_OK);
+	assert_same_files(MEMBER_ARCHIVE, "whole");
+	put("whole", 1);
+	put_tail("in/archive-1", blocks_end(3), 0);
+	assert_int_equal(restart(), ST_OK);
+	assert_false(s->arrivals.is_refused[1]); /* it is only late */
+	assert_int_equal(s->workspace.chain.height, t->blocks - 1);
+}
+
+static void assert_refused(void)
+{
+	assert_int_equal(restart(), ST_OK);
+	assert_true(s->arrivals.is_refused[1]);
+	assert_int_equal(s->workspace.chain.height, t->blocks - 3);
+	assert_same_files(MEMBER_ARCHIVE, "before");
+}
+
+static void a_false_tail_changes_nothing(void **state)
+{
+	const uint64_t end = blocks_end(2), len = blocks_end(0) - end;
+	const uint64_t flipped[] = { 0, 7, 8, 12, 100, 8 + len - 1, 8 + len + 10, 8 + len + 400 };
+
+	start_without(2);
+	for (size_t i = 0; i < sizeof(flipped) / sizeof(*flipped); i++) {
+		put_tail("in/archive-1", end, 0);
+		flip("in/archive-1", flipped[i]);
+		assert_refused();
+	}
+	put_tail("in/archive-1", end, 1);
+	assert_refused();
+	put_tail("in/archive-1", blocks_end(1), 0);
+	assert_refused();
+	assert_false(file_is_there(member_path(&organiser, MEMBER_EVIDENCE).text));
+	put_tail("in/archive-1", end, 1);
+	put_tail("in/archive-2", end, 0);
+	assert_int_equal(restart(), ST_OK);
+	assert_false(s->arrivals.is_refused[2]);
+	assert_same_files(MEMBER_ARCHIVE, "whole");
+}
+
+static void two_signed_tails_are_a_fork(void **state)
+{
+	start_without(2);
+	put_tail("in/archive-1", blocks_end(2), 0);
+	t->block[t->blocks - 2].header.time_min++;
+	put("whole", 1);
+	put_tail("in/archive-2", blocks_end(2), 0);
+	assert_int_equal(restart(), ST_FORK);
+	assert_same_files("contradiction/arrived-2.kalpis", "whole");
+}
+
+static void an_invalid_signed_tail_is_kept(void **state)
+{
+	start_without(2);
+	t->block[t->blocks - 1].header.state_hash[0] ^= 1;
+	put("whole", 0);
+	put_tail("in/archive-1", blocks_end(2), 0);
+	assert_refused();
+	assert_same_files("evidence/arrived-1.kalpis", "whole");
+}
+
+static void an_append_is_finished_after_a_crash(void **state)
+{
+	start_without(2);
+	put_tail("work/service/redo", blocks_end(2), 0);
+	assert_int_equal(truncate(member_path(&organiser, MEMBER_ARCHIVE).text, (off_t)blocks_end(2) + 9),
+	                 0);
+	snapshot_free(s);
+	s = snapshot_load(&organiser);
+	assert_int_equal(snapshot_open(s, "terminal", false, &fault), ST_OK);
+	assert_same_files(MEMBER_ARCHIVE, "whole");
+	assert_int_equal(s->workspace.chain.height, t->blocks - 1);
+}
+
+/* --- fetching -------------------------------------------------------------------------------- */
+
+/* Returns where the transfer from this host would go on, and completes it. */
+static uint64_t resume(unsigned int slot, struct part_wish wish)
+{
+	const struct file_bytes whole = bytes_of("whole");
+	struct archive_part part;
+
+	wish.own_end = blocks_end(3);
+	wish.size = whole.len;
+	assert_int_equal(archive_part_open(&part, &organiser, slot, &wish), ST_OK);
+	assert_int_equal(fwrite(whole.bytes + part.offset, whole.len - part.offset, 1, part.file), 1);
+	assert_int_equal(fclose(part.file), 0);
+	free(whole.bytes);
+	assert_int_equal(archive_part_deliver(&organiser, slot), ST_OK);
+	put_tail("expected", blocks_end(3), 0);
+	assert_same_files(slot == 1 ? "in/archive-1" : "in/archive-2", "expected");
+	return part.offset;
+}
+
+static void an_interrupted_transfer_resumes(void **state)
+{
+	const uint64_t inside = blocks_end(1) - 3;
+	struct stat whole;
+
+	put("whole", 0);
+	assert_int_equal(stat(member_path(&organiser, "whole").text, &whole), 0);
+	assert_int_equal(resume(1, (struct part_wish){ 0 }), blocks_end(3));
+	put_tail("in/part-1", blocks_end(3), 20);
+	assert_int_equal(resume(1, (struct part_wish){ .is_same_offer = true }), whole.st_size - 20);
+	put_tail("in/part-1", blocks_end(3), 20);
+	assert_int_equal(resume(1, (struct part_wish){ 0 }), blocks_end(0));
+	put_tail("in/part-1", blocks_end(3), (size_t)whole.st_size - inside);
+	assert_int_equal(resume(2, (struct part_wish){ .borrow_end = inside }), inside);
+	assert_int_equal(resume(2, (struct part_wish){ .borrow_end = inside - 1 }), blocks_end(3));
+	assert_int_equal(resume(1, (struct part_wish){ 0 }), inside);
+}
+
+static void no_host_can_keep_the_turn(void **state)
+{
+	const uint64_t bytes = 1000 * FETCH_BYTES_PER_MS, due_ms = FETCH_GRACE_MS + 1000;
+	struct fetch_queue q = { .is_taken = false };
+
+	assert_true(fetch_queue_ask(&q, 1, UINT32_MAX, 0));
+	assert_false(fetch_queue_ask(&q, 2, UINT32_MAX, 0));
+	assert_false(fetch_queue_ask(&q, 3, UINT32_MAX, 0));
+	assert_false(fetch_queue_ask(&q, 4, bytes, 0));
+	q.host[2].is_away = true;
+	assert_false(fetch_queue_ask(&q, 3, UINT32_MAX, due_ms - 1));
+	assert_false(fetch_queue_ask(&q, 4, bytes, due_ms));
+	assert_true(fetch_queue_ask(&q, 3, UINT32_MAX, due_ms));
+	fetch_queue_leave(&q, 3);
+	assert_false(fetch_queue_ask(&q, 3, 1, due_ms)); /* it is last now */
+	assert_true(fetch_queue_ask(&q, 4, bytes, due_ms));
+}
+
+static void changes_have_one_encoding(void **state)
+{
+	const struct object_index sent = { .generation = 7,
+		                               .object = { [2] = { 3, 4 }, [OBJECT_ARCHIVE] = { 5, 6 } },
+		                               .place = { .tip_offset = 8, .tip = { 9 } } };
+	struct object_index got = { .generation = 0 };
+	uint8_t bytes[CHANGES_BYTES_MAX];
+	const size_t len = changes_write(bytes, &sent,
+	                                 (bool[OBJECTS]){ [2] = true, [OBJECT_ARCHIVE] = true });
+
+	assert_int_equal(changes_read(&got, bytes, len), ST_OK);
+	assert_memory_equal(&got, &sent, sizeof(got));
+	assert_int_equal(changes_read(&got, bytes, len - 1), ST_FORMAT);
+	bytes[8 + 17] = 2;
+	assert_int_equal(changes_read(&got, bytes, 8 + 2 * 17), ST_FORMAT);
+	bytes[8] = OBJECTS;
+	assert_int_equal(changes_read(&got, bytes, 8 + 17), ST_FORMAT);
 }
 
 static void a_large_archive_needs_more_than_f_trustees(void **state)
@@ -425,6 +688,16 @@ int main(void)
 		JOINED(an_invalid_archive_does_not_hide_one_that_arrives_with_it),
 		JOINED(a_forged_block_is_not_a_fork),
 		JOINED(a_forged_block_accuses_no_server),
+		JOINED(a_tail_gives_the_state_of_the_whole_archive),
+		JOINED(a_reader_keeps_the_archive_that_it_opened),
+		JOINED(the_known_blocks_of_a_tail_are_not_stored),
+		JOINED(a_false_tail_changes_nothing),
+		JOINED(two_signed_tails_are_a_fork),
+		JOINED(an_invalid_signed_tail_is_kept),
+		JOINED(an_append_is_finished_after_a_crash),
+		JOINED(an_interrupted_transfer_resumes),
+		cmocka_unit_test(no_host_can_keep_the_turn),
+		cmocka_unit_test(changes_have_one_encoding),
 		JOINED(a_large_archive_needs_more_than_f_trustees),
 		JOINED(a_tail_at_the_start_leaves_the_fingerprint_checked),
 		JOINED(an_archive_without_room_for_its_copy_is_refused),
