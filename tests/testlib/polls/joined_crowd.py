@@ -14,6 +14,8 @@ from testlib.polls.desk import codes_of
 from network import run
 
 CAST = f"{BUILD}/tests/e2e/cast"
+MAKERS = 6
+ROUND = len(joined_election.COUNCIL)   # after so many voters, the choices repeat
 
 
 def usage(computer):
@@ -71,14 +73,21 @@ class Crowd(joined_election.Town):
         write_file(f"{self.root}/kiosk-words", self.kiosk.words + "\n")
         run(CAST, "unlock", self.kiosk.file("keys/*/machine-1.key"), f"{self.root}/kiosk-words",
             self.secret)
-        cards = self.folder("cards")
-        for i, code in enumerate(codes_of(f"{self.root}/cards.pdf")[:len(self.votes)]):
-            write_file(f"{cards}/{i:06}", f"\n    {code}\n")
-        subprocess.run([CAST, "make", self.opened, self.secret, self.ballots, cards], check=True)
+        codes, makers = codes_of(f"{self.root}/cards.pdf")[:len(self.votes)], []
+        self.share = -(-len(codes) // (MAKERS * ROUND)) * ROUND
+        for i, code in enumerate(codes):
+            write_file(f"{self.folder(f'cards/{i // self.share}')}/{i:06}", f"\n    {code}\n")
+        for name in os.listdir(f"{self.root}/cards"):
+            makers.append(subprocess.Popen(
+                ["setpriv", "--pdeathsig", "KILL", CAST, "make", self.opened, self.secret,
+                 self.folder(f"ballots/{name}"), f"{self.root}/cards/{name}"],
+                start_new_session=True))
+        expect({maker.wait() for maker in makers}, {0}, "the exit codes of cast make")
 
     def send(self, count, nodes="0,1,2,3"):
         """Returns when the next `count` ballots have their receipts."""
-        files = [f"{i + 1:06}.tx" for i in range(self.sent, self.sent + count)]
+        files = [f"{i // self.share}/{i % self.share + 1:06}.tx"
+                 for i in range(self.sent, self.sent + count)]
         subprocess.run(["nsenter", "-t", str(self.kiosk.computer.init.pid), "-n",
                         os.path.abspath(CAST), "vote", self.opened, self.secret, nodes, "4",
                         *files], cwd=self.ballots, check=True, stdout=subprocess.DEVNULL)
