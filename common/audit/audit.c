@@ -312,8 +312,12 @@ static enum status read_block(struct reading *r, const struct archive_record *re
 		    rec->header.proposer != committee_leader(&r->committee, rec->header.view))
 			return refuse_block(r, rec, &fault, ST_ROLE);
 		checked = readahead_checked(r->in);
-		st = chain_accept_checked(a->election, r->checker, &checked, &a->head, &rec->header,
-		                          rec->body, rec->body_len, &fault);
+		if (r->verdicts != NULL && election_phase(a->election) == PHASE_ENDED)
+			st = chain_accept(a->election, r->checker, r->verdicts, &a->head, &rec->header,
+			                  rec->body, rec->body_len, &fault);
+		else
+			st = chain_accept_checked(a->election, r->checker, &checked, &a->head, &rec->header,
+			                          rec->body, rec->body_len, &fault);
 		if (st == ST_NO_MEMORY)
 			return st;
 		if (st != ST_OK)

@@ -11,12 +11,12 @@
 #include <string.h>
 
 enum status audit_begin(struct audit *out, struct reading **resume, FILE *file,
-                        const struct audit_options *options)
+                        const struct audit_options *options, struct verdict_cache *verdicts)
 {
 	*out = (struct audit){ .verdict = AUDIT_UNDECIDED };
 	if ((*resume = alloc_zero(1, sizeof(**resume))) == NULL)
 		return ST_NO_MEMORY;
-	**resume = (struct reading){ .a = out, .o = options, .is_resumable = true };
+	**resume = (struct reading){ .a = out, .o = options, .verdicts = verdicts, .is_resumable = true };
 	return reading_run(*resume, file);
 }
 
@@ -46,6 +46,7 @@ enum status audit_resume(struct reading *resume, FILE *file, const struct audit_
 		.a = before.a,
 		.o = options,
 		.checker = before.checker,
+		.verdicts = before.verdicts,
 		.committee = before.committee,
 		.ids = before.ids,
 		.views = before.views,

@@ -16,9 +16,11 @@ enum { AUDIT_CACHE_SHARE = 8 };
 
 struct reading;
 
-/* Like audit_run.  *out must stay at its address.  Free *resume in any case. */
+/* Like audit_run.  *out must stay at its address.  Free *resume in any case.  After the end of
+ * voting, a transaction with a verdict in `verdicts`, which may be NULL, is not verified again. */
 MUST_USE enum status audit_begin(struct audit *out, struct reading **resume, FILE *file,
-                                 const struct audit_options *options);
+                                 const struct audit_options *options,
+                                 struct verdict_cache *verdicts);
 /* Reads on from the file's position, which stands for the end of the verified blocks.  Only for an
  * audit that has a block and in which no check has failed. */
 MUST_USE enum status audit_resume(struct reading *resume, FILE *file,

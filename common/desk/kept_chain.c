@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 
 enum { IDLE_MAX = 2 }; /* one window can have two roles */
+enum { VERDICTS_MAX = 1024 };
 
 struct entry {
 	struct kept_chain chain;
@@ -22,6 +23,32 @@ struct entry {
 };
 
 static struct entry *entries;
+
+/* NULL if memory has run out, which only costs time. */
+static struct verdict_cache *kept_verdicts(void)
+{
+	static struct verdict_cache *cache;
+
+	if (cache == NULL && verdict_cache_new(&cache, VERDICTS_MAX) != ST_OK)
+		return NULL;
+	return cache;
+}
+
+enum status kept_chain_check(const struct election_params *p, const struct tx *tx,
+                             struct verdict *verdict)
+{
+	enum status st;
+
+	if (tx->type != TX_MIX && tx->type != TX_ROLL)
+		return election_check(p, tx, verdict);
+	tx_plain_id(verdict->id, tx);
+	memcpy(verdict->params, p->hash, sizeof(verdict->params));
+	if (verdict_cache_has(kept_verdicts(), verdict))
+		return ST_OK;
+	if ((st = election_check(p, tx, verdict)) == ST_OK)
+		verdict_cache_put(kept_verdicts(), verdict);
+	return st;
+}
 
 static size_t folder_len(const char *path)
 {
@@ -95,7 +122,7 @@ static enum status read_on(struct entry *e, FILE *file, const uint8_t *fingerpri
 		.memory = cache_folder(cache) == ST_OK ? cache : NULL,
 		.memory_least = KEPT_CACHE_BYTES,
 	};
-	enum status st = e->resume == NULL ? audit_begin(&k->audit, &e->resume, file, &o) :
+	enum status st = e->resume == NULL ? audit_begin(&k->audit, &e->resume, file, &o, kept_verdicts()) :
 	                                     audit_resume(e->resume, file, &o);
 
 	e->is_usable = false;

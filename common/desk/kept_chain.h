@@ -39,6 +39,11 @@ MUST_USE enum status kept_chain_extend(const struct kept_chain *k, FILE *tail);
 const struct kept_chain *kept_chain_of(const struct audit *a);
 void kept_chain_release(const struct kept_chain *k);
 
+/* Like election_check, but keeps the verdict, so that a mix step or a roll is not verified again
+ * while it waits, nor a mix step when its block comes. */
+MUST_USE enum status kept_chain_check(const struct election_params *p, const struct tx *tx,
+                                      struct verdict *verdict);
+
 /* If the file continues a kept chain, describes the blocks that are kept, and returns true. */
 bool kept_chain_look(struct chain_copy *out, struct archive_place *place, const char *path, int fd);
 

@@ -7,6 +7,7 @@
 #include "common/desk/workspace.h"
 
 #include "common/base/alloc.h"
+#include "common/desk/kept_chain.h"
 #include "common/rules/mixing.h"
 
 #include <stdlib.h>
@@ -56,7 +57,7 @@ static enum status apply_step(struct election *e, struct waiting *w, size_t len,
 	enum status st;
 
 	for (size_t i = 0; i < len; i++)
-		if (!w[i].is_taken && election_check(p, &w[i].tx, &w[i].verdict) != ST_OK)
+		if (!w[i].is_taken && kept_chain_check(p, &w[i].tx, &w[i].verdict) != ST_OK)
 			memset(&w[i].verdict, 0, sizeof(w[i].verdict));   /* invalid, or for another step */
 	params_unref(p);
 	qsort(w, len, sizeof(*w), compare_ids);

@@ -68,7 +68,7 @@ static bool is_current_tx(const struct workspace *d, const struct usb_file *s)
 	enum status st = tx_decode(&tx, s->bytes, s->len);
 
 	if (st != ST_OK || !check_is_of_phase(d->manifest, tx.type, d->params->phase) ||
-	    election_check(d->params, &tx, &verdict) != ST_OK)
+	    kept_chain_check(d->params, &tx, &verdict) != ST_OK)
 		return false;
 	st = election_would_apply(d->audit.election, 0, &tx, &verdict);
 	return st == ST_OK || st == ST_EARLY;
