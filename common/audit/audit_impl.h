@@ -21,7 +21,7 @@ struct reading {
 	const struct audit_options *o;
 	struct readahead *in;
 	struct checker *checker;
-	struct verdict_cache *verdicts;   /* borrowed; may be NULL */
+	struct verdict_cache *verdicts; /* borrowed; may be NULL */
 	struct committee committee;
 	uint8_t (*ids)[BLOCK_ID_BYTES];   /* each block's id, for matching certificates */
 	uint64_t *views;                  /* each block's consensus view */

@@ -16,7 +16,9 @@ enum status audit_begin(struct audit *out, struct reading **resume, FILE *file,
 	*out = (struct audit){ .verdict = AUDIT_UNDECIDED };
 	if ((*resume = alloc_zero(1, sizeof(**resume))) == NULL)
 		return ST_NO_MEMORY;
-	**resume = (struct reading){ .a = out, .o = options, .verdicts = verdicts, .is_resumable = true };
+	**resume = (struct reading){
+		.a = out, .o = options, .verdicts = verdicts, .is_resumable = true
+	};
 	return reading_run(*resume, file);
 }
 

@@ -122,8 +122,9 @@ static enum status read_on(struct entry *e, FILE *file, const uint8_t *fingerpri
 		.memory = cache_folder(cache) == ST_OK ? cache : NULL,
 		.memory_least = KEPT_CACHE_BYTES,
 	};
-	enum status st = e->resume == NULL ? audit_begin(&k->audit, &e->resume, file, &o, kept_verdicts()) :
-	                                     audit_resume(e->resume, file, &o);
+	enum status st = e->resume == NULL ?
+	                     audit_begin(&k->audit, &e->resume, file, &o, kept_verdicts()) :
+	                     audit_resume(e->resume, file, &o);
 
 	e->is_usable = false;
 	if (st != ST_OK)

@@ -262,7 +262,8 @@ static void flip(const char *name, uint64_t offset)
 	const struct file_bytes b = bytes_of(name);
 
 	b.bytes[offset] ^= 1;
-	assert_int_equal(member_update(member_path(&organiser, "%s", name).text, b.bytes, b.len), ST_OK);
+	assert_int_equal(member_update(member_path(&organiser, "%s", name).text, b.bytes, b.len),
+	                 ST_OK);
 	free(b.bytes);
 }
 
@@ -293,8 +294,9 @@ static void a_tail_gives_the_state_of_the_whole_archive(void **state)
 	assert_int_equal(after.st_ino, before.st_ino);
 	assert_int_equal(after.st_size, s->workspace.chain.size);
 	f = fopen(member_path(&organiser, "whole").text, "rb");
-	assert_int_equal(
-		audit_run(&fresh, f, &(struct audit_options){ .fingerprint = t->m->election_id }), ST_OK);
+	assert_int_equal(audit_run(&fresh, f,
+	                           &(struct audit_options){ .fingerprint = t->m->election_id }),
+	                 ST_OK);
 	for (size_t i = AUDIT_CONSTITUTION; i < AUDIT_CHECKS; i++) {
 		assert_int_equal(s->workspace.audit.lines[i].outcome, fresh.lines[i].outcome);
 		assert_int_equal(s->workspace.audit.lines[i].count, fresh.lines[i].count);
@@ -392,7 +394,8 @@ static void an_append_is_finished_after_a_crash(void **state)
 {
 	start_without(2);
 	put_tail("work/service/redo", blocks_end(2), 0);
-	assert_int_equal(truncate(member_path(&organiser, MEMBER_ARCHIVE).text, (off_t)blocks_end(2) + 9),
+	assert_int_equal(truncate(member_path(&organiser, MEMBER_ARCHIVE).text,
+	                          (off_t)blocks_end(2) + 9),
 	                 0);
 	snapshot_free(s);
 	s = snapshot_load(&organiser);
