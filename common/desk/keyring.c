@@ -120,8 +120,9 @@ static enum status make_key(struct keyring *s, const struct group *suite, struct
 static void say_if_forgotten(const struct workspace *d)
 {
 	const bool is_trustee = d->me.role == PERSON_TRUSTEE;
+	const bool is_registrar = d->me.role == PERSON_REGISTRAR;
 	const bool is_organiser = d->me.role == PERSON_OFFICER ||
-	                          (d->me.role == PERSON_REGISTRAR && people_has_one_official(&d->people));
+	                          (is_registrar && people_has_one_official(&d->people));
 
 	talk_say(TALK_PLAIN, "If your secret words are lost, so is your key. Nobody can recover them, "
 	                     "and your spare key needs them too.");

@@ -94,8 +94,8 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 static bool is_finished(const struct member *m)
 {
 	struct snapshot *s = snapshot_load(m);
-	const bool is_over = s != NULL &&
-	                     snapshot_open(s, "ports", false, &(struct fault){ .st = ST_OK }) == ST_OK &&
+	struct fault ignored = { .st = ST_OK };
+	const bool is_over = s != NULL && snapshot_open(s, "ports", false, &ignored) == ST_OK &&
 	                     next_is_over(s);
 
 	snapshot_free(s);
