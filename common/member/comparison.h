@@ -30,7 +30,7 @@ MUST_USE enum status comparison_ask(const uint8_t election_id[static 32], const 
  * the registrar's deputy, the organiser could change the roll by herself. */
 MUST_USE enum status comparison_refuse_deputies(const struct manifest *m, struct fault *fault);
 
-/* Eight digits that tell the organiser which machine has sent these public keys.  They can be short,
+/* Eight digits that tell the organiser which machine has sent these public keys.  They suffice,
  * because an invitation admits one computer: if a stranger has used it, the real machine has no
  * number to imitate. */
 struct check_number {

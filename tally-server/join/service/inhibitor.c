@@ -82,7 +82,7 @@ static void ask_logind(const struct member *m)
 }
 
 /* Before systemd 257, an inhibitor does not bind its own user, and GNOME's idle timer heeds only
- * GNOME's inhibitors.  Those are lost at logout, so they are renewed.  Without GNOME, this fails. */
+ * GNOME's inhibitors.  Those are lost at logout, so they are renewed.  Elsewhere, this fails. */
 static void ask_gnome(void)
 {
 	pid_t pid;
