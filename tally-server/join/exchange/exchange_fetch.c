@@ -411,7 +411,7 @@ static enum status download_archive(const struct peer *p)
 	return download(p, part.file, OBJECT_ARCHIVE, part.offset);
 }
 
-/* Release 0.8.0 does not name its last block, so only its tail shows a fork, and it gets no turn. */
+/* Release 0.8.0 names no last block, so only its tail shows a fork.  It waits for no turn. */
 static enum status fetch_archive(struct peer *p)
 {
 	const struct object_version offered = p->index.object[OBJECT_ARCHIVE];
