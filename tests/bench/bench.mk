@@ -40,6 +40,7 @@ bench:   ## print the cost of operations, in units of one point decompression
 	$(Q)BUILD=$(BUILD) tests/bench/meek
 	$(Q)BUILD=$(BUILD) tests/bench/watch
 	$(Q)BUILD=$(BUILD) tests/bench/joined
+	$(Q)BUILD=$(BUILD) tests/bench/public_page
 	$(Q)BUILD=$(BUILD) tests/bench/joined_size
 	$(Q)BUILD=$(BUILD) tests/bench/page
 	$(Q)BUILD=$(BUILD) tests/bench/vote_page
