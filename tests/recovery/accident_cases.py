@@ -110,8 +110,8 @@ def server_with_second_disk():
             yield s
 
 
-def server_with_backup_host():
-    s = OperatedServer()
+def server_with_backup_host(make=OperatedServer):
+    s = make()
     os.mkdir(s.path("offsite"))
     s.ssh = MockSsh(s, s.path("offsite"))
     s.env["PATH"] = s.ssh.path
