@@ -13,8 +13,8 @@
 #include "tally-server/join/nearby/pairing_process.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/session.h"
-#include "tally-server/join/status.h"
-#include "tally-server/join/warnings.h"
+#include "tally-server/join/screen/status.h"
+#include "tally-server/join/screen/warnings.h"
 
 #include <stdlib.h>
 

@@ -9,7 +9,7 @@
 #define KALPIS_JOIN_SESSION_H
 
 #include "tally-server/join/enter.h"
-#include "tally-server/join/screen.h"
+#include "tally-server/join/screen/screen.h"
 
 /* Runs until the user leaves.  The caller holds the member's terminal lock.  New invitations are
  * valid for this many minutes. */

@@ -12,7 +12,7 @@
 #include "common/text/hex.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
-#include "tally-server/join/public_view.h"
+#include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/session_stop.h"
 
 static const struct workspace *main_desk(const struct session *s)

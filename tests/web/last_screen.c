@@ -5,7 +5,7 @@
  */
 #include "common/audit/audit.h"
 #include "crypto/mem.h"
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/view.h"
 #include "tests/unit/lib/must.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
  */
 #include "tally-server/join/enter.h"
 #include "tally-server/join/setup.h"
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/view.h"
 #include "tally-server/trustee/trustee.h"
 #include "tests/unit/lib/guided_election.h"
 #include "tests/unit/lib/scratch.h"

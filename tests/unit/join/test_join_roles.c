@@ -3,7 +3,7 @@
  */
 #include "common/desk/memo.h"
 #include "common/member/member_files.h"
-#include "tally-server/join/warnings.h"
+#include "tally-server/join/screen/warnings.h"
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

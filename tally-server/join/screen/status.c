@@ -1,14 +1,14 @@
 /*
  * status.c: says where each election on this computer stands (status.h).
  */
-#include "tally-server/join/status.h"
+#include "tally-server/join/screen/status.h"
 
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
 #include "common/desk/pages.h"
-#include "tally-server/join/status_json.h"
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/status_json.h"
+#include "tally-server/join/screen/view.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,11 +2,11 @@
  * public_view.h: what the officials' screen says about this computer's public page, and the
  * command `page`.
  */
-#ifndef KALPIS_JOIN_PUBLIC_VIEW_H
-#define KALPIS_JOIN_PUBLIC_VIEW_H
+#ifndef KALPIS_JOIN_SCREEN_PUBLIC_VIEW_H
+#define KALPIS_JOIN_SCREEN_PUBLIC_VIEW_H
 
 #include "common/paper/qr.h"
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/view.h"
 
 enum { PUBLIC_VIEW_MARGIN = 2 }; /* light squares around a QR code on a terminal */
 

@@ -1,7 +1,7 @@
 /*
  * view.c: composes the text of the officials' screen from the situation (view.h).
  */
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/view.h"
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
@@ -16,9 +16,9 @@
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/replace.h"
-#include "tally-server/join/public_view.h"
+#include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
-#include "tally-server/join/warnings.h"
+#include "tally-server/join/screen/warnings.h"
 #include "tally-server/join/result_folder.h"
 
 #include <stdio.h>

@@ -5,13 +5,13 @@
  * between them can be scrolled.  If it does not fit, the table of computers comes last, so that
  * what is in the way stays in sight.
  */
-#include "tally-server/join/screen.h"
+#include "tally-server/join/screen/screen.h"
 
 #include "common/desk/busy.h"
 #include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/view/canvas.h"
-#include "tally-server/join/public_view.h"
+#include "tally-server/join/screen/public_view.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
  * status.h: `kalpis status`, for elections over a network and for those with a USB drive.
  */
-#ifndef KALPIS_JOIN_STATUS_H
-#define KALPIS_JOIN_STATUS_H
+#ifndef KALPIS_JOIN_SCREEN_STATUS_H
+#define KALPIS_JOIN_SCREEN_STATUS_H
 
 #include "common/base/fault.h"
 

@@ -2,10 +2,10 @@
  * screen.h: shows the officials' view (view.h) and reads commands, on a full screen or in line
  * mode.  Line mode never moves the cursor, so it suits screen readers.
  */
-#ifndef KALPIS_JOIN_SCREEN_H
-#define KALPIS_JOIN_SCREEN_H
+#ifndef KALPIS_JOIN_SCREEN_SCREEN_H
+#define KALPIS_JOIN_SCREEN_SCREEN_H
 
-#include "tally-server/join/view.h"
+#include "tally-server/join/screen/view.h"
 
 /* All zeros is line mode. */
 struct screen {

@@ -1,7 +1,7 @@
 /*
  * warnings.c: the sentences of warnings.h.
  */
-#include "tally-server/join/warnings.h"
+#include "tally-server/join/screen/warnings.h"
 
 #include "common/base/clock.h"
 #include "common/ledger/amend.h"

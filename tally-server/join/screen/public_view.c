@@ -1,7 +1,7 @@
 /*
  * public_view.c: the public page on the officials' screen (public_view.h).
  */
-#include "tally-server/join/public_view.h"
+#include "tally-server/join/screen/public_view.h"
 
 #include "common/desk/answer.h"
 #include "common/net/ports.h"

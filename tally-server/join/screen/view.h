@@ -2,8 +2,8 @@
  * view.h: everything that the officials' screen says, as text.  The full screen (screen.h), line
  * mode and `kalpis status` all show this, and add nothing.
  */
-#ifndef KALPIS_JOIN_VIEW_H
-#define KALPIS_JOIN_VIEW_H
+#ifndef KALPIS_JOIN_SCREEN_VIEW_H
+#define KALPIS_JOIN_SCREEN_VIEW_H
 
 #include "common/desk/situation_words.h"
 #include "common/desk/workflow.h"

@@ -2,8 +2,8 @@
  * status_json.h: the output of `kalpis status --json`, which kalpis-join(1) describes.  It never
  * contains an invitation.
  */
-#ifndef KALPIS_JOIN_STATUS_JSON_H
-#define KALPIS_JOIN_STATUS_JSON_H
+#ifndef KALPIS_JOIN_SCREEN_STATUS_JSON_H
+#define KALPIS_JOIN_SCREEN_STATUS_JSON_H
 
 #include "common/desk/notices.h"
 #include "common/desk/situation.h"

@@ -2,8 +2,8 @@
  * warnings.h: what the officials' screen says besides the situation: what other members have tried
  * without the right to, and what could make this computer drop out.
  */
-#ifndef KALPIS_JOIN_WARNINGS_H
-#define KALPIS_JOIN_WARNINGS_H
+#ifndef KALPIS_JOIN_SCREEN_WARNINGS_H
+#define KALPIS_JOIN_SCREEN_WARNINGS_H
 
 #include "common/desk/notices.h"
 #include "tally-server/join/roles.h"

@@ -1,7 +1,7 @@
 /*
  * screen.c: line mode, and the keyboard of both modes (screen.h).
  */
-#include "tally-server/join/screen.h"
+#include "tally-server/join/screen/screen.h"
 
 #include "common/desk/busy.h"
 #include "common/view/canvas.h"
