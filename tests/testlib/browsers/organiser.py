@@ -58,12 +58,15 @@ class Organiser:
                           f".includes({json.dumps(text)})")
 
     def reach(self, ident):
-        """Moves the focus with Tab, Shift+Tab, and within radio buttons the arrow keys."""
+        """Moves the focus with Tab, Shift+Tab, and within radio buttons the arrow keys. Tab enters
+        a group of them only at the one that is checked."""
         self.browser.wait(f"document.getElementById('{ident}') !== null")
         for _ in range(150):
             is_there, is_radio, is_past = self.browser.run(f"""((to, at) => [to === at,
                 to.type === 'radio' && at.name === to.name,
-                !!(to.compareDocumentPosition(at) & 4)])(
+                !!((to.type === 'radio' && at.name !== to.name &&
+                    [...document.getElementsByName(to.name)].find((one) => one.checked) || to)
+                    .compareDocumentPosition(at) & 4)])(
                 document.getElementById('{ident}'), document.activeElement)""")
             if is_there:
                 return

@@ -81,6 +81,17 @@ def make_certificates(folder):
     return f"{folder}/fullchain.pem", f"{folder}/privkey.pem"
 
 
+def certify_names(folder, count):
+    """Replaces the certificate, as certbot would, with one for a few names and no wildcard."""
+    names = ["console", "signin", "test-ballot", *(f"vote{i + 1}" for i in range(count))]
+    subprocess.run(
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 "
+        "-subj /CN=site -CA root.crt -CAkey root.key -keyout privkey.pem -out fullchain.pem "
+        f"-addext basicConstraints=CA:false -addext subjectAltName=DNS:{OTHER_SITE}," +
+        ",".join(f"DNS:{name}.{DOMAIN}" for name in names),
+        shell=True, cwd=folder, check=True, capture_output=True)
+
+
 def find_traefik():
     """Debian has no package. Without one of conda's clients, the result may not exist."""
     def install(folder):
