@@ -430,7 +430,8 @@ static void check_trustees(const struct survey *v)
 		able += p->task != TASK_NONE && !is_unavailable(p);
 		is_early |= check_policy(v, p) == ST_EARLY;
 		if (is_next && (is_unavailable(p) || check_policy(v, p) == ST_ONCE))
-			(void)add(v, OBSTACLE_MISSING_TRUSTEE, p->person, true);
+			add(v, OBSTACLE_MISSING_TRUSTEE, p->person, true)->time =
+				is_ceremony && d->due.not_before > v->now_min ? d->due.not_before : 0;
 	}
 	if (is_early)
 		add(v, OBSTACLE_TIME, NULL, true)->time = election_finish_time(d->audit.election);

@@ -158,6 +158,11 @@ static void say_of_computer(struct notices *to, enum talk_sign sign, const struc
 			who.text, o->number);
 	else if (o->kind == OBSTACLE_UNATTENDED)
 		notices_add(to, sign, "%s has closed the window. Ask them to type: kalpis join", who.text);
+	else if (o->kind == OBSTACLE_MISSING_TRUSTEE && o->time != 0)
+		notices_add(to, sign,
+		            "The next step belongs to %s, who cannot take it now. The other trustees must "
+		            "wait until %s before they can go on without them.",
+		            who.text, time_of(o->time).text);
 	else if (o->kind == OBSTACLE_MISSING_TRUSTEE)
 		notices_add(to, sign,
 		            "The next step belongs to %s, who cannot take it now. To go on "

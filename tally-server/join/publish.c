@@ -229,6 +229,16 @@ static void plan_refusals(struct exchange_plan *plan, const struct snapshot *s)
 		plan->refusals[i] = (uint8_t)(before.refusals[i] + s->arrivals.is_refused[i]);
 }
 
+/* A new address outdates the manifest here, but another member may have all signatures already.
+ * Its chain then prevails. */
+static bool has_any_manifest(const struct workspace *d)
+{
+	for (size_t i = 0; i < d->files.count; i++)
+		if (d->files.items[i].is.kind == USB_FILE_MANIFEST)
+			return true;
+	return false;
+}
+
 struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 {
 	struct snapshot *s = snapshot_load(m);
@@ -268,7 +278,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	}
 	/* A trustee's own node is a better source.  But until block 1, its workflow waits for the other
 	 * servers' files, which those drop as soon as they have it. */
-	plan.wants_archives = d->manifest != NULL && !plan.is_voting &&
+	plan.wants_archives = has_any_manifest(d) && !plan.is_voting &&
 	                      (!slot_is_trustee(m->slot) || plan.archive.version == 0 ||
 	                       m->is_replacement);
 	if (st == ST_OK && (st = publish_bundle(s, has_chain)) == ST_OK)

@@ -48,7 +48,8 @@ static const struct rewording SENTENCES[] = {
 	{ "This machine cannot reach the election's servers. Please use another one. Poll worker: "
 	  "check the network cable, and that this machine is registered.",
 	  WORDS("This machine cannot send votes at the moment. Please tell the chair.") },
-	{ "This machine has a fault. Please use another one. Poll worker: call the technician.",
+	{ "This machine has a fault. Please use another one. Poll worker: restart it. If that does not "
+	  "help, call the technician.",
 	  WORDS("This machine cannot send votes at the moment. Please tell the chair.") },
 };
 

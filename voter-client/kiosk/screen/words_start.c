@@ -48,7 +48,7 @@ void words_out(const struct session *s, struct screen *out)   /* out of service 
 		                                "and that this machine is registered.") },
 		[SERVICE_BROKEN] = { WORDS("Not in service"),
 		                     WORDS("This machine has a fault. Please use another one. Poll worker: "
-		                           "call the technician.") },
+		                           "restart it. If that does not help, call the technician.") },
 		[SERVICE_CANCELLED] = { WORDS("Cancelled"),
 		                        WORDS("This election was cancelled. No votes can be cast, and none "
 		                              "will be counted.") },
