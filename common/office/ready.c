@@ -61,10 +61,8 @@ static void say_styles(struct ready *r, const struct expected *x)
 		    "unit \"%s\", ballot style \"%s\": %u voters", unit->id, x->m->styles[s].id,
 		    x->by_style[s]);
 		if (x->m->styles_len == x->m->units_len)
-			in_words(r,
-			         words_count(words_locale(),
-			                     "%s: %u voter is on the list.",
-			                     "%s: %u voters are on the list.",
+			in_words(r, words_count(words_locale(),
+			                     "%s: %u voter is on the list.", "%s: %u voters are on the list.",
 			                     x->by_style[s]),
 			         unit->name.in[0], x->by_style[s]);
 		else

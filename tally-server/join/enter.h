@@ -19,9 +19,9 @@ struct enter_options {
 /* Asks for a new election.  ST_AGAIN: the officer's program ended without one, and has said why. */
 MUST_USE enum status enter_new(struct member *m, const struct enter_options *o,
                                struct fault *fault);
-/* Uses the invitation in the text.  If the text is NULL or only an address, it continues with a role
- * that this computer has, or else gets an invitation.  ST_EXISTS, without a fault: another window
- * has the election, and the address has been passed on. */
+/* Uses the invitation in the text.  If the text is NULL or only an address, it continues with a
+ * role that this computer has, or else gets an invitation.  ST_EXISTS, without a fault: another
+ * window has the election, and the address has been passed on. */
 MUST_USE enum status enter_join(struct member *m, const struct enter_options *o, const char *text,
                                 struct fault *fault);
 /* Lets the member look for the other hosts at this address. */

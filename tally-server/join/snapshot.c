@@ -70,7 +70,8 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 	if (me == NULL)
 		return fault_set(fault, ST_ROLE, "you are no longer on the organiser's list of people");
 	if (slot != SLOT_ORGANISER && s->workspace.manifest != NULL && !s->workspace.has_chain &&
-	    s->held.pinned.len == 0 && comparison_refuse_deputies(s->workspace.manifest, fault) != ST_OK)
+	    s->held.pinned.len == 0 &&
+	    comparison_refuse_deputies(s->workspace.manifest, fault) != ST_OK)
 		return ST_ROLE;
 	s->workspace.me = *me;
 	s->has_workspace = true;

@@ -40,6 +40,19 @@ enum status readahead_begin(struct readahead *a)
 	return archive_read_begin(&a->in, a->in.file);
 }
 
+/* An archive is always read from its start. */
+enum status readahead_resume(struct readahead *a, const struct readahead_place *place)
+{
+	(void)a, (void)place;
+	return ST_NOT_FOUND;
+}
+
+struct readahead_place readahead_place(const struct readahead *a)
+{
+	(void)a;
+	return (struct readahead_place){ .count = 0 };
+}
+
 enum status readahead_next(struct readahead *a, const struct election *e,
                            struct archive_record *out)
 {

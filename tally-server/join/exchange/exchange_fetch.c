@@ -19,7 +19,8 @@
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
 enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
 enum { PAUSE_US = 20000, FAILED_US = 1000000 };
-enum { QUEUED_BYTES = 32 << 10, QUEUE_MS = 1000, STRIKE_MS = 500, STRIKES_MAX = 9 };
+enum { QUEUED_BYTES = 32 << 10, QUEUE_MS = 1000, QUEUE_POLL_MS = 20 };
+enum { STRIKE_MS = 500, STRIKES_MAX = 9 };
 enum { ONCE_TRIES = 4096 };
 
 #define BUNDLE_PART "in/bundle-part-%u"
@@ -259,20 +260,18 @@ static bool await_turn(struct peer *p, unsigned int object, uint64_t queued_byte
 {
 	struct exchange *x = p->x;
 	struct fetch_queue *q = &x->queue[object];
-	struct timespec until;
+	const uint64_t until_ms = clock_mono_ms() + QUEUE_MS;
 	bool wants, has_turn = false;
-	int error = 0;
 
-	(void)clock_gettime(CLOCK_REALTIME, &until);
-	until.tv_sec += QUEUE_MS / 1000;
 	(void)pthread_mutex_lock(&x->mutex);
 	while ((wants = is_wanted(p, object)) &&
 	       !(has_turn = queued_bytes == 0 ||
 	                    fetch_queue_ask(q, p->slot, queued_bytes, clock_mono_ms())) &&
-	       error == 0)
-		error = pthread_cond_timedwait(&x->changed, &x->mutex, &until);
-	if (q->host[p->slot].ticket != 0)
-		(void)pthread_cond_broadcast(&x->changed); /* another may be first now */
+	       clock_mono_ms() < until_ms) {
+		(void)pthread_mutex_unlock(&x->mutex);
+		(void)usleep(QUEUE_POLL_MS * 1000);
+		(void)pthread_mutex_lock(&x->mutex);
+	}
 	if (!wants)
 		fetch_queue_leave(q, p->slot);
 	q->host[p->slot].is_away = true;
@@ -285,7 +284,6 @@ static void end_turn(const struct peer *p, unsigned int object)
 {
 	(void)pthread_mutex_lock(&p->x->mutex);
 	fetch_queue_leave(&p->x->queue[object], p->slot);
-	(void)pthread_cond_broadcast(&p->x->changed);
 	(void)pthread_mutex_unlock(&p->x->mutex);
 }
 

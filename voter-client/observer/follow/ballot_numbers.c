@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/follow/ballot_numbers.h"
 
+#include "common/base/alloc.h"
 #include "voter-client/observer/site/day.h"
 
 #include <stdlib.h>
@@ -18,7 +19,7 @@ enum status ballot_numbers_read(struct ballot_numbers *n, const struct copy *c, 
 	struct store_place item;
 	enum status st = ST_OK;
 
-	if (n->number == NULL && (n->number = calloc(SITE_SLIPS_MAX, sizeof(*n->number))) == NULL)
+	if (n->number == NULL && (n->number = alloc_sparse(SITE_SLIPS_MAX, sizeof(*n->number))) == NULL)
 		return ST_NO_MEMORY;
 	while (n->count < most && !n->is_full &&
 	       (st = store_item_by_leaf(c->store, &item, n->leaf)) == ST_OK) {

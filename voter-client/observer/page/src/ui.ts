@@ -2,44 +2,19 @@
 import { showBand, showProgress, showVerdict } from "./banner.ts";
 import { hex } from "./bytes.ts";
 import type { ChainView } from "./chain_view.ts";
-import { checkOutcome } from "./checked.ts";
-import { countedResult, differences, table } from "./counted.ts";
 import { box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { ARCHIVE } from "./embedded.ts";
-import { partyText } from "./facts.ts";
 import type { Report } from "./report.ts";
 import { number, say } from "./say.ts";
-import type { Comparison, Shown } from "./shown.ts";
+import type { Shown } from "./shown.ts";
 import { typedOf } from "./typed.ts";
 import type { Typed } from "./typed.ts";
 import { comparisonOf } from "./comparison_words.ts";
+import { details } from "./verdict_details.ts";
 import { answerWithPage, unfinished, unreachable } from "./words.ts";
 import type { WorkerMessage, Task } from "./worker.ts";
 import { workerUrl } from "./workers.ts";
-
-const fold = (summary: string, ...children: Child[]): HTMLElement =>
-  make("details", {}, make("summary", {}, summary), ...children);
-
-function details(r: Report, compared: Comparison): Child[] {
-  const checks = r.checks.map((c, i) => [
-    `${i + 1}. ${c.name}`,
-    number(c.count),
-    checkOutcome(c.outcome),
-  ]);
-  const counts = fold(say("What your computer counted"), ...countedResult(r));
-  if (!compared.hasResult) counts.setAttribute("open", "");
-  const reports = r.accusations.map(({ by, about, text = "" }) => {
-    const subject = about === undefined ? "" : say("About: %s.", partyText(about));
-    return make("p", {}, `${partyText(by)}. ${subject} ${text}`);
-  });
-  return [
-    ...(compared.page === "differs" ? [differences(compared)] : []),
-    ...(r.results.length === 0 ? [] : [counts]),
-    fold(say("All checks"), table(r.title, checks)),
-    ...(reports.length === 0 ? [] : [fold(say("Reported problems"), ...reports)]),
-  ];
-}
 
 /** Larger archives are checked only on request, because mobile data can be expensive. */
 const UNASKED_BYTES = 20e6;
