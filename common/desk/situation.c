@@ -369,6 +369,16 @@ static void check_computer(const struct survey *v, const struct participant *p)
 		(void)add(v, OBSTACLE_DISK, p->person, false);
 }
 
+/* Such a computer is switched off or disconnected, so no firewall is to blame. */
+static bool is_silent_for_all(const struct survey *v, unsigned int trustee)
+{
+	for (const struct participant *p = v->out->of; p < v->out->of + v->out->count; p++)
+		if (p->has_row && p->person->role != PERSON_MACHINE && !is_away(p) &&
+		    trustee_in(p->computer->reached, trustee))
+			return false;
+	return find(v, PERSON_TRUSTEE, trustee)->state == COMPUTER_SILENT;
+}
+
 /* Before the signing.  Of the computers that cannot be reached, each row's first is named. */
 static void check_connections(const struct survey *v, const struct participant *p)
 {
@@ -378,7 +388,7 @@ static void check_connections(const struct survey *v, const struct participant *
 		(void)add(v, OBSTACLE_OTHER_BALLOT, p->person, true);
 	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
 		if (trustee_in(p->computer->unreached, i) && p->person->role != PERSON_REGISTRAR &&
-		    find(v, PERSON_TRUSTEE, i) != p) {
+		    find(v, PERSON_TRUSTEE, i) != p && !is_silent_for_all(v, i)) {
 			add(v, OBSTACLE_UNREACHABLE, p->person, is_trustee)->other =
 				find(v, PERSON_TRUSTEE, i)->person;
 			return;
