@@ -16,7 +16,9 @@
 #define REDO REDO_FOLDER "/redo"
 #define REDO_LOCK REDO_FOLDER "/redo.lock"
 
-enum { READERS_MS = 1000, POLL_MS = 10 };
+/* How long to wait for readers before the whole archive is copied instead.  Others fetch a host's
+ * archive, but nobody waits for that of a voting machine. */
+enum { HOST_PATIENCE_MS = 1000, MACHINE_PATIENCE_MS = 20000, POLL_MS = 10 };
 
 void archive_tail_begin(FILE *tail, uint64_t offset)
 {
@@ -83,12 +85,12 @@ enum status archive_tail_join(const char *path, const struct member *m, const ch
 }
 
 /* The kernel signals a reader's arrival, and SIGURG is ignored by default. */
-static bool take_lease(int fd)
+static bool take_lease(int fd, int patience_ms)
 {
 	if (fcntl(fd, F_SETSIG, SIGURG) != 0)
 		return false;
 	for (int waited = 0; fcntl(fd, F_SETLEASE, F_WRLCK) != 0; waited += POLL_MS) {
-		if (errno != EAGAIN || waited >= READERS_MS)
+		if (errno != EAGAIN || waited >= patience_ms)
 			return false;
 		(void)usleep(POLL_MS * 1000);
 	}
@@ -97,7 +99,7 @@ static bool take_lease(int fd)
 
 /* Returns ST_AGAIN, with the archive unchanged, if there is no lease or no room.  Room is reserved
  * first, so that a full disk cannot leave the archive half written. */
-static enum status write_in_place(const char *archive, const char *tail)
+static enum status write_in_place(const char *archive, const char *tail, int patience_ms)
 {
 	struct usb_copy_source rest;
 	uint64_t offset;
@@ -108,7 +110,8 @@ static enum status write_in_place(const char *archive, const char *tail)
 		return st;
 	fd = open(archive, O_RDWR | O_CLOEXEC);
 	if (fd < 0 || lseek(fd, 0, SEEK_END) < (off_t)offset ||
-	    fallocate(fd, FALLOC_FL_KEEP_SIZE, (off_t)offset, (off_t)rest.len) != 0 || !take_lease(fd))
+	    fallocate(fd, FALLOC_FL_KEEP_SIZE, (off_t)offset, (off_t)rest.len) != 0 ||
+	    !take_lease(fd, patience_ms))
 		st = ST_AGAIN;
 	else if (lseek(fd, (off_t)offset, SEEK_SET) < 0 || usb_copy_write(fd, &rest) != ST_OK ||
 	         ftruncate(fd, (off_t)(offset + rest.len)) != 0 || fdatasync(fd) != 0)
@@ -122,7 +125,8 @@ static enum status write_in_place(const char *archive, const char *tail)
 static enum status redo(const struct member *m, bool is_in_place)
 {
 	const struct member_path archive = member_path(m, MEMBER_ARCHIVE), log = member_path(m, REDO);
-	enum status st = is_in_place ? write_in_place(archive.text, log.text) : ST_AGAIN;
+	const int patience_ms = m->slot < SLOT_HOSTS ? HOST_PATIENCE_MS : MACHINE_PATIENCE_MS;
+	enum status st = is_in_place ? write_in_place(archive.text, log.text, patience_ms) : ST_AGAIN;
 
 	if (st == ST_AGAIN)
 		st = archive_tail_join(archive.text, m, log.text);
