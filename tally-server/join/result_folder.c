@@ -309,5 +309,6 @@ void result_folder_describe(struct notices *to, const struct snapshot *s)
 	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
 	notices_add(to, TALK_VERBATIM, "%s", path);
 	if (website_find(link, s->workspace.manifest->details.description.in[0])[0] != '\0')
-		notices_add(to, TALK_PLAIN, "For the voters, the organiser must put them at %s", link);
+		notices_add(to, TALK_PLAIN, "The organiser must publish the result for the voters at %s",
+		            link);
 }

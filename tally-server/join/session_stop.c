@@ -51,8 +51,8 @@ static bool wants_to_destroy(void)
 
 	talk_gap();
 	talk_say(TALK_PLAIN, "You can now destroy this election's keys and logs on this computer, "
-	         "which helps to keep the votes secret. No decline or annulment can be recorded "
-	         "afterwards. Without an answer in a minute, they are kept.");
+	         "which helps to keep the votes secret. Afterwards, nobody can record that a winner "
+	         "declines, or annul a vote. Without an answer in a minute, the keys are kept.");
 	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = interrupt }, &before);
 	(void)alarm(ANSWER_S);
 	st = answer_word(&is_typed, "To keep them, press Enter. To destroy them, type [destroy]");

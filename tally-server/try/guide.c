@@ -30,7 +30,7 @@ static const char *verdict(void)
 
 static struct phrase real_guides(void)
 {
-	return phrase(talk_word("For a real election, read console.md (online) or polling-places.md "
+	return phrase(talk_word("For a real election, read console.md (online) or join.md "
 	                        "in %s"), file_is_folder(INSTALLED_GUIDES) ? INSTALLED_GUIDES :
 	                                                                     "docs/run/");
 }

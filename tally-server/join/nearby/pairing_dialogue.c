@@ -278,7 +278,7 @@ static enum status compare_last(struct pairing_digits own, struct fault *fault)
 	(void)fault_set(fault, ST_DENIED, "the digits do not match, so this computer has not joined");
 	fault_why(fault, "Another computer may be between yours and the organiser's, and may now have "
 	                 "your invitation.");
-	fault_next(fault, "Tell the organiser to replace it, with the word invite. Then begin again.");
+	fault_next(fault, "Tell the organiser to type invite for a new one. Then begin again.");
 	return ST_DENIED;
 }
 

@@ -181,7 +181,7 @@ static void add_sleep(struct notices *to, const struct member *m)
 	if (inhibitor_is_held(m) && is_desktop_known())
 		notices_add(to, TALK_OK,
 		            "This computer stays awake until the result, even with its lid closed. Keep it "
-		            "plugged in, and out of a bag.");
+		            "plugged in, and do not put it in a bag.");
 	else
 		notices_add(to, TALK_WAIT,
 		            "Kalpis cannot make sure that this computer stays awake. Switch off automatic "
