@@ -154,8 +154,8 @@ enum status index_read(struct object_index *out, const uint8_t *bytes, size_t le
 	return st;
 }
 
-size_t changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
-                     const bool has_changed[static OBJECTS])
+size_t index_changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
+                           const bool has_changed[static OBJECTS])
 {
 	struct writer w;
 
@@ -175,7 +175,7 @@ size_t changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_
 	return w.pos;
 }
 
-enum status changes_read(struct object_index *index, const uint8_t *bytes, size_t len)
+enum status index_changes_read(struct object_index *index, const uint8_t *bytes, size_t len)
 {
 	struct object_index now = *index;
 	struct reader r;

@@ -87,10 +87,11 @@ MUST_USE enum status health_read(struct health *out, const uint8_t *bytes, size_
 void index_write(uint8_t out[static INDEX_BYTES], const struct object_index *index);
 MUST_USE enum status index_read(struct object_index *out, const uint8_t *bytes, size_t len);
 /* Lists the objects for which has_changed is set, and returns the length. */
-size_t changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
-                     const bool has_changed[static OBJECTS]);
+size_t index_changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
+                           const bool has_changed[static OBJECTS]);
 /* Applies changes to *index. */
-MUST_USE enum status changes_read(struct object_index *index, const uint8_t *bytes, size_t len);
+MUST_USE enum status index_changes_read(struct object_index *index, const uint8_t *bytes,
+                                        size_t len);
 void admission_write(uint8_t out[static ADMISSION_BYTES], const struct admission *a);
 MUST_USE enum status admission_read(struct admission *out, const uint8_t *bytes, size_t len);
 

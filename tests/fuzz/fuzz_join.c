@@ -22,7 +22,7 @@ static void read_messages(const uint8_t *data, size_t len)
 
 	if (request_read(&q, data, len) == ST_OK)
 		must(request_write(again, &q) == len && memcmp(again, data, len) == 0);
-	(void)!changes_read(&(struct object_index){ .generation = 0 }, data, len);
+	(void)!index_changes_read(&(struct object_index){ .generation = 0 }, data, len);
 	if (index_read(&index, data, len) == ST_OK) {
 		index_write(again, &index);
 		must(memcmp(again, data, len) == 0);

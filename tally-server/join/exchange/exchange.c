@@ -211,7 +211,7 @@ static size_t write_index(uint8_t out[static CHANGES_BYTES_MAX], const struct ex
 	for (size_t i = 0; i < OBJECTS; i++)
 		has_changed[i] = x->changed_in[i] > seen ||
 		                 seen > x->index.generation - x->first_generation;
-	return changes_write(out, &x->index, has_changed);
+	return index_changes_write(out, &x->index, has_changed);
 }
 
 /* Answers the held requests that are due.  Returns the time until the next one is, or -1. */

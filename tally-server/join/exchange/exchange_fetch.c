@@ -177,7 +177,7 @@ static enum status ask_for_index(struct peer *p)
 	p->is_urgent = false;
 	if (st != ST_OK)
 		return st;
-	return p->is_current ? changes_read(&p->index, answer, len) :
+	return p->is_current ? index_changes_read(&p->index, answer, len) :
 	                       index_read(&p->index, answer, len);
 }
 

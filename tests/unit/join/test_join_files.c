@@ -467,16 +467,16 @@ static void changes_have_one_encoding(void **state)
 		                               .place = { .tip_offset = 8, .tip = { 9 } } };
 	struct object_index got = { .generation = 0 };
 	uint8_t bytes[CHANGES_BYTES_MAX];
-	const size_t len = changes_write(bytes, &sent,
-	                                 (bool[OBJECTS]){ [2] = true, [OBJECT_ARCHIVE] = true });
+	const size_t len = index_changes_write(bytes, &sent,
+	                                       (bool[OBJECTS]){ [2] = true, [OBJECT_ARCHIVE] = true });
 
-	assert_int_equal(changes_read(&got, bytes, len), ST_OK);
+	assert_int_equal(index_changes_read(&got, bytes, len), ST_OK);
 	assert_memory_equal(&got, &sent, sizeof(got));
-	assert_int_equal(changes_read(&got, bytes, len - 1), ST_FORMAT);
+	assert_int_equal(index_changes_read(&got, bytes, len - 1), ST_FORMAT);
 	bytes[8 + 17] = 2;
-	assert_int_equal(changes_read(&got, bytes, 8 + 2 * 17), ST_FORMAT);
+	assert_int_equal(index_changes_read(&got, bytes, 8 + 2 * 17), ST_FORMAT);
 	bytes[8] = OBJECTS;
-	assert_int_equal(changes_read(&got, bytes, 8 + 17), ST_FORMAT);
+	assert_int_equal(index_changes_read(&got, bytes, 8 + 17), ST_FORMAT);
 }
 
 static void a_large_archive_needs_more_than_f_trustees(void **state)
