@@ -843,6 +843,9 @@ def a_counted_election_does_not_hide_a_missing_ballot_in_another():
         early = s.snapshot()
         vote(s, e, {106: BEN})
         disk = s.snapshot()
+        # Both machines use the same ports, so this gateway would send its ballots to the other.
+        for spool in glob.glob(f"{disk}/elections/*/gateway-data/*/spool/*.group"):
+            os.unlink(spool)
         s.roll_back(early)
         expect_result(s, counted, EARLY)
         with second_machine(s, disk) as old, address_leads_to(old):
