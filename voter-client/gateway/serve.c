@@ -361,7 +361,8 @@ static void finish_requests(struct server *server)
 	while (http_is_serving(server->http) && clock_mono_ms() < deadline_ms);
 }
 
-/* Under `kalpis join`.  A reload can then name no further folders. */
+/* Under `kalpis join`.  This cannot be undone, so a request to reload ends the gateway instead, and
+ * the service starts it with the new folders. */
 static enum status confine(const char *config, const struct gateway_settings *s,
                            struct fault *fault)
 {
@@ -412,7 +413,7 @@ enum status serve_gateway(const char *config, struct fault *fault)
 		(void)idle_watch(dirname(folder), false);
 		(void)idle_watch(server.settings->public_folder, false);   /* it changes with the chain */
 	}
-	while (st == ST_OK && must_stop == 0) {
+	while (st == ST_OK && must_stop == 0 && (must_reload == 0 || !isolate_is_asked())) {
 		if (must_reload != 0 ||
 		    (server.settings->public_folder[0] != '\0' && has_new_config(&server))) {
 			must_reload = 0;

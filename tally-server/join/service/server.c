@@ -396,7 +396,7 @@ void service_end_server(struct service *v, bool has_succeeded)
 	if (node.job == JOB_START || !has_succeeded)
 		v->server_at_ms = has_succeeded ? 0 : now_ms + RESTART_MS;
 	/* A node also refuses a transaction that has just become obsolete. */
-	if (is_trustee && (has_succeeded || node.job == JOB_SUBMIT))
+	if (has_succeeded || (is_trustee && node.job == JOB_SUBMIT))
 		return;
 	(void)fault_set(&v->server_trouble, ST_IO, "your server has a problem");
 	fault_next(&v->server_trouble, "The reason is at the end of the log file %s",
