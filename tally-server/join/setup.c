@@ -91,12 +91,15 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 
 /* --- ports ----------------------------------------------------------------------------------- */
 
+/* An open tie still needs the nodes, to record the lot. */
 static bool is_finished(const struct member *m)
 {
 	struct snapshot *s = snapshot_load(m);
 	struct fault ignored = { .st = ST_OK };
 	const bool is_over = s != NULL && snapshot_open(s, "ports", false, &ignored) == ST_OK &&
-	                     next_is_over(s);
+	                     next_is_over(s) &&
+	                     !(s->workspace.due.act == DUE_NOTHING &&
+	                       next_has_tie(s->workspace.audit.election));
 
 	snapshot_free(s);
 	return is_over;
