@@ -14,8 +14,8 @@
 #include <string.h>
 #include <sys/wait.h>
 
-#define COPY   "copy"
-#define SITE   "site"
+#define COPY "copy"
+#define SITE "site"
 #define RECORD "record"
 
 enum { NODE_BYTES = ADDRESS_TEXT_MAX + 5 };
@@ -94,10 +94,14 @@ enum status public_page_record(const char *folder, const struct manifest *m,
 
 static enum status start(pid_t *pid, const struct public_page_settings *s, const char *const *argv)
 {
-	return subprocess_start(pid, &(struct subprocess){
-		.argv = argv, .is_sibling = true, .folder = s->folder, .input = SUBPROCESS_NULL,
-		.output = SUBPROCESS_NULL, .error.file = s->log, .group = SUBPROCESS_OWN_GROUP,
-		.orphan_signal = SIGKILL });
+	return subprocess_start(pid, &(struct subprocess){ .argv = argv,
+	                                                   .is_sibling = true,
+	                                                   .folder = s->folder,
+	                                                   .input = SUBPROCESS_NULL,
+	                                                   .output = SUBPROCESS_NULL,
+	                                                   .error.file = s->log,
+	                                                   .group = SUBPROCESS_OWN_GROUP,
+	                                                   .orphan_signal = SIGKILL });
 }
 
 enum status public_page_start(struct public_page *p, const struct manifest *m,
@@ -116,8 +120,8 @@ enum status public_page_start(struct public_page *p, const struct manifest *m,
 	st = start(&p->monitor, s,
 	           ARGV("voter-follow", "watch", "--dir", COPY, "--publish", SITE, "--manifest",
 	                MANIFEST, "--fingerprint", fingerprint, "--hall", url,
-	                s->is_trial ? "--trial" : "--interval=5",
-	                s->own_node != 0 ? "--node" : NULL, node));
+	                s->is_trial ? "--trial" : "--interval=5", s->own_node != 0 ? "--node" : NULL,
+	                node));
 	if (st == ST_OK)
 		st = start(&p->server, s,
 		           ARGV("voter-page", "public", "--address", s->address.host, "--port", port, SITE,

@@ -17,8 +17,8 @@
 
 /* In the record. */
 #define PUBLIC_PAGE_MANIFEST "manifest.json"
-#define PUBLIC_PAGE_NODES    "nodes.txt"
-#define PUBLIC_PAGE_ARCHIVE  "election.kalpis"
+#define PUBLIC_PAGE_NODES "nodes.txt"
+#define PUBLIC_PAGE_ARCHIVE "election.kalpis"
 
 enum { PUBLIC_PAGE_URL_BYTES = ADDRESS_TEXT_MAX + 8 };
 
@@ -28,11 +28,11 @@ struct public_page {
 };
 
 struct public_page_settings {
-	const char *folder, *log;   /* `log` gets the programs' errors; NULL: standard error */
-	struct address address;     /* `base` is the page's own port */
-	bool may_be_forwarded;      /* the address may not be this computer's own */
-	unsigned int own_node;      /* unless 0: the trustee whose node is on the same host */
-	bool is_trial;              /* show each ballot at once */
+	const char *folder, *log; /* `log` gets the programs' errors; NULL: standard error */
+	struct address address;   /* `base` is the page's own port */
+	bool may_be_forwarded;    /* the address may not be this computer's own */
+	unsigned int own_node;    /* unless 0: the trustee whose node is on the same host */
+	bool is_trial;            /* show each ballot at once */
 };
 
 void public_page_url(char out[static PUBLIC_PAGE_URL_BYTES], const struct address *address);

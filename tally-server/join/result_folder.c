@@ -22,10 +22,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RECORD  ".kalpis-result"
+#define RECORD ".kalpis-result"
 #define STAGING ".kalpis-new"
 #define PROBLEM MEMBER_LIVE_OUT "/result.problem"
-#define LOCK    "../result.lock" /* shared by the two roles of an organiser who is a trustee */
+#define LOCK "../result.lock" /* shared by the two roles of an organiser who is a trustee */
 #define VERSION "\nversion "
 
 enum { TITLE_BYTES = 80, NAMESAKES = 99, FILES_MAX = 1024, RECORD_BYTES = 1 << 22, LINE = 512 };
@@ -228,9 +228,11 @@ static enum status run_publish(const struct folder *f, const char *staging,
 	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
 	const int code = subprocess_run(&(struct subprocess){
 		.argv = ARGV("voter-observer", "publish", archive.text, staging, "--embed", "--fingerprint",
-		             f->fingerprint, has_link ? "--link" : NULL, link),
+	                 f->fingerprint, has_link ? "--link" : NULL, link),
 		.is_sibling = true,
-		.input = SUBPROCESS_NULL, .output = SUBPROCESS_NULL, .error.file = log.text,
+		.input = SUBPROCESS_NULL,
+		.output = SUBPROCESS_NULL,
+		.error.file = log.text,
 	});
 
 	return code == CLI_YES || (code == CLI_UNSURE && s->workspace.audit.verdict != AUDIT_GOOD) ?
@@ -271,8 +273,7 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 
 	if (st != ST_OK)
 		return member_locked(m, st, fault);
-	if ((st = find(&f, s->workspace.manifest)) == ST_OK &&
-	    !has_version(&f, version_of(s)))
+	if ((st = find(&f, s->workspace.manifest)) == ST_OK && !has_version(&f, version_of(s)))
 		st = renew(&f, s);
 	free(f.record);
 	file_unlock(lock);
@@ -281,8 +282,10 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 		return ST_OK;
 	(void)fault_set(fault, st, "the result cannot be saved in %s",
 	                f.path[0] != '\0' ? f.path : "$HOME");
-	fault_next(fault, "Check that you can write there, and that the disk is not full. More may be "
-	           "at the end of the log file %s", member_path(m, MEMBER_LOG).text);
+	fault_next(fault,
+	           "Check that you can write there, and that the disk is not full. More may be "
+	           "at the end of the log file %s",
+	           member_path(m, MEMBER_LOG).text);
 	if (member_update(member_path(m, PROBLEM).text, fault, sizeof(*fault)) != ST_OK)
 		(void)fprintf(stderr, "%s\n", fault->what);
 	return st;

@@ -50,7 +50,8 @@ static bool wants_to_destroy(void)
 	enum status st;
 
 	talk_gap();
-	talk_say(TALK_PLAIN, "You can now destroy this election's keys and logs on this computer, "
+	talk_say(TALK_PLAIN,
+	         "You can now destroy this election's keys and logs on this computer, "
 	         "which helps to keep the votes secret. Afterwards, nobody can record that a winner "
 	         "declines, or annul a vote. Without an answer in a minute, the keys are kept.");
 	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = interrupt }, &before);
@@ -138,7 +139,7 @@ static enum status destroy_all(struct session *s, struct fault *fault)
 	talk_say(TALK_OK, "The keys and logs have been deleted from this computer.");
 	if (first->slot < SLOT_HOSTS)
 		talk_say(TALK_NEXT, "Also delete this election's spare key from the red USB drive, and "
-		         "destroy the paper with your secret words.");
+		                    "destroy the paper with your secret words.");
 	if (first->slot == SLOT_ORGANISER) {
 		talk_say(TALK_PLAIN, "The minutes and the other documents (%s) are in:", USB_PRINT_FOLDER);
 		talk_say(TALK_VERBATIM, "%s", member_path(first, MEMBER_DOCUMENTS).text);

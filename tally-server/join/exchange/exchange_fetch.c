@@ -30,13 +30,13 @@ static const uint64_t ARCHIVE_BYTES = UINT64_C(4) << 30;
 struct peer {
 	struct exchange *x;
 	unsigned int slot;
-	struct client *client;               /* NULL until it has joined */
-	struct address address, stated;      /* where it is tried, and where it says that it is */
-	bool has_no_answer;                  /* at that address */
+	struct client *client;          /* NULL until it has joined */
+	struct address address, stated; /* where it is tried, and where it says that it is */
+	bool has_no_answer;             /* at that address */
 	uint8_t key[LINK_KEY_BYTES];
-	struct object_index index;           /* its last answer */
-	bool is_current;                     /* it has answered what release 0.8.0 does not */
-	bool is_urgent;                      /* something waits for its turn, so no request is held */
+	struct object_index index; /* its last answer */
+	bool is_current;           /* it has answered what release 0.8.0 does not */
+	bool is_urgent;            /* something waits for its turn, so no request is held */
 	bool has_open_ports;
 	uint64_t health_due_ms;
 };
@@ -76,7 +76,7 @@ static void report(const struct peer *p, enum reach_result result)
 		memcpy(x->report.reached[p->slot], reached, sizeof(reached));
 		if (member_update(member_path(&x->member, MEMBER_REPORT).text, &x->report,
 		                  sizeof(x->report)) != ST_OK)
-			x->report.result[p->slot] = REACH_UNKNOWN;   /* so that it is written next time */
+			x->report.result[p->slot] = REACH_UNKNOWN; /* so that it is written next time */
 	}
 	(void)pthread_mutex_unlock(&x->mutex);
 }
@@ -497,7 +497,7 @@ enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
 {
 	static struct exchange x = { .mutex = PTHREAD_MUTEX_INITIALIZER,
 		                         .changed = PTHREAD_COND_INITIALIZER };
-	struct peer p = { .x = &x, .slot = 1 };   /* the user chose this host, so it is believed */
+	struct peer p = { .x = &x, .slot = 1 }; /* the user chose this host, so it is believed */
 	enum status st;
 
 	x.member = *m;

@@ -82,9 +82,9 @@ static void print_qr(const char *url)
 	for (int y = 0; y < code.side + 2 * PUBLIC_VIEW_MARGIN; y += 2) {
 		(void)fputs(has_colours ? "  \033[97;40m" : "  ", stdout); /* white on black */
 		for (int x = 0; x < code.side + 2 * PUBLIC_VIEW_MARGIN; x++)
-			(void)fputs(HALVES[2 * public_view_is_dark(&code, x, y) +
-			                   public_view_is_dark(&code, x, y + 1)],
-			            stdout);
+			(void)fputs(
+				HALVES[2 * public_view_is_dark(&code, x, y) + public_view_is_dark(&code, x, y + 1)],
+				stdout);
 		(void)fputs(has_colours ? "\033[m\n" : "\n", stdout);
 	}
 }

@@ -13,12 +13,12 @@
 #include <unistd.h>
 
 #define FOLDER "public"
-#define STATE  MEMBER_LIVE_OUT "/public"
+#define STATE MEMBER_LIVE_OUT "/public"
 #define SWITCH "public-off" /* has one byte while the page is switched off */
 
 enum {
 	PORT_PUBLIC = 30,
-	LISTEN_MS = 1000,   /* between looks for another member */
+	LISTEN_MS = 1000, /* between looks for another member */
 	SURVIVE_MS = 3000,
 	RETRY_MS = 10000,
 	COPY_BYTES_PER_MS = 100
@@ -187,9 +187,12 @@ static enum status start(struct public_service *p, const struct snapshot *s)
 	const struct member *m = s->member;
 	const struct member_path folder = member_path(m, FOLDER);
 
-	return public_page_start(&p->page, s->workspace.manifest, &(struct public_page_settings){
-		.folder = folder.text, .address = p->address, .may_be_forwarded = m->has_given_address,
-		.own_node = slot_is_trustee(m->slot) ? m->slot : 0 });
+	return public_page_start(&p->page, s->workspace.manifest,
+	                         &(struct public_page_settings){
+								 .folder = folder.text,
+								 .address = p->address,
+								 .may_be_forwarded = m->has_given_address,
+								 .own_node = slot_is_trustee(m->slot) ? m->slot : 0 });
 }
 
 static enum public_state fail(struct public_service *p)

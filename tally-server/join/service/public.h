@@ -12,9 +12,9 @@
 #include "tally-server/join/snapshot.h"
 
 enum public_state {
-	PUBLIC_NONE,    /* there is no chain, or this member has no page */
-	PUBLIC_OFF,     /* the user has switched it off */
-	PUBLIC_ALONE,   /* no other member has answered at this address yet */
+	PUBLIC_NONE,  /* there is no chain, or this member has no page */
+	PUBLIC_OFF,   /* the user has switched it off */
+	PUBLIC_ALONE, /* no other member has answered at this address yet */
 	PUBLIC_SERVING,
 	PUBLIC_BROKEN
 };
@@ -22,12 +22,12 @@ enum public_state {
 /* It starts zeroed. */
 struct public_service {
 	struct public_page page;
-	struct address address;  /* the page's */
-	bool is_heard;           /* another member has answered there */
-	bool has_failed;         /* and has not survived a start since */
-	uint64_t not_before_ms;  /* of the next decision */
-	uint64_t recorded;       /* what the list of nodes was made from: see inputs_of */
-	bool is_archive_old;     /* the page keeps an earlier file, until relink_ms */
+	struct address address; /* the page's */
+	bool is_heard;          /* another member has answered there */
+	bool has_failed;        /* and has not survived a start since */
+	uint64_t not_before_ms; /* of the next decision */
+	uint64_t recorded;      /* what the list of nodes was made from: see inputs_of */
+	bool is_archive_old;    /* the page keeps an earlier file, until relink_ms */
 	uint64_t relink_ms;
 };
 

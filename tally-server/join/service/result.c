@@ -13,7 +13,7 @@
 enum {
 	SIGNATURES_MS = 10000, /* the nodes' signatures follow a result, and would renew it at once */
 	RETRY_MS = 60000,
-	NICENESS = 10          /* the screens of this computer come first */
+	NICENESS = 10 /* the screens of this computer come first */
 };
 
 static _Noreturn void save(const struct snapshot *s)

@@ -14,18 +14,18 @@
 enum {
 	POLL_MS = 20,
 	WAIT_MS = 10000,
-	RESTART_MS = 3000,   /* after a child has failed */
+	RESTART_MS = 3000, /* after a child has failed */
 	FOLLOW_UP_MS = 1000,
-	PENDING_MS = 15000,  /* while something waits for other nodes, or for its time */
-	VOTING_MS = 2000     /* the least time between two exports of votes */
+	PENDING_MS = 15000, /* while something waits for other nodes, or for its time */
+	VOTING_MS = 2000    /* the least time between two exports of votes */
 };
 
 struct service {
 	const struct member *member;
 	struct snapshot *now;
 	int files, node_files, signals; /* inotify, inotify and signalfd */
-	pid_t exchange, server;  /* `server` can also be a gateway */
-	uint64_t exchange_at_ms; /* when to start it again */
+	pid_t exchange, server;         /* `server` can also be a gateway */
+	uint64_t exchange_at_ms;        /* when to start it again */
 	uint64_t address_at_ms;
 	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw; /* what it was last given: see inputs_of */

@@ -10,8 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define UNUSABLE WORDS("\"%s\" cannot be used. Write a public address of at most 90 characters " \
-                       "that works with https, like example.org/election")
+#define UNUSABLE \
+	WORDS("\"%s\" cannot be used. Write a public address of at most 90 characters " \
+	      "that works with https, like example.org/election")
 
 /* A language without an introduction of its own gets the first one, as in plan_write. */
 static enum status add_to_introduction(struct plan *p, const char *link)
@@ -57,10 +58,12 @@ enum status form_ask_website(struct form *f)
 	char link[WEBSITE_BYTES];
 	const char *typed;
 
-	talk_say(TALK_PLAIN, "After the count, you get the result page as a file. If you will put it "
+	talk_say(TALK_PLAIN,
+	         "After the count, you get the result page as a file. If you will put it "
 	         "on a website, the cards, the poster and the slips can show voters its address.");
-	while ((typed = form_ask_text(f, ASK_MAY_END, WORDS("What will its address be? For no "
-	                                                    "website, press Enter"))) != NULL &&
+	while ((typed = form_ask_text(f, ASK_MAY_END,
+	                              WORDS("What will its address be? For no "
+	                                    "website, press Enter"))) != NULL &&
 	       typed[0] != '\0' && !website_parse(link, typed))
 		talk_say(TALK_WAIT, UNUSABLE, typed);
 	if (typed == NULL)

@@ -12,10 +12,10 @@
 
 /* It starts zeroed. */
 struct ballot_numbers {
-	uint8_t (*number)[BALLOT_PREFIX_BYTES];   /* owned */
+	uint8_t (*number)[BALLOT_PREFIX_BYTES]; /* owned */
 	size_t count;
-	bool is_full;    /* there are more than a page can embed */
-	uint64_t leaf;   /* index of the next transaction to read */
+	bool is_full;  /* there are more than a page can embed */
+	uint64_t leaf; /* index of the next transaction to read */
 };
 
 /* Adds the copy's further ballots, oldest first, until there are `most`. The copy must not be in

@@ -18,13 +18,13 @@ enum status confine_monitor(const struct follow_options *o)
 	char observer[LIMIT_PATH_BYTES], installed[LIMIT_PATH_BYTES], built[LIMIT_PATH_BYTES];
 	enum status st;
 
-	(void)setpriority(PRIO_PROCESS, 0, NICENESS);   /* it fails if that is a higher priority */
+	(void)setpriority(PRIO_PROCESS, 0, NICENESS); /* it fails if that is a higher priority */
 	gate_use_loopback();
 	/* voter-observer writes the result page, and looks for its translations near itself. */
 	if ((st = sibling_path(observer, "voter-observer")) == ST_OK &&
 	    (st = sibling_path(installed, "../share/kalpis")) == ST_OK &&
-	    (st = sibling_path(built, "share/kalpis")) == ST_OK &&
-	    (st = lookup_start()) == ST_OK && (st = sandbox_no_unix_sockets()) == ST_OK)
+	    (st = sibling_path(built, "share/kalpis")) == ST_OK && (st = lookup_start()) == ST_OK &&
+	    (st = sandbox_no_unix_sockets()) == ST_OK)
 		st = sandbox_child(ARGV("/dev/null", o->folder, o->publish),
 		                   ARGV("/usr", "/lib", "/lib64", "/dev/urandom", "/etc/ld.so.cache",
 		                        "/etc/localtime", observer, installed, built,
