@@ -112,9 +112,11 @@ static void keep_order(bool wanted)
 	keeps_order = wanted;
 }
 
+/* A second endwin would move the cursor back to where the first left it. */
 void canvas_suspend(void)
 {
-	(void)endwin();
+	if (!isendwin())
+		(void)endwin();
 	keep_order(false);
 }
 
