@@ -220,6 +220,13 @@ enum status talk_interrupted(struct fault *fault)
 	return ST_DENIED;
 }
 
+bool talk_is_interruption(const struct fault *fault)
+{
+	struct fault usual = { .st = ST_OK };
+
+	return fault->st == talk_interrupted(&usual) && strcmp(fault->what, usual.what) == 0;
+}
+
 /* An error's text (fault->what) is a clause, so capitalise it and add a full stop. */
 void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const struct fault *fault)
 {

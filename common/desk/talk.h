@@ -59,6 +59,7 @@ void talk_gap(void);   /* prints an empty line */
 void talk_clear(void);
 /* Sets the fault for Ctrl-C or Ctrl-D at a question.  Returns ST_DENIED. */
 enum status talk_interrupted(struct fault *fault);
+bool talk_is_interruption(const struct fault *fault);
 /* Print an error with the label STOP, followed by its reason and remedy. */
 void talk_fault(const struct fault *fault);
 /* The same, but pass each sentence to `say`. */

@@ -617,6 +617,10 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 		return cli_misuse(fault);
 	if (st == ST_DENIED && fault->what[0] == '\0')   /* Ctrl-C or Ctrl-D at a prompt */
 		(void)talk_interrupted(fault);
+	/* The screen of `kalpis join` returns, and says how to continue. */
+	if (m->workspace.transport.is_network && m->workspace.people.title != NULL &&
+	    talk_is_interruption(fault))
+		fault_next(fault, "Nothing is lost.");
 	if (code != CLI_YES)
 		talk_fault(fault);
 	if (m->workspace.me.role != 0 && m->workspace.people.title != NULL) {

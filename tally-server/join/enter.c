@@ -156,6 +156,7 @@ enum status enter_own_invitation(struct member *m, const struct member *organise
 
 enum status enter_move(struct member *m, const struct enter_options *o, struct fault *fault)
 {
+	static bool has_told; /* an organiser who is a trustee moves two members */
 	const struct address before = m->address;
 	char found[ADDRESS_HOST_MAX + 1] = "";
 	enum status st;
@@ -172,8 +173,10 @@ enum status enter_move(struct member *m, const struct enter_options *o, struct f
 	if ((st = enter_set_address(m, o, found, fault)) != ST_OK ||
 	    roster_is_same_address(&before, &m->address))
 		return st;
-	talk_say(TALK_WAIT, "This computer has a new address, %s, and is telling the others.",
-	         m->address.host);
+	if (!has_told)
+		talk_say(TALK_WAIT, "This computer has a new address, %s, and is telling the others.",
+		         m->address.host);
+	has_told = true;
 	return service_stop(m, fault);
 }
 

@@ -50,7 +50,7 @@ static enum status find_home(struct fault *fault)
 static int take_part(bool is_new)
 {
 	struct fault fault = { 0 };
-	struct member m;
+	struct member m = { .slot = 0 };
 	enum status st = find_home(&fault);
 
 	if (!talk_is_terminal()) {
@@ -68,6 +68,9 @@ static int take_part(bool is_new)
 		return cli_done(CLI_YES);
 	if (st == ST_OK)
 		st = session_run(&m, &options, minutes, &fault);
+	/* `kalpis new` would now begin another election. */
+	if (member_has_election(&m) && talk_is_interruption(&fault))
+		fault_next(&fault, "Nothing is lost. To continue, type: kalpis join");
 	return finish(st, &fault);
 }
 

@@ -4,8 +4,11 @@
  */
 #include "tally-server/trustee/guided.h"
 
+/* Over a network, others may have acted since these files were read, and the screen is current. */
 void guided_say_missing(const struct workspace *d, unsigned int need, unsigned int missing)
 {
+	if (d->transport.is_network && missing > 0)
+		return;
 	if (missing == 0)
 		talk_say(TALK_OK, "%u of %u trustees have done this. That is enough.", need,
 		         d->people.trustees);

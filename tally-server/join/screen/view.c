@@ -295,11 +295,12 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 		            "these ports, or connect the computers with a VPN such as WireGuard. To use "
 		            "another address, a trustee types quit, and then: kalpis join --address "
 		            "ADDRESS");
-	if (has_silent && r->member.slot < SLOT_HOSTS)
+	if (has_silent && r->member.slot < SLOT_HOSTS) {
 		notices_add(to, TALK_PLAIN,
 		            "If a computer is on this network but is not found within a minute, type this "
-		            "on it: kalpis join %s",
-		            r->member.address.host);
+		            "on it:");
+		notices_add(to, TALK_VERBATIM, "kalpis join %s", r->member.address.host);
+	}
 	replace_add_advice(to, r);
 }
 

@@ -210,8 +210,8 @@ void warnings_of_computer(struct notices *to, const struct roles *all)
 	else if (d->has_chain && !next_is_over(r->now) && !autostart_is_active(&r->member) &&
 	         (d->me.role == PERSON_TRUSTEE || people_is_gateway(&d->me)))
 		notices_add(to, TALK_WAIT,
-		            "This computer's server does not start by itself. Stay logged in, and after a "
-		            "restart type: kalpis join");
+		            "This computer's server stops if you log out or restart. Stay logged in, and "
+		            "after a restart type: kalpis join");
 	if (!d->has_chain)
 		add_ports(to, all);
 	if (inhibitor_is_needed(r->now))

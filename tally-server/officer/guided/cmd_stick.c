@@ -14,6 +14,14 @@ enum { STEPS_MAX = 4 };
 
 static const enum person_role OFFICIALS[] = { PERSON_OFFICER, PERSON_REGISTRAR, 0 };
 
+/* The step that made the key was interrupted, perhaps before it had saved the spare. */
+static enum status resume_key(struct keyring *s, struct fault *fault)
+{
+	const enum status st = keyring_open(s, KEYRING_CONTINUE, fault);
+
+	return st == ST_OK ? spare_make(s, fault) : st;
+}
+
 /* Create the official's key if needed, and put its public-key file on the drive. */
 static enum status make_card(struct keyring *s, struct fault *fault)
 {
@@ -24,13 +32,11 @@ static enum status make_card(struct keyring *s, struct fault *fault)
 
 	if (!keyring_has_key(s))
 		st = keyring_new_key(s, NULL, fault);
+	else if (!s->is_open && d->transport.is_network)
+		st = resume_key(s, fault);
 	else if (!s->is_open)
 		st = keyring_open(s,
-		                  s->workspace->transport.is_network ?
-		                      KEYRING_CONTINUE :
-		                      WORDS(
-								  "To put your public key on the USB drive, type your five secret "
-								  "words."),
+		                  "To put your public key on the USB drive, type your five secret words.",
 		                  fault);
 	if (st == ST_OK)
 		st = official_card(d->me.role == PERSON_OFFICER ? CARD_OFFICER : CARD_REGISTRAR, d->me.name,
