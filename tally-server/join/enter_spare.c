@@ -104,18 +104,17 @@ static enum status take_over(struct member *m, const struct snapshot *s,
 	if (slot_is_trustee(m->slot) && !situation_can_replace_node(d))
 		return ST_OK;
 	k = mem_secret_alloc(sizeof(*k));
-	st = k == NULL ? ST_NO_MEMORY : spare_open_key(&k->key, drive, d);
+	if ((st = k == NULL ? ST_NO_MEMORY : spare_open_key(&k->key, drive, d)) == ST_OK)
+		sign_from_seed(&k->signing, key, k->key.sign_seed);
 	if (st == ST_OK && slot_is_trustee(m->slot) &&
 	    (st = restore_node(m, d, drive, k)) == ST_NOT_FOUND) {
 		replacements_read(&known, &s->held, d->manifest);
 		retires = replacements_have(&known, m->slot);
 		st = ST_OK;
 	}
-	if (st == ST_OK && retires) {
-		sign_from_seed(&k->signing, key, k->key.sign_seed);
-		if ((st = replacement_sign(&version, &s->held, d->manifest, &k->signing)) == ST_OK)
-			st = outdate_bundles(m, s, version, k);
-	}
+	if (st == ST_OK && retires &&
+	    (st = replacement_sign(&version, &s->held, d->manifest, &k->signing)) == ST_OK)
+		st = outdate_bundles(m, s, version, k);
 	mem_secret_free(k);
 	return st == ST_OK ?
 	           ST_OK :
