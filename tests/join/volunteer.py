@@ -151,14 +151,15 @@ class Team:
         self.done, self.seen_since, self.furthest, self.invitee = {}, {}, 0, None
         self.poster, self.views, self.retiring = None, set(), []
         self.answers = dict(town.organiser.answers)
-        self.begin("--definition", town.definition)
+        self.begin()
 
     def begin(self, *options):
+        """The organiser always names her own ballot file and her red drive."""
         anna = self.town.organiser
         self.answers["Next trustee"] = [*(t.name for t in self.town.trustees[1:]), ""]
         for person in self.town.people:
             person.step = self.furthest = 0
-        anna.start("new", "--spare", anna.red, *options)
+        anna.start("new", "--spare", anna.red, "--definition", self.town.definition, *options)
 
     def has_progressed(self, what):
         self.town.note(what)
@@ -291,7 +292,7 @@ class Team:
                 self.invite_again(person)
         elif "organiser starts again on another one" in view and person is self.town.organiser:
             self.take_another_computer(person)
-            self.begin("--definition", self.town.definition)
+            self.begin()
         elif "its owner needs a new invitation" in view:
             self.invite_again(person)
         elif line and self.has_spare(person):
