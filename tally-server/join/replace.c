@@ -80,6 +80,19 @@ static void add_machine_advice(struct notices *to, const struct role *r)
 		            "For that, the organiser types: invite");
 }
 
+/* Is a machine still needed, while none is both approved and present? */
+static bool lacks_machine(const struct role *r)
+{
+	const struct situation *s = &r->situation;
+	const enum due_act act = r->now->workspace.due.act;
+
+	for (const struct participant *p = s->of; p < s->of + s->count && act >= DUE_ENROL; p++)
+		if (p->person->role == PERSON_MACHINE && p->state != COMPUTER_SILENT &&
+		    p->state != COMPUTER_NOT_JOINED && p->state != COMPUTER_NOT_APPROVED)
+			return false;
+	return act <= DUE_CLOSE;
+}
+
 /* Without a quorum, a new node never passes its guard, and the old one would be retired. */
 void replace_add_advice(struct notices *to, const struct role *r)
 {
@@ -116,6 +129,11 @@ void replace_add_advice(struct notices *to, const struct role *r)
 		            "Only if a computer is lost for good, its owner types this on another. That "
 		            "needs the red drive and the secret words.");
 		notices_add(to, TALK_VERBATIM, "kalpis join %s" INVITATION_SPARE, own);
+		if (has_organiser && lacks_machine(r))
+			notices_add(to, TALK_PLAIN,
+			            "No voting machine is ready, and only the organiser can approve one. If "
+			            "no approved machine returns and the organiser's spare key is lost too, "
+			            "the election must be held again.");
 	}
 }
 

@@ -104,6 +104,13 @@ class Draw:
         """More than the promise: whatever passes, such as a power cut, must be survived too."""
         return not self.is_survivable() and len(self.losses()) > 1
 
+    def may_lack_a_machine(self):
+        """Only the organiser's key approves a kiosk, however many trustees keep theirs."""
+        early = [STAGES[a.stage] < STAGES["the opening"] for a in self.accidents
+                 if a.victim == ORGANISER and a.detail == "with the red drive"]
+        return any(early) or early and any(
+            a.victim == KIOSK and a.kind in ("loss", "words") for a in self.accidents)
+
     def __str__(self):
         return f"seed {self.seed}{', ranked' * self.is_ranked}: " + "; ".join(
             f"{a.kind} {a.detail}".strip() + f" ({a.victim.split()[0].replace('Town', 'kiosk')}) "
@@ -306,6 +313,8 @@ class Hall(Town):
         self.check_contests(*result["contests"])
 
     def check_loss(self):
+        if self.draw.may_lack_a_machine() and "No voting machine is ready" in self.team.outcome:
+            return
         expect(self.draw.may_fail(), True, f"the right to say {self.team.outcome!r}")
         lost = [name for name in self.draw.losses() if re.search(
             rf"(computer of {name.split(',')[0]} does not answer|"

@@ -433,7 +433,9 @@ class Team:
             self.call_back(anna)
         if when := re.search(r"The count cannot begin before ([-\d :]+) UTC", view):
             self.wait_until(when[1])
-        if "must be held again" in view and self.has_lasted(2 * AGAIN_S, person, view):
+        verdicts = view if self.does_without(anna) else re.sub(
+            r"spare key is lost too, the election must be held again", "", view)
+        if "must be held again" in verdicts and self.has_lasted(2 * AGAIN_S, person, view):
             self.outcome = view
         word = may_go_on and not person.is_locked_out and self.next_word(person, may_close)
         others_are_busy = any(t.is_at_work() and not t.view for t in self.town.trustees)
