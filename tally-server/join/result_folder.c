@@ -188,7 +188,8 @@ static enum status remove_outdated(const struct folder *f, const char *staging)
 {
 	struct file_names old = { .count = 0 };
 	char line[LINE];
-	enum status st = f->record == NULL ? ST_OK : file_list(&old, f->path, FILES_MAX * FILES_MAX);
+	enum status st = f->record == NULL ? ST_OK :
+	                                     file_list(&old, f->path, (size_t)FILES_MAX * FILES_MAX);
 
 	for (size_t i = 0; st == ST_OK && i < old.count; i++)
 		if (!file_is_there(inside(staging, old.name[i]).text) &&

@@ -313,7 +313,8 @@ static void precheck(const struct snapshot *s)
 
 	if (d->params->phase != PHASE_OPEN ||
 	    d->chain.size <
-	        node.prechecked + node.prechecked / (AUDIT_CACHE_SHARE - 2) + 2 * KEPT_CACHE_BYTES ||
+	        node.prechecked + node.prechecked / (AUDIT_CACHE_SHARE - 2) +
+	            2 * (uint64_t)KEPT_CACHE_BYTES ||
 	    (node.precheck != 0 && waitpid(node.precheck, NULL, WNOHANG) == 0))
 		return;
 	node.prechecked = d->chain.size;

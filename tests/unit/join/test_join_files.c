@@ -444,7 +444,7 @@ static void an_interrupted_transfer_resumes(void **state)
 
 static void no_host_can_keep_the_turn(void **state)
 {
-	const uint64_t bytes = 1000 * FETCH_BYTES_PER_MS, due_ms = FETCH_GRACE_MS + 1000;
+	const uint64_t bytes = 1000 * (uint64_t)FETCH_BYTES_PER_MS, due_ms = FETCH_GRACE_MS + 1000;
 	struct fetch_queue q = { .is_taken = false };
 
 	assert_true(fetch_queue_ask(&q, 1, UINT32_MAX, 0));
