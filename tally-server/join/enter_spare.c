@@ -42,7 +42,7 @@ static enum status restore_card(const struct member *m, const struct card *named
 	return st == ST_OK ? member_update(member_path(m, MEMBER_OWN_CARD).text, card, len) : st;
 }
 
-/* A node keeps the ports that the manifest gives it.  ST_NOT_FOUND: the drive has no key for it. */
+/* A node keeps the ports that the manifest gives it. */
 static enum status restore_node(struct member *m, const struct workspace *d,
                                 const struct spare_drive *drive, const struct secrets *k)
 {
@@ -61,7 +61,7 @@ static enum status restore_node(struct member *m, const struct workspace *d,
 	    (st = spare_restore_node(replacement_node_files(m).text, drive, d)) == ST_NOT_FOUND) {
 		talk_say(TALK_WAIT, "This computer gets no server, because the red USB drive does not have "
 		                    "the server's key.");
-		return st;
+		return ST_OK;
 	}
 	if (st == ST_OK && (st = restore_card(m, named, k)) == ST_OK)
 		m->is_replacement = false;
@@ -88,32 +88,27 @@ static enum status outdate_bundles(const struct member *m, const struct snapshot
 	return st;
 }
 
-/* A trustee's old computer is not retired if only its return can bring back the node: with fewer
- * than four trustees, or with a spare key of 0.8.0, unless it has been replaced already. */
+/* With fewer than four trustees, a trustee's old computer is not retired, because only its return
+ * can save the election. */
 static enum status take_over(struct member *m, const struct snapshot *s,
                              const struct spare_drive *drive, struct fault *fault)
 {
 	const struct workspace *d = &s->workspace;
 	uint8_t key[SIGN_KEY_BYTES];
-	struct replacements known;
 	struct secrets *k;
 	uint64_t version;
-	bool retires = true;
 	enum status st;
 
 	if (slot_is_trustee(m->slot) && !situation_can_replace_node(d))
 		return ST_OK;
 	k = mem_secret_alloc(sizeof(*k));
-	if ((st = k == NULL ? ST_NO_MEMORY : spare_open_key(&k->key, drive, d)) == ST_OK)
+	if ((st = k == NULL ? ST_NO_MEMORY : spare_open_key(&k->key, drive, d)) == ST_OK) {
 		sign_from_seed(&k->signing, key, k->key.sign_seed);
-	if (st == ST_OK && slot_is_trustee(m->slot) &&
-	    (st = restore_node(m, d, drive, k)) == ST_NOT_FOUND) {
-		replacements_read(&known, &s->held, d->manifest);
-		retires = replacements_have(&known, m->slot);
-		st = ST_OK;
+		st = replacement_sign(&version, &s->held, d->manifest, &k->signing);
 	}
-	if (st == ST_OK && retires &&
-	    (st = replacement_sign(&version, &s->held, d->manifest, &k->signing)) == ST_OK)
+	if (st == ST_OK && slot_is_trustee(m->slot))
+		st = restore_node(m, d, drive, k);
+	if (st == ST_OK)
 		st = outdate_bundles(m, s, version, k);
 	mem_secret_free(k);
 	return st == ST_OK ?
