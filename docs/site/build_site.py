@@ -16,13 +16,17 @@ from mkdocs.commands.build import build
 from mkdocs.config import load_config
 from mkdocs.exceptions import Abort
 
+from clause_table import anchor_clauses, clause_table
 from reference_pages import api_reference, manual_page
 from site_links import broken_links
 
 DOCS = Path("docs")
 LINK = re.compile(r"(?<=\]\()[\w./-]+(?=[#)])")
 API = DOCS / "spec/openapi.yaml"
-GENERATED = {API: Path("spec/openapi.md"), DOCS / "man": Path("man/index.md")}
+PROTOCOL = DOCS / "spec/protocol.md"
+CLAUSES = Path("tests/binaries/test_clauses")   # on the site, a link to it leads to its table
+GENERATED = {API: Path("spec/openapi.md"), DOCS / "man": Path("man/index.md"),
+             CLAUSES: Path("check/clauses.md")}
 
 
 def site_path(source: Path) -> Path:
@@ -57,6 +61,9 @@ def copy_page(source: Path, folder: Path) -> None:
     if copy.exists() or not source.is_file():
         return
     copy.parent.mkdir(parents=True, exist_ok=True)
+    if source == CLAUSES:
+        copy.write_text(clause_table(source))
+        return
     shutil.copyfile(source, copy)
 
     def relink(link: re.Match[str]) -> str:
@@ -65,7 +72,8 @@ def copy_page(source: Path, folder: Path) -> None:
         return os.path.relpath(folder / site_path(target), copy.parent)
 
     if source.suffix == ".md":
-        text = LINK.sub(relink, indent_lists(source.read_text()))
+        text = anchor_clauses(source.read_text()) if source == PROTOCOL else source.read_text()
+        text = LINK.sub(relink, indent_lists(text))
         text = re.sub(r"(```\w+) .*", r"\1", text)   # words after the language are for the tests
         copy.write_text(re.sub(r'(?<=src=")[\w./-]+(?=")', relink, text))
 
@@ -93,10 +101,14 @@ def write_assets(folder: Path, mermaid: Path) -> None:
             (folder / "mermaid" / Path(name).name).write_bytes(member.read())
 
 
-def navigation(index: str) -> list[dict[str, str | list[str]]]:
+def navigation(index: str) -> list[dict[str, object]]:
     """One section for each heading of the index, with the pages that it links to."""
     sections = re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", index, re.M | re.S)
-    return [{"Contents": "README.md"}, *({title: LINK.findall(text)} for title, text in sections)]
+    menus = {title: LINK.findall(text) for title, text in sections}
+    for pages in menus.values():
+        if "check/audit.md" in pages:   # the review plan, which links to the table of clauses
+            pages.insert(pages.index("check/audit.md") + 1, str(site_path(CLAUSES)))
+    return [{title: pages} for title, pages in {"Contents": "README.md", **menus}.items()]
 
 
 def write_search_script(site: Path) -> None:
