@@ -344,11 +344,17 @@ deb-there:
 		make -C /$(IN) deb JOBS=$(JOBS)'
 	$(Q)mv $(BARE)/$(IN)/build/deb/* $(DEB) && rm -r $(BARE)/$(IN)
 
+.PHONY: image
+image:   ## as root: build the bootable USB image in build/image; DEBS=FOLDER supplies packages for Debian 13
+	$(Q).ci/deps.sh install image
+	$(Q)[ -n "$(DEBS)" ] || $(MAKE) --no-print-directory deb RELEASE=trixie
+	$(Q)tally-server/image/build.sh $(or $(DEBS),$(BUILD)/deb-trixie) $(BUILD)/image
+
 RELEASES ?= bookworm trixie
 .PHONY: release
-release:   ## build this commit's release files in build/release; TAG=1 tags it, and APT_KEY=ID signs its APT repository
-	$(Q).ci/deps.sh install build deb release
-	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
+release:   ## build this commit's release files in build/release; TAG=1 tags it, APT_KEY=ID signs its APT repository, and IMAGE=1 adds the USB image
+	$(Q).ci/deps.sh install build deb release $(if $(IMAGE),image)
+	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" IMAGE="$(IMAGE)" debian/release.sh
 
 EVERYDAY := deps all demo-web demo test-quick test test-all lint format page words install clean
 HELP := sed -n 's/^\([a-z][a-z-]*\):[^\#]*\#\# *\(.*\)/  make \1\t\2/p'

@@ -4,6 +4,7 @@
 # bare.sh new RELEASE FOLDER        make one, from where apt of this machine has its packages
 # bare.sh in FOLDER COMMAND...      run a command there; what it starts and mounts ends with it
 # bare.sh alone FOLDER COMMAND...   the same, and it reaches no network but a loopback of its own
+# bare.sh place LABEL               print where apt has Debian or Debian-Security from
 #
 # With BARE_CACHE=FOLDER, `new` copies FOLDER/bare-RELEASE, which it makes the first time.
 set -eu
@@ -53,6 +54,7 @@ inside() {   # folder, command...
 
 case $action in
 new)   new "$@" ;;
+place) place "$@" ;;
 in)    inside "$@" ;;
 alone) export -f inside && unshare --net bash -c 'ip link set lo up && inside "$@"' inside "$@" ;;
 *)     echo "new, in or alone" >&2 && exit 2 ;;

@@ -12,8 +12,8 @@
 #
 # The group `build` stands for core (every program), server (meetings and HTTP), fonts, and a group
 # for each optional program. The others are short (make test), test (also make test-all and make
-# lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, try
-# (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
+# lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, image,
+# try (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
 # full_online), online (make install-online), full (the rest of make test-full), site, and all.
 # tests/binaries/test_dependencies compares them with what the targets use.
 set -eu
@@ -147,6 +147,14 @@ packages() {
 	full  dovecot-submissiond a mail server that wants OAuth (full_oauth)
 	full  maven              downloads Keycloak
 	full  qemu-system-x86    boots the packages (full_packages_boot)
+	full  ovmf               Secure Boot with Microsoft's keys (full_image)
+	full  dnsmasq-base       the hall's router (full_image)
+	image mmdebstrap         installs Debian into the bootable image
+	image dpkg-dev           reads the version and date of the release
+	image squashfs-tools     compresses the image's system
+	image dosfstools         formats its EFI partition
+	image mtools             copies files into that partition
+	image fdisk              writes its partition table
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
 	emulate bochs-term       the emulator's display
 	emulate bochsbios        the emulator's BIOS

@@ -4,6 +4,7 @@
 # changed, checksums.  `make release` starts it.  The same commit gives the same bytes, wherever it is
 # built; the static verifier also needs the same versions of the compiler and its libraries.  TAG=1
 # tags the commit at the end; nothing is pushed. The folder is also an APT repository (repository.sh).
+# IMAGE=1 adds the bootable image, with the list of its packages and their sources.
 set -eu
 umask 022
 build=$(mkdir -p "${BUILD:-build}" && cd "${BUILD:-build}" && pwd)
@@ -33,6 +34,8 @@ for release in $RELEASES; do
 		refuse "Only root can make packages for $release on this Debian." \
 			"the same with sudo, or make release RELEASES=$here"
 done
+[ -z "${IMAGE:-}" ] || [[ " $RELEASES " = *" trixie "* && $(id -u) = 0 ]] ||
+	refuse "The image needs root, and the packages for Debian 13." "sudo make release IMAGE=1"
 [ -z "${TAG:-}" ] || git var GIT_COMMITTER_IDENT >/dev/null
 [ -z "${APT_KEY:-}" ] || gpg --list-secret-keys "$APT_KEY" >/dev/null ||
 	refuse "GnuPG has no secret key $APT_KEY." "gpg --list-secret-keys"
@@ -62,6 +65,7 @@ for release in $RELEASES; do
 	make_unpacked deb "${for[@]}"
 	mv "$build/unpacked/kalpis-$version/build/$debs"/*.deb "$out"
 done
+[ -z "${IMAGE:-}" ] || SOURCES=1 "$build/unpacked/kalpis-$version/tally-server/image/build.sh" "$out" "$out"
 rm -r "$build/unpacked"
 [ -z "$RELEASES" ] || debian/repository.sh "$out"
 debian/checksums.sh "$out"

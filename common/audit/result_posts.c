@@ -166,7 +166,7 @@ void result_compare(struct result *r, const struct result *raised)
 
 /* --- decisions ------------------------------------------------------------------------------- */
 
-/* protocol.md 8.10, and 3.1. Returns whether the decision is a decline that needs a new count. */
+/* protocol.md 8.10; slate.md 3.1. Returns whether this is a decline that needs a new count. */
 static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t option)
 {
 	bool is_due;

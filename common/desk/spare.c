@@ -9,6 +9,7 @@
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 #include "common/desk/answer.h"
+#include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
@@ -81,6 +82,10 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 	}
 	if (s->workspace != NULL && has_organisers_drive(s->workspace, out))
 		return ST_OK;
+	if (image_is_running()) {
+		talk_say(TALK_PLAIN, "Which USB drive is your red one, for the spare key?");
+		return image_choose_drive(out);
+	}
 	for (;;) {
 		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. If you do not "
 		                 "have one, type [later]");

@@ -161,7 +161,7 @@ void talk_set_observer(const struct talk_observer *own)
 	observer = own;
 }
 
-static void note_wait(bool is_waiting)
+void talk_note_wait(bool is_waiting)
 {
 	if (observer != NULL)
 		observer->asks(is_waiting);
@@ -349,14 +349,14 @@ enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
 {
 	enum status st = ST_AGAIN;
 
-	note_wait(true);
+	talk_note_wait(true);
 	while (st == ST_AGAIN)
 		if (!has_pasted_line())
 			st = ask_once(answer, question, true); /* a paste's last line may lack its Enter */
 		else if ((st = read_line(answer)) == ST_OK)
 			st = answer[0] == '\0' ? ST_AGAIN : accept_answer(answer, question);
 	pager_end();
-	note_wait(false);
+	talk_note_wait(false);
 	return st;
 }
 
@@ -369,11 +369,11 @@ enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(question, sizeof(question), talk_word(format), args);
 	va_end(args);
-	note_wait(true);
+	talk_note_wait(true);
 	while ((st = ask_once(answer, question, input->keeps_typeahead)) == ST_AGAIN)
 		continue;
 	pager_end();
-	note_wait(false);
+	talk_note_wait(false);
 	return st;
 }
 
@@ -381,10 +381,10 @@ static enum status read_hidden(struct passphrase *out, const char *prompt, passp
 {
 	enum status st;
 
-	note_wait(true);
+	talk_note_wait(true);
 	(void)fflush(stdout);
 	st = passphrase_ask_echo(out, STDIN_FILENO, prompt, echo);
-	note_wait(false);
+	talk_note_wait(false);
 	return st;
 }
 

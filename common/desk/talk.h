@@ -102,6 +102,8 @@ struct talk_observer {
 };
 /* observer is borrowed.  NULL removes it. */
 void talk_set_observer(const struct talk_observer *observer);
+/* Calls the observer's `asks`, for a question that another program puts. */
+void talk_note_wait(bool is_waiting);
 
 /* Whether the line is five words from the word list, that is, probably a passphrase typed too
  * early. */

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/desk/image.h"
 #include "common/desk/talk.h"
 
 #include <limits.h>
@@ -96,7 +97,8 @@ enum status usb_mount_find(char out[static LIMIT_PATH_BYTES], const char *mounts
 	while (f != NULL && getline(&line, &cap, f) > 0 && with < 2) {
 		bool is_other = false;
 
-		if (!mount_point(medium, line))
+		/* A drive that is mounted on demand has two lines. */
+		if (!mount_point(medium, line) || strcmp(medium, out) == 0)
 			continue;
 		for (size_t i = 0; not_with[i] != NULL; i++)
 			is_other = is_other || has_folder(medium, not_with[i]);
@@ -140,7 +142,7 @@ enum status usb_mount_look(char out[static LIMIT_PATH_BYTES], const char *folder
 {
 	enum status st = usb_mount_find(out, MOUNTS, folder, not_with);
 
-	return st == ST_NOT_FOUND && open_new() == ST_OK ?
+	return st == ST_NOT_FOUND && !image_is_running() && open_new() == ST_OK ?
 	       usb_mount_find(out, MOUNTS, folder, not_with) : st;
 }
 

@@ -27,6 +27,7 @@
 #define MEMBER_INVITATIONS   "invitations"
 #define MEMBER_STOP          "stop"            /* asks the service to end */
 #define MEMBER_EVIDENCE      "evidence"        /* has an invalid archive that nodes signed */
+#define MEMBER_FORK "contradiction"            /* has the evidence of a fork */
 #define MEMBER_KEYS          "keys"
 #define MEMBER_NODE          "node"
 #define MEMBER_WORK          "work"

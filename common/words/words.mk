@@ -56,6 +56,8 @@ $(WORDS_POT): | $(BUILD)/.has-core
 		--keyword=ballot_file_refuse:4 --keyword=ballot_file_note:2 \
 		--keyword=cli_say --keyword=show_indented --keyword=ask_yes $(WORDS_FAULTS)
 	$(Q)xgettext --output=$@ --join-existing $(WORDS_SCRIPT) $(WEB_TS) $(TRUSTEE_TS) $(SCRUTINEER_TS)
+	$(Q)xgettext --output=$@ --join-existing --from-code=UTF-8 --add-location=file --width=100 \
+		$(sort $(wildcard tally-server/image/menu/*.py))
 	$(Q)xgettext --output=$@ --join-existing --add-location=file --width=100 $(CONSOLE_OUT)/own.pot
 	$(Q)sed -i '/^"POT-Creation-Date/d' $@
 

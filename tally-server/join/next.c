@@ -31,6 +31,11 @@ struct member_path next_machine_config(const struct snapshot *s)
 	return machine_file(s, next_machine_number(s), "ini");
 }
 
+struct member_path next_machine_receipts(const struct snapshot *s)
+{
+	return machine_file(s, next_machine_number(s), "receipts");
+}
+
 bool next_is_admitted(const struct snapshot *s)
 {
 	const unsigned int number = s->has_workspace && s->workspace.has_chain ?

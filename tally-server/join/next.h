@@ -33,6 +33,7 @@ unsigned int next_machine_number(const struct snapshot *s);
 /* Is this kiosk admitted to the election? */
 bool next_is_admitted(const struct snapshot *s);
 struct member_path next_machine_config(const struct snapshot *s);
+struct member_path next_machine_receipts(const struct snapshot *s);
 /* Does this computer have the registrar's role, alone or with the officer's? */
 bool next_is_registrar(const struct snapshot *s);
 bool next_is_over(const struct snapshot *s);

@@ -10,6 +10,7 @@
 #include "common/base/cli.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
+#include "common/desk/image.h"
 #include "common/desk/website.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
@@ -294,6 +295,21 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 
 /* --- the screen ------------------------------------------------------------------------------ */
 
+static void add_place(struct notices *to, const char *path, bool has_sheet)
+{
+	if (image_is_running()) {
+		if (!has_sheet)
+			notices_add(to, TALK_WAIT, "The sheet to sign needs more servers' signatures.");
+		return;
+	}
+	notices_add(to, TALK_PLAIN,
+	            has_sheet ?
+	                WORDS("The sheet to sign and the page for checking slips (index.html) are "
+	                      "in:") :
+	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
+	notices_add(to, TALK_VERBATIM, "%s", path);
+}
+
 void result_folder_describe(struct notices *to, const struct snapshot *s)
 {
 	char path[LIMIT_PATH_BYTES], link[WEBSITE_BYTES];
@@ -306,12 +322,7 @@ void result_folder_describe(struct notices *to, const struct snapshot *s)
 			notices_add(to, TALK_WAIT, "The files of this result have not been saved yet.");
 		return;
 	}
-	notices_add(to, TALK_PLAIN,
-	            s->workspace.audit.verdict == AUDIT_GOOD ?
-	                WORDS("The sheet to sign and the page for checking slips (index.html) are "
-	                      "in:") :
-	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
-	notices_add(to, TALK_VERBATIM, "%s", path);
+	add_place(to, path, s->workspace.audit.verdict == AUDIT_GOOD);
 	if (website_find(link, s->workspace.manifest->details.description.in[0])[0] != '\0')
 		notices_add(to, TALK_PLAIN, "The organiser must publish the result for the voters at %s",
 		            link);

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/desk/answer.h"
 #include "common/desk/busy.h"
+#include "common/desk/image.h"
 #include "common/desk/network.h"
 #include "common/net/lookup.h"
 #include "tally-server/join/invite.h"
@@ -63,6 +64,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	if (is_unattended || s->screen.is_full)
 		keep_messages(s, &r->member);
 	s->of[i].is_current = false;
+	s->is_done |= image_is_locked(); /* the kiosk has ended, and no poll worker need be there */
 	return st == ST_OK ? set_voting(&r->member, false, fault) : st;
 }
 
@@ -341,7 +343,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 		drop_last_role(&s);
 	roles_free(&s.roles);
 	(void)close(s.contacts);
-	if (member_is_locked(m, MEMBER_SERVICE_LOCK))
+	if (member_is_locked(m, MEMBER_SERVICE_LOCK) && !image_is_running())
 		talk_say(TALK_PLAIN, "This computer goes on taking part. To come back, and after a "
 		         "restart, type: kalpis join");
 	return st;

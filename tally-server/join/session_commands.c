@@ -14,6 +14,7 @@
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/session_stop.h"
+#include "tally-server/join/usb_export.h"
 
 static const struct workspace *main_desk(const struct session *s)
 {
@@ -156,6 +157,9 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		return session_stop(s, fault);
 	if (is_offered(v, line, "watch")) {
 		do_watch(s);
+	} else if (is_offered(v, line, "save")) {
+		screen_lend(&s->screen);
+		usb_export_run(&s->messages, &s->roles);
 	} else if (is_offered(v, line, "code")) {
 		notices_add(&s->messages, TALK_PLAIN, "Each voting machine must show this code:");
 		comparison_add_words(&s->messages, d->manifest->election_id, &main->now->held.roster);

@@ -16,7 +16,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FORK "contradiction"
 
 enum { CHECKSUM = 32, NAME_BYTES = 48 };
 
@@ -96,7 +95,7 @@ static enum status refuse_fork(const struct member *m, struct fault *fault)
 	*fault = (struct fault){ .st = ST_OK };
 	(void)fault_set(fault, ST_FORK, "two copies of this election contradict each other");
 	fault_why(fault, "They are in the folder %s. Nothing was signed or changed.",
-	          member_path(m, FORK).text);
+	          member_path(m, MEMBER_FORK).text);
 	fault_next(fault, "Keep both, and call the election officer and the observers.");
 	return ST_FORK;
 }
@@ -135,7 +134,7 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 	struct transport network;
 	enum status st;
 
-	if (file_is_there(member_path(m, FORK).text))
+	if (file_is_there(member_path(m, MEMBER_FORK).text))
 		return refuse_fork(m, fault);
 	if (m->slot != SLOT_ORGANISER && s->held.bundle[SLOT_ORGANISER].version == 0 &&
 	    s->held.pinned.len == 0)
@@ -155,7 +154,7 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 		st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
 	}
 	arrivals_judge(&s->arrivals, &s->workspace);
-	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, FORK).text) == 0)
+	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, MEMBER_FORK).text) == 0)
 		return refuse_fork(m, fault);
 	return st == ST_OK ? describe(s, fault) : st;
 }

@@ -7,6 +7,7 @@
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/desk/answer.h"
+#include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/words/words.h"
 #include "voter-client/kiosk/printer/print_job.h"
@@ -73,8 +74,9 @@ static void say_none(const struct discover *s)
 	}
 	talk_say(TALK_PLAIN, "For a receipt printer: plug it in, switch it on, load paper, and run the "
 	         "same command again.");
-	talk_say(TALK_PLAIN, "For an office printer: first add it in this computer's settings, under "
-	         "Printers.");
+	if (!image_is_running())
+		talk_say(TALK_PLAIN, "For an office printer: first add it in this computer's settings, "
+		                     "under Printers.");
 }
 
 /* --- choosing -------------------------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/base/log.h"
+#include "common/desk/image.h"
 #include "voter-client/kiosk/peripherals.h"
 #include "voter-client/kiosk/cleaner.h"
 #include "voter-client/kiosk/full/face_full.h"
@@ -220,6 +221,8 @@ static int serve_voters(void)
 		return CLI_TEMPORARY;
 	case RUN_CLOSED:
 		return closed;
+	case RUN_UNLOCKED:
+		return image_unlock(&fault) == ST_OK ? CLI_YES : cli_fault(&fault);
 	case RUN_LEFT:
 		return CLI_DATA;
 	}

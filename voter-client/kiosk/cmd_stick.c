@@ -6,11 +6,13 @@
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
+#include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"
 #include "common/member/comparison.h"
 #include "common/member/role_program.h"
+#include "common/office/legible.h"
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
@@ -225,6 +227,32 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 
 enum { START = 1, PRINTER = 2, PIN = 3 };   /* answers to the menu of ask_day */
 
+/* The image has no other screen than the kernel's console. */
+static void warn_of_letters(const struct manifest *m)
+{
+	struct legible_gap gap;
+
+	if (image_is_running() && !legible_check(&gap, m, legible_on_console, NULL))
+		talk_say(TALK_STOP,
+		         "This screen has only Latin, Greek and Cyrillic letters, so voters cannot read "
+		         "\"%s\". For this ballot, use a computer with Debian's desktop.",
+		         gap.text);
+}
+
+/* On the image, only a poll worker can leave the voting screen, so a PIN comes first. */
+static enum status lock_image(struct keyring *s, const char *config, struct fault *fault)
+{
+	char pin[LIMIT_PATH_BYTES];
+	enum status st = path_of(pin, s->workspace, "d/staff.ini");
+
+	if (st == ST_OK && !file_is_there(pin)) {
+		talk_say(TALK_PLAIN, "Once it has started, this machine is locked. Poll workers need a PIN "
+		                     "to unlock it.");
+		st = set_pin(s, fault);
+	}
+	return st == ST_OK ? image_lock(config, fault) : st;
+}
+
 static enum status ask_day(const struct workspace *d, unsigned int *what)
 {
 	char ignored[TALK_LINE];
@@ -235,6 +263,7 @@ static enum status ask_day(const struct workspace *d, unsigned int *what)
 	}
 	talk_say(TALK_OK, "This voting machine is set up. It will close automatically when the polls "
 	         "close.");
+	warn_of_letters(d->manifest);
 	talk_say(TALK_PLAIN, "The machine's secret words are in your envelope. Type them when you are "
 	         "asked for a passphrase.");
 	if (d->transport.is_network && turn_takes_machines(d))
@@ -265,6 +294,8 @@ int run_stick(void)
 		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.workspace, &what);
 	if (st == ST_OK && what == PIN)
 		st = set_pin(&s, &fault);
+	if (st == ST_OK && what == START && image_is_running())
+		st = lock_image(&s, config, &fault);
 	code = keyring_end(&s, st, &fault);
 	role_program_release();
 	if (what == PRINTER && code == CLI_YES)

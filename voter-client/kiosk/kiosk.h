@@ -54,6 +54,7 @@ int run_close(void);
 int run_pin(void);
 /* Asks twice for a new staff PIN, and refuses a weak one. */
 MUST_USE enum status kiosk_ask_pin(struct passphrase *pin, struct fault *fault);
+int run_unlock(void);
 int run_printer(void);
 int run_events(void);
 

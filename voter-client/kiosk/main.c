@@ -148,6 +148,8 @@ static const struct cli_command COMMANDS[] = {
 	  TESTS, NULL, run_tests },
 	{ "pin", "set the PIN or card that opens the staff screen",
 	  "A PIN of 6 to 32 letters or digits, or a card that a scanner reads.", PIN, NULL, run_pin },
+	{ "unlock", "ask for the PIN of a locked machine; started by the bootable drive's menu", NULL,
+	  NULL, NULL, run_unlock },
 	{ "printer", "find the slip printer, test it and save the setting",
 	  "Searches the USB and serial ports and this computer's printers, or asks for the address of "
 	  "a network printer.  Exit code 69 means that no working printer was found.",

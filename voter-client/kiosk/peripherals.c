@@ -5,6 +5,7 @@
 #include "voter-client/kiosk/peripherals.h"
 
 #include "common/base/clock.h"
+#include "common/desk/image.h"
 #include "voter-client/kiosk/full/letters.h"
 #include "voter-client/kiosk/full/tty.h"
 
@@ -13,7 +14,8 @@ static enum status open_staff(struct peripherals *a, const struct kiosk *k, stru
 {
 	struct staff_config config = { .events = a->events, .key = k->key, .folder = k->spool,
 	                              .receipts = k->receipts,
-	                              .face = c->face, .size = tty_size };
+	                              .face = c->face, .size = tty_size,
+	                              .offers_exit = image_is_locked() };
 	enum status st = pin_open(&a->pin, k->staff_pin, clock_mono_ms(), fault);
 
 	if (st != ST_OK)

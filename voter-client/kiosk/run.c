@@ -143,11 +143,16 @@ static bool is_day_over(const struct run *r)
 	       election_phase(e) != PHASE_OPEN;
 }
 
+static bool is_unlocked(const struct run *r)
+{
+	return r->o->staff != NULL && staff_wants_exit(r->o->staff);
+}
+
 static bool is_done(struct run *r)
 {
 	const struct session *s = booth_session(r->b);
 
-	if (*r->o->stop != 0)
+	if (*r->o->stop != 0 || is_unlocked(r))
 		return true;
 	if (r->is_over && (!session_is_waiting(s) || s->at == AT_OUT))
 		return true;
@@ -218,7 +223,7 @@ enum run_end run_kiosk(struct booth *b, const struct face *face, const struct po
 		watch(&r);
 		hear_nodes(&r, beat_ms(&r));
 	}
-	end = !is_between_voters(&r) ? RUN_LEFT :
+	end = is_unlocked(&r) ? RUN_UNLOCKED : !is_between_voters(&r) ? RUN_LEFT :
 	      (o->day || (o->once && !r.had_voter)) && is_closed(booth_session(b)) ? RUN_CLOSED :
 	      o->once && o->next && r.has_shown_end && *o->stop == 0 ? RUN_SERVED : RUN_STOPPED;
 	if (r.is_watched)

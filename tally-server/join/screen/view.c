@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
+#include "common/desk/image.h"
 #include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
@@ -20,6 +21,7 @@
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/screen/warnings.h"
 #include "tally-server/join/result_folder.h"
+#include "tally-server/join/usb_export.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -103,6 +105,8 @@ static void add_files(struct notices *to, const struct roles *all)
 
 	if (result_folder_is_due(main->now))
 		result_folder_describe(to, main->now);
+	if (image_is_running()) /* nobody can use a path there */
+		return;
 	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
 		notices_add(to, TALK_PLAIN, "The minutes and the other documents (%s) are in:",
 		            USB_PRINT_FOLDER);
@@ -396,6 +400,7 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	      WORDS("see the nodes and the chain of an election, live"));
 	offer(v, is_sound && main->member.slot < SLOT_HOSTS, "page",
 	      WORDS("show the public page's QR code, or switch the page off or on"));
+	offer(v, usb_export_is_possible(all), "save", WORDS("copy the documents to a USB drive"));
 	offer(v, true, "quit", WORDS("leave this screen; this computer goes on taking part"));
 	offer(v, !is_sound || !d->has_chain || is_over, "stop",
 	      WORDS("leave this screen, and stop taking part"));
@@ -414,6 +419,7 @@ struct officials_view *view_compose(const struct roles *all)
 	if (v->problems.count == 0 && all->count > 1)
 		add_problems(&v->problems, &all->role[main == all->role]);
 	add_commands(v, all);
+	usb_export_add_advice(&v->next, all);
 	if (awaits_files(main->now)) {
 		if (main->trouble.st == ST_OK)
 			notices_add(&v->body, TALK_WAIT,

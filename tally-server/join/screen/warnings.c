@@ -4,6 +4,7 @@
 #include "tally-server/join/screen/warnings.h"
 
 #include "common/base/clock.h"
+#include "common/desk/image.h"
 #include "common/ledger/amend.h"
 #include "common/ledger/archive.h"
 #include "common/member/comparison.h"
@@ -212,7 +213,7 @@ void warnings_of_computer(struct notices *to, const struct roles *all)
 		notices_add(to, TALK_WAIT,
 		            "This computer's server stops if you log out or restart. Stay logged in, and "
 		            "after a restart type: kalpis join");
-	if (!d->has_chain)
+	if (!d->has_chain && !image_is_running())
 		add_ports(to, all);
 	if (inhibitor_is_needed(r->now))
 		add_sleep(to, &r->member);

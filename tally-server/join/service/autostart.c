@@ -6,6 +6,7 @@
 
 #include "common/base/sibling.h"
 #include "common/base/subprocess.h"
+#include "common/desk/image.h"
 #include "tally-server/join/next.h"
 
 #include <linux/magic.h>
@@ -114,7 +115,8 @@ static bool is_literal(const char *text)
 /* With KillMode=process, the node keeps running while the service is restarted. */
 static void print_unit(FILE *f, const struct member *m, const char *program)
 {
-	static const char *const KEPT[] = { "LC_ALL", "LC_MESSAGES", "LANG", "TZ", "XDG_STATE_HOME" };
+	static const char *const KEPT[] = { "LC_ALL", "LC_MESSAGES",    "LANG",
+		                                "TZ",     "XDG_STATE_HOME", IMAGE_VARIABLE };
 
 	(void)fprintf(f,
 	              "[Unit]\nDescription=Kalpis: this computer's part in an election\n"

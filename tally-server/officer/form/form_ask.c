@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
+#include "common/desk/image.h"
 #include "common/desk/people.h"
 #include "common/desk/saved_answers.h"
 #include "common/text/fold.h"
@@ -509,8 +510,26 @@ static bool is_file(char path[static TALK_LINE], const char *line)
 	return strpbrk(line, "./") != NULL && file_is_there(path) && !file_is_folder(path);
 }
 
+/* On the image, a form is filled in on another computer.  Sets f->file if the user has one. */
+static void carry_form(struct form *f, const char *empty)
+{
+	char text[TALK_LINE];
+	bool is_empty;
+
+	if (answer_word(&is_empty, "If you have filled in the form, press Enter. To copy an empty one "
+	                           "to a USB drive, type [empty]") != ST_OK)
+		return;
+	if (!is_empty && image_choose_spreadsheet(text) == ST_OK)
+		(void)snprintf(f->file, sizeof(f->file), "%s", text);
+	if (!is_empty || image_save(text, "Kalpis", ARGV(empty)) != ST_OK)
+		return;
+	talk_say(TALK_OK, "%s", text);
+	talk_say(TALK_NEXT, "Fill in the form with LibreOffice or Excel on another computer. Then "
+	                    "type form again.");
+}
+
 /* Writes an empty form to the user's home folder, unless that file exists, and prints its path. */
-static void make_form(void)
+static void make_form(struct form *f)
 {
 	char path[TALK_LINE] = "~/election.xlsx";
 	uint8_t *bytes;
@@ -521,6 +540,10 @@ static void make_form(void)
 	if (st == ST_OK)
 		st = file_write(path, bytes, len, FILE_NEW, FILE_PUBLIC);
 	free(bytes);
+	if ((st == ST_OK || st == ST_EXISTS) && image_is_running()) {
+		carry_form(f, path);
+		return;
+	}
 	if (st == ST_OK || st == ST_EXISTS)
 		talk_say(TALK_OK, "The form has been saved here. Fill it in with LibreOffice or Excel, "
 		         "save it, and drag it into this window:");
@@ -563,7 +586,7 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 		if ((st = ask_name_or_file(f, line)) != ST_OK)
 			return st;
 		if (fold_is_same(line, "form") || fold_is_same(line, talk_word("form"))) {
-			make_form();
+			make_form(f);
 		} else if (is_file(path, line) && !file_is_there(path)) {
 			talk_say(TALK_PLAIN, "That file was not found.");
 		} else if (is_file(path, line)) {

@@ -5,6 +5,7 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
+#include "common/desk/image.h"
 #include "common/define/definition.h"
 #include "common/member/comparison.h"
 #include "common/print/print.h"
@@ -43,11 +44,11 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
 }
 
 /* Under `kalpis join` there is no USB drive to name, so this says where the documents are instead.
- * Returns whether it did. */
+ * On the image, the officials' screen says how to get them.  Returns false with a USB drive. */
 static bool say_folder(const struct workspace *d, const char *what)
 {
-	if (!d->transport.is_network)
-		return false;
+	if (!d->transport.is_network || image_is_running())
+		return d->transport.is_network;
 	talk_say(TALK_OK, "%s", talk_word(what));
 	talk_say(TALK_VERBATIM, "%s/" USB_PRINT_FOLDER, d->files.folder);
 	return true;
@@ -317,6 +318,8 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	guided_page(d);
+	if (image_is_running())
+		return ST_OK;
 	if (d->transport.is_network)
 		talk_say(TALK_VERBATIM, "%s/" USB_RESULT_FOLDER, d->files.folder);
 	else

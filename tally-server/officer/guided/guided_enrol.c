@@ -8,6 +8,7 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
+#include "common/desk/image.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/words/words.h"
@@ -76,6 +77,19 @@ static enum status ask_left_out(const struct findings *f)
 	return is_voter ? ST_AGAIN : st;
 }
 
+/* Leaves the path empty if the user goes back. */
+static enum status ask_path(char path[static TALK_LINE])
+{
+	if (!image_is_running())
+		return talk_ask(path, "Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or "
+		                      ".csv) with a heading row and a column of voter numbers. Drag it "
+		                      "into this window");
+	talk_say(TALK_PLAIN, "Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or "
+	                     ".csv) with a heading row and a column of voter numbers.");
+	(void)!image_choose_spreadsheet(path);
+	return ST_OK;
+}
+
 enum status guided_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                             struct fault *fault)
 {
@@ -85,9 +99,7 @@ enum status guided_ask_list(struct voters *v, const struct manifest *m, char pat
 	enum status st;
 
 	for (;;) {
-		if ((st = talk_ask(path, "Which file is the list of voters? Use a spreadsheet (.xlsx, "
-		                   ".ods or .csv) with a heading row and a column of voter numbers. "
-		                   "Drag it into this window")) != ST_OK)
+		if ((st = ask_path(path)) != ST_OK)
 			return fault_set(fault, st, "no cards were made");
 		if (path[0] == '\0')
 			return ST_AGAIN;
@@ -169,6 +181,23 @@ static bool has_reserve(const char *folder)
 	return file_join(path, sizeof(path), folder, FOLDER_RESERVE) == ST_OK && file_is_there(path);
 }
 
+/* Returns false if the user has no way to print the cards yet. */
+static bool hand_over(const char *pdf)
+{
+	char saved[TALK_LINE];
+
+	if (!image_is_running()) {
+		viewer_show("The voting cards are ready.", pdf);
+		return true;
+	}
+	talk_say(TALK_OK, "The voting cards are ready. Copy them to a USB drive, and print them on "
+	                  "another computer. Keep that drive with you, because the cards are secret.");
+	if (image_save(saved, talk_word("SECRET voting cards"), ARGV(pdf)) != ST_OK)
+		return false;
+	talk_say(TALK_OK, "%s", saved);
+	return true;
+}
+
 static enum status print_and_delete(const struct workspace *d, const char *folder,
                                     struct fault *fault)
 {
@@ -180,7 +209,8 @@ static enum status print_and_delete(const struct workspace *d, const char *folde
 		return fault_set(fault, ST_IO, "%s cannot be written", pdf);
 	if (st != ST_OK || (st = print_all_cards(d, folder, pdf, fault)) != ST_OK)
 		return st;
-	viewer_show("The voting cards are ready.", pdf);
+	if (!hand_over(pdf))
+		return ST_OK;
 	talk_say(TALK_PLAIN, "Seal each card in an envelope, for the voter whose number it shows.");
 	if (has_reserve(folder))
 		talk_say(TALK_PLAIN, "The last cards are reserves for voters who lose theirs. Seal each "
@@ -193,6 +223,11 @@ static enum status print_and_delete(const struct workspace *d, const char *folde
 	if (st != ST_OK || !is_printed || !delete_cards(d, folder)) {
 		talk_say(TALK_WAIT, "The cards are still on this computer. Delete them once they have been "
 		         "printed.");
+		return ST_OK;
+	}
+	if (image_is_running()) {
+		talk_say(TALK_NEXT, "The cards have been deleted from this computer. Now delete them from "
+		                    "the USB drive too, and from the computer that printed them.");
 		return ST_OK;
 	}
 	talk_say(TALK_OK, "The cards have been deleted from this computer. They now exist only on "

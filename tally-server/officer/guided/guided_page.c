@@ -11,6 +11,7 @@
 #include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
+#include "common/desk/image.h"
 #include "common/text/hex.h"
 
 #include <stdio.h>
@@ -53,10 +54,11 @@ void guided_page(const struct workspace *d)
 
 	(void)fflush(stdout);
 	if (st == ST_OK && publish(d, folder)) {
-		talk_say(TALK_OK,
-		         "The folder \"%s\" has the result page, index.html, and the archive of "
-		         "the whole election, election.kalpis.",
-		         USB_RESULT_FOLDER);
+		if (!image_is_running())
+			talk_say(TALK_OK,
+			         "The folder \"%s\" has the result page, index.html, and the archive of "
+			         "the whole election, election.kalpis.",
+			         USB_RESULT_FOLDER);
 	} else if (st == ST_OK && (st = copy_archive(d, folder)) == ST_OK) {
 		talk_say(TALK_WAIT,
 		         "The folder \"%s\" has the archive of the whole election, "

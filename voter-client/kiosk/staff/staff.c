@@ -115,6 +115,8 @@ static void menu(void *ctx, struct menu *out)
 			add_act(out, STAFF_PRINT);
 			add_act(out, d->closing_state == CLOSING_DONE ? STAFF_LIST : STAFF_REPRINT);
 		}
+		if (d->c.offers_exit)
+			add_act(out, STAFF_EXIT);
 		break;
 	}
 	add(out, (struct menu_item){ .kind = MENU_COMMAND, .place = PLACE_NEXT,
@@ -245,6 +247,9 @@ static bool run_action(struct staff *d, enum staff_act act)
 	case STAFF_VOID:
 		d->wants_void = true;   /* done in staff_tick, once this screen has closed */
 		return leave(d);
+	case STAFF_EXIT:
+		d->wants_exit = true;
+		return leave(d);
 	}
 	return true;
 }
@@ -295,6 +300,11 @@ const struct session_staff *staff_callbacks(const struct staff *d)
 void staff_serve(struct staff *d, struct booth *b)
 {
 	d->booth = b;
+}
+
+bool staff_wants_exit(const struct staff *d)
+{
+	return d->wants_exit;
 }
 
 /* Saves the closing list, which is displayed beside the poster.  If that fails, the command `close`

@@ -25,6 +25,7 @@ struct staff_config {
 	const struct face *face;          /* for the checks of keypad and sound */
 	void (*size)(uint16_t *columns, uint16_t *rows);   /* of the screen */
 	const char *lacks;                /* a character of a name that cannot be displayed; or NULL */
+	bool offers_exit;                 /* a poll worker can end the program */
 };
 
 MUST_USE enum status staff_new(struct staff **out, const struct staff_config *c);
@@ -35,5 +36,7 @@ const struct session_staff *staff_callbacks(const struct staff *d);
 void staff_serve(struct staff *d, struct booth *b);
 /* Advances closing, printing and other requested actions.  Call it after booth_tick. */
 void staff_tick(struct staff *d, uint64_t now_ms);
+/* Has a poll worker asked to end the program? */
+bool staff_wants_exit(const struct staff *d);
 
 #endif

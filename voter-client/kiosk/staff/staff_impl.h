@@ -10,7 +10,15 @@
 enum staff_at { STAFF_PIN, STAFF_LEFT, STAFF_REPORT };   /* LEFT: a ballot was abandoned */
 
 /* The staff screen's actions.  The value is the slot of a CMD_STAFF_ACT item. */
-enum staff_act { STAFF_PAUSE, STAFF_PRINT, STAFF_REPRINT, STAFF_LIST, STAFF_CLOSE, STAFF_VOID };
+enum staff_act {
+	STAFF_PAUSE,
+	STAFF_PRINT,
+	STAFF_REPRINT,
+	STAFF_LIST,
+	STAFF_CLOSE,
+	STAFF_VOID,
+	STAFF_EXIT
+};
 
 enum staff_message { SAYS_NOTHING, SAYS_WRONG, SAYS_PRINTING, SAYS_NO_SLIP };   /* WRONG: the PIN */
 
@@ -26,6 +34,7 @@ struct staff {
 	size_t typed_len;
 	enum staff_message message;
 	bool wants_void;                  /* staff_tick is to void the abandoned ballot */
+	bool wants_exit;
 	struct checks checks;
 	struct closing *closing;          /* NULL until closing was requested */
 	enum closing_state closing_state;

@@ -29,6 +29,8 @@ static struct button button_of(const struct staff *d, const struct menu_item *m)
 		                 WORDS("Publishes its tests and totals."), "close" },
 		[STAFF_VOID] = { WORDS("Cancel this ballot"), NULL,
 		                WORDS("The voter has left. Their card still works."), "void" },
+		[STAFF_EXIT] = { WORDS("Unlock this computer"), NULL,
+		                WORDS("Ends the voting screen, for example to switch off."), "unlock" },
 	};
 
 	if (m->command == CMD_STAFF_ACT && m->slot == STAFF_PAUSE && booth_is_paused(d->booth))

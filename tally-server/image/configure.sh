@@ -1,0 +1,51 @@
+#!/bin/bash
+# configure.sh: runs inside the image's root folder, and turns that Debian into the locked system.
+set -euo pipefail
+modules=$(echo /usr/lib/modules/*)
+
+# The laptop's own disks are out of reach without their drivers. Those of graphics are not used.
+remove_drivers() {
+	cd "$modules/kernel/drivers"
+	rm -rf ata nvme ufs memstick message md mtd nvdimm firewire target infiniband gpu media \
+		mmc/host mmc/core/mmc_block.* misc/cardreader s390 xen
+	find block scsi -type f ! -name 'loop.*' ! -name 'scsi_mod.*' ! -name 'scsi_common.*' \
+		! -name 'sd_mod.*' -delete
+	cd /
+	depmod "${modules##*/}"
+}
+
+# The kernel acts on some keys by itself. In these keymaps, such keys do nothing.
+compile_keymaps() {
+	local actions='Boot|SAK|KeyboardSignal|Break|Scroll_(Lock|Forward|Backward)|Show_[A-Za-z]+'
+	actions+='|(Incr|Decr|Last|Spawn)_Console|Console_[0-9]+'
+	mkdir -p /usr/lib/kalpis/keymaps
+	while read -r name _; do
+		ckbcomp -compact -model pc105 -layout "${name%:*}" -variant "$(cut -sd: -f2 <<<"$name")" |
+			sed -E "s/\\b($actions)\\b/VoidSymbol/g" >"/usr/lib/kalpis/keymaps/$name.map"
+	done </usr/lib/kalpis/menu/keyboards
+}
+
+remove_drivers
+compile_keymaps
+for locale in en_GB de_DE es_ES fr_FR; do localedef -i $locale -f UTF-8 $locale.UTF-8; done
+useradd --uid 1000 --user-group --groups audio,lp,dialout --home-dir /drive/home \
+	--shell /usr/sbin/nologin official
+mkdir -p /drive
+py3compile /usr/lib/kalpis/menu
+
+systemctl enable kalpis-menu
+systemctl mask getty.target getty@.service serial-getty@.service console-getty.service \
+	debug-shell.service emergency.service rescue.service \
+	sleep.target suspend.target hibernate.target hybrid-sleep.target swap.target timers.target \
+	console-setup.service keyboard-setup.service e2scrub_reap.service grub-common.service \
+	NetworkManager-wait-online.service
+rm -f /usr/bin/login /usr/bin/su /usr/sbin/{agetty,getty,sulogin} \
+	/usr/lib/udev/rules.d/90-console-setup.rules
+
+mkinitramfs -o /boot/initrd "${modules##*/}"
+
+# Nothing may depend on the computer that builds the image.
+rm -rf /etc/resolv.conf /etc/apt/sources.list /var/lib/apt/lists/* /var/cache/{apt,debconf,ldconfig}/* \
+	/var/lib/dbus/machine-id /var/log/* /tmp/*
+: >/etc/machine-id
+touch /etc/.updated /var/.updated

@@ -1,0 +1,92 @@
+"""dialogue.py: translated messages and numbered choices, in the style of common/desk/talk.h."""
+import functools
+import gettext
+import os
+import shutil
+import sys
+import termios
+import textwrap
+import unicodedata
+from collections.abc import Sequence
+
+ROOT = os.environ.get("KALPIS_IMAGE_ROOT", "")   # for tests: the folder that stands in for /
+COLUMNS = 79
+
+
+@functools.cache
+def catalogue(language: str) -> gettext.NullTranslations:
+    try:
+        with open(f"{ROOT}/usr/share/kalpis/C/LC_MESSAGES/{language}.mo", "rb") as file:
+            return gettext.GNUTranslations(file)
+    except OSError:
+        return gettext.NullTranslations()
+
+
+def _(text: str) -> str:
+    return catalogue(os.environ.get("LANG", "")[:2]).gettext(text)
+
+
+def printable(text: str) -> str:
+    """The names of files, drives and networks come from other people."""
+    return "".join(c if c.isprintable() or c in "\xa0\u202f" else "?" for c in text)
+
+
+def wrap(text: str, indent: str = "") -> str:
+    return textwrap.fill(printable(text), COLUMNS, subsequent_indent=indent, break_on_hyphens=False)
+
+
+def say(text: str) -> None:
+    print(wrap(text), flush=True)
+
+
+def clear() -> None:
+    print("\033[0m\033[H\033[2J\033[3J", end="", flush=True)
+
+
+def ask(question: str) -> str:
+    """Discards type-ahead. Raises EOFError after Ctrl-D."""
+    termios.tcflush(sys.stdin, termios.TCIFLUSH)
+    print(wrap(question, "  "), end=" > ", flush=True)
+    if not (line := os.read(sys.stdin.fileno(), 4096)):
+        print()
+        raise EOFError
+    return line.decode(errors="replace").strip()
+
+
+def pause() -> None:
+    ask(_("To go on, press Enter"))
+
+
+def page_length() -> int:
+    return max(shutil.get_terminal_size().lines - 7, 5)
+
+
+def show_list(items: Sequence[str]) -> None:
+    lines = [f"{number:3}  {printable(item)}" for number, item in enumerate(items, 1)]
+    half = (len(lines) + 1) // 2
+    if len(lines) > page_length() and max(map(len, lines)) < COLUMNS // 2:
+        lines = [left.ljust(COLUMNS // 2) + right
+                 for left, right in zip(lines[:half], [*lines[half:], ""])]
+    for line in lines:
+        print(line[:shutil.get_terminal_size().columns - 1])
+
+
+def number_in(answer: str, count: int) -> int | None:
+    """The index of the item that was typed."""
+    digits = answer.rstrip(".")
+    return int(digits) - 1 if digits.isdecimal() and 1 <= int(digits[:9]) <= count else None
+
+
+def choose(items: Sequence[str], question: str) -> int | None:
+    """Returns an index, or None if the user just presses Enter."""
+    show_list(items)
+    while (answer := ask(question)) and number_in(answer, len(items)) is None:
+        say(_("Please type a number from 1 to %u, or just press Enter.") % len(items))
+    return number_in(answer, len(items))
+
+
+def matches(typed: str, name: str) -> bool:
+    """Is the text a part of the name, whatever the case and accents?"""
+    def fold(text: str) -> str:
+        return "".join(filter(str.isalnum, unicodedata.normalize("NFKD", text.casefold())))
+    return fold(typed) in fold(name)

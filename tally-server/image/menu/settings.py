@@ -1,0 +1,159 @@
+"""
+settings.py: asks for the language, keyboard, time zone and time, and keeps them on the boot drive.
+
+The hardware clock belongs to the laptop's own system, and Windows keeps it in local time. It is
+never set. Instead, the difference from the confirmed time is stored, and added at each boot.
+"""
+import contextlib
+import dataclasses
+import json
+import os
+import re
+import time
+from datetime import datetime, timezone
+from zoneinfo import ZoneInfo
+
+import system
+from dialogue import _, ask, choose, clear, matches, number_in, page_length, say, show_list
+
+FILE = f"{system.DRIVE}/settings.json"
+LANGUAGES = {"en_GB": "English", "de_DE": "Deutsch", "es_ES": "Español", "fr_FR": "Français"}
+TIME = re.compile(r"(?:(\d{4})-(\d\d?)-(\d\d?)\s+)?(\d\d?)[:.h](\d\d)(?::(\d\d))?\s*(?:([ap])m)?")
+
+
+@dataclasses.dataclass
+class Settings:
+    language: str = "en_GB"
+    keyboard: str = "us"
+    zone: str = "UTC"
+    laptop: str = ""        # the one whose clock was confirmed
+    offset_s: int = 0       # the true time, less that laptop's hardware clock
+    confirmed_s: int = 0    # the true time then
+
+    def save(self) -> None:
+        with open(FILE + ".new", "w") as file:
+            json.dump(dataclasses.asdict(self), file)
+            file.flush()
+            os.fsync(file.fileno())
+        os.replace(FILE + ".new", FILE)
+        system.run("sync", system.DRIVE)
+
+    def apply(self) -> None:
+        """Everything but the clock."""
+        os.environ["LANG"] = f"{self.language}.UTF-8"
+        os.environ["TZ"] = self.zone
+        time.tzset()
+        system.load_keyboard(self.keyboard)
+
+    def is_for_this_clock(self) -> bool:
+        """A clock that has gone backwards has lost its battery, or has been set by Windows."""
+        return self.laptop == this_laptop() and hardware_s() + self.offset_s >= self.confirmed_s
+
+    def set_clock(self) -> None:
+        system.run("date", "--set", f"@{hardware_s() + self.offset_s}")
+
+
+def load() -> Settings:
+    with contextlib.suppress(OSError, ValueError, TypeError), open(FILE) as file:
+        return Settings(**json.load(file))
+    return Settings()
+
+
+def this_laptop() -> str:
+    names = "sys_vendor", "product_name", "product_uuid", "product_serial", "board_serial"
+    return "/".join(system.read(f"/sys/class/dmi/id/{name}") for name in names)
+
+
+def hardware_s() -> int:
+    """What the hardware clock shows, taken as UTC."""
+    return int(system.read("/sys/class/rtc/rtc0/since_epoch") or time.time())
+
+
+def keyboards() -> list[list[str]]:
+    """The keymap, country and name of each."""
+    with open(f"{system.HERE}/keyboards", encoding="utf-8") as file:
+        return [line.rstrip("\n").split("\t") for line in file]
+
+
+def ask_language(s: Settings) -> None:
+    clear()
+    say("Kalpis")
+    print()
+    index = choose(list(LANGUAGES.values()), "Language, Sprache, idioma, langue (1-4, Enter)")
+    s.language = s.language if index is None else list(LANGUAGES)[index]
+    s.apply()
+
+
+def ask_keyboard(s: Settings) -> None:
+    clear()
+    say(_("Which keyboard does this computer have?"))
+    names = {keymap: name for keymap, _country, name in keyboards()}
+    index = choose(list(names.values()),
+                   _("Type its number. To keep %s, press Enter") % names[s.keyboard])
+    s.keyboard = s.keyboard if index is None else list(names)[index]
+    s.apply()
+
+
+def ask_zone(s: Settings) -> None:
+    """First offers the zones of the keyboard's country."""
+    def table(name: str) -> list[list[str]]:
+        with open(f"/usr/share/zoneinfo/{name}", encoding="utf-8") as file:
+            return [line.rstrip("\n").split("\t") for line in file if not line.startswith("#")]
+    countries = {row[0]: row[1] for row in table("iso3166.tab")}
+    zones = {row[2]: f"{row[2].rpartition('/')[2].replace('_', ' ')}, {countries[row[0]]}"
+             for row in table("zone.tab")}
+    home = countries[next(row[1] for row in keyboards() if row[0] == s.keyboard)]
+    found = [zone for zone, name in zones.items() if name.endswith(f", {home}")]
+    clear()
+    say(_("Which of these places has the same time as yours?"))
+    while True:
+        found = found[:page_length()]
+        show_list([zones[zone] for zone in found])
+        answer = ask(_("Type its number. For other places, type the English name of your country "
+                       "or its capital"))
+        if (index := number_in(answer, len(found))) is not None:
+            s.zone = found[index]
+            s.apply()
+            return
+        if others := [zone for zone, name in zones.items() if answer and matches(answer, name)]:
+            found = others
+        else:
+            say(_("That place is not in the list."))
+
+
+def read_time(answer: str, shown: datetime) -> datetime | None:
+    """If only the hour is corrected, the clock's seconds are kept. Otherwise, the middle of the
+    minute is the best guess."""
+    if not (found := TIME.fullmatch(answer.lower())):
+        return None
+    year, month, day, hour, minute, second, half = found.groups()
+    with contextlib.suppress(ValueError):
+        return shown.replace(
+            int(year or shown.year), int(month or shown.month), int(day or shown.day),
+            int(hour) % 12 + 12 * (half == "p") if half else int(hour), int(minute),
+            int(second) if second else shown.second if int(minute) == shown.minute else 30)
+    return None
+
+
+def ask_time(s: Settings) -> None:
+    """Without a confirmed time, it first takes the hardware clock for local time."""
+    zone = ZoneInfo(s.zone)
+    if not s.is_for_this_clock():
+        wall = datetime.fromtimestamp(hardware := hardware_s(), timezone.utc)
+        s.offset_s = int(wall.replace(tzinfo=zone).timestamp()) - hardware
+    clear()
+    say(_("Compare the date and time with your phone. Every computer in an election must be right "
+          "to the minute."))
+    while True:
+        print(f"\n    {datetime.fromtimestamp(hardware_s() + s.offset_s, zone):%Y-%m-%d  %H:%M}\n")
+        answer = ask(_("If both are right, press Enter. Otherwise type the time, like 14:30, or "
+                       "the date and time, like 2027-03-28 14:30"))
+        now = datetime.fromtimestamp(hardware_s() + s.offset_s, zone)
+        if not answer:
+            break
+        if typed := read_time(answer, now):
+            s.offset_s += int(typed.timestamp() - now.timestamp())
+        else:
+            say(_("That is not a valid time."))
+    s.laptop, s.confirmed_s = this_laptop(), int(now.timestamp())
+    s.set_clock()
