@@ -13,7 +13,7 @@
 # The group `build` stands for core (every program), server (meetings and HTTP), fonts, and a group
 # for each optional program. The others are short (make test), test (also make test-all and make
 # lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, image,
-# try (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
+# qemu, try (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
 # full_online), online (make install-online), full (the rest of make test-full), site, and all.
 # tests/binaries/test_dependencies compares them with what the targets use.
 set -eu
@@ -146,9 +146,9 @@ packages() {
 	full  dovecot-imapd      the mailbox for bounces (full_bounces)
 	full  dovecot-submissiond a mail server that wants OAuth (full_oauth)
 	full  maven              downloads Keycloak
-	full  qemu-system-x86    boots the packages (full_packages_boot)
-	full  ovmf               Secure Boot with Microsoft's keys (full_image)
-	full  dnsmasq-base       the hall's router (full_image)
+	qemu  qemu-system-x86    boots the packages and the image
+	qemu  ovmf               Secure Boot with Microsoft's keys (full_image)
+	qemu  dnsmasq-base       the hall's router (full_image)
 	image mmdebstrap         installs Debian into the bootable image
 	image dpkg-dev           reads the version and date of the release
 	image squashfs-tools     compresses the image's system
@@ -349,6 +349,7 @@ action=${1:?install, check, probe, list, left-out, cppflags or ldflags}
 shift
 groups=$*
 ! contains "$groups" build || groups="$groups core server fonts $OPTIONAL"
+! contains "$groups" full || groups="$groups image qemu"
 ! contains "$groups" test || groups="$groups short"
 ! contains "$groups" short || groups="$groups unit ct"
 ! contains "$groups" fuzz || groups="$groups unit"

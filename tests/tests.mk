@@ -284,7 +284,7 @@ test-full: export OTHER_LIBS ?= $(DEBIAN_13_LIBS)
 test-full: export TEST_TIMEOUT ?= 14400
 test-full: export BARE_CACHE ?= $(abspath $(BUILD))/full
 test-full:   ## all tests at full effort, resuming the last run; takes MINUTES=20, ONLY="crash demo" or WITHOUT="bare"
-	$(Q).ci/deps.sh install build test page remote try deb image emulate cross full site
+	$(Q).ci/deps.sh install build test page remote try deb emulate cross full site
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(OIDC_TOOLS) $(BUILD)/belenios-tool-3
 	$(Q)SEED=$${SEED:-new} EFFORT=$${EFFORT:-1} SHOW_OUTPUT=1 $(RUN_TESTS)-full $(FULL_CHOSEN)

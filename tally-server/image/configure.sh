@@ -3,11 +3,16 @@
 set -euo pipefail
 modules=$(echo /usr/lib/modules/*)
 
-# The laptop's own disks are out of reach without their drivers. Those of graphics are not used.
+# The laptop's own disks are out of reach without their drivers. Those of graphics and cameras are
+# not used, but I2C keyboards and USB headsets need some of their modules.
 remove_drivers() {
-	cd "$modules/kernel/drivers"
-	rm -rf ata nvme ufs memstick message md mtd nvdimm firewire target infiniband gpu media \
-		mmc/host mmc/core/mmc_block.* misc/cardreader s390 xen
+	local unused='^kernel/drivers/(gpu|media)/'
+	cd "$modules"
+	find kernel -type f | grep -E "$unused" |
+		grep -vxFf <(grep -vE "$unused" modules.dep | tr -s ': ' '\n') | xargs rm
+	cd kernel/drivers
+	rm -rf ata nvme ufs memstick message md mtd nvdimm firewire target infiniband mmc/host \
+		mmc/core/mmc_block.* misc/cardreader xen
 	find block scsi -type f ! -name 'loop.*' ! -name 'scsi_mod.*' ! -name 'scsi_common.*' \
 		! -name 'sd_mod.*' -delete
 	cd /

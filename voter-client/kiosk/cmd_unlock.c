@@ -20,23 +20,27 @@ struct secrets {
 /* `pin` is NULL if its file is damaged. */
 static bool is_right(struct secrets *s, struct pin *pin, const char *key)
 {
+	const uint32_t wait_s = pin == NULL ? 0 : pin_wait_s(pin, clock_mono_ms());
 	struct secret_line line;
-	uint32_t wait_s;
 
 	if (secret_read(&s->words, &line, &s->typed)) {
 		if (keyfile_load(&s->key, key, KEYFILE_KIOSK, &s->words) == ST_OK)
 			return true;
+	} else if (wait_s > 0) {
+		talk_say(TALK_WAIT,
+		         words_count(words_locale(),
+		                     "That was not checked, because of earlier wrong attempts. Wait %u "
+		                     "second, or type the five secret words.",
+		                     "That was not checked, because of earlier wrong attempts. Wait %u "
+		                     "seconds, or type the five secret words.",
+		                     wait_s),
+		         wait_s);
+		return false;
 	} else if (pin != NULL &&
 	           pin_try(pin, clock_mono_ms(), s->typed.text, s->typed.len) == PIN_GOOD) {
 		return true;
 	}
-	if (pin == NULL || (wait_s = pin_wait_s(pin, clock_mono_ms())) == 0)
-		talk_say(TALK_WAIT, "Wrong. Try again.");
-	else
-		talk_say(TALK_WAIT,
-		         words_count(words_locale(), "Wrong. Try again in %u second.",
-		                     "Wrong. Try again in %u seconds.", wait_s),
-		         wait_s);
+	talk_say(TALK_WAIT, "Wrong. Try again.");
 	return false;
 }
 

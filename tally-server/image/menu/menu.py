@@ -39,8 +39,8 @@ def switch_off() -> NoReturn:
 
 def say_unplugged() -> None:
     clear()
-    say(_("The Kalpis drive has been unplugged. This computer takes no votes, and no part in the "
-          "election."))
+    say(_("The Kalpis drive has been unplugged, or has failed. This computer takes no votes, and "
+          "no part in the election."))
 
 
 def refuse_drive(advice: str) -> NoReturn:
@@ -53,7 +53,7 @@ def refuse_drive(advice: str) -> NoReturn:
 
 def watch_drive(device: str) -> None:
     """Replaces this process, whatever its other thread is waiting for."""
-    while os.path.exists(device):
+    while system.is_drive_working(device):
         time.sleep(WATCH_S)
     system.kill_elections()
     say_unplugged()
@@ -66,7 +66,7 @@ def require_drive() -> None:
               "too small."))
         refuse_drive(_("Try another USB port. If that does not help, use another drive. An "
                        "official then needs the spare key to continue an election."))
-    if not os.path.exists(device):
+    if not system.is_drive_working(device):
         say_unplugged()
         refuse_drive(_("Call a poll worker or the organiser. Switch off, plug the drive in, and "
                        "start from it again. The election then continues."))
@@ -205,7 +205,7 @@ def main() -> NoReturn:
     require_drive()
     settings.load().apply()
     clear()
-    while not settings.load().is_for_this_clock():
+    while not settings.load().is_time_confirmed():
         wait_for_poll_worker()
         with contextlib.suppress(EOFError):
             set_up(settings.load())

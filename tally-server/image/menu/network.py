@@ -29,6 +29,7 @@ def describe() -> str:
 
 def wifi_networks() -> dict[str, str]:
     """The security of each network by its name, strongest signal first."""
+    system.run("nmcli", "radio", "wifi", "on")
     rows = nmcli("SIGNAL,SSID,SECURITY", "device", "wifi", "list", "--rescan", "yes")
     return {name: security for _signal, name, security in
             sorted(rows, key=lambda row: -int(row[0])) if name}

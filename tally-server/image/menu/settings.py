@@ -10,7 +10,7 @@ import json
 import os
 import re
 import time
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from zoneinfo import ZoneInfo
 
 import system
@@ -18,6 +18,8 @@ from dialogue import _, ask, choose, clear, matches, number_in, page_length, say
 
 FILE = f"{system.DRIVE}/settings.json"
 LANGUAGES = {"en_GB": "English", "de_DE": "Deutsch", "es_ES": "Español", "fr_FR": "Français"}
+RTC = "/sys/class/rtc/rtc0/since_epoch"
+CONFIRMED_FOR = timedelta(hours=12)
 TIME = re.compile(r"(?:(\d{4})-(\d\d?)-(\d\d?)\s+)?(\d\d?)[:.h](\d\d)(?::(\d\d))?\s*(?:([ap])m)?")
 
 
@@ -49,6 +51,12 @@ class Settings:
         """A clock that has gone backwards has lost its battery, or has been set by Windows."""
         return self.laptop == this_laptop() and hardware_s() + self.offset_s >= self.confirmed_s
 
+    def is_time_confirmed(self) -> bool:
+        """Windows sets the clock when summer time begins or ends, and whenever it finds it wrong."""
+        then, now = (datetime.fromtimestamp(time_s, ZoneInfo(self.zone))
+                     for time_s in (self.confirmed_s, hardware_s() + self.offset_s))
+        return self.is_for_this_clock() and now - then < CONFIRMED_FOR and now.dst() == then.dst()
+
     def set_clock(self) -> None:
         system.run("date", "--set", f"@{hardware_s() + self.offset_s}")
 
@@ -60,13 +68,15 @@ def load() -> Settings:
 
 
 def this_laptop() -> str:
+    """Without a hardware clock, each boot counts as another laptop."""
     names = "sys_vendor", "product_name", "product_uuid", "product_serial", "board_serial"
-    return "/".join(system.read(f"/sys/class/dmi/id/{name}") for name in names)
+    boot = "" if system.read(RTC) else system.read("/proc/sys/kernel/random/boot_id")
+    return "/".join(system.read(f"/sys/class/dmi/id/{name}") for name in names) + boot
 
 
 def hardware_s() -> int:
-    """What the hardware clock shows, taken as UTC."""
-    return int(system.read("/sys/class/rtc/rtc0/since_epoch") or time.time())
+    """What the hardware clock shows, taken as UTC. Without one, the time since the boot."""
+    return int(system.read(RTC) or time.clock_gettime(time.CLOCK_BOOTTIME))
 
 
 def keyboards() -> list[list[str]]:

@@ -13,7 +13,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 DRIVE = f"{ROOT}/drive"
 HOME = f"{DRIVE}/home"
 USER, UID = "official", 1000
-VT_LOCKSWITCH = 0x560B
+VT_LOCKSWITCH, RFKILL_IOCTL_NOINPUT = 0x560B, 0x5201
 FONTS = [(32, 16), (28, 14), (24, 12), (22, 11)]   # height and width, in pixels
 
 
@@ -58,8 +58,10 @@ def load_keyboard(name: str) -> None:
 
 
 def prepare_console() -> None:
-    """No key may switch the console, stop its output or suspend a program. The font is the largest
-    that leaves 90 columns and 30 rows."""
+    """No key may switch the console, stop its output, suspend a program or turn off the Wi-Fi. The
+    font is the largest that leaves 90 columns and 30 rows."""
+    with contextlib.suppress(OSError):   # this lasts for as long as the file is open
+        fcntl.ioctl(os.open(f"{ROOT}/dev/rfkill", os.O_RDONLY), RFKILL_IOCTL_NOINPUT)
     with contextlib.suppress(OSError):   # in tests, the terminal is not a console
         fcntl.ioctl(sys.stdin, VT_LOCKSWITCH, 1)
     print("\033c", end="", flush=True)
@@ -75,6 +77,17 @@ def drive_device() -> str | None:
         if fields[4] == "/drive":
             return f"{ROOT}/sys/dev/block/{fields[2]}"
     return None
+
+
+def is_drive_working(device: str) -> bool:
+    """After an error, ext4 refuses every change. Setting the folder's time is one, and it reaches
+    the drive only with the journal's next commit."""
+    try:
+        os.stat(device)
+        os.utime(DRIVE)
+    except OSError:
+        return False
+    return True
 
 
 def start_services() -> None:

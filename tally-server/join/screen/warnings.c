@@ -165,8 +165,11 @@ void warnings_of_disk(struct notices *to, const struct member *m)
 	if (statvfs(m->dir, &disk) == 0 && disk.f_blocks > 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize < DISK_FULL_BYTES)
 		notices_add(to, TALK_STOP,
-		            "This computer's disk is full, which can stop its part in the election. Delete "
-		            "other files, and empty the wastebasket.");
+		            image_is_running() ?
+		                WORDS("The Kalpis drive is full, which can stop this computer's part in "
+		                      "the election. Continue with a new drive and your spare key.") :
+		                WORDS("This computer's disk is full, which can stop its part in the "
+		                      "election. Delete other files, and empty the wastebasket."));
 }
 
 /* Other desktops may suspend whatever logind says.  A console has no idle timer. */

@@ -39,18 +39,18 @@ def require_root():
     sh(".ci/deps.sh install remote try >&2")
 
 
-def packages(commit=None):
+def packages(commit=None, release=RELEASE):
     """A folder with the packages of that commit or of the current code, which are built once.
     DEBS supplies those of the current code."""
     def make(folder):
-        words = ["deb", f"DEB={folder}", f"RELEASE={'' if RELEASE == THIS_RELEASE else RELEASE}"]
+        words = ["deb", f"DEB={folder}", f"RELEASE={'' if release == THIS_RELEASE else release}"]
         if commit:
             build(commit, *words)
         else:
             subprocess.run(["env", "-u", "BUILD", "make", *words], check=True, stdout=sys.stderr)
     if not commit and os.environ.get("DEBS"):
         return os.environ["DEBS"]
-    return once(os.path.join(KEPT, f"deb-{RELEASE}-{commit or current_code()}"), make)
+    return once(os.path.join(KEPT, f"deb-{release}-{commit or current_code()}"), make)
 
 
 def install_clock(debian):
