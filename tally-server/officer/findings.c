@@ -103,6 +103,5 @@ void findings_say(const struct findings *f, const struct fault *fault)
 		         f->mistake[i].text);
 	if (f->mistakes > kept)
 		talk_say(TALK_LIST, "and %zu more", f->mistakes - kept);
-	talk_say(TALK_PLAIN, "Nothing was created. Correct the file, save it, and enter its name "
-	         "again.");
+	talk_say(TALK_PLAIN, "Nothing was created. Correct the file, save it, and choose it again.");
 }

@@ -560,6 +560,9 @@ enum status form_restart(struct form **f)
 		return ST_NO_MEMORY;
 	if (*f != NULL)
 		memcpy(empty->file, (*f)->file, sizeof(empty->file));
+	/* On the image, no path can be typed, so a form with errors leads back to the chooser. */
+	if (*f != NULL && (*f)->is_file && empty->file[0] == '\0' && image_is_running())
+		(void)snprintf(empty->file, sizeof(empty->file), "form");
 	form_free(*f);
 	*f = empty;
 	return ST_OK;
@@ -590,10 +593,10 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 		} else if (is_file(path, line) && !file_is_there(path)) {
 			talk_say(TALK_PLAIN, "That file was not found.");
 		} else if (is_file(path, line)) {
-			if ((st = form_read(f, path, fault)) != ST_OK ||
-			    (st = findings_judge(&f->found, path, fault)) != ST_OK)
-				return st;
+			st = form_read(f, path, fault);
 			f->is_file = true;
+			if (st != ST_OK || (st = findings_judge(&f->found, path, fault)) != ST_OK)
+				return st;
 			(void)snprintf(f->file, sizeof(f->file), "%s", path);
 		} else if (line[0] == '\0') {
 			talk_say(TALK_PLAIN, "Please type a name.");

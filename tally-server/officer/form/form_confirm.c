@@ -444,7 +444,7 @@ enum status form_confirm(struct form *f, bool *is_right)
 		if (!is_valid && f->found.mistakes == 0)
 			talk_fault(&fault);
 		if (f->is_file && (!is_future || !is_valid)) {
-			talk_say(TALK_PLAIN, "Correct the form, save it, and enter its file name again.");
+			talk_say(TALK_PLAIN, "Correct the form, save it, and choose it again.");
 			is_wrong = true;
 			f->file[0] = '\0';
 			saved_answers_forget();

@@ -73,7 +73,7 @@ static enum status ask_left_out(const struct findings *f)
 	}
 	if (st == ST_OK && is_voter)
 		talk_say(TALK_PLAIN, "Give this voter a number that contains at least one digit, save the "
-		         "file, and enter its name again.");
+		         "file, and choose it again.");
 	return is_voter ? ST_AGAIN : st;
 }
 
