@@ -50,7 +50,7 @@ def ask(question: str) -> str:
     if not (line := os.read(sys.stdin.fileno(), 4096)):
         print()
         raise EOFError
-    return line.decode(errors="replace").strip()
+    return line.decode(errors="replace").replace("\0", "").strip()
 
 
 def pause() -> None:
@@ -74,7 +74,8 @@ def show_list(items: Sequence[str]) -> None:
 def number_in(answer: str, count: int) -> int | None:
     """The index of the item that was typed."""
     digits = answer.rstrip(".")
-    return int(digits) - 1 if digits.isdecimal() and 1 <= int(digits[:9]) <= count else None
+    is_listed = digits.isdecimal() and len(digits) < 9 and 1 <= int(digits) <= count
+    return int(digits) - 1 if is_listed else None
 
 
 def choose(items: Sequence[str], question: str) -> int | None:

@@ -67,6 +67,7 @@ def require_drive() -> None:
         refuse_drive(_("Try another USB port. If that does not help, use another drive. An "
                        "official then needs the spare key to continue an election."))
     if not system.is_drive_working(device):
+        system.kill_elections()   # the other thread may have started one more
         say_unplugged()
         refuse_drive(_("Call a poll worker or the organiser. Switch off, plug the drive in, and "
                        "start from it again. The election then continues."))

@@ -20,7 +20,7 @@ FILE = f"{system.DRIVE}/settings.json"
 LANGUAGES = {"en_GB": "English", "de_DE": "Deutsch", "es_ES": "Español", "fr_FR": "Français"}
 RTC = "/sys/class/rtc/rtc0/since_epoch"
 CONFIRMED_FOR = timedelta(hours=12)
-TIME = re.compile(r"(?:(\d{4})-(\d\d?)-(\d\d?)\s+)?(\d\d?)[:.h](\d\d)(?::(\d\d))?\s*(?:([ap])m)?")
+TIME = re.compile(r"(?:(20\d\d)-(\d\d?)-(\d\d?)\s+)?(\d\d?)[:.h](\d\d)(?::(\d\d))?\s*(?:([ap])m)?")
 
 
 @dataclasses.dataclass
@@ -140,7 +140,8 @@ def read_time(answer: str, shown: datetime) -> datetime | None:
     with contextlib.suppress(ValueError):
         return shown.replace(
             int(year or shown.year), int(month or shown.month), int(day or shown.day),
-            int(hour) % 12 + 12 * (half == "p") if half else int(hour), int(minute),
+            int(hour) % 12 + 12 * (half == "p") if half and int(hour) < 13 else int(hour),
+            int(minute),
             int(second) if second else shown.second if int(minute) == shown.minute else 30)
     return None
 
