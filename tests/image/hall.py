@@ -1,0 +1,56 @@
+"""hall.py: a town of joined_election.py with a router, in which one person has a borrowed laptop."""
+import datetime
+import re
+import subprocess
+from zoneinfo import ZoneInfo
+
+from testlib import expect, expect_in
+from testlib.polls.joined_election import Town
+from laptop import Laptop, write_drive
+from network import run
+
+ROUTER = "10.77.255.254"
+MENU = "Switch off.*>\\Z"
+
+
+class Hall(Town):
+    def __init__(self, root, image, has_wifi=False, **options):
+        super().__init__(root, voters=14, **options)
+        self.with_one_question()
+        run("ip", "addr", "add", f"{ROUTER}/16", "dev", "bridge")
+        self.router = subprocess.Popen(
+            ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro",
+             "--interface=bridge", "--no-ping", "--dhcp-range=10.77.1.1,10.77.1.99"],
+            stderr=subprocess.DEVNULL)
+        write_drive(image, f"{root}/drive")
+        self.laptop = Laptop(self.folder("laptop"), f"{root}/drive", has_wifi)
+        self.words = None
+
+    def write_down_words(self):
+        self.words = re.search(r"\n {8}(\w+(?: \w+){4})\n", self.laptop.shown)[1]
+        return ""
+
+    def confirm_time(self, zone):
+        """Corrects the hour if it is wrong. Returns whether that was necessary."""
+        def answer():
+            shown = datetime.datetime.fromisoformat(
+                re.findall(r"(\d{4}-\d\d-\d\d  \d\d:\d\d)", self.laptop.shown)[-1].replace("  ", " "))
+            now = datetime.datetime.now(ZoneInfo(zone)).replace(tzinfo=None)
+            corrections.append(abs((now - shown).total_seconds()) > 600)
+            return f"{now + datetime.timedelta(seconds=4):%Y-%m-%d %H:%M:%S}" * corrections[-1]
+        corrections = []
+        self.laptop.converse({"If both are right": answer}, MENU)
+        return corrections[0]
+
+    def check_clock(self, observer, name):
+        """By another computer's account of the laptop's clock."""
+        election = observer.report()["election"]
+        expect([o["text"] for o in election["obstacles"] if o["kind"] == "clock"], [], "clocks")
+        states = {p["computer"] for p in election["participants"] if p["person"]["name"] == name}
+        expect(states & {"silent", "unknown", "not-joined", "wrong-clock"}, set(), f"{name}'s state")
+        expect_in(observer.status(), name)
+
+    def stop(self):
+        self.laptop.cut_power()
+        self.router.kill()
+        super().stop()
