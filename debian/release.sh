@@ -65,7 +65,8 @@ for release in $RELEASES; do
 	make_unpacked deb "${for[@]}"
 	mv "$build/unpacked/kalpis-$version/build/$debs"/*.deb "$out"
 done
-[ -z "${IMAGE:-}" ] || SOURCES=1 "$build/unpacked/kalpis-$version/tally-server/image/build.sh" "$out" "$out"
+[ -z "${IMAGE:-}" ] ||
+	SOURCES=1 "$build/unpacked/kalpis-$version/tally-server/image/build.sh" "$out" "$out"
 rm -r "$build/unpacked"
 [ -z "$RELEASES" ] || debian/repository.sh "$out"
 debian/checksums.sh "$out"

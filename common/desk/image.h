@@ -3,8 +3,8 @@
  * manager or shell (docs/run/drive.md).
  *
  * The image's menu sets KALPIS_IMAGE to a program that lets the user choose from the USB drives
- * (tally-server/image/menu/drives.py).  Each function that runs it returns ST_AGAIN if the user goes
- * back.
+ * (tally-server/image/menu/drives.py).  Each function that runs it returns ST_AGAIN if the user
+ * goes back.
  */
 #ifndef KALPIS_DESK_IMAGE_H
 #define KALPIS_DESK_IMAGE_H

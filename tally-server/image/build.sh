@@ -35,8 +35,8 @@ install_debian() {
 }
 
 install_kalpis() {
-	cp "$packages"/kalpis-{common,kiosk,kiosk-console,node,trustee,observer,try,join}_*+deb13_*.deb \
-		"$work/root/tmp"
+	cp -t "$work/root/tmp" \
+		"$packages"/kalpis-{common,kiosk,kiosk-console,node,trustee,observer,try,join}_*+deb13_*.deb
 	inside sh -c 'apt-get install -y -q --no-install-recommends /tmp/*.deb'
 }
 

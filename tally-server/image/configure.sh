@@ -50,7 +50,7 @@ rm -f /usr/bin/login /usr/bin/su /usr/sbin/{agetty,getty,sulogin} \
 mkinitramfs -o /boot/initrd "${modules##*/}"
 
 # Nothing may depend on the computer that builds the image.
-rm -rf /etc/resolv.conf /etc/apt/sources.list /var/lib/apt/lists/* /var/cache/{apt,debconf,ldconfig}/* \
-	/var/lib/dbus/machine-id /var/log/* /tmp/*
+rm -rf /etc/resolv.conf /etc/apt/sources.list /var/lib/apt/lists/* \
+	/var/cache/{apt,debconf,ldconfig}/* /var/lib/dbus/machine-id /var/log/* /tmp/*
 : >/etc/machine-id
 touch /etc/.updated /var/.updated

@@ -1,4 +1,4 @@
-"""hall.py: a town of joined_election.py with a router, in which one person has a borrowed laptop."""
+"""hall.py: a town of joined_election.py with a router, and a borrowed laptop for one person."""
 import datetime
 import re
 import subprocess
@@ -34,7 +34,7 @@ class Hall(Town):
         """Corrects the hour if it is wrong. Returns whether that was necessary."""
         def answer():
             shown = datetime.datetime.fromisoformat(
-                re.findall(r"(\d{4}-\d\d-\d\d  \d\d:\d\d)", self.laptop.shown)[-1].replace("  ", " "))
+                " ".join(re.findall(r"(\d{4}-\d\d-\d\d)  (\d\d:\d\d)", self.laptop.shown)[-1]))
             now = datetime.datetime.now(ZoneInfo(zone)).replace(tzinfo=None)
             corrections.append(abs((now - shown).total_seconds()) > 600)
             return f"{now + datetime.timedelta(seconds=4):%Y-%m-%d %H:%M:%S}" * corrections[-1]
@@ -47,7 +47,7 @@ class Hall(Town):
         election = observer.report()["election"]
         expect([o["text"] for o in election["obstacles"] if o["kind"] == "clock"], [], "clocks")
         states = {p["computer"] for p in election["participants"] if p["person"]["name"] == name}
-        expect(states & {"silent", "unknown", "not-joined", "wrong-clock"}, set(), f"{name}'s state")
+        expect(states & {"silent", "unknown", "not-joined", "wrong-clock"}, set(), name)
         expect_in(observer.status(), name)
 
     def stop(self):

@@ -25,7 +25,7 @@ OVMF = "/usr/share/OVMF/OVMF_%s_4M.ms.fd"
 WIFI, WIFI_PASSWORD = "Gemeindesaal Süd", "zyklus-Yard/27"
 
 JOURNAL = "exec journalctl --follow --no-tail --output=short-monotonic >/dev/vport*p1"
-# The second radio and the network card move to a namespace of their own, so the laptop has no cable.
+# The second radio and the network card move to their own namespace, so the laptop has no cable.
 ACCESS_POINT = f"""set -x
 modprobe mac80211_hwsim radios=2 && udevadm settle
 cable=$(basename /sys/class/net/e*)
@@ -84,7 +84,8 @@ class Laptop:
         self.scripts = {"journal": JOURNAL, **({"access-point": ACCESS_POINT} if has_wifi else {})}
         self.qemu = self.monitor = self.pixels = None
         self.events, self.writes, self.shown, self.answered, self.saved = [], 0, "", "", 0
-        self.disks = {name: read(fat_drive(self.path(name), "WINDOWS")) for name in ("nvme", "sata")}
+        self.disks = {name: read(fat_drive(self.path(name), "WINDOWS"))
+                      for name in ("nvme", "sata")}
         shutil.copy(OVMF % "VARS", self.path("firmware"))
         run("mcopy", "-i", f"{drive}@@1M", "::kalpis/root.squashfs", self.path("root"))
         run("unsquashfs", "-d", self.path("fonts"), self.path("root"), "usr/share/consolefonts")
@@ -125,7 +126,8 @@ class Laptop:
         self.answered = ""
 
     def order(self, command, **arguments):
-        print(json.dumps({"execute": command, "arguments": arguments}), file=self.monitor, flush=True)
+        print(json.dumps({"execute": command, "arguments": arguments}), file=self.monitor,
+              flush=True)
         while "event" in (reply := json.loads(self.monitor.readline())):
             self.events.append(reply["event"])
         expect(reply.get("error"), None, command)
@@ -133,7 +135,8 @@ class Laptop:
 
     def count_writes(self):
         self.writes += sum(disk["stats"]["wr_operations"] + disk["stats"]["unmap_operations"]
-                           for disk in self.order("query-blockstats") if disk["device"] in self.disks)
+                           for disk in self.order("query-blockstats")
+                           if disk["device"] in self.disks)
 
     def cut_power(self):
         if self.qemu:
@@ -158,11 +161,13 @@ class Laptop:
 
     def plug_in(self, name, path):
         node = f"{name}-{time.monotonic_ns()}"
-        self.order("blockdev-add", driver="file", filename=path, locking="off", **{"node-name": node})
+        self.order("blockdev-add", driver="file", filename=path, locking="off",
+                   **{"node-name": node})
         self.order("device_add", driver="usb-storage", id=name, drive=node, removable=True)
 
     def plug_in_printer(self, device):
-        self.order("chardev-add", id="printer", backend={"type": "serial", "data": {"device": device}})
+        self.order("chardev-add", id="printer",
+                   backend={"type": "serial", "data": {"device": device}})
         self.order("device_add", driver="usb-serial", chardev="printer", id="printer")
 
     def unplug(self, name):

@@ -23,7 +23,8 @@ from collections.abc import Callable, Iterator
 from dialogue import (ROOT, _, ask, choose, matches, number_in, page_length, pause, printable, say,
                       show_list)
 
-ENDINGS = {"spreadsheet": (".xlsx", ".ods", ".csv", ".tsv", ".txt", ".xls"), "archive": (".kalpis",)}
+ENDINGS = {"spreadsheet": (".xlsx", ".ods", ".csv", ".tsv", ".txt", ".xls"),
+           "archive": (".kalpis",)}
 FOLDERS_MAX = 2000   # searched on each drive
 Choices = dict[str, str]   # the description of each path
 

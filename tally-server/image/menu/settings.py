@@ -52,7 +52,7 @@ class Settings:
         return self.laptop == this_laptop() and hardware_s() + self.offset_s >= self.confirmed_s
 
     def is_time_confirmed(self) -> bool:
-        """Windows sets the clock when summer time begins or ends, and whenever it finds it wrong."""
+        """Windows sets the clock when summer time begins or ends, and whenever it is wrong."""
         then, now = (datetime.fromtimestamp(time_s, ZoneInfo(self.zone))
                      for time_s in (self.confirmed_s, hardware_s() + self.offset_s))
         return self.is_for_this_clock() and now - then < CONFIRMED_FOR and now.dst() == then.dst()

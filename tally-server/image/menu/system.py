@@ -65,7 +65,8 @@ def prepare_console() -> None:
     with contextlib.suppress(OSError):   # in tests, the terminal is not a console
         fcntl.ioctl(sys.stdin, VT_LOCKSWITCH, 1)
     print("\033c", end="", flush=True)
-    subprocess.run(["stty", "sane", "iutf8", "-ixon", "susp", "undef", "quit", "undef"], check=False)
+    subprocess.run(["stty", "sane", "iutf8", "-ixon", "susp", "undef", "quit", "undef"],
+                   check=False)
     width, height = map(int, (read("/sys/class/graphics/fb0/virtual_size") or "0,0").split(","))
     size = next((f"{h}x{w}" for h, w in FONTS if width >= 90 * w and height >= 30 * h), "20x10")
     run("setfont", "-C", "/dev/tty1", f"/usr/share/consolefonts/Uni2-TerminusBold{size}.psf.gz")
