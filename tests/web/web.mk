@@ -28,6 +28,7 @@ ifdef GALLERY
 else
 	$(Q)BUILD=$(BUILD) tests/console/full_gallery --docs
 	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/picture.py docs/run/screens
+	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/officials.py docs/run/screens
 	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/papers.py docs/run/papers
 	$(Q)+$(SUBMAKE) animation
 endif

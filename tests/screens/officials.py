@@ -1,0 +1,63 @@
+"""
+officials.py FOLDER: makes the manual's screenshots of the officials' and observers' screens, from
+an election with `kalpis new` and `kalpis join`. `make pictures` runs it.
+"""
+import re
+import sys
+
+from testlib import run_cases
+from testlib.polls.joined_election import Town
+from testlib.screen import Screen, picture
+from network import enter
+
+
+def shoot(person, name, pattern, *words):
+    """Runs a command in a full-screen terminal on the person's computer."""
+    command = [word.replace("LC_ALL=C", "LC_ALL=C.UTF-8")
+               for word in person.computer.command(*words, term="xterm-256color")]
+    with Screen(command) as screen:
+        screen.shows(f"(?s){pattern}")
+        screen.pause(0.5)
+        picture(screen.cells()).quantize(64).save(f"{sys.argv[1]}/{name}.png", optimize=True)
+        screen.press(b"\x03")
+        screen.wait()
+
+
+def shoot_window(person, name, pattern):
+    person.type("quit")
+    person.exit_code()
+    shoot(person, name, pattern, "join")
+    person.join()
+
+
+def before_the_vote(town):
+    town.begin()
+    lines = {person: town.invitation(person.name) for person in [*town.trustees[2:], town.kiosk]}
+    town.invite(*town.trustees[:2])
+    shoot_window(town.organiser, "inviting", "Reyes trustee is connected.*quit")
+    for person, line in lines.items():
+        person.join(line)
+    town.trustees[1].sees("type: open")
+    shoot_window(town.trustees[1], "opening", "type: open")
+
+
+def during_the_vote(town):
+    town.open_polls()
+    town.vote(12)
+    tomas = town.trustees[1]
+    address = re.findall(r"observers: (\S+)", tomas.screen)[-1]
+    shoot(town.person("An observer"), "watch", "4 of 4 nodes agree", "watch", address,
+          "--fingerprint", tomas.fingerprint())
+    shoot_window(tomas, "voting", "12 votes.*goes on even if.*quit")
+
+
+def after_the_count(town):
+    for trustee in town.trustees[:3]:
+        trustee.type("close")
+    town.check_result(town.organiser)
+    shoot_window(town.organiser, "result", "is elected.*quit")
+
+
+enter("the pictures of an election over a network")
+sys.exit(run_cases(lambda folder: Town(folder).with_one_question(),
+                   [before_the_vote, during_the_vote, after_the_count]))
