@@ -59,7 +59,7 @@ def a_clock_that_is_an_hour_ahead_is_corrected(town):
     expect(town.confirm_time("Atlantic/Reykjavik"), True, "the first guess was wrong")
 
 
-def the_spare_keys_go_to_the_chosen_drive(town):
+def the_organiser_types_the_ballot(town):
     laptop = town.laptop
     laptop.plug_in("fat", town.fat)
     laptop.plug_in("red", town.red)
@@ -72,8 +72,6 @@ def the_spare_keys_go_to_the_chosen_drive(town):
         "Next name": [MAYORS[1], ""], "a post, a motion or a poll": "1", "How many seats": "",
         "Which majority": "", "If it is right": "", "they disappear": town.write_down_words,
         **answers(town)}, "organiser, trustee.*Send each line")
-    expect(len(files_on(town, town.red, "kalpis-spare/*.key")), 3, "spare keys on the red drive")
-    expect(files_on(town, town.fat, "kalpis-spare"), [], "spare keys on the other drive")
 
 
 def the_list_comes_from_a_fat_drive_and_the_cards_go_there(town):
@@ -94,13 +92,18 @@ def the_list_comes_from_a_fat_drive_and_the_cards_go_there(town):
     expect(len(town.cards), 16, "cards, with two in reserve")
 
 
+def the_spare_keys_are_on_the_chosen_drive(town):
+    expect(len(files_on(town, town.red, "kalpis-spare/*.key")), 3, "spare keys on the red drive")
+    expect(files_on(town, town.fat, "kalpis-spare"), [], "spare keys on the other drive")
+
+
 def save(town):
     town.laptop.type("save")
     town.laptop.converse(answers(town), "The copy is in")
 
 
 def the_poster_is_copied_and_the_qr_code_can_be_read(town):
-    address = town.laptop.shows(r"observers: (\S+).*▀")[1]
+    address = town.laptop.shows(r"observers: (\S+).*[▀▄]")[1]
     expect_in(str(qr.scan(town.laptop.picture(f"{town.root}/screen.png"))), address)
     save(town)
     expect_in(pdf_text(*files_on(town, town.fat, "Town*/1-to-print/poster.pdf")), "Town election")
@@ -185,8 +188,9 @@ def cut_partition(drive):
     return file.name
 
 
-CASES = [a_clock_that_is_an_hour_ahead_is_corrected, the_spare_keys_go_to_the_chosen_drive,
+CASES = [a_clock_that_is_an_hour_ahead_is_corrected, the_organiser_types_the_ballot,
          the_list_comes_from_a_fat_drive_and_the_cards_go_there,
+         the_spare_keys_are_on_the_chosen_drive,
          the_poster_is_copied_and_the_qr_code_can_be_read,
          a_pulled_drive_stops_its_part_and_the_screen_says_so,
          after_a_restart_its_node_is_needed_and_votes, its_share_of_the_key_counts_the_votes,

@@ -19,7 +19,10 @@ def load_font(path):
     start, _, count, size, height, width = struct.unpack("<6I", data[8:32])
     characters = data[start + count * size:].split(b"\xff")
     names = [min(c.decode(errors="ignore") or UNKNOWN) for c in characters[:count]]
-    return (width, height), {data[start + i * size:][:size]: name
+
+    def bitmap(index):   # without the bits that pad each row
+        return Image.frombytes("1", (width, height), data[start + index * size:]).tobytes()
+    return (width, height), {bitmap(i): name
                              for i, name in sorted(enumerate(names), key=lambda p: p[1])[::-1]}
 
 

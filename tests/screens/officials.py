@@ -6,9 +6,9 @@ import re
 import sys
 
 from testlib import run_cases
-from testlib.polls.joined_election import Town
+from testlib.polls.hall_election import Hall
 from testlib.screen import Screen, picture
-from network import enter
+from network import enter, run
 
 
 def shoot(person, name, pattern, *words):
@@ -18,7 +18,7 @@ def shoot(person, name, pattern, *words):
     with Screen(command) as screen:
         screen.shows(f"(?s){pattern}")
         screen.pause(0.5)
-        picture(screen.cells()).quantize(64).save(f"{sys.argv[1]}/{name}.png", optimize=True)
+        picture(screen.cells()).quantize(256).save(f"{sys.argv[1]}/{name}.png", optimize=True)
         screen.press(b"\x03")
         screen.wait()
 
@@ -31,14 +31,15 @@ def shoot_window(person, name, pattern):
 
 
 def before_the_vote(town):
-    town.begin()
-    lines = {person: town.invitation(person.name) for person in [*town.trustees[2:], town.kiosk]}
-    town.invite(*town.trustees[:2])
+    town.begin("--spare", town.organiser.red)
+    lines = {person: town.invitation(person.name) for person in town.people[2:]}
+    town.invite(town.trustees[1])
+    town.organiser.sees(r"also a trustee.*Reyes \(trustee\): is connected")
     shoot_window(town.organiser, "inviting", "Reyes trustee is connected.*quit")
     for person, line in lines.items():
         person.join(line)
     town.trustees[1].sees("type: open")
-    shoot_window(town.trustees[1], "opening", "type: open")
+    shoot_window(town.trustees[1], "opening", "goes on even if.*type: open")
 
 
 def during_the_vote(town):
@@ -55,9 +56,12 @@ def after_the_count(town):
     for trustee in town.trustees[:3]:
         trustee.type("close")
     town.check_result(town.organiser)
+    computer = town.organiser.computer   # its screen shows paths, which should look ordinary
+    run(*computer.inside(), "sh", "-ec",
+        'mount -t tmpfs home /home; mount --mkdir --bind "$0" /home/anna', computer.home)
+    computer.home = "/home/anna"
     shoot_window(town.organiser, "result", "is elected.*quit")
 
 
 enter("the pictures of an election over a network")
-sys.exit(run_cases(lambda folder: Town(folder).with_one_question(),
-                   [before_the_vote, during_the_vote, after_the_count]))
+sys.exit(run_cases(Hall, [before_the_vote, during_the_vote, after_the_count]))
