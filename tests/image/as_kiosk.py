@@ -121,10 +121,12 @@ def vote(town, mayor):
 
 
 def listen(laptop, recording):
-    """M starts the voice."""
-    before = len(read(laptop.path(recording)))
+    """M starts the voice, and the voter hears it out."""
+    path = laptop.path(recording)
+    before = len(read(path))
     laptop.press("m")
-    wait_for("speech", lambda: len(set(read(laptop.path(recording))[before:])) > 100, PATIENCE_S)
+    wait_for("speech", lambda: len(set(read(path)[before:])) > 100, PATIENCE_S, 0.5)
+    wait_for("silence", lambda: len(set(read(path)[-40000:])) == 1, PATIENCE_S, 0.5)
 
 
 def a_voter_hears_the_ballot_and_gets_a_slip(town):

@@ -103,8 +103,12 @@ def save(town):
 
 
 def the_poster_is_copied_and_the_qr_code_can_be_read(town):
-    address = town.laptop.shows(r"observers: (\S+).*[▀▄]")[1]
-    expect_in(str(qr.scan(town.laptop.picture(f"{town.root}/screen.png"))), address)
+    laptop = town.laptop
+    laptop.type("page")
+    address = laptop.shows(r"their slips at (\S+).*To leave it on")[1]
+    expect_in(str(qr.scan(laptop.picture(f"{town.root}/screen.png"))), address)
+    laptop.type("")
+    laptop.shows(r"type: save.*>\Z")
     save(town)
     expect_in(pdf_text(*files_on(town, town.fat, "Town*/1-to-print/poster.pdf")), "Town election")
 

@@ -215,6 +215,7 @@ class Laptop:
         time.sleep(0.08)   # the keyboard's buffer has 16 bytes
 
     def keys(self, keys, then):
+        time.sleep(2)   # on a new screen, the kiosk takes Enter only after a pause
         for key in keys:
             self.press(key)
         return self.shows(then)
