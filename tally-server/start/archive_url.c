@@ -219,11 +219,14 @@ static void mark_archive_file(char **argv)
 static void suggest_scheme(const char *word)
 {
 	if (word == NULL || word[0] == '-' || strchr(word, '.') == strrchr(word, '.') ||
-	    word[strspn(word, "abcdefghijklmnopqrstuvwxyz0123456789.-")] != '\0' ||
+	    word[strspn(word, "abcdefghijklmnopqrstuvwxyz0123456789.-:")] != '\0' ||
 	    strstr(word, ".kalpis") != NULL || file_is_there(word))
 		return;
 	words_use_locale();
-	(void)fprintf(stderr, "%s\n", fault_word("If you mean a website, begin with https://"));
+	(void)fprintf(stderr, "%s\n",
+	              strchr(word, ':') != NULL ?
+	                  fault_word("If you mean the public page in a hall, begin with http://") :
+	                  fault_word("If you mean a website, begin with https://"));
 }
 
 /* Returns the option -f for a user who gave none, or NULL. `find` does not work without one. */

@@ -27,8 +27,8 @@ static enum status refuse(const char *name, struct fault *fault)
 		(void)fault_set(fault, ST_USAGE, "no election was named");
 	else
 		(void)fault_set(fault, ST_NOT_FOUND, "no election could be loaded from %s", name);
-	fault_why(fault, "This command needs an online election's https:// address, an archive, a "
-	          "manifest, the election's USB drive or a node's data folder.");
+	fault_why(fault, "This command needs an address that begins with http:// or https://, an "
+	                 "archive, a manifest, the election's USB drive or a node's data folder.");
 	fault_next(fault, "Name one of these. To watch an election of your own, type: kalpis try");
 	return fault->st;
 }

@@ -27,7 +27,7 @@ const char *site_phase(const struct site *s, enum election_phase phase)
 	case PHASE_CLOSED:
 		return words_in(s->tag, "The polls have closed.");
 	case PHASE_ENDED:
-		return words_in(s->tag, "The trustees are decrypting the result.");
+		return words_in(s->tag, "Voting has ended. The trustees have yet to decrypt the result.");
 	case PHASE_FINAL:
 		return words_in(s->tag, "The result is in, and is being checked.");
 	case PHASE_FAILED:
@@ -94,8 +94,8 @@ static void turnout(const struct site *s)
 		                        "%s of the %s eligible voters have voted.", l->turnout),
 		         html_number(text, s, l->turnout, 0), html_number(of, s, l->roll, 0));
 	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "This figure is updated in steps, so that nobody can see when a "
-	                     "single ballot arrived."));
+	html_say(s, words_in(s->tag, "This figure is updated in steps, so that this page does not show "
+	                             "when a single ballot arrived."));
 	html(s, "</p></header>\n<div>");
 	if (l->turnout > 0) {
 		html(s, "<table>\n<caption>");
@@ -182,8 +182,8 @@ static void nodes(const struct site *s)
 	html_say(s, words_in(s->tag, "Each trustee runs one server, called a node. Most nodes must "
 	                     "agree on every ballot."));
 	html(s, "</p></header>\n<div><table>\n<caption>");
-	html_say(s, words_in(s->tag, "The status of each node, and how much of the time the observer "
-	                     "could reach it"));
+	html_say(s, words_in(s->tag, "The status of each node, and how much of the time it has "
+	                             "answered"));
 	html(s, "</caption>\n");
 	html_columns(s, COLUMNS);
 	for (unsigned int i = 0; i < l->nodes; i++)
