@@ -98,6 +98,12 @@ static void say_ranked(char out[static CONSEQUENCE_TEXT], const struct manifest_
 		                  "or as one of the last left after the others are eliminated."),
 		    seats, seats + 1);
 	say(out, "%s", words_in(tag, c->rule->sentence));
+	if (manifest_is_stv(c) && !c->rule->has_keep_factors)
+		say(out, "%s",
+		    words_in(tag, "The Scottish STV rules apply; other versions can elect other people."));
+	if (manifest_is_stv(c))
+		say(out, "%s",
+		    words_in(tag, "A tie is settled by the earlier rounds, or else by an automatic lot."));
 }
 
 static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
@@ -167,15 +173,18 @@ static bool is_allocation(const struct manifest_contest *c)
 	return c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE;
 }
 
-const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
-                             uint16_t names, const char *tag)
+/* Returns whether the count can elect anybody. */
+static bool say_main_rule(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                          uint16_t names, const char *tag)
 {
 	out[0] = '\0';
-	if (c->is_uncontested)
-		return rule_uncontested(out, c, tag);
+	if (c->is_uncontested) {
+		(void)rule_uncontested(out, c, tag);
+		return false;
+	}
 	if (!c->has_outcome && !manifest_is_ranked(c)) {
 		say(out, "%s", words_in(tag, "No winner is declared: the result only shows the votes."));
-		return out;
+		return false;
 	}
 	if (is_allocation(c))
 		(void)rule_sentence(out, c, 0, names, tag);
@@ -186,7 +195,13 @@ const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct man
 	if (c->count == COUNT_BOTH)
 		say(out, "%s", words_in(tag, "This must hold both by number of voters and by weight."));
 	say_abstentions(out, c, names, tag);
-	if (has_conditions(c))
+	return true;
+}
+
+const char *consequence_text(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                             uint16_t names, const char *tag)
+{
+	if (say_main_rule(out, c, names, tag) && has_conditions(c))
 		say(out, "%s", words_in(tag, "Further conditions apply."));
 	return out;
 }
@@ -221,7 +236,7 @@ bool consequence_paragraph(char out[static CONSEQUENCE_TEXT], const struct manif
                            unsigned int index, uint16_t names, const char *tag)
 {
 	if (index == 0)
-		(void)consequence_text(out, c, names, tag);
+		(void)say_main_rule(out, c, names, tag);
 	else if (c->is_uncontested)
 		return false;
 	else if (index == 1)

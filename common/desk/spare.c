@@ -522,7 +522,10 @@ enum status spare_take(const struct keyring *s, struct fault *fault)
 
 	workflow_name(name, &s->workspace->me);
 	talk_gap();
-	talk_say(TALK_PLAIN, "%s already has a key, but it is not on this laptop.", name);
+	talk_say(TALK_PLAIN,
+	         "%s already has a key, but it is not on this laptop yet. It can be copied from the "
+	         "red USB drive.",
+	         name);
 	if ((st = find_spare(s, path, name, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "Your spare key has been found.");

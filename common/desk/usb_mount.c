@@ -143,7 +143,8 @@ enum status usb_mount_look(char out[static LIMIT_PATH_BYTES], const char *folder
 	enum status st = usb_mount_find(out, MOUNTS, folder, not_with);
 
 	return st == ST_NOT_FOUND && !image_is_running() && open_new() == ST_OK ?
-	       usb_mount_find(out, MOUNTS, folder, not_with) : st;
+	           usb_mount_find(out, MOUNTS, folder, not_with) :
+	           st;
 }
 
 enum status usb_mount_wait(char out[static LIMIT_PATH_BYTES], const char *folder,

@@ -241,7 +241,8 @@ static size_t signers(const struct result_sheet *s, const char *names[static LIM
 	names[len] = strstr(registrar, server) == registrar ? words_in(s->tag, "Witness") : registrar;
 	len += strcmp(names[len], s->m->officer->name) != 0;   /* one line for both offices */
 	for (uint16_t i = 0; i < s->m->trustees_len; i++)
-		if (!key_holders_is_server(s->m, i))
+		if (!key_holders_is_server(s->m, i) && strcmp(s->m->trustees[i].name, names[1]) != 0 &&
+		    strcmp(s->m->trustees[i].name, registrar) != 0)
 			names[len++] = s->m->trustees[i].name;
 	return len;
 }

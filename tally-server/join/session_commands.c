@@ -141,6 +141,8 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 
 	if (is_offered(v, line, "more") || (next_of(main).has_request && fold_is_same(line, "more")))
 		return do_more(s, fault);
+	if (d->me.role == PERSON_MACHINE && next_more(main) != NULL && fold_is_same(line, "start"))
+		return do_more(s, fault);
 	if (is_offered(v, line, "invite"))
 		return do_invite(s, fault);
 	if (is_offered(v, line, "pair")) {

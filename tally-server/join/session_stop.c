@@ -200,6 +200,6 @@ enum status session_stop(struct session *s, struct fault *fault)
 		return destroy_all(s, fault);
 	if (reason != NULL)
 		talk_say(TALK_WAIT, "%s", talk_word(reason));
-	talk_say(TALK_PLAIN, "Its files are kept. To start again, type: kalpis join");
+	talk_say(TALK_PLAIN, "Its files are kept. To come back to this election, type: kalpis join");
 	return ST_OK;
 }

@@ -143,8 +143,8 @@ static void add_comparison(struct notices *to, const struct workspace *d)
 	}
 	notices_warn(to, TALK_WAIT,
 	             "Before you go on, compare all these check digits with the other "
-	             "trustees. %u trustees, you included, must have the same. If anybody's differ, "
-	             "stop.",
+	             "trustees. At least %u trustees, including you, must see the same digits, even if "
+	             "fewer are needed for the count. If anybody's differ, stop.",
 	             confirmers);
 	notices_digits(to, d->params->opened);
 	if (confirmers > d->manifest->threshold)

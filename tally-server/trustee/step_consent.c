@@ -148,8 +148,8 @@ static enum status ask(struct keyring *s, const struct step *step,
 		talk_say(TALK_PLAIN,
 		         "You also agree to count the votes, which cannot be undone. If all is "
 		         "in order, this computer does so by itself. It asks again if something is "
-		         "unusual, such as an absent trustee, or after ten minutes without progress. Keep "
-		         "this window open.");
+		         "unusual, such as an absent trustee or a replaced computer, or after ten minutes "
+		         "without progress. Keep this window open.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = take(s, step, fault)) == ST_OK && covers_count)

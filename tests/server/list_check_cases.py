@@ -60,7 +60,7 @@ def ended_memberships_are_questions_or_notes(s):
             ("Level", "Full", "Guest", "status"), ("Tila", "OK", "Expired", "status"),
             ("Classification", "Regular", "Non-Attender", "status"),
             ("Ryhmä", "Member", "Friend", "status"), ("categorycode", "PT", "X", "status"),
-            ("Inactive reason", "", "Moved away", "status"),
+            ("Inactive reason", "", "Moved away", "status"), ("SU member", "Full", "No", "status"),
             ("Dues paid", "TRUE", "FALSE", "status")]:
         cells = [stays, stays, gone] * 2
         f = with_column(s.checked, heading, cells)

@@ -12,10 +12,13 @@
 static enum status open_staff(struct peripherals *a, const struct kiosk *k, struct booth_config *c,
                               struct fault *fault)
 {
-	struct staff_config config = { .events = a->events, .key = k->key, .folder = k->spool,
-	                              .receipts = k->receipts,
-	                              .face = c->face, .size = tty_size,
-	                              .offers_exit = image_is_locked() };
+	struct staff_config config = { .events = a->events,
+		                           .key = k->key,
+		                           .folder = k->spool,
+		                           .receipts = k->receipts,
+		                           .face = c->face,
+		                           .size = tty_size,
+		                           .offers_exit = image_is_locked() };
 	enum status st = pin_open(&a->pin, k->staff_pin, clock_mono_ms(), fault);
 
 	if (st != ST_OK)

@@ -223,9 +223,11 @@ enum run_end run_kiosk(struct booth *b, const struct face *face, const struct po
 		watch(&r);
 		hear_nodes(&r, beat_ms(&r));
 	}
-	end = is_unlocked(&r) ? RUN_UNLOCKED : !is_between_voters(&r) ? RUN_LEFT :
+	end = is_unlocked(&r)                                                      ? RUN_UNLOCKED :
+	      !is_between_voters(&r)                                               ? RUN_LEFT :
 	      (o->day || (o->once && !r.had_voter)) && is_closed(booth_session(b)) ? RUN_CLOSED :
-	      o->once && o->next && r.has_shown_end && *o->stop == 0 ? RUN_SERVED : RUN_STOPPED;
+	      o->once && o->next && r.has_shown_end && *o->stop == 0               ? RUN_SERVED :
+	                                                                             RUN_STOPPED;
 	if (r.is_watched)
 		port->unwatch(port->ctx, face->fd);
 	if (o->code == NULL)   /* in a rehearsal, the voter may have stopped the nodes */

@@ -21,11 +21,11 @@ struct run_options {
 };
 
 enum run_end {
-	RUN_STOPPED,       /* told to stop, or the input ended between voters */
-	RUN_SERVED,        /* `next`, and a voter's visit is over, with or without a vote */
-	RUN_CLOSED,        /* `once`, and the kiosk does not serve: not open, closed, cut off, ... */
-	RUN_UNLOCKED,      /* a poll worker chose to end the program */
-	RUN_LEFT           /* the input ended while a voter was at work: nothing of them was cast */
+	RUN_STOPPED,  /* told to stop, or the input ended between voters */
+	RUN_SERVED,   /* `next`, and a voter's visit is over, with or without a vote */
+	RUN_CLOSED,   /* `once`, and the kiosk does not serve: not open, closed, cut off, ... */
+	RUN_UNLOCKED, /* a poll worker chose to end the program */
+	RUN_LEFT      /* the input ended while a voter was at work: nothing of them was cast */
 };
 
 /* Serve voters until told to stop. */

@@ -7,6 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/image.h"
+#include "common/desk/motion.h"
 #include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
@@ -345,6 +346,23 @@ static void add_body(struct officials_view *v, const struct roles *all)
 
 /* --- what this person can do ----------------------------------------------------------------- */
 
+/* A reserve card works only once its replacement is on record. */
+static void add_lost_cards(struct notices *to, const struct workspace *d)
+{
+	struct election_day day;
+
+	if (!d->has_chain || d->params->phase != PHASE_OPEN)
+		return;
+	election_day(d->audit.election, &day);
+	if (motion_waits(d, TX_CARD_CHANGE))
+		notices_add(to, TALK_WAIT,
+		            "A lost card's replacement is not on record yet. Keep its reserve card.");
+	else if (day.card_changes[CARD_LOST - 1] > 0)
+		notices_add(to, TALK_OK,
+		            "Lost cards that have been replaced: %u. You can hand out their reserve cards.",
+		            day.card_changes[CARD_LOST - 1]);
+}
+
 static void add_next(struct notices *to, const struct role *r)
 {
 	static const char *const SENTENCES[] = {
@@ -364,6 +382,8 @@ static void add_next(struct notices *to, const struct role *r)
 		notices_add(to, TALK_NEXT,
 		            "The voting cards are still on this computer. To print and "
 		            "delete them, type: more");
+	if (next_is_registrar(r->now))
+		add_lost_cards(to, &r->now->workspace);
 	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
 	if (workflow_is_abandoned(&r->now->workspace) && r->member.slot == SLOT_ORGANISER)

@@ -399,6 +399,10 @@ static enum status confirm_trustees(struct form *f)
 	const struct form_list names = trustees_of(f);
 	enum status st = ST_OK;
 
+	if (f->trustees == 1) {
+		talk_say(TALK_WAIT, "A single trustee could read every vote, so name at least one more.");
+		st = add_trustees(f, 1, &names);
+	}
 	while (st == ST_OK && f->trustees < TRUSTEES_USUAL && !f->accepts_few_trustees) {
 		st = answer_word(&f->accepts_few_trustees,
 		                 "You have named fewer than four trustees. If "

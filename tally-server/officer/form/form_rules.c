@@ -239,7 +239,7 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 	else if (strpbrk(text, "%/") == NULL)
 		*number = read_number(r, 1, max);
 	else if (!parse_share(share, text + strspn(text, "> ")))
-		form_mistake(r, "\"%s\" is not a share such as 1/3, 25%% or >50%%", text);
+		form_mistake(r, "\"%s\" is neither a number nor a share such as 1/3, 25%% or >50%%", text);
 }
 
 /* Reads a rule that applies to a whole contest. Returns its key in the definition, or NULL if word

@@ -21,7 +21,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { RESERVE_MIN = 2 };
+enum { RESERVE_MIN = 2, LEFT_OUT_SHOWN = 5 };
 
 static const char CARDS_PDF[] = "cards.pdf";
 
@@ -55,8 +55,9 @@ static void say_voters(const struct voters *v, const struct manifest *m)
 /* Shows the notes on the list. If rows were left out, for example as totals or comments, asks
  * whether any of them is a voter. Returns ST_AGAIN if so, because the list must then be
  * corrected. */
-static enum status ask_left_out(const struct findings *f)
+static enum status ask_left_out(const struct voters *v)
 {
+	const struct findings *f = &v->found;
 	bool is_voter = false;
 	enum status st = ST_OK;
 
@@ -68,12 +69,16 @@ static enum status ask_left_out(const struct findings *f)
 		                     "%zu row does not look like a voter and was left out.",
 		                     "%zu rows do not look like voters and were left out.", f->left_out),
 		         f->left_out);
+		for (size_t row = 0, shown = 0; v->table != NULL && row < v->rows; row++)
+			if (v->fate[row] >= FATE_COMMENT && v->fate[row] <= FATE_NO_PERSON &&
+			    shown++ < LEFT_OUT_SHOWN)
+				voters_say_row(v, row);
 		st = answer_word(&is_voter, "If one of them is a voter, type [voter]. Otherwise press "
 		                 "Enter");
 	}
 	if (st == ST_OK && is_voter)
 		talk_say(TALK_PLAIN, "Give this voter a number that contains at least one digit, save the "
-		         "file, and choose it again.");
+		                     "file, and choose it again.");
 	return is_voter ? ST_AGAIN : st;
 }
 
@@ -114,7 +119,7 @@ enum status guided_ask_list(struct voters *v, const struct manifest *m, char pat
 		}
 		if (st != ST_OK || voters_check_notes(v, path, &CONFIG, fault) != ST_OK)
 			findings_say(&v->found, fault);
-		else if ((st = ask_left_out(&v->found)) != ST_AGAIN)
+		else if ((st = ask_left_out(v)) != ST_AGAIN)
 			return st == ST_OK ? ST_OK : fault_set(fault, st, "no cards were made");
 		voters_free(v);
 	}

@@ -226,8 +226,9 @@ static enum status replace(struct keyring *s, struct fault *fault)
 	enum status st = find_card(d, &p, tx, fault);
 
 	if (st == ST_NOT_FOUND) {
-		talk_say(TALK_WAIT, "There is no card with the number \"%s\", or there is no envelope "
-		         "%u.",
+		talk_say(TALK_WAIT,
+		         "Either no voter has the number \"%s\", or there is no reserve card %u. Use the "
+		         "number after the words \"Reserve card\", not the one in the card's corner.",
 		         opt.envelope, (unsigned int)opt.card);
 		return ST_OK;
 	}

@@ -43,8 +43,11 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 			           manifest_named(c) - 1u);   /* options, without placeholders */
 			return;
 		}
-		pdf_format(p, &PDF_TEXT, words_in(language, "Choose up to %u, starting with your "
-		                                  "favourite."), c->max);
+		pdf_format(p, &PDF_TEXT,
+		           c->max == 1 ?
+		               words_in(language, "Choose %u.") :
+		               words_in(language, "Choose up to %u, starting with your favourite."),
+		           c->max);
 		return;
 	}
 }

@@ -84,6 +84,7 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 {
 	static const struct pdf_type SMALL = { .points = 8 }, STRONG = { .points = 9, .is_bold = true };
 	const char *tag = m->languages[0];
+	const bool is_number = strpbrk(c->note, "0123456789") != NULL && strpbrk(c->note, " @") == NULL;
 	char note[2 * sizeof(c->note)];
 
 	if (m->rehearsal)
@@ -92,8 +93,8 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 	if (c->style < m->styles_len)
 		y += pdf_fit(p, x, y, wide, 12, &STRONG, m->units[m->styles[c->style].unit].name.in[0]) + 1;
 	/* A bare number could be confused with the serial number in the corner. */
-	(void)snprintf(note, sizeof(note), c->note[strspn(c->note, "0123456789")] == '\0' ?
-	               words_in(tag, "For voter no. %s") : "%s", c->note);
+	(void)snprintf(note, sizeof(note), is_number ? words_in(tag, "For voter no. %s") : "%s",
+	               c->note);
 	if (has_note && c->note[0] != '\0')
 		y += pdf_fit(p, x, y, wide, 12, &SMALL, note) + 1;
 	if (c->print[0] == '\0')

@@ -118,6 +118,8 @@ MUST_USE enum status voters_add(struct voters *v, const struct voter *voter, str
 void voters_note_forbidden(struct voters *v);
 /* Adds a note that quotes a row. format is static, and takes the row's number and its text. */
 void voters_note_row(struct voters *v, const char *format, size_t row);
+/* Prints a row's number and its text. */
+void voters_say_row(const struct voters *v, size_t row);
 /* Writes note number `index` for storage, with any quoted row reduced to the person's name. */
 void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index);
 /* Appends a question. There must be fewer than VOTERS_QUESTIONS_MAX so far. */

@@ -70,7 +70,7 @@ static void forget_rows(struct dialogue *d)
 	d->config.row = d->row = NULL;
 }
 
-static void say_row(const struct voters *v, size_t row)
+void voters_say_row(const struct voters *v, size_t row)
 {
 	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
 
@@ -174,7 +174,7 @@ static void show_rows(const struct voters *v, const struct voters_question *q)
 
 	for (size_t row = 0; row < v->rows && shown < ROWS_SHOWN; row++)
 		if (is_asked_about(v, q, row)) {
-			say_row(v, row);
+			voters_say_row(v, row);
 			shown++;
 		}
 	if (q->rows > shown)
@@ -298,7 +298,7 @@ static enum status ask_doubt(struct dialogue *d, const struct doubt *doubt)
 	         words_count(words_locale(), "In %zu row, %s", "In %zu rows, %s", doubt->rows),
 	         doubt->rows, doubt->what);
 	for (size_t i = 0; doubt->rows > 1 && i < doubt->rows && i < ROWS_SHOWN; i++)
-		say_row(d->v, doubt->row[i]);
+		voters_say_row(d->v, doubt->row[i]);
 	if (doubt->rows > ROWS_SHOWN)
 		talk_say(TALK_LIST, "and %zu more", doubt->rows - ROWS_SHOWN);
 	if (doubt->rows > 1)
@@ -309,7 +309,7 @@ static enum status ask_doubt(struct dialogue *d, const struct doubt *doubt)
 		bool is_left_out = all == LEAVE_OUT;
 
 		if (all == EACH) {
-			say_row(d->v, doubt->row[i]);
+			voters_say_row(d->v, doubt->row[i]);
 			st = answer_word(&is_left_out, "If they may vote, press Enter. If not, type [no]");
 		}
 		if (st == ST_OK)
@@ -417,7 +417,7 @@ static enum status ask_row_number(size_t *row, const struct voters *v, const cha
 				return ST_OK;
 		}
 		talk_say(TALK_PLAIN, "That row is empty or does not exist. The last row is:");
-		say_row(v, v->rows - 1);
+		voters_say_row(v, v->rows - 1);
 	}
 	*row = SIZE_MAX;
 	return st;
@@ -431,7 +431,7 @@ static enum status change_row(struct dialogue *d)
 
 	if (row == SIZE_MAX)
 		return st;
-	say_row(d->v, row);
+	voters_say_row(d->v, row);
 	if (d->v->fate[row] == FATE_VOTER || d->v->fate[row] == FATE_ERROR)
 		return decide_row(d, row, ROW_LEAVE_OUT);
 	forget_addresses(d);

@@ -161,7 +161,9 @@ static bool holds_statuses(const struct voters *v, uint32_t column, const struct
 		       (has_phrase(heading, CONDITIONS) || has_phrase(heading, GONE));
 	values_count(&all, v, column);
 	for (unsigned int i = 0; all.count > 1 && i < all.count; i++)
-		is_status = is_status || is_non_voter(all.of[i].text);
+		is_status = is_status || is_non_voter(all.of[i].text) ||
+		            (fold_is_same(all.of[i].text, "no") && has_phrase(heading, CONDITIONS) &&
+		             !has_phrase(heading, CONSENTS));
 	return is_status;
 }
 

@@ -73,6 +73,18 @@ static void fewer_than_four_trustees_need_a_yes(void **state)
 	form_free(f);
 }
 
+/* A form can name one, although the prompts insist on two. */
+static void a_single_trustee_must_be_joined_by_another(void **state)
+{
+	struct form *f = enter(FORM_NETWORK, START "Mina||Hall|||");
+
+	f->trustees = 1;
+	play("Omar||yes|");
+	assert_int_equal(form_ask_rest(f, false), ST_OK);
+	assert_int_equal(f->trustees, 2);
+	form_free(f);
+}
+
 static void settings_without_a_prompt_are_changed_in_the_summary_and_replayed(void **state)
 {
 	for (unsigned int run = 0; run < 2; run++) {
@@ -158,6 +170,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(fewer_than_four_trustees_need_a_yes),
+		cmocka_unit_test(a_single_trustee_must_be_joined_by_another),
 		cmocka_unit_test(settings_without_a_prompt_are_changed_in_the_summary_and_replayed),
 		cmocka_unit_test(unpaid_members_get_a_card_as_the_registrar_answers),
 		cmocka_unit_test(names_are_equal_similar_or_different),

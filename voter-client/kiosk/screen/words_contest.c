@@ -47,6 +47,8 @@ static const char *rule(const struct session *s, const struct manifest_contest *
 			return screen_print(out, words_in(l, "Give each 0 to %u points. More is better; equal "
 			                                     "points mean a tie."), each_max);
 		}
+		if (max == 1)
+			return screen_print(out, words_in(l, "Choose %u."), max);
 		out->ask_brief = screen_print(out, words_in(l, "Choose up to %u, favourite first."), max);
 		if (names_seats(c))
 			return screen_print(out, words_in(l, "%u will be elected. Choose up to %u, starting "

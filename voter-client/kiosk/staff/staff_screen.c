@@ -18,19 +18,18 @@ struct button { const char *text, *brief, *detail, *word; };
 static struct button button_of(const struct staff *d, const struct menu_item *m)
 {
 	static const struct button acts[] = {
-		[STAFF_PAUSE] = { WORDS("Pause voting"), NULL, WORDS("No new voter can start."),
-		                 "pause" },
+		[STAFF_PAUSE] = { WORDS("Pause voting"), NULL, WORDS("No new voter can start."), "pause" },
 		[STAFF_PRINT] = { WORDS("Print this report"), NULL, NULL, "print" },
 		[STAFF_REPRINT] = { WORDS("Print the last slip again"), WORDS("Last slip again"), NULL,
-		                   "slip" },
+		                    "slip" },
 		[STAFF_LIST] = { WORDS("Print the closing list"), WORDS("Closing list"),
-		                WORDS("Display it next to the poster."), "list" },
+		                 WORDS("Display it next to the poster."), "list" },
 		[STAFF_CLOSE] = { WORDS("Close this machine"), NULL,
-		                 WORDS("Publishes its tests and totals."), "close" },
+		                  WORDS("Publishes its tests and totals."), "close" },
 		[STAFF_VOID] = { WORDS("Cancel this ballot"), NULL,
-		                WORDS("The voter has left. Their card still works."), "void" },
+		                 WORDS("The voter has left. Their card still works."), "void" },
 		[STAFF_EXIT] = { WORDS("Unlock this computer"), NULL,
-		                WORDS("Ends the voting screen, for example to switch off."), "unlock" },
+		                 WORDS("Ends the voting screen, for example to switch off."), "unlock" },
 	};
 
 	if (m->command == CMD_STAFF_ACT && m->slot == STAFF_PAUSE && booth_is_paused(d->booth))
