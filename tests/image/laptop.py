@@ -84,6 +84,7 @@ class Laptop:
         self.scripts = {"journal": JOURNAL, **({"access-point": ACCESS_POINT} if has_wifi else {})}
         self.qemu = self.monitor = self.pixels = None
         self.events, self.writes, self.shown, self.answered, self.saved = [], 0, "", "", 0
+        self.clock_changes = []
         self.disks = {name: read(fat_drive(self.path(name), "WINDOWS"))
                       for name in ("nvme", "sata")}
         shutil.copy(OVMF % "VARS", self.path("firmware"))
@@ -130,6 +131,8 @@ class Laptop:
               flush=True)
         while "event" in (reply := json.loads(self.monitor.readline())):
             self.events.append(reply["event"])
+            if reply["event"] == "RTC_CHANGE":
+                self.clock_changes.append(reply["data"]["offset"])
         expect(reply.get("error"), None, command)
         return reply["return"]
 
@@ -157,7 +160,8 @@ class Laptop:
         expect(self.writes, 0, "writes to the laptop's disks")
         expect([name for name, before in self.disks.items() if read(self.path(name)) != before], [],
                "disks that have changed")
-        expect("RTC_CHANGE" in self.events, False, "the hardware clock was set")
+        # The firmware writes the time back as it starts, which loses a few seconds.
+        expect([s for s in self.clock_changes if abs(s) > 60], [], "changes to the hardware clock")
 
     def plug_in(self, name, path):
         node = f"{name}-{time.monotonic_ns()}"

@@ -49,6 +49,8 @@ def connect(name: str, security: str) -> None:
                   input=password + "\n").returncode != 0:
         system.run("nmcli", "connection", "delete", "id", name)
         say(_("The connection failed. Check the password, and move closer to the router."))
+    else:
+        say(_("You are connected. At the next question, press Enter."))
     system.run("sync", "--file-system", system.DRIVE)
 
 

@@ -115,8 +115,8 @@ def ask_zone(s: Settings) -> None:
     home = countries[next(row[1] for row in keyboards() if row[0] == s.keyboard)]
     found = [zone for zone, name in zones.items() if name.endswith(f", {home}")]
     clear()
-    say(_("Which of these places has the same time as yours?"))
     while True:
+        say(_("Which of these places has the same time as yours?"))
         found = found[:page_length()]
         show_list([zones[zone] for zone in found])
         answer = ask(_("Type its number. For other places, type the English name of your country "
@@ -127,6 +127,7 @@ def ask_zone(s: Settings) -> None:
             return
         if others := [zone for zone, name in zones.items() if answer and matches(answer, name)]:
             found = others
+            clear()
         else:
             say(_("That place is not in the list."))
 
