@@ -46,7 +46,7 @@ def connect(name: str, security: str) -> None:
     say(_("Connecting. This can take a minute."))
     system.run("nmcli", "connection", "delete", "id", name)   # it may have another password
     if system.run("nmcli", "--ask", "--wait", "90", "device", "wifi", "connect", name,
-                  input=password + "\n").returncode != 0:
+                  typed=password + "\n").returncode != 0:
         system.run("nmcli", "connection", "delete", "id", name)
         say(_("The connection failed. Check the password, and move closer to the router."))
     else:

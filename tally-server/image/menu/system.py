@@ -5,7 +5,6 @@ import os
 import subprocess
 import sys
 import termios
-from typing import Any
 
 from dialogue import ROOT
 
@@ -24,10 +23,10 @@ def read(path: str) -> str:
     return ""
 
 
-def run(*command: str, **options: Any) -> subprocess.CompletedProcess[str]:
+def run(*command: str, typed: str = "") -> subprocess.CompletedProcess[str]:
     """Runs a tool of the system, which the keyboard cannot interrupt."""
     return subprocess.run(command, capture_output=True, text=True, errors="replace", check=False,
-                          start_new_session=True, **{"input": "", **options})
+                          start_new_session=True, input=typed)
 
 
 def sound_card() -> str:

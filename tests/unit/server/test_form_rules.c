@@ -213,7 +213,7 @@ static void a_refusal_names_the_cell_and_the_reason(void **state)
 		{ MOTION, RULES "Majority of|all members\n", "B2", "first name the majority" },
 		{ MOTION, RULES "At most|1\n", "B2", "\"Category\"" },
 		{ RANKED, RULES "Majority needed|two thirds\n", "B2", "ranked question" },
-		{ RANKED, RULES "Quorum|4/3\n", "B2", "not a share" },
+		{ RANKED, RULES "Quorum|4/3\n", "B2", "nor a share" },
 		{ MOTION, RULES "Quorum by weight|1/3\n", "B2", "have a weight" },
 		{ CANDIDATES, RULES, "E4", "\"Method for lists\"" },
 		{ BOARD, RULES "At most|1|Acme, Inc.\nAt most|1|Staff\n", "F5", "\"At least\"" },
