@@ -60,7 +60,7 @@ bench-scale:   ## hold an election of BALLOTS voters, by default a million, and 
 	$(Q)BUILD=$(BUILD) tests/bench/scale $(BALLOTS)
 
 .PHONY: bench-against
-bench-against:   ## compare speeds with release 0.7.0, or with AGAINST=COMMIT
+bench-against:   ## compare speeds with release 0.8.0, or with AGAINST=COMMIT
 	$(Q).ci/deps.sh install build test $(SERVER_GROUPS) >&2
 	$(Q)+$(SUBMAKE) server-deps $(CHEAP) $(addprefix $(BUILD)/tests/e2e/,cast phones) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/against $(AGAINST)

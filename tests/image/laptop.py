@@ -28,8 +28,10 @@ JOURNAL = "exec journalctl --follow --no-tail --output=short-monotonic >/dev/vpo
 # The second radio and the network card move to their own namespace, so the laptop has no cable.
 ACCESS_POINT = f"""set -x
 modprobe mac80211_hwsim radios=2 && udevadm settle
-cable=$(basename /sys/class/net/e*)
-ip netns add ap && iw phy phy1 set netns name ap && ip link set $cable netns ap
+ip netns add ap && iw phy phy1 set netns name ap
+for i in $(seq 300); do   # udev may still be renaming the card
+  cable=$(basename /sys/class/net/en*) && ip link set $cable netns ap && break; sleep 1
+done
 printf 'network={{\\nssid="{WIFI}"\\nmode=2\\nfrequency=2437\\nkey_mgmt=WPA-PSK\\nproto=RSN
 pairwise=CCMP\\ngroup=CCMP\\npsk="{WIFI_PASSWORD}"\\n}}\\n' >/run/ap.conf
 ip netns exec ap wpa_supplicant -i wlan1 -c /run/ap.conf &
