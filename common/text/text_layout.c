@@ -86,11 +86,12 @@ static size_t before_spaces(const char *text, size_t end)
 	return end;
 }
 
-/* libunistring 1.0 never breaks a line between a slash and a digit; later versions avoid that only
- * inside numbers.  Never breaking there gives the same screens with both. */
-static bool is_digit_after_slash(const char *text, size_t at)
+/* Versions of libunistring disagree about a break between a slash and a digit, and between a dot
+ * and a letter.  Never breaking there gives the same screens, and keeps a website's name whole. */
+static bool depends_on_version(const char *text, size_t at)
 {
-	return text[at - 1] == '/' && text[at] >= '0' && text[at] <= '9';
+	return (text[at - 1] == '/' && text[at] >= '0' && text[at] <= '9') ||
+	       (text[at - 1] == '.' && (text[at] | 0x20) >= 'a' && (text[at] | 0x20) <= 'z');
 }
 
 /* Returns the last position at or before `end` where Unicode allows a line break, or 0 if none. */
@@ -104,7 +105,7 @@ static size_t break_before(const char *text, size_t len, size_t end)
 		return 0;
 	u8_possible_linebreaks((const uint8_t *)text, look, "UTF-8", breaks);
 	while (end > 0 && breaks[end] != UC_BREAK_MANDATORY &&
-	       (breaks[end] != UC_BREAK_POSSIBLE || is_digit_after_slash(text, end)))
+	       (breaks[end] != UC_BREAK_POSSIBLE || depends_on_version(text, end)))
 		end--;
 	return end;
 }
