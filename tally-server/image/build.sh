@@ -28,8 +28,11 @@ sources_list() {   # deb or deb-src
 	[ -z "$fixes" ] || echo "$1 $fixes trixie-security main non-free-firmware"
 }
 
+# The packages' scripts inherit the environment, and Python's variables would change what they write.
 install_debian() {
-	sources_list deb | INITRD=No mmdebstrap --mode=root --variant=apt --architectures=amd64 \
+	sources_list deb | env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=$LC_ALL TZ=$TZ INITRD=No \
+		SOURCE_DATE_EPOCH="$SOURCE_DATE_EPOCH" \
+		mmdebstrap --mode=root --variant=apt --architectures=amd64 \
 		--include="$(sed 's/#.*//' "$here/packages" | xargs)" --skip=cleanup/apt/lists \
 		--dpkgopt=force-unsafe-io trixie "$work/root" -
 }
