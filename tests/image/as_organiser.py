@@ -108,7 +108,7 @@ def the_poster_is_copied_and_the_qr_code_can_be_read(town):
     address = laptop.shows(r"their slips at (\S+).*To leave it on")[1]
     expect_in(str(qr.scan(laptop.picture(f"{town.root}/screen.png"))), address)
     laptop.type("")
-    laptop.shows(r"type: save.*>\Z")
+    laptop.shows(r"type: save.*> _\Z")
     save(town)
     expect_in(pdf_text(*files_on(town, town.fat, "Town*/1-to-print/poster.pdf")), "Town election")
 
