@@ -93,6 +93,27 @@ static bool lacks_machine(const struct role *r)
 	return act <= DUE_CLOSE;
 }
 
+/* New nodes that all wait for their guard leave too few others to end it.  No bundle says whether a
+ * node has passed its guard, so the advice has a condition. */
+static void add_deadlock_advice(struct notices *to, const struct role *r)
+{
+	const struct situation *s = &r->situation;
+	const unsigned int nodes = r->now->workspace.people.trustees;
+	unsigned int waiting = 0;
+
+	for (const struct participant *p = s->of; p < s->of + s->count; p++) {
+		if (p->person->role != PERSON_TRUSTEE || p->state == COMPUTER_RUNNING)
+			continue;
+		if (p->state != COMPUTER_NODE_WAITING)
+			return;
+		waiting += trustee_in(r->replacements.trustees, p->person->number);
+	}
+	if (waiting > nodes - committee_quorum(nodes))
+		notices_add(to, TALK_PLAIN,
+		            "Several trustees' computers have been replaced. If that was done at the same "
+		            "time, their servers can never start, and the election must be held again.");
+}
+
 /* Without a quorum, a new node never passes its guard, and the old one would be retired. */
 void replace_add_advice(struct notices *to, const struct role *r)
 {
@@ -115,6 +136,8 @@ void replace_add_advice(struct notices *to, const struct role *r)
 		else
 			has_other = true;
 	}
+	if (!has_quorum)
+		add_deadlock_advice(to, r);
 	if (!(has_organiser || has_other) || r->member.slot >= SLOT_HOSTS)
 		return;
 	if (!r->now->workspace.has_chain) {

@@ -316,6 +316,8 @@ class Hall(Town):
         if self.draw.may_lack_a_machine() and "No voting machine is ready" in self.team.outcome:
             return
         expect(self.draw.may_fail(), True, f"the right to say {self.team.outcome!r}")
+        if "Several trustees' computers have been replaced" in self.team.outcome:
+            return
         lost = [name for name in self.draw.losses() if re.search(
             rf"(computer of {name.split(',')[0]} does not answer|"
             rf"{name.split(',')[0]} did not type the right secret words)", self.team.outcome)]
