@@ -29,7 +29,7 @@ SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1, "0.8.0": 1}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
-                "reminders"}
+                "reminders", "summary"}
 
 
 def differences(old, new, where=""):
@@ -134,9 +134,17 @@ class StoredServers(Partners):
         last_steps.verify_result(self.election(name),
                                  [[board[:ranks], rest] for board, rest in self.notes["ballots"]])
 
+    def republish(self, name):
+        """A restarted service does this by itself, at a time that the test cannot predict."""
+        mark = pathlib.Path(self.election(name).folder, "private", "result-current")
+        mark.unlink(missing_ok=True)
+        self.wait_for("today's version of the result", mark.exists)
+
     def compare_answers(self, *names):
         for name in names:
             kept = self.notes[name]
+            if name == "held":
+                self.republish(name)
             expect(differences(kept["answers"], self.client("read", kept["id"])), [],
                    f"what the stored client reads of {name}")
 
