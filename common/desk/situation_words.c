@@ -254,19 +254,23 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 	char names[NAMES_MAX * (WORKFLOW_NAME + 2) + 8] = "";
 	unsigned int trustees = 0, said = 0;
 	const unsigned int need = s->trustees_needed;
+	const char *separator = ", ";
 	const char *enough = words_count(words_locale(), "    Any %u of these trustees is enough.",
 	                                 "    Any %u of these trustees are enough.", need);
 
 	for (size_t i = 0; i < s->count; i++)
 		trustees += s->of[i].person->role == PERSON_TRUSTEE &&
 		            (d->transport.is_network ? s->of[i].is_awaited_for_task : s->of[i].is_awaited);
+	for (const struct participant *p = s->of; p < s->of + s->count; p++)
+		if (is_first_mention(s, p) && strchr(name_of(p->person).text, ',') != NULL)
+			separator = "; ";
 	if (need > 0 && need < trustees && !d->transport.is_network)
 		notices_add(to, TALK_LIST, enough, need);
 	for (const struct participant *p = s->of; p < s->of + s->count; p++) {
 		if (!is_first_mention(s, p) || said++ >= NAMES_MAX)
 			continue;
 		if (d->transport.is_network)
-			bounded_append(names, sizeof(names), ", ", "%s", name_of(p->person).text);
+			bounded_append(names, sizeof(names), separator, "%s", name_of(p->person).text);
 		else
 			notices_add(to, TALK_LIST,
 			            p->person->role != PERSON_SERVER ?
@@ -279,7 +283,7 @@ void situation_say_awaited(struct notices *to, const struct situation *s, const 
 	if (names[0] == '\0')
 		return;
 	if (said > NAMES_MAX)
-		bounded_append(names, sizeof(names), ", ", "%s", "…");
+		bounded_append(names, sizeof(names), separator, "%s", "…");
 	if (d->has_chain && d->due.act == DUE_OPEN && turn_count(d, TX_OPEN) > 0 && need > 0)
 		notices_add(to, TALK_PLAIN, "The trustees have begun to approve opening the polls.");
 	if (d->has_chain && d->due.act == DUE_CLOSE && turn_count(d, TX_CLOSE) > 0 && need > 0)
