@@ -6,10 +6,13 @@
  */
 #include "tally-server/join/enter_impl.h"
 
+#include "common/desk/answer.h"
 #include "common/desk/busy.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"
+#include "common/ledger/certificate.h"
 #include "common/net/ports.h"
+#include "common/office/due.h"
 #include "crypto/mem.h"
 #include "tally-server/join/exchange/admit.h"
 #include "tally-server/join/publish.h"
@@ -88,6 +91,45 @@ static enum status outdate_bundles(const struct member *m, const struct snapshot
 	return st;
 }
 
+/* New nodes that wait for their guard together can leave too few others to end it, and a notice
+ * cannot be taken back.  No bundle says whether a node has passed its guard, so the owner is asked.
+ * `roles` is the number of roles on the spare key, or 0 if she has been asked for another one. */
+static enum status confirm_earlier_replacements(const struct snapshot *s, size_t roles,
+                                                struct fault *fault)
+{
+	const struct people *people = &s->workspace.people;
+	const unsigned int own = roles > 1 ? people_officer_trustee(people) : s->member->slot;
+	struct replacements known;
+	trustee_set others;
+	bool are_running = false;
+	char name[WORKFLOW_NAME];
+
+	if (roles == 0 || !slot_is_trustee(own) || !situation_can_replace_node(&s->workspace))
+		return ST_OK;
+	replacements_read(&known, &s->held, s->workspace.manifest);
+	others = known.trustees & (trustee_set)~trustee_bit(own);
+	if (trustee_count(others) < people->trustees - committee_quorum(people->trustees))
+		return ST_OK;
+	busy_end();
+	talk_say(TALK_WAIT, "These trustees have already replaced their computers:");
+	for (unsigned int i = 1; i <= people->trustees; i++)
+		if (trustee_in(others, i)) {
+			workflow_name(name, people_find(people, PERSON_TRUSTEE, i));
+			talk_say(TALK_LIST, "%s", name);
+		}
+	talk_say(TALK_PLAIN,
+	         "Look at another official's screen. It must say \"is running\" beside each "
+	         "of these names. Otherwise, replacing your computer can end the election.");
+	if (answer_word(&are_running, "If it does, type [running]. Otherwise press Enter") != ST_OK)
+		return talk_interrupted(fault);
+	if (are_running)
+		return ST_OK;
+	(void)fault_set(fault, ST_DENIED, "your old computer has not been replaced");
+	fault_next(fault, "If you can, bring it back and switch it on. Otherwise wait until those "
+	                  "computers are running, and type the same line again.");
+	return ST_DENIED;
+}
+
 /* With fewer than four trustees, a trustee's old computer is not retired, because only its return
  * can save the election. */
 static enum status take_over(struct member *m, const struct snapshot *s,
@@ -119,7 +161,7 @@ static enum status take_over(struct member *m, const struct snapshot *s,
 /* --- the member ------------------------------------------------------------------------------ */
 
 /* Continues from the lost computer's last bundle, and saves the member if there is a chain. */
-static enum status restore_files(struct member *m, const struct spare_drive *drive,
+static enum status restore_files(struct member *m, const struct spare_drive *drive, size_t roles,
                                  struct fault *fault)
 {
 	struct snapshot *s = NULL;
@@ -136,7 +178,8 @@ static enum status restore_files(struct member *m, const struct spare_drive *dri
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
 	if (s != NULL && s->has_workspace && s->workspace.has_chain) {
-		st = take_over(m, s, drive, fault);
+		if ((st = confirm_earlier_replacements(s, roles, fault)) == ST_OK)
+			st = take_over(m, s, drive, fault);
 	} else {
 		st = fault_set(fault, ST_NOT_FOUND, "that computer has no signed ballot of your election");
 		fault_next(fault, "If the trustees have not all signed yet, you need no spare key: ask for "
@@ -148,7 +191,8 @@ static enum status restore_files(struct member *m, const struct spare_drive *dri
 
 static enum status replace_member(struct member *m, const struct enter_options *o,
                                   const struct invitation *i, const struct computer_keys *k,
-                                  const struct spare_drive *drive, struct fault *fault)
+                                  const struct spare_drive *drive, size_t roles,
+                                  struct fault *fault)
 {
 	char host[ADDRESS_HOST_MAX + 1];
 	enum status st;
@@ -159,7 +203,7 @@ static enum status replace_member(struct member *m, const struct enter_options *
 	if ((st = admit_request(m, host, i, fault)) == ST_OK &&
 	    (st = enter_set_address(m, o, host, fault)) == ST_OK) {
 		memcpy(m->workflow_id, k->workflow_id, sizeof(m->workflow_id));
-		st = restore_files(m, drive, fault);
+		st = restore_files(m, drive, roles, fault);
 	}
 	busy_end();
 	return st;
@@ -229,7 +273,7 @@ enum status enter_replace_computer(struct member *m, const struct enter_options 
 	for (size_t n = 0; n < count && st == ST_OK; n++) {
 		const struct enter_options own = n == 0 ? *o : enter_beside(&all[0], o);
 
-		st = replace_member(&all[n], &own, i, &k[n], &drive, fault);
+		st = replace_member(&all[n], &own, i, &k[n], &drive, n == 0 ? count : 0, fault);
 	}
 	mem_secret_free(drive.words);
 	if (st != ST_OK)

@@ -219,6 +219,12 @@ class Team:
         asked = re.findall(r"[A-Z_]+(?:  [A-Z_]+){5}", person.text)[-1].split()
         return self.poster and self.poster[asked.index("______")]
 
+    def confirm_running(self, person):
+        replaced = self.named("NAME", person.text.rpartition("already replaced their")[2])
+        views = " ".join(p.view for p in self.town.people if p.is_at_work())
+        running = self.named(r"NAME[^:(]*\([^)]*\): is running", views)
+        return "running" if all(p in running for p in replaced) else None
+
     def reply(self, person, question):
         """None leaves the prompt waiting."""
         recent = person.text[-3000:]
@@ -226,6 +232,7 @@ class Team:
         replies = {
             "Secret words": words, "Passphrase:": words, "type same": lambda: self.compare(person),
             "word from the poster": lambda: self.poster_word(person),
+            "type running": lambda: self.confirm_running(person),
             "type never": "yes" if person.has_closed_before else "never",
             "type without": "without", "If they can all come": "", "If you agree to that": "yes",
             "To look at the new ballot": "new", "type replace": "replace",

@@ -157,7 +157,7 @@ class Person:
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
             "To go on, press Enter": "", "To start it": "start", "Plug in the red": "",
-            "type destroy": ""}
+            "type destroy": "", "type running": "running"}
 
     @property
     def screen(self):
