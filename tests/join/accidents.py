@@ -318,8 +318,10 @@ class Hall(Town):
         expect(self.draw.may_fail(), True, f"the right to say {self.team.outcome!r}")
         if "Several trustees' computers have been replaced" in self.team.outcome:
             return
+        # One loss can be noticed, and its computer replaced, before the other.
         lost = [name for name in self.draw.losses() if re.search(
             rf"(computer of {name.split(',')[0]} does not answer|"
+            rf"{name} \(trustee\): server waits for the others|"
             rf"{name.split(',')[0]} did not type the right secret words)", self.team.outcome)]
         expect(len(lost) > 1, True, f"whether the screen names the losses: {self.team.outcome}")
 
