@@ -68,6 +68,7 @@ static void explain_causes(const struct result_sentences *to, const struct resul
 	                                    bidi_isolate("") :
 	                                    result_name(c, c->contest->outcome.reopen, l);
 	const uint32_t *vacant = c->settled.explained;
+	uint16_t declined[LIMIT_OPTIONS];
 	uint32_t n;
 
 	if ((n = c->settled.reopened) > 0)
@@ -106,7 +107,8 @@ static void explain_causes(const struct result_sentences *to, const struct resul
 		    n, reopen.text);
 	/* With one seat the headline says so unless somebody declined, and it may be a motion. */
 	if ((n = vacant[VACANT_VOTES]) > 0 &&
-	    (c->contest->outcome.seats > 1 || c->contest->outcome.has_reopen || c->previous != NULL))
+	    (c->contest->outcome.seats > 1 || c->contest->outcome.has_reopen || c->previous != NULL ||
+	     result_with_status(c, RESULT_DECLINED, declined) > 0))
 		say(to, "vacancies",
 		    words_count(l.tag,
 		                "%u seat stays vacant, because too few candidates got the votes "

@@ -190,7 +190,8 @@ function tieFacts(r: Result): Fact[] {
 function vacancyValues(r: Result, seats: number): Value[] {
   const [won, unopposed, capped, behind, rest] = r.vacancyRows.map((n) => n > 0 && n);
   const reopen = r.options[r.rules?.reopen ?? -1];
-  const explainsRest = seats > 1 || reopen !== undefined || r.previous !== null;
+  const hasDeclined = r.previous !== null || withStatus(r, "declined").length > 0;
+  const explainsRest = seats > 1 || reopen !== undefined || hasDeclined;
   return [won, won && reopen, unopposed, capped, behind, behind && reopen, explainsRest && rest];
 }
 
