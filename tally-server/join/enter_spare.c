@@ -93,40 +93,40 @@ static enum status outdate_bundles(const struct member *m, const struct snapshot
 
 /* New nodes that wait for their guard together can leave too few others to end it, and a notice
  * cannot be taken back.  No bundle says whether a node has passed its guard, so the owner is asked.
- * `roles` is the number of roles on the spare key, or 0 if she has been asked for another one. */
-static enum status confirm_earlier_replacements(const struct snapshot *s, size_t roles,
-                                                struct fault *fault)
+ * *roles is the number of roles on the spare key, and becomes 0 once she has confirmed. */
+static enum status confirm_quorum(const struct snapshot *s, size_t *roles, struct fault *fault)
 {
-	const struct people *people = &s->workspace.people;
-	const unsigned int own = roles > 1 ? people_officer_trustee(people) : s->member->slot;
+	const struct workspace *d = &s->workspace;
+	const unsigned int own = *roles > 1 ? people_officer_trustee(&d->people) : s->member->slot;
+	const unsigned int quorum = committee_quorum(d->people.trustees);
 	struct replacements known;
-	trustee_set others;
 	bool are_running = false;
-	char name[WORKFLOW_NAME];
 
-	if (roles == 0 || !slot_is_trustee(own) || !situation_can_replace_node(&s->workspace))
+	if (*roles == 0 || !slot_is_trustee(own) || d->chain.height == 0 ||
+	    !situation_can_replace_node(d))
 		return ST_OK;
-	replacements_read(&known, &s->held, s->workspace.manifest);
-	others = known.trustees & (trustee_set)~trustee_bit(own);
-	if (trustee_count(others) < people->trustees - committee_quorum(people->trustees))
+	replacements_read(&known, &s->held, d->manifest);
+	if (trustee_count(known.trustees & (trustee_set)~trustee_bit(own)) <
+	    d->people.trustees - quorum)
 		return ST_OK;
 	busy_end();
-	talk_say(TALK_WAIT, "These trustees have already replaced their computers:");
-	for (unsigned int i = 1; i <= people->trustees; i++)
-		if (trustee_in(others, i)) {
-			workflow_name(name, people_find(people, PERSON_TRUSTEE, i));
-			talk_say(TALK_LIST, "%s", name);
-		}
-	talk_say(TALK_PLAIN,
-	         "Look at another official's screen. It must say \"is running\" beside each "
-	         "of these names. Otherwise, replacing your computer can end the election.");
-	if (answer_word(&are_running, "If it does, type [running]. Otherwise press Enter") != ST_OK)
+	talk_say(TALK_WAIT,
+	         "Another trustee's computer has already been replaced. If you replace yours "
+	         "too early, the election must be held again.");
+	talk_say(TALK_PLAIN, "Look at another official's screen, and count the other trustees who have "
+	                     "\"is running\" beside their names.");
+	if (answer_word(&are_running, "If there are at least %u, type [running]. Otherwise press Enter",
+	                quorum) != ST_OK)
 		return talk_interrupted(fault);
-	if (are_running)
+	if (are_running) {
+		*roles = 0;
 		return ST_OK;
+	}
 	(void)fault_set(fault, ST_DENIED, "your old computer has not been replaced");
-	fault_next(fault, "If you can, bring it back and switch it on. Otherwise wait until those "
-	                  "computers are running, and type the same line again.");
+	fault_why(fault, "A spare key cannot help until enough computers are back. If they are lost "
+	                 "for good, the election must be held again.");
+	fault_next(fault, "If you can, bring your old computer back and switch it on. Otherwise type "
+	                  "the same line again once enough computers are running.");
 	return ST_DENIED;
 }
 
@@ -161,7 +161,7 @@ static enum status take_over(struct member *m, const struct snapshot *s,
 /* --- the member ------------------------------------------------------------------------------ */
 
 /* Continues from the lost computer's last bundle, and saves the member if there is a chain. */
-static enum status restore_files(struct member *m, const struct spare_drive *drive, size_t roles,
+static enum status restore_files(struct member *m, const struct spare_drive *drive, size_t *roles,
                                  struct fault *fault)
 {
 	struct snapshot *s = NULL;
@@ -178,7 +178,7 @@ static enum status restore_files(struct member *m, const struct spare_drive *dri
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
 	if (s != NULL && s->has_workspace && s->workspace.has_chain) {
-		if ((st = confirm_earlier_replacements(s, roles, fault)) == ST_OK)
+		if ((st = confirm_quorum(s, roles, fault)) == ST_OK)
 			st = take_over(m, s, drive, fault);
 	} else {
 		st = fault_set(fault, ST_NOT_FOUND, "that computer has no signed ballot of your election");
@@ -191,7 +191,7 @@ static enum status restore_files(struct member *m, const struct spare_drive *dri
 
 static enum status replace_member(struct member *m, const struct enter_options *o,
                                   const struct invitation *i, const struct computer_keys *k,
-                                  const struct spare_drive *drive, size_t roles,
+                                  const struct spare_drive *drive, size_t *roles,
                                   struct fault *fault)
 {
 	char host[ADDRESS_HOST_MAX + 1];
@@ -270,10 +270,10 @@ enum status enter_replace_computer(struct member *m, const struct enter_options 
 		mem_wipe(k[n].transport, sizeof(k[n].transport));
 		mem_wipe(k[n].seed, sizeof(k[n].seed));
 	}
-	for (size_t n = 0; n < count && st == ST_OK; n++) {
+	for (size_t n = 0, roles = count; n < count && st == ST_OK; n++) {
 		const struct enter_options own = n == 0 ? *o : enter_beside(&all[0], o);
 
-		st = replace_member(&all[n], &own, i, &k[n], &drive, n == 0 ? count : 0, fault);
+		st = replace_member(&all[n], &own, i, &k[n], &drive, &roles, fault);
 	}
 	mem_secret_free(drive.words);
 	if (st != ST_OK)

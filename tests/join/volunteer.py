@@ -220,10 +220,9 @@ class Team:
         return self.poster and self.poster[asked.index("______")]
 
     def confirm_running(self, person):
-        replaced = self.named("NAME", person.text.rpartition("already replaced their")[2])
-        views = " ".join(p.view for p in self.town.people if p.is_at_work())
-        running = self.named(r"NAME[^:(]*\([^)]*\): is running", views)
-        return "running" if all(p in running for p in replaced) else None
+        needed = int(re.findall(r"at least (\d+), type", flat(person.text))[-1])
+        counts = [p.view.count("trustee): is running") for p in self.town.people if p.is_at_work()]
+        return "running" if max(counts) >= needed else None
 
     def reply(self, person, question):
         """None leaves the prompt waiting."""
