@@ -161,15 +161,15 @@ $(eval $(call program,tally-signer,tally-server/signer/main.c $(SIGNER_KEY),$(OF
 $(eval $(call program,tally-trustee,tally-server/trustee/main.c $(filter-out tally-server/trustee/main.c,$(wildcard tally-server/trustee/*.c)),$(OFFLINE_AR),$(OFFLINE_LIBS)))
 $(eval $(call program,tally-officer,tally-server/officer/main.c $(filter-out tally-server/officer/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
 # Meetings and online elections.  It reads voter lists and prints cards with the officer's code.
-HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/host/*.c tally-server/host/*/*.c \
-            tally-server/host/*/*/*.c))
+HOST_SRC := $(filter-out %/main.c,$(wildcard tally-server/hosted/election/*.c tally-server/hosted/election/*/*.c \
+            tally-server/hosted/election/*/*/*.c))
 LIBHOST := $(BUILD)/lib/libkhost.a
 $(LIBHOST): $(call obj,$(HOST_SRC))
 LIBOFFICER := $(BUILD)/lib/libkofficer.a
 $(LIBOFFICER): $(call obj,$(filter-out %/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)))
-$(eval $(call program,kalpis-host,tally-server/host/main.c,$(LIBHOST) $(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
+$(eval $(call program,kalpis-host,tally-server/hosted/election/main.c,$(LIBHOST) $(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
 # The server: its supervisor, HTTP front, sign-in and bounces.
-include $(wildcard $(addprefix tally-server/,supervisor/*.mk console/*.mk signin/*.mk bounces/*.mk))
+include $(wildcard $(addprefix tally-server/hosted/,supervisor/*.mk console/*.mk signin/*.mk bounces/*.mk))
 # The entry point: it starts the other programs, and downloads for those that stay offline.
 START := tally-server/start
 $(eval $(call program,kalpis,$(START)/main.c $(filter-out %/main.c,$(wildcard $(START)/*.c)),$(OFFLINE_AR),$(OFFLINE_LIBS)))
@@ -209,7 +209,7 @@ format:   ## format the lines of C that changed since the last commit, or since 
 	$(Q).ci/format.sh $(SINCE)
 
 # --- translations and component rules --------------------------------------------------------
-include tally-server/host/online/online.mk
+include tally-server/hosted/election/online/online.mk
 include common/words/words.mk
 include voter-client/core/core.mk
 include voter-client/watch/watch.mk
@@ -220,7 +220,7 @@ include voter-client/observer/page/page.mk
 include voter-client/web/web.mk
 include voter-client/scrutineer/scrutineer.mk
 include tally-server/trustee/web/web.mk
-include $(wildcard tally-server/console/web/*.mk)
+include $(wildcard tally-server/hosted/console/web/*.mk)
 include tests/tests.mk
 include tests/web/web.mk
 include tests/lifecycle/lifecycle.mk
@@ -246,7 +246,7 @@ $(BUILD)/obj/%.o: %.c | $(BUILD)/.has-core
 	$(call step,cc,$<)
 	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -MMD -MP -c -o $@ $<
 $(call obj,$(HOST_SRC) $(CONSOLE_SRC) $(wildcard voter-client/gateway/*.c \
-           voter-client/observer/serve/*.c tally-server/signin/*.c)): | $(BUILD)/.has-server
+           voter-client/observer/serve/*.c tally-server/hosted/signin/*.c)): | $(BUILD)/.has-server
 
 # The assembler embeds the style sheet and the script, which -MMD does not detect.
 $(BUILD)/obj/common/design/design.o: $(wildcard common/design/*.css)

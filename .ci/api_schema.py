@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parent.parent
 HEAD = """/*
  * api_schema.c: generated from docs/spec/openapi.yaml by `make api-schema`. Do not edit.
  */
-#include "tally-server/host/api/api_schema.h"
+#include "tally-server/hosted/election/api/api_schema.h"
 
 #include "common/table/limit.h"
 #include "tally-server/officer/register/postal.h"
@@ -97,4 +97,5 @@ def generate(spec: Any) -> str:
 if __name__ == "__main__":
     SPEC = yaml.load((ROOT / "docs/spec/openapi.yaml").read_bytes(),
                      getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    (ROOT / "tally-server/host/api/api_schema.c").write_text(generate(SPEC), encoding="utf-8")
+    source = ROOT / "tally-server/hosted/election/api/api_schema.c"
+    source.write_text(generate(SPEC), encoding="utf-8")

@@ -39,8 +39,8 @@ E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.
 CHEAP := $(patsubst $(BUILD)/%,$(BUILD)/cheap/%,$(PROGRAMS))
 
 # The sources that need a missing optional library.
-LEFT_OUT_SRC := $(if $(filter kalpis-signin,$(LEFT_OUT)),tally-server/signin/% %/fuzz_sign_in.c) \
-                $(if $(filter kalpis-bounce,$(LEFT_OUT)),tally-server/bounces/% %/fuzz_bounce.c) \
+LEFT_OUT_SRC := $(if $(filter kalpis-signin,$(LEFT_OUT)),tally-server/hosted/signin/% %/fuzz_sign_in.c) \
+                $(if $(filter kalpis-bounce,$(LEFT_OUT)),tally-server/hosted/bounces/% %/fuzz_bounce.c) \
                 $(if $(filter voter-voice,$(LEFT_OUT)),%/unplugged.c)
 
 # Fuzz targets, each built as a test that replays seeds and as a fuzzer (tests/fuzz/fuzz.mk).
@@ -49,8 +49,8 @@ REPLAYS  := $(patsubst %.c,$(BUILD)/%,$(FUZZ_SRC))
 FUZZERS  := $(patsubst tests/fuzz/%.c,$(BUILD)/libfuzzer/%,$(FUZZ_SRC))
 
 # Code under test that lives in a program rather than in an archive.
-SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally-server/console/% $(LEFT_OUT_SRC), \
-                $(wildcard tally-server/*/*.c tally-server/*/*/*.c tally-server/host/*/*/*.c)))
+SERVER_PARTS := $(call obj,$(filter-out %/main.c $(SUPERVISOR_SRC) $(CONSOLE_SRC) $(LEFT_OUT_SRC), \
+                $(wildcard tally-server/*/*.c tally-server/*/*/*.c)) $(HOST_SRC))
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.

@@ -2,7 +2,7 @@
  * subprocess.h: runs another program or a job, without a shell and without confining it.
  *
  * The child inherits the environment, and every descriptor that lacks close-on-exec. The server
- * confines its children with tally-server/supervisor/child.h instead.
+ * confines its children with tally-server/hosted/supervisor/child.h instead.
  */
 #ifndef KALPIS_BASE_SUBPROCESS_H
 #define KALPIS_BASE_SUBPROCESS_H

@@ -2,7 +2,7 @@
  * envelope.h: an HTTP request or response on its way between two of the server's processes.
  *
  * On the wire it is two 32-bit big-endian lengths, a JSON object (the head) and any bytes (the
- * body).  tally-server/host/api_request.h lists the keys of the head.  The sender may have been
+ * body).  hosted/election/api_request.h lists the keys of the head.  The sender may have been
  * compromised, so both lengths are bounded before anything is allocated.
  */
 #ifndef KALPIS_HTTP_ENVELOPE_H

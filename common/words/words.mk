@@ -8,9 +8,9 @@ WORDS_POT := $(BUILD)/words.pot
 # The sources whose error messages are translated, because officials, poll workers and observers
 # read them. A running node's log stays in English.
 WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/office common/table \
-	common/member common/view tally-server/officer tally-server/officer/* tally-server/host tally-server/host/* \
-	tally-server/host/*/* \
-	tally-server/supervisor tally-server/supervisor/* tally-server/trustee voter-client/kiosk \
+	common/member common/view tally-server/officer tally-server/officer/* tally-server/hosted/election tally-server/hosted/election/* \
+	tally-server/hosted/election/*/* \
+	tally-server/hosted/supervisor tally-server/hosted/supervisor/* tally-server/trustee voter-client/kiosk \
 	tally-server/start tally-server/join tally-server/join/* tally-server/try voter-client/watch voter-client/kiosk/remote \
 	voter-client/observer/count \
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \

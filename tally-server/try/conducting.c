@@ -8,9 +8,9 @@
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
 #include "crypto/mem.h"
-#include "tally-server/host/conductor/officials.h"
-#include "tally-server/host/conductor/programs.h"
-#include "tally-server/host/conductor/proposals.h"
+#include "tally-server/hosted/election/conductor/officials.h"
+#include "tally-server/hosted/election/conductor/programs.h"
+#include "tally-server/hosted/election/conductor/proposals.h"
 
 #include <string.h>
 #include <sys/mman.h>

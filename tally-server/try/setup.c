@@ -7,7 +7,7 @@
 #include "common/desk/talk.h"
 #include "common/office/office.h"
 #include "common/table/book.h"
-#include "tally-server/host/base/json.h"
+#include "tally-server/hosted/election/base/json.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/try/questions.h"
 

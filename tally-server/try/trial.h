@@ -11,7 +11,7 @@
 #include "common/view/dashboard.h"
 #include "common/view/public_page.h"
 #include "common/view/relay.h"
-#include "tally-server/host/base/layout.h"
+#include "tally-server/hosted/election/base/layout.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <sys/types.h>

@@ -8,7 +8,7 @@
 #include "common/desk/talk.h"
 #include "common/text/hex.h"
 #include "common/view/describe.h"
-#include "tally-server/host/base/program.h"
+#include "tally-server/hosted/election/base/program.h"
 #include "tally-server/officer/cards/card_files.h"
 
 #include <stdlib.h>

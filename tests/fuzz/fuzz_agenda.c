@@ -5,11 +5,11 @@
  * Every question that is added can be shown and voted on, and the saved meeting can be read again.
  */
 #include "crypto/mem.h"
-#include "tally-server/host/meeting/agenda/agenda.h"
-#include "tally-server/host/meeting/agenda/agenda_file.h"
-#include "tally-server/host/meeting/agenda/state.h"
-#include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/terminal/terminal_view.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
+#include "tally-server/hosted/election/meeting/agenda/state.h"
+#include "tally-server/hosted/election/meeting/logic/chair.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
 #include "tests/fuzz/printable.h"
 #include "tests/unit/lib/scratch.h"
 

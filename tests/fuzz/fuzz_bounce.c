@@ -2,7 +2,7 @@
  * fuzz_bounce.c: any bytes as a returned mail. The verdict survives its encoding, and no id is
  * valid under a key that the sender does not know.
  */
-#include "tally-server/bounces/classify.h"
+#include "tally-server/hosted/bounces/classify.h"
 #include "tests/unit/lib/must.h"
 
 #include <string.h>

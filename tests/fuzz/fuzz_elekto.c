@@ -2,8 +2,8 @@
  * fuzz_elekto.c: any bytes as Elekto's voters.yaml. A valid file becomes CSV with one quoted cell
  * in each row, and a cell that is accepted as an account has a stored form that reads as itself.
  */
-#include "tally-server/host/accounts/elekto.h"
-#include "tally-server/host/accounts/github_account.h"
+#include "tally-server/hosted/election/accounts/elekto.h"
+#include "tally-server/hosted/election/accounts/github_account.h"
 #include "tests/unit/lib/must.h"
 
 #include <stdlib.h>

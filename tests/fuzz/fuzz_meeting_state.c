@@ -3,9 +3,9 @@
  *
  * An accepted state can be shown and voted on, and survives being written and read again.
  */
-#include "tally-server/host/meeting/agenda/agenda.h"
-#include "tally-server/host/meeting/agenda/state.h"
-#include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/state.h"
+#include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tests/unit/lib/must.h"
 
 #include <string.h>

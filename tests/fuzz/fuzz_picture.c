@@ -2,7 +2,7 @@
  * fuzz_picture.c: any bytes as an uploaded JPEG or PNG file. What decodes is opaque, and fits the
  * frames of a logo and a photograph.
  */
-#include "tally-server/host/pictures/codec.h"
+#include "tally-server/hosted/election/pictures/codec.h"
 #include "tests/unit/lib/must.h"
 
 #include <setjmp.h>

@@ -4,8 +4,8 @@
  * its own offer and server, and files and envelopes survive being encoded again.
  */
 #include "common/http/envelope.h"
-#include "tally-server/host/partners/partner_list.h"
-#include "tally-server/host/partners/peer.h"
+#include "tally-server/hosted/election/partners/partner_list.h"
+#include "tally-server/hosted/election/partners/peer.h"
 #include "tests/unit/lib/must.h"
 #include "tests/unit/lib/scratch.h"
 

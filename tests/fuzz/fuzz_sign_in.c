@@ -4,9 +4,9 @@
  * identifier differs from its input only in the case of ASCII letters, and no token is accepted
  * without a key.
  */
-#include "tally-server/host/accounts/identifier.h"
-#include "tally-server/signin/attempt.h"
-#include "tally-server/signin/token.h"
+#include "tally-server/hosted/election/accounts/identifier.h"
+#include "tally-server/hosted/signin/attempt.h"
+#include "tally-server/hosted/signin/token.h"
 #include "tests/unit/lib/must.h"
 
 #include <stdlib.h>

@@ -7,7 +7,7 @@ import re
 
 from testlib import ROOT, read_text
 
-STATE = f"{ROOT}/tally-server/host/state"
+STATE = f"{ROOT}/tally-server/hosted/election/state"
 NAMES = dict(re.findall(r'^#define (\w+) +((?:\w+ )?"[^"]*")', read_text(f"{STATE}/names.h"), re.M))
 FOLDERS = {"HOME": "", "WORK": "private/", "ESSENTIAL": "private/", "PUBLIC": "public/"}
 UNFINISHED = re.compile(r".*\.(tmp|part)")   # a file is written under such a name, and renamed

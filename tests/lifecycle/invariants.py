@@ -36,7 +36,7 @@ LOST_NOTHING = "a command that fails lost nothing"
 ENDS = "the election reaches a verified result or an announced cancellation"
 ERASED = "an erasure reaches every copy"
 VIEWS = "every view agrees with the model"
-ROWS = "every file has a row in tally-server/host/state/files.c"
+ROWS = "every file has a row in tally-server/hosted/election/state/files.c"
 
 
 def require(invariant, faults):

@@ -7,7 +7,7 @@ Data only.  A path ending in "/" names a folder and all below it.  The longest p
 # The folders of the product, and where else C is written.
 PRODUCT = ["crypto/", "common/", "tally-server/", "voter-client/"]
 TREES = PRODUCT + ["tests/", "docs/site/"]
-SKIP = ["tests/lint/cases/", "build/", ".git/", "tally-server/console/web/generated/"]
+SKIP = ["tests/lint/cases/", "build/", ".git/", HOSTED + "console/web/generated/"]
 
 # Scripts and makefiles, by pattern.
 SCRIPTS = ["Makefile", ".ci/*", "tests/*.mk", "tests/*/*.mk", "common/words/*.mk",
@@ -28,7 +28,8 @@ def steps(floor, names, below=()):
 ALL_COMMON = ["crypto/", "common/"]
 OFF_NET = ["crypto/", "common/", "-common/net/"]
 TEST_AIDS = ["tests/unit/lib/", "tests/vectors/"]
-HOST = "tally-server/host/"
+HOSTED = "tally-server/hosted/"
+HOST = HOSTED + "election/"
 HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "api", "orders",
                "meeting"]
 HOST_ALL = OFF_NET + [HOST, "tally-server/officer/"]
@@ -88,10 +89,10 @@ STAIRCASE = {
     HOST + "online/terminal/": HOST_ALL + [f"-{HOST}meeting/"],
     HOST + "cmd_api.c": HOST_ALL,
     HOST + "main.c": HOST_ALL,
-    "tally-server/supervisor/": ALL_COMMON + ["tally-server/", f"-{HOST}online/", f"-{HOST}api/",
-                                              f"-{HOST}meeting/"],
-    "tally-server/console/": OFF_NET + ["tally-server/console/"],
-    "tally-server/bounces/": OFF_NET + ["tally-server/bounces/", HOST + "mail/bounce.h"],
+    HOSTED + "supervisor/": ALL_COMMON + ["tally-server/", f"-{HOST}online/", f"-{HOST}api/",
+                                          f"-{HOST}meeting/"],
+    HOSTED + "console/": OFF_NET + [HOSTED + "console/"],
+    HOSTED + "bounces/": OFF_NET + [HOSTED + "bounces/", HOST + "mail/bounce.h"],
     "tally-server/join/": ALL_COMMON + ["tally-server/join/"],
     "tally-server/start/": OFF_NET + ["tally-server/start/"],
     "tally-server/try/": HOST_BASE + ["tally-server/try/"],
@@ -136,27 +137,27 @@ DOORS = [
                                             "tests/e2e/late/derive_once.c"]),
     ("zmq", r"/zmq(_utils)?\.h$", ["common/net/", "tests/unit/net/"]),
     ("sqlite", r"/sqlite3(ext)?\.h$", ["common/ledger/store_db.c",
-                                           "tally-server/supervisor/store.c",
+                                           HOSTED + "supervisor/store.c",
                                            "tests/unit/common/test_store_guards.c"]),
     ("ncurses", r"/(n?curses|panel|term|menu|form)\.h$", ["voter-client/kiosk/full/tty.c",
                                                           "common/view/canvas.c"]),
-    ("libedit", r"/histedit\.h$", ["tally-server/host/meeting/terminal/terminal.c"]),
-    ("curl", r"/curl/", ["tally-server/host/mail/smtp*.c", "common/http/https.c",
-                         "common/http/libcurl.[ch]", "tally-server/supervisor/bounces/imap.c"]),
+    ("libedit", r"/histedit\.h$", [HOST + "meeting/terminal/terminal.c"]),
+    ("curl", r"/curl/", [HOST + "mail/smtp*.c", "common/http/https.c",
+                         "common/http/libcurl.[ch]", HOSTED + "supervisor/bounces/imap.c"]),
     ("espeak", r"/espeak-ng/", ["voter-client/kiosk/voice/speaker/speech.c"]),
     ("alsa", r"/alsa/", ["voter-client/kiosk/voice/speaker/card.c",
                          "voter-client/kiosk/voice/speaker/jack.c",
                          "tests/e2e/late/unplugged.c"]),
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
-    ("jansson", r"/jansson\.h$", ["tally-server/host/", "tally-server/supervisor/",
-                                  "tally-server/signin/",
+    ("jansson", r"/jansson\.h$", [HOST, HOSTED + "supervisor/",
+                                  HOSTED + "signin/",
                                   "tests/fuzz/fuzz_elekto.c",
                                   "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tally-server/join/screen/status_json.c",
                                   "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c",
                                   "tests/unit/server/test_supervisor_*.c",
                                   "tests/unit/server/test_carried.c",
-                                  "tally-server/console/", "common/http/envelope.[ch]",
+                                  HOSTED + "console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
                                   "common/define/card.c", "common/define/definition.c",
                                   "common/define/manifest_*.c",
@@ -186,19 +187,19 @@ DOORS = [
       "common/text/clean.c", "tests/unit/base/test_unicode*.c"]),
     ("qrencode", r"/qrencode\.h$", ["common/paper/qr.c"]),
     ("zip", r"/zip(conf)?\.h$", ["common/table/zip.c"]),
-    ("jpeg", r"/jpeglib\.h$", ["tally-server/host/pictures/codec_jpeg.c"]),
-    ("exif", r"/libexif/", ["tally-server/host/pictures/exif.c"]),
-    ("yaml", r"/yaml\.h$", ["tally-server/host/accounts/elekto.c"]),
+    ("jpeg", r"/jpeglib\.h$", [HOST + "pictures/codec_jpeg.c"]),
+    ("exif", r"/libexif/", [HOST + "pictures/exif.c"]),
+    ("yaml", r"/yaml\.h$", [HOST + "accounts/elekto.c"]),
     ("expat", r"/expat(_external)?\.h$", ["common/table/xml.c"]),
     ("pango", r"/(pango|cairo|harfbuzz|glib-2\.0)/",
      ["common/paper/pdf_impl.h", "common/paper/pdf_libraries.h", "common/paper/pdf*.c",
-      "voter-client/kiosk/printer/driver/strip.c", "tally-server/bounces/excerpt.c"]),
-    ("gmime", r"/gmime/", ["tally-server/bounces/excerpt.c"]),
+      "voter-client/kiosk/printer/driver/strip.c", HOSTED + "bounces/excerpt.c"]),
+    ("gmime", r"/gmime/", [HOSTED + "bounces/excerpt.c"]),
     ("cups", r"/cups/", ["voter-client/kiosk/printer/driver/queue.c"]),
     ("microhttpd", r"/microhttpd\.h$", ["voter-client/observer/serve/server.c",
                                         "voter-client/gateway/http.c", "common/http/peers.[ch]",
-                                        "tally-server/console/", "tally-server/signin/"]),
-    ("cjose", r"/(cjose|openssl)/", ["tally-server/signin/", "tests/fuzz/fuzz_sign_in.c"]),
+                                        HOSTED + "console/", HOSTED + "signin/"]),
+    ("cjose", r"/(cjose|openssl)/", [HOSTED + "signin/", "tests/fuzz/fuzz_sign_in.c"]),
     ("seccomp", r"/seccomp\.h$", ["common/base/sandbox_calls.c"]),
     ("landlock", r"/landlock\.h$", ["common/base/sandbox_folders.c"]),
 ]
@@ -269,7 +270,7 @@ FORMAT_READERS = "common/define/"
 
 # In these folders, a file's name is a named constant. FILE_ARGUMENTS gives the positions of the
 # arguments that are file names.
-NAMED_STATE = ["tally-server/host/", "tally-server/supervisor/"]
+NAMED_STATE = [HOST, HOSTED + "supervisor/"]
 FILE_ARGUMENTS = {
     **dict.fromkeys(["dir_child", "dir_path", "dir_has", "dir_number", "dir_read", "dir_list",
                      "dir_list_all", "dir_remove", "dir_empty", "json_read", "json_save"], [1]),

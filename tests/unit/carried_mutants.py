@@ -12,7 +12,7 @@ import sys
 import tempfile
 
 HEADER = """#define FILES_TABLE DECLARED_TABLE
-#include "tally-server/host/state/files.h"
+#include "tally-server/hosted/election/state/files.h"
 #undef FILES_TABLE
 #include <stdlib.h>
 """
@@ -31,7 +31,7 @@ MUTATOR = """__attribute__((constructor)) static void mutate(void)
 
 
 def build(program):
-    table = pathlib.Path("tally-server/host/state/files.c").read_text()
+    table = pathlib.Path("tally-server/hosted/election/state/files.c").read_text()
     flags = " | ".join(sorted(set(re.findall(r"\bCARRIED\w*", table))))
     source = program.with_suffix(".c")
     source.write_text(HEADER + re.sub(r"const (?=struct files_row FILES_TABLE)", "", table) +

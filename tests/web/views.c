@@ -10,7 +10,7 @@
 #include "common/desk/pages.h"
 #include "common/office/consent.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/service/personal.h"
+#include "tally-server/hosted/election/online/service/personal.h"
 #include "tally-server/officer/papers/papers.h"
 #include "tests/unit/lib/must.h"
 

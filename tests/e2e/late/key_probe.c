@@ -78,7 +78,7 @@ __attribute__((constructor)) static void start(int argc, char **argv)
 
 /* The supervisor may launch a program at any time. Until it executes that program, the fork has the
  * supervisor's name, and may rightly reach keys; so may the broker that it leaves behind. Only such
- * a fork sets this variable (tally-server/supervisor/child.c). */
+ * a fork sets this variable (tally-server/hosted/supervisor/child.c). */
 static bool is_launching(void)
 {
 	return !was_launched && getenv(IDLE_VARIABLE) != NULL;

@@ -1,7 +1,7 @@
 """
 server_users.py: the two users of an installed server, for tests that run as root.
 
-The owners, modes and commands are those of tally-server/supervisor/machine/.  No account is made.
+The owners, modes and commands are those of hosted/supervisor/machine/.  No account is made.
 The operator's commands look up the home folder's owner, so `nobody` stands for kalpis-server, and
 its group for the group kalpis-web.  ONE_USER=1 runs everything as the caller, as without root.
 """

@@ -1,7 +1,7 @@
 /*
  * test_generations.c: which backup snapshots ("parts") are kept, and which one is restored.
  */
-#include "tally-server/host/backup/generations.h"
+#include "tally-server/hosted/election/backup/generations.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 

@@ -1,7 +1,7 @@
 /*
  * test_mail.c: email addresses, and the limits and pauses of an online election's mail.
  */
-#include "tally-server/host/mail/throttle.h"
+#include "tally-server/hosted/election/mail/throttle.h"
 #include "common/base/punycode.h"
 #include "tally-server/officer/mail/message.h"
 #include "tests/unit/lib/test.h"

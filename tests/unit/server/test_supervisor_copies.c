@@ -1,7 +1,7 @@
 /*
  * test_supervisor_copies.c: for all evidence, the product decides as tests/model/copies.h does.
  */
-#include "tally-server/supervisor/copies/decision.h"
+#include "tally-server/hosted/supervisor/copies/decision.h"
 #include "tests/model/copies.h"
 #include "tests/unit/lib/test.h"
 

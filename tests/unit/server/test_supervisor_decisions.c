@@ -1,12 +1,12 @@
 /*
  * test_supervisor_decisions.c: who may log in, when mail may be sent, and when a service must run.
  */
-#include "tally-server/host/hosted.h"
-#include "tally-server/host/lost_time.h"
-#include "tally-server/host/mail/mail_provider.h"
-#include "tally-server/supervisor/api/tokens.h"
-#include "tally-server/supervisor/records.h"
-#include "tally-server/supervisor/settings.h"
+#include "tally-server/hosted/election/hosted.h"
+#include "tally-server/hosted/election/lost_time.h"
+#include "tally-server/hosted/election/mail/mail_provider.h"
+#include "tally-server/hosted/supervisor/api/tokens.h"
+#include "tally-server/hosted/supervisor/records.h"
+#include "tally-server/hosted/supervisor/settings.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

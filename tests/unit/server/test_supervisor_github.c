@@ -2,9 +2,9 @@
  * test_supervisor_github.c: the profile for GitHub, its identifiers, and Elekto's lists. Nothing
  * here makes a request; tests/sign_in/test_sign_in_github has a mock.
  */
-#include "tally-server/host/accounts/elekto.h"
-#include "tally-server/host/accounts/identifier.h"
-#include "tally-server/supervisor/signin/profiles.h"
+#include "tally-server/hosted/election/accounts/elekto.h"
+#include "tally-server/hosted/election/accounts/identifier.h"
+#include "tally-server/hosted/supervisor/signin/profiles.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /*
  * test_supervisor_names.c: the fixed list of host names, and who gets which of them.
  */
-#include "tally-server/supervisor/names.h"
+#include "tally-server/hosted/supervisor/names.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -2,7 +2,7 @@
  * test_supervisor_pauses.c: simulated mailings to 600 members, whose bounces arrive minutes later
  * and newest first. It checks which mail pauses, how soon, and who is reached in the end.
  */
-#include "tally-server/host/mail/bounce_pause.h"
+#include "tally-server/hosted/election/mail/bounce_pause.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /*
- * meeting_sim.h: simulates a meeting (tally-server/host/meeting/logic/meeting.h) in milliseconds,
+ * meeting_sim.h: simulates a meeting (hosted/election/meeting/logic/meeting.h) in milliseconds,
  * with the real dialogue and the real state files.
  *
  * programs.c replaces the conductor and the child programs: it writes the same files, refuses to

@@ -5,7 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/base/passphrase.h"
-#include "tally-server/host/meeting/logic/meeting.h"
+#include "tally-server/hosted/election/meeting/logic/meeting.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,10 +10,10 @@
 #include "common/define/credential.h"
 #include "common/define/roll.h"
 #include "common/rules/tally.h"
-#include "tally-server/host/conductor/officials.h"
-#include "tally-server/host/conductor/proposals.h"
-#include "tally-server/host/meeting/round/card_change.h"
-#include "tally-server/host/meeting/round/laptops.h"
+#include "tally-server/hosted/election/conductor/officials.h"
+#include "tally-server/hosted/election/conductor/proposals.h"
+#include "tally-server/hosted/election/meeting/round/card_change.h"
+#include "tally-server/hosted/election/meeting/round/laptops.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>

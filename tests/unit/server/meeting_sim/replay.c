@@ -4,8 +4,8 @@
  */
 #include "tests/unit/server/meeting_sim/meeting_sim.h"
 
-#include "tally-server/host/meeting/agenda/state.h"
-#include "tally-server/host/meeting/documents/minutes.h"
+#include "tally-server/hosted/election/meeting/agenda/state.h"
+#include "tally-server/hosted/election/meeting/documents/minutes.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,224 @@
+/*
+ * amendments.c: adds amendments, and rewords their motions.
+ *
+ * An amendment's description quotes the motion's present text, so that ballots show both wordings.
+ * It stops following that text once the amendment is decided, and is then printed in the minutes.
+ */
+#include "tally-server/hosted/election/meeting/agenda/amendments.h"
+
+#include "common/text/bounded.h"
+#include "common/text/text.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/changes.h"
+#include "tally-server/hosted/election/meeting/logic/chair.h"
+#include "tally-server/hosted/election/meeting/logic/record.h"
+
+#include <string.h>
+
+static void quote(char out[static MEETING_TEXT], const char *motion)
+{
+	char text[2 * MEETING_TEXT];
+	const size_t len = (size_t)snprintf(text, sizeof(text),
+	                                    talk_word("Wording without this amendment: %s"), motion);
+	const size_t take = len < MEETING_TEXT ? len : text_fit(text, len, MEETING_TEXT - sizeof("…"));
+
+	(void)snprintf(out, MEETING_TEXT, "%.*s%s", (int)take, text, take < len ? "…" : "");
+}
+
+enum status meeting_check_amendable(const struct meeting_question *motion, struct fault *fault)
+{
+	if (motion->state == MEETING_READY && motion->is_motion && motion->candidate[0] == '\0' &&
+	    motion->amends == 0)
+		return ST_OK;
+	return chair_refuse(fault, "Only a motion that is waiting for its vote can be amended.");
+}
+
+static bool edits_body(const struct meeting_question *a)
+{
+	return strcmp(a->old_body, a->new_body) != 0;
+}
+
+/* If nearly everything changes, members are shown the new text instead of a list. */
+static void describe_changes(struct meeting_question *a)
+{
+	if (!meeting_list_changes(a->rules.body, a->old_body, a->new_body))
+		memcpy(a->rules.body, a->new_body, MEETING_BODY);
+}
+
+/* Finds the next number, such as "84,000", and returns its length. */
+static size_t find_number(const char **text)
+{
+	size_t len = strspn(*text += strcspn(*text, "0123456789"), "0123456789.,'");
+
+	while (len > 0 && strchr(".,'", (*text)[len - 1]) != NULL)
+		len--;
+	return len;
+}
+
+static bool has_number(const char *text, const char *number, size_t len)
+{
+	for (size_t own; (own = find_number(&text)) > 0; text += own)
+		if (own == len && memcmp(text, number, len) == 0)
+			return true;
+	return false;
+}
+
+/* Warns if a number disappears from the headline but stays in the text, or the reverse. */
+static void warn_about_numbers(const struct meeting_question *motion, const char *wording,
+                               const char *body)
+{
+	const char *at = motion->text;
+
+	for (size_t len; (len = find_number(&at)) > 0; at += len)
+		if (has_number(motion->rules.body, at, len) &&
+		    has_number(wording, at, len) != has_number(body, at, len))
+			chair_say(TALK_WAIT, "The number %.*s is in both the question and its text, and this "
+			          "amendment changes only one of them.", (int)len, at);
+}
+
+static enum status write_headline(struct meeting_question *a, const struct meeting_question *motion,
+                                  const char *wording, struct fault *fault)
+{
+	const char *format = talk_word("Amendment: change the motion to \"%s\"");
+
+	if (strcmp(wording, motion->text) == 0) {
+		(void)snprintf(a->text, MEETING_TEXT, talk_word("Amendment to the text of \"%.*s\""),
+		               (int)text_fit(wording, strlen(wording), MEETING_TEXT * 3 / 4), wording);
+		return ST_OK;
+	}
+	if (!bounded_printf(a->text, MEETING_TEXT, format, wording))
+		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
+		                    MEETING_TEXT - 1 - (strlen(format) - strlen("%s")));
+	memcpy(a->wording, wording, strlen(wording) + 1);
+	quote(a->rules.details[0].description, motion->text);
+	return ST_OK;
+}
+
+enum status meeting_add_amendment(struct meeting *h, const struct meeting_question *motion,
+                                  const char *wording, const char *body, struct fault *fault)
+{
+	static struct meeting_question q;
+	enum status st;
+
+	q = (struct meeting_question){ .seats = 1, .needed = NEEDED_HALF, .quorum = motion->quorum,
+	                               .quorum_rule = motion->quorum_rule, .count_by = motion->count_by,
+	                               .amends = meeting_question_number(h, motion) };
+	if (meeting_check_amendable(motion, fault) != ST_OK ||
+	    meeting_set_body(q.new_body, body, fault) != ST_OK)
+		return ST_AGAIN;
+	memcpy(q.excluded, motion->excluded, sizeof(q.excluded));
+	memcpy(q.old_body, motion->rules.body, MEETING_BODY);
+	if (!edits_body(&q))
+		q.old_body[0] = q.new_body[0] = '\0';
+	if (wording[0] == '\0' || (strcmp(wording, motion->text) == 0 && !edits_body(&q)))
+		return chair_refuse(fault, "An amendment must change the motion's wording.");
+	describe_changes(&q);
+	meeting_make_motion(&q);
+	if ((st = write_headline(&q, motion, wording, fault)) != ST_OK ||
+	    (st = meeting_add_question(h, &q, fault)) != ST_OK)
+		return st;
+	meeting_show_body(q.rules.body);
+	chair_say(TALK_OK, "The amendment is question %u, and is decided before its motion.",
+	          h->questions);
+	warn_about_numbers(motion, wording, body);
+	return ST_OK;
+}
+
+enum status meeting_check_wording_final(const struct meeting *h, const struct meeting_question *q,
+                                        struct fault *fault)
+{
+	for (const struct meeting_question *a = h->question; a < h->question + h->questions; a++)
+		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN)
+			return chair_refuse(fault, "Question %u amends this motion. Vote on it first, or drop "
+			                    "it.", meeting_question_number(h, a));
+	return ST_OK;
+}
+
+/* Makes a waiting amendment apply to its motion's present text, so that it does not undo another
+ * amendment. */
+static void follow_motion(const struct meeting *h, struct meeting_question *a,
+                          const struct meeting_question *motion)
+{
+	const bool is_waiting = a->state == MEETING_READY;   /* otherwise its ballot is signed */
+	char merged[MEETING_BODY];
+
+	if (is_waiting && a->wording[0] != '\0')
+		quote(a->rules.details[0].description, motion->text);
+	else if (is_waiting)
+		(void)write_headline(a, motion, motion->text, NULL); /* same wording: cannot fail */
+	if (!edits_body(a) || strcmp(a->old_body, motion->rules.body) == 0)
+		return;
+	if (meeting_merge_changes(merged, a->old_body, a->new_body, motion->rules.body))
+		memcpy(a->new_body, merged, strlen(merged) + 1);
+	else
+		chair_say(TALK_WAIT, "Amendment %u changes words that have just been changed. Check what "
+		          "it would now do, before members vote on it.", meeting_question_number(h, a));
+	memcpy(a->old_body, motion->rules.body, MEETING_BODY);
+	if (is_waiting)
+		describe_changes(a);
+}
+
+void meeting_record_rewording(struct meeting *h, const struct meeting_question *q,
+                              const char *before)
+{
+	if (strcmp(before, q->text) != 0)
+		memcpy(meeting_record(h, EVENT_REWORDED, q, 0, 0, 0)->text, before, strlen(before));
+	for (struct meeting_question *a = h->question; a < h->question + h->questions; a++)
+		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN)
+			follow_motion(h, a, q);
+}
+
+/* Returns the motion's text before its last rewording, or NULL if it was never reworded. */
+static const char *find_earlier(const struct meeting *h, unsigned int number)
+{
+	for (unsigned int i = h->events; i-- > 0;)
+		if (h->event[i].kind == EVENT_REWORDED && h->event[i].question == number)
+			return h->event[i].text;
+	return NULL;
+}
+
+/* The motion's text once this amendment has been decided. */
+static const char *body_after(const struct meeting_question *a)
+{
+	return a->seat[0] == MEETING_ELECTED ? a->new_body : a->old_body;
+}
+
+/* A corrected show of hands can turn a carried amendment into a lost one. */
+void meeting_apply_amendment(struct meeting *h, const struct meeting_question *q)
+{
+	struct meeting_question *motion;
+	char before[MEETING_TEXT];
+	const char *text;
+
+	if (q->amends == 0)
+		return;
+	motion = &h->question[q->amends - 1];
+	text = q->seat[0] == MEETING_ELECTED ? q->wording :
+	       strcmp(motion->text, q->wording) == 0 ? find_earlier(h, q->amends) : NULL;
+	if (motion->state != MEETING_READY)
+		return;
+	memcpy(before, motion->text, MEETING_TEXT);
+	if (text != NULL && text[0] != '\0')
+		memcpy(motion->text, text, MEETING_TEXT);
+	if (edits_body(q))
+		memcpy(motion->rules.body, body_after(q), MEETING_BODY);
+	meeting_record_rewording(h, motion, before);
+}
+
+bool meeting_is_overtaken(const struct meeting *h, const struct meeting_question *q)
+{
+	const struct meeting_question *motion;
+	char quoted[MEETING_TEXT];
+
+	if (q->amends == 0)
+		return false;
+	motion = &h->question[q->amends - 1];
+	quote(quoted, motion->text);
+	if (motion->state != MEETING_READY ||
+	    (edits_body(q) && strcmp(motion->rules.body, body_after(q)) != 0))
+		return true;
+	return q->wording[0] != '\0' &&
+	       (q->seat[0] == MEETING_ELECTED ? strcmp(motion->text, q->wording) :
+	                                        strcmp(quoted, q->rules.details[0].description)) != 0;
+}

@@ -1,0 +1,588 @@
+/*
+ * state.c: the meeting's state is one file, which is replaced atomically after every change, so
+ * that the meeting can resume after a crash.  Each line has a keyword and its values.
+ */
+#include "tally-server/hosted/election/meeting/agenda/state.h"
+
+#include "common/base/file.h"
+#include "common/text/bounded.h"
+#include "common/text/number.h"
+#include "tally-server/hosted/election/base/format.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/phone_state.h"
+#include "tally-server/hosted/election/meeting/agenda/rules.h"
+#include "tally-server/hosted/election/meeting/agenda/seats.h"
+#include "tally-server/hosted/election/meeting/logic/chair.h"
+#include "tally-server/hosted/election/meeting/logic/record.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define CARDS_FOLDER "cards"   /* in a roll's folder: the registrar writes the codes here */
+
+/* The state file of release 0.1.0: its one question, then a line for each trustee. */
+#define SINGLE_STATE "not-over"
+/* The contents of the state file while a finished meeting's secrets are being deleted. */
+#define OVER "over\n"
+enum { STATE_BYTES = 1 << 24, ENTRIES_MAX = 4096 };
+
+/* --- writing --------------------------------------------------------------------------------- */
+
+static void put_member(FILE *f, const struct meeting_member *m)
+{
+	(void)fprintf(f, "member %u %u %s\n", m->weight, m->is_excluded, m->label);
+	if (m->holder[0] != '\0')
+		(void)fprintf(f, "by %s\n", m->holder);
+	if (m->holder_card != 0)
+		(void)fprintf(f, "holder %u\n", m->holder_card);
+	if (m->is_revoked)
+		(void)fputs("revoked\n", f);
+	if (m->is_absent || m->is_blocked)
+		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
+}
+
+/* Writes each line of a long text after the keyword, including an empty last line. */
+static void put_lines(FILE *f, const char *word, const char *text)
+{
+	for (bool has_line = *text != '\0'; has_line; has_line = *text++ == '\n') {
+		const size_t len = strcspn(text, "\n");
+
+		(void)fprintf(f, "%s %.*s\n", word, (int)len, text);
+		text += len;
+	}
+}
+
+static void put_question(FILE *f, const struct meeting_question *q)
+{
+	(void)fprintf(f, "question %s\nis %u %u %u %u %u %u %u %u %u %u\n", q->text, q->state, q->round,
+	              q->seats, q->needed, q->base, q->ranked != NULL ? 2u : q->is_motion, q->quorum,
+	              q->draws_lots, q->count_by, q->present);
+	for (unsigned int i = 0; i < q->names; i++) {
+		(void)fprintf(f, "name %s\n", q->name[i]);
+		if (q->state == MEETING_DONE)
+			(void)fprintf(f, "seat %u %u\n", q->seat[i], q->ahead[i]);
+	}
+	if (q->office != 0 || q->candidate[0] != '\0')
+		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
+	if (q->amends != 0)
+		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
+	if (meeting_named_method(q) != NULL)
+		(void)fprintf(f, "method %s\n", q->ranked->name);
+	if (q->has_things)
+		(void)fputs("things\n", f);
+	if (q->needed == NEEDED_OTHER)
+		(void)fprintf(f, "majority %u 0 0 %s\n", q->majority.is_strict, q->majority.amount);
+	if (q->quorum_rule.amount[0] != '\0')
+		(void)fprintf(f, "quorum %u %u %u %s\n", q->quorum_rule.is_strict, q->quorum_rule.is_shares,
+		              q->quorum_rule.of, q->quorum_rule.amount);
+	for (unsigned int i = 0; i < MEETING_MEMBERS; i++)
+		if (q->excluded[i])
+			(void)fprintf(f, "without %u\n", i);
+	put_lines(f, "body", q->rules.body);
+	put_lines(f, "old-body", q->old_body);
+	put_lines(f, "new-body", q->new_body);
+	meeting_rules_write(f, &q->rules);
+	if (q->outcome[0] != '\0')
+		(void)fprintf(f, "said %s\n", q->outcome);
+}
+
+void meeting_write_state(const struct meeting *h, FILE *f)
+{
+	(void)fprintf(f, "title %s\n", h->title);
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		(void)fprintf(f, "trustee %s\nsealed %s\nsince %u\n", h->trustee[i], h->sealed[i],
+		              h->joined_after[i]);
+	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->uncollected,
+	              h->decimals, h->has_cards, h->round, h->is_open, h->documents.path);
+	(void)fprintf(f, "record %u %u %s\n", h->has_attendance, h->gateway_port, h->origin);
+	if (h->has_phone_trustees)
+		(void)fprintf(f, "trustee-page %s\n", h->trustee_page);
+	if (h->is_hosted)
+		(void)fprintf(f, "hosted %llu\nplace %s\nchair %s\n", (unsigned long long)h->begun_min,
+		              h->place, h->chair);
+	if (h->proxies_max > 0)
+		(void)fprintf(f, "proxies %u\n", h->proxies_max);
+	if (h->is_open && h->progress != PROGRESS_VOTING)
+		(void)fprintf(f, "progress %u\n", h->progress);
+	if (h->laptops > 0)
+		(void)fprintf(f, "laptops %u %s\n", h->laptops, h->address);
+	for (unsigned int i = 0; i < h->members; i++)
+		put_member(f, &h->member[i]);
+	for (unsigned int i = 0; i < h->questions; i++)
+		put_question(f, &h->question[i]);
+	meeting_write_events(h, f);
+}
+
+char *meeting_state_text(const struct meeting *h)
+{
+	struct draft d;
+
+	if (draft_open(&d, NULL) != ST_OK)
+		return NULL;
+	meeting_write_state(h, d.f);
+	if (fclose(d.f) == 0)
+		return d.text;
+	free(d.text);
+	return NULL;
+}
+
+enum status meeting_save(const struct meeting *h, struct fault *fault)
+{
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	meeting_write_state(h, d.f);
+	st = draft_save(&d, &h->folder, MEETING_STATE, FILE_PRIVATE, fault);
+	return st == ST_OK ? meeting_tell_members(h, fault) : st;
+}
+
+/* --- reading --------------------------------------------------------------------------------- */
+
+/* False: it does not fit. */
+static bool copy(char *out, size_t size, const char *text)
+{
+	return bounded_printf(out, size, "%s", text);
+}
+
+static bool read_settings(struct meeting_question *q, const char *text)
+{
+	static const unsigned int most[] = {
+		MEETING_DROPPED, MEETING_ROUNDS, MEETING_OPTIONS, NEEDED_OTHER, BASE_ROLL, 2,
+		MEETING_QUORUM, 1, MEETING_BOTH, MEETING_MEMBERS
+	};
+	unsigned int n[10];
+
+	if (!meeting_read_numbers(n, most, 10, &text) || *text != '\0')
+		return false;
+	q->state = (enum meeting_question_state)n[0];
+	q->round = n[1];
+	q->seats = n[2];
+	q->needed = (enum outcome_needed)n[3];
+	q->base = (enum outcome_base)n[4];
+	q->is_motion = n[5] == 1;
+	q->ranked = plan_default_rule(n[5] == 2, false);
+	q->quorum = n[6];
+	q->draws_lots = n[7] != 0;
+	q->count_by = (enum meeting_count_by)n[8];
+	q->present = n[9];
+	return true;
+}
+
+/* Parses the seat status and rank of the option that was read last. */
+static bool read_seat(struct meeting_question *q, const char *text)
+{
+	static const unsigned int most[] = { MEETING_DECLINED, MEETING_OPTIONS };
+	unsigned int n[2];
+
+	if (q->names == 0 || !meeting_read_numbers(n, most, 2, &text))
+		return false;
+	q->seat[q->names - 1] = (enum meeting_seat)n[0];
+	q->ahead[q->names - 1] = n[1];
+	return *text == '\0';
+}
+
+static bool read_office(struct meeting_question *q, unsigned int earlier, const char *text)
+{
+	const unsigned int most[] = { earlier, 1 };
+	unsigned int n[2];
+
+	if (!meeting_read_numbers(n, most, 2, &text))
+		return false;
+	q->office = n[0];
+	q->is_runoff = n[1] != 0;
+	return copy(q->candidate, MEETING_NAME, text);
+}
+
+static bool read_one(unsigned int *out, unsigned int most, const char *text)
+{
+	return meeting_read_numbers(out, &most, 1, &text) && *text == '\0';
+}
+
+static bool read_quorum(struct meeting_quorum *rule, const char *text)
+{
+	static const unsigned int most[] = { 1, 1, QUORUM_VOTED_OF_PRESENT };
+	unsigned int n[3];
+
+	if (!meeting_read_numbers(n, most, 3, &text))
+		return false;
+	*rule = (struct meeting_quorum){ "", n[0] != 0, n[1] != 0, (enum meeting_quorum_of)n[2] };
+	return copy(rule->amount, sizeof(rule->amount), text);
+}
+
+static bool read_question(struct meeting *h, const char *word, const char *text)
+{
+	struct meeting_question *q = h->questions == 0 ? NULL : &h->question[h->questions - 1];
+	unsigned int card;
+
+	if (strcmp(word, "question") == 0 && h->questions < MEETING_QUESTIONS) {
+		q = &h->question[h->questions++];
+		*q = (struct meeting_question){ .names = 0 };
+		return copy(q->text, sizeof(q->text), text);
+	}
+	if (q == NULL)
+		return false;
+	if (strcmp(word, "is") == 0)
+		return read_settings(q, text);
+	if (strcmp(word, "method") == 0)
+		return (q->ranked = meeting_find_method(text)) != NULL;
+	if (strcmp(word, "things") == 0)
+		return q->has_things = true;
+	if (strcmp(word, "office") == 0)
+		return read_office(q, h->questions - 1, text);
+	if (strcmp(word, "amends") == 0)
+		return meeting_read_numbers(&q->amends, &(const unsigned int){ MEETING_QUESTIONS }, 1,
+		                            &text) &&
+		       copy(q->wording, MEETING_TEXT, text);
+	if (strcmp(word, "seat") == 0)
+		return read_seat(q, text);
+	if (strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
+		return copy(q->name[q->names++], MEETING_NAME, text);
+	if (strcmp(word, "said") == 0)
+		return copy(q->outcome, sizeof(q->outcome), text);
+	if (strcmp(word, "quorum") == 0)
+		return read_quorum(&q->quorum_rule, text);
+	if (strcmp(word, "majority") == 0)
+		return read_quorum(&q->majority, text);
+	if (strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
+		return q->excluded[card] = true;
+	if (strcmp(word, "body") == 0)
+		return meeting_append_line(q->rules.body, text);
+	if (strcmp(word, "old-body") == 0)
+		return meeting_append_line(q->old_body, text);
+	if (strcmp(word, "new-body") == 0)
+		return meeting_append_line(q->new_body, text);
+	/* Release 0.4.0 stored a question's text as its description. */
+	if (q->amends == 0 && strcmp(word, "description") == 0 &&
+	    strncmp(text, "0 ", 2) == 0)
+		return meeting_append_line(q->rules.body, text + 2);
+	return meeting_rules_read(&q->rules, word, text);
+}
+
+static bool read_member(struct meeting *h, const char *word, const char *text)
+{
+	static const unsigned int most[] = { LIMIT_WEIGHT, 1 };
+	struct meeting_member *m = &h->member[h->members];
+	unsigned int n[2];
+
+	if (strcmp(word, "by") == 0)
+		return h->members > 0 && copy(m[-1].holder, MEETING_LABEL, text);
+	if (strcmp(word, "holder") == 0)
+		return h->members > 0 && read_one(&m[-1].holder_card, MEETING_MEMBERS, text);
+	if (strcmp(word, "revoked") == 0)
+		return h->members > 0 && (m[-1].is_revoked = true);
+	if (strcmp(word, "absent") == 0) {
+		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
+			return false;
+		m[-1].is_absent = n[0] != 0;
+		m[-1].is_blocked = n[1] != 0;
+		return true;
+	}
+	if (h->members == MEETING_MEMBERS || !meeting_read_numbers(n, most, 2, &text))
+		return false;
+	*m = (struct meeting_member){ .weight = n[0], .is_excluded = n[1] != 0 };
+	h->members++;
+	return n[0] > 0 && copy(m->label, MEETING_LABEL, text);
+}
+
+static bool read_record(struct meeting *h, const char *text)
+{
+	static const unsigned int most[] = { 1, UINT16_MAX };
+	unsigned int n[2];
+
+	if (!meeting_read_numbers(n, most, 2, &text))
+		return false;
+	h->has_attendance = n[0] != 0;
+	h->gateway_port = n[1];
+	return copy(h->origin, sizeof(h->origin), text);
+}
+
+static bool read_line(struct meeting *h, unsigned int *trustees, const char *word, const char *text)
+{
+	static const unsigned int cards[] = { MEETING_MEMBERS, MEETING_MEMBERS, MEETING_DECIMALS, 1 };
+	static const unsigned int laptops = MEETING_LAPTOPS;
+	static const unsigned int round[] = { MEETING_ROUNDS, 1 };
+	unsigned int n[4];
+
+	if (strcmp(word, "laptops") == 0)
+		return meeting_read_numbers(&h->laptops, &laptops, 1, &text) &&
+		       copy(h->address, sizeof(h->address), text);
+	if (strcmp(word, "trustee-page") == 0)
+		return h->has_phone_trustees = copy(h->trustee_page, sizeof(h->trustee_page), text);
+	if (strcmp(word, "hosted") == 0)
+		return h->is_hosted = number_decode(&h->begun_min, text, strlen(text), UINT32_MAX) == ST_OK;
+	if (strcmp(word, "place") == 0)
+		return copy(h->place, sizeof(h->place), text);
+	if (strcmp(word, "chair") == 0)
+		return copy(h->chair, sizeof(h->chair), text);
+	if (strcmp(word, "papers") == 0)
+		return copy(h->documents.path, sizeof(h->documents.path), text);
+	if (strcmp(word, "title") == 0)
+		return copy(h->title, sizeof(h->title), text);
+	if (strcmp(word, "trustee") == 0)
+		return *trustees < MEETING_TRUSTEES && copy(h->trustee[(*trustees)++], MEETING_NAME, text);
+	if (strcmp(word, "sealed") == 0)
+		return *trustees > 0 && copy(h->sealed[*trustees - 1], MEETING_SEALED, text);
+	if (strcmp(word, "since") == 0)
+		return *trustees > 0 &&
+		       meeting_read_numbers(&h->joined_after[*trustees - 1], round, 1, &text);
+	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0 ||
+	    strcmp(word, "holder") == 0 || strcmp(word, "revoked") == 0)
+		return read_member(h, word, text);
+	if (strcmp(word, "proxies") == 0)
+		return read_one(&h->proxies_max, MEETING_MEMBERS, text);
+	if (strcmp(word, "progress") == 0 && read_one(n, PROGRESS_SHOWN, text)) {
+		h->progress = (enum meeting_progress)n[0];
+		return true;
+	}
+	if (strcmp(word, "note") == 0)
+		return copy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, MEETING_TEXT, text);
+	if (strcmp(word, "event") == 0)
+		return meeting_read_event(h, text);
+	if (strcmp(word, "at") == 0)
+		return h->events > 0 && number_decode(&h->event[h->events - 1].minute, text, strlen(text),
+		                                      UINT32_MAX) == ST_OK;
+	if (strcmp(word, "record") == 0)
+		return read_record(h, text);
+	if (strcmp(word, "cards") == 0) {
+		if (!meeting_read_numbers(n, cards, 4, &text))
+			return false;
+		h->reserves = n[0];
+		h->uncollected = n[1];
+		h->decimals = n[2];
+		h->has_cards = n[3] != 0;
+		return *text == '\0';
+	}
+	if (strcmp(word, "round") == 0) {
+		if (!meeting_read_numbers(n, round, 2, &text))
+			return false;
+		h->round = n[0];
+		h->is_open = n[1] != 0;
+		return *text == '\0';
+	}
+	return read_question(h, word, text);
+}
+
+/* Checks the invariants on which the other modules rely. */
+static bool is_consistent(const struct meeting *h)
+{
+	for (unsigned int i = 0; i < h->questions; i++) {
+		const struct meeting_question *q = &h->question[i];
+
+		if (q->names < 2 || q->seats == 0 || q->rules.reopen > q->names || q->round > h->round ||
+		    (q->is_motion && q->names != 2) || q->amends > h->questions)
+			return false;
+		if (q->seats > q->names && (q->is_motion || meeting_counts_choices(q)))
+			return false;
+	}
+	return h->uncollected <= h->members && (!h->is_open || h->round > 0);
+}
+
+void meeting_reset_state(struct meeting *h)
+{
+	h->laptops = h->gateway_port = h->proxies_max = 0;
+	h->progress = PROGRESS_VOTING;
+	h->members = h->reserves = h->uncollected = h->decimals = 0;
+	h->questions = h->events = h->round = 0;
+	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
+	h->is_hosted = false;
+	h->begun_min = h->ended_min = 0;
+	h->title[0] = h->place[0] = h->chair[0] = h->documents.path[0] = h->origin[0] = '\0';
+	memset(h->trustee, 0, sizeof(h->trustee));
+	memset(h->sealed, 0, sizeof(h->sealed));
+	memset(h->joined_after, 0, sizeof(h->joined_after));
+}
+
+/* Upgrades the state of an earlier release, which recorded no events and identified an office only
+ * by its title. */
+static void upgrade(struct meeting *h)
+{
+	h->has_attendance = h->round > 0;
+	for (unsigned int i = 0; i < h->questions; i++)
+		meeting_join_office(h, &h->question[i]);
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].holder[0] != '\0') {
+			meeting_record_proxy(h, i);
+			meeting_note(h, "%s held the card of %s as a proxy.", h->member[i].holder,
+			             h->member[i].label);
+		}
+	if (h->is_open)
+		meeting_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
+	for (unsigned int i = 0; i < h->events; i++)
+		h->event[i].minute = 0;
+}
+
+bool meeting_parse_state(struct meeting *h, char *text)
+{
+	const bool has_record = strstr(text, "\nrecord ") != NULL;
+	unsigned int trustees = 0;
+
+	meeting_reset_state(h);
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
+		size_t len = strcspn(line, " ");
+		const char *values = line[len] == ' ' ? line + len + 1 : "";
+
+		if (line[0] == '\0')
+			continue;
+		line[len] = '\0';
+		if (!read_line(h, &trustees, line, values))
+			return false;
+	}
+	if (trustees != MEETING_TRUSTEES || !is_consistent(h))
+		return false;
+	if (!has_record)
+		upgrade(h);
+	return true;
+}
+
+/* Reads the file SINGLE_STATE.  It was written only once the vote was open. */
+static bool read_single(struct meeting *h, char *text)
+{
+	char *line[1 + MEETING_TRUSTEES];
+
+	for (unsigned int i = 0; i < 1 + MEETING_TRUSTEES; i++)
+		if ((line[i] = strsep(&text, "\n")) == NULL)
+			return false;
+	meeting_reset_state(h);
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		(void)copy(h->trustee[i], MEETING_NAME, line[i + 1]);   /* a longer name is truncated */
+	(void)copy(h->title, sizeof(h->title), line[0]);
+	h->question[0] = (struct meeting_question){ .state = MEETING_OPEN, .round = 1, .seats = 1 };
+	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
+	h->questions = h->round = 1;
+	h->is_open = h->is_single = true;
+	return true;
+}
+
+static bool read_file(struct meeting *h, const char *name,
+                      bool (*read)(struct meeting *h, char *text))
+{
+	uint8_t *text;
+	size_t len;
+	const bool is_read = dir_read(&h->folder, name, &text, &len, STATE_BYTES) == ST_OK &&
+	                     read(h, (char *)text);
+
+	free(text);
+	return is_read;
+}
+
+enum status meeting_load(struct meeting *h)
+{
+	uint8_t *text;
+	size_t len;
+	bool is_over;
+	enum status st;
+
+	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, SINGLE_STATE, read_single))
+		return ST_OK;
+	if ((st = dir_read(&h->folder, MEETING_STATE, &text, &len, STATE_BYTES)) != ST_OK)
+		return st;
+	is_over = strcmp((char *)text, OVER) == 0;
+	free(text);
+	if (is_over)
+		meeting_delete_state(h);
+	return is_over ? ST_NOT_FOUND : ST_FORMAT;
+}
+
+static bool is_unfinished(struct meeting *h)
+{
+	const enum status st = meeting_load(h);
+
+	if (st == ST_FORMAT)
+		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
+		          h->folder.path);
+	return st == ST_OK;
+}
+
+bool meeting_find(struct meeting *h, const char *home)
+{
+	struct file_names names;
+	bool is_found = false;
+
+	if (file_list(&names, home, ENTRIES_MAX) != ST_OK)
+		return false;
+	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
+		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
+		           file_join(h->folder.path, LIMIT_PATH_BYTES, home, names.name[i - 1]) == ST_OK &&
+		           is_unfinished(h);
+	file_names_free(&names);
+	if (!is_found)
+		meeting_reset_state(h);
+	return is_found;
+}
+
+/* --- folders --------------------------------------------------------------------------------- */
+
+void meeting_locate(struct election_dir *out, const struct meeting *h, unsigned int round)
+{
+	const bool has_own_folder = !h->is_single && round > 0;
+
+	layout_meeting(out, &h->folder, has_own_folder ? FORMAT(MEETING_ROUND, round) : ".");
+}
+
+/* Deletes the files whose names have one of these prefixes, which includes their temporary
+ * files. */
+static void remove_files(const struct dir *folder, const char *const *prefixes, size_t count)
+{
+	struct file_names names;
+
+	if (dir_list_all(folder, ".", &names, LIMIT_VOTERS) != ST_OK)
+		return;
+	for (size_t k = 0; k < names.count; k++)
+		for (size_t i = 0; i < count; i++)
+			if (strncmp(names.name[k], prefixes[i], strlen(prefixes[i])) == 0)
+				(void)dir_remove(folder, names.name[k]);
+	file_names_free(&names);
+}
+
+/* The registrar writes cards beside the roll, in a folder whose name may end in ".part". */
+void meeting_forget_codes(const struct dir *work)
+{
+	static const char *const copies[] = { LAYOUT_CODES, MEETING_KIOSK_INPUT };
+	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
+	struct file_names names;
+
+	remove_files(work, copies, 2);
+	if (dir_list(work, ".", &names, ENTRIES_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < names.count; i++) {
+		const struct dir roll = dir_child(work, names.name[i]);
+		const struct dir cards = dir_child(&roll, CARDS_FOLDER);
+
+		if (strncmp(names.name[i], "roll", 4) != 0 && strncmp(names.name[i], "spare", 5) != 0)
+			continue;
+		remove_files(&roll, lists, 2);
+		remove_files(&cards, all, 1);
+	}
+	file_names_free(&names);
+}
+
+/* The chains are kept, because they contain no voters' names. */
+void meeting_delete_state(const struct meeting *h)
+{
+	static const char *const secret[] = { MEETING_CODES, MEETING_RESERVE_CODES, MEETING_CARDS,
+		                                  SINGLE_STATE };
+	static const char *const papers[] = { MEETING_CARDS };
+	const struct path state = dir_path(&h->folder, MEETING_STATE);
+	struct election_dir dir;
+
+	if (h->documents.path[0] != '\0')   /* do this first: only the state names this folder */
+		remove_files(&h->documents, papers, 1);
+	if (file_write(state.text, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+		return;
+	for (unsigned int round = 1; round <= (h->is_single ? 1 : MEETING_ROUNDS); round++) {
+		meeting_locate(&dir, h, round);
+		meeting_forget_codes(&dir.work);
+	}
+	remove_files(&h->folder, secret, sizeof(secret) / sizeof(secret[0]));
+	(void)dir_remove(&h->folder, MEETING_STATE);
+}
+
+enum status meeting_lock(struct meeting *h)
+{
+	return h->lock > 0 ? ST_OK : file_lock(&h->lock, dir_path(&h->folder, MEETING_LOCK).text);
+}

@@ -1,0 +1,33 @@
+/*
+ * meeting.c: queries about how a meeting is held.
+ */
+#include "tally-server/hosted/election/meeting/logic/meeting.h"
+
+#include "common/text/fold.h"
+
+#include <string.h>
+
+bool meeting_is_practice(const struct meeting *h)
+{
+	return h->is_rehearsal || strncmp(h->origin, "http://", strlen("http://")) == 0;
+}
+
+bool meeting_has_server_key(const struct meeting *h)
+{
+	return h->is_hosted && !h->has_phone_trustees;
+}
+
+const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h)
+{
+	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
+
+	return format_into(out, "%.*s", (int)strcspn(from, ":"), from);
+}
+
+bool meeting_is_trustee(const struct meeting *h, const char *name)
+{
+	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
+		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
+			return true;
+	return false;
+}

@@ -1,9 +1,0 @@
-# kalpis-signin: the sign-in front, and the workers that talk to identity providers.
-SIGNIN_SRC := $(filter-out %/main.c,$(wildcard tally-server/signin/*.c)) \
-	tally-server/console/forward.c $(HTTPD_SRC) \
-	$(addprefix tally-server/host/base/,dir.c format.c html.c json.c) \
-	$(addprefix tally-server/host/accounts/,code_store.c github_account.c identifier.c)
-SIGNIN_LIBS := -lcjose -lcrypto -lmicrohttpd -ljansson -pthread $(SIGNER_LIBS)
-$(eval $(call program,kalpis-signin,tally-server/signin/main.c $(SIGNIN_SRC),$(OFFLINE_AR),$(SIGNIN_LIBS)))
-
-$(BUILD)/tests/fuzz/fuzz_sign_in $(BUILD)/libfuzzer/fuzz_sign_in: ALL_LIBS += -lcjose -lcrypto

@@ -1,2 +1,0 @@
-/* b.c: may include this header. */
-#include "tally-server/host/online/a.h"

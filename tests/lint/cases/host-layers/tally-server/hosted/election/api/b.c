@@ -1,0 +1,2 @@
+/* b.c: may include this header. */
+#include "tally-server/hosted/election/online/a.h"

@@ -1,0 +1,2 @@
+/* b.c: must not include this header. */
+#include "tally-server/hosted/election/online/a.h"

@@ -1,2 +1,0 @@
-/* b.c: includes a subfolder. */
-#include "tally-server/host/online/paper/a.h"

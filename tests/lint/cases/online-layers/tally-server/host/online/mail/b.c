@@ -1,2 +1,0 @@
-/* b.c: includes a higher layer. */
-#include "tally-server/host/online/paper/a.h"

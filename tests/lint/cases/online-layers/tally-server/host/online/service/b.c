@@ -1,2 +1,0 @@
-/* b.c: includes a lower layer. */
-#include "tally-server/host/online/paper/a.h"
