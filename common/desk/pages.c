@@ -4,8 +4,8 @@
 #include "common/desk/pages.h"
 
 #include "common/base/alloc.h"
-#include "common/desk/answer.h"
-#include "common/desk/pager.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/pager.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
 #include "common/explain/result_rule_words.h"

@@ -6,7 +6,7 @@
 #define KALPIS_DESK_PAGES_H
 
 #include "common/desk/workspace.h"
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */

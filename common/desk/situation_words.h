@@ -5,7 +5,7 @@
 #ifndef KALPIS_DESK_SITUATION_WORDS_H
 #define KALPIS_DESK_SITUATION_WORDS_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "common/desk/situation.h"
 
 /* Says what is in the way, who can remove it, and how. */

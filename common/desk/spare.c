@@ -8,7 +8,7 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/hex.h"

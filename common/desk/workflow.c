@@ -7,7 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/motion.h"
 #include "common/desk/usb_mount.h"
 #include "common/desk/pick_election.h"

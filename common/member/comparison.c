@@ -3,7 +3,7 @@
  */
 #include "common/member/comparison.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"

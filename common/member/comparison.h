@@ -9,7 +9,7 @@
 #define KALPIS_MEMBER_COMPARISON_H
 
 #include "common/define/manifest.h"
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "common/member/member.h"
 
 enum { COMPARISON_WORDS = 24 };

@@ -4,7 +4,7 @@
 #include "common/member/role_program.h"
 
 #include "common/base/clock.h"
-#include "common/desk/busy.h"
+#include "common/prompt/busy.h"
 #include "common/desk/talk.h"
 
 #include <fcntl.h>

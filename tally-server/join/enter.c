@@ -5,7 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
-#include "common/desk/busy.h"
+#include "common/prompt/busy.h"
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
 #include "tally-server/join/exchange/admit.h"

@@ -6,8 +6,8 @@
  */
 #include "tally-server/join/enter_impl.h"
 
-#include "common/desk/answer.h"
-#include "common/desk/busy.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"
 #include "common/ledger/certificate.h"

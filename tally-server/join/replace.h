@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_REPLACE_H
 #define KALPIS_JOIN_REPLACE_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "tally-server/join/roles.h"
 
 /* For the service: keeps the notices that have arrived, and passes them on in the next bundle.

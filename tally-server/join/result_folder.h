@@ -9,7 +9,7 @@
 #ifndef KALPIS_JOIN_RESULT_FOLDER_H
 #define KALPIS_JOIN_RESULT_FOLDER_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "tally-server/join/snapshot.h"
 
 /* Is this an official, and is there a result? */

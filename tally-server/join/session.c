@@ -5,8 +5,8 @@
 #include "tally-server/join/session.h"
 
 #include "common/base/clock.h"
-#include "common/desk/answer.h"
-#include "common/desk/busy.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "common/desk/image.h"
 #include "common/desk/network.h"
 #include "common/net/lookup.h"

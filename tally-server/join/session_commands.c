@@ -4,8 +4,8 @@
 #include "tally-server/join/session.h"
 
 #include "common/base/subprocess.h"
-#include "common/desk/answer.h"
-#include "common/desk/pager.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/pager.h"
 #include "common/desk/pages.h"
 #include "common/member/comparison.h"
 #include "common/text/fold.h"

@@ -5,8 +5,8 @@
 #include "tally-server/join/session_stop.h"
 
 #include "common/base/scratch.h"
-#include "common/desk/answer.h"
-#include "common/desk/busy.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "common/desk/image.h"
 #include "common/desk/motion.h"
 #include "tally-server/join/next.h"

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_USB_EXPORT_H
 #define KALPIS_JOIN_USB_EXPORT_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "tally-server/join/roles.h"
 
 /* Is this the image, and is there anything to copy? */

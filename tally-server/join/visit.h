@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_VISIT_H
 #define KALPIS_JOIN_VISIT_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "common/member/role_program.h"
 
 #include <sys/types.h>

@@ -9,8 +9,8 @@
 
 #include "common/base/file.h"
 #include "common/base/plain_locale.h"
-#include "common/desk/answer.h"
-#include "common/desk/pager.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/pager.h"
 #include "common/desk/pages.h"
 #include "common/desk/talk.h"
 #include "common/office/ready.h"

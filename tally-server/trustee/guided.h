@@ -12,7 +12,7 @@
 #ifndef KALPIS_TRUSTEE_GUIDED_H
 #define KALPIS_TRUSTEE_GUIDED_H
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/pages.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"

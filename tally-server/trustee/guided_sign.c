@@ -5,7 +5,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/define/terms.h"
-#include "common/desk/pager.h"
+#include "common/prompt/pager.h"
 #include "common/desk/situation.h"
 #include "common/member/comparison.h"
 #include "common/office/consent.h"

@@ -9,7 +9,7 @@
 #define KALPIS_TRUSTEE_STEP_H
 
 #include "common/desk/workspace.h"
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "tally-server/trustee/trustee.h"
 
 struct step {

@@ -25,6 +25,9 @@ def steps(floor, names, below=()):
             for i, name in enumerate(names)}
 
 
+COMMON_LAYERS = ["text", "base", "table", "words", "wire", "ledger", "belenios", "count", "define",
+                 "ballot", "rules", "audit", "explain", "office"]
+UP_TO_PROMPTS = ["crypto/", *(f"common/{name}/" for name in COMMON_LAYERS), "common/prompt/"]
 ALL_COMMON = ["crypto/", "common/"]
 OFF_NET = ["crypto/", "common/", "-common/net/"]
 TEST_AIDS = ["tests/unit/lib/", "tests/vectors/"]
@@ -49,10 +52,10 @@ STAIRCASE = {
     "crypto/ceremony/": ["crypto/", "-crypto/mix/"],
     "crypto/mix/": ["crypto/", "-crypto/proof/", "-crypto/belenios/", "-crypto/ceremony/"],
     "common/": OFF_NET + ["-common/paper/", "-common/print/"],
-    **steps("common/", ["text", "base", "table", "words", "wire", "ledger", "belenios", "count",
-                        "define", "ballot", "rules", "audit", "explain", "office", "desk",
-                        "member"],
-            ["crypto/"]),
+    **steps("common/", COMMON_LAYERS, ["crypto/"]),
+    "common/prompt/": UP_TO_PROMPTS + ["common/desk/talk.h"],
+    "common/desk/": UP_TO_PROMPTS + ["common/desk/"],
+    "common/member/": UP_TO_PROMPTS + ["common/desk/", "common/member/"],
     "common/paper/": ["crypto/", "common/text/", "common/base/", "common/words/", "common/design/",
                       "common/paper/"],
     "common/print/": OFF_NET,

@@ -6,7 +6,7 @@
  */
 #include "voter-client/kiosk/kiosk.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/words/words.h"

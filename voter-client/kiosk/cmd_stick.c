@@ -5,7 +5,7 @@
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/image.h"
 #include "common/desk/usb_mount.h"
 #include "common/desk/keyring.h"

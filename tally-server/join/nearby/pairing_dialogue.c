@@ -5,8 +5,8 @@
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/desk/answer.h"
-#include "common/desk/busy.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
 #include "tally-server/join/invite.h"

@@ -3,7 +3,7 @@
  */
 #include "tally-server/join/screen/public_view.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/net/ports.h"
 #include "tally-server/join/service/public.h"
 

@@ -3,7 +3,7 @@
  */
 #include "tally-server/join/screen/screen.h"
 
-#include "common/desk/busy.h"
+#include "common/prompt/busy.h"
 #include "common/view/canvas.h"
 
 #include <fcntl.h>

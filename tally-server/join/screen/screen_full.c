@@ -7,7 +7,7 @@
  */
 #include "tally-server/join/screen/screen.h"
 
-#include "common/desk/busy.h"
+#include "common/prompt/busy.h"
 #include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/view/canvas.h"

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_SCREEN_STATUS_JSON_H
 #define KALPIS_JOIN_SCREEN_STATUS_JSON_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "common/desk/situation.h"
 
 /* Prints one election as one line.  d and s are NULL if it cannot be read yet.  is_current: the

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_SCREEN_WARNINGS_H
 #define KALPIS_JOIN_SCREEN_WARNINGS_H
 
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 #include "tally-server/join/roles.h"
 
 /* Both need a sound main role. */

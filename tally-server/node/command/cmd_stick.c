@@ -5,7 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/pages.h"
 #include "common/desk/route.h"
 #include "common/words/words.h"

@@ -5,7 +5,7 @@
 #include "tally-server/node/command/guided.h"
 
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/network.h"
 #include "common/desk/private_address.h"
 #include "common/text/bounded.h"

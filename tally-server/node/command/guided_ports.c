@@ -8,7 +8,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/pick_election.h"
 #include "common/net/ports.h"
 #include "common/text/hex.h"

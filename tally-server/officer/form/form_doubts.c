@@ -7,7 +7,7 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/define/names.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
 

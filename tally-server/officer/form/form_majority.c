@@ -7,7 +7,7 @@
 
 #include "common/define/consequence.h"
 #include "common/define/rule_words.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/words/words.h"

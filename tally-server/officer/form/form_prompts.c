@@ -3,7 +3,7 @@
  */
 #include "tally-server/officer/form/form_prompts.h"
 
-#include "common/desk/saved_answers.h"
+#include "common/prompt/saved_answers.h"
 #include "common/table/encoding.h"
 #include "common/text/clean.h"
 #include "common/text/text.h"

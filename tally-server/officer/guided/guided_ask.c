@@ -10,7 +10,7 @@
 
 #include "common/base/file.h"
 #include "common/desk/pick_election.h"
-#include "common/desk/saved_answers.h"
+#include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
 
 #include <stdio.h>

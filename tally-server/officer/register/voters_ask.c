@@ -7,7 +7,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/progress.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/office/office.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"

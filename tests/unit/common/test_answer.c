@@ -4,7 +4,7 @@
  */
 #include "common/base/file.h"
 #include "common/base/secret.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

@@ -2,7 +2,7 @@
  * test_form_prompts.c: the organiser's prompts under `kalpis new`, the registrar's about members
  * who may have no vote, and which names count as one person's.
  */
-#include "common/desk/saved_answers.h"
+#include "common/prompt/saved_answers.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/form/form_persons.h"
 #include "tally-server/officer/register/voters.h"

@@ -8,7 +8,7 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"

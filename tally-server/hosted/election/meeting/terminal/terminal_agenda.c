@@ -6,7 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/fold.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"

@@ -5,7 +5,7 @@
 #include "tally-server/hosted/election/meeting/terminal/terminal_members.h"
 
 #include "common/base/file.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "common/words/digits.h"

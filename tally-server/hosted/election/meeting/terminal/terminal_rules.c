@@ -4,7 +4,7 @@
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_rules.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"

@@ -5,7 +5,7 @@
 #include "tally-server/hosted/election/meeting/terminal/terminal_trustees.h"
 
 #include "common/base/secret.h"
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"

@@ -7,7 +7,7 @@
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"

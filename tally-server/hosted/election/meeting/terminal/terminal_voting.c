@@ -3,7 +3,7 @@
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_voting.h"
 
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/actions/attendance.h"
 #include "tally-server/hosted/election/meeting/actions/hands.h"

@@ -4,7 +4,7 @@
  */
 #include "tally-server/hosted/election/online/setup/setup.h"
 
-#include "common/desk/saved_answers.h"
+#include "common/prompt/saved_answers.h"
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/backup/offsite.h"
 #include "tally-server/hosted/election/backup/sealed_file.h"

@@ -6,8 +6,8 @@
  *
  * Invariant: all of the text is printed before the answer is used.
  */
-#ifndef KALPIS_DESK_PAGER_H
-#define KALPIS_DESK_PAGER_H
+#ifndef KALPIS_PROMPT_PAGER_H
+#define KALPIS_PROMPT_PAGER_H
 
 #include <stdbool.h>
 

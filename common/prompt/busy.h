@@ -5,8 +5,8 @@
  * Invariant: after busy_end, no thread of this module exists, so the caller may confine itself
  * or use the terminal.
  */
-#ifndef KALPIS_DESK_BUSY_H
-#define KALPIS_DESK_BUSY_H
+#ifndef KALPIS_PROMPT_BUSY_H
+#define KALPIS_PROMPT_BUSY_H
 
 /* Until busy_end, another thread calls `show` each second, from the second on. */
 void busy_begin(void (*show)(unsigned int seconds));

@@ -2,7 +2,7 @@
  * answer.c: parses answers leniently.  It ignores case, brackets and quotation marks in keywords,
  * and unescapes paths that were dragged into the window.
  */
-#include "common/desk/answer.h"
+#include "common/prompt/answer.h"
 
 #include "common/base/file.h"
 #include "common/define/plan.h"

@@ -1,7 +1,7 @@
 /*
  * pager.c: collects wrapped output in memory, and prints it by the screenful (pager.h).
  */
-#include "common/desk/pager.h"
+#include "common/prompt/pager.h"
 
 #include "common/desk/talk.h"
 

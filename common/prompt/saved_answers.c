@@ -2,7 +2,7 @@
  * saved_answers.c: saves a dialogue's answers in a file, with one line for each question and one
  * for its answer.
  */
-#include "common/desk/saved_answers.h"
+#include "common/prompt/saved_answers.h"
 
 #include "common/base/file.h"
 

@@ -1,7 +1,7 @@
 /*
  * notices.c: collects and prints lists of messages (notices.h).
  */
-#include "common/desk/notices.h"
+#include "common/prompt/notices.h"
 
 #include "common/office/office.h"
 

@@ -8,8 +8,8 @@
  *
  * Invariant: secret words are never saved.
  */
-#ifndef KALPIS_DESK_SAVED_ANSWERS_H
-#define KALPIS_DESK_SAVED_ANSWERS_H
+#ifndef KALPIS_PROMPT_SAVED_ANSWERS_H
+#define KALPIS_PROMPT_SAVED_ANSWERS_H
 
 #include "common/desk/talk.h"
 

@@ -1,7 +1,7 @@
 /*
  * busy.c: a thread that counts seconds until it is told to stop (busy.h).
  */
-#include "common/desk/busy.h"
+#include "common/prompt/busy.h"
 
 #include "common/base/thread.h"
 #include "common/desk/talk.h"

@@ -5,8 +5,8 @@
  * Invariant: only Enter or an offered keyword answers a question.  After any other input, the
  * question is asked again.
  */
-#ifndef KALPIS_DESK_ANSWER_H
-#define KALPIS_DESK_ANSWER_H
+#ifndef KALPIS_PROMPT_ANSWER_H
+#define KALPIS_PROMPT_ANSWER_H
 
 #include "common/desk/talk.h"
 

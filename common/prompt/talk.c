@@ -6,8 +6,8 @@
 
 #include "common/base/file.h"
 #include "common/base/secret.h"
-#include "common/desk/pager.h"
-#include "common/desk/saved_answers.h"
+#include "common/prompt/pager.h"
+#include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
 #include "common/words/words.h"

@@ -2,8 +2,8 @@
  * notices.h: a list of translated messages.  Code that decides what to say fills one in, and the
  * terminal, the full screen or a JSON writer shows it.
  */
-#ifndef KALPIS_DESK_NOTICES_H
-#define KALPIS_DESK_NOTICES_H
+#ifndef KALPIS_PROMPT_NOTICES_H
+#define KALPIS_PROMPT_NOTICES_H
 
 #include "common/desk/talk.h"
 
