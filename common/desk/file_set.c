@@ -1,6 +1,6 @@
 /*
  * file_set.c: reads and merges the election's files from the USB drive and from the laptop's
- * copy.  The files are archives and workflow files (see usb_file.h).
+ * copy.  The files are archives and workflow files (see workflow_file.h).
  *
  * Of two files of one kind and author, the drive keeps the newer, unless the laptop holds that
  * person's key, or its file `not-on-the-stick` lists the other by its last 32 bytes. An official
@@ -105,15 +105,15 @@ enum status chain_copy_has_block(const char *path, uint64_t height, const uint8_
 
 /* --- files ----------------------------------------------------------------------------------- */
 
-static bool is_same_slot(const struct usb_file *a, const struct usb_file *b)
+static bool is_same_slot(const struct workflow_file *a, const struct workflow_file *b)
 {
-	return usb_file_is_one_per_author(a->kind) && a->kind == b->kind && a->role == b->role &&
+	return workflow_file_is_one_per_author(a->kind) && a->kind == b->kind && a->role == b->role &&
 	       a->number == b->number;
 }
 
 /* Is the key of the file's author on this laptop?  Then the file was made here, so the laptop's
  * copy of it is at least as new as the drive's. */
-static bool is_own(const struct file_set *s, const struct usb_file *is)
+static bool is_own(const struct file_set *s, const struct workflow_file *is)
 {
 	char path[LIMIT_PATH_BYTES];
 	int len = snprintf(path, sizeof(path), "%s/../%s-%u.key", s->store, people_role_name(is->role),
@@ -124,11 +124,11 @@ static bool is_own(const struct file_set *s, const struct usb_file *is)
 
 /* Takes ownership of bytes, and adds the file unless an identical one is known.  Sets *at to its
  * index, or to FILE_SET_NONE if a newer file by the same author supersedes it. */
-static enum status intern(struct file_set *s, size_t *at, const struct usb_file *is, uint8_t *bytes,
-                          size_t len, bool on_drive)
+static enum status intern(struct file_set *s, size_t *at, const struct workflow_file *is,
+                          uint8_t *bytes, size_t len, bool on_drive)
 {
 	bool is_ahead = usb_is_unsynced(s, bytes, len) ||
-	                (!on_drive && usb_file_is_one_per_author(is->kind) && is_own(s, is));
+	                (!on_drive && workflow_file_is_one_per_author(is->kind) && is_own(s, is));
 	struct held_file *more;
 
 	for (*at = 0; *at < s->count; (*at)++)
@@ -160,12 +160,12 @@ static enum status intern(struct file_set *s, size_t *at, const struct usb_file 
 
 static enum status take_item(struct file_set *s, struct usb_location *f, const char *path)
 {
-	struct usb_file is;
+	struct workflow_file is;
 	uint8_t *bytes;
 	size_t len;
-	enum status st = file_read(path, &bytes, &len, USB_FILE_BYTES_MAX);
+	enum status st = file_read(path, &bytes, &len, WORKFLOW_FILE_BYTES_MAX);
 
-	if (st == ST_OK && (st = usb_file_decode(&is, bytes, len)) == ST_OK &&
+	if (st == ST_OK && (st = workflow_file_decode(&is, bytes, len)) == ST_OK &&
 	    memcmp(is.workflow_id, s->workflow_id, sizeof(is.workflow_id)) == 0) {
 		f->is_ours = true;
 		return intern(s, &f->item, &is, bytes, len, f->on_drive);
@@ -179,10 +179,10 @@ static enum status take_item(struct file_set *s, struct usb_location *f, const c
 enum status file_set_take_file(struct file_set *s, const uint8_t *bytes, size_t len)
 {
 	uint8_t *copy = malloc(len);
-	struct usb_file is;
+	struct workflow_file is;
 	size_t at;
 	const enum status st = copy == NULL ? ST_NO_MEMORY :
-	                                      usb_file_decode(&is, memcpy(copy, bytes, len), len);
+	                                      workflow_file_decode(&is, memcpy(copy, bytes, len), len);
 
 	if (st == ST_OK && memcmp(is.workflow_id, s->workflow_id, sizeof(is.workflow_id)) == 0)
 		return intern(s, &at, &is, copy, len, true);
@@ -241,9 +241,9 @@ static enum status take_file(struct file_set *s, const char *path, bool on_drive
 		(void)fclose(file);
 	if (usb_part_is(head, len))
 		return on_drive ? usb_part_take(s, path) : ST_OK;
-	if (!usb_file_is(head, len) && !archive_is(head, len))
+	if (!workflow_file_is(head, len) && !archive_is(head, len))
 		return ST_OK;
-	st = usb_file_is(head, len) ? take_item(s, &f, path) : file_set_take_chain(s, path);
+	st = workflow_file_is(head, len) ? take_item(s, &f, path) : file_set_take_chain(s, path);
 	return st == ST_OK ? usb_list_file(s, f, path) : st;
 }
 
@@ -352,14 +352,14 @@ size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYT
 		return 0;
 	for (size_t i = 0; i < names.count && count < USB_WORKFLOWS_MAX; i++) {
 		char path[LIMIT_PATH_BYTES];
-		struct usb_file is;
+		struct workflow_file is;
 		uint8_t *bytes;
 		size_t len, k = 0;
 
 		if (file_join(path, sizeof(path), folder, names.name[i]) != ST_OK ||
-		    file_read(path, &bytes, &len, USB_FILE_BYTES_MAX) != ST_OK)
+		    file_read(path, &bytes, &len, WORKFLOW_FILE_BYTES_MAX) != ST_OK)
 			continue;
-		if (usb_file_decode(&is, bytes, len) == ST_OK && is.kind == USB_FILE_PEOPLE) {
+		if (workflow_file_decode(&is, bytes, len) == ST_OK && is.kind == WORKFLOW_FILE_PEOPLE) {
 			while (k < count && memcmp(workflows[k], is.workflow_id, sizeof(is.workflow_id)) != 0)
 				k++;
 			memcpy(workflows[k], is.workflow_id, sizeof(is.workflow_id));
@@ -373,11 +373,11 @@ size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYT
 
 /* --- workflow files --------------------------------------------------------------------------- */
 
-const struct usb_file *file_set_find(const struct file_set *s, enum usb_file_kind kind,
+const struct workflow_file *file_set_find(const struct file_set *s, enum workflow_file_kind kind,
                                      enum person_role role, unsigned int number)
 {
 	for (size_t i = 0; i < s->count; i++) {
-		const struct usb_file *is = &s->items[i].is;
+		const struct workflow_file *is = &s->items[i].is;
 
 		if (!s->items[i].is_gone && is->kind == kind && is->role == role && is->number == number)
 			return is;
@@ -385,20 +385,21 @@ const struct usb_file *file_set_find(const struct file_set *s, enum usb_file_kin
 	return NULL;
 }
 
-enum status file_set_add(struct file_set *s, enum usb_file_kind kind, enum person_role role,
+enum status file_set_add(struct file_set *s, enum workflow_file_kind kind, enum person_role role,
                          unsigned int number, const void *bytes, size_t len)
 {
-	struct usb_file is = { .kind = kind, .role = role, .number = (uint8_t)number, .bytes = bytes,
-	                      .len = len };
-	size_t cap = len + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX, file_len, at;
+	struct workflow_file is = {
+		.kind = kind, .role = role, .number = (uint8_t)number, .bytes = bytes, .len = len
+	};
+	size_t cap = len + WORKFLOW_FILE_BYTES_MAX - WORKFLOW_FILE_PAYLOAD_MAX, file_len, at;
 	uint8_t *file = malloc(cap);
 	enum status st;
 
 	if (file == NULL)
 		return ST_NO_MEMORY;
 	memcpy(is.workflow_id, s->workflow_id, sizeof(is.workflow_id));
-	if ((st = usb_file_encode(&is, file, cap, &file_len)) != ST_OK ||
-	    (st = usb_file_decode(&is, file, file_len)) != ST_OK) {
+	if ((st = workflow_file_encode(&is, file, cap, &file_len)) != ST_OK ||
+	    (st = workflow_file_decode(&is, file, file_len)) != ST_OK) {
 		free(file);
 		return st;
 	}

@@ -1,6 +1,7 @@
 /*
- * file_set.h: the workflow files (usb_file.h) and archives that a transport has brought.  The usb_
- * functions synchronise them with the folder `kalpis` on a USB drive, and with the laptop's copy.
+ * file_set.h: the workflow files (workflow_file.h) and archives that a transport has brought.  The
+ * usb_ functions synchronise them with the folder `kalpis` on a USB drive, and with the laptop's
+ * copy.
  *
  * Both copies are read and merged, so any drive with enough space can replace a lost one, and an
  * outdated drive does no harm.  Files are identified by content, not by name.  USB file systems
@@ -17,7 +18,7 @@
 
 /* A workflow file that was read or newly created. */
 struct held_file {
-	struct usb_file is;          /* the decoded file */
+	struct workflow_file is;          /* the decoded file */
 	uint8_t *bytes;              /* owned: the encoded file */
 	size_t len;
 	bool is_gone;                /* obsolete, for example now on the chain; to be deleted */
@@ -83,10 +84,11 @@ MUST_USE enum status file_set_take_file(struct file_set *s, const uint8_t *bytes
 MUST_USE enum status file_set_take_chain(struct file_set *s, const char *path);
 
 /* Returns the workflow file with this kind and author, or NULL. */
-const struct usb_file *file_set_find(const struct file_set *s, enum usb_file_kind kind,
+const struct workflow_file *file_set_find(const struct file_set *s, enum workflow_file_kind kind,
                                      enum person_role role, unsigned int number);
-/* Adds a workflow file. If usb_file_is_one_per_author(kind), it replaces the author's older one. */
-MUST_USE enum status file_set_add(struct file_set *s, enum usb_file_kind kind,
+/* Adds a workflow file. If workflow_file_is_one_per_author(kind), it replaces the author's older
+ * one. */
+MUST_USE enum status file_set_add(struct file_set *s, enum workflow_file_kind kind,
                                   enum person_role role, unsigned int number, const void *bytes,
                                   size_t len);
 

@@ -20,9 +20,10 @@ struct waiting {
 	bool is_taken;
 };
 
-bool workspace_is_mix_step(const struct usb_file *s, struct tx *tx)
+bool workspace_is_mix_step(const struct workflow_file *s, struct tx *tx)
 {
-	return s->kind == USB_FILE_TX && tx_decode(tx, s->bytes, s->len) == ST_OK && tx->type == TX_MIX;
+	return s->kind == WORKFLOW_FILE_TX && tx_decode(tx, s->bytes, s->len) == ST_OK &&
+	       tx->type == TX_MIX;
 }
 
 static size_t list_waiting(const struct workspace *d, struct waiting *out)

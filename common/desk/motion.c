@@ -21,9 +21,9 @@ static bool is_motion(enum tx_type type)
 }
 
 /* Decodes a proposal file: a motion that the current phase allows, or a kiosk's late report. */
-static bool decode(struct proposal *out, const struct workspace *d, const struct usb_file *s)
+static bool decode(struct proposal *out, const struct workspace *d, const struct workflow_file *s)
 {
-	return d->has_chain && s->kind == USB_FILE_PROPOSAL &&
+	return d->has_chain && s->kind == WORKFLOW_FILE_PROPOSAL &&
 	       proposal_decode(out, s->bytes, s->len) == ST_OK &&
 	       (s->role != PERSON_MACHINE ?
 	            is_motion((enum tx_type)out->tx[0]) :
@@ -41,7 +41,7 @@ static bool extract_tx(struct tx *tx, uint8_t **wire, const struct workspace *d,
 	*wire = NULL;
 	if (s->is_gone)
 		return false;
-	if (s->is.kind == USB_FILE_TX)
+	if (s->is.kind == WORKFLOW_FILE_TX)
 		return tx_decode(tx, s->is.bytes, s->is.len) == ST_OK;
 	return decode(&p, d, &s->is) && act_unsigned(tx, wire, d->manifest, &p) == ST_OK;
 }
@@ -79,7 +79,7 @@ static bool has_base(const struct workspace *d, const struct proposal *p)
 	return found;
 }
 
-bool motion_is_current(const struct workspace *d, const struct usb_file *s)
+bool motion_is_current(const struct workspace *d, const struct workflow_file *s)
 {
 	struct proposal p;
 
@@ -93,7 +93,7 @@ static bool is_combined(const struct workspace *d, const struct proposal *p)
 	for (size_t i = 0; i < d->files.count; i++) {
 		const struct held_file *s = &d->files.items[i];
 
-		if (!s->is_gone && s->is.kind == USB_FILE_TX && s->is.len > p->tx_len &&
+		if (!s->is_gone && s->is.kind == WORKFLOW_FILE_TX && s->is.len > p->tx_len &&
 		    memcmp(s->is.bytes, p->tx, p->tx_len) == 0)
 			return true;
 	}
@@ -266,7 +266,7 @@ enum status motion_add(struct workspace *d, const struct proposal *p, struct fau
 
 	if (bytes != NULL)
 		st = proposal_encode(p, bytes, PROPOSAL_BYTES_MAX, &len);
-	st = st == ST_OK ? workspace_add(d, USB_FILE_PROPOSAL, bytes, len, fault) :
+	st = st == ST_OK ? workspace_add(d, WORKFLOW_FILE_PROPOSAL, bytes, len, fault) :
 	                   fault_set(fault, st, "the file cannot be created: %s", fault_reason(st));
 	free(bytes);
 	return st;

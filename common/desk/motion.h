@@ -42,6 +42,6 @@ MUST_USE enum status motion_combine(const struct workspace *d, const struct prop
 MUST_USE enum status motion_add(struct workspace *d, const struct proposal *p, struct fault *fault);
 
 /* Is this proposal still applicable, so that its file should be kept? */
-bool motion_is_current(const struct workspace *d, const struct usb_file *s);
+bool motion_is_current(const struct workspace *d, const struct workflow_file *s);
 
 #endif

@@ -18,7 +18,7 @@
 #define KALPIS_DESK_PEOPLE_H
 
 #include "common/define/definition.h"
-#include "common/desk/usb_file.h"
+#include "common/desk/workflow_file.h"
 
 enum {
 	PEOPLE_MACHINES = 64,

@@ -183,7 +183,7 @@ static enum task turn_of(const struct workspace *d, const struct person *p)
 	case PERSON_OFFICER:
 		if (d->has_chain)
 			return d->due.act == DUE_NOTHING ? TASK_PUBLISH : TASK_APPROVE_MACHINES;
-		return file_set_find(&d->files, USB_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
+		return file_set_find(&d->files, WORKFLOW_FILE_CARD, p->role, 1) == NULL ? TASK_MAKE_KEY :
 		                                                                     TASK_SEND_BALLOT;
 	case PERSON_REGISTRAR:
 		return d->has_chain ? TASK_MAKE_CARDS : TASK_MAKE_KEY;
@@ -264,7 +264,8 @@ static bool is_premature(const struct survey *v, const struct participant *p)
 	const struct workspace *d = v->d;
 
 	if (p->task == TASK_MAKE_KEY && p->person->role == PERSON_TRUSTEE)
-		return file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, p->person->number) == NULL;
+		return file_set_find(&d->files, WORKFLOW_FILE_SERVER, PERSON_SERVER, p->person->number) ==
+		       NULL;
 	if (p->task == TASK_SEND_BALLOT || p->task == TASK_SIGN)
 		return !is_ready_to_sign(v);
 	return p->task == TASK_COUNT && d->due.act == DUE_MIX &&
@@ -467,7 +468,8 @@ static void check_chain(const struct survey *v)
 		if (location == NULL || !election_is_owing(d->audit.election, k))
 			continue;
 		has_open = true;
-		if (file_set_find(&d->files, USB_FILE_PROPOSAL, PERSON_MACHINE, k + 1) == NULL || !is_late)
+		if (file_set_find(&d->files, WORKFLOW_FILE_PROPOSAL, PERSON_MACHINE, k + 1) == NULL ||
+		    !is_late)
 			add(v, OBSTACLE_MACHINE_OPEN, location, is_early || v->out->trustees_needed > 0)->time =
 				is_early ? d->due.not_before : 0;
 	}

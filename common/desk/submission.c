@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 /* Whether this is a mix step that must wait until the previous one is on the chain. */
-static bool is_later(const struct workspace *d, const struct usb_file *s)
+static bool is_later(const struct workspace *d, const struct workflow_file *s)
 {
 	struct tx_mix mix;
 	struct tx tx;
@@ -32,7 +32,7 @@ enum status submission_list_files(const struct workspace *d, submission_take *ta
 			st = take(ctx, tx, len, &files[i].is);
 	free(tx);
 	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
-		if (!files[i].is_gone && files[i].is.kind == USB_FILE_TX && !is_later(d, &files[i].is))
+		if (!files[i].is_gone && files[i].is.kind == WORKFLOW_FILE_TX && !is_later(d, &files[i].is))
 			st = take(ctx, files[i].is.bytes, files[i].is.len, &files[i].is);
 	return st;
 }

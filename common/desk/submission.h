@@ -11,7 +11,7 @@
 
 /* `from` is the transaction's workflow file, or NULL for a step.  A failure ends the listing. */
 typedef enum status submission_take(void *ctx, const void *tx, size_t len,
-                                    const struct usb_file *from);
+                                    const struct workflow_file *from);
 
 /* Lists the officials' proposals that enough trustees have approved, and then the transactions that
  * wait for no other. */

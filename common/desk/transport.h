@@ -8,7 +8,7 @@
 #define KALPIS_DESK_TRANSPORT_H
 
 #include "common/base/fault.h"
-#include "common/desk/usb_file.h"
+#include "common/desk/workflow_file.h"
 
 struct workspace;
 

@@ -42,13 +42,13 @@ static enum tx_type trustee_tx(enum due_act act)
 	return TX_GENESIS;
 }
 
-static enum tx_type type_of(const struct usb_file *s)
+static enum tx_type type_of(const struct workflow_file *s)
 {
 	struct approval_file a;
 
-	if (s->kind == USB_FILE_TX && s->len > 0 && tx_is_known(s->bytes[0]))
+	if (s->kind == WORKFLOW_FILE_TX && s->len > 0 && tx_is_known(s->bytes[0]))
 		return (enum tx_type)s->bytes[0];
-	return s->kind == USB_FILE_APPROVAL && approval_file_read(&a, s) == ST_OK ?
+	return s->kind == WORKFLOW_FILE_APPROVAL && approval_file_read(&a, s) == ST_OK ?
 	           (enum tx_type)a.proposal.tx[0] :
 	           TX_GENESIS;
 }
@@ -58,10 +58,10 @@ static bool has_queued(const struct workspace *d, enum tx_type type, enum person
                        unsigned int number)
 {
 	for (size_t i = 0; i < d->files.count; i++) {
-		const struct usb_file *s = &d->files.items[i].is;
+		const struct workflow_file *s = &d->files.items[i].is;
 
 		if (!d->files.items[i].is_gone && s->role == role && s->number == number &&
-		    s->kind >= USB_FILE_TX && type_of(s) == type)
+		    s->kind >= WORKFLOW_FILE_TX && type_of(s) == type)
 			return true;
 	}
 	return false;
@@ -113,7 +113,8 @@ static bool can_skip_trustee(const struct workspace *d)
 
 /* --- by role --------------------------------------------------------------------------------- */
 
-static bool has_item(const struct workspace *d, enum usb_file_kind kind, const struct person *p)
+static bool has_item(const struct workspace *d, enum workflow_file_kind kind,
+                     const struct person *p)
 {
 	return file_set_find(&d->files, kind, p->role, p->number) != NULL;
 }
@@ -182,9 +183,10 @@ static bool is_same_node(const struct card *card, const char *address, const str
 
 bool turn_has_moved(const struct workspace *d, unsigned int trustee)
 {
-	const struct usb_file *server = file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER,
-	                                              trustee);
-	const struct usb_file *item = file_set_find(&d->files, USB_FILE_CARD, PERSON_TRUSTEE, trustee);
+	const struct workflow_file *server = file_set_find(&d->files, WORKFLOW_FILE_SERVER,
+	                                                   PERSON_SERVER, trustee);
+	const struct workflow_file *item = file_set_find(&d->files, WORKFLOW_FILE_CARD, PERSON_TRUSTEE,
+	                                                 trustee);
 	const char *end = server == NULL ? NULL : memchr(server->bytes, '\n', server->len);
 	char address[ADDRESS_TEXT_MAX + 1];
 	struct pubfile keys;
@@ -215,9 +217,9 @@ static bool awaits_trustee(const struct workspace *d, const struct person *p)
 	enum tx_type type;
 
 	if (d->manifest == NULL)
-		return !has_item(d, USB_FILE_CARD, p) || turn_has_moved(d, p->number);
+		return !has_item(d, WORKFLOW_FILE_CARD, p) || turn_has_moved(d, p->number);
 	if (!d->has_chain)
-		return !has_item(d, USB_FILE_SIGNATURE, p);
+		return !has_item(d, WORKFLOW_FILE_SIGNATURE, p);
 	if (turn_awaits_list(d, p))
 		return true;
 	/* Over a network, one trustee's proposal to mix again must not take the mixer's turn away. */
@@ -245,7 +247,7 @@ bool turn_lacks_roll(const struct workspace *d)
 static bool awaits_registrar(const struct workspace *d, const struct person *p)
 {
 	if (!d->has_chain)
-		return d->manifest == NULL && !has_item(d, USB_FILE_CARD, p);
+		return d->manifest == NULL && !has_item(d, WORKFLOW_FILE_CARD, p);
 	return turn_lacks_roll(d) || (memo_has_cards(d) && !motion_waits(d, TX_ROLL_CHANGE));
 }
 
@@ -255,7 +257,7 @@ static bool has_all_cards(const struct workspace *d)
 		const struct person *p = &d->people.list[i];
 
 		if ((p->role == PERSON_TRUSTEE || p->role == PERSON_REGISTRAR) &&
-		    (!has_item(d, USB_FILE_CARD, p) ||
+		    (!has_item(d, WORKFLOW_FILE_CARD, p) ||
 		     (p->role == PERSON_TRUSTEE && turn_has_moved(d, p->number))))
 			return false;
 	}
@@ -266,7 +268,7 @@ bool turn_is_new_machine(const struct workspace *d, const struct held_file *s)
 {
 	struct params_device known;
 
-	return !s->is_gone && s->is.kind == USB_FILE_MACHINE && s->is.number > 0 &&
+	return !s->is_gone && s->is.kind == WORKFLOW_FILE_MACHINE && s->is.number > 0 &&
 	       people_machine(&d->people, s->is.number) != NULL &&
 	       election_device(d->audit.election, s->is.number - 1u, &known) != ST_OK;
 }
@@ -299,7 +301,7 @@ static bool lacks_gateway(const struct workspace *d)
 static bool awaits_officer(const struct workspace *d, const struct person *p)
 {
 	if (d->manifest == NULL)
-		return !has_item(d, USB_FILE_CARD, p) || has_all_cards(d);
+		return !has_item(d, WORKFLOW_FILE_CARD, p) || has_all_cards(d);
 	if (!d->has_chain)
 		return false;
 	return (turn_takes_machines(d) && (has_new_machine(d) || lacks_gateway(d)) &&
@@ -316,14 +318,15 @@ static bool awaits_machine(const struct workspace *d, const struct person *p)
 {
 	struct params_device known;
 
-	return d->has_chain && d->params->phase == PHASE_ENROL && !has_item(d, USB_FILE_MACHINE, p) &&
+	return d->has_chain && d->params->phase == PHASE_ENROL &&
+	       !has_item(d, WORKFLOW_FILE_MACHINE, p) &&
 	       election_device(d->audit.election, p->number - 1u, &known) != ST_OK;
 }
 
 bool turn_has_pending_tx(const struct workspace *d)
 {
 	for (size_t i = 0; i < d->files.count; i++)
-		if (!d->files.items[i].is_gone && d->files.items[i].is.kind == USB_FILE_TX)
+		if (!d->files.items[i].is_gone && d->files.items[i].is.kind == WORKFLOW_FILE_TX)
 			return true;
 	return false;
 }
@@ -342,7 +345,7 @@ static bool has_submission(const struct workspace *d)
 bool turn_is_unconnected(const struct workspace *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		if (file_set_find(&d->files, USB_FILE_STARTED, PERSON_SERVER, i) == NULL)
+		if (file_set_find(&d->files, WORKFLOW_FILE_STARTED, PERSON_SERVER, i) == NULL)
 			return false;
 	return d->has_chain && d->chain.height == 0;
 }
@@ -351,9 +354,9 @@ bool turn_is_unconnected(const struct workspace *d)
 static bool awaits_server(const struct workspace *d, const struct person *p)
 {
 	if (!d->has_chain)
-		return d->manifest == NULL && !has_item(d, USB_FILE_SERVER, p);
+		return d->manifest == NULL && !has_item(d, WORKFLOW_FILE_SERVER, p);
 	if (d->chain.height == 0 && !turn_is_unconnected(d))
-		return !has_item(d, USB_FILE_STARTED, p);
+		return !has_item(d, WORKFLOW_FILE_STARTED, p);
 	return p->number == route_server(d) && (has_submission(d) || d->due.is_automatic ||
 	                                        (d->due.act == DUE_RESULT && d->due.need == 0));
 }

@@ -49,7 +49,7 @@ static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, c
 
 /* --- workflow files --------------------------------------------------------------------------- */
 
-static void name_item(char out[static NAME], const struct usb_file *s,
+static void name_item(char out[static NAME], const struct workflow_file *s,
                       const struct people *people)
 {
 	const struct person *who = people_find(people, s->role, s->number);
@@ -58,7 +58,8 @@ static void name_item(char out[static NAME], const struct usb_file *s,
 
 	if (who != NULL)
 		people_slug(slug, who->name);
-	len = snprintf(out, NAME, "%02u-%s--%u", usb_file_step(s), usb_file_word(s), s->number);
+	len = snprintf(out, NAME, "%02u-%s--%u", workflow_file_step(s), workflow_file_word(s),
+	               s->number);
 	if (slug[0] != '\0' && len > 0 && len < NAME)
 		(void)snprintf(out + len, NAME - (size_t)len, "-%s", slug);
 }
@@ -90,7 +91,7 @@ static enum status write_items(struct file_set *s, const struct people *people, 
 		name_item(name, &item->is, people);
 		nth = strcmp(name, last) == 0 ? nth : 1;
 		memcpy(last, name, sizeof(last));
-		st = item->is.kind == USB_FILE_PEOPLE ?
+		st = item->is.kind == WORKFLOW_FILE_PEOPLE ?
 		     put(path, folder, "people", &nth, &from) :
 		     put(path, waiting, name, &nth, &from);
 		if (st == ST_OK)   /* a later save may have to delete it */

@@ -22,7 +22,7 @@
 
 /* --- approvals ------------------------------------------------------------------------------- */
 
-enum status approval_file_read(struct approval_file *out, const struct usb_file *s)
+enum status approval_file_read(struct approval_file *out, const struct workflow_file *s)
 {
 	const uint8_t *tx, *approval;
 	size_t tx_len, len;
@@ -30,7 +30,8 @@ enum status approval_file_read(struct approval_file *out, const struct usb_file 
 
 	*out = (struct approval_file){ .proposal = { .by_len = 0 } };
 	reader_init(&r, s->bytes, s->len);
-	if (s->kind != USB_FILE_APPROVAL || reader_vec32(&r, &tx, &tx_len, LIMIT_TX_BYTES) != ST_OK ||
+	if (s->kind != WORKFLOW_FILE_APPROVAL ||
+	    reader_vec32(&r, &tx, &tx_len, LIMIT_TX_BYTES) != ST_OK ||
 	    reader_vec32(&r, &approval, &len, APPROVAL_BYTES) != ST_OK || reader_end(&r) != ST_OK ||
 	    approval_decode(&out->approval, approval, len) != ST_OK)
 		return ST_FORMAT;
@@ -61,7 +62,7 @@ enum status approval_file_write(const struct proposal *p, const struct approval 
 /* --- discarding obsolete files --------------------------------------------------------------- */
 
 /* Would the chain accept this transaction, or refuse it only as too early? */
-static bool is_current_tx(const struct workspace *d, const struct usb_file *s)
+static bool is_current_tx(const struct workspace *d, const struct workflow_file *s)
 {
 	struct verdict verdict;
 	struct tx tx;
@@ -74,7 +75,7 @@ static bool is_current_tx(const struct workspace *d, const struct usb_file *s)
 	return st == ST_OK || st == ST_EARLY;
 }
 
-static bool is_current_approval(const struct workspace *d, const struct usb_file *s)
+static bool is_current_approval(const struct workspace *d, const struct workflow_file *s)
 {
 	struct approval_file a;
 
@@ -85,7 +86,7 @@ static bool is_current_approval(const struct workspace *d, const struct usb_file
 
 /* Is this trustee's signature on the manifest still needed?  It is kept until the chain exists,
  * provided that it matches the current manifest, which the officer may have changed. */
-static bool is_current_signature(const struct workspace *d, const struct usb_file *s)
+static bool is_current_signature(const struct workspace *d, const struct workflow_file *s)
 {
 	const struct signable m = genesis_message(d->manifest);
 
@@ -94,31 +95,31 @@ static bool is_current_signature(const struct workspace *d, const struct usb_fil
 	       sign_verify(d->manifest->trustees[s->number - 1].sign_key, s->bytes, &m) == ST_OK;
 }
 
-static bool is_needed(const struct workspace *d, const struct usb_file *s)
+static bool is_needed(const struct workspace *d, const struct workflow_file *s)
 {
 	struct tx tx;
 
 	switch (s->kind) {
-	case USB_FILE_PEOPLE:
-	case USB_FILE_MANIFEST:
+	case WORKFLOW_FILE_PEOPLE:
+	case WORKFLOW_FILE_MANIFEST:
 		return true;
-	case USB_FILE_SERVER:
-	case USB_FILE_CARD:
+	case WORKFLOW_FILE_SERVER:
+	case WORKFLOW_FILE_CARD:
 		return !d->has_chain;
-	case USB_FILE_SIGNATURE:
+	case WORKFLOW_FILE_SIGNATURE:
 		return is_current_signature(d, s);
-	case USB_FILE_STARTED:
+	case WORKFLOW_FILE_STARTED:
 		return !d->has_chain || d->chain.height == 0;
-	case USB_FILE_MACHINE:
+	case WORKFLOW_FILE_MACHINE:
 		return !d->has_chain || d->params->phase <= PHASE_ENROL || turn_takes_machines(d);
-	case USB_FILE_TX:
+	case WORKFLOW_FILE_TX:
 		return !d->has_chain || (workspace_is_mix_step(s, &tx) && !mixing_is_done(d->params)) ||
 		       is_current_tx(d, s);
-	case USB_FILE_APPROVAL:
+	case WORKFLOW_FILE_APPROVAL:
 		return d->has_chain && is_current_approval(d, s);
-	case USB_FILE_PROPOSAL:
+	case WORKFLOW_FILE_PROPOSAL:
 		return motion_is_current(d, s);
-	case USB_FILE_MEMO:
+	case WORKFLOW_FILE_MEMO:
 		return !d->has_chain || d->due.act < DUE_NOTHING;
 	}
 	return true;
@@ -292,8 +293,8 @@ static enum status collect(const struct workspace *d, uint8_t (*sigs)[TX_SIG_BYT
 	enum status st;
 
 	for (unsigned int i = 0; i < d->manifest->trustees_len; i++) {
-		const struct usb_file *entry = file_set_find(&d->files, USB_FILE_SIGNATURE, PERSON_TRUSTEE,
-		                                             i + 1);
+		const struct workflow_file *entry = file_set_find(&d->files, WORKFLOW_FILE_SIGNATURE,
+		                                                  PERSON_TRUSTEE, i + 1);
 
 		if (entry == NULL || entry->len != TX_SIG_BYTES)
 			return ST_AGAIN;
@@ -332,7 +333,8 @@ enum status workspace_make_genesis(struct workspace *d, struct fault *fault)
 
 static enum status read_people(struct workspace *d, struct fault *fault)
 {
-	const struct usb_file *people = file_set_find(&d->files, USB_FILE_PEOPLE, PERSON_OFFICER, 1);
+	const struct workflow_file *people = file_set_find(&d->files, WORKFLOW_FILE_PEOPLE,
+	                                                   PERSON_OFFICER, 1);
 
 	if (people != NULL && people_read(&d->people, people->bytes, people->len) == ST_OK)
 		return ST_OK;
@@ -372,8 +374,8 @@ static void drop_manifest(struct workspace *d)
 	manifest_free(d->manifest);
 	d->manifest = NULL;
 	for (size_t i = 0; i < d->files.count; i++)
-		if (d->files.items[i].is.kind == USB_FILE_MANIFEST ||
-		    d->files.items[i].is.kind == USB_FILE_SIGNATURE)
+		if (d->files.items[i].is.kind == WORKFLOW_FILE_MANIFEST ||
+		    d->files.items[i].is.kind == WORKFLOW_FILE_SIGNATURE)
 			d->files.items[i].is_gone = true;
 }
 
@@ -385,9 +387,9 @@ static void drop_renamed_cards(struct workspace *d)
 	struct card card;
 
 	for (size_t i = 0; i < d->files.count; i++) {
-		const struct usb_file *is = &d->files.items[i].is;
+		const struct workflow_file *is = &d->files.items[i].is;
 
-		if (is->kind == USB_FILE_CARD && card_read(&card, NULL, is->bytes, is->len) == ST_OK &&
+		if (is->kind == WORKFLOW_FILE_CARD && card_read(&card, NULL, is->bytes, is->len) == ST_OK &&
 		    is_renamed(d, is->role, is->number, &card))
 			d->files.items[i].is_gone = true;
 	}
@@ -395,8 +397,8 @@ static void drop_renamed_cards(struct workspace *d)
 
 static enum status read_election(struct workspace *d, struct fault *fault)
 {
-	const struct usb_file *manifest = file_set_find(&d->files, USB_FILE_MANIFEST, PERSON_OFFICER,
-	                                                1);
+	const struct workflow_file *manifest = file_set_find(&d->files, WORKFLOW_FILE_MANIFEST,
+	                                                     PERSON_OFFICER, 1);
 	struct refusal why = { "", "", 0 };
 	enum status st;
 
@@ -529,7 +531,8 @@ enum status workspace_begin(struct workspace *d, struct transport transport, con
 	rng_bytes(workflow_id, sizeof(workflow_id));
 	if ((st = read_files(d, transport, home, workflow_id, fault)) != ST_OK)
 		return st;
-	if ((st = file_set_add(&d->files, USB_FILE_PEOPLE, PERSON_OFFICER, 1, people, len)) != ST_OK)
+	if ((st = file_set_add(&d->files, WORKFLOW_FILE_PEOPLE, PERSON_OFFICER, 1, people, len)) !=
+	    ST_OK)
 		return fault_set(fault, st, "the list of people cannot be made: %s", fault_reason(st));
 	return read_people(d, fault);
 }
@@ -538,7 +541,7 @@ enum status workspace_change(struct workspace *d, const char *people, size_t len
                              struct fault *fault)
 {
 	struct people before = d->people;
-	enum status st = file_set_add(&d->files, USB_FILE_PEOPLE, PERSON_OFFICER, 1, people, len);
+	enum status st = file_set_add(&d->files, WORKFLOW_FILE_PEOPLE, PERSON_OFFICER, 1, people, len);
 
 	d->people = (struct people){ .text = NULL };
 	st = st == ST_OK ? read_people(d, fault) :
@@ -551,7 +554,7 @@ enum status workspace_change(struct workspace *d, const char *people, size_t len
 	return st;
 }
 
-enum status workspace_add(struct workspace *d, enum usb_file_kind kind, const void *bytes,
+enum status workspace_add(struct workspace *d, enum workflow_file_kind kind, const void *bytes,
                           size_t len, struct fault *fault)
 {
 	enum status st = file_set_add(&d->files, kind, d->me.role, d->me.number, bytes, len);

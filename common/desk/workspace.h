@@ -1,7 +1,7 @@
 /*
  * workspace.h: this computer's verified copy of an election.  It loads the list of people, the
- * workflow files (usb_file.h) and the chain from a transport, verifies them, and says whose turn it
- * is.
+ * workflow files (workflow_file.h) and the chain from a transport, verifies them, and says whose
+ * turn it is.
  *
  * Invariant: if people act whenever turn_awaits says so, in any order, the election completes.
  */
@@ -69,8 +69,8 @@ MUST_USE enum status workspace_begin(struct workspace *d, struct transport trans
 MUST_USE enum status workspace_change(struct workspace *d, const char *people, size_t len,
                                       struct fault *fault);
 /* Adds a workflow file with the current user as its author. */
-MUST_USE enum status workspace_add(struct workspace *d, enum usb_file_kind kind, const void *bytes,
-                                   size_t len, struct fault *fault);
+MUST_USE enum status workspace_add(struct workspace *d, enum workflow_file_kind kind,
+                                   const void *bytes, size_t len, struct fault *fault);
 /* Verifies the archive at path and makes it the current chain.  Ignores an archive that is shorter
  * than the current chain, as one from a lagging server is. */
 MUST_USE enum status workspace_take_chain(struct workspace *d, const char *path,
@@ -88,7 +88,7 @@ MUST_USE enum status workspace_key_path(const struct workspace *d, enum person_r
 /* --- mixing (mix_steps.c) -------------------------------------------------------------------- */
 
 /* Does the file hold a trustee's mix transaction?  If so, decodes it into *tx. */
-bool workspace_is_mix_step(const struct usb_file *s, struct tx *tx);
+bool workspace_is_mix_step(const struct workflow_file *s, struct tx *tx);
 /*
  * Each trustee mixes the previous trustee's output. So that the drive need not visit a server in
  * between, workspace_apply_mixes verifies the mix steps that are waiting on the drive and applies
@@ -151,7 +151,7 @@ struct approval_file {
 	struct proposal proposal;        /* points into the file's bytes */
 	struct approval approval;
 };
-MUST_USE enum status approval_file_read(struct approval_file *out, const struct usb_file *s);
+MUST_USE enum status approval_file_read(struct approval_file *out, const struct workflow_file *s);
 MUST_USE enum status approval_file_write(const struct proposal *p, const struct approval *a,
                                          uint8_t *out, size_t cap, size_t *len);
 

@@ -81,8 +81,8 @@ enum status bundle_next_file(struct reader *r, struct bundle_file *out)
 
 	if (reader_left(r) == 0)
 		return ST_NOT_FOUND;
-	st = reader_vec32(r, &out->bytes, &out->len, USB_FILE_BYTES_MAX);
-	return st == ST_OK ? usb_file_decode(&out->is, out->bytes, out->len) : st;
+	st = reader_vec32(r, &out->bytes, &out->len, WORKFLOW_FILE_BYTES_MAX);
+	return st == ST_OK ? workflow_file_decode(&out->is, out->bytes, out->len) : st;
 }
 
 static enum status check_files(const struct bundle *b, const uint8_t *workflow_id,

@@ -1,7 +1,7 @@
 /*
  * bundle.h: everything that one computer contributes to the election, under one signature: its
- * address, the results of its connection tests, and its current workflow files (usb_file.h).  The
- * organiser's bundle also has the roster.  Any member can pass a bundle on.
+ * address, the results of its connection tests, and its current workflow files (workflow_file.h).
+ * The organiser's bundle also has the roster.  Any member can pass a bundle on.
  *
  *     magic (16) | workflow id (16) | slot (u8) | version (u64) | address (vec8) | ballot (32) |
  *     for each trustee: address tag (u64), result (u8) | roster (only slot 0) |
@@ -54,7 +54,7 @@ MUST_USE enum status bundle_read(struct bundle *out, const uint8_t *bytes, size_
                                  const struct roster *known);
 
 struct bundle_file {
-	struct usb_file is;
+	struct workflow_file is;
 	const uint8_t *bytes;             /* the encoded file, which ends in its checksum */
 	size_t len;
 };

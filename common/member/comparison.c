@@ -106,7 +106,7 @@ enum status comparison_refuse_deputies(const struct manifest *m, struct fault *f
 	return ST_ROLE;
 }
 
-struct check_number comparison_check_number(const struct usb_file *keys)
+struct check_number comparison_check_number(const struct workflow_file *keys)
 {
 	enum { GROUP = 10000 };
 	uint8_t d[HASH256_BYTES];

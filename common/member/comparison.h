@@ -36,7 +36,7 @@ MUST_USE enum status comparison_refuse_deputies(const struct manifest *m, struct
 struct check_number {
 	char text[sizeof("1234 5678")];
 };
-struct check_number comparison_check_number(const struct usb_file *keys);
+struct check_number comparison_check_number(const struct workflow_file *keys);
 
 /* The file that keeps the trustees' part of the roster as a trustee compared it. */
 struct member_path comparison_record(const struct member *m, const uint8_t election_id[static 32]);

@@ -29,7 +29,7 @@ static void add_key_report(struct file_bytes *list, const struct member *m)
 	struct file_bytes report = { .bytes = NULL };
 	uint8_t *both;
 
-	member_files_read(&report, member_path(m, MEMBER_KEY_REPORT).text, USB_FILE_BYTES_MAX);
+	member_files_read(&report, member_path(m, MEMBER_KEY_REPORT).text, WORKFLOW_FILE_BYTES_MAX);
 	if (report.len > 0 && (both = realloc(list->bytes, list->len + report.len)) != NULL) {
 		memcpy(both + list->len, report.bytes, report.len);
 		*list = (struct file_bytes){ both, list->len + report.len };
@@ -78,7 +78,7 @@ void member_files_free(struct member_files *f)
  * step as soon as it is final, perhaps before this computer has that block.  The next mixer would
  * then lose the turn for a moment, and discard any step built on the withdrawn one. */
 static bool is_withheld(const struct member_files *f, unsigned int author,
-                        const struct usb_file *file)
+                        const struct workflow_file *file)
 {
 	struct tx tx;
 
@@ -173,7 +173,7 @@ static enum status list_own(FILE *list, const struct workspace *d, const struct 
 		    (item->is.role == PERSON_SERVER) != (f->program == PROGRAM_SERVER))
 			continue;
 		member_files_append(list, item->bytes, item->len);
-		if (item->is.kind == USB_FILE_CARD && m->slot != SLOT_ORGANISER)
+		if (item->is.kind == WORKFLOW_FILE_CARD && m->slot != SLOT_ORGANISER)
 			st = member_update(member_path(m, MEMBER_OWN_CARD).text, item->is.bytes, item->is.len);
 	}
 	return st;

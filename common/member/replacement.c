@@ -16,7 +16,7 @@ static const char MAGIC[16] NONSTRING = "kalpis-key-news\n";
 enum {
 	BODY_BYTES = REPLACEMENT_NOTICE_BYTES - SIGN_BYTES, /* for one slot, the greater is newer */
 	REPORT_BYTES = sizeof(MAGIC) + 1 + (size_t)SLOT_HOSTS * REPLACEMENT_NOTICE_BYTES,
-	FILE_BYTES = REPORT_BYTES + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX,
+	FILE_BYTES = REPORT_BYTES + WORKFLOW_FILE_BYTES_MAX - WORKFLOW_FILE_PAYLOAD_MAX,
 	TIME_BITS = 48 /* of a bundle's version */
 };
 
@@ -97,9 +97,9 @@ enum status replacement_refuse(struct fault *fault)
 
 /* --- key reports ----------------------------------------------------------------------------- */
 
-bool replacement_is_report(const struct usb_file *file)
+bool replacement_is_report(const struct workflow_file *file)
 {
-	return file->kind == USB_FILE_CARD && file->len >= sizeof(MAGIC) &&
+	return file->kind == WORKFLOW_FILE_CARD && file->len >= sizeof(MAGIC) &&
 	       memcmp(file->bytes, MAGIC, sizeof(MAGIC)) == 0;
 }
 
@@ -108,7 +108,7 @@ bool replacement_is_report(const struct usb_file *file)
 static uint8_t take_report(struct replacements *r, const uint8_t *list, size_t len,
                            const struct manifest *m)
 {
-	struct usb_file last = { .len = 0 };
+	struct workflow_file last = { .len = 0 };
 	struct bundle_file file;
 	struct reader files;
 
@@ -148,7 +148,7 @@ enum status replacements_report(const struct replacements *r, const struct membe
 {
 	const struct member_path path = member_path(m, MEMBER_KEY_REPORT);
 	uint8_t report[REPORT_BYTES], file[FILE_BYTES], list[4 + FILE_BYTES];
-	struct usb_file is = { .kind = USB_FILE_CARD,
+	struct workflow_file is = { .kind = WORKFLOW_FILE_CARD,
 		                   .role = slot_role(m->slot),
 		                   .number = (uint8_t)slot_number(m->slot),
 		                   .bytes = report };
@@ -166,7 +166,7 @@ enum status replacements_report(const struct replacements *r, const struct membe
 		return ST_OK;
 	memcpy(is.workflow_id, m->workflow_id, sizeof(is.workflow_id));
 	if ((st = writer_end(&w, &is.len)) != ST_OK ||
-	    (st = usb_file_encode(&is, file, sizeof(file), &len)) != ST_OK)
+	    (st = workflow_file_encode(&is, file, sizeof(file), &len)) != ST_OK)
 		return st;
 	writer_init(&w, list, sizeof(list));
 	writer_vec32(&w, file, len);

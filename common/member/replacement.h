@@ -44,7 +44,7 @@ void replacements_read(struct replacements *out, const struct member_files *f,
 bool replacements_have(const struct replacements *r, unsigned int slot);
 /* Writes the key report for the next bundle, if there is anything to report. */
 MUST_USE enum status replacements_report(const struct replacements *r, const struct member *m);
-bool replacement_is_report(const struct usb_file *file);
+bool replacement_is_report(const struct workflow_file *file);
 /* Sets *fault to why a retired computer does nothing, and returns its status. */
 enum status replacement_refuse(struct fault *fault);
 

@@ -50,34 +50,34 @@ unsigned int slot_of_person(const struct people *people, const struct person *p)
 	return p->role == PERSON_TRUSTEE || p->role == PERSON_SERVER ? p->number : SLOT_ORGANISER;
 }
 
-static bool is_kind_of_role(enum usb_file_kind kind, enum person_role role)
+static bool is_kind_of_role(enum workflow_file_kind kind, enum person_role role)
 {
 	const bool is_official = role == PERSON_OFFICER || role == PERSON_REGISTRAR;
 
 	switch (kind) {
-	case USB_FILE_PEOPLE:
-	case USB_FILE_MANIFEST:
+	case WORKFLOW_FILE_PEOPLE:
+	case WORKFLOW_FILE_MANIFEST:
 		return role == PERSON_OFFICER;
-	case USB_FILE_SERVER:
-	case USB_FILE_STARTED:
+	case WORKFLOW_FILE_SERVER:
+	case WORKFLOW_FILE_STARTED:
 		return role == PERSON_SERVER;
-	case USB_FILE_CARD:
-	case USB_FILE_TX:
+	case WORKFLOW_FILE_CARD:
+	case WORKFLOW_FILE_TX:
 		return is_official || role == PERSON_TRUSTEE;
-	case USB_FILE_SIGNATURE:
-	case USB_FILE_APPROVAL:
+	case WORKFLOW_FILE_SIGNATURE:
+	case WORKFLOW_FILE_APPROVAL:
 		return role == PERSON_TRUSTEE;
-	case USB_FILE_MACHINE:
+	case WORKFLOW_FILE_MACHINE:
 		return role == PERSON_MACHINE;
-	case USB_FILE_PROPOSAL:
+	case WORKFLOW_FILE_PROPOSAL:
 		return is_official || role == PERSON_MACHINE;
-	case USB_FILE_MEMO:
+	case WORKFLOW_FILE_MEMO:
 		return is_official;
 	}
 	return false;
 }
 
-bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_file *file)
+bool slot_may_send(const struct roster *r, unsigned int slot, const struct workflow_file *file)
 {
 	const unsigned int number = file->number;
 
@@ -98,7 +98,7 @@ bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_f
 	return false;
 }
 
-bool slot_is_foreign_tx(const struct usb_file *file)
+bool slot_is_foreign_tx(const struct workflow_file *file)
 {
 	static const struct {
 		enum tx_type type;
@@ -114,12 +114,12 @@ bool slot_is_foreign_tx(const struct usb_file *file)
 	for (size_t i = 0; i < sizeof(MADE_BY) / sizeof(MADE_BY[0]) && file->len > 0; i++)
 		if (file->bytes[0] == MADE_BY[i].type && file->role == MADE_BY[i].role)
 			return false;
-	return file->kind == USB_FILE_TX;
+	return file->kind == WORKFLOW_FILE_TX;
 }
 
-bool slot_is_pinned_kind(enum usb_file_kind kind)
+bool slot_is_pinned_kind(enum workflow_file_kind kind)
 {
-	return kind == USB_FILE_PEOPLE || kind == USB_FILE_MANIFEST;
+	return kind == WORKFLOW_FILE_PEOPLE || kind == WORKFLOW_FILE_MANIFEST;
 }
 
 void roster_put_address(struct writer *w, const struct address *a)

@@ -50,12 +50,12 @@ const struct person *slot_person(const struct people *people, unsigned int slot)
 /* The slot of the computer that this person uses. */
 unsigned int slot_of_person(const struct people *people, const struct person *p);
 /* May the computer in this slot send a file with this author and kind? */
-bool slot_may_send(const struct roster *r, unsigned int slot, const struct usb_file *file);
+bool slot_may_send(const struct roster *r, unsigned int slot, const struct workflow_file *file);
 /* Is this a transaction that its author's role does not make?  A node takes a kiosk's transaction
  * only from that kiosk, for example, so one that came as a workflow file would stay pending. */
-bool slot_is_foreign_tx(const struct usb_file *file);
+bool slot_is_foreign_tx(const struct workflow_file *file);
 /* Is this a kind of file that the organiser can no longer change once there is a chain? */
-bool slot_is_pinned_kind(enum usb_file_kind kind);
+bool slot_is_pinned_kind(enum workflow_file_kind kind);
 
 /* An address as a vec8 of its text.  An empty host stands for no address. */
 void roster_put_address(struct writer *w, const struct address *a);

@@ -26,7 +26,7 @@ static void drop_unlisted(struct roster *offered, const struct snapshot *s)
 		reader_init(&r, s->held.pinned.bytes, s->held.pinned.len);
 	else
 		reader_init(&r, b->files, b->files_len);
-	while ((st = bundle_next_file(&r, &file)) == ST_OK && file.is.kind != USB_FILE_PEOPLE)
+	while ((st = bundle_next_file(&r, &file)) == ST_OK && file.is.kind != WORKFLOW_FILE_PEOPLE)
 		continue;
 	if (st == ST_OK)
 		st = people_read(&people, file.is.bytes, file.is.len);
@@ -141,7 +141,8 @@ static bool is_spent(const struct snapshot *s, const struct bundle_file *file)
 {
 	const struct file_set *known = &s->workspace.files;
 
-	for (size_t i = 0; s->has_workspace && file->is.kind == USB_FILE_TX && i < known->count; i++)
+	for (size_t i = 0; s->has_workspace && file->is.kind == WORKFLOW_FILE_TX && i < known->count;
+	     i++)
 		if (known->items[i].len == file->len &&
 		    memcmp(known->items[i].bytes, file->bytes, file->len) == 0)
 			return known->items[i].is_gone;
@@ -234,7 +235,7 @@ static void plan_refusals(struct exchange_plan *plan, const struct snapshot *s)
 static bool has_any_manifest(const struct workspace *d)
 {
 	for (size_t i = 0; i < d->files.count; i++)
-		if (d->files.items[i].is.kind == USB_FILE_MANIFEST)
+		if (d->files.items[i].is.kind == WORKFLOW_FILE_MANIFEST)
 			return true;
 	return false;
 }

@@ -76,7 +76,7 @@ static struct occasion occasion_of(const struct snapshot *s, enum person_role ro
 		.step = turn_step(d),
 		.act = d->has_chain ? d->due.act : 0,
 		.is_admitted = next_is_admitted(s),
-		.has_files = file_set_find(&d->files, USB_FILE_CARD, d->me.role, d->me.number) != NULL,
+		.has_files = file_set_find(&d->files, WORKFLOW_FILE_CARD, d->me.role, d->me.number) != NULL,
 	};
 
 	memcpy(o.ballot, s->ballot, sizeof(o.ballot));

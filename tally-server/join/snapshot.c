@@ -80,7 +80,7 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 	for (size_t i = 0; i < s->workspace.files.count; i++) {
 		const struct held_file *item = &s->workspace.files.items[i];
 
-		if (!item->is_gone && item->is.kind == USB_FILE_MANIFEST)
+		if (!item->is_gone && item->is.kind == WORKFLOW_FILE_MANIFEST)
 			memcpy(s->ballot, item->bytes + item->len - CHECKSUM, CHECKSUM);
 	}
 	/* On a replacement, the trustee's program compares the fingerprint with the poster instead. */
@@ -207,7 +207,7 @@ static enum status read_report(struct file_bytes *out, const struct snapshot *s,
 		st = gateway_folder(folder, sizeof(folder), &c, s->workspace.manifest->election_id);
 		if (st == ST_OK) {
 			(void)snprintf(path, sizeof(path), "%s/report/closing-%u.proposal", folder, number - 1);
-			st = file_read(path, &out->bytes, &out->len, USB_FILE_PAYLOAD_MAX);
+			st = file_read(path, &out->bytes, &out->len, WORKFLOW_FILE_PAYLOAD_MAX);
 		}
 		if (st == ST_NOT_FOUND) {
 			st = ST_OK;
@@ -221,15 +221,15 @@ static enum status read_report(struct file_bytes *out, const struct snapshot *s,
 	return st;
 }
 
-static enum status write_own_file(const struct member *m, const struct usb_file *is)
+static enum status write_own_file(const struct member *m, const struct workflow_file *is)
 {
-	const size_t cap = is->len + USB_FILE_BYTES_MAX - USB_FILE_PAYLOAD_MAX;
+	const size_t cap = is->len + WORKFLOW_FILE_BYTES_MAX - WORKFLOW_FILE_PAYLOAD_MAX;
 	uint8_t *file = malloc(cap);
 	char *bytes = NULL;
 	size_t file_len, len;
 	FILE *list = open_memstream(&bytes, &len);
 	enum status st = file == NULL || list == NULL ? ST_NO_MEMORY :
-	                                                usb_file_encode(is, file, cap, &file_len);
+	                                                workflow_file_encode(is, file, cap, &file_len);
 
 	if (st == ST_OK)
 		member_files_append(list, file, file_len);
@@ -249,7 +249,7 @@ enum status snapshot_send_report(const struct snapshot *s, const char *config, u
 	enum status st = read_report(&report, s, config, number, fault);
 
 	if (st == ST_OK && report.len > 0) {
-		struct usb_file is = { .kind = USB_FILE_PROPOSAL,
+		struct workflow_file is = { .kind = WORKFLOW_FILE_PROPOSAL,
 			                   .role = PERSON_MACHINE,
 			                   .number = (uint8_t)number,
 			                   .bytes = report.bytes,
@@ -273,7 +273,7 @@ enum status snapshot_drop_registrar(const struct member *m, struct fault *fault)
 		struct roster *roster = &s->held.roster;
 
 		for (struct held_file *f = files->items; f < files->items + files->count; f++)
-			f->is_gone |= f->is.kind == USB_FILE_MANIFEST || f->is.role == PERSON_REGISTRAR;
+			f->is_gone |= f->is.kind == WORKFLOW_FILE_MANIFEST || f->is.role == PERSON_REGISTRAR;
 		/* The service does this too, but a new ballot could be made before it has. */
 		memset(&roster->slot[SLOT_REGISTRAR], 0, sizeof(roster->slot[0]));
 		st = member_written(

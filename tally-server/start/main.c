@@ -77,8 +77,9 @@ static bool may_need_key(const struct workspace *d, const struct person *p)
 {
 	return p->role == PERSON_MACHINE ||
 	       (d->files.chains_len == 0 &&
-	        file_set_find(&d->files, USB_FILE_MANIFEST, PERSON_OFFICER, 1) == NULL &&
-	        file_set_find(&d->files, p->role == PERSON_SERVER ? USB_FILE_SERVER : USB_FILE_CARD,
+	        file_set_find(&d->files, WORKFLOW_FILE_MANIFEST, PERSON_OFFICER, 1) == NULL &&
+	        file_set_find(&d->files,
+	                      p->role == PERSON_SERVER ? WORKFLOW_FILE_SERVER : WORKFLOW_FILE_CARD,
 	                      p->role, p->number) == NULL);
 }
 

@@ -63,14 +63,14 @@ static bool can_act(const struct workspace *d)
 {
 	return turn_awaits_step(d, &d->me) &&
 	       (d->manifest != NULL ||
-	        file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, d->me.number) != NULL);
+	        file_set_find(&d->files, WORKFLOW_FILE_SERVER, PERSON_SERVER, d->me.number) != NULL);
 }
 
 /* Has this trustee already put a public key on the drive or into the manifest? */
 static bool had_key(const struct workspace *d)
 {
 	return d->manifest != NULL ||
-	       file_set_find(&d->files, USB_FILE_CARD, PERSON_TRUSTEE, d->me.number) != NULL;
+	       file_set_find(&d->files, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, d->me.number) != NULL;
 }
 
 static enum status await_mixer(struct keyring *s, struct fault *fault)

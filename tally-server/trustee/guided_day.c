@@ -91,7 +91,7 @@ enum status guided_ceremony(struct keyring *s, struct fault *fault)
 		return st;
 	if ((st = guided_key(s, &v, fault)) == ST_OK &&
 	    (st = ceremony_make(&v, &tx, &len, &found, fault)) == ST_OK)
-		st = workspace_add(s->workspace, USB_FILE_TX, tx, len, fault);
+		st = workspace_add(s->workspace, WORKFLOW_FILE_TX, tx, len, fault);
 	free(tx);
 	sign_secret_wipe(&v.secret);
 	if (st != ST_OK)

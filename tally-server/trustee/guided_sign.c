@@ -17,7 +17,7 @@
 /* --- the public-key file ---------------------------------------------------------------------- */
 
 /* The server's file has a line with its address, followed by its public keys. */
-static enum status read_server(const struct usb_file *entry, struct pubfile *node,
+static enum status read_server(const struct workflow_file *entry, struct pubfile *node,
                                char address[static ADDRESS_TEXT_MAX + 1])
 {
 	const char *text = (const char *)entry->bytes, *end = memchr(text, '\n', entry->len);
@@ -57,8 +57,8 @@ enum status guided_card(struct keyring *s, struct fault *fault)
 	size_t len;
 	enum status st;
 
-	if (read_server(file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, d->me.number), &node,
-	                address) != ST_OK) {
+	if (read_server(file_set_find(&d->files, WORKFLOW_FILE_SERVER, PERSON_SERVER, d->me.number),
+	                &node, address) != ST_OK) {
 		(void)fault_set(fault, ST_FORMAT, "your server's file on the USB drive cannot be read");
 		fault_next(fault, "Give the white USB drive to the person who runs your server.");
 		return ST_FORMAT;
@@ -75,7 +75,7 @@ enum status guided_card(struct keyring *s, struct fault *fault)
 	if ((st = confirm_name(s)) != ST_OK)
 		return st;
 	if ((st = trustee_card(s->key, &node, d->me.name, address, card, &len, fault)) == ST_OK &&
-	    (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK &&
+	    (st = workspace_add(d, WORKFLOW_FILE_CARD, card, len, fault)) == ST_OK &&
 	    !d->transport.is_network)
 		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
 	return st;
@@ -101,7 +101,7 @@ static enum status commit(struct keyring *s, struct fault *fault)
 	v.params = election_params(e);
 	if ((st = visit_find_self(&v, fault)) == ST_OK &&
 	    (st = ceremony_make(&v, &tx, &len, &found, fault)) == ST_OK)
-		st = workspace_add(s->workspace, USB_FILE_TX, tx, len, fault);
+		st = workspace_add(s->workspace, WORKFLOW_FILE_TX, tx, len, fault);
 	free(tx);
 	sign_secret_wipe(&v.secret);
 	params_unref(v.params);
@@ -192,7 +192,7 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = manifest_sign(d->manifest, s->key, sig, fault)) != ST_OK ||
 	    (st = commit(s, fault)) != ST_OK ||
-	    (st = workspace_add(d, USB_FILE_SIGNATURE, sig, sizeof(sig), fault)) != ST_OK)
+	    (st = workspace_add(d, WORKFLOW_FILE_SIGNATURE, sig, sizeof(sig), fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "You have signed.");
 	if (manifest_is_remote(d->manifest)) {
@@ -200,7 +200,7 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 		pages_digits(d->manifest->election_id);
 	}
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		missing += file_set_find(&d->files, USB_FILE_SIGNATURE, PERSON_TRUSTEE, i) == NULL;
+		missing += file_set_find(&d->files, WORKFLOW_FILE_SIGNATURE, PERSON_TRUSTEE, i) == NULL;
 	guided_say_missing(d, d->people.trustees, missing);
 	/* Over a network, each computer makes block 0 as soon as it has all signatures. */
 	return d->transport.is_network ? ST_OK : workspace_make_genesis(d, fault);

@@ -70,7 +70,7 @@ enum status step_approve(const struct proposal *p, struct workspace *d, const st
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	act_approve(key->params, p, key->index, &key->secret, &a);
 	if ((st = approval_file_write(p, &a, bytes, cap, &len)) == ST_OK)
-		st = workspace_add(d, USB_FILE_APPROVAL, bytes, len, fault);
+		st = workspace_add(d, WORKFLOW_FILE_APPROVAL, bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -187,7 +187,7 @@ static enum status add_layer(void *ctx, const uint8_t *tx, size_t len, size_t i,
 	const struct layer_target *to = ctx;
 
 	to->progress(i, of);
-	return workspace_add(to->workspace, USB_FILE_TX, tx, len, fault);
+	return workspace_add(to->workspace, WORKFLOW_FILE_TX, tx, len, fault);
 }
 
 /* Earlier trustees' mix steps that are not on the chain yet are verified and applied first. */
@@ -224,7 +224,7 @@ static enum status decrypt(struct workspace *d, const struct visit *key, step_pr
 	enum status st = d->due.act == DUE_MIX ? ST_OK : share_due(key, fault);
 
 	if (st == ST_OK && share_is_due(key) && (st = share_make(key, &tx, &len, fault)) == ST_OK)
-		st = workspace_add(d, USB_FILE_TX, tx, len, fault);
+		st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
 	free(tx);
 	return st == ST_OK && d->due.act == DUE_MIX ? mix(d, key, progress, fault) : st;
 }

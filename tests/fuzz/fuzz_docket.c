@@ -36,18 +36,18 @@ static void read_people(const uint8_t *data, size_t len)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
 	uint8_t *bytes = malloc(len + HASH256_BYTES), *again = malloc(len + HASH256_BYTES);
-	struct usb_file d;
+	struct workflow_file d;
 	size_t again_len;
 
 	must(bytes != NULL && again != NULL);
 	read_people(data, len);
 	memcpy(bytes, data, len);
 	hash256(bytes + len, data, len);
-	if (usb_file_decode(&d, bytes, len + HASH256_BYTES) == ST_OK) {
-		must(usb_file_encode(&d, again, len + HASH256_BYTES, &again_len) == ST_OK);
+	if (workflow_file_decode(&d, bytes, len + HASH256_BYTES) == ST_OK) {
+		must(workflow_file_encode(&d, again, len + HASH256_BYTES, &again_len) == ST_OK);
 		must(again_len == len + HASH256_BYTES && memcmp(again, bytes, again_len) == 0);
-		must(usb_file_word(&d)[0] != '\0' && usb_file_step(&d) >= 1);
-		if (d.kind == USB_FILE_PEOPLE)
+		must(workflow_file_word(&d)[0] != '\0' && workflow_file_step(&d) >= 1);
+		if (d.kind == WORKFLOW_FILE_PEOPLE)
 			read_people(d.bytes, d.len);
 	}
 	free(bytes);

@@ -169,7 +169,7 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	if ((st = pubfile_of(&pub, s->key)) != ST_OK ||
 	    (st = pubfile_format(&pub, text, sizeof(text), &len)) != ST_OK)
 		return fault_set(fault, st, "the public keys cannot be written");
-	if ((st = workspace_add(s->workspace, USB_FILE_MACHINE, text, len, fault)) == ST_OK &&
+	if ((st = workspace_add(s->workspace, WORKFLOW_FILE_MACHINE, text, len, fault)) == ST_OK &&
 	    !is_gateway(s->workspace)) {
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
 		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
@@ -327,7 +327,7 @@ bool joined_send_report(const uint8_t *report, size_t len, unsigned int kiosk)
 	const bool is_sent = role_program_load(&kiosk_opt.flow, kiosk_opt.member, PERSON_MACHINE,
 	                                       &fault) == ST_OK &&
 	                     workflow_begin(&w, &kiosk_opt.flow, &fault) == ST_OK &&
-	                     file_set_add(&w.workspace.files, USB_FILE_PROPOSAL, PERSON_MACHINE,
+	                     file_set_add(&w.workspace.files, WORKFLOW_FILE_PROPOSAL, PERSON_MACHINE,
 	                                  kiosk + 1, report, len) == ST_OK &&
 	                     workspace_save(&w.workspace, &fault) == ST_OK;
 

@@ -10,8 +10,8 @@
 
 #include <sys/types.h>
 
-/* A request to `kalpis-host api` (election/api_request.h). All fields are borrowed; query and body may
- * be NULL. */
+/* A request to `kalpis-host api` (election/api_request.h). All fields are borrowed; query and body
+ * may be NULL. */
 struct delegate_request {
 	const char *method, *path;
 	json_t *query;

@@ -123,7 +123,7 @@ static void add_deputy(struct notices *to, const struct snapshot *s)
 
 static void add_check_number(struct notices *to, const struct snapshot *s)
 {
-	const struct usb_file *keys = file_set_find(&s->workspace.files, USB_FILE_MACHINE,
+	const struct workflow_file *keys = file_set_find(&s->workspace.files, WORKFLOW_FILE_MACHINE,
 	                                            PERSON_MACHINE, next_machine_number(s));
 
 	if (keys != NULL && !next_is_admitted(s))

@@ -84,8 +84,8 @@ static struct member_path node_file(const struct member *m, const char *end)
 
 static bool has_published_address(const struct snapshot *s)
 {
-	const struct usb_file *f = file_set_find(&s->workspace.files, USB_FILE_SERVER, PERSON_SERVER,
-	                                         s->member->slot);
+	const struct workflow_file *f = file_set_find(&s->workspace.files, WORKFLOW_FILE_SERVER,
+	                                              PERSON_SERVER, s->member->slot);
 	char address[ADDRESS_TEXT_MAX + 1];
 
 	address_format(address, &s->member->address);
@@ -110,8 +110,8 @@ static bool needs_start(const struct snapshot *s)
 	if (!d->has_chain)
 		return !has_published_address(s);
 	return !is_node_running(s->member) ||
-	       (d->chain.height == 0 &&
-	        file_set_find(&d->files, USB_FILE_STARTED, PERSON_SERVER, s->member->slot) == NULL);
+	       (d->chain.height == 0 && file_set_find(&d->files, WORKFLOW_FILE_STARTED, PERSON_SERVER,
+	                                              s->member->slot) == NULL);
 }
 
 /* Before the node's first start, the exchange process has to give up the ports that it tested. */
@@ -143,7 +143,8 @@ struct tx_batch {
 };
 
 /* The files are not synced, because they are written again after a restart. */
-static enum status add_to_batch(void *ctx, const void *tx, size_t len, const struct usb_file *from)
+static enum status add_to_batch(void *ctx, const void *tx, size_t len,
+                                const struct workflow_file *from)
 {
 	struct tx_batch *b = ctx;
 	FILE *file;

@@ -25,7 +25,7 @@ static enum status start(const struct node_files *h, struct fault *fault)
 	return st == ST_OK ? server_spawn(h, fault) : st;
 }
 
-/* Release 0.8.0 submits nothing until it has every server's file USB_FILE_STARTED. */
+/* Release 0.8.0 submits nothing until it has every server's file WORKFLOW_FILE_STARTED. */
 static enum status serve(const struct node_files *h, struct fault *fault)
 {
 	char address[ADDRESS_TEXT_MAX + 1];
@@ -43,7 +43,7 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 		return fault_set(fault, st, "not enough memory");
 	if ((st = start(h, fault)) != ST_OK || d->chain.height > 0)
 		return st;
-	return workspace_add(d, USB_FILE_STARTED, "", 0, fault);
+	return workspace_add(d, WORKFLOW_FILE_STARTED, "", 0, fault);
 }
 
 int run_joined(void)

@@ -52,7 +52,8 @@ static enum status serve(struct workflow *m, const struct node_files *h, struct 
 	if ((st = server_spawn(h, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The server is running.");
-	if (d->chain.height == 0 && (st = workspace_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)
+	if (d->chain.height == 0 &&
+	    (st = workspace_add(d, WORKFLOW_FILE_STARTED, "", 0, fault)) != ST_OK)
 		return st;
 	if (d->chain.height == 0 && !turn_is_unconnected(d))
 		return ST_OK;

@@ -71,7 +71,8 @@ static void offer(const struct node_files *h, char address[static ADDRESS_TEXT_M
 /* Reads the address of server `number`, unless it has not been set up. */
 static bool address_of(struct address *out, const struct workspace *d, unsigned int number)
 {
-	const struct usb_file *s = file_set_find(&d->files, USB_FILE_SERVER, PERSON_SERVER, number);
+	const struct workflow_file *s = file_set_find(&d->files, WORKFLOW_FILE_SERVER, PERSON_SERVER,
+	                                              number);
 	const uint8_t *end = s == NULL ? NULL : memchr(s->bytes, '\n', s->len);
 
 	return end != NULL &&

@@ -96,7 +96,7 @@ enum status server_make_key(const struct node_files *h, const char *address, str
 	if (st != ST_OK)
 		return st;
 	len = (size_t)snprintf(entry, sizeof(entry), "%s\n%s", address, text);
-	if ((st = workspace_add(h->workspace, USB_FILE_SERVER, entry, len, fault)) == ST_OK)
+	if ((st = workspace_add(h->workspace, WORKFLOW_FILE_SERVER, entry, len, fault)) == ST_OK)
 		talk_say(TALK_OK, "The key for this server has been made.");
 	return st;
 }
@@ -173,7 +173,7 @@ static bool has_others(const struct workspace *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		if (i != d->me.number &&
-		    file_set_find(&d->files, USB_FILE_STARTED, PERSON_SERVER, i) != NULL)
+		    file_set_find(&d->files, WORKFLOW_FILE_STARTED, PERSON_SERVER, i) != NULL)
 			return true;
 	return d->chain.height > 0 && d->people.trustees > 1;
 }

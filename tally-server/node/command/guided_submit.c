@@ -33,7 +33,7 @@ struct submission {
 };
 
 /* Add a transaction to the batch. s is its file on the drive, or NULL if it combines several. */
-static enum status pack(void *ctx, const void *tx, size_t len, const struct usb_file *s)
+static enum status pack(void *ctx, const void *tx, size_t len, const struct workflow_file *s)
 {
 	struct submission *c = ctx;
 	char name[NAME];

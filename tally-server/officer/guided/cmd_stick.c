@@ -41,7 +41,7 @@ static enum status make_card(struct keyring *s, struct fault *fault)
 	if (st == ST_OK)
 		st = official_card(d->me.role == PERSON_OFFICER ? CARD_OFFICER : CARD_REGISTRAR, d->me.name,
 		                   s->key, card, &len, fault);
-	if (st == ST_OK && (st = workspace_add(d, USB_FILE_CARD, card, len, fault)) == ST_OK &&
+	if (st == ST_OK && (st = workspace_add(d, WORKFLOW_FILE_CARD, card, len, fault)) == ST_OK &&
 	    !s->workspace->transport.is_network)
 		talk_say(TALK_OK, "Your public key has been saved on the white USB drive.");
 	return st;
@@ -76,7 +76,7 @@ static enum status act(struct keyring *s, struct fault *fault)
 	bool changes;
 	enum status st;
 
-	if (d->manifest == NULL && file_set_find(&d->files, USB_FILE_CARD, d->me.role, 1) == NULL)
+	if (d->manifest == NULL && file_set_find(&d->files, WORKFLOW_FILE_CARD, d->me.role, 1) == NULL)
 		return make_cards(s, fault);
 	if (d->me.role == PERSON_REGISTRAR)
 		return turn_lacks_roll(d) ? guided_enrol(s, fault) : guided_cards(s, fault);
@@ -97,7 +97,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	bool was_due = false, had_result = false, changes;
 	enum status st = ST_OK;
 	bool had_key = d->manifest != NULL ||
-	               file_set_find(&d->files, USB_FILE_CARD, d->me.role, 1) != NULL;
+	               file_set_find(&d->files, WORKFLOW_FILE_CARD, d->me.role, 1) != NULL;
 
 	if (had_key && !keyring_has_key(s) && (st = spare_take(s, fault)) == ST_OK)
 		st = guided_take_lists(s, fault);

@@ -65,9 +65,10 @@ MUST_USE enum status guided_resume_lists(struct keyring *s, struct fault *fault)
 /* Back up the registrar's lists beside the spare key, and restore them (guided_lists.c). */
 MUST_USE enum status guided_keep_lists(struct keyring *s, struct fault *fault);
 MUST_USE enum status guided_take_lists(struct keyring *s, struct fault *fault);
-/* Copy the nth folder's roll (USB_FILE_TX) or corrections (USB_FILE_PROPOSAL) to the drive. */
+/* Copy the nth folder's roll (WORKFLOW_FILE_TX) or corrections (WORKFLOW_FILE_PROPOSAL) to the
+ * drive. */
 MUST_USE enum status guided_take_files(struct workspace *d, unsigned int nth,
-                                       enum usb_file_kind kind, struct fault *fault);
+                                       enum workflow_file_kind kind, struct fault *fault);
 /* Offer to correct the roll or replace a lost card. The officer must sign either change too. */
 MUST_USE enum status guided_correct_roll(struct keyring *s, struct fault *fault);
 

@@ -213,10 +213,10 @@ enum status guided_ask_election(char **people, size_t *len, const struct people 
 static bool have_others_keys(const struct workspace *d)
 {
 	for (size_t i = 0; i < d->files.count; i++) {
-		const struct usb_file *is = &d->files.items[i].is;
+		const struct workflow_file *is = &d->files.items[i].is;
 
 		if (!d->files.items[i].is_gone && is->role != PERSON_OFFICER &&
-		    (is->kind == USB_FILE_CARD || is->kind == USB_FILE_SERVER))
+		    (is->kind == WORKFLOW_FILE_CARD || is->kind == WORKFLOW_FILE_SERVER))
 			return true;
 	}
 	return false;

@@ -25,7 +25,8 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
 
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
-		const struct usb_file *card = file_set_find(&d->files, USB_FILE_CARD, p->role, p->number);
+		const struct workflow_file *card = file_set_find(&d->files, WORKFLOW_FILE_CARD, p->role,
+		                                                 p->number);
 		char file_name[32];
 
 		if (p->role == PERSON_TRUSTEE)
@@ -124,7 +125,7 @@ enum status guided_define(struct keyring *s, struct fault *fault)
 		return st;
 	talk_say(TALK_OK, "All trustees, the registrar and all servers have their keys.");
 	if ((st = agree_to(s, m, &changes, fault)) == ST_OK && !changes &&
-	    (st = workspace_add(d, USB_FILE_MANIFEST, m->bytes, m->len, fault)) == ST_OK)
+	    (st = workspace_add(d, WORKFLOW_FILE_MANIFEST, m->bytes, m->len, fault)) == ST_OK)
 		st = print_papers(d, m, fault);
 	if (st != ST_OK || changes) {
 		manifest_free(m);
@@ -160,7 +161,7 @@ static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct peopl
 		               nth);
 }
 
-static enum status admit(struct keyring *s, const struct usb_file *keys, struct fault *fault)
+static enum status admit(struct keyring *s, const struct workflow_file *keys, struct fault *fault)
 {
 	char name[TX_LABEL_BYTES + 1];
 	struct device dev = { .number = (uint16_t)(keys->number - 1), .label = name };
@@ -176,7 +177,7 @@ static enum status admit(struct keyring *s, const struct usb_file *keys, struct 
 		return ST_OK;
 	}
 	if ((st = device_make(s->workspace->params, s->key, &dev, tx, &len, fault)) == ST_OK)
-		st = workspace_add(s->workspace, USB_FILE_TX, tx, len, fault);
+		st = workspace_add(s->workspace, WORKFLOW_FILE_TX, tx, len, fault);
 	return st;
 }
 

@@ -263,7 +263,7 @@ static enum status offer_again(struct workspace *d, unsigned int nth, struct fau
 {
 	return nth == guided_folders(d) && !motion_waits(d, TX_ROLL_CHANGE) &&
 	               check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase) ?
-	           guided_take_files(d, nth, USB_FILE_PROPOSAL, fault) :
+	           guided_take_files(d, nth, WORKFLOW_FILE_PROPOSAL, fault) :
 	           ST_OK;
 }
 
@@ -325,7 +325,7 @@ enum status guided_enrol(struct keyring *s, struct fault *fault)
 	enum status st = file_join(out, sizeof(out), d->home, "voters");
 
 	if (st == ST_OK && file_is_there(out)) {   /* an earlier run has made the cards */
-		st = guided_take_files(d, 1, USB_FILE_TX, fault);
+		st = guided_take_files(d, 1, WORKFLOW_FILE_TX, fault);
 		return st == ST_OK ? guided_cards(s, fault) : st;
 	}
 	if (st != ST_OK || (st = guided_ask_list(&v, d->manifest, path, fault)) != ST_OK)
@@ -343,7 +343,7 @@ enum status guided_enrol(struct keyring *s, struct fault *fault)
 		st = enrol_make(NULL, d->audit.election, &request, &v, s->key, fault);
 	}
 	voters_free(&v);
-	if (st != ST_OK || (st = guided_take_files(d, 1, USB_FILE_TX, fault)) != ST_OK ||
+	if (st != ST_OK || (st = guided_take_files(d, 1, WORKFLOW_FILE_TX, fault)) != ST_OK ||
 	    (st = guided_keep_lists(s, fault)) != ST_OK)
 		return st;
 	return guided_cards(s, fault);

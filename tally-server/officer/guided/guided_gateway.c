@@ -23,7 +23,7 @@ static bool find_device(struct params_device *out, const struct workspace *d, un
 	for (size_t i = 0; number >= FIRST_GATEWAY && i < d->files.count; i++) {
 		const struct held_file *s = &d->files.items[i];
 
-		if (s->is_gone || s->is.kind != USB_FILE_TX ||
+		if (s->is_gone || s->is.kind != WORKFLOW_FILE_TX ||
 		    tx_decode(&tx, s->is.bytes, s->is.len) != ST_OK || tx.type != TX_DEVICE ||
 		    tx_device_decode(&waiting, &tx) != ST_OK || waiting.kiosk != number)
 			continue;
@@ -111,7 +111,7 @@ static enum status admit(struct keyring *s, uint16_t index, struct fault *fault)
 	talk_say(TALK_PLAIN, "You are about to approve %s for voting.", device.label);
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = device_make(d->params, s->key, &device, tx, &len, fault)) != ST_OK ||
-	    (st = workspace_add(d, USB_FILE_TX, tx, len, fault)) != ST_OK ||
+	    (st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault)) != ST_OK ||
 	    (st = usb_print(&d->files, "manifest.json", d->manifest->bytes, d->manifest->len, fault)) !=
 	        ST_OK)
 		return st;

@@ -311,7 +311,7 @@ static enum status countersign(struct keyring *s, struct proposal *p, struct fau
 		if ((st = motion_combine(d, p, tx, cap, &len)) != ST_OK)
 			(void)fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));
 		else
-			st = workspace_add(d, USB_FILE_TX, tx, len, fault);
+			st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
 	}
 	official_forget(&o);
 	free(tx);

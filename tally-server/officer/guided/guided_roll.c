@@ -108,10 +108,10 @@ static enum status confirm_changes(void *ctx, const struct correction *what, str
 	return keyring_open(c->keyring, KEYRING_AGREE, fault);
 }
 
-enum status guided_take_files(struct workspace *d, unsigned int nth, enum usb_file_kind kind,
+enum status guided_take_files(struct workspace *d, unsigned int nth, enum workflow_file_kind kind,
                               struct fault *fault)
 {
-	const bool is_roll = kind == USB_FILE_TX;
+	const bool is_roll = kind == WORKFLOW_FILE_TX;
 	const size_t max = is_roll ? LIMIT_TX_BYTES : PROPOSAL_BYTES_MAX;
 	char path[LIMIT_PATH_BYTES], name[32];
 	uint8_t *bytes;
@@ -146,7 +146,8 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 		    (st = correct_with(&d->audit, d->params, v, &ask, fault)) != ST_ROLL)
 			break;
 	opt.out = opt.issued = NULL;
-	if (st != ST_OK || (st = guided_take_files(d, count + 1, USB_FILE_PROPOSAL, fault)) != ST_OK ||
+	if (st != ST_OK ||
+	    (st = guided_take_files(d, count + 1, WORKFLOW_FILE_PROPOSAL, fault)) != ST_OK ||
 	    (st = guided_keep_lists(s, fault)) != ST_OK)
 		return st;
 	if (!d->transport.is_network)

@@ -9,7 +9,7 @@ import struct
 from testlib import read, write_file
 from testlib.polls.joined_election import replace
 
-# As in common/desk/usb_file.h.
+# As in common/desk/workflow_file.h.
 MANIFEST, TX = 4, 8
 OFFICER, REGISTRAR, TRUSTEE = 1, 2, 3
 

@@ -51,7 +51,8 @@ static int setup(void **state)
 	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
-	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, town->m->bytes, town->m->len, &fault),
+	assert_int_equal(workspace_add(&d, WORKFLOW_FILE_MANIFEST, town->m->bytes, town->m->len,
+	                               &fault),
 	                 ST_OK);
 	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	return 0;

@@ -88,10 +88,10 @@ static char *path_of(const char *folder, const char *name)
 	return path;
 }
 
-static void has(enum usb_file_kind kind, enum person_role role, unsigned int number,
+static void has(enum workflow_file_kind kind, enum person_role role, unsigned int number,
                 const char *text)
 {
-	const struct usb_file *found = file_set_find(&s, kind, role, number);
+	const struct workflow_file *found = file_set_find(&s, kind, role, number);
 
 	assert_non_null(found);
 	assert_int_equal(found->len, strlen(text));
@@ -100,11 +100,11 @@ static void has(enum usb_file_kind kind, enum person_role role, unsigned int num
 
 static void files_are_in_both_places_and_named_by_author(void **state)
 {
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
-	assert_int_equal(file_set_add(&s, USB_FILE_SIGNATURE, PERSON_TRUSTEE, 2, "two", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_SIGNATURE, PERSON_TRUSTEE, 2, "two", 3), ST_OK);
 	reload();
-	has(USB_FILE_CARD, PERSON_TRUSTEE, 1, "one");
-	has(USB_FILE_SIGNATURE, PERSON_TRUSTEE, 2, "two");
+	has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one");
+	has(WORKFLOW_FILE_SIGNATURE, PERSON_TRUSTEE, 2, "two");
 	assert_true(file_is_there(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")));
 	assert_true(file_is_there(path_of(store, "2-waiting/01-card--1-ruth-okafor.kalpis")));
 	assert_true(file_is_there(path_of(drive, "2-waiting/02-signed--2-jose-angstrom.kalpis")));
@@ -112,7 +112,7 @@ static void files_are_in_both_places_and_named_by_author(void **state)
 
 static void any_drive_can_replace_a_lost_one(void **state)
 {
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
 	reload();
 	assert_int_equal(unlink(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")), 0);
 	assert_int_equal(rmdir(path_of(drive, "2-waiting")), 0);
@@ -125,7 +125,7 @@ static void any_drive_can_replace_a_lost_one(void **state)
 
 static void a_renamed_copy_is_the_same_file(void **state)
 {
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
 	reload();
 	{
 		char from[LIMIT_PATH_BYTES + 64];
@@ -143,15 +143,15 @@ static void a_renamed_copy_is_the_same_file(void **state)
 
 static void a_newer_file_replaces_its_authors_older_one(void **state)
 {
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
 	reload();
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "new", 3), ST_OK);
-	has(USB_FILE_CARD, PERSON_TRUSTEE, 1, "new");
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "new", 3), ST_OK);
+	has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "new");
 	reload();
 	assert_int_equal(s.count, 1);
-	has(USB_FILE_CARD, PERSON_TRUSTEE, 1, "new");
-	assert_int_equal(file_set_add(&s, USB_FILE_TX, PERSON_TRUSTEE, 1, "a", 1), ST_OK);
-	assert_int_equal(file_set_add(&s, USB_FILE_TX, PERSON_TRUSTEE, 1, "b", 1), ST_OK);
+	has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "new");
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_TX, PERSON_TRUSTEE, 1, "a", 1), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_TX, PERSON_TRUSTEE, 1, "b", 1), ST_OK);
 	assert_int_equal(s.count, 3);   /* transactions do not replace each other */
 }
 
@@ -162,7 +162,7 @@ static void the_roll_of_a_large_town_fits(void **state)
 	static const uint8_t ONE[] = { TX_ROLL, 1 }, OTHER[] = { TX_ROLL, 2 };
 	char name[64];
 
-	assert_int_equal(file_set_add(&s, USB_FILE_TX, PERSON_REGISTRAR, 1, ONE, 2), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_TX, PERSON_REGISTRAR, 1, ONE, 2), ST_OK);
 	reload();
 	assert_true(file_is_there(path_of(drive, "2-waiting/05-roll--1-piet-vos.kalpis")));
 	for (int i = 2; i <= PARTS; i++) {
@@ -172,7 +172,7 @@ static void the_roll_of_a_large_town_fits(void **state)
 		assert_non_null(f = fopen(path_of(drive, name), "we"));
 		assert_int_equal(fclose(f), 0);
 	}
-	assert_int_equal(file_set_add(&s, USB_FILE_TX, PERSON_REGISTRAR, 1, OTHER, 2), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_TX, PERSON_REGISTRAR, 1, OTHER, 2), ST_OK);
 	reload();
 	assert_int_equal(s.count, 2);
 	assert_true(file_is_there(path_of(drive, "2-waiting/05-roll--1-piet-vos-101.kalpis")));
@@ -184,17 +184,18 @@ static void foreign_and_broken_files_are_left_alone(void **state)
 	uint8_t *bytes;
 	size_t len;
 
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one", 3), ST_OK);
 	reload();
 	assert_int_equal(usb_read(&other, drive, "", (const uint8_t *)"another election", &fault),
 	                 ST_OK);
 	assert_int_equal(other.count, 0);
 	assert_int_equal(other.foreign, 1);
-	assert_int_equal(file_set_add(&other, USB_FILE_CARD, PERSON_TRUSTEE, 1, "foreign", 7), ST_OK);
+	assert_int_equal(file_set_add(&other, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "foreign", 7),
+	                 ST_OK);
 	assert_int_equal(usb_write(&other, &people, NULL, &fault), ST_OK);
 	file_set_free(&other);
 	assert_int_equal(file_read(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis"), &bytes,
-	                           &len, USB_FILE_BYTES_MAX), ST_OK);
+	                           &len, WORKFLOW_FILE_BYTES_MAX), ST_OK);
 	assert_int_equal(file_write(path_of(drive, "cut.kalpis"), bytes, len - 1, FILE_NEW,
 	                            FILE_PUBLIC), ST_OK);
 	free(bytes);
@@ -204,7 +205,7 @@ static void foreign_and_broken_files_are_left_alone(void **state)
 	assert_int_equal(usb_read(&s, drive, store, WORKFLOW_ID, &fault), ST_OK);
 	assert_int_equal(s.foreign, 1);
 	assert_int_equal(s.broken, 1);
-	has(USB_FILE_CARD, PERSON_TRUSTEE, 1, "one");
+	has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "one");
 	reload();
 	assert_true(file_is_there(path_of(drive, "cut.kalpis")));
 	assert_true(file_is_there(path_of(drive, "letter.txt")));
@@ -213,7 +214,7 @@ static void foreign_and_broken_files_are_left_alone(void **state)
 
 static void obsolete_files_are_deleted(void **state)
 {
-	assert_int_equal(file_set_add(&s, USB_FILE_TX, PERSON_TRUSTEE, 1, "a", 1), ST_OK);
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_TX, PERSON_TRUSTEE, 1, "a", 1), ST_OK);
 	reload();
 	assert_int_equal(s.count, 1);
 	s.items[0].is_gone = true;
@@ -328,11 +329,12 @@ static void an_unsynced_change_takes_precedence(void **state)
 
 	(void)snprintf(waiting, sizeof(waiting), "%s", path_of(drive, "2-waiting"));
 	(void)snprintf(aside, sizeof(aside), "%s/aside", scratch_folder());
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[0], strlen(text[0])),
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[0],
+	                              strlen(text[0])),
 	                 ST_OK);
 	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
-		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
+		assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
 		                              strlen(text[i])),
 		                 ST_OK);
 		assert_int_equal(rename(waiting, aside), 0);
@@ -342,23 +344,24 @@ static void an_unsynced_change_takes_precedence(void **state)
 		assert_int_equal(rename(aside, waiting), 0);
 		file_set_free(&s);
 		assert_int_equal(usb_read(&s, drive, store, WORKFLOW_ID, &fault), ST_OK);
-		has(USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
+		has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
 		reload();
 		assert_int_equal(s.count, 1);
-		has(USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
+		has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
 	}
 	/* Once the change is on the drive, the drive's version takes precedence again. */
 	{
 		struct file_set other;
 
 		assert_int_equal(usb_read(&other, drive, "", WORKFLOW_ID, &fault), ST_OK);
-		assert_int_equal(file_set_add(&other, USB_FILE_CARD, PERSON_TRUSTEE, 1, "five", 4), ST_OK);
+		assert_int_equal(file_set_add(&other, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "five", 4),
+		                 ST_OK);
 		assert_int_equal(usb_write(&other, &people, NULL, &fault), ST_OK);
 		file_set_free(&other);
 	}
 	file_set_free(&s);
 	assert_int_equal(usb_read(&s, drive, store, WORKFLOW_ID, &fault), ST_OK);
-	has(USB_FILE_CARD, PERSON_TRUSTEE, 1, "five");
+	has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, "five");
 }
 
 /* The drive is unplugged before the write, and plugged in again. */
@@ -366,11 +369,12 @@ static void a_returning_drive_is_updated(void **state)
 {
 	static const char *const text[] = { "one", "two", "three" };
 
-	assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[0], strlen(text[0])),
+	assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[0],
+	                              strlen(text[0])),
 	                 ST_OK);
 	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
-		assert_int_equal(file_set_add(&s, USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
+		assert_int_equal(file_set_add(&s, WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[i],
 		                              strlen(text[i])),
 		                 ST_OK);
 		assert_int_equal(usb_move(&s, ""), ST_OK);
@@ -378,7 +382,7 @@ static void a_returning_drive_is_updated(void **state)
 		assert_int_equal(usb_move(&s, drive), ST_OK);
 		reload();
 		assert_int_equal(s.count, 1);
-		has(USB_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
+		has(WORKFLOW_FILE_CARD, PERSON_TRUSTEE, 1, text[i]);
 	}
 }
 

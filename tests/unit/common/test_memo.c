@@ -43,7 +43,8 @@ static int setup(void **state)
 	                 ST_OK);
 	memcpy(which, d.files.workflow_id, sizeof(which));
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
-	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
+	assert_int_equal(workspace_add(&d, WORKFLOW_FILE_MANIFEST, t->m->bytes, t->m->len, &fault),
+	                 ST_OK);
 	save_and_close();
 	f = fopen(scratch_path("kalpis/chain.kalpis"), "wb");
 	assert_non_null(f);

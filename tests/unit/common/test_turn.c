@@ -18,7 +18,7 @@ static struct workspace d;
 static struct fault fault;
 
 /* Adds this person's file, and returns the name of the next person. */
-static const char *after(enum person_role role, unsigned int number, enum usb_file_kind kind)
+static const char *after(enum person_role role, unsigned int number, enum workflow_file_kind kind)
 {
 	const struct person *next;
 
@@ -34,13 +34,13 @@ static void the_drive_goes_to_whoever_has_something_to_do(void **state)
 	                                 PEOPLE, sizeof(PEOPLE) - 1, &fault),
 	                 ST_OK);
 	assert_int_equal(turn_step(&d), 1);
-	assert_string_equal(after(PERSON_OFFICER, 1, USB_FILE_CARD), "Ben");
-	assert_string_equal(after(PERSON_SERVER, 1, USB_FILE_SERVER), "Nina");
-	assert_string_equal(after(PERSON_SERVER, 2, USB_FILE_SERVER), "Ruth");
+	assert_string_equal(after(PERSON_OFFICER, 1, WORKFLOW_FILE_CARD), "Ben");
+	assert_string_equal(after(PERSON_SERVER, 1, WORKFLOW_FILE_SERVER), "Nina");
+	assert_string_equal(after(PERSON_SERVER, 2, WORKFLOW_FILE_SERVER), "Ruth");
 	/* People may act in any order, and anybody who was skipped is named next. */
-	assert_string_equal(after(PERSON_REGISTRAR, 1, USB_FILE_CARD), "Ruth");
-	assert_string_equal(after(PERSON_TRUSTEE, 2, USB_FILE_CARD), "Ruth");
-	assert_string_equal(after(PERSON_TRUSTEE, 1, USB_FILE_CARD), "Anna");
+	assert_string_equal(after(PERSON_REGISTRAR, 1, WORKFLOW_FILE_CARD), "Ruth");
+	assert_string_equal(after(PERSON_TRUSTEE, 2, WORKFLOW_FILE_CARD), "Ruth");
+	assert_string_equal(after(PERSON_TRUSTEE, 1, WORKFLOW_FILE_CARD), "Anna");
 	assert_true(turn_awaits(&d, people_find(&d.people, PERSON_OFFICER, 1)));
 	workspace_close(&d);
 	scratch_remove();
@@ -69,7 +69,7 @@ static void remaining_trustees_are_counted_from_the_chain(void **state)
 static void a_server_at_the_address_of_another_has_moved(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
-	struct held_file item = { .is = { .kind = USB_FILE_SERVER, .role = PERSON_SERVER } };
+	struct held_file item = { .is = { .kind = WORKFLOW_FILE_SERVER, .role = PERSON_SERVER } };
 	struct workspace mine = { .manifest = t->m, .files = { .items = &item, .count = 1 } };
 	const struct card *card = &t->m->trustees[1];
 	struct pubfile keys = { .is_kiosk = false };

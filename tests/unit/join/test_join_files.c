@@ -53,7 +53,8 @@ static int setup(void **state)
 	assert_int_equal(workspace_begin(&d, network, home, PEOPLE, sizeof(PEOPLE) - 1, &fault), ST_OK);
 	memcpy(organiser.workflow_id, d.files.workflow_id, sizeof(organiser.workflow_id));
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
-	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
+	assert_int_equal(workspace_add(&d, WORKFLOW_FILE_MANIFEST, t->m->bytes, t->m->len, &fault),
+	                 ST_OK);
 	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	workspace_close(&d);
 	return 0;
@@ -540,8 +541,8 @@ static bool is_taken_from(unsigned int slot, enum person_role role, enum tx_type
 {
 	static uint8_t list[256];
 	const uint8_t tx[] = { (uint8_t)type, 0 };
-	struct usb_file file = {
-		.kind = USB_FILE_TX, .role = role, .number = 1, .bytes = tx, .len = 2
+	struct workflow_file file = {
+		.kind = WORKFLOW_FILE_TX, .role = role, .number = 1, .bytes = tx, .len = 2
 	};
 	struct member reader = organiser;
 	struct transport network;
@@ -549,7 +550,7 @@ static bool is_taken_from(unsigned int slot, enum person_role role, enum tx_type
 	size_t len;
 
 	memcpy(file.workflow_id, organiser.workflow_id, sizeof(file.workflow_id));
-	assert_int_equal(usb_file_encode(&file, list + 4, sizeof(list) - 4, &len), ST_OK);
+	assert_int_equal(workflow_file_encode(&file, list + 4, sizeof(list) - 4, &len), ST_OK);
 	list[3] = (uint8_t)len;
 	reader.slot = 2;
 	snapshot_free(s);
@@ -560,7 +561,7 @@ static bool is_taken_from(unsigned int slot, enum person_role role, enum tx_type
 	assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"),
 	                                   organiser.workflow_id, &fault),
 	                 ST_FORMAT); /* there is no list of people */
-	is_taken = file_set_find(&s->workspace.files, USB_FILE_TX, role, 1) != NULL;
+	is_taken = file_set_find(&s->workspace.files, WORKFLOW_FILE_TX, role, 1) != NULL;
 	workspace_close(&s->workspace);
 	return is_taken;
 }
@@ -577,7 +578,7 @@ static void no_official_can_hold_up_the_count_with_a_ballot(void **state)
 static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 {
 	static uint8_t list[256];
-	struct usb_file memo = { .kind = USB_FILE_MEMO,
+	struct workflow_file memo = { .kind = WORKFLOW_FILE_MEMO,
 		                     .role = PERSON_REGISTRAR,
 		                     .number = 1,
 		                     .bytes = (const uint8_t *)"\1",
@@ -587,7 +588,7 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 	size_t len;
 
 	memcpy(memo.workflow_id, organiser.workflow_id, sizeof(memo.workflow_id));
-	assert_int_equal(usb_file_encode(&memo, list + 4, sizeof(list) - 4, &len), ST_OK);
+	assert_int_equal(workflow_file_encode(&memo, list + 4, sizeof(list) - 4, &len), ST_OK);
 	list[3] = (uint8_t)len;
 	registrar.slot = SLOT_REGISTRAR;
 	snapshot_free(s);
@@ -602,8 +603,8 @@ static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
 		assert_int_equal(workspace_open_on(&s->workspace, network, scratch_path("home"),
 		                                   organiser.workflow_id, &fault),
 		                 ST_FORMAT);
-		assert_int_equal(file_set_find(&s->workspace.files, USB_FILE_MEMO, PERSON_REGISTRAR, 1) !=
-		                     NULL,
+		assert_int_equal(file_set_find(&s->workspace.files, WORKFLOW_FILE_MEMO, PERSON_REGISTRAR,
+		                               1) != NULL,
 		                 !is_separate);
 		workspace_close(&s->workspace);
 	}
@@ -617,8 +618,8 @@ static void approve(const struct proposal *p, unsigned int signer, unsigned int 
 	size_t len;
 
 	assert_int_equal(approval_file_write(p, &a, bytes, sizeof(bytes), &len), ST_OK);
-	assert_int_equal(file_set_add(&s->workspace.files, USB_FILE_APPROVAL, PERSON_TRUSTEE, author,
-	                              bytes, len),
+	assert_int_equal(file_set_add(&s->workspace.files, WORKFLOW_FILE_APPROVAL, PERSON_TRUSTEE,
+	                              author, bytes, len),
 	                 ST_OK);
 }
 
@@ -645,7 +646,7 @@ static void each_trustee_counts_once_and_for_one_proposal(void **state)
 	assert_int_equal(motion_combine(d, &plain, tx, sizeof(tx), &len), ST_OK);
 	assert_int_equal(workspace_take_chain(d, d->chain.path, &fault), ST_OK);
 	for (size_t i = 0; i < d->files.count; i++)
-		if (d->files.items[i].is.kind == USB_FILE_APPROVAL)
+		if (d->files.items[i].is.kind == WORKFLOW_FILE_APPROVAL)
 			assert_int_equal(d->files.items[i].is_gone, d->files.items[i].is.number == 2);
 }
 

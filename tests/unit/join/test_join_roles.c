@@ -22,12 +22,14 @@ static void each_role_makes_only_its_own_transactions(void **state)
 	for (enum person_role role = PERSON_OFFICER; role <= PERSON_LAST; role++)
 		for (unsigned int type = 0; type <= UINT8_MAX; type++) {
 			const uint8_t tx = (uint8_t)type;
-			struct usb_file file = { .kind = USB_FILE_TX, .role = role, .bytes = &tx, .len = 1 };
+			struct workflow_file file = {
+				.kind = WORKFLOW_FILE_TX, .role = role, .bytes = &tx, .len = 1
+			};
 
 			assert_int_equal(slot_is_foreign_tx(&file), type >= 32 || !(MADE[role] >> type & 1));
 			file.len = 0;
 			assert_true(slot_is_foreign_tx(&file));
-			file.kind = USB_FILE_MEMO;
+			file.kind = WORKFLOW_FILE_MEMO;
 			assert_false(slot_is_foreign_tx(&file));
 		}
 }
@@ -46,12 +48,14 @@ static void no_memo_withdraws_a_late_report(void **state)
 	                                     sizeof(approval), &len),
 	                 ST_OK);
 	assert_int_equal(file_set_begin(s, "", ID), ST_OK);
-	assert_int_equal(file_set_add(s, USB_FILE_PROPOSAL, PERSON_OFFICER, 1, "own", 3), ST_OK);
-	assert_int_equal(file_set_add(s, USB_FILE_PROPOSAL, PERSON_MACHINE, 1, "late", 4), ST_OK);
-	assert_int_equal(file_set_add(s, USB_FILE_APPROVAL, PERSON_TRUSTEE, 1, approval, len), ST_OK);
+	assert_int_equal(file_set_add(s, WORKFLOW_FILE_PROPOSAL, PERSON_OFFICER, 1, "own", 3), ST_OK);
+	assert_int_equal(file_set_add(s, WORKFLOW_FILE_PROPOSAL, PERSON_MACHINE, 1, "late", 4), ST_OK);
+	assert_int_equal(file_set_add(s, WORKFLOW_FILE_APPROVAL, PERSON_TRUSTEE, 1, approval, len),
+	                 ST_OK);
 	for (size_t i = 0; i < FILES; i++)
 		memcpy(memo + 1 + i * CHECKSUM, s->items[i].bytes + s->items[i].len - CHECKSUM, CHECKSUM);
-	assert_int_equal(file_set_add(s, USB_FILE_MEMO, PERSON_OFFICER, 1, memo, sizeof(memo)), ST_OK);
+	assert_int_equal(file_set_add(s, WORKFLOW_FILE_MEMO, PERSON_OFFICER, 1, memo, sizeof(memo)),
+	                 ST_OK);
 	memo_apply(&d);
 	for (size_t i = 0; i < FILES; i++)
 		assert_int_equal(s->items[i].is_gone, i == 0);

@@ -51,8 +51,8 @@ static bool try_step(unsigned int number, enum key key)
 	opt.has_declared = key == DECLARED_SPARE_KEY;
 	works = guided_step(g) == ST_OK && files->count > before;
 	opt.has_declared = false;
-	if (works && files->items[before].is.kind == USB_FILE_TX && !is_blocked) {
-		const struct usb_file *made = &files->items[before].is;
+	if (works && files->items[before].is.kind == WORKFLOW_FILE_TX && !is_blocked) {
+		const struct workflow_file *made = &files->items[before].is;
 		const struct town_tx tx = { (uint8_t *)(uintptr_t)made->bytes, made->len };
 
 		works = town_try(&g->town, &tx) == ST_OK;

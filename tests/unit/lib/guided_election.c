@@ -147,7 +147,7 @@ static bool submit_transactions(struct guided_election *g)
 	for (const struct held_file *s = files->items; s < files->items + files->count; s++) {
 		const struct town_tx tx = { (uint8_t *)(uintptr_t)s->is.bytes, s->is.len };
 
-		if (!s->is_gone && s->is.kind == USB_FILE_TX && town_try(&g->town, &tx) == ST_OK)
+		if (!s->is_gone && s->is.kind == WORKFLOW_FILE_TX && town_try(&g->town, &tx) == ST_OK)
 			town_block_one(&g->town, town_tx_copy(&tx));
 	}
 	return g->town.blocks > before;

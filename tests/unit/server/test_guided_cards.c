@@ -120,7 +120,8 @@ static int setup(void **state)
 	                 ST_OK);
 	memcpy(which, d.files.workflow_id, sizeof(which));
 	d.me = *people_find(&d.people, PERSON_OFFICER, 1);
-	assert_int_equal(workspace_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
+	assert_int_equal(workspace_add(&d, WORKFLOW_FILE_MANIFEST, t->m->bytes, t->m->len, &fault),
+	                 ST_OK);
 	assert_int_equal(workspace_save(&d, &fault), ST_OK);
 	workspace_close(&d);
 	assert_int_equal(workspace_open(&d, scratch_folder(), scratch_path("home"), which, &fault),

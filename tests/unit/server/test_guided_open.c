@@ -127,9 +127,9 @@ static void visit(char format, int opens)
 	assert_int_equal(act_propose(t->e, TX_OPEN, body, sizeof(body), &p.tx_len), ST_OK);
 	for (unsigned int i = 0; i < APPROVALS; i++) {
 		struct approval a = acts_approve(t, &p, i + 1);
-		struct usb_file *is = &items[i].is;
+		struct workflow_file *is = &items[i].is;
 
-		*is = (struct usb_file){ .kind = USB_FILE_APPROVAL,
+		*is = (struct workflow_file){ .kind = WORKFLOW_FILE_APPROVAL,
 			                     .role = PERSON_TRUSTEE,
 			                     .number = (uint8_t)(i + 1),
 			                     .bytes = encoded[i] };
@@ -189,7 +189,7 @@ static void the_author_of_a_refused_proposal_is_named(void **state)
 		"registrar\tPiet\t\n\n{}";
 	static const uint8_t PAPER[] = { TX_CARD_CHANGE, 0 };
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	struct held_file item = { .is = { .kind = USB_FILE_TX,
+	struct held_file item = { .is = { .kind = WORKFLOW_FILE_TX,
 		                              .role = PERSON_OFFICER,
 		                              .number = 1,
 		                              .bytes = PAPER,

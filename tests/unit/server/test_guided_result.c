@@ -59,15 +59,15 @@ static void refusing_one_proposal_shows_the_next(void **state)
 	for (size_t i = 0; i < 2; i++) {
 		const struct draft_request request = { .kind = "correction", .texts = TEXTS, .texts_len = 2,
 		                                       .contest = i == 0 ? "mayor" : "parks" };
-		struct usb_file *is = &items[i].is;
+		struct workflow_file *is = &items[i].is;
 		struct proposal p;
 
 		assert_int_equal(draft_make(&p, tx[i], sizeof(tx[i]), TX_NOTICE, &request, t->e, &fault),
 		                 ST_OK);
 		p.by[0] = acts_approve(t, &p, ACT_OFFICER);
 		p.by_len = 1;
-		*is = (struct usb_file){
-			.kind = USB_FILE_PROPOSAL, .role = PERSON_OFFICER, .number = 1, .bytes = encoded[i]
+		*is = (struct workflow_file){
+			.kind = WORKFLOW_FILE_PROPOSAL, .role = PERSON_OFFICER, .number = 1, .bytes = encoded[i]
 		};
 		assert_int_equal(proposal_encode(&p, encoded[i], sizeof(encoded[i]), &is->len), ST_OK);
 	}
@@ -118,9 +118,10 @@ static void an_end_that_names_a_kiosk_has_a_warning(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	uint8_t tx[256], encoded[1024];
-	struct held_file item = {
-		.is = { .kind = USB_FILE_APPROVAL, .role = PERSON_TRUSTEE, .number = 1, .bytes = encoded }
-	};
+	struct held_file item = { .is = { .kind = WORKFLOW_FILE_APPROVAL,
+		                              .role = PERSON_TRUSTEE,
+		                              .number = 1,
+		                              .bytes = encoded } };
 	struct workspace d = { .has_chain = true, .files = { .items = &item, .count = 1 } };
 	struct proposal p = { .tx = tx };
 	struct fault fault = { 0 };

@@ -8,8 +8,9 @@
 #include "common/http/envelope.h"
 #include "tally-server/hosted/election/base/dir.h"
 
-/* Answers a request (election/api_request.h). If the request returns or changes the meeting's state,
- * the response's head includes "facts", the summary of that state that the supervisor stores. */
+/* Answers a request (election/api_request.h). If the request returns or changes the meeting's
+ * state, the response's head includes "facts", the summary of that state that the supervisor
+ * stores. */
 void web_api_answer(struct envelope *response, const struct envelope *request,
                     const struct dir *home, const struct dir *hosted);
 /* Adds "facts" to the response after another handler, such as the member list's, made a change. */

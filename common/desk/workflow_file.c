@@ -1,8 +1,8 @@
 /*
- * usb_file.c: encodes and decodes the workflow files on the election's USB drive.  Each has a few
- * header fields, its content, and a SHA-256 checksum.
+ * workflow_file.c: encodes and decodes the workflow files that every transport carries.  Each has a
+ * few header fields, its content, and a SHA-256 checksum.
  */
-#include "common/desk/usb_file.h"
+#include "common/desk/workflow_file.h"
 
 #include "common/base/nonstring.h"
 #include "common/base/reader.h"
@@ -14,12 +14,13 @@
 
 static const char MAGIC[16] NONSTRING = "kalpis-docket-1\n";
 
-bool usb_file_is(const void *bytes, size_t len)
+bool workflow_file_is(const void *bytes, size_t len)
 {
 	return len >= sizeof(MAGIC) && memcmp(bytes, MAGIC, sizeof(MAGIC)) == 0;
 }
 
-enum status usb_file_encode(const struct usb_file *s, uint8_t *out, size_t cap, size_t *len)
+enum status workflow_file_encode(const struct workflow_file *s, uint8_t *out, size_t cap,
+                                 size_t *len)
 {
 	uint8_t sum[HASH256_BYTES];
 	struct writer w;
@@ -38,7 +39,7 @@ enum status usb_file_encode(const struct usb_file *s, uint8_t *out, size_t cap, 
 	return writer_end(&w, len);
 }
 
-static enum status read_fields(struct usb_file *out, struct reader *r)
+static enum status read_fields(struct workflow_file *out, struct reader *r)
 {
 	uint8_t kind, role;
 	enum status st;
@@ -46,23 +47,23 @@ static enum status read_fields(struct usb_file *out, struct reader *r)
 	if ((st = reader_bytes(r, out->workflow_id, sizeof(out->workflow_id))) != ST_OK ||
 	    (st = reader_u8(r, &kind)) != ST_OK || (st = reader_u8(r, &role)) != ST_OK ||
 	    (st = reader_u8(r, &out->number)) != ST_OK ||
-	    (st = reader_vec32(r, &out->bytes, &out->len, USB_FILE_PAYLOAD_MAX)) != ST_OK)
+	    (st = reader_vec32(r, &out->bytes, &out->len, WORKFLOW_FILE_PAYLOAD_MAX)) != ST_OK)
 		return st;
-	if (kind == 0 || kind > USB_FILE_KINDS || role == 0 || role > PERSON_LAST)
+	if (kind == 0 || kind > WORKFLOW_FILE_KINDS || role == 0 || role > PERSON_LAST)
 		return ST_VERSION;
-	out->kind = (enum usb_file_kind)kind;
+	out->kind = (enum workflow_file_kind)kind;
 	out->role = (enum person_role)role;
 	return ST_OK;
 }
 
-enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len)
+enum status workflow_file_decode(struct workflow_file *out, const void *bytes, size_t len)
 {
 	uint8_t sum[HASH256_BYTES], magic[sizeof(MAGIC)];
-	struct usb_file s;
+	struct workflow_file s;
 	struct reader r;
 	enum status st;
 
-	if (!usb_file_is(bytes, len) || len < sizeof(MAGIC) + sizeof(sum))
+	if (!workflow_file_is(bytes, len) || len < sizeof(MAGIC) + sizeof(sum))
 		return ST_FORMAT;
 	hash256(sum, bytes, len - sizeof(sum));
 	if (memcmp(sum, (const uint8_t *)bytes + len - sizeof(sum), sizeof(sum)) != 0)
@@ -75,32 +76,32 @@ enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len)
 	return ST_OK;
 }
 
-static enum tx_type type_of(const struct usb_file *s)
+static enum tx_type type_of(const struct workflow_file *s)
 {
 	/* Find the byte that gives the transaction's type.  In an approval it follows the length field;
 	 * in a proposal it follows the magic number, election id and length field. */
-	size_t at = s->kind == USB_FILE_APPROVAL ? 4 : s->kind == USB_FILE_PROPOSAL ? 52 : 0;
+	size_t at = s->kind == WORKFLOW_FILE_APPROVAL ? 4 : s->kind == WORKFLOW_FILE_PROPOSAL ? 52 : 0;
 
 	return s->len > at && tx_is_known(s->bytes[at]) ? (enum tx_type)s->bytes[at] : TX_GENESIS;
 }
 
-bool usb_file_is_one_per_author(enum usb_file_kind kind)
+bool workflow_file_is_one_per_author(enum workflow_file_kind kind)
 {
-	return kind < USB_FILE_TX || kind == USB_FILE_MEMO;
+	return kind < WORKFLOW_FILE_TX || kind == WORKFLOW_FILE_MEMO;
 }
 
-const char *usb_file_word(const struct usb_file *s)
+const char *workflow_file_word(const struct workflow_file *s)
 {
 	static const char *const word[] = {
-		[USB_FILE_PEOPLE] = "people",    [USB_FILE_SERVER] = "server",
-		[USB_FILE_CARD] = "card",        [USB_FILE_MANIFEST] = "ballot",
-		[USB_FILE_SIGNATURE] = "signed", [USB_FILE_STARTED] = "runs",
-		[USB_FILE_MACHINE] = "machine",
+		[WORKFLOW_FILE_PEOPLE] = "people",    [WORKFLOW_FILE_SERVER] = "server",
+		[WORKFLOW_FILE_CARD] = "card",        [WORKFLOW_FILE_MANIFEST] = "ballot",
+		[WORKFLOW_FILE_SIGNATURE] = "signed", [WORKFLOW_FILE_STARTED] = "runs",
+		[WORKFLOW_FILE_MACHINE] = "machine",
 	};
 
-	if (s->kind == USB_FILE_MEMO)
+	if (s->kind == WORKFLOW_FILE_MEMO)
 		return "note";
-	return s->kind < USB_FILE_TX ? word[s->kind] : tx_type_name(type_of(s));
+	return s->kind < WORKFLOW_FILE_TX ? word[s->kind] : tx_type_name(type_of(s));
 }
 
 static unsigned int step_of(enum tx_type type)
@@ -146,11 +147,11 @@ static unsigned int step_of(enum tx_type type)
 	return 9;
 }
 
-unsigned int usb_file_step(const struct usb_file *s)
+unsigned int workflow_file_step(const struct workflow_file *s)
 {
-	if (s->kind >= USB_FILE_TX && s->kind != USB_FILE_MEMO)
+	if (s->kind >= WORKFLOW_FILE_TX && s->kind != WORKFLOW_FILE_MEMO)
 		return step_of(type_of(s));
-	if (s->kind == USB_FILE_MACHINE || s->kind == USB_FILE_MEMO)
+	if (s->kind == WORKFLOW_FILE_MACHINE || s->kind == WORKFLOW_FILE_MEMO)
 		return 5;
-	return s->kind >= USB_FILE_MANIFEST ? 2 : 1;
+	return s->kind >= WORKFLOW_FILE_MANIFEST ? 2 : 1;
 }
