@@ -83,7 +83,7 @@ NET_SRC    := $(wildcard common/net/*.c)
 PAPER_SRC  := $(wildcard common/paper/*.c common/print/*.c)
 # Only the HTTP servers link this, so the other programs build without libmicrohttpd.
 HTTPD_SRC  := common/http/peers.c
-COMMON_SRC := $(filter-out $(NET_SRC) $(PAPER_SRC) $(HTTPD_SRC),$(wildcard common/*/*.c))
+COMMON_SRC := $(filter-out $(NET_SRC) $(PAPER_SRC) $(HTTPD_SRC),$(wildcard common/*/*.c common/*/*/*.c))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 LIBCRYPTO := $(BUILD)/lib/libkcrypto.a

@@ -1,26 +1,18 @@
 /*
- * file_set.c: reads and merges the election's files from the USB drive and from the laptop's
- * copy.  The files are archives and workflow files (see workflow_file.h).
- *
- * Of two files of one kind and author, the drive keeps the newer, unless the laptop holds that
- * person's key, or its file `not-on-the-stick` lists the other by its last 32 bytes. An official
- * retracts a file with a memo that names those bytes (memo.h). A new file is synced and read back
- * before the old one is deleted.
+ * file_set.c: holds the workflow files and archives that a transport has brought.
  */
 #include "common/desk/file_set.h"
 
 #include "common/base/file.h"
-#include "common/desk/file_set_impl.h"
 #include "common/desk/kept_chain.h"
 #include "common/ledger/archive.h"
 #include "common/ledger/transaction.h"
+#include "common/transport/usb/usb_impl.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-
-enum { HEAD_BYTES = 16, FOLDERS_MAX = 16 };
 
 static const size_t FAT_MAX = UINT32_MAX;   /* FAT32's maximum file size */
 
@@ -111,24 +103,9 @@ static bool is_same_slot(const struct workflow_file *a, const struct workflow_fi
 	       a->number == b->number;
 }
 
-/* Is the key of the file's author on this laptop?  Then the file was made here, so the laptop's
- * copy of it is at least as new as the drive's. */
-static bool is_own(const struct file_set *s, const struct workflow_file *is)
+enum status file_set_intern(struct file_set *s, size_t *at, const struct workflow_file *is,
+                            uint8_t *bytes, size_t len, bool is_ahead)
 {
-	char path[LIMIT_PATH_BYTES];
-	int len = snprintf(path, sizeof(path), "%s/../%s-%u.key", s->store, people_role_name(is->role),
-	                   is->number);
-
-	return len > 0 && len < LIMIT_PATH_BYTES && file_is_there(path);
-}
-
-/* Takes ownership of bytes, and adds the file unless an identical one is known.  Sets *at to its
- * index, or to FILE_SET_NONE if a newer file by the same author supersedes it. */
-static enum status intern(struct file_set *s, size_t *at, const struct workflow_file *is,
-                          uint8_t *bytes, size_t len, bool on_drive)
-{
-	bool is_ahead = usb_is_unsynced(s, bytes, len) ||
-	                (!on_drive && workflow_file_is_one_per_author(is->kind) && is_own(s, is));
 	struct held_file *more;
 
 	for (*at = 0; *at < s->count; (*at)++)
@@ -158,24 +135,6 @@ static enum status intern(struct file_set *s, size_t *at, const struct workflow_
 	return ST_OK;
 }
 
-static enum status take_item(struct file_set *s, struct usb_location *f, const char *path)
-{
-	struct workflow_file is;
-	uint8_t *bytes;
-	size_t len;
-	enum status st = file_read(path, &bytes, &len, WORKFLOW_FILE_BYTES_MAX);
-
-	if (st == ST_OK && (st = workflow_file_decode(&is, bytes, len)) == ST_OK &&
-	    memcmp(is.workflow_id, s->workflow_id, sizeof(is.workflow_id)) == 0) {
-		f->is_ours = true;
-		return intern(s, &f->item, &is, bytes, len, f->on_drive);
-	}
-	s->broken += st != ST_OK;
-	s->foreign += st == ST_OK;
-	free(bytes);
-	return ST_OK;
-}
-
 enum status file_set_take_file(struct file_set *s, const uint8_t *bytes, size_t len)
 {
 	uint8_t *copy = malloc(len);
@@ -185,7 +144,7 @@ enum status file_set_take_file(struct file_set *s, const uint8_t *bytes, size_t 
 	                                      workflow_file_decode(&is, memcpy(copy, bytes, len), len);
 
 	if (st == ST_OK && memcmp(is.workflow_id, s->workflow_id, sizeof(is.workflow_id)) == 0)
-		return intern(s, &at, &is, copy, len, true);
+		return file_set_intern(s, &at, &is, copy, len, false);
 	free(copy);
 	s->foreign += st == ST_OK;
 	return st;
@@ -215,67 +174,6 @@ enum status file_set_take_chain(struct file_set *s, const char *path)
 	return ST_OK;
 }
 
-enum status usb_list_file(struct file_set *s, struct usb_location f, const char *path)
-{
-	struct usb_location *more = realloc(s->files, (s->files_len + 1) * sizeof(*more));
-
-	if (more == NULL)
-		return ST_NO_MEMORY;
-	s->files = more;
-	if ((f.path = strdup(path)) == NULL)
-		return ST_NO_MEMORY;
-	more[s->files_len++] = f;
-	return ST_OK;
-}
-
-/* Reads a workflow file, an archive or a piece of an archive.  Other files are ignored. */
-static enum status take_file(struct file_set *s, const char *path, bool on_drive)
-{
-	struct usb_location f = { .on_drive = on_drive, .item = FILE_SET_NONE };
-	uint8_t head[HEAD_BYTES];
-	FILE *file = fopen(path, "rbe");
-	size_t len = file == NULL ? 0 : fread(head, 1, sizeof(head), file);
-	enum status st;
-
-	if (file != NULL)
-		(void)fclose(file);
-	if (usb_part_is(head, len))
-		return on_drive ? usb_part_take(s, path) : ST_OK;
-	if (!workflow_file_is(head, len) && !archive_is(head, len))
-		return ST_OK;
-	st = workflow_file_is(head, len) ? take_item(s, &f, path) : file_set_take_chain(s, path);
-	return st == ST_OK ? usb_list_file(s, f, path) : st;
-}
-
-/* --- folders --------------------------------------------------------------------------------- */
-
-/* Reads the folder and up to FOLDERS_MAX of its immediate subfolders, except the result folder. */
-static enum status read_place(struct file_set *s, const char *folder, bool on_drive)
-{
-	char path[LIMIT_PATH_BYTES], inner[FOLDERS_MAX][LIMIT_PATH_BYTES / 8];
-	size_t inner_len = 0;
-	enum status st = ST_OK;
-
-	for (size_t at = 0; at <= inner_len && st == ST_OK; at++) {
-		const char *here = at == 0 ? folder : inner[at - 1];
-		struct file_names names;
-
-		if (file_list(&names, here, FILE_SET_MAX) != ST_OK)
-			continue;
-		for (size_t i = 0; i < names.count && st == ST_OK; i++) {
-			if (strcmp(names.name[i], USB_RESULT_FOLDER) == 0 ||
-			    file_join(path, sizeof(path), here, names.name[i]) != ST_OK)
-				continue;
-			if (!file_is_folder(path))
-				st = take_file(s, path, on_drive);
-			else if (at == 0 && inner_len < FOLDERS_MAX && strlen(path) < sizeof(inner[0]))
-				memcpy(inner[inner_len++], path, strlen(path) + 1);
-		}
-		file_names_free(&names);
-	}
-	return st;
-}
-
 enum status file_set_begin(struct file_set *s, const char *folder,
                            const uint8_t workflow_id[static WORKFLOW_ID_BYTES])
 {
@@ -285,26 +183,6 @@ enum status file_set_begin(struct file_set *s, const char *folder,
 		return ST_LIMIT;
 	memcpy(s->folder, folder, strlen(folder) + 1);
 	return ST_OK;
-}
-
-enum status usb_read(struct file_set *s, const char *folder, const char *store,
-                     const uint8_t workflow_id[static WORKFLOW_ID_BYTES], struct fault *fault)
-{
-	enum status st;
-
-	if (file_set_begin(s, folder, workflow_id) != ST_OK || strlen(store) >= sizeof(s->store))
-		return fault_set(fault, ST_LIMIT, "the folder name is too long");
-	memcpy(s->store, store, strlen(store) + 1);
-	if ((st = usb_unsynced_read(s)) == ST_OK && (st = read_place(s, folder, true)) == ST_OK)
-		st = read_place(s, store, false);
-	if (st == ST_OK)
-		st = usb_parts_join(s);
-	free(s->ahead);
-	s->ahead = NULL;
-	s->ahead_len = 0;
-	if (s->chains_len > 0)
-		qsort(s->chains, s->chains_len, sizeof(*s->chains), by_height);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the USB drive cannot be read");
 }
 
 void file_set_free(struct file_set *s)
@@ -318,57 +196,6 @@ void file_set_free(struct file_set *s)
 	free(s->chains);
 	free(s->files);
 	*s = (struct file_set){ .count = 0 };
-}
-
-enum status usb_move(struct file_set *s, const char *folder)
-{
-	size_t kept = 0;
-
-	for (size_t i = 0; i < s->files_len; i++) {
-		if (s->files[i].on_drive)
-			free(s->files[i].path);
-		else
-			s->files[kept++] = s->files[i];
-	}
-	s->files_len = kept;
-	usb_parts_free(s);
-	kept = 0;
-	for (size_t i = 0; i < s->chains_len; i++)
-		if (s->folder[0] == '\0' ||
-		    strncmp(s->chains[i].path, s->folder, strlen(s->folder)) != 0)
-			s->chains[kept++] = s->chains[i];
-	s->chains_len = kept;
-	(void)snprintf(s->folder, sizeof(s->folder), "%s", folder);
-	return folder[0] == '\0' ? ST_OK : read_place(s, folder, true);
-}
-
-size_t usb_workflows(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
-                     const char *folder)
-{
-	struct file_names names;
-	size_t count = 0;
-
-	if (file_list(&names, folder, FILE_SET_MAX) != ST_OK)
-		return 0;
-	for (size_t i = 0; i < names.count && count < USB_WORKFLOWS_MAX; i++) {
-		char path[LIMIT_PATH_BYTES];
-		struct workflow_file is;
-		uint8_t *bytes;
-		size_t len, k = 0;
-
-		if (file_join(path, sizeof(path), folder, names.name[i]) != ST_OK ||
-		    file_read(path, &bytes, &len, WORKFLOW_FILE_BYTES_MAX) != ST_OK)
-			continue;
-		if (workflow_file_decode(&is, bytes, len) == ST_OK && is.kind == WORKFLOW_FILE_PEOPLE) {
-			while (k < count && memcmp(workflows[k], is.workflow_id, sizeof(is.workflow_id)) != 0)
-				k++;
-			memcpy(workflows[k], is.workflow_id, sizeof(is.workflow_id));
-			count += k == count;
-		}
-		free(bytes);
-	}
-	file_names_free(&names);
-	return count;
 }
 
 /* --- workflow files --------------------------------------------------------------------------- */
@@ -407,9 +234,23 @@ enum status file_set_add(struct file_set *s, enum workflow_file_kind kind, enum 
 		if (is_same_slot(&s->items[i].is, &is) &&
 		    (s->items[i].len != file_len || memcmp(s->items[i].bytes, file, file_len) != 0))
 			s->items[i].is_gone = true;
-	if ((st = intern(s, &at, &is, file, file_len, true)) != ST_OK)
+	if ((st = file_set_intern(s, &at, &is, file, file_len, false)) != ST_OK)
 		return st;
 	s->items[at].is_gone = false;
 	s->items[at].is_ahead = true;
 	return ST_OK;
+}
+
+enum status file_set_print(const struct file_set *s, const char *name, const void *bytes,
+                           size_t len, struct fault *fault)
+{
+	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
+	enum status st = file_join(folder, sizeof(folder), s->folder, PRINT_FOLDER);
+
+	if (st == ST_OK && (st = file_make_folder(folder, FILE_PUBLIC)) == ST_EXISTS)
+		st = ST_OK;
+	if (st == ST_OK && (st = file_join(path, sizeof(path), folder, name)) == ST_OK)
+		st = file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC);
+	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be written to the USB drive",
+	                                       name);
 }

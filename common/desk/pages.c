@@ -4,8 +4,6 @@
 #include "common/desk/pages.h"
 
 #include "common/base/alloc.h"
-#include "common/prompt/answer.h"
-#include "common/prompt/pager.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
 #include "common/explain/result_rule_words.h"
@@ -13,6 +11,8 @@
 #include "common/office/key_holders.h"
 #include "common/office/office.h"
 #include "common/office/ready.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/pager.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/text/wordlist.h"

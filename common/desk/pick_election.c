@@ -3,15 +3,15 @@
  */
 #include "common/desk/pick_election.h"
 
-#include "common/desk/workflow.h"
 #include "common/base/file.h"
 #include "common/desk/talk.h"
+#include "common/desk/workflow.h"
 
 #include <stdio.h>
 #include <string.h>
 
 struct list {
-	uint8_t workflow_id[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES]; /* each election's workflow id */
+	uint8_t workflow_id[WORKFLOWS_MAX][WORKFLOW_ID_BYTES]; /* each election's workflow id */
 	size_t count;
 };
 

@@ -5,8 +5,8 @@
 #ifndef KALPIS_DESK_SITUATION_WORDS_H
 #define KALPIS_DESK_SITUATION_WORDS_H
 
-#include "common/prompt/notices.h"
 #include "common/desk/situation.h"
+#include "common/prompt/notices.h"
 
 /* Says what is in the way, who can remove it, and how. */
 void situation_say_obstacle(struct notices *to, const struct obstacle *o,

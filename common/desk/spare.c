@@ -8,10 +8,10 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
-#include "common/prompt/answer.h"
 #include "common/desk/image.h"
-#include "common/desk/usb_mount.h"
+#include "common/prompt/answer.h"
 #include "common/text/hex.h"
+#include "common/transport/usb/usb_mount.h"
 #include "crypto/mem.h"
 #include "crypto/seal.h"
 

@@ -1,6 +1,7 @@
 /*
  * transport.h: how an election's workflow files and archives travel between computers.  There are
- * two transports: the USB drive (file_set.h), and the network (common/member/member_files.h).
+ * two transports: the USB drive (file_set.h), and the network
+ * (common/transport/network/member_files.h).
  *
  * Invariant: a transport decides nothing.  Whatever it brings is verified by workspace.c.
  */

@@ -2,11 +2,11 @@
  * turn.c: determines whose turn it is in the guided workflow, from the chain and the files on the
  * USB drive.  The interface is in workspace.h.
  */
-#include "common/desk/workspace.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/remix.h"
 #include "common/desk/route.h"
+#include "common/desk/workspace.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
 

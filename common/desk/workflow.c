@@ -7,13 +7,15 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
+#include "common/desk/data_home.h"
 #include "common/desk/motion.h"
-#include "common/desk/usb_mount.h"
 #include "common/desk/pick_election.h"
 #include "common/desk/route.h"
 #include "common/desk/situation_words.h"
+#include "common/prompt/answer.h"
 #include "common/text/text.h"
+#include "common/transport/usb/usb_drive.h"
+#include "common/transport/usb/usb_mount.h"
 #include "crypto/mem.h"
 
 #include <stdio.h>
@@ -78,7 +80,7 @@ static uint64_t medium_of(const char *root)
 
 static bool has_copy(const struct workflow *m)
 {
-	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 
 	return workspace_list(workflows, "", m->home) > 0;
 }
@@ -90,7 +92,7 @@ static void say_status(const struct workflow *m)
 {
 	static const enum person_role ANY[] = { PERSON_OFFICER, PERSON_REGISTRAR, PERSON_TRUSTEE,
 		                                    PERSON_SERVER,  PERSON_MACHINE,   0 };
-	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 	size_t count = workspace_list(workflows, "", m->home);
 
 	for (size_t i = 0; i < count; i++) {
@@ -207,7 +209,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 		fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
 		return ST_USAGE;
 	}
-	if ((st = usb_mount_home(m->home, o->home, fault)) != ST_OK)
+	if ((st = data_home_find(m->home, o->home, fault)) != ST_OK)
 		return st;
 	if ((st = find_root(m, o, fault)) != ST_OK)
 		return st;

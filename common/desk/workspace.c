@@ -14,6 +14,7 @@
 #include "common/rules/genesis.h"
 #include "common/rules/mixing.h"
 #include "common/text/hex.h"
+#include "common/transport/usb/usb_drive.h"
 #include "crypto/rng.h"
 
 #include <stdio.h>
@@ -450,17 +451,17 @@ static enum status read_files(struct workspace *d, struct transport transport, c
 }
 
 /* Lists the elections of which this laptop has a copy. */
-static size_t list_home(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+static size_t list_home(uint8_t workflows[static WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
                         const char *home)
 {
-	uint8_t inside[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t inside[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 	char folder[LIMIT_PATH_BYTES], store[LIMIT_PATH_BYTES];
 	struct file_names names;
 	size_t count = 0;
 
 	if (file_list(&names, home, FILE_SET_MAX) != ST_OK)
 		return 0;
-	for (size_t i = 0; i < names.count && count < USB_WORKFLOWS_MAX; i++)
+	for (size_t i = 0; i < names.count && count < WORKFLOWS_MAX; i++)
 		if (strlen(names.name[i]) == (size_t)2 * WORKFLOW_ID_BYTES &&
 		    hex_decode(workflows[count], WORKFLOW_ID_BYTES, names.name[i],
 		               (size_t)2 * WORKFLOW_ID_BYTES) == ST_OK &&
@@ -472,7 +473,7 @@ static size_t list_home(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_
 	return count;
 }
 
-size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+size_t workspace_list(uint8_t workflows[static WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
                       const char *root, const char *home)
 {
 	char folder[LIMIT_PATH_BYTES];

@@ -38,7 +38,7 @@ struct workspace {
 
 /* Lists the elections on the drive mounted at root, or those that this laptop has copies of if root
  * is "".  Returns how many. */
-size_t workspace_list(uint8_t workflows[static USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
+size_t workspace_list(uint8_t workflows[static WORKFLOWS_MAX][WORKFLOW_ID_BYTES],
                       const char *root, const char *home);
 /*
  * Loads and verifies the election `which`.  root is the drive or network share that contains the

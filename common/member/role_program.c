@@ -4,8 +4,8 @@
 #include "common/member/role_program.h"
 
 #include "common/base/clock.h"
-#include "common/prompt/busy.h"
 #include "common/desk/talk.h"
+#include "common/prompt/busy.h"
 
 #include <fcntl.h>
 #include <poll.h>

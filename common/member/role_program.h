@@ -10,7 +10,7 @@
 #define KALPIS_MEMBER_ROLE_PROGRAM_H
 
 #include "common/desk/workflow.h"
-#include "common/member/member_files.h"
+#include "common/transport/network/member_files.h"
 
 enum role_request {
 	ROLE_REQUEST_NONE = 0,

@@ -5,7 +5,7 @@
 #include "tally-server/join/archive_tail.h"
 
 #include "common/base/part.h"
-#include "common/desk/usb_copy.h"
+#include "common/transport/usb/usb_copy.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -14,7 +14,7 @@
 #define KALPIS_JOIN_ARCHIVE_TAIL_H
 
 #include "common/ledger/archive_place.h"
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 
 enum { TAIL_HEAD_BYTES = ARCHIVE_MAGIC_BYTES };
 

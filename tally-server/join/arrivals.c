@@ -5,7 +5,7 @@
 
 #include "common/base/part.h"
 #include "common/desk/kept_chain.h"
-#include "common/desk/usb_copy.h"
+#include "common/transport/usb/usb_copy.h"
 #include "tally-server/join/archive_tail.h"
 
 #include <fcntl.h>

@@ -8,7 +8,7 @@
 #ifndef KALPIS_JOIN_ARRIVALS_H
 #define KALPIS_JOIN_ARRIVALS_H
 
-#include "common/member/member_files.h"
+#include "common/transport/network/member_files.h"
 
 /* The hosts' slots come first. */
 enum {

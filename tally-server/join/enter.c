@@ -5,9 +5,9 @@
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
-#include "common/prompt/busy.h"
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
+#include "common/prompt/busy.h"
 #include "tally-server/join/exchange/admit.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/own_address.h"

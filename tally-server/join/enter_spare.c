@@ -2,17 +2,17 @@
  * enter_spare.c: makes this computer take the place of a lost one, from a spare key (enter.h).
  *
  * Invariant: the member is saved last, so no node can start without the notice that makes it start
- * under the guard (common/member/replacement.h).
+ * under the guard (common/transport/network/replacement.h).
  */
 #include "tally-server/join/enter_impl.h"
 
-#include "common/prompt/answer.h"
-#include "common/prompt/busy.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"
 #include "common/ledger/certificate.h"
 #include "common/net/ports.h"
 #include "common/office/due.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "crypto/mem.h"
 #include "tally-server/join/exchange/admit.h"
 #include "tally-server/join/publish.h"

@@ -5,9 +5,9 @@
 
 #include "common/text/base32.h"
 #include "common/text/bounded.h"
+#include "common/transport/network/roster.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "common/member/roster.h"
 
 #include <ctype.h>
 #include <stdio.h>

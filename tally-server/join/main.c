@@ -4,8 +4,8 @@
  */
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
+#include "common/desk/data_home.h"
 #include "common/desk/talk.h"
-#include "common/desk/usb_mount.h"
 #include "crypto/mem.h"
 #include "tally-server/join/enter.h"
 #include "tally-server/join/exchange/exchange.h"
@@ -39,7 +39,7 @@ static enum status find_home(struct fault *fault)
 {
 	static char home[LIMIT_PATH_BYTES];
 	char named[LIMIT_PATH_BYTES];
-	const enum status st = usb_mount_home(named, options.home, fault);
+	const enum status st = data_home_find(named, options.home, fault);
 
 	talk_begin();
 	if (st == ST_OK && (options.home = realpath(named, home)) == NULL)

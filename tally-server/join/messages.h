@@ -6,7 +6,7 @@
 #define KALPIS_JOIN_MESSAGES_H
 
 #include "common/ledger/archive_place.h"
-#include "common/member/bundle.h"
+#include "common/transport/network/bundle.h"
 #include "tally-server/join/invitation.h"
 
 enum {

@@ -82,7 +82,7 @@ static enum next_kind trustee_next(enum task task, const struct workspace *d)
 /* A decision outdates the published result. */
 static bool lacks_result_files(const struct snapshot *s)
 {
-	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" USB_RESULT_FOLDER
+	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" RESULT_FOLDER_NAME
 	                                                                        "/election.kalpis");
 	struct election_day day;
 	struct stat copy;

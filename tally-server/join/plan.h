@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_PLAN_H
 #define KALPIS_JOIN_PLAN_H
 
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 #include "tally-server/join/messages.h"
 
 struct open_invitation {

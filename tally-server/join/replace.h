@@ -1,6 +1,6 @@
 /*
  * replace.h: what the service and the screen do about replaced computers
- * (common/member/replacement.h).
+ * (common/transport/network/replacement.h).
  */
 #ifndef KALPIS_JOIN_REPLACE_H
 #define KALPIS_JOIN_REPLACE_H

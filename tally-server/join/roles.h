@@ -7,7 +7,7 @@
 #define KALPIS_JOIN_ROLES_H
 
 #include "common/desk/situation.h"
-#include "common/member/replacement.h"
+#include "common/transport/network/replacement.h"
 #include "tally-server/join/snapshot.h"
 
 enum { ROLES_MAX = 2 };

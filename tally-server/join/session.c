@@ -5,11 +5,11 @@
 #include "tally-server/join/session.h"
 
 #include "common/base/clock.h"
-#include "common/prompt/answer.h"
-#include "common/prompt/busy.h"
 #include "common/desk/image.h"
 #include "common/desk/network.h"
 #include "common/net/lookup.h"
+#include "common/prompt/answer.h"
+#include "common/prompt/busy.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/service/service.h"
 

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_SETUP_H
 #define KALPIS_JOIN_SETUP_H
 
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 #include "crypto/sign.h"
 
 /* SPARE_COMPUTER.  It has only bytes, so it is stored as it is. */

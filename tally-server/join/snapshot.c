@@ -6,9 +6,9 @@
 
 #include "common/base/alloc.h"
 #include "common/desk/route.h"
-#include "common/member/comparison.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
+#include "common/transport/network/comparison.h"
 #include "tally-server/join/archive_tail.h"
 
 #include <stdio.h>

@@ -38,7 +38,7 @@ static void find_folders(struct folders *f, const struct roles *all)
 	f->has_evidence = f->count > 0;
 	if (!main->now->has_workspace)
 		return;
-	f->papers = member_path(&all->role[0].member, MEMBER_DOCUMENTS "/" USB_PRINT_FOLDER);
+	f->papers = member_path(&all->role[0].member, MEMBER_DOCUMENTS "/" PRINT_FOLDER);
 	f->has_papers = all->role[0].member.slot == SLOT_ORGANISER && add(f, f->papers.text);
 	f->has_result = result_folder_is_due(main->now) &&
 	                result_folder_is_current(f->result, main->now) && add(f, f->result);

@@ -7,7 +7,7 @@
 #include "tally-server/start/archive_url.h"
 
 #include "common/base/file.h"
-#include "common/desk/usb_mount.h"
+#include "common/desk/data_home.h"
 #include "common/http/fetch.h"
 #include "common/office/poster.h"
 #include "common/text/hex.h"
@@ -172,7 +172,7 @@ static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u,
                         struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 32];
-	enum status st = usb_mount_subhome(folder, "downloads", fault);
+	enum status st = data_home_child(folder, "downloads", fault);
 
 	if (st != ST_OK)
 		return st;

@@ -10,8 +10,8 @@
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
 #include "common/base/subprocess.h"
+#include "common/desk/data_home.h"
 #include "common/desk/talk.h"
-#include "common/desk/usb_mount.h"
 #include "common/http/fetch.h"
 #include "common/office/trustee_tasks.h"
 #include "common/text/hex.h"
@@ -217,7 +217,7 @@ static enum status store_invitation(struct courier *c, const json_t *invitation,
 
 	hash256(digest, c->token, TOKEN_CHARS);
 	hex_encode(name + strlen(name), digest, 8);
-	st = usb_mount_subhome(c->folder, name, fault);
+	st = data_home_child(c->folder, name, fault);
 	for (size_t i = 0; st == ST_OK && i < sizeof(KEYS) / sizeof(KEYS[0]); i++) {
 		const char *text = text_of(invitation, KEYS[i]);
 

@@ -12,9 +12,9 @@
 
 #include "common/base/clock.h"
 #include "common/desk/motion.h"
-#include "common/member/comparison.h"
-#include "common/member/replacement.h"
 #include "common/member/role_program.h"
+#include "common/transport/network/comparison.h"
+#include "common/transport/network/replacement.h"
 
 #include <fcntl.h>
 #include <signal.h>

@@ -12,17 +12,17 @@
 #ifndef KALPIS_TRUSTEE_GUIDED_H
 #define KALPIS_TRUSTEE_GUIDED_H
 
-#include "common/prompt/answer.h"
-#include "common/desk/pages.h"
 #include "common/desk/keyring.h"
+#include "common/desk/pages.h"
 #include "common/desk/talk.h"
+#include "common/prompt/answer.h"
 #include "tally-server/trustee/step_consent.h"
 
 /* Does every step that is due, and asks for consent to each (cmd_stick.c). */
 MUST_USE enum status guided_serve(struct keyring *s, struct fault *fault);
 
 /* Under `kalpis join`, takes the place of the poster (cmd_joined.c).  ST_AGAIN unless the user
- * confirms that the others have the same code (common/member/comparison.h). */
+ * confirms that the others have the same code (common/transport/network/comparison.h). */
 MUST_USE enum status guided_compare_code(const struct workspace *d);
 
 /* --- before the chain (guided_sign.c) --------------------------------------------------------- */

@@ -4,8 +4,8 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
-#include "common/member/replacement.h"
 #include "common/member/role_program.h"
+#include "common/transport/network/replacement.h"
 
 #include <stdlib.h>
 #include <string.h>

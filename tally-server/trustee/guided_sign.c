@@ -5,10 +5,10 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/define/terms.h"
-#include "common/prompt/pager.h"
 #include "common/desk/situation.h"
-#include "common/member/comparison.h"
 #include "common/office/consent.h"
+#include "common/prompt/pager.h"
+#include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
 
 #include <stdlib.h>

@@ -6,9 +6,9 @@
  */
 #include "voter-client/kiosk/kiosk.h"
 
-#include "common/prompt/answer.h"
+#include "common/desk/data_home.h"
 #include "common/desk/image.h"
-#include "common/desk/usb_mount.h"
+#include "common/prompt/answer.h"
 #include "common/words/words.h"
 #include "voter-client/kiosk/printer/print_job.h"
 #include "voter-client/kiosk/printer/discover.h"
@@ -236,7 +236,7 @@ int run_printer(void)
 	enum status st;
 
 	talk_begin();
-	if ((st = usb_mount_home(home, kiosk_opt.flow.home, &fault)) == ST_OK &&
+	if ((st = data_home_find(home, kiosk_opt.flow.home, &fault)) == ST_OK &&
 	    (st = printer_confs_find(&confs, kiosk_opt.config, home, &fault)) == ST_OK) {
 		if (kiosk_opt.card != NULL)   /* the printer named on the command line */
 			(void)snprintf(device, sizeof(device), "%s", kiosk_opt.card);

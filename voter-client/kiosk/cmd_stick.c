@@ -5,15 +5,15 @@
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
+#include "common/desk/data_home.h"
 #include "common/desk/image.h"
-#include "common/desk/usb_mount.h"
 #include "common/desk/keyring.h"
 #include "common/desk/talk.h"
-#include "common/member/comparison.h"
 #include "common/member/role_program.h"
 #include "common/office/legible.h"
+#include "common/prompt/answer.h"
 #include "common/text/hex.h"
+#include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/printer/print_job.h"
@@ -120,7 +120,7 @@ static void say_printer(const struct workspace *d)
 	struct fault fault;
 
 	if (path_of(path, d, "ini") == ST_OK &&
-	    usb_mount_home(home, kiosk_opt.flow.home, &fault) == ST_OK &&
+	    data_home_find(home, kiosk_opt.flow.home, &fault) == ST_OK &&
 	    printer_conf_known(&c, device, path, home) && print_job_status(&c) != PRINTER_OFFLINE &&
 	    printer_conf_write(path, &c, &fault) == ST_OK)
 		talk_say(TALK_OK, "A printer for the voters' slips is already set up. To test it or choose "

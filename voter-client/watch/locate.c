@@ -4,11 +4,11 @@
 #include "voter-client/watch/locate.h"
 
 #include "common/base/file.h"
-#include "common/desk/usb_mount.h"
 #include "common/http/fetch.h"
 #include "common/office/office.h"
 #include "common/office/poster.h"
 #include "common/rules/chain_store.h"
+#include "common/transport/usb/usb_mount.h"
 #include "common/view/pane.h"
 #include "common/view/public_page.h"
 #include "crypto/mem.h"

@@ -3,7 +3,7 @@
  */
 #include "tally-server/join/exchange/archive_part.h"
 
-#include "common/desk/usb_copy.h"
+#include "common/transport/usb/usb_copy.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -9,7 +9,7 @@
 #ifndef KALPIS_JOIN_EXCHANGE_FETCH_QUEUE_H
 #define KALPIS_JOIN_EXCHANGE_FETCH_QUEUE_H
 
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 
 enum { FETCH_GRACE_MS = 3000, FETCH_BYTES_PER_MS = 64 };
 

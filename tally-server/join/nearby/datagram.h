@@ -8,7 +8,7 @@
 #ifndef KALPIS_JOIN_NEARBY_DATAGRAM_H
 #define KALPIS_JOIN_NEARBY_DATAGRAM_H
 
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 
 enum {
 	DATAGRAM_PORT = 4030,

@@ -7,7 +7,7 @@
 #ifndef KALPIS_JOIN_NEARBY_HINTS_H
 #define KALPIS_JOIN_NEARBY_HINTS_H
 
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 
 enum hint_source {
 	HINT_STATED,   /* by the host itself, in its bundle or a request */

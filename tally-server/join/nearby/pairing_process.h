@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_NEARBY_PAIRING_PROCESS_H
 #define KALPIS_JOIN_NEARBY_PAIRING_PROCESS_H
 
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 #include "tally-server/join/nearby/datagram.h"
 #include "tally-server/join/nearby/pairing.h"
 

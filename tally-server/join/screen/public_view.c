@@ -3,8 +3,8 @@
  */
 #include "tally-server/join/screen/public_view.h"
 
-#include "common/prompt/answer.h"
 #include "common/net/ports.h"
+#include "common/prompt/answer.h"
 #include "tally-server/join/service/public.h"
 
 #include <stdio.h>

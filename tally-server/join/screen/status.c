@@ -180,7 +180,7 @@ static enum status print_desk(const char *home, const uint8_t which[static WORKF
 
 enum status status_print(const char *home, bool is_json, struct fault *fault)
 {
-	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 	const size_t with_drive = workspace_list(workflows, "", home);
 	struct member *members;
 	const size_t count = member_list(&members, home);

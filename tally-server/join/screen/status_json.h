@@ -5,8 +5,8 @@
 #ifndef KALPIS_JOIN_SCREEN_STATUS_JSON_H
 #define KALPIS_JOIN_SCREEN_STATUS_JSON_H
 
-#include "common/prompt/notices.h"
 #include "common/desk/situation.h"
+#include "common/prompt/notices.h"
 
 /* Prints one election as one line.  d and s are NULL if it cannot be read yet.  is_current: the
  * chain comes from a running service or server, and not from the last visit of a USB drive. */

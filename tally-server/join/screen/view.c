@@ -11,10 +11,10 @@
 #include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
-#include "common/member/comparison.h"
 #include "common/net/ports.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
+#include "common/transport/network/comparison.h"
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/replace.h"
@@ -110,7 +110,7 @@ static void add_files(struct notices *to, const struct roles *all)
 		return;
 	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
 		notices_add(to, TALK_PLAIN, "The minutes and the other documents (%s) are in:",
-		            USB_PRINT_FOLDER);
+		            PRINT_FOLDER);
 		notices_add(to, TALK_VERBATIM, "%s", documents.text);
 	}
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);

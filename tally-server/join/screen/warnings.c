@@ -7,7 +7,7 @@
 #include "common/desk/image.h"
 #include "common/ledger/amend.h"
 #include "common/ledger/archive.h"
-#include "common/member/comparison.h"
+#include "common/transport/network/comparison.h"
 #include "common/words/words.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/service/autostart.h"

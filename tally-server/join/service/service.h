@@ -10,7 +10,7 @@
 #ifndef KALPIS_JOIN_SERVICE_SERVICE_H
 #define KALPIS_JOIN_SERVICE_SERVICE_H
 
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 
 /* Starts the service unless it is running. */
 MUST_USE enum status service_start(const struct member *m, struct fault *fault);

@@ -6,9 +6,9 @@
  */
 #include "tally-server/node/command/guided.h"
 
-#include "common/member/replacement.h"
 #include "common/member/role_program.h"
 #include "common/net/isolate.h"
+#include "common/transport/network/replacement.h"
 
 #include <string.h>
 

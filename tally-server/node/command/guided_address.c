@@ -5,9 +5,9 @@
 #include "tally-server/node/command/guided.h"
 
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
 #include "common/desk/network.h"
 #include "common/desk/private_address.h"
+#include "common/prompt/answer.h"
 #include "common/text/bounded.h"
 #include "common/wire/address.h"
 

@@ -8,9 +8,9 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
 #include "common/desk/pick_election.h"
 #include "common/net/ports.h"
+#include "common/prompt/answer.h"
 #include "common/text/hex.h"
 #include "common/wire/message.h"
 

@@ -7,8 +7,8 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
 #include "common/desk/submission.h"
+#include "common/prompt/answer.h"
 #include "common/wire/message.h"
 #include "common/words/words.h"
 

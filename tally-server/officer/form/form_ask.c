@@ -5,9 +5,9 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/base/file.h"
-#include "common/prompt/answer.h"
 #include "common/desk/image.h"
 #include "common/desk/people.h"
+#include "common/prompt/answer.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"

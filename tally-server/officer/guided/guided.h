@@ -7,10 +7,10 @@
 #ifndef KALPIS_OFFICER_GUIDED_H
 #define KALPIS_OFFICER_GUIDED_H
 
-#include "common/prompt/answer.h"
-#include "common/desk/pages.h"
 #include "common/desk/keyring.h"
+#include "common/desk/pages.h"
 #include "common/desk/talk.h"
+#include "common/prompt/answer.h"
 #include "tally-server/officer/officer.h"
 
 /*
@@ -91,7 +91,7 @@ bool guided_has_result(const struct workspace *d);
  * error is ST_NO_MEMORY. */
 MUST_USE enum status guided_table(char **out, size_t *len, const struct election *e);
 MUST_USE enum status guided_workbook(uint8_t **out, size_t *len, const struct election *e);
-/* Writes the archive and the result page into USB_RESULT_FOLDER on the drive (guided_page.c). */
+/* Writes the archive and the result page into RESULT_FOLDER_NAME on the drive (guided_page.c). */
 void guided_page(const struct workspace *d);
 /* After the election: report the verification, and write the result documents to the drive. */
 MUST_USE enum status guided_result(struct keyring *s, struct fault *fault);

@@ -263,7 +263,7 @@ enum status guided_change_now(struct keyring *s, struct fault *fault)
 static bool find_abandoned(char path[static LIMIT_PATH_BYTES],
                            char label[static PICK_ELECTION_TITLE], const char *home)
 {
-	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 	const size_t count = workspace_list(workflows, "", home);
 	char answers[LIMIT_PATH_BYTES];
 	struct fault none = { 0 };

@@ -5,11 +5,11 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
-#include "common/desk/image.h"
 #include "common/define/definition.h"
-#include "common/member/comparison.h"
+#include "common/desk/image.h"
 #include "common/print/print.h"
 #include "common/text/text.h"
+#include "common/transport/network/comparison.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
@@ -51,7 +51,7 @@ static bool say_folder(const struct workspace *d, const char *what)
 	if (!d->transport.is_network || image_is_running())
 		return d->transport.is_network;
 	talk_say(TALK_OK, "%s", talk_word(what));
-	talk_say(TALK_VERBATIM, "%s/" USB_PRINT_FOLDER, d->files.folder);
+	talk_say(TALK_VERBATIM, "%s/" PRINT_FOLDER, d->files.folder);
 	return true;
 }
 
@@ -64,17 +64,17 @@ static enum status print_papers(const struct workspace *d, const struct manifest
 	enum status st = print_poster(&bytes, &len, m, PDF_A4, fault);
 
 	if (st == ST_OK)
-		st = usb_print(&d->files, "poster.pdf", bytes, len, fault);
+		st = file_set_print(&d->files, "poster.pdf", bytes, len, fault);
 	free(bytes);
 	if (st == ST_OK && !d->transport.is_network &&
 	    (st = print_visits(&bytes, &len, m, &d->people, PDF_A4, fault)) == ST_OK) {
-		st = usb_print(&d->files, "visits.pdf", bytes, len, fault);
+		st = file_set_print(&d->files, "visits.pdf", bytes, len, fault);
 		free(bytes);
 	}
 	for (uint16_t i = 0; i < m->styles_len && st == ST_OK; i++) {
 		(void)snprintf(name, sizeof(name), "ballot-%s.pdf", m->styles[i].id);
 		if ((st = print_ballot(&bytes, &len, m, i, PDF_A4, fault)) == ST_OK)
-			st = usb_print(&d->files, name, bytes, len, fault);
+			st = file_set_print(&d->files, name, bytes, len, fault);
 		free(bytes);
 	}
 	return st;
@@ -188,7 +188,7 @@ static enum status save_ceremony_record(const struct workspace *d, struct fault 
 	enum status st = print_ceremony(&bytes, &len, &d->audit, PDF_A4, fault);
 
 	if (st == ST_OK)
-		st = usb_print(&d->files, "ceremony.pdf", bytes, len, fault);
+		st = file_set_print(&d->files, "ceremony.pdf", bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -256,10 +256,10 @@ static enum status print_tables(const struct workspace *d, struct fault *fault)
 	enum status st = guided_table(&text, &len, d->audit.election);
 
 	if (st == ST_OK)
-		st = usb_print(&d->files, "result.csv", text, len, fault);
+		st = file_set_print(&d->files, "result.csv", text, len, fault);
 	free(text);
 	if (st == ST_OK && (st = guided_workbook(&bytes, &len, d->audit.election)) == ST_OK)
-		st = usb_print(&d->files, "result.xlsx", bytes, len, fault);
+		st = file_set_print(&d->files, "result.xlsx", bytes, len, fault);
 	free(bytes);
 	return st == ST_NO_MEMORY ? fault_set(fault, st, "not enough memory") : st;
 }
@@ -271,7 +271,7 @@ static enum status save_minutes(const struct workspace *d, struct fault *fault)
 	enum status st = print_minutes(&bytes, &len, d->manifest, d->chain.path, PDF_A4, fault);
 
 	if (st == ST_OK)
-		st = usb_print(&d->files, "minutes.pdf", bytes, len, fault);
+		st = file_set_print(&d->files, "minutes.pdf", bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -284,7 +284,7 @@ static enum status print_result(const struct workspace *d, struct fault *fault)
 	enum status st = print_sheet(&bytes, &len, &d->audit, &d->chronicle, &options, fault);
 
 	if (st == ST_OK)
-		st = usb_print(&d->files, "result.pdf", bytes, len, fault);
+		st = file_set_print(&d->files, "result.pdf", bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -322,7 +322,7 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 	if (image_is_running())
 		return ST_OK;
 	if (d->transport.is_network)
-		talk_say(TALK_VERBATIM, "%s/" USB_RESULT_FOLDER, d->files.folder);
+		talk_say(TALK_VERBATIM, "%s/" RESULT_FOLDER_NAME, d->files.folder);
 	else
 		talk_say(TALK_PLAIN, "Once nothing more needs to be put on record, ask the people who run "
 		         "the servers to stop them with the command \"kalpis\".");

@@ -112,8 +112,8 @@ static enum status admit(struct keyring *s, uint16_t index, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = device_make(d->params, s->key, &device, tx, &len, fault)) != ST_OK ||
 	    (st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault)) != ST_OK ||
-	    (st = usb_print(&d->files, "manifest.json", d->manifest->bytes, d->manifest->len, fault)) !=
-	        ST_OK)
+	    (st = file_set_print(&d->files, "manifest.json", d->manifest->bytes, d->manifest->len,
+	                         fault)) != ST_OK)
 		return st;
 	office_fingerprint_format(fingerprint, d->manifest->election_id);
 	talk_say(TALK_OK, "The website is approved. Send the person who runs it the file "

@@ -50,7 +50,7 @@ static enum status copy_archive(const struct workspace *d, const char *folder)
 void guided_page(const struct workspace *d)
 {
 	char folder[LIMIT_PATH_BYTES];
-	enum status st = file_join(folder, sizeof(folder), d->files.folder, USB_RESULT_FOLDER);
+	enum status st = file_join(folder, sizeof(folder), d->files.folder, RESULT_FOLDER_NAME);
 
 	(void)fflush(stdout);
 	if (st == ST_OK && publish(d, folder)) {
@@ -58,18 +58,18 @@ void guided_page(const struct workspace *d)
 			talk_say(TALK_OK,
 			         "The folder \"%s\" has the result page, index.html, and the archive of "
 			         "the whole election, election.kalpis.",
-			         USB_RESULT_FOLDER);
+			         RESULT_FOLDER_NAME);
 	} else if (st == ST_OK && (st = copy_archive(d, folder)) == ST_OK) {
 		talk_say(TALK_WAIT,
 		         "The folder \"%s\" has the archive of the whole election, "
 		         "election.kalpis, but the result page could not be made. Check that the package "
 		         "kalpis-observer is installed, and run the same command again.",
-		         USB_RESULT_FOLDER);
+		         RESULT_FOLDER_NAME);
 	} else {
 		talk_say(TALK_WAIT,
 		         "The archive could not be copied to the folder \"%s\": %s. It is on "
 		         "this laptop:",
-		         USB_RESULT_FOLDER, fault_reason(st));
+		         RESULT_FOLDER_NAME, fault_reason(st));
 		talk_say(TALK_VERBATIM, "%s", d->chain.path);
 	}
 }

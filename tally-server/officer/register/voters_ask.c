@@ -7,8 +7,8 @@
 
 #include "common/base/alloc.h"
 #include "common/base/progress.h"
-#include "common/prompt/answer.h"
 #include "common/office/office.h"
+#include "common/prompt/answer.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"

@@ -55,7 +55,7 @@ def votes(count):
 
 
 def add_memo(path, like, content):
-    """Adds the organiser's memo to a list of workflow files (common/desk/workflow_file.h). `like` is
+    """Adds the organiser's memo to a list of workflow files (workflow_file.h). `like` is
     any workflow file of the election."""
     memo = like[:32] + bytes([11, 1, 1]) + struct.pack(">I", len(content)) + content
     memo += hashlib.sha256(memo).digest()

@@ -36,7 +36,7 @@ static void put_chain(const char *name)
 
 static enum status open_again(void)
 {
-	uint8_t workflows[USB_WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 
 	workspace_close(&d);
 	fault = (struct fault){ .st = ST_OK };

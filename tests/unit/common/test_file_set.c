@@ -4,8 +4,9 @@
  */
 #include "common/base/file.h"
 #include "common/desk/file_set.h"
-#include "common/desk/usb_copy.h"
 #include "common/ledger/archive.h"
+#include "common/transport/usb/usb_copy.h"
+#include "common/transport/usb/usb_drive.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -3,7 +3,7 @@
  * drive with the spare key is not mistaken for it.
  */
 #include "common/base/file.h"
-#include "common/desk/usb_mount.h"
+#include "common/transport/usb/usb_mount.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -2,8 +2,9 @@
  * test_workspace.c: which copy of the chain the USB workflow (struct workspace) uses, and when it
  * stops.
  */
-#include "common/desk/workspace.h"
 #include "common/base/file.h"
+#include "common/desk/workspace.h"
+#include "common/transport/usb/usb_drive.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

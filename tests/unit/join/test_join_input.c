@@ -2,8 +2,8 @@
  * test_join_input.c: what `kalpis join` reads from people and from the computer: invitations, the
  * code to compare, and batteries.
  */
-#include "common/member/comparison.h"
 #include "common/text/wordlist.h"
+#include "common/transport/network/comparison.h"
 #include "tally-server/join/exchange/health.h"
 #include "tally-server/join/invitation.h"
 #include "tests/unit/lib/scratch.h"

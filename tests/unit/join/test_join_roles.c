@@ -2,7 +2,7 @@
  * test_join_roles.c: what one official of an election over a network cannot do in another's place.
  */
 #include "common/desk/memo.h"
-#include "common/member/member_files.h"
+#include "common/transport/network/member_files.h"
 #include "tally-server/join/screen/warnings.h"
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/scratch.h"

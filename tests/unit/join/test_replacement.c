@@ -1,7 +1,7 @@
 /*
  * test_replacement.c: which notices retire a computer.
  */
-#include "common/member/replacement.h"
+#include "common/transport/network/replacement.h"
 #include "tally-server/join/setup.h"
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/scratch.h"

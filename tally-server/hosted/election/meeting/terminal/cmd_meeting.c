@@ -8,8 +8,8 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/desk/data_home.h"
 #include "common/prompt/answer.h"
-#include "common/desk/usb_mount.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/base/format.h"
@@ -437,7 +437,7 @@ static enum status hold(struct meeting *h, struct fault *fault)
 	bool resumes = false, is_over = false;
 	enum status st = programs_check(fault);
 
-	if (st != ST_OK || (st = usb_mount_home(named, host_opt.home, fault)) != ST_OK)
+	if (st != ST_OK || (st = data_home_find(named, host_opt.home, fault)) != ST_OK)
 		return st;
 	if (realpath(named, home) == NULL)   /* child programs run in other folders */
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);

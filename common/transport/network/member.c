@@ -1,7 +1,7 @@
 /*
  * member.c: stores and finds the folders of this computer's roles (member.h).
  */
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 
 #include "common/base/alloc.h"
 #include "common/base/nonstring.h"

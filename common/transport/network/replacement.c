@@ -1,7 +1,7 @@
 /*
  * replacement.c: signs, verifies and passes on the notices of replacement.h.
  */
-#include "common/member/replacement.h"
+#include "common/transport/network/replacement.h"
 
 #include "common/base/clock.h"
 #include "common/base/nonstring.h"

@@ -1,7 +1,7 @@
 /*
  * bundle.c: encodes, signs and verifies bundles (bundle.h).
  */
-#include "common/member/bundle.h"
+#include "common/transport/network/bundle.h"
 
 #include "common/base/nonstring.h"
 #include "common/desk/file_set.h"

@@ -1,7 +1,7 @@
 /*
  * usb_copy.c: copies and compares files in fixed-size chunks, for writing to USB drives.
  */
-#include "common/desk/usb_copy.h"
+#include "common/transport/usb/usb_copy.h"
 
 #include "common/base/file.h"
 

@@ -1,7 +1,7 @@
 /*
  * usb_mount_open.c: mounts a USB drive that is plugged in but not yet mounted.
  */
-#include "common/desk/usb_mount.h"
+#include "common/transport/usb/usb_mount.h"
 
 #include "common/base/file.h"
 #include "common/base/subprocess.h"

@@ -5,7 +5,7 @@
  *
  * Invariant: a file is added to the list before it is written to the laptop's copy.
  */
-#include "common/desk/file_set_impl.h"
+#include "common/transport/usb/usb_impl.h"
 
 #include "common/base/file.h"
 

@@ -1,8 +1,8 @@
 /*
- * usb_mount.h: locates the election's USB drive, and this laptop's own copy and keys.
+ * usb_mount.h: locates the election's USB drive.
  */
-#ifndef KALPIS_DESK_USB_MOUNT_H
-#define KALPIS_DESK_USB_MOUNT_H
+#ifndef KALPIS_USB_MOUNT_H
+#define KALPIS_USB_MOUNT_H
 
 #include "common/base/fault.h"
 #include "common/base/limits.h"
@@ -13,11 +13,6 @@
 #define USB_MOUNT_DEVICES "/sys/class/block"
 
 enum { USB_MOUNT_DEVICE = 32 };   /* buffer size for a device's path */
-
-/* Determines the laptop's data folder, and creates it if necessary.  It is `named` or, if that is
- * NULL, $XDG_DATA_HOME/kalpis or ~/.local/share/kalpis. */
-MUST_USE enum status usb_mount_home(char out[static LIMIT_PATH_BYTES], const char *named,
-                                    struct fault *fault);
 
 /*
  * Finds the drive mounted under /media or /run/media that contains `folder`.  If none does, finds
@@ -52,9 +47,5 @@ MUST_USE enum status usb_mount_closed(char out[static USB_MOUNT_DEVICE], const c
                                       const char *sys);
 /* Mounts the device with udisksctl.  Returns ST_NOT_FOUND if that is not installed or fails. */
 MUST_USE enum status usb_mount_open(const char *device);
-
-/* Creates a private folder below ~/.local/share/kalpis. */
-MUST_USE enum status usb_mount_subhome(char out[static LIMIT_PATH_BYTES], const char *name,
-                                       struct fault *fault);
 
 #endif

@@ -1,14 +1,12 @@
 /*
- * file_set_impl.h: internal declarations of the files that synchronise the USB drive with the
+ * usb_impl.h: internal declarations of the files that synchronise the USB drive with the
  * laptop's copy.
  */
-#ifndef KALPIS_DESK_FILE_SET_IMPL_H
-#define KALPIS_DESK_FILE_SET_IMPL_H
+#ifndef KALPIS_USB_IMPL_H
+#define KALPIS_USB_IMPL_H
 
-#include "common/desk/file_set.h"
-#include "common/desk/usb_copy.h"
-
-#define FILE_SET_NONE SIZE_MAX
+#include "common/transport/usb/usb_copy.h"
+#include "common/transport/usb/usb_drive.h"
 
 /* A file found on disk: a workflow file or an archive, possibly of another election. */
 struct usb_location {

@@ -5,12 +5,12 @@
  * Invariant: the words encode all 256 bits.  The organiser can search for two ballots whose codes
  * agree in part, so a shorter code would be much weaker than it looks.
  */
-#ifndef KALPIS_MEMBER_COMPARISON_H
-#define KALPIS_MEMBER_COMPARISON_H
+#ifndef KALPIS_NETWORK_COMPARISON_H
+#define KALPIS_NETWORK_COMPARISON_H
 
 #include "common/define/manifest.h"
 #include "common/prompt/notices.h"
-#include "common/member/member.h"
+#include "common/transport/network/member.h"
 
 enum { COMPARISON_WORDS = 24 };
 

@@ -5,6 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/desk/workspace.h"
+#include "common/transport/usb/usb_drive.h"
 
 static enum status read_both(struct workspace *d, const uint8_t which[static WORKFLOW_ID_BYTES],
                              struct fault *fault)

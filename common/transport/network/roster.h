@@ -4,8 +4,8 @@
  * Each computer has a slot, which follows from its role.  Those in the first SLOT_HOSTS slots
  * accept connections; kiosks only make them.
  */
-#ifndef KALPIS_MEMBER_ROSTER_H
-#define KALPIS_MEMBER_ROSTER_H
+#ifndef KALPIS_NETWORK_ROSTER_H
+#define KALPIS_NETWORK_ROSTER_H
 
 #include "common/base/reader.h"
 #include "common/base/writer.h"

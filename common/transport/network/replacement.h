@@ -12,10 +12,10 @@
  *
  * Invariant: of all computers that know the same notices, at most one for each slot is not retired.
  */
-#ifndef KALPIS_MEMBER_REPLACEMENT_H
-#define KALPIS_MEMBER_REPLACEMENT_H
+#ifndef KALPIS_NETWORK_REPLACEMENT_H
+#define KALPIS_NETWORK_REPLACEMENT_H
 
-#include "common/member/member_files.h"
+#include "common/transport/network/member_files.h"
 
 #define MEMBER_NOTICE "replacement"         /* the notice that this computer made */
 #define MEMBER_KEY_FLAGS "work/key-flags"   /* one byte */

@@ -3,8 +3,8 @@
  *
  * Nothing is mapped into memory: a drive that fails or is pulled out gives ST_IO, not SIGBUS.
  */
-#ifndef KALPIS_DESK_USB_COPY_H
-#define KALPIS_DESK_USB_COPY_H
+#ifndef KALPIS_USB_COPY_H
+#define KALPIS_USB_COPY_H
 
 #include "crypto/status.h"
 

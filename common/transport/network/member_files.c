@@ -2,9 +2,9 @@
  * member_files.c: reads workflow files from the bundles, and stores this computer's own
  * (member_files.h).
  */
-#include "common/member/member_files.h"
+#include "common/transport/network/member_files.h"
 
-#include "common/member/replacement.h"
+#include "common/transport/network/replacement.h"
 
 #include <errno.h>
 #include <stdlib.h>

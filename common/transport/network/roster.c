@@ -1,7 +1,7 @@
 /*
  * roster.c: maps slots to the guided workflow's roles, and says which files each may send.
  */
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 
 #include "common/ledger/transaction.h"
 #include "crypto/mem.h"

@@ -9,7 +9,7 @@
  *
  * Invariant: a reassembled archive is verified like any other.
  */
-#include "common/desk/file_set_impl.h"
+#include "common/transport/usb/usb_impl.h"
 
 #include "common/base/file.h"
 #include "common/base/nonstring.h"

@@ -1,7 +1,7 @@
 /*
  * usb_mount.c: searches the usual mount points, and waits until a USB drive appears.
  */
-#include "common/desk/usb_mount.h"
+#include "common/transport/usb/usb_mount.h"
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -15,45 +15,6 @@
 #include <unistd.h>
 
 enum { POLL_EVERY_MS = 500 };
-
-/* --- the laptop's data folder ---------------------------------------------------------------- */
-
-/* Creates the folder and its missing parents. */
-static enum status make_path(char *path)
-{
-	enum status st = ST_OK;
-
-	for (char *slash = path + 1; st == ST_OK || st == ST_EXISTS; slash++) {
-		slash += strcspn(slash, "/");
-		if (*slash == '\0')
-			return file_make_folder(path, FILE_PRIVATE);
-		*slash = '\0';
-		st = file_make_folder(path, FILE_PRIVATE);
-		*slash = '/';
-	}
-	return st;
-}
-
-enum status usb_mount_home(char out[static LIMIT_PATH_BYTES], const char *named,
-                           struct fault *fault)
-{
-	const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
-	bool has_data = data != NULL && data[0] == '/';
-	int len = named != NULL ? snprintf(out, LIMIT_PATH_BYTES, "%s", named) :
-	          has_data ? snprintf(out, LIMIT_PATH_BYTES, "%s/kalpis", data) :
-	          snprintf(out, LIMIT_PATH_BYTES, "%s/.local/share/kalpis", home == NULL ? "" : home);
-	enum status st = ST_LIMIT;
-
-	if (len > 0 && len < LIMIT_PATH_BYTES)
-		st = make_path(out);
-	if (st == ST_OK || (st == ST_EXISTS && file_is_folder(out)))
-		return ST_OK;
-	(void)fault_set(fault, st, "the folder %s cannot be made", out);
-	fault_next(fault, "Use --home to choose a folder that you can write to.");
-	return st;
-}
-
-/* --- drives ---------------------------------------------------------------------------------- */
 
 /* Extracts the mount point (the fifth field) from a line of mountinfo, decoding escapes such as
  * "\040".  Returns true if it is under /media or /run/media. */
@@ -215,18 +176,4 @@ enum status usb_mount_return(const char *medium, const char *folder, const char 
 		if (usleep(POLL_EVERY_MS * 1000) != 0)
 			return ST_DENIED;
 	}
-}
-
-enum status usb_mount_subhome(char out[static LIMIT_PATH_BYTES], const char *name,
-                              struct fault *fault)
-{
-	char home[LIMIT_PATH_BYTES];
-	enum status st = usb_mount_home(home, NULL, fault);
-
-	if (st != ST_OK)
-		return st;
-	if ((st = file_join(out, LIMIT_PATH_BYTES, home, name)) == ST_OK)
-		st = file_make_folder(out, FILE_PRIVATE);
-	return st == ST_OK || st == ST_EXISTS ? ST_OK :
-	       fault_set(fault, st, "%s cannot be written", home);
 }

@@ -5,9 +5,10 @@
  * Invariant: obsolete files are deleted from a medium only after all new files have been written to
  * it and read back.
  */
-#include "common/desk/file_set_impl.h"
+#include "common/transport/usb/usb_impl.h"
 
 #include "common/base/file.h"
+#include "common/transport/usb/usb_drive.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -283,18 +284,4 @@ enum status usb_write(struct file_set *s, const struct people *people,
 		           FAULT_TEXT("Plug it in again, or use any other USB drive with enough space."));
 	}
 	return st;
-}
-
-enum status usb_print(const struct file_set *s, const char *name, const void *bytes, size_t len,
-                      struct fault *fault)
-{
-	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
-	enum status st = file_join(folder, sizeof(folder), s->folder, USB_PRINT_FOLDER);
-
-	if (st == ST_OK && (st = file_make_folder(folder, FILE_PUBLIC)) == ST_EXISTS)
-		st = ST_OK;
-	if (st == ST_OK && (st = file_join(path, sizeof(path), folder, name)) == ST_OK)
-		st = file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be written to the USB drive",
-	                                       name);
 }

@@ -9,10 +9,10 @@
  *
  * Invariant: a bundle that bundle_read accepts has only files that its slot may send.
  */
-#ifndef KALPIS_MEMBER_BUNDLE_H
-#define KALPIS_MEMBER_BUNDLE_H
+#ifndef KALPIS_NETWORK_BUNDLE_H
+#define KALPIS_NETWORK_BUNDLE_H
 
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 #include "crypto/sign.h"
 
 enum {

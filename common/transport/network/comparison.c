@@ -1,7 +1,7 @@
 /*
  * comparison.c: computes, shows and asks about the code of comparison.h.
  */
-#include "common/member/comparison.h"
+#include "common/transport/network/comparison.h"
 
 #include "common/prompt/answer.h"
 #include "common/text/bounded.h"

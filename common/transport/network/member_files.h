@@ -8,12 +8,12 @@
  * Invariant: once there is a chain, the organiser can change neither the ballot, nor the list of
  * people, nor the hosts' places in the roster.
  */
-#ifndef KALPIS_MEMBER_MEMBER_FILES_H
-#define KALPIS_MEMBER_MEMBER_FILES_H
+#ifndef KALPIS_NETWORK_MEMBER_FILES_H
+#define KALPIS_NETWORK_MEMBER_FILES_H
 
 #include "common/desk/workspace.h"
-#include "common/member/bundle.h"
-#include "common/member/member.h"
+#include "common/transport/network/bundle.h"
+#include "common/transport/network/member.h"
 
 #include <stdio.h>
 

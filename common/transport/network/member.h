@@ -12,12 +12,12 @@
  *
  * Invariant: the exchange process can reach only out/ and in/.
  */
-#ifndef KALPIS_MEMBER_MEMBER_H
-#define KALPIS_MEMBER_MEMBER_H
+#ifndef KALPIS_NETWORK_MEMBER_H
+#define KALPIS_NETWORK_MEMBER_H
 
 #include "common/base/fault.h"
 #include "common/base/file.h"
-#include "common/member/roster.h"
+#include "common/transport/network/roster.h"
 
 #define MEMBER_FOLDER "joined" /* in the home folder */
 #define MEMBER_SETTINGS      "member"
