@@ -8,6 +8,7 @@
 #define KALPIS_DESK_KEYRING_H
 
 #include "common/desk/workflow.h"
+#include "common/office/decrypt_policy.h"
 #include "common/wire/keyfile.h"
 
 struct keyring {
@@ -19,6 +20,7 @@ struct keyring {
 	char path[LIMIT_PATH_BYTES];     /* path of the key file */
 	struct keyfile *key;             /* in guarded memory; valid while is_open */
 	struct passphrase *words;        /* in guarded memory; the words that unlocked the key */
+	struct decrypt_conditions conditions; /* a trustee's; read them with guided_conditions */
 	bool is_open;
 	uint64_t opened_ms;              /* when it was unlocked, by clock_mono_ms */
 };

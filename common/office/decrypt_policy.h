@@ -10,6 +10,15 @@
 
 #include "common/rules/election.h"
 
+/* What a trustee's computer knows beyond the chain.  Every path to a decryption share takes this as
+ * a parameter.  Only `kalpis join` knows of replacements and declarations. */
+struct decrypt_conditions {
+	bool is_spare_key;    /* see decrypt_view */
+	bool has_declared;    /* see decrypt_view; it holds for one dialogue */
+	trustee_set replaced; /* the trustees whose computers have been replaced */
+	bool is_confirmed;    /* the trustee has agreed already, and is not asked to type yes */
+};
+
 /* What one trustee knows when it is asked to decrypt. */
 struct decrypt_view {
 	const struct election *election;

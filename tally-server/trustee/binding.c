@@ -7,7 +7,7 @@
  *
  * Invariant: bind_ask refuses another election while this file says that its election is running.
  */
-#include "tally-server/trustee/trustee.h"
+#include "tally-server/trustee/binding.h"
 
 #include "common/base/file.h"
 #include "common/text/hex.h"
@@ -88,7 +88,8 @@ static enum status refuse_running(const struct binding *b, struct fault *fault)
 	return ST_CONFLICT;
 }
 
-enum status bind_ask(const uint8_t election_id[static 32], struct fault *fault)
+static enum status check_rebinding(const uint8_t election_id[static 32], bool is_confirmed,
+                                   struct fault *fault)
 {
 	char print[OFFICE_FINGERPRINT_TEXT];
 	struct binding old;
@@ -103,7 +104,17 @@ enum status bind_ask(const uint8_t election_id[static 32], struct fault *fault)
 	                   "             %s") :
 	        FAULT_TEXT("\nnote         this key was already used to sign another election:\n"
 	                   "             %s"), print);
-	return ask_yes("Use the key for this election instead?", fault);
+	return is_confirmed ? ST_OK : ask_yes("Use the key for this election instead?", fault);
+}
+
+enum status bind_ask(const uint8_t election_id[static 32], struct fault *fault)
+{
+	return check_rebinding(election_id, false, fault);
+}
+
+enum status bind_check(const uint8_t election_id[static 32], struct fault *fault)
+{
+	return check_rebinding(election_id, true, fault);
 }
 
 enum status bind_election(const uint8_t election_id[static 32], struct fault *fault)

@@ -45,7 +45,7 @@ static bool is_result_again(const struct visit *s, const struct proposal *p)
 
 enum status approval_judge(struct visit *s, const struct proposal *p, struct fault *fault)
 {
-	const struct decrypt_view view = share_view(&s->audit);
+	const struct decrypt_view view = share_view(&s->audit, command_conditions());
 	enum status st;
 
 	if (!act_needs(s->audit.manifest, (enum tx_type)p->tx[0]).trustees) {

@@ -121,7 +121,7 @@ static enum status gather_chain(struct auto_run *run, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	view = share_view(&v->audit);
+	view = share_view(&v->audit, command_conditions());
 	f->m = v->audit.manifest;
 	f->is_due = is_due(f->task, v);
 	f->excluded = trustee_count(v->params->excluded);

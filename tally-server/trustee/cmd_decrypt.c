@@ -244,23 +244,29 @@ out:
 	       fault_set(fault, st, "the decryption share cannot be made: %s", fault_reason(st));
 }
 
-struct decrypt_view share_view(const struct audit *a)
+struct decrypt_conditions command_conditions(void)
+{
+	return (struct decrypt_conditions){ .is_spare_key = spare_is_used(opt.key),
+		                                .is_confirmed = opt.yes };
+}
+
+struct decrypt_view share_view(const struct audit *a, struct decrypt_conditions conditions)
 {
 	return (struct decrypt_view){
 		.election = a->election,
 		.cosigners = audit_cosigners(a, COSIGNED_END),
-		.is_spare_key = spare_is_used(opt.key),
+		.is_spare_key = conditions.is_spare_key,
 		.minutes = clock_unix_min(),
-		.has_replacement = opt.replaced != 0,
-		.has_declared = opt.has_declared,
-		.replaced_cosigners = trustee_count(opt.replaced & a->cosigned[COSIGNED_END - 1]),
+		.has_replacement = conditions.replaced != 0,
+		.has_declared = conditions.has_declared,
+		.replaced_cosigners = trustee_count(conditions.replaced & a->cosigned[COSIGNED_END - 1]),
 	};
 }
 
 /* protocol.md 9.4: on a forked chain two trustees would see two lists. */
 static void print_comparison(const struct visit *s)
 {
-	const struct decrypt_view view = share_view(&s->audit);
+	const struct decrypt_view view = share_view(&s->audit, command_conditions());
 
 	cli_say("cosigned by  %u of %u nodes; it takes %u to rule out a fork", view.cosigners,
 	        s->audit.manifest->trustees_len, decrypt_policy_cosigners(view.election));
@@ -401,7 +407,8 @@ enum status share_due(const struct visit *s, struct fault *fault)
 	return ST_OK;
 }
 
-enum status share_make(const struct visit *s, uint8_t **tx, size_t *len, struct fault *fault)
+enum status share_make(const struct visit *s, uint8_t **tx, size_t *len,
+                       struct decrypt_conditions conditions, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 	enum status st;
@@ -412,7 +419,9 @@ enum status share_make(const struct visit *s, uint8_t **tx, size_t *len, struct 
 	st = made_before(s, path, tx, len, fault);
 	if (st == ST_OK)
 		cli_say("You have already made this decryption share. The same share was written again.");
-	if (st == ST_NOT_FOUND && (st = ask_yes("Make your decryption share?", fault)) == ST_OK &&
+	if (st == ST_NOT_FOUND &&
+	    (conditions.is_confirmed ||
+	     (st = ask_yes("Make your decryption share?", fault)) == ST_OK) &&
 	    (st = share_intend(s, fault)) == ST_OK) {
 		crash_point("share-intended");
 		if ((st = make_tx(s, tx, len, fault)) == ST_OK) {
@@ -479,7 +488,7 @@ enum status share_write(const struct visit *s, unsigned int *written, struct fau
 
 	if (!mixing_is_done(s->params) && !share_is_due(s))
 		st = ask_yes("Mix the votes?", fault);
-	else if ((st = share_make(s, &tx, &len, fault)) == ST_OK)
+	else if ((st = share_make(s, &tx, &len, command_conditions(), fault)) == ST_OK)
 		st = write_next(&out, tx, len, 0, 0, fault);
 	free(tx);
 	if (st == ST_OK && !mixing_is_done(s->params))
@@ -504,7 +513,7 @@ int run_decrypt(void)
 	enum status st = visit_begin(&s, false, &fault);
 
 	if (st == ST_OK) {
-		const struct decrypt_view view = share_view(&s.audit);
+		const struct decrypt_view view = share_view(&s.audit, command_conditions());
 
 		print_election(&s.audit);
 		if ((st = share_due(&s, &fault)) == ST_OK &&

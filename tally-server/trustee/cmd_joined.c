@@ -154,14 +154,14 @@ static void use_terminal(int terminal, bool uses)
 }
 
 /* The files are read anew for each request, so a standing consent sees a new replacement. */
-static enum status follow_replacements(const struct workspace *d, struct fault *fault)
+static enum status follow_replacements(struct keyring *s, struct fault *fault)
 {
+	const struct workspace *d = s->workspace;
 	struct replacements known = { .trustees = 0 };
 
 	if (d->has_chain)
 		replacements_read(&known, role_program_files(), d->manifest);
-	opt.replaced = known.trustees;
-	opt.has_declared = false;
+	s->conditions = (struct decrypt_conditions){ .replaced = known.trustees };
 	return known.is_retired ? replacement_refuse(fault) : ST_OK;
 }
 
@@ -186,11 +186,10 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 		st = s->key == NULL ? keyring_begin(s, &opt.flow, &fault) :
 		                      workflow_begin(&s->flow, &opt.flow, &fault);
 	if (st == ST_OK && (st = keyring_identify(s, ROLES, &fault)) == ST_OK &&
-	    (st = follow_replacements(s->workspace, &fault)) == ST_OK) {
+	    (st = follow_replacements(s, &fault)) == ST_OK) {
 		node = replacement_node_files(role_program_files()->member);
 		s->node = node.text;
 		opt.key = s->path;
-		opt.yes = true; /* typing the passphrase is the confirmation */
 		if (s->workspace->has_chain)
 			bind_phase(&s->workspace->audit);
 		st = act(s, c, request, &fault);
@@ -206,7 +205,7 @@ int run_joined(void)
 	const int terminal = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, ROLE_REQUEST_FD + 1);
 	enum role_request request = opt.wants_more ? ROLE_REQUEST_MORE : ROLE_REQUEST_STEP;
 	struct consents consents = { .ceremony_until_ms = 0 };
-	struct keyring s = { .key = NULL };
+	static struct keyring s; /* opt.key points into it */
 	uint64_t until_ms;
 	int code;
 

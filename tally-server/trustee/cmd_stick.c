@@ -119,7 +119,7 @@ int run_stick(void)
 {
 	static const enum person_role roles[] = { PERSON_TRUSTEE, 0 };
 	struct fault fault = { 0 };
-	struct keyring s;
+	static struct keyring s; /* opt.key points into it */
 	enum status st;
 
 	talk_begin();
@@ -130,7 +130,6 @@ int run_stick(void)
 
 		if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK) {
 			opt.key = s.path;
-			opt.yes = true;   /* typing the passphrase is the confirmation */
 			st = guided_serve(&s, &fault);
 		}
 		code = keyring_end(&s, st, &fault);

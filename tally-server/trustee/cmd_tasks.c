@@ -388,7 +388,8 @@ static enum status take_layer(void *ctx, const uint8_t *tx, size_t len, size_t i
 static enum status decrypt(struct tasks *t, struct fault *fault)
 {
 	const struct visit *v = &t->visit;
-	const struct decrypt_view view = share_view(&v->audit);
+	struct decrypt_conditions conditions = command_conditions();
+	const struct decrypt_view view = share_view(&v->audit, conditions);
 	uint8_t *tx = NULL;
 	size_t len;
 	enum status st;
@@ -409,10 +410,9 @@ static enum status decrypt(struct tasks *t, struct fault *fault)
 			return st;
 		t->has_compared_totals = true;
 	}
-	opt.yes = true;   /* share_make would ask again */
-	if (share_is_due(v) && (st = share_make(v, &tx, &len, fault)) == ST_OK)
+	conditions.is_confirmed = true;
+	if (share_is_due(v) && (st = share_make(v, &tx, &len, conditions, fault)) == ST_OK)
 		st = answer(t, tx, len, fault);
-	opt.yes = false;
 	free(tx);
 	return st != ST_OK || mixing_is_done(v->params) ? st : layers_make(v, take_layer, t, fault);
 }

@@ -37,11 +37,13 @@ MUST_USE enum status guided_ceremony(struct keyring *s, struct fault *fault);
 /* Fills *v with the open key and the verified chain, both borrowed; the caller wipes v->secret.
  * Fails if the key is bound to another election.  For a spare key, it first asks for the poster. */
 MUST_USE enum status guided_key(const struct keyring *s, struct visit *v, struct fault *fault);
+/* The conditions under which this key decrypts.  Typing the secret words is the confirmation. */
+struct decrypt_conditions guided_conditions(const struct keyring *s);
 /* If this laptop uses the trustee's spare key, warns that it may be unable to decrypt. */
 void guided_say_spare_limit(const struct keyring *s);
 /* Under `kalpis join`, if the count is due and a spare key lacks cosignatures, asks for its owner's
- * declaration (protocol.md 9.4), and sets opt.has_declared.  Anything but ST_OK ends the step. */
-MUST_USE enum status guided_declare(const struct keyring *s, struct fault *fault);
+ * declaration (protocol.md 9.4), and records it in s.  Anything but ST_OK ends the step. */
+MUST_USE enum status guided_declare(struct keyring *s, struct fault *fault);
 /*
  * Shows the officials' proposals other than phase changes, such as notices and extensions, and
  * approves those that the trustee agrees to (guided_motion.c).  *was_due is set if there was such a

@@ -173,6 +173,15 @@ enum status guided_offer_to_skip(struct keyring *s, struct fault *fault)
 
 /* --- the count ------------------------------------------------------------------------------- */
 
+struct decrypt_conditions guided_conditions(const struct keyring *s)
+{
+	struct decrypt_conditions conditions = s->conditions;
+
+	conditions.is_spare_key = spare_is_used(s->path);
+	conditions.is_confirmed = true;
+	return conditions;
+}
+
 static enum status refuse_to_count(struct fault *fault)
 {
 	(void)fault_set(fault, ST_ONCE, "your spare key cannot help with this count");
@@ -183,11 +192,11 @@ static enum status refuse_to_count(struct fault *fault)
 	return ST_ONCE;
 }
 
-enum status guided_declare(const struct keyring *s, struct fault *fault)
+enum status guided_declare(struct keyring *s, struct fault *fault)
 {
 	enum { NEVER = 1, DID = 2 };
 	const struct workspace *d = s->workspace;
-	const struct decrypt_view view = share_view(&d->audit);
+	const struct decrypt_view view = share_view(&d->audit, guided_conditions(s));
 	const struct member *m = role_program_files()->member;
 	char rest[TALK_LINE];
 	unsigned int which;
@@ -207,9 +216,9 @@ enum status guided_declare(const struct keyring *s, struct fault *fault)
 	                "that you did not, type [never]. If you did, or cannot remember, type [yes]. "
 	                "To answer later, press Enter") != ST_OK)
 		return fault_set(fault, ST_DENIED, "nothing was signed");
-	opt.has_declared = which == NEVER;
+	s->conditions.has_declared = which == NEVER;
 	if (which != DID)
-		return opt.has_declared ? ST_OK : ST_AGAIN;
+		return s->conditions.has_declared ? ST_OK : ST_AGAIN;
 	return member_written(m, replacement_set_flag(m, KEY_MAY_HAVE_COUNTED, true), fault) == ST_OK ?
 	           refuse_to_count(fault) :
 	           ST_IO;
@@ -218,7 +227,7 @@ enum status guided_declare(const struct keyring *s, struct fault *fault)
 enum status guided_offer_round(struct keyring *s)
 {
 	const struct workspace *d = s->workspace;
-	const struct decrypt_view view = share_view(&d->audit);
+	const struct decrypt_view view = share_view(&d->audit, guided_conditions(s));
 	unsigned int next = d->me.number;
 	bool passes = false;
 	enum status st;

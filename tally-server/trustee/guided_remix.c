@@ -134,7 +134,8 @@ enum status guided_remix(struct keyring *s, struct fault *fault)
 	                 "[without]");
 	if (st != ST_OK || !goes_on)
 		return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was signed");
-	if ((st = guided_declare(s, fault)) != ST_OK || (st = step_may_decrypt(d, fault)) != ST_OK)
+	if ((st = guided_declare(s, fault)) != ST_OK ||
+	    (st = step_may_decrypt(d, guided_conditions(s), fault)) != ST_OK)
 		return st;
 	if (manifest_names_mixers(d->manifest) && (st = offer_waiting(s, fault)) != ST_AGAIN)
 		return st;

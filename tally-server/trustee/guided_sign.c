@@ -10,6 +10,7 @@
 #include "common/prompt/pager.h"
 #include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
+#include "tally-server/trustee/binding.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -133,7 +134,7 @@ static enum status check_changed(const struct workspace *d, struct fault *fault)
 	st = answer_word(&reviews, "To stop here, press Enter. To look at the new ballot, type [new]");
 	if (st == ST_OK && !reviews)
 		st = ST_AGAIN;
-	return st == ST_OK ? bind_ask(d->manifest->election_id, fault) : st;
+	return st == ST_OK ? bind_check(d->manifest->election_id, fault) : st;
 }
 
 /* Under the usual minimum, a small group is unlikely, and guided_share asks if there is one. */

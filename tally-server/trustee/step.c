@@ -77,9 +77,10 @@ enum status step_approve(const struct proposal *p, struct workspace *d, const st
 
 /* --- the count ------------------------------------------------------------------------------- */
 
-enum status step_may_decrypt(const struct workspace *d, struct fault *fault)
+enum status step_may_decrypt(const struct workspace *d, struct decrypt_conditions conditions,
+                             struct fault *fault)
 {
-	const struct decrypt_view view = share_view(&d->audit);
+	const struct decrypt_view view = share_view(&d->audit, conditions);
 
 	return share_explain(decrypt_policy_check(&view), &view, fault);
 }
@@ -110,10 +111,11 @@ void step_add_roll_changes(struct notices *to, const struct election *e)
 }
 
 /* A replaced trustee has no record of the digits that the lost computer may have decrypted. */
-static void add_replacements(struct notices *to, const struct workspace *d, bool is_cosigned)
+static void add_replacements(struct notices *to, const struct workspace *d, trustee_set replaced,
+                             bool is_cosigned)
 {
 	for (unsigned int i = 1; i <= d->manifest->trustees_len; i++)
-		if (trustee_in(opt.replaced, i) && i != d->me.number)
+		if (trustee_in(replaced, i) && i != d->me.number)
 			notices_warn(to, TALK_WAIT,
 			             is_cosigned ?
 			                 WORDS("The computer of %s has been replaced.") :
@@ -125,9 +127,10 @@ static void add_replacements(struct notices *to, const struct workspace *d, bool
 
 /* The tally's digest is given even if this trustee need not compare it, because after a fork
  * another trustee may have to. */
-static void add_comparison(struct notices *to, const struct workspace *d)
+static void add_comparison(struct notices *to, const struct workspace *d,
+                           struct decrypt_conditions conditions)
 {
-	const struct decrypt_view view = share_view(&d->audit);
+	const struct decrypt_view view = share_view(&d->audit, conditions);
 	const unsigned int confirmers = decrypt_policy_confirmers(view.election);
 
 	if (view.cosigners >= decrypt_policy_cosigners(view.election))
@@ -136,7 +139,7 @@ static void add_comparison(struct notices *to, const struct workspace *d)
 	else
 		notices_warn(to, TALK_WAIT, "Only %u of %u servers confirm how voting ended.",
 		             view.cosigners, d->manifest->trustees_len);
-	add_replacements(to, d, decrypt_policy_is_cosigned(&view));
+	add_replacements(to, d, conditions.replaced, decrypt_policy_is_cosigned(&view));
 	if (!decrypt_policy_must_compare(&view)) {
 		pages_add_digest(to, d);
 		return;
@@ -157,7 +160,7 @@ static void add_comparison(struct notices *to, const struct workspace *d)
 
 static enum status prepare_count(struct step *s, const struct workspace *d, struct fault *fault)
 {
-	const enum status st = step_may_decrypt(d, fault);
+	const enum status st = step_may_decrypt(d, s->conditions, fault);
 	struct state_summary now;
 
 	if (st != ST_OK)
@@ -171,7 +174,7 @@ static enum status prepare_count(struct step *s, const struct workspace *d, stru
 	                now.live),
 		now.live);
 	step_add_roll_changes(&s->facts, d->audit.election);
-	add_comparison(&s->facts, d);
+	add_comparison(&s->facts, d, s->conditions);
 	pages_add_groups(&s->groups, d->manifest, election_tally(d->audit.election));
 	return ST_OK;
 }
@@ -216,14 +219,15 @@ static enum status mix(struct workspace *d, const struct visit *key, step_progre
 
 /* Makes whichever are due: the decryption share and the mix steps.  The trustee's key is then tied
  * to this tally. */
-static enum status decrypt(struct workspace *d, const struct visit *key, step_progress *progress,
-                           struct fault *fault)
+static enum status decrypt(const struct step *s, struct workspace *d, const struct visit *key,
+                           step_progress *progress, struct fault *fault)
 {
 	uint8_t *tx = NULL;
 	size_t len;
 	enum status st = d->due.act == DUE_MIX ? ST_OK : share_due(key, fault);
 
-	if (st == ST_OK && share_is_due(key) && (st = share_make(key, &tx, &len, fault)) == ST_OK)
+	if (st == ST_OK && share_is_due(key) &&
+	    (st = share_make(key, &tx, &len, s->conditions, fault)) == ST_OK)
 		st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
 	free(tx);
 	return st == ST_OK && d->due.act == DUE_MIX ? mix(d, key, progress, fault) : st;
@@ -231,12 +235,14 @@ static enum status decrypt(struct workspace *d, const struct visit *key, step_pr
 
 /* --- any step -------------------------------------------------------------------------------- */
 
-enum status step_prepare(struct step *out, const struct workspace *d, struct fault *fault)
+enum status step_prepare(struct step *out, const struct workspace *d,
+                         struct decrypt_conditions conditions, struct fault *fault)
 {
 	const bool is_count = d->due.act == DUE_MIX || d->due.act == DUE_SHARE;
 	enum status st;
 
-	*out = (struct step){ .type = is_count ? TX_SHARE : due_step(d->due.act) };
+	*out = (struct step){ .type = is_count ? TX_SHARE : due_step(d->due.act),
+		                  .conditions = conditions };
 	st = is_count ? prepare_count(out, d, fault) : prepare_approval(out, d, fault);
 	return st == ST_OK && (out->facts.is_incomplete || out->groups.is_incomplete) ?
 	           fault_set(fault, ST_NO_MEMORY, "not enough memory") :
@@ -251,7 +257,7 @@ unsigned int step_warnings(const struct step *s)
 enum status step_take(const struct step *s, struct workspace *d, const struct visit *key,
                       step_progress *progress, struct fault *fault)
 {
-	return s->type == TX_SHARE ? decrypt(d, key, progress, fault) :
+	return s->type == TX_SHARE ? decrypt(s, d, key, progress, fault) :
 	                             step_approve(&s->proposal, d, key, fault);
 }
 

@@ -18,6 +18,7 @@ struct step {
 	uint8_t *tx;              /* owned: the proposal's bytes */
 	struct notices facts;     /* the checklist, or what was verified before decrypting */
 	struct notices groups;    /* for TX_SHARE: what would be decrypted */
+	struct decrypt_conditions conditions;
 };
 
 /* Is told of each mixed list: number i of `of`. */
@@ -25,7 +26,8 @@ typedef void step_progress(size_t i, size_t of);
 
 /* Prepares the step that is due for d->me.  Call step_free even after a failure.  ST_ONCE and
  * ST_EARLY: this key may not decrypt now (decrypt_policy.h). */
-MUST_USE enum status step_prepare(struct step *out, const struct workspace *d, struct fault *fault);
+MUST_USE enum status step_prepare(struct step *out, const struct workspace *d,
+                                  struct decrypt_conditions conditions, struct fault *fault);
 /* How many of its messages a person must read first. */
 unsigned int step_warnings(const struct step *s);
 /* Signs or decrypts exactly what was prepared, and adds the files to d, which must not have changed
@@ -38,7 +40,8 @@ void step_free(struct step *s);
 MUST_USE enum status step_approve(const struct proposal *p, struct workspace *d,
                                   const struct visit *key, struct fault *fault);
 /* Returns ST_OK if this key may decrypt and mix now.  Otherwise *fault gives the reason. */
-MUST_USE enum status step_may_decrypt(const struct workspace *d, struct fault *fault);
+MUST_USE enum status step_may_decrypt(const struct workspace *d,
+                                      struct decrypt_conditions conditions, struct fault *fault);
 /* Adds a warning for voters who were added or removed after the polls opened. */
 void step_add_roll_changes(struct notices *to, const struct election *e);
 

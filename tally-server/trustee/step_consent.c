@@ -88,7 +88,7 @@ enum status step_consent_use(struct keyring *s, struct standing_consent *standin
 	    !turn_awaits_step(d, &d->me))
 		return ST_AGAIN;
 	/* Why a step cannot be prepared is said when the trustee asks for it. */
-	st = step_prepare(&step, d, NULL) == ST_OK && step_warnings(&step) == 0 ?
+	st = step_prepare(&step, d, guided_conditions(s), NULL) == ST_OK && step_warnings(&step) == 0 ?
 	         take(s, &step, fault) :
 	         ST_AGAIN;
 	step_free(&step);
@@ -169,7 +169,7 @@ enum status step_consent_ask(struct keyring *s, struct standing_consent *standin
 
 	if (st != ST_OK)
 		return st;
-	if ((st = step_prepare(&step, s->workspace, fault)) == ST_OK)
+	if ((st = step_prepare(&step, s->workspace, guided_conditions(s), fault)) == ST_OK)
 		st = ask(s, &step, standing, fault);
 	step_free(&step);
 	return st;

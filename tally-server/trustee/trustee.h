@@ -38,8 +38,6 @@ struct trustee_options {
 	struct workflow_options flow;
 	const char *member;
 	bool wants_more;
-	trustee_set replaced; /* under `kalpis join`: those whose computers have been replaced */
-	bool has_declared;    /* see decrypt_view; it holds for one dialogue */
 	bool is_meeting, has_strict_minimum;
 	bool yes;            /* do not ask: the caller has looked */
 };
@@ -119,7 +117,9 @@ struct ceremony_findings {
 MUST_USE enum status ceremony_make(const struct visit *s, uint8_t **tx, size_t *len,
                                    struct ceremony_findings *found, struct fault *fault);
 /* What this trustee knows for decrypt_policy.h: the archive, this laptop's key and its clock. */
-struct decrypt_view share_view(const struct audit *a);
+struct decrypt_view share_view(const struct audit *a, struct decrypt_conditions conditions);
+/* The conditions of a single command, from its options --key and --yes. */
+struct decrypt_conditions command_conditions(void);
 /* Explains a refusal of decrypt_policy.h, and returns st. */
 MUST_USE enum status share_explain(enum status st, const struct decrypt_view *v,
                                    struct fault *fault);
@@ -129,7 +129,7 @@ MUST_USE enum status share_due(const struct visit *s, struct fault *fault);
 bool share_is_due(const struct visit *s);
 /* The one share, made or given out again; the caller frees *tx. */
 MUST_USE enum status share_make(const struct visit *s, uint8_t **tx, size_t *len,
-                                struct fault *fault);
+                                struct decrypt_conditions conditions, struct fault *fault);
 /* Writes the share and this trustee's mix steps to --out, --out.2 and so on, and counts them. */
 MUST_USE enum status share_write(const struct visit *s, unsigned int *written, struct fault *fault);
 /* True if this key's marker names a different tally, or cannot be read. */

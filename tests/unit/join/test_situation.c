@@ -48,9 +48,8 @@ static bool try_step(unsigned int number, enum key key)
 	bool works;
 
 	(void)guided_user(g, number, key != FIRST_KEY);
-	opt.has_declared = key == DECLARED_SPARE_KEY;
+	g->ring.conditions.has_declared = key == DECLARED_SPARE_KEY;
 	works = guided_step(g) == ST_OK && files->count > before;
-	opt.has_declared = false;
 	if (works && files->items[before].is.kind == WORKFLOW_FILE_TX && !is_blocked) {
 		const struct workflow_file *made = &files->items[before].is;
 		const struct town_tx tx = { (uint8_t *)(uintptr_t)made->bytes, made->len };

@@ -46,16 +46,23 @@ static struct standing_consent given_at(uint64_t ms)
 		                              .limit_ms = ms + MINUTES_MS(120) };
 }
 
-static bool decrypts(unsigned int trustee, bool is_spare_key, struct standing_consent standing)
+static bool decrypts_knowing(unsigned int trustee, bool is_spare_key,
+                             struct standing_consent standing, struct decrypt_conditions conditions)
 {
 	const unsigned int before = turn_count(&g->workspace, TX_SHARE);
 	struct fault fault = { 0 };
-	const enum status st = step_consent_use(guided_user(g, trustee, is_spare_key), &standing,
-	                                        &fault);
+	enum status st;
 
+	guided_user(g, trustee, is_spare_key)->conditions = conditions;
+	st = step_consent_use(&g->ring, &standing, &fault);
 	assert_true(st == ST_OK || st == ST_AGAIN);
 	assert_int_equal(turn_count(&g->workspace, TX_SHARE), before + (st == ST_OK));
 	return st == ST_OK;
+}
+
+static bool decrypts(unsigned int trustee, bool is_spare_key, struct standing_consent standing)
+{
+	return decrypts_knowing(trustee, is_spare_key, standing, (struct decrypt_conditions){ 0 });
 }
 
 static void a_new_warning_stops_unattended_decryption(void **state)
@@ -100,14 +107,13 @@ static void nobody_who_knows_of_a_replacement_decrypts_unattended(void **state)
 	const struct standing_consent standing = given_at(clock_mono_ms());
 
 	reach_the_count(4);
-	opt.has_declared = true;
 	for (unsigned int replaced = 1; replaced <= GUIDED_TRUSTEES; replaced++) {
-		opt.replaced = trustee_bit(replaced);
+		const struct decrypt_conditions known = { .has_declared = true,
+			                                      .replaced = trustee_bit(replaced) };
+
 		for (unsigned int i = 1; i <= GUIDED_TRUSTEES; i++)
-			assert_false(decrypts(i, i == replaced, standing));
+			assert_false(decrypts_knowing(i, i == replaced, standing, known));
 	}
-	opt.has_declared = false;
-	opt.replaced = 0;
 	assert_true(decrypts(1, false, standing));
 	guided_free(g);
 }
@@ -118,13 +124,10 @@ static enum status count_with_spare(unsigned int cosigners, trustee_set replaced
 	enum status st;
 
 	reach_the_count(cosigners);
-	opt.replaced = replaced;
-	opt.has_declared = has_declared;
-	(void)guided_user(g, 1, true);
+	guided_user(g, 1, true)->conditions = (struct decrypt_conditions){ .has_declared = has_declared,
+		                                                               .replaced = replaced };
 	st = guided_step(g);
 	assert_int_equal(turn_count(&g->workspace, TX_SHARE), st == ST_OK);
-	opt.has_declared = false;
-	opt.replaced = 0;
 	guided_free(g);
 	return st;
 }

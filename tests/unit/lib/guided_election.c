@@ -99,7 +99,6 @@ struct keyring *guided_user(struct guided_election *g, unsigned int trustee, boo
 	(void)snprintf(name, sizeof(name), "spare-%u.key.from-spare", trustee);
 	assert_int_equal(file_write(scratch_path(name), "", 0, FILE_REPLACE, FILE_PRIVATE), ST_OK);
 	opt.key = g->ring.path;
-	opt.yes = true;
 	assert_int_equal(bind_election(g->town.m->election_id, &fault), ST_OK);
 	return &g->ring;
 }
@@ -133,7 +132,7 @@ enum status guided_step(struct guided_election *g)
 	if (d->due.act <= DUE_CONFIRM || turn_awaits_list(d, &d->me))
 		return quiet_ceremony(&g->ring, &fault);
 	assert_int_equal(guided_key(&g->ring, &key, &fault), ST_OK);
-	if ((st = step_prepare(&step, d, &fault)) == ST_OK)
+	if ((st = step_prepare(&step, d, guided_conditions(&g->ring), &fault)) == ST_OK)
 		st = step_take(&step, d, &key, ignore_progress, &fault);
 	step_free(&step);
 	return st;

@@ -137,7 +137,7 @@ static void an_end_that_names_a_kiosk_has_a_warning(void **state)
 	d.audit.election = t->e;
 	due_of(&d.due, t->e);
 	assert_int_equal(act_judge(t->e, &p), ST_OK);
-	assert_int_equal(step_prepare(&step, &d, &fault), ST_OK);
+	assert_int_equal(step_prepare(&step, &d, command_conditions(), &fault), ST_OK);
 	assert_memory_equal(step.proposal.tx, tx, p.tx_len);
 	assert_int_equal(step_warnings(&step), 1);
 	step_free(&step);

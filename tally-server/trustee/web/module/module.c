@@ -430,7 +430,7 @@ enum status module_may_decrypt(void)
 
 	if (st != ST_OK)
 		return st;
-	view = share_view(&visit.audit);
+	view = share_view(&visit.audit, command_conditions());
 	return decrypt_policy_check(&view);
 }
 
@@ -450,7 +450,8 @@ enum status module_decrypt(void)
 
 	if (st != ST_OK)
 		return st;
-	if (share_is_due(&visit) && (st = share_make(&visit, &tx, &len, &fault)) == ST_OK)
+	if (share_is_due(&visit) &&
+	    (st = share_make(&visit, &tx, &len, command_conditions(), &fault)) == ST_OK)
 		send_document(tx, len);
 	free(tx);
 	if (st != ST_OK || mixing_is_done(visit.params))
