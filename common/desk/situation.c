@@ -4,6 +4,7 @@
  */
 #include "common/desk/situation.h"
 
+#include "common/desk/checks.h"
 #include "common/desk/motion.h"
 #include "common/ledger/certificate.h"
 #include "common/office/decrypt_policy.h"
@@ -166,7 +167,8 @@ static enum task trustee_task(const struct workspace *d, const struct person *p)
 		return TASK_CEREMONY;
 	if (d->due.act <= DUE_CONFIRM)
 		return trustee_in(d->due.by, p->number) ? TASK_CEREMONY : TASK_SKIP;
-	if (turn_has_remix(d) && !(d->transport.is_network && p->number == turn_mixer(d)))
+	if (turn_has_remix(d) &&
+	    !(checks_trustee(&d->transport, TRUSTEE_KEEPS_MIXING_TURN) && p->number == turn_mixer(d)))
 		return TASK_SKIP;
 	return d->due.act == DUE_OPEN  ? TASK_OPEN :
 	       d->due.act == DUE_CLOSE ? TASK_CLOSE :

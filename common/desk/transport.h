@@ -22,7 +22,7 @@ struct transport {
 	/* Passes on the files and the chain that d has now, and withdraws the obsolete files. */
 	enum status (*write)(struct workspace *d, struct fault *fault);
 	const void *context; /* borrowed; for the three functions */
-	bool is_network;
+	bool is_network;     /* chooses sentences and files; checks.h says which checks are made */
 };
 
 /* root is the drive or network share that contains the folder `kalpis`, or "" to use only the

@@ -2,6 +2,7 @@
  * turn.c: determines whose turn it is in the guided workflow, from the chain and the files on the
  * USB drive.  The interface is in workspace.h.
  */
+#include "common/desk/checks.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/remix.h"
@@ -225,7 +226,8 @@ static bool awaits_trustee(const struct workspace *d, const struct person *p)
 	/* Over a network, one trustee's proposal to mix again must not take the mixer's turn away. */
 	if (turn_has_remix(d))
 		return remix_awaits(d, p->number) ||
-		       (d->transport.is_network && p->number == turn_mixer(d) && !remix_is_ready(d));
+		       (checks_trustee(&d->transport, TRUSTEE_KEEPS_MIXING_TURN) &&
+		        p->number == turn_mixer(d) && !remix_is_ready(d));
 	if (d->due.act == DUE_MIX)
 		return p->number == turn_mixer(d);
 	type = trustee_tx(d->due.act);

@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
+#include "common/desk/checks.h"
 #include "common/desk/kept_chain.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
@@ -151,7 +152,7 @@ static void drop_obsolete(struct workspace *d)
 	for (size_t i = 0; i < d->files.count; i++)
 		if (!d->files.items[i].is_gone && !is_needed(d, &d->files.items[i].is))
 			d->files.items[i].is_gone = true;
-	if (d->transport.is_network)
+	if (checks_trustee(&d->transport, TRUSTEE_DROPS_OTHER_ENDS))
 		drop_other_ends(d);
 }
 

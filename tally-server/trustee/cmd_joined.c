@@ -11,6 +11,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
+#include "common/desk/checks.h"
 #include "common/desk/motion.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/comparison.h"
@@ -105,7 +106,8 @@ static enum status act_on_step(struct keyring *s, struct consents *c, struct fau
 		return ST_OK;
 	if (due_step(d->due.act) == TX_GENESIS)
 		return guided_serve(s, fault);
-	if (d->due.act == DUE_OPEN && !spare_is_used(s->path))
+	if (d->due.act == DUE_OPEN && !spare_is_used(s->path) &&
+	    checks_trustee(&d->transport, TRUSTEE_TESTS_SPARE_LATE))
 		st = spare_test(s, fault);
 	return st == ST_OK ? step_consent_ask(s, &c->count, fault) : st;
 }
@@ -159,7 +161,7 @@ static enum status follow_replacements(struct keyring *s, struct fault *fault)
 	const struct workspace *d = s->workspace;
 	struct replacements known = { .trustees = 0 };
 
-	if (d->has_chain)
+	if (d->has_chain && checks_trustee(&d->transport, TRUSTEE_READS_REPLACEMENTS))
 		replacements_read(&known, role_program_files(), d->manifest);
 	s->conditions = (struct decrypt_conditions){ .replaced = known.trustees };
 	return known.is_retired ? replacement_refuse(fault) : ST_OK;

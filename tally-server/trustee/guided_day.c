@@ -4,6 +4,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
+#include "common/desk/checks.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/replacement.h"
 
@@ -100,7 +101,8 @@ enum status guided_ceremony(struct keyring *s, struct fault *fault)
 	if (found.key_opens)
 		guided_say_spare_limit(s);
 	/* Under `kalpis join`, nobody may be at the keyboard now, so the test comes before `open`. */
-	return found.key_opens && !spare_is_used(s->path) && !s->workspace->transport.is_network ?
+	return found.key_opens && !spare_is_used(s->path) &&
+	               checks_trustee(&s->workspace->transport, TRUSTEE_TESTS_SPARE_EARLY) ?
 	           spare_test(s, fault) :
 	           ST_OK;
 }
@@ -201,7 +203,8 @@ enum status guided_declare(struct keyring *s, struct fault *fault)
 	char rest[TALK_LINE];
 	unsigned int which;
 
-	if (!d->transport.is_network || (d->due.act != DUE_MIX && d->due.act != DUE_SHARE) ||
+	if (!checks_trustee(&d->transport, TRUSTEE_ASKS_DECLARATION) ||
+	    (d->due.act != DUE_MIX && d->due.act != DUE_SHARE) ||
 	    decrypt_policy_check(&view) != ST_ONCE)
 		return ST_OK;
 	if ((replacement_own_flags(m) & KEY_MAY_HAVE_COUNTED) != 0)
@@ -233,7 +236,8 @@ enum status guided_offer_round(struct keyring *s)
 	enum status st;
 
 	if (!decrypt_policy_must_compare(&view) || decrypt_policy_confirmers(view.election) < 2 ||
-	    turn_count(d, TX_SHARE) + turn_count(d, TX_MIX) > 0 || d->transport.is_network)
+	    turn_count(d, TX_SHARE) + turn_count(d, TX_MIX) > 0 ||
+	    !checks_trustee(&d->transport, TRUSTEE_PASSES_DIGEST))
 		return ST_OK;
 	st = answer_word(&passes, "Each trustee needs the USB drive to see the digits. If too few have "
 	                          "seen them, write yours down and type [pass]. To go on, press Enter");

@@ -5,6 +5,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/define/terms.h"
+#include "common/desk/checks.h"
 #include "common/desk/situation.h"
 #include "common/office/consent.h"
 #include "common/prompt/pager.h"
@@ -150,6 +151,17 @@ static enum status review_groups(const struct manifest *m)
 	return ST_OK;
 }
 
+static enum status compare(const struct workspace *d)
+{
+	enum status st = ST_OK;
+
+	if (checks_trustee(&d->transport, TRUSTEE_COMPARES_POSTER))
+		st = pages_poster(d->manifest);
+	if (st == ST_OK && checks_trustee(&d->transport, TRUSTEE_COMPARES_CODE))
+		st = guided_compare_code(d);
+	return st;
+}
+
 static enum status review_ballot(const struct workspace *d, struct fault *fault)
 {
 	enum status st;
@@ -160,7 +172,7 @@ static enum status review_ballot(const struct workspace *d, struct fault *fault)
 	talk_gap();
 	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&
 	    (st = review_groups(d->manifest)) == ST_OK)
-		st = d->transport.is_network ? guided_compare_code(d) : pages_poster(d->manifest);
+		st = compare(d);
 	if (st == ST_OK || st == ST_AGAIN)
 		return st;
 	if (st != ST_ELECTION)
@@ -180,7 +192,8 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 	unsigned int missing = 0;
 	enum status st;
 
-	if (d->transport.is_network && (st = comparison_refuse_deputies(d->manifest, fault)) != ST_OK)
+	if (checks_trustee(&d->transport, TRUSTEE_REFUSES_DEPUTIES) &&
+	    (st = comparison_refuse_deputies(d->manifest, fault)) != ST_OK)
 		return st;
 	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
 		return st;

@@ -5,6 +5,7 @@
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/base/file.h"
+#include "common/desk/checks.h"
 #include "common/desk/data_home.h"
 #include "common/desk/image.h"
 #include "common/desk/keyring.h"
@@ -155,7 +156,7 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	size_t len;
 	enum status st;
 
-	if (s->workspace->transport.is_network && !is_gateway(s->workspace) &&
+	if (checks_kiosk(&s->workspace->transport, KIOSK_COMPARES_CODE) && !is_gateway(s->workspace) &&
 	    (st = compare_code(s->workspace, fault)) != ST_OK)
 		return st;
 	if (is_gateway(s->workspace))

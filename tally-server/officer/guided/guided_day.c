@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/define/definition.h"
+#include "common/desk/checks.h"
 #include "common/desk/image.h"
 #include "common/print/print.h"
 #include "common/text/text.h"
@@ -99,8 +100,8 @@ enum status guided_reprint(const struct workspace *d, struct fault *fault)
 static enum status agree_to(struct keyring *s, const struct manifest *m, bool *changes,
                             struct fault *fault)
 {
-	if (s->is_open ||
-	    (s->workspace->transport.is_network && people_officer_trustee(&s->workspace->people) != 0))
+	if (s->is_open || (!checks_officer(&s->workspace->transport, OFFICER_REVIEWS_BALLOT) &&
+	                   people_officer_trustee(&s->workspace->people) != 0))
 		return ST_OK;
 	talk_gap();
 	if (pages_ballot(m, changes) != ST_OK)
@@ -197,20 +198,21 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
 	char name[LIMIT_TEXT_BYTES];
+	const bool compares = checks_officer(&d->transport, OFFICER_COMPARES_CHECK_NUMBER);
 	enum status st;
 
 	talk_say(TALK_PLAIN, "These voting machines have been set up:");
 	for (size_t i = 0; i < d->files.count; i++)
 		if (turn_is_new_machine(d, &d->files.items[i])) {
 			name_machine(name, &d->people, d->files.items[i].is.number);
-			if (d->transport.is_network)
+			if (compares)
 				talk_say(TALK_LIST, "    %s, check number %s", name,
 				         comparison_check_number(&d->files.items[i].is).text);
 			else
 				talk_say(TALK_LIST, "    %s", name);
 		}
 	talk_gap();
-	if (d->transport.is_network)
+	if (compares)
 		talk_say(TALK_WAIT, "An approval cannot be taken back. First look at each machine's own "
 		         "screen, or call whoever set it up. If it does not show this number, somebody "
 		         "else has used its invitation: press Enter, and then type invite.");
