@@ -8,8 +8,8 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
-#include "common/desk/image.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/platform.h"
 #include "common/text/hex.h"
 #include "common/transport/usb/usb_mount.h"
 #include "crypto/mem.h"
@@ -82,9 +82,9 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 	}
 	if (s->workspace != NULL && has_organisers_drive(s->workspace, out))
 		return ST_OK;
-	if (image_is_running()) {
+	if (platform()->chooser != NULL) {
 		talk_say(TALK_PLAIN, "Which USB drive is your red one, for the spare key?");
-		return image_choose_drive(out);
+		return platform()->chooser->drive(out);
 	}
 	for (;;) {
 		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. If you do not "

@@ -10,8 +10,8 @@
 #include "common/base/cli.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
-#include "common/desk/image.h"
 #include "common/desk/website.h"
+#include "common/prompt/platform.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
@@ -297,17 +297,16 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 
 static void add_place(struct notices *to, const char *path, bool has_sheet)
 {
-	if (image_is_running()) {
-		if (!has_sheet)
-			notices_add(to, TALK_WAIT, "The sheet to sign needs more servers' signatures.");
-		return;
-	}
-	notices_add(to, TALK_PLAIN,
-	            has_sheet ?
-	                WORDS("The sheet to sign and the page for checking slips (index.html) are "
-	                      "in:") :
-	                WORDS("The sheet to sign needs more servers' signatures. The archive is in:"));
-	notices_add(to, TALK_VERBATIM, "%s", path);
+	if (has_sheet)
+		platform_add_path(
+			to, TALK_PLAIN,
+			WORDS("The sheet to sign and the page for checking slips (index.html) are in:"), path);
+	else if (platform()->chooser == NULL)
+		platform_add_path(
+			to, TALK_PLAIN,
+			WORDS("The sheet to sign needs more servers' signatures. The archive is in:"), path);
+	else
+		notices_add(to, TALK_WAIT, "The sheet to sign needs more servers' signatures.");
 }
 
 void result_folder_describe(struct notices *to, const struct snapshot *s)

@@ -10,6 +10,7 @@
 #include "common/net/lookup.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
+#include "common/prompt/platform.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/service/service.h"
 
@@ -343,7 +344,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 		drop_last_role(&s);
 	roles_free(&s.roles);
 	(void)close(s.contacts);
-	if (member_is_locked(m, MEMBER_SERVICE_LOCK) && !image_is_running())
+	if (member_is_locked(m, MEMBER_SERVICE_LOCK) && platform()->has_shell)
 		talk_say(TALK_PLAIN, "This computer goes on taking part. To come back, and after a "
 		         "restart, type: kalpis join");
 	return st;

@@ -5,10 +5,10 @@
 #include "tally-server/join/session_stop.h"
 
 #include "common/base/scratch.h"
-#include "common/desk/image.h"
 #include "common/desk/motion.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
+#include "common/prompt/platform.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/result_folder.h"
 #include "tally-server/join/service/service.h"
@@ -141,7 +141,7 @@ static enum status destroy_all(struct session *s, struct fault *fault)
 	if (first->slot < SLOT_HOSTS)
 		talk_say(TALK_NEXT, "Also delete this election's spare key from the red USB drive, and "
 		                    "destroy the paper with your secret words.");
-	if (first->slot == SLOT_ORGANISER && !image_is_running()) {
+	if (first->slot == SLOT_ORGANISER && platform()->chooser == NULL) {
 		talk_say(TALK_PLAIN, "The minutes and the other documents (%s) are in:", PRINT_FOLDER);
 		talk_say(TALK_VERBATIM, "%s", member_path(first, MEMBER_DOCUMENTS).text);
 	}

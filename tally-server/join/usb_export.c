@@ -3,15 +3,15 @@
  */
 #include "tally-server/join/usb_export.h"
 
-#include "common/desk/image.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/result_folder.h"
 #include "tally-server/join/visit.h"
+#include "common/prompt/platform.h"
 
 struct folders {
 	struct member_path papers, lists, evidence, fork;
 	char result[LIMIT_PATH_BYTES];
-	const char *path[IMAGE_PATHS + 1]; /* those of the above that exist */
+	const char *path[PLATFORM_SAVE_PATHS + 1]; /* those of the above that exist */
 	size_t count;
 	bool has_papers, has_result, has_evidence;
 };
@@ -29,7 +29,7 @@ static void find_folders(struct folders *f, const struct roles *all)
 	const struct role *main = roles_main(all);
 
 	*f = (struct folders){ .count = 0 };
-	if (!image_is_running())
+	if (platform()->chooser == NULL)
 		return;
 	f->evidence = member_path(&main->member, MEMBER_EVIDENCE);
 	f->fork = member_path(&main->member, MEMBER_FORK);
@@ -78,7 +78,8 @@ void usb_export_run(struct notices *to, const struct roles *all)
 
 	find_folders(&f, all);
 	visit_leave_signals(true, PERSON_OFFICER);
-	if (image_save(saved, roles_main(all)->now->workspace.people.title, f.path) == ST_OK)
+	if (platform()->chooser->save(saved, roles_main(all)->now->workspace.people.title, f.path) ==
+	    ST_OK)
 		notices_add(to, TALK_OK, "%s", saved);
 	visit_leave_signals(false, PERSON_OFFICER);
 }

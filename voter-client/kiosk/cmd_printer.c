@@ -7,8 +7,8 @@
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/desk/data_home.h"
-#include "common/desk/image.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/platform.h"
 #include "common/words/words.h"
 #include "voter-client/kiosk/printer/print_job.h"
 #include "voter-client/kiosk/printer/discover.h"
@@ -74,7 +74,7 @@ static void say_none(const struct discover *s)
 	}
 	talk_say(TALK_PLAIN, "For a receipt printer: plug it in, switch it on, load paper, and run the "
 	         "same command again.");
-	if (!image_is_running())
+	if (platform()->has_desktop)
 		talk_say(TALK_PLAIN, "For an office printer: first add it in this computer's settings, "
 		                     "under Printers.");
 }

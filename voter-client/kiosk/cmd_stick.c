@@ -13,6 +13,7 @@
 #include "common/member/role_program.h"
 #include "common/office/legible.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/platform.h"
 #include "common/text/hex.h"
 #include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
@@ -233,7 +234,7 @@ static void warn_of_letters(const struct manifest *m)
 {
 	struct legible_gap gap;
 
-	if (image_is_running() && !legible_check(&gap, m, legible_on_console, NULL))
+	if (!platform()->has_desktop && !legible_check(&gap, m, legible_on_console, NULL))
 		talk_say(TALK_STOP,
 		         "This screen has only Latin, Greek and Cyrillic letters, so voters cannot read "
 		         "\"%s\". For this ballot, use a computer with Debian's desktop.",
@@ -295,7 +296,7 @@ int run_stick(void)
 		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.workspace, &what);
 	if (st == ST_OK && what == PIN)
 		st = set_pin(&s, &fault);
-	if (st == ST_OK && what == START && image_is_running())
+	if (st == ST_OK && what == START && platform()->locks_kiosk)
 		st = lock_image(&s, config, &fault);
 	code = keyring_end(&s, st, &fault);
 	role_program_release();

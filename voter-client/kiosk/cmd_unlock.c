@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/secret.h"
 #include "common/desk/image.h"
+#include "common/desk/talk.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/kiosk_conf.h"

@@ -5,8 +5,8 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/image.h"
 #include "common/desk/talk.h"
+#include "common/prompt/platform.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -103,7 +103,7 @@ enum status usb_mount_look(char out[static LIMIT_PATH_BYTES], const char *folder
 {
 	enum status st = usb_mount_find(out, MOUNTS, folder, not_with);
 
-	return st == ST_NOT_FOUND && !image_is_running() && open_new() == ST_OK ?
+	return st == ST_NOT_FOUND && platform()->chooser == NULL && open_new() == ST_OK ?
 	           usb_mount_find(out, MOUNTS, folder, not_with) :
 	           st;
 }

@@ -6,12 +6,12 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
-#include "common/desk/image.h"
 #include "common/desk/motion.h"
 #include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
 #include "common/net/ports.h"
+#include "common/prompt/platform.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/transport/network/comparison.h"
@@ -106,7 +106,7 @@ static void add_files(struct notices *to, const struct roles *all)
 
 	if (result_folder_is_due(main->now))
 		result_folder_describe(to, main->now);
-	if (image_is_running()) /* nobody can use a path there */
+	if (!platform()->has_shell)
 		return;
 	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
 		notices_add(to, TALK_PLAIN, "The minutes and the other documents (%s) are in:",

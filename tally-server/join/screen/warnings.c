@@ -4,9 +4,9 @@
 #include "tally-server/join/screen/warnings.h"
 
 #include "common/base/clock.h"
-#include "common/desk/image.h"
 #include "common/ledger/amend.h"
 #include "common/ledger/archive.h"
+#include "common/prompt/platform.h"
 #include "common/transport/network/comparison.h"
 #include "common/words/words.h"
 #include "tally-server/join/next.h"
@@ -164,12 +164,7 @@ void warnings_of_disk(struct notices *to, const struct member *m)
 
 	if (statvfs(m->dir, &disk) == 0 && disk.f_blocks > 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize < DISK_FULL_BYTES)
-		notices_add(to, TALK_STOP,
-		            image_is_running() ?
-		                WORDS("The Kalpis drive is full, which can stop this computer's part in "
-		                      "the election. Continue with a new drive and your spare key.") :
-		                WORDS("This computer's disk is full, which can stop its part in the "
-		                      "election. Delete other files, and empty the wastebasket."));
+		notices_add(to, TALK_STOP, "%s", talk_word(platform()->disk_is_full));
 }
 
 /* Other desktops may suspend whatever logind says.  A console has no idle timer. */
@@ -216,7 +211,7 @@ void warnings_of_computer(struct notices *to, const struct roles *all)
 		notices_add(to, TALK_WAIT,
 		            "This computer's server stops if you log out or restart. Stay logged in, and "
 		            "after a restart type: kalpis join");
-	if (!d->has_chain && !image_is_running())
+	if (!d->has_chain && platform()->may_have_firewall)
 		add_ports(to, all);
 	if (inhibitor_is_needed(r->now))
 		add_sleep(to, &r->member);

@@ -6,7 +6,7 @@
 
 #include "common/base/sibling.h"
 #include "common/base/subprocess.h"
-#include "common/desk/image.h"
+#include "common/prompt/platform.h"
 #include "tally-server/join/next.h"
 
 #include <linux/magic.h>
@@ -116,7 +116,7 @@ static bool is_literal(const char *text)
 static void print_unit(FILE *f, const struct member *m, const char *program)
 {
 	static const char *const KEPT[] = { "LC_ALL", "LC_MESSAGES",    "LANG",
-		                                "TZ",     "XDG_STATE_HOME", IMAGE_VARIABLE };
+		                                "TZ",     "XDG_STATE_HOME", PLATFORM_VARIABLE };
 
 	(void)fprintf(f,
 	              "[Unit]\nDescription=Kalpis: this computer's part in an election\n"

@@ -8,7 +8,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/desk/image.h"
+#include "common/prompt/platform.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/service/autostart.h"
 
@@ -34,7 +34,7 @@ bool inhibitor_is_needed(const struct snapshot *s)
 {
 	const struct workspace *d = &s->workspace;
 
-	if (image_is_running()) /* it never sleeps */
+	if (!platform()->may_sleep)
 		return false;
 	if (d->me.role == PERSON_MACHINE && !people_is_gateway(&d->me))
 		return member_is_voting(s->member) && member_is_locked(s->member, MEMBER_WINDOW_LOCK);

@@ -8,8 +8,8 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/define/format_number.h"
-#include "common/desk/image.h"
 #include "common/office/office.h"
+#include "common/prompt/platform.h"
 #include "common/table/book.h"
 #include "common/text/moment.h"
 
@@ -400,7 +400,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if (r.t == NULL || ballot == NULL) {
 		(void)fault_set(fault, ST_FORMAT, "%s is not an election form", path);
 		fault_why(fault, "It does not have the sheets \"Election\" and \"Ballot\".");
-		if (!image_is_running())
+		if (platform()->has_shell)
 			fault_next(fault, "To get an empty form, run: kalpis form");
 		return ST_FORMAT;
 	}

@@ -5,9 +5,9 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/base/file.h"
-#include "common/desk/image.h"
 #include "common/desk/people.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/platform.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
@@ -523,9 +523,9 @@ static void carry_form(struct form *f, const char *empty)
 	if (answer_word(&is_empty, "If you have filled in the form, press Enter. To copy an empty one "
 	                           "to a USB drive, type [empty]") != ST_OK)
 		return;
-	if (!is_empty && image_choose_spreadsheet(text) == ST_OK)
+	if (!is_empty && platform()->chooser->spreadsheet(text) == ST_OK)
 		(void)snprintf(f->file, sizeof(f->file), "%s", text);
-	if (!is_empty || image_save(text, "Kalpis", ARGV(empty)) != ST_OK)
+	if (!is_empty || platform()->chooser->save(text, "Kalpis", ARGV(empty)) != ST_OK)
 		return;
 	talk_say(TALK_OK, "%s", text);
 	talk_say(TALK_NEXT, "Fill in the form with LibreOffice or Excel on another computer. Then "
@@ -544,7 +544,7 @@ static void make_form(struct form *f)
 	if (st == ST_OK)
 		st = file_write(path, bytes, len, FILE_NEW, FILE_PUBLIC);
 	free(bytes);
-	if ((st == ST_OK || st == ST_EXISTS) && image_is_running()) {
+	if ((st == ST_OK || st == ST_EXISTS) && platform()->chooser != NULL) {
 		carry_form(f, path);
 		return;
 	}
@@ -565,7 +565,7 @@ enum status form_restart(struct form **f)
 	if (*f != NULL)
 		memcpy(empty->file, (*f)->file, sizeof(empty->file));
 	/* On the image, no path can be typed, so a form with errors leads back to the chooser. */
-	if (*f != NULL && (*f)->is_file && empty->file[0] == '\0' && image_is_running())
+	if (*f != NULL && (*f)->is_file && empty->file[0] == '\0' && platform()->chooser != NULL)
 		(void)snprintf(empty->file, sizeof(empty->file), "form");
 	form_free(*f);
 	*f = empty;

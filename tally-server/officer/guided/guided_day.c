@@ -7,8 +7,8 @@
 #include "common/base/file.h"
 #include "common/define/definition.h"
 #include "common/desk/checks.h"
-#include "common/desk/image.h"
 #include "common/print/print.h"
+#include "common/prompt/platform.h"
 #include "common/text/text.h"
 #include "common/transport/network/comparison.h"
 #include "tally-server/officer/papers/papers.h"
@@ -49,11 +49,12 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
  * On the image, the officials' screen says how to get them.  Returns false with a USB drive. */
 static bool say_folder(const struct workspace *d, const char *what)
 {
-	if (!d->transport.is_network || image_is_running())
-		return d->transport.is_network;
-	talk_say(TALK_OK, "%s", talk_word(what));
-	talk_say(TALK_VERBATIM, "%s/" PRINT_FOLDER, d->files.folder);
-	return true;
+	char folder[LIMIT_PATH_BYTES];
+
+	if (d->transport.is_network &&
+	    file_join(folder, sizeof(folder), d->files.folder, PRINT_FOLDER) == ST_OK)
+		platform_say_path(TALK_OK, what, folder);
+	return d->transport.is_network;
 }
 
 static enum status print_papers(const struct workspace *d, const struct manifest *m,
@@ -321,7 +322,7 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	guided_page(d);
-	if (image_is_running())
+	if (platform()->chooser != NULL)
 		return ST_OK;
 	if (d->transport.is_network)
 		talk_say(TALK_VERBATIM, "%s/" RESULT_FOLDER_NAME, d->files.folder);

@@ -8,9 +8,9 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
-#include "common/desk/image.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
+#include "common/prompt/platform.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/papers/papers.h"
@@ -85,14 +85,12 @@ static enum status ask_left_out(const struct voters *v)
 /* Leaves the path empty if the user goes back. */
 static enum status ask_path(char path[static TALK_LINE])
 {
-	if (!image_is_running())
-		return talk_ask(path, "Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or "
-		                      ".csv) with a heading row and a column of voter numbers. Drag it "
-		                      "into this window");
-	talk_say(TALK_PLAIN, "Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or "
-	                     ".csv) with a heading row and a column of voter numbers.");
-	(void)!image_choose_spreadsheet(path);
-	return ST_OK;
+	return platform_ask_spreadsheet(
+		path,
+		WORDS("Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or .csv) with a "
+	          "heading row and a column of voter numbers."),
+		WORDS("Which file is the list of voters? Use a spreadsheet (.xlsx, .ods or .csv) with a "
+	          "heading row and a column of voter numbers. Drag it into this window"));
 }
 
 enum status guided_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
@@ -191,13 +189,13 @@ static bool hand_over(const char *pdf)
 {
 	char saved[TALK_LINE];
 
-	if (!image_is_running()) {
+	if (platform()->chooser == NULL) {
 		viewer_show("The voting cards are ready.", pdf);
 		return true;
 	}
 	talk_say(TALK_OK, "The voting cards are ready. Copy them to a USB drive, and print them on "
 	                  "another computer. Keep that drive with you, because the cards are secret.");
-	if (image_save(saved, talk_word("SECRET voting cards"), ARGV(pdf)) != ST_OK)
+	if (platform()->chooser->save(saved, talk_word("SECRET voting cards"), ARGV(pdf)) != ST_OK)
 		return false;
 	talk_say(TALK_OK, "%s", saved);
 	return true;
@@ -230,7 +228,7 @@ static enum status print_and_delete(const struct workspace *d, const char *folde
 		         "printed.");
 		return ST_OK;
 	}
-	if (image_is_running()) {
+	if (platform()->chooser != NULL) {
 		talk_say(TALK_NEXT, "The cards have been deleted from this computer. Now delete them from "
 		                    "the USB drive too, and from the computer that printed them.");
 		return ST_OK;

@@ -11,7 +11,7 @@
 #include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
-#include "common/desk/image.h"
+#include "common/prompt/platform.h"
 #include "common/text/hex.h"
 
 #include <stdio.h>
@@ -54,7 +54,7 @@ void guided_page(const struct workspace *d)
 
 	(void)fflush(stdout);
 	if (st == ST_OK && publish(d, folder)) {
-		if (!image_is_running())
+		if (platform()->chooser == NULL)
 			talk_say(TALK_OK,
 			         "The folder \"%s\" has the result page, index.html, and the archive of "
 			         "the whole election, election.kalpis.",
