@@ -21,18 +21,47 @@ static struct {
 	unsigned int rows;
 } held;
 
+bool pager_capture(void)
+{
+	FILE *memory;
+
+	if (held.terminal != NULL || (memory = open_memstream(&held.text, &held.len)) == NULL)
+		return false;
+	held.terminal = stdout;
+	stdout = memory;
+	return true;
+}
+
+/* Returns false if the text was cut short. */
+static bool end_capture(void)
+{
+	const bool has_error = ferror(stdout) != 0;
+	const bool is_closed = fclose(stdout) == 0;
+
+	stdout = held.terminal;
+	held.terminal = NULL;
+	return is_closed && !has_error;
+}
+
+char *pager_take(void)
+{
+	const bool is_whole = end_capture();
+	char *text = held.text;
+
+	memset(&held, 0, sizeof(held));
+	if (is_whole)
+		return text;
+	free(text);
+	return NULL;
+}
+
 void pager_begin(void)
 {
 	struct winsize size;
-	FILE *memory;
 
-	if (held.terminal != NULL || !talk_is_terminal() ||
-	    ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row < ROWS_MIN ||
-	    (memory = open_memstream(&held.text, &held.len)) == NULL)
-		return;
-	held.rows = size.ws_row;
-	held.terminal = stdout;
-	stdout = memory;
+	if (talk_is_terminal() && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 &&
+	    size.ws_row >= ROWS_MIN && pager_capture())
+		held.rows = size.ws_row;
 }
 
 /* The offset in the text after this many more lines. */
@@ -54,12 +83,8 @@ static void print_to(size_t end)
 
 bool pager_show(void)
 {
-	if (held.terminal != NULL) {
-		if (ferror(stdout) != 0 || fclose(stdout) != 0)
-			abort();   /* out of memory: nobody may sign a text that was cut short */
-		stdout = held.terminal;
-		held.terminal = NULL;
-	}
+	if (held.terminal != NULL && !end_capture())
+		abort(); /* out of memory: nobody may sign a text that was cut short */
 	if (held.len == 0 || offset_after(held.rows - QUESTION_ROWS) == held.len) {
 		pager_end();
 		return false;

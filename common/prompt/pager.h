@@ -15,6 +15,11 @@
  * terminal's height is unknown, or if output is already held back. */
 void pager_begin(void);
 
+/* Collects standard output for the caller, until pager_take.  Returns false if it cannot. */
+bool pager_capture(void);
+/* Returns the collected text, which the caller frees, or NULL if memory ran out. */
+char *pager_take(void);
+
 /* The rest is for talk.c.  Prints the next screen, and returns true if more text remains. */
 bool pager_show(void);
 /* Waits for input.  Returns true for the space bar, and leaves anything else unread. */

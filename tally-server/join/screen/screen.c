@@ -4,6 +4,7 @@
 #include "tally-server/join/screen/screen.h"
 
 #include "common/prompt/busy.h"
+#include "common/prompt/pager.h"
 #include "common/view/canvas.h"
 
 #include <fcntl.h>
@@ -81,21 +82,13 @@ static void print_view(const struct officials_view *v)
 static char *text_of(const struct officials_view *v)
 {
 	static struct officials_view without;
-	FILE *terminal = stdout, *page;
-	char *text = NULL;
-	size_t len;
 
-	if ((page = open_memstream(&text, &len)) == NULL)
-		return NULL;
 	without = *v;
 	without.turnout[0] = '\0';
-	stdout = page;
+	if (!pager_capture())
+		return NULL;
 	print_view(&without);
-	stdout = terminal;
-	if (fclose(page) == 0)
-		return text;
-	free(text);
-	return NULL;
+	return pager_take();
 }
 
 /* A screen reader speaks whatever is printed, so a vote adds only one line. */

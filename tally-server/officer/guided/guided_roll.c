@@ -193,6 +193,7 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	if ((st = guided_ask_list(&v, s->workspace->manifest, path, fault)) == ST_OK) {
 		opt.voters = path;
 		st = correct(s, &v, fault);
+		opt.voters = NULL;
 	}
 	voters_free(&v);
 	return st;
@@ -215,6 +216,7 @@ static enum status find_card(const struct workspace *d, struct proposal *p,
 		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, fault)) != ST_ROLL &&
 		     st != ST_NOT_FOUND))
 			break;
+	opt.archive = opt.issued = opt.reserve = NULL;
 	return st;
 }
 
@@ -274,7 +276,9 @@ static enum status replace_cards(struct keyring *s, struct fault *fault)
 			return st;
 		opt.envelope = lost;
 		opt.card = envelope;
-		if ((st = replace(s, fault)) != ST_OK)
+		st = replace(s, fault);
+		opt.envelope = NULL;
+		if (st != ST_OK)
 			return st;
 	}
 }

@@ -110,7 +110,7 @@ export class Server {
     return (await this.post(path, file))[0];
   }
 
-  /** "none" withdraws an objection. The format is in tally-server/hosted/election/conductor/objection.h. */
+  /** "none" withdraws an objection. The format is in election/conductor/objection.h. */
   async object(kind: Objection | "none", reason = ""): Promise<void> {
     await this.upload("/paper", text(`kalpis-objection ${kind}\n${reason}`));
   }
