@@ -13,7 +13,7 @@ import re
 from testlib import PROGRAMS
 from testlib.releases.stored import V4, Machine, node_ports
 from testlib.polls.desk import Person, Place, Stuck, codes_of
-from meeting import ORDINALS
+from drivers.meeting import ORDINALS
 from testlib.releases.released import reworded
 
 NEW_QUESTIONS_MAX = 6    # in a row

@@ -7,14 +7,14 @@ import json
 import os
 import tarfile
 
-from testlib import BUILD, read_text, run_checks, write_file
+from testlib import BUILD, ROOT, read_text, run_checks, write_file
 from testlib.once import derive_keys_once
-import day
+from drivers import day
 from testlib.releases import promises
-from definition import ELECTIONS
-from town import Town, reserve_subnet
+from drivers.definition import ELECTIONS
+from drivers.town import Town, reserve_subnet
 
-V1 = os.path.join(os.path.dirname(os.path.abspath(__file__)), "v1")
+V1 = os.path.join(ROOT, "tests", "compat", "v1")
 
 
 def count(t):

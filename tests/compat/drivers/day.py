@@ -9,8 +9,8 @@ import os
 import signal
 
 from testlib import read_text, write_file
-from definition import KIOSK, NODE, NODE_ALL_KEYS, NODES, VOTERS, contests_of, marks
-from town import Failure
+from drivers.definition import KIOSK, NODE, NODE_ALL_KEYS, NODES, VOTERS, contests_of, marks
+from drivers.town import Failure
 import count
 
 EVERYBODY = range(1, NODES + 1)
