@@ -1,5 +1,5 @@
 """
-stored_join.py: hands a `join` election of 0.8.0 over to today's programs. The computers keep their
+stored_join.py: hands a stored `join` election over to today's programs. The computers keep their
 folders, and people keep their red drives, secret words and voting cards.
 """
 import contextlib
@@ -8,13 +8,14 @@ import json
 
 from testlib import read_text, write_file
 from testlib.polls.joined_election import Town
+from testlib.polls.replacing import read_poster
 from testlib.releases import stored
 
 VOTERS, VOTED = 10, 7
 
 
-def archive(name):
-    return f"{stored.COMPAT}/0.8.0/join-{name}.tar.xz"
+def archive(release, name):
+    return f"{stored.COMPAT}/{release}/join-{name}.tar.xz"
 
 
 def notes_of(town):
@@ -31,26 +32,51 @@ def pack(town, name):
     write_file(f"{stored.FOLDER}/notes.json", json.dumps(notes_of(town), indent=1))
     folders = [path for pattern in ("home-*", "red-*")
                for path in sorted(glob.glob(pattern, root_dir=stored.FOLDER))]
-    stored.pack(archive(name), "notes.json", *folders, without=[".cache"])
+    stored.pack(archive("0.8.0", name), "notes.json", *folders, without=[".cache"])
 
 
 @contextlib.contextmanager
-def continued(name):
-    """Today's people at the stored computers, on which nothing runs yet."""
+def continued(release, name, trustees=4):
+    """Today's people at the stored computers, on which nothing runs yet. `town.lost` lists the
+    computers that were replaced, which are switched off."""
     with stored.new_folder() as folder:
-        stored.unpack(archive(name), folder)
-        town = Town(folder, voters=VOTERS)
+        stored.unpack(archive(release, name), folder)
+        town = Town(folder, trustees=trustees, voters=VOTERS)
+        town.lost = []
         try:
-            take_notes(town, json.loads(read_text(folder, "notes.json")))
+            town.notes = json.loads(read_text(folder, "notes.json"))
+            take_notes(town, town.notes)
+            for person in town.people:
+                if number := town.notes.get("replacements", {}).get(person.name):
+                    person.lose_computer()
+                    town.lost.append(person.computer)
+                    person.computer = town.Computer(town, number)
+                    read_poster(person, town.trustees[2])
             yield town
         finally:
+            for computer in town.lost:
+                computer.switch_off()
             town.stop()
+
+
+def close(town, trustees):
+    """The remaining voters vote, and these trustees close the polls."""
+    town.vote(VOTERS - len(town.cast))
+    for trustee in trustees:
+        trustee.sees(f"{VOTERS} votes have been cast")
+        trustee.type("close")
+
+
+def count(trustees):
+    """After a replacement, nothing is counted unattended."""
+    for trustee in trustees:
+        trustee.answers["type never"] = "never"
+        trustee.sees("Step 9 of 9")
+        trustee.follow("count")
+        trustee.sees("You have done your part")
 
 
 def finish(town):
     """The remaining voters vote, and three verifiers accept a result that equals all votes."""
-    town.vote(VOTERS - len(town.cast))
-    for trustee in town.trustees[:3]:
-        trustee.sees(f"{VOTERS} votes have been cast")
-        trustee.type("close")
+    close(town, town.trustees[:3])
     town.check_elsewhere(*town.check_result(town.organiser))

@@ -25,7 +25,7 @@ from testlib.servers.partner_harness import Partners
 from testlib.servers.server_harness import Election, Organiser
 from testlib.servers.sign_in_harness import DOMAIN, MockProvider, sign_in, wait_open
 
-SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1, "0.8.0": 1}
+SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1, "0.8.0": 1, "0.9.0": 1}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
