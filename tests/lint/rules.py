@@ -6,6 +6,7 @@ Data only.  A path ending in "/" names a folder and all below it.  The longest p
 
 # The folders of the product, and where else C is written.
 PRODUCT = ["crypto/", "common/", "tally-server/", "voter-client/"]
+HOSTED = "tally-server/hosted/"
 TREES = PRODUCT + ["tests/", "docs/site/"]
 SKIP = ["tests/lint/cases/", "build/", ".git/", HOSTED + "console/web/generated/"]
 
@@ -14,7 +15,8 @@ SCRIPTS = ["Makefile", ".ci/*", "tests/*.mk", "tests/*/*.mk", "common/words/*.mk
            "common/*/*.sh", "debian/rules", "debian/*.sh",
            "tests/run", "tests/*/*.py", "tests/testlib/*/*.py", "tests/*/*.sh", "tests/*/run",
            "tests/*/test_*", "tests/*/full_*", "tests/belenios/*", "tests/binaries/*", "tests/e2e/*",
-           "tests/compat/*", "tests/model/*.pml", "tests/bench/nodes", "tests/bench/peer"]
+           "tests/compat/*", "tests/compat/drivers/*", "tests/compat/makers/*", "tests/model/*.pml",
+           "tests/bench/nodes", "tests/bench/peer"]
 
 # The staircase: who may reach whom.  "-" takes away again.
 
@@ -31,7 +33,6 @@ UP_TO_PROMPTS = ["crypto/", *(f"common/{name}/" for name in COMMON_LAYERS), "com
 ALL_COMMON = ["crypto/", "common/"]
 OFF_NET = ["crypto/", "common/", "-common/net/"]
 TEST_AIDS = ["tests/unit/lib/", "tests/vectors/"]
-HOSTED = "tally-server/hosted/"
 HOST = HOSTED + "election/"
 HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "api", "orders",
                "meeting"]
