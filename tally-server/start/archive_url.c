@@ -13,8 +13,10 @@
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/start/saved_archive.h"
 
 #include <string.h>
+#include <unistd.h>
 
 enum { WORDS_MAX = 64, PLACES_MAX = 16 };
 
@@ -171,7 +173,7 @@ static enum status download(const char *file, const struct url *u, struct fault 
 static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u, size_t index,
                         struct fault *fault)
 {
-	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 32];
+	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 32], fresh[LIMIT_PATH_BYTES + 32];
 	enum status st = data_home_child(folder, "downloads", fault);
 
 	if (st != ST_OK)
@@ -181,7 +183,11 @@ static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u,
 	if ((st = file_join(file, LIMIT_PATH_BYTES, folder, name)) != ST_OK)
 		return fault_set(fault, st, "the file name is too long");
 	(void)fprintf(stderr, "%s\n  %s\n", fault_word("Downloading the public record to:"), file);
-	return download(file, u, fault);
+	(void)snprintf(fresh, sizeof(fresh), "%s.%ld.new", file, (long)getpid());
+	if ((st = download(fresh, u, fault)) == ST_OK &&
+	    (st = saved_archive_store(file, fresh, fault)) != ST_OK)
+		(void)unlink(fresh);
+	return st;
 }
 
 /* --- the new command line --------------------------------------------------------------------- */
