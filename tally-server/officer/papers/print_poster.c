@@ -6,6 +6,7 @@
 #include "common/base/version.h"
 #include "common/desk/website.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
+#include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -58,6 +59,11 @@ static const char EXPLANATION[] = WORDS("This fingerprint identifies the electio
                                         "words are a short form of it. Take a photo, and compare "
                                         "it with the fingerprint on the result.");
 
+/* A machine must not be able to tell a test from a vote, so only the poster and cards advise it. */
+static const char TESTING[] = WORDS("To test a voting machine, make up choices that a real voter "
+                                    "might make, and lock the ballot. Then choose Test this "
+                                    "machine. The test is published, and you vote again.");
+
 /* List the ballot's languages that have a distinct translation of the explanation. */
 static uint16_t list_languages(uint16_t out[static LIMIT_LANGUAGES], const struct manifest *m)
 {
@@ -76,9 +82,12 @@ static void write_explanations(struct pdf *p, const struct manifest *m)
 	double room = (pdf_bottom(p) - pdf_y(p)) / len;
 
 	for (uint16_t i = 0; i < len; i++) {
-		const char *text = words_in(m->languages[shown[i]], EXPLANATION);
+		const char *tag = m->languages[shown[i]];
+		char text[1024];
 
-		pdf_set_language(p, words_has(m->languages[shown[i]]) ? m->languages[shown[i]] : "en");
+		(void)bounded_printf(text, sizeof(text), manifest_is_remote(m) ? "%s" : "%s\n%s",
+		                     words_in(tag, EXPLANATION), words_in(tag, TESTING));
+		pdf_set_language(p, words_has(tag) ? tag : "en");
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &BODY, text) + 4);
 	}
 }

@@ -58,8 +58,8 @@ static void locking_waits_for_the_slip(void **state)
 	booths_choose_and_lock(&b, 1);
 	booths_run(&b, 3000);
 	assert_int_equal(booths_session(&b)->at, AT_LOCKING);
-	assert_last("head\tNOT CAST YET");
-	assert_null(strstr(printout.text[0], "head\tCAST"));
+	assert_last("text\tContinue on the screen.");
+	assert_null(strstr(printout.text[0], "CAST")); /* the largest words are the lower half's */
 	assert_code(0, 1, false);
 	assert_false(printout.is_whole[0]);
 	printout.next = PRINTER_DONE;
@@ -70,7 +70,7 @@ static void locking_waits_for_the_slip(void **state)
 	booths_run(&b, 2000);
 	assert_int_equal(booths_session(&b)->end, END_VOTED);
 	assert_last("head\tCAST");
-	assert_last("small\tYour card shows: ");
+	assert_last("small\tCard fingerprint: ");
 	assert_code(1, 1, true);
 	assert_true(printout.is_whole[1]);
 	assert_int_equal(printout.count, 2);
@@ -392,7 +392,7 @@ static void a_slip_of_a_rehearsal_says_so(void **state)
 	booths_command(&b, CMD_LOCK);
 	booths_run(&b, 200);
 	assert_last("head\tREHEARSAL\n");
-	assert_last("head\tNOT CAST YET");
+	assert_last("text\tContinue on the screen.");
 	assert_int_equal(booth_path(b.booth, path, PAPER_SLIP,
 	                            spool_at(booth_spool(b.booth), 1)->tracker), ST_OK);
 	assert_int_equal(file_read(path, &text, &len, SLIP_TEXT_MAX), ST_OK);

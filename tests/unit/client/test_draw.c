@@ -130,8 +130,9 @@ static void nobody_is_told_that_they_have_not_voted_who_may_have(void **state)
 
 static void without_a_printer_no_voter_looks_for_a_slip(void **state)
 {
-	static const char *const scene[] = { "decide", "voted", "recorded", "kept", "rejected", "late",
-	                                     "opened", "opened-other" };
+	static const char *const scene[] = { "decide",       "voted",      "recorded",   "kept",
+		                                 "rejected",     "late",       "opened-yes", "opened-no",
+		                                 "opened-other", "test-failed" };
 
 	for (size_t i = 0; i < sizeof(scene) / sizeof(scene[0]); i++) {
 		scenes_print_nothing = false;

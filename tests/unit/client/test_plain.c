@@ -555,7 +555,7 @@ static void several_voters_come_one_after_the_other(void **state)
 	assert_says(text, "\nThose were names 21 to 30 of 30. ");
 	assert_says(text, "\n21 Candidate number 21 of the board, chosen.\n");
 	assert_says(text, "\nAdded Oak park, 5 points. Added Elm park, 2 points. 3 left.\n");
-	assert_says(text, "Finish this test after the count. ");
+	assert_says(text, "Is this what you chose? ");
 	assert_says(text, "\nMayor: Alan Turing.\n");
 	assert_says(text, "\nopening=");
 	assert_says(text, "\nfate=TESTED\n");

@@ -463,6 +463,21 @@ static void whoever_listens_turns_no_pages(void **state)
 	assert_false(p.h->at.is_reading);          /* what is read first was said */
 }
 
+/* R is also the key for help, and 2 then chooses whatever has the focus there. */
+static void a_code_can_be_typed_on_the_start_screen(void **state)
+{
+	static const char *const CODES[] = { "K2R1", "RK21", "HAS2", "7MP1" };
+
+	for (size_t i = 0; i < sizeof(CODES) / sizeof(CODES[0]); i++) {
+		ui_sim_begin(&p, m, 80, 24, true);
+		for (const char *c = CODES[i]; *c != '\0'; c++)
+			key(*c);
+		assert_int_equal(p.s->at, AT_CREDENTIAL);
+		assert_string_equal(p.s->typed, CODES[i]);
+		assert_int_equal(p.s->set.colours, p.s->c.first.colours);
+	}
+}
+
 static void a_window_that_is_too_small_takes_no_key(void **state)
 {
 	begin(80, 24);
@@ -770,6 +785,7 @@ int main(void)
 		cmocka_unit_test(escape_asks_and_is_harmless_on_questions),
 		cmocka_unit_test(reading_goes_on_and_back_and_counts_as_being_there),
 		cmocka_unit_test(whoever_listens_turns_no_pages),
+		cmocka_unit_test(a_code_can_be_typed_on_the_start_screen),
 		cmocka_unit_test(a_window_that_is_too_small_takes_no_key),
 		cmocka_unit_test(a_held_key_does_one_thing),
 		cmocka_unit_test(help_that_is_heard_is_as_near_as_it_says),

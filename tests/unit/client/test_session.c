@@ -244,10 +244,14 @@ static void the_test_is_on_the_main_screen_and_leaves_no_vote(void **state)
 	(void)step((struct session_event){ .kind = EV_OPENED, .values = opened, .values_len = 4,
 	                                   .number = 5 });
 	assert_int_equal(s->at, AT_OPENED);
-	assert_string_equal(screen->title, "Finish this test after the count");
+	assert_string_equal(screen->title, "Is this what you chose?");
 	assert_string_equal(screen->line[0].text, "Mayor");
 	assert_string_equal(screen->line[0].value, "Alan Turing");
 	assert_string_equal(said(), "You have not voted yet.");
+	/* The screen may have lied, so a Yes leads to the look-up. */
+	assert_int_equal(command(CMD_YES), 0);
+	assert_string_equal(screen->title, "Finish this test after the count");
+	assert_non_null(strstr(screen->line[0].text, "look up this number"));
 	assert_int_equal(focused(), CMD_AGAIN);
 	/* Vote again: a blank ballot. */
 	(void)command(CMD_AGAIN);
@@ -278,6 +282,32 @@ static void a_machine_that_locked_something_else_is_shown_up(void **state)
 	assert_int_equal(command(CMD_CALL), EFFECT_CALL);
 }
 
+/* The machine finds no difference, because it also changed its own copy of the choices. */
+static void a_voter_who_says_no_fails_the_test(void **state)
+{
+	const uint32_t mayor[] = { 0, 1, 0, 0 };
+
+	enter_booth(1);
+	answer(mayor, 4);
+	(void)command(CMD_NEXT);
+	lock_it();
+	(void)command(CMD_TEST);
+	(void)step(
+		(struct session_event){ .kind = EV_OPENED, .values = mayor, .values_len = 4, .number = 5 });
+	assert_int_equal(command(CMD_NO), EFFECT_CALL);
+	assert_string_equal(screen->title, "Test failed: the choices differ");
+	assert_string_equal(screen->line[0].value, "Ada Lovelace");
+	assert_non_null(strstr(screen->line[1].text, "as evidence"));
+	(void)command(CMD_YES);
+	(void)command(CMD_AGAIN);
+	assert_string_equal(screen->title, "Test failed: the choices differ");
+	(void)command(CMD_STOP);
+	(void)command(CMD_LEAVE);
+	assert_string_equal(screen->title, "This machine failed a test");
+	assert_string_equal(screen->line[0].text, s->tracker);
+	assert_int_equal(focused(), CMD_DONE);
+}
+
 static void after_the_last_test_nothing_more_is_locked_here(void **state)
 {
 	uint32_t opened[4] = { 1, 0, 0, 0 };
@@ -290,6 +320,7 @@ static void after_the_last_test_nothing_more_is_locked_here(void **state)
 	                                   .number = 0 });
 	(void)command(CMD_AGAIN);
 	assert_int_equal(s->at, AT_OPENED);
+	(void)command(CMD_YES);
 	assert_int_equal(focused(), CMD_STOP);
 	(void)command(CMD_STOP);
 	assert_int_equal(command(CMD_LEAVE), EFFECT_FORGET);
@@ -690,6 +721,7 @@ int main(void)
 		cmocka_unit_test(with_arrows_and_enter_alone_the_same),
 		cmocka_unit_test(cast_is_said_only_with_a_receipt),
 		cmocka_unit_test(the_test_is_on_the_main_screen_and_leaves_no_vote),
+		cmocka_unit_test(a_voter_who_says_no_fails_the_test),
 		cmocka_unit_test(a_machine_that_locked_something_else_is_shown_up),
 		cmocka_unit_test(after_the_last_test_nothing_more_is_locked_here),
 		cmocka_unit_test(nothing_is_ever_unchosen_silently),

@@ -332,6 +332,25 @@ static void opened(void)
 	open_with(0);
 }
 
+static void opened_yes(void)
+{
+	opened();
+	command(CMD_YES);
+}
+
+static void opened_no(void)
+{
+	opened();
+	command(CMD_NO);
+}
+
+static void test_failed(void)
+{
+	opened_no();
+	command(CMD_STOP);
+	command(CMD_LEAVE);
+}
+
 static void opened_other(void)
 {
 	open_with(1);
@@ -384,7 +403,7 @@ static void voted_to_copy(void)
 
 static void opened_to_copy(void)
 {
-	without_slips(opened);
+	without_slips(opened_yes);
 }
 
 static void slip_stuck(void)
@@ -561,29 +580,70 @@ static void change(void)
 }
 
 const struct scene SCENES[] = {
-	{ "start", start }, { "help", help }, { "code-short", short_code }, { "council", council },
-	{ "find", find }, { "found", found_names }, { "left-alone", left_alone },
-	{ "still-copying", still_copying }, { "proof", proof },
-	{ "opened-other", opened_other }, { "opened-all", opened_all }, { "stopped", stopped },
-	{ "earlier-counts", earlier_counts }, { "confirm-test", confirm_test },
-	{ "code", at_code }, { "code-typed", typed_code }, { "code-mistyped", mistyped_code },
-	{ "ballot", ballot }, { "ballot-again", ballot_again }, { "mayor", mayor },
-	{ "mayor-chosen", mayor_chosen }, { "mayor-full", mayor_full }, { "parks", parks },
-	{ "school", school }, { "school-later-page", school_later_page }, { "review", review },
-	{ "review-refused", review_refused }, { "stopping", stopping }, { "still-there", still_there },
-	{ "locking", locking }, { "decide", decide }, { "opened", opened }, { "voted", voted },
-	{ "mayor-notices", mayor_notices }, { "parks-called-off", parks_called_off },
-	{ "no-paper", no_paper }, { "no-slip", no_slip }, { "out-of-paper", out_of_paper },
-	{ "recorded", recorded }, { "kept", kept }, { "closed", closed },
-	{ "help-to-hear", help_spoken }, { "hurry", hurry }, { "missed", missed }, { "late", late },
-	{ "stopping-closed", stopping_closed }, { "stopped-closed", stopped_closed },
-	{ "rejected", rejected }, { "change", change },
-	{ "decide-to-copy", decide_to_copy }, { "voted-to-copy", voted_to_copy },
-	{ "opened-to-copy", opened_to_copy }, { "slip-stuck", slip_stuck },
-	{ "belenios-code", belenios_code }, { "belenios-typed", belenios_typed },
-	{ "belenios-mistyped", belenios_mistyped }, { "belenios-unknown", belenios_unknown },
-	{ "belenios-review", belenios_review }, { "belenios-test", belenios_test },
-	{ "belenios-voted", belenios_voted }, { "belenios-recorded", belenios_recorded },
+	{ "start", start },
+	{ "help", help },
+	{ "code-short", short_code },
+	{ "council", council },
+	{ "find", find },
+	{ "found", found_names },
+	{ "left-alone", left_alone },
+	{ "still-copying", still_copying },
+	{ "proof", proof },
+	{ "opened-other", opened_other },
+	{ "opened-all", opened_all },
+	{ "stopped", stopped },
+	{ "earlier-counts", earlier_counts },
+	{ "confirm-test", confirm_test },
+	{ "code", at_code },
+	{ "code-typed", typed_code },
+	{ "code-mistyped", mistyped_code },
+	{ "ballot", ballot },
+	{ "ballot-again", ballot_again },
+	{ "mayor", mayor },
+	{ "mayor-chosen", mayor_chosen },
+	{ "mayor-full", mayor_full },
+	{ "parks", parks },
+	{ "school", school },
+	{ "school-later-page", school_later_page },
+	{ "review", review },
+	{ "review-refused", review_refused },
+	{ "stopping", stopping },
+	{ "still-there", still_there },
+	{ "locking", locking },
+	{ "decide", decide },
+	{ "opened", opened },
+	{ "voted", voted },
+	{ "mayor-notices", mayor_notices },
+	{ "parks-called-off", parks_called_off },
+	{ "no-paper", no_paper },
+	{ "no-slip", no_slip },
+	{ "out-of-paper", out_of_paper },
+	{ "recorded", recorded },
+	{ "kept", kept },
+	{ "closed", closed },
+	{ "help-to-hear", help_spoken },
+	{ "hurry", hurry },
+	{ "missed", missed },
+	{ "late", late },
+	{ "stopping-closed", stopping_closed },
+	{ "stopped-closed", stopped_closed },
+	{ "rejected", rejected },
+	{ "change", change },
+	{ "decide-to-copy", decide_to_copy },
+	{ "voted-to-copy", voted_to_copy },
+	{ "opened-yes", opened_yes },
+	{ "opened-no", opened_no },
+	{ "test-failed", test_failed },
+	{ "opened-to-copy", opened_to_copy },
+	{ "slip-stuck", slip_stuck },
+	{ "belenios-code", belenios_code },
+	{ "belenios-typed", belenios_typed },
+	{ "belenios-mistyped", belenios_mistyped },
+	{ "belenios-unknown", belenios_unknown },
+	{ "belenios-review", belenios_review },
+	{ "belenios-test", belenios_test },
+	{ "belenios-voted", belenios_voted },
+	{ "belenios-recorded", belenios_recorded },
 };
 
 const size_t SCENES_LEN = sizeof(SCENES) / sizeof(SCENES[0]);

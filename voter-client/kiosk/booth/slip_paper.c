@@ -65,10 +65,12 @@ void slip_paper_top(struct sheet *out, const struct slip *slip, const struct sli
 		sheet_add(out, "head", "%s", say(p, WORDS("REHEARSAL")));
 	sheet_add(out, "title", "%s", p->m->title.in[p->language]);
 	add_copy(out, p);
-	sheet_add(out, "head", "%s", say(p, WORDS("NOT CAST YET")));
 	sheet_add(out, "text", "%s", say(p, SLIP_LOCKED));
 	add_number(out, slip->top.tracker);
-	sheet_add(out, "text", "%s", say(p, WORDS("You have not voted yet. Continue on the screen.")));
+	/* No heading: this half stays on a slip that is cast, whose largest words must say so. */
+	sheet_add(out, "text", "%s",
+	          say(p, WORDS("Continue on the screen. The end of this slip will "
+	                       "say whether you have voted.")));
 	add_top_code(out, slip, p);
 	sheet_add(out, "small", say(p, WORDS("Machine %u, ballot %u")), slip->top.kiosk,
 	          slip->top.sequence);
@@ -94,7 +96,7 @@ static void add_card(struct sheet *out, const struct slip *s, const struct slip_
 	if (!s->has_fingerprint)
 		return;
 	credential_fingerprint_format(text, s->fingerprint);
-	sheet_add(out, "small", say(p, WORDS("Your card shows: %s")), text);
+	sheet_add(out, "small", say(p, WORDS("Card fingerprint: %s")), text);
 }
 
 void slip_paper_end(struct sheet *out, const struct slip *slip, const struct slip_print *p)

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { DETAIL_COLUMN_MAX = 28, DETAIL_GAP = 4, PAGE_BUTTONS = 3 };
+enum { DETAIL_COLUMN_MAX = 28, DETAIL_GAP = 4, PAGE_BUTTONS = 3, SHORT_LIST_NAMES = 6 };
 
 /* The body's items come first in a screen.  Returns their number. */
 static uint16_t body_len(const struct screen *s)
@@ -19,6 +19,16 @@ static uint16_t body_len(const struct screen *s)
 	uint16_t n = 0;
 
 	while (n < s->items_len && s->item[n].place == PLACE_BODY)
+		n++;
+	return n;
+}
+
+/* In a contest, the names are the first of them. */
+static uint16_t names_len(const struct screen *s)
+{
+	uint16_t n = 0;
+
+	while (n < s->items_len && s->item[n].kind == MENU_OPTION)
 		n++;
 	return n;
 }
@@ -61,8 +71,9 @@ uint16_t draw_list_rows(struct drawing *d)
 	return rows < UINT16_MAX ? (uint16_t)rows : UINT16_MAX;
 }
 
-/* Blank rows make items easier to touch, so only a contest with more than names gives them up. Its
- * list has no frame at the end, and can use the row below the body too. */
+/* Blank rows make items easier to touch, so they are given up only in a contest with more than
+ * names, or to keep a short list on one page.  Such a list has no frame at the end, and can use the
+ * row below the body too. */
 uint16_t draw_list_dense_rows(const struct drawing *d)
 {
 	const struct screen *s = d->s;
@@ -71,7 +82,8 @@ uint16_t draw_list_dense_rows(const struct drawing *d)
 	uint32_t rows = 0;
 
 	if (d->l.kind != LAYOUT_MIDDLE || s->at != AT_CONTEST || s->over != OVER_NONE || len == 0 ||
-	    (s->lines_len == 0 && s->item[len - 1].command != CMD_DETAILS))
+	    (s->lines_len == 0 && s->item[len - 1].command != CMD_DETAILS &&
+	     names_len(s) > SHORT_LIST_NAMES))
 		return UINT16_MAX;
 	dense.is_dense = true;
 	for (uint16_t i = 0; i < len; i++)
@@ -98,6 +110,16 @@ static uint16_t page_rows(const struct drawing *d, uint16_t item, uint16_t at)
 	return rows < draw_list_tallest(d) ? rows : draw_list_tallest(d);
 }
 
+/* A candidate who is alone on the last page is easily missed, so the one before moves there too. */
+static void avoid_lone_name(const struct drawing *d, struct pages *p, uint16_t used, uint16_t at)
+{
+	const uint16_t first = p->first[p->len];
+
+	if (p->len > 0 && first + 1 == names_len(d->s) && first - p->first[p->len - 1] > 2 &&
+	    used + page_rows(d, (uint16_t)(first - 1), at) <= draw_list_tallest(d))
+		p->first[p->len]--;
+}
+
 static void make_pages(const struct drawing *d, struct pages *p)
 {
 	uint16_t len = body_len(d->s), at = detail_column(d), used = 0;
@@ -112,6 +134,7 @@ static void make_pages(const struct drawing *d, struct pages *p)
 		}
 		used = (uint16_t)(used + rows);
 	}
+	avoid_lone_name(d, p, used, at);
 	p->first[++p->len] = len;
 }
 

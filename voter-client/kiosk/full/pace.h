@@ -31,6 +31,7 @@ enum pace_verdict {
 
 struct pace {
 	enum session_at at;         /* these five identify the current screen */
+	enum session_test test;
 	enum session_over over;     /* the overlay */
 	uint16_t place;             /* the contest's index in the ballot style */
 	bool from_review;

@@ -5,6 +5,8 @@
 
 #include "voter-client/kiosk/session/votes.h"
 
+#include <ctype.h>
+
 /* Are "1" and "2" switches, and not letters of a code? */
 static bool has_switches(const struct press_hand *hand, const struct session *s)
 {
@@ -315,13 +317,30 @@ static enum press_wish give(struct session_event *event, const struct session *s
 	return event_of(event, EV_POINTS, option, now + points);
 }
 
+/* On the start screen, letters and digits begin the code.  The exceptions are the keys that
+ * accessible controllers send, and all of them for a voter who listens or uses a single switch. */
+static bool begins_code(char c, const struct session *s)
+{
+	return s->at == AT_START && (s->over == OVER_NONE || s->over == OVER_HELP) && !s->set.speaks &&
+	       s->set.scan == 0 && isalnum((unsigned char)c) && c != '1' && c != '2' &&
+	       command_of(c) != CMD_HELP && command_of(c) != CMD_LANGUAGE;
+}
+
 static enum press_wish character(struct press_hand *hand, struct session_event *event,
                                  uint16_t *reading, char c, const struct session *s,
                                  const struct draw_place *at)
 {
 	bool is_switch = c == '1' || c == '2';
 	enum session_command wanted = command_of(c);
+	const char before = hand->help_key;
 
+	hand->help_key = '\0';
+	if (begins_code(c, s)) {
+		hand->has_switches = false;
+		return event_of(event, EV_TYPE, (unsigned char)c, (unsigned char)before);
+	}
+	if (wanted == CMD_HELP && s->at == AT_START)
+		hand->help_key = c;
 	if (has_drawn_letters(s) && !(has_switches(hand, s) && (is_switch || c == ' '))) {
 		hand->has_switches = false;
 		return event_of(event, EV_TYPE, (unsigned char)c, 0);
@@ -355,8 +374,10 @@ enum press_wish press_meaning(struct press_hand *hand, struct session_event *eve
 		return PRESS_NOTHING;
 	if (s->over == OVER_STILL && p->kind != PRESS_TOUCH)
 		return command(event, CMD_STILL);
-	if (p->kind != PRESS_CHAR && p->kind != PRESS_OTHER)
+	if (p->kind != PRESS_CHAR && p->kind != PRESS_OTHER) {
 		hand->has_switches = false;
+		hand->help_key = '\0';
+	}
 	switch (p->kind) {
 	case PRESS_UP:
 	case PRESS_DOWN:

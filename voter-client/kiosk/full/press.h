@@ -42,6 +42,8 @@ struct press {
 
 /* What is remembered of the person from one key to the next. */
 struct press_hand {
+	char
+		help_key; /* the last key, if it opened the help on the start screen: it may begin a code */
 	bool has_switches;          /* the last keys were "1" and "2" */
 	bool is_scanner;            /* letters come faster than from any finger */
 	bool is_down;

@@ -55,6 +55,7 @@ static const char *ending(enum session_end end)
 	case END_STOPPED:
 	case END_MISSED:
 	case END_TEST_LEFT:
+	case END_TEST_FAILED:
 		return "You have NOT voted.";
 	case END_NOT_MINE:
 		return "You have not voted.";
@@ -139,7 +140,7 @@ void plain_first(const struct plain_out *out, const struct session *s)
 		put_line(out, out_of_service(s->service), "");
 	else if (s->at == AT_END)
 		put_line(out, ending(s->end), "");
-	else if (s->at == AT_OPENED)   /* the result of a ballot audit */
+	else if (s->at == AT_OPENED && (s->test == TEST_ASKED || session_differences(s) > 0))
 		put_opened(out, s);
 	else if (s->at == AT_DECIDE)
 		put_line(out, "You have NOT voted yet.", "");

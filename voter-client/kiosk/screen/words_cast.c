@@ -165,17 +165,26 @@ void words_recorded(const struct session *s, struct screen *out)
 		            or_nothing(screen_language(s), screen_choices(out, s, p, votes_opened(s, p))));
 }
 
-static void say_same(const struct session *s, struct screen *out)
+static void ask_choices(const struct session *s, struct screen *out)
+{
+	const char *l = screen_language(s);
+
+	/* This heads every page, so the voter reads it while the choices are on the screen. */
+	out->title = words_in(l, "Is this what you chose?");
+	out->ask = words_in(l, "The machine says that your test ballot has these choices.");
+	out->ask_brief = words_in(l, "This test ballot does not count.");
+	words_recorded(s, out);
+	out->status = words_not_yet(s);
+}
+
+/* The screen may have lied, so a Yes does not pass the test. */
+static void say_look_up(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s), *note;
 
 	out->title = words_in(l, "Finish this test after the count");
-	/* This heads every page, so the voter reads it while the choices are on the screen. */
-	out->ask = s->c.prints_nothing ?
-		words_in(l, "This test does not count. Note its number and what the machine reports.") :
-		words_in(l, "This test does not count. Note the choices that the machine reports.");
-	out->ask_brief = words_in(l, "This test ballot does not count.");
-	words_recorded(s, out);
+	out->ask = words_in(l, "A faulty machine can show one choice and record another.");
+	out->ask_brief = words_in(l, "This screen could be wrong.");
 	if (s->c.prints_nothing)
 		say_number(s, out, s->tracker);
 	note = with_advice(s, out, s->c.prints_nothing ?
@@ -189,25 +198,32 @@ static void say_same(const struct session *s, struct screen *out)
 	out->status_brief = s->no_tests_left ? words_in(l, "Vote at another machine.") : NULL;
 }
 
-void words_opened(const struct session *s, struct screen *out)
+static void say_failure(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 	uint16_t differences = session_differences(s), all = votes_places(s);
 
-	if (differences == 0) {
-		say_same(s, out);
-		say_slip(s, out);
-		return;
-	}
 	out->title = words_in(l, "Test failed: the choices differ");
-	out->ask = screen_print(out, words_count(l, "%u of %u contests is different from what you "
-	                                            "chose.", "%u of %u contests are different from "
-	                                            "what you chose.", differences), differences, all);
-	out->ask_brief = screen_print(out, words_count(l, "%u of %u contests is different.",
-	                                               "%u of %u contests are different.",
-	                                               differences), differences, all);
 	out->sign = SIGN_LOOK;   /* the warning symbol */
-	say_differences(s, out);
+	if (differences == 0) {  /* the voter says so */
+		out->ask = words_in(l, "Raise your hand, and show this screen to a poll worker.");
+		out->ask_brief = words_in(l, "Please raise your hand.");
+		words_recorded(s, out);
+	} else {
+		out->ask = screen_print(out,
+		                        words_count(l,
+		                                    "%u of %u contests is different from what you "
+		                                    "chose.",
+		                                    "%u of %u contests are different from "
+		                                    "what you chose.",
+		                                    differences),
+		                        differences, all);
+		out->ask_brief = screen_print(out,
+		                              words_count(l, "%u of %u contests is different.",
+		                                          "%u of %u contests are different.", differences),
+		                              differences, all);
+		say_differences(s, out);
+	}
 	if (s->c.prints_nothing)
 		say_number(s, out, s->tracker);
 	screen_say(out, LINE_STRONG, s->c.prints_nothing ?
@@ -216,6 +232,21 @@ void words_opened(const struct session *s, struct screen *out)
 	out->status = s->has_live ? words_in(l, "You can cast your new ballot on another machine.") :
 	              words_in(l, "You have not voted yet. You can vote on another machine.");
 	out->status_brief = words_not_yet(s);
+}
+
+void words_opened(const struct session *s, struct screen *out)
+{
+	switch (s->test) {
+	case TEST_ASKED:
+		ask_choices(s, out);
+		break;
+	case TEST_CONFIRMED:
+		say_look_up(s, out);
+		break;
+	case TEST_FAILED:
+		say_failure(s, out);
+		break;
+	}
 	say_slip(s, out);
 }
 
@@ -274,7 +305,7 @@ static const struct ending ENDING[END_COUNT] = {
 		WORDS("The polls have closed.") },
 	[END_STOPPED] = {
 		SIGN_NOT_VOTED, WORDS("You have not voted"),
-		WORDS("Your choices were deleted. Nobody can see them."), NULL,
+		WORDS("Your choices were deleted."), NULL,
 		WORDS("Do you want to vote now?") },
 	[END_NOT_MINE] = {
 		SIGN_LOOK, WORDS("Please wait for a poll worker"),
@@ -288,6 +319,11 @@ static const struct ending ENDING[END_COUNT] = {
 		SIGN_NOT_VOTED, WORDS("You have not voted"),
 		WORDS("The ballot that you tested does not count."), WORDS("Your card still works."),
 		WORDS("Do you want to vote now?") },
+	[END_TEST_FAILED] = {
+		SIGN_LOOK, WORDS("This machine failed a test"),
+		WORDS("The ballot that you tested does not count."),
+		WORDS("Keep your slip as evidence. Do not vote on this machine."),
+		WORDS("Please call a poll worker.") },
 	[END_BROKEN] = {
 		SIGN_LOOK, WORDS("This machine has "
 		                 "failed"), WORDS("You have not voted. Tell a poll worker."),
@@ -312,6 +348,7 @@ static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_LATE] = WORDS("Keep the number and tell a poll worker now. You locked your ballot in "
 	                   "time, so it can still count."),
 	[END_REJECTED] = WORDS("Write the number down and tell a poll worker now."),
+	[END_TEST_FAILED] = WORDS("Keep the number as evidence. Do not vote on this machine."),
 	[END_UNSURE] = WORDS("Write the number down and tell a poll worker now."),
 };
 

@@ -18,6 +18,8 @@ static const struct rewording SENTENCES[] = {
 	  WORDS("This card cannot take part in this vote. Ask the chair.") },
 	{ "This card is no longer valid. Please ask a poll worker.",
 	  WORDS("This card cannot take part in this vote. Ask the chair.") },
+	{ "Raise your hand, and show this screen to a poll worker.",
+	  WORDS("Raise your hand, and show this screen to the chair.") },
 	{ "Call a poll worker", WORDS("Ask for help") },
 	{ "Please call a poll worker", WORDS("Please tell the chair") },
 	{ "Please call a poll worker.", WORDS("Please tell the chair.") },
@@ -25,12 +27,14 @@ static const struct rewording SENTENCES[] = {
 	  WORDS("Somebody will come to help you. Your choices stay hidden.") },
 	{ "A poll worker will come to you.", WORDS("Somebody will come to help you.") },
 	{ "Press any key to see your ballot's number again. If you do not answer, we will call a poll "
-	  "worker.", WORDS("Press any key to see your ballot's number again.") },
+	  "worker.",
+	  WORDS("Press any key to see your ballot's number again.") },
 	{ "If not, we will call a poll worker.", WORDS("Press any key to continue.") },
 	{ "Write the number down and tell a poll worker now.",
 	  WORDS("Write the number down and tell the chair now.") },
 	{ "Keep the number and tell a poll worker now. You locked your ballot in time, so it can still "
-	  "count.", WORDS("Write the number down and tell the chair now.") },
+	  "count.",
+	  WORDS("Write the number down and tell the chair now.") },
 	{ "This machine will keep your ballot safe and send it as soon as it can. Keep the number.\n\n"
 	  "If you have not voted here, tell a poll worker now.",
 	  WORDS("If that was not you, tell the chair now.") },
@@ -44,7 +48,8 @@ static const struct rewording SENTENCES[] = {
 	{ "It is not known yet whether your vote is recorded. Tell a poll worker now.",
 	  WORDS("It is not known yet whether your vote is recorded.") },
 	{ "This machine is not registered for the election. Poll worker: tell the election officer its "
-	  "number.", WORDS("Please tell the chair.") },
+	  "number.",
+	  WORDS("Please tell the chair.") },
 	{ "This machine cannot reach the election's servers. Please use another one. Poll worker: "
 	  "check the network cable, and that this machine is registered.",
 	  WORDS("This machine cannot send votes at the moment. Please tell the chair.") },

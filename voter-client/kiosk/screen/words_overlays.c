@@ -96,7 +96,9 @@ static void audit_intro_screen(const struct session *s, struct screen *out)
 	           words_in(l, "Everyone will be able to see the choices on this ballot, and that it "
 	                       "came from your card.") :
 	           words_in(l, "Everyone will be able to see the choices on this ballot."));
-	screen_say(out, LINE_PLAIN, words_in(l, "It will not count. You then vote again, in secret."));
+	screen_say(out, LINE_PLAIN,
+	           words_in(l, "Test only with invented choices. This ballot will not "
+	                       "count. You then vote again, in secret."));
 	out->status = words_not_yet(s);
 }
 

@@ -149,6 +149,9 @@ static const struct outcome_text {
 	[OUTCOME_CHECK_FAILED] = { SIGN_LOOK, WORDS("Your ballot may not say what you chose"),
 		WORDS("Try a new check code, then tell the organiser. A check code works for only ten "
 		      "minutes.") },
+	[OUTCOME_CHECK_DIFFERS] = { SIGN_LOOK, WORDS("Your ballot may not say what you chose"),
+		WORDS("Tell the organiser now, and give this ballot number. Leave the other device as it "
+		      "is.") },
 };
 
 /* Whom to contact, and the election's addresses if it has several. */
@@ -205,6 +208,8 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 		out->title = words_in(l, "This is what your ballot says");
 		say(out, WORDS("This is the ballot that was recorded. Is this how you voted?"));
 		words_recorded(s, out);
+		say(out, WORDS("Last step: find this number in the result, once that is published."));
+		screen_fact(out, words_in(l, "Ballot number"), s->tracker);
 	} else if (s->at == AT_TESTING) {
 		out->title = words_in(l, "Please wait");
 	}

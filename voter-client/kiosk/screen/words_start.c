@@ -194,8 +194,7 @@ void words_ballot(const struct session *s, struct screen *out)
 	out->ask_brief = words_in(l, "Check this against your card.");
 	screen_fact(out, words_in(l, "Election"), out->election);
 	screen_fact(out, words_in(l, "District"), screen_text(s, &m->units[style->unit].name));
-	screen_fact(out, words_in(l, "Fingerprint"), s->fingerprint);
-	screen_fact(out, words_in(l, "Contests"), screen_print(out, "%u", style->contests_len));
+	screen_fact(out, words_in(l, "Card fingerprint"), s->fingerprint);
 	if (!s->has_live) {   /* has_live: an earlier ballot counts */
 		out->status = words_in(l, "You have not voted yet.");
 		words_introduction(s, out);

@@ -127,6 +127,7 @@ static void forget_voter(struct session *s)
 	s->may_miss_notices = false;
 	s->has_live = false;
 	s->tested = false;
+	s->test = TEST_ASKED;
 	s->sees_all = false;
 	s->shows_details = false;
 }
@@ -362,6 +363,7 @@ static unsigned int opened(struct session *s, const struct session_event *ev)
 		return 0;
 	memcpy(s->opened, ev->values, ev->values_len * sizeof(*ev->values));
 	s->tested = true;
+	s->test = session_differences(s) > 0 ? TEST_FAILED : TEST_ASKED;
 	s->no_tests_left = ev->number == 0;
 	session_enter(s, AT_OPENED);
 	return 0;
@@ -433,7 +435,7 @@ static unsigned int expire(struct session *s)
 	case AT_DECIDE:
 		return EFFECT_VOID | session_finish(s, END_VOIDED);
 	case AT_OPENED:
-		return session_finish(s, END_TEST_LEFT);
+		return session_finish(s, s->test == TEST_FAILED ? END_TEST_FAILED : END_TEST_LEFT);
 	case AT_BALLOT:
 	case AT_OLD_SLIP:
 	case AT_CONTEST:
@@ -501,7 +503,7 @@ static unsigned int take_slip(struct session *s, enum session_slip slip)
 /* Of the last screen: to hear its number letter by letter takes longer than to read it. */
 static uint64_t end_ms(const struct session *s)
 {
-	if (s->slip != SLIP_OUT)
+	if (s->slip != SLIP_OUT || s->end == END_TEST_FAILED)
 		return SESSION_SLIP_MS;
 	if (s->end == END_REMOTE && s->outcome == OUTCOME_UNCONFIRMED && s->c.remote->is_station)
 		return SESSION_UNCONFIRMED_MS;

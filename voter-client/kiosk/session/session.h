@@ -6,7 +6,7 @@
  * network, no clock: time comes with the events.
  *
  *	[START ->] CREDENTIAL -> BALLOT [-> OLD_SLIP] -> CONTEST 1..n -> REVIEW -> lock -> DECIDE
- *	    DECIDE -> cast -> END            DECIDE -> test -> OPENED -> CONTEST 1 ...
+ *	    DECIDE -> cast -> END            DECIDE -> test -> OPENED -> yes -> CONTEST 1 ...
  *	    DECIDE -> change (this one is void) -> REVIEW, with the same choices
  *
  * Help and settings, the letters of a long list, and the questions "stop?" and "still there?" lie
@@ -134,22 +134,31 @@ enum session_service {
 };
 
 enum session_end {
-	END_VOTED = 0,      /* a verified receipt is in hand */
-	END_RECORDED,       /* kept here and sent; no receipt yet */
-	END_KEPT,           /* this card's ballot of before is kept here, and was not made again */
-	END_REJECTED,       /* the nodes do not take the ballot */
-	END_LATE,           /* not any more: it was locked in time, and waits here for officials */
-	END_VOIDED,         /* locked, then idle */
-	END_CLEARED,        /* idle before the lock */
-	END_MISSED,         /* the polls closed before the lock */
-	END_STOPPED,        /* the voter left without voting */
-	END_NOT_MINE,       /* "no, this is not my ballot" */
-	END_USED,           /* this credential has voted, and may not again */
-	END_TEST_LEFT,      /* left after a test, without voting */
-	END_BROKEN,         /* and nothing was cast */
-	END_UNSURE,         /* the same, while a ballot was cast: the disk may have it or not */
-	END_REMOTE,         /* see `outcome` */
+	END_VOTED = 0,   /* a verified receipt is in hand */
+	END_RECORDED,    /* kept here and sent; no receipt yet */
+	END_KEPT,        /* this card's ballot of before is kept here, and was not made again */
+	END_REJECTED,    /* the nodes do not take the ballot */
+	END_LATE,        /* not any more: it was locked in time, and waits here for officials */
+	END_VOIDED,      /* locked, then idle */
+	END_CLEARED,     /* idle before the lock */
+	END_MISSED,      /* the polls closed before the lock */
+	END_STOPPED,     /* the voter left without voting */
+	END_NOT_MINE,    /* "no, this is not my ballot" */
+	END_USED,        /* this credential has voted, and may not again */
+	END_TEST_LEFT,   /* left after a test, without voting */
+	END_TEST_FAILED, /* the same, after a test that failed */
+	END_BROKEN,      /* and nothing was cast */
+	END_UNSURE,      /* the same, while a ballot was cast: the disk may have it or not */
+	END_REMOTE,      /* see `outcome` */
 	END_COUNT
+};
+
+/* What a test has shown.  A dishonest machine also misreports what was chosen, so only the voter
+ * can say that the two agree. */
+enum session_test {
+	TEST_ASKED = 0, /* is this what you chose? */
+	TEST_CONFIRMED, /* yes: the voter still has to look the ballot up */
+	TEST_FAILED     /* no, or the machine itself found a difference */
 };
 
 /* The end of the voter's paper slip. */
@@ -270,6 +279,7 @@ struct session {
 	bool from_review;
 	bool in_order;                    /* of a ranked contest the last page: the voter's order */
 	bool tested;                      /* a ballot of this session was tested */
+	enum session_test test;           /* at AT_OPENED */
 	bool sees_all;                    /* of a test: CMD_ALL */
 	bool shows_details;               /* CMD_DETAILS */
 	uint16_t statement;               /* OVER_STATEMENT: of this option */

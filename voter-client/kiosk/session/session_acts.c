@@ -231,6 +231,16 @@ static void staff_event(struct session *s, const struct session_event *ev)
 
 /* --- dispatch --------------------------------------------------------------------------------- */
 
+/* Typing on the start screen begins the code, even if its first character has opened the help. */
+static void begin_code(struct session *s, uint32_t before)
+{
+	if (s->at != AT_START || (s->over != OVER_NONE && s->over != OVER_HELP))
+		return;
+	session_enter(s, AT_CREDENTIAL);
+	if (before != 0)
+		session_type_char(s, before);
+}
+
 /* A character from a real keyboard moves the focus from the on-screen keyboard to the field. */
 static void type(struct session *s, uint32_t c)
 {
@@ -280,6 +290,7 @@ static unsigned int act(struct session *s, const struct session_event *ev)
 	case EV_SELECT:
 		return select_item(s);
 	case EV_TYPE:
+		begin_code(s, ev->value);
 		type(s, ev->number);
 		return 0;
 	case EV_ERASE:

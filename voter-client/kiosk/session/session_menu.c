@@ -135,13 +135,26 @@ static void opened_menu(const struct session *s, struct menu *m)
 {
 	uint16_t differences = session_differences(s);
 
-	if (differences > 0 && differences < votes_places(s) && !s->sees_all)
-		add_command(m, PLACE_BODY, CMD_ALL);
-	if (differences > 0)
+	switch (s->test) {
+	case TEST_ASKED: /* No stays in view on every page, but audio has no pages */
+		if (s->set.speaks)
+			add_command(m, PLACE_BODY, CMD_NO);
+		add_command(m, PLACE_NEXT, CMD_YES);
+		if (!s->set.speaks)
+			add_command(m, PLACE_BACK, CMD_NO);
+		break;
+	case TEST_CONFIRMED:
+		if (!s->no_tests_left)
+			add_command(m, PLACE_NEXT, CMD_AGAIN);
+		add_command(m, s->no_tests_left ? PLACE_NEXT : PLACE_BACK, CMD_STOP);
+		break;
+	case TEST_FAILED:
+		if (differences > 0 && differences < votes_places(s) && !s->sees_all)
+			add_command(m, PLACE_BODY, CMD_ALL);
 		add_command(m, PLACE_NEXT, CMD_CALL);
-	else if (!s->no_tests_left)
-		add_command(m, PLACE_NEXT, CMD_AGAIN);
-	add_command(m, differences == 0 && s->no_tests_left ? PLACE_NEXT : PLACE_BACK, CMD_STOP);
+		add_command(m, PLACE_BACK, CMD_STOP);
+		break;
+	}
 }
 
 bool session_is_sending(const struct session *s)

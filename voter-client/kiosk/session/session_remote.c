@@ -17,7 +17,8 @@ bool session_is_checking(const struct session *s)
 static bool is_second_device(const struct session *s)
 {
 	return s->end == END_REMOTE &&
-	       (s->outcome == OUTCOME_USED || s->outcome == OUTCOME_CHECK_FAILED);
+	       (s->outcome == OUTCOME_USED || s->outcome == OUTCOME_CHECK_FAILED ||
+	        s->outcome == OUTCOME_CHECK_DIFFERS);
 }
 
 bool session_offers_check(const struct session *s)

@@ -25,18 +25,19 @@ struct session_remote {
 
 /* Which last screen END_REMOTE shows. */
 enum session_outcome {
-	OUTCOME_UNCONFIRMED,     /* the ballot has no receipt yet, and is being sent again */
-	OUTCOME_REFUSED,         /* the same, but every gateway refuses it */
-	OUTCOME_PENDING,         /* a gateway reports an earlier ballot, which has no receipt yet */
-	OUTCOME_USED,            /* an earlier ballot has a receipt */
-	OUTCOME_OVERTAKEN,       /* the same, found only after this ballot was sent */
+	OUTCOME_UNCONFIRMED, /* the ballot has no receipt yet, and is being sent again */
+	OUTCOME_REFUSED,     /* the same, but every gateway refuses it */
+	OUTCOME_PENDING,     /* a gateway reports an earlier ballot, which has no receipt yet */
+	OUTCOME_USED,        /* an earlier ballot has a receipt */
+	OUTCOME_OVERTAKEN,   /* the same, found only after this ballot was sent */
 	OUTCOME_ON_PAPER,
 	OUTCOME_CLOSED,
 	OUTCOME_NO_ANSWER,
-	OUTCOME_FALSE_DATA,      /* the election public key could not be verified */
+	OUTCOME_FALSE_DATA, /* the election public key could not be verified */
 	OUTCOME_CHECK_CODE,
-	OUTCOME_NO_CHECK_CODE,   /* no gateway took the opening */
-	OUTCOME_CHECK_FAILED,
+	OUTCOME_NO_CHECK_CODE, /* no gateway took the opening */
+	OUTCOME_CHECK_FAILED,  /* the check code opened nothing */
+	OUTCOME_CHECK_DIFFERS, /* it did, and the member says that these are not their choices */
 	OUTCOME_COUNT
 };
 

@@ -330,8 +330,8 @@ static bool is_same_screen(const struct session *a, const struct session *b)
 	/* sees_all: a ballot audit shows every contest */
 	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
 	       a->place == b->place && a->in_order == b->in_order && a->end == b->end &&
-	       (a->at != AT_OUT || a->service == b->service) &&   /* AT_OUT: out of service */
-	       a->sees_all == b->sees_all && a->set.language == b->set.language &&
+	       (a->at != AT_OUT || a->service == b->service) && /* AT_OUT: out of service */
+	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language &&
 	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details;
 }
 

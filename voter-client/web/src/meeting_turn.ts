@@ -24,6 +24,7 @@ export const OUTLASTING: readonly Screen["name"][] = [
   "same number",
   "other number",
   "checked",
+  "differs",
   "check failed",
   "not mine",
 ];

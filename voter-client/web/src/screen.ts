@@ -44,7 +44,14 @@ export type Screen =
   | { readonly name: "other questions"; readonly tracker: Uint8Array; readonly style: number }
   | { readonly name: "voted"; readonly receipt: Receipt; readonly canCheck: boolean }
   | {
-      readonly name: "earlier" | "used" | "not mine" | "other number" | "checked" | "check failed";
+      readonly name:
+        | "earlier"
+        | "used"
+        | "not mine"
+        | "other number"
+        | "checked"
+        | "differs"
+        | "check failed";
       readonly receipt: Receipt;
     }
   /** `code` is null if no gateway took the opening. `until` is in milliseconds since 1970. */

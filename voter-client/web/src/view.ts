@@ -176,6 +176,8 @@ function ofElection(s: Session, screen: Screen): View | null {
       return check.notMine(s, screen.receipt);
     case "checked":
       return voter && check.checked(s, voter.questions, screen.receipt);
+    case "differs":
+      return check.differs(s, screen.receipt);
     case "check failed":
       return check.checkFailed(s, screen.receipt);
     default:

@@ -132,9 +132,25 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
         s.finish();
       }),
       button("differs", "plain", say("No, it is different"), () =>
-        s.go({ name: "check failed", receipt }),
+        s.go({ name: "differs", receipt }),
       ),
     ],
+  };
+}
+
+export function differs(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      band("no", say("Your ballot may not say what you chose")),
+      p(
+        say(
+          "Tell the organiser now, and give this ballot number. Leave the other device as it is.",
+        ),
+      ),
+      number(receipt.tracker),
+      help(s),
+    ],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
   };
 }
 

@@ -20,6 +20,7 @@ const FAILURES: readonly Screen["name"][] = [
   "pending",
   "other number",
   "not mine",
+  "differs",
   "check failed",
 ];
 
