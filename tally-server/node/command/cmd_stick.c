@@ -116,7 +116,7 @@ int run_stick(void)
 {
 	static const enum person_role roles[] = { PERSON_SERVER, 0 };
 	struct fault fault = { 0 };
-	struct node_files h;
+	static struct node_files h; /* opt.config points into it */
 	struct workflow m;
 	enum status st;
 

@@ -166,6 +166,7 @@ static enum status deliver(struct submission *c, struct fault *fault)
 		say_outcome(c, said);
 	for (size_t i = 0; i < c->count; i++)
 		(void)unlink(c->path[i]);
+	memset(&opt.files, 0, sizeof(opt.files)); /* it points into c */
 	free(said);
 	return st;
 }
