@@ -69,7 +69,7 @@ include .ci/progress.mk
 # that only the build is parallel.
 JOBS ?= $(shell nproc 2>/dev/null || echo 1)
 SUBMAKE = $(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
-BUILDS_ALONE := all install test-build test-unit screens
+BUILDS_ALONE := all hall install test-build test-unit screens
 # -j on the command line overrides this. -j in the environment's MAKEFLAGS is visible only to a
 # shell at this point.
 ifeq ($(MAKELEVEL)$(filter-out $(BUILDS_ALONE),$(MAKECMDGOALS))$(filter -j% j%,$(shell echo "$$MAKEFLAGS")),0)
@@ -102,7 +102,7 @@ PAPER_LIBS  := $(QR_LIBS) -lpangocairo-1.0 -lpango-1.0 -lcairo -lgobject-2.0 -lg
 CURSES_LIBS := $(shell $(PKG_CONFIG) --libs-only-l ncursesw 2>/dev/null || echo -lncursesw -ltinfo)
 KIOSK_LIBS  := $(CURSES_LIBS) -lfribidi -lfontconfig
 
-.PHONY: all clean help install
+.PHONY: all hall clean help install
 .DEFAULT_GOAL := all
 
 # --- programs --------------------------------------------------------------------------------
@@ -240,6 +240,11 @@ COMPLETIONS := $(PROGRAMS:$(BUILD)/%=$(BUILD)/$(COMPLETE_IN)/%)
 
 all: $(PROGRAMS) $(COMPLETIONS)   ## build every program (the default)
 	$(if $(NOT_FOUND),@echo "Left out: $(LEFT_OUT). Not found: $(filter-out $(LEFT_OUT),$(NOT_FOUND)).")
+
+HALL := kalpis kalpis-join tally-server tally-signer tally-trustee tally-officer voter-client \
+        voter-voice voter-printer voter-gateway voter-observer voter-follow voter-page voter-watch \
+        kalpis-verify
+hall: $(filter $(HALL:%=$(BUILD)/%),$(PROGRAMS)) $(WORDS_MO)   ## build what an election in a hall needs, without the hosted service
 
 $(BUILD)/obj/%.o: %.c | $(BUILD)/.has-core
 	@mkdir -p $(@D)
