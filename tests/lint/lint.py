@@ -21,6 +21,7 @@ import sys
 sys.dont_write_bytecode = True
 import citations  # noqa: E402
 import exports  # noqa: E402
+import global_state  # noqa: E402
 import linters  # noqa: E402
 import rules  # noqa: E402
 
@@ -37,6 +38,7 @@ class Lint:
         self.root, self.cc, self.cppflags = root, cc, cppflags
         self.found, self.reach = [], {}
         self.files = sorted(p for p in linters.files(root) if p.endswith((".c", ".h")))
+        self.globals = global_state.GlobalState(self, linters.before(root))
 
     def scripts(self):
         """Makefiles and scripts: held to the measures that are not those of C."""
@@ -120,6 +122,9 @@ class Lint:
                 self.check_door(path, dep)
             elif dep != path and allowed is not None and not permits(allowed, dep):
                 self.say("staircase", path, 1, f"reaches {dep}, which is not below it")
+            elif (dep.startswith(rules.HOSTED) and path.startswith(tuple(rules.PRODUCT))
+                  and not path.startswith(tuple(rules.HOSTED_USERS))):
+                self.say("hosted", path, 1, f"reaches {dep}, which `make hall` does not build")
 
     def check_door(self, path, header):
         for name, pattern, doors in rules.DOORS:
@@ -141,6 +146,9 @@ class Lint:
         self.check_includes(path, text)
         self.check_calls(path, code)
         self.check_functions(path, code)
+        if path.startswith(tuple(rules.PRODUCT)):
+            for rule, at, message in self.globals.breaches(path, text, code):
+                self.say(rule, path, line_of(code, at), message)
         if permits(rules.NAMED_STATE, path):
             self.check_file_names(path, text, code)
             if not path.startswith((rules.STATE, *rules.STATE_EXEMPT)):

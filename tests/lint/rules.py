@@ -266,6 +266,60 @@ BANNED_PRODUCT.update(dict.fromkeys(("posix_spawn", "posix_spawnp"), "use subpro
 LOADING = ["dlopen", "dlsym"]
 LOADER_FILE = "common/base/library.c"
 
+# Only these may reach a header of the hosted service.
+HOSTED_USERS = [HOSTED, "tally-server/try/"]
+
+# The environment variables that the product may read. Each of its own has the files that read it,
+# so that none can switch a dialogue.
+ENVIRONMENT = {
+    **dict.fromkeys(["HOME", "PATH", "TMPDIR", "TZ", "TERM", "NO_COLOR", "DISPLAY",
+                     "WAYLAND_DISPLAY", "LANG", "LANGUAGE", "LC_ALL", "LC_CTYPE", "LC_MESSAGES",
+                     "SSL_CERT_FILE", "SSL_CERT_DIR", "CURL_CA_BUNDLE", "ARGP_HELP_FMT",
+                     "NOTIFY_SOCKET", "RUNTIME_DIRECTORY", "XDG_CONFIG_HOME",
+                     "XDG_CURRENT_DESKTOP", "XDG_DATA_HOME", "XDG_STATE_HOME"], PRODUCT),
+    **dict.fromkeys(["KALPIS_ARITHMETIC", "KALPIS_COMMAND", "KALPIS_PROGRAM"],
+                    ["common/base/cli.c"]),
+    "KALPIS_ADDRESS_FILTER": ["common/base/idle.c", "common/net/resolve.c"],
+    "KALPIS_BOOT_TIME_MAX": ["common/base/clock.c"],
+    "KALPIS_CRASH_AT": ["common/base/crash.c"],
+    "KALPIS_CRASH_AT_SIGNER": ["tally-server/signer/remote_start.c"],
+    "KALPIS_IMAGE": ["common/prompt/platform.c"],
+    "KALPIS_IN_CONTAINER": [HOST + "base/container.c"],
+    "KALPIS_ISOLATE": ["common/net/isolate.c"],
+    "KALPIS_KEEP_POLLS_OPEN": ["tally-server/node/result.c"],
+    "KALPIS_MOVED": ["common/net/lookup.c", "common/net/resolve.c"],
+    "KALPIS_ON_SERVER": ["common/base/idle.c"],
+}
+# Files that pass getenv a variable. Each of their literals in capitals counts as a name.
+ENVIRONMENT_BY_TABLE = ["common/base/cli.c", "common/words/words.c",
+                        "tally-server/join/service/autostart.c", "voter-client/kiosk/full/font.c"]
+
+# Outside before.txt, the files that may assign to stdout,
+STDOUT_ASSIGNED = ["common/prompt/pager.c", "common/base/plain_locale.c"]
+# and the members of a program's global options that each may assign to. Pass a parameter instead.
+OPT_ASSIGNED = {
+    "tally-server/node/command/cmd_stick.c": ["flow"],
+    "tally-server/node/command/guided_ports.c": ["config"],
+    "tally-server/node/command/guided_start.c": ["config"],
+    "tally-server/node/command/guided_submit.c": ["files", "wait_s"],
+    "tally-server/officer/cmd_amend.c": ["wish"],
+    "tally-server/officer/cmd_check_in.c": ["same_notes"],
+    "tally-server/officer/cmd_new.c": ["out"],
+    "tally-server/officer/cmd_voters.c": ["register_is"],
+    "tally-server/officer/guided/cmd_stick.c": ["key"],
+    "tally-server/officer/guided/guided_ask.c": ["for_belenios", "rehearse"],
+    "tally-server/officer/guided/guided_roll.c": ["archive", "card", "envelope", "issued", "out",
+                                                  "reserve", "voters"],
+    "tally-server/trustee/cmd_auto.c": ["yes"],
+    "tally-server/trustee/cmd_joined.c": ["key"],
+    "tally-server/trustee/cmd_stick.c": ["flow", "key"],
+    "tally-server/trustee/cmd_tasks.c": ["archive", "manifest", "out"],
+    **dict.fromkeys([f"voter-client/observer/cmd_{name}.c"
+                     for name in ("card", "compare", "publish")], ["archive"]),
+    "voter-client/observer/cmd_serve.c": ["out"],
+    "voter-client/observer/cmd_together.c": ["archive", "fingerprint"],
+}
+
 # Values of enums that grow: the product asks for them in a switch, whose gaps the compiler names.
 SWITCHED = r"[=!]=\s*CONTEST_[A-Z]+\b"
 

@@ -1,0 +1,2 @@
+/* a.h: a case of the lint. */
+void a(void);

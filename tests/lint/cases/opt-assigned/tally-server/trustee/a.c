@@ -1,0 +1,5 @@
+/* a.c: a case of the lint. */
+void a(void)
+{
+	opt.yes = true;
+}
