@@ -329,6 +329,13 @@ carried-mutants:   ## mutation tests: let a restore drop each carried file, and 
 	$(Q)python3 tests/unit/carried_mutants.py $(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) $(LDFLAGS_ALL) \
 		-- $(LINKED) $(ALL_LIBS) -lcmocka
 
+.PHONY: checks-mutants
+checks-mutants: $(WORDS_MO) $(CHEAP) $(CURVE) $(LATE) \
+                $(addprefix $(UNIT_BIN)/join/,test_transport_checks test_officer_review)
+checks-mutants:   ## mutation tests: remove each check that a transport makes, and expect a scenario to fail
+	$(Q)env -u MAKEFLAGS BUILD=$(BUILD) python3 tests/desk/checks_mutants.py $(CC) $(CPPFLAGS_ALL) \
+		$(CFLAGS_ALL)
+
 .PHONY: outcome-mutants
 OUTCOME_TESTED := $(addprefix $(BUILD)/tests/,e2e/outcome e2e/elect e2e/ranked e2e/mix \
 	unit/crypto/test_mix_wide unit/count/test_count_rules) \
