@@ -124,6 +124,7 @@ static enum audit_check check_of(enum tx_type type)
 	case TX_NOTICE:
 	case TX_CANCEL:
 	case TX_DECISION:
+	case TX_NEXT_VOTE:
 		return AUDIT_PHASES;
 	case TX_BALLOT:
 		return AUDIT_BALLOTS;
@@ -135,6 +136,7 @@ static enum audit_check check_of(enum tx_type type)
 	case TX_COMPLAINT:
 	case TX_INCIDENT:
 	case TX_REPORT:
+	case TX_STATEMENT:
 		return AUDIT_REPORTS;
 	case TX_SHARE:
 	case TX_MIXERS:
@@ -664,6 +666,15 @@ static bool is_own_trouble(enum status st)
 	return status_is_trouble(st) && st != ST_INCOMPLETE && st != ST_VERSION;
 }
 
+/* hall.md 5.5: does a vote with another fingerprint claim to follow the given one? */
+static bool is_later_vote(const struct reading *r)
+{
+	const struct manifest *m = r->a->manifest;
+
+	return r->o->may_be_first && r->a->failed == AUDIT_FINGERPRINT && m->previous.number != 0 &&
+	       mem_is_equal(r->o->fingerprint, m->previous.first, sizeof(m->previous.first));
+}
+
 /* The reading ended with st, at a sound end or not: the verdict. protocol.md 10.2. */
 static enum status judge(struct reading *r, enum status st)
 {
@@ -688,6 +699,11 @@ static enum status judge(struct reading *r, enum status st)
 	if (!has_failed && st == ST_VERSION) {
 		a->cause = CAUSE_UNKNOWN;
 		a->lines[AUDIT_MANIFEST].outcome = AUDIT_MISSING;
+		return ST_OK;
+	}
+	if (has_failed && is_later_vote(r)) {
+		a->cause = CAUSE_LATER_VOTE;
+		a->lines[AUDIT_FINGERPRINT].outcome = AUDIT_MISSING;
 		return ST_OK;
 	}
 	if (!has_failed)

@@ -57,14 +57,15 @@ enum audit_verdict {
  */
 enum audit_cause {
 	CAUSE_NONE = 0,
-	CAUSE_NO_ARCHIVE,       /* the file is something else */
-	CAUSE_UNKNOWN,          /* made by rules that this program does not know: undecided */
-	CAUSE_STRANGER,         /* another election than that of the fingerprint */
-	CAUSE_DEFINITION,       /* the manifest of this very fingerprint is not sound */
-	CAUSE_CHANGED,          /* a block does not hold, and no quorum signed it */
-	CAUSE_FOREIGN,          /* the blocks hold; a record behind them does not */
-	CAUSE_OLD,              /* the blocks hold; nodes signed later ones, which are not here */
-	CAUSE_CONTRADICTION     /* a signature contradicts another, or the chain */
+	CAUSE_NO_ARCHIVE,   /* the file is something else */
+	CAUSE_UNKNOWN,      /* made by rules that this program does not know: undecided */
+	CAUSE_STRANGER,     /* another election than that of the fingerprint */
+	CAUSE_LATER_VOTE,   /* it claims to follow that election: undecided, and nothing is read */
+	CAUSE_DEFINITION,   /* the manifest of this very fingerprint is not sound */
+	CAUSE_CHANGED,      /* a block does not hold, and no quorum signed it */
+	CAUSE_FOREIGN,      /* the blocks hold; a record behind them does not */
+	CAUSE_OLD,          /* the blocks hold; nodes signed later ones, which are not here */
+	CAUSE_CONTRADICTION /* a signature contradicts another, or the chain */
 };
 
 struct audit_line {
@@ -140,6 +141,7 @@ struct audit {
 
 struct audit_options {
 	const uint8_t *fingerprint;      /* 32 bytes, or NULL */
+	bool may_be_first;               /* of a poster, which serves later votes too (hall.md 5.5) */
 	unsigned int gamma;              /* how many nodes must vouch; 0: certificates are enough */
 	unsigned int jobs;               /* threads that check ballots; 0: one for each processor */
 	/* Called for every transaction that was accepted; NULL allowed. */

@@ -19,6 +19,8 @@ const char *audit_cause_name(enum audit_cause cause)
 		return "unknown-rules";
 	case CAUSE_STRANGER:   /* another election's archive */
 		return "another-election";
+	case CAUSE_LATER_VOTE:
+		return "later-vote";
 	case CAUSE_DEFINITION:
 		return "definition";
 	case CAUSE_CHANGED:
@@ -71,6 +73,16 @@ enum status audit_explain(struct fault *fault, const struct audit *a, const char
 		return no_archive(fault, a, path);
 	if (a->cause == CAUSE_STRANGER)
 		return other_election(fault, a, path);
+	if (a->cause == CAUSE_LATER_VOTE) {
+		(void)fault_set(fault, ST_INCOMPLETE, "%s could not be checked", path);
+		fault_why(fault,
+		          "It says that it is vote %u of the meeting whose fingerprint you gave. "
+		          "Only the archives of the earlier votes can show that.",
+		          a->manifest->previous.number);
+		fault_next(fault, "Check the archives in order, from the first vote. Each names the "
+		                  "fingerprint of the next.");
+		return ST_INCOMPLETE;
+	}
 	if (a->cause == CAUSE_UNKNOWN) {
 		(void)fault_set(fault, ST_VERSION, "%s could not be checked", path);
 		fault_why(fault, "It uses rules that this program does not know. That is no sign of "

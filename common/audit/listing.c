@@ -154,6 +154,10 @@ const char *listing_label(enum tx_type type)
 	case TX_MIXERS:
 	case TX_MIX:
 		return WORDS("Mixing of ballots");
+	case TX_STATEMENT:
+		return WORDS("Count made in the hall");
+	case TX_NEXT_VOTE:
+		return WORDS("Next vote");
 	}
 	return "";
 }

@@ -3,6 +3,7 @@
  */
 #include "common/audit/result_doubt.h"
 
+#include "common/audit/hall.h"
 #include "common/audit/result_count.h"
 #include "common/count/doubt.h"
 #include "common/define/roll.h"
@@ -19,9 +20,12 @@ static struct place place_at(const struct election *e, uint32_t index, enum resu
 	struct ballot_record ballot;
 
 	return (struct place){
-		.is_doubtful = which == RESULT_DOUBT_LATE ? is_late :
-		               which == RESULT_DOUBT_PAPERS ? is_paper : is_late || is_paper || is_removed,
-		.is_removed = is_removed, .has_ballot = election_find_voter(e, index, &ballot) == ST_OK,
+		.is_doubtful = which == RESULT_DOUBT_LATE   ? is_late :
+		               which == RESULT_DOUBT_PAPERS ? is_paper :
+		                                              which == RESULT_DOUBT_ALL &&
+		                                                  (is_late || is_paper || is_removed),
+		.is_removed = is_removed,
+		.has_ballot = election_find_voter(e, index, &ballot) == ST_OK,
 	};
 }
 
@@ -60,11 +64,17 @@ static void count_members(struct doubt_contest *d, const struct result_contest *
 	const struct result *r = c->result;
 	const struct roll *roll = election_roll(r->election);
 	const uint32_t *n = r->stated.count;
-	const uint64_t stated = which != RESULT_DOUBT_ALL ? 0 :
-		count_misdirected(r) + n[STATED_PRINTED] + n[STATED_BLOCKED] + n[STATED_UNOPENED];
+	uint64_t stated = which != RESULT_DOUBT_ALL ? 0 :
+	                                              count_misdirected(r) + n[STATED_PRINTED] +
+	                                                  n[STATED_BLOCKED] + n[STATED_UNOPENED];
+	struct hall_count hall;
 	struct roll_entry entry;
 	uint32_t heaviest = 0;
 
+	if (which == RESULT_DOUBT_ALL || which == RESULT_DOUBT_SURPLUS) {
+		hall_count(&hall, r->election);
+		stated += hall_extra_ballots(&hall, c->index);
+	}
 	for (uint32_t i = 0; i < roll->count; i++) {
 		const struct place p = place_at(r->election, i, which);
 
@@ -166,6 +176,18 @@ bool result_contest_may_depend(const struct result_contest *c)
 	for (uint16_t i = 0; i < r->contests_len; i++)
 		if (count_has(needed, i) &&
 		    (result_doubt_is_unbounded(r) || !result_own_count_is_safe(&r->contests[i])))
+			return true;
+	return false;
+}
+
+bool result_surplus_may_decide(const struct result_contest *c)
+{
+	const struct result *r = c->result;
+	const uint64_t needed = result_depends_on(c);
+
+	for (const struct result_contest *x = r->contests; x < r->contests + r->contests_len; x++)
+		if (count_has(needed, x->index) &&
+		    !is_unaffected(x, RESULT_DOUBT_SURPLUS, first_round_lead(x)))
 			return true;
 	return false;
 }

@@ -8,9 +8,10 @@
 #include "common/audit/result.h"
 
 enum result_doubt {
-	RESULT_DOUBT_ALL,            /* the only one that takes r->stated into account */
+	RESULT_DOUBT_ALL, /* the only one that takes r->stated into account */
 	RESULT_DOUBT_LATE,
-	RESULT_DOUBT_PAPERS
+	RESULT_DOUBT_PAPERS,
+	RESULT_DOUBT_SURPLUS /* a hall's extra ballots (hall.md 4.5) */
 };
 
 /* Did anything happen that raises the question? Letters and replaced codes alone do not. */
@@ -20,6 +21,8 @@ bool result_has_doubt(const struct result *r);
 bool result_may_depend_on(const struct result *r, enum result_doubt which);
 /* The same for one contest and all doubtful members, with the margin of outcomes.md 10.8 too. */
 bool result_contest_may_depend(const struct result_contest *c);
+/* The same for a hall's extra ballots alone. */
+bool result_surplus_may_decide(const struct result_contest *c);
 /* Is that disproved, provided that the earlier posts keep their winners? */
 bool result_own_count_is_safe(const struct result_contest *c);
 /* Do two candidates compete for one seat under STV? That margin is then the whole lead. */

@@ -284,8 +284,12 @@ static enum status complete_contests(const struct jnode *root, unsigned int form
 /* What readers know, or will, and the kiosks of this program do not. */
 static enum status refuse_for_now(const struct jnode *root)
 {
-	struct jnode list = jnode_child(root, "contests");
+	struct jnode list = jnode_child(root, "contests"), paper = jnode_child(root, "paper_record");
 
+	if (paper.json != NULL)
+		return jnode_refuse(&paper, ST_DEFINITION,
+		                    "the kiosks of this release cannot print a "
+		                    "paper record: remove this key");
 	for (size_t i = 0; i < json_array_size(list.json); i++) {
 		struct jnode item = jnode_item(&list, i);
 		struct jnode type = jnode_child(&item, "type");
@@ -403,6 +407,31 @@ static enum status inline_official(const struct jnode *root, const char *key,
 	return st;
 }
 
+/* hall.md 1.3: by default, `officials` lists the trustees with the name of an official. */
+static enum status complete_hall(json_t *root)
+{
+	static const char *const offices[] = { "officer", "registrar", "officer_deputy",
+		                                   "registrar_deputy" };
+	const json_t *trustees = json_object_get(root, "trustees");
+	json_t *hall = json_object_get(root, "hall"), *list;
+
+	if (!json_is_object(hall) || json_object_get(hall, "officials") != NULL)
+		return ST_OK;
+	if (json_object_set_new(hall, "officials", list = json_array()) != 0)
+		return ST_NO_MEMORY;
+	for (size_t i = 0; i < json_array_size(trustees); i++) {
+		const json_t *name = json_object_get(json_array_get(trustees, i), "name");
+		bool is_official = false;
+
+		for (size_t k = 0; k < sizeof(offices) / sizeof(offices[0]); k++)
+			if (json_equal(name, json_object_get(json_object_get(root, offices[k]), "name")))
+				is_official = true;
+		if (is_official && json_array_append_new(list, json_integer((json_int_t)i + 1)) != 0)
+			return ST_NO_MEMORY;
+	}
+	return ST_OK;
+}
+
 static enum status read_folder(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -457,7 +486,7 @@ static enum status compile_tree(struct manifest **out, const struct jnode *root,
 		if (json_object_get(root->json, deputies[i]) != NULL &&
 		    (st = inline_official(root, deputies[i], cards)) != ST_OK)
 			return st;
-	return load_tree(out, root);
+	return (st = complete_hall(root->json)) != ST_OK ? st : load_tree(out, root);
 }
 
 /* --- a definition that does not say its format (formats-files.md 2.13) ----------------------- */

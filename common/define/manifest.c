@@ -81,6 +81,14 @@ uint16_t manifest_find_node(const struct manifest *m, const uint8_t key[static C
 	return MANIFEST_NONE;
 }
 
+bool manifest_is_district(const struct manifest *m, uint16_t unit)
+{
+	for (uint16_t i = 0; i < m->styles_len; i++)
+		if (m->styles[i].unit == unit)
+			return true;
+	return false;
+}
+
 const struct manifest_style_contest *manifest_style_contest(const struct manifest *m,
                                                             uint16_t style, uint16_t contest)
 {
@@ -175,7 +183,8 @@ bool manifest_has_mixed(const struct manifest *m)
 
 unsigned int manifest_tx_format(const struct manifest *m)
 {
-	return manifest_has_mixed(m) ? TX_FORMAT_MIXED : (unsigned int)m->format;
+	return (manifest_has_mixed(m) ? TX_FORMAT_MIXED : (unsigned int)m->format) |
+	       (m->hall.is_set ? TX_FORMAT_HALL : 0);
 }
 
 uint16_t manifest_pair(const struct manifest_contest *c, uint16_t i, uint16_t j)

@@ -172,7 +172,8 @@ enum manifest_format {
 	MANIFEST_FORMAT_6 = 6,
 	MANIFEST_FORMAT_7 = 7,
 	MANIFEST_FORMAT_8 = 8,
-	MANIFEST_FORMAT_NEWEST = MANIFEST_FORMAT_8
+	MANIFEST_FORMAT_9 = 9,
+	MANIFEST_FORMAT_NEWEST = MANIFEST_FORMAT_9
 };
 
 enum manifest_readers { READERS_ANYBODY = 0, READERS_VOTERS = 1, READERS_OFFICIALS = 2 };
@@ -216,6 +217,23 @@ struct manifest_claims {
 	const char *operator;           /* who runs the server */
 	bool has_voted_list;            /* the organisers get a list of who voted */
 	uint32_t announce_by;           /* the result is held until then at most; minutes since 1970 */
+};
+
+/* A vote in a hall (hall.md 1.2 to 1.4); all zero without the key "hall". */
+struct manifest_hall {
+	bool is_set;
+	uint16_t officials; /* bit i - 1: trustee i is also an official */
+	bool has_paper_record;
+};
+
+/* The votes before this one (hall.md 1.5, 1.6); all zero in a first vote. It is only a claim. */
+enum { MANIFEST_VOTES_MAX = 99 };
+struct manifest_previous {
+	uint32_t number; /* of this vote, from 2 */
+	uint32_t draft;
+	uint8_t first[ELECTION_ID_BYTES], before[ELECTION_ID_BYTES];
+	uint32_t run_off_vote;  /* the vote whose posts this one repeats; 0: none */
+	uint64_t run_off_posts; /* bit i: contests[i] of this manifest */
 };
 
 struct arena;
@@ -266,6 +284,8 @@ struct manifest {
 	struct manifest_remote remote;
 	struct manifest_details details;   /* never has a link */
 	struct manifest_claims claims;
+	struct manifest_hall hall;
+	struct manifest_previous previous;
 	const uint8_t *logo;            /* the SHA-256 of the organisation's logo, or NULL */
 	const uint8_t *vacant_keys;     /* manifest_vacant_count credentials, encoded and sorted */
 };
@@ -368,6 +388,20 @@ static inline bool manifest_is_remote(const struct manifest *m)
 	return m->remote.gateways_len > 0;
 }
 
+/* Is this trustee, from 1, no official, so that they can confirm a statement (hall.md 3.7)? */
+static inline bool manifest_is_witness(const struct manifest *m, unsigned int trustee)
+{
+	return (m->hall.officials >> (trustee - 1) & 1) == 0;
+}
+
+/*
+ * Checks conditions 2 to 5 of hall.md 5.4. `earlier` has the manifests of all `count` votes before
+ * `next`, the first vote first. The caller checks condition 1, with election_successor.
+ * ST_ELECTION: it names other votes; ST_DEFINITION: it changes a rule; ST_NO_MEMORY.
+ */
+MUST_USE enum status manifest_follows(const struct manifest *next, struct refusal *why,
+                                      const struct manifest *const *earlier, size_t count);
+
 /* What the label of a `device` makes it (protocol.md 7.23).  Before format 4, always a kiosk. */
 enum device_kind {
 	DEVICE_KIOSK,
@@ -457,12 +491,14 @@ bool manifest_is_compared(const struct manifest_contest *c);
 bool manifest_publishes_small(const struct manifest *m);
 /* Is any contest mixed? */
 bool manifest_has_mixed(const struct manifest *m);
-/* Whose transactions it has: its format, or TX_FORMAT_MIXED. */
+/* Whose transactions it has: its format or TX_FORMAT_MIXED, plus TX_FORMAT_HALL in a hall. */
 unsigned int manifest_tx_format(const struct manifest *m);
 /* Where "i before j" stands among its choices. */
 uint16_t manifest_pair(const struct manifest_contest *c, uint16_t i, uint16_t j);
 /* The other way round. */
 void manifest_pair_of(const struct manifest_contest *c, uint16_t choice, uint16_t *i, uint16_t *j);
+/* Is this unit that of some ballot style (hall.md 3.4)? */
+bool manifest_is_district(const struct manifest *m, uint16_t unit);
 /* The entry of a contest in a style; NULL when the style does not carry it. */
 const struct manifest_style_contest *manifest_style_contest(const struct manifest *m,
                                                             uint16_t style, uint16_t contest);

@@ -18,19 +18,26 @@ static const struct row {
 	bool is_required;
 	const char *keys[ROW_KEYS_MAX + 1];
 } KEYS[] = {
-	{ IN_ELECTION, 1, REQUIRED, {
-		"batch_min", "batch_wait_ms", "contests", "dkg_min_minutes", "format", "languages",
-		"officer", "publish_min", "registrar", "rehearsal", "revote", "styles", "suite",
-		"tests_per_kiosk", "threshold", "title", "trustees", "units", "weights_reveal" } },
+	{ IN_ELECTION,
+	  1,
+	  REQUIRED,
+	  { "batch_min", "batch_wait_ms", "contests", "dkg_min_minutes", "format", "languages",
+	    "officer", "publish_min", "registrar", "rehearsal", "revote", "styles", "suite",
+	    "tests_per_kiosk", "threshold", "title", "trustees", "units", "weights_reveal" } },
 	{ IN_ELECTION, 1, OPTIONAL, { "belenios" } },
-	{ IN_ELECTION, 2, REQUIRED, {
-		"archive_days", "archive_readers", "card_changes", "engine", "finish_minutes" } },
+	{ IN_ELECTION,
+	  2,
+	  REQUIRED,
+	  { "archive_days", "archive_readers", "card_changes", "engine", "finish_minutes" } },
 	{ IN_ELECTION, 2, OPTIONAL, { "closes", "officer_deputy", "opens", "registrar_deputy" } },
 	{ IN_ELECTION, 4, OPTIONAL, { "closing", "remote" } },
-	{ IN_ELECTION, 5, OPTIONAL, {
-		"announce_by", "description", "members_close", "operator", "organisation", "voted_list" } },
+	{ IN_ELECTION,
+	  5,
+	  OPTIONAL,
+	  { "announce_by", "description", "members_close", "operator", "organisation", "voted_list" } },
 	{ IN_ELECTION, 7, OPTIONAL, { "logo" } },
 	{ IN_ELECTION, 8, OPTIONAL, { "if_declined", "uncontested" } },
+	{ IN_ELECTION, 9, OPTIONAL, { "hall", "paper_record", "previous" } },
 	/* These are in the order of enum card_reason (protocol.md 7.24). */
 	{ IN_CARD_CHANGES, 2, REQUIRED, { "lost", "proxy_given", "proxy_withdrawn" } },
 	{ IN_CARD_CHANGES, 4, OPTIONAL, { "added" } },
@@ -45,8 +52,10 @@ static const struct row {
 	{ IN_MARKED, 3, OPTIONAL, { "needed", "needed_of", "seats", "tie" } },
 	{ IN_RANKED, 3, REQUIRED, { "ranks", "rule", "seats" } },
 	{ IN_RANKED, 3, OPTIONAL, { "equal" } },
-	{ IN_CONTEST, 4, OPTIONAL, {
-		"apportion", "budget", "categories", "description", "link", "min_votes" } },
+	{ IN_CONTEST,
+	  4,
+	  OPTIONAL,
+	  { "apportion", "budget", "categories", "description", "link", "min_votes" } },
 	{ IN_CONTEST, 5, OPTIONAL, { "quorum_weight" } },
 	{ IN_CONTEST, 6, OPTIONAL, { "reopen" } },
 	{ IN_CONTEST, 7, OPTIONAL, { "no_further_places" } },

@@ -250,16 +250,14 @@ static enum status load_root(struct manifest_box *box, const struct jnode *root)
 	    (st = load_languages(box, root)) != ST_OK ||
 	    (st = load_text(box, &box->m.title, &title)) != ST_OK ||
 	    (st = load_picture(box, &box->m.logo, root, "logo")) != ST_OK ||
-	    (st = load_settings(&box->m, root)) != ST_OK ||
-	    (st = load_cards(box, root)) != ST_OK ||
-	    (st = load_ballots(box, root)) != ST_OK ||
-	    (st = load_belenios(box, root)) != ST_OK ||
+	    (st = load_settings(&box->m, root)) != ST_OK || (st = load_cards(box, root)) != ST_OK ||
+	    (st = load_ballots(box, root)) != ST_OK || (st = load_belenios(box, root)) != ST_OK ||
 	    (st = load_day(box, root)) != ST_OK ||
 	    (st = load_details(box, &box->m.details, root)) != ST_OK ||
-	    (st = load_claims(box, root)) != ST_OK ||
-	    (st = load_paper(&box->m, root)) != ST_OK)
+	    (st = load_claims(box, root)) != ST_OK || (st = load_paper(&box->m, root)) != ST_OK ||
+	    (st = load_remote(box, root)) != ST_OK)
 		return st;
-	return load_remote(box, root);
+	return load_hall(&box->m, root);
 }
 
 static enum status load_bytes(struct manifest_box *box, const void *bytes, size_t len)

@@ -59,6 +59,8 @@ MUST_USE enum status load_card_changes(struct manifest_box *box, const struct jn
 MUST_USE enum status load_claims(struct manifest_box *box, const struct jnode *root);
 MUST_USE enum status load_paper(struct manifest *m, const struct jnode *root);
 MUST_USE enum status load_remote(struct manifest_box *box, const struct jnode *root);
+/* manifest_hall.c: loads the keys of hall.md §1, after all others. */
+MUST_USE enum status load_hall(struct manifest *m, const struct jnode *root);
 
 /* manifest_quorum.c.  A fraction is {"at_least": [n, d]} or {"more_than": [n, d]}. */
 MUST_USE enum status load_fraction(struct quorum_share *share, const struct jnode *at);

@@ -273,6 +273,8 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 	char path[REFUSAL_PATH_BYTES];
 	const unsigned int by_keys = load_find_format(path, &root);
 
+	if (by_keys == MANIFEST_FORMAT_9)
+		return MANIFEST_FORMAT_9;
 	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
 		if (p->counting_rules >= MANIFEST_FORMAT_8 && c->rules.reopen > 0 && c->ranked != NULL &&
 		    !plan_is_compared(c))
@@ -288,6 +290,28 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 		if (p->contest[i].ranked != NULL && !plan_is_compared(&p->contest[i]))
 			return MANIFEST_FORMAT_4;
 	return by_keys == MANIFEST_FORMAT_4 ? MANIFEST_FORMAT_4 : MANIFEST_FORMAT_3;
+}
+
+/* hall.md 1.5, 1.6. A run-off lists its contests before its uncontested posts. */
+static json_t *previous_of(const struct plan *p)
+{
+	const struct manifest_previous *v = &p->previous;
+	json_t *posts,
+		*out = json_pack("{s:i, s:i, s:o, s:o}", "number", (int)v->number, "draft", (int)v->draft,
+	                     "first", jnode_make_hex(v->first, sizeof(v->first)), "before",
+	                     jnode_make_hex(v->before, sizeof(v->before)));
+
+	if (v->run_off_vote == 0)
+		return out;
+	posts = json_array();
+	for (int is_uncontested = 0; is_uncontested <= 1; is_uncontested++)
+		for (uint16_t i = 0; i < p->contests; i++)
+			if ((v->run_off_posts >> i & 1) != 0 && p->contest[i].is_uncontested == is_uncontested)
+				(void)json_array_append_new(posts, json_string(p->contest[i].id));
+	(void)json_object_set_new(out, "run_off",
+	                          json_pack("{s:i, s:o}", "vote", (int)v->run_off_vote, "posts",
+	                                    posts));
+	return out;
 }
 
 static json_t *write_all(const struct plan *p)
@@ -320,6 +344,10 @@ static json_t *write_all(const struct plan *p)
 		put_rules(out, p);
 		plan_rules_add_election(out, p);
 	}
+	if (p->is_hall)
+		(void)json_object_set_new(out, "hall", json_object());
+	if (p->previous.number != 0)
+		(void)json_object_set_new(out, "previous", previous_of(p));
 	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */
 	(void)json_object_set_new(out, "styles", styles);
 	(void)json_object_set_new(out, "contests", contests);

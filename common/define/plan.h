@@ -140,6 +140,9 @@ struct plan {
 	uint32_t papers, removals;             /* most paper ballots, and most removed members */
 	const char *members_close;             /* with papers, written like closes; NULL: closes */
 	const char *logo;                      /* like a picture; both need format 7 */
+	/* These make it an election of format 9 (docs/spec/hall.md). */
+	bool is_hall;
+	struct manifest_previous previous; /* with is_hall; run_off_posts has bit i for contest i */
 };
 
 /* Fills in missing translations and defaults, and derives missing ids from names: "Ada Lovelace"

@@ -142,6 +142,8 @@ static unsigned int step_of(enum tx_type type)
 	case TX_DECISION:
 	case TX_MIXERS:
 	case TX_MIX:
+	case TX_STATEMENT:
+	case TX_NEXT_VOTE:
 		break;
 	}
 	return 9;

@@ -236,6 +236,28 @@ void amend_cancel_body(struct writer *w, const struct amend_cancel *c)
 	write_texts(w, &c->texts);
 }
 
+/* --- the next vote --------------------------------------------------------------------------- */
+
+enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx)
+{
+	struct reader r = tx_payload(tx);
+	enum status st;
+
+	if ((st = reader_view(&r, &out->anchor, TX_HASH_BYTES)) != ST_OK ||
+	    (st = reader_view(&r, &out->successor, TX_HASH_BYTES)) != ST_OK ||
+	    (st = read_official(&r, &out->officer)) != ST_OK ||
+	    (st = tx_read_cosigned(&r, &out->by)) != ST_OK)
+		return st;
+	out->by.body_len -= SIGNER_BYTES;
+	return ST_OK;
+}
+
+void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n)
+{
+	writer_bytes(w, n->anchor, TX_HASH_BYTES);
+	writer_bytes(w, n->successor, TX_HASH_BYTES);
+}
+
 /* --- reports --------------------------------------------------------------------------------- */
 
 static const uint8_t NOBODY[PARTY_BYTES] = { PARTY_TRUSTEE, 0, 0 };

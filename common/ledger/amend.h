@@ -1,6 +1,7 @@
 /*
  * amend.h: the officials' transactions that format 2 added: roll corrections, card changes,
  * extensions of the closing time, notices, cancellation, decisions and reports (protocol.md §7).
+ * Format 9 adds the next vote (hall.md §5).
  *
  * Invariant: a decoded struct borrows from the payload, every list is within its limit, and
  * encoding a decoded value gives the same bytes.
@@ -96,6 +97,13 @@ struct amend_cancel {
 	struct tx_cosigned by;
 };
 
+struct amend_next_vote {
+	const uint8_t *anchor;    /* id of the block with `result` or `cancel` */
+	const uint8_t *successor; /* the next vote's fingerprint */
+	struct amend_official officer;
+	struct tx_cosigned by; /* its body is what the officer signs too */
+};
+
 struct amend_report {
 	struct report_party by;
 	bool is_about;                    /* false: the report names no party */
@@ -116,6 +124,7 @@ MUST_USE enum status amend_notice_decode(struct amend_notice *out, const struct 
                                       unsigned int languages);
 MUST_USE enum status amend_cancel_decode(struct amend_cancel *out, const struct tx *tx,
                                       unsigned int languages);
+MUST_USE enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx);
 MUST_USE enum status amend_report_decode(struct amend_report *out, const struct tx *tx);
 
 /* Returns a decoded `card-change` with its change number `index`, which is below c->count. */
@@ -128,6 +137,7 @@ void amend_card_body(struct writer *w, const struct amend_card *c);   /* once fo
 void amend_extend_body(struct writer *w, const struct amend_extend *x);
 void amend_notice_body(struct writer *w, const struct amend_notice *n);
 void amend_cancel_body(struct writer *w, const struct amend_cancel *c);
+void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n);
 void amend_report_body(struct writer *w, const struct amend_report *r);
 void amend_official_write(struct writer *w, bool is_deputy, const uint8_t sig[static 64]);
 

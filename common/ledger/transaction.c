@@ -28,6 +28,7 @@ struct kind {
 	unsigned int last;     /* 0: the newest has it, too */
 	unsigned int keyless;  /* format from which on it is signed without y in every phase; 0: none */
 	bool is_step;          /* its id is part of the transcript of a step of the ceremony */
+	bool is_of_hall;       /* only elections with the key "hall" have it */
 	enum tx_context context;
 };
 
@@ -100,6 +101,10 @@ static struct kind kind_of(enum tx_type type)
 		                      .first = TX_FORMAT_MIXED };
 	case TX_MIX:
 		return (struct kind){ .name = "mix", .first = TX_FORMAT_MIXED, .context = TX_OF_END };
+	case TX_STATEMENT:
+		return (struct kind){ .name = "statement", .is_of_hall = true, .keyless = 1 };
+	case TX_NEXT_VOTE:
+		return (struct kind){ .name = "next-vote", .is_of_hall = true, .keyless = 1 };
 	}
 	return (struct kind){ .name = NULL };
 }
@@ -113,6 +118,9 @@ bool tx_is_of_format(enum tx_type type, unsigned int format)
 {
 	const struct kind k = kind_of(type);
 
+	if (k.is_of_hall)
+		return (format & TX_FORMAT_HALL) != 0;
+	format &= ~(unsigned int)TX_FORMAT_HALL;
 	return format >= k.first && (k.last == 0 || format <= k.last);
 }
 

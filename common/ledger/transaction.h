@@ -46,22 +46,26 @@ enum tx_type {
 	TX_KIOSK_CLOSING = 14,
 	TX_SHARE = 15,
 	TX_RESULT = 16,
-	TX_EVIDENCE = 17,         /* these three: report.h */
+	TX_EVIDENCE = 17, /* these three: report.h */
 	TX_COMPLAINT = 18,
 	TX_INCIDENT = 19,
-	TX_ROLL_CHANGE = 20,      /* these: format 2 (formats.md 3); their payloads: amend.h */
+	TX_ROLL_CHANGE = 20, /* these: format 2 (formats.md 3); their payloads: amend.h */
 	TX_CARD_CHANGE = 21,
 	TX_EXTEND = 22,
 	TX_NOTICE = 23,
 	TX_CANCEL = 24,
 	TX_REPORT = 25,
 	TX_DECISION = 26,
-	TX_MIXERS = 27,           /* these two: only where a contest is mixed (protocol.md 1.4) */
-	TX_MIX = 28
+	TX_MIXERS = 27, /* these two: only where a contest is mixed (protocol.md 1.4) */
+	TX_MIX = 28,
+	TX_STATEMENT = 29, /* these two: only in a hall (hall.md 2.1); statement.h, amend.h */
+	TX_NEXT_VOTE = 30
 };
 
 /* Stands in for the format of an election that has a mixed contest; no format has this number. */
 enum { TX_FORMAT_MIXED = 1000 };
+/* A bit that is added to either in an election with the key "hall". */
+enum { TX_FORMAT_HALL = 1 << 12 };
 
 /* What may be false on one chain and true on another is signed for one of them. */
 enum tx_context {

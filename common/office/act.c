@@ -88,9 +88,9 @@ static bool is_step(enum tx_type type)
 /* Format 1 knows those that trustees sign; manifest and phase are looked at later. */
 static bool has_signers(enum tx_type type)
 {
-	return is_step(type) || type == TX_EXTEND || type == TX_NOTICE ||
-	       type == TX_DECISION || type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE ||
-	       type == TX_KIOSK_CLOSING;
+	return is_step(type) || type == TX_EXTEND || type == TX_NOTICE || type == TX_DECISION ||
+	       type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE || type == TX_KIOSK_CLOSING ||
+	       type == TX_NEXT_VOTE;
 }
 
 static bool is_registrar(unsigned int signer)
@@ -401,14 +401,14 @@ enum status act_judge(struct election *e, const struct proposal *p)
 struct act_needs act_needs(const struct manifest *m, enum tx_type type)
 {
 	bool is_both = type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE;
-	bool has_words = type == TX_NOTICE || type == TX_DECISION;
+	bool is_joint = type == TX_NOTICE || type == TX_DECISION || type == TX_NEXT_VOTE;
 
 	if (!tx_is_of_format(type, manifest_tx_format(m)))
 		return (struct act_needs){ .trustees = false };
 	return (struct act_needs){
 		.registrar = is_both,
-		.officer = is_both || has_words,
-		.trustees = has_words || type == TX_EXTEND || is_step(type) ||
+		.officer = is_both || is_joint,
+		.trustees = is_joint || type == TX_EXTEND || is_step(type) ||
 		            (type == TX_KIOSK_CLOSING && manifest_has_finish(m)),
 	};
 }

@@ -12,6 +12,7 @@
 #include "common/office/draft.h"
 #include "common/office/trustee_list.h"
 #include "common/rules/mixing.h"
+#include "common/text/hex.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
@@ -286,6 +287,19 @@ static enum status show_cancel(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
+static enum status show_next_vote(const struct tx *tx)
+{
+	char fingerprint[80];
+	struct amend_next_vote n;
+	enum status st = amend_next_vote_decode(&n, tx);
+
+	if (st != ST_OK)
+		return st;
+	hex_groups(fingerprint, n.successor, ELECTION_ID_BYTES);
+	show_indented("name the only vote that can follow this one: %s", fingerprint);
+	return ST_OK;
+}
+
 static enum status show_extend(const struct election *e, const struct tx *tx)
 {
 	char then[CLOCK_TEXT_BYTES], now[CLOCK_TEXT_BYTES];
@@ -421,6 +435,8 @@ static enum status show(const struct election *e, const struct tx *tx)
 		return show_notice(e, tx);
 	case TX_CANCEL:
 		return show_cancel(e, tx);
+	case TX_NEXT_VOTE:
+		return show_next_vote(tx);
 	case TX_GENESIS:
 	case TX_DKG_COMMIT:
 	case TX_DKG_DEAL:
@@ -436,6 +452,7 @@ static enum status show(const struct election *e, const struct tx *tx)
 	case TX_INCIDENT:
 	case TX_REPORT:
 	case TX_MIX:
+	case TX_STATEMENT:
 		break;
 	}
 	return ST_FORMAT;   /* this type is never proposed */

@@ -61,7 +61,10 @@ bool check_is_of_phase(const struct manifest *m, enum tx_type type, enum electio
 	case TX_MIXERS:
 	case TX_MIX:
 		return phase == PHASE_ENDED;
+	case TX_STATEMENT:
+		return phase >= PHASE_CLOSED && phase <= PHASE_FINAL;
 	case TX_DECISION:
+	case TX_NEXT_VOTE:
 		return phase == PHASE_FINAL || phase == PHASE_CANCELLED;
 	case TX_REPORT:
 	case TX_EVIDENCE:
@@ -531,6 +534,8 @@ static enum status check_by_type(const struct election_params *p, const struct t
 	case TX_CANCEL:
 	case TX_REPORT:
 	case TX_DECISION:
+	case TX_STATEMENT:
+	case TX_NEXT_VOTE:
 		return check_amend(p, tx);
 	case TX_MIXERS:
 		return check_mixers(p, tx);

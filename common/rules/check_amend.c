@@ -8,6 +8,7 @@
 #include "common/rules/check_amend.h"
 
 #include "common/ledger/amend.h"
+#include "common/ledger/statement.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
 #include "crypto/sign.h"
@@ -241,6 +242,63 @@ static enum status check_signed_report(const struct election_params *p, const st
 	return sign_verify(key, msg.sig.sig, &m);
 }
 
+/* --- votes in a hall ------------------------------------------------------------------------- */
+
+/* hall.md 3.4, 3.5 */
+static enum status check_entries(const struct election_params *p, const struct statement *s)
+{
+	const struct manifest *m = p->manifest;
+
+	if (s->subject == STATEMENT_HAND_COUNT && !m->hall.has_paper_record)
+		return ST_FORMAT;
+	if (s->subject == STATEMENT_HAND_COUNT && p->phase != PHASE_FINAL)
+		return ST_PHASE;
+	for (size_t i = 0; i < s->count; i++) {
+		const uint16_t index = statement_entry_at(s, i).index;
+
+		if (s->subject == STATEMENT_HAND_COUNT ? index >= m->contests_len :
+		                                         !manifest_is_district(m, index))
+			return ST_RANGE;
+	}
+	return ST_OK;
+}
+
+/* A statement is signed by its author (hall.md 3.1). */
+static enum status check_statement(const struct election_params *p, const struct tx *tx)
+{
+	const uint8_t *key;
+	struct statement msg;
+	struct signable m;
+	enum status st;
+
+	if ((st = statement_decode(&msg, tx)) != ST_OK || (st = check_entries(p, &msg)) != ST_OK)
+		return st;
+	if ((key = check_reporter(p->manifest, &msg.by)) == NULL)
+		return ST_ROLE;
+	m = check_message(p, tx->type, msg.sig.body, msg.sig.body_len);
+	return sign_verify(key, msg.sig.sig, &m);
+}
+
+/* The next vote is another election. The officer and enough trustees name it for this very result
+ * or cancellation (hall.md 5.1, 5.2). */
+static enum status check_next_vote(const struct amendment *l)
+{
+	const struct manifest *m = l->p->manifest;
+	struct amend_next_vote msg;
+	enum status st = amend_next_vote_decode(&msg, l->tx);
+
+	if (st != ST_OK)
+		return st;
+	if (!mem_is_equal(msg.anchor, l->p->anchor, sizeof(l->p->anchor)))
+		return ST_HASH;
+	if (mem_is_equal(msg.successor, m->election_id, sizeof(m->election_id)))
+		return ST_ELECTION;
+	if ((st = official_signed(l, msg.by.body, msg.by.body_len, &msg.officer, m->officer,
+	                          m->day.officer_deputy)) != ST_OK)
+		return st;
+	return cosigned(l, &msg.by);
+}
+
 static enum status check_by_type(const struct amendment *l)
 {
 	const struct election_params *p = l->p;
@@ -260,6 +318,10 @@ static enum status check_by_type(const struct amendment *l)
 		return check_cancel(l);
 	case TX_REPORT:
 		return check_signed_report(p, tx);
+	case TX_STATEMENT:
+		return check_statement(p, tx);
+	case TX_NEXT_VOTE:
+		return check_next_vote(l);
 	case TX_GENESIS:
 	case TX_DKG_COMMIT:
 	case TX_DKG_DEAL:

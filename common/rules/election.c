@@ -268,6 +268,10 @@ static enum status apply_rule(struct election *e, const struct tx *tx)
 		return rule_mixers(e, tx);
 	case TX_MIX:
 		return rule_mix(e, tx);
+	case TX_STATEMENT:
+		return rule_statement(e, tx);
+	case TX_NEXT_VOTE:
+		return rule_next_vote(e, tx);
 	case TX_GENESIS:
 	case TX_BALLOT:
 	case TX_TEST:
@@ -295,9 +299,11 @@ static void take_run(struct election *e, enum tx_type type, const uint8_t id[sta
 		break;
 	case TX_NOTICE:
 	case TX_DECISION:
+	case TX_NEXT_VOTE:
 		state_run(e->now.run.notices, id);
 		break;
 	case TX_REPORT:
+	case TX_STATEMENT:
 		state_run(e->now.run.reports, id);
 		break;
 	case TX_MIX:

@@ -275,6 +275,15 @@ MUST_USE enum status election_report_number(const struct election *e,
                                             const struct report_party *by,
                                             const struct report_party *about, uint8_t *out);
 
+/* Steps through the statements (hall.md §3) in chain order, starting with *at = 0. Returns false
+ * after the last. *out has no signature, and is valid until the state changes. */
+struct statement;
+bool election_next_statement(const struct election *e, size_t *at, struct statement *out);
+/* How many statements this author has made, which is the number of the last one. */
+unsigned int election_statements_by(const struct election *e, const struct report_party *by);
+/* The fingerprint that `next-vote` names (hall.md §5), or NULL. */
+const uint8_t *election_successor(const struct election *e);
+
 /* The trustees who are not excluded. */
 trustee_set election_left(const struct election *e);
 /*

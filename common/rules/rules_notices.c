@@ -94,6 +94,13 @@ enum status rule_decision(struct election *e, const struct tx *tx)
 /* Ends the election without a result (protocol.md 7.17). */
 enum status rule_cancel(struct election *e, const struct tx *tx)
 {
-	(void)tx;   /* check_amend.c has validated the payload */
+	struct amend_cancel msg;
+	enum status st = amend_cancel_decode(&msg, tx, e->m->languages_len);
+
+	if (st != ST_OK)
+		return st;
+	e->now.successor.is_in_cancel = msg.successor != NULL;
+	if (msg.successor != NULL)
+		memcpy(e->now.successor.id, msg.successor, sizeof(e->now.successor.id));
 	return rule_enter(e, PHASE_CANCELLED);
 }

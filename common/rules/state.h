@@ -96,6 +96,13 @@ struct state_mixing {
 	uint32_t next_len;          /* lists that have it */
 };
 
+/* The next vote (hall.md 5.2). Its id is set if either flag is. */
+struct state_successor {
+	bool is_in_cancel; /* `cancel` named it */
+	bool is_recorded;  /* `next-vote` did */
+	uint8_t id[32];
+};
+
 struct state_now {
 	enum election_phase phase;
 	uint64_t height;
@@ -145,6 +152,8 @@ struct state_now {
 	struct state_notice *decision;     /* likewise */
 	uint64_t called_off;        /* bit c: contest c */
 	struct state_runs run;
+	struct params_blob statements; /* owned; see rules_hall.c */
+	struct state_successor successor;
 
 	uint32_t roll_chunks_total;
 	uint32_t roll_chunks_have;
@@ -330,6 +339,10 @@ MUST_USE enum status rule_owing(const struct election *e, const struct tx_end *m
 bool rule_has_party(const struct election *e, const struct report_party *p);
 /* The phase changes, alone in its block. */
 MUST_USE enum status rule_enter(struct election *e, enum election_phase phase);
+
+/* rules_hall.c: format 9 */
+MUST_USE enum status rule_statement(struct election *e, const struct tx *tx);
+MUST_USE enum status rule_next_vote(struct election *e, const struct tx *tx);
 
 /* rules_format1.c: format 1 */
 MUST_USE enum status rule_evidence(struct election *e, const struct tx *tx);

@@ -277,6 +277,7 @@ static void marshal_all(struct election *e, struct marshal *t)
 		take_ownership(e, t, e->now.roll, drop_roll);
 	marshal_notices(e, t, &e->now.notice, e->now.notices);
 	marshal_notices(e, t, &e->now.decision, e->now.decisions);
+	marshal_blob(e, t, &e->now.statements);
 	marshal_devices(e, t);
 	marshal_sets(e, t);
 	marshal_value(t, e->reports, sizeof(*e->reports));

@@ -150,7 +150,7 @@ static const char *check_of(const struct audit *a)
 static void print_verdict(struct bytes *b, const char *fingerprint)
 {
 	uint8_t id[HASH256_BYTES];
-	struct audit_options o = { .jobs = 1 };
+	struct audit_options o = { .jobs = 1, .may_be_first = true };
 	const uint64_t *counts;
 	struct audit a;
 	uint32_t len = 0;

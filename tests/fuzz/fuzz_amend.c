@@ -1,8 +1,9 @@
 /*
- * fuzz_amend.c: fuzzes the transaction payloads that format 2 added. Whatever decodes must encode
- * to the same bytes. The first byte is the transaction's type.
+ * fuzz_amend.c: fuzzes the transaction payloads that formats 2 and 9 added. Whatever decodes must
+ * encode to the same bytes. The first byte is the transaction's type.
  */
 #include "common/ledger/amend.h"
+#include "common/ledger/statement.h"
 #include "tests/unit/lib/must.h"
 
 #include <string.h>
@@ -96,6 +97,33 @@ static bool put_report(struct writer *w, const struct tx *tx)
 	return true;
 }
 
+static bool put_statement(struct writer *w, const struct tx *tx)
+{
+	struct statement_entry entries[LIMIT_UNITS];
+	struct statement s;
+
+	if (statement_decode(&s, tx) != ST_OK)
+		return false;
+	must(tx->wire_len <= STATEMENT_BYTES_MAX);
+	for (size_t i = 0; i < s.count; i++)
+		entries[i] = statement_entry_at(&s, i);
+	statement_body(w, &s, entries);
+	writer_bytes(w, s.sig.sig, TX_SIG_BYTES);
+	return true;
+}
+
+static bool put_next_vote(struct writer *w, const struct tx *tx)
+{
+	struct amend_next_vote n;
+
+	if (amend_next_vote_decode(&n, tx) != ST_OK)
+		return false;
+	amend_next_vote_body(w, &n);
+	amend_official_write(w, n.officer.is_deputy, n.officer.sig);
+	put_cosigned(w, &n.by);
+	return true;
+}
+
 static bool put_closing(struct writer *w, const struct tx *tx)
 {
 	struct tx_closing c;
@@ -138,6 +166,10 @@ static bool put(struct writer *w, const struct tx *tx)
 		return put_cancel(w, tx);
 	if (tx->type == TX_REPORT)
 		return put_report(w, tx);
+	if (tx->type == TX_STATEMENT)
+		return put_statement(w, tx);
+	if (tx->type == TX_NEXT_VOTE)
+		return put_next_vote(w, tx);
 	if (tx->type == TX_KIOSK_CLOSING)
 		return put_closing(w, tx);
 	return tx->type == TX_END && put_end(w, tx);

@@ -327,6 +327,8 @@ static bool put_payload(struct writer *w, const struct tx *tx, const struct mani
 	case TX_CANCEL:
 	case TX_REPORT:
 	case TX_DECISION:
+	case TX_STATEMENT:
+	case TX_NEXT_VOTE:
 		break;
 	}
 	return false;

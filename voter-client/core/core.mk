@@ -4,26 +4,26 @@ CORE_SRC := $(wildcard voter-client/core/*.c) $(filter-out %/doubt.c,$(wildcard 
 CORE_SRC += $(patsubst %,common/rules/%.c, \
             accuse chain check check_amend check_ballot election election_view genesis index \
             journal judge judge_state mixing rules_card_changes rules_ceremony rules_deadlines \
-            rules_format1 rules_incident_reports rules_mixing rules_notices rules_paper_ballots \
-            rules_result rules_roll_changes rules_rounds rules_single_round rules_voting state \
-            tally)
+            rules_format1 rules_hall rules_incident_reports rules_mixing rules_notices \
+            rules_paper_ballots rules_result rules_roll_changes rules_rounds rules_single_round \
+            rules_voting state tally)
 CORE_SRC += $(patsubst %,common/wire/%.c, \
             address promise)
 CORE_SRC += $(patsubst %,common/audit/%.c, \
-            audit audit_attachments audit_report certificate_batch certified \
+            audit audit_attachments audit_report certificate_batch certified hall \
             result result_count result_posts result_query result_ranked result_rules \
             result_table view)
 CORE_SRC += $(patsubst %,common/base/%.c, \
             alloc fault reader writer)
 CORE_SRC += $(patsubst %,common/ledger/%.c, \
             amend archive block certificate checkpoint evidence evidence_check receipt report \
-            transaction)
+            statement transaction)
 CORE_SRC += $(patsubst %,common/define/%.c, \
             arena card credential derived_keys jnode manifest manifest_allocation manifest_details \
             manifest_ballots manifest_belenios manifest_card_changes manifest_cards \
-            manifest_claims manifest_day manifest_deadlines manifest_gateways manifest_keys \
-            manifest_load manifest_outcome manifest_paper_ballots manifest_quorum manifest_ranked \
-            manifest_reopen manifest_slate roll roll_change)
+            manifest_claims manifest_day manifest_deadlines manifest_gateways manifest_hall \
+            manifest_keys manifest_load manifest_outcome manifest_paper_ballots manifest_quorum \
+            manifest_ranked manifest_reopen manifest_slate roll roll_change)
 CORE_SRC += $(patsubst %,common/ballot/%.c, \
             ballot ballotsetup facts slip)
 CORE_SRC += $(patsubst %,crypto/proof/%.c, \

@@ -4,6 +4,7 @@
  *
  * The exit codes are voter-observer's: 0 yes, 1 no, 3 could not check.
  */
+#include "common/audit/hall.h"
 #include "common/audit/result.h"
 #include "common/base/cli.h"
 #include "common/base/version.h"
@@ -148,6 +149,7 @@ static int print_result(const struct election *e)
 		printf("papers received=%u entered=%u\n", r->papers_received, r->papers_entered);
 	if (r->removed > 0)
 		printf("removed %u\n", r->removed);
+	hall_print_lines(stdout, e);
 	print_names(r);
 	result_free(r);
 	if (election_phase(e) == PHASE_CANCELLED)
@@ -160,6 +162,8 @@ static const char *why_undecided(const struct audit *a)
 {
 	if (a->cause == CAUSE_UNKNOWN)
 		return "the election has rules that this program does not know";
+	if (a->cause == CAUSE_LATER_VOTE)
+		return "this claims to be a later vote, which only the earlier archives can show";
 	for (int i = 0; i < AUDIT_CHECKS; i++)
 		if (i != AUDIT_FINGERPRINT && a->lines[i].outcome != AUDIT_HELD)
 			return "not everything is in this file";
@@ -265,8 +269,11 @@ static void show_progress(void *ctx, size_t bytes)
 static int verify(FILE *f, const char *path, const uint8_t *fingerprint)
 {
 	size_t shown_mb = 0;
-	const struct audit_options o = { .jobs = 1, .fingerprint = fingerprint,
-	                                 .progress = show_progress, .progress_ctx = &shown_mb };
+	const struct audit_options o = { .jobs = 1,
+		                             .fingerprint = fingerprint,
+		                             .may_be_first = true,
+		                             .progress = show_progress,
+		                             .progress_ctx = &shown_mb };
 	struct audit a;
 	const enum status st = audit_run(&a, f, &o);
 	const int code = st == ST_OK ? answer(&a) : unreadable(path, status_text(st), CLI_IO);

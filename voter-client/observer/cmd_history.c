@@ -9,7 +9,9 @@
 #include "voter-client/observer/site/site.h"
 
 #include "common/ledger/amend.h"
+#include "common/ledger/statement.h"
 #include "common/rules/mixing.h"
+#include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
 
@@ -184,6 +186,38 @@ static void on_cancel(const struct history *h, const struct tx *tx)
 	quote(h, &c.texts);
 }
 
+static void on_statement(const struct history *h, const struct tx *tx)
+{
+	char by[PARTY_TEXT];
+	unsigned long long sum = 0;
+	struct statement s;
+
+	if (statement_decode(&s, tx) != ST_OK)
+		return;
+	party_text(by, &s.by);
+	for (size_t i = 0; i < s.count; i++)
+		sum += statement_entry_at(&s, i).count;
+	if (s.subject == STATEMENT_HAND_COUNT)
+		(void)fprintf(h->lines, words_in(tongue, "A hand count’s findings were stated by %s."), by);
+	else
+		(void)fprintf(h->lines,
+		              words_count(tongue, "A count of %llu signature was stated by %s.",
+		                          "A count of %llu signatures was stated by %s.", sum),
+		              sum, by);
+}
+
+static void on_next_vote(const struct history *h, const struct tx *tx)
+{
+	char fingerprint[80];
+	struct amend_next_vote n;
+
+	if (amend_next_vote_decode(&n, tx) != ST_OK)
+		return;
+	hex_groups(fingerprint, n.successor, ELECTION_ID_BYTES);
+	(void)fprintf(h->lines, words_in(tongue, "The next vote has the fingerprint %s."), fingerprint);
+	say_signed(h, &n.by);
+}
+
 static void on_extend(const struct history *h, const struct tx *tx)
 {
 	char until[MOMENT_TEXT];
@@ -281,6 +315,8 @@ static bool has_own_line(enum tx_type type)
 	case TX_DECISION:
 	case TX_MIXERS:
 	case TX_MIX:
+	case TX_STATEMENT:
+	case TX_NEXT_VOTE:
 		break;
 	}
 	return true;
@@ -307,6 +343,10 @@ static void on_event(const struct history *h, const struct tx *tx)
 	else if (tx->type == TX_ADVANCE || tx->type == TX_SHARE || tx->type == TX_MIX ||
 	         tx->type == TX_MIXERS)
 		on_trustee(h, tx);
+	else if (tx->type == TX_STATEMENT)
+		on_statement(h, tx);
+	else if (tx->type == TX_NEXT_VOTE)
+		on_next_vote(h, tx);
 	else if (tx->type == TX_RESULT)
 		(void)fprintf(h->lines, "%s", words_in(tongue, "The result was put on record."));
 	else if (tx_is_report(tx->type))   /* printed later, when its verdict is known */

@@ -17,7 +17,7 @@ static uint64_t clock_ns(void)
 
 static enum status observe(struct audit *a, struct fault *fault)
 {
-	return observe_each(a, &(struct observe_hook){ .each = NULL }, fault);
+	return observe_each(a, &(struct observe_hook){ .may_be_first = true }, fault);
 }
 
 /* Replaces a pipe by a temporary file with its contents.  Of anything but an archive, only the
@@ -61,6 +61,7 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 		return st;
 	o.hears_belenios = hook->hears_belenios;
 	o.hears_again = hook->hears_again;
+	o.may_be_first = hook->may_be_first;
 	if (cache_folder(memory) == ST_OK)
 		o.memory = memory;
 	o.memory_least = AUDIT_MEMORY_LEAST;

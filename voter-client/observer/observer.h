@@ -87,6 +87,7 @@ struct observe_hook {
 	bool needs_no_fingerprint;
 	bool hears_belenios;      /* of a Belenios election alone */
 	bool hears_again;         /* manifest and head are all that it looks at */
+	bool may_be_first;        /* audit.h */
 };
 /*
  * Check the archive of opt; *a is the caller's to audit_free.  The fingerprint is taken from opt

@@ -266,7 +266,7 @@ void print_verdict(const struct audit *a, const struct result *r)
 		printf("\n");
 	if (a->cause == CAUSE_STRANGER && a->manifest != NULL)
 		print_stranger(a);
-	else if (a->cause == CAUSE_UNKNOWN)
+	else if (a->cause == CAUSE_UNKNOWN || a->cause == CAUSE_LATER_VOTE)
 		print_unknown(a);
 	else if (a->verdict == AUDIT_PROBLEM)
 		print_failure(a);

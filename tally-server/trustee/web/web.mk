@@ -15,7 +15,7 @@ lint: | $(TRUSTEE_TOOLS)
 MODULE_WORDS := $(sort $(filter common/count/%,$(CORE_SRC))) $(patsubst %,common/%.c, \
                 office/consent define/consequence define/rule_sentences define/rule_words \
                 define/terms words/digits)
-MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c,$(CORE_SRC)) \
+MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c %/audit/hall.c,$(CORE_SRC)) \
               $(wildcard $(TRUSTEE_WEB)/module/*.c) $(MODULE_WORDS) common/text/bidi.c \
               $(patsubst %,tally-server/trustee/%.c, \
               binding cmd_approve cmd_ceremony cmd_decrypt cmd_keys layers visit) \

@@ -357,8 +357,8 @@ static enum status load_changed(struct refusal *why, const char *old, const char
 /* The same value in other bytes, and what only a definition may leave out (attacks.md N02). */
 static void another_encoding_is_refused(void **state)
 {
-	static const struct { const char *old, *new; enum status st; const char *path, *reason; }
-	cases[] = {
+	static const struct { const char *old, *new; enum status st; const char *path, *reason;
+	} cases[] = {
 		{ "{\"batch_min\":1,", "{ \"batch_min\":1,", ST_FORMAT, "", "not canonical" },
 		{ "\"refused\"}", "\"refused\"}\n", ST_FORMAT, "", "not canonical" },
 		{ "\"refused\"}", "\"refused\"}{}", ST_FORMAT, "", "not JSON" },
@@ -383,20 +383,18 @@ static void another_encoding_is_refused(void **state)
 		{ "kalpis/v1/manifest", "kalpis/v1000/manifest", ST_DEFINITION, "format", "must be" },
 		{ "kalpis/v1/manifest", "kalpis/v/manifest", ST_DEFINITION, "format", "must be" },
 		{ "kalpis/v1/manifest", "kalpis/v8/manifesto", ST_DEFINITION, "format", "must be" },
-		{ "kalpis/v1/manifest", "kalpis/v9/manifest", ST_VERSION, "format",
+		{ "kalpis/v1/manifest", "kalpis/v10/manifest", ST_VERSION, "format",
 		  "made by a later release" },
 		{ "kalpis/v1/manifest", "kalpis/v999/manifest", ST_VERSION, "format",
 		  "made by a later release" },
-		{ "kalpis/v1/manifest\"", "kalpis/v9/manifest\",\"fraction\":1.5", ST_FORMAT, "",
+		{ "kalpis/v1/manifest\"", "kalpis/v10/manifest\",\"fraction\":1.5", ST_FORMAT, "",
 		  "only whole numbers" },
-		{ "\"registrar\":{", "\"q\":11,\"registrar\":{", ST_DEFINITION, "q",
-		  "unknown key \"q\"" },
-		{ "\"role\":\"trustee\"", "\"role\":\"officer\"", ST_DEFINITION,
-		  "trustees[0].address", "unknown key" },
+		{ "\"registrar\":{", "\"q\":11,\"registrar\":{", ST_DEFINITION, "q", "unknown key \"q\"" },
+		{ "\"role\":\"trustee\"", "\"role\":\"officer\"", ST_DEFINITION, "trustees[0].address",
+		  "unknown key" },
 		{ "\"role\":\"registrar\"", "\"role\":\"officer\"", ST_SIGNATURE, "registrar.signature",
 		  "is invalid" },
-		{ "\"Trustee 3\"", "\"Trustee 9\"", ST_SIGNATURE, "trustees[2].signature",
-		  "is invalid" },
+		{ "\"Trustee 3\"", "\"Trustee 9\"", ST_SIGNATURE, "trustees[2].signature", "is invalid" },
 		{ "node4.example:7000", "node4.example:7100", ST_SIGNATURE, "trustees[3].signature",
 		  "is invalid" },
 	};

@@ -54,6 +54,7 @@ static const char *problem(const struct site *s)
 		return words_in(s->tag, "Two signed records contradict each other.");
 	case CAUSE_NONE:
 	case CAUSE_UNKNOWN:
+	case CAUSE_LATER_VOTE:
 		break;
 	}
 	return words_in(s->tag, "A check of the count failed.");
