@@ -3,7 +3,7 @@
  *
  * election_apply is the only place that says what may follow what.  It is deterministic: no
  * clock, locale, float or table order.  It demands a verdict of election_check (check.h), which
- * did the proofs and signatures, and does group arithmetic but no proofs of its own.
+ * did the proofs and signatures. The only proof that it verifies itself is that of a complaint.
  *
  * A block is applied in four strokes:
  *     election_begin; election_apply for each item in order; election_finish; election_push

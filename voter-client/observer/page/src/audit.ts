@@ -10,6 +10,7 @@ import { HEADER, readHeader, readItems } from "./header.ts";
 import { Listing } from "./listing.ts";
 import { readManifest } from "./manifest.ts";
 import type { Manifest } from "./manifest.ts";
+import { demandFingerprint, LaterVote } from "./manifest_hall.ts";
 import type { Maths } from "./maths.ts";
 import { wording } from "./say.ts";
 import { Phase } from "./state.ts";
@@ -76,8 +77,8 @@ export class Audit {
       this.conclude();
     } catch (e) {
       if (e instanceof Unknown) {
-        this.missing.add("manifest");
-        this.cause = "unknown-rules";
+        this.missing.add(e instanceof LaterVote ? "fingerprint" : "manifest");
+        this.cause = e instanceof LaterVote ? "later-vote" : "unknown-rules";
       } else if (e instanceof Fault) {
         await this.fail(e);
       } else {
@@ -244,10 +245,7 @@ export class Audit {
     this.count("manifest");
     this.inCheck("fingerprint", () => {
       const wanted = this.asked.fingerprint;
-      demand(
-        wanted === null || same(wanted, manifest.id),
-        "this is not the election that you asked for",
-      );
+      if (wanted !== null) demandFingerprint(manifest, wanted);
       if (wanted !== null) this.count("fingerprint");
     });
     this.chain = this.inCheck(

@@ -20,7 +20,7 @@ import { readReopen } from "./reopen.ts";
 import { rootOf } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8;
+export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
 
 /** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([

@@ -34,3 +34,4 @@ export { marginOf } from "./result_query.ts";
 export { parse } from "./json.ts";
 export { Fields } from "./members.ts";
 export { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";
+export { hallLines } from "./hall.ts";

@@ -1,6 +1,7 @@
 /** Whether the doubtful members could have changed an outcome (outcomes.md §10). */
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
+import { extraBallots } from "./hall.ts";
 import { requiredBy } from "./quorum.ts";
 import type { Quorum } from "./quorum.ts";
 import { computeOutcome, fromPlaces } from "./outcome.ts";
@@ -108,20 +109,32 @@ export function isHarmless(d: Doubt): boolean {
   return !quorums.includes("perhaps") && d.counts.every((count) => keepsCount(d, count));
 }
 
-/** outcomes.md 10.2, without the publisher's statements. */
-function membersOf(state: State, contest: number, isWeighted: boolean): Members {
+/** outcomes.md 10.2, without the publisher's statements. With `isSurplusOnly`, only a hall's extra
+ * ballots are doubtful (hall.md 4.5). */
+function membersOf(
+  state: State,
+  contest: number,
+  isWeighted: boolean,
+  isSurplusOnly = false,
+): Members {
   const m = { roll: 0, ballots: 0, doubtful: 0, counted: 0, missing: 0, removed: 0 };
+  let heaviest = 0;
   state.roll.entries.forEach((entry, place) => {
     const [isLate, isRemoved] = [state.roll.isVacant(entry), state.removed.has(place)];
     const [weight, hasBallot] = [isWeighted ? entry.weight : 1, state.votes?.hasVoted(place)];
     if (isLate && !state.votes?.changed.has(place)) return;
     if (!state.m.styles[entry.style]?.contests.includes(contest)) return;
-    m[isRemoved ? "removed" : "roll"] += weight;
+    heaviest = Math.max(heaviest, weight);
+    if (!isRemoved) m.roll += weight;
     if (hasBallot) m.ballots += weight;
+    if (isSurplusOnly) return;
+    if (isRemoved) m.removed += weight;
     if (isLate || isRemoved || state.papers.has(place))
       m[hasBallot ? "counted" : "missing"] += weight;
   });
-  return { ...m, doubtful: m.counted + m.missing };
+  const extra = Math.min(extraBallots(state, contest) * heaviest, m.roll);
+  const doubtful = m.counted + m.missing + extra;
+  return { ...m, doubtful, counted: m.counted + extra, missing: m.missing + extra };
 }
 
 /** outcomes.md 10.8. */
@@ -165,10 +178,21 @@ export function doubtOf(state: State, r: Result, index: number, members = member
   };
 }
 
+function areHarmless(state: State, results: readonly Result[], members = membersOf): boolean[] {
+  const doubts = results.map((r, i) => doubtOf(state, r, i, members));
+  const harmless = doubts.map((d) => !d || isHarmless(d));
+  return results.map((r) => r.dependsOn.every((i) => harmless[i]));
+}
+
 /** For each contest, whether late members, removals and papers are proved not to matter. */
 export function areDoubtsHarmless(state: State, results: readonly Result[]): boolean[] {
   if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0)
     return results.map(() => true);
-  const harmless = results.map((r, i) => doubtOf(state, r, i)).map((d) => !d || isHarmless(d));
-  return results.map((r) => r.dependsOn.every((i) => harmless[i]));
+  return areHarmless(state, results);
 }
+
+/** The same for a hall's extra ballots alone. */
+export const isSurplusHarmless = (state: State, results: readonly Result[]): boolean[] =>
+  state.statements.length === 0
+    ? results.map(() => true)
+    : areHarmless(state, results, (s, i, isWeighted) => membersOf(s, i, isWeighted, true));

@@ -15,6 +15,8 @@ import type { Remote } from "./gateways.ts";
 import { canonical, parse } from "./json.ts";
 import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
+import { readHall } from "./manifest_hall.ts";
+import type { Hall } from "./manifest_hall.ts";
 import { demandKeys } from "./manifest_keys.ts";
 import { readSlate } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
@@ -62,12 +64,13 @@ export interface Manifest extends Slate {
   readonly styles: readonly Style[];
   readonly day: Day;
   readonly remote: Remote | null;
+  readonly hall: Hall | null;
   /** The credentials, in hex, of the roll entries that are reserved for late voters. */
   readonly vacantKeys: ReadonlySet<string>;
 }
 
 const MINUTES = 2 ** 32 - 1;
-const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7, 8];
+const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 /** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
  * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
@@ -196,7 +199,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
   f.int("batch_min", 1, limits.BLOCK_ITEMS);
   f.int("batch_wait_ms", 0, limits.BATCH_WAIT_MS);
   const id = maths.sha256(bytes);
-  const manifest: Manifest = {
+  const manifest: Omit<Manifest, "hall"> = {
     id,
     format,
     title: f.names("title", languages),
@@ -226,6 +229,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
       limits.DKG_MINUTES,
     ),
   };
+  const hall = readHall(f, manifest);
   f.end();
-  return manifest;
+  return { ...manifest, hall };
 }

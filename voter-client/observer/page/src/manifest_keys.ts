@@ -15,6 +15,7 @@ const KEYS = [
   ["election", 5, "announce_by description members_close operator organisation voted_list"],
   ["election", 7, "logo"],
   ["election", 8, "if_declined uncontested"],
+  ["election", 9, "hall paper_record previous"],
   ["card_changes", 2, "lost proxy_given proxy_withdrawn"],
   ["card_changes", 4, "added"],
   ["card_changes", 5, "paper removed"],

@@ -83,7 +83,7 @@ export function decision(s: State, tx: Tx, r: Reader): void {
 
 export function cancel(s: State, tx: Tx, r: Reader, at: Place): void {
   demandAnchor(s, r.hash());
-  if (r.flag()) r.hash();
+  if (r.flag()) s.successorInCancel = r.hash().slice();
   readTexts(s, r);
   const by = readCosigned(r);
   r.end();

@@ -12,6 +12,7 @@ import type { State } from "./state.ts";
 import { cardChange } from "./card_changes.ts";
 import { close, closing, end, extend } from "./deadlines.ts";
 import { device, open, roll } from "./enrol.ts";
+import { nextVote, statement } from "./hall_rules.ts";
 import { report } from "./incident_reports.ts";
 import { rollChange } from "./roll_changes.ts";
 import { ballot, test } from "./voting.ts";
@@ -69,6 +70,8 @@ const RULES: readonly (Accepted | undefined)[] = [
   [[9, 11], decision],
   [[8], mixers],
   [[8], mix],
+  [[7, 8, 9], statement],
+  [[9, 11], nextVote],
 ];
 
 export function range(first: number, last: number): number[] {

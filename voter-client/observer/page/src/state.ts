@@ -1,5 +1,6 @@
 /** The state of the election after each block, and its hash (protocol.md 7.12). */
 import { u32, u64, u8, ZERO32 } from "./bytes.ts";
+import type { HallStatement } from "./hall_rules.ts";
 import type { KeyGeneration } from "./keygen.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Mixing } from "./mixing.ts";
@@ -98,6 +99,10 @@ export class State {
   readonly notices: Notice[] = [];
   readonly decisions: Notice[] = [];
   readonly reports: Report[] = [];
+  readonly statements: HallStatement[] = [];
+  /** The fingerprints that `next-vote` and `cancel` name (hall.md 5.2). */
+  successor: Uint8Array | null = null;
+  successorInCancel: Uint8Array | null = null;
   readonly oldReports: FiledReport[] = []; // those of format 1
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();

@@ -36,6 +36,8 @@ export const Kind = {
   decision: 26,
   mixers: 27,
   mix: 28,
+  statement: 29,
+  nextVote: 30,
 } as const;
 
 /** By kind: the check that an invalid transaction fails, and its domain-separation tag. */
@@ -69,6 +71,8 @@ const KINDS: readonly (readonly [Check, string] | undefined)[] = [
   ["phases", "decision"],
   ["shares", "mixers"],
   ["shares", "mix"],
+  ["reports", "statement"],
+  ["phases", "next-vote"],
 ];
 
 const FIRST_OF_FORMAT_2 = Kind.rollChange;
@@ -76,9 +80,11 @@ const FORMAT_1_ONLY: readonly number[] = [Kind.evidence, Kind.complaint, Kind.in
 
 /** Whether this kind of transaction may follow block 0 in this election (protocol.md 1.4, B2). */
 export const isKnown = (m: Manifest, kind: number): boolean =>
-  kind > Kind.genesis &&
-  kind < (m.contests.some((c) => c.rankings > 0) ? KINDS.length : Kind.mixers) &&
-  (m.format === 1 ? kind < FIRST_OF_FORMAT_2 : !FORMAT_1_ONLY.includes(kind));
+  kind >= Kind.statement
+    ? kind < KINDS.length && m.hall !== null
+    : kind > Kind.genesis &&
+      (kind < Kind.mixers || m.contests.some((c) => c.rankings > 0)) &&
+      (m.format === 1 ? kind < FIRST_OF_FORMAT_2 : !FORMAT_1_ONLY.includes(kind));
 export const checkOf = (kind: number): Check => KINDS[kind]?.[0] ?? "blocks";
 export const purposeOf = (kind: number): string => KINDS[kind]?.[1] ?? "";
 

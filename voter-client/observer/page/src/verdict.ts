@@ -8,6 +8,7 @@ export type Cause =
   | "changed"
   | "foreign-record"
   | "another-election"
+  | "later-vote"
   | "older-copy"
   | "definition"
   | "contradiction"

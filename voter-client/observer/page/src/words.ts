@@ -131,6 +131,15 @@ function unsure(r: Report): Answer {
     ];
     return { shape, title, lines };
   }
+  if (r.cause === "later-vote") {
+    const lines = [
+      say("This file says that it is a later vote of the meeting whose fingerprint you gave."),
+      say(
+        "Check the archives in order, from the first vote. Each names the fingerprint of the next.",
+      ),
+    ];
+    return { shape, title, lines };
+  }
   const missing = r.checks.filter((c) => c.outcome === "missing").map((c) => c.name);
   const lines = [say("Missing: %s.", missing.join(", "))];
   if (missing.includes("fingerprint") && r.fingerprint !== "") {
