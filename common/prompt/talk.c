@@ -6,6 +6,8 @@
 
 #include "common/base/file.h"
 #include "common/base/secret.h"
+#include "common/prompt/line_edit.h"
+#include "common/prompt/line_input.h"
 #include "common/prompt/pager.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
@@ -139,10 +141,11 @@ static void keep_ssh_key(const char *text, size_t *take, size_t *skip)
 	}
 }
 
-/* Print wrapped text, indenting all lines but the first, without a final newline. */
-static void put_lines(const char *text, int indent)
+/* Print wrapped text, indenting all lines but the first, without a final newline. Returns the
+ * width of the last line. */
+static size_t put_lines(const char *text, int indent)
 {
-	size_t at = 0, len = strlen(text), take, skip;
+	size_t at = 0, len = strlen(text), take, skip, width;
 
 	do {
 		text_wrap(text + at, len - at, (size_t)(COLUMNS - 1 - indent), &take, &skip);
@@ -150,8 +153,10 @@ static void put_lines(const char *text, int indent)
 			keep_whole(text + at, &take, &skip);
 		keep_ssh_key(text + at, &take, &skip);
 		printf("%s%*s%.*s", at > 0 ? "\n" : "", at > 0 ? indent : 0, "", (int)take, text + at);
+		width = (at > 0 ? (size_t)indent : 0) + text_width(text + at, take);
 		at += take + skip;
 	} while (at < len);
+	return width;
 }
 
 static const struct talk_observer *observer;
@@ -304,36 +309,54 @@ static enum status read_line(char answer[static TALK_LINE])
 	}
 	if (input->read == NULL)
 		drop_rest(answer);
-	trim(answer);
-	compose(answer);
+	if (input->read == NULL && isatty(STDIN_FILENO) == 1)
+		line_edit_apply(answer);
 	return ST_OK;
+}
+
+/* A program with hooks may print while it waits, so it keeps the terminal's own echo. */
+static bool edits_lines(void)
+{
+	return input == &USUAL_INPUT && has_escapes();
 }
 
 static enum status accept_answer(char answer[static TALK_LINE], const char *question)
 {
+	trim(answer);
+	compose(answer);
 	saved_answers_add(question, answer);
 	return input->interpret == NULL ? ST_OK : input->interpret(answer);
 }
 
+/* Below a page that has more, the pager has already read the answer's first key. */
 static enum status ask_once(char answer[static TALK_LINE], const char *question,
                             bool keeps_typeahead)
 {
-	bool has_more;
+	static const char PROMPT[] = " > ";
+	const bool is_saved = saved_answers_find(answer, question);
+	bool has_more, is_editing;
+	size_t column;
 
 	(void)fflush(stdout);
 	if (!keeps_typeahead)
 		(void)tcflush(STDIN_FILENO, TCIFLUSH);   /* discard type-ahead */
 	do {
 		has_more = pager_show();
-		put_lines(question, 2);
-		printf(input->read == NULL ? " > " : "\n");
+		is_editing = !has_more && !is_saved && edits_lines() && line_input_begin();
+		column = put_lines(question, 2) + strlen(PROMPT);
+		printf("%s", input->read == NULL ? PROMPT : "\n");
 	} while (has_more && pager_turns());
-	if (saved_answers_find(answer, question)) {
+	if (is_saved) {
 		printf("%s\n", answer);
 		return ST_OK;
 	}
 	(void)fflush(stdout);
-	return read_line(answer) == ST_OK ? accept_answer(answer, question) : ST_DENIED;
+	if (!is_editing)
+		return read_line(answer) == ST_OK ? accept_answer(answer, question) : ST_DENIED;
+	if (line_input_read(answer, column, keeps_typeahead))
+		return accept_answer(answer, question);
+	printf("\n");
+	return ST_DENIED;
 }
 
 /* A terminal hands over one line at a time, so further ones are not hidden in stdin's buffer. */
@@ -341,8 +364,8 @@ static bool has_pasted_line(void)
 {
 	struct pollfd in = { .fd = STDIN_FILENO, .events = POLLIN };
 
-	return input->read == NULL && !input->keeps_typeahead && isatty(STDIN_FILENO) == 1 &&
-	       poll(&in, 1, 0) == 1;
+	return input->read == NULL && !input->keeps_typeahead && !edits_lines() &&
+	       isatty(STDIN_FILENO) == 1 && poll(&in, 1, 0) == 1;
 }
 
 enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
@@ -354,7 +377,8 @@ enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
 		if (!has_pasted_line())
 			st = ask_once(answer, question, true); /* a paste's last line may lack its Enter */
 		else if ((st = read_line(answer)) == ST_OK)
-			st = answer[0] == '\0' ? ST_AGAIN : accept_answer(answer, question);
+			st = answer[strspn(answer, " \t\r\n")] == '\0' ? ST_AGAIN :
+			                                                 accept_answer(answer, question);
 	pager_end();
 	talk_note_wait(false);
 	return st;
