@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { RANK_IPV6 = 1, RANK_IPV4, RANK_DEFAULT_ROUTE };
+enum { RANK_LINK_LOCAL = 1, RANK_IPV6, RANK_IPV4, RANK_DEFAULT_ROUTE };
 
 /* Each line of the table begins with an interface, a tab, and a destination in hexadecimal. */
 static bool has_default_route(const char *interface)
@@ -48,20 +48,35 @@ static bool format(char out[static NETWORK_HOST], const struct ifaddrs *at)
 	       snprintf(out, NETWORK_HOST, "[%s]", text) > 0;
 }
 
-/* Returns 0 for an interface through which no other computer can be expected. */
-static int rank_of(const struct ifaddrs *at)
+/* A computer gives itself such an address while no router answers, and may then keep it. */
+static bool is_link_local(const char *host)
 {
-	static const char *const FOR_GUESTS[] = { "docker", "br-", "virbr", "lxc", "podman", "vmnet" };
+	return strncmp(host, "169.254.", strlen("169.254.")) == 0;
+}
+
+/* Docker names its further bridges "br-" and twelve hexadecimal digits. */
+static bool is_for_guests(const char *interface)
+{
+	static const char *const NAMES[] = { "docker", "virbr", "lxc", "podman", "vmnet", "vboxnet" };
+
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
+		if (strncmp(interface, NAMES[i], strlen(NAMES[i])) == 0)
+			return true;
+	return strncmp(interface, "br-", 3) == 0 && strspn(interface + 3, "0123456789abcdef") == 12;
+}
+
+/* Returns 0 for an address at which no other computer can be expected. */
+static int rank_of(const struct ifaddrs *at, const char *host)
+{
 	const bool is_ipv4 = at->ifa_addr->sa_family == AF_INET;
 
 	if ((at->ifa_flags & IFF_LOOPBACK) != 0)
 		return 0;
-	if (is_ipv4 && has_default_route(at->ifa_name))
+	if (is_ipv4 && !is_link_local(host) && has_default_route(at->ifa_name))
 		return RANK_DEFAULT_ROUTE;
-	for (size_t i = 0; i < sizeof(FOR_GUESTS) / sizeof(FOR_GUESTS[0]); i++)
-		if (strncmp(at->ifa_name, FOR_GUESTS[i], strlen(FOR_GUESTS[i])) == 0)
-			return 0;
-	return is_ipv4 ? RANK_IPV4 : RANK_IPV6;
+	if (is_for_guests(at->ifa_name))
+		return 0;
+	return is_link_local(host) ? RANK_LINK_LOCAL : is_ipv4 ? RANK_IPV4 : RANK_IPV6;
 }
 
 static bool describe(struct network_interface *out, const struct ifaddrs *at)
@@ -69,12 +84,13 @@ static bool describe(struct network_interface *out, const struct ifaddrs *at)
 	struct sockaddr_in own, mask;
 
 	*out = (struct network_interface){ .has_broadcast = (at->ifa_flags & IFF_BROADCAST) != 0 };
-	if (!format(out->host, at) || (out->rank = rank_of(at)) == 0)
+	if (!format(out->host, at) || (out->rank = rank_of(at, out->host)) == 0)
 		return false;
 	if (at->ifa_addr->sa_family == AF_INET && at->ifa_netmask != NULL) {
 		memcpy(&own, at->ifa_addr, sizeof(own));
 		memcpy(&mask, at->ifa_netmask, sizeof(mask));
 		out->broadcast = own.sin_addr.s_addr | ~mask.sin_addr.s_addr;
+		out->mask = mask.sin_addr.s_addr;
 	}
 	out->index = if_nametoindex(at->ifa_name);
 	return true;
@@ -92,7 +108,7 @@ size_t network_list(struct network_interface out[static NETWORK_INTERFACES])
 		     at = at->ifa_next) {
 			bool is_next = describe(&out[count], at) && out[count].rank == rank;
 
-			for (size_t i = 0; i < count; i++)
+			for (size_t i = 0; i < count && rank == RANK_IPV6; i++)
 				is_next &= out[i].index != out[count].index;
 			count += is_next;
 		}
@@ -105,8 +121,9 @@ void network_own(char out[static NETWORK_ADDRESS])
 	struct network_interface all[NETWORK_INTERFACES];
 
 	out[0] = '\0';
-	if (network_list(all) > 0 && all[0].rank >= RANK_IPV4)
-		(void)snprintf(out, NETWORK_ADDRESS, "%.*s", NETWORK_ADDRESS - 1, all[0].host);
+	for (size_t i = network_list(all); i-- > 0;)
+		if (all[i].rank != RANK_IPV6)
+			(void)snprintf(out, NETWORK_ADDRESS, "%.*s", NETWORK_ADDRESS - 1, all[i].host);
 }
 
 bool network_has(const char *host)
@@ -121,6 +138,20 @@ bool network_has(const char *host)
 		has = format(own, at) && strcmp(own, host) == 0;
 	freeifaddrs(all);
 	return has;
+}
+
+int network_nearness(const char *host)
+{
+	struct network_interface all[NETWORK_INTERFACES];
+	const size_t count = network_list(all);
+	struct in_addr number;
+	const bool is_ipv4 = inet_pton(AF_INET, host, &number) == 1;
+
+	for (const struct network_interface *own = all; own < all + count; own++)
+		if (is_ipv4 ? own->rank != RANK_IPV6 && (number.s_addr | ~own->mask) == own->broadcast :
+		              own->rank == RANK_IPV6)
+			return own->rank;
+	return 0;
 }
 
 bool network_is_numeric(const char *host)

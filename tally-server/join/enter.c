@@ -335,7 +335,7 @@ enum status enter_join(struct member *m, const struct enter_options *o, const ch
 		st = resume(m, o, is_address ? &at : NULL, fault);
 	if (st != ST_NOT_FOUND)
 		return st;
-	st = enter_get_invitation(&i, text, fault);
+	st = enter_get_invitation(&i, text, o->is_nearby, fault);
 	return st == ST_OK ? accept_invitation(m, o, &i, fault) : st;
 }
 

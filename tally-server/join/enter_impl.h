@@ -19,8 +19,9 @@ MUST_USE enum status enter_move(struct member *m, const struct enter_options *o,
                                 struct fault *fault);
 /* The port that --address may give is for one role, so a second role gets only the host. */
 struct enter_options enter_beside(const struct member *first, const struct enter_options *o);
-/* Reads the invitation in the text, or pairs with the address in it.  If text is NULL, it asks. */
-MUST_USE enum status enter_get_invitation(struct invitation *out, const char *text,
+/* Reads the invitation in the text, or pairs with the address in it.  If text is NULL, it asks,
+ * or with `is_nearby` waits for an organiser who is pairing. */
+MUST_USE enum status enter_get_invitation(struct invitation *out, const char *text, bool is_nearby,
                                           struct fault *fault);
 MUST_USE enum status enter_replace_computer(struct member *m, const struct enter_options *o,
                                             const struct invitation *i, struct fault *fault);

@@ -3,29 +3,18 @@
  */
 #include "tally-server/join/enter_impl.h"
 
+#include "common/desk/network.h"
 #include "common/desk/talk.h"
 #include "common/text/bounded.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 
+#include <poll.h>
+#include <stdio.h>
 #include <string.h>
 #include <termios.h>
 #include <unistd.h>
 
-enum { PASTED_BYTES = 1 << 14 };
-
-static enum status pair(struct invitation *out, const struct address *at, struct fault *fault)
-{
-	const enum status st = pairing_join(out, at, fault);
-
-	if (st != ST_NOT_FOUND)
-		return st;
-	(void)fault_set(fault, ST_FORMAT, "no organiser is waiting for this computer at %s", at->host);
-	fault_why(fault, "That is only an address, not a complete invitation.");
-	fault_next(fault,
-	           "If the organiser is in the room, ask them to type: pair. Otherwise, copy the "
-	           "whole line that they sent you.");
-	return ST_FORMAT;
-}
+enum { PASTED_BYTES = 1 << 14, QUIET_ROUNDS = 8 };
 
 static enum status read_text(struct invitation *out, const char *text, struct fault *fault)
 {
@@ -35,7 +24,7 @@ static enum status read_text(struct invitation *out, const char *text, struct fa
 	if (st == ST_OK)
 		return ST_OK;
 	if (invitation_parse_address(&at, text))
-		return pair(out, &at, fault);
+		return pairing_join(out, &at, false, fault);
 	(void)fault_set(fault, ST_FORMAT, "%s",
 	                fault_word(st == ST_HASH ? FAULT_TEXT("this invitation has a typing error") :
 	                                           FAULT_TEXT("this is not a complete invitation")));
@@ -68,7 +57,7 @@ static enum status ask(char line[static TALK_LINE], const struct datagram *offer
 	if (count == 0) {
 		talk_say(TALK_PLAIN,
 		         "If the organiser is in this room, you need no invitation. Ask them to "
-		         "type pair and choose this computer, and then press Enter here.");
+		         "type pair, and then press Enter here.");
 		return talk_ask(line, "Paste the invitation that the organiser sent you");
 	}
 	talk_say(TALK_PLAIN, "Elections nearby:");
@@ -79,35 +68,80 @@ static enum status ask(char line[static TALK_LINE], const struct datagram *offer
 
 static enum status refuse_none_nearby(struct fault *fault)
 {
+	struct network_interface all[NETWORK_INTERFACES];
+
 	(void)fault_set(fault, ST_FORMAT, "no election was found nearby");
-	fault_why(fault, "Both computers must be on one network. Guest Wi-Fi often keeps its computers "
-	                 "apart; a phone's hotspot or your own router does not.");
+	if (network_list(all) == 0) {
+		fault_why(fault, "This computer has no address on any network. A link-local IPv6 address "
+		                 "is not enough.");
+		fault_next(fault, "Connect it to the organiser's router or hotspot.");
+		return ST_FORMAT;
+	}
+	fault_why(fault,
+	          "This computer hears no organiser who is pairing. The organiser may be on another "
+	          "network, this computer's firewall may block UDP port %d, or guest Wi-Fi may keep "
+	          "its computers apart.",
+	          DATAGRAM_PORT);
 	fault_next(fault, "Type the line with an address that the organiser's screen shows, or use an "
 	                  "invitation.");
 	return ST_FORMAT;
 }
 
-enum status enter_get_invitation(struct invitation *out, const char *text, struct fault *fault)
+/* Listens until there is an offer, or the user presses Enter. */
+static size_t await_offers(struct datagram offers[static PAIRING_OFFERS])
+{
+	size_t count;
+
+	for (unsigned int round = 0; (count = pairing_list(offers)) == 0; round++) {
+		if (round == 0)
+			talk_say(TALK_WAIT, "Waiting for the organiser to type pair. To use an invitation or "
+			                    "an address instead, press Enter.");
+		if (round == QUIET_ROUNDS) {
+			struct fault why = { .st = ST_OK };
+
+			(void)refuse_none_nearby(&why);
+			talk_say(TALK_WAIT, "%s", why.why);
+		}
+		(void)fflush(stdout);
+		if (poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, 100) != 0)
+			break;
+	}
+	return count;
+}
+
+enum status enter_get_invitation(struct invitation *out, const char *text, bool is_nearby,
+                                 struct fault *fault)
 {
 	struct datagram offers[PAIRING_OFFERS];
 	char line[TALK_LINE];
+	struct address at;
 	unsigned long number;
 
+	if (text != NULL && is_nearby && invitation_parse_host(&at, text))
+		return pairing_join(out, &at, false, fault);
 	if (text != NULL)
 		return read_text(out, text, fault);
 	for (bool is_first = true;; is_first = false) {
-		const size_t count = pairing_list(offers);
+		const size_t count = is_nearby && is_first ? await_offers(offers) : pairing_list(offers);
 
 		if (count == 0 && !is_first)
 			return refuse_none_nearby(fault);
+		if (count == 1 && is_nearby && is_first) {
+			talk_say(TALK_OK, "Found: %s (%s)", offers[0].title, offers[0].address.host);
+			return pairing_join(out, &offers[0].address, true, fault);
+		}
 		if (ask(line, offers, count) != ST_OK)
 			return talk_interrupted(fault);
 		if (line[0] == '\0')
 			continue;
+		if (invitation_parse_address(&at,
+		                             strrchr(line, ' ') != NULL ? strrchr(line, ' ') + 1 : line) &&
+		    (network_is_numeric(at.host) || strncmp(line, "kalpis join ", 12) == 0))
+			return pairing_join(out, &at, false, fault);
 		if (count == 0 || strspn(line, "0123456789") < strlen(line) - 1 ||
 		    !talk_number(&number, line, ""))
 			return read_pasted(out, line, fault);
 		if (number >= 1 && number <= count)
-			return pair(out, &offers[number - 1].address, fault);
+			return pairing_join(out, &offers[number - 1].address, true, fault);
 	}
 }

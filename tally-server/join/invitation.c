@@ -143,16 +143,20 @@ enum status invitation_parse(struct invitation *out, const char *text)
 	return st;
 }
 
-bool invitation_parse_address(struct address *out, const char *text)
+bool invitation_parse_host(struct address *out, const char *text)
 {
 	char with_port[ADDRESS_TEXT_MAX + 1];
 	struct invitation i;
 
-	if (strpbrk(text, ".[") == NULL ||
-	    !(read_address(&i, text) ||
+	if (!(read_address(&i, text) ||
 	      (bounded_printf(with_port, sizeof(with_port), "%s:%u", text, PORT_FIRST) &&
 	       read_address(&i, with_port))))
 		return false;
 	*out = i.address;
 	return true;
+}
+
+bool invitation_parse_address(struct address *out, const char *text)
+{
+	return strpbrk(text, ".[:") != NULL && invitation_parse_host(out, text);
 }

@@ -24,6 +24,7 @@ struct invitation {
 	uint8_t pin[INVITATION_PIN_BYTES];
 	uint8_t secret[INVITATION_SECRET_BYTES];
 	bool is_spare;                       /* then it has only the address */
+	bool is_paired;                      /* nobody has typed it */
 };
 
 void invitation_pin(uint8_t out[static INVITATION_PIN_BYTES], const uint8_t key[static 32]);
@@ -34,7 +35,9 @@ void invitation_format(char out[static INVITATION_TEXT], const struct invitation
 /* Finds the invitation in any text, and ignores what mail and chat programs add to it.  ST_HASH:
  * mistyped.  ST_FORMAT: incomplete, or not an invitation. */
 MUST_USE enum status invitation_parse(struct invitation *out, const char *text);
-/* Is the whole text a host with a dot or brackets, perhaps with a port? */
+/* Is the whole text a host, perhaps with a port? */
+bool invitation_parse_host(struct address *out, const char *text);
+/* The same where a mere word may be something else: it needs a dot, brackets or a port. */
 bool invitation_parse_address(struct address *out, const char *text);
 
 #endif

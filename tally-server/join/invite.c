@@ -8,8 +8,9 @@
 #include "crypto/rng.h"
 
 #include <string.h>
+#include <unistd.h>
 
-enum { LIST_BYTES = SLOTS * (INVITATION_SECRET_BYTES + 8) };
+enum { LIST_BYTES = SLOTS * (INVITATION_SECRET_BYTES + 8), PLAN_MS = 20000, POLL_MS = 20 };
 
 void invite_load(struct invitations *out, const struct member *m)
 {
@@ -24,7 +25,8 @@ void invite_load(struct invitations *out, const struct member *m)
 			out->slot[i].expires_s = 0;
 }
 
-enum status invite_renew(const struct member *m, unsigned int slot, uint64_t minutes,
+static enum status store(const struct member *m, unsigned int slot,
+                         const uint8_t secret[static INVITATION_SECRET_BYTES], uint64_t minutes,
                          struct fault *fault)
 {
 	const struct member_path path = member_path(m, MEMBER_INVITATIONS);
@@ -34,7 +36,7 @@ enum status invite_renew(const struct member *m, unsigned int slot, uint64_t min
 	enum status st;
 
 	invite_load(&all, m);
-	rng_bytes(all.slot[slot].secret, INVITATION_SECRET_BYTES);
+	memcpy(all.slot[slot].secret, secret, INVITATION_SECRET_BYTES);
 	all.slot[slot].expires_s = clock_unix_s() + minutes * 60;
 	writer_init(&w, bytes, sizeof(bytes));
 	for (size_t i = 0; i < SLOTS; i++) {
@@ -45,11 +47,50 @@ enum status invite_renew(const struct member *m, unsigned int slot, uint64_t min
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be written", path.text);
 }
 
+enum status invite_renew(const struct member *m, unsigned int slot, uint64_t minutes,
+                         struct fault *fault)
+{
+	uint8_t secret[INVITATION_SECRET_BYTES];
+
+	rng_bytes(secret, sizeof(secret));
+	return store(m, slot, secret, minutes, fault);
+}
+
+static bool is_planned(const struct member *m, unsigned int slot, const uint8_t digest[static 32])
+{
+	struct exchange_plan plan;
+
+	return member_read(&plan, sizeof(plan), member_path(m, MEMBER_PLAN).text) &&
+	       mem_is_equal(plan.invitation[slot].digest, digest, 32);
+}
+
+/* The secret is marked before it is stored, so that a crash cannot bring it onto the screen. */
+enum status invite_replace_by_pairing(const struct member *m, unsigned int slot,
+                                      const uint8_t secret[static INVITATION_SECRET_BYTES],
+                                      struct fault *fault)
+{
+	const uint64_t until_ms = clock_mono_ms() + PLAN_MS;
+	uint8_t digest[32];
+	enum status st;
+
+	invitation_digest(digest, secret);
+	if ((st = member_written(m, paired_note(m, slot, digest), fault)) == ST_OK)
+		st = store(m, slot, secret, INVITE_PAIRED_MINUTES, fault);
+	while (st == ST_OK && !is_planned(m, slot, digest) && clock_mono_ms() < until_ms)
+		(void)usleep(POLL_MS * 1000);
+	return st;
+}
+
 void invite_format(char out[static INVITATION_TEXT], const struct invitations *all,
                    const struct member *m, unsigned int slot)
 {
 	struct invitation i = { .address = m->address };
+	uint8_t digest[32];
 
+	out[0] = '\0';
+	invitation_digest(digest, all->slot[slot].secret);
+	if (paired_is_secret(m, slot, digest))
+		return;
 	invitation_pin(i.pin, m->own.transport);
 	memcpy(i.secret, all->slot[slot].secret, sizeof(i.secret));
 	invitation_format(out, &i);

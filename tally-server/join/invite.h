@@ -7,7 +7,7 @@
 
 #include "tally-server/join/plan.h"
 
-enum { INVITE_USUAL_MINUTES = 7 * 24 * 60 };
+enum { INVITE_USUAL_MINUTES = 7 * 24 * 60, INVITE_PAIRED_MINUTES = 2 };
 
 struct invitations {
 	struct {
@@ -20,6 +20,12 @@ void invite_load(struct invitations *out, const struct member *m);
 /* Makes a new invitation for the slot. */
 MUST_USE enum status invite_renew(const struct member *m, unsigned int slot, uint64_t minutes,
                                   struct fault *fault);
+/* Replaces the slot's invitation with a secret that pairing has just handed over, and returns once
+ * the service accepts it. */
+MUST_USE enum status invite_replace_by_pairing(const struct member *m, unsigned int slot,
+                                               const uint8_t secret[static INVITATION_SECRET_BYTES],
+                                               struct fault *fault);
+/* Writes "" for a secret of invite_replace_by_pairing, which no screen may show. */
 void invite_format(char out[static INVITATION_TEXT], const struct invitations *all,
                    const struct member *m, unsigned int slot);
 /* Uses the slot's invitation for a member on the organiser's own computer. */

@@ -5,7 +5,7 @@
 #ifndef KALPIS_JOIN_PLAN_H
 #define KALPIS_JOIN_PLAN_H
 
-#include "common/transport/network/member.h"
+#include "common/transport/network/paired.h"
 #include "tally-server/join/messages.h"
 
 struct open_invitation {
@@ -45,12 +45,6 @@ struct exchange_report {
 
 /* Gives the address at which this host answers now.  Returns false if it does not. */
 bool report_reached(struct address *out, const struct exchange_report *r, unsigned int slot);
-
-/* Who has used an invitation. */
-struct claim {
-	uint8_t digest[32];
-	struct member_keys keys;
-};
 
 /* What it has last heard from each member.  Every bit pattern is valid here too. */
 struct exchange_contacts {

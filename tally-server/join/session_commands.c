@@ -147,7 +147,7 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		return do_invite(s, fault);
 	if (is_offered(v, line, "pair")) {
 		screen_lend(&s->screen);
-		return pairing_invite(s->roles.role[0].now, s->minutes, fault);
+		return pairing_invite(&s->messages, s->roles.role[0].now, s->minutes, fault);
 	}
 	if (is_offered(v, line, "details"))
 		return do_details(s, fault);

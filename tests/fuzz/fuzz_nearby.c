@@ -29,7 +29,7 @@ static void answer_requests(const uint8_t *data, size_t len)
 	static const uint8_t SECRET[INVITATION_SECRET_BYTES] = { 1 };
 	static struct pairing p;
 	uint8_t request[PAIRING_MESSAGE_BYTES], answer[PAIRING_MESSAGE_BYTES];
-	uint32_t last;
+	const struct pairing_attempt *chosen = NULL;
 
 	memset(&p, 0, sizeof(p));
 	for (size_t at = 0; at < len; at += 1 + sizeof(request)) {
@@ -42,10 +42,10 @@ static void answer_requests(const uint8_t *data, size_t len)
 			pairing_commitment(request + 1, &run);
 		}
 		if (pairing_answer(&p, answer, run.newcomer, request, size) && answer[0] == PAIRING_SECRET)
-			must(p.chosen == &p.attempt[0] && p.chosen->run.newcomer[0] == data[at]);
+			must(chosen == &p.attempt[0] && chosen->run.newcomer[0] == data[at]);
 		must(p.attempts <= PAIRING_NONCES);
-		if (p.attempt[0].is_opened && p.tries == 0)
-			must(pairing_choose(&p, &last, pairing_digits(&p.attempt[0].run).first, SECRET) !=
+		if (p.attempt[0].is_opened && chosen == NULL)
+			must(pairing_choose(&p, &chosen, pairing_digits(&p.attempt[0].run).first, SECRET) !=
 			     ST_NOT_FOUND);
 	}
 }

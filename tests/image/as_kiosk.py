@@ -61,18 +61,11 @@ def it_pairs_as_a_voting_machine(town):
     town.invite(*town.trustees, town.second)
     town.trustees[0].sees("Step [56] of 9")
     anna.sees("Print this file now.*deleted from this computer")
-    anna.answers.update({"Whose computer is next": None, "type its six digits": None})
-    anna.type("pair")
-    anna.terminal.type(anna.sees(rf"(\d+)  {KIOSK[:10]}.*?is next")[1])
-    anna.sees("kalpis join --nearby")
+    town.begin_pairing()
     laptop.answer("Type a number", lambda: laptop.number_of("Join an election"))
-    digits = laptop.converse({"Paste the invitation": "", "number of your election": "1"},
-                             r"six digits: (\d+ \d+)")[1]
-    anna.terminal.type(digits)
+    anna.enter(laptop.converse({}, r"six digits: (\d+ \d+)")[1])
     laptop.answer("four digits", anna.sees(r"type these four: (\d+)")[1])
     laptop.shows("invitation has been accepted|Step [1-9] of 9")
-    if "is next" in anna.sees("To go on, press Enter|is next")[0]:
-        anna.terminal.type("")
     laptop.converse({"type same": lambda: compare(town), "they disappear": town.write_down_words,
                      "Secret words": lambda: town.words}, "To start it, type start")
     town.open_polls()

@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
 #include "common/base/thread.h"
+#include "common/desk/network.h"
 #include "common/net/client.h"
 #include "crypto/mem.h"
 #include "tally-server/join/exchange/exchange.h"
@@ -181,8 +182,49 @@ static bool call_in_child(struct call_result *out, const struct member *m,
 	return code == 0;
 }
 
-static enum status refuse(enum admission_verdict verdict, struct fault *fault)
+void admit_explain_silence(const struct invitation *i, bool has_route, bool was_heard,
+                           struct fault *fault)
 {
+	const struct address *at = &i->address;
+
+	if (!has_route && !network_is_numeric(at->host)) {
+		(void)fault_set(fault, ST_TIMEOUT, "this network does not know the name %s", at->host);
+		fault_next(fault, "Check the name, or use the computer's numeric address.");
+		return;
+	}
+	if (!has_route) {
+		(void)fault_set(fault, ST_TIMEOUT, "no network of this computer leads to %s", at->host);
+		fault_next(fault, "Connect both computers to one router, hotspot or VPN. Then run the same "
+		                  "command again.");
+		return;
+	}
+	(void)fault_set(fault, ST_TIMEOUT,
+	                i->is_spare ? FAULT_TEXT("no computer of your election answers at %s") :
+	                              FAULT_TEXT("the organiser's computer does not answer at %s"),
+	                at->host);
+	if (was_heard)
+		fault_why(fault, "Its broadcasts arrive here, so it is switched on and on this network. "
+		                 "Its firewall is the likely cause.");
+	else
+		fault_why(fault,
+		          "It may be switched off, behind a firewall, or on another network. All computers "
+		          "must be on one network, have public addresses, or share a VPN such as "
+		          "WireGuard. Guest Wi-Fi often keeps its computers apart; a phone's hotspot or "
+		          "your own router does not.");
+	fault_next(fault,
+	           "Check that it accepts connections on TCP ports %u to %u. Then run the same "
+	           "command again.",
+	           at->base, at->base + PORT_BLOCK - 1);
+}
+
+static enum status refuse(enum admission_verdict verdict, bool is_paired, struct fault *fault)
+{
+	if (is_paired && verdict == ADMISSION_EXPIRED) {
+		(void)fault_set(fault, ST_DENIED, "the four digits were typed too late");
+		fault_next(fault, "Ask the organiser to type pair again, and then run the same command "
+		                  "again. Type the four digits within two minutes.");
+		return ST_DENIED;
+	}
 	(void)fault_set(fault, ST_DENIED, "%s", fault_word(
 		verdict == ADMISSION_USED ? FAULT_TEXT("this invitation has already been used") :
 		verdict == ADMISSION_EXPIRED ? FAULT_TEXT("this invitation has expired") :
@@ -202,17 +244,7 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 
 	if (!call_in_child(&o, m, i) || !o.has_key ||
 	    ((i->is_spare || is_pinned(i, o.key)) && !o.has_admission)) {
-		(void)fault_set(fault, ST_TIMEOUT, i->is_spare ?
-		                FAULT_TEXT("no computer of your election answers at %s") :
-		                FAULT_TEXT("the organiser's computer does not answer at %s"),
-		                i->address.host);
-		fault_why(fault,
-		          "All computers must be on one network, have public addresses, or share a "
-		          "VPN such as WireGuard. Guest Wi-Fi often keeps its computers apart; a phone's "
-		          "hotspot or your own router does not.");
-		fault_next(fault, "Check that it is switched on and accepts connections on ports %u to %u. "
-		           "Then run the same command again.", i->address.base,
-		           i->address.base + PORT_BLOCK - 1);
+		admit_explain_silence(i, o.own_host[0] != '\0', false, fault);
 		return ST_TIMEOUT;
 	}
 	memcpy(own_host, o.own_host, sizeof(o.own_host));
@@ -226,7 +258,7 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 		return ST_DENIED;
 	}
 	if (a.verdict != ADMISSION_YES)
-		return refuse(a.verdict, fault);
+		return refuse(a.verdict, i->is_paired, fault);
 	m->slot = a.slot;
 	memcpy(m->workflow_id, a.workflow_id, sizeof(m->workflow_id));
 	memcpy(m->organiser.transport, o.key, sizeof(o.key));

@@ -30,4 +30,9 @@ bool admit_fetch_key(uint8_t out[static 32], const struct address *at);
 MUST_USE enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MAX + 1],
                                    const struct invitation *i, struct fault *fault);
 
+/* Sets the fault for an invitation's address that does not answer.  `has_route` is false if this
+ * computer could not even try.  `was_heard`: its broadcasts arrive. */
+void admit_explain_silence(const struct invitation *i, bool has_route, bool was_heard,
+                           struct fault *fault);
+
 #endif

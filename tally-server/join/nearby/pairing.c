@@ -59,7 +59,7 @@ static enum pairing_kind answer_commit(struct pairing *p, uint8_t out[static 32]
 {
 	struct pairing_attempt *a = find(p, run->newcomer, commitment);
 
-	if (a == NULL && (p->attempts == PAIRING_NONCES || p->chosen != NULL))
+	if (a == NULL && (p->attempts == PAIRING_NONCES || p->has_ended))
 		return PAIRING_REFUSED;
 	if (a == NULL) {
 		a = &p->attempt[p->attempts++];
@@ -79,14 +79,14 @@ static enum pairing_kind answer_open(struct pairing *p, uint8_t out[static 32],
 
 	memcpy(run->newcomer_nonce, nonce, sizeof(run->newcomer_nonce));
 	pairing_commitment(commitment, run);
-	if ((a = find(p, run->newcomer, commitment)) == NULL || (p->chosen != NULL && p->chosen != a))
+	if ((a = find(p, run->newcomer, commitment)) == NULL)
 		return PAIRING_REFUSED;
 	memcpy(a->run.newcomer_nonce, nonce, sizeof(a->run.newcomer_nonce));
 	a->is_opened = true;
-	if (p->chosen == NULL)
-		return PAIRING_WAIT;
-	memcpy(out, p->secret, sizeof(p->secret));
-	p->is_delivered = true;
+	a->is_answered = a->is_chosen || p->has_ended;
+	if (!a->is_chosen)
+		return p->has_ended ? PAIRING_REFUSED : PAIRING_WAIT;
+	memcpy(out, a->secret, sizeof(a->secret));
 	return PAIRING_SECRET;
 }
 
@@ -106,26 +106,36 @@ bool pairing_answer(struct pairing *p, uint8_t out[static PAIRING_MESSAGE_BYTES]
 	return true;
 }
 
-enum status pairing_choose(struct pairing *p, uint32_t *last, uint32_t first,
+enum status pairing_choose(struct pairing *p, const struct pairing_attempt **chosen, uint32_t first,
                            const uint8_t secret[static INVITATION_SECRET_BYTES])
 {
-	const struct pairing_attempt *found = NULL;
+	struct pairing_attempt *found = NULL;
 	unsigned int matches = 0;
 
-	if (p->chosen != NULL || p->tries == PAIRING_TRIES)
+	if (p->has_ended)
 		return ST_LIMIT;
-	p->tries++;
-	for (const struct pairing_attempt *a = p->attempt; a < p->attempt + p->attempts; a++)
+	for (struct pairing_attempt *a = p->attempt; a < p->attempt + p->attempts; a++)
 		if (a->is_opened && pairing_digits(&a->run).first == first) {
 			found = a;
 			matches++;
 		}
-	if (matches > 1)
-		p->tries = PAIRING_TRIES;
-	if (matches != 1)
-		return p->tries == PAIRING_TRIES ? ST_LIMIT : ST_NOT_FOUND;
-	p->chosen = found;
-	memcpy(p->secret, secret, sizeof(p->secret));
-	*last = pairing_digits(&found->run).last;
+	if (matches == 1 && found->is_chosen)
+		return ST_EXISTS;
+	if (matches != 1) {
+		p->has_ended = matches > 1 || ++p->tries == PAIRING_TRIES;
+		return p->has_ended ? ST_LIMIT : ST_NOT_FOUND;
+	}
+	p->tries = 0;
+	found->is_chosen = true;
+	memcpy(found->secret, secret, sizeof(found->secret));
+	*chosen = found;
 	return ST_OK;
+}
+
+bool pairing_is_awaited(const struct pairing *p)
+{
+	for (const struct pairing_attempt *a = p->attempt; a < p->attempt + p->attempts; a++)
+		if (a->is_opened && !a->is_answered)
+			return true;
+	return false;
 }

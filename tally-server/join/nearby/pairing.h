@@ -1,13 +1,13 @@
 /*
- * pairing.h: gives an invitation to a computer in the same room, by numeric comparison
+ * pairing.h: gives invitations to computers in the same room, by numeric comparison
  * (docs/spec/join.md, "Pairing").  This is the protocol alone; it has no sockets.
  *
  * The newcomer commits to a nonce, the organiser sends hers, and the newcomer opens.  Both derive
  * ten digits.  The organiser types six from the newcomer's screen, and the newcomer then types the
  * other four from hers.
  *
- * Invariant: the organiser sends at most PAIRING_NONCES nonces, and the invitation's secret only to
- * the one key whose digits she has typed.
+ * Invariant: one listener sends at most PAIRING_NONCES nonces, however many computers it pairs, and
+ * each secret only to the one key whose digits the organiser has typed for it.
  */
 #ifndef KALPIS_JOIN_NEARBY_PAIRING_H
 #define KALPIS_JOIN_NEARBY_PAIRING_H
@@ -18,7 +18,7 @@
 
 enum {
 	PAIRING_NONCES = 20,
-	PAIRING_TRIES = 3, /* to type the digits, on each side */
+	PAIRING_TRIES = 3, /* to type one computer's digits, on each side */
 	PAIRING_FIRST_DIGITS = 6,
 	PAIRING_LAST_DIGITS = 4,
 	PAIRING_MESSAGE_BYTES = 33 /* a kind, and 32 bytes */
@@ -30,7 +30,7 @@ enum pairing_kind {
 	PAIRING_NONCE = 3,  /* answer: the organiser's nonce */
 	PAIRING_WAIT = 4,   /* answer: zeros */
 	PAIRING_SECRET = 5, /* answer: the invitation's secret, and zeros */
-	PAIRING_REFUSED = 6 /* answer: zeros.  No nonce is left, or another computer was chosen */
+	PAIRING_REFUSED = 6 /* answer: zeros.  No nonce is left, or pairing has ended */
 };
 
 struct pairing_digits {
@@ -52,21 +52,25 @@ struct pairing {
 	struct pairing_attempt {
 		struct pairing_run run;
 		uint8_t commitment[32];
-		bool is_opened;
+		bool is_opened, is_chosen;
+		bool is_answered; /* it has fetched its secret, or its refusal */
+		uint8_t secret[INVITATION_SECRET_BYTES];
 	} attempt[PAIRING_NONCES];
 	size_t attempts;
-	unsigned int tries;
-	const struct pairing_attempt *chosen;
-	uint8_t secret[INVITATION_SECRET_BYTES];
-	bool is_delivered;
+	unsigned int tries; /* since the last match */
+	bool has_ended;     /* whoever has not been chosen is refused */
 };
 
 /* Answers a request from this CURVE key.  Returns false if it is invalid, and gets no answer. */
 bool pairing_answer(struct pairing *p, uint8_t out[static PAIRING_MESSAGE_BYTES],
                     const uint8_t key[static 32], const uint8_t *request, size_t len);
-/* Gives the secret to the one connection that has these first digits, and writes its last ones.
- * ST_NOT_FOUND: none has.  ST_LIMIT: the same, or several have, and she must begin again. */
-MUST_USE enum status pairing_choose(struct pairing *p, uint32_t *last, uint32_t first,
+/* Gives the secret to the one connection that has these first digits, and points *chosen at it.
+ * ST_NOT_FOUND: none has them.  ST_EXISTS: it was chosen before.  ST_LIMIT: that was the last try,
+ * or several have them, and pairing has ended. */
+MUST_USE enum status pairing_choose(struct pairing *p, const struct pairing_attempt **chosen,
+                                    uint32_t first,
                                     const uint8_t secret[static INVITATION_SECRET_BYTES]);
+/* Does a computer that shows digits still wait for its answer? */
+bool pairing_is_awaited(const struct pairing *p);
 
 #endif

@@ -24,6 +24,7 @@ enum {
 	ASK_MS = 500,
 	ANSWER_MS = 15000,
 	DELIVERY_MS = 20000,
+	FAREWELL_MS = 4 * ASK_MS,
 	CONNECTIONS = 32,
 	RATE = 4
 };
@@ -64,44 +65,75 @@ static enum status open_port(struct link **out, const struct member *m, struct f
 	return st;
 }
 
-/* A match is reported only once the newcomer has fetched the secret. */
+struct listener {
+	struct pairing pairing;
+	struct pairing_reply reply;
+	const struct pairing_attempt *chosen; /* by the last order; NULL if that was END */
+	uint64_t reply_by_ms;                 /* UINT64_MAX: no reply is owed */
+};
+
+static void obey(struct listener *l, const struct pairing_order *order)
+{
+	enum status st;
+
+	l->chosen = NULL;
+	l->reply.has_no_nonces = l->pairing.attempts == PAIRING_NONCES;
+	if (order->kind == PAIRING_ORDER_END) {
+		l->pairing.has_ended = true;
+		l->reply_by_ms = clock_mono_ms() + FAREWELL_MS;
+	} else if ((st = pairing_choose(&l->pairing, &l->chosen, order->first, order->secret)) ==
+	           ST_OK) {
+		l->reply.last = pairing_digits(&l->chosen->run).last;
+		l->reply_by_ms = clock_mono_ms() + DELIVERY_MS;
+	} else {
+		reply(&l->reply, st);
+	}
+}
+
+/* An order is done only once the newcomers whom it concerns have fetched their answers. */
+static void reply_if_due(struct listener *l)
+{
+	const bool is_done = l->chosen != NULL ? l->chosen->is_answered :
+	                                         !pairing_is_awaited(&l->pairing);
+
+	if (l->reply_by_ms == UINT64_MAX || (!is_done && clock_mono_ms() < l->reply_by_ms))
+		return;
+	reply(&l->reply, is_done ? ST_OK : ST_TIMEOUT);
+	l->reply_by_ms = UINT64_MAX;
+}
+
 static enum status accept_newcomers(struct link *link, const struct member *m,
                                     const struct datagram *offer)
 {
-	static struct pairing p;
-	static struct pairing_reply r;
-	uint64_t offer_at_ms = 0, delivery_ms = UINT64_MAX;
+	static struct listener l = { .reply_by_ms = UINT64_MAX };
+	uint64_t offer_at_ms = 0;
 	enum status st = ST_OK;
 
-	memcpy(p.key, m->own.transport, sizeof(p.key));
+	memcpy(l.pairing.key, m->own.transport, sizeof(l.pairing.key));
 	while (st == ST_OK || st == ST_TIMEOUT) {
 		uint8_t answer[PAIRING_MESSAGE_BYTES];
 		struct pairing_order order;
 		struct link_event e;
 
-		if (p.chosen == NULL && clock_mono_ms() >= offer_at_ms &&
+		if (!l.pairing.has_ended && clock_mono_ms() >= offer_at_ms &&
 		    ports_loopback(m->address.host) == NULL) {
 			broadcast_send(*offer, m->workflow_id);
 			offer_at_ms = clock_mono_ms() + OFFER_MS;
 		}
-		if (delivery_ms != UINT64_MAX && (p.is_delivered || clock_mono_ms() >= delivery_ms)) {
-			reply(&r, p.is_delivered ? ST_OK : ST_TIMEOUT);
-			delivery_ms = UINT64_MAX;
-		}
-		if ((st = link_poll(link, &e, OFFER_MS / 4)) != ST_OK)
+		/* Replying only after a pause lets the last answer leave before the process is ended. */
+		if ((st = link_poll(link, &e, OFFER_MS / 4)) != ST_OK || !l.pairing.has_ended ||
+		    clock_mono_ms() >= l.reply_by_ms)
+			reply_if_due(&l);
+		if (st != ST_OK)
 			continue;
-		if (e.kind == LINK_READ_REQUEST && pairing_answer(&p, answer, e.key, e.bytes, e.len))
+		if (e.kind == LINK_READ_REQUEST &&
+		    pairing_answer(&l.pairing, answer, e.key, e.bytes, e.len))
 			(void)link_reply(link, &e.token, answer, sizeof(answer)); /* it asks again */
 		if (e.kind != LINK_READABLE)
 			continue;
 		if (!take_order(&order))
 			return ST_OK;
-		r.has_no_nonces = p.attempts == PAIRING_NONCES;
-		if ((st = pairing_choose(&p, &r.last, order.first, order.secret)) == ST_OK)
-			delivery_ms = clock_mono_ms() + DELIVERY_MS;
-		else
-			reply(&r, st);
-		st = ST_OK;
+		obey(&l, &order);
 	}
 	return st;
 }
@@ -186,13 +218,18 @@ static enum status pair_with(const struct address *at)
 {
 	static struct pairing_reply r;
 	uint8_t secret[LINK_KEY_BYTES], value[32];
+	char own[ADDRESS_HOST_MAX + 1];
 	struct client *c = NULL;
 	unsigned int kind = 0;
 	uint32_t only;
 
 	link_keygen(r.run.newcomer, secret);
 	rng_bytes(r.run.newcomer_nonce, sizeof(r.run.newcomer_nonce));
-	if (admit_fetch_key(r.run.organiser, at) && client_open(&c, secret) == ST_OK &&
+	probe_own_host(own, at);
+	r.progress = own[0] == '\0'                       ? PAIRING_HAS_NOTHING :
+	             admit_fetch_key(r.run.organiser, at) ? PAIRING_HAS_KEY :
+	                                                    PAIRING_HAS_ROUTE;
+	if (r.progress == PAIRING_HAS_KEY && client_open(&c, secret) == ST_OK &&
 	    client_add(c, &only, CLIENT_READ, at, r.run.organiser) == ST_OK) {
 		pairing_commitment(value, &r.run);
 		if ((kind = ask(c, r.run.organiser_nonce, PAIRING_COMMIT, value)) == PAIRING_NONCE)

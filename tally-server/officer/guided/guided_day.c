@@ -7,10 +7,12 @@
 #include "common/base/file.h"
 #include "common/define/definition.h"
 #include "common/desk/checks.h"
+#include "common/member/role_program.h"
 #include "common/print/print.h"
 #include "common/prompt/platform.h"
 #include "common/text/text.h"
 #include "common/transport/network/comparison.h"
+#include "common/transport/network/paired.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
@@ -195,18 +197,31 @@ static enum status save_ceremony_record(const struct workspace *d, struct fault 
 	return st;
 }
 
+static bool needs_check_number(const struct workspace *d, const struct workflow_file *keys)
+{
+	const struct member_files *f = role_program_files();
+
+	return checks_officer(&d->transport, OFFICER_COMPARES_CHECK_NUMBER) &&
+	       !paired_is_computer(f->member, &f->roster,
+	                           slot_of_person(&d->people,
+	                                          people_machine(&d->people, keys->number)));
+}
+
 static enum status admit_machines(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
 	char name[LIMIT_TEXT_BYTES];
-	const bool compares = checks_officer(&d->transport, OFFICER_COMPARES_CHECK_NUMBER);
+	bool compares = false;
 	enum status st;
 
 	talk_say(TALK_PLAIN, "These voting machines have been set up:");
 	for (size_t i = 0; i < d->files.count; i++)
 		if (turn_is_new_machine(d, &d->files.items[i])) {
+			const bool has_number = needs_check_number(d, &d->files.items[i].is);
+
 			name_machine(name, &d->people, d->files.items[i].is.number);
-			if (compares)
+			compares |= has_number;
+			if (has_number)
 				talk_say(TALK_LIST, "    %s, check number %s", name,
 				         comparison_check_number(&d->files.items[i].is).text);
 			else

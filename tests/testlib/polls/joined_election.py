@@ -27,6 +27,7 @@ COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", 
 PATIENCE_S = int(os.environ.get("PATIENCE") or 240)
 PROMPT = re.compile(r"(?:^|\n)((?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))\Z")
 CODE = re.compile(r"".join(rf"^ +{line}\.  ([a-z ]+)\n" for line in range(1, 5)), re.M)
+SIX_DIGITS = r"six digits: (\d+ \d+).*?To stop, press Enter"
 # These prompts belong to reading the ballot, comparing, or a warning.
 NOT_COUNTED = ["For page", "To go on, press Enter", "type same"]
 
@@ -153,6 +154,7 @@ class Person:
         self.red = town.folder(f"red-{len(town.people)}")
         self.words = self.terminal = self.thread = self.trouble = None
         self.prompts, self.earlier, self.seen = [], "", 0
+        self.entries = []   # every line that this person has ended with Enter
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
@@ -165,6 +167,7 @@ class Person:
 
     def start(self, *words):
         self.earlier, self.seen = self.earlier + self.screen, 0
+        self.entries.append(f"kalpis {words[0]}")
         self.terminal = Terminal(self.computer.command(*words))
         self.thread = threading.Thread(target=self.answer_all, args=[self.terminal], daemon=True)
         self.thread.start()
@@ -190,7 +193,13 @@ class Person:
                 self.trouble = f"{self.name} cannot answer {question!r}: {error!r}"
                 return
             if text is not None:
+                self.entries.append(question)
                 terminal.type(text)
+
+    def enter(self, line):
+        """Answers a prompt that was left waiting."""
+        self.entries.append(line)
+        self.terminal.type(line)
 
     def fingerprint(self):
         return self.report()["election"]["fingerprint"]
@@ -235,7 +244,7 @@ class Person:
         wait_for(lambda: f"the view of {self.name}:\n{self.screen[-2500:]}", is_ready,
                  PATIENCE_S, 0.02)
         self.prompts.append(word)
-        self.terminal.type(word)
+        self.enter(word)
 
     def follow(self, word):
         self.sees(f"type: {word}\n")
@@ -347,23 +356,40 @@ class Town:
         for person in people or [*others, self.kiosk]:
             person.join(self.invitation(person.name))
 
-    def pair(self, *people, options=()):
-        """The organiser types `pair`, and each side types the digits on the other's screen."""
+    def begin_pairing(self):
+        """Returns the addresses that the organiser's screen offers."""
         anna = self.organiser
-        anna.answers.update({"Whose computer is next": None, "type its six digits": None})
+        anna.answers["type its six digits"] = None
         anna.type("pair")
-        for person in people:
-            person.answers.update({"number of your election": None, "shows four digits": None})
-            anna.terminal.type(anna.sees(rf"(\d+)  {person.name[:10]}.*?is next")[1])
-            anna.sees("kalpis join --nearby")
-            person.join(*options)
-            if not options:
-                person.terminal.type(person.sees(r"(\d)  Town election.*?an invitation")[1])
-            anna.terminal.type(person.sees(r"six digits: (\d+ \d+).*?To stop, press Enter")[1])
-            person.terminal.type(anna.sees(r"type these four: (\d+)")[1])
+        return re.findall(r"--nearby (\S+:\d+)", anna.sees("Everybody in this room.*?type: end")[0])
+
+    def connect(self, person, *address):
+        person.answers["shows four digits"] = None
+        person.join("--nearby", *address)
+
+    def exchange_digits(self, digits):
+        """The organiser goes down her list. `digits` has the six that each person shows."""
+        anna = self.organiser
+        for _ in range(len(digits)):
+            while True:
+                asked = " ".join(anna.sees(r"([^\n]*): type its six digits > ")[1].split())
+                if person := next((p for p in digits if p.name == asked), None):
+                    break
+                anna.enter("")
+            anna.enter(digits[person])
+            last = anna.sees(r"type these four: (\d+)")[1]
+            person.sees("shows four digits.*?press Enter > ")
+            person.enter(last)
             person.sees("invitation has been accepted")
-        if "is next" in anna.sees("To go on, press Enter|is next")[0]:
-            anna.terminal.type("")
+        if "six digits" in anna.sees("type its six digits > |given its four digits")[0]:
+            anna.enter("end")
+
+    def pair(self, *people, options=()):
+        """Everybody connects at once, and each side types the digits on the other's screen."""
+        self.begin_pairing()
+        for person in people:
+            self.connect(person, *options)
+        self.exchange_digits({p: p.sees(SIX_DIGITS)[1] for p in people})
 
     def open_polls(self):
         self.trustees[-1].sees("type: open")
