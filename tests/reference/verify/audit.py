@@ -22,10 +22,11 @@ CHECK_OF = {rules.GENESIS: "blocks", rules.COMMIT: "ceremony", rules.DEAL: "cere
             rules.ROLL: "roll", rules.DEVICE: "roll", rules.OPEN: "phases", rules.CLOSE: "phases",
             rules.END: "phases", rules.BALLOT: "ballots", rules.TEST: "tests",
             rules.CLOSING: "closings", rules.SHARE: "shares", rules.RESULT: "result",
-            **dict.fromkeys((*rules.REPORTS, rules.REPORT), "reports"),
+            **dict.fromkeys((*rules.REPORTS, rules.REPORT, rules.STATEMENT), "reports"),
             **dict.fromkeys((rules.MIXERS, rules.MIX), "shares"),
             **dict.fromkeys((rules.ROLL_CHANGE, rules.CARD_CHANGE), "roll"),
-            **dict.fromkeys((rules.EXTEND, rules.NOTICE, rules.CANCEL, rules.DECISION), "phases")}
+            **dict.fromkeys((rules.EXTEND, rules.NOTICE, rules.CANCEL, rules.DECISION,
+                             rules.NEXT_VOTE), "phases")}
 FATES = ("published", "withheld", "called off")
 STATES = {**dict.fromkeys(formats.FORMATS, LaterState), 1: format1.State1}
 
@@ -64,6 +65,8 @@ class Audit:
         except Missing as e:
             self.missing = dict.fromkeys(CHECKS, "not looked at")
             self.missing[self.check] = str(e)
+            if self.check == "fingerprint":    # hall.md 5.5: the manifest is valid
+                del self.missing["manifest"]
         self.verdict, self.where = ("cannot tell" if self.missing else "yes"), ""
         for check in CHECKS:
             if check in self.missing:
@@ -118,6 +121,11 @@ class Audit:
         self._at("fingerprint")
         if self.fingerprint is None:
             self.missing["fingerprint"] = "no fingerprint was given"
+        elif self.m.previous and poster.matches(self.fingerprint, self.m.previous.first) and \
+                not poster.matches(self.fingerprint, self.m.id):
+            raise Missing(f"this archive only claims to be vote {self.m.previous.number} of the "
+                          "meeting whose first vote has that fingerprint; verify the vote before "
+                          "it, and give the fingerprint on its next-vote line")
         else:
             require(poster.matches(self.fingerprint, self.m.id), "it is another election")
             self.counts["fingerprint"] = 1

@@ -3,8 +3,8 @@ Detects an election's format, and parses its manifest (formats-files.md 2.13, 3.
 """
 import re
 
-from . import (card_changes, claims, contests, deadlines, details, gateways, limits, manifest_slate,
-               paper_ballots)
+from . import (card_changes, claims, contests, deadlines, details, gateways, limits, manifest_hall,
+               manifest_slate, paper_ballots)
 from .count import RULES
 from .errors import Missing, Refused, require
 from .manifest import MARKED, TYPES, Manifest, canonical, number, one_of, parse
@@ -43,6 +43,7 @@ class LaterManifest(Manifest):
         claims.check(self, value)
         paper_ballots.read(self, value)
         manifest_slate.read(self, value)
+        manifest_hall.read(self, value)
 
     def root(self, unit):   # the last unit along `merge_into`
         while self.units[unit][2] is not None:

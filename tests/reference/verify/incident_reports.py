@@ -11,6 +11,7 @@ from .errors import Refused, require
 from .hashing import h, sha256, u8
 from .reports import (BREACH, FALSE_MESSAGE, KINDS, TRUSTEE, TWO_FATES,
                       Reports, read_party, read_text)
+from .rules import TYPES
 
 REPORT, ALONE = 25, (6, 9, 12, 13, 16, 21, 24)   # types; ALONE: may not share a block
 REPORT_TEXT = 6                                # a record type; attachments have type 7
@@ -58,6 +59,8 @@ class IncidentReports(Reports):
 
     def __init__(self, manifest):
         super().__init__(manifest)
+        if manifest.format >= 9:               # formats-evidence.md 2.1
+            self.TYPES = TYPES[manifest.kinds]
         self.texts, self.attachments = {}, {}  # by the report's id; by SHA-256
         self.last = b""                        # the previous record's sort key
 

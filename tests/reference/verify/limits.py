@@ -33,6 +33,7 @@ BLOCK_BYTES = 2**20
 BLOCK_ITEMS = 4096
 REPORT_TEXT = 512
 NOTICES = 64  # notices whose texts are kept, including candidates' names
+STATEMENTS = 16
 COMPLAINTS = 16
 INCIDENTS = 64
 EVIDENCE_BY = 32

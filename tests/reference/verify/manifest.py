@@ -260,6 +260,7 @@ class Manifest:
     format, CONTEST = 1, Contest
     OPTIONAL = ("belenios",)
     vacant_keys = frozenset()
+    has_hall, previous = False, None
     KEYS = ("format", "title", "languages", "suite", "threshold", "trustees", "registrar",
             "officer", "rehearsal", "revote", "weights_reveal", "publish_min", "tests_per_kiosk",
             "dkg_min_minutes", "batch_min", "batch_wait_ms", "units", "contests", "styles")
@@ -274,7 +275,7 @@ class Manifest:
                           "and let belenios-tool verify it")
         one_of(value["suite"], ("ristretto255",), "suite")
         require("belenios" not in value, "a native election names authorities of Belenios")
-        self.id = sha256(data)
+        self.id, self.value = sha256(data), value
         self._settings(value)
         self._parties(value)
         self._units(value)
@@ -301,6 +302,8 @@ class Manifest:
     @property
     def kinds(self):
         """Whose types of transactions it has (rules.TYPES)."""
+        if self.has_hall:
+            return "mixed hall" if self.has_mixed else "hall"
         return "mixed" if self.has_mixed else self.format
 
     def leader(self, view):

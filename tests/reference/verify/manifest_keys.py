@@ -16,6 +16,7 @@ KEYS = (
                          "members_close")),
     ("election", 7, (), ("logo",)),
     ("election", 8, (), ("uncontested", "if_declined")),
+    ("election", 9, (), ("hall", "paper_record", "previous")),
     # These are in the order of the reasons' codes (protocol.md 7.24).
     ("card_changes", 2, ("lost", "proxy_given", "proxy_withdrawn"), ()),
     ("card_changes", 4, (), ("added",)),
@@ -37,6 +38,9 @@ KEYS = (
     ("option", 8, (), ("person",)),
     ("uncontested", 8, ("id", "title", "seats", "options"), ("before", "description", "link")),
     ("unopposed", 8, ("id", "name"), ("person", "description", "link")),
+    ("hall", 9, ("officials",), ()),
+    ("previous", 9, ("number", "first", "before", "draft"), ("run_off",)),
+    ("run_off", 9, ("vote", "posts"), ()),
 )
 
 

@@ -16,16 +16,18 @@ from .manifest import MAX_SUM, text
 
 (GENESIS, COMMIT, DEAL, COMPLAIN, CONFIRM, ADVANCE, ROLL, DEVICE, OPEN, BALLOT, TEST, CLOSE, END,
  CLOSING, SHARE, RESULT, EVIDENCE, COMPLAINT, INCIDENT, ROLL_CHANGE, CARD_CHANGE, EXTEND, NOTICE,
- CANCEL, REPORT, DECISION, MIXERS, MIX) = range(1, 29)
+ CANCEL, REPORT, DECISION, MIXERS, MIX, STATEMENT, NEXT_VOTE) = range(1, 31)
 NAMES = ("", "genesis", "dkg-commit", "dkg-deal", "dkg-complain", "dkg-confirm", "advance", "roll",
          "device", "open", "ballot", "test", "close", "end", "kiosk-closing", "share", "result",
          "evidence", "complaint", "incident", "roll-change", "card-change", "extend", "notice",
-         "cancel", "report", "decision", "mixers", "mix")
+         "cancel", "report", "decision", "mixers", "mix", "statement", "next-vote")
 # By format.
 _WITHOUT_EVIDENCE = (*range(GENESIS, RESULT + 1), *range(ROLL_CHANGE, DECISION + 1))
-FORMATS = range(1, 9)                          # all that this verifier knows
+FORMATS = range(1, 10)                         # all that this verifier knows
 TYPES = {**dict.fromkeys(FORMATS, _WITHOUT_EVIDENCE), 1: range(GENESIS, INCIDENT + 1),
-         "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX)}
+         "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX),
+         "hall": (*_WITHOUT_EVIDENCE, STATEMENT, NEXT_VOTE),
+         "mixed hall": (*_WITHOUT_EVIDENCE, MIXERS, MIX, STATEMENT, NEXT_VOTE)}
 REPORTS = (EVIDENCE, COMPLAINT, INCIDENT)
 (P_COMMIT, P_DEAL, P_COMPLAIN, P_CONFIRM, P_ENROLMENT, P_OPEN, P_CLOSED, P_ENDED, P_FINAL,
  P_FAILED) = range(1, 11)

@@ -1,15 +1,17 @@
 """What signatures cover, and the signatures of officials (protocol.md 5.1, 5.5)."""
 from .errors import require
 from .reports import read_flag
-from .rules import (ADVANCE, CANCEL, COMMIT, COMPLAIN, DEAL, DECISION, DEVICE, NOTICE, REPORT, ROLL,
-                    ROLL_CHANGE, State)
+from .rules import (ADVANCE, CANCEL, COMMIT, COMPLAIN, DEAL, DECISION, DEVICE, NEXT_VOTE, NOTICE,
+                    REPORT, ROLL, ROLL_CHANGE, STATEMENT, State)
+
+WITHOUT_Y = (NOTICE, CANCEL, REPORT, DECISION, STATEMENT, NEXT_VOTE)
 
 
 class Signers(State):
     def y_in(self, kind):
         """5.1: the election key Y, as far as this transaction's signature covers it."""
         is_early = self.m.format > 2 and kind in (COMPLAIN, ROLL, ROLL_CHANGE, DEVICE)
-        return b"" if is_early or kind in (NOTICE, CANCEL, REPORT, DECISION) else self.y
+        return b"" if is_early or kind in WITHOUT_Y else self.y
 
     def context(self, kind):
         """5.1: the context that a signature on this kind of transaction covers."""

@@ -16,18 +16,22 @@ from .paper_ballots import PaperBallots
 from .roll_changes import RollChanges
 from .rounds import CeremonySteps, Rounds
 from .rules import (ADVANCE, BALLOT, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMMIT, COMPLAIN, DEAL,
-                    DECISION, DEVICE, END, EXTEND, MIX, MIXERS, NONE, NOTICE, OPEN, P_COMPLAIN,
-                    REPORT, RESULT, ROLL, ROLL_CHANGE, SHARE, TEST, bits)
+                    DECISION, DEVICE, END, EXTEND, MIX, MIXERS, NEXT_VOTE, NONE, NOTICE, OPEN,
+                    P_COMPLAIN, REPORT, RESULT, ROLL, ROLL_CHANGE, SHARE, STATEMENT, TEST, bits)
 from .signers import Signers
+from .statements import Statements
+
+RUNS_WITH = {DECISION: NOTICE, NEXT_VOTE: NOTICE, STATEMENT: REPORT}   # they share a running hash
 
 
 class LaterState(PaperBallots, CardChanges, RollChanges, Gateways, Deadlines, Notices, Counting,
-                 CeremonySteps, Signers):
+                 CeremonySteps, Statements, Signers):
     PHASES = {COMMIT: (1,), DEAL: (2,), COMPLAIN: (3, 5), ADVANCE: (1, 2, 3), ROLL: (5,),
               ROLL_CHANGE: (5,), DEVICE: (5, 6), OPEN: (5,), CARD_CHANGE: (6,), EXTEND: (6,),
               BALLOT: (6, 7), CLOSE: (6,), TEST: (7,), END: (7,), CLOSING: (7, 8), SHARE: (8,),
               RESULT: (8,), NOTICE: range(1, 8), CANCEL: range(1, 8), DECISION: (9, 11),
-              REPORT: range(1, 12), MIXERS: (8,), MIX: (8,)}
+              REPORT: range(1, 12), MIXERS: (8,), MIX: (8,), STATEMENT: (7, 8, 9),
+              NEXT_VOTE: (9, 11)}
     PHASE_CHANGES = (ADVANCE, OPEN, CLOSE, END, CANCEL, RESULT)
     ALONE = (*PHASE_CHANGES, CARD_CHANGE, MIXERS)   # may not share a block
     CEREMONY, REPORTS = Rounds, IncidentReports
@@ -46,15 +50,16 @@ class LaterState(PaperBallots, CardChanges, RollChanges, Gateways, Deadlines, No
 
     def apply(self, tx):
         super().apply(tx)
-        run = NOTICE if tx.kind == DECISION else tx.kind
+        run = RUNS_WITH.get(tx.kind, tx.kind)
         if run in self.running:
             self.running[run] = h("run", self.running[run], tx.id)
 
     def handler(self, kind):
         return {ROLL_CHANGE: self._roll_change, CARD_CHANGE: self._card_change,
                 EXTEND: self._extend, NOTICE: self._notice, CANCEL: self._cancel,
-                DECISION: self._decision, MIXERS: self._mixers,
-                MIX: self._mix}.get(kind) or super().handler(kind)
+                DECISION: self._decision, MIXERS: self._mixers, MIX: self._mix,
+                STATEMENT: self._statement,
+                NEXT_VOTE: self._next_vote}.get(kind) or super().handler(kind)
 
     def rest(self):
         """7.12: the hash of the fields that format 1 does not have."""
