@@ -218,6 +218,12 @@ static void approve(unsigned int trustee, uint8_t *tx, size_t len)
 	assert_int_equal(guided_approve(guided_user(g, trustee, false), &p, &fault), ST_OK);
 }
 
+static bool has_approval(unsigned int trustee)
+{
+	return file_set_find(&g->workspace.files, WORKFLOW_FILE_APPROVAL, PERSON_TRUSTEE, trustee) !=
+	       NULL;
+}
+
 /* The chain would also accept an `end` that names a further kiosk, for which another anchor stands
  * in here. */
 static void one_trustee_cannot_split_the_approvals_of_the_end(void **state)
@@ -232,7 +238,9 @@ static void one_trustee_cannot_split_the_approvals_of_the_end(void **state)
 	scene.accepts_any_proposal = true;
 	tx[1] ^= 1;
 	approve(2, tx, len);
-	assert_int_equal(turn_count(&g->workspace, TX_END), 1);
+	guided_refresh(g);
+	assert_true(has_approval(1));
+	assert_false(has_approval(2));
 }
 
 static void one_proposal_to_mix_again_leaves_the_mixer_its_turn(void **state)
