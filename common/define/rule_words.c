@@ -29,6 +29,34 @@ static void say(char out[static RULE_WORDS_TEXT], const char *format, ...)
 	va_end(args);
 }
 
+const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
+                          const char *language)
+{
+	const struct quorum_share s = rule->needed_share;
+
+	out[0] = '\0';
+	if (rule->needed != NEEDED_OTHER)
+		say(out, "%s", words_in(language, RULE_NEEDED_WORDS[rule->needed]));
+	else
+		say(out,
+		    s.is_more_than ? words_in(language, "more than %u/%u") :
+		                     words_in(language, "at least %u/%u"),
+		    s.numerator, s.denominator);
+	return out;
+}
+
+const char *rule_abstention(const struct manifest_contest *c, const char *language)
+{
+	if (!c->has_outcome || c->outcome.needed == NEEDED_MOST || manifest_is_ranked(c) ||
+	    (!c->blank && c->min > 0))
+		return "";
+	/* Without a blank vote, a ballot with nothing chosen is among the votes cast. */
+	return c->blank && c->outcome.base == BASE_VOTES ?
+	           words_in(language, "Leaving it blank is an abstention, and counts neither for nor "
+	                              "against.") :
+	           words_in(language, "Leaving it blank has the same effect as a vote against.");
+}
+
 static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
                        const char *l)
 {
@@ -39,14 +67,10 @@ static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_ru
 		[BASE_ROLL] = WORDS("of all eligible voters"),
 	};
 	bool is_most = rule->needed == NEEDED_MOST;
-	const struct quorum_share s = rule->needed_share;
-	char fraction[RULE_WORDS_TEXT];
+	char share[RULE_WORDS_TEXT];
 
-	(void)snprintf(fraction, sizeof(fraction), s.is_more_than ? words_in(l, "more than %u/%u") :
-	               words_in(l, "at least %u/%u"), s.numerator, s.denominator);
-	say(out, words_in(l, "The rule: %s%s%s."),
-	    rule->needed == NEEDED_OTHER ? fraction : words_in(l, RULE_NEEDED_WORDS[rule->needed]),
-	    is_most ? "" : " ", is_most ? "" : words_in(l, OF[rule->base]));
+	say(out, words_in(l, "The rule: %s%s%s."), rule_majority(share, rule, l), is_most ? "" : " ",
+	    is_most ? "" : words_in(l, OF[rule->base]));
 }
 
 const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,

@@ -12,6 +12,12 @@ enum { RULE_WORDS_TEXT = 1024, RULE_SENTENCE_TEXT = 2048 };
 /* The English name of each enum outcome_needed, such as "two thirds", for words_in to translate. */
 extern const char *const RULE_NEEDED_WORDS[];
 
+/* Names the rule's majority: "more than half", "at least 3/5". Returns out. */
+const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
+                          const char *language);
+/* Tells a voter what abstaining does. Returns "" if the contest has no majority, or if the voter
+ * must choose. */
+const char *rule_abstention(const struct manifest_contest *c, const char *language);
 /* Describes the rule: "The rule: more than half of the votes cast. Seats: 3."  Returns "" if the
  * contest has no rule or has a budget, and only the number of seats if it has party lists;
  * rule_sentence describes budgets and lists. */

@@ -471,8 +471,9 @@ void pages_result(const struct election *e)
 		result_notices(&lines, c, l);
 		result_explain_rules(&lines, c, l);
 		talk_say(TALK_LIST, "%s: %s", result_title(c, l).text, result_headline(text, c, l));
+		result_contest_decisions(&lines, c, l);
 	}
-	result_decisions(&lines, r, l);
+	result_election_decisions(&lines, r, l);
 	result_free(r);
 }
 

@@ -240,18 +240,22 @@ const char *result_events_effect(char out[static RESULT_TEXT], const struct resu
 static void name_contests(const struct result_sentences *to, const struct result *r, uint64_t set,
                           const char *introduction, struct result_locale l)
 {
-	enum { TITLES_PER_PARAGRAPH = 4 };   /* the longest titles of all lists fit in RESULT_TEXT */
+	enum { LIST_BYTES = 3 * sizeof(struct bidi_text) }; /* all lists then fit in RESULT_TEXT */
+	size_t bytes = 0;
 
 	if (set != 0)
 		say(to, "effect", "%s", introduction);
-	for (unsigned int n = 1; set != 0; n++) {
+	while (set != 0) {
 		const struct result_contest *c = &r->contests[__builtin_ctzll(set)];
 
 		set &= set - 1;
 		say(to, "effect", set != 0 ? words_in(l.tag, "“%s”,") : words_in(l.tag, "“%s”."),
 		    result_title(c, l).text);
-		if (n % TITLES_PER_PARAGRAPH == 0 && set != 0)
+		bytes += strlen(result_title(c, l).text) + strlen("“”, ");
+		if (bytes > LIST_BYTES && set != 0) {
 			end_paragraph(to);
+			bytes = 0;
+		}
 	}
 }
 
@@ -283,6 +287,32 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any outcome."));
 	else if (with[EFFECT_NONE] != 0)
 		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any other outcome."));
+	end_paragraph(to);
+}
+
+void result_events_brief(const struct result_sentences *to, const struct result *r,
+                         struct result_locale l)
+{
+	char cases[STATED_TEXT];
+
+	if (stated_has_losses(&r->stated) || result_doubt_is_unbounded(r)) {
+		result_events_conclusion(to, r, l);
+		return;
+	}
+	if (r->contests_len == 0 || !result_has_doubt(r))
+		return;
+	name_cases(cases, r, l.tag);
+	if (strcmp(cases, words_in(l.tag, "paper ballots")) == 0 && r->papers_received > 0)
+		say(to, NULL,
+		    words_count(l.tag, "%u member voted on paper, as the result page explains.",
+		                "%u members voted on paper, as the result page explains.",
+		                r->papers_received),
+		    r->papers_received);
+	else
+		say(to, NULL,
+		    words_in(l.tag, "The result page says whether this election’s special cases (%s) "
+		                    "could have changed an outcome."),
+		    cases);
 	end_paragraph(to);
 }
 

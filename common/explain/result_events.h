@@ -34,6 +34,10 @@ enum result_effect result_events_effect_of(const struct result_contest *c);
 /* The one statement on all outcomes. It is empty unless something raises the question. */
 void result_events_conclusion(const struct result_sentences *to, const struct result *r,
                               struct result_locale l);
+/* For members' mail: one sentence that points to the page. If ballots may be missing, or there is
+ * no bound on the effect, it is the whole statement. */
+void result_events_brief(const struct result_sentences *to, const struct result *r,
+                         struct result_locale l);
 /* The warning beside a contest's winners. It is "" unless the effect is EFFECT_UNBOUNDED. */
 const char *result_events_effect(char out[static RESULT_TEXT], const struct result_contest *c,
                                  const char *tag);

@@ -287,6 +287,18 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 	}
 }
 
+void result_explain_unsettled(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l)
+{
+	if (!c->has_outcome || c->is_annulled)
+		return;
+	if (c->outcome.kind == OUTCOME_NO_QUORUM && !result_is_motion(c))
+		result_explain_quorum(to, c, l);
+	if (c->outcome.kind == OUTCOME_DEPENDS)
+		explain_needed(to, c, l);
+	end_paragraph(to);
+}
+
 /* --- unusual winners ------------------------------------------------------------------------- */
 
 /* Did any ballot contribute to this elected option's seat? */
@@ -450,6 +462,7 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 	result_explain_count(&sentences, c, l);
 	result_explain_ties(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
+	result_explain_next(&sentences, c, l);
 }
 
 void result_explain_rules(const struct result_lines *to, const struct result_contest *c,
@@ -460,8 +473,24 @@ void result_explain_rules(const struct result_lines *to, const struct result_con
 
 	if (!c->contest->is_uncontested)
 		explain_rules(&sentences, c, l);
+	result_explain_unsettled(&sentences, c, l);
 	result_explain_lots(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
+	result_explain_next(&sentences, c, l);
+}
+
+void result_explain_outcome(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	result_explain_unsettled(to, c, l);
+	if (c->has_outcome && !c->is_annulled)
+		result_explain_winners(to, c, l);
+	if (c->has_outcome && !c->is_annulled && c->outcome.kind == OUTCOME_DECIDED) {
+		result_explain_lots(to, c, l);
+		result_explain_last_seat(to, c, l);
+		result_explain_vacancies(to, c, l);
+	}
+	result_explain_next(to, c, l);
 }
 
 void result_outcome_notes(const struct result_lines *to, const struct result_contest *c,
@@ -470,16 +499,8 @@ void result_outcome_notes(const struct result_lines *to, const struct result_con
 	struct result_paragraph p;
 	const struct result_sentences sentences = result_paragraphs(&p, to);
 
-	if (!c->has_outcome || c->is_annulled)
-		return;
-	result_explain_winners(&sentences, c, l);
-	if (c->outcome.kind == OUTCOME_NO_QUORUM && result_elects_people(c))
-		result_explain_quorum(&sentences, c, l);
-	if (c->outcome.kind != OUTCOME_DECIDED)
-		return;
-	result_explain_lots(&sentences, c, l);
-	result_explain_last_seat(&sentences, c, l);
-	result_explain_vacancies(&sentences, c, l);
+	result_contest_decisions(to, c, l);
+	result_explain_outcome(&sentences, c, l);
 }
 
 void result_remarks(const struct result_lines *to, const struct result *r, struct result_locale l)

@@ -23,6 +23,10 @@ struct result_sentences {
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l);
 
+/* The sentences of result_outcome_notes, without the decisions. */
+void result_explain_outcome(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l);
+
 /* The end of result_explain: the order of election, who was passed over, and vacant seats. */
 void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l);
@@ -39,6 +43,17 @@ void result_explain_last_seat(const struct result_sentences *to, const struct re
 /* Each seat that is not filled, and why. The outcome must be OUTCOME_DECIDED. */
 void result_explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
                               struct result_locale l);
+
+/* Part of result_explain_vacancies: the votes that nobody reached, and what they are a share of. */
+void result_explain_majority(const struct result_sentences *to, const struct result_contest *c,
+                             struct result_locale l);
+/* For views without result_explain_count: why the count decided nothing, if the headline does not
+ * say. */
+void result_explain_unsettled(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l);
+/* What follows an outcome that leaves something open. It comes after the reasons. */
+void result_explain_next(const struct result_sentences *to, const struct result_contest *c,
+                         struct result_locale l);
 
 /* The first three parts of result_explain. */
 void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,

@@ -207,10 +207,12 @@ void result_explain_vacancies(const struct result_sentences *to, const struct re
 		end_paragraph(to);
 		explain_preferred(to, c, l);
 	}
+	result_explain_majority(to, c, l);
 	if (vacant > 0)
 		say(to, "vacant",
 		    words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.", vacant), vacant);
-	if (result_elects_people(c))
+	/* A later count may have given the seat to somebody else. */
+	if (result_elects_people(c) && result_is_current(c))
 		explain_decisions(to, c, l);
 	end_paragraph(to);
 }

@@ -202,6 +202,16 @@ static bool is_motion(const struct result_contest *c, struct result_locale l)
 	return find_yes_option(c, l) != MANIFEST_NONE;
 }
 
+bool result_is_motion(const struct result_contest *c)
+{
+	return is_motion(c, (struct result_locale){ 0 });
+}
+
+bool result_is_current(const struct result_contest *c)
+{
+	return c == &c->result->contests[c->index];
+}
+
 bool result_is_carried(const struct result_contest *c, struct result_locale l)
 {
 	return is_motion(c, l) && c->option[find_yes_option(c, l)].status == RESULT_ELECTED;
@@ -217,7 +227,7 @@ bool result_elects_people(const struct result_contest *c)
 	const struct outcome_rule *rule = &c->contest->outcome;
 
 	return !result_has_things(c) && rule->budget.amount == 0 &&
-	       rule->apportion.method == METHOD_NONE && !is_motion(c, (struct result_locale){ 0 });
+	       rule->apportion.method == METHOD_NONE && !result_is_motion(c);
 }
 
 const char *result_label(const struct result_contest *c, uint16_t option, struct result_locale l)
@@ -738,14 +748,33 @@ void result_notices(const struct result_lines *to, const struct result_contest *
 	}
 }
 
-void result_decisions(const struct result_lines *to, const struct result *r,
-                      struct result_locale l)
+void result_contest_decisions(const struct result_lines *to, const struct result_contest *c,
+                              struct result_locale l)
+{
+	const struct result *r = c->result;
+	char text[RESULT_TEXT];
+	const struct draft t = begin(text, c, l);
+	struct election_notice d;
+
+	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++) {
+		if (d.contest != c->index || !result_is_current(c))
+			continue;
+		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
+		flush(&t, to);
+	}
+}
+
+/* Lists the decisions, except those on the contests below index `first`. */
+static void list_decisions(const struct result_lines *to, const struct result *r, uint16_t first,
+                           struct result_locale l)
 {
 	char text[RESULT_TEXT];
 	const struct draft t = begin(text, NULL, l);
 	struct election_notice d;
 
 	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++) {
+		if (d.contest < first)
+			continue;
 		if (d.contest != AMEND_WHOLE) {
 			const char *title = r->manifest->contests[d.contest].title.in[l.names];
 			const char *mark = strrchr(title, '?');
@@ -755,4 +784,15 @@ void result_decisions(const struct result_lines *to, const struct result *r,
 		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
 		flush(&t, to);
 	}
+}
+
+void result_election_decisions(const struct result_lines *to, const struct result *r,
+                               struct result_locale l)
+{
+	list_decisions(to, r, r->posts_len, l);
+}
+
+void result_decisions(const struct result_lines *to, const struct result *r, struct result_locale l)
+{
+	list_decisions(to, r, 0, l);
 }

@@ -39,6 +39,9 @@ const struct result_contest *result_post(const struct result *r, uint16_t positi
 bool result_has_things(const struct result_contest *c);
 /* Does the contest fill seats with people, as opposed to a motion, things, projects or lists? */
 bool result_elects_people(const struct result_contest *c);
+bool result_is_motion(const struct result_contest *c);
+/* Is this the contest's last count, and not one that a decline has replaced? */
+bool result_is_current(const struct result_contest *c);
 /* Is the contest a motion that was carried? */
 bool result_is_carried(const struct result_contest *c, struct result_locale l);
 
@@ -73,8 +76,9 @@ const char *result_labelled_name(char out[static RESULT_TEXT], const struct resu
 /* States the outcome: "Ada Lovelace is elected". */
 const char *result_headline(char out[static RESULT_TEXT], const struct result_contest *c,
                             struct result_locale l);
-/* Emits what must accompany a headline in every view: any winners for whom it had no room, each
- * tie and lot, and each seat that is not filled. A plain win has none of these. */
+/* Emits what must accompany a headline in every view: the contest's decisions, any winners for
+ * whom it had no room, each tie and lot, each seat that is not filled, and the next step. A plain
+ * win has none of these. */
 void result_outcome_notes(const struct result_lines *to, const struct result_contest *c,
                           struct result_locale l);
 /* States the margin: "Ada Lovelace is 412 votes ahead of Alan Turing. That is 7.0 percentage
@@ -104,7 +108,13 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 /* Emits the contest's corrections, withdrawals and call-off: "Withdrawn (Ada Lovelace): ..." */
 void result_notices(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
-/* The decisions of the whole election: "Mayor. Tie settled (Ada Lovelace): ..." */
+/* The decisions that stand directly below a contest's headline: "Tie settled (Ada): ..." */
+void result_contest_decisions(const struct result_lines *to, const struct result_contest *c,
+                              struct result_locale l);
+/* The other decisions: those on the whole election, or all of them if it has no result. */
+void result_election_decisions(const struct result_lines *to, const struct result *r,
+                               struct result_locale l);
+/* All decisions, as one list: "Mayor. Tie settled (Ada Lovelace): ..." */
 void result_decisions(const struct result_lines *to, const struct result *r,
                       struct result_locale l);
 /* Emits the notes shown beside the verdict, about online voting and late voters. */

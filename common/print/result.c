@@ -430,7 +430,7 @@ static void draw(struct pdf *p, void *ctx)
 		result_explain_remote(&remarks, s->result, l);
 	} else {
 		pdf_heading(p, words_in(s->tag, "Results"));
-		result_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
+		result_election_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
 		result_explain_election(&remarks, s->result, l);
 	}
 	result_contests(p, s, pdf_bottom(p) - (s->has_summary ? 0 : below));

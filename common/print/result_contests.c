@@ -441,8 +441,11 @@ static void contest(struct layout *l, const struct result_contest *c)
 	put(l, column_left(l), column_wide(l), &TITLE, title);
 	go_down(l, high + 0.3);
 	l->contest = title;
-	line(l, &HEADLINE, c == &c->result->contests[c->index] ? result_headline(text, c, l->locale) :
-	     words_in(l->s->tag, "The earlier count, which no longer applies"));
+	line(l, &HEADLINE,
+	     result_is_current(c) ? result_headline(text, c, l->locale) :
+	                            words_in(l->s->tag, "The earlier count, which no longer applies"));
+	if (!l->s->has_summary)
+		result_contest_decisions(&captions, c, l->locale);
 	line(l, &CAPTION, result_margin(text, c, l->locale));
 	if (l->has_details && !l->s->has_summary)
 		result_notices(&captions, c, l->locale);

@@ -89,7 +89,8 @@ static void draw_rule(struct pdf *p, double space)
 }
 
 /* Gives the totals of winners and tied options, or of all options if there are few, as in a
- * motion, or if nobody won. Blank votes are added if they count towards the majority. */
+ * motion, or if nobody won. Blank votes, which are the abstentions, are added if there are
+ * any, or if they count towards the majority. */
 static void draw_totals(struct minutes *m, const struct result_contest *c, unsigned int way)
 {
 	uint16_t order[LIMIT_OPTIONS], len = result_order(c, way, order);
@@ -118,7 +119,8 @@ static void draw_totals(struct minutes *m, const struct result_contest *c, unsig
 		if (c->table.has_transfers && c->count.eliminated_in[bar.option] > 0)
 			at += (size_t)snprintf(text + at, sizeof(text) - at, " (%s)", bar.note);
 	}
-	if (at > 0 && c->contest->outcome.base == BASE_BALLOTS && c->contest->blank)
+	if (at > 0 && c->contest->blank &&
+	    (c->view[way].counts[0] > 0 || c->contest->outcome.base == BASE_BALLOTS))
 		(void)snprintf(text + at, sizeof(text) - at, " · %s:\u00a0%s",
 		               words_in(m->l.tag, "Blank votes"),
 		               digits_text(name, m->l.tag, c->view[way].counts[0], c->view[way].decimals));
@@ -132,17 +134,18 @@ static void draw_details(struct minutes *m, const struct result_sheet *s,
 	const struct result_lines lines = { draw_line, m };
 	const struct result_sentences sentences = result_paragraphs(&m->paragraph, &lines);
 
+	result_contest_decisions(&lines, c, m->l);
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_totals(m, c, way);
 	result_explain_seats(&sentences, c, m->l);
-	if (!s->has_summary) {
-		result_explain_lots(&sentences, c, m->l);
-		return;
-	}
-	if (!result_has_one_quorum(s->result, m->l))
+	if (s->has_summary && !result_has_one_quorum(s->result, m->l))
 		result_explain_quorum(&sentences, c, m->l);
-	result_explain_ties(&sentences, c, m->l);
-	result_notices(&lines, c, m->l);
+	else if (!s->has_summary || c->outcome.kind == OUTCOME_DEPENDS)
+		result_explain_unsettled(&sentences, c, m->l);
+	(s->has_summary ? result_explain_ties : result_explain_lots)(&sentences, c, m->l);
+	result_explain_next(&sentences, c, m->l);
+	if (s->has_summary)
+		result_notices(&lines, c, m->l);
 }
 
 static void draw_outcome(struct pdf *p, const struct result_sheet *s,
@@ -242,7 +245,7 @@ void result_decision_list(struct pdf *p, const struct result_sheet *s)
 {
 	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = style_of(s) };
 
-	result_decisions(&(struct result_lines){ draw_line, &m }, s->result, m.l);
+	result_election_decisions(&(struct result_lines){ draw_line, &m }, s->result, m.l);
 }
 
 static void draw_source(void *minutes, const char *heading, bool is_stated)

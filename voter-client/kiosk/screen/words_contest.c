@@ -344,7 +344,8 @@ static const char *weight_text(const struct session *s, struct screen *out)
 	                    unit == NULL ? "" : " ", unit == NULL ? "" : unit);
 }
 
-/* The weight, caps, reserved seats and re-opened nominations decide what effect a vote has. */
+/* The weight, the majority's base, caps, reserved seats and re-opened nominations decide what
+ * effect a vote has. */
 static void say_effect(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
@@ -354,7 +355,7 @@ static void say_effect(const struct session *s, struct screen *out)
 
 	if (s->in_order)
 		return;
-	text = weight_text(s, out);
+	text = add_line(out, weight_text(s, out), rule_abstention(c, l));
 	for (unsigned int i = 0; has_rules && rule_sentence(sentence, c, i, s->set.language, l); i++)
 		text = add_line(out, text, sentence);
 	if (reopen_ticks(ticks, c, s->set.language, l)[0] != '\0')

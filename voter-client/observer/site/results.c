@@ -182,9 +182,10 @@ static void draw_declined_seat(const struct site *s, const struct result_contest
 	if (!s->publisher.is_meeting || result_with_status(c, RESULT_DECLINED, declined) == 0)
 		return;
 	html(s, "<div class=\"notices\">");
-	html_paragraph(s, NULL, words_in(s->tag, "This is only the count. A seat was declined "
-	                                 "afterwards, and the meeting decided what to do next. Its "
-	                                 "decision is at the top of this page."));
+	html_paragraph(s, NULL,
+	               words_in(s->tag, "This is only the count. A seat was declined "
+	                                "afterwards, and the meeting decided what to do next. Its "
+	                                "decision is shown above."));
 	html(s, "</div>\n");
 }
 
@@ -200,6 +201,7 @@ static void draw_seats(const struct site *s, const struct result_contest *c)
 	if (!result_has_one_quorum(s->result, l))
 		result_explain_quorum(&sentences, c, l);
 	result_explain_ties(&sentences, c, l);
+	result_explain_next(&sentences, c, l);
 	html(s, "</div><div class=\"notices\">");
 	result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
 	html(s, "</div>\n");
@@ -266,7 +268,9 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html_in(s, &c->contest->title);
 	html_format(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">", c->index);
 	html_text(s, result_headline(text, c, l));
-	html(s, "</h2>\n");
+	html(s, "</h2>\n<div class=\"decided\">");
+	result_contest_decisions(&(struct result_lines){ draw_decision, (void *)(uintptr_t)s }, c, l);
+	html(s, "</div>\n");
 	draw_declined_seat(s, c);
 	html_paragraph(s, "margin", result_margin(text, c, l));
 	(c->table.has_transfers ? site_chart : draw_figures)(s, c);
@@ -339,7 +343,7 @@ void site_decisions(const struct site *s)
 {
 	const struct result_lines lines = { draw_decision, (void *)(uintptr_t)s };
 
-	result_decisions(&lines, s->result, site_locale(s));
+	result_election_decisions(&lines, s->result, site_locale(s));
 }
 
 static void draw_remarks(const struct site *s)

@@ -8,6 +8,7 @@ import { WHOLE_CONTEST } from "./election.ts";
 import { photograph } from "./pictures.ts";
 import type { Question } from "./question.ts";
 import {
+  abstention,
   amount,
   descriptionOf,
   details,
@@ -243,6 +244,7 @@ class QuestionView {
       () => q.isBlank,
       setBlank,
     );
+    blank.querySelector("input")?.setAttribute("aria-describedby", "abstention");
     const hasLinks = [c, ...c.options].some((d) => d.link !== null || hasAddress(descriptionOf(d)));
     const [title, terms] = isMeeting ? splitTitle(textOf(c.title)) : [textOf(c.title)];
     const fieldset = el(
@@ -259,6 +261,7 @@ class QuestionView {
       el("p", { id: "rule" }, [...seatsToFill(q), rule(q)].join(" ")),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,
+      abstention(q) === "" ? null : el("p", { id: "abstention", class: "note" }, abstention(q)),
       hasLinks
         ? note(
             say(

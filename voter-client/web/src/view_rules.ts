@@ -135,6 +135,14 @@ function majority({ contest: { outcome, title } }: Question): string[] {
   return isInTitle ? [] : [say("The rule: %s%s%s.", share, " ", base)];
 }
 
+/** What abstaining does, in the words of rule_words.c; "" if the voter must choose. */
+export function abstention({ contest: { outcome, blank, min } }: Question): string {
+  const hasMajority = outcome !== null && outcome.needed !== "most";
+  if (hasMajority && (blank ? outcome.of !== "votes" : min === 0))
+    return say("Leaving it blank has the same effect as a vote against.");
+  return blank ? say("Leaving it blank is an abstention, and counts neither for nor against.") : "";
+}
+
 const bothCounts = ({ contest }: Question): string[] =>
   contest.count === "both" && contest.outcome !== null
     ? [say("To win, a choice must pass both by members and by shares.")]

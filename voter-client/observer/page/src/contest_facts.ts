@@ -220,6 +220,23 @@ function outcomeFacts(r: Result): Fact[] {
   ];
 }
 
+/** The sentences of common/explain/result_open.c. */
+function missedFacts(r: Result): Fact[] {
+  const [[c], needed] = [r.counts, r.rule?.needed];
+  if (c === undefined || r.outcome === null) return [];
+  const hasBase = needed !== "most" && !r.rules?.minVotes && r.base > 0;
+  const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
+  const share = hasBase ? [fraction, number(r.base, c.decimals)] : [];
+  const leftOut = sum(c.votes.filter((_, i) => r.isWithdrawn[i]));
+  const losers = withStatus(r, "not elected");
+  const best = losers.filter((i) => votes(c, i) === votes(c, losers[0]));
+  return [
+    inSentence("missed", number(Number(r.outcome.least[0] ?? 0n), c.decimals), ...share),
+    inSentence("missed-left-out", number(leftOut, c.decimals)),
+    inSentence("missed-tie", ...namesOf(r, best)),
+  ];
+}
+
 /** The sentences of common/explain/result_slate.c. */
 function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
   const all = [...r.options.keys()];
@@ -258,6 +275,7 @@ export const contestFacts = (r: Result, all: Report, isSure: boolean): Fact[] =>
   ...noticesOf(r).map((text) => required(exactly("notice", text))),
   inSentence("minimum", all.publishMin),
   ...outcomeFacts(r),
+  ...missedFacts(r),
   ...tieFacts(r),
   ...districtFacts(r),
 ];

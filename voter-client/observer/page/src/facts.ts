@@ -13,7 +13,7 @@ import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
-import { decisionsOf, headlineOf } from "./outcome_words.ts";
+import { decisionsOf, decisionText, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { earlierCounts } from "./result_query.ts";
 import { riskFacts } from "./risk.ts";
@@ -33,7 +33,6 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
       exactly("title", r.title),
       labelled(say("Date"), { ...exactly("date", days[0]), or: days }),
       ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
-      ...decisionsOf(r.results, r.decisions).map((text) => exactly("decision", text)),
       exactly("words", r.words), // below the contests
       exactly("words", r.words), // beside the fingerprint
       exactly("fingerprint", grouped(r.fingerprint)),
@@ -168,11 +167,22 @@ function irregularityFacts({ figures, anomalies }: Report): Fact[] {
   ].map(required);
 }
 
+/** A contest's decisions stand below its headline. Up to release 0.9.0, all were in one list. */
+export const decisionFacts = ({ results, decisions }: Report, isOneList: boolean): Fact[] =>
+  decisions.map((d) => {
+    const r = results[d.contest];
+    return required(
+      r && !isOneList
+        ? exactly(`c${d.contest}.decision`, decisionText(r, d))
+        : exactly("decision", ...decisionsOf(results, [d])),
+    );
+  });
+
 /** The data-fact keys of facts that only some copies of an archive yield: a copy may omit the text
  * of a report. */
 export const KEYS_OF_COPY = ["report-text", "note"];
 
-/** All facts of the election. `isSure` is true if the page says that every check passed, and
+/** All other facts of the election. `isSure` is true if the page says that every check passed, and
  * `hasNotes` if it shows the organiser's notes apart from the other reports. */
 export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): Fact[] => [
   ...r.results.flatMap((one, i) =>

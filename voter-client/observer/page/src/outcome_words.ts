@@ -273,11 +273,16 @@ export function noticesOf(r: Result): string[] {
   return r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n));
 }
 
-export function decisionsOf(results: readonly Result[], decisions: readonly NoticeText[]) {
+/** A decision as it stands below its contest's headline. */
+export function decisionText(r: Result | undefined, d: NoticeText): string {
   const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];
+  return announcement(kinds[d.kind] ?? "", r, d);
+}
+
+export function decisionsOf(results: readonly Result[], decisions: readonly NoticeText[]) {
   return decisions.map((d) => {
     const r = results[d.contest];
     const title = r ? r.title + (/\?\p{Cf}*$/u.test(r.title) ? "" : ".") : "";
-    return joined(" ", title, announcement(kinds[d.kind] ?? "", r, d));
+    return joined(" ", title, decisionText(r, d));
   });
 }

@@ -16,6 +16,8 @@ interface QuorumResult {
 export interface ContestOutcome {
   /** The outcome of the count alone, before lots and other decisions. */
   readonly outcome: Outcome | null;
+  /** The total of which the first count's majority is a fraction, or 0 if that is not public. */
+  readonly base: number;
   readonly quorum: QuorumResult;
   readonly quorumWeight: QuorumResult;
   /** Whether the outcome would differ with as many eligible voters as at the opening. */
@@ -59,7 +61,9 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
       ? ranked
       : computeOutcome(c.outcome, counts.map(wayOf), BigInt(ballots), isWithdrawn);
   const none = { needed: 0, reached: 0 };
-  if (outcome === null) return { outcome, quorum: none, quorumWeight: none };
+  const { valid = 0n, ballots: cast = 0n, roll = 0n } = counts[0] ? wayOf(counts[0]) : {};
+  const base = Number({ votes: valid, ballots: cast, cards: 0n, roll }[c.outcome?.of ?? "cards"]);
+  if (outcome === null) return { outcome, base, quorum: none, quorumWeight: none };
   const groups = tally?.groups.filter((g) => g.contest === contest) ?? [];
   const quorum = { needed: requiredBy(c.quorum, () => rollOf(false)), reached: ballots };
   const quorumWeight = {
@@ -68,7 +72,7 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
   };
   const isMissed = [quorum, quorumWeight].some((q) => q.reached < q.needed);
   const kind = isMissed ? "no-quorum" : isWaiting && "depends";
-  return { outcome: kind ? undecided(outcome, kind) : outcome, quorum, quorumWeight };
+  return { outcome: kind ? undecided(outcome, kind) : outcome, base, quorum, quorumWeight };
 }
 
 export const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>

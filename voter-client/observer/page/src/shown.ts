@@ -6,7 +6,7 @@
  */
 import type { Day } from "./day.ts";
 import type { Fact } from "./fact.ts";
-import { factsOf, KEYS_OF_COPY } from "./facts.ts";
+import { decisionFacts, factsOf, KEYS_OF_COPY } from "./facts.ts";
 import { approvalOf, isAnswer } from "./motion.ts";
 import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
@@ -143,6 +143,8 @@ export class Shown {
     if (!isCopy && this.decisions !== r.decisions.length)
       return { ...nothing, page: "other decisions" };
     const facts = factsOf(this.worded(r), day, this.isSure, this.text.facts.has("note"));
+    const isOneList = ![...this.text.facts.keys()].some((key) => key.endsWith(".decision"));
+    facts.push(...decisionFacts(r, isOneList));
     const effects = r.results.map((_, i) =>
       Number(this.text.byId.get(`c${i}`)?.getAttribute("data-effect")),
     );

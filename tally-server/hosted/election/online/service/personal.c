@@ -126,9 +126,10 @@ static uint16_t describe_posts(struct posts_text *t, const struct result *r, boo
 		(void)snprintf(heading, sizeof(heading), "%s\n" MAIL_HEADING "\n%s",
 		               result_title(c, l).text, result_headline(headline, c, l));
 		add_post_line(t, heading);
+		result_contest_decisions(&lines, c, l);
 		if (explains_slate)
 			result_explain_slate(&sentences, c, l);
-		result_outcome_notes(&lines, c, l);
+		result_explain_outcome(&sentences, c, l);
 		if (t->is_cut) {
 			t->text[len] = '\0';
 			return told;
@@ -179,7 +180,7 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 			if (stated_sentence(headline, &r->stated, i, l.tag)[0] != '\0')
 				add_paragraph(out, headline);
 		if (told == r->posts_len)   /* otherwise it might be cut short */
-			result_events_conclusion(&sentences, r, l);
+			result_events_brief(&sentences, r, l);
 		len = strlen(out);
 		result_free(r);
 	}

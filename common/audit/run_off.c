@@ -1,0 +1,56 @@
+/*
+ * run_off.c: chooses the candidates of a run-off.
+ */
+#include "common/audit/run_off.h"
+
+#include "common/audit/ties.h"
+
+#include <string.h>
+
+uint32_t run_off_missed_seats(const struct result_contest *c)
+{
+	if (!c->has_outcome || c->is_annulled || c->outcome.kind != OUTCOME_DECIDED ||
+	    c->contest->is_uncontested || manifest_is_ranked(c->contest))
+		return 0;
+	return c->settled.explained[VACANT_VOTES];
+}
+
+/* Somebody whom the voters did not prefer to re-opening nominations gets no second chance. */
+static bool may_stand(const struct result_contest *c, unsigned int way, uint16_t option)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+
+	return c->option[option].status == RESULT_NOT_ELECTED && !outcome_is_reopen(rule, option) &&
+	       (!rule->has_reopen || result_votes(c, way, option) > result_votes(c, way, rule->reopen));
+}
+
+static bool is_among_best(const struct result_contest *c, unsigned int way, uint16_t option,
+                          uint32_t places)
+{
+	uint32_t ahead = 0;
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		ahead += may_stand(c, way, i) && result_votes(c, way, i) > result_votes(c, way, option);
+	return may_stand(c, way, option) && ahead < places;
+}
+
+void run_off_find(struct run_off *out, const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	const uint32_t seats = run_off_missed_seats(c);
+	struct tie tie;
+
+	ties_next(&tie, c);
+	*out = (struct run_off){ .len = tie.len, .seats = tie.seats, .is_for_tie = tie.len > 0 };
+	memcpy(out->options, tie.options, sizeof(out->options));
+	/* The limits of categories would have to count the seats that are already filled. */
+	if (tie.len > 0 || seats == 0 || rule->categories_len > 0)
+		return;
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (is_among_best(c, 0, i, 2 * seats) || is_among_best(c, c->ways - 1, i, 2 * seats))
+			out->options[out->len++] = i;
+	out->len = out->len > seats ? out->len : 0;
+	out->seats = seats;
+	out->keeps_majority = rule->needed != NEEDED_MOST &&
+	                      (rule->needed != NEEDED_HALF || rule->base != BASE_VOTES);
+}
