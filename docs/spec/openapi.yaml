@@ -778,8 +778,9 @@ components:
         run_off:
           type: integer
           description: >-
-            A copy of an election keeps only this question, reduced to its `tie`. This key is
-            ignored without `copy_of`, and for a meeting.
+            A copy of an election keeps only this question, reduced to its `tie` or `run_off`. This
+            key is ignored without `copy_of`, and for a meeting.
+        all_run_offs: {type: boolean, description: The same for every question that has either.}
       if: {required: [copy_of], properties: {kind: {const: election}}}
       then: {properties: {run_off: {minimum: 0}}}
     Source:
@@ -1703,6 +1704,7 @@ components:
               question: {type: integer, description: Posts without a vote follow on from `questions`.}
               text: {type: string}
               outcome: {type: string}
+              notes: {type: array, items: {type: string}, description: To read out with `outcome`.}
               winners:
                 type: array
                 items:
@@ -1718,6 +1720,7 @@ components:
         text: {type: string}
         lines: {type: array, items: {type: string}, description: The outcome in sentences.}
         summary: {type: array, items: {type: string}, description: To show with the figures.}
+        decisions: {type: array, items: {type: string}, description: To show below the outcome.}
         chart:
           type: object
           description: With STV. `quota` and each round's `ends` are thousandths of its width.
@@ -1766,6 +1769,21 @@ components:
                   options: {type: array, items: {type: integer}}
                   min: {type: integer}
                   max: {type: integer}
+        run_off:
+          type: object
+          description: Present if too few reached the votes needed, until the winners are recorded.
+          required: [seats, options, holders, keeps_majority]
+          properties:
+            seats: {type: integer}
+            options: {type: array, items: {type: integer}}
+            keeps_majority: {type: boolean, description: Otherwise the most votes win it.}
+            holders:
+              type: array
+              description: Those of `options` who have won another post.
+              items:
+                type: object
+                required: [option, post]
+                properties: {option: {type: integer}, post: {type: string}}
         options:
           type: array
           description: In the order of the ballot.
@@ -1826,8 +1844,8 @@ components:
         | `confirm-papers` | `entered`, `spoiled`, `invalid` | records that the caller counted these papers, and the invalid answers |
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
-        | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
-        | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
+        | `lot` | `question`, `winners`, `reason`, `open_seat` | proposes to record a lot that was drawn |
+        | `run-off` | `question`, `winners`, `reason`, `open_seat` | the same for the winners of a run-off |
         | `decline` | `question`, `option`, `reason`, `keeps`, `moves`, `preview` | proposes to record that a winner in `result.posts` declines, once all `movers` have answered. With partners it needs `counts_again` |
         | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |
@@ -1880,6 +1898,11 @@ components:
           maxItems: 128
           description: Those who give it up.
           items: {$ref: "#/components/schemas/Successor"}
+        open_seat:
+          type: boolean
+          description: >-
+            The `winners` fill seats for which too few reached the votes needed. Each gets a public
+            decision, but their `outcome` stays `not-elected`. With partners it needs `counts_again`.
         winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0, maximum: 127}}
         text: {$ref: "#/components/schemas/Text"}
         reason: {$ref: "#/components/schemas/Text"}
@@ -1908,7 +1931,10 @@ components:
           items:
             type: object
             required: [text, outcome]
-            properties: {text: {type: string}, outcome: {type: string}}
+            properties:
+              text: {type: string}
+              outcome: {type: string}
+              notes: {type: array, items: {type: string}, description: Such as a vacancy.}
         later: {type: array, items: {type: string}, description: Posts that the winner also gives up.}
         movers:
           type: array

@@ -198,29 +198,45 @@ static json_t *run_off_option(const json_t *counted, const json_t *typed, const 
 	return option;
 }
 
-/* Returns the questions of a run-off for the tie in the result `counted`. typed is the same
- * question in the draft, or NULL if it came from a form. A result that release 0.4.0 saved has no
- * key `tie`. */
+static bool keeps_majority(const json_t *counted)
+{
+	return json_is_true(json_object_get(json_object_get(counted, "run_off"), "keeps_majority"));
+}
+
+/* Returns the question of a run-off for the tie or the missed majority in the result `counted`.
+ * typed is the same question in the draft, or NULL if it came from a form. A result that release
+ * 0.4.0 saved has no key `tie`. */
 static json_t *run_off_of(const json_t *counted, const json_t *typed)
 {
-	const json_t *tie = json_object_get(counted, "tie");
-	json_t *options = json_array(), *groups = NULL, *item;
+	static const char *const MAJORITY[] = { "majority", "majority_share", "majority_of",
+		                                    "allows_blank" };
+	const json_t *missed = json_object_get(counted, "run_off");
+	const json_t *open = missed != NULL ? missed : json_object_get(counted, "tie");
+	json_t *options = json_array(), *groups = NULL, *item, *out;
 	size_t i;
 
-	if (json_array_size(json_object_get(tie, "groups")) > 0)
-		groups = json_deep_copy(json_object_get(tie, "groups"));
-	json_array_foreach(json_object_get(counted, "options"), i, item)
-		if (tie != NULL ? has_option(tie, i) : api_is(item, "outcome", "tied"))
+	if (json_array_size(json_object_get(open, "groups")) > 0)
+		groups = json_deep_copy(json_object_get(open, "groups"));
+	json_array_foreach(json_object_get(counted, "options"), i, item) {
+		const json_t *own = json_array_get(json_object_get(typed, "options"), i);
+
+		if ((open != NULL ? has_option(open, i) : api_is(item, "outcome", "tied")) ||
+		    (missed != NULL && json_is_true(json_object_get(own, "is_reopen"))))
 			json_append(options, run_off_option(item, typed, groups, i));
+	}
 	json_array_foreach(groups, i, item)
 		(void)json_object_del(item, "options");
-	return json_pack("[{ss ss sO* sO* sO* so so so*}]", "kind", api_is(typed, "kind", "options") ?
-	                 "options" : "people", "text", json_text(counted, "text"), "description",
-	                 json_object_get(typed, "description"), "link", json_object_get(typed, "link"),
-	                 "order", json_object_get(typed, "order"), "seats",
-	                 api_integer(tie != NULL ? api_number(tie, "seats") :
-	                             api_number(counted, "tied_seats")), "options", options, "groups",
-	                 groups);
+	out = json_pack("{ss ss sO* sO* sO* so so so*}", "kind",
+	                api_is(typed, "kind", "options") ? "options" : "people", "text",
+	                json_text(counted, "text"), "description",
+	                json_object_get(typed, "description"), "link", json_object_get(typed, "link"),
+	                "order", json_object_get(typed, "order"), "seats",
+	                api_integer(open != NULL ? api_number(open, "seats") :
+	                                           api_number(counted, "tied_seats")),
+	                "options", options, "groups", groups);
+	for (i = 0; keeps_majority(counted) && i < sizeof(MAJORITY) / sizeof(MAJORITY[0]); i++)
+		json_put(out, MAJORITY[i], json_incref(json_object_get(typed, MAJORITY[i])));
+	return out;
 }
 
 /* Returns a copy of the draft's question with only the options that were on the ballot, or NULL if
@@ -239,29 +255,47 @@ static json_t *typed_question(const struct api *a, size_t index)
 	return copy;
 }
 
+/* Adds the run-off for this question of the result, if it needs one. */
+static enum status add_run_off(json_t *questions, const struct api *a, const json_t *counted,
+                               size_t index, struct fault *fault)
+{
+	const json_t *asked = json_array_get(json_object_get(a->record, "ballot"), index);
+	json_t *typed;
+
+	if (api_number(counted, "tied_seats") == 0 && json_object_get(counted, "run_off") == NULL)
+		return ST_OK;
+	typed = typed_question(a, MAX(index, api_number(asked, "draft_question")));
+	if (typed == NULL &&
+	    (keeps_majority(counted) || !json_is_true(json_object_get(a->record, "is_uniform")))) {
+		(void)fault_set(fault, ST_PHASE, "this run-off needs a form, as its election did");
+		fault_next(fault, "Copy the whole election, and upload a form with the run-off's names.");
+		return ST_PHASE;
+	}
+	json_append(questions, api_is(typed, "kind", "motion") ? json_deep_copy(typed) :
+	                                                         run_off_of(counted, typed));
+	json_decref(typed);
+	return ST_OK;
+}
+
+/* Reduces the draft to the run-off of one question or, with SIZE_MAX, to all run-offs. */
 static enum status export_run_off(json_t *draft, struct api *a, size_t index, struct fault *fault)
 {
-	json_t *result = api_state_result(a);
-	const json_t *counted = json_array_get(json_object_get(result, "questions"), index);
-	const json_t *asked = json_array_get(json_object_get(a->record, "ballot"), index);
-	json_t *typed = typed_question(a, MAX(index, api_number(asked, "draft_question")));
-	enum status st = ST_OK;
+	json_t *result = api_state_result(a), *counted;
+	json_t *questions = json_put(draft, "questions", json_array());
+	enum status st = embargo_check_announced(&a->o->dir, fault);
+	size_t i;
 
-	if (api_number(counted, "tied_seats") == 0) {
-		st = fault_set(fault, ST_PHASE, "there is no tie to settle");
-	} else if (typed == NULL && !json_is_true(json_object_get(a->record, "is_uniform"))) {
-		st = fault_set(fault, ST_PHASE, "a run-off with districts or weights needs a form");
-		fault_next(fault, "Copy the whole election, and upload a form with the tied names.");
-	} else {
-		(void)json_object_del(draft, "message");
-		(void)json_object_del(draft, "description");
-		json_put(draft, "questions", api_is(typed, "kind", "motion") ?
-		         json_pack("[o]", json_deep_copy(typed)) : run_off_of(counted, typed));
-		json_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
-		                                      json_text(a->record, "title")));
-	}
-	json_decref(typed);
+	json_array_foreach(json_object_get(result, "questions"), i, counted)
+		if (st == ST_OK && (index == SIZE_MAX || index == i))
+			st = add_run_off(questions, a, counted, i, fault);
 	json_decref(result);
+	if (st == ST_OK && json_array_size(questions) == 0)
+		return fault_set(fault, ST_PHASE, "there is no tie to settle");
+	(void)json_object_del(draft, "message");
+	(void)json_object_del(draft, "description");
+	json_put(draft, "title",
+	         json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
+	                      json_text(a->record, "title")));
 	return st;
 }
 
@@ -318,9 +352,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 		export_key(draft, a);
 	if (api_query(a, "without_candidates")[0] != '\0')
 		drop_candidates(draft);
-	if (st == ST_OK && run_off != SIZE_MAX)
-		st = embargo_check_announced(&a->o->dir, fault);
-	if (st == ST_OK && run_off != SIZE_MAX)
+	if (st == ST_OK && (run_off != SIZE_MAX || api_query(a, "all_run_offs")[0] != '\0'))
 		st = export_run_off(draft, a, run_off, fault);
 	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))
 		json_put(out, "form", stored_file(a, API_FORM, name));

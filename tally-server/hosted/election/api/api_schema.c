@@ -207,6 +207,7 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ "/moves/#", JSON_OBJECT, .max = 0, .needs = ARGV("question", "option") },
 	{ "/moves/#/question", JSON_INTEGER, .max = 63 },
 	{ "/moves/#/option", JSON_INTEGER, .max = 127 },
+	{ "/open_seat", JSON_TRUE, .max = 0 },
 	{ "/winners", JSON_ARRAY, .max = 128 },
 	{ "/winners/#", JSON_INTEGER, .max = 127 },
 	{ "/text", JSON_STRING, .max = 512 },

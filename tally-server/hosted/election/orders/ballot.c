@@ -1,11 +1,14 @@
 /*
- * ballot.c: the orders that withdraw a candidate, publish a correction, and settle a tie.
+ * ballot.c: the orders that withdraw a candidate, publish a correction, and record who won a lot
+ * or a run-off.
  */
 #include "tally-server/hosted/election/orders/order.h"
 
 #include "common/define/names.h"
 #include "common/ledger/amend.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
+#include "common/words/words.h"
 #include "tally-server/hosted/election/online/service/amendments.h"
 
 #include <string.h>
@@ -170,6 +173,55 @@ static enum status settle(const struct order_call *c, struct amendment a, struct
 	return st == ST_OK ? amendments_write(&list, &c->o->dir, fault) : st;
 }
 
+static enum status check_seat(const struct amendments *list, const struct result_contest *c,
+                              uint16_t option, struct fault *fault)
+{
+	uint32_t waiting = 0;
+	bool is_named = amendments_is_winner(c, option);
+
+	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
+		if (a->kind == AMENDMENT_WINNER && a->contest == c->index) {
+			waiting += !amendments_is_winner(c, a->option);
+			is_named |= a->option == option;
+		}
+	if (amendments_open_seats(c) <= waiting)
+		return fault_set(fault, ST_PHASE, "this question has no further open seat");
+	if (option >= c->contest->sure_len || c->option[option].status != RESULT_NOT_ELECTED ||
+	    outcome_is_reopen(&c->contest->outcome, option) || is_named)
+		return fault_set(fault, ST_FORMAT, "choose a candidate who can still be elected");
+	return list->count < AMENDMENTS_MAX ?
+	           ST_OK :
+	           fault_set(fault, ST_QUOTA, "too many requests are waiting for approval");
+}
+
+/* No decision elects somebody who missed the majority (protocol.md 8.10), so this publishes a
+ * ruling for each winner. */
+static enum status fill_seats(const struct order_call *c, struct amendment a, struct fault *fault)
+{
+	const json_t *winners = json_object_get(c->keys, "winners");
+	struct amendments list;
+	struct result *r;
+	enum status st = ST_OK;
+
+	if (a.contest >= c->chain.manifest->contests_len)
+		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
+	if (online_has_partners(c->o) && !c->chain.manifest->counts_again)
+		return fault_set(fault, ST_PHASE,
+		                 "the partners' servers stop after the result, so this "
+		                 "cannot be added to it");
+	if (result_new(&r, c->chain.election, false) != ST_OK)
+		return api_no_memory(fault);
+	amendments_read(&list, &c->o->dir);
+	a.kind = AMENDMENT_WINNER;
+	for (size_t i = 0; st == ST_OK && i < json_array_size(winners); i++) {
+		a.option = (uint16_t)json_integer_value(json_array_get(winners, i));
+		if ((st = check_seat(&list, &r->contests[a.contest], a.option, fault)) == ST_OK)
+			list.at[list.count++] = a;
+	}
+	result_free(r);
+	return st == ST_OK ? amendments_write(&list, &c->o->dir, fault) : st;
+}
+
 enum status order_lot_check(struct order_call *c, struct fault *fault)
 {
 	return json_array_size(json_object_get(c->keys, "winners")) > 0 ? ST_OK :
@@ -180,12 +232,21 @@ enum status order_lot_check(struct order_call *c, struct fault *fault)
 enum status order_lot(struct order_call *c, struct fault *fault)
 {
 	const bool is_run_off = strcmp(c->order->name, "run-off") == 0;
-	const char *reason = reason_of(c, is_run_off ? WORDS("A run-off was held.") :
-	                                               WORDS("Lots were drawn."));
-	enum status st = order_check_reason(c, reason, fault);
+	const bool is_seat = order_flag(c, "open_seat");
+	char reason[2 * LIMIT_REPORT_TEXT] = "";
+	enum status st;
 
-	if (st == ST_OK)
-		st = settle(c, amendment_of(c, TX_DECISION, reason), fault);
+	/* A ruling has no meaning but its text, so that must say who won. */
+	if (is_seat)
+		bounded_append(reason, sizeof(reason), " ", "%s",
+		               is_run_off ? words_in(c->o->language, "Won the run-off.") :
+		                            words_in(c->o->language, "Won by lot."));
+	if (!is_seat || !api_is(c->keys, "reason", ""))
+		bounded_append(reason, sizeof(reason), " ", "%s",
+		               reason_of(c, is_run_off ? WORDS("A run-off was held.") :
+		                                         WORDS("Lots were drawn.")));
+	if ((st = order_check_reason(c, reason, fault)) == ST_OK)
+		st = (is_seat ? fill_seats : settle)(c, amendment_of(c, TX_DECISION, reason), fault);
 	st = api_blame(c->api, "/winners", st == ST_QUOTA ? ST_LIMIT : st);
 	return order_confirm_request(c, st, is_run_off ?
 	                             WORDS("The run-off is being recorded in the result.") :

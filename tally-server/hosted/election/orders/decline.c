@@ -4,10 +4,8 @@
  */
 #include "tally-server/hosted/election/orders/order.h"
 
-#include "common/explain/result_words.h"
+#include "common/explain/result_explain.h"
 #include "tally-server/hosted/election/online/service/statements.h"
-
-#include <string.h>
 
 static struct amendment amendment_of(uint32_t post, uint32_t option, enum amendment_kind kind)
 {
@@ -45,6 +43,24 @@ static enum status add_keeper(struct amendments *list, const struct result *r, c
 	return fault_set(fault, ST_FORMAT, "this candidate would not move up from another post");
 }
 
+static void add_line(void *lines, const char *text)
+{
+	json_append(lines, json_string(text));
+}
+
+/* The decline is not on the chain yet, so the notes have no decisions. */
+static json_t *outcome_of(const struct result_contest *c, struct result_locale l)
+{
+	const struct result_lines notes = { add_line, json_array() };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &notes);
+	char text[RESULT_TEXT];
+
+	result_explain_outcome(&sentences, c, l);
+	return json_pack("{ss ss so}", "text", c->contest->title.in[0], "outcome",
+	                 result_headline(text, c, l), "notes", notes.ctx);
+}
+
 static void describe(json_t *receipt, const struct result *before, const struct result *after,
                      const struct amendment *winner, const char *language)
 {
@@ -55,15 +71,16 @@ static void describe(json_t *receipt, const struct result *before, const struct 
 	const struct manifest_contest *posts = after->manifest->contests;
 	const struct result_locale l = { 0, language };
 	uint16_t post = MANIFEST_NONE, option = 0;
-	char was[RESULT_TEXT], is[RESULT_TEXT];
 	bool is_later = false;
 
 	for (uint16_t k = 0; k < after->posts_len; k++) {
 		const uint16_t i = after->manifest->counting_order[k];
+		json_t *was = outcome_of(&before->contests[i], l), *is = outcome_of(&after->contests[i], l);
 
-		if (strcmp(result_headline(was, &before->contests[i], l),
-		           result_headline(is, &after->contests[i], l)) != 0)
-			json_append(changes, json_pack("{ss ss}", "text", posts[i].title.in[0], "outcome", is));
+		if (!json_equal(json_object_get(was, "outcome"), json_object_get(is, "outcome")))
+			json_append(changes, json_incref(is));
+		json_decref(was);
+		json_decref(is);
 		if (is_later && manifest_find_person(&posts[i], person) != MANIFEST_NONE)
 			json_append(later, json_string(posts[i].title.in[0]));
 		is_later = is_later || i == winner->contest;

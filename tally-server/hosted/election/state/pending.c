@@ -77,7 +77,7 @@ unsigned int pending_read(const struct election_dir *dir, size_t member)
 
 	amendments_read(&list, dir);
 	for (size_t i = 0; i < list.count; i++)
-		kinds |= amendment_is_lot(&list.at[i]) ? PENDING_LOT : PENDING_NOTICE;
+		kinds |= amendment_names_winner(&list.at[i]) ? PENDING_LOT : PENDING_NOTICE;
 	if (changes_read(&changes, dir, NULL) == ST_OK &&
 	    (change = changes_find(&changes, member)) != NULL)
 		kinds |= change->is_removal ? PENDING_REMOVAL : PENDING_CODE;
@@ -99,8 +99,9 @@ void amendments_read(struct amendments *out, const struct election_dir *dir)
 		struct amendment *a = &out->at[out->count];
 		const unsigned long type = strtoul(line, &line, 10);
 
-		a->kind = type > STORED_KIND && type <= STORED_KIND + AMENDMENT_KEEP ?
-		          (enum amendment_kind)(type - STORED_KIND) : AMENDMENT_PLAIN;
+		a->kind = type > STORED_KIND && type <= STORED_KIND + AMENDMENT_WINNER ?
+		              (enum amendment_kind)(type - STORED_KIND) :
+		              AMENDMENT_PLAIN;
 		a->type = type == TX_DECISION || a->kind >= AMENDMENT_DECLINE ? TX_DECISION : TX_NOTICE;
 		a->contest = (uint16_t)strtoul(line, &line, 10);
 		a->option = (uint16_t)strtoul(line, &line, 10);

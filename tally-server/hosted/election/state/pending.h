@@ -38,10 +38,11 @@ const struct pending_rule *pending_conflict(unsigned int waiting, enum pending_k
 enum { AMENDMENTS_MAX = 64 };
 
 enum amendment_kind {
-	AMENDMENT_PLAIN,               /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
-	AMENDMENT_CORRECTION,          /* a TX_NOTICE whose option may be AMEND_WHOLE */
-	AMENDMENT_DECLINE,             /* a TX_DECISION: a winner declines */
-	AMENDMENT_KEEP                 /* the same by a successor who keeps a later post */
+	AMENDMENT_PLAIN,      /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
+	AMENDMENT_CORRECTION, /* a TX_NOTICE whose option may be AMEND_WHOLE */
+	AMENDMENT_DECLINE,    /* a TX_DECISION: a winner declines */
+	AMENDMENT_KEEP,       /* the same by a successor who keeps a later post */
+	AMENDMENT_WINNER      /* a TX_DECISION: who won a seat after a missed majority */
 };
 
 struct amendment {
@@ -60,6 +61,11 @@ struct amendments {
 static inline bool amendment_is_lot(const struct amendment *a)
 {
 	return a->type == TX_DECISION && a->kind == AMENDMENT_PLAIN;
+}
+
+static inline bool amendment_names_winner(const struct amendment *a)
+{
+	return amendment_is_lot(a) || a->kind == AMENDMENT_WINNER;
 }
 
 void amendments_read(struct amendments *out, const struct election_dir *dir);

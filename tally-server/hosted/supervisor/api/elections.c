@@ -581,12 +581,13 @@ unsigned int elections_create(struct call *c)
 {
 	struct envelope copy = { 0 };
 	json_int_t source = 0, question = 0;
-	int keeps_trustees = 0, keeps_candidates = 1;
+	int keeps_trustees = 0, keeps_candidates = 1, has_all_run_offs = 0;
 	const char *kind;
 	json_t *query;
-	unsigned int status = call_parse(c, "{ss s?I s?I s?b s?b!}", "kind", &kind, "copy_of", &source,
-	                                 "run_off", &question, "keep_trustees", &keeps_trustees,
-	                                 "keep_candidates", &keeps_candidates);
+	unsigned int status = call_parse(c, "{ss s?I s?I s?b s?b s?b!}", "kind", &kind, "copy_of",
+	                                 &source, "run_off", &question, "keep_trustees",
+	                                 &keeps_trustees, "keep_candidates", &keeps_candidates,
+	                                 "all_run_offs", &has_all_run_offs);
 
 	if (status != 0)
 		return status;
@@ -595,10 +596,11 @@ unsigned int elections_create(struct call *c)
 		                   "/kind");
 	if (!settings_lists(&c->settings, c->caller))
 		return refuse_unlisted(c);
-	query = json_pack("{ss* ss* so*}", "with_trustees", keeps_trustees ? "1" : NULL,
-	                  "without_candidates", keeps_candidates ? NULL : "1",
-	                  "run_off", json_object_get(c->json, "run_off") == NULL ? NULL :
-	                  json_sprintf("%lld", question));
+	query = json_pack("{ss* ss* ss* so*}", "all_run_offs", has_all_run_offs ? "1" : NULL,
+	                  "with_trustees", keeps_trustees ? "1" : NULL, "without_candidates",
+	                  keeps_candidates ? NULL : "1", "run_off",
+	                  json_object_get(c->json, "run_off") == NULL ? NULL :
+	                                                                json_sprintf("%lld", question));
 	if (json_object_get(c->json, "copy_of") == NULL ||
 	    (status = export_from(c, &copy, source, records_kind(kind), query)) == 0)
 		status = create(c, records_kind(kind), &copy);

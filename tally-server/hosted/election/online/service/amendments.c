@@ -3,6 +3,8 @@
  */
 #include "tally-server/hosted/election/online/service/amendments.h"
 
+#include "common/audit/run_off.h"
+#include "common/explain/result_words.h"
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
@@ -28,12 +30,32 @@ bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t optio
 	       r->contests[contest].option[option].status == RESULT_TIED;
 }
 
+bool amendments_is_winner(const struct result_contest *c, uint16_t option)
+{
+	const struct amendment a = {
+		.type = TX_DECISION, .kind = AMENDMENT_WINNER, .contest = c->index, .option = option
+	};
+
+	return amendments_find(c->result->election, &a) != 0;
+}
+
+uint32_t amendments_open_seats(const struct result_contest *c)
+{
+	uint32_t seats = result_is_motion(c) ? 0 : run_off_missed_seats(c);
+
+	for (uint16_t i = 0; seats > 0 && i < c->contest->options_len; i++)
+		seats -= c->option[i].status == RESULT_NOT_ELECTED && amendments_is_winner(c, i);
+	return seats;
+}
+
 /* --- the step --------------------------------------------------------------------------------- */
 
 const char *amendments_order(const struct amendment *a)
 {
-	return a->kind == AMENDMENT_CORRECTION ? "correct" : a->type == TX_NOTICE ? "withdraw" :
-	       amendment_is_lot(a) ? "lot" : "decline";
+	return a->kind == AMENDMENT_CORRECTION ? "correct" :
+	       a->type == TX_NOTICE            ? "withdraw" :
+	       amendment_names_winner(a)       ? "lot" :
+	                                         "decline";
 }
 
 bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a)
@@ -48,6 +70,8 @@ bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a
 
 static uint8_t kind_on_chain(const struct amendment *a)
 {
+	if (a->kind == AMENDMENT_WINNER)
+		return DECISION_OTHER;
 	if (a->type == TX_DECISION)
 		return amendment_is_lot(a) ? DECISION_LOT : DECISION_DECLINED;
 	return a->kind == AMENDMENT_CORRECTION ? NOTICE_CORRECTION : NOTICE_WITHDRAWAL;
@@ -117,9 +141,11 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 		               "organiser's statement is: %s"), name, c->title.in[0], a->text);
 	} else {
 		(void)snprintf(text, ONLINE_TEXT,
-		               words_in(o->language,
-		                        "The tie in \"%s\" was settled in "
-		                        "favour of %s.\n\nThe organiser's statement is: %s\n\n"),
+		               a->kind == AMENDMENT_WINNER ?
+		                   words_in(o->language, "The open seat in \"%s\" goes to %s.\n\n"
+		                                         "The organiser's statement is: %s\n\n") :
+		                   words_in(o->language, "The tie in \"%s\" was settled in favour of %s."
+		                                         "\n\nThe organiser's statement is: %s\n\n"),
 		               c->title.in[0], name, a->text);
 		personal_describe_result(text + strlen(text), o,
 		                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));

@@ -19,6 +19,10 @@ bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a
 size_t amendments_find(const struct election *e, const struct amendment *a);
 /* Is the option tied in the final result? */
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option);
+/* Has a decision named the option as the winner of a seat that the count left open? */
+bool amendments_is_winner(const struct result_contest *c, uint16_t option);
+/* Returns the seats that a missed majority left open, less those whose winner was recorded. */
+uint32_t amendments_open_seats(const struct result_contest *c);
 
 /* Proposes the oldest amendment when no other proposal is pending, and announces it once it is on
  * the chain. Drops it if it is no longer possible, or was not approved within PROPOSE_REQUEST_MIN.

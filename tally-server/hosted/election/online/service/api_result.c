@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/election/online/service/api_result.h"
 
+#include "common/audit/run_off.h"
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
 #include "common/explain/result_blt.h"
@@ -13,6 +14,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/api_json.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
+#include "tally-server/hosted/election/online/service/amendments.h"
 
 #include <stdlib.h>
 
@@ -69,8 +71,10 @@ static json_t *summary_of(const struct result_contest *c, struct result_locale l
 	const struct result_sentences sentences = result_paragraphs(&paragraph, &lines);
 	char text[RESULT_TEXT];
 
+	result_explain_unsettled(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
 	result_explain_lots(&sentences, c, l);
+	result_explain_next(&sentences, c, l);
 	result_notices(&lines, c, l);
 	add_line(lines.ctx, result_events_effect(text, c, l.tag));
 	return lines.ctx;
@@ -151,6 +155,52 @@ static void put_tie(json_t *question, const struct result_contest *c)
 	                                    options, "groups", limits_of(&tie, c)));
 }
 
+/* Names a post that the person has won. It can only be a later one (slate.md 2.2). */
+static json_t *held_post(const struct result_contest *c, uint16_t option)
+{
+	const struct result *r = c->result;
+	const char *person = c->contest->options[option].person;
+
+	for (const struct result_contest *p = r->contests; p < r->contests + r->posts_len; p++) {
+		const uint16_t same = manifest_find_person(p->contest, person);
+
+		if (p != c && same != MANIFEST_NONE &&
+		    (p->option[same].status == RESULT_ELECTED || amendments_is_winner(p, same)))
+			return json_pack("{si ss}", "option", option, "post", p->contest->title.in[0]);
+	}
+	return NULL;
+}
+
+static void put_run_off(json_t *question, const struct result_contest *c)
+{
+	const uint32_t seats = amendments_open_seats(c);
+	json_t *options, *holders;
+	struct run_off next;
+
+	run_off_find(&next, c);
+	if (seats == 0 || next.len == 0 || !result_is_current(c))
+		return;
+	options = json_array();
+	holders = json_array();
+	for (uint16_t i = 0; i < next.len; i++) {
+		if (amendments_is_winner(c, next.options[i]))
+			continue;
+		json_append(options, api_integer(next.options[i]));
+		json_append(holders, held_post(c, next.options[i]));
+	}
+	json_put(question, "run_off",
+	         json_pack("{so so so sb}", "seats", api_integer(seats), "options", options, "holders",
+	                   holders, "keeps_majority", next.keeps_majority));
+}
+
+static json_t *decisions_of(const struct result_contest *c, struct result_locale l)
+{
+	const struct result_lines lines = { add_line, json_array() };
+
+	result_contest_decisions(&lines, c, l);
+	return lines.ctx;
+}
+
 static void put_vacancies(json_t *question, const struct result_contest *c)
 {
 	uint32_t seats = 0;
@@ -201,6 +251,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	if (c->ways > 0 && c->view[0].decimals > 0)
 		json_put(out, "decimals", api_integer(c->view[0].decimals));
 	json_put(out, "summary", summary_of(c, l));
+	json_put(out, "decisions", decisions_of(c, l));
 	if (c->table.has_transfers)
 		json_put(out, "chart", chart_of(c, l.tag));
 	if (!c->has_outcome)
@@ -210,6 +261,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	json_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
 	                                        rule->seats > elected ? rule->seats - elected : 0));
 	put_tie(out, c);
+	put_run_off(out, c);
 	put_vacancies(out, c);
 	if (result_adopted_text(c, l) != NULL)
 		json_put(out, "adopted", json_string(result_adopted_text(c, l)));
@@ -242,16 +294,19 @@ static void put_posts(json_t *result, const struct result *r, struct result_loca
 	result_events_conclusion(&sentences, r, l);
 	for (uint16_t k = 0; k < r->posts_len; k++) {
 		const struct result_contest *c = &r->contests[r->manifest->counting_order[k]];
+		const struct result_lines notes = { add_line, json_array() };
 		json_t *winners = json_array();
 		char text[RESULT_TEXT];
 
+		result_outcome_notes(&notes, c, l);
 		for (uint16_t i = 0; result_elects_people(c) && i < c->contest->options_len; i++)
 			if (c->option[i].status == RESULT_ELECTED)
 				json_append(winners, json_pack("{si ss}", "option", i, "name",
 				                               c->contest->options[i].name.in[0]));
-		json_append(posts, json_pack("{si ss ss so}", "question", c->index, "text",
-		                             c->contest->title.in[0], "outcome",
-		                             result_headline(text, c, l), "winners", winners));
+		json_append(posts,
+		            json_pack("{si ss ss so so}", "question", c->index, "text",
+		                      c->contest->title.in[0], "outcome", result_headline(text, c, l),
+		                      "winners", winners, "notes", notes.ctx));
 	}
 }
 

@@ -38,9 +38,9 @@ const Successor = (p: { mover: Mover & { keeps?: boolean }; set: (keeps: boolean
 const Changes = ({ changes = [] }: Receipt) => (
   <div class="inset tight" id="changes">
     <h3>{say("The result will then be")}</h3>
-    {changes.map(({ text, outcome }, i) => (
+    {changes.map(({ text, outcome, notes = [] }, i) => (
       <p key={i}>
-        <b class="block">{text}</b> {outcome}
+        <b class="block">{text}</b> {outcome} <span class="block">{notes.join(" ")}</span>
       </p>
     ))}
   </div>

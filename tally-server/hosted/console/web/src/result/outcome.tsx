@@ -1,136 +1,12 @@
-/** The result of one question, and the ways to settle a tie. */
-import { useState } from "preact/hooks";
-import { OrderDialog } from "../dialog.tsx";
-import { Group, Text, Tick, toggled } from "../fields.tsx";
-import { useServer } from "../frame.tsx";
-import { useAction } from "../hooks.ts";
-import { create } from "../list.tsx";
+/** The result of one question. */
 import { Redlined } from "../redlined.tsx";
-import { mistake } from "../refusal.ts";
 import { RoundsBar, RoundsTable } from "./rounds.tsx";
-import { Approval } from "../running/orders.tsx";
-import type { Store } from "../store.ts";
+import { isOpen, OpenSeats, optionsOf } from "./run_off.tsx";
+import type { OutcomeProps } from "./run_off.tsx";
 import type { Outcome } from "../types.ts";
-import { Button, Card, Chip, Failure, Meter, Note, Paragraphs } from "../ui.tsx";
+import { Card, Chip, Meter, Paragraphs } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
-import { count, listOf, say, weightOf } from "../words.ts";
-
-interface OutcomeProps {
-  readonly store: Store;
-  readonly outcome: Outcome;
-  readonly index: number;
-}
-
-/** The options with their numbers on the ballot. */
-const optionsOf = ({ options = [] }: Outcome) => options.map((option, at) => ({ ...option, at }));
-/** The tied options, except those that win however the tie is settled. */
-const tiedIn = (outcome: Outcome) =>
-  optionsOf(outcome).filter((option) => option.outcome === "tied" && !option.wins_anyway);
-export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
-
-type Way = "lot" | "run-off";
-
-const limitsOf = ({ tie, options = [] }: Outcome) =>
-  tie?.groups.map(({ name, options: members, min, max }) => {
-    const names = listOf(members.map((at) => options[at]?.name ?? ""));
-    return min === max
-      ? say("Exactly %u of these must win: %s (%s).", min, names, name)
-      : say("Between %u and %u of these must win: %s (%s).", min, max, names, name);
-  });
-
-function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
-  const { store, outcome, index, way, close } = p;
-  const [winners, setWinners] = useState<readonly number[]>([]);
-  const [reason, setReason] = useState("");
-  const isLot = way === "lot";
-  // A result that release 0.4.0 saved has no `tie`. One winner at a time is always possible.
-  const seats = outcome.tie?.seats ?? 1;
-  const task = isLot
-    ? count("Tick the %u name that was drawn.", "Tick the %u names that were drawn.", seats)
-    : count("Tick the %u winner of the run-off.", "Tick the %u winners of the run-off.", seats);
-  const order = () => {
-    if (winners.length !== seats) throw mistake("/winners", task);
-    return { order: way, question: index, winners, reason: reason.trim() };
-  };
-  return (
-    <OrderDialog
-      store={store}
-      close={close}
-      title={isLot ? say("Settle the tie by lot") : say("Enter the result of the run-off")}
-      action={isLot ? say("Record the lot") : say("Record the result")}
-      order={order}>
-      <p>
-        {isLot
-          ? say("Draw the lot before witnesses first. It becomes part of the public result.")
-          : say("It becomes part of this election's public result.")}{" "}
-        {say("This cannot be undone.")}
-      </p>
-      <Paragraphs texts={limitsOf(outcome)} />
-      <Group at="/winners" label={task}>
-        {tiedIn(outcome).map(({ name, at }) => (
-          <Tick
-            key={at}
-            at={`/winners/${at}`}
-            label={name}
-            isOn={winners.includes(at)}
-            set={(isOn) => setWinners(toggled(winners, at, isOn))}
-          />
-        ))}
-      </Group>
-      <Text
-        at="/reason"
-        label={say("How and when it was settled, for all to read (optional)")}
-        value={reason}
-        set={setReason}
-      />
-      <Approval election={store.election} />
-    </OrderDialog>
-  );
-}
-
-function Tie(p: OutcomeProps) {
-  const [way, setWay] = useState<Way | null>(null);
-  const { run, isBusy, error } = useAction();
-  const { id, kind } = p.store.election;
-  const names = listOf(tiedIn(p.outcome).map((option) => option.name));
-  if (p.store.election.result?.held_until)
-    return (
-      <div class="inset warn tight">
-        <h3>{say("There is a tie between %s.", names)}</h3>
-        <p>{say("You can record a lot or set up a run-off once the result is announced.")}</p>
-      </div>
-    );
-  return (
-    <div class="inset warn tight">
-      <h3>{say("There is a tie between %s.", names)}</h3>
-      <p>{say("Settle it as your organisation's rules say.")}</p>
-      <div class="two">
-        {useServer().may_create && (
-          <div class="tight">
-            <Button
-              id={`run-off-${p.index}`}
-              isDimmed={isBusy}
-              act={() => run(() => create({ kind, copy_of: id, run_off: p.index }))}>
-              {say("Set up a run-off")}
-            </Button>
-            <Note>{say("You get a new draft with only these names. Enter its result here.")}</Note>
-          </div>
-        )}
-        <div class="tight">
-          <Button id={`lot-${p.index}`} act={() => setWay("lot")}>
-            {say("Settle the tie by lot")}
-          </Button>
-          <Note>{say("Draw before witnesses, then enter the winner.")}</Note>
-        </div>
-      </div>
-      <Button id={`run-off-result-${p.index}`} look="word" act={() => setWay("run-off")}>
-        {say("Enter the result of the run-off")}
-      </Button>
-      <Failure error={error} />
-      {way && <SettleDialog {...p} way={way} close={() => setWay(null)} />}
-    </div>
-  );
-}
+import { count, say, weightOf } from "../words.ts";
 
 function signOf(outcome: string | undefined, kind: string | undefined, at: number): Sign | null {
   if (kind === "motion") {
@@ -239,6 +115,11 @@ export function OutcomeCard(p: OutcomeProps) {
       <h2 class="outcome">
         <small>{text}</small> {headline}
       </h2>
+      {outcome.decisions?.map((decision) => (
+        <p key={decision} class="inset strong">
+          {decision}
+        </p>
+      ))}
       <Tally outcome={outcome} kind={kind} />
       {vacant && (
         <p class="inset warn">{count("%u seat stays vacant.", "%u seats stay vacant.", vacant)}</p>
@@ -246,7 +127,7 @@ export function OutcomeCard(p: OutcomeProps) {
       <div class="lines note">
         <Paragraphs texts={[notes.filter(Boolean).join(" "), ...summary]} />
       </div>
-      {hasTie(outcome) && <Tie {...p} />}
+      {isOpen(outcome) && <OpenSeats {...p} />}
       <div class="folds">
         <Adopted outcome={outcome} />
         {outcome.previous?.map((earlier, i) => (

@@ -14,17 +14,19 @@ import type { Store } from "../store.ts";
 import type { Delivery, Election, Members } from "../types.ts";
 import { Alert, Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { count, dateOf, momentOf, percent, say } from "../words.ts";
-import { hasTie, OutcomeCard } from "./outcome.tsx";
+import { OutcomeCard } from "./outcome.tsx";
+import { isOpen } from "./run_off.tsx";
 import { Winners } from "./winners.tsx";
 
 function headline({ phase, result }: Election): string {
-  const ties = result?.questions?.filter(hasTie).length ?? 0;
+  const open = result?.questions?.filter(isOpen) ?? [];
   if (phase === "cancelled") return say("The election was cancelled.");
   if (phase === "failed") return say("The election has failed, and has no result.");
   if (result?.is_withheld) return say("Too few members voted for a result to be published.");
-  const open =
-    ties > 0 ? count("%u tie is left to settle.", "%u ties are left to settle.", ties) : "";
-  return `${say("The votes are counted.")} ${open}`;
+  const left = open.some((outcome) => outcome.run_off)
+    ? count("%u question is still open.", "%u questions are still open.", open.length)
+    : count("%u tie is left to settle.", "%u ties are left to settle.", open.length);
+  return `${say("The votes are counted.")} ${open.length > 0 ? left : ""}`;
 }
 
 function Banner({ election }: { election: Election }) {
@@ -169,9 +171,9 @@ function PersonalData({ store }: { store: Store }) {
             {say("You can then no longer use it for another election.")}{" "}
             {say("This cannot be undone.")}
           </p>
-          {result?.questions?.some(hasTie) && (
+          {result?.questions?.some(isOpen) && (
             <p>
-              <b>{say("Settle the tie first: a run-off needs the list.")}</b>
+              <b>{say("Set up any run-off first, because it needs the list.")}</b>
             </p>
           )}
           <Note>{stays}</Note>

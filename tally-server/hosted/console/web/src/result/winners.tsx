@@ -4,6 +4,7 @@ import type { Store } from "../store.ts";
 import { Button, Card, Paragraphs } from "../ui.tsx";
 import { say } from "../words.ts";
 import { DeclineDialog } from "./decline.tsx";
+import { isOpen, mayAmend, RunOffButton } from "./run_off.tsx";
 
 export function Winners({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
@@ -12,19 +13,30 @@ export function Winners({ store }: { store: Store }) {
   const winners = posts.flatMap(({ question, text: post, winners: own }) =>
     own.map((winner) => ({ ...winner, question, post })),
   );
-  const isRunning = !state?.servers?.length || result?.counts_again;
-  const isOpen = isRunning && !isDeleted && !result?.held_until && !state?.proposal;
+  const open = result?.held_until ? 0 : (result?.questions?.filter(isOpen).length ?? 0);
+  const mayDecline =
+    mayAmend(store.election) && !isDeleted && !result?.held_until && !state?.proposal;
   return (
     <Card>
       <div class="stack" id="winners">
-        {posts.map(({ text, outcome, question }) => (
-          <h2 class="outcome" key={question}>
-            <small>{text}</small> {outcome}
-          </h2>
+        {posts.map(({ text, outcome, question, notes }) => (
+          <div class="tight" key={question}>
+            <h2 class="outcome">
+              <small>{text}</small> {outcome}
+            </h2>
+            {posts.length > 1 && <Paragraphs texts={notes} />}
+          </div>
         ))}
       </div>
+      {open > 1 && (
+        <RunOffButton
+          store={store}
+          label={say("Set up one run-off for all %u questions", open)}
+          note={say("You get a new draft with the same members and trustees.")}
+        />
+      )}
       <Paragraphs texts={result?.effect} />
-      {isOpen && winners.length > 0 && (
+      {mayDecline && winners.length > 0 && (
         <Button id="decline" look="word" act={() => setAsking(true)}>
           {say("A winner declines")}
         </Button>
