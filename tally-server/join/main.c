@@ -1,6 +1,7 @@
 /*
  * main.c: kalpis-join, which runs the guided workflow over a network.  It is started as
- * `kalpis new`, `kalpis join` and `kalpis status`, and starts itself for its background processes.
+ * `kalpis new`, `kalpis join`, `kalpis status` and `kalpis leave`, and starts itself for its
+ * background processes.
  */
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
@@ -10,6 +11,7 @@
 #include "tally-server/join/enter.h"
 #include "tally-server/join/exchange/exchange.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/leave/leave.h"
 #include "tally-server/join/nearby/pairing_process.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/session.h"
@@ -47,18 +49,22 @@ static enum status find_home(struct fault *fault)
 	return st;
 }
 
+static int refuse_redirection(struct fault *fault)
+{
+	(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
+	fault_why(fault, "It asks questions, but its input or output is redirected.");
+	fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
+	return cli_misuse(fault);
+}
+
 static int take_part(bool is_new)
 {
 	struct fault fault = { 0 };
 	struct member m = { .slot = 0 };
 	enum status st = find_home(&fault);
 
-	if (!talk_is_terminal()) {
-		(void)fault_set(&fault, ST_USAGE, "this command needs a terminal");
-		fault_why(&fault, "It asks questions, but its input or output is redirected.");
-		fault_next(&fault, "Run it in a terminal window. In scripts, use the other commands.");
-		return cli_misuse(&fault);
-	}
+	if (!talk_is_terminal())
+		return refuse_redirection(&fault);
 	if (st == ST_OK)
 		warnings_print_folder(options.home);
 	if (st == ST_OK)
@@ -90,6 +96,16 @@ static int run_status(void)
 	const enum status st = find_home(&fault);
 
 	return finish(st == ST_OK ? status_print(options.home, is_json, &fault) : st, &fault);
+}
+
+static int run_leave(void)
+{
+	struct fault fault = { 0 };
+	const enum status st = find_home(&fault);
+
+	if (!talk_is_terminal())
+		return refuse_redirection(&fault);
+	return finish(st == ST_OK ? leave_command(options.home, &fault) : st, &fault);
 }
 
 static int run_in_background(enum status (*run)(const struct member *m, struct fault *fault))
@@ -171,6 +187,8 @@ static const struct cli_option STATUS[] = { { "json", 'j', CLI_FLAG, &is_json, N
 	                                        OPTION_HOME,
 	                                        OPTION_END };
 
+static const struct cli_option LEAVE[] = { OPTION_HOME, OPTION_END };
+
 static const struct cli_operand AN_INVITATION[] = {
 	{ "INVITATION", CLI_TEXT, &invitation, 0, 0, true },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
@@ -195,6 +213,9 @@ static const struct cli_command COMMANDS[] = {
 	  JOIN, AN_INVITATION, run_join },
 	{ "status", "see where your election stands, and who is awaited", NULL, STATUS, NULL,
 	  run_status },
+	{ "leave", "stop taking part, and destroy your keys if you want",
+	  "Lists the elections on this computer. It works in every state, and needs no network.", LEAVE,
+	  NULL, run_leave },
 	{ "service", "run one role's background process; started by join", NULL, NULL, A_FOLDER,
 	  run_service },
 	{ "exchange", "run its network connections; started by service", NULL, NULL, A_FOLDER,

@@ -176,7 +176,7 @@ const struct role *roles_main(const struct roles *all)
 bool roles_belong_together(const struct role *r, const struct member *other)
 {
 	const struct member *m = &r->member;
-	const unsigned int trustee = r->now->has_workspace ?
+	const unsigned int trustee = r->now->has_workspace || r->replacements.is_retired ?
 	                                 people_officer_trustee(&r->now->workspace.people) :
 	                                 0;
 

@@ -2,8 +2,8 @@
  * session.h: the main loop of `kalpis new` and `kalpis join`.  It starts each dialogue when it is
  * due, and in between shows the election's state and reads commands.
  *
- * Invariant: this process receives nothing from the network, and opens no key.  Only the
- * programs that it starts ask for passphrases.
+ * Invariant: this process receives nothing from the network, and uses no key.  It asks for the
+ * secret words only to test them before it destroys the keys (leave/leave.h).
  */
 #ifndef KALPIS_JOIN_SESSION_H
 #define KALPIS_JOIN_SESSION_H

@@ -157,6 +157,8 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	}
 	if (is_offered(v, line, "stop"))
 		return session_stop(s, fault);
+	if (is_offered(v, line, "keep"))
+		return session_keep(s, fault);
 	if (is_offered(v, line, "watch")) {
 		do_watch(s);
 	} else if (is_offered(v, line, "save")) {

@@ -46,13 +46,15 @@ static const struct command COMMANDS[] = {
 	  "kalpis-join", WORDS("take part with an invitation, or continue") },
 	{ NULL, "status", "kalpis-join", "status", "kalpis-join",
 	  WORDS("see where your election stands, and who is awaited") },
+	{ NULL, "leave", "kalpis-join", "leave", "kalpis-join",
+	  WORDS("stop taking part, and destroy your keys if you want") },
 	{ NULL, "start", NULL, NULL, NULL,
 	  WORDS("do your next step with the election's USB drive (the default)") },
 
-	{ WORDS("If you are a voter or an observer:"), "vote", "voter-client", "vote",
-	  "kalpis-kiosk", WORDS("vote in an online election") },
-	{ NULL, "verify", "voter-observer", "verify",
-	  "kalpis-observer", WORDS("check a whole election and show who won") },
+	{ WORDS("If you are a voter or an observer:"), "vote", "voter-client", "vote", "kalpis-kiosk",
+	  WORDS("vote in an online election") },
+	{ NULL, "verify", "voter-observer", "verify", "kalpis-observer",
+	  WORDS("check a whole election and show who won") },
 	{ NULL, "find", "voter-observer", "find", "kalpis-observer",
 	  WORDS("check that your ballot was counted") },
 	{ NULL, "chain", "voter-observer", "chain", "kalpis-observer",
@@ -118,7 +120,7 @@ static bool is_released_without_arguments(const char *name)
 /* In earlier releases, these names meant a file before any option of `start`. */
 static bool was_file_with_options(int argc, char *const *argv)
 {
-	static const char *const NAMES[] = { "try", "watch", "new", "join", "status" };
+	static const char *const NAMES[] = { "try", "watch", "new", "join", "status", "leave" };
 	static const char *const OPTIONS[] = { "-S", "-H", "-w", "--s", "--ho", "--w" };
 	bool is_named = false;
 

@@ -91,7 +91,8 @@ enum status replacement_refuse(struct fault *fault)
 	                "this computer has been replaced, and no longer takes part");
 	fault_why(fault, "Another computer took its place, with your red USB drive and secret words.");
 	fault_next(fault, "Use only the new computer. If it was not you who set it up, tell the "
-	                  "organiser and all trustees at once.");
+	                  "organiser and all trustees at once. To destroy this computer's keys, type: "
+	                  "kalpis leave");
 	return ST_CONFLICT;
 }
 

@@ -23,10 +23,11 @@
 
 enum { REPLACEMENT_NOTICE_BYTES = 1 + 2 + 8 + SIGN_BYTES };
 
-/* A trustee's own claims.  They change whom the screens wait for, and nothing else. */
+/* A host's own claims.  They change what the screens say, and nothing else. */
 enum key_flag {
-	KEY_IS_LOCKED = 1,       /* the last attempts at the secret words failed */
-	KEY_MAY_HAVE_COUNTED = 2 /* its owner cannot make the declaration of protocol.md 9.4 */
+	KEY_IS_LOCKED = 1,        /* the last attempts at the secret words failed */
+	KEY_MAY_HAVE_COUNTED = 2, /* its owner cannot make the declaration of protocol.md 9.4 */
+	KEY_IS_LEAVING = 4        /* somebody has asked to destroy the keys without the secret words */
 };
 
 struct replacements {

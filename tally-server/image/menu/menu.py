@@ -26,7 +26,7 @@ from dialogue import _, ask, choose, clear, number_in, page_length, pause, say, 
 LOCK = f"{system.HOME}/voting-machine"
 CHOOSER = f"{system.HERE}/drives.py"
 # Other screens and the manual tell people to type these.
-TYPED_COMMANDS = "new", "join", "status", "try", "watch", "verify", "find"
+TYPED_COMMANDS = "new", "join", "status", "leave", "try", "watch", "verify", "find"
 WATCH_S = 0.2
 
 

@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/thread.h"
+#include "common/desk/situation.h"
 #include "common/net/client.h"
 #include "tally-server/join/exchange/archive_part.h"
 
@@ -234,6 +235,15 @@ uint64_t exchange_archive_limit(const struct exchange *x)
 	return MIN(2 * MIN(real, ARCHIVE_BYTES) + BUNDLE_USUAL_BYTES, ARCHIVE_BYTES);
 }
 
+/* A trustee's own node is the better source, but only while it has a quorum.  The caller holds the
+ * mutex. */
+static bool wants_archives(const struct exchange *x)
+{
+	const uint8_t node = x->contacts.slot[x->member.slot].health.node;
+
+	return x->plan.wants_archives || node == NODE_HEALTH_OFF || node == NODE_HEALTH_WAITING;
+}
+
 /* The caller holds the mutex. */
 static bool is_wanted(const struct peer *p, unsigned int object)
 {
@@ -244,7 +254,7 @@ static bool is_wanted(const struct peer *p, unsigned int object)
 	if (offered.size == 0)
 		return false;
 	if (object == OBJECT_ARCHIVE)
-		return x->plan.wants_archives && offered.size > ARCHIVE_MAGIC_BYTES &&
+		return wants_archives(x) && offered.size > ARCHIVE_MAGIC_BYTES &&
 		       offered.size <= exchange_archive_limit(x) && clock_mono_ms() >= s->rests_until_ms &&
 		       (s->needs_whole ||
 		        (is_longer(offered, x->plan.archive) && !is_same(offered, s->delivered)));
@@ -357,7 +367,7 @@ static void compare_chains(const struct peer *p, struct archive_place *own)
 	have = x->plan.archive;
 	*own = x->plan.place;
 	refusals = x->plan.refusals[p->slot];
-	wants = x->plan.wants_archives;
+	wants = wants_archives(x);
 	(void)pthread_mutex_unlock(&x->mutex);
 	if (refusals != s->refusals) {
 		s->refusals = refusals;

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
 #include "common/desk/pages.h"
+#include "tally-server/join/roles_list.h"
 #include "tally-server/join/screen/status_json.h"
 #include "tally-server/join/screen/view.h"
 
@@ -34,61 +35,18 @@ static enum status print_roles(const struct roles *all, bool is_json)
 	return st == ST_OK ? main->trouble.st : st;
 }
 
-/* Two of these commands at once would share the scratch folder. */
-static enum status load(struct roles *all, int locks[static ROLES_MAX], const struct member *m,
-                        struct fault *fault)
+/* Returns the status of the fault that it has shown, if any. */
+static enum status print_member(struct roles_list *list, size_t index, bool is_json)
 {
-	const size_t i = all->count++;
-	const enum status st = member_wait_for_lock(&locks[i],
-	                                            member_path(m, MEMBER_WORK "/status.lock").text);
-
-	all->role[i].member = *m;
-	return st == ST_OK ? roles_load(&all->role[i], "status", fault) : member_locked(m, st, fault);
-}
-
-/* Folders that were made within one second are listed in any order. */
-static void put_organiser_first(struct member *members, size_t count, size_t index)
-{
-	const struct member first = members[index];
-
-	for (size_t i = index + 1; i < count; i++)
-		if (members[i].slot == SLOT_ORGANISER &&
-		    memcmp(members[i].workflow_id, first.workflow_id, sizeof(first.workflow_id)) == 0) {
-			members[index] = members[i];
-			members[i] = first;
-			return;
-		}
-}
-
-/* Prints members[index], together with its second role, which it removes from the list.  Returns
- * the status of the fault that it has shown, if any. */
-static enum status print_member(struct member *members, size_t count, size_t index, bool is_json)
-{
-	static struct roles all;
 	struct fault fault = { .st = ST_OK };
-	int locks[ROLES_MAX] = { -1, -1 };
-	enum status st;
+	const enum status st = roles_list_load(list, index, &fault);
 
-	put_organiser_first(members, count, index);
-	st = load(&all, locks, &members[index], &fault);
-	for (size_t i = index + 1; i < count && st == ST_OK && all.count == 1; i++)
-		if (members[index].slot == SLOT_ORGANISER &&
-		    roles_belong_together(&all.role[0], &members[i])) {
-			st = load(&all, locks, &members[i], &fault);
-			memset(members[i].workflow_id, 0, sizeof(members[i].workflow_id));
-		}
-	if (st == ST_OK) {
-		roles_survey(&all);
-		st = print_roles(&all, is_json);
-	} else if (is_json) {
+	if (st == ST_OK)
+		return print_roles(&list->loaded, is_json);
+	if (is_json)
 		(void)cli_fault(&fault);
-	} else {
+	else
 		talk_fault(&fault);
-	}
-	roles_free(&all);
-	all.count = 0;
-	for (size_t i = 0; i < ROLES_MAX; i++)
-		file_unlock(locks[i]);
 	return st;
 }
 
@@ -182,22 +140,22 @@ enum status status_print(const char *home, bool is_json, struct fault *fault)
 {
 	uint8_t workflows[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
 	const size_t with_drive = workspace_list(workflows, "", home);
-	struct member *members;
-	const size_t count = member_list(&members, home);
+	static struct roles_list list;
 	size_t printed = 0;
 	enum status st = ST_OK, shown;
 
-	for (size_t i = 0; i < with_drive + count; i++) {
-		if (i >= with_drive && !member_has_election(&members[i - with_drive]))
+	roles_list_open(&list, home);
+	for (size_t i = 0; i < with_drive + list.count; i++) {
+		if (i >= with_drive && !roles_list_begins(&list, i - with_drive))
 			continue;
 		if (printed++ > 0 && !is_json)
 			talk_gap();
 		shown = i < with_drive ? print_desk(home, workflows[i], is_json) :
-		                         print_member(members, count, i - with_drive, is_json);
+		                         print_member(&list, i - with_drive, is_json);
 		if (shown != ST_OK)
 			st = shown;
 	}
-	free(members);
+	roles_list_close(&list);
 	if (printed > 0)
 		return st;
 	(void)fault_set(fault, ST_NOT_FOUND, "this computer takes part in no election");

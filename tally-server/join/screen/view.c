@@ -17,6 +17,7 @@
 #include "common/transport/network/comparison.h"
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/leave/request.h"
 #include "tally-server/join/replace.h"
 #include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
@@ -421,9 +422,10 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	offer(v, is_sound && main->member.slot < SLOT_HOSTS, "page",
 	      WORDS("show the public page's QR code, or switch the page off or on"));
 	offer(v, usb_export_is_possible(all), "save", WORDS("copy the documents to a USB drive"));
+	offer(v, leave_request_is_made(all) && !is_over, "keep",
+	      WORDS("withdraw the request to destroy the keys"));
 	offer(v, true, "quit", WORDS("leave this screen; this computer goes on taking part"));
-	offer(v, !is_sound || !d->has_chain || is_over, "stop",
-	      WORDS("leave this screen, and stop taking part"));
+	offer(v, true, "stop", WORDS("leave this screen, and stop taking part"));
 }
 
 /* --- the whole view -------------------------------------------------------------------------- */
@@ -440,6 +442,9 @@ struct officials_view *view_compose(const struct roles *all)
 		add_problems(&v->problems, &all->role[main == all->role]);
 	add_commands(v, all);
 	usb_export_add_advice(&v->next, all);
+	leave_request_announce(&v->body, all);
+	if (leave_request_is_made(all) && !next_is_over(main->now))
+		notices_add(&v->next, TALK_NEXT, "To withdraw the request to destroy the keys, type: keep");
 	if (awaits_files(main->now)) {
 		if (main->trouble.st == ST_OK)
 			notices_add(&v->body, TALK_WAIT,

@@ -177,7 +177,11 @@ static bool is_desktop_known(void)
 
 static void add_sleep(struct notices *to, const struct member *m)
 {
-	if (inhibitor_is_held(m) && is_desktop_known())
+	if (inhibitor_has_lapsed(m))
+		notices_add(to, TALK_WAIT,
+		            "This computer has reached no other for two hours, so Kalpis no longer keeps "
+		            "it awake. If you have finished with this election, type: stop");
+	else if (inhibitor_is_held(m) && is_desktop_known())
 		notices_add(to, TALK_OK,
 		            "This computer stays awake until the result, even with its lid closed. Keep it "
 		            "plugged in, and do not put it in a bag.");

@@ -18,16 +18,23 @@
 #include <unistd.h>
 
 #define AWAKE_LOCK "work/awake.lock"
+#define ALONE_SINCE MEMBER_LIVE_OUT "/alone-since" /* seconds since 1970; it outlasts a restart */
 #define REASON "An election is in progress"
 
-enum { RETRY_MS = 10000, GNOME_RENEW_MS = 60000 };
+enum { RETRY_MS = 10000, GNOME_RENEW_MS = 60000, ALONE_S = 2 * 60 * 60 };
 #define GNOME_HOLD_S "130" /* overlaps the next one, because GNOME may suspend in any gap */
 
 static struct {
 	bool is_needed;
-	int pipe; /* the write end, or -1 */
+	int pipe;          /* the write end, or -1 */
+	int gnome_pipe[2]; /* the same for GNOME's, with both ends */
 	uint64_t retry_ms, gnome_ms;
-} self = { .pipe = -1 };
+} self = { .pipe = -1, .gnome_pipe = { -1, -1 } };
+
+static bool is_kiosk(const struct workspace *d)
+{
+	return d->me.role == PERSON_MACHINE && !people_is_gateway(&d->me);
+}
 
 /* A kiosk does not follow the chain while it is in use, and takes no votes at any other time. */
 bool inhibitor_is_needed(const struct snapshot *s)
@@ -36,7 +43,7 @@ bool inhibitor_is_needed(const struct snapshot *s)
 
 	if (!platform()->may_sleep)
 		return false;
-	if (d->me.role == PERSON_MACHINE && !people_is_gateway(&d->me))
+	if (is_kiosk(d))
 		return member_is_voting(s->member) && member_is_locked(s->member, MEMBER_WINDOW_LOCK);
 	return d->has_chain && !next_is_over(s) &&
 	       (d->due.act > DUE_OPEN || turn_count(d, TX_OPEN) > 0);
@@ -47,11 +54,54 @@ bool inhibitor_is_held(const struct member *m)
 	return member_is_locked(m, AWAKE_LOCK);
 }
 
+bool inhibitor_has_lapsed(const struct member *m)
+{
+	uint64_t since_s;
+
+	return member_read(&since_s, sizeof(since_s), member_path(m, ALONE_SINCE).text) &&
+	       clock_unix_s() >= since_s + ALONE_S;
+}
+
+/* The two roles of an organiser who is a trustee are no company for each other. */
+static bool has_peer(const struct snapshot *s)
+{
+	const unsigned int own = s->member->slot, shared = people_officer_trustee(&s->workspace.people);
+	const unsigned int twin = own == SLOT_ORGANISER ? shared : own == shared ? SLOT_ORGANISER : own;
+	struct exchange_contacts all;
+
+	(void)member_read(&all, sizeof(all), member_path(s->member, MEMBER_CONTACTS).text);
+	for (unsigned int i = 0; i < SLOTS; i++)
+		if (i != own && i != twin && all.slot[i].contact == CONTACT_ANSWERS)
+			return true;
+	return false;
+}
+
+/* If the file cannot be written, the computer stays awake. */
+static void note_peers(const struct snapshot *s)
+{
+	const struct member_path path = member_path(s->member, ALONE_SINCE);
+	const uint64_t now_s = clock_unix_s();
+	uint64_t since_s;
+
+	if (is_kiosk(&s->workspace) || has_peer(s))
+		(void)unlink(path.text);
+	else if (!member_read(&since_s, sizeof(since_s), path.text) || since_s > now_s)
+		(void)!member_update(path.text, &now_s, sizeof(now_s));
+}
+
+static void close_end(int *end)
+{
+	if (*end >= 0)
+		(void)close(*end);
+	*end = -1;
+}
+
 static void release(void)
 {
-	if (self.pipe >= 0)
-		(void)close(self.pipe);
-	self.pipe = -1;
+	close_end(&self.pipe);
+	close_end(&self.gnome_pipe[0]);
+	close_end(&self.gnome_pipe[1]);
+	self.gnome_ms = 0;
 }
 
 static bool has_reader(void)
@@ -68,7 +118,7 @@ static void ask_logind(const struct member *m)
 	int ends[2];
 	pid_t pid;
 
-	release();
+	close_end(&self.pipe);
 	if (pipe2(ends, O_CLOEXEC) != 0)
 		return;
 	self.pipe = ends[1];
@@ -90,10 +140,13 @@ static void ask_gnome(void)
 {
 	pid_t pid;
 
+	if (self.gnome_pipe[0] < 0 && pipe2(self.gnome_pipe, O_CLOEXEC) != 0)
+		return;
 	(void)!subprocess_start(&pid, &(struct subprocess){
 									  .argv = ARGV("gnome-session-inhibit", "--app-id", "Kalpis",
 	                                               "--reason", REASON, "--inhibit", "suspend",
-	                                               "sleep", GNOME_HOLD_S),
+	                                               "timeout", GNOME_HOLD_S, "cat"),
+									  .input = SUBPROCESS_FD(self.gnome_pipe[0]),
 									  .error = SUBPROCESS_NULL,
 									  .group = SUBPROCESS_OWN_GROUP,
 									  .orphan_signal = SIGTERM,
@@ -105,18 +158,25 @@ uint64_t inhibitor_tend(const struct snapshot *s)
 	const uint64_t now_ms = clock_mono_ms();
 
 	if (s->has_workspace) /* a full disk, for example, changes nothing */
-		self.is_needed = autostart_has_systemd() && inhibitor_is_needed(s);
+		self.is_needed = inhibitor_is_needed(s);
 	if (!self.is_needed) {
 		release();
 		return UINT64_MAX;
 	}
 	if (now_ms < self.retry_ms)
 		return self.retry_ms;
+	self.retry_ms = now_ms + RETRY_MS;
+	if (s->has_workspace)
+		note_peers(s);
+	if (!autostart_has_systemd() || inhibitor_has_lapsed(s->member)) {
+		release();
+		return self.retry_ms;
+	}
 	if (!has_reader())
 		ask_logind(s->member);
 	if (now_ms >= self.gnome_ms) {
 		ask_gnome();
 		self.gnome_ms = now_ms + GNOME_RENEW_MS;
 	}
-	return self.retry_ms = now_ms + RETRY_MS;
+	return self.retry_ms;
 }

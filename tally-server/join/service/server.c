@@ -409,13 +409,19 @@ void service_end_server(struct service *v, bool has_succeeded)
 enum status service_stop_node(const struct member *m, struct fault *fault)
 {
 	pid_t pid = 0;
-	const enum status st = run_server(&pid, m,
-	                                  ARGV("tally-server", "joined", "--member", m->dir, "--stop"),
-	                                  fault);
+	enum status st;
 
-	(void)subprocess_wait(pid);
-	if (st != ST_OK || ports_are_free(m->address.base, ADDRESS_PORTS))
+	if (!file_is_there(node_file(m, "ini").text))
+		return ST_OK;
+	st = run_server(&pid, m, ARGV("tally-server", "joined", "--member", m->dir, "--stop"), fault);
+	if (st != ST_OK)
 		return st;
+	(void)subprocess_wait(pid);
+	for (int waited = 0; waited < WAIT_MS; waited += POLL_MS) {
+		if (!is_node_running(m))
+			return ST_OK;
+		(void)usleep(POLL_MS * 1000);
+	}
 	(void)fault_set(fault, ST_TIMEOUT, "your server has a problem");
 	fault_next(fault, "The reason is at the end of the log file %s",
 	           member_path(m, SERVER_LOG).text);

@@ -18,7 +18,7 @@ MUST_USE enum status service_start(const struct member *m, struct fault *fault);
 MUST_USE enum status service_renew(const struct member *m, struct fault *fault);
 /* Ends it, and waits.  A trustee's node keeps running. */
 MUST_USE enum status service_stop(const struct member *m, struct fault *fault);
-/* Stops the node of a finished election.  The service must have ended. */
+/* Stops a trustee's node, if it has one.  The service must have ended. */
 MUST_USE enum status service_stop_node(const struct member *m, struct fault *fault);
 /* The process itself. */
 MUST_USE enum status service_serve(const struct member *m, struct fault *fault);

@@ -10,6 +10,7 @@
 #include "common/net/isolate.h"
 #include "common/transport/network/replacement.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static enum status start(const struct node_files *h, struct fault *fault)
@@ -36,8 +37,6 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 		address_format(address, &role_program_files()->member->address);
 		return server_make_key(h, address, fault);
 	}
-	if (opt.stops)
-		return server_stop(h) ? ST_OK : fault_set(fault, ST_TIMEOUT, "your server has a problem");
 	/* CometBFT talks to its node through Unix sockets. */
 	if (strcmp(d->manifest->engine, "kalpis") == 0 && (st = isolate_children()) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
@@ -46,15 +45,35 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	return workspace_add(d, WORKFLOW_FILE_STARTED, "", 0, fault);
 }
 
+/* Reads no chain, so that it also works after a fork.  The caller checks that the node has ended,
+ * because another election may have its ports by now. */
+static int stop(void)
+{
+	char config[LIMIT_PATH_BYTES + sizeof(".ini")];
+	struct fault fault = { 0 };
+	struct member m;
+	const enum status st = opt.member == NULL ? ST_NOT_FOUND : member_load(&m, opt.member);
+
+	if (st != ST_OK) {
+		(void)fault_set(&fault, st, "your server has a problem");
+		return cli_fault(&fault);
+	}
+	(void)snprintf(config, sizeof(config), "%s.ini", replacement_node_files(&m).text);
+	(void)server_stop_at(config, m.address.base);
+	return CLI_YES;
+}
+
 int run_joined(void)
 {
 	static const enum person_role ROLES[] = { PERSON_SERVER, 0 };
 	struct fault fault = { 0 };
 	struct workflow m = { .stays = false };
-	struct node_files h;
+	static struct node_files h; /* opt.config points into it */
 	enum status st;
 
 	talk_begin();
+	if (opt.stops)
+		return stop();
 	if ((st = role_program_load(&opt.flow, opt.member, PERSON_SERVER, &fault)) == ST_OK &&
 	    (st = workflow_begin(&m, &opt.flow, &fault)) == ST_OK &&
 	    (st = workflow_identify(&m, ROLES, &fault)) == ST_OK &&

@@ -50,6 +50,8 @@ bool server_is_finished(void);
 bool server_is_responding(void);
 /* Stops this server, and returns whether its ports are free. */
 bool server_stop(const struct node_files *h);
+/* The same for the server with this configuration file and base port. */
+bool server_stop_at(const char *config_path, unsigned int base);
 void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */

@@ -2,7 +2,7 @@
  * guided_ports.c: finds free ports for a server, and stops the server of a finished election.
  * See guided.h.
  *
- * Invariant: a server is stopped only if it reports that its election is over, and the user agrees.
+ * Invariant: it offers to stop a server only if that server reports that its election is over.
  */
 #include "tally-server/node/command/guided.h"
 
@@ -137,8 +137,7 @@ static bool runs_with(const char *pid, const struct stat *config)
 	       info.st_ino == config->st_ino;
 }
 
-/* Stop the server, and return whether its ports became free. */
-static bool stop(const char *config_path, unsigned int base)
+bool server_stop_at(const char *config_path, unsigned int base)
 {
 	const uint64_t begun = clock_mono_ms();
 	struct file_names names;
@@ -180,7 +179,7 @@ enum status server_clear_ports(const struct node_files *h, unsigned int base)
 	if (answer_word(&stops, "To stop that server, type [stop]. To leave it running, press "
 	                "Enter") != ST_OK || !stops)
 		return ST_EXISTS;
-	if (!stop(other.config, base)) {
+	if (!server_stop_at(other.config, base)) {
 		talk_say(TALK_WAIT, "The old server could not be stopped. Restarting this computer will "
 		         "stop it.");
 		return ST_EXISTS;
@@ -199,8 +198,8 @@ bool server_is_finished(void)
 
 bool server_stop(const struct node_files *h)
 {
-	return stop(h->config,
-	            h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
+	return server_stop_at(
+		h->config, h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
 }
 
 /* Enter leaves the server running, because existing scripts press it at "To go on". */
