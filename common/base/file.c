@@ -394,6 +394,17 @@ bool file_is_folder(const char *path)
 	return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
+/* Through a descriptor, because a confined process may not change a mode by name (sandbox.h). */
+static enum status set_folder_mode(const char *path, mode_t bits)
+{
+	const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	const enum status st = fd >= 0 && fchmod(fd, bits) == 0 ? ST_OK : file_status(errno);
+
+	if (fd >= 0)
+		(void)close(fd);
+	return st;
+}
+
 enum status file_make_folder(const char *path, enum file_access access)
 {
 	mode_t bits = access == FILE_PUBLIC ? 0755 : 0700;
@@ -404,8 +415,8 @@ enum status file_make_folder(const char *path, enum file_access access)
 		return st;
 	if (broker_mkdir(path) != 0)
 		return file_status(errno);
-	if (bits != 0700 && chmod(path, bits) != 0)
-		return file_status(errno);
+	if (bits != 0700 && (st = set_folder_mode(path, bits)) != ST_OK)
+		return st;
 	return file_sync_folder(folder);
 }
 

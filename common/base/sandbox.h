@@ -49,8 +49,12 @@ MUST_USE enum status sandbox_calls(void);
  * for writing, typing on an inherited terminal, and, without has_tcp, making a TCP socket.
  */
 MUST_USE enum status sandbox_child_calls(bool has_tcp);
-/* Refuses new Unix sockets, except connected pairs, which can reach no other process.  Before
- * Landlock 9, nothing else keeps a process from the user's session bus. */
-MUST_USE enum status sandbox_no_unix_sockets(void);
+/*
+ * For a process in a person's own account, beside sandbox_child.  Refuses new Unix sockets, except
+ * connected pairs, because before Landlock 9 nothing else keeps a process from the user's session
+ * bus.  Also refuses what Landlock never covers: changing the mode, owner, times or extended
+ * attributes of a file by its name.
+ */
+MUST_USE enum status sandbox_protect_account(void);
 
 #endif

@@ -51,8 +51,10 @@ static const uint16_t UNLESS_EXEC[] = { SYS_mmap, SYS_mprotect };
 enum {
 	ALLOWED_LEN = sizeof(ALLOWED) / sizeof(ALLOWED[0]),
 	UNLESS_LEN = sizeof(UNLESS_EXEC) / sizeof(UNLESS_EXEC[0]),
-	FILTER_MAX = 4 + 2 * ALLOWED_LEN + 5 * UNLESS_LEN + 1
+	FILTER_MAX = 192
 };
+
+_Static_assert(FILTER_MAX >= 4 + 2 * ALLOWED_LEN + 5 * UNLESS_LEN + 1, "what `make` puts");
 
 struct filter {
 	struct sock_filter code[FILTER_MAX];
@@ -146,7 +148,26 @@ static const struct rule NO_UNIX[] = {
 	{ SYS_socketpair, EACCES, 0, 0, 0 },
 };
 
-_Static_assert(FILTER_MAX >= 6 + 6 * (sizeof(REFUSED) + sizeof(NO_UNIX)) / sizeof(struct rule),
+/* Of later kernels than the headers.  These numbers are the same on every architecture. */
+enum { CALL_FCHMODAT2 = 452, CALL_SETXATTRAT = 463, CALL_REMOVEXATTRAT = 466 };
+enum { CALL_FILE_SETATTR = 469 };
+
+/* fchmod and its like remain, because they need a file that the process could open. */
+static const struct rule NO_METADATA[] = {
+	{ SYS_fchmodat, EACCES, 0, 0, 0 },      { CALL_FCHMODAT2, EACCES, 0, 0, 0 },
+	{ SYS_fchownat, EACCES, 0, 0, 0 },      { SYS_utimensat, EACCES, 0, 0, 0 },
+	{ SYS_setxattr, EACCES, 0, 0, 0 },      { SYS_lsetxattr, EACCES, 0, 0, 0 },
+	{ CALL_SETXATTRAT, EACCES, 0, 0, 0 },   { SYS_removexattr, EACCES, 0, 0, 0 },
+	{ SYS_lremovexattr, EACCES, 0, 0, 0 },  { CALL_REMOVEXATTRAT, EACCES, 0, 0, 0 },
+	{ CALL_FILE_SETATTR, EACCES, 0, 0, 0 },
+#ifdef SYS_chmod
+	{ SYS_chmod, EACCES, 0, 0, 0 },         { SYS_chown, EACCES, 0, 0, 0 },
+	{ SYS_lchown, EACCES, 0, 0, 0 },        { SYS_utime, EACCES, 0, 0, 0 },
+	{ SYS_utimes, EACCES, 0, 0, 0 },        { SYS_futimesat, EACCES, 0, 0, 0 },
+#endif
+};
+
+_Static_assert(FILTER_MAX >= 6 + 6 * (sizeof(REFUSED) + sizeof(NO_METADATA)) / sizeof(struct rule),
                "six instructions for each rule, and six more");
 
 static void add_rule(struct filter *f, const struct rule *r)
@@ -181,7 +202,9 @@ enum status sandbox_child_calls(bool has_tcp)
 	return refuse(NO_TCP, has_tcp ? 0 : sizeof(NO_TCP) / sizeof(NO_TCP[0]));
 }
 
-enum status sandbox_no_unix_sockets(void)
+enum status sandbox_protect_account(void)
 {
-	return refuse(NO_UNIX, sizeof(NO_UNIX) / sizeof(NO_UNIX[0]));
+	const enum status st = refuse(NO_UNIX, sizeof(NO_UNIX) / sizeof(NO_UNIX[0]));
+
+	return st == ST_OK ? refuse(NO_METADATA, sizeof(NO_METADATA) / sizeof(NO_METADATA[0])) : st;
 }

@@ -22,7 +22,7 @@ bool isolate_is_asked(void)
 
 enum status isolate(const char *const *write, const char *const *read)
 {
-	const enum status st = sandbox_no_unix_sockets();
+	const enum status st = sandbox_protect_account();
 
 	gate_use_loopback();
 	return st == ST_OK ? sandbox_child(write, read, true) : st;

@@ -13,9 +13,9 @@
 /* Asks the programs that this process starts from now on to isolate themselves. */
 MUST_USE enum status isolate_children(void);
 bool isolate_is_asked(void);
-/* Like sandbox_child with TCP, and also refuses new Unix sockets.  Call it after lookup_start, and
- * before there are threads.  ST_NOT_FOUND: the kernel lacks Landlock, so only the sockets are
- * refused. */
+/* Like sandbox_child with TCP, and with sandbox_protect_account.  Call it after lookup_start, and
+ * before there are threads.  ST_NOT_FOUND: the kernel lacks Landlock, so only the latter
+ * applies. */
 MUST_USE enum status isolate(const char *const *write, const char *const *read);
 
 #endif

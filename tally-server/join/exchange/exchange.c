@@ -38,7 +38,7 @@ enum status exchange_confine(const struct member *m)
 
 	gate_use_loopback();
 	if (st == ST_OK)
-		st = sandbox_no_unix_sockets();
+		st = sandbox_protect_account();
 	return st != ST_OK ? st : sandbox_child(ARGV("/dev/null", in.text),
 	                                        ARGV("/usr", "/lib", "/lib64", "/dev/urandom",
 	                                             out.text), true);

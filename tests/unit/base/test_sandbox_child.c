@@ -19,6 +19,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 enum { NOT_CONFINED = 255, ARGUMENTS = 5, OLD_LANDLOCK = 2 };
@@ -102,6 +103,58 @@ static void a_child_can_empty_only_its_own_files(void **state)
 	assert_int_equal(error_of(empty_with_openat2, true), ENOSYS);
 }
 
+static bool protects(void)
+{
+	return sandbox_protect_account() == ST_OK;
+}
+
+static long change_mode(void)
+{
+	return protects() ? chmod(foreign, 0666) : 0;
+}
+
+static long change_mode_at(void)
+{
+	return protects() ? fchmodat(AT_FDCWD, foreign, 0666, 0) : 0;
+}
+
+static long change_group(void)
+{
+	return protects() ? chown(foreign, (uid_t)-1, getgid()) : 0;
+}
+
+static long change_times(void)
+{
+	return protects() ? utimensat(AT_FDCWD, foreign, NULL, 0) : 0;
+}
+
+static long change_attribute(void)
+{
+	return protects() ? setxattr(foreign, "user.a", "", 0, 0) : 0;
+}
+
+static long make_public_folder(void)
+{
+	struct stat info;
+
+	(void)umask(077);
+	errno = EIO;
+	return protects() && file_make_folder("public", FILE_PUBLIC) == ST_OK &&
+	               stat("public", &info) == 0 && (info.st_mode & 0777) == 0755 ?
+	           0 :
+	           -1;
+}
+
+static void a_child_in_an_account_changes_the_modes_of_its_own_files_only(void **state)
+{
+	assert_int_equal(error_of(change_mode, true), EACCES);
+	assert_int_equal(error_of(change_mode_at, true), EACCES);
+	assert_int_equal(error_of(change_group, true), EACCES);
+	assert_int_equal(error_of(change_times, true), EACCES);
+	assert_int_equal(error_of(change_attribute, true), EACCES);
+	assert_int_equal(error_of(make_public_folder, true), 0);
+}
+
 static long make_tcp_socket(void)
 {
 	return socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -149,6 +202,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_child_can_empty_only_its_own_files),
+		cmocka_unit_test(a_child_in_an_account_changes_the_modes_of_its_own_files_only),
 		cmocka_unit_test(a_child_has_tcp_only_if_it_was_given),
 		cmocka_unit_test(a_child_cannot_leave_a_file_that_blocks_its_reader),
 		cmocka_unit_test(a_child_cannot_type_on_a_terminal_that_it_inherits),

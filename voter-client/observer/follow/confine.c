@@ -24,7 +24,7 @@ enum status confine_monitor(const struct follow_options *o)
 	if ((st = sibling_path(observer, "voter-observer")) == ST_OK &&
 	    (st = sibling_path(installed, "../share/kalpis")) == ST_OK &&
 	    (st = sibling_path(built, "share/kalpis")) == ST_OK && (st = lookup_start()) == ST_OK &&
-	    (st = sandbox_no_unix_sockets()) == ST_OK)
+	    (st = sandbox_protect_account()) == ST_OK)
 		st = sandbox_child(ARGV("/dev/null", o->folder, o->publish),
 		                   ARGV("/usr", "/lib", "/lib64", "/dev/urandom", "/etc/ld.so.cache",
 		                        "/etc/localtime", observer, installed, built,

@@ -66,7 +66,7 @@ static int serve(int listener, bool is_public)
 	struct server *s;
 	enum status st;
 
-	if (stop < 0 || (is_public && sandbox_no_unix_sockets() != ST_OK))
+	if (stop < 0 || (is_public && sandbox_protect_account() != ST_OK))
 		return CLI_OS;
 	st = is_public ? sandbox_child(NONE, folders, false) : sandbox_folders(NONE, folders);
 	if (st == ST_OK || st == ST_NOT_FOUND)   /* no Landlock: rely on the server's own checks */
