@@ -229,8 +229,11 @@ static trustee_set replaced_trustees(const struct survey *v)
 {
 	trustee_set set = 0;
 
-	for (unsigned int i = 1; i <= v->d->people.trustees; i++)
-		set |= find(v, PERSON_TRUSTEE, i)->computer->is_replacement ? trustee_bit(i) : 0;
+	for (unsigned int i = 1; i <= v->d->people.trustees; i++) {
+		const struct computer *c = find(v, PERSON_TRUSTEE, i)->computer;
+
+		set |= c->is_replacement || c->has_lost_log ? trustee_bit(i) : 0;
+	}
 	return set;
 }
 

@@ -31,6 +31,7 @@ struct computer {
 	bool is_replacement;            /* a trustee's, restored from a spare key */
 	bool has_lost_node;             /* and the spare drive did not have the node's key */
 	bool needs_cosignatures;        /* and its owner cannot make the declaration instead */
+	bool has_lost_log;              /* a trustee's, whose node has forgotten what it signed */
 	bool has_old_spare;             /* it is this computer, whose spare drive lacks that key */
 	bool is_locked;                 /* its trustee has failed to type the secret words */
 	bool lacks_ballot;              /* it does not have this computer's manifest */

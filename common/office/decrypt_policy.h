@@ -16,6 +16,7 @@ struct decrypt_conditions {
 	bool is_spare_key;    /* see decrypt_view */
 	bool has_declared;    /* see decrypt_view; it holds for one dialogue */
 	trustee_set replaced; /* the trustees whose computers have been replaced */
+	trustee_set lost_logs; /* those whose nodes have lost their logs, which counts the same */
 	bool is_confirmed;    /* the trustee has agreed already, and is not asked to type yes */
 };
 
@@ -26,7 +27,7 @@ struct decrypt_view {
 	bool is_spare_key;          /* restored from backup, without a record of past decryptions */
 	uint64_t minutes;           /* this computer's time, in minutes since 1970 */
 	/* Only `kalpis join` knows these. */
-	bool has_replacement;            /* some trustee's computer has been replaced */
+	bool has_replacement;            /* some node has been replaced, or lost its log */
 	unsigned int replaced_cosigners; /* cosigners whose key may have run on two computers */
 	bool has_declared; /* this trustee never agreed to close or count on an earlier computer */
 };

@@ -165,6 +165,9 @@ void replace_add_digest(struct notices *to, const struct role *r)
 	if (r->replacements.trustees != 0)
 		notices_add(to, TALK_PLAIN,
 		            "A trustee's computer has been replaced, so the count does not run by itself.");
+	else if (r->replacements.lost_logs != 0)
+		notices_add(to, TALK_PLAIN,
+		            "A trustee's server has lost data, so the count does not run by itself.");
 	if ((r->replacements.key_flags[r->member.slot] & KEY_MAY_HAVE_COUNTED) == 0)
 		pages_add_digest(to, &r->now->workspace);
 	else

@@ -13,6 +13,7 @@
 #include "common/base/crash.h"
 #include "common/base/file.h"
 #include "common/base/file_version.h"
+#include "common/net/isolate.h"
 #include "crypto/rng.h"
 
 static enum status fault_of_logs(const struct node *n, enum status st, struct fault *fault)
@@ -90,6 +91,19 @@ static enum status open_pool_log(struct node *n, bool create)
 	return st;
 }
 
+/* The signer forgets its amnesia once it has passed the guard, and may then cosign a second `end`.
+ * This file tells the service of `kalpis join`, which warns the trustees (protocol.md 9.4). */
+static enum status mark_amnesia(const struct node *n)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st;
+
+	if (!isolate_is_asked())
+		return ST_OK;
+	st = settings_data(n->set, path, "amnesia");
+	return st == ST_OK ? file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE) : st;
+}
+
 /* Open pool.log, then have the signer open the vote log and update the memory file. */
 static enum status signer_open(void *ctx, bool create, uint64_t log_instance, struct fault *fault)
 {
@@ -102,7 +116,8 @@ static enum status signer_open(void *ctx, bool create, uint64_t log_instance, st
 	crash_point("logs-opened");
 	if ((st = remote_open(n->signer, &report, create, log_instance)) == ST_OK) {
 		wal_say("votes.log", &report.log);
-		return ST_OK;
+		st = remote_has_amnesia(n->signer) ? mark_amnesia(n) : ST_OK;
+		return st == ST_OK ? ST_OK : fault_of_logs(n, st, fault);
 	}
 	if (remote_is_gone(n->signer))
 		return remote_fault(n->signer, fault);
@@ -127,8 +142,9 @@ static bool signer_has_amnesia(void *ctx)
 static enum status signer_set_amnesia(void *ctx)
 {
 	const struct node *n = ctx;
+	const enum status st = remote_set_amnesia(n->signer);
 
-	return remote_set_amnesia(n->signer);
+	return st == ST_OK ? mark_amnesia(n) : st;
 }
 
 static enum status signer_guard(void *ctx, uint64_t above)

@@ -257,9 +257,10 @@ struct decrypt_view share_view(const struct audit *a, struct decrypt_conditions 
 		.cosigners = audit_cosigners(a, COSIGNED_END),
 		.is_spare_key = conditions.is_spare_key,
 		.minutes = clock_unix_min(),
-		.has_replacement = conditions.replaced != 0,
+		.has_replacement = (conditions.replaced | conditions.lost_logs) != 0,
 		.has_declared = conditions.has_declared,
-		.replaced_cosigners = trustee_count(conditions.replaced & a->cosigned[COSIGNED_END - 1]),
+		.replaced_cosigners = trustee_count((conditions.replaced | conditions.lost_logs) &
+		                                    a->cosigned[COSIGNED_END - 1]),
 	};
 }
 

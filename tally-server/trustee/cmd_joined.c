@@ -163,7 +163,8 @@ static enum status follow_replacements(struct keyring *s, struct fault *fault)
 
 	if (d->has_chain && checks_trustee(&d->transport, TRUSTEE_READS_REPLACEMENTS))
 		replacements_read(&known, role_program_files(), d->manifest);
-	s->conditions = (struct decrypt_conditions){ .replaced = known.trustees };
+	s->conditions = (struct decrypt_conditions){ .replaced = known.trustees,
+		                                         .lost_logs = known.lost_logs };
 	return known.is_retired ? replacement_refuse(fault) : ST_OK;
 }
 

@@ -140,6 +140,11 @@ static void add_comparison(struct notices *to, const struct workspace *d,
 		notices_warn(to, TALK_WAIT, "Only %u of %u servers confirm how voting ended.",
 		             view.cosigners, d->manifest->trustees_len);
 	add_replacements(to, d, conditions.replaced, decrypt_policy_is_cosigned(&view));
+	for (unsigned int i = 1; i <= d->manifest->trustees_len; i++)
+		if (trustee_in(conditions.lost_logs, i))
+			notices_warn(to, TALK_WAIT,
+			             "The server of %s has lost its record of what it confirmed.",
+			             d->manifest->trustees[i - 1].name);
 	if (!decrypt_policy_must_compare(&view)) {
 		pages_add_digest(to, d);
 		return;

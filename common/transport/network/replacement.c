@@ -142,6 +142,9 @@ void replacements_read(struct replacements *out, const struct member_files *f,
 	if (m->slot >= SLOT_HOSTS)
 		return;
 	out->key_flags[m->slot] = replacement_own_flags(m);
+	for (unsigned int i = 1; i <= manifest->trustees_len; i++)
+		if ((out->key_flags[i] & KEY_HAS_LOST_LOG) != 0 && !trustee_in(out->trustees, i))
+			out->lost_logs |= trustee_bit(i);
 	out->is_retired = memcmp(out->notice[m->slot], own, BODY_BYTES) > 0;
 }
 

@@ -23,17 +23,19 @@
 
 enum { REPLACEMENT_NOTICE_BYTES = 1 + 2 + 8 + SIGN_BYTES };
 
-/* A host's own claims.  They change what the screens say, and nothing else. */
+/* A host's own claims.  They change what the screens say, or make trustees more careful. */
 enum key_flag {
 	KEY_IS_LOCKED = 1,        /* the last attempts at the secret words failed */
 	KEY_MAY_HAVE_COUNTED = 2, /* its owner cannot make the declaration of protocol.md 9.4 */
-	KEY_IS_LEAVING = 4        /* somebody has asked to destroy the keys without the secret words */
+	KEY_IS_LEAVING = 4,       /* somebody has asked to destroy the keys without the secret words */
+	KEY_HAS_LOST_LOG = 8      /* the node has forgotten what it signed, and may cosign again */
 };
 
 struct replacements {
 	uint8_t notice[SLOT_HOSTS][REPLACEMENT_NOTICE_BYTES]; /* the newest, or zeros */
 	uint8_t key_flags[SLOT_HOSTS];
 	trustee_set trustees; /* those with a notice, or whose bundle says that their node is lost */
+	trustee_set lost_logs; /* the other trustees with KEY_HAS_LOST_LOG */
 	bool is_replacement;  /* this computer has made a notice */
 	bool is_retired;      /* another computer has made a newer one for this slot */
 };

@@ -114,6 +114,23 @@ static bool needs_start(const struct snapshot *s)
 	                                              s->member->slot) == NULL);
 }
 
+/* Publishes that the node has lost its logs.  If they are missing, it starts only once the others
+ * have had time to hear of that.  Other damage shows when it opens them.  A replacement's node
+ * always begins without logs, and has its notice instead. */
+static void report_lost_log(struct service *v)
+{
+	const struct member *m = v->member;
+	const bool is_missing = file_is_there(node_file(m, "key.elections").text) &&
+	                        !file_is_there(node_file(m, "data/votes.log").text);
+
+	if ((!is_missing && !file_is_there(node_file(m, "data/amnesia").text)) ||
+	    (replacement_own_flags(m) & KEY_HAS_LOST_LOG) != 0 ||
+	    file_is_there(member_path(m, MEMBER_NOTICE).text))
+		return;
+	(void)member_written(m, replacement_set_flag(m, KEY_HAS_LOST_LOG, true), &v->server_trouble);
+	node.start_ms = clock_mono_ms() + RESTART_MS;
+}
+
 /* Before the node's first start, the exchange process has to give up the ports that it tested. */
 static void await_ports(const struct member *m)
 {
@@ -343,6 +360,7 @@ static uint64_t tend_job(struct service *v)
 
 		if (starts && !replace_is_ruled_out(s))
 			return UINT64_MAX;
+		report_lost_log(v);
 		if (starts && clock_mono_ms() < node.start_ms)
 			return node.start_ms;
 		if (starts)
