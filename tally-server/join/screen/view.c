@@ -94,7 +94,7 @@ void view_add_result(struct notices *to, const struct workspace *d)
 		result_outcome_notes(&(struct result_lines){ add_note, to }, c, l);
 		result_notices(&(struct result_lines){ add_note, to }, c, l);
 	}
-	result_decisions(&(struct result_lines){ add_remark, to }, r, l);
+	result_election_decisions(&(struct result_lines){ add_remark, to }, r, l);
 	result_remarks(&(struct result_lines){ add_remark, to }, r, l);
 	result_free(r);
 }
