@@ -5,7 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/talk.h"
+#include "common/prompt/answer.h"
 #include "crypto/mem.h"
 
 #include <string.h>
@@ -102,6 +102,20 @@ bool keyring_has_key(const struct keyring *s)
 	return file_is_there(s->path);
 }
 
+static bool is_first_set_up(const struct workspace *d)
+{
+	return (d->manifest == NULL || d->manifest->previous.number == 0) &&
+	       (!d->has_chain || d->params->phase < PHASE_OPEN);
+}
+
+static void keep_words(const struct keyring *s)
+{
+	if (s->kind == KEYFILE_KIOSK && !people_is_gateway(&s->workspace->me))
+		kept_words_put(s->words, KEPT_FOR_KIOSK, NULL);
+	else if (s->kind != KEYFILE_KIOSK && is_first_set_up(s->workspace))
+		kept_words_put(s->words, KEPT_FOR_SET_UP, NULL);
+}
+
 static enum status make_key(struct keyring *s, const struct group *suite, struct fault *fault)
 {
 	const char *name = s->workspace->me.name;
@@ -113,6 +127,7 @@ static enum status make_key(struct keyring *s, const struct group *suite, struct
 	if ((st = keyfile_save(s->path, s->key, s->words)) != ST_OK)
 		return fault_set(fault, st, "the key could not be written to %s", s->path);
 	mark_unlocked(s);
+	keep_words(s);
 	return s->kind == KEYFILE_KIOSK ? ST_OK : spare_make(s, fault);
 }
 
@@ -150,6 +165,7 @@ static void say_if_forgotten(const struct workspace *d)
 
 static enum status refuse(const struct workspace *d, enum status st, struct fault *fault)
 {
+	kept_words_forget();
 	if (d->transport.is_network && d->me.role != PERSON_MACHINE &&
 	    (st == ST_AGAIN || st == ST_SEAL))
 		say_if_forgotten(d);
@@ -200,6 +216,49 @@ enum status keyring_open(struct keyring *s, const char *what_for, struct fault *
 	return st;
 }
 
+bool keyring_open_second(struct keyring *s)
+{
+	s->is_open = false;
+	if (keyfile_load(s->key, s->path, s->kind, s->words) == ST_OK)
+		mark_unlocked(s);
+	return s->is_open;
+}
+
+bool keyring_open_kept(struct keyring *s, enum kept_purpose purpose, const struct proposal *request)
+{
+	return kept_words_get(s->words, purpose, request) && keyring_open_second(s);
+}
+
+bool keyring_is_unlocked(const struct keyring *s)
+{
+	return is_first_set_up(s->workspace) && kept_words_are_for(KEPT_FOR_SET_UP, NULL);
+}
+
+enum status keyring_take_consent(struct keyring *s, struct fault *fault)
+{
+	enum status st;
+
+	if (keyring_is_unlocked(s) && keyring_open_kept(s, KEPT_FOR_SET_UP, NULL))
+		return ST_OK;
+	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK)
+		keep_words(s);
+	return st;
+}
+
+enum status keyring_consent(struct keyring *s, struct fault *fault)
+{
+	bool agrees = true;
+
+	if (keyring_is_unlocked(s) &&
+	    answer_word(&agrees, "To agree, type [agree]. To stop, just press Enter") != ST_OK)
+		return talk_interrupted(fault);
+	if (agrees)
+		return keyring_take_consent(s, fault);
+	kept_words_forget();
+	talk_say(TALK_OK, "You have not agreed. Nothing was signed.");
+	return ST_AGAIN;
+}
+
 enum status keyring_new_key(struct keyring *s, const struct group *suite, struct fault *fault)
 {
 	const char *first = s->flow.options->first_key;
@@ -209,6 +268,9 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 	if (first != NULL && file_is_there(first)) {
 		talk_say(TALK_PLAIN, "You are also a trustee. That takes another key, which has the same "
 		                     "secret words.");
+		if (kept_words_get(s->words, KEPT_FOR_SET_UP, NULL) &&
+		    keyfile_load(s->key, first, KEYFILE_OFFICER, s->words) == ST_OK)
+			return make_key(s, suite, fault);
 		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
 		st = unlock(s, first, KEYFILE_OFFICER, fault);
 		return st == ST_OK ? make_key(s, suite, fault) : st;
@@ -216,7 +278,10 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 	workflow_name(called, &s->workspace->me);
 	if ((st = talk_new_secret(s->words, called)) != ST_OK)
 		return fault_set(fault, st, "no key was made");
-	return make_key(s, suite, fault);
+	if ((st = make_key(s, suite, fault)) == ST_OK && keyring_is_unlocked(s))
+		talk_say(TALK_WAIT, "During the set-up, your key stays unlocked until you have typed "
+		                    "nothing for ten minutes. If you leave this computer, type quit.");
+	return st;
 }
 
 enum status keyring_second_key(struct keyring *s, struct fault *fault)

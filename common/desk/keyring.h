@@ -7,6 +7,7 @@
 #ifndef KALPIS_DESK_KEYRING_H
 #define KALPIS_DESK_KEYRING_H
 
+#include "common/desk/kept_words.h"
 #include "common/desk/workflow.h"
 #include "common/office/decrypt_policy.h"
 #include "common/wire/keyfile.h"
@@ -61,6 +62,22 @@ MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struc
 	WORDS("To continue, type your five secret words. To stop, just press Enter.")
 #define KEYRING_AGREE WORDS("To agree, type your five secret words. To stop, just press Enter.")
 
+/* --- words that were typed a moment ago (kept_words.h) ---------------------------------------- */
+
+/* Can keyring_consent do without the words now? */
+bool keyring_is_unlocked(const struct keyring *s);
+/* Like keyring_open with KEYRING_AGREE.  But during the first set-up under `kalpis join`, the word
+ * "agree" is enough while the words are kept.  Never use it for `open`, for a request, or to sign a
+ * changed ballot: somebody could do those at an empty chair. */
+MUST_USE enum status keyring_consent(struct keyring *s, struct fault *fault);
+/* The same, if the person has just typed another word of consent. */
+MUST_USE enum status keyring_take_consent(struct keyring *s, struct fault *fault);
+/* Unlocks the key with the words that are kept for this purpose.  Asks and says nothing. */
+bool keyring_open_kept(struct keyring *s, enum kept_purpose purpose,
+                       const struct proposal *request);
+/* Unlocks the key of s->workspace->me with the words of this person's last open key. */
+bool keyring_open_second(struct keyring *s);
+
 /* --- the spare key (spare.c) ----------------------------------------------------------------- */
 
 /* Under `kalpis join`, a file in the home folder with the keys of this computer.  It is saved with
@@ -69,7 +86,8 @@ MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struc
 
 MUST_USE enum status spare_make(const struct keyring *s, struct fault *fault);
 /* Compares the spare copy with the key on this laptop, and rewrites the copy if it is missing or
- * damaged.  If there is no spare drive, it warns the user and still returns ST_OK. */
+ * damaged.  If there is no spare drive, it warns the user and still returns ST_OK.  Under `kalpis
+ * join`, it does nothing for twelve hours after the copy was read back from the drive. */
 MUST_USE enum status spare_test(const struct keyring *s, struct fault *fault);
 /* Restores the key from the spare drive to this laptop, after the original laptop was lost. Returns
  * ST_NOT_FOUND if the spare drive is lost too. */

@@ -101,6 +101,8 @@ static enum status end_page(unsigned int next, bool *changes)
 {
 	char line[TALK_LINE];
 
+	if (changes == NULL && pager_is_whole())
+		return ST_OK;
 	if (changes == NULL)
 		return next > 0 ? talk_ask(line, "For page %u, press Enter", next) :
 		                  talk_ask(line, "To go on, press Enter");

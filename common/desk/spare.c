@@ -5,9 +5,11 @@
  */
 #include "common/desk/keyring.h"
 
+#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
+#include "common/desk/checks.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
 #include "common/text/hex.h"
@@ -15,9 +17,11 @@
 #include "crypto/mem.h"
 #include "crypto/seal.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define FOLDER "kalpis-spare"
 
@@ -27,6 +31,9 @@ enum { KEYFILE_MAX = 1 << 16, COMPUTER_BYTES = 512, NODE_BYTES = 4096, SPARES_MA
 static const char COMPUTER[] = ".computer", NODE[] = ".node";
 /* An empty file with this suffix says that the drive has NODE. */
 static const char NODE_IS_SAVED[] = ".node-saved";
+/* The file with this suffix has the time at which the drive's copy was last read back. */
+static const char READ_BACK[] = ".read-back";
+enum { READ_BACK_S = 12 * 60 * 60 };
 /* What NODE holds, each as a vec32. */
 static const char *const NODE_FILES[] = { ".pass", ".key" };
 
@@ -185,21 +192,61 @@ bool spare_has_node(const char *key)
 	return file_is_there(with_suffix(key, NODE_IS_SAVED).text);
 }
 
+/* Makes the next reader of the file ask the drive, and not the kernel's cache. */
+static bool drop_cached(const char *path)
+{
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	const bool is_dropped = fd >= 0 && fsync(fd) == 0 &&
+	                        posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED) == 0;
+
+	if (fd >= 0)
+		(void)close(fd);
+	return is_dropped;
+}
+
+/* Without this note the copy is tested again, so a failure is ignored. */
+static void note_read_back(const struct keyring *s)
+{
+	const uint64_t now_s = clock_unix_s();
+
+	if (checks_trustee(&s->workspace->transport, TRUSTEE_TESTS_SPARE_LATE))
+		(void)!file_write(with_suffix(s->path, READ_BACK).text, &now_s, sizeof(now_s), FILE_REPLACE,
+		                  FILE_PRIVATE);
+}
+
+static bool was_read_back_recently(const struct keyring *s)
+{
+	uint64_t then_s;
+	size_t len;
+
+	return file_read_into(with_suffix(s->path, READ_BACK).text, &then_s, &len, sizeof(then_s)) ==
+	           ST_OK &&
+	       len == sizeof(then_s) && then_s <= clock_unix_s() &&
+	       clock_unix_s() - then_s < READ_BACK_S;
+}
+
 /* Copies the key, and the computer's keys if there are any.  Only compares them unless `writes`. */
 static bool put_copy(const struct keyring *s, const char *path, bool writes)
 {
 	const char *const suffixes[] = { "", COMPUTER, NODE };
+	bool is_from_drive = true;
 
+	(void)unlink(with_suffix(s->path, READ_BACK).text);
 	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
 		const struct suffixed from = with_suffix(s->path, suffixes[i]);
 		const struct suffixed to = with_suffix(path, suffixes[i]);
 
-		if ((i > 0 && !file_is_there(from.text)) || is_same(from.text, to.text))
+		if (i > 0 && !file_is_there(from.text))
 			continue;
-		if (!writes || copy(from.text, to.text, FILE_REPLACE) != ST_OK ||
-		    !is_same(from.text, to.text))
+		if (writes && !is_same(from.text, to.text) &&
+		    copy(from.text, to.text, FILE_REPLACE) != ST_OK)
+			return false;
+		is_from_drive &= drop_cached(to.text);
+		if (!is_same(from.text, to.text))
 			return false;
 	}
+	if (is_from_drive)
+		note_read_back(s);
 	return !file_is_there(with_suffix(s->path, NODE).text) ||
 	       file_write(with_suffix(s->path, NODE_IS_SAVED).text, "", 0, FILE_REPLACE,
 	                  FILE_PRIVATE) == ST_OK;
@@ -272,6 +319,8 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st;
 
+	if (was_read_back_recently(s))
+		return ST_OK;
 	talk_gap();
 	talk_say(TALK_PLAIN, "If you have a spare key, it is tested now. If not, you can make one.");
 	st = find_spare_drive(s, red);

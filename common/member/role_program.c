@@ -4,6 +4,7 @@
 #include "common/member/role_program.h"
 
 #include "common/base/clock.h"
+#include "common/desk/kept_words.h"
 #include "common/desk/talk.h"
 #include "common/prompt/busy.h"
 
@@ -20,6 +21,7 @@ static struct {
 	struct transport transport;
 	struct member_path home;
 	int messages;
+	bool has_started;
 } self = { .messages = -1 };
 
 enum status role_program_load(struct workflow_options *o, const char *folder, enum person_role role,
@@ -27,9 +29,13 @@ enum status role_program_load(struct workflow_options *o, const char *folder, en
 {
 	const bool is_server = role == PERSON_SERVER;
 	const struct member *m = &self.member;
-	enum status st = member_load(&self.member, folder);
+	enum status st;
 
-	if (st != ST_OK)
+	if (!self.has_started && !is_server && kept_words_borrow(ROLE_REQUEST_FD))
+		(void)(role == PERSON_MACHINE ? close(ROLE_REQUEST_FD) :
+		                                fcntl(ROLE_REQUEST_FD, F_SETFD, FD_CLOEXEC));
+	self.has_started = true;
+	if ((st = member_load(&self.member, folder)) != ST_OK)
 		return fault_set(fault, st, "%s cannot be read", folder);
 	member_files_free(&self.files);
 	member_files_load(&self.files, m);
@@ -64,6 +70,7 @@ static void note_question(bool is_waiting)
 		busy_end();
 		(void)!ftruncate(self.messages, 0);
 	} else {
+		kept_words_renew();
 		busy_begin(busy_print);
 	}
 }

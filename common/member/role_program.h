@@ -19,8 +19,8 @@ enum role_request {
 	ROLE_REQUEST_UNATTENDED = 'u' /* only what the user has already agreed to; ask nothing */
 };
 
-/* A trustee's program can stay between steps.  It writes a byte to this descriptor when it has
- * finished one, and reads its next request from it. */
+/* The page of kept_words.h arrives on this descriptor.  A trustee's program can also stay between
+ * steps.  It writes a byte here when it has finished one, and reads its next request from it. */
 enum { ROLE_REQUEST_FD = 3 };
 
 /* The option that all four commands have. */

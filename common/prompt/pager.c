@@ -20,6 +20,7 @@ static struct {
 	size_t len, shown_len;
 	unsigned int rows;
 } held;
+static bool is_whole;
 
 bool pager_capture(void)
 {
@@ -45,11 +46,11 @@ static bool end_capture(void)
 
 char *pager_take(void)
 {
-	const bool is_whole = end_capture();
+	const bool is_complete = end_capture();
 	char *text = held.text;
 
 	memset(&held, 0, sizeof(held));
-	if (is_whole)
+	if (is_complete)
 		return text;
 	free(text);
 	return NULL;
@@ -62,6 +63,17 @@ void pager_begin(void)
 	if (talk_is_terminal() && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 &&
 	    size.ws_row >= ROWS_MIN && pager_capture())
 		held.rows = size.ws_row;
+}
+
+void pager_begin_whole(void)
+{
+	is_whole = true;
+	pager_begin();
+}
+
+bool pager_is_whole(void)
+{
+	return is_whole;
 }
 
 /* The offset in the text after this many more lines. */
@@ -81,7 +93,7 @@ static void print_to(size_t end)
 	held.shown_len = end;
 }
 
-bool pager_show(void)
+static bool show_page(void)
 {
 	if (held.terminal != NULL && !end_capture())
 		abort(); /* out of memory: nobody may sign a text that was cut short */
@@ -114,6 +126,28 @@ bool pager_turns(void)
 	else
 		(void)ungetc(key, stdin);
 	return key == ' ';
+}
+
+/* Enter turns the page too, and whatever else was typed is discarded. */
+bool pager_show(void)
+{
+	int key = 0;
+
+	while (show_page()) {
+		if (!is_whole)
+			return true;
+		if (key != EOF && !pager_turns())
+			while ((key = getchar()) != '\n' && key != EOF)
+				continue;
+	}
+	return false;
+}
+
+void pager_finish(void)
+{
+	if (is_whole)
+		(void)pager_show(); /* it leaves nothing */
+	is_whole = false;
 }
 
 void pager_end(void)

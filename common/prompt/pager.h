@@ -14,6 +14,12 @@
 /* Holds back standard output until the next talk_ask, which must follow.  Does nothing if the
  * terminal's height is unknown, or if output is already held back. */
 void pager_begin(void);
+/* The same, but the question appears only below the last page.  So the text needs no pauses of its
+ * own, and the answer can be a consent to all of it. */
+void pager_begin_whole(void);
+bool pager_is_whole(void);
+/* Prints what is left of such a text, if no question has followed it. */
+void pager_finish(void);
 
 /* Collects standard output for the caller, until pager_take.  Returns false if it cannot. */
 bool pager_capture(void);

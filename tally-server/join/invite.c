@@ -120,6 +120,18 @@ enum status invite_claim(const struct member *organiser, const struct member *m,
 	                      fault);
 }
 
+bool invite_is_used(const struct member *organiser, unsigned int slot)
+{
+	struct invitations all;
+	struct claim claim;
+	uint8_t digest[32];
+
+	invite_load(&all, organiser);
+	invitation_digest(digest, all.slot[slot].secret);
+	return member_read(&claim, sizeof(claim), member_path(organiser, MEMBER_CLAIM, slot).text) &&
+	       mem_is_equal(claim.digest, digest, sizeof(digest));
+}
+
 bool invite_is_replaced(const struct member *organiser, const struct member *m)
 {
 	struct claim own, stored;

@@ -31,6 +31,7 @@ void invite_format(char out[static INVITATION_TEXT], const struct invitations *a
 /* Uses the slot's invitation for a member on the organiser's own computer. */
 MUST_USE enum status invite_claim(const struct member *organiser, const struct member *m,
                                   struct fault *fault);
+bool invite_is_used(const struct member *organiser, unsigned int slot);
 /* Has the organiser made a new invitation for this member's slot since it joined? */
 bool invite_is_replaced(const struct member *organiser, const struct member *m);
 /* Fills in the plan's invitations, and the keys of those who have used them.  Slots without an

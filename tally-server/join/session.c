@@ -6,6 +6,8 @@
 
 #include "common/base/clock.h"
 #include "common/desk/image.h"
+#include "common/desk/kept_words.h"
+#include "common/desk/motion.h"
 #include "common/desk/network.h"
 #include "common/net/lookup.h"
 #include "common/prompt/answer.h"
@@ -59,6 +61,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	}
 	if (!is_unattended || s->messages_until_ms != UINT64_MAX)
 		notices_free(&s->messages);
+	kept_words_set_two_roles(s->roles.count > 1);
 	if (st == ST_OK)
 		st = visit_run(&s->of[i].visitor, &r->member, role, request, fault);
 	busy_end();
@@ -88,6 +91,17 @@ static struct occasion occasion_of(const struct snapshot *s, enum person_role ro
 	return o;
 }
 
+/* Has the request that the organiser has just made reached her role as a trustee? */
+static bool has_own_request(const struct workspace *d)
+{
+	struct proposal p;
+
+	for (size_t at = 0; d->has_chain && motion_next(&p, d, &d->me, &at);)
+		if (kept_words_are_for(KEPT_FOR_REQUEST, &p))
+			return true;
+	return false;
+}
+
 /* Starts what needs no command.  Returns ST_AGAIN if there is nothing. */
 static enum status act(struct session *s, size_t i, struct fault *fault)
 {
@@ -100,6 +114,14 @@ static enum status act(struct session *s, size_t i, struct fault *fault)
 		s->of[i].offered = (struct occasion){ .role = 0 };
 	if (!role_is_sound(r))
 		return ST_AGAIN;
+	if (i > 0 && next.has_request && has_own_request(d)) {
+		const enum status st = session_visit(s, i, PERSON_TRUSTEE, ROLE_REQUEST_MORE, fault);
+
+		kept_words_forget();
+		return st;
+	}
+	if (d->has_chain && d->params->phase >= PHASE_OPEN && kept_words_are_for(KEPT_FOR_SET_UP, NULL))
+		kept_words_forget();
 	if (s->of[i].visitor.pid != 0 && d->has_chain) {
 		const uint64_t state = d->chain.size + next.kind + d->files.count;
 
@@ -203,6 +225,7 @@ enum status session_refresh(struct session *s, struct fault *fault)
 {
 	enum status st = ST_OK;
 
+	kept_words_expire();
 	screen_begin_wait(&s->screen);
 	if (is_second_role_replaced(s)) {
 		st = service_stop(&s->roles.role[1].member, fault);
@@ -338,6 +361,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 		screen_open(&s.screen, options->visit.is_plain || m->slot >= SLOT_HOSTS);
 	while (st == ST_OK && !s.is_done)
 		st = step(&s, fault);
+	kept_words_forget();
 	screen_close(&s.screen);
 	notices_flush(&s.messages);
 	while (s.roles.count > 0)

@@ -4,9 +4,11 @@
 #include "tally-server/join/visit.h"
 
 #include "common/base/subprocess.h"
+#include "common/desk/kept_words.h"
 #include "common/desk/talk.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,7 +16,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20 };
+enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20, TICK_MS = 5000 };
 
 static void do_nothing(int number)
 {
@@ -69,12 +71,12 @@ static enum status start(struct visitor *v, const struct member *m, enum person_
 	        role == PERSON_REGISTRAR                               ? "--registrar" :
 	                                                                 NULL;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
-		st = subprocess_start(&v->pid,
-		                      &(struct subprocess){
-								  .argv = argv,
-								  .is_sibling = true,
-								  .extra = { .has_fd = role == PERSON_TRUSTEE, .fd = ends[1] },
-							  });
+		kept_words_lend(ends[0]);
+		st = subprocess_start(&v->pid, &(struct subprocess){
+										   .argv = argv,
+										   .is_sibling = true,
+										   .extra = SUBPROCESS_FD(ends[1]),
+									   });
 		v->requests = ends[0];
 		(void)close(ends[1]);
 		if (st != ST_OK)
@@ -97,6 +99,8 @@ static bool stays(const struct visitor *v)
 	char byte;
 	ssize_t len;
 
+	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0)
+		kept_words_expire();
 	while ((len = read(v->requests, &byte, 1)) < 0 && errno == EINTR)
 		continue;
 	return len == 1;

@@ -30,7 +30,13 @@ struct consents {
 
 /* --- signing --------------------------------------------------------------------------------- */
 
-enum status guided_compare_code(const struct workspace *d)
+bool guided_compares_code(const struct workspace *d)
+{
+	return checks_trustee(&d->transport, TRUSTEE_COMPARES_CODE) &&
+	       (d->manifest->trustees_len > 1 || !people_has_one_official(&d->people));
+}
+
+enum status guided_compare_code(const struct workspace *d, bool signs)
 {
 	const struct member_files *files = role_program_files();
 	const struct manifest *m = d->manifest;
@@ -44,7 +50,7 @@ enum status guided_compare_code(const struct workspace *d)
 		         "that nobody uses. Only a separate keeper of the list would prevent that.");
 	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
 	                    "computer could steal it.");
-	if (m->trustees_len < 2 && !has_registrar)
+	if (!guided_compares_code(d))
 		return ST_OK;
 	talk_say(TALK_PLAIN,
 	         "The organiser could have shown each trustee a different ballot. So talk "
@@ -57,7 +63,8 @@ enum status guided_compare_code(const struct workspace *d)
 		         people_find(&d->people, PERSON_REGISTRAR, 1)->name);
 	talk_say(TALK_PLAIN, "Each of them must see this code on their own screen. Compare all 24 "
 	                     "words:");
-	if ((st = comparison_ask(m->election_id, &files->roster)) == ST_CONFLICT)
+	st = (signs ? comparison_ask_to_sign : comparison_ask)(m->election_id, &files->roster);
+	if (st == ST_CONFLICT)
 		talk_say(TALK_STOP, "Nothing was signed, and the election cannot start without you. Tell "
 		                    "all the other trustees not to sign.");
 	if (st != ST_OK)

@@ -6,8 +6,8 @@
  * workflow files.
  *
  * Invariant: a manifest, an approval or a decryption is signed only after it was described to the
- * trustee, who agrees by typing the passphrase ("secret words"), or under a standing consent
- * (step_consent.h).
+ * trustee, who agrees by typing the passphrase ("secret words"), under a standing consent
+ * (step_consent.h), or with words that were typed a moment ago (common/desk/kept_words.h).
  */
 #ifndef KALPIS_TRUSTEE_GUIDED_H
 #define KALPIS_TRUSTEE_GUIDED_H
@@ -22,8 +22,11 @@
 MUST_USE enum status guided_serve(struct keyring *s, struct fault *fault);
 
 /* Under `kalpis join`, takes the place of the poster (cmd_joined.c).  ST_AGAIN unless the user
- * confirms that the others have the same code (common/transport/network/comparison.h). */
-MUST_USE enum status guided_compare_code(const struct workspace *d);
+ * confirms that the others have the same code (common/transport/network/comparison.h).  With
+ * `signs`, the question says that the same answer signs the ballot. */
+MUST_USE enum status guided_compare_code(const struct workspace *d, bool signs);
+/* Will that ask anything?  A single trustee may have nobody to compare with. */
+bool guided_compares_code(const struct workspace *d);
 
 /* --- before the chain (guided_sign.c) --------------------------------------------------------- */
 

@@ -112,15 +112,16 @@ static enum status commit(struct keyring *s, struct fault *fault)
 }
 
 /* Warns and asks if this trustee has already signed a different manifest. */
-static enum status check_changed(const struct workspace *d, struct fault *fault)
+static enum status check_changed(bool *is_changed, const struct workspace *d, struct fault *fault)
 {
 	struct fault none = { 0 };
 	uint8_t bound[32];
 	bool reviews;
 	enum status st;
 
-	if (bound_election(bound, &none) != ST_OK ||
-	    memcmp(bound, d->manifest->election_id, sizeof(bound)) == 0)
+	*is_changed = bound_election(bound, &none) == ST_OK &&
+	              memcmp(bound, d->manifest->election_id, sizeof(bound)) != 0;
+	if (!*is_changed)
 		return ST_OK;
 	if (d->transport.is_network) {
 		talk_say(TALK_STOP, "This is not the ballot that you signed before. Ask the organiser what "
@@ -151,28 +152,38 @@ static enum status review_groups(const struct manifest *m)
 	return ST_OK;
 }
 
-static enum status compare(const struct workspace *d)
+static enum status compare(const struct workspace *d, bool signs)
 {
 	enum status st = ST_OK;
 
+	if (d->transport.is_network && !situation_can_replace_node(d))
+		talk_say(TALK_WAIT, "There are fewer than four trustees. If one of these computers is "
+		                    "lost, the election must be held again. By signing, you accept that "
+		                    "risk.");
 	if (checks_trustee(&d->transport, TRUSTEE_COMPARES_POSTER))
 		st = pages_poster(d->manifest);
 	if (st == ST_OK && checks_trustee(&d->transport, TRUSTEE_COMPARES_CODE))
-		st = guided_compare_code(d);
+		st = guided_compare_code(d, signs);
 	return st;
 }
 
-static enum status review_ballot(const struct workspace *d, struct fault *fault)
+static enum status review_ballot(const struct workspace *d, bool signs, struct fault *fault)
 {
 	enum status st;
 
-	pager_begin();
+	if (d->transport.is_network)
+		pager_begin_whole();
+	else
+		pager_begin();
 	talk_say(TALK_PLAIN, "Check the times and names now. Once all trustees have signed, a wrong "
 	         "opening time or rule can only be fixed by cancelling the election.");
 	talk_gap();
 	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&
 	    (st = review_groups(d->manifest)) == ST_OK)
-		st = compare(d);
+		st = compare(d, signs);
+	pager_finish();
+	if (st != ST_OK)
+		kept_words_forget();
 	if (st == ST_OK || st == ST_AGAIN)
 		return st;
 	if (st != ST_ELECTION)
@@ -190,21 +201,24 @@ enum status guided_sign(struct keyring *s, struct fault *fault)
 	struct workspace *d = s->workspace;
 	uint8_t sig[SIGN_BYTES];
 	unsigned int missing = 0;
+	bool is_changed, signs_by_comparing;
 	enum status st;
 
 	if (checks_trustee(&d->transport, TRUSTEE_REFUSES_DEPUTIES) &&
 	    (st = comparison_refuse_deputies(d->manifest, fault)) != ST_OK)
 		return st;
-	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
+	if ((st = check_changed(&is_changed, d, fault)) != ST_OK)
+		return st;
+	signs_by_comparing = !is_changed && keyring_is_unlocked(s) && guided_compares_code(d);
+	if ((st = review_ballot(d, signs_by_comparing, fault)) != ST_OK)
 		return st;
 	talk_gap();
-	if (d->transport.is_network && !situation_can_replace_node(d))
-		talk_say(TALK_WAIT, "There are fewer than four trustees. If one of these computers is "
-		                    "lost, the election must be held again. By signing, you accept that "
-		                    "risk.");
-	talk_say(TALK_PLAIN, "You are about to sign this ballot and these rules.");
-	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
-	    (st = manifest_sign(d->manifest, s->key, sig, fault)) != ST_OK ||
+	if (!signs_by_comparing || !keyring_is_unlocked(s))
+		talk_say(TALK_PLAIN, "You are about to sign this ballot and these rules.");
+	st = is_changed         ? keyring_open(s, KEYRING_AGREE, fault) :
+	     signs_by_comparing ? keyring_take_consent(s, fault) :
+	                          keyring_consent(s, fault);
+	if (st != ST_OK || (st = manifest_sign(d->manifest, s->key, sig, fault)) != ST_OK ||
 	    (st = commit(s, fault)) != ST_OK ||
 	    (st = workspace_add(d, WORKFLOW_FILE_SIGNATURE, sig, sizeof(sig), fault)) != ST_OK)
 		return st;

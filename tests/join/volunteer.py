@@ -233,6 +233,7 @@ class Team:
             "word from the poster": lambda: self.poster_word(person),
             "type running": lambda: self.confirm_running(person),
             "type never": "yes" if person.has_closed_before else "never",
+            "type agree": "agree",
             "type without": "without", "If they can all come": "", "If you agree to that": "yes",
             "To look at the new ballot": "new", "type replace": "replace",
             "Which one do you need now": lambda: re.findall(r"^ *(\d+)  ", recent, re.M)[-1],

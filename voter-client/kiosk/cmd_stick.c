@@ -174,8 +174,13 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	if ((st = workspace_add(s->workspace, WORKFLOW_FILE_MACHINE, text, len, fault)) == ST_OK &&
 	    !is_gateway(s->workspace)) {
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
-		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
-		         "election.");
+		talk_say(
+			TALK_PLAIN,
+			s->workspace->transport.is_network ?
+				WORDS("Put the paper into an envelope. You need it whenever this machine has been "
+		              "restarted.") :
+				WORDS("Put the paper into an envelope. You need it on the morning of the "
+		              "election."));
 		if (s->workspace->transport.is_network) /* it shows the menu once the machine is approved */
 			return ST_OK;
 		say_printer(s->workspace);
@@ -216,7 +221,9 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 
 	if (pin == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
-	st = keyring_open(s, "To go on, type the five secret words of this machine.", fault);
+	st = keyring_open_kept(s, KEPT_FOR_KIOSK, NULL) ?
+	         ST_OK :
+	         keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	if (st == ST_OK) {
 		talk_say(TALK_PLAIN, "Choose six random digits.");
 		role_program_release();
@@ -257,6 +264,7 @@ static enum status lock_image(struct keyring *s, const char *config, struct faul
 
 static enum status ask_day(const struct workspace *d, unsigned int *what)
 {
+	const bool asks_for_words = !kept_words_are_for(KEPT_FOR_KIOSK, NULL);
 	char ignored[TALK_LINE];
 
 	if (!d->has_chain || d->params->phase < PHASE_ENROL) {
@@ -266,9 +274,10 @@ static enum status ask_day(const struct workspace *d, unsigned int *what)
 	talk_say(TALK_OK, "This voting machine is set up. It will close automatically when the polls "
 	         "close.");
 	warn_of_letters(d->manifest);
-	talk_say(TALK_PLAIN, "The machine's secret words are in your envelope. Type them when you are "
-	         "asked for a passphrase.");
-	if (d->transport.is_network && turn_takes_machines(d))
+	if (asks_for_words)
+		talk_say(TALK_PLAIN, "The machine's secret words are in your envelope. Type them when you "
+		                     "are asked for a passphrase.");
+	if (asks_for_words && d->transport.is_network && turn_takes_machines(d))
 		talk_say(TALK_PLAIN, "If they are lost, this machine needs a new invitation. For that, the "
 		                     "organiser types: invite");
 	return answer_menu(what, ignored, "To start it, type [start]. To set up its printer, "

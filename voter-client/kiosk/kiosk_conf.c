@@ -5,8 +5,10 @@
 
 #include "common/audit/cache.h"
 #include "common/ballot/slip_code.h"
+#include "common/desk/kept_words.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
+#include "crypto/mem.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -190,6 +192,26 @@ enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 	return choose_language(k, fault);
 }
 
+/* The words that were typed when the key was made serve for one start. */
+static bool open_with_kept_words(struct kiosk *k)
+{
+	struct passphrase *words = mem_secret_alloc(sizeof(*words));
+	struct keyfile *key = mem_secret_alloc(sizeof(*key));
+	const bool is_open = words != NULL && key != NULL &&
+	                     kept_words_get(words, KEPT_FOR_KIOSK, NULL) &&
+	                     keyfile_load(key, conf_path(&k->conf, "kiosk", "key"), KEYFILE_KIOSK,
+	                                  words) == ST_OK;
+
+	kept_words_forget();
+	kept_words_return();
+	mem_secret_free(words);
+	if (is_open)
+		k->key = key;
+	else
+		mem_secret_free(key);
+	return is_open;
+}
+
 enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 {
 	enum status st = kiosk_read(k, path, fault);
@@ -200,6 +222,8 @@ enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 		return st;
 	if (cache_folder(k->memory) != ST_OK)
 		k->memory[0] = '\0';
+	if (open_with_kept_words(k))
+		return ST_OK;
 	passphrase = conf_path(&k->conf, "kiosk", "passphrase_file");
 	is_typed = strcmp(passphrase, TERMINAL) == 0;
 	for (unsigned int i = 1; i <= TRIES; i++) {

@@ -7,6 +7,7 @@
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
+#include "common/words/words.h"
 #include "crypto/hash.h"
 
 #include <stdio.h>
@@ -68,7 +69,7 @@ void comparison_add_digits(struct notices *to, const uint8_t election_id[static 
 	notices_digits(to, code);
 }
 
-enum status comparison_ask(const uint8_t election_id[static 32], const struct roster *r)
+static enum status ask(const uint8_t election_id[static 32], const struct roster *r, bool signs)
 {
 	enum { SAME = 1, DIFFERENT = 2, DIGITS = 3 };
 	struct notices lines = { .count = 0 };
@@ -81,14 +82,30 @@ enum status comparison_ask(const uint8_t election_id[static 32], const struct ro
 		st = lines.is_incomplete ? ST_NO_MEMORY : ST_OK;
 		notices_flush(&lines);
 		if (st == ST_OK)
-			st = answer_menu(&which, rest,
-			                 "If all 24 words agree, type [same]. If not, type "
-			                 "[different]. If another screen has only digits, type [digits]. To do "
-			                 "this later, press Enter");
+			st = answer_menu(
+				&which, rest,
+				signs ?
+					WORDS("If all 24 words agree, and you want to sign this ballot and "
+			              "these rules, type [same]. If they do not agree, type "
+			              "[different]. If another screen has only digits, type "
+			              "[digits]. To do this later, press Enter") :
+					WORDS("If all 24 words agree, type [same]. If not, type "
+			              "[different]. If another screen has only digits, type [digits]. To do "
+			              "this later, press Enter"));
 		comparison_add_digits(&lines, election_id, r);
 	}
 	notices_free(&lines);
 	return st != ST_OK || which == SAME ? st : which == DIFFERENT ? ST_CONFLICT : ST_AGAIN;
+}
+
+enum status comparison_ask(const uint8_t election_id[static 32], const struct roster *r)
+{
+	return ask(election_id, r, false);
+}
+
+enum status comparison_ask_to_sign(const uint8_t election_id[static 32], const struct roster *r)
+{
+	return ask(election_id, r, true);
 }
 
 enum status comparison_refuse_deputies(const struct manifest *m, struct fault *fault)

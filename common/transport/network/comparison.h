@@ -25,6 +25,9 @@ void comparison_add_digits(struct notices *to, const uint8_t election_id[static 
 /* Shows the words, and asks whether the others have the same.  ST_AGAIN: the user will do it later.
  * ST_CONFLICT: they differ.  ST_DENIED: the user quit. */
 MUST_USE enum status comparison_ask(const uint8_t election_id[static 32], const struct roster *r);
+/* The same, where ST_OK is also the trustee's consent to sign. */
+MUST_USE enum status comparison_ask_to_sign(const uint8_t election_id[static 32],
+                                            const struct roster *r);
 
 /* Refuses a ballot that names a deputy.  `kalpis new` appoints none, and with a key that she calls
  * the registrar's deputy, the organiser could change the roll by herself. */

@@ -24,7 +24,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-enum { REPLY_MS = 60000, HALF = 1000 };
+enum { REPLY_MS = 60000, JOINED_MS = 200, HALF = 1000 };
 
 /* --- the child process ----------------------------------------------------------------------- */
 
@@ -120,8 +120,9 @@ static enum status ask_digits(uint32_t *out, unsigned int count, const char *que
 struct round {
 	struct child child;
 	const struct snapshot *snapshot;
-	struct notices *answers;
+	struct notices *messages;
 	uint64_t minutes;
+	bool is_paired[SLOTS];
 };
 
 static void say_unmatched(struct round *round, enum status st, const struct pairing_reply *r)
@@ -141,7 +142,7 @@ static void say_unmatched(struct round *round, enum status st, const struct pair
 		         "this network is interfering. Check the digits, or type end and then pair.",
 		         PAIRING_NONCES);
 	else
-		notices_add(round->answers, TALK_STOP,
+		notices_add(round->messages, TALK_STOP,
 		            "The digits still do not match. That computer may be connected to somebody "
 		            "else's. Type pair to begin again, or use the invitation on your screen.");
 }
@@ -191,7 +192,7 @@ static enum status invite_one(struct round *round, unsigned int slot, struct fau
 	                                                          order.secret, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "On the computer for %s, now type these four: %04u", name, r.last);
-	notices_add(round->answers, TALK_LIST, "%04u  %s", r.last, name);
+	round->is_paired[slot] = true;
 	return ST_OK;
 }
 
@@ -227,12 +228,34 @@ static void say_how_to_connect(const struct member *m)
 	                     "skip a computer, press Enter. To skip all the rest, type: end");
 }
 
-enum status pairing_invite(struct notices *answers, const struct snapshot *s, uint64_t minutes,
+static bool have_all_joined(const struct round *round)
+{
+	for (unsigned int slot = 1; slot < SLOTS; slot++)
+		if (round->is_paired[slot] && !invite_is_used(round->snapshot->member, slot))
+			return false;
+	return true;
+}
+
+/* The officials' screen would cover the four digits. */
+static void await_joining(const struct round *round)
+{
+	if (!have_all_joined(round))
+		talk_say(TALK_WAIT, "The four digits stay here until each computer has joined. To go on "
+		                    "now, press Enter.");
+	(void)fflush(stdout);
+	while (!have_all_joined(round) &&
+	       poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, JOINED_MS) <= 0)
+		continue;
+	(void)tcflush(STDIN_FILENO, TCIFLUSH);
+	talk_say(TALK_OK, "Pairing has ended.");
+}
+
+enum status pairing_invite(struct notices *messages, const struct snapshot *s, uint64_t minutes,
                            struct fault *fault)
 {
 	static struct pairing_reply r;
 	const char *title = s->workspace.people.title;
-	struct round round = { .snapshot = s, .answers = answers, .minutes = minutes };
+	struct round round = { .snapshot = s, .messages = messages, .minutes = minutes };
 	struct pairing_order order = {
 		.kind = PAIRING_ORDER_OFFER,
 		.offer = { .kind = DATAGRAM_OFFER, .address = s->member->address },
@@ -242,7 +265,7 @@ enum status pairing_invite(struct notices *answers, const struct snapshot *s, ui
 	memcpy(order.offer.title, title, text_fit(title, strlen(title), DATAGRAM_TITLE_BYTES));
 	start_child(&round.child, s->member);
 	if (call(&round.child, &r, &order) != ST_OK) {
-		notices_add(answers, TALK_STOP,
+		notices_add(messages, TALK_STOP,
 		            "Another program may be using port %u. Use the invitation on your "
 		            "screen instead.",
 		            address_port_read(&s->member->address));
@@ -256,9 +279,10 @@ enum status pairing_invite(struct notices *answers, const struct snapshot *s, ui
 	/* A newcomer that misses this notices when the process has gone. */
 	(void)call(&round.child, &r, &(struct pairing_order){ .kind = PAIRING_ORDER_END });
 	end_child(&round.child);
-	if (answers->count > 0 && answers->list[0].sign == TALK_LIST)
-		notices_add(answers, TALK_OK, "Each of these computers must be given its four digits.");
-	return st == ST_AGAIN || st == ST_INCOMPLETE ? ST_OK : st;
+	if (st != ST_OK && st != ST_AGAIN && st != ST_INCOMPLETE)
+		return st;
+	await_joining(&round);
+	return ST_OK;
 }
 
 /* --- the newcomer ---------------------------------------------------------------------------- */

@@ -10,9 +10,9 @@
 #include "tally-server/join/snapshot.h"
 
 /* Lets everybody who has not joined connect at once, and asks the organiser for each one's digits.
- * The four that each must then type are added to `answers`.  An expired invitation is renewed for
+ * If it fails, the reason is added to `messages`.  An expired invitation is renewed for
  * so many minutes. */
-MUST_USE enum status pairing_invite(struct notices *answers, const struct snapshot *s,
+MUST_USE enum status pairing_invite(struct notices *messages, const struct snapshot *s,
                                     uint64_t minutes, struct fault *fault);
 /* Does an invitation remain that pairing_invite could give out? */
 bool pairing_is_needed(const struct snapshot *s);

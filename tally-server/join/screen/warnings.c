@@ -127,9 +127,10 @@ static void add_check_number(struct notices *to, const struct snapshot *s)
 	                                            PERSON_MACHINE, next_machine_number(s));
 
 	if (keys != NULL && !next_is_admitted(s))
-		notices_add(to, TALK_WAIT,
-		            "Before the organiser approves this machine, tell them its check number: %s",
-		            comparison_check_number(keys).text);
+		notices_add(
+			to, TALK_WAIT,
+			"The organiser must now approve this machine, and may ask for its check number: %s",
+			comparison_check_number(keys).text);
 }
 
 void warnings_of_election(struct notices *to, const struct roles *all)
@@ -167,12 +168,13 @@ void warnings_of_disk(struct notices *to, const struct member *m)
 		notices_add(to, TALK_STOP, "%s", talk_word(platform()->disk_is_full));
 }
 
-/* Other desktops may suspend whatever logind says.  A console has no idle timer. */
+/* Other desktops may suspend whatever logind says.  KDE does so on Debian 12, whose systemd ignores
+ * the user's own inhibitors.  A console has no idle timer. */
 static bool is_desktop_known(void)
 {
 	const char *name = getenv("XDG_CURRENT_DESKTOP");
 
-	return name == NULL || strstr(name, "GNOME") != NULL || strstr(name, "KDE") != NULL;
+	return name == NULL || strstr(name, "GNOME") != NULL;
 }
 
 static void add_sleep(struct notices *to, const struct member *m)

@@ -4,6 +4,8 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
+#include "tally-server/officer/guided/guided_countersign.h"
+
 #include "common/base/file.h"
 #include "common/member/role_program.h"
 
@@ -91,6 +93,18 @@ static enum status act(struct keyring *s, struct fault *fault)
 	return d->due.act == DUE_NOTHING ? guided_result(s, fault) : guided_admit(s, fault);
 }
 
+/* Under `kalpis new`, a registrar who is also the officer need not confirm her own request. */
+static enum status correct_roll(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	const size_t files_before = d->files.count;
+	const enum status st = guided_correct_roll(s, fault);
+
+	return st == ST_OK && opt.member != NULL && people_has_one_official(&d->people) ?
+	           guided_countersign_own(s, files_before, fault) :
+	           st;
+}
+
 static enum status serve(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
@@ -150,7 +164,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		return guided_change(s, &changes, fault);
 	if (d->me.role == PERSON_OFFICER)
 		return guided_propose(s, fault);
-	return (st = guided_cards(s, fault)) == ST_OK ? guided_correct_roll(s, fault) : st;
+	return (st = guided_cards(s, fault)) == ST_OK ? correct_roll(s, fault) : st;
 }
 
 /* Start a new election on an empty drive. */

@@ -112,7 +112,7 @@ static enum status agree_to(struct keyring *s, const struct manifest *m, bool *c
 	if (*changes)
 		return guided_change_now(s, fault);
 	talk_say(TALK_PLAIN, "You are about to send this ballot to the trustees for signing.");
-	return keyring_open(s, KEYRING_AGREE, fault);
+	return keyring_consent(s, fault);
 }
 
 enum status guided_define(struct keyring *s, struct fault *fault)
@@ -233,7 +233,7 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 		         "screen, or call whoever set it up. If it does not show this number, somebody "
 		         "else has used its invitation: press Enter, and then type invite.");
 	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
-	st = keyring_open(s, KEYRING_AGREE, fault);
+	st = keyring_consent(s, fault);
 	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
 		if (turn_is_new_machine(d, &d->files.items[i]))
 			st = admit(s, &d->files.items[i].is, fault);

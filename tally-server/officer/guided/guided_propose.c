@@ -5,6 +5,8 @@
 #include "tally-server/officer/official.h"
 #include "tally-server/officer/guided/guided.h"
 
+#include "tally-server/officer/guided/guided_countersign.h"
+
 #include "common/base/clock.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
@@ -207,6 +209,8 @@ static enum status confirm_and_save(struct keyring *s, const struct topic *t, st
 		                 "for good, type [agreed]. Otherwise press Enter");
 	if (!agrees)
 		return fault_set(fault, st == ST_OK ? ST_AGAIN : st, "nothing was sent");
+	if (kept_words_has_two_roles())
+		talk_say(TALK_PLAIN, "You are also a trustee, so your words give your approval too.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if (act_needs(d->manifest, t->type).officer &&
@@ -215,6 +219,8 @@ static enum status confirm_and_save(struct keyring *s, const struct topic *t, st
 	official_forget(&o);
 	if (st != ST_OK || (st = motion_add(d, p, fault)) != ST_OK)
 		return st;
+	if (kept_words_has_two_roles())
+		kept_words_put(s->words, KEPT_FOR_REQUEST, p);
 	if (p->by_len == 0)
 		talk_say(TALK_OK, "Your request is ready. Only trustees can sign this kind of request, so "
 		         "they will call you to check that it is yours.");
@@ -316,6 +322,25 @@ static enum status countersign(struct keyring *s, struct proposal *p, struct fau
 	official_forget(&o);
 	free(tx);
 	return st;
+}
+
+/* If the words do not open the officer's key, guided_countersign asks for them later. */
+enum status guided_countersign_own(struct keyring *s, size_t first_file, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	const struct person registrar = d->me, *officer = people_find(&d->people, PERSON_OFFICER, 1);
+	struct proposal p;
+	size_t at = first_file;
+	enum status st;
+
+	if (!s->is_open || !d->has_chain || !motion_next(&p, d, officer, &at))
+		return ST_OK;
+	d->me = *officer;
+	if ((st = keyring_take(s, fault)) == ST_OK && keyring_open_second(s))
+		for (at = first_file; st == ST_OK && motion_next(&p, d, officer, &at);)
+			st = countersign(s, &p, fault);
+	d->me = registrar;
+	return st == ST_OK ? keyring_take(s, fault) : st;
 }
 
 enum status guided_countersign(struct keyring *s, bool *was_due, struct fault *fault)

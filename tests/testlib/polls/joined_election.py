@@ -158,6 +158,7 @@ class Person:
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
+            "type agree": "agree",
             "To go on, press Enter": "", "To start it": "start", "Plug in the red": "",
             "type destroy": "", "type running": "running"}
 
@@ -311,6 +312,7 @@ class Town:
             "Who keeps the list": ORGANISER, "the election must be held again": "yes",
             "First trustee": TRUSTEES[0], "Next trustee": [*TRUSTEES[1:trustees], ""],
             "first voting machine": KIOSK, "And the next one": "",
+            "How many members may vote": "named",
             "Which file is the list": self.voters, "type printed": self.print_cards})
 
     def with_one_question(self):
@@ -381,7 +383,7 @@ class Town:
             person.sees("shows four digits.*?press Enter > ")
             person.enter(last)
             person.sees("invitation has been accepted")
-        if "six digits" in anna.sees("type its six digits > |given its four digits")[0]:
+        if "six digits" in anna.sees("type its six digits > |Pairing has ended")[0]:
             anna.enter("end")
 
     def pair(self, *people, options=()):
