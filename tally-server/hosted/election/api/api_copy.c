@@ -208,7 +208,7 @@ static bool keeps_majority(const json_t *counted)
  * 0.4.0 saved has no key `tie`. */
 static json_t *run_off_of(const json_t *counted, const json_t *typed)
 {
-	static const char *const MAJORITY[] = { "majority", "majority_share", "majority_of",
+	static const char *const MAJORITY[] = { "majority", "majority_text", "majority_of",
 		                                    "allows_blank" };
 	const json_t *missed = json_object_get(counted, "run_off");
 	const json_t *open = missed != NULL ? missed : json_object_get(counted, "tie");
