@@ -4,7 +4,7 @@
  *   node build.js page OUT VERIFIER.wasm LANGUAGE.po...   scrutineer.html
  *   node build.js core OUT                                the page without its screens, for tests
  */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { wordlist } from "../observer/page/wordlist.js";
@@ -13,8 +13,18 @@ import { bundle, page } from "../web/bundle.js";
 const folder = dirname(fileURLToPath(import.meta.url));
 const [, , what, outfile, verifier, ...catalogues] = process.argv;
 
+/** The organiser's table of headings, as an object for src/headings.ts. */
+function headings() {
+  const source = readFileSync(join(folder, "../../common/table/headings.c"), "utf8");
+  const lists = [...source.matchAll(/\[HEADINGS_(\w+)\] =((?:\s*"[^"]*")+),/g)];
+  // The page reads "n°" as "no".
+  const textOf = (literals) => literals.replace(/"\s*"|^\s*"|"$/g, "").replaceAll("°", "o");
+  return JSON.stringify(Object.fromEntries(lists.map(([, name, list]) => [name, textOf(list)])));
+}
+
 const PAGE = {
   folder,
+  constants: { HEADINGS: headings() },
   catalogues,
   isOffline: true,
   title: "Scrutineer's check",
@@ -26,7 +36,12 @@ noble-curves and noble-hashes, Copyright (c) 2022 Paul Miller.`,
 };
 const CORE = {
   format: "esm",
-  define: { CATALOGUES: "{}", WORDLIST: JSON.stringify(wordlist()), navigator: '{"languages":[]}' },
+  define: {
+    ...PAGE.constants,
+    CATALOGUES: "{}",
+    WORDLIST: JSON.stringify(wordlist()),
+    navigator: '{"languages":[]}',
+  },
 };
 
 writeFileSync(outfile, await (what === "page" ? page(PAGE) : bundle(folder, "core.ts", CORE)));

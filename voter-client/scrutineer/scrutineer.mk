@@ -3,7 +3,7 @@
 SCRUTINEER := voter-client/scrutineer
 SCRUTINEER_OUT := $(BUILD)/scrutineer
 SCRUTINEER_TS := $(sort $(wildcard $(SCRUTINEER)/src/*.ts))
-SCRUTINEER_SRC := $(SCRUTINEER_TS) $(SCRUTINEER)/build.js $(WEB_SRC)
+SCRUTINEER_SRC := $(SCRUTINEER_TS) $(SCRUTINEER)/build.js $(WEB_SRC) common/table/headings.c
 SCRUTINEER_PO := $(WEB_PO:$(WEB_OUT)/%=$(SCRUTINEER_OUT)/%)
 # What the tests use.
 PAGE_BUILT += $(SCRUTINEER_OUT)/core.mjs $(SCRUTINEER_OUT)/scrutineer.html

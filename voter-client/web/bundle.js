@@ -85,13 +85,13 @@ function declareCatalogues(translations, isCompact) {
 /**
  * The page of `folder`/src/page.ts and worker.ts.  `binaries` maps constants of the script to files,
  * which they hold in base64.  `english` is shown, with its translations, if scripts are off.
- * With `isOffline`, the browser lets the page make no request.
+ * `constants` maps others to JSON.  With `isOffline`, the browser lets the page make no request.
  */
 export async function page(settings) {
   const { folder, title, licences, english, styles, binaries, catalogues, isCompact } = settings;
   const shipped = { format: "iife", minify: true };
   const translations = catalogues.map((path) => [basename(path, ".po"), readCatalogue(path)]);
-  const define = { WORDLIST: JSON.stringify(wordlist()) };
+  const define = { ...settings.constants, WORDLIST: JSON.stringify(wordlist()) };
   define.WORKER = JSON.stringify(await bundle(folder, "worker.ts", { ...shipped, define }));
   for (const [name, path] of Object.entries(binaries))
     define[name] = JSON.stringify(readFileSync(path, "base64"));

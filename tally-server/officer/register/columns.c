@@ -143,15 +143,28 @@ static bool holds_numbers(const struct table *t, size_t first, unsigned int colu
 	       (rank > RANK_HINT || 2 * v.digits >= v.filled);
 }
 
+/* "User ID" above plain numbers is a member's number like any other. */
+static bool is_login(const struct columns *c, const struct table *t, unsigned int column)
+{
+	struct columns_values v;
+
+	columns_sample(&v, t, c->first, column);
+	return heading_is_of_login(table_text(t, c->heading, column)) && 2 * v.numbers < v.filled;
+}
+
 /* Chooses the column of voter numbers: the highest-ranked heading whose values look like voter
- * numbers, or the leftmost of equals. If no values fit, the heading alone decides. */
+ * numbers, or the leftmost of equals. A login comes after its equals. If no values fit, the heading
+ * alone decides. */
 static void choose_number(struct columns *out, const struct table *t, const struct words *w)
 {
 	uint32_t other = COLUMNS_NONE;
 
 	for (unsigned int rank = RANK_OWN; rank > 0; rank--)
-		for (unsigned int i = 0; i < w->count; i++) {
-			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank || is_house_number(out, t, w, i) ||
+		for (unsigned int k = 0; k < 2 * w->count; k++) {
+			const unsigned int i = k % w->count;
+
+			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank ||
+			    (is_login(out, t, i) != (k >= w->count)) || is_house_number(out, t, w, i) ||
 			    is_unused(t, out->first, i))
 				continue;
 			if (holds_numbers(t, out->first, i, rank)) {
@@ -286,6 +299,8 @@ static bool heads_emails(const struct table *t, size_t row, unsigned int column)
 {
 	const enum heading_email is = heading_email(table_text(t, row, column));
 
+	if (t->rows == 1)
+		return is == HEADING_EMAIL_PLAIN;
 	return is >= HEADING_EMAIL_SOME && row + 1 < t->rows &&
 	       (is == HEADING_EMAIL_PLAIN ? emails_are_in(t, row + 1, column) :
 	        strchr(table_text(t, row + 1, column), '@') != NULL);

@@ -334,8 +334,13 @@ static bool is_like_name(const char *text)
  * sets *are_full if most of them are full names of several words. */
 static bool is_name_list(struct columns *c, bool *are_full, const struct table *t)
 {
-	size_t cells = 0, names = 0, whole = 0;
+	size_t cells = 0, names = 0, whole = 0, wide = 0;
+	unsigned int width;
 
+	for (size_t i = 0; i < t->rows; i++)
+		wide += t->row[i].count > 1;
+	/* The last line may be shorter than the others. */
+	width = 2 * wide > t->rows ? columns_width(t) : t->row[t->rows - 1].count;
 	for (size_t i = 0; i < t->rows; i++)
 		for (unsigned int k = 0; k < t->row[i].count; k++) {
 			const char *text = table_text(t, i, k);
@@ -348,8 +353,7 @@ static bool is_name_list(struct columns *c, bool *are_full, const struct table *
 	forget_columns(c);
 	for (unsigned int k = 0; k < COLUMNS_PARTS; k++)
 		c->name[k] = k;
-	c->names = t->row[t->rows - 1].count < COLUMNS_PARTS ? t->row[t->rows - 1].count :
-	           COLUMNS_PARTS;
+	c->names = width < COLUMNS_PARTS ? width : COLUMNS_PARTS;
 	c->at[COLUMN_NAME] = 0;
 	return names > 1 && 10 * names >= 7 * cells;
 }

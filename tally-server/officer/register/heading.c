@@ -1,11 +1,13 @@
 /*
  * heading.c: classifies a register's column headings and status values by multilingual word lists.
+ * Those that the scrutineer's page needs too are in common/table/headings.h.
  *
  * The words are normalised as by fold_words (lower case, without accents or punctuation). In a list
  * that is a single string, they are separated by '|'.
  */
 #include "tally-server/officer/register/heading.h"
 
+#include "common/table/headings.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
 
@@ -13,109 +15,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-
-static const char *const WORDS[] = {
-	[HEADING_DISTRICT] =
-		"|district|ward|constituency|precinct|division|electoral district|voting district|unit"
-		"|ward no|ward number|district no|district number|precinct no|precinct number"
-		"|polling district|area|region|department|section|riding|borough"
-		"|wahlkreis nr|wahlkreisnummer|wahlkreis|bezirk"
-		"|wahlbezirk|stimmbezirk|stimmkreis|kreis|gebiet|abteilung|ortsteil"
-		"|stadtteil|gemeinde"
-		"|circonscription|canton|quartier|arrondissement|secteur|commune|bureau de vote"
-		"|distrito|circunscripcion|seccion|barrio|zona|departamento|distrito electoral"
-		"|kiesdistrict|kieskring|stembureau|wijk|gemeente|afdeling|regio"
-		"|distretto|circoscrizione|collegio|sezione|comune|quartiere|seggio|municipio|rione"
-		"|okreg|okreg wyborczy|obwod|obwod głosowania|gmina|dzielnica|rejon|sołectwo"
-		"|freguesia|concelho|bairro|circulo|circulo eleitoral|seccao|secao|zona eleitoral"
-		"|distrikt|valdistrikt|valkrets|krets|kommun|omrade|avdelning|stadsdel|",
-	[HEADING_STYLE] =
-		"|style|ballot style|ballot|ballot type|ballot paper"
-		"|stimmzettel|stimmzettelart|wahlzettel"
-		"|bulletin|type de bulletin|bulletin de vote"
-		"|papeleta|tipo de papeleta|boleta|tipo de boleta"
-		"|stembiljet|scheda|scheda elettorale|karta do głosowania|boletim de voto|valsedel|",
-	[HEADING_WEIGHT] =
-		"|weight|votes|voting weight|shares|share|thousandths|no of votes|number of votes"
-		"|no of shares|number of shares"
-		"|gewicht|stimmen|stimmgewicht|stimmenzahl|anzahl stimmen|anteil|anteile"
-		"|miteigentumsanteil|miteigentumsanteile|mea|tausendstel"
-		"|poids|voix|nombre de voix|parts|tantiemes|milliemes|actions"
-		"|peso|votos|numero de votos|participaciones|acciones|coeficiente|cuota|milesimas"
-		"|stemmen|aantal stemmen|stemgewicht|aandelen|aantal aandelen|breukdeel"
-		"|voti|numero di voti|quote|azioni|millesimi"
-		"|waga|głosy|liczba głosow|udziały|liczba udziałow|akcje"
-		"|numero de votos|acoes|quotas|permilagem"
-		"|roster|antal roster|andelar|antal andelar|aktier|andelstal|vikt|",
-	[HEADING_NUMBER] =
-		"|no|nr|num|number|id|ref|reference|n°|numero|matricule|matr|identifiant|matricula"
-		"|matricola|identificador|nummer|kennung|numer|identyfikator|identificatie|identificativo"
-		"|code|codice|codigo|kod|n tessera|tessera n|tessera|",
-	[HEADING_LEFT] =
-		"|left|left on|date left|leaving date|resigned|resigned on|end of membership|died|died on"
-		"|date of death|deceased|member until"
-		"|deceased date|death date|date deceased|resignation date|date resigned|date of leaving"
-		"|todestag|todesdatum|decede le|date de demission|date de radiation|overlijdensdatum"
-		"|austritt|austrittsdatum|austritt am|ausgetreten|ausgetreten am|verstorben|verstorben am"
-		"|gestorben am|sterbedatum|mitglied bis|mitgliedschaft bis|gekundigt|gekundigt zum"
-		"|gekundigt am|kundigung"
-		"|sortie|date de sortie|depart|date de depart|radiation|demission|deces|date de deces"
-		"|baja|fecha de baja|fallecimiento|fecha de fallecimiento"
-		"|uittreding|datum uittreding|uitgetreden|uitgetreden op|overleden|overleden op"
-		"|uscita|data uscita|dimissioni|data dimissioni|decesso|data decesso"
-		"|wystapienie|data wystapienia|zgon|data zgonu"
-		"|saida|data de saida|obito|data de obito"
-		"|uttrade|uttradesdatum|avliden|dodsdatum|",
-	[HEADING_ENTITLED] =
-		"|entitled to vote|entitled|eligible|eligible to vote|can vote|may vote|right to vote"
-		"|active|is active|aktiv|actif|activo|actief|attivo|aktywny|ativo"
-		"|stimmberechtigt|wahlberechtigt|stimmrecht|droit de vote|peut voter|votant"
-		"|derecho a voto|derecho de voto|con voto|puede votar|stemgerechtigd|stemrecht"
-		"|diritto di voto|puo votare|prawo głosu|uprawniony do głosowania"
-		"|direito a voto|direito de voto|pode votar|rostberattigad|rostratt|",
-	[HEADING_STREET] =
-		"|street|road|strasse|str|rue|voie|calle|via|indirizzo|straat|ulica|rua|gata|address"
-		"|anschrift|adresse|adres|direccion|domicilio|morada|endereco|adress|gatuadress|",
-	[HEADING_OTHER] =
-		"|postcode|zip|town|city|phone|telephone|email|e mail|date of birth|born|remarks"
-		"|plz|postleitzahl|ort|wohnort|telefon|geburtsdatum|geburtstag|geb am"
-		"|bemerkung|bemerkungen|anrede|titel"
-		"|code postal|ville|courriel|date de naissance|ne le|remarque|remarques"
-		"|codigo postal|ciudad|telefono|correo|fecha de nacimiento|observaciones"
-		"|woonplaats|plaats|geboortedatum|opmerkingen|cap|citta|data di nascita"
-		"|kod pocztowy|miejscowosc|data urodzenia|uwagi|localidade|data de nascimento"
-		"|postnummer|ort|fodelsedatum|anmarkning|",
-};
-
-static const char *const NAMES[] = {
-	[HEADING_NAME_GIVEN] =
-		"|first name|first names|given name|given names|forename|forenames|firstname|vorname"
-		"|vornamen|prenom|prenoms|nombres|voornaam|voornamen|imie|imiona|primeiro nome|fornamn|",
-	[HEADING_NAME_MIDDLE] = "|other names|tussenvoegsel|",
-	[HEADING_NAME_FAMILY] =
-		"|surname|last name|family name|lastname|nachname|familienname|zuname|nom de famille"
-		"|apellido|apellidos|primer apellido|segundo apellido|achternaam|familienaam|cognome"
-		"|nazwisko|apelido|apelidos|sobrenome|efternamn|",
-	[HEADING_NAME_ANY] =
-		"|name|names|full name|fullname|display name|voter|voter name|member|members|member name"
-		"|elector name"
-		"|vor und nachname|vollstandiger name|anzeigename|wahler|mitglied"
-		"|nom|nom et prenom|nom prenom|nom complet|electeur|membre|adherent"
-		"|nombre|nombre y apellidos|apellidos y nombre|nombre completo|elector|socio"
-		"|naam|lid|kiezer|volledige naam|nome|cognome e nome|nome e cognome|nominativo|elettore"
-		"|imie i nazwisko|nazwisko i imie|członek|wyborca|nome completo|eleitor"
-		"|namn|medlem|valjare|for och efternamn|",
-};
-
-/* Words that say whose name or address a column has, and the words that link them to it. */
-static const char MEMBERS[] =
-	"|member|voter|elector|attendee|participant|owner|mitglied|mitglieds|teilnehmer|adherent|membre"
-	"|socio|participante|lid|członka|medlem|";
-static const char PAYERS[] =
-	"|payer|buyer|purchaser|billing|zahler|zahlers|beitragszahler|kaufer|kaufers|kontoinhaber"
-	"|payeur|acheteur|facturation|pagador|comprador|betaler|koper|pagante|acquirente|płatnika"
-	"|betalare|";
-static const char LINKS[] = "|s|of|the|des|de|du|l|e|del|do|";
 
 static bool is_in(const char *list, const char *folded)
 {
@@ -125,13 +24,38 @@ static bool is_in(const char *list, const char *folded)
 	return folded[0] != '\0' && strstr(list, wanted) != NULL;
 }
 
-/* True if the text contains any of the stems. The array ends with NULL. */
-static bool has_stem(const char *const *stems, const char *folded)
+/* True if the text contains any of the stems. */
+static bool has_stem(const char *stems, const char *folded)
 {
-	for (; *stems != NULL; stems++)
-		if (strstr(folded, *stems) != NULL)
-			return true;
-	return false;
+	return heading_find(folded, stems, NULL) > 0;
+}
+
+/* Folds the text with the words in its brackets. */
+static void fold_all(char out[static FOLD_BYTES], const char *text)
+{
+	char plain[FOLD_BYTES];
+
+	fold(plain, text);
+	for (char *at = plain; (at = strpbrk(at, "([")) != NULL;)
+		*at = ' ';
+	fold_words(out, plain);
+}
+
+/* Brackets hold a remark, unless they hold the whole heading, as in "[Id]", or make it that of a
+ * number, as in "Member (no.)". Returns false if there is a remark. */
+static bool fold_heading(char out[static FOLD_BYTES], const char *text)
+{
+	char all[FOLD_BYTES];
+	size_t len;
+
+	fold_words(out, text);
+	fold_all(all, text);
+	len = strlen(out);
+	if (len == 0 ||
+	    (strncmp(all, out, len) == 0 && all[len] == ' ' && is_in(HEADINGS[HEADINGS_NAME], out) &&
+	     is_in(HEADINGS[HEADINGS_NUMBER_WORD], all + len + 1)))
+		memcpy(out, all, strlen(all) + 1);
+	return strcmp(out, all) == 0;
 }
 
 bool heading_is_in(const char *list, const char *folded)
@@ -171,21 +95,18 @@ size_t heading_find(const char *words, const char *phrases, size_t *at)
 	return longest;
 }
 
-/* Normalises text, and drops the listed words and LINKS. Returns true if it had a listed word. */
+/* Normalises text, and drops the listed and linking words. Returns true if it had a listed word. */
 static bool drop_words(char out[static FOLD_BYTES], const char *text, const char *list)
 {
 	char folded[FOLD_BYTES], *rest = folded;
 	bool has_listed = false;
 
-	fold(out, text);
-	for (char *at = out; (at = strpbrk(at, "([")) != NULL;)
-		*at = ' ';   /* fold_words would skip "(payer)" */
-	fold_words(folded, out);
+	fold_all(folded, text);
 	out[0] = '\0';
 	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
 		if (is_in(list, word))
 			has_listed = true;
-		else if (!is_in(LINKS, word))
+		else if (!is_in(HEADINGS[HEADINGS_LINK], word))
 			bounded_append(out, FOLD_BYTES, " ", "%s", word);
 	return has_listed;
 }
@@ -195,7 +116,7 @@ static bool drop_words(char out[static FOLD_BYTES], const char *text, const char
 static enum heading_name find_name(const char *folded)
 {
 	for (enum heading_name is = HEADING_NAME_GIVEN; is <= HEADING_NAME_ANY; is++)
-		if (is_in(NAMES[is], folded))
+		if (is_in(HEADINGS[HEADINGS_GIVEN_NAME + (is - HEADING_NAME_GIVEN)], folded))
 			return is;
 	return HEADING_NAME_NONE;
 }
@@ -206,23 +127,33 @@ enum heading_name heading_name(const char *text)
 
 	if (heading_is_of_payer(text) || strchr(text, '#') != NULL)   /* "Voter #" is a number */
 		return HEADING_NAME_NONE;
-	fold_words(folded, text);
-	return find_name(folded) != HEADING_NAME_NONE || drop_words(folded, text, MEMBERS) ?
-	       find_name(folded) : HEADING_NAME_NONE;
+	(void)fold_heading(folded, text);
+	return find_name(folded) != HEADING_NAME_NONE ||
+	               drop_words(folded, text, HEADINGS[HEADINGS_MEMBER]) ?
+	           find_name(folded) :
+	           HEADING_NAME_NONE;
+}
+
+bool heading_is_short_name(const char *text)
+{
+	char folded[FOLD_BYTES];
+
+	(void)fold_heading(folded, text);
+	return is_in(HEADINGS[HEADINGS_SHORT_NAME], folded);
 }
 
 bool heading_is_of_payer(const char *text)
 {
 	char rest[FOLD_BYTES];
 
-	return drop_words(rest, text, PAYERS);
+	return drop_words(rest, text, HEADINGS[HEADINGS_PAYER]);
 }
 
 bool heading_is_payer_name(const char *text)
 {
 	char rest[FOLD_BYTES];
 
-	return drop_words(rest, text, PAYERS) &&
+	return drop_words(rest, text, HEADINGS[HEADINGS_PAYER]) &&
 	       (rest[0] == '\0' || find_name(rest) != HEADING_NAME_NONE);
 }
 
@@ -232,12 +163,11 @@ bool heading_is_payer_name(const char *text)
  * "Mitgl.-Nr.". */
 static bool is_number_word(const char *word, size_t len)
 {
-	static const char IS[] = "|no|nr|num|number|numero|nummer|numer|id|n°|nro|";
 	static const char *const ENDS[] = { "nummer", "nr" };   /* endings of German compounds */
 	char wanted[FOLD_BYTES + 2];
 
 	(void)snprintf(wanted, sizeof(wanted), "|%.*s|", (int)len, word);
-	if (strstr(IS, wanted) != NULL)
+	if (strstr(HEADINGS[HEADINGS_NUMBER_WORD], wanted) != NULL)
 		return true;
 	for (size_t i = 0; i < sizeof(ENDS) / sizeof(ENDS[0]); i++)
 		if (len > strlen(ENDS[i]) && strncmp(word + len - strlen(ENDS[i]), ENDS[i],
@@ -246,67 +176,24 @@ static bool is_number_word(const char *word, size_t len)
 	return false;
 }
 
-/* Stems that indicate another kind of number: a telephone, house, bank account, insurance, identity
- * document or district, or a quantity ("number of"). */
-static const char *const OTHER_NUMBERS[] = {
-	"phone", "tel", "mobil", "movil", "handy", "cell", "portable", "fax", "house", "haus",
-	"street", "strass", "rue", "calle", "casa", "post", "plz", "zip", "iban", "bank", "konto",
-	"account", "compte", "cuenta", " of ", "ward", "district", "distrito",
-	"precinct", "constituenc", "kreis", "bezirk", "circonscription", "bureau", "seccion",
-	"insurance", "social sec", "sozialvers", "versicher", "ahv", "securite", "seguridad",
-	"passport", "reisepass", "passeport", "pasaporte", "ausweis", "tax ", "steuer", "fiscal",
-	"personnummer", "pesel", "bsn", "huis", "conto", "rekening", "civico", "domu",
-	"porta", "barcode", "bar code", NULL
-};
-
-static const char *const OWN_NUMBERS[] = {
-	"member", "voter", "elector", "regist", "roll", "student", "staff", "employee",
-	"mitglied", "mitgl", "wahler", "verzeichnis", "personal",
-	"adherent", "electeur", "membre", "inscription", "socio", "lid", "kiezer", "elettor",
-	"tessera", "członk", "wyborc", "eleitor", "medlem", "valjar", NULL
-};
-
-/* Headings that only suggest a voter number: serial numbers ("lfd. Nr."), which may change between
- * lists, notes, and the numbers of flats whose owners vote. */
-static const char HINTS_OF_NUMBERS[] =
-	"|note|ref|reference|lfd nr|laufende nummer|serial no|serial number|sr no|s no|row no|item no"
-	"|numero d ordre|n° d ordre|no d ordre|numero de orden|volgnummer|numero progressivo|lp|l p"
-	"|numero de ordem|lopnummer"
-	"|flat|apartment|apt|lot|whg|wohnung|einheit|appartement|lot de copropriete|piso|interno|lokal"
-	"|fracao|lagenhet|";
-
 static unsigned int rank_of_number(const char *folded)
 {
 	size_t len;
 
-	if (is_in(HINTS_OF_NUMBERS, folded))
+	if (is_in(HEADINGS[HEADINGS_NUMBER_HINT], folded))
 		return RANK_HINT;
-	if (has_stem(OTHER_NUMBERS, folded))
+	if (has_stem(HEADINGS[HEADINGS_STEM_OTHER_NUMBER], folded))
 		return 0;
 	for (const char *at = folded; *at != '\0'; at += len + (at[len] == ' '))
 		if (is_number_word(at, len = strcspn(at, " ")))
-			return has_stem(OWN_NUMBERS, folded) ? RANK_OWN : RANK_WORD;
-	if (strstr(folded, "cod") != NULL && has_stem(OWN_NUMBERS, folded))   /* "Code adhérent" */
+			return has_stem(HEADINGS[HEADINGS_STEM_OWN_NUMBER], folded) ? RANK_OWN : RANK_WORD;
+	if (strstr(folded, "cod") != NULL &&
+	    has_stem(HEADINGS[HEADINGS_STEM_OWN_NUMBER], folded)) /* "Code adhérent" */
 		return RANK_OWN;
-	return is_in(WORDS[HEADING_NUMBER], folded) ? RANK_WORD : 0;
+	return is_in(HEADINGS[HEADINGS_NUMBER], folded) ? RANK_WORD : 0;
 }
 
 /* --- classifying a heading ------------------------------------------------------------------- */
-
-/* True if the heading suggests voting weights, like "Vote weight", "Shares held" or "Anzahl
- * Stimmrechte". */
-static bool suggests_weights(const char *folded)
-{
-	static const char *const STEMS[] = {
-		"weight", "shares", "voting right", "vote right", "votes", "stimmrecht", "stimmen",
-		"gewicht", "anteil", "voix", "parts", "actions", "droits de vote", "tantieme", "millieme",
-		"votos", "derechos de voto", "acciones", "cuota", "stemmen", "aandel", "stemrecht", "voti",
-		"millesim", "azioni", "quote", "głos", "udział", "akcj", "acoes", "quota", "roster",
-		"andel", "aktie", NULL
-	};
-
-	return has_stem(STEMS, folded);
-}
 
 /* Normalises a heading with fold_words. In addition, a trailing '#' and the abbreviations "N.º" and
  * "N." become "no", so "Voter #" becomes "voter no". */
@@ -319,24 +206,29 @@ static void read_words(char out[static FOLD_BYTES], const char *text)
 		(void)snprintf(words, sizeof(words), "%.*sno", (int)(len - 1), text);
 		text = words;
 	}
-	fold_words(out, strcasecmp(text, "n.") == 0 ? "no" : text);
+	(void)fold_heading(out, strcasecmp(text, "n.") == 0 ? "no" : text);
 	if (strncmp(out, "n o", 3) == 0 && (out[3] == ' ' || out[3] == '\0'))
 		memmove(out + 1, out + 2, strlen(out + 2) + 1);
 }
 
 enum heading heading_read(unsigned int *rank, const char *text)
 {
-	static const enum heading LISTS[] = {
-		HEADING_DISTRICT, HEADING_STYLE, HEADING_WEIGHT, HEADING_LEFT,
-		HEADING_ENTITLED, HEADING_STREET, HEADING_OTHER
+	static const struct {
+		enum headings words;
+		enum heading is;
+	} LISTS[] = {
+		{ HEADINGS_DISTRICT, HEADING_DISTRICT }, { HEADINGS_STYLE, HEADING_STYLE },
+		{ HEADINGS_WEIGHT, HEADING_WEIGHT },     { HEADINGS_LEFT, HEADING_LEFT },
+		{ HEADINGS_ENTITLED, HEADING_ENTITLED }, { HEADINGS_STREET, HEADING_STREET },
+		{ HEADINGS_OTHER, HEADING_OTHER },
 	};
 	char folded[FOLD_BYTES];
 
 	read_words(folded, text);
 	*rank = RANK_WORD;
 	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++)
-		if (is_in(WORDS[LISTS[i]], folded))
-			return LISTS[i];
+		if (is_in(HEADINGS[LISTS[i].words], folded))
+			return LISTS[i].is;
 	if (heading_name(text) != HEADING_NAME_NONE)
 		return HEADING_NAME;
 	if (strstr(folded, "prefix") != NULL || strstr(folded, "suffix") != NULL)
@@ -344,19 +236,23 @@ enum heading heading_read(unsigned int *rank, const char *text)
 	if ((*rank = rank_of_number(folded)) > 0)
 		return HEADING_NUMBER;
 	*rank = RANK_HINT;
-	return folded[0] != '\0' && suggests_weights(folded) ? HEADING_WEIGHT : HEADING_UNKNOWN;
+	return has_stem(HEADINGS[HEADINGS_STEM_WEIGHT], folded) ? HEADING_WEIGHT : HEADING_UNKNOWN;
 }
 
 bool heading_is_of_group(const char *text)
 {
-	static const char *const GROUPS[] = {
-		"famil", "group", "type ", "level ", "plan ", "club ", "chapter ", "branch ", "organi",
-		"company", NULL
-	};
 	char folded[FOLD_BYTES];
 
 	read_words(folded, text);
-	return has_stem(GROUPS, folded);
+	return has_stem(HEADINGS[HEADINGS_STEM_GROUP], folded);
+}
+
+bool heading_is_of_login(const char *text)
+{
+	char folded[FOLD_BYTES];
+
+	read_words(folded, text);
+	return has_stem(HEADINGS[HEADINGS_STEM_LOGIN], folded);
 }
 
 uint32_t heading_birth_date(const struct table *t, size_t row)
@@ -381,7 +277,7 @@ bool heading_is_bare(const char *text)
 	char folded[FOLD_BYTES];
 
 	read_words(folded, text);
-	return is_in("|no|nr|num|number|numero|nummer|numer|n°|n|", folded);
+	return is_in(HEADINGS[HEADINGS_BARE_NUMBER], folded);
 }
 
 /* --- email addresses and status --------------------------------------------------------------- */
@@ -400,78 +296,55 @@ static unsigned int count_words(const char *list, const char *folded)
 	return count;
 }
 
-static const char EMAIL[] =
-	"|email|emails|mail|emailaddress|emailadresse|mailadresse|emailadres|mailadres|courriel|mel"
-	"|correo|correio|epost|epostadress|postadress|elettronica|electronique|";
-static const char FILLERS[] =
-	"|e|address|addresses|id|value|1|your|member|s|primary|main|adresse|ihre|deine|de|d|votre"
-	"|direccion|electronico|adres|indirizzo|posta|endereco|eletronico|";
-
 enum heading_email heading_email(const char *text)
 {
-	static const char *const FOREIGN[] = {
-		"emergency", "parent", "guardian", "mother", "father", "spouse", "partner", "of kin",
-		"carer", "manager", "assistant", "sponsor", "referr", "proxy", "created by", "added by",
-		"notfall", "eltern", "mutter", "vater", "erziehungsber", "betreuer", "urgence", "conjoint",
-		"tuteur", "emergencia", "padre", "madre", "conyuge", "tutor", "noodcontact", "ouder",
-		"emergenza", "genitor", "rodzic", "anhorig", NULL
-	};
 	char folded[FOLD_BYTES];
 	unsigned int emails;
+	bool is_whole;
 
 	fold(folded, text);   /* unlike fold_words, it keeps "(emergency)" */
-	if (has_stem(FOREIGN, folded) || heading_is_of_payer(text))
+	if (has_stem(HEADINGS[HEADINGS_STEM_FOREIGN_EMAIL], folded) || heading_is_of_payer(text))
 		return HEADING_EMAIL_FOREIGN;
-	fold_words(folded, text);
-	emails = strcmp(folded, "e post") == 0 ? 1 : count_words(EMAIL, folded);
+	is_whole = fold_heading(folded, text);
+	emails = strcmp(folded, "e post") == 0 ? 1 : count_words(HEADINGS[HEADINGS_EMAIL], folded);
 	if (emails == 0 || strchr(text, '@') != NULL)
 		return HEADING_EMAIL_NONE;
-	return emails + count_words(FILLERS, folded) == count_words(NULL, folded) &&
-	       strpbrk(text, "([") == NULL ? HEADING_EMAIL_PLAIN : HEADING_EMAIL_SOME;
+	return emails + count_words(HEADINGS[HEADINGS_EMAIL_FILLER], folded) ==
+	                   count_words(NULL, folded) &&
+	               is_whole ?
+	           HEADING_EMAIL_PLAIN :
+	           HEADING_EMAIL_SOME;
 }
 
 bool heading_is_own_email(const char *text)
 {
-	static const char KINDS[] =
-		"|2|3|home|work|personal|private|business|office|other|alternate|alternative|secondary"
-		"|second|privat|geschaftlich|dienstlich|beruflich|arbeit|zweite|weitere|perso|personnel"
-		"|personnelle|pro|professionnel|professionnelle|secondaire|trabajo|particular|alternativo|";
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
 	return heading_email(text) >= HEADING_EMAIL_SOME &&
-	       count_words(EMAIL, folded) + count_words(FILLERS, folded) + count_words(KINDS, folded) ==
-	       count_words(NULL, folded);
+	       count_words(HEADINGS[HEADINGS_EMAIL], folded) +
+	               count_words(HEADINGS[HEADINGS_EMAIL_FILLER], folded) +
+	               count_words(HEADINGS[HEADINGS_EMAIL_KIND], folded) ==
+	           count_words(NULL, folded);
 }
 
 bool heading_is_status(const char *text)
 {
-	static const char *const STEMS[] = { "status", "statut", "estado", "standing", NULL };
 	char folded[FOLD_BYTES];
 
-	fold_words(folded, text);
-	return has_stem(STEMS, folded) ||
+	(void)fold_heading(folded, text);
+	return has_stem(HEADINGS[HEADINGS_STEM_STATUS], folded) ||
 	       is_in("|membership|membership state|mitgliedschaft|adhesion|situacion|stato|", folded);
 }
 
 /* --- headings that span several rows --------------------------------------------------------- */
-
-/* Headings that cannot be a person's name, unlike "Ward" or "Ort". */
-static const char SURE_HEADINGS[] =
-	"|surname|last name|first name|family name|given name|full name|voter name|date of birth"
-	"|postcode"
-	"|nachname|vorname|familienname|vor und nachname|geburtsdatum|postleitzahl|plz"
-	"|prenom|nom et prenom|nom prenom|nom de famille|date de naissance|code postal"
-	"|apellidos|nombre y apellidos|apellidos y nombre|fecha de nacimiento|codigo postal"
-	"|achternaam|voornaam|cognome|cognome e nome|nazwisko|imie i nazwisko|sobrenome|efternamn"
-	"|fornamn|";
 
 static bool is_sure_heading(const char *text)
 {
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
-	return is_in(SURE_HEADINGS, folded);
+	return is_in(HEADINGS[HEADINGS_SURE], folded);
 }
 
 enum strength {
@@ -581,19 +454,14 @@ bool heading_is_ended(const char *text)
 
 enum heading_answer heading_answer(const char *text)
 {
-	static const char YES[] =
-		"|yes|y|true|t|x|1|1 0|checked|ja|j|wahr|oui|o|vrai|si|s|verdadero|waar|vero|tak|prawda|sim"
-		"|verdadeiro|sant|✓|✔|✔\ufe0f|☑|✅|†|";
-	static const char NO[] =
-		"|no|n|false|f|unchecked|nein|falsch|non|faux|falso|nee|onwaar|nie|fałsz|nao|nej|falskt"
-		"|n a|na|null|none|–|—|☐|";
 	char folded[FOLD_BYTES];
 
 	if (text[strspn(text, "0-./:, ")] == '\0')
 		return HEADING_ANSWER_NO;
 	fold_words(folded, text);
-	return is_in(YES, folded) ? HEADING_ANSWER_YES :
-	       is_in(NO, folded) ? HEADING_ANSWER_NO : HEADING_ANSWER_OTHER;
+	return is_in(HEADINGS[HEADINGS_YES], folded) ? HEADING_ANSWER_YES :
+	       is_in(HEADINGS[HEADINGS_NO], folded)  ? HEADING_ANSWER_NO :
+	                                               HEADING_ANSWER_OTHER;
 }
 
 bool heading_asks_if_gone(const char *text)

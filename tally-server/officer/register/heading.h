@@ -33,6 +33,8 @@ enum {
 enum heading heading_read(unsigned int *rank, const char *text);   /* *rank: a RANK_ value */
 /* True for a number that several members may share, such as "Family ID". */
 bool heading_is_of_group(const char *text);
+/* True for a user name, such as "Login ID". */
+bool heading_is_of_login(const char *text);
 /* Returns the column whose heading in this row means date of birth, or UINT32_MAX if there is none.
  * row may be SIZE_MAX, for a table without a heading. */
 uint32_t heading_birth_date(const struct table *t, size_t row);
@@ -76,6 +78,8 @@ enum heading_name {
 	HEADING_NAME_ANY       /* "Name", "Nom", "Nombre": the full name, or either part */
 };
 enum heading_name heading_name(const char *text);
+/* True for "First" and "Last", which may also head dates. */
+bool heading_is_short_name(const char *text);
 /* True for a column about whoever paid for a membership: "Email payeur", "Buyer name". */
 bool heading_is_of_payer(const char *text);
 /* True for a column with that person's name, or a part of it. */

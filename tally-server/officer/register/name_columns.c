@@ -54,6 +54,14 @@ static bool is_yes_no(const struct table *t, size_t first, uint32_t column)
 	return true;
 }
 
+static bool has_digits(const struct table *t, size_t first, uint32_t column)
+{
+	struct columns_values v;
+
+	columns_sample(&v, t, first, column);
+	return 2 * v.digits > v.filled;
+}
+
 static size_t find_candidates(struct candidate out[static CANDIDATES_MAX], const struct columns *c,
                               const struct table *t)
 {
@@ -62,7 +70,8 @@ static size_t find_candidates(struct candidate out[static CANDIDATES_MAX], const
 	for (uint32_t i = 0; i < t->row[c->heading].count && count < CANDIDATES_MAX; i++) {
 		struct candidate one = { i, heading_name(table_text(t, c->heading, i)), 0 };
 
-		if (one.is == HEADING_NAME_NONE)
+		if (one.is == HEADING_NAME_NONE ||
+		    (heading_is_short_name(table_text(t, c->heading, i)) && has_digits(t, c->first, i)))
 			continue;
 		for (size_t row = c->first; row < t->rows; row++)
 			one.filled += table_text(t, row, i)[0] != '\0';

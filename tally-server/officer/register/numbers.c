@@ -212,6 +212,9 @@ static enum status join_parts(struct table *t, const struct columns *c, struct f
 	char text[FOLD_BYTES] = "";
 	enum status st = ST_OK;
 
+	for (unsigned int k = 0; k < c->parts; k++)
+		if (c->part[k] != OF_SHEET)
+			numbers_clean(t, c->first, c->part[k]);
 	for (size_t i = c->first; st == ST_OK && i < t->rows; i++) {
 		size_t len = 0;
 

@@ -184,6 +184,8 @@ static struct field field_of(const struct table *t, const struct columns *c, uin
 	struct field f;
 
 	heading_words(words, heading);
+	if (strcmp(words, " st ") == 0) /* in a longer heading it means "street" */
+		memcpy(words, " state ", sizeof(" state "));
 	split_compounds(words);
 	(void)take_all(words, " optional | required ");
 	f = read_words(words);

@@ -3,9 +3,11 @@
  */
 #include "tally-server/officer/register/remarks.h"
 
+#include "common/table/headings.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static bool is_letter_or_digit(char c)
@@ -28,21 +30,14 @@ static bool goes_on(const char *text, const char *word)
 
 bool remarks_is_total(const char *text)
 {
-	static const char *const WORDS[] = {
-		"total", "totals", "sum", "summe", "gesamt", "gesamtsumme", "insgesamt", "somme", "suma",
-		"totale", "grand total", "ergebnis", "gesamtergebnis", "anzahl",   /* labels in German
-		                                                                    * Excel */
-		"subtotal", "zwischensumme", "ubertrag", "sous total", "a reporter", "suma y sigue",
-		"riporto", "totaal", "razem", "soma", "summa", "totalt"
-	};
-	char folded[FOLD_BYTES];
+	char folded[FOLD_BYTES], word[FOLD_BYTES];
 
 	fold_words(folded, text);
-	for (size_t i = 0; i < sizeof(WORDS) / sizeof(WORDS[0]); i++) {
-		size_t len = strlen(WORDS[i]);
+	for (const char *at = HEADINGS[HEADINGS_TOTAL] + 1; *at != '\0'; at += strlen(word) + 1) {
+		const int len = snprintf(word, sizeof(word), "%.*s", (int)strcspn(at, "|"), at);
 
-		if (strncmp(folded, WORDS[i], len) == 0 && (folded[len] == '\0' || folded[len] == ' '))
-			return !goes_on(text, WORDS[i]);
+		if (strncmp(folded, word, (size_t)len) == 0 && (folded[len] == '\0' || folded[len] == ' '))
+			return !goes_on(text, word);
 	}
 	return false;
 }

@@ -1,8 +1,13 @@
-/** Reads the scrutineer's own register of members. */
+/** Reads the scrutineer's own register of members. tests/scrutineer/test_readers_agree compares it
+ * with the organiser's reader. */
 import { say } from "vote/words.ts";
+import { headerOf, rolesOf } from "./columns.ts";
+import type { Role } from "./columns.ts";
 import { mergeDoubles } from "./doubles.ts";
 import type { Decisions, Double, Line } from "./doubles.ts";
-import { BadInput, readTable, wordsOf } from "./table.ts";
+import { emailOf, isTotal } from "./headings.ts";
+import { readLoose, withoutBullets } from "./loose_list.ts";
+import { addressIn, BadInput, CELL_LENGTH, readTable, visible, wordsOf } from "./table.ts";
 import type { Row } from "./table.ts";
 
 export interface Person {
@@ -21,8 +26,7 @@ export interface Member extends Person {
   readonly weight: string;
 }
 
-/** What a column holds; "" if it is not used. */
-export type Role = "address" | "name" | "number" | "district" | "weight" | "";
+export type { Role };
 
 export interface Register {
   readonly members: readonly Member[];
@@ -32,24 +36,11 @@ export interface Register {
   readonly skipped: readonly number[];
 }
 
-/** Headings in the page's four languages, as wordsOf spells them. The first match decides. */
-const HEADINGS: readonly (readonly [Role, RegExp])[] = [
-  ["address", /mail|courriel|correo/],
-  ["", /phone|tele|mobil|street|post|house|haus/],
-  ["weight", /weight|shares|votes|gewicht|anteil|stimmen|peso|votos|cuota|poids|voix|tantieme/],
-  ["district", /district|distrito|constituency|wahlkreis|bezirk|circonscription|secteur/],
-  ["number", /number|nummer|numero|\b(id|no|nr)\b/],
-  ["name", /name|\b(nombre|apellidos?|nom|prenom|member|mitglied|socio|membre)\b/],
-];
-const ADDRESS = /[^\s<>()[\],;:\x22@]+@[^\s<>()[\],;:\x22@]+\.[\p{L}\p{N}-]+/u;
-/** A row of totals, or one without any word. */
-const NOBODY = /^((grand |sub ?)?total|totals|sum|summe|gesamt|insgesamt|suma|totaux)?$/;
 /** The text before an address, as in "Ann Lee <ann@example.org>" or "Ann Lee, ann@example.org". */
-const NAME = /^([^<@]*?)[\s,;]*(?:<|[\s,;][^\s,;<@]*@)/;
-const CELL_LENGTH = 500;
-
-export const addressIn = (cell: string): string =>
-  ADDRESS.exec(cell.slice(0, CELL_LENGTH))?.[0].replace(/^\x27/, "").toLowerCase() ?? "";
+const BEFORE = /^([^<@]*?)[\s,;]*(?:<|[\s,;][^\s,;<@]*@)/;
+/** The text after it, as in "ann@example.org Ann Lee". */
+const AFTER = /^\S+@\S+ ([^<@]*)$/;
+const COLUMNS = 256;
 
 export const describe = ({ name, number, address }: Person): string =>
   [name, number && `[${number}]`, address].filter((part) => part !== "").join(" ");
@@ -60,47 +51,77 @@ export function labelOf(p: Person | Member): string {
   return "id" in p && p.id !== describe(p) ? say("%s (line %u)", label, p.line) : label;
 }
 
-const roleOf = (heading: string): Role =>
-  HEADINGS.find(([, pattern]) => pattern.test(wordsOf(heading).join(" ")))?.[0] ?? "";
+const hasAddress = (cells: readonly string[]): boolean => cells.some(addressIn);
 
-const hasAddress = (row: Row): boolean => row.cells.some((cell) => addressIn(cell) !== "");
+/** Spreadsheets turn 12 into "12.0", unless it was typed after an apostrophe. */
+const asTyped = (number: string): string => number.replace(/^\x27(\d)|^(\d+)\.0$/, "$1$2");
 
-/** Among the rows above the first address, the last one with the most known headings. */
-function headerOf(rows: readonly Row[]): Row | undefined {
-  const score = (row: Row): number => row.cells.filter((cell) => roleOf(cell) !== "").length;
-  const above = rows.slice(0, Math.max(rows.findIndex(hasAddress), 1)).reverse();
-  const known = above.filter((row) => score(row) > 0 && !hasAddress(row));
-  return known.sort((a, b) => score(b) - score(a))[0];
+function nameBeside(address: string): string {
+  const cell = address.slice(0, CELL_LENGTH);
+  const [, name = ""] = BEFORE.exec(cell) ?? AFTER.exec(cell) ?? [];
+  return name.replace(/^[\s\x22\x27(:-]+|[\s\x22\x27):-]+$/g, "");
 }
 
-/** Addresses that were copied from a mail program share a line, but each is one member. */
-function rowsOf(text: string): Row[] {
-  const rows = readTable(text);
-  const split = (cell: string): string[] => cell.match(/[^@]*@[^\s,;]*[\s,;]*|.+/g) ?? [];
-  const single = rows.flatMap(({ line, cells }) =>
-    cells.flatMap(split).map((cell) => ({ line, cells: [cell.trim()] })),
-  );
-  return single.every(hasAddress) ? single : rows;
+/** Without headings, a line of several full names is as many members. */
+function splitNames(rows: Row[]): Row[] {
+  const cells = rows.flatMap((row) => row.cells.filter(Boolean));
+  const names = cells.filter((cell) => /^[^\d@ ]+( [^\d@ ]+){0,4}$/.test(cell));
+  const full = names.filter((name) => name.includes(" "));
+  const isList =
+    !hasAddress(cells) && names.length >= 0.7 * cells.length && 2 * full.length > names.length;
+  return isList
+    ? rows.flatMap(({ line, cells }) => cells.filter(Boolean).map((c) => ({ line, cells: [c] })))
+    : rows;
 }
 
-const COLUMNS = 100;
-
-function columnsOf(header: Row | undefined, rows: Row[], chosen: readonly (Role | null)[]) {
+function columnsOf(headings: readonly string[], rows: Row[], chosen: readonly (Role | null)[]) {
   const width = rows.reduce((most, row) => Math.max(most, row.cells.length), 0);
   if (width > COLUMNS)
     throw new BadInput(say("The register has too many columns. Put each member on a new line."));
   const cells = Array.from({ length: width }, (_, i) => rows.map((row) => row.cells[i] ?? ""));
-  const addresses = cells.map((column) => column.filter(addressIn).length);
-  const addressAt = addresses.indexOf(Math.max(...addresses, 1));
-  const nameAt = cells.findIndex((column, i) => i !== addressAt && /\p{L}/u.test(column.join("")));
-  const taken = new Set<Role>(["address"]);
-  return cells.map((column, i) => {
-    const heading = header?.cells[i] ?? "";
-    const named = header === undefined && i === nameAt ? "name" : roleOf(heading);
-    const guess = i === addressAt ? "address" : taken.has(named) ? "" : named;
-    if (guess !== "name") taken.add(guess); // first and last names have a column each
-    return { role: chosen[i] ?? guess, example: heading || (column.find(Boolean) ?? "") };
-  });
+  const guesses = rolesOf(headings, cells);
+  // A list of bare names has no heading to go by.
+  const isBare = headings.length === 0 && !guesses.includes("address");
+  const isName = (i: number): boolean => isBare && !/\d/.test(cells[i]?.join("") ?? "");
+  return guesses.map((guess, i) => ({
+    role: chosen[i] ?? (isName(i) || (isBare && width === 1) ? "name" : guess),
+    example: headings[i] || (cells[i]?.find(Boolean) ?? ""),
+  }));
+}
+
+/** A row of totals has no address, and nothing but numbers and a district beside its label. */
+function isRemark(cells: readonly string[], { number, address, district }: Line): boolean {
+  const [first = "", ...rest] = cells.filter(Boolean);
+  if (/^#/.test(first) && cells.length === 1 && !/^# ?\S*\d\S*$/.test(first)) return true;
+  if (address !== "") return false;
+  const isCounted = /\d/.test(cells.join("")) || !first.includes(" ");
+  const isAlone = rest.every((cell) => /\d/.test(cell) || cell === district);
+  return isTotal(number) || (isTotal(first) && number === "" && isCounted && isAlone);
+}
+
+function lineOf({ line, cells }: Row, roles: readonly Role[], spare: readonly number[]): Line {
+  // A line that was typed without the columns is read as a name and an address.
+  const isTyped = cells.length <= roles.indexOf("address") && hasAddress(cells);
+  const parts = (role: Role): string[] =>
+    cells.filter((cell, i) => cell !== "" && (isTyped ? "address" : roles[i]) === role);
+  const of = (role: Role): string => parts(role).join(" ");
+  const other = /^([-–—]*|n\/a)$/i.test(of("address")) ? spare.map((i) => cells[i]).join(" ") : "";
+  const person = {
+    name: of("name") || nameBeside(of("address")),
+    number: parts("number").map(asTyped).join(" "),
+    address: addressIn(of("address")) || addressIn(other),
+  };
+  const [district, weight] = [of("district"), of("weight")];
+  return { ...person, id: describe(person), line, district, weight, cells: cells.join("\t") };
+}
+
+/** Where each district counts from 1, it is part of the number. */
+function withDistricts(people: Line[]): Line[] {
+  const firsts = people.filter((m) => /^0*1$/.test(m.number));
+  const both = people.map((m) => ({ ...m, number: m.number && `${m.district} ${m.number}` }));
+  const numbers = both.map((m) => m.number).filter(Boolean);
+  const restarts = firsts.length > 1 && new Set(numbers).size === numbers.length;
+  return restarts ? both.map((m) => ({ ...m, id: describe(m) })) : people;
 }
 
 const differ = (a: Member, b: Member): boolean =>
@@ -112,25 +133,21 @@ export function readRegister(
   chosen: readonly (Role | null)[] = [],
   decisions: Decisions = [],
 ): Register {
-  const all = rowsOf(text);
+  const all = readLoose(visible(text)) ?? readTable(withoutBullets(visible(text)));
   const header = headerOf(all);
-  const rows = all.filter(
-    (row) => row.line > (header?.line ?? 0) && row.cells.join() !== header?.cells.join(),
-  );
-  const columns = columnsOf(header, rows, chosen);
-  const addressAt = columns.findIndex(({ role }) => role === "address");
-  const people = rows.map(({ line, cells }): Line => {
-    // A line that was typed without the columns is read as a name and an address.
-    const isTyped = cells.length <= addressAt && hasAddress({ line, cells });
-    const roleAt = (i: number): Role | undefined => (isTyped ? "address" : columns[i]?.role);
-    const of = (role: Role): string =>
-      cells.filter((cell, i) => cell !== "" && roleAt(i) === role).join(" ");
-    const name = of("name") || (NAME.exec(of("address").slice(0, CELL_LENGTH))?.[1] ?? "");
-    const person = { name, number: of("number"), address: addressIn(of("address")) };
-    const [district, weight] = [of("district"), of("weight")];
-    return { ...person, id: describe(person), line, district, weight, cells: cells.join("\t") };
+  const headings = header[0]?.cells ?? [];
+  const isBelow = ({ line, cells }: Row): boolean =>
+    header.every((h) => line > h.line && cells.join() !== h.cells.join());
+  const rows = header.length > 0 ? all.filter(isBelow) : splitNames(all);
+  const columns = columnsOf(headings, rows, chosen);
+  const roles = columns.map(({ role }) => role);
+  // A member's second address is used if the first is missing.
+  const spare = [...headings.keys()].filter((i) => /plain|own/.test(emailOf(headings[i] ?? "")));
+  const people = rows.flatMap((row) => {
+    const person = lineOf(row, roles, roles.includes("address") ? spare : []);
+    return wordsOf(person.id).length === 0 || isRemark(row.cells, person) ? [] : [person];
   });
-  const named = people.filter((m) => !NOBODY.test(wordsOf(m.id).join(" ")));
+  const named = withDistricts(people);
   const { members, doubles } = mergeDoubles(named, decisions);
   for (const { first, second, isOne, isAnswered } of doubles)
     if (isOne && !isAnswered && first.id === describe(second) && differ(first, second))
@@ -142,7 +159,7 @@ export function readRegister(
         ),
       );
   const used = new Set(members.map((m) => m.line));
-  const skipped = all.map((row) => row.line).filter((n) => !used.has(n));
+  const skipped = all.map((row) => row.line).filter((n) => n > 0 && !used.has(n));
   return { members, columns, doubles, skipped };
 }
 

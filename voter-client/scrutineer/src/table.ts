@@ -10,7 +10,8 @@ export class BadInput extends Error {}
 
 /** Decodes a file that a spreadsheet program may have saved again. */
 export function decode(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+  const [isLittle, isBig] = [bytes[0] === 0xff || bytes[1] === 0, bytes[0] === 0xfe || !bytes[0]];
+  const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -18,25 +19,40 @@ export function decode(bytes: Uint8Array): string {
   }
 }
 
-/** The first of tab and semicolon that at least half of the lines have, or else the comma. */
+const ADDRESS = /[^\s<>()[\],;:\x22@]+@[^\s<>()[\],;:\x22@]+\.[\p{L}\p{N}-]+/u;
+export const CELL_LENGTH = 500;
+const SAMPLE_LINES = 64;
+
+/** The first email address in a cell, in lower case; "" if there is none. */
+export const addressIn = (cell: string): string =>
+  ADDRESS.exec(cell.slice(0, CELL_LENGTH))?.[0].replace(/^\x27/, "").toLowerCase() ?? "";
+
+/** The text with plain line ends, and without invisible characters. */
+export const visible = (text: string): string =>
+  text.replace(/\r\n?/g, "\n").replace(/\p{Cf}/gu, "");
+
+/** The separator that gives the most rows of equal length, as in common/table/csv.c. */
 function separatorOf(text: string): string {
-  const lines = text.replace(/\x22[^\x22]*\x22/g, "x").split("\n").filter((line) => line.trim());
-  const isUsual = (s: string): boolean =>
-    2 * lines.filter((line) => line.includes(s)).length >= lines.length;
-  return ["\t", ";"].find(isUsual) ?? ",";
+  const lines = text.replace(/\x22[^\x22]*\x22/g, "x").split("\n").slice(0, SAMPLE_LINES);
+  const fit = (s: string): number => {
+    const widths = lines.map((line) => line.split(s).length).filter((n) => n > 1);
+    return Math.max(0, ...widths.map((n) => widths.filter((m) => m === n).length + n / 1000));
+  };
+  const [best = ","] = [";", "\t", ",", "|"].sort((a, b) => fit(b) - fit(a));
+  return /^\x22?sep=([;\t,|])\x22?\n/i.exec(text)?.[1] ?? best;
 }
 
-/** Returns the rows that are not empty. Cells are trimmed, and lose invisible characters. */
+/** Returns the rows that are not empty. Cells are trimmed. Exports write ="0012" to keep a text. */
 export function readTable(pasted: string): Row[] {
-  const text = `${pasted.replace(/\r\n?/g, "\n").replace(/\p{Cf}/gu, "")}\n`;
+  const text = `${visible(pasted)}\n`;
   const s = separatorOf(text);
-  const cell = new RegExp(`(?: *"([^"]*(?:""[^"]*)*)" *|([^${s}\n]*))([${s}\n])`, "gy");
+  const cell = new RegExp(`(?: *=?"([^"]*(?:""[^"]*)*)" *|([^${s}\n]*))([${s}\n])`, "gy");
   const rows: { line: number; cells: string[] }[] = [{ line: 1, cells: [] }];
   for (const [, quoted, plain = "", end] of text.matchAll(cell)) {
     rows.at(-1)?.cells.push((quoted?.replaceAll('""', '"') ?? plain).replace(/\s+/g, " ").trim());
     if (end === "\n") rows.push({ line: rows.length + 1, cells: [] });
   }
-  return rows.filter((row) => row.cells.some((text) => text !== ""));
+  return rows.filter(({ cells }) => cells.some(Boolean) && !/^sep=/i.test(cells[0] ?? ""));
 }
 
 /** The words of a text, without case, accents or punctuation. */

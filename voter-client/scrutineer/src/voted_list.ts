@@ -1,8 +1,7 @@
 /** Reads the server's list of who voted (docs/spec/api.md 3.2), which may come in several files. */
 import { say } from "vote/words.ts";
-import { addressIn } from "./register.ts";
 import type { Person } from "./register.ts";
-import { BadInput, readTable } from "./table.ts";
+import { addressIn, BadInput, readTable } from "./table.ts";
 
 const STATES = ["online", "paper", "no", "removed"] as const;
 
