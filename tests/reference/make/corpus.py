@@ -8,15 +8,16 @@ import os
 
 from . import memo, mutants, scenarios
 from .editing import copy_of
-from .elections import (cancellation, ceremonies, gateways, groups, paper_and_quorums, polling_day,
-                        rankings, seats, slate)
+from .elections import (cancellation, ceremonies, gateways, groups, halls, paper_and_quorums,
+                        polling_day, rankings, seats, slate)
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
              scenarios.quarrel, polling_day.borough, ceremonies.parish, cancellation.moot,
              groups.scattered, polling_day.bazaar, ceremonies.hall, rankings.choir,
              rankings.chamber, cancellation.annex, cancellation.unmade, gateways.online,
              gateways.outage, gateways.unfilled, paper_and_quorums.postal,
-             paper_and_quorums.owners, seats.foundation, seats.guild, slate.union)
+             paper_and_quorums.owners, seats.foundation, seats.guild, slate.union, halls.club,
+             halls.society)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

@@ -6,13 +6,14 @@ unsigned block, and an anchor is the block of the last phase change.
 from verify.codec import Reader
 from verify.hashing import u8
 from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMPLAIN, DECISION, END,
-                          EXTEND, NOTICE, OPEN, REPORT, RESULT, ROLL_CHANGE, SHARE)
+                          EXTEND, NEXT_VOTE, NOTICE, OPEN, REPORT, RESULT, ROLL_CHANGE, SHARE)
 
 from .copy import Copy, spliced
 from .parties import ROUND
 
 COSIGNED = (ADVANCE, OPEN, CLOSE, END, CANCEL, EXTEND)   # signed by several trustees
-ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT), 1)}  # offsets
+ANCHORED = {ADVANCE: 2,   # offsets
+            **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT, NEXT_VOTE), 1)}
 
 
 def _size(kind, payload, languages):
@@ -42,7 +43,7 @@ def _size(kind, payload, languages):
         r.raw(32)
         r.raw(2 * r.u16())
     else:
-        r.raw({ADVANCE: 33, OPEN: 110, CLOSE: 32, EXTEND: 36, CARD_CHANGE: 73}.get(
+        r.raw({ADVANCE: 33, OPEN: 110, CLOSE: 32, EXTEND: 36, CARD_CHANGE: 73, NEXT_VOTE: 64}.get(
             kind, len(payload) - 64))
     return r.at
 
@@ -92,7 +93,7 @@ class EditableCopy(Copy):
             return e.cosigned(kind, body, by or self._trustees(tail))
         if kind in (ROLL_CHANGE, CARD_CHANGE):
             return e.by_both(kind, body, (tail[0] == 1, tail[65] == 1))
-        if kind in (NOTICE, DECISION):
+        if kind in (NOTICE, DECISION, NEXT_VOTE):
             return e.by_officer_and(kind, body, by or self._trustees(tail[65:]), tail[0] == 1)
         if kind == CLOSING:
             signed = e.signed(kind, body, self.signer(u8(kind) + body))

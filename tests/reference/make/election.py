@@ -47,7 +47,7 @@ def signed_card(card, signer, suite=b""):
 class Election:
     OFFICIALS = ("registrar", "officer")       # places of the manifest
 
-    def __init__(self, definition, seed, trustees=4):
+    def __init__(self, definition, seed, trustees=4, names=None):
         self.chance = provers.Chance(seed)
         self.trustees = [Trustee(self.chance, i) for i in range(1, trustees + 1)]
         self.officials = {}
@@ -57,7 +57,8 @@ class Election:
             signer = self.officials[place] = provers.Signer(self.chance)
             self.value[place] = signed_card({
                 "format": "kalpis/v1/card", "role": place.partition("_")[0],
-                "name": place.capitalize(), "signing_key": signer.public.hex()}, signer)
+                "name": (names or {}).get(place, place.capitalize()),
+                "signing_key": signer.public.hex()}, signer)
         self.manifest_bytes = canonical(self.value)
         self.m = read(self.manifest_bytes)
         self.id = self.m.id

@@ -7,7 +7,8 @@ from verify.card_changes import ADDED
 from verify.chain import ATTACHMENT, REPORT_TEXT
 from verify.hashing import h, leaf_hash, sha256, tree_root, u8, u16, u32, u64
 from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSING, COMMIT, COMPLAIN, DEAL, DECISION,
-                          END, EXTEND, MIX, MIXERS, NOTICE, REPORT, ROLL_CHANGE, SHARE, bits)
+                          END, EXTEND, MIX, MIXERS, NEXT_VOTE, NOTICE, REPORT, ROLL_CHANGE, SHARE,
+                          STATEMENT, bits)
 
 from . import provers
 from .election import NONE, Election
@@ -22,11 +23,11 @@ def sized(data, width=4):   # prefixes the length, in `width` bytes
 
 
 class Parties(Election):
-    def __init__(self, definition, seed, trustees=4, deputies=()):
+    def __init__(self, definition, seed, trustees=4, deputies=(), names=None):
         self.OFFICIALS = (*Election.OFFICIALS, *deputies)
         self.step = None  # overrides the ceremony step or end block that signatures cover
         self.records = []  # (kind, bytes) of the archive's records after the blocks
-        super().__init__({"format": "kalpis/v2/manifest", **definition}, seed, trustees)
+        super().__init__({"format": "kalpis/v2/manifest", **definition}, seed, trustees, names)
 
     def moment(self):
         """A snapshot of the election, for building transactions for this state later."""
@@ -237,3 +238,17 @@ class Parties(Election):
         if attachment:
             self.records.append((ATTACHMENT, attachment))
         return tx
+
+    # --- votes in a hall ------------------------------------------------------------------------
+
+    def statement(self, by, subject, *entries, number=None, signer=None):
+        """Each entry is (unit, signatures) or (contest, papers, finding)."""
+        if number is None:
+            number = 1 + sum(s.by == by for s in self.state.statements)
+        body = u8(by[0]) + u16(by[1]) + u8(number) + u8(subject) + u16(len(entries)) + \
+            b"".join(u16(index) + u32(count) + bytes(rest) for index, count, *rest in entries)
+        return self.signed(STATEMENT, body, signer or self.reporter(by))
+
+    def next_vote(self, successor, by, anchor=None, deputy=False):
+        return self.by_officer_and(NEXT_VOTE, (anchor or self.state.anchor.id) + successor, by,
+                                   deputy)

@@ -50,15 +50,15 @@ def begin(definition, seed, **more):
     return Parties(definition, seed, **more)
 
 
-def with_key(definition, seed):
+def with_key(definition, seed, **more):
     """Three trustees have made the key."""
-    e = begin(definition, seed, trustees=3)
+    e = begin(definition, seed, trustees=3, **more)
     e.whole_round((1, 2, 3))
     return e
 
 
-def _opened(definition, seed, people):
-    e = with_key(definition, seed)
+def _opened(definition, seed, people, **more):
+    e = with_key(definition, seed, **more)
     e.block(e.whole_roll(people), e.device(0))
     e.block(e.open((1, 2)))
     e.opened = e.moment()
