@@ -7,6 +7,16 @@
 
 /* --- comparing ------------------------------------------------------------------------------- */
 
+unsigned int hall_statements(const struct election *e)
+{
+	struct statement s;
+	unsigned int count = 0;
+
+	for (size_t at = 0; election_next_statement(e, &at, &s);)
+		count++;
+	return count;
+}
+
 static unsigned int author_slot(const struct report_party *by)
 {
 	return by->role == PARTY_OFFICER ? 0 : by->role == PARTY_REGISTRAR ? 1 : 1u + by->index;

@@ -38,6 +38,8 @@ struct hall_count {
 	uint32_t lost; /* ballots that kiosks listed and the chain lacks */
 };
 
+/* How many statements the chain has. Each one outdates the result's documents. */
+unsigned int hall_statements(const struct election *e);
 /* e is borrowed. */
 void hall_count(struct hall_count *out, const struct election *e);
 /* The entries about a district's register. In a count that is not due, `leading` means nothing. */

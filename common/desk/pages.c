@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/consent.h"
 #include "common/office/key_holders.h"
@@ -464,6 +465,9 @@ void pages_result(const struct election *e)
 		talk_say(TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
+	if (result_register_warning(text, r, l.tag)[0] != '\0')
+		talk_say(TALK_WAIT, "%s", text);
+	result_register_lines(&lines, r, l, false);
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 

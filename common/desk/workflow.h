@@ -19,6 +19,7 @@ struct workflow_options {
 	const uint8_t *which; /* the workflow id; all zeros if the election is yet to be made */
 	enum person_role role;
 	unsigned int number;
+	bool states_register;    /* ask for the register's count, instead of the step that is due */
 	bool can_be_without;     /* without a drive, use the laptop's own copy */
 	bool only_people;        /* load only the list of people, not the manifest or chain */
 	bool stay;               /* continue when the drive returns; see workflow_reload */

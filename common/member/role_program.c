@@ -110,7 +110,7 @@ enum role_request role_program_wait(uint64_t until_ms)
 	if (clock_mono_ms() >= until_ms || read(ROLE_REQUEST_FD, &letter, 1) != 1)
 		return ROLE_REQUEST_NONE;
 	return letter == ROLE_REQUEST_STEP || letter == ROLE_REQUEST_MORE ||
-	               letter == ROLE_REQUEST_UNATTENDED ?
+	               letter == ROLE_REQUEST_REGISTER || letter == ROLE_REQUEST_UNATTENDED ?
 	           (enum role_request)letter :
 	           ROLE_REQUEST_NONE;
 }

@@ -16,6 +16,7 @@ enum role_request {
 	ROLE_REQUEST_NONE = 0,
 	ROLE_REQUEST_STEP = 's',      /* the step that is due */
 	ROLE_REQUEST_MORE = 'm',      /* whatever else the user can do now */
+	ROLE_REQUEST_REGISTER = 'r',  /* state the register's count */
 	ROLE_REQUEST_UNATTENDED = 'u' /* only what the user has already agreed to; ask nothing */
 };
 
@@ -28,6 +29,13 @@ enum { ROLE_REQUEST_FD = 3 };
 	{ \
 		"member", 0, CLI_TEXT, into, "FOLDER", "the folder of this role in the election", 0, 0, \
 			true \
+	}
+
+/* The option of the officer's and the trustee's command for ROLE_REQUEST_REGISTER. */
+#define ROLE_OPTION_SIGNATURES(into) \
+	{ \
+		"signatures", 0, CLI_FLAG, into, NULL, "state how many members signed the register", 0, 0, \
+			false \
 	}
 
 /* Loads the member in `folder`, and points *o at its newest files, for workflow_begin.  Call it

@@ -68,6 +68,49 @@ static void put_districts(const struct consent *c)
 		    m->styles[s].id, unit_name(c, m->styles[s].unit).text);
 }
 
+/* hall.md 1.5, 1.6 */
+static void put_previous(const struct consent *c)
+{
+	const struct manifest_previous *p = &c->m->previous;
+	const char *l = c->language;
+	char digits[2 * ELECTION_ID_BYTES + 1];
+
+	put(c, CONSENT_TERM, words_in(l, "Vote"), words_in(l, "number %u, draft %u"), p->number,
+	    p->draft);
+	hex_encode(digits, p->first, sizeof(p->first));
+	c->put(CONSENT_TERM, words_in(l, "First vote"), digits);
+	hex_encode(digits, p->before, sizeof(p->before));
+	if (p->number > 2)
+		c->put(CONSENT_TERM, words_in(l, "Vote before"), digits);
+	for (uint16_t i = 0; i < c->m->posts_len; i++)
+		if ((p->run_off_posts >> i & 1) != 0)
+			put(c, CONSENT_TERM, words_in(l, "Run-off"), words_in(l, "repeats “%s” of vote %u"),
+			    c->m->contests[i].title.in[c->names], p->run_off_vote);
+}
+
+/* hall.md 1.2 to 1.4. Nobody else can tell that the list of officials is incomplete. */
+static void put_hall(const struct consent *c)
+{
+	const char *l = c->language;
+
+	c->put(CONSENT_TERM, words_in(l, "Register"),
+	       words_in(l, "members sign it, and the result compares it with the ballots"));
+	for (unsigned int i = 1; i <= c->m->trustees_len; i++)
+		if (!manifest_is_witness(c->m, i))
+			put(c, CONSENT_TERM, "",
+			    words_in(l, "the trustee %s is also an official, and so "
+			                "cannot confirm its count"),
+			    c->m->trustees[i - 1].name);
+	c->put(CONSENT_TERM, "",
+	       c->m->hall.officials != 0 ? words_in(l, "sign only if no other trustee is an official") :
+	                                   words_in(l, "sign only if no trustee is also an official"));
+	if (c->m->hall.has_paper_record)
+		c->put(CONSENT_TERM, words_in(l, "Paper record"),
+		       words_in(l, "each voting machine prints the voter's choices for a ballot box"));
+	if (c->m->previous.number != 0)
+		put_previous(c);
+}
+
 void consent_terms(const struct consent *c)
 {
 	const char *l = c->language;
@@ -81,6 +124,8 @@ void consent_terms(const struct consent *c)
 		put(c, CONSENT_TERM, words_in(l, "Test ballots"),
 		    words_in(l, "voters can check up to %u on each voting machine"), c->m->tests_per_kiosk);
 	put_districts(c);
+	if (c->m->hall.is_set)
+		put_hall(c);
 }
 
 /* --- the ballot ------------------------------------------------------------------------------ */

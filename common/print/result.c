@@ -9,6 +9,7 @@
 #include "common/print/result_impl.h"
 
 #include "common/explain/result_events.h"
+#include "common/explain/result_register.h"
 #include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
 #include "common/text/wordlist.h"
@@ -21,12 +22,19 @@
 
 /* --- verdict --------------------------------------------------------------------------------- */
 
+static void say_text(void *ctx, const char *text)
+{
+	pdf_paragraph(ctx, &PDF_TEXT, text);
+}
+
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
+	static const struct pdf_type SURPLUS = { .points = 14, .is_bold = true };
 	const double mark = 9, code = 27, wide = pdf_wide(p) - code;
 	const char *warning = result_events_warning(s->result, s->tag);
 	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
+	char surplus[RESULT_TEXT];
 	double x = pdf_left(p), y = pdf_y(p);
 
 	piece_digits(digits, s->m->election_id);
@@ -40,6 +48,8 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "%s: %s"),
 		                words_in(s->tag, "Election officer"),
 		                bidi_isolate(s->m->officer->name).text);
+	if (result_register_warning(surplus, s->result, s->tag)[0] != '\0')
+		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, surplus);
 	y += 3;
 	pdf_mark(p, x, y + 0.5, mark, s->result->is_annulled ? PDF_NEITHER : PDF_YES);
 	y += pdf_write(p, x + mark + 4, y, wide - mark - 4, &VERDICT, s->result->is_annulled ?
@@ -49,7 +59,9 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	                words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
 	if (warning[0] != '\0')
 		y += 2 + pdf_write(p, x + mark + 4, y + 2, wide - mark - 4, &VERDICT, warning);
-	pdf_set_y(p, y);
+	pdf_set_y(p, y + (s->m->hall.is_set ? 3 : 0));
+	result_register_lines(&(struct result_lines){ say_text, p }, s->result,
+	                      (struct result_locale){ s->language, s->tag }, true);
 }
 
 /* --- reconciliation of ballots --------------------------------------------------------------- */
@@ -132,6 +144,9 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 	char turnout[RESULT_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
+	if (result_register_is_long(s->result))   /* otherwise, say_verdict has all the numbers */
+		result_register_lines(&(struct result_lines){ say_text, p }, s->result,
+		                      (struct result_locale){ s->language, s->tag }, false);
 	kiosk_rows(&f);
 	if (sum->ballots > sum->live)
 		waterfall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS,

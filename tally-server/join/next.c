@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/next.h"
 
+#include "common/audit/hall.h"
 #include "common/audit/result.h"
 #include "common/desk/workflow.h"
 #include "common/words/words.h"
@@ -79,7 +80,7 @@ static enum next_kind trustee_next(enum task task, const struct workspace *d)
 	return d->has_chain && d->due.act >= DUE_END ? NEXT_COUNT : NEXT_DIALOGUE;
 }
 
-/* A decision outdates the published result. */
+/* A decision or a statement outdates the published result. */
 static bool lacks_result_files(const struct snapshot *s)
 {
 	const struct member_path path = member_path(s->member, MEMBER_DOCUMENTS "/" RESULT_FOLDER_NAME
@@ -91,7 +92,8 @@ static bool lacks_result_files(const struct snapshot *s)
 		return false;
 	election_day(s->workspace.audit.election, &day);
 	return stat(path.text, &copy) != 0 ||
-	       (day.decisions > 0 && (uint64_t)copy.st_size < s->workspace.chain.size);
+	       (day.decisions + hall_statements(s->workspace.audit.election) > 0 &&
+	        (uint64_t)copy.st_size < s->workspace.chain.size);
 }
 
 /* If the organiser waits for it, she can approve all machines at once. */

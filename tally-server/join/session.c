@@ -4,6 +4,7 @@
  */
 #include "tally-server/join/session.h"
 
+#include "common/audit/hall.h"
 #include "common/base/clock.h"
 #include "common/desk/image.h"
 #include "common/desk/kept_words.h"
@@ -84,6 +85,8 @@ static struct occasion occasion_of(const struct snapshot *s, enum person_role ro
 	};
 
 	memcpy(o.ballot, s->ballot, sizeof(o.ballot));
+	if (o.role == PERSON_OFFICER && o.act == DUE_NOTHING) /* each one outdates the sheet */
+		o.statements = hall_statements(d->audit.election);
 	for (size_t i = 0; d->has_chain && o.role == PERSON_OFFICER && i < d->files.count; i++)
 		o.machines += turn_is_new_machine(d, &d->files.items[i]);
 	if (o.role == PERSON_MACHINE || o.role == PERSON_REGISTRAR || o.machines > 0)

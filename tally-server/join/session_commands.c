@@ -12,6 +12,7 @@
 #include "common/transport/network/comparison.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
+#include "tally-server/join/register_step.h"
 #include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/session_stop.h"
 #include "tally-server/join/usb_export.h"
@@ -125,6 +126,14 @@ static enum status do_details(struct session *s, struct fault *fault)
 	return talk_ask(line, "To go on, press Enter") == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
+static enum status do_stop(struct session *s, struct fault *fault)
+{
+	bool goes_on;
+	const enum status st = register_step_may_skip(&goes_on, s, fault);
+
+	return st == ST_OK && goes_on ? session_stop(s, fault) : st;
+}
+
 static bool is_offered(const struct officials_view *v, const char *line, const char *word)
 {
 	for (size_t i = 0; i < v->commands; i++)
@@ -155,8 +164,10 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		screen_lend(&s->screen);
 		return public_view_ask(&s->roles, fault);
 	}
+	if (is_offered(v, line, "register"))
+		return register_step_run(s, fault);
 	if (is_offered(v, line, "stop"))
-		return session_stop(s, fault);
+		return do_stop(s, fault);
 	if (is_offered(v, line, "keep"))
 		return session_keep(s, fault);
 	if (is_offered(v, line, "watch")) {

@@ -65,7 +65,8 @@ static enum status start(struct visitor *v, const struct member *m, enum person_
 		*more++ = "--first-key";
 		*more++ = first_key.text;
 	}
-	*more = role == PERSON_MACHINE && o->is_plain                  ? "--plain" :
+	*more = request == ROLE_REQUEST_REGISTER                       ? "--signatures" :
+	        role == PERSON_MACHINE && o->is_plain                  ? "--plain" :
 	        role == PERSON_OFFICER && o->is_rehearsal              ? "--rehearse" :
 	        role == PERSON_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
 	        role == PERSON_REGISTRAR                               ? "--registrar" :

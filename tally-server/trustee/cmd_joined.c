@@ -13,6 +13,7 @@
 #include "common/base/clock.h"
 #include "common/desk/checks.h"
 #include "common/desk/motion.h"
+#include "common/desk/register_count.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/comparison.h"
 #include "common/transport/network/replacement.h"
@@ -131,6 +132,8 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 		return act_unattended(s, c, fault);
 	if (is_ceremony_over(d) && !keyring_has_key(s) && (st = spare_take(s, fault)) != ST_OK)
 		return st;
+	if (request == ROLE_REQUEST_REGISTER)
+		return register_count_state(s, fault);
 	/* A request comes before `end`, to which only a trustee who declines it goes on. */
 	if ((request == ROLE_REQUEST_MORE || d->due.act == DUE_END) && motion_for(&motion, d, &d->me) &&
 	    ((st = guided_motions(s, &was_due, &is_done, fault)) != ST_OK ||
@@ -213,7 +216,9 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 int run_joined(void)
 {
 	const int terminal = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, ROLE_REQUEST_FD + 1);
-	enum role_request request = opt.wants_more ? ROLE_REQUEST_MORE : ROLE_REQUEST_STEP;
+	enum role_request request = opt.flow.states_register ? ROLE_REQUEST_REGISTER :
+	                            opt.wants_more           ? ROLE_REQUEST_MORE :
+	                                                       ROLE_REQUEST_STEP;
 	struct consents consents = { .ceremony_until_ms = 0 };
 	static struct keyring s; /* opt.key points into it */
 	uint64_t until_ms;

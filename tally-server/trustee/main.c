@@ -83,6 +83,7 @@ static const struct cli_option STICK[] = {
 
 static const struct cli_option JOINED[] = {
 	ROLE_OPTION_MEMBER(&opt.member),
+	ROLE_OPTION_SIGNATURES(&opt.flow.states_register),
 	{ "more", 0, CLI_FLAG, &opt.wants_more, NULL,
 	  "offer what else you can do, instead of the step that is due", 0, 0, false },
 	{ "first-key", 0, CLI_TEXT, &opt.flow.first_key, "FILE",

@@ -3,9 +3,11 @@
  */
 #include "voter-client/observer/json_result.h"
 
+#include "common/audit/hall.h"
 #include "common/audit/result_doubt.h"
 #include "common/audit/result_rules.h"
 #include "common/define/format_number.h"
+#include "common/define/jnode.h"
 #include "common/ledger/amend.h"
 #include "common/office/draft.h"
 
@@ -393,6 +395,101 @@ static void put_claims(json_t *root, const struct manifest_claims *c)
 		put(root, "announce_by", number(c->announce_by));
 }
 
+/* --- "hall": the facts of docs/spec/hall.md -------------------------------------------------- */
+
+static json_t *stated_value(uint32_t value, enum statement_subject subject)
+{
+	return subject == STATEMENT_REGISTER ?
+	           json_integer(value) :
+	           json_string(hall_finding_name((enum statement_finding)value));
+}
+
+/* `key` names the value, both the leading one and each author's. */
+static json_t *stated_entries(const struct hall_entries *x, enum statement_subject subject,
+                              const char *key)
+{
+	json_t *list = json_array();
+	char name[PARTY_TEXT];
+
+	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
+		(void)json_array_append_new(
+			list, json_pack("{s:s, s:o, s:o, s:o*}", "by", hall_author_name(name, &entry->by), key,
+		                    stated_value(entry->value, subject), "first",
+		                    stated_value(entry->first, subject), "papers",
+		                    subject == STATEMENT_REGISTER ? NULL : json_integer(entry->papers)));
+	return json_pack("{s:o, s:b, s:o}", key,
+	                 x->count == 0 ? json_null() : stated_value(x->leading, subject), "witnessed",
+	                 x->is_witnessed, "statements", list);
+}
+
+static json_t *registers(const struct result *r)
+{
+	const struct manifest *m = r->manifest;
+	json_t *list = json_array();
+	struct hall_count count;
+	struct hall_entries x;
+
+	hall_count(&count, r->election);
+	for (uint16_t unit = 0; count.is_due && unit < m->units_len; unit++) {
+		json_t *one;
+
+		if (!manifest_is_district(m, unit))
+			continue;
+		hall_register(&x, &count, unit);
+		one = json_pack("{s:s, s:i, s:o}", "unit", m->units[unit].id, "ballots",
+		                (int)count.ballots[unit], "surplus",
+		                x.count == 0 ? json_null() : json_integer(count.surplus[unit]));
+		(void)json_object_update_new(one, stated_entries(&x, STATEMENT_REGISTER, "signatures"));
+		(void)json_array_append_new(list, one);
+	}
+	return list;
+}
+
+static json_t *hand_counts(const struct result *r)
+{
+	json_t *list = json_array();
+	struct hall_entries x;
+
+	for (uint16_t i = 0; r->manifest->hall.has_paper_record && i < r->contests_len; i++) {
+		json_t *one = json_pack("{s:s}", "contest", r->contests[i].contest->id);
+
+		hall_findings(&x, r->election, i);
+		(void)json_object_update_new(one, stated_entries(&x, STATEMENT_HAND_COUNT, "finding"));
+		(void)json_array_append_new(list, one);
+	}
+	return list;
+}
+
+static json_t *surplus_may_decide(const struct result *r)
+{
+	json_t *list = json_array();
+
+	for (uint16_t i = 0; i < r->posts_len && r->contests_len > 0; i++)
+		if (r->contests[i].state != RESULT_CALLED_OFF && result_surplus_may_decide(&r->contests[i]))
+			(void)json_array_append_new(list, json_string(r->contests[i].contest->id));
+	return list;
+}
+
+static json_t *previous(const struct manifest_previous *p)
+{
+	return p->number == 0 ? json_null() :
+	                        json_pack("{s:i, s:o, s:o}", "number", (int)p->number, "first",
+	                                  jnode_make_hex(p->first, sizeof(p->first)), "before",
+	                                  jnode_make_hex(p->before, sizeof(p->before)));
+}
+
+static json_t *hall_of(const struct result *r)
+{
+	const uint8_t *next = election_successor(r->election);
+
+	return json_pack("{s:o, s:o, s:o, s:o, s:o}", "register", registers(r), "surplus_may_decide",
+	                 surplus_may_decide(r), "hand_counts", hand_counts(r), "previous",
+	                 previous(&r->manifest->previous), "next_vote",
+	                 next == NULL ? json_null() : jnode_make_hex(next, ELECTION_ID_BYTES));
+}
+
+/* --- all together ---------------------------------------------------------------------------- */
+
 void json_result_add(json_t *root, const struct result *r, bool compares_rules)
 {
 	const enum election_phase phase = election_phase(r->election);
@@ -402,6 +499,8 @@ void json_result_add(json_t *root, const struct result *r, bool compares_rules)
 		append(gateways, json_string(r->manifest->remote.gateways[i]));
 	put_unless_empty(root, "gateways", gateways);
 	put_claims(root, &r->manifest->claims);
+	if (r->manifest->hall.is_set)
+		put(root, "hall", hall_of(r));
 	put_unless_empty(root, "notices", announcements(r, TX_NOTICE));
 	put_unless_empty(root, "decisions", announcements(r, TX_DECISION));
 	if (phase == PHASE_FINAL)

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
 #include "common/text/text.h"
 #include "common/words/date.h"
@@ -277,10 +278,14 @@ void print_outcomes(const struct result *r)
 	const struct result_locale l = locale_of(r->manifest);
 	const struct result_lines notes = labelled(words_in(tongue, "note: "));
 	const struct result_lines decisions = labelled(words_in(tongue, "decision: "));
+	const struct result_lines signatures = labelled(words_in(tongue, "register: "));
 	const struct result_lines indented = labelled("  ");
 	uint16_t elected[LIMIT_OPTIONS];
 	char text[RESULT_TEXT];
 
+	if (result_register_warning(text, r, l.tag)[0] != '\0')
+		cli_words(words_in(tongue, "WARNING: "), "%s", text);
+	result_register_lines(&signatures, r, l, false);
 	result_remarks(&notes, r, l);
 	result_decisions(&decisions, r, l);
 	for (uint16_t i = 0; i < r->posts_len; i++) {

@@ -6,11 +6,14 @@
 
 #include "tally-server/officer/guided/guided_countersign.h"
 
+#include "common/audit/hall.h"
 #include "common/base/file.h"
+#include "common/desk/register_count.h"
 #include "common/member/role_program.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 enum { STEPS_MAX = 4 };
 
@@ -105,6 +108,26 @@ static enum status correct_roll(struct keyring *s, struct fault *fault)
 	           st;
 }
 
+/* Might a statement be missing from the documents? `kalpis join` then starts this program only to
+ * renew them, and nobody waits at its menu. */
+static bool lacks_statement(const struct workspace *d)
+{
+	char path[LIMIT_PATH_BYTES];
+	struct stat copy;
+
+	return hall_statements(d->audit.election) > 0 &&
+	       file_join(path, sizeof(path), d->files.folder, RESULT_FOLDER_NAME "/election.kalpis") ==
+	           ST_OK &&
+	       stat(path, &copy) == 0 && (uint64_t)copy.st_size < d->chain.size;
+}
+
+static enum status state_register(struct keyring *s, struct fault *fault)
+{
+	const enum status st = keyring_has_key(s) ? ST_OK : spare_take(s, fault);
+
+	return st == ST_OK ? register_count_state(s, fault) : st;
+}
+
 static enum status serve(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
@@ -127,7 +150,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = guided_change(s, &changes, fault);
 	}
 	if (st == ST_OK && d->me.role == PERSON_OFFICER) {
-		had_result = d->has_chain && guided_has_result(d);
+		had_result = d->has_chain && guided_has_result(d) && !lacks_statement(d);
 		st = guided_countersign(s, &was_due, fault);
 	}
 	for (unsigned int i = 0; i < STEPS_MAX && st == ST_OK && turn_awaits_step(d, &d->me); i++) {
@@ -212,7 +235,9 @@ static enum status run(struct keyring *s, struct fault *fault)
 	else if (st == ST_OK)
 		st = keyring_identify(s, OFFICIALS, fault);
 	opt.key = st == ST_OK ? s->path : NULL;
-	return st == ST_OK ? serve(s, fault) : st;
+	if (st != ST_OK)
+		return st;
+	return opt.flow.states_register ? state_register(s, fault) : serve(s, fault);
 }
 
 int run_stick(void)

@@ -8,6 +8,7 @@
 
 #include "common/audit/view.h"
 #include "common/words/words.h"
+#include "voter-client/observer/site/register.h"
 
 struct waterfall {
 	const struct site *s;
@@ -184,7 +185,9 @@ void site_reconciliation(const struct site *s)
 		html_say(s, "%s ", words_in(s->tag, "Each voter’s last ballot counts."));
 	if (shows_kiosks(s))
 		html_text(s, words_in(s->tag, "A ballot that was used to audit a kiosk does not count."));
-	html(s, "</p></header>\n<div><table class=\"fall\">\n<caption>");
+	html(s, "</p></header>\n<div>");
+	site_register_districts(s);
+	html(s, "<table class=\"fall\">\n<caption>");
 	html_say(s, words_in(s->tag, "What happened to the ballots"));
 	html(s, "</caption>\n");
 	html_columns(s, COLUMNS);

@@ -65,16 +65,21 @@ export function districtsOf(s: State): District[] {
   });
 }
 
+/** The ballots that kiosks listed and the chain lacks. */
+export const lostBallots = (s: State): number =>
+  [...s.kiosks.values()]
+    .flatMap(({ closing }) => closing?.waiting ?? [])
+    .filter((tracker) => !s.votes?.hasBallot(tracker)).length;
+
 /** A contest's extra ballots, with those that lost ballots may hide (4.5). */
 export function extraBallots(s: State, contest: number): number {
   const surplus = districtsOf(s)
     .filter(({ unit }) => s.m.styles.some((x) => x.unit === unit && x.contests.includes(contest)))
     .reduce((sum, district) => sum + district.surplus, 0);
-  const listed = [...s.kiosks.values()].flatMap(({ closing }) => closing?.waiting ?? []);
-  return surplus && surplus + listed.filter((tracker) => !s.votes?.hasBallot(tracker)).length;
+  return surplus && surplus + lostBallots(s);
 }
 
-export const authorName = ({ role, index }: Party): string =>
+const authorName = ({ role, index }: Party): string =>
   role === Role.trustee ? `trustee-${index}` : role === Role.officer ? "officer" : "registrar";
 
 function authors({ entries, leading, isWitnessed }: Compared): string {

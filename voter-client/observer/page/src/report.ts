@@ -8,6 +8,8 @@ import { dayOf } from "./day.ts";
 import type { Day } from "./day.ts";
 import { annulsAll } from "./decisions.ts";
 import { areDoubtsHarmless } from "./doubt.ts";
+import { registerOf } from "./register_report.ts";
+import type { Register } from "./register_report.ts";
 import { CHECKS } from "./fault.ts";
 import type { Check } from "./fault.ts";
 import { figuresOf } from "./figures.ts";
@@ -52,6 +54,7 @@ export interface Report {
   readonly papers: { readonly received: number; readonly entered: number };
   readonly removed: number;
   readonly areDoubtsHarmless: readonly boolean[];
+  readonly register: Register | null;
   readonly description: string;
   /** The names of the organisation and the operator, as far as the manifest has them. */
   readonly claims: readonly string[];
@@ -107,6 +110,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
   return {
     results,
     areDoubtsHarmless: areDoubtsHarmless(state, results),
+    register: registerOf(state, results, (names) => nameIn(language, names)),
     decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
     isAnnulled: state.decisions.some(annulsAll),
     gateways: m.remote?.gateways ?? [],
@@ -135,6 +139,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
 const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
   areDoubtsHarmless: [],
+  register: null,
   decisions: [],
   isAnnulled: false,
   gateways: [],

@@ -24,7 +24,7 @@ export interface Row {
 export interface Comparison {
   /**
    * "differs": the page shows a result other than the computed one. "other decisions": the page was
-   * made from an archive with more or fewer decisions, which may change who is elected.
+   * made from an archive with more or fewer decisions or statements, which change what it says.
    */
   readonly page: "agrees" | "differs" | "another election" | "other decisions";
   /** False if the page shows no result that could be compared. */
@@ -140,7 +140,7 @@ export class Shown {
     if (day === null && r.verdict === "yes")
       return { ...nothing, ...this.compareFacts(r, [], true), hasResult: true, page: "differs" };
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
-    if (!isCopy && this.decisions !== r.decisions.length)
+    if (!isCopy && this.decisions !== r.decisions.length + (r.register?.statements ?? 0))
       return { ...nothing, page: "other decisions" };
     const facts = factsOf(this.worded(r), day, this.isSure, this.text.facts.has("note"));
     const isOneList = ![...this.text.facts.keys()].some((key) => key.endsWith(".decision"));

@@ -1,0 +1,202 @@
+/*
+ * register_count.c: asks for the register's count, and signs it (register_count.h).
+ */
+#include "common/desk/register_count.h"
+
+#include "common/audit/hall.h"
+#include "common/prompt/answer.h"
+#include "common/rules/check.h"
+#include "common/words/words.h"
+#include "crypto/sign.h"
+
+static struct report_party author_of(const struct person *p)
+{
+	return p->role == PERSON_TRUSTEE ? (struct report_party){ PARTY_TRUSTEE, p->number } :
+	                                   (struct report_party){ PARTY_OFFICER, 0 };
+}
+
+/* --- what is due ----------------------------------------------------------------------------- */
+
+struct register_lacks register_count_lacks(const struct workspace *d)
+{
+	struct register_lacks lacks = { false, false };
+	bool has_witnesses = false;
+	struct hall_count count;
+	struct hall_entries x;
+
+	if (!d->has_chain)
+		return lacks;
+	hall_count(&count, d->audit.election);
+	for (unsigned int i = 1; i <= d->manifest->trustees_len; i++)
+		has_witnesses |= manifest_is_witness(d->manifest, i);
+	for (uint16_t unit = 0; unit < d->manifest->units_len; unit++) {
+		bool has_organiser = false, has_witness = false;
+
+		if (count.ballots[unit] == 0)
+			continue;
+		hall_register(&x, &count, unit);
+		for (const struct hall_entry *entry = x.at; entry < x.at + x.count; entry++) {
+			has_organiser |= entry->by.role == PARTY_OFFICER;
+			has_witness |= entry->by.role == PARTY_TRUSTEE &&
+			               manifest_is_witness(d->manifest, entry->by.index);
+		}
+		lacks.organiser |= !has_organiser;
+		lacks.witness |= has_witnesses && !has_witness;
+	}
+	return lacks;
+}
+
+bool register_count_is_offered(const struct workspace *d)
+{
+	const struct report_party by = author_of(&d->me);
+
+	return d->has_chain && check_is_of_phase(d->manifest, TX_STATEMENT, d->params->phase) &&
+	       (d->me.role == PERSON_OFFICER ||
+	        (d->me.role == PERSON_TRUSTEE && manifest_is_witness(d->manifest, d->me.number))) &&
+	       election_statements_by(d->audit.election, &by) < STATEMENTS_MAX;
+}
+
+bool register_count_is_pending(const struct workspace *d)
+{
+	for (const struct held_file *f = d->files.items; f < d->files.items + d->files.count; f++)
+		if (!f->is_gone && f->is.kind == WORKFLOW_FILE_TX && f->is.role == d->me.role &&
+		    f->is.number == d->me.number && f->is.len > 0 && f->is.bytes[0] == TX_STATEMENT)
+			return true;
+	return false;
+}
+
+/* --- the dialogue ---------------------------------------------------------------------------- */
+
+static void introduce(const struct workspace *d)
+{
+	talk_clear();
+	talk_say(TALK_PLAIN, "The register shows whether more ballots were cast than members came. "
+	                     "Count everybody who signed for a card, including late members. Somebody "
+	                     "whose card was replaced counts once.");
+	if (d->me.role == PERSON_TRUSTEE)
+		talk_say(TALK_WAIT, "Go on only if you have seen the register yourself. Do not take the "
+		                    "number from a screen, or from the organiser.");
+	else
+		talk_say(TALK_PLAIN, "Type the number that the poll workers counted. Do not take it from "
+		                     "a screen.");
+	talk_gap();
+}
+
+/* ST_AGAIN: the user only pressed Enter. district is NULL if there is only one. */
+static enum status ask_number(uint32_t *out, const char *district)
+{
+	char line[TALK_LINE];
+	unsigned long number;
+
+	for (;;) {
+		const enum status st =
+			district == NULL ?
+				talk_ask(line, "How many members signed the register? To stop, press Enter") :
+				talk_ask(line,
+		                 "How many members of \"%s\" signed the register? To leave this "
+		                 "district out, press Enter",
+		                 district);
+
+		if (st != ST_OK || line[0] == '\0')
+			return st != ST_OK ? st : ST_AGAIN;
+		if (answer_is_secret(line))
+			continue;
+		if (talk_number(&number, line, "") && number <= LIMIT_VOTERS)
+			break;
+		talk_say(TALK_WAIT, "Type one whole number in digits.");
+	}
+	*out = (uint32_t)number;
+	return ST_OK;
+}
+
+static const char *district_name(const struct manifest *m, uint16_t unit)
+{
+	for (uint16_t i = 0; i < m->styles_len; i++)
+		if (m->styles[i].unit != unit)
+			return m->units[unit].name.in[0];
+	return NULL;
+}
+
+static enum status ask_numbers(struct statement_entry entries[static LIMIT_UNITS], uint16_t *count,
+                               const struct manifest *m)
+{
+	*count = 0;
+	for (uint16_t unit = 0; unit < m->units_len; unit++) {
+		struct statement_entry *entry = &entries[*count];
+		enum status st;
+
+		if (!manifest_is_district(m, unit))
+			continue;
+		*entry = (struct statement_entry){ .index = unit };
+		if ((st = ask_number(&entry->count, district_name(m, unit))) != ST_OK && st != ST_AGAIN)
+			return st;
+		if (st == ST_OK)
+			++*count;
+	}
+	return *count > 0 ? ST_OK : ST_AGAIN;
+}
+
+static void show_numbers(const struct manifest *m, const struct statement_entry *entries,
+                         uint16_t count)
+{
+	talk_gap();
+	talk_say(TALK_PLAIN, "You are about to put this on the public record, under your name. A later "
+	                     "correction is shown beside it.");
+	for (const struct statement_entry *entry = entries; entry < entries + count; entry++) {
+		if (district_name(m, entry->index) != NULL)
+			talk_say(TALK_LIST, "District “%s”:", district_name(m, entry->index));
+		talk_say(TALK_LIST,
+		         words_count(words_locale(), "The register has %u signature.",
+		                     "The register has %u signatures.", entry->count),
+		         entry->count);
+	}
+}
+
+static enum status sign(struct keyring *s, const struct statement_entry *entries, uint16_t count,
+                        struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	struct statement body = { .by = author_of(&d->me),
+		                      .subject = STATEMENT_REGISTER,
+		                      .count = count };
+	uint8_t tx[STATEMENT_BYTES_MAX], key[SIGN_KEY_BYTES];
+	struct sign_secret secret;
+	struct writer w;
+	size_t len;
+	enum status st;
+
+	body.number = (uint8_t)(election_statements_by(d->audit.election, &body.by) + 1);
+	writer_init(&w, tx, sizeof(tx));
+	tx_begin(&w, TX_STATEMENT);
+	statement_body(&w, &body, entries);
+	sign_from_seed(&secret, key, s->key->sign_seed);
+	if ((st = writer_end(&w, &len)) == ST_OK)
+		st = act_sign(d->params, tx, &len, sizeof(tx), &secret);
+	sign_secret_wipe(&secret);
+	if (st != ST_OK)
+		return fault_set(fault, st, "the count could not be signed: %s", fault_reason(st));
+	return workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
+}
+
+enum status register_count_state(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	struct statement_entry entries[LIMIT_UNITS];
+	uint16_t count;
+	enum status st;
+
+	if (!register_count_is_offered(d))
+		return fault_set(fault, ST_PHASE, "you cannot state the register's count now");
+	if (register_count_is_pending(d)) { /* a second one would take the same number */
+		talk_say(TALK_WAIT, "Your count of the register is not on record yet.");
+		return ST_AGAIN;
+	}
+	introduce(d);
+	if ((st = ask_numbers(entries, &count, d->manifest)) != ST_OK)
+		return st == ST_AGAIN ? st : talk_interrupted(fault);
+	show_numbers(d->manifest, entries, count);
+	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
+	    (st = sign(s, entries, count, fault)) == ST_OK)
+		talk_say(TALK_OK, "You have signed the register's count.");
+	return st;
+}

@@ -1,0 +1,29 @@
+/*
+ * register_count.h: the step in which the organiser states how many members signed the register,
+ * and a trustee confirms it (docs/spec/hall.md §3).
+ *
+ * Invariant: the dialogue shows neither the number of ballots nor anybody's earlier number.
+ */
+#ifndef KALPIS_DESK_REGISTER_COUNT_H
+#define KALPIS_DESK_REGISTER_COUNT_H
+
+#include "common/desk/keyring.h"
+
+/* What the chain still lacks for some district that has ballots. All false before voting has
+ * ended, and without the key "hall". */
+struct register_lacks {
+	bool organiser; /* her count */
+	bool witness;   /* that of a trustee who is no official, provided that there is such a one */
+};
+
+struct register_lacks register_count_lacks(const struct workspace *d);
+/* Can the current user state the count now? A trustee who is also an official cannot. */
+bool register_count_is_offered(const struct workspace *d);
+/* Has the current user signed a count that is not on the chain yet? */
+bool register_count_is_pending(const struct workspace *d);
+
+/* Asks for each district's number and the secret words, and adds the signed statement to the
+ * workflow files. Returns ST_AGAIN if the user stops. */
+MUST_USE enum status register_count_state(struct keyring *s, struct fault *fault);
+
+#endif

@@ -1,0 +1,123 @@
+/*
+ * register_step.c: the register's count on the officials' screen (register_step.h).
+ *
+ * It is advised only after the result, so that no open question can hold up the decryption.
+ */
+#include "tally-server/join/register_step.h"
+
+#include "common/audit/hall.h"
+#include "common/desk/register_count.h"
+#include "common/explain/result_register.h"
+#include "common/prompt/answer.h"
+#include "common/words/words.h"
+
+/* An organiser who is also a trustee states the count as the organiser, which is her first role. */
+static const struct workspace *own_desk(const struct roles *all)
+{
+	return role_is_sound(&all->role[0]) ? &all->role[0].now->workspace : NULL;
+}
+
+static struct register_lacks outstanding(const struct workspace *d)
+{
+	return d != NULL && d->has_chain && d->due.act == DUE_NOTHING && d->me.role != PERSON_MACHINE ?
+	           register_count_lacks(d) :
+	           (struct register_lacks){ false, false };
+}
+
+static bool is_my_turn(const struct workspace *d, struct register_lacks lacks)
+{
+	return (d->me.role == PERSON_OFFICER ? lacks.organiser : lacks.witness) &&
+	       register_count_is_offered(d) && !register_count_is_pending(d);
+}
+
+const char *register_step_command(const struct roles *all)
+{
+	const struct workspace *d = own_desk(all);
+
+	return d != NULL && register_count_is_offered(d) ?
+	           WORDS("state how many members signed the register") :
+	           NULL;
+}
+
+static void add_line(void *to, const char *text)
+{
+	notices_add(to, TALK_PLAIN, "%s", text);
+}
+
+void register_step_add_result(struct notices *to, const struct workspace *d, const struct result *r)
+{
+	const struct result_locale l = { 0, words_user_language() };
+	char text[RESULT_TEXT];
+	const bool has_surplus = result_register_warning(text, r, l.tag)[0] != '\0';
+
+	if (d->me.role == PERSON_TRUSTEE && is_my_turn(d, outstanding(d))) {
+		if (has_surplus)
+			notices_add(to, TALK_WAIT,
+			            "By the count that has been stated, the register has fewer "
+			            "signatures than there are ballots.");
+		return;
+	}
+	if (has_surplus)
+		notices_add(to, TALK_WAIT, "%s", text);
+	if (hall_statements(r->election) > 0)
+		result_register_lines(&(struct result_lines){ add_line, to }, r, l, true);
+}
+
+/* Returns whether anything is outstanding. */
+static bool add_outstanding(struct notices *to, const struct workspace *d)
+{
+	const struct register_lacks lacks = outstanding(d);
+
+	if (d == NULL)
+		return false;
+	if (register_count_is_pending(d))
+		notices_add(to, TALK_WAIT, "Your count of the register is not on record yet.");
+	else if (is_my_turn(d, lacks) && d->me.role == PERSON_OFFICER)
+		notices_add(to, TALK_NEXT,
+		            "Before the sheet is printed, have the signatures in the "
+		            "register counted. Then type: register");
+	else if (is_my_turn(d, lacks))
+		notices_add(to, TALK_NEXT,
+		            "Before the sheet is printed, one trustee confirms the "
+		            "register's count. If you have seen it, type: register");
+	else if (lacks.organiser)
+		notices_add(to, TALK_WAIT,
+		            "The organiser has not stated the register's count yet. Wait "
+		            "for that before you print the sheet.");
+	else if (lacks.witness)
+		notices_add(to, TALK_WAIT,
+		            "Show the register to a trustee who is not an official, and ask "
+		            "them to confirm its count. Wait for that before you print the "
+		            "sheet.");
+	return lacks.organiser || lacks.witness || register_count_is_pending(d);
+}
+
+void register_step_add_next(struct notices *to, const struct roles *all)
+{
+	(void)add_outstanding(to, own_desk(all)); /* its lines say so */
+}
+
+enum status register_step_run(struct session *s, struct fault *fault)
+{
+	return session_visit(s, 0, slot_role(s->roles.role[0].member.slot), ROLE_REQUEST_REGISTER,
+	                     fault);
+}
+
+enum status register_step_may_skip(bool *goes_on, struct session *s, struct fault *fault)
+{
+	struct notices lines = { .count = 0 };
+
+	*goes_on = !add_outstanding(&lines, own_desk(&s->roles));
+	notices_free(&lines);
+	if (*goes_on)
+		return ST_OK;
+	screen_lend(&s->screen);
+	talk_gap();
+	talk_say(TALK_WAIT, "The register's count has not been both stated and confirmed, and the "
+	                    "sheet says so. It can be recorded only while enough trustees' computers "
+	                    "are running.");
+	return answer_word(goes_on, "To go on without it, type [skip]. To go back, press Enter") ==
+	               ST_OK ?
+	           ST_OK :
+	           talk_interrupted(fault);
+}

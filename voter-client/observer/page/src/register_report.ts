@@ -1,0 +1,77 @@
+/** What a report says about the register: its numbers, who stated them, and which outcomes a
+ * surplus leaves in doubt (hall.md §4). */
+import { doubtOf, hasBound, isSurplusHarmless, isTwoWayRanking } from "./doubt.ts";
+import { districtsOf, lostBallots } from "./hall.ts";
+import type { HallEntry } from "./hall.ts";
+import type { Manifest } from "./manifest.ts";
+import type { Names } from "./members.ts";
+import type { Result } from "./results.ts";
+import { Role } from "./signers.ts";
+import type { State } from "./state.ts";
+
+export interface Author {
+  readonly name: string;
+  readonly isOrganiser: boolean;
+  readonly isWitness: boolean;
+  readonly value: number;
+  readonly first: number;
+}
+
+export interface Register {
+  readonly statements: number;
+  readonly surplus: number;
+  readonly lost: number;
+  /** For each post. "untested": no bound is known for its count, or for one that it depends on. */
+  readonly doubts: readonly ("none" | "close" | "untested")[];
+  readonly districts: readonly {
+    readonly name: string;
+    readonly ballots: number;
+    readonly leading: number;
+    readonly isWitnessed: boolean;
+    readonly authors: readonly Author[];
+  }[];
+}
+
+function authorOf(m: Manifest, { by, value, first }: HallEntry): Author {
+  const official = by.role === Role.officer ? m.officer : m.registrar;
+  const isTrustee = by.role === Role.trustee;
+  const name = (isTrustee ? m.trustees[by.index - 1] : official)?.name ?? "";
+  const isWitness = isTrustee && !m.hall?.officials.includes(by.index);
+  return { name, isOrganiser: name === m.officer.name, isWitness, value, first };
+}
+
+function doubtsOf(state: State, results: readonly Result[]): Register["doubts"] {
+  const harmless = isSurplusHarmless(state, results);
+  const bounded = results.map((r, i) => {
+    const doubt = doubtOf(state, r, i);
+    return doubt === null || doubt.counts.length === 0 || hasBound(doubt) || isTwoWayRanking(r);
+  });
+  return results.map((r, i) => {
+    if (harmless[i] || r.isCalledOff) return "none";
+    return r.dependsOn.every((k) => bounded[k]) ? "close" : "untested";
+  });
+}
+
+/** Null unless a vote in a hall has a result. */
+export function registerOf(
+  state: State,
+  results: readonly Result[],
+  nameOf: (names: Names) => string,
+): Register | null {
+  const { m } = state;
+  if (m.hall === null || results.length === 0) return null;
+  const districts = districtsOf(state);
+  return {
+    statements: state.statements.length,
+    surplus: districts.reduce((sum, district) => sum + district.surplus, 0),
+    lost: lostBallots(state),
+    doubts: doubtsOf(state, results),
+    districts: districts.map(({ unit, ballots, leading, isWitnessed, entries }) => ({
+      name: nameOf(m.units[unit]?.name ?? new Map()),
+      ballots,
+      leading,
+      isWitnessed,
+      authors: entries.map((entry) => authorOf(m, entry)),
+    })),
+  };
+}
