@@ -287,7 +287,7 @@ void print_outcomes(const struct result *r)
 		cli_words(words_in(tongue, "WARNING: "), "%s", text);
 	result_register_lines(&signatures, r, l, false);
 	result_remarks(&notes, r, l);
-	result_decisions(&decisions, r, l);
+	result_election_decisions(&decisions, r, l);
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 		const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
