@@ -15,5 +15,7 @@
 
 /* out has room for BASE64_CHARS(len). */
 void base64_encode(char *out, const void *in, size_t len);
+/* out has room for `count` bytes.  ST_FORMAT: the text is not base64. */
+MUST_USE enum status base64_decode(void *out, size_t *len, const char *text, size_t count);
 
 #endif

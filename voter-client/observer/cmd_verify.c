@@ -7,6 +7,7 @@
 #include "common/audit/cache.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "voter-client/observer/result_page.h"
 
 #include <stdio.h>
 
@@ -17,7 +18,8 @@ static uint64_t clock_ns(void)
 
 static enum status observe(struct audit *a, struct fault *fault)
 {
-	return observe_each(a, &(struct observe_hook){ .may_be_first = true }, fault);
+	return observe_each(a, &(struct observe_hook){ .may_be_first = true, .takes_page = true },
+	                    fault);
 }
 
 /* Replaces a pipe by a temporary file with its contents.  Of anything but an archive, only the
@@ -57,7 +59,11 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 			return st;
 		o.fingerprint = print;
 	}
-	if ((st = office_open(&f, opt.archive, FETCH, fault)) != ST_OK)
+	if (hook->takes_page && result_page_is(opt.archive))
+		st = result_page_open(&f, opt.archive, fault);
+	else
+		st = office_open(&f, opt.archive, FETCH, fault);
+	if (st != ST_OK)
 		return st;
 	o.hears_belenios = hook->hears_belenios;
 	o.hears_again = hook->hears_again;

@@ -85,6 +85,7 @@ struct observe_hook {
 	enum status (*reread)(void *ctx, const struct audit *a, FILE *file);
 	void *ctx;
 	bool needs_no_fingerprint;
+	bool takes_page;          /* opt.archive may be a result page (result_page.h) */
 	bool hears_belenios;      /* of a Belenios election alone */
 	bool hears_again;         /* manifest and head are all that it looks at */
 	bool may_be_first;        /* audit.h */

@@ -2,6 +2,7 @@
 The entry point. Python exits with 1 after an uncaught exception, but here 1 means NO, so each
 failure gets another exit code. They are those of voter-observer(1).
 """
+import base64
 import os
 import sys
 import traceback
@@ -11,6 +12,23 @@ GET_ARCHIVE = "Next: download election.kalpis from the result page, and give its
 
 
 def read_archive(path: str) -> bytes:
+    """The file's bytes. Of a result page, the archive that it embeds or that is beside it."""
+    data = read_file(path)
+    if data.startswith(b"KALPIS1") or b'<main id="page"' not in data:
+        return data
+    _, embeds, rest = data.partition(b'<template id="embedded">')
+    where = "inside" if embeds else "election.kalpis beside"
+    print(f"Only the archive {where} this page is checked, and not the page's text.\n"
+          "Compare the page with what follows.\n", file=sys.stderr)
+    if not embeds:
+        return read_file(os.path.join(os.path.dirname(path), "election.kalpis"))
+    try:
+        return base64.b64decode(rest.partition(b"<")[0], validate=True)
+    except ValueError:
+        return b""
+
+
+def read_file(path: str) -> bytes:
     try:
         with open(path, "rb") as f:
             return f.read()
