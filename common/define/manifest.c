@@ -256,7 +256,7 @@ static bool applies(const struct manifest *m, enum manifest_warning w)
 	case WARNING_PUBLISH_ALL:
 		return manifest_is_belenios(m);
 	case WARNING_BATCH_MIN:
-		return m->batch_min <= 1;
+		return true;   /* whatever batch_min is, a block is made once batch_wait_ms has passed */
 	case WARNING_REHEARSAL:
 		return m->rehearsal;
 	case WARNING_UNIT_UNUSED:
@@ -316,9 +316,9 @@ const char *manifest_warning_text(enum manifest_warning w)
 		return WORDS("A Belenios election publishes every count: if only one person votes, the "
 		             "result reveals their vote.");
 	case WARNING_BATCH_MIN:
-		return WORDS("batch_min is 1: ballots are published in the order they were cast, so "
-		             "anybody watching a kiosk can tell whose ballot is whose. The choices stay "
-		             "secret.");
+		return WORDS("Ballots are published as they arrive, whatever batch_min is, so anybody "
+		             "watching a kiosk can usually tell whose ballot is whose. The choices stay "
+		             "encrypted.");
 	case WARNING_REHEARSAL:
 		return WORDS("This is marked as a rehearsal and must not be used for a real election.");
 	case WARNING_UNIT_UNUSED:

@@ -502,7 +502,7 @@ static void what_is_weak_is_warned_of_and_nothing_else(void **state)
 	assert_true(warns(&small, WARNING_TOO_SMALL));
 	m.batch_min = 2;
 	for (enum manifest_warning w = 0; w < WARNING_COUNT; w++) {
-		assert_false(warns(&m, w));
+		assert_int_equal(warns(&m, w), w == WARNING_BATCH_MIN);   /* batches hide no order */
 		assert_true(strlen(manifest_warning_text(w)) > 40);
 	}
 	m.day.archive_readers = READERS_OFFICIALS;
