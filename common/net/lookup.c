@@ -54,24 +54,44 @@ static size_t resolve(struct lookup_result out[static LOOKUP_MAX], const char *h
 	return count;
 }
 
-static size_t resolve_moved(struct lookup_result out[static LOOKUP_MAX], const char *host,
-                            const char *port)
+enum { MOVED_LINE_BYTES = 2 * ADDRESS_TEXT_MAX + 8 };
+
+/* Returns `host`, or the new one inside `line`. */
+static const char *moved_host(char line[static MOVED_LINE_BYTES], const char *host,
+                              unsigned long port)
 {
 	const char *path = getenv(LOOKUP_MOVED);
 	const size_t len = strlen(host);
-	char line[2 * ADDRESS_TEXT_MAX + 8], *rest;
 	FILE *f = path == NULL ? NULL : fopen(path, "re");
+	char *rest;
 
-	while (f != NULL && fgets(line, sizeof(line), f) != NULL)
+	while (f != NULL && fgets(line, MOVED_LINE_BYTES, f) != NULL)
 		if (strncmp(line, host, len) == 0 && line[len] == ' ' &&
-		    strtoul(port, NULL, 10) - strtoul(line + len, &rest, 10) < ADDRESS_PORTS) {
+		    port - strtoul(line + len, &rest, 10) < ADDRESS_PORTS) {
 			rest[strcspn(rest, "\r\n")] = '\0';
 			host = rest + strspn(rest, " ");
 			break;
 		}
 	if (f != NULL)
 		(void)fclose(f);
-	return resolve(out, host, port, 0);
+	return host;
+}
+
+void lookup_follow_move(struct address *node)
+{
+	char line[MOVED_LINE_BYTES];
+	const char *host = moved_host(line, node->host, node->base);
+
+	if (host != node->host && strlen(host) < sizeof(node->host))
+		memcpy(node->host, host, strlen(host) + 1);
+}
+
+static size_t resolve_moved(struct lookup_result out[static LOOKUP_MAX], const char *host,
+                            const char *port)
+{
+	char line[MOVED_LINE_BYTES];
+
+	return resolve(out, moved_host(line, host, strtoul(port, NULL, 10)), port, 0);
 }
 
 /* --- the helper process ---------------------------------------------------------------------- */

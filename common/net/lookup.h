@@ -23,6 +23,10 @@ enum { LOOKUP_MAX = 8 };   /* addresses per name */
  * NEW-HOST".  lookup_name reads it each time, so it can change while a program runs. */
 #define LOOKUP_MOVED "KALPIS_MOVED"
 
+struct address;
+/* Replaces a node's host by the one that this file names, if any. */
+void lookup_follow_move(struct address *node);
+
 struct lookup_result {
 	struct sockaddr_storage addr;
 	socklen_t len;

@@ -21,6 +21,7 @@
 #define PUBLIC_PAGE_ARCHIVE "election.kalpis"
 
 enum { PUBLIC_PAGE_URL_BYTES = ADDRESS_TEXT_MAX + 8 };
+enum { PUBLIC_PAGE_PORT = 30 }; /* after a host's base port */
 
 /* All zeros: it is not running. */
 struct public_page {

@@ -17,7 +17,6 @@
 #define SWITCH "public-off" /* has one byte while the page is switched off */
 
 enum {
-	PORT_PUBLIC = 30,
 	LISTEN_MS = 1000, /* between looks for another member */
 	SURVIVE_MS = 3000,
 	RETRY_MS = 10000,
@@ -112,7 +111,7 @@ static void follow_address(struct public_service *p, const struct member *m)
 {
 	struct address now = m->address;
 
-	now.base += PORT_PUBLIC;
+	now.base += PUBLIC_PAGE_PORT;
 	if (roster_is_same_address(&now, &p->address))
 		return;
 	public_page_stop(&p->page);

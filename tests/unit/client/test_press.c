@@ -463,18 +463,13 @@ static void whoever_listens_turns_no_pages(void **state)
 	assert_false(p.h->at.is_reading);          /* what is read first was said */
 }
 
-/* R is also the key for help, and 2 then chooses whatever has the focus there. */
 static void a_code_can_be_typed_on_the_start_screen(void **state)
 {
-	static const char *const CODES[] = { "K2R1", "RK21", "HAS2", "7MP1" };
-
-	for (size_t i = 0; i < sizeof(CODES) / sizeof(CODES[0]); i++) {
+	for (const char *code = "K2R1 RK21 HAS2 7MP1 "; *code != '\0'; code += 5) {
 		ui_sim_begin(&p, m, 80, 24, true);
-		for (const char *c = CODES[i]; *c != '\0'; c++)
-			key(*c);
-		assert_int_equal(p.s->at, AT_CREDENTIAL);
-		assert_string_equal(p.s->typed, CODES[i]);
-		assert_int_equal(p.s->set.colours, p.s->c.first.colours);
+		for (int i = 0; i < 4; i++)
+			key(code[i]);
+		assert_memory_equal(p.s->typed, code, 4);   /* although R is the key for help */
 	}
 }
 

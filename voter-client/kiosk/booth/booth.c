@@ -77,7 +77,8 @@ enum status booth_new(struct booth **out, const struct booth_config *c, struct f
 		b->c.page = "";
 	if ((st = allocate(b, fault)) != ST_OK)
 		goto out;
-	session_init(b->session, &c->session);
+	b->c.session.hall_page = b->hall_page;
+	session_init(b->session, &b->c.session);
 	sign_from_seed(b->sign, b->sign_key, c->key->sign_seed);
 	/* First the spool: who holds it is alone in the other folders, too. */
 	if ((st = open_spool(b, fault)) != ST_OK ||

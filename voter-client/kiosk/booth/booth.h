@@ -33,6 +33,7 @@ struct booth_config {
 	const struct face *face;            /* show, tell and forget are called; NULL: nobody looks */
 	const struct printer *printer;      /* NULL: slips are files, and nothing else */
 	const char *page;                   /* of the election, for slips; NULL: none */
+	bool has_hall_page;                 /* the trustees' computers serve one (public-page.md) */
 	struct events *events;              /* NULL: no event log */
 	bool is_gateway;                    /* ballots come through relay.h; no slips, no receipts */
 };

@@ -7,6 +7,7 @@
 #define KALPIS_BOOTH_BOOTH_IMPL_H
 
 #include "common/base/progress.h"
+#include "common/ballot/slip_code.h"
 #include "voter-client/kiosk/booth/booth.h"
 #include "voter-client/kiosk/booth/slip_text.h"
 
@@ -61,6 +62,7 @@ struct print_queue {
 };
 
 struct booth {
+	char hall_page[SLIP_PAGE_MAX + 1];   /* for the last ballot that was locked; "": none */
 	struct booth_config c;
 	const struct manifest *m;
 	struct session *session;           /* secret memory */

@@ -164,7 +164,8 @@ static void begin(struct booth *b)
 {
 	const struct print_job *job = &b->prints.job[0];
 	const struct slip_print how = { .m = b->m, .kiosk = b->sign, .page = b->c.page,
-	                                .language = job->language, .copy = job->copy };
+	                                .hall_page = b->hall_page, .language = job->language,
+	                                .copy = job->copy };
 	struct sheet *sheet = &b->voter->sheet;
 
 	switch (job->kind) {

@@ -7,6 +7,8 @@
 #include "voter-client/kiosk/booth/booth_impl.h"
 
 #include "common/base/crash.h"
+#include "common/net/lookup.h"
+#include "common/view/public_page.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 
@@ -164,6 +166,26 @@ static bool keeps_secret(const struct booth *b)
 	return b->m->revote == REVOTE_LAST && b->c.printer == NULL;
 }
 
+/* Voters are sent to the page of the first trustee whose computer answers. */
+static void choose_hall_page(struct booth *b)
+{
+	char url[PUBLIC_PAGE_URL_BYTES];
+
+	b->hall_page[0] = '\0';
+	for (uint16_t i = 0; b->c.has_hall_page && i < b->m->trustees_len; i++) {
+		struct address address = b->m->trustees[i].address;
+
+		if (!chainlink_has_heard(b->link, i, b->now_ms))
+			continue;
+		lookup_follow_move(&address);
+		address.base += PUBLIC_PAGE_PORT;
+		public_page_url(url, &address);
+		if (strlen(url) < sizeof(b->hall_page))
+			memcpy(b->hall_page, url, strlen(url) + 1);
+		return;
+	}
+}
+
 /* Encrypt, and keep the record; then the paper. */
 static enum status lock(struct booth *b)
 {
@@ -174,6 +196,7 @@ static enum status lock(struct booth *b)
 	size_t len;
 	enum status st;
 
+	choose_hall_page(b);
 	draw_slip(b);
 	rng_bytes(v->blinding, sizeof(v->blinding));
 	rng_bytes(blinding, sizeof(blinding));

@@ -148,12 +148,17 @@ bool chainlink_is_lost(const struct chainlink *l, uint64_t now_ms)
 	return l->has_asked && now_ms >= l->heard_ms + CHAINLINK_LOST_MS;
 }
 
+bool chainlink_has_heard(const struct chainlink *l, uint32_t node, uint64_t now_ms)
+{
+	return l->heard_from_ms[node] != 0 && now_ms < l->heard_from_ms[node] + CHAINLINK_HEARD_MS;
+}
+
 unsigned int chainlink_heard(const struct chainlink *l, uint64_t now_ms)
 {
 	unsigned int n = 0;
 
 	for (uint32_t i = 0; i < l->port->nodes; i++)
-		n += l->heard_from_ms[i] != 0 && now_ms < l->heard_from_ms[i] + CHAINLINK_HEARD_MS;
+		n += chainlink_has_heard(l, i, now_ms);
 	return n;
 }
 

@@ -64,6 +64,8 @@ const struct chainview *chainlink_view(const struct chainlink *l);
  */
 bool chainlink_is_ready(const struct chainlink *l);
 bool chainlink_is_lost(const struct chainlink *l, uint64_t now_ms);
+/* Did this node answer anything lately? */
+bool chainlink_has_heard(const struct chainlink *l, uint32_t node, uint64_t now_ms);
 /* Nodes that answered anything lately. */
 unsigned int chainlink_heard(const struct chainlink *l, uint64_t now_ms);
 /*

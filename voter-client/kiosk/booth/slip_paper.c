@@ -78,6 +78,11 @@ void slip_paper_top(struct sheet *out, const struct slip *slip, const struct sli
 
 /* --- the lower half --------------------------------------------------------------------------- */
 
+static bool has_hall_page(const struct slip_print *p)
+{
+	return p->hall_page != NULL && p->hall_page[0] != '\0';
+}
+
 static void add_end_code(struct sheet *out, const struct slip *s, const struct slip_print *p)
 {
 	struct slip_code code = { .is_fate = true, .fate = s->fate, .top = s->top };
@@ -85,7 +90,7 @@ static void add_end_code(struct sheet *out, const struct slip *s, const struct s
 
 	memcpy(code.election_id, p->m->election_id, sizeof(code.election_id));
 	slip_sign_fate(code.signature, p->m, s->top.tracker, s->fate, p->kiosk);
-	slip_code_write(text, &code, p->page);
+	slip_code_write(text, &code, p->page[0] == '\0' && has_hall_page(p) ? p->hall_page : p->page);
 	sheet_add(out, "code", "%s", text);
 }
 
@@ -111,6 +116,9 @@ void slip_paper_end(struct sheet *out, const struct slip *slip, const struct sli
 	add_number(out, slip->top.tracker);
 	sheet_add(out, "text", "%s", say(p, e.text));
 	sheet_add(out, "text", "%s", say(p, e.next));
+	if (has_hall_page(p) && slip->half == SLIP_DECIDED && slip->fate == SLIP_CAST)
+		sheet_add(out, "text", say(p, WORDS("Check it now, on this hall’s network: %s")),
+		          p->hall_page);
 	if (e.has_look_up)
 		sheet_add(out, "text", "%s", website_advice(advice, language_of(p), p->page));
 	add_card(out, slip, p);

@@ -17,6 +17,7 @@
 struct slip_print {
 	const struct manifest *m;
 	const struct sign_secret *kiosk;
+	const char *hall_page;   /* on the hall's network; NULL or "": none */
 	const char *page;          /* the address of the election's public page; "": none */
 	uint16_t language;         /* index into the manifest's languages */
 	unsigned int copy;         /* 1 for the original, more for reprints */

@@ -43,6 +43,13 @@ void words_uncast(const struct session *s, struct screen *out)
 	}
 }
 
+/* A hall's page shows a cast ballot at once, and others only with the result. */
+static bool is_on_hall_page(const struct session *s)
+{
+	return s->c.hall_page != NULL && s->c.hall_page[0] != '\0' && s->at == AT_END &&
+	       s->end == END_VOTED;
+}
+
 /* Shows the ballot number.  Without a printed slip it adds a QR code to photograph, which links to
  * the ballot on the election's page if one is configured. */
 static void say_number(const struct session *s, struct screen *out, const char *number)
@@ -53,6 +60,8 @@ static void say_number(const struct session *s, struct screen *out, const char *
 	out->code = out->code_brief = number;
 	if (s->c.page != NULL && s->c.page[0] != '\0')
 		out->code = screen_print(out, "%s#%s", s->c.page, number);
+	else if (is_on_hall_page(s))
+		out->code = screen_print(out, "%s#%s", s->c.hall_page, number);
 }
 
 /* Adds to `text` where the number can be looked up. */
@@ -61,6 +70,12 @@ static const char *with_advice(const struct session *s, struct screen *out, cons
 	const char *l = screen_language(s);
 	char advice[WEBSITE_SENTENCE_BYTES];
 
+	if (is_on_hall_page(s) && s->c.prints_nothing) {
+		const char *now = screen_print(out, words_in(l, "Check it now, on this hall’s network: %s"),
+		                               s->c.hall_page);
+
+		return screen_print(out, "%s\n%s\n%s", text, now, website_advice(advice, l, s->c.page));
+	}
 	if (s->c.is_meeting && (s->c.page == NULL || s->c.page[0] == '\0'))
 		return screen_print(out, "%s %s", text,
 		                    words_in(l, "After the count, look up this number on the chair's "
@@ -269,15 +284,15 @@ static const struct ending ENDING[END_COUNT] = {
 	[END_RECORDED] = {
 		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("Do not vote again. You have done all you need to do."),
-		WORDS("The connection to the election office is down. This machine will keep your ballot "
-		      "safe and send it as soon as it can.\n\n"
+		WORDS("The connection to the election office is down. This machine has stored your "
+		      "ballot, and will send it as soon as it can.\n\n"
 		      "Keep your paper slip."),
 		WORDS("Waiting to be sent. Do not vote again.") },
 	[END_KEPT] = {
 		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("You already voted with this card. Do not vote again."),
-		WORDS("This machine will keep your ballot safe and send it as soon as it can. Keep your "
-		      "paper slip.\n\n"
+		WORDS("This machine has stored your ballot, and will send it as soon as it can. Keep "
+		      "your paper slip.\n\n"
 		      "If you have not voted here, tell a poll worker now."),
 		WORDS("Waiting to be sent. Do not vote again.") },
 	[END_REJECTED] = {
@@ -339,10 +354,10 @@ static const struct ending ENDING[END_COUNT] = {
 /* Replaces the texts that mention a slip, at a kiosk without a printer. */
 static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_VOTED] = WORDS("Write the number down, or photograph it."),
-	[END_RECORDED] = WORDS("The connection to the election office is down. This machine will keep "
-	                       "your ballot safe and send it as soon as it can.\n\n"
+	[END_RECORDED] = WORDS("The connection to the election office is down. This machine has stored "
+	                       "your ballot, and will send it as soon as it can.\n\n"
 	                       "Keep the number."),
-	[END_KEPT] = WORDS("This machine will keep your ballot safe and send it as soon as it can. "
+	[END_KEPT] = WORDS("This machine has stored your ballot, and will send it as soon as it can. "
 	                   "Keep the number.\n\n"
 	                   "If you have not voted here, tell a poll worker now."),
 	[END_LATE] = WORDS("Keep the number and tell a poll worker now. You locked your ballot in "

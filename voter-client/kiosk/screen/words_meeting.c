@@ -35,11 +35,11 @@ static const struct rewording SENTENCES[] = {
 	{ "Keep the number and tell a poll worker now. You locked your ballot in time, so it can still "
 	  "count.",
 	  WORDS("Write the number down and tell the chair now.") },
-	{ "This machine will keep your ballot safe and send it as soon as it can. Keep the number.\n\n"
-	  "If you have not voted here, tell a poll worker now.",
+	{ "This machine has stored your ballot, and will send it as soon as it can. Keep the "
+	  "number.\n\nIf you have not voted here, tell a poll worker now.",
 	  WORDS("If that was not you, tell the chair now.") },
-	{ "The connection to the election office is down. This machine will keep your ballot safe and "
-	  "send it as soon as it can.\n\nKeep the number.",
+	{ "The connection to the election office is down. This machine has stored your ballot, and "
+	  "will send it as soon as it can.\n\nKeep the number.",
 	  WORDS("This machine will send your ballot as soon as it can. Write the number down and tell "
 	        "the chair now.") },
 	{ "Your choices were deleted. If you arrived in time, tell a poll worker now.",

@@ -98,7 +98,7 @@ static void audit_intro_screen(const struct session *s, struct screen *out)
 	           words_in(l, "Everyone will be able to see the choices on this ballot."));
 	screen_say(out, LINE_PLAIN,
 	           words_in(l, "Test only with invented choices. This ballot will not "
-	                       "count. You then vote again, in secret."));
+	                       "count. You then vote again."));
 	out->status = words_not_yet(s);
 }
 

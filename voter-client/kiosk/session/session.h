@@ -86,6 +86,7 @@ struct session_config {
 	bool prints_nothing;               /* no slips: voters copy the number of their ballot */
 	bool lacks_printer;                /* nobody could vote again without a slip: not in service */
 	const char *page;                  /* of the election, borrowed; NULL: none */
+	const char *hall_page;             /* on the hall's network, borrowed; NULL or "": none */
 	bool has_start;                    /* AT_START comes first; else AT_CREDENTIAL */
 	bool may_leave;                    /* between voters CMD_STOP gives the window back (run.h) */
 	bool has_no_print;                 /* cards have a code and no fingerprint: no AT_BALLOT */
