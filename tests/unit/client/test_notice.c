@@ -9,6 +9,8 @@
 #include "voter-client/observer/follow/notice.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
 enum { NOW = 1000 };
 
@@ -69,12 +71,58 @@ static void a_page_that_could_not_be_written_is_written_later(void **state)
 	scratch_remove();
 }
 
+static bool has_alarm(const char *path)
+{
+	uint8_t *text;
+	size_t len;
+	bool is_found;
+
+	assert_int_equal(file_read(path, &text, &len, 1 << 20), ST_OK);
+	is_found = strstr((char *)text, "4 of 4 nodes") == NULL;
+	free(text);
+	return is_found;
+}
+
+static void only_a_node_that_stays_ahead_is_reported(void **state)
+{
+	struct presence p = { .nodes = 4 };
+	struct reports r = { .leaf = 0 };
+	struct town *town = attack_town(ATTACK_NEVER, PHASE_OPEN);
+	char page[600], wall[700];
+	struct notice n = { .folder = page, .address = "http://192.168.1.20:4030" };
+	struct lookout_view v;
+	static struct stroll s;
+	uint64_t later;
+
+	(void)snprintf(page, sizeof(page), "%s", scratch_path("hall"));
+	(void)snprintf(wall, sizeof(wall), "%s/wall.html", page);
+	assert_int_equal(file_make_folder(page, FILE_PUBLIC), ST_OK);
+	stroll_make(&s, town, "ahead");
+	stroll_up(&s);
+	stroll_run(&s, 20000);
+	v = stroll_look(&s);
+	later = s.now + NOTICE_STILL_MS - 1;
+	notice_tick(&n, &s.copy, &v, &p, &r, s.now);
+	notice_tick(&n, &s.copy, &v, &p, &r, later);
+	v.stand[1] = STAND_AHEAD;
+	v.is_level = false;
+	notice_tick(&n, &s.copy, &v, &p, &r, later + NOTICE_MS - 1);
+	assert_false(has_alarm(wall));
+	notice_tick(&n, &s.copy, &v, &p, &r, later + NOTICE_MS);
+	assert_true(has_alarm(wall));
+	ballot_numbers_free(&n.numbers);
+	stroll_free(&s);
+	attack_town_free(town);
+	scratch_remove();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_first_page_waits_for_announced_blocks),
 		cmocka_unit_test(a_page_is_renewed_when_something_is_new),
 		cmocka_unit_test(a_page_that_could_not_be_written_is_written_later),
+		cmocka_unit_test(only_a_node_that_stays_ahead_is_reported),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

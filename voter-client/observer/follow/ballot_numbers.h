@@ -2,7 +2,7 @@
  * ballot_numbers.h: the numbers of cast ballots that the live page shows, read once each from the
  * monitor's copy of the chain.
  *
- * Invariant: they are sorted, so the page does not show in which order the ballots arrived.
+ * Invariant: they are sorted.
  */
 #ifndef KALPIS_FOLLOW_BALLOT_NUMBERS_H
 #define KALPIS_FOLLOW_BALLOT_NUMBERS_H
@@ -18,10 +18,8 @@ struct ballot_numbers {
 	uint64_t leaf; /* index of the next transaction to read */
 };
 
-/* Adds the copy's further ballots, oldest first, until there are `most`. The copy must not be in
- * the middle of a batch. */
-MUST_USE enum status ballot_numbers_read(struct ballot_numbers *n, const struct copy *c,
-                                         uint64_t most);
+/* Adds the copy's further ballots. The copy must not be in the middle of a batch. */
+MUST_USE enum status ballot_numbers_read(struct ballot_numbers *n, const struct copy *c);
 void ballot_numbers_free(struct ballot_numbers *n);
 
 #endif

@@ -122,7 +122,7 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 		fault_next(fault, "Move it away: how long nodes were heard begins anew.");
 		return cli_fault(fault);
 	}
-	r.presence.is_trial = follow_opt.trial;
+	r.presence.is_exact = follow_opt.trial || follow_opt.hall != NULL;
 	if (file_join(heads, sizeof(heads), c->folder, "heads") != ST_OK ||
 	    lookout_new(&r.w, port, c, vault, heads, interval, &listener, fault) != ST_OK)
 		return cli_fault(fault);

@@ -48,11 +48,16 @@ static enum site_node_state node_state_of(enum lookout_stand s)   /* stand: a no
 	return SITE_SUSPECT;
 }
 
+/* When the chart is full, every other step is dropped. */
 static void record_turnout(struct notice *n, const struct site_live *live)
 {
-	if (live->turnout == 0 || n->steps == SITE_STEPS ||
-	    (n->steps > 0 && n->step[n->steps - 1].turnout == live->turnout))
+	if (live->turnout == 0 || (n->steps > 0 && n->step[n->steps - 1].turnout == live->turnout))
 		return;
+	if (n->steps == SITE_STEPS) {
+		n->steps = SITE_STEPS / 2;
+		for (size_t i = 1; i < n->steps; i++)
+			n->step[i] = n->step[2 * i];
+	}
 	n->step[n->steps++] = (struct site_step){ live->turnout_at, live->turnout };
 }
 
@@ -130,41 +135,39 @@ static enum status put_state(const struct notice *n, const struct copy *c,
 	return st == ST_OK ? file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PUBLIC) : st;
 }
 
-/* The numbers change only with the turnout. After a restart between two steps, as many ballots are
- * shown as the turnout counts, which are no more than before. */
-static enum status add_hall(struct site_live *live, struct notice *n, const struct copy *c,
-                            const struct lookout_view *v)
+static enum status add_hall(struct site_live *live, const struct notice *n, const struct copy *c)
 {
-	enum status st = ST_OK;
-
-	if (live->turnout != n->turnout || v->phase >= PHASE_ENDED)
-		st = ballot_numbers_read(&n->numbers, c,
-		                         live->turnout == v->ballots ? UINT64_MAX : live->turnout);
 	live->address = n->address;
 	live->election = replay_election(c->replay);
 	live->number = n->numbers.number == NULL ? NULL : n->numbers.number[0];
 	live->numbers = n->numbers.count;
 	live->has_too_many = n->numbers.is_full;
-	return st == ST_OK ? put_state(n, c, live) : st;
+	return put_state(n, c, live);
 }
 
-/* Has the phase or the turnout changed, which a hall's page shows at once? */
-static bool is_urgent(const struct notice *n, const struct copy *c, const struct lookout_view *v,
-                      struct presence *p)
+/* Has anything changed that a hall's page shows at once? */
+static bool is_urgent(const struct notice *n, const struct lookout_view *v)
 {
-	return n->address != NULL && n->written_ms != 0 && !n->is_failing && v->is_level &&
-	       (v->phase != n->shown.phase ||
-	        (v->phase >= PHASE_OPEN && presence_turnout(p, v->phase, v->ballots, c->m->publish_min,
-	                                                    clock_unix_s()) != n->turnout));
+	return n->address != NULL && n->written_ms != 0 && !n->is_failing &&
+	       (v->phase != n->shown.phase || v->ballots != n->shown.ballots ||
+	        n->numbers.count != n->numbers_shown ||
+	        memcmp(n->shown.stand, v->stand, sizeof(v->stand)) != 0);
 }
 
-static bool is_index_due(const struct notice *n, const struct lookout_view *v,
-                         const struct site_live *live, size_t reports, uint64_t now_ms)
+/* Nodes are ahead for a moment after every ballot, which is no reason for alarm. Once they have
+ * stayed ahead for NOTICE_MS, the page says so, until this copy has caught up. */
+static bool is_catching_up(struct notice *n, const struct lookout_view *v, uint64_t now_ms)
 {
-	return n->address == NULL || n->index_ms == 0 || n->is_failing ||
-	       now_ms >= n->index_ms + NOTICE_STILL_MS || n->turnout != live->turnout ||
-	       n->reports != reports || n->shown.phase != v->phase ||
-	       memcmp(n->shown.stand, v->stand, sizeof(v->stand)) != 0;
+	if (v->is_level)
+		n->level_ms = now_ms;
+	return !v->is_level && n->written_ms != 0 && now_ms < n->level_ms + NOTICE_MS;
+}
+
+static bool is_index_due(const struct notice *n, const struct lookout_view *v, size_t reports,
+                         uint64_t now_ms)
+{
+	return n->address == NULL || n->index_ms == 0 || n->is_failing || is_urgent(n, v) ||
+	       now_ms >= n->index_ms + NOTICE_STILL_MS || n->reports != reports;
 }
 
 void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
@@ -175,19 +178,23 @@ void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
 	bool has_index;
 	enum status st = ST_OK;
 
-	if (n->folder == NULL || n->is_over || c->is_batch ||
-	    !(is_urgent(n, c, v, p) || notice_is_due(n, v, r->said.reports_len, now_ms)))
+	if (n->folder == NULL || n->is_over || c->is_batch || is_catching_up(n, v, now_ms))
+		return;
+	if (n->address != NULL && n->numbers_height != v->height &&
+	    (st = ballot_numbers_read(&n->numbers, c)) == ST_OK)
+		n->numbers_height = v->height;
+	if (!is_urgent(n, v) && !notice_is_due(n, v, r->said.reports_len, now_ms))
 		return;
 	said.manifest = c->m;
 	describe_state(&live, n, c, v, p);
-	has_index = is_index_due(n, v, &live, r->said.reports_len, now_ms);
-	if (n->address != NULL)
-		st = add_hall(&live, n, c, v);
+	has_index = is_index_due(n, v, r->said.reports_len, now_ms);
+	if (st == ST_OK && n->address != NULL)
+		st = add_hall(&live, n, c);
 	for (uint16_t i = 0; st == ST_OK && i < 2 * c->m->languages_len; i++)
 		if (has_index || i % 2 == 1)
 			st = put(n, c, &live, &said, i / 2, i % 2 == 1);
 	n->shown = *v;
-	n->turnout = live.turnout;
+	n->numbers_shown = n->numbers.count;
 	n->reports = r->said.reports_len;
 	n->written_ms = now_ms;
 	n->index_ms = has_index ? now_ms : n->index_ms;

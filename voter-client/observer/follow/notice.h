@@ -7,7 +7,7 @@
  * does not show an open election as not yet begun.
  *
  * In a hall, the page also has the ballot numbers. It is then large, so a new block alone does not
- * renew it. A new phase or turnout renews it at once.
+ * renew it. A new phase, ballot or state of a node renews it at once.
  */
 #ifndef KALPIS_FOLLOW_NOTICE_H
 #define KALPIS_FOLLOW_NOTICE_H
@@ -24,12 +24,14 @@ enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
 struct notice {
 	const char *folder;          /* NULL without --publish */
 	const char *address;         /* NULL without --hall */
-	struct ballot_numbers numbers;   /* in a hall: those that the turnout includes */
-	uint64_t turnout;            /* on the last page */
+	struct ballot_numbers numbers;   /* in a hall */
+	uint64_t numbers_height;     /* of the copy when they were read */
+	size_t numbers_shown;        /* on the last page */
+	uint64_t level_ms;           /* when the copy last had all the nodes' blocks */
 	uint64_t index_ms;           /* last write of the large page */
 	struct lookout_view shown;   /* what the last page showed */
 	size_t reports;              /* the number of reports on it */
-	struct site_step step[SITE_STEPS];   /* the first turnout changes of this run */
+	struct site_step step[SITE_STEPS];   /* the turnout during this run */
 	size_t steps;
 	uint64_t begun_ms;           /* when the nodes first answered, or 0 */
 	uint64_t written_ms;         /* last write in this run, or 0 */

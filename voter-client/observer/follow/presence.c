@@ -65,7 +65,7 @@ uint64_t presence_turnout(struct presence *p, enum election_phase phase, uint64_
 		p->turnout_at = unix_s;
 	if (phase < PHASE_ENDED &&
 	    (live == p->turnout ||
-	     (!p->is_trial && (live < p->turnout + least || unix_s < p->turnout_at + PRESENCE_STEP_S))))
+	     (!p->is_exact && (live < p->turnout + least || unix_s < p->turnout_at + PRESENCE_STEP_S))))
 		return p->turnout;
 	p->turnout = live;
 	p->turnout_at = unix_s;

@@ -29,7 +29,7 @@ struct presence {
 	struct presence_node node[LIMIT_TRUSTEES];
 	uint64_t turnout;                    /* the last published turnout */
 	uint64_t turnout_at;                 /* when it was published */
-	bool is_trial;                       /* every change of the turnout is published */
+	bool is_exact;                       /* every change of the turnout is published */
 	uint64_t asked_ms;                   /* time of this run's last poll, or 0 */
 };
 

@@ -80,8 +80,8 @@ static const char *archive_text(const struct site *s)
 	if (s->a->verdict == AUDIT_PROBLEM)
 		return words_in(s->tag, "[The archive that failed a check]: compare it with another copy. "
 		                "%s kB.");
-	return words_in(s->tag, "[The archive]: the election’s complete public record, with every vote "
-	                "encrypted. %s kB.");
+	return words_in(s->tag, "[The archive]: the election’s public record, with every vote "
+	                        "encrypted. %s kB.");
 }
 
 bool site_has_tables(const struct audit *a)

@@ -87,16 +87,17 @@ static void turnout(const struct site *s)
 	unsigned int share = view_permille(l->turnout, l->roll);
 
 	html_section(s, "turnout");
-	if (l->turnout == 0)
+	if (l->turnout == 0 && l->address == NULL)
 		html_say(s, words_in(s->tag, "Turnout will be shown when more people have voted."));
 	else
 		html_say(s, words_count(s->tag, "%s of the %s eligible voters has voted.",
 		                        "%s of the %s eligible voters have voted.", l->turnout),
 		         html_number(text, s, l->turnout, 0), html_number(of, s, l->roll, 0));
-	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "This figure is updated in steps, so that this page does not show "
-	                             "when a single ballot arrived."));
-	html(s, "</p></header>\n<div>");
+	html(s, "</h2>\n");
+	if (l->address == NULL)
+		html_paragraph(s, NULL, words_in(s->tag, "This figure is updated in steps, so more people "
+		                                         "may have voted."));
+	html(s, "</header>\n<div>");
 	if (l->turnout > 0) {
 		html(s, "<table>\n<caption>");
 		html_say(s, words_in(s->tag, "As of %s"), clock_text(moment, s, l->turnout_at));
@@ -222,8 +223,6 @@ enum status site_live_make(char **out, size_t *len, const struct audit *a,
 	if ((s.out = open_memstream(out, len)) == NULL)
 		return ST_NO_MEMORY;
 	site_head(&s);
-	if (live->address != NULL && live->phase >= PHASE_OPEN && live->phase <= PHASE_FINAL)
-		site_live_slip(&s);
 	turnout(&s);
 	nodes(&s);
 	site_reports(&s);

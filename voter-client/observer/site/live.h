@@ -2,8 +2,7 @@
  * live.h: the public page during voting, made from a monitor's view of the nodes. It shows the
  * phase, turnout, nodes and reports, but no result. In a hall it also looks up ballot numbers.
  *
- * Invariant: it does not reveal when a ballot arrived. The caller must supply the turnout and the
- * ballot numbers in coarse steps.
+ * Outside a hall, the caller supplies the turnout in coarse steps.
  */
 #ifndef KALPIS_OBSERVER_SITE_LIVE_H
 #define KALPIS_OBSERVER_SITE_LIVE_H
@@ -27,7 +26,7 @@ enum { SITE_STEPS = 96 };        /* one day, at a step per quarter of an hour */
 struct site_live {
 	enum election_phase phase;
 	uint32_t closes;             /* minutes since 1970, or 0 if not set */
-	struct site_step step[SITE_STEPS];   /* the first changes of the turnout */
+	struct site_step step[SITE_STEPS];   /* the turnout over time */
 	size_t steps;
 	uint64_t height;             /* of the newest final block */
 	uint64_t turnout;            /* the publishable figure, or 0 if none yet */

@@ -131,9 +131,10 @@ void site_officials(const struct site *s)
 		                                 "keys that the server holds and uses automatically."));
 	html(s, "<p>");
 	html_text(s, manifest_has_mixed(s->m) ?
-	          words_in(s->tag, "The public record shows that they decrypted only the totals, and "
-	                           "rankings that had been shuffled to hide who cast them.") :
-	          words_in(s->tag, "The public record shows that they decrypted only the totals."));
+	          words_in(s->tag, "In the public record, they decrypted the totals, and rankings that "
+	                           "had been shuffled. No record can show what they did elsewhere.") :
+	          words_in(s->tag, "In the public record, they decrypted the totals. No record can "
+	                           "show what they did elsewhere."));
 	html(s, "</p></header>\n<div><table class=\"grid\">\n<caption>");
 	html_say(s, words_in(s->tag, "What each trustee did"));
 	html(s, "</caption>\n<thead><tr>");

@@ -127,9 +127,6 @@ static void details(const struct site *s)
 {
 	const bool has_problem = s->a->reports_len + s->a->incidents_len > site_notes(s);
 
-	html_fold(s, words_in(s->tag, "Check that your ballot was counted"));
-	site_slip(s);
-	html_fold_end(s);
 	html_fold(s, words_in(s->tag, "What you have to take on trust"));
 	if (s->a->verdict == AUDIT_GOOD)
 		site_risks(s);

@@ -263,8 +263,10 @@ static void anomalies(const struct site *s)
 static void sentence(const struct site *s, size_t proofs, size_t claims)
 {
 	if (proofs + claims == 0) {
-		html_text(s, site_notes(s) == 0 ? words_in(s->tag, "Nobody reported a problem.") :
-		          words_in(s->tag, "Apart from the organiser’s notes, there are no reports."));
+		html_text(s,
+		          site_notes(s) == 0 ?
+		              words_in(s->tag, "This copy of the record has no report of a problem.") :
+		              words_in(s->tag, "Apart from the organiser’s notes, there are no reports."));
 		if (s->a->incidents_len > 0) {
 			html(s, " ");
 			html_say(s, words_in(s->tag, "However, some figures do not match."));
@@ -283,7 +285,7 @@ static void sentence(const struct site *s, size_t proofs, size_t claims)
 	}
 	if (proofs == 0) {
 		html(s, " ");
-		html_say(s, words_in(s->tag, "No breach of the rules was proved."));
+		html_say(s, words_in(s->tag, "No report in this copy proves a breach of the rules."));
 	}
 }
 

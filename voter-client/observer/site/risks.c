@@ -48,8 +48,8 @@ static void draw_row(const struct site *s, const struct result_contest *c)
 	html(s, "</b><small>");
 	if (d.kind != RISK_UNKNOWN)
 		html_fact(s, "narrowest",
-		          words_count(s->tag, "Changing %s ballot could change the outcome.",
-		                      "Changing %s ballots could change the outcome.", d.changed),
+		          words_count(s->tag, "Another outcome needs at least %s changed ballot.",
+		                      "Another outcome needs at least %s changed ballots.", d.changed),
 		          html_number(text, s, d.changed, 0));
 	else
 		html_text(s, words_in(s->tag, risk_why_unknown(c)));
@@ -90,7 +90,7 @@ void site_risks(const struct site *s)
 	html_text(s, words_in(s->tag, "What the checks cannot show"));
 	html(s, "</h2>\n<p>");
 	html_text(s, words_in(s->tag, "The checks prove that the recorded ballots were counted "
-	                      "correctly. These four questions need other evidence."));
+	                      "correctly. These questions need other evidence."));
 	html(s, "</p></header>\n<ol class=\"doubts\">\n");
 	for (unsigned int i = 0; (reason = risk_reason(&s->risk, i)) != NULL; i++) {
 		html(s, "<li><h3>");

@@ -100,17 +100,20 @@ static void openings(const struct site *s)
 	html(s, "</template>\n");
 }
 
+/* The section is above the verdict, so it has no text that would push the result off a phone. */
+static void begin(const struct site *s, const char *heading, const char *attributes)
+{
+	html(s, "<section class=\"wrap\" id=\"slip\" aria-labelledby=\"h-slip\"><h2 id=\"h-slip\">");
+	html_text(s, heading);
+	html_format(s, "</h2>\n<div id=\"lookup\"%s><p>", attributes);
+}
+
 void site_live_slip(const struct site *s)
 {
 	const struct site_live *l = s->live;
 	char number[BALLOT_TRACKER_TEXT], typed[320];
 
-	html_section(s, "slip");
-	html_text(s, words_in(s->tag, "Use your slip to check that your ballot has arrived."));
-	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "Anybody can look up any number. The answer never shows who voted "
-	                     "or how."));
-	html(s, "</p></header>\n<div>\n<div id=\"lookup\" data-slips data-live><p>");
+	begin(s, words_in(s->tag, "Has your ballot arrived?"), " data-slips data-live");
 	html_text(s, words_in(s->tag, "With a program on your computer"));
 	html(s, "</p>\n");
 	(void)snprintf(typed, sizeof(typed), "find NUMBER %.300s", l->address);
@@ -125,24 +128,13 @@ void site_live_slip(const struct site *s)
 		html(s, "\n</template>\n");
 		keys(s, l->election);
 	}
-	html(s, "</div></section>\n");
+	html(s, "</section>\n");
 }
 
 void site_slip(const struct site *s)
 {
-	html_section(s, "slip");
-	html_text(s, s->risk.has_stations ?
-	          words_in(s->tag, "Use your slip to check that your ballot counts.") :
-	          words_in(s->tag, "Use your ballot number to check that your ballot counts."));
-	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "Anybody can look up any number. The answer never shows who voted "
-	                     "or how."));
-	if (s->risk.tests > 0) {
-		html(s, " ");
-		html_say(s, words_in(s->tag, "Only test ballots, which do not count, show their choices."));
-	}
-	html_format(s, "</p></header>\n<div>\n<div id=\"lookup\"%s><p>",
-	            s->risk.has_stations ? " data-slips" : "");
+	begin(s, words_in(s->tag, "Was your ballot counted?"),
+	      s->risk.has_stations ? " data-slips" : "");
 	html_say(s, words_in(s->tag, "With the program voter-observer:"));
 	html(s, "</p>\n");
 	html_command(s, "find NUMBER --archive election.kalpis");
@@ -158,5 +150,5 @@ void site_slip(const struct site *s)
 		keys(s, s->a->election);
 		openings(s);
 	}
-	html(s, "</div></section>\n");
+	html(s, "</section>\n");
 }

@@ -1,5 +1,5 @@
 /*
- * verdict.c: the top of the result page, with the election's title and the verdict of the checks.
+ * verdict.c: the top of the result page, with the title, the voter's look-up and the verdict.
  *
  * With a result, the verdict is a narrow banner. After a failure or cancellation the banner fills
  * the screen and answers the obvious questions. page/src/words.ts has the messages for the
@@ -175,7 +175,7 @@ static void why(const struct site *s)
 	else if (s->a->verdict == AUDIT_UNDECIDED)
 		why_unsure(s);
 	else if (is_cancelled(s))
-		html_text(s, words_in(s->tag, "No ballot was decrypted, and none will be."));
+		html_text(s, words_in(s->tag, "No ballot was decrypted in the public record."));
 	else if (s->a->verdict == AUDIT_GOOD)
 		why_checked(s);
 	else if (implicates_election(s->a))
@@ -387,6 +387,11 @@ static void draw_warning(const struct site *s)
 void site_verdict(const struct site *s)
 {
 	masthead(s);
+	if (s->has_result)
+		site_slip(s);
+	else if (s->live != NULL && s->live->address != NULL && s->live->phase >= PHASE_OPEN &&
+	         s->live->phase <= PHASE_FINAL)
+		site_live_slip(s);
 	draw_band(s);
 	draw_warning(s);
 	if (s->live == NULL && is_cancelled(s)) {

@@ -1,6 +1,6 @@
 /*
  * wall.c: a page for a wall display, with the turnout during voting and the winners afterwards. It
- * has no script, and reloads itself. In a hall it also shows how to reach the public page.
+ * renews itself. In a hall it also shows how to reach the public page.
  */
 #include "voter-client/observer/site/site.h"
 
@@ -10,20 +10,32 @@
 #include "common/paper/qr.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
+#include "crypto/base64.h"
+#include "crypto/hash.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* With more contests or options than this, the votes do not fit on the screen. */
+/* FEW contests get a row each. With more than MANY contests or options, the votes do not fit. */
 enum { FEW = 3, MANY = 6 };
 enum { RELOAD_S = 60, HALL_RELOAD_S = 10 };
 
 static const char HEAD[] =
 	"<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, "
-	"initial-scale=1\">\n<meta http-equiv=\"refresh\" content=\"%u\">\n<meta "
-	"http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
-	"'unsafe-inline'; img-src data:\">\n<title>";
+	"initial-scale=1\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"default-src "
+	"'none'; style-src 'unsafe-inline'; img-src data:";
+
+/* A browser whose reload fails stays on its error page, so in a hall the page fetches its next
+ * version instead. Until one arrives, it says that it is out of date. */
+static const char RENEW[] =
+	"setInterval(async()=>{if(location.protocol==\"file:\")return;try{"
+	"const r=await fetch(location.pathname,{cache:\"no-store\",signal:AbortSignal.timeout(8000)});"
+	"if(!r.ok)throw r;"
+	"const d=new DOMParser().parseFromString(await r.text(),\"text/html\");"
+	"if(!d.getElementById(\"stale\"))throw r;"
+	"document.title=d.title;document.body.replaceWith(d.body)}"
+	"catch{document.getElementById(\"stale\").hidden=false}},3000)";
 
 /* An address such as http://192.168.1.20:4030 is on the hall's own network, and so on no paper.
  * Returns NULL for any other. */
@@ -55,6 +67,22 @@ static void draw_title(const struct site *s)
 	html(s, "</div>");
 }
 
+static void draw_renewal(const struct site *s)
+{
+	uint8_t digest[HASH256_BYTES];
+	char hash[BASE64_CHARS(HASH256_BYTES)];
+
+	if (hall_address(s) == NULL) {
+		html_format(s, "\">\n<meta http-equiv=\"refresh\" content=\"%u\">\n", RELOAD_S);
+		return;
+	}
+	hash256(digest, RENEW, strlen(RENEW));
+	base64_encode(hash, digest, sizeof(digest));
+	html_format(s, "; script-src 'sha256-%s'; connect-src 'self'\">\n<script>%s</script>\n"
+	            "<noscript><meta http-equiv=\"refresh\" content=\"%u\"></noscript>\n", hash, RENEW,
+	            HALL_RELOAD_S);
+}
+
 static void draw_head(const struct site *s, const char *headline)
 {
 	char closes[CLOCK_TEXT_BYTES];
@@ -62,7 +90,9 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, "<!doctype html>\n<html lang=\"");
 	html_text(s, words_has(s->tag) ? s->tag : "en");
 	html(s, "\">\n<head>\n");
-	html_format(s, HEAD, hall_address(s) != NULL ? HALL_RELOAD_S : RELOAD_S);
+	html(s, HEAD);
+	draw_renewal(s);
+	html(s, "<title>");
 	html_text(s, headline);
 	html(s, "</title>\n<style>\n");
 	html(s, design_tokens);
@@ -122,7 +152,7 @@ static void draw_turnout(const struct site *s)
 	char share[HTML_NUMBER], voted[HTML_NUMBER], roll[HTML_NUMBER];
 
 	html(s, "<section>");
-	if (l->turnout > 0) {
+	if (l->turnout > 0 || (l->address != NULL && l->phase >= PHASE_OPEN)) {
 		html_format(s, "<p class=\"huge\">%s %%</p>\n<p class=\"t\">",
 		            html_number(share, s, view_permille(l->turnout, l->roll), 1));
 		html_say(s, words_count(s->tag, "%s of the %s eligible voters has voted.",
@@ -131,7 +161,7 @@ static void draw_turnout(const struct site *s)
 		html(s, "</p>\n");
 	}
 	html(s, "<p class=\"t\">");
-	html_text(s, words_in(s->tag, "Nobody can see a result yet. It will appear here."));
+	html_text(s, words_in(s->tag, "There is no result yet. It will appear here."));
 	if (l->address != NULL) {
 		html(s, "</p>\n<p class=\"t\">");
 		site_live_agreement(s);
@@ -146,7 +176,7 @@ static void draw_votes(const struct site *s, const struct result_contest *c)
 	uint16_t order[LIMIT_OPTIONS], len = result_order(c, 0, order);
 	char votes[HTML_NUMBER], caption[RESULT_TEXT];
 
-	if (len > FEW || c->ways != 1 || s->result->is_weighted || manifest_is_ranked(c->contest))
+	if (len > MANY || c->ways != 1 || s->result->is_weighted || manifest_is_ranked(c->contest))
 		return;
 	html(s, "<p>");
 	for (uint16_t i = 0; i < len; i++) {
@@ -173,9 +203,10 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html(s, "</small><div><b>");
 	html_text(s, result_headline(text, c, site_locale(s)));
 	html(s, "</b>");
+	result_notices(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c, site_locale(s));
 	result_outcome_notes(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c,
 	                     site_locale(s));
-	if (s->result->posts_len <= FEW && !c->is_annulled && !c->contest->is_uncontested)
+	if (s->result->posts_len <= MANY && !c->is_annulled && !c->contest->is_uncontested)
 		draw_votes(s, c);
 	html(s, "</div></li>\n");
 }
@@ -222,7 +253,12 @@ static void draw_address(const struct site *s, const char *address)
 	html_text(s, words_in(s->tag, "Check your slip here, on this hall’s network:"));
 	html(s, " <b>");
 	html_text(s, address);
-	html(s, "</b></p></aside>\n");
+	html(s, "</b></p>");
+	html_paragraph(s, NULL, words_in(s->tag, "If the page does not open, switch off mobile data."));
+	html(s, "<p id=\"stale\" hidden>");
+	html_text(s, words_in(s->tag, "That computer does not answer, so this screen may be out of "
+	                              "date."));
+	html(s, "</p></aside>\n");
 }
 
 static void draw_foot(const struct site *s)

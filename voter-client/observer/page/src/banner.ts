@@ -1,16 +1,19 @@
 /** Replaces the verdict banner at the top of the page after a check. */
+import { unhex } from "./bytes.ts";
 import { countedResult } from "./counted.ts";
 import { band, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { unfold } from "./folds.ts";
+import { decisionsOf, headlineOf, noticesOf } from "./outcome_words.ts";
+import { posterWords } from "./poster.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
 import type { Comparison } from "./shown.ts";
 import { askedOfForged } from "./words.ts";
 import type { Answer, Asked } from "./words.ts";
 
-export function showBand(answer: Answer, asked: Asked = [], kept: Child[] = []): void {
-  document.getElementById("band")?.replaceWith(band(answer, asked, kept));
+export function showBand(answer: Answer, asked: Asked = [], more: Child[] = []): void {
+  document.getElementById("band")?.replaceWith(band(answer, asked, more));
 }
 
 /** Shows in the banner which share of the archive is checked, or with null removes the bar. The
@@ -29,6 +32,31 @@ function showCounted(r: Report): void {
   if (r.results.length > 0) document.getElementById("band")?.after(section);
 }
 
+/** The outcomes in the archive. None of this text comes from the page. */
+const outcomes = ({ results, decisions }: Report): Child[] => [
+  make(
+    "dl",
+    { class: "found" },
+    ...results.flatMap((one) => [
+      make("dt", {}, one.title),
+      make("dd", {}, headlineOf(one, results, true)),
+      ...noticesOf(one).map((text) => make("dd", {}, text)),
+    ]),
+  ),
+  ...decisionsOf(results, decisions).map((text) => make("p", {}, text)),
+];
+
+/** A page can name any fingerprint as its own, so only one from the reader counts as checked. */
+function fingerprintLine(r: Report): HTMLElement {
+  if (r.checks.every((c) => c.outcome === "passed"))
+    return make("p", {}, say("The archive has the fingerprint that you gave."));
+  const words = make("b", {}, posterWords(unhex(r.fingerprint)));
+  const text = say(
+    "The fingerprint is not checked yet. Compare these words with the announced ones:",
+  );
+  return make("p", { id: "uncompared" }, text, " ", words);
+}
+
 /** Removes unconfirmed text, or its parent element if browser translation replaced the node. */
 function removeUnconfirmed({ unconfirmed }: Comparison): void {
   for (const { text, parent } of unconfirmed.flatMap((passage) => passage.nodes))
@@ -41,13 +69,23 @@ function removeUnconfirmed({ unconfirmed }: Comparison): void {
  * or fingerprint (`isOwn`); otherwise only if the file confirms or refutes the page, or has other
  * decisions.
  */
-export function showVerdict(r: Report, answer: Answer, compared: Comparison, isOwn: boolean): void {
+export function showVerdict(
+  r: Report,
+  answer: Answer,
+  compared: Comparison,
+  isOwn: boolean,
+): void {
   const isForged = compared.page === "differs";
   const isConfirmed = compared.hasResult && answer.shape === "yes";
   const tested = document.getElementById("tested");
   if (!isForged && !isConfirmed && !isOwn && compared.page !== "other decisions") return;
   document.body.classList.toggle("forged", isForged);
-  showBand(answer, isForged ? askedOfForged(compared) : [], isConfirmed && tested ? [tested] : []);
+  const found = (): Child[] => [
+    ...outcomes(r),
+    fingerprintLine(r),
+    make("p", {}, ...(tested ? [tested] : [])),
+  ];
+  showBand(answer, isForged ? askedOfForged(compared) : [], isConfirmed ? found() : []);
   document.getElementById("counted")?.remove();
   if (isForged) showCounted(r);
   if (isConfirmed) removeUnconfirmed(compared);

@@ -46,9 +46,9 @@ export function box(answer: Answer, ...more: Child[]): HTMLElement {
   );
 }
 
-/** Builds the verdict banner at the top of the page, with the same markup as site/verdict.c. `kept`
- * holds the nodes that are carried over from the previous banner. */
-export function band({ shape, title, lines }: Answer, asked: Asked, kept: Child[]): HTMLElement {
+/** Builds the verdict banner at the top of the page, with the same markup as site/verdict.c. `more`
+ * follows its first line. */
+export function band({ shape, title, lines }: Answer, asked: Asked, more: Child[]): HTMLElement {
   const wide = asked.length === 0 ? "" : " wide";
   const questions = asked.map(([question, answer]) =>
     make("div", {}, make("dt", {}, question), make("dd", {}, answer)),
@@ -57,7 +57,8 @@ export function band({ shape, title, lines }: Answer, asked: Asked, kept: Child[
     "div",
     {},
     make("h2", { id: "verdict" }, title),
-    make("p", { class: "why" }, lines[0] ?? "", " ", ...kept),
+    make("p", { class: "why" }, lines[0] ?? ""),
+    ...more,
   );
   return make(
     "section",

@@ -11,16 +11,12 @@ export function unfold(id: string): void {
   document.getElementById(id)?.closest(".fold")?.setAttribute("open", "");
 }
 
-/** Opens a fold when a link leads into it, and all of them for printing. A fragment that names no
- * element is a ballot number. */
+/** Opens a fold when a link leads into it, and all of them for printing. */
 export function watchFolds(): void {
-  const follow = (id: string): void => {
-    if (id !== "") unfold(document.getElementById(id) === null ? "slip" : id);
-  };
-  follow(location.hash.slice(1));
-  addEventListener("hashchange", () => follow(location.hash.slice(1)));
+  unfold(location.hash.slice(1));
+  addEventListener("hashchange", () => unfold(location.hash.slice(1)));
   addEventListener("click", ({ target }) => {
-    follow((target as Element).closest<HTMLAnchorElement>('a[href^="#"]')?.hash.slice(1) ?? "");
+    unfold((target as Element).closest<HTMLAnchorElement>('a[href^="#"]')?.hash.slice(1) ?? "");
   });
   addEventListener("beforeprint", () => {
     addEventListener("afterprint", unfoldAll(), { once: true });

@@ -1,12 +1,13 @@
 /** The form in which a voter types, photographs or scans the number on a slip. */
 import { box, make } from "./dom.ts";
-import type { Kiosks } from "./paper.ts";
+import { Kiosks } from "./paper.ts";
 import { say } from "./say.ts";
-import { fateOf, grouped, LENGTH, slipOf, tidy } from "./slip.ts";
+import { ballotsOf, fateOf, grouped, isKnown, LENGTH, slipOf, tidy } from "./slip.ts";
 import type { Ballots, Slip } from "./slip.ts";
 import { percentDecode } from "./url.ts";
 import { unfinished } from "./words.ts";
 import type { Answer } from "./words.ts";
+import { askSigned } from "./workers.ts";
 
 /** The browser's BarcodeDetector. Where it is missing, the camera button is not shown. */
 interface Detector {
@@ -16,21 +17,47 @@ const { BarcodeDetector } = globalThis as {
   BarcodeDetector?: new (options: { formats: string[] }) => Detector;
 };
 
+/** What a page says about ballots and kiosks. */
+export interface Known {
+  readonly ballots: Ballots;
+  readonly kiosks: Kiosks;
+}
+
+/** During voting, a number that is missing is looked for again, this often and this many times. */
+const RETRY_MS = 2000;
+const RETRIES = 30;
+
+export function knownOf(page: Document): Known | null {
+  const data = (id: string): string | undefined =>
+    (page.getElementById(id) as HTMLTemplateElement | null)?.content.textContent;
+  const numbers = data("slips");
+  if (numbers === undefined) return null;
+  return { ballots: ballotsOf(numbers), kiosks: new Kiosks(data("kiosks") ?? "", askSigned) };
+}
+
+/** The page as it is served now, or null if the server does not answer. */
+const fetchPage = (): Promise<Document | null> =>
+  fetch(location.pathname, { cache: "no-store" })
+    .then((response) => (response.ok ? response.text() : Promise.reject(new Error())))
+    .then((text) => new DOMParser().parseFromString(text, "text/html"))
+    .catch(() => null);
+
 export class Lookup {
+  /** The slip whose answer is awaited or shown. */
+  private current: Slip | null = null;
   private readonly status = make("div", { role: "status" });
   private readonly input = make("input", {
     id: "number",
     autocomplete: "off",
     autocapitalize: "characters",
     spellcheck: "false",
-    "aria-describedby": "number-hint",
+    placeholder: "7K3Q-M9WX-2RTA-5HJD",
   }) as HTMLInputElement;
 
   constructor(
     private readonly place: HTMLElement,
-    private readonly ballots: Ballots,
+    private known: Known,
     private readonly election: string,
-    private readonly kiosks: Kiosks,
     /** What else to show about the ballot with this number, which is "" after invalid input. */
     private readonly details: (number: string) => HTMLElement[],
   ) {}
@@ -40,27 +67,44 @@ export class Lookup {
     return this.place.hasAttribute("data-slips");
   }
 
+  private get isLive(): boolean {
+    return this.place.hasAttribute("data-live");
+  }
+
   private fateOf(slip: Slip): Promise<Answer> {
-    const isLive = this.place.hasAttribute("data-live");
-    return fateOf(slip, this.ballots, this.election, this.kiosks, this.hasSlips, isLive);
+    const { ballots, kiosks } = this.known;
+    return fateOf(slip, ballots, this.election, kiosks, this.hasSlips, this.isLive);
+  }
+
+  /** Waits for a ballot that was cast after this page was loaded. */
+  private async waitFor(slip: Slip): Promise<void> {
+    for (let i = 0; i < RETRIES && this.current === slip; i++) {
+      const page = await fetchPage();
+      if (this.current !== slip) return;
+      if (page?.getElementById("lookup")?.hasAttribute("data-live") === false) {
+        location.hash = grouped(slip.number); // the result is out
+        location.reload();
+        return;
+      }
+      this.known = (page && knownOf(page)) ?? this.known;
+      if (isKnown(slip, this.known.ballots)) {
+        this.answer(this.fateOf(slip), slip);
+        return;
+      }
+      await new Promise((wake) => setTimeout(wake, RETRY_MS));
+    }
   }
 
   show(): void {
     const label = this.hasSlips ? say("Number on your slip") : say("Your ballot number");
-    const acts = make("div", { class: "acts" }, make("button", { class: "go" }, say("Look it up")));
     const form = make(
       "form",
       {},
       make("label", { for: "number" }, label),
-      make(
-        "p",
-        { class: "hint", id: "number-hint" },
-        say("16 letters and digits, such as 7K3Q-M9WX-2RTA-5HJD"),
-      ),
       this.input,
-      acts,
+      make("button", { class: "go" }, say("Look it up")),
     );
-    if (BarcodeDetector !== undefined && this.hasSlips) acts.append(this.camera());
+    if (BarcodeDetector !== undefined && this.hasSlips) form.append(this.camera());
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       this.look(this.input.value);
@@ -77,7 +121,7 @@ export class Lookup {
     if (slip === null) return;
     this.input.value = grouped(slip.number);
     this.answer(this.fateOf(slip), slip);
-    this.place.scrollIntoView();
+    this.place.scrollIntoView({ block: "nearest" });
   }
 
   private look(typed: string): void {
@@ -101,6 +145,8 @@ export class Lookup {
 
   private answer(a: Answer | Promise<Answer>, slip: Slip | null = null): void {
     const details = this.details(slip?.number ?? "");
+    this.current = slip;
+    if (slip !== null && this.isLive && !isKnown(slip, this.known.ballots)) void this.waitFor(slip);
     void Promise.resolve(a)
       .catch((e: unknown) => unfinished(String(e)))
       .then((answer) => this.status.replaceChildren(box(answer, ...details)));

@@ -4,14 +4,12 @@ import { ChainView } from "./chain_view.ts";
 import { embeddedArchive } from "./embedded.ts";
 import { unfoldAll, watchFolds } from "./folds.ts";
 import { openedView } from "./opened_view.ts";
-import { Kiosks } from "./paper.ts";
 import { learn } from "./say.ts";
 import { Shown } from "./shown.ts";
-import { Lookup } from "./lookup.ts";
-import { ballotsOf, grouped, slipOf } from "./slip.ts";
+import { knownOf, Lookup } from "./lookup.ts";
+import { grouped, slipOf } from "./slip.ts";
 import { Checker } from "./ui.ts";
 import { percentDecode } from "./url.ts";
-import { askSigned } from "./workers.ts";
 
 const dataOf = (id: string): string =>
   (document.getElementById(id) as HTMLTemplateElement | null)?.content.textContent.trim() ?? "";
@@ -27,11 +25,10 @@ function showChain(): ChainView | null {
 /** Replaces the page's command-line instructions for looking up a ballot with a form. */
 function showLookup(chain: ChainView | null): void {
   const place = document.getElementById("lookup");
-  const ballots = document.getElementById("slips") as HTMLTemplateElement | null;
-  const kiosks = document.getElementById("kiosks") as HTMLTemplateElement | null;
+  const known = knownOf(document);
   const election = (document.getElementById("fingerprint")?.textContent ?? "").replace(/\s/g, "");
   if (place === null) return;
-  if (ballots === null) {
+  if (known === null) {
     // The page has no ballot list, as there are too many ballots. Keep the command, and fill in the
     // ballot number from the URL fragment.
     const number = slipOf(percentDecode(location.hash))?.number;
@@ -42,12 +39,11 @@ function showLookup(chain: ChainView | null): void {
     }
     return;
   }
-  const keys = new Kiosks(kiosks?.content.textContent ?? "", askSigned);
   const details = (number: string): HTMLElement[] => [
     ...(chain?.highlight(number) ?? []),
     ...(number === "" ? [] : openedView(dataOf("opened"), number)),
   ];
-  new Lookup(place, ballotsOf(ballots.content.textContent), election, keys, details).show();
+  new Lookup(place, known, election, details).show();
 }
 
 const words = document.getElementById("words") as HTMLTemplateElement | null;

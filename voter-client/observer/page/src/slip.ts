@@ -79,13 +79,16 @@ function isIn(number: string, all: string): boolean {
   return false;
 }
 
+export const isKnown = (slip: Slip, ballots: Ballots): boolean =>
+  [...ballots.values()].some((all) => isIn(slip.number, all));
+
 function answerFor(fate: Fate): Answer {
   switch (fate) {
     case "counted":
       return {
         shape: "yes",
         title: say("This ballot counts."),
-        lines: [say("It is included in the result, and stays encrypted in the public record.")],
+        lines: [say("It is included in the result, and is encrypted in the public record.")],
       };
     case "unpublished":
       return {
@@ -115,22 +118,22 @@ function answerFor(fate: Fate): Answer {
   }
 }
 
-/** Before the result, the page has only the numbers of cast ballots, and gets them in steps. */
+/** Before the result, the page has only the numbers of cast ballots. */
 function liveAnswer(isFound: boolean, others: readonly string[]): Answer {
   if (isFound) {
     return {
       shape: "yes",
       title: say("This ballot has arrived."),
-      lines: [say("It is in the public record, encrypted. The result page will show whether it " +
-        "was counted.")],
+      lines: [say("This computer’s copy of the record has it. Check again after the count, to " +
+        "see that it was counted.")],
     };
   }
   return {
     shape: "unsure",
     title: say("This number is not shown yet."),
     lines: [
-      say("New ballots appear in groups, at most every 15 minutes, and all of them once voting " +
-        "has ended. Test ballots appear with the result. Reload this page later."),
+      say("A cast ballot should appear here within a few seconds. If it is still missing after a " +
+        "minute, show your slip to a poll worker. Test ballots appear with the result."),
       ...(others.length === 0 ? [] : [say("Did you mean %s?", others.map(grouped).join(" / "))]),
     ],
   };

@@ -226,8 +226,9 @@ export class Checker {
       );
     } else if (said.kind === "report") {
       const compared = this.page.compare(said.report);
-      const answer = answerWithPage(said.report, compared, this.typed);
-      showVerdict(said.report, answer, compared, this.isUnasked || this.isDisowned(said.report));
+      const report = this.isUnasked ? uncompared(said.report) : said.report;
+      const answer = answerWithPage(report, compared, this.typed);
+      showVerdict(report, answer, compared, this.isUnasked || this.isDisowned(report));
       // The blocks of another copy were not compared, so show the verified ones instead.
       if (answer.shape === "yes" && !compared.isCopy) this.chain?.load(said.report.listing);
       const seconds = number(Math.round((Date.now() - began) / 100), 1);
@@ -238,7 +239,7 @@ export class Checker {
       const took = `${say("It took %s seconds.", seconds)} ${slow}`;
       const more = [
         make("p", { class: "small", "data-engine": engine }, took),
-        ...details(said.report, compared),
+        ...details(report, compared),
       ];
       this.status.append(box(answer, ...more));
     } else if (said.kind === "again") {
@@ -266,10 +267,18 @@ export class Checker {
   }
 }
 
-/** Says whether the second implementation, which rechecks small elections, agreed. */
+/** The page's own check uses the page's own fingerprint, and so has not passed that check. */
+const uncompared = (r: Report): Report => ({
+  ...r,
+  checks: r.checks.map((c) =>
+    c.name === "fingerprint" && c.outcome === "passed" ? { ...c, count: 0, outcome: "missing" } : c,
+  ),
+});
+
+/** Warns if the second implementation, which rechecks small elections, disagreed. */
 const recheckNote = (isSame: boolean): Child =>
   isSame
-    ? say("A second implementation of the mathematics gives the same result.")
+    ? make("span", { "data-rechecked": "" })
     : make(
         "strong",
         {},

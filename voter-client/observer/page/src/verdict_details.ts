@@ -18,7 +18,7 @@ export function details(r: Report, compared: Comparison): Child[] {
     checkOutcome(c.outcome),
   ]);
   const counts = fold(say("What your computer counted"), ...countedResult(r));
-  if (!compared.hasResult) counts.setAttribute("open", "");
+  if (compared.page !== "differs") counts.setAttribute("open", "");
   const reports = r.accusations.map(({ by, about, text = "" }) => {
     const subject = about === undefined ? "" : say("About: %s.", partyText(about));
     return make("p", {}, `${partyText(by)}. ${subject} ${text}`);

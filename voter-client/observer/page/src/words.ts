@@ -185,13 +185,10 @@ export function answerWithPage(
 ): Answer {
   const answer = answerOf(r, typed);
   if (page === "agrees" && hasResult && r.verdict === "yes") {
-    const all = say(
-      "All %u checks passed, and the names, figures and outcomes on this page agree.",
-      r.checks.length,
-    );
+    const all = say("It found the outcomes below, and vouches for no other text on this page.");
     const title = r.isAnnulled
       ? say("This election was annulled. Your browser has checked the count.")
-      : say("Your browser has checked this count, and it is correct.");
+      : say("Your browser has checked the count in the archive.");
     const other = say(
       "This page was made from another copy of the archive. Reports and cosignatures can " +
         "differ between copies, so they were not compared.",
@@ -203,7 +200,6 @@ export function answerWithPage(
     );
     const lines = [
       unconfirmed.length === 0 ? all : `${all} ${say(removed, unconfirmed.length)}`,
-      say("The wording of the explanations is the publisher’s, and was not checked."),
       ...(isCopy ? [] : [other]),
       ...answer.lines.slice(1),
     ];
