@@ -22,6 +22,7 @@ struct cards {
 	uint64_t *seen;              /* owned: fingerprints */
 	size_t count, cap;
 	size_t voted, twice, unknown;
+	uint32_t unused;             /* of count: on the roll, and without a ballot */
 	struct passphrase *typed;    /* guarded memory */
 	struct credential_code *code;
 };
@@ -62,6 +63,8 @@ static void judge(struct cards *c, const uint8_t *key, const char *print)
 		ballot_tracker_format(number, ballot.tracker);
 		tell(words_in(tongue, "%s: SOMEBODY HAS VOTED with this card. The ballot is %s."), print,
 		     number);
+	} else if (place != ROLL_NONE) {
+		c->unused += !roll_is_removed(roll, place);
 	}
 }
 
@@ -142,6 +145,31 @@ static enum status read_all(struct cards *c, struct fault *fault)
 	return st;
 }
 
+/* A card that was voted with can be kept out of the box, so only the register can reveal it.
+ * Returns how many unused cards were not shown. */
+static uint32_t tell_rest(const struct cards *c)
+{
+	struct state_summary now;
+	uint32_t rest;
+
+	election_summary(c->a->election, &now);
+	rest = roll_voters(election_roll(c->a->election)) - now.live - c->unused;
+	if (rest > 0)
+		tell(words_count(tongue, "%u unused card was not shown.", "%u unused cards were not shown.",
+		                 rest),
+		     rest);
+	tell(words_count(tongue,
+	                 "This check cannot find a used card that was taken out of the box. So count "
+	                 "the signatures in the register: there is %u ballot, and there must be at "
+	                 "least as many signatures.",
+	                 "This check cannot find a used card that was taken out of the box. So count "
+	                 "the signatures in the register: there are %u ballots, and there must be at "
+	                 "least as many signatures.",
+	                 now.live),
+	     now.live);
+	return rest;
+}
+
 static int tell_all(const struct cards *c)
 {
 	printf("cards=%zu\nvoted=%zu\ntwice=%zu\nunknown=%zu\n", c->count, c->voted, c->twice,
@@ -153,10 +181,14 @@ static int tell_all(const struct cards *c)
 		     c->count);
 		return CLI_NO;
 	}
-	if (c->count == 1)
+	if (c->count == 0)
+		tell(words_in(tongue, "No card was checked."));
+	else if (c->count == 1)
 		tell(words_in(tongue, "Nobody has voted with this card."));
 	else
 		tell(words_in(tongue, "Nobody has voted with any of the %zu cards."), c->count);
+	if (tell_rest(c) > 0 && c->count == 0)
+		return CLI_UNSURE;
 	return c->twice + c->unknown > 0 ? CLI_UNSURE : CLI_YES;
 }
 

@@ -111,6 +111,21 @@ static void unused_cards_give_one_sentence(void **state)
 	assert_non_null(strstr(said, "Nobody has voted with this card."));
 }
 
+/* Of eight voters, 0, 3, 4, 6 and 7 have no ballot. */
+static void unused_cards_that_were_not_shown_are_counted(void **state)
+{
+	char said[4096];
+
+	assert_int_equal(ask(PHASE_ENDED, (const int[]){ 0, -1 }, said), CLI_YES);
+	assert_non_null(strstr(said, "4 unused cards were not shown."));
+	assert_int_equal(ask(PHASE_ENDED, (const int[]){ 0, 3, 4, 6, 7, -1 }, said), CLI_YES);
+	assert_null(strstr(said, "not shown"));
+	assert_non_null(strstr(said, "register"));
+	assert_int_equal(ask(PHASE_ENDED, (const int[]){ -1 }, said), CLI_UNSURE);
+	assert_non_null(strstr(said, "5 unused cards were not shown."));
+	assert_null(strstr(said, "Nobody has voted"));
+}
+
 static void duplicate_and_unknown_cards_are_reported(void **state)
 {
 	char said[4096];
@@ -153,6 +168,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cards_with_which_somebody_voted_are_named),
 		cmocka_unit_test(unused_cards_give_one_sentence),
+		cmocka_unit_test(unused_cards_that_were_not_shown_are_counted),
 		cmocka_unit_test(duplicate_and_unknown_cards_are_reported),
 		cmocka_unit_test(a_file_from_windows_is_read),
 		cmocka_unit_test(there_is_no_verdict_without_the_fingerprint),
