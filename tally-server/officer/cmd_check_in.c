@@ -22,7 +22,7 @@ enum { SHOWN_MAX = 8, ROW_BYTES = 512, SCANNER_MS = 2000, SCANNER_LINES = 6 };
 /* Show the whole row, because a date of birth or an address distinguishes voters with one name. */
 static void say_voter(enum talk_sign sign, const struct voters *v, const struct voter *who)
 {
-	char row[ROW_BYTES] = "";
+	char row[ROW_BYTES] = "", place[24];
 
 	for (unsigned int k = 0; v->table != NULL && k < v->table->row[who->row].count; k++) {
 		const char *cell = table_shown(v->table, who->row, k);
@@ -30,7 +30,9 @@ static void say_voter(enum talk_sign sign, const struct voters *v, const struct 
 		if (cell[0] != '\0')
 			bounded_append(row, sizeof(row), ", ", "%s", cell);
 	}
-	talk_say(sign, "Envelope %s: %s", who->note, row);
+	/* Without voters' numbers, a card shows only its place in the list. */
+	(void)snprintf(place, sizeof(place), "%zu", (size_t)(who - v->list) + 1);
+	talk_say(sign, "Envelope %s: %s", who->note[0] != '\0' ? who->note : place, row);
 }
 
 static void say_found(const struct voters *v, const size_t *found, size_t count)
@@ -46,6 +48,20 @@ static void say_found(const struct voters *v, const size_t *found, size_t count)
 		                     count), count);
 	for (size_t i = 0; i < count && count <= SHOWN_MAX; i++)
 		say_voter(count == 1 ? TALK_OK : TALK_LIST, v, &v->list[found[i]]);
+}
+
+static void look_up(const struct voters *v, const char *typed)
+{
+	size_t found[SHOWN_MAX];
+	const size_t count = find_voters(found, SHOWN_MAX, v, typed);
+
+	if (count != 1 || find_is_named(v, &v->list[found[0]], typed)) {
+		say_found(v, found, count);
+		return;
+	}
+	talk_say(TALK_WAIT, "That is not the name or the number of anybody on the list. This row "
+	                    "matches only through its other columns, so it may be somebody else:");
+	say_voter(TALK_LIST, v, &v->list[found[0]]);
 }
 
 /* Reads the next line from an identity-document scanner, or returns false after SCANNER_MS. It
@@ -66,7 +82,7 @@ static void answer(const struct voters *v, char line[static TALK_LINE])
 	size_t found[SHOWN_MAX], count, namesakes;
 
 	if (!mrz_read(&document, line)) {
-		say_found(v, found, find_voters(found, SHOWN_MAX, v, line));
+		look_up(v, line);
 		return;
 	}
 	/* A scanner that ends its lines with CR LF produces empty lines in between. */

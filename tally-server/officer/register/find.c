@@ -84,6 +84,38 @@ size_t find_voters(size_t *out, size_t most, const struct voters *v, const char 
 	return count;
 }
 
+static bool is_named(const struct voters *v, const struct voter *who, const char *typed,
+                     enum search_form form)
+{
+	char wanted[FOLD_BYTES], name[VOTERS_NAME_BYTES], own[FOLD_BYTES], note[FOLD_BYTES];
+	char born[FOLD_BYTES] = "";
+	bool has_one = false;
+
+	voters_name(name, v, who);
+	normalise(wanted, typed, form);
+	normalise(own, name, form);
+	normalise(note, who->note, form);
+	if (v->table != NULL)
+		normalise(born,
+		          table_text(v->table, who->row, heading_birth_date(v->table, v->columns.heading)),
+		          form);
+	for (const char *word = wanted; *word != '\0'; word += strspn(word, " ")) {
+		const size_t len = strcspn(word, " ");
+
+		if (has_word(own, word, len) || has_word(note, word, len))
+			has_one = true;
+		else if (!has_word(born, word, len))
+			return false;
+		word += len;
+	}
+	return has_one;
+}
+
+bool find_is_named(const struct voters *v, const struct voter *who, const char *typed)
+{
+	return is_named(v, who, typed, SEARCH_SHORT) || is_named(v, who, typed, SEARCH_LONG);
+}
+
 size_t find_by_document(size_t *out, size_t most, size_t *namesakes, const struct voters *v,
                         const struct mrz *document)
 {

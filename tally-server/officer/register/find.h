@@ -17,6 +17,9 @@
  * begins with a digit must match a whole word.
  */
 size_t find_voters(size_t *out, size_t most, const struct voters *v, const char *typed);
+/* Does the typed text match this voter's name or number, with or without the date of birth?  A
+ * match that needs another column, such as the street, may be somebody who is not on the list. */
+bool find_is_named(const struct voters *v, const struct voter *who, const char *typed);
 /* Like find_voters, for an identity document. Its names must appear in the voter's name (see
  * mrz_has_name), and its date of birth must not contradict the register. *namesakes counts the
  * voters with that name but another date of birth. */

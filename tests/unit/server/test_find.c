@@ -49,6 +49,25 @@ static void a_voter_is_found_by_number_or_name(void **state)
 	assert_string_equal(find(""), "");
 }
 
+static bool is_named(const struct voters *in, const char *typed)
+{
+	size_t found;
+
+	assert_int_equal(find_voters(&found, 1, in, typed), 1);
+	return find_is_named(in, &in->list[found], typed);
+}
+
+static void a_street_is_not_a_name(void **state)
+{
+	assert_false(is_named(&abroad, "Peter Luther"));
+	assert_false(is_named(&abroad, "Martin"));
+	assert_false(is_named(&v, "03.03.1933"));
+	assert_true(is_named(&abroad, "kunz pet"));
+	assert_true(is_named(&abroad, "Soeren Joergensen"));
+	assert_true(is_named(&v, "a 31"));
+	assert_true(is_named(&v, "eriksson 12.08.1974"));
+}
+
 /* Looks up a machine-readable zone. Returns the voter's note, "" for no match, or "born" if only
  * the birth date differs. */
 static const char *scan(const struct voters *in, const char *one, const char *two,
@@ -140,6 +159,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_voter_is_found_by_number_or_name),
+		cmocka_unit_test(a_street_is_not_a_name),
 		cmocka_unit_test(the_lines_of_an_identity_card_will_do),
 		cmocka_unit_test(a_document_finds_nobody_else),
 		cmocka_unit_test(names_are_transliterated),
