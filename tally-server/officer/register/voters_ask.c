@@ -15,6 +15,7 @@
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/remarks.h"
 #include "tally-server/officer/register/values.h"
+#include "tally-server/officer/screening/namesakes.h"
 #include "tally-server/officer/screening/screening.h"
 
 #include <stdio.h>
@@ -30,6 +31,7 @@ struct dialogue {
 	char sheet[TABLE_NAME_BYTES];
 	char heading[TABLE_PLACE_BYTES];
 	uint8_t *row;                   /* owned */
+	bool has_compared;              /* has asked about rows that repeat a member */
 };
 
 /* Shows numbered answers and sets *out to the index of the chosen one. An empty answer is not
@@ -318,6 +320,47 @@ static enum status ask_doubt(struct dialogue *d, const struct doubt *doubt)
 	return st;
 }
 
+struct repetitions {
+	struct dialogue *d;
+	enum status st;
+	bool has_asked;
+};
+
+static void ask_repetition(void *context, size_t row, size_t original)
+{
+	struct repetitions *r = context;
+	unsigned int chosen;
+	const char *const answers[] = { talk_word("They are one person, who gets one card."),
+		                            talk_word("They are two people, who get a card each.") };
+
+	if (r->st != ST_OK)
+		return;
+	r->has_asked = true;
+	talk_say(TALK_WAIT, "These rows have the same name and the same email address:");
+	voters_say_row(r->d->v, original);
+	voters_say_row(r->d->v, row);
+	r->st = choose(&chosen, answers, 2, WORDS("Are they one person or two? Type 1 or 2"));
+	if (r->st == ST_OK)
+		r->st = decide_row(r->d, row, chosen == 0 ? ROW_LEAVE_OUT : ROW_KEEP);
+}
+
+/* Asks about members who seem to be listed twice.  Returns ST_AGAIN if there were any. */
+static enum status ask_repetitions(struct dialogue *d)
+{
+	uint8_t *standing = alloc_zero(d->v->rows + 1, 1);
+	struct repetitions r = { .d = d, .st = ST_OK };
+	enum status st;
+
+	if (standing == NULL)
+		return ST_NO_MEMORY;
+	for (size_t row = 0; row < d->v->rows; row++)
+		standing[row] = d->v->fate[row] == FATE_VOTER ? NAMESAKES_ORDINARY : NAMESAKES_IGNORED;
+	st = namesakes_find(d->v, standing, NAMESAKES_EMAIL, ask_repetition, &r);
+	free(standing);
+	d->has_compared = true;
+	return st != ST_OK ? st : r.st == ST_OK && r.has_asked ? ST_AGAIN : r.st;
+}
+
 /* Asks about each doubt.  Returns ST_AGAIN if there was any. */
 static enum status ask_eligibility(struct dialogue *d)
 {
@@ -334,7 +377,9 @@ static enum status ask_eligibility(struct dialogue *d)
 		st = ask_doubt(d, &doubt);
 	}
 	free(doubt.row);
-	return st == ST_OK && has_asked ? ST_AGAIN : st;
+	if (st != ST_OK || has_asked)
+		return st == ST_OK ? ST_AGAIN : st;
+	return d->has_compared ? ST_OK : ask_repetitions(d);
 }
 
 /* --- the review ------------------------------------------------------------------------------ */

@@ -4,10 +4,12 @@
 #include "tally-server/officer/screening/namesakes.h"
 
 #include "common/base/alloc.h"
+#include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/screening/dates.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -61,12 +63,25 @@ static bool has_number(const struct search *s, size_t row)
 	       strchr(number_of(s, row), '@') == NULL;
 }
 
+static uint64_t email_key(const struct voters *v, size_t row)
+{
+	char address[MAIL_ADDRESS_BYTES];
+
+	if (!emails_get(address, v, row))
+		return 0;
+	for (char *at = address; *at != '\0'; at++)
+		*at = (char)tolower((unsigned char)*at);
+	return numbers_hash(name_hash(v, row), address);
+}
+
 /* Returns 0 if the row lacks what is compared. */
 static uint64_t key_of(const struct search *s, size_t row)
 {
 	char number[FOLD_BYTES];
 	uint64_t name = 0;
 
+	if (s->match == NAMESAKES_EMAIL)
+		return email_key(s->v, row);
 	if ((s->match != NAMESAKES_NAME && !has_number(s, row)) ||
 	    (s->match != NAMESAKES_NUMBER && (name = name_hash(s->v, row)) == 0))
 		return 0;

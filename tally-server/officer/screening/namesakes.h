@@ -12,6 +12,7 @@ enum namesakes_match {
 	NAMESAKES_DETAILS,  /* number, name and other columns, such as an owner's flat */
 	NAMESAKES_BOTH,     /* number and name */
 	NAMESAKES_NAME,     /* name and date of birth; without a date, the numbers must not differ */
+	NAMESAKES_EMAIL,    /* name and email address, whatever the numbers */
 	NAMESAKES_NUMBER
 };
 
