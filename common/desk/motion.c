@@ -228,24 +228,39 @@ bool motion_waits(const struct workspace *d, enum tx_type type)
 	return waits;
 }
 
-bool motion_clashes(const struct workspace *d, const struct proposal *p)
+/* Does a pending change issue the card with this key, or change this place on the roll? */
+static bool has_card_change(const struct workspace *d, const uint8_t *key, uint32_t place)
 {
-	uint8_t *mine, *wire;
-	struct amend_card a, b;
+	struct amend_card c;
 	struct tx tx;
+	uint8_t *wire;
 	bool found = false;
 
-	if (act_unsigned(&tx, &mine, d->manifest, p) != ST_OK || amend_card_decode(&a, &tx) != ST_OK) {
-		free(mine);
-		return false;
-	}
 	for (size_t i = 0; i < d->files.count && !found; i++) {
 		found = extract_tx(&tx, &wire, d, &d->files.items[i]) && tx.type == TX_CARD_CHANGE &&
-		        amend_card_decode(&b, &tx) == ST_OK &&
-		        (a.place == b.place || memcmp(a.new_key, b.new_key, a.new_len) == 0);
+		        amend_card_decode(&c, &tx) == ST_OK &&
+		        (c.place == place || (c.new_len == group_element_len(d->manifest->suite) &&
+		                              memcmp(c.new_key, key, c.new_len) == 0));
 		free(wire);
 	}
-	free(mine);
+	return found;
+}
+
+bool motion_issues_card(const struct workspace *d, const uint8_t *key)
+{
+	return has_card_change(d, key, ROLL_NONE);
+}
+
+bool motion_clashes(const struct workspace *d, const struct proposal *p)
+{
+	struct amend_card c;
+	struct tx tx;
+	uint8_t *wire;
+	const bool found = act_unsigned(&tx, &wire, d->manifest, p) == ST_OK &&
+	                   amend_card_decode(&c, &tx) == ST_OK &&
+	                   has_card_change(d, c.new_key, c.place);
+
+	free(wire);
 	return found;
 }
 

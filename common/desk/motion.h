@@ -32,6 +32,8 @@ bool motion_waits(const struct workspace *d, enum tx_type type);
 /* p replaces a voting card.  Does another pending change issue the same reserve card, or replace
  * the same card?  The chain would reject the second one, leaving a voter with a useless card. */
 bool motion_clashes(const struct workspace *d, const struct proposal *p);
+/* Does a pending change issue the reserve card with this public key? */
+bool motion_issues_card(const struct workspace *d, const uint8_t *key);
 /* Returns how many more trustees must approve the proposal. */
 unsigned int motion_approvals_needed(const struct workspace *d, const struct proposal *p);
 /* Combines the proposal and its approvals into the transaction tx.  Returns ST_THRESHOLD if

@@ -23,6 +23,9 @@ enum pdf_size {
 	PDF_CARD         /* an image of 1,200 by 630 pixels, for sharing */
 };
 
+/* A4 or Letter, as the user's region has it. */
+enum pdf_size pdf_local_size(void);
+
 enum pdf_kind {
 	PDF_PAGES,       /* a PDF document */
 	PDF_SVG,         /* SVG and PNG hold a single page */

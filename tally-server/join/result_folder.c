@@ -10,11 +10,12 @@
 #include "common/base/cli.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
+#include "common/desk/print_folder.h"
 #include "common/desk/website.h"
 #include "common/prompt/platform.h"
+#include "common/paper/pdf.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
-#include "common/text/text.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -29,7 +30,7 @@
 #define LOCK "../result.lock" /* shared by the two roles of an organiser who is a trustee */
 #define VERSION "\nversion "
 
-enum { TITLE_BYTES = 80, NAMESAKES = 99, FILES_MAX = 1024, RECORD_BYTES = 1 << 22, LINE = 512 };
+enum { NAMESAKES = 99, FILES_MAX = 1024, RECORD_BYTES = 1 << 22, LINE = 512 };
 
 struct folder {
 	char path[LIMIT_PATH_BYTES];
@@ -48,23 +49,6 @@ static struct member_path inside(const char *folder, const char *name)
 
 /* --- finding the folder ---------------------------------------------------------------------- */
 
-/* Keeps what common file systems allow, so that the folder can be copied to any drive.  A
- * manifest's title has no control characters. */
-static void name_after(char out[static TITLE_BYTES + 1], const char *title)
-{
-	const size_t len = text_fit(title, strlen(title), TITLE_BYTES);
-	size_t used = 0;
-
-	for (size_t i = 0; i < len; i++)
-		if (strchr(" /\\:*?\"<>|$`", title[i]) == NULL)
-			out[used++] = title[i];
-		else if (used > 0 && out[used - 1] != ' ')
-			out[used++] = ' ';
-	while (used > 0 && (out[used - 1] == ' ' || out[used - 1] == '.'))
-		used--;
-	out[used] = '\0';
-}
-
 static bool read_record(struct folder *f, const char *path)
 {
 	uint8_t *bytes;
@@ -79,25 +63,21 @@ static bool read_record(struct folder *f, const char *path)
 	return f->record != NULL;
 }
 
-/* Finds this election's folder, or else the first free name.  The prefix keeps a title from
- * making a hidden folder, or one that means something to another program. */
+/* Finds this election's folder, or else the first free name. */
 static enum status find(struct folder *f, const struct manifest *m)
 {
-	const char *home = getenv("HOME");
-	char title[TITLE_BYTES + 1], path[LIMIT_PATH_BYTES], number[8] = "";
+	char stem[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], number[8] = "";
+	const enum status st = print_folder_stem(stem, m->title.in[0], m->rehearsal);
 	struct stat info;
 
 	*f = (struct folder){ .record = NULL };
 	hex_encode(f->fingerprint, m->election_id, sizeof(m->election_id));
-	name_after(title, m->title.in[0]);
-	if (home == NULL || home[0] != '/')
-		return ST_NOT_FOUND;
+	if (st != ST_OK)
+		return st;
 	for (unsigned int n = 1; n <= NAMESAKES && f->record == NULL; n++) {
 		if (n > 1)
 			(void)snprintf(number, sizeof(number), " (%u)", n);
-		if (!bounded_printf(path, sizeof(path), "%s/Kalpis%s%s%s%s", home,
-		                    m->rehearsal ? " REHEARSAL" : "", title[0] == '\0' ? "" : " - ", title,
-		                    number))
+		if (!bounded_printf(path, sizeof(path), "%s%s", stem, number))
 			return ST_LIMIT;
 		if (lstat(path, &info) != 0 ? f->path[0] == '\0' :
 		                              S_ISDIR(info.st_mode) && read_record(f, path))
@@ -228,9 +208,17 @@ static enum status run_publish(const struct folder *f, const char *staging,
 	const struct member_path log = member_path(s->member, MEMBER_LOG);
 	char link[WEBSITE_BYTES];
 	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
-	const int code = subprocess_run(&(struct subprocess){
-		.argv = ARGV("voter-observer", "publish", archive.text, staging, "--embed", "--fingerprint",
-	                 f->fingerprint, has_link ? "--link" : NULL, link),
+	const char *argv[12] = { "voter-observer", "publish",       archive.text,  staging,
+		                     "--embed",        "--fingerprint", f->fingerprint };
+	const char **more = argv + 7;
+	int code;
+
+	if (pdf_local_size() == PDF_LETTER)
+		*more++ = "--letter";
+	more[0] = has_link ? "--link" : NULL;
+	more[1] = link;
+	code = subprocess_run(&(struct subprocess){
+		.argv = argv,
 		.is_sibling = true,
 		.input = SUBPROCESS_NULL,
 		.output = SUBPROCESS_NULL,

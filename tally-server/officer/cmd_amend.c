@@ -108,8 +108,8 @@ static enum status find_reason(enum card_reason *out, struct fault *fault)
 	                 "added, paper or removed");
 }
 
-enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
-                        struct fault *fault)
+static enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
+                               struct fault *fault)
 {
 	struct card_change change = {
 		.old_card = opt.old_card, .envelope = opt.envelope, .issued = opt.issued,

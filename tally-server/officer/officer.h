@@ -111,9 +111,6 @@ struct correct_ask {
 MUST_USE enum status correct_with(const struct audit *a, const struct election_params *params,
                                   const struct voters *voters, const struct correct_ask *ask,
                                   struct fault *fault);
-/* Another card for a lost one, as --envelope, --issued, --reserve and --card say. */
-MUST_USE enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
-                                 struct fault *fault);
 /* Would it move somebody up from a later post (slate.md 3.4)? True if that cannot be computed. */
 bool moves_successor(const struct election *e, const struct proposal *p);
 

@@ -4,6 +4,7 @@
 #include "tally-server/trustee/step.h"
 
 #include "common/desk/motion.h"
+#include "common/desk/opening.h"
 #include "common/desk/pages.h"
 #include "common/office/ready.h"
 #include "common/rules/mixing.h"
@@ -47,6 +48,8 @@ static enum status prepare_approval(struct step *s, const struct workspace *d, s
 
 	if (st == ST_OK && ready_has(s->type))
 		st = pages_add_checklist(&s->facts, d->audit.election, s->type, d);
+	if (st == ST_OK && s->type == TX_OPEN && d->transport.is_network)
+		opening_add_limits(&s->facts, d->audit.election);
 	return st == ST_OK ? ST_OK :
 	                     fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 }

@@ -274,7 +274,7 @@ HOSTED_USERS = [HOSTED, "tally-server/try/"]
 ENVIRONMENT = {
     **dict.fromkeys(["HOME", "PATH", "TMPDIR", "TZ", "TERM", "NO_COLOR", "DISPLAY",
                      "WAYLAND_DISPLAY", "LANG", "LANGUAGE", "LC_ALL", "LC_CTYPE", "LC_MESSAGES",
-                     "SSL_CERT_FILE", "SSL_CERT_DIR", "CURL_CA_BUNDLE", "ARGP_HELP_FMT",
+                     "LC_PAPER", "SSL_CERT_FILE", "SSL_CERT_DIR", "CURL_CA_BUNDLE", "ARGP_HELP_FMT",
                      "NOTIFY_SOCKET", "RUNTIME_DIRECTORY", "XDG_CONFIG_HOME",
                      "XDG_CURRENT_DESKTOP", "XDG_DATA_HOME", "XDG_STATE_HOME"], PRODUCT),
     **dict.fromkeys(["KALPIS_ARITHMETIC", "KALPIS_COMMAND", "KALPIS_PROGRAM"],
@@ -291,7 +291,7 @@ ENVIRONMENT = {
     "KALPIS_ON_SERVER": ["common/base/idle.c"],
 }
 # Files that pass getenv a variable. Each of their literals in capitals counts as a name.
-ENVIRONMENT_BY_TABLE = ["common/base/cli.c", "common/words/words.c",
+ENVIRONMENT_BY_TABLE = ["common/base/cli.c", "common/paper/pdf_size.c", "common/words/words.c",
                         "tally-server/join/service/autostart.c", "voter-client/kiosk/full/font.c"]
 
 # Outside before.txt, the files that may assign to stdout,
@@ -308,8 +308,7 @@ OPT_ASSIGNED = {
     "tally-server/officer/cmd_voters.c": ["register_is"],
     "tally-server/officer/guided/cmd_stick.c": ["key"],
     "tally-server/officer/guided/guided_ask.c": ["for_belenios", "rehearse"],
-    "tally-server/officer/guided/guided_roll.c": ["archive", "card", "envelope", "issued", "out",
-                                                  "reserve", "voters"],
+    "tally-server/officer/guided/guided_roll.c": ["issued", "out", "voters"],
     "tally-server/trustee/cmd_auto.c": ["yes"],
     "tally-server/trustee/cmd_joined.c": ["key"],
     "tally-server/trustee/cmd_stick.c": ["flow", "key"],

@@ -282,9 +282,12 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 /* Write one language's downloads: CSV, workbook and PDF. */
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct print_options options = { .size = PDF_A4, .language = language,
-	                                       .link = opt.link, .is_meeting = opt.is_meeting,
-	                                       .stated = p->stated, .brand = &p->brand };
+	const struct print_options options = { .size = opt.is_letter ? PDF_LETTER : PDF_A4,
+		                                   .language = language,
+		                                   .link = opt.link,
+		                                   .is_meeting = opt.is_meeting,
+		                                   .stated = p->stated,
+		                                   .brand = &p->brand };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;

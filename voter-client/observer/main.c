@@ -129,6 +129,7 @@ static const struct cli_option PUBLISH[] = {
 	OPT_MEETING,
 	{ "no-documents", 0, CLI_FLAG, &opt.omits_documents, NULL,
 	  "leave out the printable sheet and the pictures", 0, 0, false },
+	{ "letter", 'L', CLI_FLAG, &opt.is_letter, NULL, "use US Letter instead of A4", 0, 0, false },
 	{ "embed", 0, CLI_FLAG, &opt.embeds, NULL,
 	  "put an archive of up to 10 MB inside the page, so that it works alone", 0, 0, false },
 	{ "logo", 0, CLI_TEXT, &opt.logo, "FILE", "the PNG file of the election's logo", 0, 0, false },

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
+#include "common/desk/print_folder.h"
 #include "common/desk/talk.h"
 #include "common/text/bounded.h"
 #include "tally-server/join/result_folder.h"
@@ -152,6 +153,11 @@ static enum status destroy(const struct member *m, struct fault *fault)
 		is_gone &= remove_all_but(member_path(m, MEMBER_WORK).text, ARGV("files"));
 	show_record(m);
 	(void)rmdir(m->dir); /* only if nothing is kept there */
+	if (!print_folder_delete_cards(m->workflow_id))
+		talk_say(TALK_WAIT,
+		         "%s could not be deleted from the folder of documents to print. Delete "
+		         "it yourself.",
+		         PRINT_FOLDER_CARDS);
 	if (is_gone)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "some files in %s could not be deleted", m->dir);

@@ -4,6 +4,7 @@
 #include "tally-server/join/leave/leave.h"
 
 #include "common/desk/keyring.h"
+#include "common/desk/print_folder.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
 #include "common/prompt/platform.h"
@@ -142,6 +143,8 @@ static enum status stop_processes(const struct roles *all, struct fault *fault)
 
 static void say_what_remains(const struct member *first, enum stake stake)
 {
+	char folder[LIMIT_PATH_BYTES];
+
 	if (first->slot >= SLOT_HOSTS)
 		return;
 	if (stake == STAKE_REPLACED)
@@ -153,8 +156,12 @@ static void say_what_remains(const struct member *first, enum stake stake)
 	else
 		talk_say(TALK_NEXT, "Also delete this election's spare key from the red USB drive, and "
 		                    "destroy the paper with your secret words.");
-	if (first->slot == SLOT_ORGANISER && platform()->chooser == NULL &&
-	    file_is_folder(member_path(first, MEMBER_DOCUMENTS "/" PRINT_FOLDER).text)) {
+	if (first->slot != SLOT_ORGANISER || platform()->chooser != NULL)
+		return;
+	if (print_folder_find(folder, first->workflow_id)) {
+		talk_say(TALK_PLAIN, "The documents that you have printed are kept in:");
+		talk_say(TALK_VERBATIM, "%s", folder);
+	} else if (file_is_folder(member_path(first, MEMBER_DOCUMENTS "/" PRINT_FOLDER).text)) {
 		talk_say(TALK_PLAIN, "The minutes and the other documents (%s) are in:", PRINT_FOLDER);
 		talk_say(TALK_VERBATIM, "%s", member_path(first, MEMBER_DOCUMENTS).text);
 	}

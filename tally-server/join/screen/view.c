@@ -6,7 +6,6 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
-#include "common/desk/motion.h"
 #include "common/desk/network.h"
 #include "common/desk/pages.h"
 #include "common/explain/result_words.h"
@@ -19,6 +18,7 @@
 #include "tally-server/join/invite.h"
 #include "tally-server/join/leave/request.h"
 #include "tally-server/join/replace.h"
+#include "tally-server/join/screen/desk_view.h"
 #include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/screen/warnings.h"
@@ -102,18 +102,12 @@ void view_add_result(struct notices *to, const struct workspace *d)
 static void add_files(struct notices *to, const struct roles *all)
 {
 	const struct role *main = roles_main(all);
-	const struct member_path documents = member_path(&all->role[0].member, MEMBER_DOCUMENTS);
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
 	if (result_folder_is_due(main->now))
 		result_folder_describe(to, main->now);
 	if (!platform()->has_shell)
 		return;
-	if (all->role[0].member.slot == SLOT_ORGANISER && main->now->workspace.due.act == DUE_NOTHING) {
-		notices_add(to, TALK_PLAIN, "The minutes and the other documents (%s) are in:",
-		            PRINT_FOLDER);
-		notices_add(to, TALK_VERBATIM, "%s", documents.text);
-	}
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);
 	notices_add(to, TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
 	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s",
@@ -347,23 +341,6 @@ static void add_body(struct officials_view *v, const struct roles *all)
 
 /* --- what this person can do ----------------------------------------------------------------- */
 
-/* A reserve card works only once its replacement is on record. */
-static void add_lost_cards(struct notices *to, const struct workspace *d)
-{
-	struct election_day day;
-
-	if (!d->has_chain || d->params->phase != PHASE_OPEN)
-		return;
-	election_day(d->audit.election, &day);
-	if (motion_waits(d, TX_CARD_CHANGE))
-		notices_add(to, TALK_WAIT,
-		            "A lost card's replacement is not on record yet. Keep its reserve card.");
-	else if (day.card_changes[CARD_LOST - 1] > 0)
-		notices_add(to, TALK_OK,
-		            "Lost cards that have been replaced: %u. You can hand out their reserve cards.",
-		            day.card_changes[CARD_LOST - 1]);
-}
-
 static void add_next(struct notices *to, const struct role *r)
 {
 	static const char *const SENTENCES[] = {
@@ -378,13 +355,7 @@ static void add_next(struct notices *to, const struct role *r)
 		notices_add(to, TALK_NEXT,
 		            "You are asked for your approval. To read the request, type: "
 		            "more");
-	if (next_is_registrar(r->now) &&
-	    file_is_there(member_home_file(&r->member, PROGRAM_PERSON, "cards.pdf").text))
-		notices_add(to, TALK_NEXT,
-		            "The voting cards are still on this computer. To print and "
-		            "delete them, type: more");
-	if (next_is_registrar(r->now))
-		add_lost_cards(to, &r->now->workspace);
+	desk_view_add(to, r);
 	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
 	if (workflow_is_abandoned(&r->now->workspace) && r->member.slot == SLOT_ORGANISER)

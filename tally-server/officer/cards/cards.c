@@ -306,18 +306,35 @@ void cards_keep(struct cards *c, const struct voter *v)
 	list_voter(c, v, print);
 }
 
+unsigned int cards_count_reserves(const char *list)
+{
+	unsigned int count = 0;
+
+	for (; *list != '\0'; list++)
+		count += *list == '\n';
+	return count;
+}
+
+void cards_keep_reserves(struct cards *c, const char *list)
+{
+	(void)fputs(list, c->reserve.file); /* cards_close checks for errors */
+	c->earlier = cards_count_reserves(list);
+}
+
 enum status cards_reserve(struct cards *c)
 {
+	const unsigned int number = c->earlier + c->reserved + 1;
 	char name[32], lines[32], key[2 * GROUP_ELEMENT_BYTES_MAX + 1];
 	struct new_code d;
 	enum status st;
 
-	(void)snprintf(name, sizeof(name), "reserve-%04u", c->reserved + 1);
-	(void)snprintf(lines, sizeof(lines), "Reserve card  %u\n", c->reserved + 1);
+	(void)snprintf(name, sizeof(name), "reserve-%04u", number);
+	(void)snprintf(lines, sizeof(lines), "Reserve card  %u\n", number);
 	if ((st = take(c, &d)) == ST_OK &&
 	    (st = write_card(c, name, d.code, d.print, lines)) == ST_OK) {
 		hex_encode(key, d.key, group_element_len(c->m->suite));
-		(void)fprintf(c->reserve.file, "%u %s %s\n", ++c->reserved, d.print, key);
+		(void)fprintf(c->reserve.file, "%u %s %s\n", number, d.print, key);
+		c->reserved++;
 	}
 	mem_wipe(&d, sizeof(d));
 	return st;

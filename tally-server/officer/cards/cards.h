@@ -39,6 +39,7 @@ struct cards {
 	struct card_list issued;    /* a line for each card that is on the roll */
 	struct card_list reserve;   /* "NUMBER FINGERPRINT KEY" for each reserve card */
 	unsigned int reserved;      /* number of reserve cards made */
+	unsigned int earlier;       /* and of those made before, which they follow in number */
 	struct cards_stock *stock;  /* owned, secret: a batch of generated codes */
 	size_t expected;            /* how many more codes will be needed */
 	struct credential_code *given;   /* owned, secret: supplied codes, or NULL */
@@ -61,6 +62,8 @@ MUST_USE enum status cards_have_codes(struct cards *c, const char *lines, unsign
 MUST_USE enum status cards_issue(struct cards *c, const struct voter *v);
 /* Add the registrar's line for a card that was issued earlier. */
 void cards_keep(struct cards *c, const struct voter *v);
+/* Continue this list of reserve cards. */
+void cards_keep_reserves(struct cards *c, const char *list);
 /* Issue a reserve card, as FOLDER/reserve-NUMBER.card or in the single file. */
 MUST_USE enum status cards_reserve(struct cards *c);
 /* Finish the single file and both lists. */
@@ -79,6 +82,8 @@ struct card_face {
 /* Parse the card at *at and advance past it. ST_NOT_FOUND: end of text. ST_FORMAT: not a card. */
 MUST_USE enum status cards_next(struct card_face *out, const char **at);
 
+/* The number of cards in the text of a reserve list. */
+unsigned int cards_count_reserves(const char *list);
 /* Find a reserve card's public key in the text of the reserve list. Returns ST_NOT_FOUND if the
  * card is not listed, and ST_FORMAT for a malformed line. */
 MUST_USE enum status cards_find_reserve(uint8_t *key, size_t key_len, const char *list,

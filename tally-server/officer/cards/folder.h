@@ -20,6 +20,8 @@ struct folder {
 /* The registrar's private lists: who has which card, and the keys of reserve cards (cards.h). */
 #define FOLDER_ISSUED "issued.txt"
 #define FOLDER_RESERVE "reserve.txt"
+/* In the guided workflows, also "NUMBER<TAB>NAME" for each voter with a named card. */
+#define FOLDER_NAMES "names.txt"
 /* The file in the cards folder, if all cards are written to a single file. */
 #define FOLDER_ALL "all.card"
 /* Limit on files in the cards folder: one per voter, plus the reserve cards. */

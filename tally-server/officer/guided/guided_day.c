@@ -8,6 +8,7 @@
 #include "common/define/definition.h"
 #include "common/desk/checks.h"
 #include "common/member/role_program.h"
+#include "common/desk/print_folder.h"
 #include "common/print/print.h"
 #include "common/prompt/platform.h"
 #include "common/text/text.h"
@@ -54,7 +55,8 @@ static bool say_folder(const struct workspace *d, const char *what)
 	char folder[LIMIT_PATH_BYTES];
 
 	if (d->transport.is_network &&
-	    file_join(folder, sizeof(folder), d->files.folder, PRINT_FOLDER) == ST_OK)
+	    (print_folder_find(folder, d->files.workflow_id) ||
+	     file_join(folder, sizeof(folder), d->files.folder, PRINT_FOLDER) == ST_OK))
 		platform_say_path(TALK_OK, what, folder);
 	return d->transport.is_network;
 }
@@ -65,20 +67,20 @@ static enum status print_papers(const struct workspace *d, const struct manifest
 	char name[LIMIT_ID_BYTES + 16];
 	uint8_t *bytes;
 	size_t len;
-	enum status st = print_poster(&bytes, &len, m, PDF_A4, fault);
+	enum status st = print_poster(&bytes, &len, m, pdf_local_size(), fault);
 
 	if (st == ST_OK)
-		st = file_set_print(&d->files, "poster.pdf", bytes, len, fault);
+		st = guided_write_public(d, "poster.pdf", bytes, len, fault);
 	free(bytes);
 	if (st == ST_OK && !d->transport.is_network &&
-	    (st = print_visits(&bytes, &len, m, &d->people, PDF_A4, fault)) == ST_OK) {
+	    (st = print_visits(&bytes, &len, m, &d->people, pdf_local_size(), fault)) == ST_OK) {
 		st = file_set_print(&d->files, "visits.pdf", bytes, len, fault);
 		free(bytes);
 	}
 	for (uint16_t i = 0; i < m->styles_len && st == ST_OK; i++) {
 		(void)snprintf(name, sizeof(name), "ballot-%s.pdf", m->styles[i].id);
-		if ((st = print_ballot(&bytes, &len, m, i, PDF_A4, fault)) == ST_OK)
-			st = file_set_print(&d->files, name, bytes, len, fault);
+		if ((st = print_ballot(&bytes, &len, m, i, pdf_local_size(), fault)) == ST_OK)
+			st = guided_write_public(d, name, bytes, len, fault);
 		free(bytes);
 	}
 	return st;
@@ -189,10 +191,10 @@ static enum status save_ceremony_record(const struct workspace *d, struct fault 
 {
 	uint8_t *bytes;
 	size_t len;
-	enum status st = print_ceremony(&bytes, &len, &d->audit, PDF_A4, fault);
+	enum status st = print_ceremony(&bytes, &len, &d->audit, pdf_local_size(), fault);
 
 	if (st == ST_OK)
-		st = file_set_print(&d->files, "ceremony.pdf", bytes, len, fault);
+		st = guided_write_public(d, "ceremony.pdf", bytes, len, fault);
 	free(bytes);
 	return st;
 }
@@ -286,17 +288,18 @@ static enum status save_minutes(const struct workspace *d, struct fault *fault)
 {
 	uint8_t *bytes;
 	size_t len;
-	enum status st = print_minutes(&bytes, &len, d->manifest, d->chain.path, PDF_A4, fault);
+	enum status st = print_minutes(&bytes, &len, d->manifest, d->chain.path, pdf_local_size(),
+	                               fault);
 
 	if (st == ST_OK)
-		st = file_set_print(&d->files, "minutes.pdf", bytes, len, fault);
+		st = guided_write_public(d, "minutes.pdf", bytes, len, fault);
 	free(bytes);
 	return st;
 }
 
 static enum status print_result(const struct workspace *d, struct fault *fault)
 {
-	const struct print_options options = { .size = PDF_A4 };
+	const struct print_options options = { .size = pdf_local_size() };
 	uint8_t *bytes;
 	size_t len;
 	enum status st = print_sheet(&bytes, &len, &d->audit, &d->chronicle, &options, fault);
@@ -330,8 +333,7 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 		pages_result(d->audit.election);
 	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
 	    (st = save_minutes(d, fault)) == ST_OK &&
-	    !say_folder(d, WORDS("The result sheet, a spreadsheet and the minutes are in this "
-	                         "folder:")))
+	    !say_folder(d, WORDS("The minutes are in this folder:")))
 		talk_say(TALK_OK, "The result is on the white USB drive, in the folder \"1-to-print\": a "
 		         "sheet for the notice board, a spreadsheet for the press, and the minutes.");
 	if (st != ST_OK)

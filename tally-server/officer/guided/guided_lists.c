@@ -13,11 +13,12 @@
 #include "common/base/writer.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 /* This file exists in the election's home folder while a backup is being offered. */
 static const char BACKUP_DUE[] = "lists-backup-due";
-static const char *const FILES[] = { FOLDER_ISSUED, FOLDER_RESERVE };
+static const char *const FILES[] = { FOLDER_ISSUED, FOLDER_RESERVE, FOLDER_NAMES };
 enum { FILES_LEN = sizeof(FILES) / sizeof(FILES[0]), HEAD_BYTES = 6, FILE_MAX = 64 << 20 };
 
 static enum status append(uint8_t **all, size_t *len, const struct workspace *d, unsigned int nth,
@@ -27,7 +28,9 @@ static enum status append(uint8_t **all, size_t *len, const struct workspace *d,
 	uint8_t *bytes = NULL, *more;
 	struct writer w;
 	size_t file_len, written;
-	enum status st = guided_file(path, d, nth, FILES[which]);
+	enum status st = nth == 1 && strcmp(FILES[which], FOLDER_RESERVE) == 0 ?
+	                     guided_reserve_list(path, d) :
+	                     guided_file(path, d, nth, FILES[which]);
 
 	if (st != ST_OK || !file_is_there(path))
 		return st;

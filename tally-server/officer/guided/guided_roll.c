@@ -1,11 +1,11 @@
 /*
- * guided_roll.c: the registrar corrects the voter list, or replaces a lost card (guided.h).
+ * guided_roll.c: the registrar's folders, corrections of the roll, and the choice of a change.
  *
  * d->home/voters holds the first roll's cards and lists, voters-2 those of the first correction,
  * and so on. The newest folder whose changes reached the chain says who has which card.
  */
 #include "tally-server/officer/cards/folder.h"
-#include "tally-server/officer/official.h"
+#include "tally-server/officer/cards/bag.h"
 #include "tally-server/officer/register/correction.h"
 #include "tally-server/officer/guided/guided.h"
 
@@ -18,8 +18,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { CARD_BYTES = 1024 };
 
 enum status guided_folder(char out[static LIMIT_PATH_BYTES], const struct workspace *d,
                           unsigned int nth)
@@ -90,8 +88,39 @@ bool guided_is_issued(const struct workspace *d, unsigned int nth)
 
 struct correcting {
 	struct keyring *keyring;
-	const struct voters *voters;
+	const struct members *members;
 };
+
+/* Counts the members of each ballot style who are on the roll. */
+static void count_members(uint32_t out[static LIMIT_STYLES], const struct workspace *d)
+{
+	const struct roll *roll = election_roll(d->audit.election);
+	struct roll_entry entry;
+
+	memset(out, 0, LIMIT_STYLES * sizeof(*out));
+	for (uint32_t i = 0; i < roll->count; i++) {
+		roll_at(roll, i, &entry);
+		out[entry.style] += !roll_is_vacant(roll, i);
+	}
+}
+
+static void say_cancelled_serials(const struct members *all, const struct workspace *d)
+{
+	char first[BAG_SERIAL_BYTES], last[BAG_SERIAL_BYTES];
+	uint32_t before[LIMIT_STYLES];
+
+	count_members(before, d);
+	for (uint16_t s = 0; s < d->manifest->styles_len; s++) {
+		if (all->count[s] >= before[s])
+			continue;
+		bag_format_serial(first, d->manifest, s, all->count[s] + 1);
+		bag_format_serial(last, d->manifest, s, before[s]);
+		talk_say(TALK_WAIT,
+		         "The cards with the serial numbers from %s to %s will be cancelled. "
+		         "Take them out of the bag in front of a trustee, and destroy them.",
+		         first, last);
+	}
+}
 
 static enum status confirm_changes(void *ctx, const struct correction *what, struct fault *fault)
 {
@@ -102,7 +131,9 @@ static enum status confirm_changes(void *ctx, const struct correction *what, str
 	talk_say(TALK_LIST, "removed    %zu", what->struck);
 	talk_say(TALK_LIST, "added      %zu", what->added);
 	pages_weights(d->manifest, roll_voters_weight(election_roll(d->audit.election)),
-	              guided_weights(c->voters));
+	              guided_weights(guided_holders(c->members)));
+	if (c->members->has_bag)
+		say_cancelled_serials(c->members, d);
 	talk_say(TALK_PLAIN, "All other cards remain valid.");
 	talk_gap();
 	return keyring_open(c->keyring, KEYRING_AGREE, fault);
@@ -129,10 +160,22 @@ enum status guided_take_files(struct workspace *d, unsigned int nth, enum workfl
 	return st;
 }
 
-static enum status correct(struct keyring *s, const struct voters *v, struct fault *fault)
+static enum status renew_register(const struct workspace *d, const struct members *all,
+                                  struct fault *fault)
 {
+	char path[LIMIT_PATH_BYTES];
+	const enum status st = guided_write_register(d, all, fault);
+
+	if (st == ST_OK && all->list.count > 0 && guided_find_paper(path, d, GUIDED_REGISTER))
+		talk_say(TALK_NEXT, "The register has changed. Print %s again.", GUIDED_REGISTER);
+	return st;
+}
+
+static enum status correct(struct keyring *s, const struct members *all, struct fault *fault)
+{
+	const struct voters *v = guided_holders(all);
 	char out[LIMIT_PATH_BYTES], issued[LIMIT_PATH_BYTES];
-	struct correcting correcting = { .keyring = s, .voters = v };
+	struct correcting correcting = { .keyring = s, .members = all };
 	const struct correct_ask ask = { .agree = confirm_changes, .ctx = &correcting, .key = s->key };
 	struct workspace *d = s->workspace;
 	unsigned int count = guided_folders(d);
@@ -146,7 +189,8 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 		    (st = correct_with(&d->audit, d->params, v, &ask, fault)) != ST_ROLL)
 			break;
 	opt.out = opt.issued = NULL;
-	if (st != ST_OK ||
+	if (st != ST_OK || (st = guided_write_names(d, count + 1, all, fault)) != ST_OK ||
+	    (st = renew_register(d, all, fault)) != ST_OK ||
 	    (st = guided_take_files(d, count + 1, WORKFLOW_FILE_PROPOSAL, fault)) != ST_OK ||
 	    (st = guided_keep_lists(s, fault)) != ST_OK)
 		return st;
@@ -175,8 +219,8 @@ static enum status withdraw(struct keyring *s, bool *proceeds, struct fault *fau
 
 static enum status correct_list(struct keyring *s, struct fault *fault)
 {
-	char path[TALK_LINE];
-	struct voters v = { .count = 0 };
+	uint32_t before[LIMIT_STYLES];
+	struct members all;
 	struct proposal p;
 	bool proceeds = false;
 	enum status st = ST_OK;
@@ -190,118 +234,98 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 		proceeds = true;
 	if (st != ST_OK || !proceeds)
 		return st;
-	if ((st = guided_ask_list(&v, s->workspace->manifest, path, fault)) == ST_OK) {
-		opt.voters = path;
-		st = correct(s, &v, fault);
+	count_members(before, s->workspace);
+	st = guided_ask_members(&all, s->workspace->manifest,
+	                        guided_has_bag(s->workspace) ? CARDS_IN_BAG : CARDS_NAMED, fault);
+	if (st == ST_OK && all.has_bag && memcmp(before, all.count, sizeof(before)) == 0) {
+		talk_say(TALK_OK, "The number of members is the same, so all cards remain valid.");
+		st = renew_register(s->workspace, &all, fault);
+	} else if (st == ST_OK) {
+		opt.voters = all.path;
+		st = correct(s, &all, fault);
 		opt.voters = NULL;
 	}
-	voters_free(&v);
+	guided_free_members(&all);
 	return st;
 }
 
-/* --- replacing a lost card ------------------------------------------------------------------- */
+/* --- choosing a change ----------------------------------------------------------------------- */
 
-/* Draft the replacement, using the newest list that has this card. p->tx points into tx. */
-static enum status find_card(const struct workspace *d, struct proposal *p,
-                             uint8_t tx[static CARD_BYTES], struct fault *fault)
+/* With a USB drive, there is only the first choice. */
+static enum status offer_first(unsigned int *which, const char *question)
 {
-	char issued[LIMIT_PATH_BYTES], reserve[LIMIT_PATH_BYTES];
-	enum status st = guided_file(reserve, d, 1, FOLDER_RESERVE);
+	bool is_typed;
+	const enum status st = answer_word(&is_typed, question, NULL);
 
-	opt.archive = d->chain.path;
-	opt.issued = issued;
-	opt.reserve = reserve;
-	for (unsigned int i = guided_folders(d); i > 0; i--)
-		if ((st = guided_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
-		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, fault)) != ST_ROLL &&
-		     st != ST_NOT_FOUND))
-			break;
-	opt.archive = opt.issued = opt.reserve = NULL;
+	*which = is_typed;
 	return st;
 }
 
-static enum status replace(struct keyring *s, struct fault *fault)
+static enum status offer_before_opening(struct keyring *s, struct fault *fault)
 {
-	struct workspace *d = s->workspace;
-	uint8_t tx[CARD_BYTES];
-	struct official o = { .signer = 0 };
-	struct proposal p;
-	enum status st = find_card(d, &p, tx, fault);
-
-	if (st == ST_NOT_FOUND) {
-		talk_say(TALK_WAIT,
-		         "Either no voter has the number \"%s\", or there is no reserve card %u. Use the "
-		         "number after the words \"Reserve card\", not the one in the card's corner.",
-		         opt.envelope, (unsigned int)opt.card);
-		return ST_OK;
-	}
-	if (st == ST_VOTED) {
-		talk_say(TALK_STOP, "Somebody has already voted with this card, so it cannot be "
-		         "replaced.");
-		return ST_OK;
-	}
-	if (st != ST_OK)
-		return st;
-	if (motion_clashes(d, &p)) {
-		talk_say(TALK_STOP, "Envelope %u is already assigned to another voter, or this card is "
-		         "already being replaced.", (unsigned int)opt.card);
-		return ST_OK;
-	}
-	talk_say(TALK_PLAIN, "You are about to cancel the lost card. The card in envelope %u will "
-	         "replace it.", (unsigned int)opt.card);
-	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
-	    (st = official_take(&o, d->manifest, s->key, true, fault)) == ST_OK) {
-		official_sign(&o, d->params, &p);
-		st = motion_add(d, &p, fault);
-	}
-	official_forget(&o);
-	if (st == ST_OK && (st = workflow_save(&s->flow, fault)) == ST_OK)
-		talk_say(TALK_OK, "You have signed the replacement. Give the voter the envelope only after "
-		         "the election officer has approved it and a server has accepted it.");
-	return st;
-}
-
-static enum status replace_cards(struct keyring *s, struct fault *fault)
-{
-	char lost[TALK_LINE];
-	unsigned int envelope;
+	enum { CORRECT = 1, RESERVES };
+	char rest[TALK_LINE];
+	unsigned int which = 0;
 	enum status st;
 
-	for (;;) {
-		if ((st = talk_ask(lost, "What is the number, on your list, of the voter who lost the "
-		                   "card? If there are no more, press Enter")) != ST_OK || lost[0] == '\0')
-			return st;
-		if ((st = talk_choose(&envelope, 10000, "Which sealed envelope should the voter get? Type "
-		                      "the number of its reserve card")) != ST_OK || envelope == 0)
-			return st;
-		opt.envelope = lost;
-		opt.card = envelope;
-		st = replace(s, fault);
-		opt.envelope = NULL;
-		if (st != ST_OK)
-			return st;
-	}
+	if (s->workspace->transport.is_network)
+		st = answer_menu(&which, rest,
+		                 "If the list of voters was wrong, type [correct]. For more "
+		                 "reserve cards, type [reserves]. Otherwise press Enter");
+	else
+		st = offer_first(&which, WORDS("If the list of voters was wrong, type [correct]. Otherwise "
+		                               "press Enter"));
+	if (st != ST_OK || which == 0)
+		return st;
+	return which == CORRECT ? correct_list(s, fault) : guided_more_reserves(s, fault);
 }
 
-/* --- choosing by the election's phase -------------------------------------------------------- */
+static enum status offer_while_open(struct keyring *s, struct fault *fault)
+{
+	enum { LOST = 1, LATE, RESERVES, DAMAGED };
+	const bool has_bag = guided_has_bag(s->workspace);
+	char rest[TALK_LINE];
+	unsigned int which = 0;
+	enum status st;
+
+	if (has_bag)
+		st = answer_menu(&which, rest,
+		                 "If a voter has lost a card, type [lost]. For a member who "
+		                 "is not on the list, type [late]. For more reserve cards, type "
+		                 "[reserves]. To exchange a damaged card, type [damaged]. Otherwise press "
+		                 "Enter");
+	else if (s->workspace->transport.is_network)
+		st = answer_menu(&which, rest,
+		                 "If a voter has lost a card, type [lost]. For a member who "
+		                 "is not on the list, type [late]. For more reserve cards, type "
+		                 "[reserves]. Otherwise press Enter");
+	else
+		st = offer_first(&which, WORDS("If a voter has lost a card, type [lost]. Otherwise press "
+		                               "Enter"));
+	if (st != ST_OK || which == 0)
+		return st;
+	if (which == LATE)
+		return guided_add_member(s, fault);
+	if (which == RESERVES)
+		return guided_more_reserves(s, fault);
+	if (which == DAMAGED || !has_bag)
+		return guided_replace_cards(s, has_bag, fault);
+	talk_say(TALK_STOP, "A lost card without a name cannot be replaced, because nobody knows which "
+	                    "one to cancel. Help to look for it. If it stays lost, note that in the "
+	                    "register, and tell the trustees.");
+	return ST_OK;
+}
 
 enum status guided_correct_roll(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
-	bool wants;
 	enum status st = ST_OK;
 
 	if (!d->has_chain || election_roll(d->audit.election) == NULL || guided_folders(d) == 0)
 		return ST_OK;
-	if (check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase)) {
-		st = answer_word(&wants, "If the list of voters was wrong, type [correct]. Otherwise press "
-		                 "Enter");
-		if (st == ST_OK && wants)
-			return correct_list(s, fault);
-	} else if (check_is_of_phase(d->manifest, TX_CARD_CHANGE, d->params->phase)) {
-		st = answer_word(&wants, "If a voter has lost a card, type [lost]. Otherwise press Enter");
-		if (st == ST_OK && wants)
-			st = replace_cards(s, fault);
-	}
+	if (check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase))
+		st = offer_before_opening(s, fault);
+	else if (check_is_of_phase(d->manifest, TX_CARD_CHANGE, d->params->phase))
+		st = offer_while_open(s, fault);
 	return st == ST_OK || fault->what[0] != '\0' ? st : fault_set(fault, st, "nothing was changed");
 }

@@ -66,6 +66,8 @@ static enum status begin_cards(struct enrolment *en, const struct voters *voters
 		                 en->request->is_one_file ? all : NULL);
 	if (st != ST_OK)
 		return fault_set(fault, st, "a card cannot be written in %s", en->folder.cards);
+	if (en->request->earlier != NULL)
+		cards_keep_reserves(&en->cards, en->request->earlier);
 	cards_expect(&en->cards, voters->count + en->request->reserves);
 	return read_codes(&en->cards, en->request->codes, voters->count + en->request->reserves, fault);
 }

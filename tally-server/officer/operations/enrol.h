@@ -17,6 +17,7 @@ struct enrol_request {
 	const char *list_name;   /* the voter list's name in messages; NULL: only reserve cards */
 	const char *codes;       /* a file of existing codes, one per card; NULL: generate them */
 	uint64_t reserves;       /* the number of reserve cards */
+	const char *earlier;     /* the text of a list of reserve cards to continue, or NULL */
 	bool is_one_file;        /* write all cards into one file */
 	bool shows_progress;     /* on standard error, if that is a terminal */
 };

@@ -4,7 +4,7 @@
  *
  * Sample ballots use all of the election's languages; posters and voting cards use those that have
  * a translation, and cards only as many as fit. Documents that officials sign use the first
- * language that has a translation, and checklists are in English.
+ * language that has a translation, and checklists before a step are in English.
  *
  * Invariant: the same inputs give the same document, except that times are in the local time zone.
  * The caller frees *out. After a failure *fault has the reason.
@@ -77,6 +77,30 @@ MUST_USE enum status print_cards(uint8_t **out, size_t *len, const struct manife
                                  const struct print_card *cards, size_t count, enum pdf_size size,
                                  struct fault *fault);
 
+/* Cards without names (bag.h), twelve to a sheet.  Each district, and the reserves, begin a new
+ * sheet.  The caller wipes the file too. */
+MUST_USE enum status print_bag(uint8_t **out, size_t *len, const struct manifest *m,
+                               const struct print_card *cards, size_t count, enum pdf_size size,
+                               struct fault *fault);
+
+struct voters;
+/* The register that members sign, in the order of their list, with new pages for each district. */
+MUST_USE enum status print_register(uint8_t **out, size_t *len, const struct manifest *m,
+                                    const struct voters *members, enum pdf_size size,
+                                    struct fault *fault);
+
+struct people;
+struct print_evening {
+	const struct manifest *m;
+	const struct people *people;
+	uint32_t members[LIMIT_STYLES];
+	unsigned int reserves;
+	bool has_bag; /* the cards have no names */
+};
+/* The checklist for an evening in a hall, on one page. */
+MUST_USE enum status print_checklist(uint8_t **out, size_t *len, struct print_evening *e,
+                                     enum pdf_size size, struct fault *fault);
+
 /*
  * Like print_cards, but for a print shop, as two files that different people handle: anonymous
  * double-sided cards (print_codes), and addresses (print_addresses). Both have the card numbers, in
@@ -123,7 +147,6 @@ MUST_USE enum status print_take_home(uint8_t **out, size_t *len, struct print_me
 MUST_USE enum status print_ceremony(uint8_t **out, size_t *len, const struct audit *a,
                                     enum pdf_size size, struct fault *fault);
 
-struct people;
 /* The schedule of who has the USB drive when, with telephone numbers. */
 MUST_USE enum status print_visits(uint8_t **out, size_t *len, const struct manifest *m,
                                   const struct people *people, enum pdf_size size,

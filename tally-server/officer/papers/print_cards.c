@@ -99,7 +99,7 @@ static void write_about(struct pdf *p, const struct manifest *m, const struct pr
 		y += pdf_fit(p, x, y, wide, 12, &SMALL, note) + 1;
 	if (c->print[0] == '\0')
 		return;
-	y += pdf_write(p, x, y + 2, wide, &SMALL, words_in(tag, "Fingerprint")) + 2;
+	y += pdf_write(p, x, y + 2, wide, &SMALL, words_in(tag, "Card fingerprint")) + 2;
 	(void)pdf_write(p, x, y, wide, &STRONG, c->print);
 }
 

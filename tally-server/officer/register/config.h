@@ -31,6 +31,7 @@ struct voters_config {
 	bool is_screened;                  /* the caller asks about what screening.h finds */
 	bool asks_eligibility;             /* voters_ask does so, at the terminal */
 	bool has_names;                    /* a club's list: names can take the place of numbers */
+	bool has_unnamed_cards;            /* no card shows a voter's number */
 	bool needs_emails;                 /* codes will be mailed to the voters */
 	bool may_lack_email;               /* without needs_emails: accept a full name with no
 	                                    * address */

@@ -589,7 +589,7 @@ static void say_columns(struct reading *r)
 	if (encoding->is_guess && r->config->source != FROM_DIALOGUE)
 		findings_note(found, "to read it in another encoding, use for example %s",
 		              config_setting(setting, r->config, "encoding", "windows-1250"));
-	if (r->layout.is_belenios && !r->config->needs_emails) {
+	if (r->layout.is_belenios && !r->config->needs_emails && !r->config->has_unnamed_cards) {
 		findings_note(found, "this is a Belenios voter list; the cards show logins and addresses, "
 		              "which identify people");
 		return;
@@ -601,9 +601,9 @@ static void say_columns(struct reading *r)
 		const enum column column = NOTES[i].column;
 
 		if (r->columns.at[column] == COLUMNS_NONE ||
-		    (column == COLUMN_NUMBER && r->config->has_names) ||
+		    (column == COLUMN_NUMBER && (r->config->has_names || r->config->has_unnamed_cards)) ||
 		    (column == COLUMN_EMAIL && r->config->signs_in != NULL) ||
-		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* several name columns are never
+		    (column == COLUMN_NAME && r->columns.names > 1) || /* several name columns are never
 		                                                          * guessed */
 		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->config->needs_emails))
 			continue;

@@ -36,6 +36,12 @@ enum status __wrap_keyring_open(struct keyring *ring, const char *what_for, stru
 	return ST_OK;
 }
 
+enum status __wrap_keyring_consent(struct keyring *ring, struct fault *f);
+enum status __wrap_keyring_consent(struct keyring *ring, struct fault *f)
+{
+	return __wrap_keyring_open(ring, "", f);
+}
+
 enum status __wrap_spare_put(const struct keyring *ring, const void *bytes, size_t len,
                              struct fault *f);
 enum status __wrap_spare_put(const struct keyring *ring, const void *bytes, size_t len,

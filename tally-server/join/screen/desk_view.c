@@ -1,0 +1,115 @@
+/*
+ * desk_view.c: says what to print next, and which card changes are on record (desk_view.h).
+ */
+#include "tally-server/join/screen/desk_view.h"
+
+#include "common/desk/motion.h"
+#include "common/desk/print_folder.h"
+#include "common/desk/workflow.h"
+#include "common/prompt/platform.h"
+#include "common/words/words.h"
+#include "tally-server/join/next.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { CLOSING_LIST_BYTES = 1 << 26 };
+
+/* A reserve card works only once its change is on record. */
+static void add_card_changes(struct notices *to, const struct workspace *d)
+{
+	struct election_day day;
+
+	election_day(d->audit.election, &day);
+	if (motion_waits(d, TX_CARD_CHANGE)) {
+		notices_add(to, TALK_WAIT, "The last change is not on record yet. Keep its reserve card.");
+		return;
+	}
+	if (day.card_changes[CARD_LOST - 1] > 0)
+		notices_add(to, TALK_OK,
+		            "Cards that have been replaced: %u. You can hand out their reserve cards.",
+		            day.card_changes[CARD_LOST - 1]);
+	if (day.card_changes[CARD_ADDED - 1] > 0)
+		notices_add(to, TALK_OK,
+		            "Late members on record: %u of %u. You can hand out their reserve cards.",
+		            day.card_changes[CARD_ADDED - 1], manifest_vacant_count(d->manifest));
+}
+
+static void add_for_registrar(struct notices *to, const struct role *r)
+{
+	const struct workspace *d = &r->now->workspace;
+
+	if (turn_lacks_roll(d)) /* the dialogue that is due prints the cards */
+		return;
+	if (file_is_there(member_home_file(&r->member, PROGRAM_PERSON, "cards.pdf").text))
+		notices_add(to, TALK_NEXT,
+		            "The voting cards are still on this computer. To print and "
+		            "delete them, type: more");
+	if (d->params->phase == PHASE_OPEN)
+		add_card_changes(to, d);
+	else if (d->params->phase == PHASE_ENROL)
+		notices_add(to, TALK_PLAIN,
+		            "Once the polls are open, the list of voters can no longer be corrected. To "
+		            "correct it now, type: more");
+}
+
+static bool find_document(char folder[static LIMIT_PATH_BYTES], const struct workspace *d,
+                          const char *name)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	return print_folder_find(folder, d->files.workflow_id) &&
+	       file_join(path, sizeof(path), folder, name) == ST_OK && file_is_there(path);
+}
+
+/* An election that began with an earlier release has its documents only at the hidden path. */
+static void add_document(struct notices *to, const struct role *r, const char *name,
+                         const char *sentence)
+{
+	char folder[LIMIT_PATH_BYTES];
+
+	platform_add_path(to, TALK_PLAIN, sentence,
+	                  find_document(folder, &r->now->workspace, name) ?
+	                      folder :
+	                      member_path(&r->member, MEMBER_DOCUMENTS "/" PRINT_FOLDER).text);
+}
+
+static void add_closing_list(struct notices *to, const struct role *r)
+{
+	const struct workspace *d = &r->now->workspace;
+	char name[32], hidden[LIMIT_PATH_BYTES], folder[LIMIT_PATH_BYTES], copy[LIMIT_PATH_BYTES];
+	uint8_t *bytes = NULL;
+	size_t len;
+	bool has_copy;
+
+	(void)snprintf(name, sizeof(name), "closing-%u.txt", next_machine_number(r->now) - 1);
+	if (!platform()->has_shell ||
+	    file_join(hidden, sizeof(hidden), next_machine_receipts(r->now).text, name) != ST_OK ||
+	    !file_is_there(hidden))
+		return;
+	has_copy = find_document(folder, d, name) ?
+	               file_join(copy, sizeof(copy), folder, name) == ST_OK :
+	               file_read(hidden, &bytes, &len, CLOSING_LIST_BYTES) == ST_OK &&
+	                   print_folder_put(copy, d, name, bytes, len) == ST_OK;
+	free(bytes);
+	platform_add_path(to, TALK_PLAIN,
+	                  WORDS("Print this machine's closing list, and post it beside the poster:"),
+	                  has_copy ? copy : hidden);
+}
+
+void desk_view_add(struct notices *to, const struct role *r)
+{
+	const struct workspace *d = &r->now->workspace;
+
+	if (!d->has_chain || workflow_is_abandoned(d))
+		return;
+	if (r->member.slot == SLOT_ORGANISER && d->params->phase == PHASE_ENROL)
+		add_document(to, r, "poster.pdf",
+		             WORDS("Print the poster and the sample ballots from this folder:"));
+	if (r->member.slot == SLOT_ORGANISER && d->due.act == DUE_NOTHING)
+		add_document(to, r, "minutes.pdf", WORDS("Print the minutes from this folder:"));
+	if (next_is_registrar(r->now))
+		add_for_registrar(to, r);
+	if (next_is_admitted(r->now) && d->params->phase >= PHASE_ENDED)
+		add_closing_list(to, r);
+}

@@ -1,0 +1,122 @@
+/*
+ * receipt_cards.c: sends cards to voter-printer(1), and waits for each to be confirmed.
+ */
+#include "tally-server/officer/cards/receipt_cards.h"
+
+#include "common/base/clock.h"
+#include "common/base/sibling.h"
+#include "common/base/subprocess.h"
+#include "common/desk/website.h"
+#include "common/print/piece.h"
+#include "common/text/bounded.h"
+#include "common/words/words.h"
+#include "crypto/mem.h"
+#include "tally-server/officer/cards/bag.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+enum { LINE_BYTES = 256, REQUEST_BYTES = 4 * LIMIT_TEXT_BYTES + 2048, PATIENCE_MS = 120000 };
+enum { READY_MS = 5000 }; /* a printer first answers what it was asked before its paper ran out */
+
+/* Reads the printer's next line that starts with `one` or `other`. */
+static bool await(char line[static LINE_BYTES], int fd, const char *one, const char *other,
+                  uint64_t wait_ms)
+{
+	const uint64_t until_ms = clock_mono_ms() + wait_ms;
+	struct pollfd in = { .fd = fd, .events = POLLIN };
+	size_t len = 0;
+
+	while (clock_mono_ms() < until_ms && len < LINE_BYTES) {
+		if (poll(&in, 1, 1000) != 1)
+			continue;
+		if (read(fd, &line[len], 1) != 1)
+			return false;
+		if (line[len++] != '\n')
+			continue;
+		line[len - 1] = '\0';
+		if (strncmp(line, one, strlen(one)) == 0 || strncmp(line, other, strlen(other)) == 0)
+			return true;
+		len = 0;
+	}
+	return false;
+}
+
+static enum status start(struct sibling *printer, const struct receipt_job *job)
+{
+	char line[LINE_BYTES], *rest = line;
+	const char *speed = "115200", *device = job->device;
+
+	if (device[0] == '\0') {
+		bool is_found = sibling_start(printer, ARGV("voter-printer", "find")) == ST_OK &&
+		                await(line, printer->fd, "found\tgood\t", "found\tlow\t", PATIENCE_MS);
+
+		sibling_end(printer);
+		for (unsigned int field = 0; field < 3 && is_found; field++)
+			is_found = (speed = strsep(&rest, "\t")) != NULL && rest != NULL;
+		if (!is_found)
+			return ST_NOT_FOUND;
+		device = rest;
+	}
+	if (strncmp(device, "/dev/", 5) != 0 ||
+	    sibling_start(printer, ARGV("voter-printer", "--device", device, "--width",
+	                                job->is_narrow ? "384" : "576", "--speed", speed)) != ST_OK)
+		return ST_NOT_FOUND;
+	return await(line, printer->fd, "paper good", "paper low", READY_MS) ? ST_OK : ST_NOT_FOUND;
+}
+
+/* A manifest's titles and names have no control characters, so they cannot add a request. */
+static void compose(char out[static REQUEST_BYTES], const struct manifest *m,
+                    const struct print_card *c)
+{
+	const char *tag = piece_language(m), *serial = bag_serial(c->note);
+	char number[2 * PRINT_NOTE_BYTES], link[WEBSITE_BYTES];
+
+	(void)snprintf(number, sizeof(number),
+	               serial != NULL ? words_in(tag, "Serial number %s") : "%s",
+	               serial != NULL ? serial : c->note);
+	(void)snprintf(out, REQUEST_BYTES, "language\t%s\nhead\t%s", tag, m->title.in[0]);
+	if (m->rehearsal)
+		bounded_append(out, REQUEST_BYTES, "\n", "head\t%s", words_in(tag, "REHEARSAL"));
+	if (c->style < m->styles_len && m->styles_len > 1)
+		bounded_append(out, REQUEST_BYTES, "\n", "text\t%s", bag_label(m, c->style).text);
+	bounded_append(out, REQUEST_BYTES, "\n",
+	               "text\t%s\ncode\t%s\nsmall\t%s\nnumber\t%s\nsmall\t%s %s\nsmall\t%s", number,
+	               c->code, words_in(tag, "Your voting code"), c->code,
+	               words_in(tag, "Card fingerprint"), c->print,
+	               words_in(tag, "Show this card to nobody. Type the code at the voting machine, "
+	                             "or scan it."));
+	if (website_find(link, m->details.description.in[0])[0] != '\0')
+		bounded_append(out, REQUEST_BYTES, "\n", "small\t%s %s",
+		               words_in(tag, "After the count, check your ballot at"), website_shown(link));
+	bounded_append(out, REQUEST_BYTES, "\n", "print\t%u\n", c->number);
+}
+
+static bool print_one(int fd, const struct manifest *m, const struct print_card *c)
+{
+	char request[REQUEST_BYTES], line[LINE_BYTES];
+	bool is_sent;
+
+	compose(request, m, c);
+	is_sent = send(fd, request, strlen(request), MSG_NOSIGNAL) == (ssize_t)strlen(request);
+	mem_wipe(request, sizeof(request));
+	return is_sent && await(line, fd, "done", "failed", PATIENCE_MS) && line[0] == 'd';
+}
+
+enum status receipt_cards_print(struct receipt_job *job, const struct manifest *m,
+                                const struct card_files *cards)
+{
+	struct sibling printer = { .pid = 0 };
+	enum status st = start(&printer, job);
+
+	while (st == ST_OK && job->printed < cards->count)
+		if (print_one(printer.fd, m, &cards->list[job->printed]))
+			job->printed++;
+		else
+			st = ST_IO;
+	sibling_end(&printer);
+	return st;
+}
