@@ -11,6 +11,7 @@
 #include "common/prompt/saved_answers.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_prompts.h"
 #include "tally-server/officer/form/form_website.h"
 
@@ -710,6 +711,8 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 		return ask_minimum(f);
 	case FORM_PART_WEBSITE:
 		return form_ask_website(f);
+	case FORM_PART_LATE:
+		return form_ask_late(f);
 	}
 	return form_ask_rest(f, f->has_machines);
 }

@@ -13,6 +13,7 @@
 #include "common/prompt/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
@@ -27,7 +28,7 @@ struct lines {
 	struct {
 		enum form_part part;
 		uint16_t contest;
-	} of[LIMIT_CONTESTS + 11];
+	} of[LIMIT_CONTESTS + 12];
 	unsigned int count;
 	bool is_fixed; /* the next lines cannot be corrected here */
 };
@@ -198,7 +199,7 @@ static void say_slate(struct lines *l, const struct form *f)
 		             talk_word("Unopposed candidates are elected without a vote."));
 }
 
-/* This line comes last, because scripts rely on the numbers of the others. */
+/* This line and the next come last, because scripts rely on the numbers of the others. */
 static void say_website(struct lines *l, const struct form *f)
 {
 	char link[WEBSITE_BYTES], text[TALK_LINE];
@@ -210,6 +211,19 @@ static void say_website(struct lines *l, const struct form *f)
 	(void)snprintf(text, sizeof(text), talk_word("Website where voters can check their slips: %s"),
 	               link[0] != '\0' ? website_shown(link) : talk_word("none"));
 	say_line(l, FORM_PART_WEBSITE, 0, text);
+}
+
+static void say_late_places(struct lines *l, const struct plan *p)
+{
+	char text[TALK_LINE];
+
+	if (!p->is_hall)
+		return;
+	(void)snprintf(text, sizeof(text),
+	               talk_word(
+					   "Late places, for members who turn out to be missing from the list: %u"),
+	               p->late_voters);
+	say_line(l, FORM_PART_LATE, 0, text);
 }
 
 /* Prints the summary.  `m` is NULL if the election is not valid.  Returns false if the closing time
@@ -238,6 +252,7 @@ static bool say_all(struct lines *l, const struct form *f, const struct manifest
 		say_minimum(l, p);
 	say_slate(l, f);
 	say_website(l, f);
+	say_late_places(l, p);
 	return is_future;
 }
 
@@ -355,7 +370,7 @@ static void say_findings(const struct findings *found, size_t first_note)
 
 /* --- confirming ------------------------------------------------------------------------------ */
 
-enum reply { RIGHT, SEATS, CHANGE, MORE, AGAIN };
+enum reply { RIGHT, SEATS, CHANGE, MORE, AGAIN, LATE };
 
 /* The seats are part of this question, because scripts give their answers in a fixed order. */
 static enum status ask_reply(enum reply *reply, char rest[static TALK_LINE], const struct form *f)
@@ -364,7 +379,16 @@ static enum status ask_reply(enum reply *reply, char rest[static TALK_LINE], con
 	unsigned int which = 0;
 	enum status st;
 
-	if (f->is_file)
+	if (f->is_file && f->plan.is_hall)
+		st = answer_menu(&which, rest,
+		                 offers_seats ?
+		                     WORDS("Are several to be elected? Then type [seats]. If it is right, "
+		                           "press Enter. If not, correct the form, save the file, and type "
+		                           "[again]. To change the late places, type [late]") :
+		                     WORDS(
+								 "If it is right, press Enter. If not, correct the form, save the "
+								 "file, and type [again]. To change the late places, type [late]"));
+	else if (f->is_file)
 		st = answer_menu(&which, rest, offers_seats ?
 		                 WORDS("Are several to be elected? Then type [seats]. If it is right, "
 		                       "press Enter. If not, correct the form, save the file, and type "
@@ -380,7 +404,7 @@ static enum status ask_reply(enum reply *reply, char rest[static TALK_LINE], con
 		                       "its number. To add a question, type [more]. To start over, type "
 		                       "[again]"));
 	which += which > 0 && !offers_seats;
-	*reply = f->is_file && which > SEATS ? AGAIN : (enum reply)which;
+	*reply = (enum reply)(f->is_file && which > SEATS ? AGAIN + which - (SEATS + 1) : which);
 	return st;
 }
 
@@ -406,6 +430,8 @@ static enum status ask_change(struct form *f, const struct lines *l, const struc
 	}
 	if (which == SEATS) {
 		st = ask_seats(&f->plan);
+	} else if (which == LATE) {
+		st = form_ask_late(f);
 	} else if (which == MORE) {
 		st = form_ask_again(f, FORM_PART_MORE, 0);
 	} else if (!talk_number(&number, rest, "") || number == 0 || number > l->count) {
@@ -432,6 +458,8 @@ enum status form_confirm(struct form *f, bool *is_right)
 
 	if (f->workflow == FORM_NETWORK && !f->is_file)
 		f->plan.format_min = MANIFEST_FORMAT_5; /* there, a replaced card delays no count */
+	if (f->plan.is_hall)
+		f->plan.late_voters = FORM_USUAL_LATE_PLACES;
 	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN && (st = settle(f, entered)) == ST_OK;) {
 		struct manifest *m = NULL;
 
