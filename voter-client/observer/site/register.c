@@ -17,7 +17,7 @@ static void draw_warning(const struct site *s, const char *class)
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
-	if (!applies(s) || result_register_warning(text, s->result, s->tag)[0] == '\0')
+	if (result_register_warning(text, s->result, s->tag)[0] == '\0')
 		return;
 	html_format(s, "<div class=\"%s\" id=\"surplus\"><p><b data-fact=\"register\">", class);
 	html_text(s, text);
@@ -39,7 +39,8 @@ static void draw_numbers(const struct site *s, const char *class, bool is_brief)
 
 void site_register_warning(const struct site *s)
 {
-	draw_warning(s, "wrap decided surplus");
+	if (applies(s))
+		draw_warning(s, "wrap decided surplus");
 }
 
 void site_register_numbers(const struct site *s)
@@ -57,6 +58,6 @@ void site_register_districts(const struct site *s)
 void site_register_wall(const struct site *s)
 {
 	draw_warning(s, "decided");
-	if (applies(s))
+	if (s->m->hall.is_set)
 		draw_numbers(s, "register", true);
 }
