@@ -7,6 +7,7 @@
  */
 #include "tally-server/join/result_folder.h"
 
+#include "common/audit/hall.h"
 #include "common/base/cli.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
@@ -102,14 +103,15 @@ bool result_folder_is_due(const struct snapshot *s)
 	       s->workspace.due.act == DUE_NOTHING;
 }
 
-/* Grows with each decision, and with the archive's signatures.  It is never 0. */
+/* Grows with each decision or statement, and with the archive's signatures.  It is never 0. */
 static unsigned int version_of(const struct snapshot *s)
 {
 	const struct audit *a = &s->workspace.audit;
 	struct election_day day;
 
 	election_day(a->election, &day);
-	return (1 + 2U * day.decisions + (a->verdict == AUDIT_GOOD)) * (2 * LIMIT_TRUSTEES + 1) +
+	return (1 + 2U * (day.decisions + hall_statements(a->election)) + (a->verdict == AUDIT_GOOD)) *
+	           (2 * LIMIT_TRUSTEES + 1) +
 	       audit_cosigners(a, COSIGNED_END) + audit_cosigners(a, COSIGNED_RESULT);
 }
 

@@ -17,6 +17,7 @@
 #include "common/words/words.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/leave/request.h"
+#include "tally-server/join/register_step.h"
 #include "tally-server/join/replace.h"
 #include "tally-server/join/screen/desk_view.h"
 #include "tally-server/join/screen/public_view.h"
@@ -84,6 +85,7 @@ void view_add_result(struct notices *to, const struct workspace *d)
 		notices_add(to, TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
+	register_step_add_result(to, d, r);
 	notices_add(to, TALK_OK, "This computer has checked the election and counted this result:");
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
@@ -380,6 +382,7 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 
 	offer(v, is_sound && d->has_chain && d->due.act == DUE_NOTHING, "details",
 	      WORDS("see the votes for each answer"));
+	offer(v, register_step_command(all) != NULL, "register", register_step_command(all));
 	offer(v, more != NULL, "more", more);
 	offer(v, invites && pairing_is_needed(first->now), "pair",
 	      WORDS("let a computer in this room join without an invitation"));
@@ -436,6 +439,7 @@ struct officials_view *view_compose(const struct roles *all)
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
 			add_next(&v->next, &all->role[i]);
+	register_step_add_next(&v->next, all);
 	return v;
 }
 

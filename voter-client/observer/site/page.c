@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/audit/hall.h"
 #include "common/design/design.h"
 #include "common/words/words.h"
 
@@ -115,7 +116,8 @@ void site_head(const struct site *s)
 	if (s->copy != NULL && s->has_result) {
 		election_day(s->result->election, &day);
 		html_format(s, " data-bytes=\"%llu\" data-decisions=\"%u\"",
-		            (unsigned long long)s->copy->len, day.decisions);
+		            (unsigned long long)s->copy->len,
+		            day.decisions + hall_statements(s->result->election));
 	}
 	html(s, ">\n");
 	site_verdict(s);

@@ -11,6 +11,7 @@
 #include "common/text/bounded.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
+#include "voter-client/observer/site/register.h"
 
 #include <string.h>
 
@@ -392,8 +393,10 @@ void site_verdict(const struct site *s)
 	else if (s->live != NULL && s->live->address != NULL && s->live->phase >= PHASE_OPEN &&
 	         s->live->phase <= PHASE_FINAL)
 		site_live_slip(s);
+	site_register_warning(s);
 	draw_band(s);
 	draw_warning(s);
+	site_register_numbers(s);
 	if (s->live == NULL && is_cancelled(s)) {
 		html(s, "<div class=\"wrap decided\">");
 		site_decisions(s);

@@ -12,6 +12,7 @@
 #include "common/words/words.h"
 #include "crypto/base64.h"
 #include "crypto/hash.h"
+#include "voter-client/observer/site/register.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -217,6 +218,7 @@ static void draw_results(const struct site *s)
 	char turnout[RESULT_TEXT];
 
 	html(s, "<div class=\"result\">");
+	site_register_wall(s);
 	if (warning[0] != '\0') {
 		html(s, "<div class=\"decided\">");
 		html_paragraph(s, NULL, warning);
