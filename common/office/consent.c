@@ -75,7 +75,7 @@ static void put_previous(const struct consent *c)
 	const char *l = c->language;
 	char digits[2 * ELECTION_ID_BYTES + 1];
 
-	put(c, CONSENT_TERM, words_in(l, "Vote"), words_in(l, "number %u, draft %u"), p->number,
+	put(c, CONSENT_TERM, words_in(l, "This vote"), words_in(l, "number %u, draft %u"), p->number,
 	    p->draft);
 	hex_encode(digits, p->first, sizeof(p->first));
 	c->put(CONSENT_TERM, words_in(l, "First vote"), digits);
@@ -93,7 +93,7 @@ static void put_hall(const struct consent *c)
 {
 	const char *l = c->language;
 
-	c->put(CONSENT_TERM, words_in(l, "Register"),
+	c->put(CONSENT_TERM, words_in(l, "Members' register"),
 	       words_in(l, "members sign it, and the result compares it with the ballots"));
 	for (unsigned int i = 1; i <= c->m->trustees_len; i++)
 		if (!manifest_is_witness(c->m, i))

@@ -71,7 +71,9 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 	if (d == NULL)
 		return false;
 	if (register_count_is_pending(d))
-		notices_add(to, TALK_WAIT, "Your count of the register is not on record yet.");
+		notices_add(to, TALK_WAIT,
+		            "Your count of the register is not on record yet. That needs enough trustees' "
+		            "computers. Anybody who has stopped theirs types: kalpis join");
 	else if (is_my_turn(d, lacks) && d->me.role == PERSON_OFFICER)
 		notices_add(to, TALK_NEXT,
 		            "Before the sheet is printed, have the signatures in the "
