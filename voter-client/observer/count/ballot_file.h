@@ -73,6 +73,7 @@ struct ballot_file {
 	struct ballot_cases equal, repeated, skipped, too_high, no_opinion;
 	uint32_t duplicate_line;             /* the first row with has_earlier, or 0 */
 	char duplicate_id[BALLOT_FILE_NAME_BYTES];
+	bool may_have_boxes; /* the duplicates may be the papers of another box */
 	char note[BALLOT_FILE_NOTES][FAULT_TEXT_BYTES];
 	unsigned int notes;
 };

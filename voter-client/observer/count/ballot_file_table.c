@@ -236,12 +236,15 @@ static enum status check_identities(const struct ballot_sheet *s)
 		if (c->is_explicit || c->role >= COLUMN_WEIGHT || (c->kind != HEADING_IDENTITY &&
 		    (c->kind != HEADING_PERSON || (has_addresses && c->addresses == 0))))
 			continue;
-		if (s->file->options->duplicates == DUPLICATES_UNSET && restarts_in_each_box(s, i))
+		if (s->file->options->duplicates == DUPLICATES_UNSET && restarts_in_each_box(s, i)) {
 			ballot_file_note(s->file, "The numbers under \"%.60s\" start again, as for each "
 			                 "ballot box, so all rows were counted. --duplicates changes that.",
 			                 c->heading);
-		else
-			st = find_duplicates(s, i);
+			if (find_box_column(s) < s->width)
+				continue;
+			s->file->may_have_boxes = true; /* that is a guess, which must not decide who wins */
+		}
+		st = find_duplicates(s, i);
 	}
 	return st;
 }

@@ -118,10 +118,16 @@ static enum status count_duplicates(struct recount *r, struct fault *fault)
 		if (st == ST_OK && r->winners != winners) {
 			st = ballot_file_refuse(f, fault, f->duplicate_line, "the voter or ballot id \"%.60s\" "
 			                        "appears more than once", f->duplicate_id);
-			fault_why(fault, "The winners depend on which duplicates are counted.");
+			if (f->may_have_boxes)
+				fault_why(fault, "The winners depend on whether this is a duplicate, or the "
+				                 "numbers start again for another ballot box.");
+			else
+				fault_why(fault, "The winners depend on which duplicates are counted.");
 			fault_next(fault, "Add --duplicates first, --duplicates last or --duplicates all.");
 		}
 	}
+	if (f->may_have_boxes)
+		return st;
 	if (r->ballots == f->ballots)
 		ballot_file_note(f, "Some voters or ballot ids appear more than once, such as \"%.60s\" on "
 		                 "line %u. All were counted; --duplicates changes that.", f->duplicate_id,
