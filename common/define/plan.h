@@ -163,7 +163,5 @@ bool plan_lacks_candidates(const struct plan_contest *c);
 bool plan_is_compared(const struct plan_contest *c);
 /* The rule that is meant where none is named. NULL unless is_ranked. */
 const struct count_rule *plan_default_rule(bool is_ranked, bool is_compared);
-/* Whether a name is like "Re-open nominations", in any of our languages. */
-bool plan_is_reopen_name(const char *name);
 
 #endif

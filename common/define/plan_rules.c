@@ -3,8 +3,6 @@
  */
 #include "common/define/plan_rules.h"
 
-#include "common/text/fold.h"
-#include "common/words/words.h"
 
 #include <string.h>
 
@@ -133,18 +131,6 @@ bool plan_is_compared(const struct plan_contest *c)
 const struct count_rule *plan_default_rule(bool is_ranked, bool is_compared)
 {
 	return is_ranked ? count_find(is_compared ? "schulze" : "stv") : NULL;
-}
-
-bool plan_is_reopen_name(const char *name)
-{
-	const char *l;
-
-	for (size_t i = 0; (l = words_language(i)) != NULL; i++)
-		if (fold_is_same(name, words_in(l, "Re-open nominations")) ||
-		    fold_is_same(name, words_in(l, "No further places")) ||
-		    fold_is_same(name, words_in(l, "None of the above")))
-			return true;
-	return fold_is_same(name, "Reopen nominations") || strcmp(name, "RON") == 0;
 }
 
 bool plan_declares_winners(const struct plan_contest *c)

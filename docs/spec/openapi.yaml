@@ -1165,6 +1165,10 @@ components:
               is_same: {type: boolean}
     Question:
       type: object
+      description: >-
+        Members abstain with the blank vote. These problems only warn: `abstention` and `reopen`, of
+        an option such as "Abstain" or "None of the above" that could win; `contradiction`, of a
+        `text` that names other seats or another majority.
       required: [kind]
       additionalProperties: false
       properties:
@@ -1210,6 +1214,13 @@ components:
           type: string
           enum: [most, half, two-thirds, three-quarters]
           description: The default is `half` (more than half) for a motion, and otherwise `most`.
+        majority_text:
+          type: string
+          maxLength: 200
+          description: >-
+            Unless it is "", it replaces `majority`: any share as bylaws word it, such as "3/5" or
+            "more than 60% of all members". It is `invalid` if it is unclear, or if it conflicts with
+            `majority_of`. A remark in it, such as "(see bylaw 7)", gives the warning `remark`.
         majority_of: {type: string, enum: [votes, ballots, members], default: votes}
         min_votes: {type: integer, minimum: 0, maximum: 1000000}
         allows_blank: {type: boolean, default: true}
@@ -1265,6 +1276,18 @@ components:
       description: What follows from the draft, for the review before the start.
       properties:
         format: {type: integer, description: The format that the election gets.}
+        majorities:
+          type: array
+          description: How each `majority_text` was read. Absent without one.
+          items:
+            type: object
+            required: [question, numerator, denominator, is_more_than, of]
+            properties:
+              question: {type: integer}
+              numerator: {type: integer}
+              denominator: {type: integer}
+              is_more_than: {type: boolean}
+              of: {type: string, enum: [votes, ballots, members]}
         consequences:
           type: array
           description: For each of the draft's questions, what it takes to win; "" without a vote.

@@ -3,6 +3,8 @@
  */
 #include "common/define/format_number.h"
 #include "tally-server/officer/differencing.h"
+#include "tally-server/officer/form/form.h"
+#include "tally-server/officer/form/lookalikes.h"
 #include "tally-server/officer/officer.h"
 
 #include <stdio.h>
@@ -49,8 +51,10 @@ static enum status compile(struct manifest **out, struct fault *fault)
 	char by[REFUSAL_PATH_BYTES];
 	enum status st = define_read(out, by, opt.definition, fault);
 
-	if (st == ST_OK)
+	if (st == ST_OK) {
 		tell_format(*out, by);
+		lookalikes_report(*out, form_print_warning);
+	}
 	return st;
 }
 

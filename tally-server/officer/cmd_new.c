@@ -7,10 +7,15 @@
 #include "common/define/consequence.h"
 #include "common/desk/talk.h"
 #include "common/words/words.h"
+#include "tally-server/officer/cmd_new.h"
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+
+static const char *rules[OFFICER_FILES_MAX];
+struct form_options new_options = { .rules = { .word = rules, .max = OFFICER_FILES_MAX } };
 
 int run_form(void)
 {
@@ -39,6 +44,16 @@ int run_form(void)
 	return cli_done(CLI_YES);
 }
 
+/* Prints the warnings to standard error, or else the other notes to standard output. */
+static void print_notes(const struct form *f, bool are_warnings)
+{
+	for (size_t i = 0; i < f->found.notes; i++)
+		if (f->is_warning[i] && are_warnings)
+			form_print_warning(f->found.note[i]);
+		else if (!f->is_warning[i] && !are_warnings)
+			cli_words(fault_word("note: "), "%s", f->found.note[i]);
+}
+
 /* Fails if a required setting is missing. Used when there is no terminal to ask for it. */
 static enum status check_whole(const struct form *f, struct fault *fault)
 {
@@ -53,21 +68,30 @@ static enum status check_whole(const struct form *f, struct fault *fault)
 	return ST_INCOMPLETE;
 }
 
-/* Fills f from the form file and from prompts. Returns ST_AGAIN if the user has corrected the file
- * f->file, which must then be read again. */
-static enum status gather(struct form *f, struct fault *fault)
+/* Fills f from the form file and from prompts. Returns ST_AGAIN if the file must be read again:
+ * because the user has corrected it, or because it needs the prompts that *asks_kinds adds. */
+static enum status gather(struct form *f, bool *asks_kinds, struct fault *fault)
 {
 	bool is_right = true;
 	enum status st = ST_OK;
 
-	if (opt.asks_kinds && talk_is_terminal())
+	f->options = &new_options;
+	if (*asks_kinds && talk_is_terminal())
 		f->workflow = FORM_DRIVE;
-	if (opt.form != NULL && ((st = form_read(f, opt.form, fault)) != ST_OK ||
-	                         (st = findings_judge(&f->found, opt.form, fault)) != ST_OK))
+	if (opt.form != NULL && (st = form_read(f, opt.form, fault)) != ST_OK)
 		return st;
+	if (f->needs_answer && !*asks_kinds && talk_is_terminal()) {
+		*asks_kinds = true;
+		return ST_AGAIN;
+	}
+	if (opt.form != NULL && (st = findings_judge(&f->found, opt.form, fault)) != ST_OK)
+		return st;
+	if (talk_is_terminal() && (st = form_ask_name(f, fault)) != ST_OK)
+		return st == ST_DENIED ? fault_set(fault, st, "no definition was made") : st;
+	print_notes(f, true);
 	if (!talk_is_terminal())
 		st = check_whole(f, fault);
-	else if ((st = form_ask_name(f, fault)) == ST_OK && (st = form_ask_rest(f, false)) == ST_OK) {
+	else if ((st = form_ask_rest(f, false)) == ST_OK) {
 		form_complete(f);
 		st = form_confirm(f, &is_right);
 	}
@@ -85,6 +109,8 @@ static enum status check_definition(struct form *f, struct fault *fault)
 	struct manifest *m = NULL;
 	const enum status st = form_compile(&m, f, fault);
 
+	if (st == ST_OK && !talk_is_terminal())
+		lookalikes_report(m, form_print_warning);
 	for (uint16_t i = 0; st == ST_OK && !talk_is_terminal() && i < m->contests_len; i++)
 		findings_note(&f->found, "%s: %s", m->contests[i].title.in[0],
 		              consequence_text(text, &m->contests[i], 0, words_locale()));
@@ -114,6 +140,7 @@ static void say_next(const struct form *f)
 {
 	printf("questions=%u\ntrustees=%u\nthreshold=%u\ndefinition=%s\n", f->plan.contests,
 	       f->trustees, f->plan.threshold, opt.out);
+	print_notes(f, false);
 	cli_say("Next: put these card files in the same folder, then run: tally-officer check %s",
 	        opt.out);
 	for (unsigned int i = 0; i < f->trustees; i++)
@@ -125,20 +152,27 @@ static void say_next(const struct form *f)
 int run_new(void)
 {
 	struct fault fault = { 0 };
-	struct form *f = form_new();
+	bool asks_kinds = opt.asks_kinds;
+	struct form *f;
 	enum status st;
 
+	if (opt.form == NULL && (new_options.rules.count > 0 || new_options.takes_last_row)) {
+		(void)fault_set(&fault, ST_USAGE, "--rule and --last-row need --form");
+		return cli_misuse(&fault);
+	}
+	f = form_new();
 	if (talk_is_terminal())
 		talk_begin();
 	if (talk_is_terminal() && opt.form == NULL && !opt.asks_kinds)
 		talk_say(TALK_WAIT, "Do you vote on posts or motions? Then start again with --kinds, to be "
 		                    "asked about their seats and majorities.");
-	st = f == NULL ? fault_set(&fault, ST_NO_MEMORY, "not enough memory") : gather(f, &fault);
+	st = f == NULL ? fault_set(&fault, ST_NO_MEMORY, "not enough memory") :
+	                 gather(f, &asks_kinds, &fault);
 	while (st == ST_AGAIN && form_restart(&f) == ST_OK)
-		st = gather(f, &fault);
+		st = gather(f, &asks_kinds, &fault);
 	if (st == ST_OK && f != NULL)
 		st = write_definition(f, &fault);
-	if (f != NULL)
+	if (st != ST_OK && f != NULL)
 		findings_print(&f->found, opt.form == NULL ? "the form" : opt.form);
 	if (st == ST_OK && f != NULL)
 		say_next(f);

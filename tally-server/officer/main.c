@@ -7,6 +7,7 @@
 #include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/officer/cmd_new.h"
 #include "tally-server/officer/mail/mail.h"
 
 #include <string.h>
@@ -122,7 +123,12 @@ static const struct cli_option NEW[] = {
 	{ "form", 'F', CLI_TEXT, &opt.form, "FILE", "the completed form", 0, 0, false },
 	{ "kinds", 0, CLI_FLAG, &opt.asks_kinds, NULL,
 	  "ask whether each question is a post or a motion, and which majority it needs", 0, 0, false },
-	OPT_OUT("the definition"), OPT_END
+	{ "rule", 0, CLI_LIST, &new_options.rules, "QUESTION=RULE",
+	  "state a rule instead of the form, such as '2=two thirds of all members'", 0, 0, false },
+	{ "last-row", 0, CLI_FLAG, &new_options.takes_last_row, NULL,
+	  "where the form gives another setting twice, use the last row", 0, 0, false },
+	OPT_OUT("the definition"),
+	OPT_END
 };
 
 static const struct cli_option IMPORT[] = {

@@ -51,11 +51,15 @@ def write_form(folder, election, ballot, rules=None):
     return path
 
 
-def define(form):
+def run_new(form, *options):
+    return subprocess.run([f"{PROGRAMS}/tally-officer", "new", "-F", form, "-o", f"{form}.json",
+                           *options], env={**os.environ, "LC_ALL": "C"}, stdin=subprocess.DEVNULL,
+                          capture_output=True, encoding="utf-8", check=False)
+
+
+def define(form, *options):
     """Runs `tally-officer new` without a terminal.  Returns the definition or None, and what it
     said."""
-    done = subprocess.run([f"{PROGRAMS}/tally-officer", "new", "-F", form, "-o", f"{form}.json"],
-                          env={**os.environ, "LC_ALL": "C"}, stdin=subprocess.DEVNULL,
-                          capture_output=True, encoding="utf-8", check=False)
+    done = run_new(form, *options)
     said = " ".join((done.stdout + done.stderr).replace("\n    |", " ").split())
     return json.loads(read(f"{form}.json")) if done.returncode == 0 else None, said

@@ -251,6 +251,21 @@ static void refuse_question(struct form_reading *r)
 	r->column = r->answer;
 }
 
+/* Lists of languages, districts and websites may continue in further rows. */
+static void check_repeats(const struct form_reading *r, const char *question)
+{
+	char other[FOLD_BYTES];
+
+	if (form_asks(question, "languages") || form_asks(question, "districts") ||
+	    form_asks(question, "website for voting"))
+		return;
+	for (size_t row = 0; row < r->row; row++) {
+		form_word(other, table_text(r->t, row, r->question));
+		if (strcmp(other, question) == 0)
+			form_check_repeat(r, row);
+	}
+}
+
 static void read_election(struct form_reading *r)
 {
 	char question[FOLD_BYTES];
@@ -273,6 +288,7 @@ static void read_election(struct form_reading *r)
 			    form_asks(question, "languages") != (pass == 0))
 				continue;
 			form_check_not_struck(r);
+			check_repeats(r, question);
 			if (form_asks(question, "website for the result"))
 				website = r->row;
 			else if (!read_answer(r, question, answer))
@@ -381,6 +397,8 @@ static const struct table *sheet_of(const struct book *b, const char *name)
 static void settle_unasked(struct form *f)
 {
 	if (f->found.mistakes == 0)
+		(void)!form_settle_meaning(f); /* it asks nothing, and so cannot fail */
+	if (f->found.mistakes == 0)
 		form_check_persons(f);
 	if (f->found.mistakes == 0)
 		form_settle(f);
@@ -404,6 +422,8 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 			fault_next(fault, "To get an empty form, run: kalpis form");
 		return ST_FORMAT;
 	}
+	if ((r.stated = arena_alloc(&f->plan.arena, LIMIT_CONTESTS, sizeof(*r.stated))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	read_election(&r);
 	/* The preset 7 of older forms gives way to later rules that the caller has asked for. */
 	if (format_number_includes_7(f->plan.counting_rules) && format_number_includes_8(asked))
@@ -412,6 +432,9 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)
 		form_read_rules(&r);
+	form_apply_stated(&r);
+	if (r.rules != NULL)
+		form_check_rules(f);
 	form_read_kinds(&r);
 	f->has_slate_rules = f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID ||
 	                     f->plan.counts_again;

@@ -11,6 +11,7 @@
 #ifndef KALPIS_OFFICER_FORM_H
 #define KALPIS_OFFICER_FORM_H
 
+#include "common/base/cli.h"
 #include "common/define/plan.h"   /* struct plan: an election definition in memory */
 #include "tally-server/officer/findings.h"
 
@@ -42,6 +43,18 @@ enum form_workflow {
 
 enum form_answer { FORM_UNSAID, FORM_NO, FORM_YES };
 
+/* The options of `tally-officer new` that settle what a form leaves in doubt. */
+struct form_options {
+	struct cli_list rules; /* "QUESTION=RULE" */
+	bool takes_last_row;   /* of a setting that is given twice */
+};
+
+/* A title or name, in the plan's arena, that means no more than the rules say. */
+struct form_confirmed {
+	const struct form_confirmed *next;
+	const char *text;
+};
+
 /* Too large for the stack: allocate it with form_new. */
 struct form {
 	struct plan plan;
@@ -65,7 +78,12 @@ struct form {
 	bool has_keys;           /* signing keys exist: trustees can only be renamed */
 	const struct form_origin *origins;   /* linked list, allocated in the plan's arena */
 	uint32_t contest_row[LIMIT_CONTESTS]; /* each contest's first row number in "Ballot" */
+	const struct form_options
+		*options; /* NULL unless the program has them; set it before reading */
+	const struct form_confirmed *confirmed;
+	bool needs_answer; /* it has an error that another workflow would ask about */
 	struct findings found;
+	bool is_warning[FINDINGS_NOTES]; /* of each note: something was ignored or assumed */
 };
 
 /* Allocates an empty form. Returns NULL if memory runs out. */
@@ -78,6 +96,9 @@ MUST_USE enum status form_read_bytes(struct form *f, const char *path, const voi
                                      size_t len, struct fault *fault);
 /* Prints the notes or the errors of a form that was read.  ST_FORMAT if it has errors. */
 MUST_USE enum status form_check(const struct form *f, const char *path, struct fault *fault);
+/* Print a translated warning: to standard error, or as part of a dialogue. */
+void form_print_warning(const char *text);
+void form_say_warning(const char *text);
 /* Fills in the names of the officials' public-key files ("trustee-1.card", ..., "registrar.card",
  * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);

@@ -13,6 +13,7 @@
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_prompts.h"
+#include "tally-server/officer/form/form_slate.h"
 #include "tally-server/officer/form/form_website.h"
 
 #include <stdio.h>
@@ -88,8 +89,9 @@ static struct form_list names_of(const struct form *f, struct plan_contest *c)
 	};
 }
 
-/* Asks how voters vote.  `seats` is 0 for a poll. */
-static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned int seats)
+/* Asks how voters vote.  `seats` is 0 for a poll.  If is_brief, they choose one name per seat. */
+static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned int seats,
+                              bool is_brief)
 {
 	const unsigned int count = (unsigned int)c->options + c->spares;
 	const struct form_list names = names_of(f, c);
@@ -103,18 +105,20 @@ static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned i
 	if (st == ST_OK)
 		st = require_names(f, c, &names);
 	if (st == ST_OK && c->ranked == NULL && seats > 1)
-		st = form_choose(&max, count - 1,
-		                 WORDS("How many of them may each voter choose in "
-		                       "\"%s\"? For %u, press Enter"),
-		                 c->title.in[0]);
+		st = form_choose_unless(is_brief, &max, count - 1,
+		                        WORDS("How many of them may each voter choose in "
+		                              "\"%s\"? For %u, press Enter"),
+		                        c->title.in[0]);
 	else if (st == ST_OK && c->ranked == NULL && count > 2)
-		st = talk_choose(&max, count - 1, "How many of them may each voter choose? If it is one, "
-		                 "press Enter");
+		st = form_choose_unless(is_brief, &max, count - 1,
+		                        WORDS("How many of them may each voter choose? If it is one, "
+		                              "press Enter"),
+		                        "");
 	c->max = max == 0 ? 1 : max;
 	return st;
 }
 
-static enum status ask_post(struct form *f, struct plan_contest *c)
+static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brief)
 {
 	const unsigned int count = (unsigned int)c->options + c->spares;
 	const struct form_list names = names_of(f, c);
@@ -128,7 +132,7 @@ static enum status ask_post(struct form *f, struct plan_contest *c)
 	c->max = MAX(MIN(seats, count), 1);
 	if (st != ST_OK || count <= seats)
 		return st == ST_OK && c->spares > 0 ? require_names(f, c, &names) : st;
-	if ((st = ask_voting(f, c, seats)) != ST_OK || c->ranked != NULL)
+	if ((st = ask_voting(f, c, seats, is_brief)) != ST_OK || c->ranked != NULL)
 		return st;
 	return form_ask_majority(c, NEEDED_MOST);
 }
@@ -137,6 +141,34 @@ static void forget_ids(struct plan_contest *c)
 {
 	for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
 		c->option[i].id[0] = '\0';
+}
+
+/* Returns what follows "3. " or "3) " in the third name, or NULL. */
+static const char *after_number(const struct plan_contest *c, unsigned int index)
+{
+	const char *name = c->option[index].name.in[0];
+	char *end;
+
+	if (strtoul(name, &end, 10) != index + 1 || (*end != '.' && *end != ')') || end[1] != ' ')
+		return NULL;
+	return end + 1 + strspn(end + 1, " ");
+}
+
+/* Removes the numbers of a pasted list, unless only they tell two names apart. */
+static void drop_numbers(struct plan_contest *c)
+{
+	for (unsigned int i = 0; i < c->options; i++) {
+		if (after_number(c, i) == NULL)
+			return;
+		for (unsigned int k = 0; k < i; k++)
+			if (fold_is_same(after_number(c, i), after_number(c, k)))
+				return;
+	}
+	if (c->options < 2)
+		return;
+	for (unsigned int i = 0; i < c->options; i++)
+		c->option[i].name = (struct manifest_text){ .in[0] = after_number(c, i) };
+	talk_say(TALK_PLAIN, "The numbers before the names were removed.");
 }
 
 /* The answer that Enter gives, and that the prompt shows. */
@@ -152,25 +184,29 @@ static enum plan_kind suggest_kind(const struct form *f, const struct plan_conte
 /* Asks what kind of question it is, and then how it is decided. */
 static enum status ask_rules(struct form *f, struct plan_contest *c)
 {
+	const bool is_brief = f->workflow == FORM_NETWORK && c->kind == PLAN_UNSAID;
 	enum plan_kind kind = suggest_kind(f, c);
 	enum status st = ST_OK;
 
 	if (c->options + c->spares < 2)
 		kind = PLAN_POST;
-	else if ((st = form_ask_kind(&kind, c)) != ST_OK)
+	else if ((st = form_ask_kind(&kind, c, is_brief && form_is_plain_motion(c))) != ST_OK)
 		return st;
 	if (kind != PLAN_POLL || c->kind == PLAN_POST || c->kind == PLAN_MOTION) {
-		c->rules.seats = 0;
+		c->rules.seats = c->rules.min_votes = 0;
 		c->rules.has_needed = false;
 		c->rules.needed = NEEDED_MOST;
 		c->rules.needed_of = BASE_VOTES;
 	}
 	c->kind = kind;
 	c->ranked = NULL;
+	c->rules.reopen = 0;
 	forget_ids(c);
-	return kind == PLAN_MOTION ? form_ask_motion(c) :
-	       kind == PLAN_POST   ? ask_post(f, c) :
-	                             ask_voting(f, c, 0);
+	if (kind == PLAN_POST)
+		drop_numbers(c);
+	return kind == PLAN_MOTION ? form_ask_motion(c, is_brief) :
+	       kind == PLAN_POST   ? ask_post(f, c, is_brief) :
+	                             ask_voting(f, c, 0, false);
 }
 
 static enum status ask_contest(struct form *f, struct plan_contest *c)
@@ -179,13 +215,14 @@ static enum status ask_contest(struct form *f, struct plan_contest *c)
 	unsigned int count = 0;
 	enum status st = form_ask_list(f, &count, &names);
 
+	c->rules.reopen = 0; /* form_settle_meaning asks again */
 	if (c->kind != PLAN_MOTION)
 		forget_ids(c); /* they are derived from the names again */
 	if (st != ST_OK || (count == 0 && names.may_keep))
 		return st == ST_OK ? form_correct_list(f, c->options, &names) : st;
 	c->may_be_equal = c->is_uncontested = false;
 	split_placeholders(c, count);
-	return f->workflow == FORM_SCRIPTED && c->kind == PLAN_UNSAID ? ask_voting(f, c, 0) :
+	return f->workflow == FORM_SCRIPTED && c->kind == PLAN_UNSAID ? ask_voting(f, c, 0, false) :
 	                                                                ask_rules(f, c);
 }
 

@@ -68,9 +68,8 @@ MUST_USE enum status form_try_key(struct refusal *why, const struct form *f);
 /* Like form_try, but on success *out is the manifest with the temporary keys. The caller frees
  * it. */
 MUST_USE enum status form_compile(struct manifest **out, const struct form *f, struct fault *fault);
-/* Like form_try and form_compile, for the JSON text of a definition. It must use the names that
+/* Like form_compile, for the JSON text of a definition. It must use the names that
  * form_complete gives to the public-key files. */
-MUST_USE enum status form_try_text(const char *definition, size_t len, struct fault *fault);
 MUST_USE enum status form_compile_text(struct manifest **out, const char *definition, size_t len,
                                        struct fault *fault);
 

@@ -6,6 +6,7 @@
 
 #include "tally-server/officer/register/remarks.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -16,6 +17,7 @@ static void read_district(struct form_reading *r, const char *text, unsigned int
 
 	form_word(folded, text);
 	if (folded[0] == '\0' || strcmp(folded, "all") == 0) {
+		form_warn_of_brackets(r, text);
 		r->everywhere |= 1ULL << contest;
 		return;
 	}
@@ -33,6 +35,34 @@ static void read_district(struct form_reading *r, const char *text, unsigned int
 	}
 }
 
+/* Copies the part of the text that is inside of brackets, with them, or else the rest. */
+static void copy_part(char out[static FOLD_BYTES], const char *text, bool is_inside)
+{
+	unsigned int depth = 0;
+	size_t len = 0;
+
+	for (; *text != '\0' && len + 1 < FOLD_BYTES; text++) {
+		depth += *text == '(' || *text == '[';
+		if ((depth > 0) == is_inside)
+			out[len++] = *text;
+		depth -= depth > 0 && (*text == ')' || *text == ']');
+	}
+	out[len] = '\0';
+}
+
+/* Reads the brackets beside a keyword as a rule.  `subject` is what the column is about. */
+static void read_brackets(struct form_reading *r, const char *subject, const char *text,
+                          const struct plan_contest *c)
+{
+	char inside[FOLD_BYTES], all[2 * FOLD_BYTES];
+	struct written_rule rule;
+
+	copy_part(inside, text, true);
+	(void)snprintf(all, sizeof(all), "%s%s", subject, inside);
+	if (inside[0] != '\0')
+		(void)form_state(&rule, r, c, all, RULE_OF_QUESTION | 1U << RULE_PART_ROLE);
+}
+
 /* Parses the column "Choose". "2" lets voters choose two names, "in order" makes the contest
  * ranked, and "in order, 2" elects two. In a ranked contest, "compared" selects pairwise
  * comparison, and "equal" also allows equal ranks. A rule's name, such as "meek", selects that
@@ -41,8 +71,10 @@ static void read_choice(struct form_reading *r, const char *text, struct plan_co
 {
 	char part[FOLD_BYTES], word[FOLD_BYTES];
 	const struct count_rule *named = NULL;
-	const char *rest = text;
+	char keywords[FOLD_BYTES];
+	const char *rest = keywords;
 
+	copy_part(keywords, text, false);
 	form_word(word, form_next(part, &rest) == NULL ? "" : part);
 	c->ranked = plan_default_rule(strcmp(word, FORM_ORDER) == 0, false);
 	if (c->ranked == NULL)
@@ -57,6 +89,10 @@ static void read_choice(struct form_reading *r, const char *text, struct plan_co
 		else
 			form_keep_number(r, &c->max, part, PLAN_RANKED_MAX - 1);
 	}
+	if (c->ranked != NULL && c->max > 0)
+		form_state_part(r, c, RULE_PART_SEATS, c->max);
+	if (c->ranked != NULL)
+		read_brackets(r, "", text, c);
 	if (named != NULL && plan_is_compared(c) && named->encoding != ENCODING_PAIRS)
 		form_mistake(r, "\"%s\" does not compare names in pairs: name only one method",
 		             named->name);
@@ -69,6 +105,7 @@ static void read_ballot_cell(struct form_reading *r, const char *head, const cha
                              struct plan_contest *c, struct plan_option *o, bool is_first)
 {
 	uint16_t language = form_language_of(&r->f->plan, head);
+	char keyword[FOLD_BYTES];
 	bool is_blank;
 
 	if (text[0] == '\0')
@@ -84,7 +121,9 @@ static void read_ballot_cell(struct form_reading *r, const char *head, const cha
 	else if (form_asks(head, "choose"))
 		read_choice(r, text, c);
 	else if (form_asks(head, "blank vote")) {
-		form_keep_yes(r, &is_blank, text);
+		copy_part(keyword, text, false);
+		form_keep_yes(r, &is_blank, keyword);
+		read_brackets(r, "blank votes ", text, c);
 		c->has_no_blank = !is_blank;
 	}
 }

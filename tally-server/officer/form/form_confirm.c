@@ -15,6 +15,7 @@
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_slate.h"
+#include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -330,8 +331,15 @@ struct entered {
 static enum status settle(struct form *f, struct entered *e)
 {
 	struct plan *p = &f->plan;
-	const enum status st = f->is_settled ? ST_OK : form_ask_slate(f);
+	const size_t known = f->found.notes;
+	enum status st = f->is_settled ? ST_OK : form_settle_meaning(f);
 
+	for (size_t i = known; i < f->found.notes; i++)
+		talk_say(TALK_WAIT, "%s", f->found.note[i]);
+	f->found.notes = known;
+	memset(f->is_warning + known, 0, FINDINGS_NOTES - known);
+	if (st == ST_OK && !f->is_settled)
+		st = form_ask_slate(f);
 	e->notes = f->found.notes;
 	if (st != ST_OK || f->is_settled)
 		return st;
@@ -465,6 +473,8 @@ enum status form_confirm(struct form *f, bool *is_right)
 
 		is_valid = f->found.mistakes == 0 && form_compile(&m, f, &fault) == ST_OK;
 		is_future = say_all(&l, f, m);
+		if (m != NULL)
+			lookalikes_report(m, form_say_warning);
 		manifest_free(m);
 		say_findings(&f->found, entered->notes);
 		if (!is_future)

@@ -9,22 +9,35 @@
 #include "common/define/names.h"
 #include "common/prompt/answer.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_prompts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
-                        const char *title)
+enum status form_choose_unless(bool is_skipped, unsigned int *chosen, unsigned int count,
+                               const char *format, const char *title)
 {
-	char question[2 * TALK_LINE];
-	unsigned int typed;
+	char question[2 * TALK_LINE], line[TALK_LINE];
+	unsigned long saved = 0;
+	unsigned int typed = 0;
 	enum status st;
 
 	(void)snprintf(question, sizeof(question), talk_word(format), title, *chosen);
-	if ((st = talk_choose(&typed, count, question)) == ST_OK && typed > 0)
+	if (!is_skipped)
+		st = talk_choose(&typed, count, question);
+	else if ((st = form_ask_line(line, ASK_SKIPPED, question)) == ST_OK &&
+	         talk_number(&saved, line, "") && saved <= count)
+		typed = (unsigned int)saved;
+	if (st == ST_OK && typed > 0)
 		*chosen = typed;
 	return st;
+}
+
+enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
+                        const char *title)
+{
+	return form_choose_unless(false, chosen, count, format, title);
 }
 
 /* --- kinds ------------------------------------------------------------------------------------ */
@@ -34,20 +47,22 @@ static bool may_be_motion(const struct plan_contest *c)
 	return c->options >= 2 && c->options <= 3 && c->spares == 0;
 }
 
-enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c)
+enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c, bool is_skipped)
 {
 	unsigned int chosen;
 	enum status st;
 
-	talk_say(TALK_LIST, "1  A post: people are elected");
-	talk_say(TALK_LIST, "2  A motion: it is carried or not");
-	talk_say(TALK_LIST, "3  A poll: any other question");
+	if (!is_skipped) {
+		talk_say(TALK_LIST, "1  A post: people are elected");
+		talk_say(TALK_LIST, "2  A motion: it is carried or not");
+		talk_say(TALK_LIST, "3  A poll: any other question");
+	}
 	for (;;) {
 		chosen = *kind == PLAN_MOTION && !may_be_motion(c) ? PLAN_POLL : *kind;
-		st = form_choose(&chosen, PLAN_POLL,
-		                 WORDS("Is \"%s\" a post, a motion or a poll? Type its "
-		                       "number, or press Enter for %u"),
-		                 c->title.in[0]);
+		st = form_choose_unless(is_skipped, &chosen, PLAN_POLL,
+		                        WORDS("Is \"%s\" a post, a motion or a poll? Type its "
+		                              "number, or press Enter for %u"),
+		                        c->title.in[0]);
 		if (st != ST_OK || chosen != PLAN_MOTION || may_be_motion(c))
 			break;
 		talk_say(TALK_WAIT, "A motion has one answer in favour, one against, and perhaps one to "
@@ -67,29 +82,32 @@ static unsigned int suggest(const struct plan_contest *c, const char *answer, un
 
 		if (i != taken && strcmp(word, answer) == 0)
 			return i;
-		unknown = i != taken && word[0] == '\0' ? i : unknown;
+		if (i != taken && word[0] == '\0' &&
+		    answer_name_meaning(c->option[i - 1].name.in[0]) != ANSWER_NAME_ABSTAINS)
+			unknown = i;
 	}
 	return unknown > 0 ? unknown : taken == 1 ? 2 : 1;
 }
 
-static enum status ask_answers(struct plan_contest *c)
+static enum status ask_answers(struct plan_contest *c, bool is_skipped)
 {
 	unsigned int yes = suggest(c, "yes", 0), no;
 	enum status st;
 
-	for (unsigned int i = 0; i < c->options; i++)
+	for (unsigned int i = 0; !is_skipped && i < c->options; i++)
 		talk_say(TALK_LIST, "%u  %s", i + 1, c->option[i].name.in[0]);
-	st = form_choose(&yes, c->options,
-	                 WORDS("Which answer is in favour of \"%s\"? Type its number, "
-	                       "or press Enter for %u"),
-	                 c->title.in[0]);
+	st = form_choose_unless(is_skipped, &yes, c->options,
+	                        WORDS("Which answer is in favour of \"%s\"? Type its number, "
+	                              "or press Enter for %u"),
+	                        c->title.in[0]);
 	do {
 		no = suggest(c, "no", yes);
 		if (st == ST_OK && c->options > 2)
-			st = form_choose(&no, c->options,
-			                 WORDS("Which answer is against \"%s\"? The third "
-			                       "one is an abstention. Type its number, or press Enter for %u"),
-			                 c->title.in[0]);
+			st = form_choose_unless(
+				is_skipped, &no, c->options,
+				WORDS("Which answer is against \"%s\"? The third "
+			          "one is an abstention. Type its number, or press Enter for %u"),
+				c->title.in[0]);
 	} while (st == ST_OK && no == yes);
 	c->ranked = NULL;
 	c->may_be_equal = false;
@@ -97,9 +115,9 @@ static enum status ask_answers(struct plan_contest *c)
 	return st;
 }
 
-enum status form_ask_motion(struct plan_contest *c)
+enum status form_ask_motion(struct plan_contest *c, bool is_brief)
 {
-	const enum status st = ask_answers(c);
+	const enum status st = ask_answers(c, is_brief && form_is_plain_motion(c));
 
 	return st == ST_OK ? form_ask_majority(c, NEEDED_HALF) : st;
 }
@@ -117,11 +135,11 @@ enum status form_ask_unsaid(struct form *f)
 		    (seems_post && !may_be_motion(c)))
 			continue;
 		/* Confirming what the words suggest leaves the file's answers and rules as they are. */
-		if ((st = form_ask_kind(&kind, c)) != ST_OK || (kind == PLAN_POST) == seems_post)
+		if ((st = form_ask_kind(&kind, c, false)) != ST_OK || (kind == PLAN_POST) == seems_post)
 			continue;
 		c->kind = kind;
 		if (kind == PLAN_MOTION)
-			st = c->rules.has_needed ? ask_answers(c) : form_ask_motion(c);
+			st = c->rules.has_needed ? ask_answers(c, false) : form_ask_motion(c, false);
 	}
 	return st;
 }

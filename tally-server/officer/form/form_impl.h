@@ -5,11 +5,25 @@
 #define KALPIS_OFFICER_FORM_IMPL_H
 
 #include "common/text/fold.h"
+#include "tally-server/officer/form/rule_reader.h"
 #include "tally-server/officer/form/form.h"
 
 /* The date, the opening and closing times, and the UTC offset, as they were typed. */
 struct form_hours {
 	char day[FORM_MOMENT], opens[FORM_MOMENT], closes[FORM_MOMENT], ahead[FORM_MOMENT];
+};
+
+struct form_place {
+	const char *sheet, *text; /* borrowed from the workbook */
+	char cell[TABLE_PLACE_BYTES];
+	uint32_t row;
+};
+
+/* What has been stated about a question, and where. */
+struct form_stated {
+	struct written_rule rule;
+	struct form_place at[RULE_PARTS];
+	bool abstains[LIMIT_OPTIONS]; /* the options that are marked so */
 };
 
 struct form_reading {
@@ -22,9 +36,10 @@ struct form_reading {
 	uint64_t everywhere;                         /* bit mask of the contests open to all voters */
 	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in "Ballot" */
 	struct form_answers {
-		uint16_t yes, abstain; /* the marked options, from 1 */
-		size_t row;            /* of the keyword "motion" */
+		uint16_t yes; /* the marked option, from 1 */
+		size_t row;   /* of the keyword "motion" */
 	} motion[LIMIT_CONTESTS];
+	struct form_stated *stated;                  /* one for each contest */
 	unsigned int kind;                           /* the column "Post or motion" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
 	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
@@ -60,6 +75,10 @@ void form_word(char out[static FOLD_BYTES], const char *text);
 /* Records an error for the current cell. */
 __attribute__((format(printf, 2, 3)))
 void form_mistake(const struct form_reading *r, const char *format, ...);
+/* Records a note that is a warning.  The format is translated here. */
+__attribute__((format(printf, 2, 3))) void form_warn(struct form *f, const char *format, ...);
+/* form_word ignores brackets, so call this for a cell that was read as a keyword. */
+void form_warn_of_brackets(const struct form_reading *r, const char *text);
 /* Records that the spreadsheet has turned the current cell into the date `text`. */
 void form_refuse_date(const struct form_reading *r, const char *text);
 /* Records an error for each cell of the sheet that is partly crossed out. */
@@ -90,12 +109,47 @@ bool form_has_heading(const struct table *t, const char *word, size_t *row);
 /* Returns the index of the column with this heading, or TABLE_COLUMNS_MAX if there is none. */
 unsigned int form_column_of(const struct table *t, size_t heading, const char *word);
 
+/* --- form_stated.c --------------------------------------------------------------------------- */
+
+/* Reads `text`, from the current cell, as a rule of c with the `allowed` parts.  Records an error
+ * if it conflicts with another cell.  Returns false if it is unreadable, which is also an error. */
+bool form_state(struct written_rule *out, struct form_reading *r, const struct plan_contest *c,
+                const char *text, unsigned int allowed);
+/* The same, for a number that the caller has read from the cell. */
+void form_state_part(struct form_reading *r, const struct plan_contest *c, enum rule_part part,
+                     uint32_t value);
+/* Adds the rules of --rule, and sets those of all contests. */
+void form_apply_stated(struct form_reading *r);
+/* The parts that --rule states for the contest, as a bit mask. */
+unsigned int form_given_parts(const struct form *f, const struct plan_contest *c);
+/* Records an error if this earlier row has another value in the current column. */
+void form_check_repeat(const struct form_reading *r, size_t earlier);
+void form_warn_of_remark(const struct form_reading *r, const char *remark);
+/* These record a translated error, with the option that settles it.  cell may be NULL. */
+void form_refuse(struct form *f, uint32_t row, const char *cell, const char *what,
+                 const char *option);
+void form_refuse_rule(struct form *f, const struct plan_contest *c, uint32_t row, const char *cell,
+                      const char *what);
+void form_refuse_cell(const struct form_reading *r, const struct plan_contest *c, const char *what);
+
+/* --- form_meaning.c -------------------------------------------------------------------------- */
+
+/* Settles the answers that are no person, and the titles that contradict the rules.  It may remove
+ * options.  Returns ST_DENIED if the user aborts; a scripted workflow is never asked. */
+MUST_USE enum status form_settle_meaning(struct form *f);
+/* Replaces an abstention with the blank vote, and notes that. */
+void form_make_blank(struct form *f, struct plan_contest *c, uint16_t option);
+/* Records that this very string, a title or a name, is not to be asked about. */
+void form_confirm_text(struct form *f, const char *text);
+
+/* --- the sheets ------------------------------------------------------------------------------ */
+
 /* Reads the sheet "Ballot" (form_ballot.c). */
 void form_read_ballot(struct form_reading *r);
 
 /* Both are in form_kinds.c.  The first reads the columns "Post or motion" and "Same person as" of
  * the current row, whose option is the last of c if has_option is set.  The second completes the
- * motions, after the sheet "Rules". */
+ * motions and abstentions, after the sheet "Rules". */
 void form_read_kind(struct form_reading *r, size_t heading, struct plan_contest *c,
                     bool has_option);
 void form_read_kinds(struct form_reading *r);
@@ -104,7 +158,9 @@ void form_read_kinds(struct form_reading *r);
  * from the current row. form_read_rules reads the sheet "Rules". Both are in form_rules.c. */
 void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_contest *c);
 void form_read_rules(struct form_reading *r);
-/* Notes seats that must stay vacant, and names that seem meant to leave one vacant. */
+/* Reports incomplete or inapplicable rules.  Call form_apply_stated first. */
+void form_check_rules(struct form *f);
+/* Notes seats that must stay vacant. */
 void form_note_vacancies(struct form *f);
 
 /* Reads the current row if it is about remote voting; otherwise returns false (form_remote.c). */
@@ -122,10 +178,15 @@ void form_warn_of_few_trustees(const struct form *f);
  * Enter keeps that number. */
 MUST_USE enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
                                  const char *title);
+/* Like form_choose.  If is_skipped, it only takes a saved answer; the summary can change it. */
+MUST_USE enum status form_choose_unless(bool is_skipped, unsigned int *chosen, unsigned int count,
+                                        const char *format, const char *title);
 /* Asks what a question is.  *kind is the answer that Enter gives. */
-MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c);
-/* Makes the contest a motion, with the answers and the majority that the user names. */
-MUST_USE enum status form_ask_motion(struct plan_contest *c);
+MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c,
+                                   bool is_skipped);
+/* Makes the contest a motion, with the answers and the majority that the user names.  If is_brief,
+ * plain answers are not asked about. */
+MUST_USE enum status form_ask_motion(struct plan_contest *c, bool is_brief);
 /* Asks for the majority, and whether abstentions count (form_majority.c). */
 MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual);
 /* Asks for one of the contests, from 1; 0 if none is chosen (form_majority.c). */

@@ -4,56 +4,55 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/define/names.h"
-#include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
 
-/* Reads what may follow the kind, as in "motion, two thirds, all ballots". */
-static void read_majority(const struct form_reading *r, uint16_t contest, const char *rest)
+static void read_role(const struct form_reading *r, struct plan_contest *c, uint16_t option,
+                      enum rule_role role)
 {
-	char part[FOLD_BYTES];
-	struct fault fault;
-
-	for (unsigned int i = 0; form_next(part, &rest) != NULL; i++)
-		if (form_set_rule(r->f, contest, i == 0 ? "majority" : "majority_of", part, &fault) !=
-		    ST_OK)
-			form_mistake(r, "%s", fault.what);
+	switch (role) {
+	case RULE_ROLE_UNSAID:
+		break;
+	case RULE_ROLE_CANDIDATE:
+		form_confirm_text(r->f, c->option[option].name.in[0]);
+		break;
+	case RULE_ROLE_ABSTAINS:
+		r->stated[c - r->f->plan.contest].abstains[option] = true;
+		break;
+	case RULE_ROLE_REOPENS:
+		if (c->rules.reopen > 0)
+			form_mistake(r, "only one option can re-open nominations");
+		form_make_reopen(&r->f->plan, c, option);
+		break;
+	}
 }
 
-/* `option` is that of the current row, from 1, or 0. */
+/* Reads a cell such as "motion, two thirds" or "abstention".  `option` is that of the current row,
+ * from 1, or 0. */
 static void read_kind(struct form_reading *r, struct plan_contest *c, uint16_t option)
 {
-	const uint16_t index = (uint16_t)(c - r->f->plan.contest);
-	const char *rest = table_text(r->t, r->row, r->column);
-	struct form_answers *answers = &r->motion[index];
-	char part[FOLD_BYTES], word[FOLD_BYTES];
-	enum plan_kind kind;
+	struct form_answers *answers = &r->motion[c - r->f->plan.contest];
+	struct written_rule rule;
+	struct fault fault;
 
-	if (form_next(part, &rest) == NULL)
+	if (table_text(r->t, r->row, r->column)[0] == '\0' ||
+	    !form_state(&rule, r, c, form_cell_text(r), RULE_OF_QUESTION | 1U << RULE_PART_ROLE))
 		return;
-	form_word(word, part);
-	if (strcmp(word, "abstention") == 0) {
-		answers->abstain = option;
-		return;
+	if (!rule_has(&rule, RULE_PART_KIND) && !rule_has(&rule, RULE_PART_ROLE) &&
+	    (rule.parts != 0 || rule.remark[0] == '\0') && c->kind == PLAN_UNSAID) {
+		(void)fault_set(&fault, ST_FORMAT,
+		                "\"%s\": write post, motion or poll, and only one of them for each "
+		                "question",
+		                table_text(r->t, r->row, r->column));
+		form_refuse_cell(r, c, fault.what);
 	}
-	kind = strcmp(word, "post") == 0   ? PLAN_POST :
-	       strcmp(word, "motion") == 0 ? PLAN_MOTION :
-	       strcmp(word, "poll") == 0   ? PLAN_POLL :
-	                                     PLAN_UNSAID;
-	if (kind == PLAN_UNSAID || (c->kind != PLAN_UNSAID && c->kind != kind)) {
-		form_mistake(r,
-		             "\"%s\": write post, motion or poll, and only one of them for each "
-		             "question",
-		             part);
-		return;
+	if (option > 0)
+		read_role(r, c, option - 1, (enum rule_role)rule.value[RULE_PART_ROLE]);
+	if (rule_has(&rule, RULE_PART_KIND) && c->kind == PLAN_UNSAID) {
+		*answers = (struct form_answers){ option, r->row };
+		c->kind = (enum plan_kind)rule.value[RULE_PART_KIND];
 	}
-	if (c->kind == PLAN_UNSAID) {
-		answers->yes = option;
-		answers->row = r->row;
-	}
-	c->kind = kind;
-	read_majority(r, index, rest);
 }
 
 static void read_same_person(const struct form_reading *r, struct plan_contest *c)
@@ -96,10 +95,12 @@ static bool is_word_for(const struct plan_contest *c, uint16_t option, const cha
 static void complete_motion(const struct form_reading *r, struct plan_contest *c,
                             const struct form_answers *marked)
 {
+	const bool *abstains = r->stated[c - r->f->plan.contest].abstains;
 	uint16_t no = 0, against = 0;
 
 	for (uint16_t i = 0; i < c->options; i++)
-		if (i + 1 != marked->yes && i + 1 != marked->abstain && !is_word_for(c, i, "abstain")) {
+		if (i + 1 != marked->yes && !abstains[i] &&
+		    answer_name_meaning(c->option[i].name.in[0]) != ANSWER_NAME_ABSTAINS) {
 			no = i;
 			against++;
 		}
@@ -125,8 +126,15 @@ void form_read_kinds(struct form_reading *r)
 	r->t = r->ballot;
 	r->column = r->kind;
 	for (uint16_t i = 0; r->f->found.mistakes == 0 && i < r->f->plan.contests; i++) {
+		struct plan_contest *c = &r->f->plan.contest[i];
+
+		if (r->motion[i].row == 0) /* if --rule makes it a motion, the first answer is in favour */
+			r->motion[i] = (struct form_answers){ c->options > 0, r->contest_row[i] };
 		r->row = r->motion[i].row;
-		if (r->f->plan.contest[i].kind == PLAN_MOTION)
-			complete_motion(r, &r->f->plan.contest[i], &r->motion[i]);
+		if (c->kind == PLAN_MOTION)
+			complete_motion(r, c, &r->motion[i]);
+		for (uint16_t k = c->options; c->kind != PLAN_MOTION && k-- > 0;)
+			if (r->stated[i].abstains[k])
+				form_make_blank(r->f, c, k);
 	}
 }

@@ -1,6 +1,6 @@
 /*
  * form_majority.c: the rules that decide who wins a question: majority, quorum, seats and ties.
- * The sheet "Rules", online.ini and the terminal use the same words for their values.
+ * They are set at the terminal, and in online.ini.
  */
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/form/form_impl.h"
@@ -8,74 +8,35 @@
 #include "common/define/consequence.h"
 #include "common/define/rule_words.h"
 #include "common/prompt/answer.h"
-#include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
 #include <string.h>
 
 /* --- values ---------------------------------------------------------------------------------- */
 
+/* An item of a menu. */
 struct value {
-	const char *word;      /* recognised in every language; NULL ends a table */
-	const char *aliases;   /* other spellings, normalised by fold_words and separated by '|' */
+	const char *word; /* NULL ends a table */
 	unsigned int meaning;
 };
 
-static const struct value MAJORITIES[] = {
-	{ WORDS("most votes"), "|most|plurality|", NEEDED_MOST },
-	{ WORDS("more than half"), "|half|", NEEDED_HALF },
-	{ WORDS("two thirds"), "|2 3|", NEEDED_TWO_THIRDS },
-	{ WORDS("three quarters"), "|3 4|75|", NEEDED_THREE_QUARTERS },
-	{ NULL, NULL, 0 }
-};
+static const struct value MAJORITIES[] = { { WORDS("most votes"), NEEDED_MOST },
+	                                       { WORDS("more than half"), NEEDED_HALF },
+	                                       { WORDS("two thirds"), NEEDED_TWO_THIRDS },
+	                                       { WORDS("three quarters"), NEEDED_THREE_QUARTERS },
+	                                       { NULL, 0 } };
 
-static const struct value BASES[] = {
-	{ WORDS("votes cast"), "|votes|", BASE_VOTES },
-	{ WORDS("all ballots"), "|ballots|", BASE_BALLOTS },
-	{ WORDS("all members"), "|members|roll|", BASE_ROLL },
-	{ NULL, NULL, 0 }
-};
+static const struct value BASES[] = { { WORDS("votes cast"), BASE_VOTES },
+	                                  { WORDS("all ballots"), BASE_BALLOTS },
+	                                  { WORDS("all members"), BASE_ROLL },
+	                                  { NULL, 0 } };
 
-static const struct value TIES[] = {
-	{ WORDS("another vote"), "|again|", false },
-	{ WORDS("drawing lots"), "|lot|lots|by lot|", true },
-	{ NULL, NULL, 0 }
-};
-
-static bool is_value(const struct value *v, const char *text)
-{
-	char typed[FOLD_BYTES], word[FOLD_BYTES + 2];
-	const char *language;
-
-	fold_words(typed, text);
-	for (size_t i = 0; (language = words_language(i)) != NULL; i++) {
-		fold_words(word, words_in(language, v->word));
-		if (strcmp(word, typed) == 0)
-			return true;
-	}
-	(void)snprintf(word, sizeof(word), "|%s|", typed);
-	return strstr(v->aliases, word) != NULL;
-}
-
-static enum status read_value(unsigned int *out, const struct value *values, const char *text,
-                              struct fault *fault)
-{
-	char all[FAULT_TEXT_BYTES];
-	size_t len = 0;
-
-	(void)words_start();   /* without catalogues only the English words are recognised */
-	for (const struct value *v = values; v->word != NULL; v++) {
-		if (is_value(v, text)) {
-			*out = v->meaning;
-			return ST_OK;
-		}
-		len += (size_t)snprintf(all + len, sizeof(all) - len, "%s\"%s\"", len > 0 ? ", " : "",
-		                        fault_word(v->word));
-	}
-	return fault_set(fault, ST_FORMAT, "\"%s\" is not one of %s", text, all);
-}
+static const struct value TIES[] = { { WORDS("another vote"), false },
+	                                 { WORDS("drawing lots"), true },
+	                                 { NULL, 0 } };
 
 static enum status read_count(unsigned int *out, const char *text, unsigned int max,
                               struct fault *fault)
@@ -137,6 +98,38 @@ static void store(struct plan_rules *r, enum rule rule, unsigned int value)
 	}
 }
 
+static void say_remark(const struct written_rule *rule)
+{
+	talk_say(TALK_WAIT, "\"%s\" was taken for a remark, and changes nothing.", rule->remark);
+}
+
+/* Reads a rule that is given in words, and checks it together with the majority that is set. */
+static enum status set_words(struct plan_contest *c, enum rule which, const char *text,
+                             struct fault *fault)
+{
+	struct written_rule rule;
+	struct quorum_share share;
+
+	if (rule_read(&rule, text, which == TIE ? 1U << RULE_PART_TIE : RULE_OF_MAJORITY, fault) !=
+	    ST_OK)
+		return ST_FORMAT;
+	if (rule.parts == 0 || (which == MAJORITY_OF && rule.parts != 1U << RULE_PART_BASE))
+		return fault_set(fault, ST_FORMAT, "\"%s\" was not understood", text);
+	if (rule_needed(&share, &rule) == NEEDED_OTHER && rule.doubt == RULE_CLEAR)
+		return fault_set(fault, ST_FORMAT, "for the majority \"%s\", describe the ballot in a form",
+		                 text);
+	if (which == MAJORITY_OF && c->rules.needed_of != BASE_VOTES &&
+	    c->rules.needed_of != rule.value[RULE_PART_BASE])
+		return fault_set(fault, ST_FORMAT, "\"%s\" conflicts with the value of \"majority\"", text);
+	if (rule.remark[0] != '\0')
+		say_remark(&rule);
+	if (which == MAJORITY_OF && c->rules.needed != NEEDED_MOST) {
+		rule_apply(&c->rules, &rule);
+		return ST_OK;
+	}
+	return form_apply_rule(c, &rule, fault);
+}
+
 enum status form_set_rule(struct form *f, uint16_t contest, const char *key, const char *value,
                           struct fault *fault)
 {
@@ -153,15 +146,11 @@ enum status form_set_rule(struct form *f, uint16_t contest, const char *key, con
 		return ST_OK;
 	if (c->ranked != NULL && rule != SEATS)
 		return fault_set(fault, ST_FORMAT, "this rule cannot be used for a ranked question");
-	st = RULE[rule].values != NULL ? read_value(&read, RULE[rule].values, value, fault) :
-	     read_count(&read, value, RULE[rule].max, fault);
-	if (st != ST_OK)
-		return st;
-	if (rule == MAJORITY_OF && c->rules.needed == NEEDED_MOST)
-		return fault_set(fault, ST_FORMAT, "first name the majority, such as \"%s\"",
-		                 fault_word(MAJORITIES[NEEDED_TWO_THIRDS].word));
-	store(&c->rules, rule, read);
-	return ST_OK;
+	if (RULE[rule].values != NULL)
+		return set_words(c, rule, value, fault);
+	if ((st = read_count(&read, value, RULE[rule].max, fault)) == ST_OK)
+		store(&c->rules, rule, read);
+	return st;
 }
 
 /* --- at the terminal ------------------------------------------------------------------------- */
@@ -198,20 +187,53 @@ static enum status ask_value(struct plan_rules *r, enum rule rule)
 	return st;
 }
 
+/* Reads a number of the menu, or a rule in words. */
+static enum status read_majority(struct written_rule *out, struct plan_contest *c, const char *line,
+                                 struct fault *fault)
+{
+	unsigned long number = 0;
+
+	*out = (struct written_rule){ .parts = 0 };
+	if (strchr(line, '%') == NULL && talk_number(&number, line, "")) {
+		if (number == 0 || number > NEEDED_OTHER)
+			return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", line,
+			                 (unsigned int)NEEDED_OTHER);
+		store(&c->rules, MAJORITY, MAJORITIES[number - 1].meaning);
+		return ST_OK;
+	}
+	if (rule_read(out, line, RULE_OF_MAJORITY, fault) != ST_OK)
+		return ST_FORMAT;
+	if (!rule_has(out, RULE_PART_SHARE))
+		return fault_set(fault, ST_FORMAT, "first name the majority, such as \"%s\"",
+		                 fault_word(MAJORITIES[NEEDED_TWO_THIRDS].word));
+	return form_apply_rule(c, out, fault);
+}
+
 enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
 {
-	unsigned int count = 0, chosen = (unsigned int)usual + 1;
+	struct written_rule rule = { .parts = 0 };
 	bool do_abstentions_count = false;
+	char line[TALK_LINE];
+	struct fault fault;
 	enum status st;
 
-	for (; MAJORITIES[count].word != NULL; count++)
-		talk_say(TALK_LIST, "%u  %s", count + 1, talk_word(MAJORITIES[count].word));
-	st = form_choose(&chosen, count,
-	                 WORDS("Which majority does \"%s\" need? Type its number, or "
-	                       "press Enter for %u"),
-	                 c->title.in[0]);
-	store(&c->rules, MAJORITY, MAJORITIES[chosen - 1].meaning);
-	if (st == ST_OK && c->rules.needed != NEEDED_MOST)
+	for (unsigned int i = 0; MAJORITIES[i].word != NULL; i++)
+		talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(MAJORITIES[i].word));
+	talk_say(TALK_LIST, "Or type your rule, such as: 3/5 of all members");
+	store(&c->rules, MAJORITY, usual);
+	while ((st = talk_ask(line,
+	                      "Which majority does \"%s\" need? Type its number, or "
+	                      "press Enter for %u",
+	                      c->title.in[0], usual + 1U)) == ST_OK &&
+	       line[0] != '\0' && read_majority(&rule, c, line, &fault) != ST_OK) {
+		talk_fault(&fault);
+		rule = (struct written_rule){ .parts = 0 };
+	}
+	if (st == ST_OK && rule.remark[0] != '\0')
+		say_remark(&rule);
+	if (st != ST_OK || rule_has(&rule, RULE_PART_BASE))
+		return st;
+	if (c->rules.needed != NEEDED_MOST)
 		st = answer_word(&do_abstentions_count,
 		                 "Do abstentions count in \"%s\"? If not, press "
 		                 "Enter. If they count like votes against, type [count]",

@@ -5,7 +5,9 @@
 
 #include "common/define/names.h"
 #include "common/text/search.h"
+#include "tally-server/officer/form/answer_names.h"
 
+#include <stdio.h>
 #include <string.h>
 
 enum { ALL_OPTIONS = LIMIT_CONTESTS * LIMIT_OPTIONS, WORDS_MAX = 12, TYPO_BYTES_MIN = 3 };
@@ -54,7 +56,87 @@ static bool are_near(const char *a, const char *b)
 	        (strcmp(a + 1, b + 1) == 0 || strcmp(a + 1, b) == 0 || strcmp(a, b + 1) == 0));
 }
 
-static enum form_match match_words(const struct words *a, const struct words *b)
+/* The forms of a given name that do not begin alike, folded. */
+static const char *const NICKNAMES[] = {
+	" robert bob bobby robbie bert ",
+	" william bill billy liam willy ",
+	" richard dick rick ricky ",
+	" james jim jimmy jamie ",
+	" john jack johnny ",
+	" joseph joe joey ",
+	" thomas tom tommy ",
+	" michael mike mick ",
+	" charles chuck charlie ",
+	" edward ted ned eddie ",
+	" henry hank harry ",
+	" anthony tony ",
+	" andrew andy drew ",
+	" david dave ",
+	" stephen steven steve ",
+	" nicholas nick ",
+	" lawrence laurence larry ",
+	" theodore ted teddy ",
+	" jacob jake ",
+	" alexander alexandra sandy sasha sascha ",
+	" margaret peggy maggie meg ",
+	" elizabeth elisabeth liz beth betty betsy libby lisa ",
+	" rebecca becky ",
+	" susan sue susie ",
+	" katherine catherine kathryn katharina kate katie kathy cathy ",
+	" patricia trish patty ",
+	" victoria vicky ",
+	" jennifer jenny ",
+	" deborah debbie ",
+	" sarah sally ",
+	" mary molly ",
+	" johannes johann hans hannes ",
+	" josef sepp jupp ",
+	" friedrich fritz ",
+	" heinrich heinz ",
+	" nikolaus klaus ",
+	" joachim achim jochen ",
+	" ursula uschi ",
+	" margarete grete ",
+	" jose pepe ",
+	" francisco paco pancho curro ",
+	" ignacio nacho ",
+	" enrique quique kike ",
+	" manuel manolo ",
+	" jesus chucho chus ",
+	" guillermo memo ",
+	" eduardo lalo ",
+	" antonio toni tono ",
+	" dolores lola ",
+	" concepcion concha ",
+	" guadalupe lupe ",
+	" rosario charo ",
+	" marguerite margot ",
+	" jacques jacky ",
+	" madeleine mado ",
+};
+
+/* Is one word a nickname for the other, or have two neighbouring letters changed places? */
+static bool are_akin(const char *a, const char *b)
+{
+	char one[FOLD_BYTES + 2], other[FOLD_BYTES + 2];
+	size_t at = 0;
+
+	if (are_near(a, b))
+		return true;
+	while (a[at] == b[at])
+		at++;
+	if (a[at] == b[at + 1] && a[at + 1] == b[at] && strcmp(a + at + 2, b + at + 2) == 0)
+		return true;
+	(void)snprintf(one, sizeof(one), " %s ", a);
+	(void)snprintf(other, sizeof(other), " %s ", b);
+	for (size_t i = 0; i < sizeof(NICKNAMES) / sizeof(NICKNAMES[0]); i++)
+		if (strstr(NICKNAMES[i], one) != NULL && strstr(NICKNAMES[i], other) != NULL)
+			return true;
+	return false;
+}
+
+static enum form_match match_words(const struct words *a, const struct words *b,
+                                   bool (*are_close)(const char *one, const char *other))
 {
 	const unsigned int fewest = a->count < b->count ? a->count : b->count;
 	unsigned int used_a = 0, used_b = 0, pairs[2] = { 0 }; /* of equal words, and of near ones */
@@ -65,7 +147,7 @@ static enum form_match match_words(const struct words *a, const struct words *b)
 				const char *one = a->text + a->start[i], *other = b->text + b->start[k];
 
 				if ((used_b >> k & 1) != 0 ||
-				    !(pass == 0 ? strcmp(one, other) == 0 : are_near(one, other)))
+				    !(pass == 0 ? strcmp(one, other) == 0 : are_close(one, other)))
 					continue;
 				used_a |= 1U << i;
 				used_b |= 1U << k;
@@ -102,12 +184,16 @@ static enum form_match match(const struct name *a, const struct name *b)
 
 	if (are_equal(a, b))
 		return FORM_NAMES_EQUAL;
-	if ((found = match_words(&a->words[SEARCH_SHORT], &b->words[SEARCH_SHORT])) !=
+	if ((found = match_words(&a->words[SEARCH_SHORT], &b->words[SEARCH_SHORT], are_near)) !=
 	    FORM_NAMES_DIFFER)
 		return found;
-	return match_words(&a->words[SEARCH_LONG], &b->words[SEARCH_LONG]) != FORM_NAMES_DIFFER ||
-	               differ_only_in_spaces(a->folded, b->folded) ?
-	           FORM_NAMES_SIMILAR :
+	if (match_words(&a->words[SEARCH_LONG], &b->words[SEARCH_LONG], are_near) !=
+	        FORM_NAMES_DIFFER ||
+	    differ_only_in_spaces(a->folded, b->folded))
+		return FORM_NAMES_SIMILAR;
+	return match_words(&a->words[SEARCH_SHORT], &b->words[SEARCH_SHORT], are_akin) !=
+	               FORM_NAMES_DIFFER ?
+	           FORM_NAMES_AKIN :
 	           FORM_NAMES_DIFFER;
 }
 
@@ -128,6 +214,13 @@ static struct candidate {
 	struct name name;
 } all[ALL_OPTIONS];
 
+static bool is_no_person(const char *name)
+{
+	const enum answer_meaning meaning = answer_name_meaning(name);
+
+	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_REJECTS_ALL;
+}
+
 /* Fills `all` in the ballot's order, and returns its end. */
 static struct candidate *list_candidates(struct plan *p, uint64_t posts)
 {
@@ -138,7 +231,7 @@ static struct candidate *list_candidates(struct plan *p, uint64_t posts)
 			struct plan_option *o = &p->contest[i].option[k];
 
 			if (k + 1U == p->contest[i].rules.reopen || o->name.in[0] == NULL ||
-			    names_is_blank(o->name.in[0]) || plan_is_reopen_name(o->name.in[0]))
+			    names_is_blank(o->name.in[0]) || is_no_person(o->name.in[0]))
 				continue;
 			end->post = &p->contest[i];
 			end->option = o;

@@ -13,6 +13,7 @@ enum { FORM_KNOWN_PERSONS = 1000 };
 
 enum form_match {
 	FORM_NAMES_DIFFER,
+	FORM_NAMES_AKIN,      /* similar only by a nickname, or by two letters that changed places */
 	FORM_NAMES_SIMILAR,   /* by a title, an initial, a remark in brackets or a letter's spelling */
 	FORM_NAMES_REORDERED, /* similar: the same words, apart from order, brackets and punctuation */
 	FORM_NAMES_EQUAL      /* apart from case, accents and white space */

@@ -199,6 +199,7 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 	char word[FOLD_BYTES];
 
 	fold_words(word, form_cell_text(r));
+	form_warn_of_brackets(r, table_text(r->t, r->row, r->column));
 	if (strstr(word, "hondt") != NULL)
 		rules->method = METHOD_DHONDT;
 	else if (strstr(word, "lague") != NULL)
@@ -209,37 +210,42 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 		form_mistake(r, "write D'Hondt, Sainte-Laguë or Hare");
 }
 
-/* Parses "1/3" or "12.5%". */
-static bool parse_share(struct quorum_share *out, const char *text)
-{
-	const char *slash = strchr(text, '/');
-	uint64_t numerator, denominator;
-
-	if (slash == NULL) {
-		out->denominator = 1000;
-		return form_tenths(&out->numerator, text, 1, 1000);
-	}
-	if (number_decode(&numerator, text, (size_t)(slash - text), UINT32_MAX) != ST_OK ||
-	    number_decode(&denominator, slash + 1, strlen(slash + 1), UINT32_MAX) != ST_OK)
-		return false;
-	out->numerator = (uint32_t)numerator;
-	out->denominator = (uint32_t)denominator;
-	return numerator > 0 && numerator <= denominator;
-}
-
-/* Reads a number, or a share of all members. A leading ">" means "more than" that share. */
+/* Reads a number, or a share of all members. */
 static void read_quorum(const struct form_reading *r, uint32_t *number, struct quorum_share *share,
                         uint32_t max)
 {
 	const char *text = table_shown(r->t, r->row, r->column);
+	struct written_rule rule;
+	struct fault ignored;
 
-	*share = (struct quorum_share){ .is_more_than = text[0] == '>' };
-	if (table_kind(r->t, r->row, r->column) == CELL_DAY)
+	*share = (struct quorum_share){ 0 };
+	if (table_kind(r->t, r->row, r->column) == CELL_DAY) {
 		form_refuse_date(r, text);
-	else if (strpbrk(text, "%/") == NULL)
+	} else if (text[strspn(text, "0123456789,.' \xc2\xa0\xe2\x80\xaf")] == '\0' ||
+	           (table_kind(r->t, r->row, r->column) == CELL_NUMBER &&
+	            strpbrk(text, "%/") == NULL)) {
 		*number = read_number(r, 1, max);
-	else if (!parse_share(share, text + strspn(text, "> ")))
+	} else if (rule_read(&rule, text,
+	                     1U << RULE_PART_SHARE | 1U << RULE_PART_BASE | 1U << RULE_PART_NUMBER,
+	                     &ignored) != ST_OK ||
+	           (rule_has(&rule, RULE_PART_BASE) && rule.value[RULE_PART_BASE] != BASE_ROLL) ||
+	           (rule.share.denominator == 0 && rule.value[RULE_PART_NUMBER] - 1 >= max - 1)) {
 		form_mistake(r, "\"%s\" is neither a number nor a share such as 1/3, 25%% or >50%%", text);
+	} else {
+		/* Definitions have always had a percentage in thousandths. */
+		const uint32_t scale = strchr(rule.amount, '%') != NULL && rule.share.denominator == 100 ?
+		                           10 :
+		                           1;
+
+		if (rule.share.denominator == 0)
+			*number = rule.value[RULE_PART_NUMBER] + rule.share.is_more_than;
+		else
+			*share = (struct quorum_share){ scale * rule.share.numerator,
+				                            scale * rule.share.denominator,
+				                            rule.share.is_more_than };
+		if (rule.remark[0] != '\0')
+			form_warn_of_remark(r, rule.remark);
+	}
 }
 
 /* Reads a rule that applies to a whole contest. Returns its key in the definition, or NULL if word
@@ -253,10 +259,8 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 		uint32_t min, max;
 		bool in_tenths;
 	} numbers[] = {
-		{ "seats", "seats", &rules->seats, 1, OUTCOME_SEATS_MAX, false },
 		{ "ranks", "ranks", &rules->ranks, 1, PLAN_RANKED_MAX - 1, false },
 		{ "votes for one name", "each_max", &rules->each_max, 1, 100, false },
-		{ "votes needed to win", "min_votes", &rules->min_votes, 1, LIMIT_VOTERS, false },
 		{ "budget", "budget", &rules->budget, 1, OUTCOME_AMOUNT_MAX, false },
 		{ "threshold in percent", "apportion.threshold", &rules->threshold, 0,
 		  OUTCOME_THRESHOLD_MAX, true },
@@ -292,28 +296,42 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 	return "budget.overrun";
 }
 
-/* Reads a majority or tie rule, whose value is a keyword. Returns its key in the definition, or
- * NULL if word is not one of these rules. */
-static const char *read_word_rule(const struct form_reading *r, const char *word,
-                                  const struct plan_contest *c)
+/* The rules that the column "Post or motion" can also state. */
+static const struct stated_row {
+	const char *word, *key;
+	enum rule_part part;
+	unsigned int allowed; /* the parts that its text may have; 0 if it is a number */
+	uint32_t max;
+} STATED[] = {
+	{ "majority needed", "needed", RULE_PART_SHARE, RULE_OF_MAJORITY, 0 },
+	{ "majority of", "needed_of", RULE_PART_BASE, RULE_OF_MAJORITY, 0 },
+	{ "a tie is settled by", "tie", RULE_PART_TIE, 1U << RULE_PART_TIE, 0 },
+	{ "seats", "seats", RULE_PART_SEATS, 0, OUTCOME_SEATS_MAX },
+	{ "votes needed to win", "min_votes", RULE_PART_VOTES, 0, LIMIT_VOTERS },
+};
+
+static const struct stated_row *find_stated(const char *word)
 {
-	static const struct {
-		const char *word, *rule, *key;
-	} RULES[] = {
-		{ "majority needed", "majority", "needed" }, { "majority of", "majority_of", "needed_of" },
-		{ "a tie is settled by", "tie", "tie" },
-	};
+	for (size_t i = 0; i < sizeof(STATED) / sizeof(STATED[0]); i++)
+		if (strcmp(word, STATED[i].word) == 0)
+			return &STATED[i];
+	return NULL;
+}
+
+static void read_stated(struct form_reading *r, const struct stated_row *row,
+                        const struct plan_contest *c)
+{
+	struct written_rule rule;
 	struct fault fault;
 
-	for (size_t i = 0; i < sizeof(RULES) / sizeof(RULES[0]); i++) {
-		if (strcmp(word, RULES[i].word) != 0)
-			continue;
-		if (form_set_rule(r->f, (uint16_t)(c - r->f->plan.contest), RULES[i].rule,
-		                  form_cell_text(r), &fault) != ST_OK)
-			form_mistake(r, "%s", fault.what);
-		return RULES[i].key;
+	note_cell(r, c, "%s", row->key);
+	if (row->allowed == 0) {
+		form_state_part(r, c, row->part, read_number(r, 1, row->max));
+	} else if (form_state(&rule, r, c, form_cell_text(r), row->allowed) && rule.parts == 0) {
+		(void)fault_set(&fault, ST_FORMAT, "\"%s\" was not understood",
+		                table_text(r->t, r->row, r->column));
+		form_refuse_cell(r, c, fault.what);
 	}
-	return NULL;
 }
 
 /* Reads the rule "At most" or "At least". A row without a category applies to every category that
@@ -370,7 +388,7 @@ static void read_reopen(const struct form_reading *r, struct plan_contest *c)
 
 	while (i < c->options && !fold_is_same(c->option[i].name.in[0], name))
 		i++;
-	if (c->rules.reopen > 0)
+	if (c->rules.reopen > 0 && c->rules.reopen != i + 1U)
 		form_mistake(r, "only one option can re-open nominations");
 	else if (i == c->options)
 		form_mistake(r, "write one of this question's names, as it is on the sheet \"Ballot\"");
@@ -399,9 +417,41 @@ struct columns {
 	unsigned int question, rule, value, subset;
 };
 
+/* Refuses the current row if an earlier one gives its rule another value. */
+static void check_repeats(const struct form_reading *r, const struct columns *at, const char *word)
+{
+	const char *question = table_text(r->t, r->row, at->question);
+	char other[FOLD_BYTES];
+
+	for (size_t row = 0; row < r->row; row++) {
+		if (table_text(r->t, row, at->value)[0] == '\0' ||
+		    (r->f->plan.contests > 1 &&
+		     !fold_is_same(table_text(r->t, row, at->question), question)) ||
+		    !fold_is_same(table_text(r->t, row, at->subset), table_text(r->t, r->row, at->subset)))
+			continue;
+		form_word(other, table_text(r->t, row, at->rule));
+		if (strcmp(other, word) == 0)
+			form_check_repeat(r, row);
+	}
+}
+
+/* Brackets may be part of a rule's name, as in "Majority needed (of all members)". */
+static void read_rule_name(struct form_reading *r, const struct stated_row *row,
+                           const struct plan_contest *c)
+{
+	const char *brackets = strpbrk(table_text(r->t, r->row, r->column), "([");
+	struct written_rule rule;
+
+	if (brackets != NULL && row != NULL && row->allowed != 0)
+		(void)form_state(&rule, r, c, brackets, row->allowed);
+	else if (brackets != NULL)
+		form_warn_of_remark(r, brackets);
+}
+
 static void read_rule(struct form_reading *r, const struct columns *at)
 {
 	const char *subset = table_text(r->t, r->row, at->subset), *key;
+	const struct stated_row *stated;
 	struct plan_contest *c;
 	char word[FOLD_BYTES];
 
@@ -409,8 +459,15 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 	if ((c = find_contest(r)) == NULL)
 		return;
 	form_word(word, table_text(r->t, r->row, at->rule));
+	stated = find_stated(word);
+	r->column = at->rule;
+	read_rule_name(r, stated, c);
 	r->column = at->value;
-	if (strcmp(word, "at most") == 0 || strcmp(word, "at least") == 0) {
+	if (stated == NULL && strcmp(word, "re open nominations") != 0)
+		check_repeats(r, at, word);
+	if (stated != NULL) {
+		read_stated(r, stated, c);
+	} else if (strcmp(word, "at most") == 0 || strcmp(word, "at least") == 0) {
 		read_bound(r, c, subset, strcmp(word, "at most") == 0);
 	} else if (strcmp(word, "size of list") == 0) {
 		read_size(r, c, subset);
@@ -425,8 +482,7 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 		form_keep_yes(r, &is_shuffled, form_cell_text(r));
 		c->order = is_shuffled ? ORDER_SHUFFLED : ORDER_FIXED;
 		note_cell(r, c, "order");
-	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL ||
-	           (key = read_word_rule(r, word, c)) != NULL) {
+	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL) {
 		note_cell(r, c, "%s", key);
 	} else if (!read_details(r, word, &c->details)) {
 		r->column = at->rule;
@@ -478,7 +534,6 @@ static void check_complete(struct form *f, const struct plan_contest *c)
 
 void form_read_rules(struct form_reading *r)
 {
-	char word[FOLD_BYTES];
 	size_t heading;
 
 	if (form_has_heading(r->t, "rule", &heading)) {
@@ -488,17 +543,16 @@ void form_read_rules(struct form_reading *r)
 			form_column_of(r->t, heading, "category or list"),
 		};
 
-		/* "Majority of" depends on the majority, so it is read last. */
-		for (unsigned int pass = 0; pass < 2; pass++)
-			for (r->row = heading + 1; r->row < r->t->rows; r->row++) {
-				form_word(word, table_text(r->t, r->row, at.rule));
-				if (table_text(r->t, r->row, at.value)[0] != '\0' &&
-				    (strcmp(word, "majority of") == 0) == (pass == 1))
-					read_rule(r, &at);
-			}
+		for (r->row = heading + 1; r->row < r->t->rows; r->row++)
+			if (table_text(r->t, r->row, at.value)[0] != '\0')
+				read_rule(r, &at);
 	}
-	for (uint16_t i = 0; i < r->f->plan.contests; i++)
-		check_complete(r->f, &r->f->plan.contest[i]);
+}
+
+void form_check_rules(struct form *f)
+{
+	for (uint16_t i = 0; i < f->plan.contests; i++)
+		check_complete(f, &f->plan.contest[i]);
 }
 
 void form_note_vacancies(struct form *f)
@@ -518,11 +572,6 @@ void form_note_vacancies(struct form *f)
 
 		if (c->options > 0 && !c->is_uncontested && plan_lacks_candidates(c))
 			findings_note(&f->found, "question %u has more seats than candidates", i + 1U);
-		for (uint16_t k = 0; c->rules.reopen == 0 && k < c->options; k++)
-			if (plan_declares_winners(c) && plan_is_reopen_name(c->option[k].name.in[0]))
-				findings_note(&f->found, "\"%s\" can be elected like any candidate. To leave its "
-				              "seat vacant, use the rule \"Re-open nominations\"",
-				              c->option[k].name.in[0]);
 	}
 }
 

@@ -6,9 +6,11 @@
 
 #include "common/define/names.h"
 #include "common/text/bounded.h"
+#include "common/text/unicode.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* --- posts ------------------------------------------------------------------------------------ */
@@ -68,19 +70,58 @@ static bool has_answers_of(const struct plan_contest *c, const struct plan_conte
 	return true;
 }
 
+/* Is it like "Ines Varga": at least two words that begin with capitals, and no word of an answer
+ * such as "Strongly Agree"? */
+static bool is_full_name(const char *name)
+{
+	static const char ANSWER_WORDS[] =
+		" agree disagree accept reject approve oppose support favour favor against for yes no not "
+		"do i option plan proposal motion ja nein nicht ich stimme dafur dagegen antrag oui non "
+		"je pour contre accord si contra acuerdo desacuerdo opcion ";
+	const char *last = strrchr(name, ' ');
+	char words[FOLD_BYTES], word[FOLD_BYTES + 2], *rest = words;
+	uint32_t first = 0, other = 0;
+
+	if (last == NULL || unicode_next(&first, name, strlen(name)) == 0 ||
+	    unicode_next(&other, last + 1, strlen(last + 1)) == 0 || fold_lower_case(first) == first ||
+	    fold_lower_case(other) == other)
+		return false;
+	fold_words(words, name);
+	for (const char *at; (at = strsep(&rest, " ")) != NULL;) {
+		(void)snprintf(word, sizeof(word), " %s ", at);
+		if (strstr(ANSWER_WORDS, word) != NULL)
+			return false;
+	}
+	return true;
+}
+
+static bool has_people(const struct plan_contest *c)
+{
+	for (uint16_t i = 0; c->kind != PLAN_POST && i < c->options; i++)
+		if (answer_name_meaning(c->option[i].name.in[0]) == ANSWER_NAME_ORDINARY &&
+		    !is_full_name(c->option[i].name.in[0]))
+			return false;
+	return true;
+}
+
 /* Refuses two questions of unknown kind that look like motions with the same answers. */
 static bool refuse_twins(struct form *f, const struct form_namesakes *pair)
 {
 	const struct plan_contest *a = pair->earlier_post, *b = pair->post;
+	char option[64];
+	struct fault fault;
 
-	if ((a->kind == PLAN_POST && b->kind == PLAN_POST) || b->options < 2 || !has_answers_of(a, b) ||
+	if (has_people(a) || has_people(b) || b->options < 2 || !has_answers_of(a, b) ||
 	    !has_answers_of(b, a))
 		return false;
-	findings_mistake(&f->found, f->contest_row[b - f->plan.contest], NULL,
-	                 "\"%s\" and \"%s\" have the same answers. Is \"%s\" a person? On the sheet "
-	                 "\"Ballot\", write post or motion for both questions in a column \"Post or "
-	                 "motion\"",
-	                 a->title.in[0], b->title.in[0], pair->option->name.in[0]);
+	(void)fault_set(&fault, ST_FORMAT,
+	                "\"%s\" and \"%s\" have the same answers. Is \"%s\" a person? On the sheet "
+	                "\"Ballot\", write post or motion for both questions in a column \"Post or "
+	                "motion\"",
+	                a->title.in[0], b->title.in[0], pair->option->name.in[0]);
+	(void)snprintf(option, sizeof(option), "--rule %td=post", b - f->plan.contest + 1);
+	form_refuse(f, f->contest_row[b - f->plan.contest], NULL, fault.what, option);
+	f->needs_answer = true;
 	return true;
 }
 

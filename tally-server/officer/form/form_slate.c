@@ -3,10 +3,22 @@
  */
 #include "tally-server/officer/form/form_slate.h"
 
+#include "common/define/format_number.h"
+#include "common/define/names.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
 #include <string.h>
+
+static void drop_member(const struct plan_subsets *all, uint16_t index, uint16_t left)
+{
+	for (uint16_t i = 0; i < all->len; i++) {
+		bool *has = all->at[i].has;
+
+		memmove(&has[index], &has[index + 1], (size_t)(left - index) * sizeof(has[0]));
+		has[left] = false;
+	}
+}
 
 /* Removes an option, and whatever refers to it by its position. */
 static void drop_option(struct plan_contest *c, uint16_t index)
@@ -16,10 +28,8 @@ static void drop_option(struct plan_contest *c, uint16_t index)
 
 	memmove(&c->option[index], &c->option[index + 1], later * sizeof(c->option[0]));
 	memset(&c->option[c->options], 0, sizeof(c->option[0]));
-	for (struct plan_subset *s = r->categories.at; s < r->categories.at + r->categories.len; s++) {
-		memmove(&s->has[index], &s->has[index + 1], later * sizeof(s->has[0]));
-		s->has[c->options] = false;
-	}
+	drop_member(&r->categories, index, c->options);
+	drop_member(&r->lists, index, c->options);
 	r->reopen -= r->reopen > index;
 	r->ranks = r->ranks < (uint32_t)c->options + c->spares ? r->ranks : 0;
 	if (c->ranked == NULL && r->each_max <= 1 && c->max > (uint32_t)c->options + c->spares)
@@ -51,6 +61,118 @@ const char *form_settle_abstention(struct plan_contest *c)
 		}
 	}
 	return NULL;
+}
+
+static unsigned int count_answers(const struct plan_contest *c, const char *answer)
+{
+	unsigned int count = 0;
+
+	for (uint16_t i = 0; i < c->options; i++)
+		count += c->option[i].name.in[0] != NULL &&
+		         strcmp(names_answer(c->option[i].name.in[0]), answer) == 0;
+	return count;
+}
+
+bool form_is_plain_motion(const struct plan_contest *c)
+{
+	return c->spares == 0 && count_answers(c, "yes") == 1 && count_answers(c, "no") == 1 &&
+	       c->options == 2 + (count_answers(c, "abstain") == 1);
+}
+
+/* --- answers that are no person --------------------------------------------------------------- */
+
+static bool counts_as_against(const struct plan_contest *c)
+{
+	return form_is_plain_motion(c) && c->rules.needed_of != BASE_VOTES;
+}
+
+enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t option)
+{
+	const char *name = c->option[option].name.in[0];
+
+	if (name == NULL || c->kind == PLAN_MOTION || c->rules.reopen == option + 1U ||
+	    counts_as_against(c))
+		return ANSWER_NAME_ORDINARY;
+	if (c->kind == PLAN_POST && strcmp(names_answer(name), "no") == 0 &&
+	    count_answers(c, "yes") == 0)
+		return ANSWER_NAME_REJECTS_ALL;
+	return answer_name_meaning(name);
+}
+
+bool form_drop_abstention(struct plan_contest *c, uint16_t option)
+{
+	if (c->options == 1 || counts_as_against(c))
+		return false;
+	c->rules.reopen = c->rules.reopen == option + 1U ? 0 : c->rules.reopen;
+	drop_option(c, option);
+	c->has_no_blank = false;
+	return true;
+}
+
+void form_make_reopen(struct plan *p, struct plan_contest *c, uint16_t option)
+{
+	c->rules.reopen = option + 1U;
+	if (!format_number_includes_8(p->counting_rules))
+		p->counting_rules = MANIFEST_FORMAT_8;
+}
+
+/* --- written rules ---------------------------------------------------------------------------- */
+
+enum status form_apply_rule(struct plan_contest *c, const struct written_rule *rule,
+                            struct fault *fault)
+{
+	const bool is_motion = c->kind == PLAN_MOTION || form_is_plain_motion(c);
+	const struct quorum_share s = rule->share;
+	const uint32_t seats = c->rules.seats;
+
+	if (c->ranked != NULL &&
+	    (rule->parts & (1U << RULE_PART_SHARE | 1U << RULE_PART_BASE | 1U << RULE_PART_TIE)) != 0)
+		return fault_set(fault, ST_FORMAT, "this rule cannot be used for a ranked question");
+	if (rule_check_majority(rule, is_motion || (c->options + c->spares == 2 && c->max <= 1),
+	                        fault) != ST_OK)
+		return ST_FORMAT;
+	if (is_motion && s.denominator > 0 && 2 * s.numerator + s.is_more_than <= s.denominator &&
+	    rule->value[RULE_PART_BASE] == BASE_VOTES)
+		return fault_set(fault, ST_FORMAT,
+		                 "a motion cannot be carried by half of the votes cast, or by less");
+	rule_apply(&c->rules, rule);
+	if (c->ranked != NULL && c->rules.seats == c->max)
+		c->rules.seats = seats;
+	return ST_OK;
+}
+
+const char *form_rule_words(char out[static RULE_WORDS_TEXT], const struct plan_contest *c,
+                            const char *language)
+{
+	const uint32_t seats = form_seats(c);
+	const struct manifest_contest shown = { .has_outcome = c->ranked == NULL,
+		                                    .outcome = { .needed = c->rules.needed,
+		                                                 .needed_share = c->rules.needed_share,
+		                                                 .base = c->rules.needed_of } };
+	const size_t len = strlen(rule_words(out, &shown, language));
+
+	if (c->kind != PLAN_MOTION && !form_is_plain_motion(c)) {
+		out[len] = ' ';
+		(void)snprintf(out + len + (len > 0), RULE_WORDS_TEXT - len - 1,
+		               words_in(language, "Seats: %u."), seats);
+	}
+	return out;
+}
+
+bool form_title_differs(struct title_claim *out, const struct plan_contest *c, struct fault *fault)
+{
+	const bool has_seats = c->kind != PLAN_MOTION && !form_is_plain_motion(c) &&
+	                       c->rules.budget == 0;
+	char set[RULE_WORDS_TEXT];
+
+	if (!rule_title_differs(out, c->title.in[0], c->ranked == NULL ? &c->rules : NULL,
+	                        has_seats ? form_seats(c) : 0))
+		return false;
+	(void)form_rule_words(set, c, words_locale());
+	set[strlen(set) - 1] = '\0'; /* the full stop */
+	(void)fault_set(fault, ST_FORMAT, "the title \"%.120s\" does not match what was set. %s",
+	                c->title.in[0], set);
+	return true;
 }
 
 /* --- unopposed and vacant posts --------------------------------------------------------------- */

@@ -5,6 +5,9 @@
 #ifndef KALPIS_OFFICER_FORM_SLATE_H
 #define KALPIS_OFFICER_FORM_SLATE_H
 
+#include "common/define/rule_words.h"
+#include "tally-server/officer/form/answer_names.h"
+#include "tally-server/officer/form/rule_reader.h"
 #include "tally-server/officer/form/form_persons.h"
 
 enum { FORM_DECLARATION_BYTES = 8192 };
@@ -14,6 +17,28 @@ void form_make_motion(struct plan_contest *c, uint16_t yes, uint16_t no);
 /* If a motion's majority is of the votes cast, abstentions do not count, so its third answer gives
  * way to the blank vote.  Returns the name that was removed, or NULL. */
 const char *form_settle_abstention(struct plan_contest *c);
+
+/* Are its answers words for yes and no, and perhaps one to abstain? */
+bool form_is_plain_motion(const struct plan_contest *c);
+
+/* What the option's name suggests.  It is ordinary if the contest's rules already say what it
+ * is. */
+enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t option);
+/* Replaces an abstention with the blank vote.  Returns false if it stays, because it is the only
+ * option, or is a motion's third answer that counts like a vote against. */
+bool form_drop_abstention(struct plan_contest *c, uint16_t option);
+/* Lets this option leave seats vacant. */
+void form_make_reopen(struct plan *p, struct plan_contest *c, uint16_t option);
+
+/* Sets what the rule states, unless it is in doubt or does not suit the contest.  Then it returns
+ * ST_FORMAT, and changes nothing. */
+MUST_USE enum status form_apply_rule(struct plan_contest *c, const struct written_rule *rule,
+                                     struct fault *fault);
+/* Says which majority and how many seats the contest has.  Returns out. */
+const char *form_rule_words(char out[static RULE_WORDS_TEXT], const struct plan_contest *c,
+                            const char *language);
+/* Returns true, with the reason in `fault`, if the contest's title contradicts its rules. */
+bool form_title_differs(struct title_claim *out, const struct plan_contest *c, struct fault *fault);
 
 /* The seats of a post: as many as a voter may choose, unless the rules name a number. */
 uint32_t form_seats(const struct plan_contest *c);

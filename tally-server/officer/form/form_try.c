@@ -197,11 +197,6 @@ enum status form_try_key(struct refusal *why, const struct form *f)
 	return st;
 }
 
-enum status form_try_text(const char *definition, size_t len, struct fault *fault)
-{
-	return try_text(NULL, definition, len, NULL, fault);
-}
-
 enum status form_compile_text(struct manifest **out, const char *definition, size_t len,
                               struct fault *fault)
 {

@@ -122,7 +122,7 @@ static const char *const RULES[][FORM_COLUMNS] = {
 	  "*" WORDS("What it means") },
 	{ "", WORDS("Seats"), "", "", "~" WORDS("How many are elected") },
 	{ "", WORDS("Majority needed"), "", "",
-	  "~" WORDS("most votes, more than half, two thirds or three quarters") },
+	  "~" WORDS("most votes, more than half, two thirds, or a share such as more than 3/5") },
 	{ "", WORDS("Majority of"), "", "",
 	  "~" WORDS("votes cast, all ballots (including blank ones) or all members; empty: votes "
 	            "cast") },
@@ -209,10 +209,6 @@ static void add_terms(void)
 	add_term(WORDS("compared"));
 	add_term(WORDS("equal"));
 	add_term(WORDS("free place"));
-	add_term(WORDS("post"));
-	add_term(WORDS("motion"));
-	add_term(WORDS("poll"));
-	add_term(WORDS("abstention"));
 	add_term(WORDS("nobody"));
 	for (unsigned int s = 0; s < FORM_SHEETS; s++) {
 		add_term(FORM_SHEET[s].name);

@@ -12,6 +12,7 @@
 #include "common/desk/pick_election.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
+#include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -174,6 +175,17 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	return form_confirm(f, is_right);
 }
 
+static enum status check_definition(const char *definition, size_t len, struct fault *fault)
+{
+	struct manifest *m = NULL;
+	const enum status st = form_compile_text(&m, definition, len, fault);
+
+	if (st == ST_OK)
+		lookalikes_report(m, form_say_warning);
+	manifest_free(m);
+	return st;
+}
+
 enum status guided_ask_election(char **people, size_t *len, const struct people *known,
                                 const char *kept, struct fault *fault)
 {
@@ -186,7 +198,8 @@ enum status guided_ask_election(char **people, size_t *len, const struct people 
 	*fault = (struct fault){ .st = ST_OK };
 	if (opt.definition != NULL)   /* validate it before the user types all the names */
 		st = make_definition(&definition, len, NULL, fault);
-	if (definition != NULL && st == ST_OK && (st = form_try_text(definition, *len, fault)) != ST_OK)
+	if (definition != NULL && st == ST_OK &&
+	    (st = check_definition(definition, *len, fault)) != ST_OK)
 		fault_next(fault, "Correct %s, or leave out --definition to type the ballot or use a form.",
 		           opt.definition);
 	free(definition);

@@ -142,14 +142,14 @@ def post_papers(post, wish, contest):
     return [(HABITUAL, liked), (VOTERS - HABITUAL, wish)]
 
 
-def count_of(contest, papers):
+def count_of(contest, papers, ballots=VOTERS, members=VOTERS):
     """The totals of a contest, for tests/counting/slate.c."""
     names = names_of(contest)
     most = contest.get("max") or contest.get("ranks") or len(names) - 1
     papers = [(voters, [names.index(name) for name in marks if name in names][:most])
               for voters, marks in papers if voters]
     counted = 1 if contest["type"] == "ranked" else most
-    return {"roll": [VOTERS, VOTERS], "ballots": [VOTERS, VOTERS],
+    return {"roll": [members, members], "ballots": [ballots, ballots],
             "blank": [sum(voters for voters, marks in papers if not marks)],
             "votes": [[sum(voters for voters, marks in papers if i in marks[:counted])
                        for i in range(len(names))]],
@@ -164,10 +164,15 @@ def winners_of(ballot, definition):
             papers[post.title] = post_papers(post, wishes[post.title], contests[post.title])
     for m in ballot.motions:
         papers[m.title] = zip(m.votes, ([m.yes], [m.no], [m.abstain]))
+    return elected(definition, [count_of(c, papers[t]) for t, c in contests.items()])
+
+
+def elected(definition, counts):
+    """The names of each question's winners."""
     part = {key: definition[key] for key in ("title", "languages", "contests", "uncontested")
             if key in definition}
     part["units"] = [{"id": "all", "name": definition["title"]}]
-    case = {"definition": part, "counts": [count_of(c, papers[t]) for t, c in contests.items()]}
+    case = {"definition": part, "counts": counts}
     answer = json.loads(subprocess.run([f"{BUILD}/tests/counting/slate"], input=json.dumps(case),
                                        text=True, capture_output=True, check=True).stdout)
     if "refused" in answer:

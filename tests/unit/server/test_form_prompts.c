@@ -147,6 +147,10 @@ static void names_are_equal_similar_or_different(void **state)
 		const char *one, *other;
 		enum form_match match;
 	} PAIRS[] = {
+		{ "Bob Stone", "Robert Stone", FORM_NAMES_AKIN },
+		{ "Pepe Núñez", "José Núñez", FORM_NAMES_AKIN },
+		{ "Ines Vagra", "Ines Varga", FORM_NAMES_AKIN },
+		{ "Bob Stone", "Robert Marsh", FORM_NAMES_DIFFER },
 		{ "Inés  Varga", "INES VARGA", FORM_NAMES_EQUAL },
 		{ "Thomas Martin", "Martin Thomas", FORM_NAMES_REORDERED },
 		{ "John Reed (North)", "John Reed (South)", FORM_NAMES_REORDERED },

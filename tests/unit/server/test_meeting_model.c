@@ -195,8 +195,16 @@ static void draw_majority(struct meeting_question *q)
 		{ "3/5", 3, 5 }, { "more than 2/3", 2, 3 }, { "62,5 %", 5, 8 }, { "100%", 1, 1 },
 		{ "at least 1/4", 1, 4 }, { "more than 60%", 3, 5 }, { "4", 4, 0 },
 	};
-	static const char *const INVALID[] = { "", "0", "5/4", "1/0", "0.6", "more than 100%", "-3/5",
-	                                       "1/10001", "3/5 present", "more than 30" };
+	static const char *const INVALID[] = { "",
+		                                   "0",
+		                                   "5/4",
+		                                   "1/0",
+		                                   "0.6",
+		                                   "more than 100%",
+		                                   "-3/5",
+		                                   "1/10001",
+		                                   "3/5 of the board",
+		                                   "more than 30" };
 	const unsigned int i = pick(10);
 
 	assert_int_equal(meeting_parse_majority(q, INVALID[i], &fault), ST_AGAIN);

@@ -697,7 +697,8 @@ static void unclear_agenda_lines_are_refused(void **state)
 		{ "Who chairs?\nIda Moss\nJon Nagy\n", "not clear whether \"Ida Moss\"|near line 2" },
 		{ "Agenda\n1. Accounts\n2. Fee\n", "not clear whether \"1. Accounts\"|near line 2" },
 		{ "Board\n- P\n- Q\n- R\nwinners: 2\n", "\"winners\" is not a setting|near line 5" },
-		{ "Fee?\nmajority: simple\n", "Use one of these: most, half, two thirds|near line 2" },
+		{ "Fee?\nmajority: large\n", "Use one of these: most, half, two thirds|near line 2" },
+		{ "Who?\n- P\n- Q\n- R\nmajority: simple\n", "can mean two things|near line 1" },
 		{ "- Accounts\n- Fee\n", "does not follow a question|near line 1" },
 	};
 

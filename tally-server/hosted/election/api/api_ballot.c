@@ -19,6 +19,7 @@
 #include "tally-server/hosted/election/api/api_slate.h"
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/candidates.h"
+#include "tally-server/hosted/election/api/questions/meaning.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -38,6 +39,7 @@ struct filling {
 	struct api_ballot *b;
 	uint64_t left_out;                     /* bit i: question i has a problem */
 	bool has_title, has_bad_description;
+	bool is_retry;                         /* an earlier attempt has reported the warnings */
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
 
@@ -103,10 +105,10 @@ static void check_motion(struct api *a, size_t index, const json_t *q)
 		                FAULT_TEXT("the answers in favour and against seem to be swapped"));
 	if (!api_ballot_is_checked(a))
 		return;
-	if (api_is(q, "majority", ""))
+	if (api_is(q, "majority", "") && api_is(q, "majority_text", ""))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority", index),
 		                FAULT_TEXT("say which majority this motion needs"));
-	if (api_is(q, "majority_of", "") && !api_is(q, "majority", "most"))
+	if (!meaning_has_base(q) && !(api_is(q, "majority", "most") && api_is(q, "majority_text", "")))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority_of", index),
 		                FAULT_TEXT("say whether abstentions count towards the majority"));
 }
@@ -232,10 +234,8 @@ static void fill_contest(struct api *a, const json_t *q)
 	struct plan *p = &a->o->form->plan;
 	struct plan_contest *c = &p->contest[p->contests++];
 	const bool is_motion = api_is(q, "kind", "motion");
-	const char *majority = is_motion && api_is(q, "majority", "") ? "half" :
-	                       json_text(q, "majority");
-	const uint16_t index = p->contests - 1;
 
+	c->kind = is_motion ? PLAN_MOTION : api_is(q, "kind", "people") ? PLAN_POST : PLAN_POLL;
 	c->title.in[0] = api_text_line(p, q, "text");
 	c->details = details_of(p, q, "description");
 	c->has_no_blank = json_is_false(json_object_get(q, "allows_blank"));
@@ -251,10 +251,7 @@ static void fill_contest(struct api *a, const json_t *q)
 	if (c->ranked != NULL)
 		return;
 	c->rules.min_votes = api_number(q, "min_votes");
-	/* Errors are ignored: the schema allows only valid values, and majority_of has no meaning
-	 * without a majority. */
-	(void)!form_set_rule(a->o->form, index, "majority", majority, NULL);
-	(void)!form_set_rule(a->o->form, index, "majority_of", json_text(q, "majority_of"), NULL);
+	meaning_fill(c, q);
 }
 
 /* Votes are weighted if the organiser has chosen a column of weights in the member list. */
@@ -285,7 +282,10 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 		if ((f->left_out >> i & 1) == 0) {
 			f->question_of[p->contests] = (uint8_t)i;
 			fill_contest(f->a, q);
+			if (!f->is_retry)
+				meaning_check(f->a, i, &p->contest[p->contests - 1]);
 		}
+	f->is_retry = true;
 	api_slate_apply(f->b, f->a, f->question_of);
 	f->b->lacks_vote = !form_has_vote(p);
 	if (f->b->lacks_vote) {   /* the rest can only be checked in an election with a contest */
@@ -305,10 +305,12 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 		const char *key;
 	} rules[] = {
 		{ !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
+		{ !api_is(q, "majority_text", ""), "majority_text" },
 		{ api_number(q, "min_votes") > 0, "min_votes" },
 		{ json_is_false(json_object_get(q, "allows_blank")), "allows_blank" },
 		{ json_is_true(json_object_get(q, "allows_equal")) &&
-		  rule_of(q)->encoding != ENCODING_PAIRS, "allows_equal" },
+		      rule_of(q)->encoding != ENCODING_PAIRS,
+		  "allows_equal" },
 	};
 	struct fault fault;
 

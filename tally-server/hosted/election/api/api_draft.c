@@ -20,6 +20,7 @@
 #include "tally-server/hosted/election/api/api_state.h"
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/overview.h"
+#include "tally-server/hosted/election/api/questions/meaning.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
 #include "tally-server/hosted/election/online/mail/mail.h"
@@ -375,6 +376,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	}
 	if (b->is_whole && !has_form)
 		json_put(json_object_get(out, "plan"), "consequences", api_ballot_consequences(b, a));
+	json_put(json_object_get(out, "plan"), "majorities", meaning_majorities(a));
 	api_slate_describe(json_object_get(out, "plan"), a, b);
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
 	if (has_form)

@@ -80,6 +80,7 @@ const struct api_key API_DRAFT_KEYS[] = {
 	{ "/questions/#/groups/#/max", JSON_INTEGER, .max = 128, .may_be_null = true },
 	{ "/questions/#/majority", JSON_STRING, .max = 64,
 	  .words = "|most|half|two-thirds|three-quarters|" },
+	{ "/questions/#/majority_text", JSON_STRING, .max = 200 },
 	{ "/questions/#/majority_of", JSON_STRING, .max = 64, .words = "|votes|ballots|members|" },
 	{ "/questions/#/min_votes", JSON_INTEGER, .max = 1000000 },
 	{ "/questions/#/allows_blank", JSON_TRUE, .max = 0 },

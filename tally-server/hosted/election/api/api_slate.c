@@ -223,8 +223,11 @@ static void ask_about_persons(struct api *a, const json_t *slate)
 	const json_t *twice = json_array_get(json_object_get(slate, "twice"), 0);
 	const json_t *one_post = json_object_get(rules_of(a), "one_post");
 	const json_t *pairs = json_object_get(slate, "pairs");
+	bool must_answer = twice != NULL;
 	struct fault fault;
 
+	for (size_t i = 0; api_ballot_is_checked(a) && i < json_array_size(pairs); i++)
+		must_answer |= persons_must_answer(json_array_get(pairs, i));
 	if (twice != NULL)
 		(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
 		                json_text(twice, "name"));
@@ -233,7 +236,8 @@ static void ask_about_persons(struct api *a, const json_t *slate)
 	fault_next(&fault, "Say whether one person may hold several.");
 	if (one_post == NULL &&
 	    (twice != NULL || (api_ballot_is_checked(a) && json_array_size(pairs) > 0)))
-		api_add_problem(a, "missing", "/slate/one_post", true, &fault);
+		api_add_problem(a, must_answer ? "missing" : "namesakes", "/slate/one_post", must_answer,
+		                &fault);
 	if (json_is_true(one_post))
 		persons_ask(a, pairs);
 }
@@ -267,10 +271,32 @@ static void warn_of_wasted_votes(struct api *a, json_t *slate)
 	(void)json_object_del(slate, "already_elected");
 }
 
+/* A draft without `ballot_checks` may have been written when such a post got that option. */
+static void warn_of_approval(struct api *a, const json_t *slate)
+{
+	const json_t *index;
+	struct fault fault;
+	size_t i;
+
+	json_array_foreach(json_object_get(slate, "approval"), i, index) {
+		const size_t question = (size_t)json_integer_value(index);
+
+		(void)
+			fault_set(&fault, ST_FORMAT,
+		              "question %zu has no option to re-open nominations. Instead, each unopposed "
+		              "candidate needs a majority of all ballots",
+		              question + 1);
+		fault_next(&fault, "To have that option, add it, and mark it with \"is_reopen\".");
+		api_add_problem(a, "no-reopen", FORMAT("/questions/%zu/options", question), false, &fault);
+	}
+}
+
 void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 {
 	ask_about_persons(a, b->slate);
 	warn_of_wasted_votes(a, b->slate);
+	if (!api_ballot_is_checked(a))
+		warn_of_approval(a, b->slate);
 	if (json_array_size(json_object_get(b->slate, "unopposed")) > 0 &&
 	    api_is(rules_of(a), "unopposed", ""))
 		api_add_blocker(a, "missing", "/slate/unopposed",

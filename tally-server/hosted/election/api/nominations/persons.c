@@ -261,6 +261,14 @@ json_t *persons_find(const struct api *a, const struct nominations *n, const uin
 
 /* --- asking ----------------------------------------------------------------------------------- */
 
+bool persons_must_answer(const json_t *pair)
+{
+	const char *first = json_string_value(json_array_get(json_object_get(pair, "names"), 0));
+	const char *second = json_string_value(json_array_get(json_object_get(pair, "names"), 1));
+
+	return first == NULL || second == NULL || form_match_names(first, second) != FORM_NAMES_AKIN;
+}
+
 void persons_ask(struct api *a, const json_t *pairs)
 {
 	const bool is_checked = api_ballot_is_checked(a);
@@ -271,9 +279,11 @@ void persons_ask(struct api *a, const json_t *pairs)
 	json_array_foreach(pairs, i, pair) {
 		const char *first = json_string_value(json_array_get(json_object_get(pair, "names"), 0));
 		const char *second = json_string_value(json_array_get(json_object_get(pair, "names"), 1));
+		bool blocks;
 
 		if (json_object_get(pair, "needs_answer") == NULL || first == NULL || second == NULL)
 			continue;
+		blocks = is_checked && persons_must_answer(pair);
 		if (is_checked)
 			(void)fault_set(&fault, ST_FORMAT, "say whether \"%s\" and \"%s\" are one person",
 			                first, second);
@@ -292,7 +302,7 @@ void persons_ask(struct api *a, const json_t *pairs)
 			                   "change the kind of question.");
 		else if (!is_checked)
 			fault_next(&fault, "Confirm or correct this in \"slate.same_person\".");
-		api_add_problem(a, is_checked ? "missing" : "namesakes",
-		                FORMAT("/slate/same_person/%zu", i), is_checked, &fault);
+		api_add_problem(a, blocks ? "missing" : "namesakes", FORMAT("/slate/same_person/%zu", i),
+		                blocks, &fault);
 	}
 }

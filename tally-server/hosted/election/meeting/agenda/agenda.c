@@ -23,6 +23,7 @@
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
+#include "tally-server/officer/form/answer_names.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -228,10 +229,38 @@ void meeting_make_motion(struct meeting_question *q)
 	(void)snprintf(q->name[1], MEETING_NAME, "%s", talk_word("No"));
 }
 
+static void drop_name(struct meeting_question *q, unsigned int index)
+{
+	struct meeting_rules *r = &q->rules;
+	const size_t later = --q->names - index;
+	const uint32_t below = (1U << index) - 1;
+
+	memmove(q->name[index], q->name[index + 1], later * sizeof(q->name[0]));
+	memmove(&r->cost[index], &r->cost[index + 1], later * sizeof(r->cost[0]));
+	memmove(&r->details[index + 1], &r->details[index + 2], later * sizeof(r->details[0]));
+	memset(&r->details[q->names + 1], 0, sizeof(r->details[0]));
+	q->name[q->names][0] = '\0';
+	r->cost[q->names] = 0;
+	for (unsigned int k = 0; k < r->groups; k++)
+		r->group[k].members = (r->group[k].members & below) | (r->group[k].members >> 1 & ~below);
+	r->reopen -= r->reopen > index;
+}
+
+/* Members abstain with the blank vote, which every question has. */
+static void drop_abstentions(struct meeting_question *q)
+{
+	for (unsigned int i = q->names; q->names > 1 && i-- > 0;)
+		if (answer_name_meaning(q->name[i]) == ANSWER_NAME_ABSTAINS && q->rules.reopen != i + 1) {
+			chair_say(TALK_PLAIN, "The blank vote takes the place of \"%s\", which cannot win.",
+			          q->name[i]);
+			drop_name(q, i);
+		}
+}
+
 static bool is_abstention(const char *name)
 {
-	return meeting_is_word(name, WORDS("Abstain")) || meeting_is_word(name, WORDS("Abstention")) ||
-	       meeting_is_word(name, WORDS("Abstentions")) || meeting_is_word(name, WORDS("Blank"));
+	return answer_name_meaning(name) == ANSWER_NAME_ABSTAINS ||
+	       answer_name_meaning(name) == ANSWER_NAME_MAY_ABSTAIN;
 }
 
 void meeting_detect_motion(struct meeting_question *q)
@@ -245,8 +274,13 @@ void meeting_detect_motion(struct meeting_question *q)
 		no += is_word && meeting_is_no(q->name[i]);
 		blank += is_abstention(q->name[i]);
 	}
-	if (q->is_motion || (q->names > 1 && (yes != 1 || no != 1 || 2 + blank != q->names)))
+	if (q->is_motion)
 		return;
+	if (yes != 1 || no != 1 || 2 + blank != q->names) {
+		drop_abstentions(q);
+		if (q->names > 1)
+			return;
+	}
 	if (q->names == 1)
 		chair_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
 	else if (q->names > 1)
@@ -322,16 +356,52 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		chair_say(TALK_LIST, "    %s", meeting_weight_risk(h, q));
 }
 
+bool meeting_title_warning(char out[static MEETING_WARNING], const struct meeting_question *q)
+{
+	const struct outcome_rule set = meeting_majority_rule(q);
+	const struct plan_rules rules = { .needed = set.needed,
+		                              .needed_share = set.needed_share,
+		                              .needed_of = set.base };
+	struct title_claim claim;
+
+	/* A run-off repeats the text, with other seats and perhaps another majority. */
+	if (q->office != 0 || q->is_runoff ||
+	    !rule_title_differs(&claim, q->text, q->ranked == NULL ? &rules : NULL,
+	                        q->is_motion || meeting_counts_choices(q) ? 0 : q->seats))
+		return false;
+	if (rule_has(&claim.rule, RULE_PART_SEATS))
+		(void)snprintf(out, MEETING_WARNING,
+		               talk_word("Check the seats of \"%s\". Its text does not match "
+		                         "what was set: %u."),
+		               q->text, q->seats);
+	else
+		(void)snprintf(out, MEETING_WARNING,
+		               talk_word("Check the majority of \"%s\". Its text does not match "
+		                         "what was set: %s."),
+		               q->text, meeting_majority_text(q));
+	return true;
+}
+
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q)
 {
+	char text[MEETING_WARNING];
+
+	if (meeting_title_warning(text, q))
+		chair_say(TALK_WAIT, "%s", text);
 	meeting_check_font(q->text);
 	for (unsigned int i = 0; i < q->names; i++) {
 		meeting_check_font(q->name[i]);
 		if (meeting_is_trustee(h, meeting_person(q, i)))
 			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", meeting_person(q, i));
-		if (q->rules.reopen == 0 && !q->has_things && plan_is_reopen_name(q->name[i]))
+		if (q->rules.reopen == 0 && !q->has_things &&
+		    answer_name_meaning(q->name[i]) == ANSWER_NAME_REJECTS_ALL)
 			chair_say(TALK_WAIT, "\"%s\" can be elected like any candidate, unless you mark it as "
 			          "re-opening nominations.", q->name[i]);
+		if (is_abstention(q->name[i]) && q->rules.reopen != i + 1)
+			chair_say(TALK_WAIT,
+			          "\"%s\" can win like any other name. If it is an abstention, remove "
+			          "it: members abstain with the blank vote.",
+			          q->name[i]);
 	}
 	if (q->rules.no_further_places)
 		chair_say(TALK_WAIT, "With \"No further places\", %u percent of the voters can keep every "

@@ -42,6 +42,8 @@ struct line {
 	struct marker marker;
 };
 
+enum key { SEATS, QUORUM, NEEDED, OF, TIE, COUNT, BALLOT, NAMES, KEYS };
+
 struct parser {
 	struct meeting *h;
 	struct meeting_question *q;   /* NULL before the first question */
@@ -49,6 +51,8 @@ struct parser {
 	unsigned int heading_number;
 	bool has_majority;         /* q has the setting `needed` */
 	unsigned int name_style;   /* the marker style of q's numbered options */
+	struct written_rule rule;  /* what q's settings `needed`, `of` and `tie` state */
+	const char *setting[KEYS]; /* q's line for each key, or NULL */
 };
 
 /* --- lines ----------------------------------------------------------------------------------- */
@@ -113,10 +117,9 @@ static bool asks(const char *text)
 
 /* --- settings -------------------------------------------------------------------------------- */
 
-enum key { SEATS, QUORUM, NEEDED, OF, TIE, COUNT, BALLOT, NAMES, KEYS };
-
 /* Each string lists synonyms, separated by "|"; the first is the documented one. Input is
- * normalised with fold_words before it is compared. */
+ * normalised with fold_words before it is compared. The values of NEEDED, OF and TIE are only
+ * examples, because rule_read reads those. */
 static const struct {
 	const char *words, *values[4];
 } SETTINGS[KEYS] = {
@@ -189,33 +192,57 @@ static enum status refuse_value(enum key key, const char *value, struct fault *f
 	                    value, list);
 }
 
-static enum status apply_setting(struct parser *p, enum key key, const char *value,
-                                 struct fault *fault)
+static enum status refuse_conflict(const char *line, const char *earlier, struct fault *fault)
 {
-	static const enum outcome_base BASES[] = { BASE_VOTES, BASE_BALLOTS, BASE_CARDS, BASE_ROLL };
+	return chair_refuse(fault, "\"%.60s\" conflicts with \"%.60s\" above it.", line, earlier);
+}
+
+/* Reads `needed`, `of` or `tie`. end_question applies them. */
+static enum status state_rule(struct parser *p, enum key key, const char *value, const char *line,
+                              struct fault *fault)
+{
+	struct written_rule rule;
+	enum rule_part part = key == OF ? RULE_PART_BASE : RULE_PART_TIE;
+
+	if (key == NEEDED && meeting_read_majority(&rule, value, fault) != ST_OK)
+		return strpbrk(value, " 0123456789") != NULL ? ST_AGAIN : refuse_value(key, value, fault);
+	if (key != NEEDED && (rule_read(&rule, value, 1U << part, fault) != ST_OK || rule.parts == 0))
+		return refuse_value(key, value, fault);
+	if (key != NEEDED)
+		meeting_say_remark(&rule);
+	p->has_majority = p->has_majority || key == NEEDED;
+	if ((part = rule_merge(&p->rule, &rule)) == RULE_PARTS)
+		return ST_OK;
+	return refuse_conflict(line,
+	                       part == RULE_PART_TIE                            ? p->setting[TIE] :
+	                       part == RULE_PART_BASE && p->setting[OF] != NULL ? p->setting[OF] :
+	                                                                          p->setting[NEEDED],
+	                       fault);
+}
+
+static enum status apply_setting(struct parser *p, enum key key, const char *value,
+                                 const char *line, struct fault *fault)
+{
 	const int choice = find_value(key, value);
+	const char *earlier = p->setting[key];
 	struct meeting_question *q = p->q;
 	unsigned long number = 0;
 	char word[FOLD_BYTES];
 
+	if (key == NEEDED || key == OF || key == TIE)
+		return state_rule(p, key, value, line, fault);
+	if (earlier != NULL && !fold_is_same(earlier, line))
+		return refuse_conflict(line, earlier, fault);
 	fold_words(word, value);
-	if (key == BALLOT && (q->ranked = meeting_find_method(word)) != NULL)
+	if (key == BALLOT && strpbrk(value, "([") == NULL &&
+	    (q->ranked = meeting_find_method(word)) != NULL)
 		return ST_OK;
-	p->has_majority = p->has_majority || key == NEEDED;
-	if (key == NEEDED && choice < 0 && strpbrk(value, "0123456789") != NULL)
-		return meeting_parse_majority(q, value, fault);
 	if (key == QUORUM && value[0] != '\0')
 		return meeting_parse_quorum(q, value, fault);
 	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0)
 		return refuse_value(key, value, fault);
 	if (key == SEATS)
 		q->seats = (unsigned int)number;
-	else if (key == NEEDED)
-		q->needed = (enum outcome_needed)choice;
-	else if (key == OF)
-		q->base = BASES[choice];
-	else if (key == TIE)
-		q->draws_lots = choice == 1;
 	else if (key == COUNT)
 		q->count_by = (enum meeting_count_by)choice;
 	else if (key == BALLOT)
@@ -285,6 +312,7 @@ static enum status apply_rule(struct meeting_question *q, const char *word, cons
 static enum status end_question(struct parser *p, struct fault *fault)
 {
 	struct meeting_question *q = p->q;
+	struct quorum_share share;
 
 	if (q == NULL)
 		return ST_OK;
@@ -295,6 +323,12 @@ static enum status end_question(struct parser *p, struct fault *fault)
 		                    "list of members.", q->text);
 	if (!p->has_majority)
 		q->needed = meeting_usual_majority(q->seats);
+	if (meeting_set_majority(q, &p->rule, fault) != ST_OK)
+		return ST_AGAIN;
+	if (p->rule.share.denominator > 0 && strchr(p->rule.amount, '%') == NULL &&
+	    (q->needed = rule_needed(&share, &p->rule)) != NEEDED_OTHER)
+		q->majority = (struct meeting_quorum){ .amount = "" };
+	q->draws_lots = p->rule.value[RULE_PART_TIE] != 0;
 	return meeting_check_question(p->h, q, fault);
 }
 
@@ -308,7 +342,9 @@ static enum status begin_question(struct parser *p, const struct line *l, unsign
 	if (text_check(l->text, strlen(l->text), MEETING_TEXT - 1) != ST_OK)
 		return chair_refuse(fault, "Save the agenda as plain text (UTF-8), with at most %d "
 		                    "characters in a line.", MEETING_TEXT - 1);
-	*p = (struct parser){ h, &h->question[h->questions++], *l, number, false, 0 };
+	*p = (struct parser){
+		.h = h, .q = &h->question[h->questions++], .heading = *l, .heading_number = number
+	};
 	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
 	return ST_OK;
@@ -351,8 +387,12 @@ static enum status read_detail(struct parser *p, const struct line *l, struct fa
 		return chair_refuse(fault, "\"%.60s\" does not follow a question. Write each question on a "
 		                    "line of its own without a bullet, and its names and settings below "
 		                    "it.", l->text);
-	if (key < KEYS)
-		return apply_setting(p, key, value, fault);
+	if (key < KEYS) {
+		const enum status st = apply_setting(p, key, value, name, fault);
+
+		p->setting[key] = name;
+		return st;
+	}
 	if (name != l->text)
 		return meeting_add_name(p->q, name, fault);
 	if ((role = find_role(p, l)) == NAME) {

@@ -3,14 +3,14 @@
  */
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 
-#include "common/text/bounded.h"
-#include "common/text/fold.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -80,44 +80,44 @@ static bool compute(uint64_t *out, const struct meeting *h, const struct meeting
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static bool read_word(struct meeting_quorum *rule, const char *word)
-{
-	const size_t len = strlen(rule->amount);
+_Static_assert((int)MEETING_AMOUNT == (int)RULE_AMOUNT_BYTES, "amounts are copied");
 
-	if (len == 0 ? strspn(word, DIGITS) > 0 : strcmp(word, "%") == 0)
-		return bounded_printf(rule->amount + len, MEETING_AMOUNT - len, "%s", word);
-	if (fold_is_same(word, "more"))
-		rule->is_strict = true;
-	else if (fold_is_same(word, "shares"))
-		rule->is_shares = true;
-	else if (fold_is_same(word, "present") && rule->of == QUORUM_VOTED)
-		rule->of = QUORUM_PRESENT;
-	else if (fold_is_same(word, "turnout") && rule->of == QUORUM_VOTED)
-		rule->of = QUORUM_VOTED_OF_PRESENT;
-	else
-		return strcasestr("  than at least of all the members ", FORMAT(" %s ", word)) != NULL;
-	return true;
+void meeting_say_remark(const struct written_rule *rule)
+{
+	if (rule->remark[0] != '\0')
+		chair_say(TALK_WAIT, "\"%s\" was taken for a remark, and changes nothing.", rule->remark);
+}
+
+static bool read_quorum(struct meeting_quorum *out, const char *text)
+{
+	struct written_rule rule;
+	struct fault ignored; /* the caller shows examples instead */
+	enum outcome_base base;
+
+	if (rule_read(&rule, text, RULE_OF_QUORUM, &ignored) != ST_OK || rule.amount[0] == '\0')
+		return false;
+	base = rule_has(&rule, RULE_PART_BASE) ? rule.value[RULE_PART_BASE] : BASE_ROLL;
+	*out = (struct meeting_quorum){ .is_strict = rule.share.is_more_than,
+		                            .is_shares = rule_has(&rule, RULE_PART_WEIGHT),
+		                            .of = rule_has(&rule, RULE_PART_TURNOUT) ?
+		                                      QUORUM_VOTED_OF_PRESENT :
+		                                  base == BASE_CARDS ? QUORUM_PRESENT :
+		                                                       QUORUM_VOTED };
+	memcpy(out->amount, rule.amount, MEETING_AMOUNT);
+	meeting_say_remark(&rule);
+	return base == BASE_ROLL || (base == BASE_CARDS && out->of == QUORUM_PRESENT);
 }
 
 enum status meeting_parse_quorum(struct meeting_question *q, const char *text, struct fault *fault)
 {
 	struct meeting_quorum rule = { .amount = "" };
-	char line[MEETING_NAME], *at = line;
 	unsigned long number = 0;
-	bool is_valid = bounded_printf(line, MEETING_NAME, "%s", text);
+	const bool is_number = text[0] == '\0' || talk_number(&number, text, "");
 
-	if (text[0] == '\0' || talk_number(&number, text, "")) {
-		is_valid = number <= MEETING_MEMBERS;
-	} else {
-		for (const char *word; is_valid && (word = strsep(&at, " ")) != NULL;)
-			is_valid = read_word(&rule, word);
-		is_valid = is_valid && rule.amount[0] != '\0';
-		number = 0;
-	}
-	if (!is_valid)
+	if (is_number ? number > MEETING_MEMBERS : !read_quorum(&rule, text))
 		return chair_refuse(fault, "Write the quorum like one of these: %s",
 		                    "20; 2/3; 50% present; 500 shares; more than 50% of shares present");
-	q->quorum = (unsigned int)number;
+	q->quorum = is_number ? (unsigned int)number : 0;
 	q->quorum_rule = rule;
 	return ST_OK;
 }
@@ -141,24 +141,77 @@ struct outcome_rule meeting_majority_rule(const struct meeting_question *q)
 	return r;
 }
 
+/* Makes the reader's error in `fault` the reason of the refusal. */
+static enum status refuse_majority(struct fault *fault, bool has_reason)
+{
+	const struct fault reason = has_reason ? *fault : (struct fault){ .st = ST_OK };
+	const enum status st = chair_refuse(fault, "Write the majority like one of these: %s",
+	                                    "3/5; 60%; 30");
+
+	if (has_reason)
+		fault_why(fault, "%c%s.", toupper((unsigned char)reason.what[0]), reason.what + 1);
+	return st;
+}
+
+enum status meeting_read_majority(struct written_rule *out, const char *text, struct fault *fault)
+{
+	if (rule_read(out, text, RULE_OF_MAJORITY | 1U << RULE_PART_NUMBER, fault) != ST_OK)
+		return refuse_majority(fault, true);
+	if (rule_has(out, RULE_PART_NUMBER)) {
+		const uint32_t votes = out->value[RULE_PART_NUMBER];
+
+		if (votes == 0 || votes > LIMIT_VOTERS || out->share.is_more_than ||
+		    rule_has(out, RULE_PART_VOTES))
+			return refuse_majority(fault, false);
+		out->value[RULE_PART_VOTES] = votes;
+		out->parts ^= 1U << RULE_PART_NUMBER | 1U << RULE_PART_VOTES;
+	}
+	if (!rule_has(out, RULE_PART_SHARE) && !rule_has(out, RULE_PART_VOTES))
+		return refuse_majority(fault, false);
+	meeting_say_remark(out);
+	return ST_OK;
+}
+
+enum status meeting_set_majority(struct meeting_question *q, const struct written_rule *rule,
+                                 struct fault *fault)
+{
+	const uint32_t votes = rule->value[RULE_PART_VOTES];
+	struct written_rule checked = *rule;
+
+	/* "50%" and "67%" are taken literally, and the chair is shown that. */
+	if (rule->doubt == RULE_DOUBT_HALF || rule->doubt == RULE_DOUBT_ROUNDED)
+		checked.doubt = RULE_CLEAR;
+	if (!rule_has(rule, RULE_PART_SHARE))
+		checked.value[RULE_PART_BASE] = BASE_VOTES; /* meeting_check_question judges it */
+	if (rule_check_majority(&checked, q->names <= 2 && q->seats == 1, fault) != ST_OK)
+		return refuse_majority(fault, true);
+	if (rule_has(rule, RULE_PART_BASE))
+		q->base = (enum outcome_base)rule->value[RULE_PART_BASE];
+	if (!rule_has(rule, RULE_PART_SHARE) && votes == 0)
+		return ST_OK;
+	q->needed = rule->share.denominator == 0 && votes == 0 ? NEEDED_MOST : NEEDED_OTHER;
+	q->majority = (struct meeting_quorum){ .is_strict = rule->share.is_more_than };
+	if (rule->share.denominator > 0) {
+		memcpy(q->majority.amount, rule->amount, MEETING_AMOUNT);
+		q->rules.min_votes = votes > 0 ? votes : q->rules.min_votes;
+	} else if (votes > 0) {
+		(void)snprintf(q->majority.amount, MEETING_AMOUNT, "%u", votes);
+	}
+	if (q->needed == NEEDED_OTHER && meeting_majority_rule(q).needed == NEEDED_OTHER &&
+	    meeting_majority_rule(q).needed_share.denominator == 0)
+		return refuse_majority(fault, false);
+	return ST_OK;
+}
+
 enum status meeting_parse_majority(struct meeting_question *q, const char *text,
                                    struct fault *fault)
 {
-	const size_t words = strcspn(text, DIGITS);
-	const char *bound = FORMAT("%.*s", (int)words, text);
-	struct outcome_rule r;
-	size_t len = 0;
+	struct written_rule rule;
+	const enum status st = meeting_read_majority(&rule, text, fault);
 
-	q->needed = NEEDED_OTHER;
-	q->majority = (struct meeting_quorum){ .is_strict = strcasecmp(bound, "more than ") == 0 };
-	for (text += words; *text != '\0' && len < MEETING_AMOUNT - 1; text++)
-		if (strcmp(text, " %") != 0)
-			q->majority.amount[len++] = *text;
-	r = meeting_majority_rule(q);
-	if (*text != '\0' || (r.needed == NEEDED_OTHER && r.needed_share.denominator == 0) ||
-	    (words > 0 && !q->majority.is_strict && strcasecmp(bound, "at least ") != 0))
-		return chair_refuse(fault, "Write the majority like one of these: %s", "3/5; 60%; 30");
-	return ST_OK;
+	/* The base has a field or a prompt of its own. */
+	rule.doubt = rule.doubt == RULE_DOUBT_ABSOLUTE ? RULE_CLEAR : rule.doubt;
+	return st == ST_OK ? meeting_set_majority(q, &rule, fault) : st;
 }
 
 bool meeting_has_quorum_rule(const struct meeting_question *q)

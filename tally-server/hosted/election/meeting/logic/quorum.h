@@ -8,6 +8,7 @@
 #define KALPIS_HOST_MEETING_LOGIC_QUORUM_H
 
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
+#include "tally-server/officer/form/rule_reader.h"
 
 /* Parses a sum of shares, such as "0" or "645.5". */
 MUST_USE enum status meeting_parse_sum(uint64_t *out, const struct meeting *h, const char *text,
@@ -36,7 +37,15 @@ unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meetin
 MUST_USE enum status meeting_check_shares_known(const struct meeting_question *q,
                                                 unsigned int uncollected, struct fault *fault);
 
-/* Sets q's majority from a text such as "30", "3/5" or "more than 60%". */
+/* Tells the chair of the rule's remark, if it has one. */
+void meeting_say_remark(const struct written_rule *rule);
+/* Reads a majority, which may also be a plain number of votes, and tells the chair of a remark. */
+MUST_USE enum status meeting_read_majority(struct written_rule *out, const char *text,
+                                           struct fault *fault);
+/* Sets q's majority and base, as far as the rule states them.  Call it once q has its names. */
+MUST_USE enum status meeting_set_majority(struct meeting_question *q,
+                                          const struct written_rule *rule, struct fault *fault);
+/* Both together, for a text such as "30", "3/5" or "more than 60% of all members". */
 MUST_USE enum status meeting_parse_majority(struct meeting_question *q, const char *text,
                                             struct fault *fault);
 /* q's majority, base and minimum of votes, as a manifest states them. */

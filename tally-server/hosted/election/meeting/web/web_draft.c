@@ -114,12 +114,16 @@ static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		const char *warning = web_item_warning(h, q);
+		char text[MEETING_WARNING];
 
 		if (warning != NULL)
 			json_append(d->problems,
 			            json_pack("{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda",
 			                      "what", json_sprintf("%s%s%s", q->text, talk_word(": "), warning),
 			                      "blocks", 0));
+		if (meeting_title_warning(text, q))
+			json_append(d->problems, json_pack("{s:s, s:s, s:s, s:b}", "code", "contradiction",
+			                                   "field", "/agenda", "what", text, "blocks", 0));
 	}
 }
 

@@ -142,6 +142,7 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	json_int_t seats = 1, quorum = 0, min_votes = 0;
 	int is_ranked = 0, has_things = -1;
 	json_t *names = NULL;
+	enum status st;
 
 	if (json_unpack(item, "{s:s, s?s, s?o, s?I, s?s, s?s, s?I, s?s, s?s, s?b, s?b}", "text", &text,
 	                "description", &description, "names", &names, "seats", &seats, "needed",
@@ -172,9 +173,14 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	q->draws_lots = find_word(TIES, tie) == 1;
 	q->ranked = plan_default_rule(is_ranked != 0, false);
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
-	if (q->needed == NEEDED_OTHER && meeting_parse_majority(q, majority, fault) != ST_OK)
+	if ((st = read_options(q, item, fault)) != ST_OK || q->needed != NEEDED_OTHER)
+		return st;
+	if (meeting_parse_majority(q, majority, fault) != ST_OK)
 		return ST_AGAIN;
-	return read_options(q, item, fault);
+	if (json_object_get(item, "of") != NULL && (int)q->base != find_word(BASES, base))
+		return chair_refuse(fault, "The majority \"%s\" conflicts with \"%s\".", majority,
+		                    talk_word(MEETING_BASE_WORDS[find_word(BASES, base)]));
+	return ST_OK;
 }
 
 const char *web_item_warning(const struct meeting *h, const struct meeting_question *q)

@@ -14,6 +14,7 @@
 #include "tally-server/hosted/election/online/setup/unprintable.h"
 #include "tally-server/hosted/election/state/members.h"
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/form/form_slate.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -184,18 +185,32 @@ static enum status parse_typed(struct online *o, char *text, struct fault *fault
 	                 fault_reason(ST_FORMAT));
 }
 
+/* An abstention must not take a seat. */
+static void drop_abstentions(struct plan_contest *c)
+{
+	for (uint16_t k = c->options; plan_declares_winners(c) && k-- > 0;) {
+		const char *name = c->option[k].name.in[0];
+
+		if (form_answer_meaning(c, k) == ANSWER_NAME_ABSTAINS && form_drop_abstention(c, k))
+			talk_say(TALK_WAIT, "The blank vote takes the place of \"%s\", which cannot win.",
+			         name);
+	}
+}
+
 /* The ballot is rebuilt from its text, so that ids are derived from the corrected names. */
 enum status setup_keep_ballot(struct online *o, struct fault *fault)
 {
-	const struct plan *p = &o->form->plan;
+	struct plan *p = &o->form->plan;
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
 	(void)fprintf(d.f, "%s\n", p->title.in[0]);
-	for (uint16_t i = 0; i < p->contests; i++)
+	for (uint16_t i = 0; i < p->contests; i++) {
+		drop_abstentions(&p->contest[i]);
 		put_contest(d.f, &p->contest[i]);
+	}
 	if ((st = parse_typed(o, fflush(d.f) == 0 ? strdup(d.text) : NULL, fault)) == ST_OK)
 		return draft_save(&d, &o->dir.work, SETUP_BALLOT, FILE_PRIVATE, fault);
 	(void)fclose(d.f);

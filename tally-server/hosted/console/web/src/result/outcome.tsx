@@ -106,7 +106,7 @@ export function OutcomeCard(p: OutcomeProps) {
     needed && say("Votes needed: %s.", weightOf(needed, decimals)),
     kind === "motion" &&
       needed &&
-      (question?.majority_of ?? "votes") === "votes" &&
+      (question?.majority_of ?? (question?.majority_text ? "" : "votes")) === "votes" &&
       say("The majority is counted out of the %s votes for Yes or No.", cast),
     blank && blankNote(p, blank),
   ];

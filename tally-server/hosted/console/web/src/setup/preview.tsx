@@ -22,17 +22,25 @@ import {
 } from "./sentences.ts";
 import { asked } from "./texts.tsx";
 
+/** The server's reading of a question's `majority_text`. */
+type Share = ReturnType<typeof asked>["share"];
+
 /** The question's majority, which the voting page states above the options. */
-function outcomeOf(q: Question): Contest["outcome"] {
+function outcomeOf(q: Question, share: Share): Contest["outcome"] {
+  const base = q.majority_of ?? share?.of ?? "votes";
   const outcome: Partial<NonNullable<Contest["outcome"]>> = {
-    needed: q.majority ?? (q.kind === "motion" ? "half" : "most"),
-    of: q.majority_of === "members" ? "roll" : (q.majority_of ?? "votes"),
+    needed: share
+      ? { ...share, isMoreThan: share.is_more_than }
+      : q.majority_text
+        ? "most"
+        : (q.majority ?? (q.kind === "motion" ? "half" : "most")),
+    of: base === "members" ? "roll" : base,
   };
   return isRanked(q) ? null : (outcome as Contest["outcome"]);
 }
 
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
-function contestOf(q: Question, tag: string, person: string | null): Contest {
+function contestOf(q: Question, tag: string, person: string | null, share: Share): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
   const details = (text = "", link = "") => ({
     description: text ? names(text) : null,
@@ -75,16 +83,22 @@ function contestOf(q: Question, tag: string, person: string | null): Contest {
     max: isMotion ? 1 : q.choices || (arePoints ? given.length * eachMax : ticksOf(q)),
     seats: isMotion ? 1 : seatsOf(q),
     blank: q.allows_blank ?? true,
-    outcome: outcomeOf(q),
+    outcome: outcomeOf(q, share),
     budget: null,
     lists: [],
   };
   return contest as Contest;
 }
 
-export function drawQuestion(q: Question, tag: string, caption = "", isOnePost = false) {
+export function drawQuestion(
+  q: Question,
+  tag: string,
+  caption = "",
+  isOnePost = false,
+  share?: Share,
+) {
   language.ballot = [tag];
-  const contest = contestOf(q, tag, isOnePost ? "any" : null);
+  const contest = contestOf(q, tag, isOnePost ? "any" : null, share);
   const names = contest.options.map((option) => option.name);
   return { contest, ...questionView(new Answer(contest, names), caption) };
 }
@@ -100,16 +114,16 @@ export function Preview(p: {
   const index = Math.min(p.current, questions.length - 1);
   const { plan } = p.store.election;
   const typed = questions[index];
-  const { q, noVote } = (typed && asked(typed, index, p.draft, plan)) ?? {};
+  const { q, noVote, share } = (typed && asked(typed, index, p.draft, plan)) ?? {};
   const twice = plan?.slate?.twice;
   const isOnePost = p.draft.slate?.one_post && twice?.some((t) => t.questions.includes(index));
   const screen = useRef<HTMLDivElement>(null);
-  const shown = JSON.stringify([q, noVote, isOnePost, index, questions.length, tag]);
+  const shown = JSON.stringify([q, noVote, share, isOnePost, index, questions.length, tag]);
   useLayoutEffect(() => {
     if (q === undefined) return screen.current?.replaceChildren();
     if (noVote) return screen.current?.replaceChildren(say("No vote is held for this post."));
     const caption = say("Question %u of %u", index + 1, questions.length);
-    const { contest, fieldset, status } = drawQuestion(q, tag, caption, isOnePost);
+    const { contest, fieldset, status } = drawQuestion(q, tag, caption, isOnePost, share);
     // The preview's heading ranks below the console's own heading.
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);

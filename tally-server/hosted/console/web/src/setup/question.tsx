@@ -1,4 +1,5 @@
 /** The editor of one question. */
+import { useState } from "preact/hooks";
 import { idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Majority, Question } from "../types.ts";
@@ -30,6 +31,7 @@ export interface QuestionProps {
 }
 
 const MAX_OPTIONS = 128;
+const MAJORITY_BYTES = 200;
 const MAJORITIES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
 const BASES = ["votes", "ballots", "members"] as const;
 
@@ -76,7 +78,9 @@ const Points = ({ q, at, edit }: QuestionProps) => (
 /** A motion has no answer until the organiser gives one, because only the bylaws know it. */
 function MajorityFields({ q, at, edit }: QuestionProps) {
   const isMotion = q.kind === "motion";
-  const majority = isMotion ? q.majority : majorityOf(q);
+  const [isOtherChosen, setOtherChosen] = useState(false);
+  const usual = isMotion ? q.majority : majorityOf(q);
+  const majority = isOtherChosen || q.majority_text ? "other" : usual;
   const choices = (isMotion ? MAJORITIES : (["most", ...MAJORITIES] as const)).map(
     (m) => [m, majorityName(m)] as const,
   );
@@ -86,10 +90,22 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
         at={`${at}/majority`}
         label={isMotion ? say("How many must say yes?") : say("What share does a winner need?")}
         value={majority}
-        choices={choices}
-        set={(chosen) => edit({ majority: chosen })}
+        choices={[...choices, ["other", say("Another majority")] as const]}
+        set={(chosen) => {
+          setOtherChosen(chosen === "other");
+          if (chosen !== "other") edit({ majority: chosen, majority_text: "" });
+        }}
       />
-      {isMotion && majority && majority !== "most" && (
+      {majority === "other" && (
+        <Text
+          at={`${at}/majority_text`}
+          label={say("Which one? For example: %s", "3/5; 60%; > 2/3")}
+          maxBytes={MAJORITY_BYTES}
+          value={q.majority_text}
+          set={(text) => edit({ majority_text: text })}
+        />
+      )}
+      {isMotion && majority && majority !== "most" && majority !== "other" && (
         <Note>
           {say(
             "For example, out of 300, at least %u must say yes.",
@@ -101,7 +117,7 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
         <Pick
           at={`${at}/majority_of`}
           label={say("What the share is counted of")}
-          value={q.majority_of ?? (isMotion ? null : "votes")}
+          value={q.majority_of ?? (isMotion || majority === "other" ? null : "votes")}
           choices={BASES.map((base) => [base, baseName(base)])}
           set={(base) => edit({ majority_of: base })}
         />
@@ -209,6 +225,7 @@ export function QuestionCard({
   const setKind = (kind: Question["kind"]): void => {
     const fresh: Question = { ...q, kind, seats: 1, choices: 0, method: "most" };
     delete fresh.majority;
+    delete fresh.majority_text;
     delete fresh.majority_of;
     set(kind === "motion" || q.kind === "motion" ? fresh : { ...q, kind });
   };

@@ -1,5 +1,6 @@
-/** Marks the option that re-opens nominations, and notices a name that seems meant as one. */
-import { focusField, idOf, Select, Tick } from "../fields.tsx";
+/** Marks the option that re-opens nominations, and notices names that seem to be no person. */
+import { useContext } from "preact/hooks";
+import { focusField, idOf, Problems, Select, Tick } from "../fields.tsx";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { QuestionProps } from "./question.tsx";
@@ -12,6 +13,7 @@ import {
   seatsOf,
 } from "./sentences.ts";
 
+/** For a meeting's item, which the server sees only when it is finished. */
 const PHRASES = [
   /re\W?open\W+(the )?nomination|none of th|^no ?(one|body)$/i,
   /^(RON|R\.O\.N\.?|NOTA|NFP)$/,
@@ -43,10 +45,39 @@ function NoFurtherPlaces({ q, at, edit }: QuestionProps) {
   );
 }
 
+/** Returns the index of the first option that has this problem of the server's, or -1. */
+function useFlagged({ q: { options = [] }, at }: QuestionProps, code: string): number {
+  const problems = useContext(Problems).filter((p) => p.code === code);
+  // The draft may have changed since the server saw it.
+  return options.findIndex(({ name = "" }, i) =>
+    problems.some((p) => p.field === `${at}/options/${i}` && name && p.what.includes(name.trim())),
+  );
+}
+
+function AbstentionNotice(p: QuestionProps) {
+  const { options = [] } = p.q;
+  const index = useFlagged(p, "abstention");
+  const accept = (): void => {
+    p.edit({ options: options.filter((_, i) => i !== index), allows_blank: true });
+    focusField(`${p.at}/seats`);
+  };
+  if (index < 0) return null;
+  return (
+    <div class="inset warn tight" role="status">
+      <p>{say('"%s" can win a seat like any other name.', options[index]?.name ?? "")}</p>
+      <Button id={idOf(`${p.at}/abstain`)} look="btn small" act={accept}>
+        {say("It is an abstention: use the blank vote instead")}
+      </Button>
+    </div>
+  );
+}
+
 /** Below the names: what the marked option does, or an offer to mark one. */
 function MarkNotice(p: QuestionProps) {
   const { options = [] } = p.q;
-  const index = options.findIndex(({ name = "" }) => PHRASES.some((s) => s.test(name.trim())));
+  const flagged = useFlagged(p, "reopen");
+  const usual = options.findIndex(({ name = "" }) => PHRASES.some((s) => s.test(name.trim())));
+  const index = flagged >= 0 ? flagged : usual;
   const marked = options.find((option) => option.is_reopen);
   const accept = (): void => {
     mark(p, index);
@@ -71,6 +102,7 @@ function MarkNotice(p: QuestionProps) {
 
 export const ReopenNotice = (p: QuestionProps) => (
   <>
+    <AbstentionNotice {...p} />
     <MarkNotice {...p} />
     <NoFurtherPlaces {...p} />
   </>

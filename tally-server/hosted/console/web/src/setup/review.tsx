@@ -211,6 +211,12 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   );
 }
 
+/** The problems that are repeated just before the start. */
+const WARNINGS = [
+  ...["far-ahead", "approval", "old-partner", "vacant", "unsound"],
+  ...["abstention", "reopen", "contradiction", "namesakes"],
+];
+
 export function StartDialog({
   editor: { draft, store },
   close,
@@ -219,9 +225,7 @@ export function StartDialog({
   close: () => void;
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
-  const warnings = store.election.problems.filter(
-    ({ code }) => ["far-ahead", "approval", "old-partner", "vacant", "unsound"].includes(code),
-  );
+  const warnings = store.election.problems.filter(({ code }) => WARNINGS.includes(code));
   return (
     <OrderDialog
       store={store}

@@ -31,6 +31,7 @@ export const withMethod = (method: Method): Partial<Question> => ({
   method,
   choices: 0,
   majority: "most",
+  majority_text: "",
   min_votes: 0,
   allows_blank: true,
   allows_equal: false,
@@ -144,9 +145,11 @@ export function ruleSentences(q: Question, consequence = ""): string[] {
   ];
   return [
     ...(q.kind === "motion" ? [] : election),
-    majority === "most"
-      ? ""
-      : say("Needed: %s %s.", majorityName(majority), baseName(q.majority_of)),
+    q.majority_text && !consequence
+      ? say("Needed: %s.", q.majority_text + (q.majority_of ? `, ${baseName(q.majority_of)}` : ""))
+      : majority === "most"
+        ? ""
+        : say("Needed: %s %s.", majorityName(majority), baseName(q.majority_of)),
     q.min_votes
       ? count("Winning needs at least %u vote.", "Winning needs at least %u votes.", q.min_votes)
       : "",

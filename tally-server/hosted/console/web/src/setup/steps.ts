@@ -56,10 +56,15 @@ export const withItem = <T>(items: readonly T[], index: number, changes: Partial
 export const movedUp = <T>(items: readonly T[], index: number): T[] =>
   items.map((item, i) => items[i === index ? i - 1 : i === index - 1 ? index : i] ?? item);
 
-/** The lines of a pasted list, without a word processor's bullets or numbers. */
-export const listedLines = (text: string): string[] =>
-  text
+/** The lines of a pasted list, without its bullets or numbers. In "1. Vorsitz", "2. Vorsitz", the
+ * numbers are part of the names. */
+export function listedLines(text: string): string[] {
+  const lines = text
     .replace(/^(\d+[.)]\t|•)/gm, "")
     .split(/[\r\n]+/)
     .map((line) => line.replace(/\s+/g, " ").trim())
     .filter(Boolean);
+  const bare = lines.map((line, i) => line.replace(new RegExp(`^(\\(?${i + 1}[.)]|[-*–]) `), ""));
+  const isList = lines.length > 1 && lines.every((line, i) => line !== bare[i]);
+  return isList && new Set(bare).size === bare.length ? bare : lines;
+}

@@ -59,10 +59,12 @@ export function asked(q: Question, i: number, { slate }: Draft, plan: Election["
     ...(isAdded ? [{ name: say("Re-open nominations"), is_reopen: true }] : []),
   ];
   const majority = majorityOf(q) === "most" ? "half" : majorityOf(q);
-  const base = q.majority_of === "members" ? "members" : "ballots";
-  const ticks = { ...withMethod("most"), min_votes: q.min_votes ?? 0, majority };
+  const share = q.majority_text ? plan?.majorities?.find((m) => m.question === i) : undefined;
+  const base = (share?.of ?? q.majority_of) === "members" ? "members" : "ballots";
+  const kept = { min_votes: q.min_votes ?? 0, majority, majority_text: q.majority_text ?? "" };
+  const ticks = { ...withMethod("most"), ...kept };
   const changed: Question = { ...q, options, ...(isApproval && { ...ticks, majority_of: base }) };
-  return { q: changed, noVote: skipped?.includes(i), consequence: plan?.consequences?.[i] };
+  return { q: changed, share, noVote: skipped?.includes(i), consequence: plan?.consequences?.[i] };
 }
 
 /** The draft's question for each one on the ballot. A spreadsheet form has none. */

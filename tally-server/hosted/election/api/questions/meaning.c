@@ -1,0 +1,142 @@
+/*
+ * meaning.c: the draft's majorities, and the problems `abstention`, `reopen`, `contradiction`
+ * and `remark`.
+ */
+#include "tally-server/hosted/election/api/questions/meaning.h"
+
+#include "tally-server/hosted/election/api/nominations/candidates.h"
+#include "tally-server/hosted/election/base/format.h"
+#include "tally-server/officer/form/form_slate.h"
+
+#include <string.h>
+
+static bool has_text(const json_t *q)
+{
+	return !api_is(q, "majority_text", "");
+}
+
+/* The values of `majority` and `majority_of` are words that the reader knows. */
+static enum status read_majority(struct written_rule *out, const json_t *q, struct fault *fault)
+{
+	const char *text = has_text(q) ? json_text(q, "majority_text") : json_text(q, "majority");
+	struct written_rule base;
+
+	text = text[0] == '\0' && api_is(q, "kind", "motion") ? "half" : text;
+	if (rule_read(out, text, RULE_OF_MAJORITY, fault) != ST_OK ||
+	    rule_read(&base, json_text(q, "majority_of"), 1U << RULE_PART_BASE, fault) != ST_OK)
+		return ST_FORMAT;
+	if (has_text(q) && !rule_has(out, RULE_PART_SHARE))
+		return fault_set(fault, ST_FORMAT, "first name the majority, such as \"%s\"", "3/5");
+	if (out->value[RULE_PART_BASE] == BASE_CARDS)
+		return fault_set(
+			fault, ST_FORMAT,
+			"nobody is present in an online election. Write \"of all ballots\" or \"of "
+			"all members\"");
+	if (rule_has(out, RULE_PART_VOTES) && api_number(q, "min_votes") > 0 &&
+	    api_number(q, "min_votes") != out->value[RULE_PART_VOTES])
+		return fault_set(fault, ST_FORMAT, "\"%s\" conflicts with the fewest votes needed to win",
+		                 text);
+	if (out->share.denominator > 0 && rule_merge(out, &base) != RULE_PARTS)
+		return fault_set(fault, ST_FORMAT, "\"%s\" conflicts with what the share is counted of",
+		                 text);
+	return ST_OK;
+}
+
+void meaning_fill(struct plan_contest *c, const json_t *question)
+{
+	struct written_rule rule;
+	struct fault ignored; /* meaning_check reports it */
+
+	if (read_majority(&rule, question, &ignored) == ST_OK)
+		(void)!form_apply_rule(c, &rule, &ignored);
+}
+
+bool meaning_has_base(const json_t *question)
+{
+	struct written_rule rule;
+	struct fault ignored;
+
+	return read_majority(&rule, question, &ignored) != ST_OK || rule_has(&rule, RULE_PART_BASE);
+}
+
+/* Returns whether the majority can be used. */
+static bool check_majority(struct api *a, size_t index, const json_t *q,
+                           const struct plan_contest *c)
+{
+	static struct plan_contest copy;
+	const char *field = FORMAT("/questions/%zu/majority_text", index);
+	struct written_rule rule;
+	struct fault fault;
+
+	copy = *c;
+	if (read_majority(&rule, q, &fault) != ST_OK ||
+	    form_apply_rule(&copy, &rule, &fault) != ST_OK) {
+		api_add_problem(a, "invalid", field, true, &fault);
+		return false;
+	}
+	if (rule.remark[0] != '\0') {
+		(void)fault_set(&fault, ST_FORMAT, "\"%s\" was taken for a remark, and changes nothing.",
+		                rule.remark);
+		api_add_problem(a, "remark", field, false, &fault);
+	}
+	return true;
+}
+
+static void check_answer(struct api *a, size_t index, const struct plan_contest *c, uint16_t option)
+{
+	const enum answer_meaning meaning = form_answer_meaning(c, option);
+	const bool rejects_all = meaning == ANSWER_NAME_REJECTS_ALL;
+	struct fault fault;
+
+	if (meaning == ANSWER_NAME_ORDINARY || (rejects_all && c->kind != PLAN_POST))
+		return;
+	(void)fault_set(&fault, ST_FORMAT, "in question %zu, \"%s\" can win like any other name",
+	                index + 1, c->option[option].name.in[0]);
+	if (rejects_all)
+		fault_next(&fault, "If its seat should stay vacant, mark it as re-opening nominations.");
+	else
+		fault_next(&fault,
+		           "If it is an abstention, remove it: members abstain with the blank vote.");
+	api_add_problem(a, rejects_all ? "reopen" : "abstention",
+	                FORMAT("/questions/%zu/options/%u", index, option), false, &fault);
+}
+
+void meaning_check(struct api *a, size_t index, const struct plan_contest *c)
+{
+	const json_t *q = json_array_get(candidates_questions(a), index);
+	struct title_claim claim;
+	struct fault fault;
+
+	if ((!has_text(q) || c->ranked != NULL || check_majority(a, index, q, c)) &&
+	    c->title.in[0] != NULL && form_title_differs(&claim, c, &fault)) {
+		fault_next(&fault, "Change the setting or the wording, unless both are right.");
+		api_add_problem(a, "contradiction", FORMAT("/questions/%zu/text", index), false, &fault);
+	}
+	for (uint16_t i = 0; i < c->options; i++)
+		check_answer(a, index, c, i);
+}
+
+json_t *meaning_majorities(const struct api *a)
+{
+	static const char *const BASES[] = {
+		[BASE_VOTES] = "votes", [BASE_BALLOTS] = "ballots", [BASE_ROLL] = "members"
+	};
+	json_t *all = json_array();
+	const json_t *q;
+	size_t i;
+
+	json_array_foreach(candidates_questions(a), i, q) {
+		struct written_rule r;
+		struct fault ignored;
+
+		if (has_text(q) && read_majority(&r, q, &ignored) == ST_OK && r.share.denominator > 0)
+			json_append(all, json_pack("{so so so sb ss}", "question", api_integer(i), "numerator",
+			                           api_integer(r.share.numerator), "denominator",
+			                           api_integer(r.share.denominator), "is_more_than",
+			                           r.share.is_more_than, "of", BASES[r.value[RULE_PART_BASE]]));
+	}
+	if (json_array_size(all) > 0)
+		return all;
+	json_decref(all);
+	return NULL;
+}

@@ -1,0 +1,81 @@
+/*
+ * answer_names.c: the words with which ballots let voters abstain, or reject all candidates.
+ */
+#include "tally-server/officer/form/answer_names.h"
+
+#include "common/text/fold.h"
+
+#include <fnmatch.h>
+#include <stdbool.h>
+#include <string.h>
+
+/* Patterns for fnmatch, after fold_words.  The first match wins. */
+static const struct {
+	enum answer_meaning meaning;
+	const char *patterns;
+} NAMES[] = {
+	{ ANSWER_NAME_ABSTAINS,
+	  "abstain|abstains|abstained|abstaining|i abstain|abstain from voting|abstention|abstentions|"
+	  "no opinion|no preference|blank vote|blank ballot|leave blank|enthaltung|enthaltungen|"
+	  "enthalten|stimmenthaltung|ich enthalte mich|keine meinung|leere stimme|leerer stimmzettel|"
+	  "je m abstiens|s abstenir|vote blanc|bulletin blanc|sans avis|sans opinion|"
+	  "ne se prononce pas|abstencion|abstenciones|abstenerse|me abstengo|en blanco|voto en blanco|"
+	  "sin opinion" },
+	{ ANSWER_NAME_REJECTS_ALL,
+	  "none|none of *|neither|neither *|nobody|no one|no candidate*|against all*|reject all*|nota|"
+	  "r o n|*reopen*nomination*|*re open*nomination*|no further *|no more *|no confidence|vacant|"
+	  "leave *vacant|kein|keine|keiner|keinen|keine* der *|keine* von *|keine* davon|"
+	  "kein* kandidat*|keine weiteren *|niemand*|gegen alle*|nominierung neu*|unbesetzt*|aucun|"
+	  "aucune|aucun *|aucune *|personne|ni l un* ni l autre|contre tous*|rouvrir les candidat*|"
+	  "ninguno|ninguna|ningun *|ninguno *|ninguna *|nadie|reabrir l?s candidat*|vacante" },
+	{ ANSWER_NAME_MAY_ABSTAIN,
+	  "*abstain*|*abstention*|*abstien*|*absten[cg]*|*enthalt*|blank|no vote|not voting|undecided|"
+	  "don t know|do not know|spoil*|leer|weiss nicht|ungultig|blanc|nul|vote nul|ne sais pas|"
+	  "je ne sais pas|nspp|blanco|nulo|voto nulo|no sabe*|ns nc" },
+};
+
+static bool matches(const char *words, const char *patterns)
+{
+	char pattern[FOLD_BYTES];
+
+	for (size_t len; *patterns != '\0'; patterns += len + (patterns[len] == '|')) {
+		len = strcspn(patterns, "|");
+		memcpy(pattern, patterns, len);
+		pattern[len] = '\0';
+		if (fnmatch(pattern, words, 0) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Folds the name without its signs, such as dashes and quotation marks. */
+static void fold_name(char out[static FOLD_BYTES], const char *name)
+{
+	char folded[FOLD_BYTES];
+	bool has_word = false;
+
+	fold(folded, name);
+	for (char *at = folded; *at != '\0'; at++) {
+		const bool is_foreign = (unsigned char)*at >= 0xc4 && (unsigned char)*at != 0xe2;
+
+		if (is_foreign) /* a letter of another script */
+			*at = 'x';
+		has_word |= *at >= 'a' && *at <= 'z';
+		if (!has_word || (unsigned char)*at >= 0x80)
+			*at = ' ';
+	}
+	fold_words(out, folded);
+}
+
+enum answer_meaning answer_name_meaning(const char *name)
+{
+	char words[FOLD_BYTES];
+
+	if (strcmp(name, "RON") == 0 || strcmp(name, "NFP") == 0) /* Ron is a person */
+		return ANSWER_NAME_REJECTS_ALL;
+	fold_name(words, name);
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
+		if (matches(words, NAMES[i].patterns))
+			return NAMES[i].meaning;
+	return ANSWER_NAME_ORDINARY;
+}

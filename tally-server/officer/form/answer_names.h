@@ -1,0 +1,18 @@
+/*
+ * answer_names.h: recognises the names on a ballot that are no person, in English, German, French
+ * and Spanish.
+ */
+#ifndef KALPIS_OFFICER_ANSWER_NAMES_H
+#define KALPIS_OFFICER_ANSWER_NAMES_H
+
+enum answer_meaning {
+	ANSWER_NAME_ORDINARY,
+	ANSWER_NAME_ABSTAINS,    /* "Abstain" */
+	ANSWER_NAME_MAY_ABSTAIN, /* "Blanc", which is also a surname */
+	ANSWER_NAME_REJECTS_ALL  /* "None of the above" */
+};
+
+/* Ignores case, accents, punctuation, a list's number, and what follows in brackets. */
+enum answer_meaning answer_name_meaning(const char *name);
+
+#endif

@@ -1,0 +1,244 @@
+/*
+ * test_rule_reader.c: every word of a rule is understood, returned as a remark, or refused; titles
+ * and names that say more than the rules are noticed.
+ */
+#include "tally-server/officer/form/answer_names.h"
+#include "tally-server/officer/form/lookalikes.h"
+#include "tally-server/officer/form/rule_reader.h"
+#include "tests/unit/lib/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
+
+static struct written_rule rule;
+static struct fault fault;
+
+/* Such as ">1/2 roll", "most" or "refused", for a post with three candidates. */
+static const char *meaning(const char *text)
+{
+	static const char *const BASES[] = { " votes", " ballots", " cards", " roll" };
+	static const char *const NAMED[] = { "most", ">1/2", "2/3", "3/4" };
+	static char out[64];
+	struct quorum_share share;
+	enum outcome_needed needed;
+	char fraction[32];
+
+	if (rule_read(&rule, text, RULE_OF_QUESTION, &fault) != ST_OK ||
+	    rule_check_majority(&rule, false, &fault) != ST_OK)
+		return "refused";
+	needed = rule_needed(&share, &rule);
+	(void)snprintf(fraction, sizeof(fraction), "%s%u/%u", share.is_more_than ? ">" : "",
+	               share.numerator, share.denominator);
+	(void)snprintf(out, sizeof(out), "%s%s", needed == NEEDED_OTHER ? fraction : NAMED[needed],
+	               rule_has(&rule, RULE_PART_BASE) ? BASES[rule.value[RULE_PART_BASE]] : "");
+	return out;
+}
+
+static void bylaws_are_read_in_four_languages(void **state)
+{
+	static const char *const CASES[][2] = {
+		{ "two thirds (of all members)", "2/3 roll" },
+		{ "motion, >2/3", ">2/3" },
+		{ "≥ ⅔", "2/3" },
+		{ ">= 60 %", "3/5" },
+		{ "post (more than half)", ">1/2" },
+		{ "half", ">1/2" },
+		{ "75", "3/4" },
+		{ "66 2/3%", "2/3" },
+		{ "66⅔ %", "2/3" },
+		{ "two thirds (67%)", "2/3" },
+		{ "62,5 %", "5/8" },
+		{ "50% + 1", ">1/2" },
+		{ "at least half of all members", "1/2 roll" },
+		{ "not less than three-fifths (3/5) of the members present", "3/5 cards" },
+		{ "a two-thirds vote of the members present and voting", "2/3 votes" },
+		{ "a majority of the entire membership", ">1/2 roll" },
+		{ "sixty per cent or more of the votes cast, including abstentions", "3/5 ballots" },
+		{ "4/5, all ballots (including blank ones)", "4/5 ballots" },
+		{ "2/3 of those present; abstentions do not count", "2/3 votes" },
+		{ "more than half and at least 30 votes", ">1/2" },
+		{ "unanimous", "1/1" },
+		{ "most votes", "most" },
+		{ "die meisten Stimmen", "most" },
+		{ "Zweidrittelmehrheit der abgegebenen gültigen Stimmen", "2/3 votes" },
+		{ "3/4-Mehrheit aller stimmberechtigten Mitglieder", "3/4 roll" },
+		{ "mehr als die Hälfte (Enthaltungen zählen als Nein-Stimmen)", ">1/2 ballots" },
+		{ "drei Fünftel, Enthaltungen werden nicht mitgezählt", "3/5 votes" },
+		{ "le plus de voix", "most" },
+		{ "majorité absolue des suffrages exprimés", ">1/2 votes" },
+		{ "plus des deux tiers des membres présents ou représentés", ">2/3 cards" },
+		{ "la moitié plus une voix, abstentions comprises", ">1/2 ballots" },
+		{ "3/5, les abstentions ne comptent pas", "3/5 votes" },
+		{ "más votos", "most" },
+		{ "la mitad más uno de los socios", ">1/2 roll" },
+		{ "al menos las tres quintas partes de los votos válidos emitidos", "3/5 votes" },
+		{ "más del 60 % (las abstenciones no cuentan)", ">3/5 votes" },
+	};
+
+	for (size_t i = 0; i < COUNT(CASES); i++)
+		if (strcmp(meaning(CASES[i][0]), CASES[i][1]) != 0 || rule.remark[0] != '\0')
+			fail_msg("%s: %s %s", CASES[i][0], meaning(CASES[i][0]), fault.what);
+}
+
+static void what_is_unclear_is_refused(void **state)
+{
+	static const char *const CASES[] = {
+		"50%",
+		"half of all members",
+		"66%",
+		"66.67 %",
+		"simple majority",
+		"absolute majority",
+		"qualified majority",
+		"60",
+		"0.6",
+		"5/4",
+		"1/0",
+		"0%",
+		"-3/5",
+		"<2/3",
+		"~2/3",
+		"≯2/3",
+		"more than 100%",
+		"1/10001",
+		"more than",
+		"not two thirds",
+		"no more than half",
+		"two thirds, more than half",
+		"two thirds (3/4)",
+		"more than 2/3 (at least 2/3)",
+		"most votes (majority required)",
+		"two thirds (of the delegates)",
+		"two thirds | half",
+		"two thirds (unless the chair objects)",
+		"two thirds (3/4 for the statutes)",
+		"two thirds (see bylaw 7 on absent members)",
+		"two thirds or the chair's consent",
+		"two thirds of the votes cast and a majority of all members",
+		"two thirds of the shares",
+		"two thirds of all members, abstentions do not count",
+		"post (3)",
+		"post, motion",
+		"post, more than half, abstentions",
+		"all members",
+		"3 seats, 4 seats",
+		"two thirds \xff",
+	};
+
+	for (size_t i = 0; i < COUNT(CASES); i++)
+		if (strcmp(meaning(CASES[i]), "refused") != 0)
+			fail_msg("%s: %s", CASES[i], meaning(CASES[i]));
+}
+
+static void a_remark_is_returned(void **state)
+{
+	static const char *const CASES[][2] = {
+		{ "two thirds (see bylaw 7)", "(see bylaw 7)" },
+		{ "two thirds [§ 12 Abs. 3 der Satzung]", "[§ 12 Abs. 3 der Satzung]" },
+		{ "deux tiers, voir article 7.2.1", "voir article 7.2.1" },
+		{ "2/3 under article 12(3)", "under article 12 (3)" },
+		{ "dos tercios (como el año pasado)", "(como el año pasado)" },
+		{ "two thirds (resolution 3/2019)", "(resolution 3/2019)" },
+	};
+
+	for (size_t i = 0; i < COUNT(CASES); i++) {
+		assert_string_equal(meaning(CASES[i][0]), "2/3");
+		assert_string_equal(rule.remark, CASES[i][1]);
+	}
+}
+
+static void the_end_of_a_long_text_is_not_dropped(void **state)
+{
+	char text[2048] = "two thirds";
+
+	for (size_t words = 0; words < 300; words++) {
+		const size_t len = strlen(text);
+
+		memcpy(text + len, " members", sizeof(" members"));
+		assert_string_equal(meaning(text), words < 253 ? "2/3 roll" : "refused");
+		memcpy(text + len, " the", sizeof(" the"));
+	}
+}
+
+static void titles_are_compared_with_the_rules(void **state)
+{
+	enum { FITS, MAY_DIFFER, DIFFERS };
+	static const struct {
+		const char *title;
+		int verdict; /* with one seat, and more than half of the votes cast */
+	} CASES[] = {
+		{ "Committee (3 seats)", DIFFERS },
+		{ "Committee: elect three", DIFFERS },
+		{ "Beirat (zwei Sitze)", DIFFERS },
+		{ "Conseil (3 sièges à pourvoir)", DIFFERS },
+		{ "Sell the boat (requires a two-thirds vote)", DIFFERS },
+		{ "Sell the boat (majority of all members)", DIFFERS },
+		{ "Satzungsänderung (Dreiviertelmehrheit erforderlich)", DIFFERS },
+		{ "Vender el barco: mayoría de dos tercios", DIFFERS },
+		{ "Selling the boat requires a two-thirds vote", MAY_DIFFER },
+		{ "Motion 2/3", MAY_DIFFER },
+		{ "Chair (1 seat, majority required)", FITS },
+		{ "New members (more than half)", FITS },
+		{ "Sell half of the boat", FITS },
+		{ "Raise the dues (10%)", FITS },
+		{ "Raise the dues by 75 % in 2028?", FITS },
+		{ "Third vote: the budget", FITS },
+		{ "2. Vorsitzender", FITS },
+		{ "", FITS },
+	};
+	struct title_claim claim;
+
+	for (size_t i = 0; i < COUNT(CASES); i++) {
+		const bool differs = rule_title_differs(&claim, CASES[i].title,
+		                                        &(struct plan_rules){ .needed = NEEDED_HALF }, 1);
+
+		if ((differs ? MAY_DIFFER + claim.is_plain : FITS) != CASES[i].verdict)
+			fail_msg("%s", CASES[i].title);
+	}
+}
+
+static void names_that_are_no_person_are_recognised(void **state)
+{
+	static const char *const NAMES[][8] = {
+		[ANSWER_NAME_ORDINARY] = { "Ron", "Ron Nunn", "Marie Blanc", "Keiko Sato", "王小明", "No" },
+		[ANSWER_NAME_ABSTAINS] = { "ABSTAIN", "(Abstain)", "– Enthaltung –", "Je m’abstiens",
+		                           "3. Abstención", "Abstain (no vote)", "«Vote blanc»" },
+		[ANSWER_NAME_MAY_ABSTAIN] = { "Blanc", "Weiß nicht", "I choose to abstain" },
+		[ANSWER_NAME_REJECTS_ALL] = { "None of these", "RON", "Re-open Nominations (RON)",
+		                              "Keine der Genannten", "Aucun de ces candidats",
+		                              "Ninguna de las anteriores", "Nobody" },
+	};
+
+	for (size_t kind = 0; kind < COUNT(NAMES); kind++)
+		for (const char *const *name = NAMES[kind]; *name != NULL; name++)
+			if (answer_name_meaning(*name) != kind)
+				fail_msg("%s", *name);
+}
+
+static void names_of_the_same_shape_look_alike(void **state)
+{
+	static const char *const ALIKE[] = { "\u0410nn Miller", "ann miller", "Ann MiIler",
+		                                 "Ann Miller.",     "Ann-Miller", "Ann Müller" };
+
+	for (size_t i = 0; i < COUNT(ALIKE); i++)
+		assert_int_equal(lookalikes_match("Ann Miller", ALIKE[i]), i + 1 < COUNT(ALIKE));
+	assert_false(lookalikes_match("Plan 1.5", "Plan 15"));
+	assert_false(lookalikes_match("王小明", "王大明"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(bylaws_are_read_in_four_languages),
+		cmocka_unit_test(what_is_unclear_is_refused),
+		cmocka_unit_test(a_remark_is_returned),
+		cmocka_unit_test(the_end_of_a_long_text_is_not_dropped),
+		cmocka_unit_test(titles_are_compared_with_the_rules),
+		cmocka_unit_test(names_that_are_no_person_are_recognised),
+		cmocka_unit_test(names_of_the_same_shape_look_alike),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
