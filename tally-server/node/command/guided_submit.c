@@ -166,7 +166,7 @@ static enum status deliver(struct submission *c, struct fault *fault)
 		say_outcome(c, said);
 	for (size_t i = 0; i < c->count; i++)
 		(void)unlink(c->path[i]);
-	memset(&opt.files, 0, sizeof(opt.files)); /* it points into c */
+	opt.files.count = 0; /* its words point into c */
 	free(said);
 	return st;
 }
