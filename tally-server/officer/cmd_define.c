@@ -3,6 +3,7 @@
  */
 #include "common/define/format_number.h"
 #include "tally-server/officer/differencing.h"
+#include "tally-server/officer/form/answer_names.h"
 #include "tally-server/officer/form/form.h"
 #include "tally-server/officer/form/lookalikes.h"
 #include "tally-server/officer/officer.h"
@@ -54,6 +55,7 @@ static enum status compile(struct manifest **out, struct fault *fault)
 	if (st == ST_OK) {
 		tell_format(*out, by);
 		lookalikes_report(*out, form_print_warning);
+		answer_names_report(*out, form_print_warning);
 	}
 	return st;
 }

@@ -5,6 +5,8 @@
 #ifndef KALPIS_OFFICER_ANSWER_NAMES_H
 #define KALPIS_OFFICER_ANSWER_NAMES_H
 
+#include "common/define/manifest.h"
+
 enum answer_meaning {
 	ANSWER_NAME_ORDINARY,
 	ANSWER_NAME_ABSTAINS,    /* "Abstain" */
@@ -14,5 +16,7 @@ enum answer_meaning {
 
 /* Ignores case, accents, punctuation, a list's number, and what follows in brackets. */
 enum answer_meaning answer_name_meaning(const char *name);
+/* Passes `warn` a translated sentence for each abstention that could take a seat. */
+void answer_names_report(const struct manifest *m, void (*warn)(const char *sentence));
 
 #endif

@@ -253,8 +253,7 @@ void form_settle(struct form *f)
 
 		if (abstention != NULL)
 			findings_note(&f->found,
-			              "in \"%s\", abstentions do not count, so the blank vote takes "
-			              "the place of \"%s\"",
+			              "in \"%s\", the blank vote takes the place of \"%s\", which cannot win",
 			              c->title.in[0], abstention);
 		if ((posts >> i & 1) == 0)
 			continue;

@@ -49,12 +49,18 @@ void form_make_motion(struct plan_contest *c, uint16_t yes, uint16_t no)
 		                          "abstain");
 }
 
+/* Under another fraction, it could come first and keep the motion from being carried. */
+static bool keeps_third_answer(const struct plan_contest *c)
+{
+	return c->rules.needed_of != BASE_VOTES && c->rules.needed != NEEDED_OTHER;
+}
+
 const char *form_settle_abstention(struct plan_contest *c)
 {
 	for (uint16_t i = 0; c->kind == PLAN_MOTION && i < c->options; i++) {
 		const char *name = c->option[i].name.in[0];
 
-		if (strcmp(c->option[i].id, "abstain") == 0 && c->rules.needed_of == BASE_VOTES) {
+		if (strcmp(c->option[i].id, "abstain") == 0 && !keeps_third_answer(c)) {
 			drop_option(c, i);
 			c->has_no_blank = false;
 			return name;
@@ -83,7 +89,7 @@ bool form_is_plain_motion(const struct plan_contest *c)
 
 static bool counts_as_against(const struct plan_contest *c)
 {
-	return form_is_plain_motion(c) && c->rules.needed_of != BASE_VOTES;
+	return form_is_plain_motion(c) && keeps_third_answer(c);
 }
 
 enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t option)
@@ -106,6 +112,12 @@ bool form_drop_abstention(struct plan_contest *c, uint16_t option)
 	c->rules.reopen = c->rules.reopen == option + 1U ? 0 : c->rules.reopen;
 	drop_option(c, option);
 	c->has_no_blank = false;
+	if (c->ranked != NULL && c->options + c->spares == 1) { /* one name cannot be ranked */
+		c->rules.seats = form_seats(c);
+		c->ranked = NULL;
+		c->may_be_equal = false;
+		c->max = 1;
+	}
 	return true;
 }
 

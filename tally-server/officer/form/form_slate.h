@@ -14,8 +14,8 @@ enum { FORM_DECLARATION_BYTES = 8192 };
 
 /* Makes a contest of two or three options a motion with these answers.  A third one abstains. */
 void form_make_motion(struct plan_contest *c, uint16_t yes, uint16_t no);
-/* If a motion's majority is of the votes cast, abstentions do not count, so its third answer gives
- * way to the blank vote.  Returns the name that was removed, or NULL. */
+/* If a motion's majority is of the votes cast, or an unusual fraction, its third answer gives way
+ * to the blank vote.  Returns the name that was removed, or NULL. */
 const char *form_settle_abstention(struct plan_contest *c);
 
 /* Are its answers words for yes and no, and perhaps one to abstain? */

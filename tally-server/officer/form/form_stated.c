@@ -205,8 +205,8 @@ static void apply(struct form *f, struct plan_contest *c, const struct form_stat
 		c->kind = (enum plan_kind)s->rule.value[RULE_PART_KIND];
 	if (form_apply_rule(c, &s->rule, &fault) != ST_OK)
 		refuse_at(f, c, &s->at[first], fault.what);
-	else if (c->max == 0 && s->at[RULE_PART_SEATS].sheet != NULL &&
-	         s->at[RULE_PART_SEATS].row == s->at[RULE_PART_KIND].row)
+	else if (c->max == 0 && s->at[RULE_PART_SEATS].text != NULL &&
+	         s->at[RULE_PART_SEATS].text == s->at[RULE_PART_KIND].text)
 		c->max = MIN(c->rules.seats, c->options); /* "post, 3 seats", and "Choose" is empty */
 }
 

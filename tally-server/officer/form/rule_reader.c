@@ -98,7 +98,8 @@ static bool is_remark(const struct rule_term *from, const struct rule_term *to)
 	return has_own_words && from->kind != TERM_OF;
 }
 
-/* Returns the end of the remark that begins at t, or t.  `follows` says that one ends there. */
+/* Returns the end of the remark that begins at t, or t.  `follows` says that one ends there,
+ * or else a base, as in "all members (52)". */
 static struct rule_term *remark_end(struct rule_term *t, const struct rule_term *end, bool follows,
                                     unsigned int allowed)
 {
@@ -132,6 +133,7 @@ static void take_remarks(struct written_rule *out, struct rule_term *t, const st
 		const size_t len = strlen(out->remark);
 
 		if (!(follows = to > t)) {
+			follows = t->kind == TERM_BASE && t + 1 < end && t[1].kind == TERM_OPEN;
 			t++;
 			continue;
 		}

@@ -6,6 +6,7 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
+#include "tally-server/officer/form/answer_names.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include "common/base/file.h"
@@ -180,8 +181,10 @@ static enum status check_definition(const char *definition, size_t len, struct f
 	struct manifest *m = NULL;
 	const enum status st = form_compile_text(&m, definition, len, fault);
 
-	if (st == ST_OK)
+	if (st == ST_OK) {
 		lookalikes_report(m, form_say_warning);
+		answer_names_report(m, form_say_warning);
+	}
 	manifest_free(m);
 	return st;
 }

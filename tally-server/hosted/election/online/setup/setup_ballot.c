@@ -430,12 +430,30 @@ static bool is_candidate(const struct plan *p, const char *name)
 	return false;
 }
 
+/* A form has its own warnings. */
+static void warn_of_typed(const struct plan *p)
+{
+	struct title_claim claim;
+	struct fault fault;
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++) {
+		if (form_title_differs(&claim, c, &fault))
+			talk_say(TALK_WAIT, "%s", fault.what);
+		for (uint16_t k = 0; plan_declares_winners(c) && k < c->options; k++)
+			if (form_answer_meaning(c, k) != ANSWER_NAME_ORDINARY)
+				talk_say(TALK_WAIT, "\"%s\" can win a seat like any other name.",
+				         c->option[k].name.in[0]);
+	}
+}
+
 static enum status warn(void *context, struct fault *fault)
 {
 	struct online *o = context;
 	char path[LIMIT_PATH_BYTES], name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 	enum status st = ST_OK;
 
+	if (!setup_has_form(o) && o->form != NULL)
+		warn_of_typed(&o->form->plan);
 	if (o->form == NULL && (st = parse_form(o, path, fault)) == ST_OK)
 		warn_of_overrides(o);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
