@@ -26,10 +26,11 @@ from volunteer import Team, Volunteer
 
 VOTERS = 12   # a result needs ten, and a lost kiosk may take an unconfirmed ballot with it
 EVERYBODY = "everybody"
+BUSY_VOTERS = (1, 4, 7, 10)
 # The numbers are those of Hall.progress.
 STAGES = {"the keys": 1.5, "the signing": 2, "the first signature": 2.5, "the ceremony": 3,
           "the key check": 4, "the cards": 5, "the opening": 6,
-          **{f"voter {i}": 7 + i / 20 for i in (1, 4, 7, 10)},
+          **{f"voter {i}": 7 + i / 20 for i in BUSY_VOTERS},
           "the close": 7.9, "the end of voting": 8, "the count": 9}
 NODE_ACCIDENTS = {"address", "sleep", "restart", "clock", "disk", "loss"}
 DETAILS = {
@@ -48,6 +49,7 @@ class Draw:
         rng = random.Random(seed)
         self.seed, self.is_ranked = seed, seed % 7 == 0
         self.strikes_a_locked_ballot = rng.random() < 0.5
+        self.errands = self.draw_errands(random.Random(f"desk {seed}"))
         for _ in range(10000):
             self.accidents = []
             for _ in range(rng.choice([1, 2, 2, 3, 3, 3])):
@@ -56,6 +58,13 @@ class Draw:
             if self.is_survivable() == (seed % 4 != 3) and (seed % 8 != 7 or self.may_fail()):
                 return
         raise AssertionError(f"no draw for seed {seed}")
+
+    @staticmethod
+    def draw_errands(rng):
+        """The voters who have lost their card, or are not on the list. They come when other
+        accidents can happen too."""
+        words = rng.choice([[], ["lost"], ["late"], ["lost", "late"]])
+        return dict(zip(rng.sample(BUSY_VOTERS, len(words)), words))
 
     def add(self, rng):
         kind = rng.choice([*DETAILS, "address", "loss", "loss"])
@@ -114,7 +123,8 @@ class Draw:
     def __str__(self):
         return f"seed {self.seed}{', ranked' * self.is_ranked}: " + "; ".join(
             f"{a.kind} {a.detail}".strip() + f" ({a.victim.split()[0].replace('Town', 'kiosk')}) "
-            f"at {a.stage}" for a in self.accidents)
+            f"at {a.stage}" for a in self.accidents) + "".join(
+            f"; {word} (desk) at voter {turn}" for turn, word in self.errands.items())
 
 
 class Laptop(Computer):
@@ -174,7 +184,8 @@ class Hall(Town):
         self.due, self.struck, self.replaced, self.leases = list(draw.accidents), [], [], 100
         self.diary = []
         super().__init__(root, voters=VOTERS)
-        redefine(self, draw.is_ranked, format=8, finish_minutes=30)
+        redefine(self, draw.is_ranked, format=8, finish_minutes=30,
+                 card_changes={"added": 1})
         self.team = Team(self)
 
     def person(self, name):
@@ -311,6 +322,7 @@ class Hall(Town):
         expect((result["verdict"], result["turnout"]["live"]), ("yes", len(self.cast)),
                "the verdict and the turnout")
         self.check_contests(*result["contests"])
+        expect(result["late_voters"]["given"], self.team.desk.served.count("late"), "late members")
 
     def check_loss(self):
         if self.draw.may_lack_a_machine() and "No voting machine is ready" in self.team.outcome:
@@ -354,7 +366,8 @@ def hold_election(seed):
         shutil.rmtree(folder)
     print("a result" if hall.team.outcome == "result" else "a stated loss",
           f"after {len(hall.struck)} of {len(draw.accidents)} accidents",
-          f"and {time.monotonic() - hall.began:.0f} s")
+          f"and {time.monotonic() - hall.began:.0f} s",
+          *(f"(desk: {word})" for word in hall.team.desk.served))
     return 0
 
 

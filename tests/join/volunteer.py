@@ -85,7 +85,8 @@ class Volunteer(Person):
             self.is_locked_out = True
             self.told = flat(self.text.rpartition("This voting machine is set up")[2])
         self.view = ""
-        if self.text.endswith("\n> ") and self.text.rfind(VIEW) > self.text.rfind("Passphrase:"):
+        kiosk_began = max(self.text.rfind("Passphrase:"), self.text.rfind("Getting ready."))
+        if self.text.endswith("\n> ") and self.text.rfind(VIEW) > kiosk_began:
             self.view = flat(self.text[:self.text.rfind(VIEW)].rpartition("> ")[2])
 
     def new_text(self):
@@ -121,6 +122,7 @@ class Voter:
             return
         self.is_casting &= "You have not voted" not in said
         is_waiting = self.town.cards and turn < len(self.town.votes) and may_go_on
+        is_waiting = is_waiting and not self.town.team.desk.word()
         mayor, ranking = self.town.votes[turn % len(self.town.votes)]
         replies = {
             "code from your voting card": self.town.cards[turn] if is_waiting else None,
@@ -142,6 +144,36 @@ class Voter:
             kiosk.enter(reply)
 
 
+class Desk:
+    """Sees to the voters of the draw's errands, who wait until they have a reserve card."""
+    ON_RECORD = {"lost": "Cards that have been replaced", "late": "Late members on record"}
+
+    def __init__(self, town, team):
+        self.town, self.team = town, team
+        self.errands, self.served, self.reserve = dict(town.draw.errands), [], None
+
+    def word(self):
+        return self.errands.get(len(self.team.slips), "")
+
+    def act(self, may_go_on):
+        anna, turn, word = self.town.organiser, len(self.team.slips), self.word()
+        if not word or not may_go_on or max(p.step for p in self.town.people) < 7:
+            return
+        if told := re.findall(r"hand out reserve card (\d+)", flat(anna.earlier + anna.text)):
+            self.reserve = int(told[-1])
+        if anna.computer.away == "with its owner":
+            self.team.call_back(anna)
+        elif anna.is_at_work() and self.ON_RECORD[word] in anna.view:
+            self.team.has_progressed(f"{word}: voter {turn + 1} gets reserve card {self.reserve}")
+            self.town.cards[turn] = self.town.cards[len(self.town.votes) + self.reserve - 1]
+            self.served.append(self.errands.pop(turn))
+        elif self.team.does_without(anna) or anna.is_locked_out:
+            self.team.has_progressed(f"{word}: nobody can help, but voter {turn + 1} finds a card")
+            del self.errands[turn]
+        elif "Step 7" in anna.view and "not on record yet" not in anna.view:
+            self.team.command(anna, "more")
+
+
 class Team:
     """`outcome` is "result", or the screen which says that there will be none."""
 
@@ -150,7 +182,7 @@ class Team:
         self.voter, self.progressed = Voter(town, self.slips), time.monotonic()
         self.done, self.seen_since, self.furthest, self.invitee = {}, {}, 0, None
         self.poster, self.views, self.retiring = None, set(), []
-        self.answers = dict(town.organiser.answers)
+        self.answers, self.desk = dict(town.organiser.answers), Desk(town, self)
         self.begin()
 
     def begin(self, *options):
@@ -233,7 +265,8 @@ class Team:
             "word from the poster": lambda: self.poster_word(person),
             "type running": lambda: self.confirm_running(person),
             "type never": "yes" if person.has_closed_before else "never",
-            "type agree": "agree",
+            "type agree": "agree", "has lost a card": self.desk.word,
+            "who lost the card": f"M-{len(self.slips):03}", "If nothing has happened": "",
             "type without": "without", "If they can all come": "", "If you agree to that": "yes",
             "To look at the new ballot": "new", "type replace": "replace",
             "Which one do you need now": lambda: re.findall(r"^ *(\d+)  ", recent, re.M)[-1],
@@ -472,6 +505,7 @@ class Team:
             self.town.note("a poll worker restarts the kiosk")
             kiosk.lose_computer()
             kiosk.computer.switch_on()
+        self.desk.act(may_go_on)
         self.voter.act(may_go_on)
         present = [t for t in self.town.trustees if t.is_at_work()]
         if (present and all("counted this result" in t.view for t in present) and
