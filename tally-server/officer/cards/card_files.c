@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/cards.h"
 #include "tally-server/officer/cards/folder.h"
@@ -87,7 +88,8 @@ static enum status take(struct card_files *out, const struct manifest *m,
 	memcpy(c->print, face->print, sizeof(c->print));
 	c->style = face->reserve > 0 ? MANIFEST_NONE : manifest_find_style(m, face->style);
 	if (face->reserve > 0)
-		(void)snprintf(c->note, sizeof(c->note), "Reserve card %u", face->reserve);
+		(void)snprintf(c->note, sizeof(c->note), words_in(m->languages[0], "Reserve card %u"),
+		               face->reserve);
 	else
 		(void)snprintf(c->note, sizeof(c->note), "%s", face->note);
 	return (face->reserve > 0 || c->style != MANIFEST_NONE) && is_ours(c, m) ? ST_OK : ST_ELECTION;
