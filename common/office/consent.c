@@ -94,7 +94,7 @@ static void put_hall(const struct consent *c)
 	const char *l = c->language;
 
 	c->put(CONSENT_TERM, words_in(l, "Members' register"),
-	       words_in(l, "members sign it, and the result compares it with the ballots"));
+	       words_in(l, "its signatures are compared with the ballots"));
 	for (unsigned int i = 1; i <= c->m->trustees_len; i++)
 		if (!manifest_is_witness(c->m, i))
 			put(c, CONSENT_TERM, "",

@@ -99,6 +99,7 @@ static const struct cli_option STICK[] = {
 
 static const struct cli_option JOINED[] = {
 	ROLE_OPTION_MEMBER(&opt.member),
+	ROLE_OPTION_SIGNATURES(&opt.flow.states_register),
 	{ "registrar", 0, CLI_FLAG, &opt.is_registrar, NULL, "act as the keeper of the list of voters",
 	  0, 0, false },
 	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",

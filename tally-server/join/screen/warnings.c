@@ -133,11 +133,34 @@ static void add_check_number(struct notices *to, const struct snapshot *s)
 			comparison_check_number(keys).text);
 }
 
+/* Release 0.9.0 refuses a ballot of format 9, and tells nobody else. The version of the organiser's
+ * bundle is the time at which she last sent anything. */
+static void add_old_releases(struct notices *to, const struct role *r)
+{
+	enum { GRACE_S = 10 };
+	const struct manifest *m = r->now->workspace.manifest;
+	const struct situation *s = &r->situation;
+
+	if (m == NULL || !m->hall.is_set || r->now->workspace.has_chain ||
+	    clock_unix_s() < r->now->held.bundle[SLOT_ORGANISER].version / 1000 + GRACE_S)
+		return;
+	for (const struct participant *p = s->of; p < s->of + s->count; p++)
+		if (p->person->role == PERSON_TRUSTEE && p->state == COMPUTER_CONNECTED &&
+		    p->computer->lacks_ballot && !p->computer->has_other_ballot)
+			notices_add(
+				to, TALK_WAIT,
+				"The computer of %s has not accepted the ballot. If its screen says that "
+				"the election was made by a later release, upgrade Kalpis there, type quit, "
+				"and then: kalpis join",
+				p->person->name);
+}
+
 void warnings_of_election(struct notices *to, const struct roles *all)
 {
 	const struct role *r = roles_main(all);
 
 	add_refused_files(to, r->now);
+	add_old_releases(to, r);
 	if (!r->now->workspace.has_chain)
 		return;
 	add_stuck_mix(to, r);

@@ -456,6 +456,13 @@ static enum status ask_change(struct form *f, const struct lines *l, const struc
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
+/* Only `kalpis new` has the screens that ask for the register's count (docs/spec/hall.md 1.2). */
+static bool is_hall(const struct form *f)
+{
+	return f->workflow == FORM_NETWORK && (!f->is_file || f->is_new_file) && !f->keeps_old_format &&
+	       !f->for_belenios && f->plan.remote.gateways_len == 0 && f->plan.papers == 0;
+}
+
 enum status form_confirm(struct form *f, bool *is_right)
 {
 	struct entered *entered = alloc_sparse(1, sizeof(*entered));
@@ -466,6 +473,7 @@ enum status form_confirm(struct form *f, bool *is_right)
 
 	if (f->workflow == FORM_NETWORK && !f->is_file)
 		f->plan.format_min = MANIFEST_FORMAT_5; /* there, a replaced card delays no count */
+	f->plan.is_hall = is_hall(f);
 	if (f->plan.is_hall)
 		f->plan.late_voters = FORM_USUAL_LATE_PLACES;
 	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN && (st = settle(f, entered)) == ST_OK;) {

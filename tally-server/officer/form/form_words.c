@@ -47,7 +47,7 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	            "to be pressured") },
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
 	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
-	{ WORDS("Version of the counting rules"), "8",
+	{ WORDS("Version of the counting rules"), "9",
 	  "~" WORDS("Leave this as it is. With 7, a ranked question that can re-open nominations may "
 	            "elect a candidate whom most voters rejected") },
 	{ WORDS("One post each"), "",

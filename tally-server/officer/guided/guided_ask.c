@@ -138,8 +138,8 @@ static void keep_people(struct form *f, const struct people *known)
 }
 
 /* Ask all questions once. *is_right is set if the user confirms the summary. */
-static enum status ask_all(struct form **form, const struct people *known, bool *is_right,
-                           struct fault *fault)
+static enum status ask_all(struct form **form, const struct people *known, bool keeps_old_format,
+                           bool *is_right, struct fault *fault)
 {
 	struct form *f;
 	enum status st;
@@ -150,6 +150,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	f->workflow = opt.flow.network != NULL ? FORM_NETWORK : FORM_DRIVE;
 	f->plan.rehearsal = opt.rehearse;
 	f->for_belenios = opt.for_belenios;
+	f->keeps_old_format = keeps_old_format;
 	if (opt.definition != NULL) {   /* the ballot is given, so ask only about people */
 		f->plan.contests = 1;
 		f->plan.has_finish = true;
@@ -189,8 +190,8 @@ static enum status check_definition(const char *definition, size_t len, struct f
 	return st;
 }
 
-enum status guided_ask_election(char **people, size_t *len, const struct people *known,
-                                const char *kept, struct fault *fault)
+static enum status ask_election(char **people, size_t *len, const struct people *known,
+                                bool keeps_old_format, const char *kept, struct fault *fault)
 {
 	struct form *form = NULL;
 	char *definition = NULL;
@@ -212,7 +213,7 @@ enum status guided_ask_election(char **people, size_t *len, const struct people 
 		talk_say(TALK_PLAIN, "Your earlier answers are filled in below. You can correct any of "
 		         "them at the end.");
 	while (st == ST_OK && !is_right) {
-		st = ask_all(&form, known, &is_right, fault);
+		st = ask_all(&form, known, keeps_old_format, &is_right, fault);
 		if (st == ST_OK || st == ST_DENIED || st == ST_NO_MEMORY)
 			continue;
 		findings_say(&form->found, fault);   /* the form has mistakes, or is not a form */
@@ -223,6 +224,24 @@ enum status guided_ask_election(char **people, size_t *len, const struct people 
 		st = write_all(people, len, form, fault);
 	form_free(form);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "no election was created");
+}
+
+enum status guided_ask_election(char **people, size_t *len, const struct people *known,
+                                const char *kept, struct fault *fault)
+{
+	return ask_election(people, len, known, false, kept, fault);
+}
+
+/* The computers that have joined such a set-up may run a release that lacks format 9. */
+static bool began_without_hall(const struct people *known)
+{
+	struct manifest *m = NULL;
+	const bool is_hall = form_compile_text(&m, known->definition, known->definition_len,
+	                                       &(struct fault){ 0 }) == ST_OK &&
+	                     m->hall.is_set;
+
+	manifest_free(m);
+	return !is_hall;
 }
 
 /* Whether anybody besides the officer has made a key. If so, the list of people must be kept. */
@@ -265,8 +284,8 @@ enum status guided_change_now(struct keyring *s, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(kept, sizeof(kept), s->workspace->home, GUIDED_ANSWERS)) == ST_OK &&
-	    (st = guided_ask_election(&people, &len, keeps_people ? known : NULL, kept, fault)) ==
-	        ST_OK)
+	    (st = ask_election(&people, &len, keeps_people ? known : NULL, began_without_hall(known),
+	                       kept, fault)) == ST_OK)
 		st = workspace_change(s->workspace, people, len, fault);
 	free(people);
 	return st;

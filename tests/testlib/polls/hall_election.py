@@ -26,6 +26,21 @@ class Hall(Town):
             "First trustee": "me", "first voting machine": KIOSK,
             "And the next one": [SECOND_KIOSK, ""], "If it is right": ""})
 
+    def person(self, name):
+        """Unless a test counts the register, `stop` asks whether to go on without that."""
+        person = super().person(name)
+        person.answers["type skip"] = "skip"
+        return person
+
+    def count_register(self):
+        """Everybody who has voted has signed."""
+        for person in self.organiser, self.trustees[1]:
+            person.answers["How many members signed"] = str(len(self.cast))
+            person.type("register")
+            person.sees("You have signed the register's count")
+        for person in self.trustees:
+            person.sees(f"The numbers are equal.*?{self.trustees[1].name}, a trustee, vouches")
+
     def begin(self, *options):
         self.organiser.start("new", *options)
         self.organiser.sees("Send each line")
