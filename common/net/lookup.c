@@ -1,18 +1,20 @@
 /*
- * lookup.c: resolves host names in a helper process.  Each request carries its own reply socket and
- * is served by its own thread if one can be created, so one slow lookup does not delay the others.
+ * lookup.c: resolves host names in a helper process.  Each request carries its own reply socket.  A
+ * name is looked up by a child of the helper, so one slow lookup does not delay the others.
  */
 #include "common/net/lookup.h"
 
 #include "common/base/sandbox.h"
 #include "common/wire/address.h"
 
+#include <libgen.h>
+#include <limits.h>
 #include <netdb.h>
-#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/prctl.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -96,17 +98,86 @@ static size_t resolve_moved(struct lookup_result out[static LOOKUP_MAX], const c
 
 /* --- the helper process ---------------------------------------------------------------------- */
 
-static void *answer(void *arg)
-{
-	struct request *q = arg;
-	struct lookup_result found[LOOKUP_MAX];
-	size_t count = resolve_moved(found, q->host, q->port);
+static const char *const WRITABLE[] = { "/dev/null", NULL };
 
-	/* A failure is ignored: the requester may have gone. */
+static bool is_confined(enum status st)
+{
+	return st == ST_OK || st == ST_NOT_FOUND; /* the kernel may lack Landlock */
+}
+
+/* Avahi and the like answer these names, through a Unix socket. */
+static bool is_local_name(const char *host)
+{
+	const char *last = strrchr(host, '.');
+
+	return last == NULL || strcasecmp(last, ".local") == 0 || strcasecmp(last, ".") == 0;
+}
+
+/* The child reads what DNS servers send, so it gets only the files that the resolver has now. */
+static bool confine_child(const char *host)
+{
+	static const char *const READABLE[] = { "/usr",
+		                                    "/lib",
+		                                    "/lib64",
+		                                    "/etc/resolv.conf",
+		                                    "/etc/hosts",
+		                                    "/etc/host.conf",
+		                                    "/etc/gai.conf",
+		                                    "/etc/ld.so.cache",
+		                                    "/etc/nsswitch.conf",
+		                                    "/etc/mdns.allow",
+		                                    NULL };
+
+	return (is_local_name(host) || sandbox_protect_account() == ST_OK) &&
+	       is_confined(sandbox_child(WRITABLE, READABLE, true));
+}
+
+/* A failure is ignored: the requester may have gone. */
+static void reply(const struct request *q, const struct lookup_result *found, size_t count)
+{
 	(void)send(q->answer, found, count * sizeof(found[0]), MSG_NOSIGNAL);
+}
+
+/* Without a child, the requester finds the socket closed, and gets no address. */
+static void answer(const struct request *q)
+{
+	char line[MOVED_LINE_BYTES];
+	const char *host = moved_host(line, q->host, strtoul(q->port, NULL, 10));
+	struct lookup_result found[LOOKUP_MAX];
+	const size_t count = lookup_number(found, host, q->port);
+
+	if (count > 0) {
+		reply(q, found, count);
+	} else if (fork() == 0) {
+		(void)close(HELPER_SOCKET);
+		if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && confine_child(host))
+			reply(q, found, resolve(found, host, q->port, 0));
+		_exit(0);
+	}
 	(void)close(q->answer);
-	free(q);
-	return NULL;
+}
+
+/* These files are replaced while the helper runs, so it needs their folders. */
+static bool confine_helper(void)
+{
+	char resolver[PATH_MAX], moved[PATH_MAX] = "";
+	const char *const readable[] = {
+		"/usr",
+		"/lib",
+		"/lib64",
+		"/etc",
+		"/run/systemd/resolve",
+		"/run/resolvconf",
+		"/run/NetworkManager",
+		realpath("/etc/resolv.conf", resolver) != NULL ? dirname(resolver) : "/etc",
+		getenv(LOOKUP_MOVED) != NULL &&
+				snprintf(moved, sizeof(moved), "%s", getenv(LOOKUP_MOVED)) < PATH_MAX ?
+			dirname(moved) :
+			NULL,
+		NULL
+	};
+
+	return is_confined(sandbox_child(WRITABLE, readable, true));
 }
 
 /* Receives the next request.  Returns false if the parent has exited or the request is
@@ -132,30 +203,20 @@ static bool take_request(struct request *q)
 __attribute__((noreturn))
 static void run_helper(int from)
 {
-	static const char *const write[] = { "/dev/null", NULL };
-	static const char *const read[] = { "/", NULL };
 	static const int stopping[] = { SIGTERM, SIGINT, SIGHUP };   /* ignored: the helper exits when
 	                                                              * its parent does */
 	const struct sigaction ignore = { .sa_handler = SIG_IGN };
-	struct request *q;
-	enum status st;
+	struct request q;
 
 	for (size_t i = 0; i < sizeof(stopping) / sizeof(stopping[0]); i++)
 		(void)sigaction(stopping[i], &ignore, NULL);
+	(void)sigaction(SIGCHLD, &ignore, NULL); /* so that no child needs to be reaped */
 	(void)prctl(PR_SET_NAME, "tally-lookup");
 	if ((from != HELPER_SOCKET && dup2(from, HELPER_SOCKET) < 0) ||
-	    close_range(HELPER_SOCKET + 1, ~0u, 0) != 0)
+	    close_range(HELPER_SOCKET + 1, ~0u, 0) != 0 || !confine_helper())
 		_exit(1);
-	st = sandbox_folders(write, read);
-	while ((st == ST_OK || st == ST_NOT_FOUND) && (q = malloc(sizeof(*q))) != NULL &&
-	       take_request(q)) {
-		pthread_t thread;
-
-		if (pthread_create(&thread, NULL, answer, q) == 0)
-			(void)pthread_detach(thread);
-		else
-			(void)answer(q);
-	}
+	while (take_request(&q))
+		answer(&q);
 	_exit(0);
 }
 

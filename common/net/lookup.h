@@ -6,7 +6,9 @@
  * So a helper process, forked before sandboxing, calls the system's resolver on its behalf.
  *
  * Invariant: the helper exits with the process that it serves.  Where the kernel supports Landlock,
- * the helper can write to no file but /dev/null.
+ * the helper can write to no file but /dev/null, and read only the system's and the folder of
+ * LOOKUP_MOVED.  A process that hears from DNS servers can read only the resolver's files, and has
+ * Unix sockets only for a name in .local or without a dot.
  */
 #ifndef KALPIS_NET_LOOKUP_H
 #define KALPIS_NET_LOOKUP_H

@@ -10,6 +10,8 @@
 #include "tests/unit/lib/test.h"
 
 #include <arpa/inet.h>
+#include <fcntl.h>
+#include <netdb.h>
 #include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,6 +108,53 @@ static void a_confined_process_sees_the_new_hosts(void **state)
 	assert_int_equal(WEXITSTATUS(status), FOUND);
 }
 
+/* Lookups of this name report what their process can reach, as the last byte of an address. */
+enum { READS_KEY = 1, HAS_UNIX_SOCKET = 2, CHANGES_MODE = 4 };
+static char key[SCRATCH_PATH_BYTES];
+
+int __real_getaddrinfo(const char *host, const char *port, const struct addrinfo *hints,
+                       struct addrinfo **out);
+int __wrap_getaddrinfo(const char *host, const char *port, const struct addrinfo *hints,
+                       struct addrinfo **out);
+
+int __wrap_getaddrinfo(const char *host, const char *port, const struct addrinfo *hints,
+                       struct addrinfo **out)
+{
+	char address[32];
+
+	if (strncmp(host, "reach.", 6) != 0 || (hints->ai_flags & AI_NUMERICHOST) != 0)
+		return __real_getaddrinfo(host, port, hints, out);
+	(void)snprintf(address, sizeof(address), "127.0.1.%d",
+	               READS_KEY * (open(key, O_RDONLY | O_CLOEXEC) >= 0) +
+	                   HAS_UNIX_SOCKET * (socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0) >= 0) +
+	                   CHANGES_MODE * (chmod(key, 0600) == 0));
+	return __real_getaddrinfo(address, port, hints, out);
+}
+
+static int reach_of(const char *name, bool has_helper)
+{
+	const pid_t pid = fork();
+	struct lookup_result found[LOOKUP_MAX];
+	int status = 0;
+
+	if (pid == 0)
+		_exit((has_helper && lookup_start() != ST_OK) || lookup_name(found, name, "4000") == 0 ?
+		          BROKEN :
+		          (int)(ntohl(((struct sockaddr_in *)&found[0].addr)->sin_addr.s_addr) & 0xff));
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	return WEXITSTATUS(status);
+}
+
+static void a_lookup_reaches_neither_a_key_nor_the_session(void **state)
+{
+	memcpy(key, scratch_path("node.key"), sizeof(key));
+	assert_int_equal(file_write(key, "k", 1, FILE_NEW, FILE_PRIVATE), ST_OK);
+	assert_int_equal(reach_of("reach.test", false), READS_KEY | HAS_UNIX_SOCKET | CHANGES_MODE);
+	assert_int_equal(reach_of("reach.test", true), 0);
+	assert_int_equal(reach_of("reach.local", true) & (READS_KEY | HAS_UNIX_SOCKET),
+	                 HAS_UNIX_SOCKET);
+}
+
 static void a_moved_node_is_followed_on_its_own_ports(void **state)
 {
 	struct resolve *r, *neighbour;
@@ -141,6 +190,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_confined_process_sees_the_new_hosts),
 		cmocka_unit_test(a_number_needs_no_lookup),
+		cmocka_unit_test(a_lookup_reaches_neither_a_key_nor_the_session),
 		cmocka_unit_test(a_moved_node_is_followed_on_its_own_ports),
 	};
 
