@@ -339,11 +339,7 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	guided_page(d);
-	if (platform()->chooser != NULL)
-		return ST_OK;
-	if (d->transport.is_network)
-		talk_say(TALK_VERBATIM, "%s/" RESULT_FOLDER_NAME, d->files.folder);
-	else
+	if (platform()->chooser == NULL && !d->transport.is_network)
 		talk_say(TALK_PLAIN, "Once nothing more needs to be put on record, ask the people who run "
 		         "the servers to stop them with the command \"kalpis\".");
 	return ST_OK;

@@ -53,6 +53,10 @@ void guided_page(const struct workspace *d)
 	enum status st = file_join(folder, sizeof(folder), d->files.folder, RESULT_FOLDER_NAME);
 
 	(void)fflush(stdout);
+	/* The service of `kalpis join` publishes a result, and links its files into this folder. */
+	if (st == ST_OK && d->transport.is_network && d->due.act == DUE_NOTHING &&
+	    copy_archive(d, folder) == ST_OK)
+		return;
 	if (st == ST_OK && publish(d, folder)) {
 		if (platform()->chooser == NULL)
 			talk_say(TALK_OK,
