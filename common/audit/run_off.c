@@ -15,6 +15,16 @@ uint32_t run_off_missed_seats(const struct result_contest *c)
 	return c->settled.explained[VACANT_VOTES];
 }
 
+bool run_off_has_ruling(const struct result_contest *c)
+{
+	struct election_notice d;
+
+	for (size_t i = 0; election_decision_at(c->result->election, i, 0, &d); i++)
+		if (d.kind == DECISION_OTHER && d.contest == c->index)
+			return true;
+	return false;
+}
+
 /* Somebody whom the voters did not prefer to re-opening nominations gets no second chance. */
 static bool may_stand(const struct result_contest *c, unsigned int way, uint16_t option)
 {

@@ -19,6 +19,8 @@ struct run_off {
 /* Returns the number of seats that are open because too few options reached the majority or the
  * minimum of votes. It is 0 for rankings, budgets and lists, and while there is a tie. */
 uint32_t run_off_missed_seats(const struct result_contest *c);
+/* Is there a decision of kind *other* on it? Its text then says what followed. */
+bool run_off_has_ruling(const struct result_contest *c);
 /* After a tie, the tied options stand. After a missed majority, the best two for each open seat do,
  * and any with as many votes. The caller must leave out a motion that was not tied. */
 void run_off_find(struct run_off *out, const struct result_contest *c);

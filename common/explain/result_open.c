@@ -139,17 +139,6 @@ void result_explain_majority(const struct result_sentences *to, const struct res
 
 /* --- the next step --------------------------------------------------------------------------- */
 
-/* Have the officials published a ruling? Its text then says what followed. */
-static bool has_ruling(const struct result_contest *c)
-{
-	struct election_notice d;
-
-	for (size_t i = 0; election_decision_at(c->result->election, i, 0, &d); i++)
-		if (d.kind == DECISION_OTHER && d.contest == c->index)
-			return true;
-	return false;
-}
-
 static bool has_open_seat(const struct result_contest *c)
 {
 	uint16_t those[LIMIT_OPTIONS];
@@ -190,7 +179,8 @@ void result_explain_next(const struct result_sentences *to, const struct result_
                          struct result_locale l)
 {
 	/* A meeting decides on the spot, and its minutes say what it did. */
-	const bool is_open = result_is_current(c) && !c->result->stated.is_meeting && !has_ruling(c);
+	const bool is_open = result_is_current(c) && !c->result->stated.is_meeting &&
+	                     !run_off_has_ruling(c);
 	const char *step = is_open ? next_step(c) : NULL;
 
 	if (step != NULL)

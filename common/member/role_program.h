@@ -12,6 +12,10 @@
 #include "common/desk/workflow.h"
 #include "common/transport/network/member_files.h"
 
+/* In the officer's home folder: a list of people (people.h) that `kalpis new` has prepared, which
+ * takes the place of the questions about a new election. */
+#define ROLE_PREPARED_ELECTION "prepared"
+
 enum role_request {
 	ROLE_REQUEST_NONE = 0,
 	ROLE_REQUEST_STEP = 's',      /* the step that is due */

@@ -12,6 +12,7 @@
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/own_address.h"
 #include "tally-server/join/next.h"
+#include "tally-server/join/run_off/offer.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/setup.h"
 
@@ -115,12 +116,14 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 {
 	struct visitor officer = { .options = &o->visit };
 	char host[ADDRESS_HOST_MAX + 1], dir[MEMBER_DIR_BYTES];
+	bool is_run_off;
 	enum status st, loaded;
 
 	own_address_first(host);
 	if ((st = enter_find_or_create(m, o->home, NULL, fault)) != ST_OK ||
 	    (st = enter_set_address(m, o, host, fault)) != ST_OK ||
-	    (o->reuses_answers && (st = copy_answers(m, o->home, fault)) != ST_OK))
+	    (st = run_off_offer(&is_run_off, m, o, fault)) != ST_OK ||
+	    (o->reuses_answers && !is_run_off && (st = copy_answers(m, o->home, fault)) != ST_OK))
 		return st;
 	m->organiser = m->own;
 	m->organiser_address = m->address;
@@ -219,8 +222,9 @@ struct choice {
 	char label[2 * TALK_LINE];
 };
 
-/* Returns whether the member's election is still going on, and it needs a window of its own. */
-static bool describe(struct choice *out, const struct member *all, size_t count)
+/* Returns whether the member needs a window of its own.  Unless `lists_all`, its election must also
+ * be going on. */
+static bool describe(struct choice *out, const struct member *all, size_t count, bool lists_all)
 {
 	static struct role r;
 	const struct member *m = &all[out->index];
@@ -233,7 +237,7 @@ static bool describe(struct choice *out, const struct member *all, size_t count)
 
 		(void)snprintf(out->label, sizeof(out->label), "%s: %s (%s)", d->people.title, d->me.name,
 		               people_role_name(d->me.role));
-		is_choice = !next_is_over(r.now);
+		is_choice = lists_all || !next_is_over(r.now);
 		for (size_t i = 0; i < count && slot_is_trustee(m->slot); i++)
 			is_choice &= !roles_belong_together(&r, &all[i]) ||
 			             member_is_locked(&all[i], MEMBER_TERMINAL_LOCK);
@@ -245,7 +249,7 @@ static bool describe(struct choice *out, const struct member *all, size_t count)
 
 /* Chooses among the roles that no other window has open, or else the newest finished one.
  * ST_NOT_FOUND: this computer has none. */
-static enum status choose(struct member *m, const struct member *all, size_t count,
+static enum status choose(struct member *m, const struct member *all, size_t count, bool lists_all,
                           struct fault *fault)
 {
 	struct choice *open = alloc_zero(count + 1, sizeof(*open));
@@ -259,7 +263,7 @@ static enum status choose(struct member *m, const struct member *all, size_t cou
 			continue;
 		newest = open[found].index = i;
 		found += !member_is_locked(&all[i], MEMBER_TERMINAL_LOCK) &&
-		         describe(&open[found], all, count);
+		         describe(&open[found], all, count, lists_all);
 	}
 	busy_end();
 	for (unsigned int i = 0; found > 1 && i < found; i++)
@@ -283,7 +287,7 @@ static bool pass_on_address(const struct member *all, size_t count, const struct
 	bool has_any = false;
 
 	for (; c.index < count; c.index++)
-		if (member_has_election(&all[c.index]) && describe(&c, all, count)) {
+		if (member_has_election(&all[c.index]) && describe(&c, all, count, false)) {
 			for (size_t i = 0; i < count; i++)
 				if (memcmp(all[i].workflow_id, all[c.index].workflow_id, WORKFLOW_ID_BYTES) == 0)
 					has_any |= enter_hint(&all[i], at) == ST_OK;
@@ -312,7 +316,7 @@ static enum status resume(struct member *m, const struct enter_options *o,
 	struct member *all;
 	const size_t count = member_list(&all, o->home);
 	enum status st = typed == NULL || pass_on_address(all, count, typed) ?
-	                     choose(m, all, count, fault) :
+	                     choose(m, all, count, o->lists_all, fault) :
 	                     ST_NOT_FOUND;
 
 	free(all);

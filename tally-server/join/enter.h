@@ -13,6 +13,7 @@ struct enter_options {
 	const char *address;                 /* NULL: keep it, or find it out */
 	bool reuses_answers;
 	bool is_nearby; /* join another election, even if this computer has one */
+	bool lists_all; /* offer finished elections too */
 	struct visit_options visit;
 };
 

@@ -173,6 +173,8 @@ static const struct cli_option NEW[] = {
 static const struct cli_option JOIN[] = {
 	{ "nearby", 'n', CLI_FLAG, &options.is_nearby, NULL,
 	  "join an election in this room, even if this computer already has one", 0, 0, false },
+	{ "finished", 'f', CLI_FLAG, &options.lists_all, NULL,
+	  "choose among all elections on this computer, including finished ones", 0, 0, false },
 	OPTION_PLAIN,
 	OPTION_ADDRESS,
 	OPTION_VALID,

@@ -19,6 +19,7 @@
 #include "tally-server/join/leave/request.h"
 #include "tally-server/join/register_step.h"
 #include "tally-server/join/replace.h"
+#include "tally-server/join/run_off/offer.h"
 #include "tally-server/join/screen/desk_view.h"
 #include "tally-server/join/screen/public_view.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
@@ -439,6 +440,7 @@ struct officials_view *view_compose(const struct roles *all)
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
 			add_next(&v->next, &all->role[i]);
+	run_off_add_next(&v->next, all);
 	register_step_add_next(&v->next, all);
 	return v;
 }

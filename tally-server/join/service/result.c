@@ -18,8 +18,8 @@ enum {
 	NICENESS = 10 /* the screens of this computer come first */
 };
 
-/* Release 0.9.0 published the result among the organiser's documents too, where scripts may look for
- * it.  The archive there is her program's own copy.  Nothing else needs the links. */
+/* Release 0.9.0 published the result among the organiser's documents too, where scripts may look
+ * for it.  The archive there is her program's own copy.  Nothing else needs the links. */
 static void link_into_documents(const struct snapshot *s)
 {
 	const struct member_path old = member_path(s->member, MEMBER_DOCUMENTS "/" RESULT_FOLDER_NAME);

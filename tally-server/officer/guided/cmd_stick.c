@@ -10,6 +10,7 @@
 #include "common/base/file.h"
 #include "common/desk/register_count.h"
 #include "common/member/role_program.h"
+#include "tally-server/officer/form/form_ask.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -190,6 +191,35 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	return (st = guided_cards(s, fault)) == ST_OK ? correct_roll(s, fault) : st;
 }
 
+/* Reads the election that `kalpis new` has prepared, or else asks for one.  The caller frees
+ * *people. */
+static enum status get_election(char **people, size_t *len, const struct keyring *s,
+                                const char *kept, struct fault *fault)
+{
+	char path[LIMIT_PATH_BYTES];
+	struct people prepared = { .text = NULL };
+	struct manifest *m = NULL;
+	uint8_t *bytes = NULL;
+	enum status st = file_join(path, sizeof(path), s->flow.home, ROLE_PREPARED_ELECTION);
+
+	*people = NULL;
+	if (st != ST_OK || !file_is_there(path)) {
+		talk_say(TALK_PLAIN, "If you have several districts or languages, type \"form\" to get a "
+		                     "spreadsheet to fill in.");
+		st = guided_offer_answers(s->flow.home, kept);
+		return st == ST_OK ? guided_ask_election(people, len, NULL, kept, fault) : st;
+	}
+	if ((st = office_read(&bytes, len, path, WORKFLOW_FILE_PAYLOAD_MAX, fault)) == ST_OK &&
+	    (st = people_read(&prepared, bytes, *len)) == ST_OK)
+		st = form_compile_text(&m, prepared.definition, prepared.definition_len, fault);
+	manifest_free(m);
+	people_free(&prepared);
+	*people = (char *)bytes;
+	if (st != ST_OK)
+		fault_next(fault, "To answer the questions, type: kalpis new");
+	return st;
+}
+
 /* Start a new election on an empty drive. */
 static enum status begin(struct keyring *s, struct fault *fault)
 {
@@ -203,14 +233,10 @@ static enum status begin(struct keyring *s, struct fault *fault)
 		talk_say(TALK_PLAIN, "If somebody gave you this drive for an existing election, it is the "
 		         "wrong one. Close this window and give it back.");
 	}
-	talk_say(TALK_PLAIN, "If you have several districts or languages, type \"form\" to get a "
-	         "spreadsheet to fill in.");
 	*fault = (struct fault){ .st = ST_OK };
 	if (st != ST_OK)
 		return fault_set(fault, st, "the folder name is too long");
-	if ((st = guided_offer_answers(s->flow.home, kept)) != ST_OK)
-		return st;
-	if ((st = guided_ask_election(&people, &len, NULL, kept, fault)) == ST_OK) {
+	if ((st = get_election(&people, &len, s, kept, fault)) == ST_OK) {
 		workspace_close(s->workspace);
 		st = workspace_begin(s->workspace, transport, s->flow.home, people, len, fault);
 	}
