@@ -76,25 +76,35 @@ static bool is_loopback(const struct transfer *t)
 	       (t->policy->is_users_choice && strncmp(t->host, LOOPBACK, strlen(LOOPBACK)) == 0);
 }
 
+/* The length of the IPv6 address in brackets with which the text begins, or 0. */
+static size_t ipv6_len(const char *host)
+{
+	const size_t len = host[0] == '[' ? 1 + strspn(host + 1, "0123456789abcdefABCDEF:.") : 0;
+
+	return len > 0 && host[len] == ']' ? len + 1 : 0;
+}
+
 /* Sets t->host. The authority may have only the characters of a host name and a port, so libcurl
  * cannot read another host from the URL than this function does. */
 static bool is_allowed(struct transfer *t, const char *url, bool is_public)
 {
 	const bool is_plain = strncmp(url, "http://", strlen("http://")) == 0;
 	const char *host;
-	size_t len;
+	size_t len, literal;
 
 	if (!is_plain && strncmp(url, "https://", strlen("https://")) != 0)
 		return false;
 	host = strchr(url, '/') + 2;
-	len = strspn(host, "abcdefghijklmnopqrstuvwxyz0123456789.-:");
+	literal = t->policy->is_users_choice ? ipv6_len(host) : 0;
+	len = literal + strspn(host + literal,
+	                       literal > 0 ? "0123456789:" : "abcdefghijklmnopqrstuvwxyz0123456789.-:");
 	if (len >= sizeof(t->host) || (host[len] != '\0' && host[len] != '/'))
 		return false;
 	memcpy(t->host, host, len);
 	t->is_plain = is_plain;
 	return is_listed(t->policy->hosts, t->host) &&
 	       (!is_plain || is_loopback(t) ||
-	        (is_public && t->policy->is_users_choice && strchr(t->host, ':') != NULL));
+	        (is_public && t->policy->is_users_choice && strchr(t->host + literal, ':') != NULL));
 }
 
 static curl_socket_t on_socket(void *context, curlsocktype purpose, struct curl_sockaddr *to)

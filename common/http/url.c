@@ -117,12 +117,25 @@ static void trim_fragment(char *fragment)
 	fragment[strcspn(fragment, "?#)]>,;!\"'")] = '\0';
 }
 
+/* Is this an IPv6 address in brackets, perhaps with a port? */
+static bool is_bracketed(const char *host, size_t len)
+{
+	const size_t end = host[0] == '[' ? 1 + strspn(host + 1, "0123456789abcdefABCDEF:.") : 0;
+
+	return end > 2 && end < len && host[end] == ']' &&
+	       (end + 1 == len ||
+	        (host[end + 1] == ':' && end + 2 + strspn(host + end + 2, "0123456789") == len));
+}
+
 /* An international host name is converted like the domain of an email address. */
 static bool set_origin(struct url *out, const char *scheme, const char *host, size_t len)
 {
 	const size_t name_len = strcspn(host, ":/?#");
 	char name[URL_ORIGIN_BYTES], ascii[URL_ORIGIN_BYTES];
 
+	if (is_bracketed(host, len))
+		return bounded_printf(out->origin, sizeof(out->origin), "%s://%.*s", scheme, (int)len,
+		                      host);
 	if (strcspn(host, ".:") >= len || strcspn(host, "@") < len ||
 	    !bounded_printf(name, sizeof(name), "@%.*s", (int)name_len, host) ||
 	    !punycode_address(ascii, sizeof(ascii), name) ||

@@ -299,8 +299,9 @@ enum status gate_outward(struct gate *g, uint32_t *target, const char *host, uin
 
 /* --- admission -------------------------------------------------------------------------------- */
 
-/* The address that counts as one source: IPv4 whole, IPv6 its /64. */
-static void source_of(uint8_t out[static 16], const struct sockaddr_storage *from)
+/* The address that counts as one source: IPv4 whole, IPv6 its /64. But the /64 that this
+ * computer is in has a whole room's computers, so there each address counts by itself. */
+static void source_of(uint8_t out[static 16], int fd, const struct sockaddr_storage *from)
 {
 	memset(out, 0, 16);
 	if (from->ss_family == AF_INET) {
@@ -310,10 +311,15 @@ static void source_of(uint8_t out[static 16], const struct sockaddr_storage *fro
 		out[10] = out[11] = 0xff;
 		memcpy(out + 12, &four.sin_addr, 4);
 	} else if (from->ss_family == AF_INET6) {
-		struct sockaddr_in6 six;
+		struct sockaddr_in6 six, own;
+		socklen_t len = sizeof(own);
+		bool is_whole;
 
 		memcpy(&six, from, sizeof(six));
-		memcpy(out, &six.sin6_addr, IN6_IS_ADDR_V4MAPPED(&six.sin6_addr) ? 16 : 8);
+		is_whole = IN6_IS_ADDR_V4MAPPED(&six.sin6_addr) ||
+		           (getsockname(fd, (struct sockaddr *)&own, &len) == 0 &&
+		            memcmp(&own.sin6_addr, &six.sin6_addr, 8) == 0);
+		memcpy(out, &six.sin6_addr, is_whole ? 16 : 8);
 	}
 }
 
@@ -501,7 +507,7 @@ static void accept_one(struct gate *g, struct gate_route *r, uint64_t now_ms)
 		}
 		return;
 	}
-	source_of(source, &from);
+	source_of(source, fd, &from);
 	if (!r->is_outward || g->port_holder >= 0 || is_own_process(fd))
 		c = admit(g, r, r->rule.kept > 0 && is_from_here(fd, &from), source, now_ms);
 	if (c == NULL) {

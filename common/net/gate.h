@@ -45,7 +45,7 @@ struct gate_rule {
 	uint32_t idle_ms;       /* a connection that delivers nothing for so long is cut */
 	uint32_t evict_ms;      /* a full endpoint drops who delivered nothing for so long */
 	uint32_t each_max;      /* connections to one target at a time */
-	uint32_t source_max;    /* connections from one address (IPv6: /64) to one port */
+	uint32_t source_max;    /* connections from one address (or foreign /64) to one port */
 	bool is_listed;         /* of those that were not let in yet: the others are on a list */
 	uint32_t kept;          /* the last of the targets: for this machine, if the others are full */
 	uint32_t rate;          /* new connections in a second */

@@ -111,7 +111,7 @@ struct gate_conn {
 	uint64_t heard_ms;     /* when bytes last came from outside, or could not be taken */
 	uint32_t hello;        /* bytes from outside, until it is let in */
 	uint32_t answered;     /* bytes of libzmq, until it is let in */
-	uint8_t source[16];    /* address, IPv6 form; of an IPv6 address the /64 */
+	uint8_t source[16];    /* address, IPv6 form; of a foreign IPv6 address the /64 */
 };
 
 /* How often connections have come from one address to one port. */

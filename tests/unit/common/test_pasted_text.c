@@ -32,9 +32,24 @@ static void rewritten_links_are_recovered(void **state)
 	assert_string_equal(u.fragment, "token=1&server=https://b.example");
 }
 
+static void an_ipv6_address_is_a_host(void **state)
+{
+	static struct url u;
+
+	assert_int_equal(url_parse(&u, "http://[fd77::3]:4030/wall.html", NULL), ST_OK);
+	assert_string_equal(u.origin, "http://[fd77::3]:4030");
+	assert_string_equal(u.path, "/wall.html");
+}
+
 static void other_text_is_no_link(void **state)
 {
-	static const char *const TEXTS[] = { "", "MT7K-4KYP", "https://", "a.example@b.example/" };
+	static const char *const TEXTS[] = { "",
+		                                 "MT7K-4KYP",
+		                                 "https://",
+		                                 "a.example@b.example/",
+		                                 "http://[fd77::3",
+		                                 "http://[::1]@a.example",
+		                                 "[::1]:x" };
 	static char longest[URL_BYTES + 1] = "a.example/#";
 	static struct url u;
 
@@ -75,6 +90,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(rewritten_links_are_recovered),
+		cmocka_unit_test(an_ipv6_address_is_a_host),
 		cmocka_unit_test(other_text_is_no_link),
 		cmocka_unit_test(every_line_of_a_conversation_counts),
 	};
