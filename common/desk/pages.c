@@ -280,17 +280,19 @@ enum status pages_add_checklist(struct notices *to, const struct election *e, en
 		                                 NULL :
 		                                 people_machine(&d->people, line->kiosk + 1);
 		const char *name = place == NULL ? "" : place->name, *colon = place == NULL ? "" : ": ";
+		const bool is_network = d != NULL && d->transport.is_network;
+		const char *plain = is_network && line->without_drive != NULL ? line->without_drive :
+		                                                                line->plain;
 
-		if (line->is_about_spare_keys && d != NULL && d->transport.is_network)
+		if (line->is_about_spare_keys && is_network)
 			continue;
 		if (line->colour == READY_RED)
-			notices_warn(to, TALK_STOP, "%s%s%s", name, colon,
-			             line->plain != NULL ? line->plain : line->text);
-		else if (line->is_about_privacy && line->plain != NULL)
-			notices_warn(to, TALK_WAIT, "%s", line->plain);
-		else if (line->plain != NULL)
+			notices_warn(to, TALK_STOP, "%s%s%s", name, colon, plain != NULL ? plain : line->text);
+		else if (line->is_about_privacy && plain != NULL)
+			notices_warn(to, TALK_WAIT, "%s", plain);
+		else if (plain != NULL)
 			notices_add(to, line->colour == READY_NOTE ? TALK_WAIT : TALK_OK, "%s%s%s", name, colon,
-			            line->plain);
+			            plain);
 	}
 	ready_free(&r);
 	return st == ST_OK && to->is_incomplete ? ST_NO_MEMORY : st;

@@ -19,29 +19,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-__attribute__((format(printf, 3, 4)))
-static void say(struct ready *r, enum ready_colour colour, const char *format, ...)
-{
-	va_list args;
-
-	va_start(args, format);
-	ready_lines_add(r, colour, format, args);
-	va_end(args);
-}
-
-/* Adds a plain-language version, without ids, to the line that was added last. */
-__attribute__((format(printf, 2, 3)))
-static void in_words(struct ready *r, const char *format, ...)
-{
-	va_list args;
-
-	if (r->st != ST_OK)
-		return;
-	va_start(args, format);
-	ready_lines_write(r, words_in(words_locale(), format), args, &r->lines[r->count - 1].plain);
-	va_end(args);
-}
-
 /* --- the roll -------------------------------------------------------------------------------- */
 
 /* The number of ballots of each style: those cast, or before voting those possible. */
@@ -449,6 +426,11 @@ static void say_unconfirmed(struct ready *r, const struct election *e, trustee_s
 		in_words(r, "A faulty share of the key can only be replaced before the polls open. These "
 		         "trustees have not checked their share yet: %s. Give them the USB drive first.",
 		         names);
+		without_drive(r,
+		              WORDS("A faulty share of the key can only be replaced before the polls "
+		                    "open. These trustees have not checked their share yet: %s. Wait for "
+		                    "them."),
+		              names);
 	} else {
 		say(r, READY_NOTE, "do not rely on these trustees, who did not confirm their key share in "
 		    "time: %s", names);
@@ -546,8 +528,10 @@ static void say_admitted(struct ready *r, const struct election *e)
 	else
 		say(r, READY_NOTE, "%u kiosks are admitted, between %u and %u, and some numbers are "
 		    "missing", count, first, last);
-	in_words(r, words_count(words_locale(), "%u voting machine is ready.",
-	                        "%u voting machines are ready.", count), count);
+	in_words(r,
+	         words_count(words_locale(), "%u voting machine is approved.",
+	                     "%u voting machines are approved.", count),
+	         count);
 }
 
 /* Reports the ballots that `end` would lose (protocol.md 7.13). */
@@ -742,6 +726,7 @@ static void say_cast(struct ready *r, const struct election *e, enum tx_type ste
 		    "one to see later ballots", then);
 		in_words(r, "This list shows the election as of %s. If you use a USB drive, update it "
 		         "at a server first to see later votes.", then);
+		without_drive(r, WORDS("This list shows the election as of %s."), then);
 	}
 	say(r, READY_GOOD, "%u of %u voters have voted", cast, roll_voters(roll));
 	if (step == TX_END)

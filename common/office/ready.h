@@ -20,6 +20,7 @@ struct ready_line {
 	enum ready_colour colour;
 	char *text;                 /* owned; for the command line, with ids */
 	char *plain;                /* owned; in everyday words, or NULL if there is no such version */
+	char *without_drive;        /* owned; unless NULL, it replaces `plain` under `kalpis join` */
 	unsigned int kiosk;         /* the kiosk that the line is about, or LIMIT_KIOSKS */
 	unsigned int not_closed;    /* the same, but only if that kiosk has not closed */
 	bool is_about_privacy;      /* a note that no trustee may miss */

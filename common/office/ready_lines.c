@@ -62,6 +62,7 @@ void ready_free(struct ready *r)
 	for (size_t i = 0; i < r->count; i++) {
 		free(r->lines[i].text);
 		free(r->lines[i].plain);
+		free(r->lines[i].without_drive);
 	}
 	free(r->lines);
 	*r = (struct ready){ 0 };

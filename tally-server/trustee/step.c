@@ -153,9 +153,14 @@ static void add_comparison(struct notices *to, const struct workspace *d,
 		return;
 	}
 	notices_warn(to, TALK_WAIT,
-	             "Before you go on, compare all these check digits with the other "
-	             "trustees. At least %u trustees, including you, must see the same digits, even if "
-	             "fewer are needed for the count. If anybody's differ, stop.",
+	             confirmers > d->manifest->threshold ?
+	                 WORDS(
+						 "Before you go on, compare all these check digits with every trustee who "
+						 "is there. If anybody's differ, stop. You need to hear from %u trustees, "
+						 "including you, even though fewer can count.") :
+	                 WORDS("Before you go on, compare all these check digits with the other "
+	                       "trustees. At least %u trustees, including you, must see the same "
+	                       "digits. If anybody's differ, stop."),
 	             confirmers);
 	notices_digits(to, d->params->opened);
 	if (confirmers > d->manifest->threshold)
