@@ -7,6 +7,7 @@
 #include "common/text/text.h"
 #include "common/text/unicode.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -132,6 +133,51 @@ unsigned int people_officer_trustee(const struct people *p)
 const struct person *people_machine(const struct people *p, unsigned int number)
 {
 	return people_find(p, PERSON_MACHINE, (number - 1) % PEOPLE_MACHINES + 1);
+}
+
+/* The offset of the empty line that follows the people, or 0 if there is none. */
+static size_t end_of_people(const struct workflow_file *list)
+{
+	const uint8_t *end = memmem(list->bytes, list->len, "\n\n", 2);
+
+	return end == NULL ? 0 : (size_t)(end + 1 - list->bytes);
+}
+
+enum status people_add_machine(char **out, size_t *len, const struct workflow_file *list,
+                               const char *name)
+{
+	const size_t head = end_of_people(list);
+	FILE *text;
+
+	*out = NULL;
+	if (head == 0)
+		return ST_FORMAT;
+	if ((text = open_memstream(out, len)) == NULL)
+		return ST_NO_MEMORY;
+	(void)fwrite(list->bytes, 1, head, text); /* errors are reported by fclose */
+	(void)fprintf(text, "%s\t%s\t\n", DESK_NAME[PERSON_MACHINE], name);
+	(void)fwrite(list->bytes + head, 1, list->len - head, text);
+	return fclose(text) == 0 ? ST_OK : ST_NO_MEMORY;
+}
+
+bool people_appends_machines(unsigned int *machines, const struct workflow_file *older,
+                             const struct workflow_file *newer)
+{
+	const size_t head = end_of_people(older), tail = older->len - head;
+	struct people before = { .text = NULL }, after = { .text = NULL };
+	bool appends = head > 0 && newer->len > older->len &&
+	               end_of_people(newer) == newer->len - tail &&
+	               memcmp(older->bytes, newer->bytes, head) == 0 &&
+	               memcmp(older->bytes + head, newer->bytes + newer->len - tail, tail) == 0 &&
+	               people_read(&before, older->bytes, older->len) == ST_OK &&
+	               people_read(&after, newer->bytes, newer->len) == ST_OK;
+
+	for (size_t i = before.count; appends && i < after.count; i++)
+		appends = after.list[i].role == PERSON_MACHINE && !people_is_gateway(&after.list[i]);
+	*machines = count_role(&after, PERSON_MACHINE);
+	people_free(&before);
+	people_free(&after);
+	return appends && *machines <= PEOPLE_MACHINES;
 }
 
 /* Maps a code point to a lower-case ASCII letter or digit, removing accents from U+00C0 to U+017F.

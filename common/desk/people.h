@@ -63,6 +63,14 @@ unsigned int people_officer_trustee(const struct people *p);
  * plus PEOPLE_MACHINES, so machines 1, 65 and 129 share one entry. */
 const struct person *people_machine(const struct people *p, unsigned int number);
 
+/* Makes the text of a list of people with one more voting machine.  The caller frees *out. */
+MUST_USE enum status people_add_machine(char **out, size_t *len, const struct workflow_file *list,
+                                        const char *name);
+/* Is `newer` valid, and the same as `older` but for one or more voting machines after its last
+ * person?  None may be a gateway.  Sets *machines to how many it has in all. */
+bool people_appends_machines(unsigned int *machines, const struct workflow_file *older,
+                             const struct workflow_file *newer);
+
 /* people_slug converts a name, up to its first comma, for use in file names: at most 24 characters
  * out of a-z, 0-9 and hyphens.  The result is "" if no character can be converted. */
 enum { PEOPLE_SLUG = 25 };

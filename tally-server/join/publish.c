@@ -7,6 +7,7 @@
 #include "common/desk/kept_chain.h"
 #include "common/net/ports.h"
 #include "crypto/mem.h"
+#include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 
 #include <stdio.h>
@@ -266,6 +267,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
 		plan.place = kept_chain_of(&d->audit)->place;
 	}
+	further_machine_follow(s); /* a new list wakes the service again */
 	plan_refusals(&plan, s);
 	has_chain = plan.archive.size > 0 || s->held.pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));

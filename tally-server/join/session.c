@@ -361,7 +361,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 	s = (struct session){ .options = options, .minutes = minutes, .contacts = -1 };
 	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1); /* for a kiosk */
 	if ((st = take_roles(&s, m, fault)) == ST_OK)
-		screen_open(&s.screen, options->visit.is_plain || m->slot >= SLOT_HOSTS);
+		screen_open(&s.screen, options->visit.is_plain);
 	while (st == ST_OK && !s.is_done)
 		st = step(&s, fault);
 	kept_words_forget();

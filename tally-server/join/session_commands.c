@@ -10,6 +10,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/transport/network/comparison.h"
+#include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/register_step.h"
@@ -17,9 +18,34 @@
 #include "tally-server/join/session_stop.h"
 #include "tally-server/join/usb_export.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 static const struct workspace *main_desk(const struct session *s)
 {
 	return &roles_main(&s->roles)->now->workspace;
+}
+
+/* Sets *has_acted if the dialogue has made a file, such as a request to replace a card. */
+static enum status visit_registrar(bool *has_acted, struct session *s, size_t i,
+                                   struct fault *fault)
+{
+	const struct member_path path = member_path(&s->roles.role[i].member, MEMBER_OWN_FILES,
+	                                            PROGRAM_PERSON);
+	struct file_bytes before = { .bytes = NULL }, after = { .bytes = NULL };
+	struct bundle_file file;
+	struct reader r;
+	enum status st;
+
+	member_files_read(&before, path.text, BUNDLE_BYTES);
+	st = session_visit(s, i, PERSON_REGISTRAR, ROLE_REQUEST_MORE, fault);
+	member_files_read(&after, path.text, BUNDLE_BYTES);
+	reader_init(&r, after.bytes, after.len);
+	while (before.len > 0 && bundle_next_file(&r, &file) == ST_OK)
+		*has_acted |= memmem(before.bytes, before.len, file.bytes, file.len) == NULL;
+	free(before.bytes);
+	free(after.bytes);
+	return st;
 }
 
 /* Goes through the person's roles, last to first.  A trustee who has approved a request came for
@@ -32,13 +58,14 @@ static enum status do_more(struct session *s, struct fault *fault)
 		const struct role *r = &s->roles.role[i];
 		const enum person_role role = slot_role(r->member.slot);
 		const bool had_request = next_of(r).has_request;
+		bool has_acted = false;
 
 		if (!had_request && next_more(r) == NULL)
 			continue;
 		if (role == PERSON_OFFICER && next_is_registrar(r->now) && r->now->workspace.has_chain &&
 		    !next_is_over(r->now))
-			st = session_visit(s, i, PERSON_REGISTRAR, ROLE_REQUEST_MORE, fault);
-		if (st == ST_OK)
+			st = visit_registrar(&has_acted, s, i, fault);
+		if (st == ST_OK && !has_acted)
 			st = session_visit(s, i, role, ROLE_REQUEST_MORE, fault);
 		if (st == ST_OK && i > 0 && had_request && (st = session_refresh(s, fault)) == ST_OK &&
 		    !next_of(r).has_request)
@@ -68,6 +95,7 @@ static enum status do_invite(struct session *s, struct fault *fault)
 	const struct role *r = &s->roles.role[0];
 	const struct workspace *d = &r->now->workspace;
 	unsigned int slots[SLOTS], count = 0, chosen;
+	const bool may_add = further_machine_is_possible(r->now);
 	bool replaces = true;
 	enum status st;
 
@@ -77,9 +105,16 @@ static enum status do_invite(struct session *s, struct fault *fault)
 			slots[count++] = slot;
 			talk_say(TALK_LIST, "%u  %s", count, slot_person(&d->people, slot)->name);
 		}
+	if (may_add)
+		talk_say(TALK_LIST, "%u  (a further voting machine)", count + 1);
 	if (count == 0)
 		return ST_OK;
-	st = talk_choose(&chosen, count, "Who needs a new invitation? Type the number, or press Enter");
+	st = talk_choose(&chosen, count + may_add,
+	                 "Who needs a new invitation? Type the number, or press Enter");
+	if (st == ST_OK && chosen > count) {
+		s->of[0].is_current = false;
+		return further_machine_ask(&s->messages, r, fault);
+	}
 	if (st == ST_OK && chosen > 0 && roster_has(&r->now->held.roster, slots[chosen - 1]))
 		st = confirm_replacement(&replaces, d, slots[chosen - 1]);
 	if (st != ST_OK)

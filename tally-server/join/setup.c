@@ -105,6 +105,18 @@ static bool is_finished(const struct member *m)
 	return is_over;
 }
 
+/* The ports from 4000 on that browsers refuse (the Fetch standard's "bad ports"). */
+static bool is_refused_by_browsers(unsigned int port)
+{
+	static const uint16_t PORTS[] = { 4045, 4190, 5060, 5061, 6000, 6566, 6665,
+		                              6666, 6667, 6668, 6669, 6679, 6697, 10080 };
+
+	for (size_t i = 0; i < sizeof(PORTS) / sizeof(PORTS[0]); i++)
+		if (PORTS[i] == port)
+			return true;
+	return false;
+}
+
 /* An unfinished election keeps its ports even while nothing listens on them. */
 static unsigned int find_block(const struct member *m, const char *home)
 {
@@ -113,7 +125,8 @@ static unsigned int find_block(const struct member *m, const char *home)
 	unsigned int base = PORT_FIRST;
 
 	for (; base + PORT_BLOCK <= PORT_BASE_MAX; base += PORT_BLOCK) {
-		bool is_taken = !ports_are_free(base, PORT_BLOCK);
+		bool is_taken = is_refused_by_browsers(base + PORT_PUBLIC) ||
+		                !ports_are_free(base, PORT_BLOCK);
 
 		for (size_t i = 0; i < count && !is_taken; i++)
 			is_taken = strcmp(all[i].dir, m->dir) != 0 &&

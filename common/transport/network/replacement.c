@@ -7,7 +7,6 @@
 #include "common/base/nonstring.h"
 #include "common/desk/keyring.h"
 #include "common/desk/situation.h"
-#include "crypto/mem.h"
 
 #include <string.h>
 
@@ -162,12 +161,10 @@ enum status replacements_report(const struct replacements *r, const struct membe
 
 	writer_init(&w, report, sizeof(report));
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
-	writer_u8(&w, r->key_flags[m->slot]);
+	writer_u8(&w, r->key_flags[m->slot] | KEY_TAKES_MACHINES);
 	for (unsigned int i = 0; i < SLOT_HOSTS; i++)
 		if (replacements_have(r, i))
 			writer_bytes(&w, r->notice[i], REPLACEMENT_NOTICE_BYTES);
-	if (mem_is_zero(report + sizeof(MAGIC), w.pos - sizeof(MAGIC)) && !file_is_there(path.text))
-		return ST_OK;
 	memcpy(is.workflow_id, m->workflow_id, sizeof(is.workflow_id));
 	if ((st = writer_end(&w, &is.len)) != ST_OK ||
 	    (st = workflow_file_encode(&is, file, sizeof(file), &len)) != ST_OK)

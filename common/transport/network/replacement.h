@@ -28,7 +28,8 @@ enum key_flag {
 	KEY_IS_LOCKED = 1,        /* the last attempts at the secret words failed */
 	KEY_MAY_HAVE_COUNTED = 2, /* its owner cannot make the declaration of protocol.md 9.4 */
 	KEY_IS_LEAVING = 4,       /* somebody has asked to destroy the keys without the secret words */
-	KEY_HAS_LOST_LOG = 8      /* the node has forgotten what it signed, and may cosign again */
+	KEY_HAS_LOST_LOG = 8,     /* the node has forgotten what it signed, and may cosign again */
+	KEY_TAKES_MACHINES = 16   /* its release accepts further voting machines; always sent */
 };
 
 struct replacements {
@@ -45,7 +46,7 @@ void replacements_read(struct replacements *out, const struct member_files *f,
                        const struct manifest *manifest);
 /* slot is a host's. */
 bool replacements_have(const struct replacements *r, unsigned int slot);
-/* Writes the key report for the next bundle, if there is anything to report. */
+/* Writes the key report for the next bundle. */
 MUST_USE enum status replacements_report(const struct replacements *r, const struct member *m);
 bool replacement_is_report(const struct workflow_file *file);
 /* Sets *fault to why a retired computer does nothing, and returns its status. */

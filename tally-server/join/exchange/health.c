@@ -23,6 +23,7 @@
 enum {
 	TICK_US = 1000000,
 	NODE_ANSWER_MS = 3000,
+	FIRST_START_MS = 15000,
 	STATUS_REQUEST_BYTES = 64,
 	SILENT_MS = 4 * EXCHANGE_HOLD_MS, /* members ask each other at least once in each hold */
 	CLOCK_NOISE_S = 5,
@@ -194,6 +195,7 @@ static void *watch(void *argument)
 	struct exchange *x = argument;
 	const struct member *m = &x->member;
 	struct client *node = NULL;
+	uint64_t starting_until_ms = 0;
 
 	for (;; (void)usleep(TICK_US)) {
 		struct health own;
@@ -207,6 +209,11 @@ static void *watch(void *argument)
 			.is_attended = has_window(m) && (m->slot < SLOT_HOSTS || plan.is_voting),
 			.is_disk_low = is_disk_low(m),
 		};
+		/* News that a new node waits would arrive after the first blocks, as a false alarm. */
+		if (starting_until_ms == 0 && plan.node.is_expected)
+			starting_until_ms = clock_mono_ms() + (plan.archive.version == 0 ? FIRST_START_MS : 0);
+		if (own.flags.node != NODE_HEALTH_VOTING && clock_mono_ms() < starting_until_ms)
+			own.flags.node = NODE_HEALTH_UNKNOWN;
 		own.unix_s = clock_unix_s();
 		health_note(x, m->slot, &own);
 		(void)pthread_mutex_lock(&x->mutex);

@@ -52,6 +52,9 @@ void screen_lend(struct screen *s)
 		canvas_suspend();
 	else if (s->printed != NULL)
 		printf("\n"); /* ends the prompt */
+	if (s->is_drawn)
+		printf("\033[H\033[2J");
+	s->is_drawn = false;
 	forget_printed(s);
 	mute_errors(false);
 	s->first_line = 0;
@@ -116,6 +119,7 @@ static void print_changes(struct screen *s, const struct officials_view *v,
 
 void screen_show(struct screen *s, const struct officials_view *v, struct notices *messages)
 {
+	s->is_drawn = s->is_full;
 	if (s->is_full)
 		screen_draw(s, v, messages);
 	else

@@ -10,6 +10,7 @@
 /* All zeros is line mode. */
 struct screen {
 	bool is_full;
+	bool is_drawn;           /* the full screen has not been lent since */
 	char typed[TALK_LINE];   /* the full screen's unfinished command */
 	int first_line;          /* how far it has been scrolled */
 	char *printed;           /* line mode: the view, if nothing has followed it */
@@ -27,7 +28,8 @@ void screen_close(struct screen *s);
 void screen_show(struct screen *s, const struct officials_view *v, struct notices *messages);
 /* Reads what has been typed.  In line mode, call it only if standard input is readable. */
 enum screen_input screen_read(struct screen *s, char line[static TALK_LINE]);
-/* Leaves the terminal to a dialogue, until the next screen_show. */
+/* Leaves the terminal to a dialogue, until the next screen_show.  After the full screen it is
+ * blank, so that the end of an earlier dialogue cannot be taken for part of this one. */
 void screen_lend(struct screen *s);
 /* Shows progress until busy_end.  In between, the caller must not use the screen. */
 void screen_begin_wait(const struct screen *s);

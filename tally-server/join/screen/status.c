@@ -25,7 +25,8 @@ static enum status print_roles(const struct roles *all, bool is_json)
 
 	if (st == ST_OK && is_json)
 		st = status_json_print(main->now->has_workspace ? &main->now->workspace : NULL,
-		                       &main->situation, &v->problems, main->is_connected);
+		                       &main->situation, &v->problems,
+		                       main->is_connected && !member_is_voting(&main->member));
 	else if (st == ST_OK)
 		view_print(v);
 	has_step = st == ST_OK && v->next.count > 0 && !workflow_is_abandoned(&main->now->workspace);

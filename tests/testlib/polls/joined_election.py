@@ -20,6 +20,8 @@ from testlib.polls.desk import codes_of
 from network import run
 
 ORGANISER, KIOSK, SECOND_KIOSK = "Anna Lind", "Town hall, west door", "Library"
+THIRD_KIOSK = "Boat shed"
+KIOSKS = KIOSK, SECOND_KIOSK, THIRD_KIOSK
 TRUSTEES = ["Ruth Okafor, County Court", "Tomás Reyes", "Mina Sato", "Omar Haddad"]
 MAYORS = ["Ada Lovelace", "Alan Turing"]
 COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", "Évariste Galois",
@@ -174,7 +176,7 @@ class Person:
         self.thread.start()
 
     def join(self, *words):
-        is_kiosk = self.name in (KIOSK, SECOND_KIOSK)
+        is_kiosk = self.name in KIOSKS
         self.start("join", *words, *(["--plain"] if is_kiosk else ["--spare", self.red]))
 
     def answer_all(self, terminal):
@@ -212,7 +214,7 @@ class Person:
 
     def compare(self):
         """A trustee telephones all the others. For a kiosk, one of them shows the code."""
-        if self.name in (KIOSK, SECOND_KIOSK):
+        if self.name in KIOSKS:
             helper = self.town.trustees[-1]
             if not helper.code():
                 helper.type("code")
