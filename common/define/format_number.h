@@ -27,6 +27,11 @@ static inline bool format_number_includes_8(long long format)
 	return format >= MANIFEST_FORMAT_8;
 }
 
+static inline bool format_number_includes_9(long long format)
+{
+	return format >= MANIFEST_FORMAT_9;
+}
+
 /* Does a contest use a counting rule that a later format corrects? */
 static inline bool manifest_has_outdated_count(const struct manifest *m)
 {

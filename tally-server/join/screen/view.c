@@ -489,7 +489,11 @@ void view_print(const struct officials_view *v)
 
 void view_add_commands(struct notices *to, const struct officials_view *v)
 {
+	size_t width = strlen("details");
+
+	for (size_t i = 0; i < v->commands; i++)
+		width = strlen(v->command[i].word) > width ? strlen(v->command[i].word) : width;
 	notices_add(to, TALK_PLAIN, "This screen updates by itself. You can also type:");
 	for (size_t i = 0; i < v->commands; i++)
-		notices_add(to, TALK_LIST, "%-7s %s", v->command[i].word, v->command[i].what);
+		notices_add(to, TALK_LIST, "%-*s %s", (int)width, v->command[i].word, v->command[i].what);
 }

@@ -425,7 +425,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if ((r.stated = arena_alloc(&f->plan.arena, LIMIT_CONTESTS, sizeof(*r.stated))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	read_election(&r);
-	f->is_new_file = f->plan.counting_rules == MANIFEST_FORMAT_9;
+	f->is_new_file = format_number_includes_9(f->plan.counting_rules);
 	if (f->is_new_file) /* it counts as format 8 does */
 		f->plan.counting_rules = MANIFEST_FORMAT_8;
 	/* The preset 7 of older forms gives way to later rules that the caller has asked for. */
