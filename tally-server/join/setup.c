@@ -8,6 +8,7 @@
 #include "common/desk/keyring.h"
 #include "common/net/link.h"
 #include "common/net/ports.h"
+#include "common/view/public_page.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/join/next.h"
@@ -125,7 +126,7 @@ static unsigned int find_block(const struct member *m, const char *home)
 	unsigned int base = PORT_FIRST;
 
 	for (; base + PORT_BLOCK <= PORT_BASE_MAX; base += PORT_BLOCK) {
-		bool is_taken = is_refused_by_browsers(base + PORT_PUBLIC) ||
+		bool is_taken = is_refused_by_browsers(base + PUBLIC_PAGE_PORT) ||
 		                !ports_are_free(base, PORT_BLOCK);
 
 		for (size_t i = 0; i < count && !is_taken; i++)

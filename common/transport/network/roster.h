@@ -24,7 +24,6 @@ enum {
 	PORT_FIRST = 4000,               /* the base of a computer's first block */
 	PORT_EXCHANGE = ADDRESS_PORTS,   /* members; the next port is for invitations */
 	PORT_KEY = ADDRESS_PORTS + 2,    /* the next port gives out the host's public key */
-	PORT_PUBLIC = ADDRESS_PORTS + 2, /* the public page */
 	PORT_BLOCK = ADDRESS_PORTS + 4,
 	PORT_BASE_MAX = 65536 - PORT_KEY - ADDRESS_PORTS
 };

@@ -15,6 +15,7 @@
 #include "common/text/wordlist.h"
 #include "common/transport/network/comparison.h"
 #include "common/words/words.h"
+#include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/leave/request.h"
 #include "tally-server/join/register_step.h"
@@ -387,7 +388,10 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	offer(v, more != NULL, "more", more);
 	offer(v, invites && pairing_is_needed(first->now), "pair",
 	      WORDS("let a computer in this room join without an invitation"));
-	offer(v, invites, "invite", WORDS("replace somebody's invitation"));
+	offer(v, invites, "invite",
+	      invites && further_machine_is_possible(first->now) ?
+	          WORDS("add a voting machine, or replace one") :
+	          WORDS("replace somebody's invitation"));
 	offer(v, is_sound && d->has_chain && !is_over, "code",
 	      WORDS("show the 24 words to compare with a voting machine"));
 	offer(v, is_sound && d->manifest != NULL && !is_over, "digits",
