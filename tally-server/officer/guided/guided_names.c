@@ -82,23 +82,30 @@ static unsigned int look_up(char out[static VOTERS_NAME_BYTES], const struct wor
 	return found;
 }
 
-/* Counts the cards with this number, and sets *index to the last.  An exact match comes first. */
+static void keep_exactly(char out[static FOLD_BYTES], const char *text)
+{
+	(void)bounded_printf(out, FOLD_BYTES, "%s", text); /* longer than any note */
+}
+
+/* Counts the cards with this number, and sets *index to the last.  An exact match comes first, then
+ * one without case and punctuation, and then one without leading zeros. */
 static unsigned int match(size_t *index, const struct voters *issued, const char *typed)
 {
-	char wanted[FOLD_BYTES], folded[FOLD_BYTES], place[PLACE_BYTES];
+	static void (*const FORMS[])(char out[static FOLD_BYTES],
+	                             const char *text) = { keep_exactly, fold_words, numbers_fold };
+	char wanted[FOLD_BYTES], number[FOLD_BYTES], place[PLACE_BYTES];
 	unsigned int found = 0;
 
-	numbers_fold(wanted, typed);
-	for (int is_loose = 0; is_loose <= (wanted[0] != '\0') && found == 0; is_loose++)
-		for (size_t i = 0; i < issued->count; i++) {
-			const char *number = number_of(place, issued, i);
-
-			numbers_fold(folded, number);
-			if (strcmp(is_loose ? folded : number, is_loose ? wanted : typed) == 0) {
+	for (size_t k = 0; k < sizeof(FORMS) / sizeof(FORMS[0]) && found == 0; k++) {
+		FORMS[k](wanted, typed);
+		for (size_t i = 0; i < issued->count && wanted[0] != '\0'; i++) {
+			FORMS[k](number, number_of(place, issued, i));
+			if (strcmp(number, wanted) == 0) {
 				*index = i;
 				found++;
 			}
 		}
+	}
 	return found;
 }
 
