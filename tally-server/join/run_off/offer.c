@@ -34,12 +34,18 @@ static bool has_run_off(const struct result *r)
 	return false;
 }
 
+/* A motion that is tied, or misses its majority, is simply not carried. */
+static bool is_unsettled(const struct result_contest *c)
+{
+	return !result_is_motion(c) && !run_off_has_ruling(c);
+}
+
 static bool awaits_lot(const struct result *r)
 {
 	uint16_t tied[LIMIT_OPTIONS];
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (result_with_status(c, RESULT_TIED, tied) > 0 && !run_off_has_ruling(c))
+		if (result_with_status(c, RESULT_TIED, tied) > 0 && is_unsettled(c))
 			return true;
 	return false;
 }
@@ -110,7 +116,7 @@ static void print_run_off(const struct people *people, const struct result *r)
 			print_contest(c, &next, l);
 	talk_gap();
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (!run_off_ballot_has(&next, c) && !run_off_has_ruling(c) &&
+		if (!run_off_ballot_has(&next, c) && is_unsettled(c) &&
 		    (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
 		     result_with_status(c, RESULT_TIED, tied) > 0))
 			talk_say(TALK_WAIT, "\"%s\" is open too, but is not part of this run-off.",
