@@ -32,6 +32,8 @@ STAGES = {"the keys": 1.5, "the signing": 2, "the first signature": 2.5, "the ce
           "the key check": 4, "the cards": 5, "the opening": 6,
           **{f"voter {i}": 7 + i / 20 for i in BUSY_VOTERS},
           "the close": 7.9, "the end of voting": 8, "the count": 9}
+REGISTER = "the register"   # after the result; see Draw.postpone
+ORDER = {**STAGES, REGISTER: 9.5}
 NODE_ACCIDENTS = {"address", "sleep", "restart", "clock", "disk", "loss"}
 DETAILS = {
     "address": [""], "sleep": [""], "restart": [""], "disk": [""], "words": [""], "absence": [""],
@@ -56,6 +58,7 @@ class Draw:
                 self.add(rng)
             self.accidents.sort(key=lambda a: STAGES[a.stage])
             if self.is_survivable() == (seed % 4 != 3) and (seed % 8 != 7 or self.may_fail()):
+                self.postpone(random.Random(f"register {seed}"))
                 return
         raise AssertionError(f"no draw for seed {seed}")
 
@@ -79,6 +82,13 @@ class Draw:
         if STAGES[stage] < 6 and (kind, victim) in (("restart", EVERYBODY), ("words", KIOSK)):
             victim = rng.choice(TRUSTEES)
         self.accidents.append(Accident(stage, kind, victim, rng.choice(DETAILS[kind])))
+
+    def postpone(self, rng):
+        """Some of the last accidents happen while the register is counted. A computer that is lost
+        by then is not replaced."""
+        last = [a for a in self.accidents if a.stage == self.accidents[-1].stage]
+        if rng.random() < 0.3 and not {"loss", "disk"} & {a.kind for a in last}:
+            self.accidents[-len(last):] = [a._replace(stage=REGISTER) for a in last]
 
     def victims(self, kind, details=None):
         return {a.victim for a in self.accidents if a.kind == kind and a.victim in TRUSTEES and
@@ -115,7 +125,7 @@ class Draw:
 
     def may_lack_a_machine(self):
         """Only the organiser's key approves a kiosk, however many trustees keep theirs."""
-        early = [STAGES[a.stage] < STAGES["the opening"] for a in self.accidents
+        early = [ORDER[a.stage] < STAGES["the opening"] for a in self.accidents
                  if a.victim == ORGANISER and a.detail == "with the red drive"]
         return any(early) or early and any(
             a.victim == KIOSK and a.kind in ("loss", "words") for a in self.accidents)
@@ -184,7 +194,7 @@ class Hall(Town):
         self.due, self.struck, self.replaced, self.leases = list(draw.accidents), [], [], 100
         self.diary = []
         super().__init__(root, voters=VOTERS)
-        redefine(self, draw.is_ranked, format=8, finish_minutes=30,
+        redefine(self, draw.is_ranked, format=9, hall={}, finish_minutes=30,
                  card_changes={"added": 1})
         self.team = Team(self)
 
@@ -214,6 +224,8 @@ class Hall(Town):
     def progress(self):
         step = max(p.step for p in self.people)
         said = "".join(t.screen for t in self.trustees) if step in (1, 2) else ""
+        if any("counted this result" in t.view for t in self.trustees):
+            return 9.5
         if step == 7 and any(t.has_closed for t in self.trustees):
             return 7.9
         if step == 7:
@@ -262,7 +274,7 @@ class Hall(Town):
 
     def let_accidents_happen(self):
         """Returns whether one is due, but has to wait."""
-        if not self.due or STAGES[self.due[0].stage] > self.progress():
+        if not self.due or ORDER[self.due[0].stage] > self.progress():
             return False
         group = [a for a in self.due if a.stage == self.due[0].stage]
         people = {p.name: [p] for p in self.people} | {EVERYBODY: self.people}
@@ -322,6 +334,10 @@ class Hall(Town):
         expect((result["verdict"], result["turnout"]["live"]), ("yes", len(self.cast)),
                "the verdict and the turnout")
         self.check_contests(*result["contests"])
+        register, = result["hall"]["register"]
+        if not self.team.lacks_quorum():
+            expect((register["signatures"], register["surplus"], register["witnessed"]),
+                   (VOTERS, 0, True), "the register's count")
         expect(result["late_voters"]["given"], self.team.desk.served.count("late"), "late members")
 
     def check_loss(self):

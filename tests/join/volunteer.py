@@ -265,6 +265,7 @@ class Team:
             "word from the poster": lambda: self.poster_word(person),
             "type running": lambda: self.confirm_running(person),
             "type never": "yes" if person.has_closed_before else "never",
+            "How many members signed": str(len(self.slips)), "type skip": "skip",
             "type agree": "agree", "has lost a card": self.desk.word,
             "who lost the card": f"M-{len(self.slips):03}", "If nothing has happened": "",
             "type without": "without", "If they can all come": "", "If you agree to that": "yes",
@@ -445,6 +446,8 @@ class Team:
                 return "more"
         if word := re.search(r"(?:ready|to open|the count), type: (go|open|count)", view):
             return word[1]
+        if "type: register" in view:
+            return "register"
         if "type: close" in view and len(self.slips) == len(self.town.votes):
             return "close" if may_close or any(t.has_closed for t in self.town.trustees) else None
         was_replaced = any(not c.init for c in kiosk.earlier_computers)
@@ -454,6 +457,24 @@ class Team:
             if when := re.search(r"cannot begin without it before ([-\d :]+) UTC", view):
                 self.wait_until(when[1])
         return None
+
+    def fetch_organiser(self):
+        anna = self.town.organiser
+        if anna.computer.away == "with its owner":
+            self.call_back(anna)
+        elif not anna.computer.away and self.is_time_to(anna, "state the register"):
+            self.look_at(anna, "type: kalpis join")
+
+    def lacks_quorum(self):
+        return sum(self.is_gone(t) for t in self.town.trustees) > 1
+
+    def is_register_counted(self, present):
+        """By a trustee, and by the organiser if she can."""
+        anna = self.town.organiser
+        is_needed = not (self.is_gone(anna) or anna.is_locked_out)
+        return self.lacks_quorum() or all(
+            "a trustee, vouches" in t.view and (f"{anna.name}, stated" in t.view or not is_needed)
+            for t in present)
 
     def follow_view(self, person, may_go_on, may_close):
         view, anna = person.view, self.town.organiser
@@ -471,6 +492,8 @@ class Team:
                 f"We are waiting for [^.]*{anna.short}|on the organiser's screen|"
                 "files from the organiser's computer", view)):
             self.call_back(anna)
+        if "The organiser has not stated the register's count" in view and not anna.is_at_work():
+            self.fetch_organiser()
         if when := re.search(r"The count cannot begin before ([-\d :]+) UTC", view):
             self.wait_until(when[1])
         verdicts = view if self.does_without(anna) else re.sub(
@@ -509,7 +532,7 @@ class Team:
         self.voter.act(may_go_on)
         present = [t for t in self.town.trustees if t.is_at_work()]
         if (present and all("counted this result" in t.view for t in present) and
-                self.have_old_computers_retired()):
+                self.have_old_computers_retired() and self.is_register_counted(present)):
             self.outcome = "result"
 
     def describe(self):
