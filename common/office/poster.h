@@ -23,6 +23,9 @@ bool poster_peek_id(FILE *file, uint8_t id[static 32]);
 /* Returns false, and leaves out untouched, if the text is not six words of the list. */
 bool poster_match_words(uint8_t out[static 32], const char *typed,
                         const uint8_t candidate[static 32]);
+/* The same with the archive in a seekable file, or else with its first vote (hall.md 5.5). The
+ * caller reports a damaged archive. */
+bool poster_match_file(uint8_t out[static 32], const char *typed, FILE *file);
 MUST_USE enum status poster_match(uint8_t out[static 32], const char *typed,
                                   const uint8_t candidate[static 32], struct fault *fault);
 /* Checks only that the text has the form of a fingerprint. */

@@ -8,6 +8,7 @@
  */
 #include "common/office/poster.h"
 
+#include "common/define/manifest.h"
 #include "common/ledger/archive.h"
 #include "common/text/wordlist.h"
 #include "crypto/hash.h"
@@ -15,7 +16,19 @@
 #include <ctype.h>
 #include <string.h>
 
-bool poster_peek_id(FILE *file, uint8_t id[static 32])
+static void read_first(uint8_t first[static 32], const struct tx *genesis)
+{
+	struct manifest *m;
+	struct refusal why;
+
+	if (manifest_load(&m, &why, genesis->payload, genesis->payload_len) != ST_OK)
+		return;
+	memcpy(first, m->previous.first, 32);
+	manifest_free(m);
+}
+
+/* first: NULL, or for the fingerprint of the meeting's first vote */
+static bool peek(FILE *file, uint8_t id[static 32], uint8_t *first)
 {
 	struct archive_reader in = { .offset = 0 };
 	struct archive_record rec;
@@ -26,8 +39,15 @@ bool poster_peek_id(FILE *file, uint8_t id[static 32])
 	          archive_genesis(&tx, &rec) == ST_OK;
 	if (is_read)
 		hash256(id, tx.payload, tx.payload_len);
+	if (is_read && first != NULL)
+		read_first(first, &tx);
 	archive_read_end(&in);
 	return fseek(file, 0, SEEK_SET) == 0 && is_read;
+}
+
+bool poster_peek_id(FILE *file, uint8_t id[static 32])
+{
+	return peek(file, id, NULL);
 }
 
 /* Parse exactly six words from the word list. Returns false for anything else. */
@@ -74,4 +94,14 @@ bool poster_match_words(uint8_t out[static 32], const char *typed,
 		if (own[i] != WORDLIST_ENGLISH[number[i]])
 			memset(out, 0, 32);
 	return true;
+}
+
+bool poster_match_file(uint8_t out[static 32], const char *typed, FILE *file)
+{
+	uint8_t id[32] = { 0 }, first[32] = { 0 };
+
+	(void)peek(file, id, first);
+	if (!poster_match_words(out, typed, id))
+		return false;
+	return memcmp(out, id, sizeof(id)) == 0 || poster_match_words(out, typed, first);
 }

@@ -11,7 +11,10 @@ const [, , built, file, fingerprint] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
 const maths = new page.Maths((await engines(page, built))[0]);
 const source = page.sourceOf(new Uint8Array(readFileSync(file)));
-const asked = { fingerprint: page.unhex(fingerprint), gamma: 0 };
+const words = fingerprint.split(" ");
+const wanted =
+  words.length === 6 ? await page.fingerprintOf(maths, source, words) : page.unhex(fingerprint);
+const asked = { fingerprint: wanted, gamma: 0 };
 const audit = await new page.Audit(maths, source, asked, new page.LocalProver(maths)).run();
-if (audit.verdict !== "yes") throw new Error(`the verdict is ${audit.verdict}`);
+if (audit.verdict !== "yes") process.exit(audit.verdict === "no" ? 1 : 3);
 for (const line of page.hallLines(audit.chain.state)) console.log(line);

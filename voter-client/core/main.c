@@ -236,12 +236,7 @@ static bool read_digits(uint8_t out[static 32], const char *typed)
 /* Six words are compared with the archive's first block, so the file is read twice. */
 static bool read_words(uint8_t out[static 32], const char *typed, FILE *f)
 {
-	uint8_t id[32] = { 0 };
-
-	if (fseek(f, 0, SEEK_CUR) != 0)
-		return false;
-	(void)poster_peek_id(f, id);   /* audit_run reports a damaged archive */
-	return poster_match_words(out, typed, id);
+	return fseek(f, 0, SEEK_CUR) == 0 && poster_match_file(out, typed, f);
 }
 
 static int misuse(const char *text)

@@ -49,13 +49,14 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 	                           .each = hook->each, .ctx = hook->ctx };
 	char memory[LIMIT_PATH_BYTES];
 	const bool has_words = opt.fingerprint != NULL && poster_is_words(opt.fingerprint);
-	uint8_t print[32], id[32] = { 0 };
+	const uint8_t none[32] = { 0 };
+	uint8_t print[32];
 	FILE *f;
 	enum status st;
 
 	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
 	if (opt.fingerprint != NULL) {
-		if ((st = poster_match(print, opt.fingerprint, id, fault)) != ST_OK)
+		if ((st = poster_match(print, opt.fingerprint, none, fault)) != ST_OK)
 			return st;
 		o.fingerprint = print;
 	}
@@ -73,8 +74,8 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 	o.memory_least = AUDIT_MEMORY_LEAST;
 	if (has_words || hook->reread != NULL)
 		st = make_seekable(&f);
-	if (st == ST_OK && has_words && poster_peek_id(f, id))
-		st = poster_match(print, opt.fingerprint, id, fault);
+	if (st == ST_OK && has_words)
+		(void)poster_match_file(print, opt.fingerprint, f);
 	if (st == ST_OK)
 		st = audit_run(a, f, &o);
 	if (st == ST_OK && hook->reread != NULL && a->cause == CAUSE_NONE && a->blocks > 0)

@@ -13,7 +13,7 @@ import { readManifest } from "./manifest.ts";
 import { Maths } from "./maths.ts";
 import { noble } from "./noble.ts";
 import { unpack } from "./packed.ts";
-import { fingerprintOf } from "./poster.ts";
+import { fingerprintOf } from "./poster_match.ts";
 import { BATCH, LocalProver } from "./prover.ts";
 import { copyOf, reportOf } from "./report.ts";
 import type { Report } from "./report.ts";
