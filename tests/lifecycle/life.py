@@ -56,6 +56,8 @@ def draft(model):
         question.update(seats=MANY_SEATS, choices=1)
     if "meek" in model.options:
         question["method"] = "meek"
+    if "slate" in model.options and not {"meek", "many_seats"} & set(model.options):
+        question["majority_text"] = "1/10000 of the votes cast"   # one vote reaches it
     if "no_further_places" in model.options:
         question["no_further_places"] = True
     chosen = {key: value for option in model.options

@@ -144,12 +144,13 @@ struct outcome_rule meeting_majority_rule(const struct meeting_question *q)
 /* Makes the reader's error in `fault` the reason of the refusal. */
 static enum status refuse_majority(struct fault *fault, bool has_reason)
 {
-	const struct fault reason = has_reason ? *fault : (struct fault){ .st = ST_OK };
+	struct fault reason = has_reason ? *fault : (struct fault){ .st = ST_OK };
 	const enum status st = chair_refuse(fault, "Write the majority like one of these: %s",
 	                                    "3/5; 60%; 30");
 
+	reason.what[0] = (char)toupper((unsigned char)reason.what[0]);
 	if (has_reason)
-		fault_why(fault, "%c%s.", toupper((unsigned char)reason.what[0]), reason.what + 1);
+		fault_why(fault, "%s.", reason.what);
 	return st;
 }
 
