@@ -149,6 +149,8 @@ bool form_state(struct written_rule *out, struct form_reading *r, const struct p
 
 	if (rule_read(out, text, allowed, &fault) != ST_OK) {
 		if (given == 0) {
+			if (r->f->found.mistakes == 0) /* the advice is shown with the first error */
+				(void)bounded_printf(r->f->found.advice, FINDING_BYTES, "%s", fault.next);
 			refuse_at(r->f, c, &at, fault.what);
 			return false;
 		}

@@ -82,8 +82,8 @@ static const char *const BALLOT[][FORM_COLUMNS] = {
 	{ "~" WORDS("With \"in order, compared, equal\", voters give points, and candidates with the "
 	            "same points rank equally. You can also name a method: \"in order, 2, meek\"."),
 	  TO_KIND,
-	  "~" WORDS("If abstentions count like votes against, add \", all ballots\". Beside a third "
-	            "answer, write abstention.") },
+	  "~" WORDS("If abstentions count like votes against, add \", all ballots\". Beside an answer "
+	            "that is no person, write abstention, or vacant if it leaves the seat empty.") },
 	{ "~" WORDS("If a candidate may be named later, write \"free place\" instead of a name.  It "
 	            "can be filled until the polls open."),
 	  TO_KIND,

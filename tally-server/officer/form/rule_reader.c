@@ -500,6 +500,25 @@ static void parse(struct parser *p)
 	finish_base(p);
 }
 
+static enum status refuse_word(const char *text, const struct rule_term *word, unsigned int allowed,
+                               struct fault *fault)
+{
+	if (word->len == strlen(text))
+		(void)fault_set(fault, ST_FORMAT, "\"%s\" was not understood", text);
+	else
+		(void)fault_set(fault, ST_FORMAT, "in \"%s\", \"%.*s\" was not understood", text,
+		                (int)word->len, word->text);
+	if ((allowed & 1U << RULE_PART_KIND) != 0)
+		fault_next(fault,
+		           "Write it like \"post\", \"poll\" or \"motion, two thirds of all members\".");
+	else if ((allowed & 1U << RULE_PART_SHARE) != 0)
+		fault_next(fault,
+		           "Write it like \"most votes\", \"two thirds\" or \"3/5 of all members\".");
+	else if ((allowed & 1U << RULE_PART_TIE) != 0)
+		fault_next(fault, "Write \"another vote\" or \"drawing lots\".");
+	return ST_FORMAT;
+}
+
 enum status rule_read(struct written_rule *out, const char *text, unsigned int allowed,
                       struct fault *fault)
 {
@@ -510,11 +529,8 @@ enum status rule_read(struct written_rule *out, const char *text, unsigned int a
 	*out = (struct written_rule){ .parts = 0 };
 	take_remarks(out, terms, p.end, allowed);
 	parse(&p);
-	if (p.unknown != NULL && p.unknown->len == strlen(text))
-		return fault_set(fault, ST_FORMAT, "\"%s\" was not understood", text);
 	if (p.unknown != NULL)
-		return fault_set(fault, ST_FORMAT, "in \"%s\", \"%.*s\" was not understood", text,
-		                 (int)p.unknown->len, p.unknown->text);
+		return refuse_word(text, p.unknown, allowed, fault);
 	if (p.has_conflict)
 		return fault_set(fault, ST_FORMAT, "\"%s\" has two rules that contradict each other", text);
 	/* "Post, more than half, abstentions" must not turn its candidate into an abstention. */
