@@ -128,7 +128,7 @@ static void useless_or_undecidable_rules_are_refused(void **state)
 		  ST_DEFINITION },
 		{ "\"format\": 2,", "\"type\": \"choose\", \"order\": \"fixed\",", SCORE,
 		  "contests[0].order", "unknown key \"order\"", ST_DEFINITION },
-		{ "\"format\": 9,", CHOOSE, SCORE, "format", "at most 8", ST_LIMIT },
+		{ "\"format\": 10,", CHOOSE, SCORE, "format", "at most 9", ST_LIMIT },
 	};
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
@@ -262,7 +262,7 @@ static void a_deputy_needs_a_distinct_key(void **state)
 
 static void transaction_types_27_and_28_need_a_mixed_contest(void **state)
 {
-	static const uint8_t next[] = { 29, 0 };
+	static const uint8_t next[] = { 31, 0 };
 	struct tx tx;
 
 	assert_int_equal(tx_decode(&tx, next, sizeof(next)), ST_FORMAT);

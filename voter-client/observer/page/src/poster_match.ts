@@ -1,4 +1,4 @@
-/** Finds the fingerprint that the six words of a poster stand for (common/office/poster_words.c). */
+/** Finds the fingerprint that a poster's six words stand for (common/office/poster_words.c). */
 import { Records } from "./archive.ts";
 import type { Source } from "./archive.ts";
 import { Reader } from "./bytes.ts";
@@ -27,7 +27,7 @@ export async function fingerprintOf(
     const [item = none] = readItems(block.subarray(HEADER), readHeader(new Reader(block)).items);
     const id = maths.sha256(item.subarray(1));
     if (spells(words, id)) return id;
-    const first = readManifest(maths, item.subarray(1)).hall.previous?.first;
+    const first = readManifest(maths, item.subarray(1)).hall?.previous?.first;
     return first && spells(words, first) ? first : none;
   } catch (e) {
     if (e instanceof Refused || e instanceof Unknown) return none;
