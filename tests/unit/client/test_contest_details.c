@@ -431,6 +431,16 @@ static void a_slate_has_one_post_each_and_posts_without_a_question(void **state)
 	manifest_free(m);
 }
 
+static void six_candidates_share_one_page(void **state)
+{
+	begin(EN("title", "Committee") ",\"type\":\"choose\",\"max\":3,\"blank\":true,\"options\":["
+	      NAMED("a", "Ada") "}," NAMED("b", "Ben") "}," NAMED("c", "Cy") "},"
+	      NAMED("d", "Dot") "}," NAMED("e", "Eve") "}," NAMED("f", "Finn") "}]", 80, 24);
+	assert_int_equal(p.h->at.page_after, DRAW_NOWHERE);
+	compare("six-names", 80, 24);
+	manifest_free(m);
+}
+
 static int setup(void **state)
 {
 	return test_start(state) == 0 && ui_sim_make(&p) ? 0 : -1;
@@ -454,6 +464,7 @@ int main(void)
 		cmocka_unit_test(choosing_a_withdrawn_option_gives_a_warning),
 		cmocka_unit_test(costs_are_always_shown_and_descriptions_on_request),
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),
+		cmocka_unit_test(six_candidates_share_one_page),
 		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),
 		cmocka_unit_test(a_ranking_that_can_leave_seats_vacant_says_so),
 		cmocka_unit_test(a_slate_has_one_post_each_and_posts_without_a_question),

@@ -116,9 +116,12 @@ void slip_paper_end(struct sheet *out, const struct slip *slip, const struct sli
 	add_number(out, slip->top.tracker);
 	sheet_add(out, "text", "%s", say(p, e.text));
 	sheet_add(out, "text", "%s", say(p, e.next));
-	if (has_hall_page(p) && slip->half == SLIP_DECIDED && slip->fate == SLIP_CAST)
+	if (has_hall_page(p) && slip->half == SLIP_DECIDED && slip->fate == SLIP_CAST) {
 		sheet_add(out, "text", say(p, WORDS("Check it now, on this hall’s network: %s")),
 		          p->hall_page);
+		sheet_add(out, "small", "%s",
+		          say(p, WORDS("If the page does not open, switch off mobile data.")));
+	}
 	if (e.has_look_up)
 		sheet_add(out, "text", "%s", website_advice(advice, language_of(p), p->page));
 	add_card(out, slip, p);

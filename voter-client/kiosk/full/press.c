@@ -323,7 +323,8 @@ static bool begins_code(char c, const struct session *s)
 {
 	return s->at == AT_START && (s->over == OVER_NONE || s->over == OVER_HELP) && !s->set.speaks &&
 	       s->set.scan == 0 && isalnum((unsigned char)c) && c != '1' && c != '2' &&
-	       command_of(c) != CMD_HELP && command_of(c) != CMD_LANGUAGE;
+	       command_of(c) != CMD_HELP && command_of(c) != CMD_LANGUAGE &&
+	       command_of(c) != CMD_MUTE;   /* which also turns the voice on */
 }
 
 static enum press_wish character(struct press_hand *hand, struct session_event *event,
