@@ -80,12 +80,11 @@ export function showVerdict(
   const tested = document.getElementById("tested");
   if (!isForged && !isConfirmed && !isOwn && compared.page !== "other decisions") return;
   document.body.classList.toggle("forged", isForged);
-  const found = (): Child[] => [
-    ...outcomes(r),
-    fingerprintLine(r),
-    make("p", {}, ...(tested ? [tested] : [])),
-  ];
-  showBand(answer, isForged ? askedOfForged(compared) : [], isConfirmed ? found() : []);
+  const found = isConfirmed ? [...outcomes(r), fingerprintLine(r)] : [];
+  showBand(answer, isForged ? askedOfForged(compared) : [], found);
+  // The publisher wrote the note on audits, so it moves out of the banner.
+  if (isConfirmed && tested?.isConnected === false)
+    document.getElementById("band")?.after(make("div", { class: "wrap small audited" }, tested));
   document.getElementById("counted")?.remove();
   if (isForged) showCounted(r);
   if (isConfirmed) removeUnconfirmed(compared);

@@ -87,6 +87,8 @@ export class Lookup {
         return;
       }
       this.known = (page && knownOf(page)) ?? this.known;
+      for (const part of page?.querySelectorAll("#band, #turnout, #nodes") ?? [])
+        document.getElementById(part.id)?.replaceWith(part);
       if (isKnown(slip, this.known.ballots)) {
         this.answer(this.fateOf(slip), slip);
         return;

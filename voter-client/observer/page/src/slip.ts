@@ -124,7 +124,7 @@ function liveAnswer(isFound: boolean, others: readonly string[]): Answer {
     return {
       shape: "yes",
       title: say("This ballot has arrived."),
-      lines: [say("This computer’s copy of the record has it. Check again after the count, to " +
+      lines: [say("It is in the public record, encrypted. Check again after the count, to " +
         "see that it was counted.")],
     };
   }
