@@ -27,13 +27,14 @@ static struct page {
 
 /* --- sharing --------------------------------------------------------------------------------- */
 
-static bool map(int fd)
+/* The window's children do not inherit the page.  A kiosk needs it after it has forked. */
+static bool map(int fd, int inheritance)
 {
 	void *at = mmap(NULL, sizeof(*page), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 
 	if (at == MAP_FAILED)
 		return false;
-	if (mlock(at, sizeof(*page)) == 0 && madvise(at, sizeof(*page), MADV_DONTFORK) == 0 &&
+	if (mlock(at, sizeof(*page)) == 0 && madvise(at, sizeof(*page), inheritance) == 0 &&
 	    madvise(at, sizeof(*page), MADV_DONTDUMP) == 0)
 		page = at;
 	else
@@ -47,7 +48,7 @@ static int own_page(void)
 	static int fd = -1;
 
 	if (fd < 0 && (fd = memfd_create("kalpis", MFD_CLOEXEC)) >= 0 &&
-	    (ftruncate(fd, sizeof(*page)) != 0 || !map(fd))) {
+	    (ftruncate(fd, sizeof(*page)) != 0 || !map(fd, MADV_DONTFORK))) {
 		(void)close(fd);
 		fd = -1;
 	}
@@ -100,7 +101,7 @@ bool kept_words_borrow(int socket)
 	    (head = CMSG_FIRSTHDR(&p.message)) == NULL || head->cmsg_type != SCM_RIGHTS)
 		return false;
 	memcpy(&fd, CMSG_DATA(head), sizeof(fd));
-	(void)map(fd); /* without it, the program asks for the words */
+	(void)map(fd, MADV_DOFORK); /* without it, the program asks for the words */
 	(void)close(fd);
 	return true;
 }

@@ -105,6 +105,7 @@ static bool show_page(void)
 	talk_gap();
 	talk_say(TALK_WAIT, "You have seen %zu%% of this page. To read on, press the space bar.",
 	         100 * held.shown_len / held.len);
+	talk_note_wait(true); /* or that hint would be kept as part of what the dialogue said last */
 	return true;
 }
 
