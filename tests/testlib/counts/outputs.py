@@ -373,7 +373,9 @@ def check_election(e):
     same("dates for programs", dates, {day.isoformat()})
     voted = sum("ballot" in v for v in e.plan["voters"])
     turnout = f"{voted} of {len(e.plan['voters'])}"
-    texts = {"terminal": e.terminal.replace("\n    | ", " "), "sheet": e.sheet,
+    # A separate page for the signatures repeats the verdict, and each outcome with its decisions.
+    sheet = "checks passed".join(e.sheet.split("checks passed")[:2])
+    texts = {"terminal": e.terminal.replace("\n    | ", " "), "sheet": sheet,
              "page": "".join(e.page.texts["body"])}
     for what, text in texts.items():
         contains(f"the {what}", text, f"{day.day} {day:%B} {day.year}")
