@@ -75,8 +75,10 @@ const Points = ({ q, at, edit }: QuestionProps) => (
   />
 );
 
-/** A motion has no answer until the organiser gives one, because only the bylaws know it. */
-function MajorityFields({ q, at, edit }: QuestionProps) {
+/** A motion has no answer until the organiser gives one, because only the bylaws know it. Nor do
+ * several posts whose majorities differ (`isMixed`). */
+export function MajorityFields(p: QuestionProps & { label?: string; isMixed?: boolean }) {
+  const { q, at, edit, label = say("What share does a winner need?") } = p;
   const isMotion = q.kind === "motion";
   const [isOtherChosen, setOtherChosen] = useState(false);
   const usual = isMotion ? q.majority : majorityOf(q);
@@ -88,8 +90,8 @@ function MajorityFields({ q, at, edit }: QuestionProps) {
     <div class="tight">
       <Pick
         at={`${at}/majority`}
-        label={isMotion ? say("How many must say yes?") : say("What share does a winner need?")}
-        value={majority}
+        label={isMotion ? say("How many must say yes?") : label}
+        value={p.isMixed && !isOtherChosen ? null : majority}
         choices={[...choices, ["other", say("Another majority")] as const]}
         set={(chosen) => {
           setOtherChosen(chosen === "other");

@@ -9,7 +9,8 @@ import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { QuestionCard } from "./question.tsx";
-import { methodName, methodOf, seatsOf } from "./sentences.ts";
+import { majorityName, majorityOf, methodName, methodOf, needsShare } from "./sentences.ts";
+import { seatsOf } from "./sentences.ts";
 import { movedUp } from "./steps.ts";
 
 export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
@@ -24,7 +25,7 @@ function FoldedPost(p: Parent & { q: Question; index: number; open: () => void }
   const facts = [
     count("%u seat", "%u seats", seatsOf(q)),
     q.post && names === 0 ? say("Nominations") : count("%u candidate", "%u candidates", names),
-    methodName(methodOf(q)),
+    needsShare(q) ? q.majority_text || majorityName(majorityOf(q)) : methodName(methodOf(q)),
   ];
   return (
     <section class="card folded" id={idOf(`/questions/${index}`)}>

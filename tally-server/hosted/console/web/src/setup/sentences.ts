@@ -68,15 +68,23 @@ export const methodName = (method: Method): string =>
   ruleOf(method)?.title[language.page] ??
   (method === "points" ? say("Most points") : say("Most votes"));
 
+export const needsShare = (q: Question): boolean =>
+  methodOf(q) === "most" && (majorityOf(q) !== "most" || Boolean(q.majority_text));
+
+const ticksSentence = (q: Question): string =>
+  count("Members tick %u choice.", "Members tick up to %u choices.", ticksOf(q));
+
 export const methodSentence = (q: Question, method = methodOf(q)): string =>
   ruleOf(method)?.summary[language.page] ??
   (method === "points"
     ? say("Members give each choice 0 to %u points.", pointsOf(q))
-    : count(
-        "Members tick %u choice. The most ticks win.",
-        "Members tick up to %u choices. The most ticks win.",
-        ticksOf(q),
-      ));
+    : needsShare(q)
+      ? ticksSentence(q)
+      : count(
+          "Members tick %u choice. The most ticks win.",
+          "Members tick up to %u choices. The most ticks win.",
+          ticksOf(q),
+        ));
 
 export const majorityName = (majority: Majority): string =>
   ({
@@ -128,9 +136,11 @@ export function groupSentences({ name = "", min, max }: Group): string[] {
 /** Describes a question's voting rules. The server's `consequence` says what it takes to win. */
 export function ruleSentences(q: Question, consequence = ""): string[] {
   const majority = consequence ? "most" : majorityOf(q);
+  const isTicked = methodOf(q) === "most";
   const election = [
-    `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
-    consequence && isRanked(q) ? "" : methodSentence(q),
+    `${count("%u seat", "%u seats", seatsOf(q))}.`,
+    isTicked && (consequence || needsShare(q)) ? "" : `${methodName(methodOf(q))}.`,
+    consequence && isRanked(q) ? "" : (consequence && isTicked ? ticksSentence : methodSentence)(q),
     isStv(q) ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.") : "",
     isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",

@@ -81,13 +81,13 @@ export const QuestionDetails = ({ q, noVote, consequence }: ReturnType<typeof as
       {optionNames(q).map((name, i) => [i > 0 && ", ", <bdi key={i}>{name}</bdi>])}
     </p>
     {consequence && <p>{consequence}</p>}
+    <Note>
+      {noVote ? say("No vote is held for this post.") : ruleSentences(q, consequence).join(" ")}
+    </Note>
     {q.kind !== "motion" &&
       q.options?.map(({ name = "", statement, link }, i) => (
         <FoldedText key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
       ))}
     {q.kind !== "motion" && <MissingStatements q={q} />}
-    <Note>
-      {noVote ? say("No vote is held for this post.") : ruleSentences(q, consequence).join(" ")}
-    </Note>
   </>
 );

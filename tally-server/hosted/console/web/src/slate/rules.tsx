@@ -2,7 +2,8 @@
 import { copier } from "../address.tsx";
 import type { Editor } from "../editor.ts";
 import { idOf, Pick, Tick } from "../fields.tsx";
-import { isRanked, leftOutSentence, withMethod } from "../setup/sentences.ts";
+import { MajorityFields } from "../setup/question.tsx";
+import { isRanked, leftOutSentence, majorityOf, methodOf, withMethod } from "../setup/sentences.ts";
 import { withItem } from "../setup/steps.ts";
 import type { ItemOf, Plan, Question, Slate } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
@@ -130,12 +131,47 @@ function Unopposed({ editor }: Props) {
   );
 }
 
+/** Every change gives all posts that are won by ticks the same majority, with the same base. */
+function Majority({ editor }: Props) {
+  const all = editor.draft.questions ?? [];
+  const posts = all.filter((q) => q.kind === "people" && methodOf(q) === "most");
+  const rules = posts.map((q) => ({
+    majority: majorityOf(q),
+    majority_text: q.majority_text ?? "",
+    ...((q.majority_of ?? !q.majority_text) && { majority_of: q.majority_of ?? "votes" }),
+  }));
+  const isMixed = new Set(rules.map((rule) => JSON.stringify(rule))).size > 1;
+  const shared: Question = { kind: "people", ...(isMixed ? {} : rules[0]) };
+  const edit = (changes: Partial<Question>): void => {
+    const rule: Question = { ...shared, majority_of: shared.majority_of ?? "votes", ...changes };
+    editor.edit({ questions: all.map((q) => (posts.includes(q) ? { ...q, ...rule } : q)) });
+  };
+  if (posts.length < 2) return null;
+  return (
+    <div class="tight">
+      <MajorityFields
+        q={shared}
+        at="/posts"
+        edit={edit}
+        label={say("What share does a winner need, in all posts?")}
+        isMixed={isMixed}
+      />
+      {isMixed && (
+        <Note>
+          {say("The posts now differ. An answer here applies to all that are not ranked.")}
+        </Note>
+      )}
+    </div>
+  );
+}
+
 /** A post with nominations needs no tick, because its call shows that nobody stands. */
 const lacksNames = (q: Question): boolean =>
   q.kind === "people" && !q.post && Boolean(q.text) && !q.options?.some((o) => !o.is_reopen);
 
 export const Rules = ({ editor }: Props) => (
   <Card title={say("Rules for the posts")}>
+    <Majority editor={editor} />
     <OnePost editor={editor} />
     <Unopposed editor={editor} />
     {editor.draft.questions?.map(
