@@ -146,11 +146,8 @@ const struct risk_reason *risk_reason(const struct risk *r, unsigned int number)
 		{ WORDS("Was every ballot recorded?"),
 		  WORDS("Every voter can look up the number on their slip. A signed slip whose ballot is "
 		        "missing is proof of an error or of fraud.") },
-		{ WORDS("Did people vote freely?"),
-		  WORDS("No count can show whether voters were bribed or put under pressure.") },
-		{ WORDS("Did the votes stay secret?"),
-		  WORDS("No record can show that. A kiosk sees each choice, and enough trustees together "
-		        "could decrypt single ballots without leaving a trace.") },
+		{ WORDS("Were the votes free and secret?"),
+		  WORDS("No count shows bribes, pressure, or ballots decrypted in private.") },
 	};
 	static const struct risk_reason ELSEWHERE[] = {
 		{ WORDS("Did each ballot record the voter’s choice?"),
@@ -161,12 +158,8 @@ const struct risk_reason *risk_reason(const struct risk *r, unsigned int number)
 		        "with copies of the codes could vote for people who did not vote.") },
 		{ WORDS("Was every ballot recorded?"),
 		  WORDS("Every voter can look up the ballot number that they were shown after voting.") },
-		{ WORDS("Did people vote freely?"),
-		  WORDS("No count can show whether voters were bribed or put under pressure.") },
-		{ WORDS("Did the votes stay secret?"),
-		  WORDS("No record can show that. The voter’s device sees each choice, and whoever has "
-		        "enough of the trustees’ keys could decrypt single ballots without leaving a "
-		        "trace.") },
+		{ WORDS("Were the votes free and secret?"),
+		  WORDS("No count shows bribes, pressure, or ballots decrypted in private.") },
 	};
 
 	if (number >= sizeof(ELSEWHERE) / sizeof(ELSEWHERE[0]))
