@@ -446,7 +446,8 @@ static void contest(struct layout *l, const struct result_contest *c)
 	                            words_in(l->s->tag, "The earlier count, which no longer applies"));
 	if (!l->s->has_summary)
 		result_contest_decisions(&captions, c, l->locale);
-	result_notices(&captions, c, l->locale); /* one may correct a name in the headline */
+	if (l->has_details && !l->s->has_summary)
+		result_notices(&captions, c, l->locale); /* one may correct a name in the headline */
 	line(l, &CAPTION, result_margin(text, c, l->locale));
 	lists(l);
 	if (c->table.has_transfers)

@@ -135,6 +135,7 @@ static void draw_details(struct minutes *m, const struct result_sheet *s,
 	const struct result_sentences sentences = result_paragraphs(&m->paragraph, &lines);
 
 	result_contest_decisions(&lines, c, m->l);
+	result_notices(&lines, c, m->l); /* one may correct a name in the headline */
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_totals(m, c, way);
 	result_explain_seats(&sentences, c, m->l);
@@ -144,8 +145,6 @@ static void draw_details(struct minutes *m, const struct result_sheet *s,
 		result_explain_unsettled(&sentences, c, m->l);
 	(s->has_summary ? result_explain_ties : result_explain_lots)(&sentences, c, m->l);
 	result_explain_next(&sentences, c, m->l);
-	if (s->has_summary)
-		result_notices(&lines, c, m->l);
 }
 
 static void draw_outcome(struct pdf *p, const struct result_sheet *s,
