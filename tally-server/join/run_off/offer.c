@@ -28,7 +28,7 @@ static bool has_run_off(const struct result *r)
 {
 	struct run_off next;
 
-	for (uint16_t i = 0; r != NULL && i < r->contests_len; i++)
+	for (uint16_t i = 0; i < r->contests_len; i++)
 		if (run_off_ballot_has(&next, &r->contests[i]))
 			return true;
 	return false;
@@ -178,7 +178,7 @@ enum status run_off_offer(bool *is_taken, const struct member *m, const struct e
 		busy_end();
 	}
 	/* After a rehearsal, the same command begins the real election. */
-	if (has_run_off(r) && r->manifest->rehearsal == o->visit.is_rehearsal)
+	if (r != NULL && has_run_off(r) && r->manifest->rehearsal == o->visit.is_rehearsal)
 		st = ask(is_taken, m, &last.now->workspace.people, r, fault);
 	result_free(r);
 	snapshot_free(last.now);
