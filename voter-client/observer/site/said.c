@@ -417,8 +417,8 @@ const char *const site_said[] = {
 	WORDS("It was opened to test a device. The voter was then free to cast another "
 	      "ballot, with a new number."),
 	WORDS("This ballot has arrived."),
-	WORDS("This computer’s copy of the record has it. Check again after the count, to "
-	      "see that it was counted."),
+	WORDS("It is in the public record, encrypted. Check again after the count, to see "
+	      "that it was counted."),
 	WORDS("This number is not shown yet."),
 	WORDS("A cast ballot should appear here within a few seconds. If it is still "
 	      "missing after a minute, show your slip to a poll worker. Test ballots appear "
