@@ -42,6 +42,9 @@ function FoldedPost(p: Parent & { q: Question; index: number; open: () => void }
   );
 }
 
+/** The warnings that ask the organiser something, so that their post must stay open. */
+const DOUBTS = ["abstention", "reopen", "contradiction"];
+
 /** From three posts on, those that are finished and not being edited are folded. */
 function useList(editor: Editor) {
   const problems = useContext(Problems);
@@ -52,7 +55,9 @@ function useList(editor: Editor) {
     posts.length >= FOLD_FROM &&
     posts.includes(q) &&
     Boolean(q.text && (q.post || q.is_vacant || q.options?.length)) &&
-    !problems.some((p) => p.blocks && p.field?.startsWith(`/questions/${i}/`));
+    !problems.some(
+      (p) => (p.blocks || DOUBTS.includes(p.code)) && p.field?.startsWith(`/questions/${i}/`),
+    );
   const show = (open: readonly number[], focus: number): void => {
     setOpened(open);
     setTimeout(() => focusField(`/questions/${focus}/text`));
