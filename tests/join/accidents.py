@@ -52,6 +52,9 @@ class Draw:
         self.seed, self.is_ranked = seed, seed % 7 == 0
         self.strikes_a_locked_ballot = rng.random() < 0.5
         self.errands = self.draw_errands(random.Random(f"desk {seed}"))
+        newcomers = random.Random(f"newcomers {seed}")
+        self.pairs = newcomers.random() < 0.5
+        self.further_machine = newcomers.choice([None, None, *BUSY_VOTERS])   # before this voter
         for _ in range(10000):
             self.accidents = []
             for _ in range(rng.choice([1, 2, 2, 3, 3, 3])):
@@ -131,7 +134,9 @@ class Draw:
             a.victim == KIOSK and a.kind in ("loss", "words") for a in self.accidents)
 
     def __str__(self):
-        return f"seed {self.seed}{', ranked' * self.is_ranked}: " + "; ".join(
+        extras = (", ranked" * self.is_ranked + ", paired" * self.pairs +
+                  f", another kiosk at voter {self.further_machine}" * bool(self.further_machine))
+        return f"seed {self.seed}{extras}: " + "; ".join(
             f"{a.kind} {a.detail}".strip() + f" ({a.victim.split()[0].replace('Town', 'kiosk')}) "
             f"at {a.stage}" for a in self.accidents) + "".join(
             f"; {word} (desk) at voter {turn}" for turn, word in self.errands.items())
@@ -383,7 +388,8 @@ def hold_election(seed):
     print("a result" if hall.team.outcome == "result" else "a stated loss",
           f"after {len(hall.struck)} of {len(draw.accidents)} accidents",
           f"and {time.monotonic() - hall.began:.0f} s",
-          *(f"(desk: {word})" for word in hall.team.desk.served))
+          *(f"(desk: {word})" for word in hall.team.desk.served),
+          *["(a further machine)"] * hall.team.newcomers.was_approved)
     return 0
 
 

@@ -7,8 +7,9 @@ import calendar
 import re
 import time
 
-from testlib.polls.joined_election import CODE, KIOSK, PATIENCE_S, PROMPT, Person
+from testlib.polls.joined_election import CODE, KIOSK, KIOSKS, PATIENCE_S, PROMPT, Person
 from testlib.terminal import ESCAPES, Terminal
+from newcomers import Newcomers
 
 VIEW = "This screen updates by itself"
 AGAIN_S = 15   # before the same advice is followed again
@@ -123,6 +124,7 @@ class Voter:
         self.is_casting &= "You have not voted" not in said
         is_waiting = self.town.cards and turn < len(self.town.votes) and may_go_on
         is_waiting = is_waiting and not self.town.team.desk.word()
+        is_waiting = is_waiting and not self.town.team.newcomers.holds_up_the_queue()
         mayor, ranking = self.town.votes[turn % len(self.town.votes)]
         replies = {
             "code from your voting card": self.town.cards[turn] if is_waiting else None,
@@ -183,6 +185,7 @@ class Team:
         self.done, self.seen_since, self.furthest, self.invitee = {}, {}, 0, None
         self.poster, self.views, self.retiring = None, set(), []
         self.answers, self.desk = dict(town.organiser.answers), Desk(town, self)
+        self.newcomers = Newcomers(town, self)
         self.begin()
 
     def begin(self, *options):
@@ -237,7 +240,7 @@ class Team:
     # --- dialogues -------------------------------------------------------------------------------
 
     def compare(self, person):
-        if person is self.town.kiosk:
+        if person.name in KIOSKS:
             helpers = [t for t in self.town.trustees if t.is_at_work() and t.view]
             if any(t.code() == person.code() for t in helpers):
                 return "same"
@@ -274,7 +277,8 @@ class Team:
             "Who needs a new invitation":
                 lambda: re.findall(rf"(\d+)  {self.invitee.short}", recent)[-1],
             **{part: text for part, text in self.answers.items()
-               if part not in ("Secret words", "Passphrase:", "type same")}}
+               if part not in ("Secret words", "Passphrase:", "type same")},
+            **self.newcomers.replies(person, question)}
         for part, text in replies.items():
             if part in question:
                 return text() if callable(text) else text.pop(0) if isinstance(text, list) else text
@@ -485,7 +489,7 @@ class Team:
         if poster := re.search("On the poster:((?: [A-Z]+){6})", view):
             self.poster = poster[1].split()
         if person is anna:
-            self.send_invitations(view)
+            (self.newcomers.pair if self.newcomers.pairs else self.send_invitations)(view)
         if person.is_locked_out:
             self.follow_lost_words(person)
         if (anna.computer.away == "with its owner" and re.search(
@@ -529,6 +533,7 @@ class Team:
             kiosk.lose_computer()
             kiosk.computer.switch_on()
         self.desk.act(may_go_on)
+        self.newcomers.act(may_go_on)
         self.voter.act(may_go_on)
         present = [t for t in self.town.trustees if t.is_at_work()]
         if (present and all("counted this result" in t.view for t in present) and
