@@ -12,8 +12,8 @@ enum namesakes_match {
 	NAMESAKES_DETAILS,  /* number, name and other columns, such as an owner's flat */
 	NAMESAKES_BOTH,     /* number and name */
 	NAMESAKES_NAME,     /* name and date of birth; without a date, the numbers must not differ */
-	NAMESAKES_EMAIL,    /* name and email address, whatever the numbers */
-	NAMESAKES_NUMBER
+	NAMESAKES_NUMBER,   /* the console tries the matches up to this one, in order */
+	NAMESAKES_EMAIL     /* name and email address, whatever the numbers */
 };
 
 /* Of matching rows, the first with the lowest standing is the original, and the rest repeat it. */
