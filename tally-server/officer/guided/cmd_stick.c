@@ -4,8 +4,6 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
-#include "tally-server/officer/guided/guided_countersign.h"
-
 #include "common/audit/hall.h"
 #include "common/base/file.h"
 #include "common/desk/register_count.h"

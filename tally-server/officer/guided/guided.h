@@ -169,6 +169,10 @@ MUST_USE enum status guided_correct_roll(struct keyring *s, struct fault *fault)
 MUST_USE enum status guided_propose(struct keyring *s, struct fault *fault);
 /* Show the registrar's proposals, and ask the officer to sign them. Sets *was_due if any wait. */
 MUST_USE enum status guided_countersign(struct keyring *s, bool *was_due, struct fault *fault);
+/* Adds the officer's signature to the proposals that the user has just made as the registrar: those
+ * from d->files.items[first_file] on.  It asks nothing, because both keys have the same words. */
+MUST_USE enum status guided_countersign_own(struct keyring *s, size_t first_file,
+                                            struct fault *fault);
 
 /* Register the voting machines whose keys are on the drive, and then the gateways. */
 MUST_USE enum status guided_admit(struct keyring *s, struct fault *fault);

@@ -5,8 +5,6 @@
 #include "tally-server/officer/official.h"
 #include "tally-server/officer/guided/guided.h"
 
-#include "tally-server/officer/guided/guided_countersign.h"
-
 #include "common/base/clock.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"

@@ -14,7 +14,7 @@ BALLOT = {
     "a post, a motion or a poll?": ["1", "1", "2"], "How many seats": ["", "2"],
     "To let them choose": ["order"], "type compare": [""], "Which answer is in favour": [""],
     "Which majority": ["", "3"], "Do abstentions count": [""]}
-ORGANISER_PROMPTS, TRUSTEE_PROMPTS, SECRET_ENTRIES = 31, 13, 4
+ORGANISER_PROMPTS, TRUSTEE_PROMPTS, SECRET_ENTRIES = 27, 9, 3
 
 
 class Hall(Town):
