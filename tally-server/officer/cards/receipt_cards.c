@@ -89,6 +89,7 @@ static void compose(char out[static REQUEST_BYTES], const struct manifest *m,
 	               words_in(tag, "Card fingerprint"), c->print,
 	               words_in(tag, "Show this card to nobody. Type the code at the voting machine, "
 	                             "or scan it."));
+	bounded_append(out, REQUEST_BYTES, "\n", "small\t%s", words_in(tag, PRINT_CARD_TESTING));
 	if (website_find(link, m->details.description.in[0])[0] != '\0')
 		bounded_append(out, REQUEST_BYTES, "\n", "small\t%s %s",
 		               words_in(tag, "After the count, check your ballot at"), website_shown(link));

@@ -72,6 +72,9 @@ struct print_card {
 	bool is_for_phone_only;                      /* there is no voting machine to scan it */
 };
 
+/* The advice on testing, on every card that a voting machine takes.  Translate it with words_in. */
+extern const char PRINT_CARD_TESTING[];
+
 /* Voting cards. Anybody with the file can vote, so the caller wipes it before freeing. */
 MUST_USE enum status print_cards(uint8_t **out, size_t *len, const struct manifest *m,
                                  const struct print_card *cards, size_t count, enum pdf_size size,

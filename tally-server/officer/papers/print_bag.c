@@ -39,13 +39,14 @@ static void write_upper_half(struct pdf *p, const struct pack *k, const struct p
 	const char *serial = bag_serial(c->note);
 	const double side = b.high - 4, quiet = 2.5, x = b.x + side - quiet + 1;
 	const double wide = b.x + b.wide - x;
-	char text[2 * PRINT_NOTE_BYTES];
-	double y = b.y + 5.5;
+	char text[2 * PRINT_NOTE_BYTES], title[LIMIT_TEXT_BYTES + 64];
+	double y = b.y + 4.5;
 
 	pdf_qr(p, b.x - quiet, b.y + 4, side, c->code);
-	(void)pdf_fit(p, b.x, b.y, b.wide, 4.5, &STRONG, m->title.in[0]);
-	if (m->rehearsal)
-		y += pdf_fit(p, x, y, wide, 4.5, &STRONG, words_in(k->tag, "REHEARSAL"));
+	(void)snprintf(title, sizeof(title), "%s%s%s",
+	               m->rehearsal ? words_in(k->tag, "REHEARSAL") : "", m->rehearsal ? " · " : "",
+	               m->title.in[0]);
+	(void)pdf_fit(p, b.x, b.y, b.wide, 4.5, &STRONG, title);
 	if (serial != NULL)
 		(void)snprintf(text, sizeof(text), words_in(k->tag, "Serial number %s"), serial);
 	else
@@ -54,7 +55,9 @@ static void write_upper_half(struct pdf *p, const struct pack *k, const struct p
 	if (c->style < m->styles_len && m->styles_len > 1)
 		y += pdf_fit(p, x, y, wide, 4, &SMALL, bag_label(m, c->style).text);
 	y += 1 + pdf_fit(p, x, y + 1, wide, 4, &SMALL, words_in(k->tag, "Card fingerprint"));
-	(void)pdf_fit(p, x, y, wide, 4.5, &STRONG, c->print);
+	y += pdf_fit(p, x, y, wide, 4.5, &STRONG, c->print);
+	(void)pdf_fit(p, x, y, wide, b.y + b.high + 1 - y, &SMALL,
+	              words_in(k->tag, PRINT_CARD_TESTING));
 }
 
 static void write_lower_half(struct pdf *p, const struct pack *k, const struct print_card *c,

@@ -47,9 +47,12 @@ static const char FOR_MEETING[] = WORDS("Anybody who has this card can vote with
 static const char FOR_PHONES[] = WORDS("Anybody with this card, or a photo of it, can vote with "
                                        "it. Keep it hidden, and vote in private.");
 
-/* Print the instructions in as many languages as fit. */
-static void write_advice(struct pdf *p, const struct manifest *m, const char *text, double x,
-                         double y, double wide, double bottom)
+const char PRINT_CARD_TESTING[] = WORDS("To test a voting machine, lock a ballot with believable "
+                                        "made-up choices, and choose Test this machine.");
+
+/* Print the instructions in as many languages as fit. Returns where the next text begins. */
+static double write_advice(struct pdf *p, const struct manifest *m, const char *text, double x,
+                           double y, double wide, double bottom)
 {
 	struct pdf_type type = { .points = 9 };
 
@@ -63,6 +66,20 @@ static void write_advice(struct pdf *p, const struct manifest *m, const char *te
 		            PDF_BEGIN : PDF_END;
 		y += pdf_write(p, x, y, wide, &type, translated) + 1.5;
 	}
+	return y;
+}
+
+/* The instructions, then the advice on testing in the first language, shrunk if it must be.  Half
+ * of it would mislead, so a card that is too full leaves it to the poster. */
+static void write_with_testing(struct pdf *p, const struct manifest *m, const char *text, double x,
+                               double y, double wide, double bottom)
+{
+	static const struct pdf_type TYPE = { .points = 9 }, LEAST = { .points = 6 };
+	const char *testing = words_in(m->languages[0], PRINT_CARD_TESTING);
+
+	y = write_advice(p, m, text, x, y, wide, bottom - pdf_measure(p, wide, &TYPE, testing));
+	if (pdf_measure(p, wide, &LEAST, testing) <= bottom + 2 - y)
+		(void)pdf_fit(p, x, y, wide, bottom + 2 - y, &TYPE, testing);
 }
 
 /* Print the code on two lines, split between its groups. */
@@ -133,7 +150,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	y += pdf_write(p, x, y, wide, &SMALL, words_in(m->languages[0], "Your voting code"));
 	y = write_code(p, x, y, wide, c->code) + 3;
 	y = write_website(p, m, x, y, wide);
-	write_advice(p, m, c->print[0] == '\0' ? FOR_MEETING : FOR_ONE, x, y, wide, bottom);
+	write_with_testing(p, m, c->print[0] == '\0' ? FOR_MEETING : FOR_ONE, x, y, wide, bottom);
 }
 
 /* Print a QR code with a label above it. side includes the quiet zone. */
@@ -190,7 +207,10 @@ static void write_for_phone(struct pdf *p, const struct print_pile *pile,
 	wide -= m->remote.gateways_len > 1 ? check - quiet : 0;
 	y = write_addresses(p, m, x, y, wide - (m->remote.gateways_len > 1 ? 0 : kiosk)) + 2;
 	y = write_website(p, m, x, y, wide);
-	write_advice(p, m, FOR_PHONES, x, y, wide, bottom);
+	if (c->is_for_phone_only)
+		(void)write_advice(p, m, FOR_PHONES, x, y, wide, bottom);
+	else
+		write_with_testing(p, m, FOR_PHONES, x, y, wide, bottom);
 	mem_wipe(link, sizeof(link));
 }
 

@@ -85,8 +85,8 @@ static void write_explanations(struct pdf *p, const struct manifest *m)
 		const char *tag = m->languages[shown[i]];
 		char text[1024];
 
-		(void)bounded_printf(text, sizeof(text), manifest_is_remote(m) ? "%s" : "%s\n%s",
-		                     words_in(tag, EXPLANATION), words_in(tag, TESTING));
+		(void)bounded_printf(text, sizeof(text), "%s\n%s", words_in(tag, EXPLANATION),
+		                     words_in(tag, TESTING));
 		pdf_set_language(p, words_has(tag) ? tag : "en");
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &BODY, text) + 4);
 	}
