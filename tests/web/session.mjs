@@ -367,6 +367,21 @@ const delivery = {
     assert.deepEqual((await held.until("earlier")).receipt.tracker, tracker);
   },
 
+  async another_cards_ballot_is_not_taken_for_an_earlier_one() {
+    const device = new Device(unused);
+    await device.open("ready");
+    const lies = {
+      "/ballot": () => reply(409, "voted"),
+      "/voter": () => reply(200, [0, 1, 2, ...receipt.tracker]), // style 1, voted
+    };
+    device.network = (r) => lies[r.path]?.();
+    device.choose(0);
+    await device.pass(MINUTE);
+    const asked = device.sent("/receipt").map((r) => r.body);
+    assert.ok(asked.some((body) => body.includes(Buffer.from(receipt.tracker))));
+    assert.ok(!device.shown.includes("earlier"));
+  },
+
   async a_refused_ballot_that_is_submitted_all_the_same_is_confirmed() {
     const device = new Device(
       card(),
