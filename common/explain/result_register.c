@@ -51,7 +51,7 @@ static struct doubts find_doubts(const struct result *r)
 	return d;
 }
 
-static uint32_t surplus_of(const struct result *r)
+uint32_t result_register_surplus(const struct result *r)
 {
 	struct hall_count count;
 
@@ -64,7 +64,7 @@ static uint32_t surplus_of(const struct result *r)
 const char *result_register_warning(char out[static RESULT_TEXT], const struct result *r,
                                     const char *tag)
 {
-	const uint32_t n = surplus_of(r);
+	const uint32_t n = result_register_surplus(r);
 	struct doubts d;
 
 	out[0] = '\0';
@@ -90,7 +90,7 @@ void result_register_doubts(const struct result_sentences *to, const struct resu
 	unsigned int named = 0;
 	struct doubts d;
 
-	if (surplus_of(r) == 0)
+	if (result_register_surplus(r) == 0)
 		return;
 	d = find_doubts(r);
 	for (uint16_t i = 0; i < r->posts_len; i++) {

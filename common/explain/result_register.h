@@ -10,6 +10,8 @@
 
 #include "common/explain/result_explain.h"
 
+/* How many more ballots than signatures are known, over all districts. */
+uint32_t result_register_surplus(const struct result *r);
 /* The sentence that must come before everything else if there is a surplus, or else "". */
 const char *result_register_warning(char out[static RESULT_TEXT], const struct result *r,
                                     const char *tag);

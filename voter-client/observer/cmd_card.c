@@ -6,6 +6,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/audit/view.h"
 #include "common/ballot/ballot.h"
 #include "common/define/credential.h"
 #include "common/words/words.h"
@@ -42,35 +43,70 @@ static enum status read_code(struct credential_code *out, struct fault *fault)
 	return st;
 }
 
+/* Why a live ballot is not known to count, or NULL if it counts. */
+static const char *why_not_counted(const struct audit *a, const struct ballot_record *ballot)
+{
+	if (election_phase(a->election) == PHASE_CANCELLED)
+		return words_in(tongue, "The election was cancelled, so no ballots are counted.");
+	if (election_phase(a->election) < PHASE_ENDED)
+		return words_in(tongue, "This archive is from before the end of voting. Check again with "
+		                        "a newer one.");
+	if (view_is_unpublished(a, ballot))
+		return words_in(tongue, "This ballot is not part of any published count.");
+	return annulled_text(a, ballot);
+}
+
+static void tell_ballot(const struct audit *a, const struct ballot_record *ballot)
+{
+	const char *why = why_not_counted(a, ballot);
+	char number[BALLOT_TRACKER_TEXT];
+
+	ballot_tracker_format(number, ballot->tracker);
+	tell_more(why == NULL ? words_in(tongue, "the ballot counted for this card is %s") :
+	                        words_in(tongue, "the ballot of this card is %s"),
+	          number);
+	if (why != NULL)
+		tell_more("%s", why);
+}
+
 /* Print the card's status. Returns CLI_UNSURE if cards cannot be looked up in this archive, or if
  * the card has no ballot and voting has not ended. */
 static int tell_card(const struct audit *a, const struct credential_code *code)
 {
 	const struct manifest *m = a->manifest;
 	const struct roll *roll = election_roll(a->election);
-	char number[BALLOT_TRACKER_TEXT];
+	const bool has_ended = election_phase(a->election) >= PHASE_ENDED;
 	struct ballot_record ballot;
 	struct credential c = { 0 };
 	uint32_t place;
+	bool was_card;
 
+	if (!is_certified(a)) {
+		tell_more(words_in(tongue, "this archive lacks signatures, so anybody could have changed "
+		                           "it: download it again"));
+		return CLI_UNSURE;
+	}
 	if (roll == NULL || manifest_is_belenios(m) ||
 	    credential_derive(&c, m->suite, m->election_id, code) != ST_OK) {
 		tell_more(words_in(tongue, "cards cannot be looked up in this archive"));
 		return CLI_UNSURE;
 	}
 	place = roll_find(roll, c.key_bytes);
-	if (place == ROLL_NONE)
-		tell_more("%s", election_was_card(a->election, c.key_bytes) ?
-		          words_in(tongue, "this card was replaced by another") :
-		          words_in(tongue, "this card was not valid for this vote"));
-	else if (election_find_voter(a->election, place, &ballot) != ST_OK)
-		tell_more(words_in(tongue, "nobody has voted with this card"));
+	was_card = election_was_card(a->election, c.key_bytes);
 	credential_wipe(&c);
-	if (place == ROLL_NONE || election_find_voter(a->election, place, &ballot) != ST_OK)
-		return election_phase(a->election) >= PHASE_ENDED ? CLI_YES : CLI_UNSURE;
-	ballot_tracker_format(number, ballot.tracker);
-	tell_more(words_in(tongue, "the ballot counted for this card is %s"), number);
-	return CLI_YES;
+	if (place != ROLL_NONE && election_find_voter(a->election, place, &ballot) == ST_OK) {
+		tell_ballot(a, &ballot);
+		return CLI_YES;
+	}
+	if (place == ROLL_NONE)
+		tell_more("%s", was_card ? words_in(tongue, "this card was replaced by another") :
+		                           words_in(tongue, "this card was not valid for this vote"));
+	else if (has_ended)
+		tell_more(words_in(tongue, "nobody has voted with this card"));
+	else
+		tell_more(words_in(tongue, "this archive is from before the end of voting, and has no "
+		                           "ballot for this card"));
+	return has_ended ? CLI_YES : CLI_UNSURE;
 }
 
 /* Verify one archive and print the card's status in it. This command takes no election fingerprint,

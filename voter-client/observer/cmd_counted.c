@@ -71,7 +71,12 @@ int judge_counted(const struct audit *a, const struct counted *c)
 	ballot_tracker_format(text, c->tracker);
 	printf("tracker=%s\ncounted=%s\n", text, counted_is_final(c) ? "yes" : "open");
 	if (counted_is_final(c)) {
-		tell(words_in(tongue, "YES: this ballot counts."));
+		struct ballot_record b;
+		const bool is_live = election_find(a->election, c->tracker, &b) == ST_OK &&
+		                     b.fate == FATE_LIVE;
+		const char *annulled = is_live ? annulled_text(a, &b) : NULL;
+
+		tell("%s", annulled != NULL ? annulled : words_in(tongue, "YES: this ballot counts."));
 		return CLI_YES;
 	}
 	tell(words_in(tongue, "CANNOT TELL: the proof was made before voting ended."));

@@ -14,8 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Signatures that were taken away are not found false, but nothing holds without them. */
-static bool is_signed(const struct audit *a)
+bool is_certified(const struct audit *a)
 {
 	return a->lines[AUDIT_CONSTITUTION].outcome == AUDIT_HELD &&
 	       (a->blocks <= 1 || a->lines[AUDIT_CERTIFICATES].outcome == AUDIT_HELD);
@@ -33,7 +32,7 @@ static enum status judge_archive(const struct audit *a, bool needs_fingerprint, 
 		fault_next(fault, "Give it with --fingerprint.");
 		return ST_INCOMPLETE;
 	}
-	if (!is_signed(a)) {
+	if (!is_certified(a)) {
 		(void)fault_set(fault, ST_INCOMPLETE, "%s is missing signatures from the trustees or the "
 		                "nodes",
 		                opt.archive);
@@ -64,6 +63,28 @@ enum status open_archive(struct audit *a, const struct observe_hook *hook, struc
 
 /* --- receipt --------------------------------------------------------------------------------- */
 
+static bool is_annulled(const struct election *e, uint16_t contest)
+{
+	struct election_notice decision;
+
+	for (size_t i = 0; election_decision_at(e, i, 0, &decision); i++)
+		if ((enum decision_kind)decision.kind == DECISION_ANNULLED &&
+		    (decision.contest == AMEND_WHOLE || decision.contest == contest))
+			return true;
+	return false;
+}
+
+const char *annulled_text(const struct audit *a, const struct ballot_record *b)
+{
+	struct roll_entry voter;
+
+	roll_at(election_roll(a->election), b->voter, &voter);
+	for (uint16_t i = 0; i < a->manifest->styles[voter.style].contests_len; i++)
+		if (!is_annulled(a->election, a->manifest->styles[voter.style].contests[i].contest))
+			return NULL;
+	return words_in(tongue, "This ballot was counted, but its election was annulled.");
+}
+
 void print_fate(const struct audit *a, const struct ballot_record *b)
 {
 	bool is_over = election_phase(a->election) >= PHASE_ENDED;
@@ -84,8 +105,10 @@ void print_fate(const struct audit *a, const struct ballot_record *b)
 		tell_more(words_in(tongue, "Too few people voted in its contests, or they were called "
 		                   "off."));
 	} else if (is_over) {
+		const char *annulled = annulled_text(a, b);
+
 		printf("fate=counted\n");
-		tell(words_in(tongue, "YES: this ballot counts."));
+		tell("%s", annulled != NULL ? annulled : words_in(tongue, "YES: this ballot counts."));
 	} else {
 		printf("fate=included\n");
 		tell(words_in(tongue, "YES: this ballot is in the public record. This archive is from "

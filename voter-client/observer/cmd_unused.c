@@ -46,7 +46,7 @@ static enum status remember(struct cards *c, uint64_t print, bool *is_twice)
 	return ST_OK;
 }
 
-/* Report the card only if something is wrong: it is unknown, or somebody voted with it. */
+/* Report the card only if something is wrong: it is unknown, replaced, or was voted with. */
 static void judge(struct cards *c, const uint8_t *key, const char *print)
 {
 	const struct election *e = c->a->election;
@@ -58,12 +58,17 @@ static void judge(struct cards *c, const uint8_t *key, const char *print)
 	if (place == ROLL_NONE && !election_was_card(e, key)) {
 		c->unknown++;
 		tell(words_in(tongue, "%s: no voter has this card. Is it a reserve card?"), print);
-	} else if (place != ROLL_NONE && election_find_voter(e, place, &ballot) == ST_OK) {
+	} else if (place == ROLL_NONE) {
+		tell(words_in(tongue,
+		              "%s: this card was replaced or withdrawn. Somebody may have voted with its "
+		              "replacement: ask who received that."),
+		     print);
+	} else if (election_find_voter(e, place, &ballot) == ST_OK) {
 		c->voted++;
 		ballot_tracker_format(number, ballot.tracker);
 		tell(words_in(tongue, "%s: SOMEBODY HAS VOTED with this card. The ballot is %s."), print,
 		     number);
-	} else if (place != ROLL_NONE) {
+	} else {
 		c->unused += !roll_is_removed(roll, place);
 	}
 }

@@ -150,6 +150,10 @@ MUST_USE enum status print_evidence_json(const struct evidence *e, const struct 
 
 /* The archive is too early to speak against a paper.  Returns CLI_UNSURE. */
 int tell_early(void);
+/* Signatures that were taken away are not found false, but nothing holds without them. */
+bool is_certified(const struct audit *a);
+/* The sentence for a ballot whose contests were all annulled, or NULL for any other. */
+const char *annulled_text(const struct audit *a, const struct ballot_record *b);
 /* The line fate= and a sentence, for a ballot that the archive has. */
 void print_fate(const struct audit *a, const struct ballot_record *b);
 /* The choices that an audited ballot revealed, contest by contest. */

@@ -7,6 +7,7 @@
 #include "voter-client/observer/site/site.h"
 
 #include "common/audit/view.h"
+#include "common/explain/result_register.h"
 #include "common/words/words.h"
 #include "voter-client/observer/site/register.h"
 
@@ -127,7 +128,7 @@ static void sentence(const struct waterfall *f, uint64_t locked)
 		html_say(s, words_in(s->tag, "These figures are not confirmed yet."));
 		return;
 	}
-	if (is_accounted(f)) {
+	if (is_accounted(f) && result_register_surplus(s->result) == 0) {
 		(void)html_number(all, s, locked, 0);
 		html_fact(s, "accounted",
 		          words_count(s->tag, "All %s ballots are accounted for, and %s of them counts.",
@@ -137,7 +138,7 @@ static void sentence(const struct waterfall *f, uint64_t locked)
 	}
 	html_fact(s, "live", words_count(s->tag, "%s ballot counts.", "%s ballots count.", s->sum.live),
 	          live);
-	if (!shows_kiosks(s))
+	if (!shows_kiosks(s) || is_accounted(f))
 		return;
 	html(s, " ");
 	if (f->is_known)

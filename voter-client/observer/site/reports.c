@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/explain/result_register.h"
 #include "common/words/words.h"
 
 #include <string.h>
@@ -267,7 +268,7 @@ static void sentence(const struct site *s, size_t proofs, size_t claims)
 		          site_notes(s) == 0 ?
 		              words_in(s->tag, "This copy of the record has no report of a problem.") :
 		              words_in(s->tag, "Apart from the organiser’s notes, there are no reports."));
-		if (s->a->incidents_len > 0) {
+		if (s->a->incidents_len > 0 || (s->has_result && result_register_surplus(s->result) > 0)) {
 			html(s, " ");
 			html_say(s, words_in(s->tag, "However, some figures do not match."));
 		}

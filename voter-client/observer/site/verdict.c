@@ -157,7 +157,7 @@ static void why_unsure(const struct site *s)
 		explain(s);
 		return;
 	}
-	html_say(s, words_in(s->tag, "Nothing is wrong so far."));
+	html_say(s, words_in(s->tag, "No check has failed so far."));
 	html(s, " ");
 	if (s->a->is_cut)
 		html_say(s, words_in(s->tag, "However, the file is incomplete."));
