@@ -56,7 +56,8 @@ class Trial(Screen):
 
     def audit(self):
         self.choose("Test this machine", "Yes", UP)
-        self.choose("Yes", "Vote now", UP)
+        self.choose("Yes", "Is this what you chose", UP)
+        self.choose("Yes, I chose this", "Vote now", UP)
         self.choose("Vote now", "Choose")
 
     def cast(self):
