@@ -23,18 +23,20 @@ static const struct {
 	  "enthalten|stimmenthaltung|ich enthalte mich|keine meinung|leere stimme|leerer stimmzettel|"
 	  "je m abstiens|s abstenir|vote blanc|bulletin blanc|sans avis|sans opinion|"
 	  "ne se prononce pas|abstencion|abstenciones|abstenerse|me abstengo|en blanco|voto en blanco|"
-	  "sin opinion" },
+	  "sin opinion|i * to abstain|prefer not to vote|not voting|withhold|don t know|do not know|"
+	  "spoil? ballot*|spoiled ballot*|spoil? vote|spoil * ballot*|spoilt|ungultig|ungultige stimme|"
+	  "weiss nicht|vote nul|ne sais pas|je ne sais pas|nspp|voto nulo|ns nc" },
 	{ ANSWER_NAME_REJECTS_ALL,
 	  "none|none of *|neither|neither *|nobody|no one|no candidate*|against all*|reject all*|nota|"
 	  "r o n|*reopen*nomination*|*re open*nomination*|no further *|no more *|no confidence|vacant|"
-	  "leave *vacant|kein|keine|keiner|keinen|keine* der *|keine* von *|keine* davon|"
+	  "leave *vacant|kein|keine|keiner|keinen|keine [rn]|"
+	  "keine* der *|keine* von *|keine* davon|"
 	  "kein* kandidat*|keine weiteren *|niemand*|gegen alle*|nominierung neu*|unbesetzt*|aucun|"
 	  "aucune|aucun *|aucune *|personne|ni l un* ni l autre|contre tous*|rouvrir les candidat*|"
 	  "ninguno|ninguna|ningun *|ninguno *|ninguna *|nadie|reabrir l?s candidat*|vacante" },
 	{ ANSWER_NAME_MAY_ABSTAIN,
-	  "*abstain*|*abstention*|*abstien*|*absten[cg]*|*enthalt*|blank|no vote|not voting|undecided|"
-	  "don t know|do not know|spoil*|leer|weiss nicht|ungultig|blanc|nul|vote nul|ne sais pas|"
-	  "je ne sais pas|nspp|blanco|nulo|voto nulo|no sabe*|ns nc" },
+	  "*abstain*|*abstention*|*abstien*|*absten[cg]*|*enthalt*|blank|no vote|undecided|spoil*|leer|"
+	  "blanc|nul|blanco|nulo|no sabe*" },
 };
 
 static bool matches(const char *words, const char *patterns)
@@ -70,7 +72,7 @@ static void fold_name(char out[static FOLD_BYTES], const char *name)
 	fold_words(out, folded);
 }
 
-enum answer_meaning answer_name_meaning(const char *name)
+static enum answer_meaning meaning_of(const char *name)
 {
 	char words[FOLD_BYTES];
 
@@ -81,6 +83,19 @@ enum answer_meaning answer_name_meaning(const char *name)
 		if (matches(words, NAMES[i].patterns))
 			return NAMES[i].meaning;
 	return ANSWER_NAME_ORDINARY;
+}
+
+enum answer_meaning answer_name_meaning(const char *name)
+{
+	const char *second = strchr(name, '/');
+	char first[FOLD_BYTES];
+
+	/* A bilingual ballot has "Abstain / Enthaltung". */
+	(void)bounded_printf(first, sizeof(first), "%.*s", (int)strcspn(name, "/"), name);
+	if (second != NULL && meaning_of(first) == ANSWER_NAME_ABSTAINS &&
+	    meaning_of(second + 1) == ANSWER_NAME_ABSTAINS)
+		return ANSWER_NAME_ABSTAINS;
+	return meaning_of(name);
 }
 
 static bool elects(const struct manifest_contest *c)

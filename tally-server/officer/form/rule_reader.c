@@ -26,7 +26,7 @@ struct amount {
 struct clause {
 	unsigned int bases; /* bit i: enum outcome_base i */
 	unsigned int negations;
-	bool has_share, has_majority, has_abstentions, has_with;
+	bool has_share, has_majority, has_abstentions, has_with, has_as;
 	const struct rule_term *modifier; /* the first that needs abstentions to refer to */
 	const struct rule_term *bound;    /* it waits for its amount */
 };
@@ -93,7 +93,8 @@ static bool is_remark(const struct rule_term *from, const struct rule_term *to)
 	for (const struct rule_term *t = from; t < to; t++) {
 		if (t->kind >= TERM_CONDITION || may_be_share(t, from, to))
 			return false;
-		has_own_words |= t->kind == TERM_UNKNOWN || t->kind == TERM_REFERENCE;
+		has_own_words |= t->kind == TERM_UNKNOWN || t->kind == TERM_REFERENCE ||
+		                 t->kind == TERM_FAVOUR || t->kind == TERM_RESOLUTION;
 	}
 	return has_own_words && from->kind != TERM_OF;
 }
@@ -313,6 +314,8 @@ static void read_number(struct parser *p, bool follows_elect)
 		state_seats(p, t->value);
 	else if (t->kind == TERM_ARTICLE)
 		return;
+	else if (p->at + 1 < p->end && p->at->kind == TERM_AND && p->at[1].kind == TERM_ARTICLE)
+		refuse(p, t); /* "vingt et un" is not twenty */
 	else if (is_count && (take(p, TERM_VOTES) || take(p, TERM_VOTE)))
 		state(p, RULE_PART_VOTES, t->value + (take_bound(p) == BOUND_MORE_THAN));
 	else
@@ -369,11 +372,17 @@ static bool read_flag(struct parser *p, const struct rule_term *t)
 		enum rule_term_kind kind;
 		bool *flag;
 	} flags[] = {
-		{ TERM_REQUIRES, &p->has_cue },       { TERM_VOTE, &p->has_cue },
-		{ TERM_VOTES, &p->has_votes },        { TERM_MOST, &p->says_most },
-		{ TERM_MAJORITY, &p->says_majority }, { TERM_MAJORITY, &p->clause.has_majority },
-		{ TERM_SIMPLE, &p->says_simple },     { TERM_ABSOLUTE, &p->says_absolute },
-		{ TERM_WITH, &p->clause.has_with },   { TERM_ABSTENTIONS, &p->clause.has_abstentions },
+		{ TERM_REQUIRES, &p->has_cue },
+		{ TERM_VOTE, &p->has_cue },
+		{ TERM_VOTES, &p->has_votes },
+		{ TERM_MOST, &p->says_most },
+		{ TERM_MAJORITY, &p->says_majority },
+		{ TERM_MAJORITY, &p->clause.has_majority },
+		{ TERM_SIMPLE, &p->says_simple },
+		{ TERM_ABSOLUTE, &p->says_absolute },
+		{ TERM_AS, &p->clause.has_as },
+		{ TERM_WITH, &p->clause.has_with },
+		{ TERM_ABSTENTIONS, &p->clause.has_abstentions },
 	};
 	bool is_read = t->kind == TERM_FILLER || t->kind == TERM_OF;
 
@@ -403,6 +412,34 @@ static bool read_part(struct parser *p, const struct rule_term *t)
 	return false;
 }
 
+/* "No" negates in "no se cuentan", but is a vote against in "count as a no".  "Abstentions: no" can
+ * mean either.  No rule can count them in favour. */
+static void read_answer(struct parser *p, const struct rule_term *t)
+{
+	struct clause *c = &p->clause;
+	const struct rule_term *next = p->at;
+
+	while (next < p->end && next->kind == TERM_FILLER)
+		next++;
+	if (t->kind == TERM_FAVOUR) {
+		if (c->has_abstentions && c->negations == 0)
+			refuse(p, t);
+		return;
+	}
+	if (next < p->end && (next->kind == TERM_COUNTED || next->kind == TERM_ABSTENTIONS) &&
+	    !c->has_as)
+		c->negations++;
+	else if (!c->has_as || !c->has_abstentions)
+		refuse(p, t);
+	c->modifier = c->modifier != NULL ? c->modifier : t;
+}
+
+/* In "present and entitled to vote", both words describe the same people. */
+static bool continues_base(const struct parser *p)
+{
+	return (p->clause.bases & 1U << BASE_CARDS) != 0 && p->at < p->end && p->at->kind == TERM_BASE;
+}
+
 static void read_word(struct parser *p)
 {
 	const struct rule_term *t = p->at++;
@@ -411,7 +448,10 @@ static void read_word(struct parser *p)
 	if (ends_clause(t)) {
 		end_clause(p);
 	} else if (t->kind == TERM_AND) {
-		end_base(p);
+		if (!continues_base(p))
+			end_base(p);
+	} else if (t->kind == TERM_NO || t->kind == TERM_FAVOUR) {
+		read_answer(p, t);
 	} else if (t->kind == TERM_BASE) {
 		/* In "New members (two thirds)", they are the subject. */
 		if (!p->is_title || p->share.denominator > 0 || p->says_majority)
@@ -423,7 +463,7 @@ static void read_word(struct parser *p)
 		c->bound = t;
 	} else if (t->kind == TERM_PLUS_ONE && p->share.denominator > 0) {
 		p->share.bound = BOUND_MORE_THAN;
-	} else if (t->kind == TERM_QUALIFIED) {
+	} else if (t->kind == TERM_QUALIFIED || t->kind == TERM_RESOLUTION) {
 		p->qualified = t;
 	} else if (t->kind == TERM_ELECT && is_whole(p, p->at)) {
 		read_number(p, true);
@@ -436,7 +476,8 @@ static void read_word(struct parser *p)
 
 static enum rule_doubt doubt_of(const struct amount *a)
 {
-	if (a->bound == BOUND_NONE && 2 * a->numerator == a->denominator)
+	if (a->bound == BOUND_NONE &&
+	    (2 * a->numerator == a->denominator || strcmp(a->text, "51%") == 0))
 		return RULE_DOUBT_HALF;
 	return a->is_percent && 100 * a->numerator >= 66 * a->denominator &&
 	               100 * a->numerator <= 67 * a->denominator ?
@@ -594,6 +635,10 @@ enum status rule_check_majority(const struct written_rule *r, bool is_duel, stru
 	const bool has_base = rule_has(r, RULE_PART_BASE);
 	const bool is_of_votes = r->value[RULE_PART_BASE] == BASE_VOTES;
 
+	if (r->doubt == RULE_DOUBT_HALF && 2 * r->share.numerator > r->share.denominator)
+		return fault_set(fault, ST_FORMAT,
+		                 "51 votes of 101 are more than half, but less than 51%%. Write \"more "
+		                 "than half\" or \"at least 51%%\"");
 	if (r->doubt == RULE_DOUBT_HALF)
 		return fault_set(fault, ST_FORMAT,
 		                 "is exactly half enough? Write \"more than half\" or \"at least half\"");
@@ -638,7 +683,8 @@ void rule_apply(struct plan_rules *rules, const struct written_rule *r)
 
 static bool is_subject(const struct rule_term *t)
 {
-	return t->kind == TERM_UNKNOWN || t->kind == TERM_REFERENCE || t->kind == TERM_CONDITION;
+	return t->kind == TERM_UNKNOWN || t->kind == TERM_REFERENCE || t->kind == TERM_CONDITION ||
+	       t->kind == TERM_RESOLUTION;
 }
 
 /* Returns the end of the clauses from t on that have no word of the question's subject. */
@@ -707,6 +753,7 @@ static bool share_fits(const struct written_rule *claim, const struct plan_rules
 	set = rules->needed == NEEDED_OTHER ? rules->needed_share : NAMED_SHARES[rules->needed];
 	set.is_more_than &= claim->share.is_more_than;
 	return is_same_share(claim->share, set) ||
+	       (claim->doubt == RULE_DOUBT_HALF && rules->needed == NEEDED_HALF) ||
 	       (claim->doubt == RULE_DOUBT_SIMPLE && rules->needed == NEEDED_MOST) ||
 	       (claim->doubt == RULE_DOUBT_ROUNDED && rules->needed == NEEDED_TWO_THIRDS);
 }

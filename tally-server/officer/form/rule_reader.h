@@ -39,7 +39,7 @@ enum {
 /* Words that mean different things in different societies. */
 enum rule_doubt {
 	RULE_CLEAR,
-	RULE_DOUBT_HALF,    /* "50%" was read as at least half */
+	RULE_DOUBT_HALF,    /* "50%" or "51%" may mean more than half */
 	RULE_DOUBT_ROUNDED, /* "67%" was read exactly */
 	RULE_DOUBT_SIMPLE,  /* "simple majority" was read as more than half */
 	RULE_DOUBT_ABSOLUTE /* "absolute majority" names no base */

@@ -20,12 +20,16 @@ static const struct {
 	const char *phrases;
 } VOCABULARY[] = {
 	{ TERM_FILLER, 0, 0,
-	  "|the|all|those|total|entire|whole|is|are|be|to|by|for|do|does|shall|will|as|who|which|that|"
-	  "in favour|in favor|affirmative|to pass|to win|to carry|ballot|towards|number|rds|rd|ths|th|"
-	  "die|das|den|dem|alle|ist|sind|wird|werden|als|durch|ja|zur annahme|tel|insgesamt|"
-	  "le|la|les|l|tous|toutes|est|sont|ne|n|aux|au|par|ensemble|e|eme|emes|totalite|comme|"
-	  "el|los|las|todos|todas|es|son|se|por|a favor|parte|partes|como|"
+	  "|the|all|those|total|entire|whole|is|are|be|to|by|for|do|does|shall|will|who|which|that|"
+	  "to pass|to win|to carry|ballot|towards|number|rds|rd|ths|th|"
+	  "in person|in person or by proxy|at the meeting|"
+	  "die|das|den|dem|alle|ist|sind|wird|werden|durch|zur annahme|tel|insgesamt|"
+	  "le|la|les|l|tous|toutes|est|sont|ne|n|aux|au|par|ensemble|e|eme|emes|totalite|"
+	  "el|los|las|todos|todas|es|son|se|por|parte|partes|ni|"
 	  "\"|*|!|?|=|+|«|»|“|”|„|¿|¡|" },
+	{ TERM_FAVOUR, 0, 0, "|in favour|in favor|affirmative|ja|favorables|a favor|" },
+	{ TERM_AS, 0, 0, "|as|like|als|wie|comme|como|" },
+	{ TERM_RESOLUTION, 0, 0, "|special resolution|ordinary resolution|" },
 	{ TERM_OF, 0, 0, "|of|among|der|des|von|aller|samtlicher|de|du|d|del|de los|parmi|" },
 	{ TERM_REQUIRES, 0, 0,
 	  "|needs|need|needed|requires|require|required|requiring|must|necessary|erforderlich|"
@@ -53,6 +57,13 @@ static const struct {
 	{ TERM_NUMBER, 8, 1, "|eight|acht|huit|ocho|" },
 	{ TERM_NUMBER, 9, 1, "|nine|neun|neuf|nueve|" },
 	{ TERM_NUMBER, 10, 1, "|ten|zehn|dix|diez|" },
+	{ TERM_NUMBER, 11, 1, "|eleven|elf|onze|" },
+	{ TERM_NUMBER, 12, 1, "|twelve|zwolf|douze|doce|" },
+	{ TERM_NUMBER, 15, 1, "|fifteen|funfzehn|quinze|quince|" },
+	{ TERM_NUMBER, 20, 1, "|twenty|zwanzig|vingt|veinte|" },
+	{ TERM_NUMBER, 25, 1, "|twenty five|funfundzwanzig|vingt cinq|veinticinco|" },
+	{ TERM_NUMBER, 30, 1, "|thirty|dreissig|trente|treinta|" },
+	{ TERM_NUMBER, 40, 1, "|forty|vierzig|quarante|cuarenta|" },
 	{ TERM_NUMBER, 50, 1, "|fifty|funfzig|cinquante|cincuenta|" },
 	{ TERM_NUMBER, 55, 1, "|fifty five|funfundfunfzig|cinquante cinq|cincuenta y cinco|" },
 	{ TERM_NUMBER, 60, 1, "|sixty|sechzig|soixante|sesenta|" },
@@ -63,8 +74,9 @@ static const struct {
 	{ TERM_SLASH, 0, 0, "|/|⁄|∕|out of|" },
 	{ TERM_NOT, 0, 0,
 	  "|not|don t|doesn t|without|excluding|excluded|except|ignoring|ignored|disregarded|nicht|"
-	  "ohne|ausgenommen|unberucksichtigt|ausser betracht|pas|non|sans|hors|exclus|exclues|no|sin|"
+	  "ohne|ausgenommen|unberucksichtigt|ausser betracht|pas|sans|hors|exclus|exclues|sin|"
 	  "excluidas|excluidos|excluyendo|" },
+	{ TERM_NO, 0, 0, "|no|non|nein|" },
 	{ TERM_VOTES, 0, 0, "|votes|stimmen|voix|suffrages|votos|" },
 	{ TERM_KIND, PLAN_POST, 0, "|post|amt|poste|cargo|" },
 	{ TERM_KIND, PLAN_MOTION, 0, "|motion|antrag|mocion|" },
@@ -80,7 +92,8 @@ static const struct {
 	{ TERM_TIE, true, 0, "|lot|lots|drawing lots|das los|losentscheid|tirage au sort|sorteo|" },
 	{ TERM_CONDITION, 0, 0,
 	  "|unless|if|only|otherwise|provided|quorum|weighted|<|≤|wenn|falls|sofern|nur|sonst|si|sauf|"
-	  "sinon|seulement|salvo|solo|" },
+	  "sinon|seulement|salvo|solo|delegates|delegierte|delegierten|delegues|delegados|"
+	  "in each branch|in every branch|per branch|each class|both classes|" },
 	{ TERM_DENOMINATOR, 0, 2, "|half|halfte|haelfte|moitie|mitad|" },
 	{ TERM_DENOMINATOR, 0, 3,
 	  "|third|thirds|drittel|dritteln|tiers|tercio|tercios|tercera|terceras|" },
@@ -98,20 +111,23 @@ static const struct {
 	{ TERM_FRACTION, 1, 1,
 	  "|unanimous|unanimously|unanimity|einstimmig|einstimmigkeit|unanimite|unanimidad|" },
 	{ TERM_FRACTION, 1, 2, "|½|" },
-	{ TERM_FRACTION, 1, 3, "|⅓|" },
+	{ TERM_FRACTION, 1, 3, "|⅓|le tiers|du tiers|el tercio|la tercera parte|" },
 	{ TERM_FRACTION, 2, 3, "|⅔|2 - 3|2 : 3|2 3|" },
-	{ TERM_FRACTION, 1, 4, "|¼|" },
+	{ TERM_FRACTION, 1, 4, "|¼|le quart|du quart|la cuarta parte|" },
+	{ TERM_FRACTION, 1, 5, "|⅕|le cinquieme|la quinta parte|" },
+	{ TERM_FRACTION, 1, 10, "|le dixieme|la decima parte|" },
 	{ TERM_FRACTION, 3, 4, "|¾|3 - 4|3 : 4|3 4|" },
 	{ TERM_FRACTION, 3, 5, "|⅗|" },
 	{ TERM_FRACTION, 4, 5, "|⅘|" },
-	{ TERM_PERCENT, 0, 0, "|%|percent|per cent|prozent|vom hundert|pour cent|por ciento|" },
+	{ TERM_PERCENT, 0, 0, "|%|percent|per cent|prozent|vom hundert|v . h .|pour cent|por ciento|" },
 	{ TERM_MORE_THAN, 0, 0,
 	  "|>|more than|over|above|greater than|exceeding|in excess of|mehr als|uber|plus de|plus des|"
 	  "plus du|plus d|superieure a|superieure aux|mas de|mas del|superior a|superior al|" },
 	{ TERM_AT_LEAST, 0, 0,
 	  "|≥|≧|⩾|> =|= >|at least|not less than|no less than|not fewer than|no fewer than|minimum|min|"
 	  "or more|mindestens|mind|wenigstens|nicht weniger als|oder mehr|au moins|ou plus|"
-	  "pas moins de|al menos|por lo menos|como minimo|no menos de|o mas|" },
+	  "pas moins de|al menos|por lo menos|como minimo|no menos de|no inferior a|no inferior al|"
+	  "o mas|" },
 	{ TERM_PLUS_ONE, 0, 0,
 	  "|+ 1|plus 1|plus one|plus eins|plus eine|plus eine stimme|plus un|plus une|plus une voix|"
 	  "+ 1 voix|mas 1|mas uno|mas un voto|" },
@@ -127,10 +143,12 @@ static const struct {
 	  "calificada|" },
 	{ TERM_BASE, BASE_VOTES, 0,
 	  "|cast|valid|voting|present and voting|abgegebene|abgegebenen|gultige|gultigen|exprimes|"
-	  "exprimees|valables|valablement|emitidos|validos|validamente|" },
+	  "exprimees|valables|valablement|emitidos|validos|validamente|expresados|who vote|that vote|"
+	  "who voted|valid ballots|valid ballots cast|valid ballot papers|abstimmenden|"
+	  "gultigen stimmzettel|bulletins valables|papeletas validas|" },
 	{ TERM_BASE, BASE_BALLOTS, 0,
 	  "|ballots|ballots cast|ballot papers|stimmzettel|abgegebenen stimmzettel|bulletins|votants|"
-	  "papeletas|" },
+	  "papeletas|votantes|" },
 	{ TERM_BASE, BASE_CARDS, 0,
 	  "|present|present or represented|cards|voting cards|voting cards handed out|anwesende|"
 	  "anwesenden|erschienenen|anwesenden oder vertretenen|presents|presents ou representes|"
@@ -140,18 +158,22 @@ static const struct {
 	  "|members|membership|voting members|voting membership|roll|eligible|eligible voters|"
 	  "entitled to vote|mitglieder|mitgliedern|vereinsmitglieder|stimmberechtigte|"
 	  "stimmberechtigten|wahlberechtigten|membres|adherents|inscrits|miembros|socios|asociados|"
-	  "censo|con derecho a voto|" },
+	  "censo|con derecho a voto|con derecho de voto|electorate|registered voters|"
+	  "in good standing|with voting rights|mitgliederzahl|electeurs|ayant le droit de vote|"
+	  "a jour de leur cotisation|a jour de cotisation|" },
 	{ TERM_ABSTENTIONS, 0, 0,
 	  "|abstention|enthaltung|abstencion|"
 	  "abstentions|blank|blanks|blank ones|blank votes|blank ballots|enthaltungen|"
 	  "stimmenthaltungen|leere|leerer|leere stimmzettel|blancs|votes blancs|bulletins blancs|"
-	  "abstenciones|en blanco|votos en blanco|" },
+	  "blancs et nuls|abstenciones|en blanco|votos en blanco|" },
 	{ TERM_COUNTED, 0, 0,
 	  "|count|counts|counted|counting|including|included|incl|as no|as no votes|"
 	  "as against|as votes against|like votes against|zahlen|zahlt|gezahlt|mitgezahlt|"
-	  "bleiben|einschliesslich|inklusive|inkl|als nein|als nein stimmen|als gegenstimmen|comptent|"
+	  "gelten|bleiben|einschliesslich|inklusive|inkl|als nein|als nein stimmen|"
+	  "als gegenstimmen|comptent|"
 	  "compte|comptees|comptes|compris|comprises|y compris|incluses|inclus|comme votes contre|"
-	  "cuentan|cuenta|contar|computan|incluidas|incluidos|incluyendo|como votos en contra|" },
+	  "cuentan|cuenta|contar|computar|computan|incluidas|incluidos|incluyendo|"
+	  "como votos en contra|" },
 	{ TERM_SEATS, 0, 0,
 	  "|seat|seats|place|places|position|positions|vacancy|vacancies|to be elected|sitz|sitze|"
 	  "platze|zu wahlen|siege|sieges|postes|a elire|a pourvoir|puesto|puestos|plaza|plazas|"

@@ -27,6 +27,10 @@ enum rule_term_kind {
 	TERM_NUMBER,  /* value / divisor */
 	TERM_SLASH,
 	TERM_NOT,
+	TERM_NO,     /* a negation, or the answer against */
+	TERM_FAVOUR, /* the answer in favour */
+	TERM_AS,
+	TERM_RESOLUTION, /* "special resolution", whose share depends on the society */
 	TERM_VOTES,
 	TERM_KIND, /* value: enum plan_kind */
 	TERM_ROLE, /* value: enum rule_role */

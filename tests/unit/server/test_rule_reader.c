@@ -36,6 +36,13 @@ static const char *meaning(const char *text)
 	return out;
 }
 
+static void assert_meanings(const char *const (*cases)[2], size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(meaning(cases[i][0]), cases[i][1]) != 0 || rule.remark[0] != '\0')
+			fail_msg("%s: %s %s", cases[i][0], meaning(cases[i][0]), fault.what);
+}
+
 static void bylaws_are_read_in_four_languages(void **state)
 {
 	static const char *const CASES[][2] = {
@@ -80,12 +87,39 @@ static void bylaws_are_read_in_four_languages(void **state)
 		{ "más votos", "most" },
 		{ "la mitad más uno de los socios", ">1/2 roll" },
 		{ "al menos las tres quintas partes de los votos válidos emitidos", "3/5 votes" },
+	};
+
+	assert_meanings(CASES, COUNT(CASES));
+}
+
+static void qualifiers_say_whose_votes_count(void **state)
+{
+	static const char *const CASES[][2] = {
+		{ "2/3, abstentions count as a no", "2/3 ballots" },
+		{ "2/3, abstentions count as \"no\" votes", "2/3 ballots" },
+		{ "2/3, abstentions do not count as a no", "2/3 votes" },
+		{ "2/3, las abstenciones cuentan como no", "2/3 ballots" },
+		{ "2/3, las abstenciones no se cuentan", "2/3 votes" },
+		{ "2/3, les abstentions comptent comme non", "2/3 ballots" },
+		{ "2/3, abstentions non comprises", "2/3 votes" },
+		{ "2/3, Enthaltungen gelten als Nein", "2/3 ballots" },
+		{ "two thirds in favour, excluding abstentions", "2/3 votes" },
+		{ "two thirds of the members who vote", "2/3 votes" },
+		{ "two thirds of the valid ballots", "2/3 votes" },
+		{ "two thirds of the members present and entitled to vote", "2/3 cards" },
+		{ "2/3 of the members present in person or by proxy and voting", "2/3 votes" },
+		{ "two thirds (electorate)", "2/3 roll" },
+		{ "two thirds of members in good standing", "2/3 roll" },
+		{ "special resolution (75%)", "3/4" },
+		{ "at least 51%", "51/100" },
+		{ "mindestens 75 v. H. der abstimmenden Mitglieder", "3/4 votes" },
+		{ "le quart des membres à jour de leur cotisation", "1/4 roll" },
+		{ "3/5 (hors blancs et nuls)", "3/5 votes" },
+		{ "no inferior a 2/3, sin computar los votos en blanco ni las abstenciones", "2/3 votes" },
 		{ "más del 60 % (las abstenciones no cuentan)", ">3/5 votes" },
 	};
 
-	for (size_t i = 0; i < COUNT(CASES); i++)
-		if (strcmp(meaning(CASES[i][0]), CASES[i][1]) != 0 || rule.remark[0] != '\0')
-			fail_msg("%s: %s %s", CASES[i][0], meaning(CASES[i][0]), fault.what);
+	assert_meanings(CASES, COUNT(CASES));
 }
 
 static void what_is_unclear_is_refused(void **state)
@@ -93,6 +127,13 @@ static void what_is_unclear_is_refused(void **state)
 	static const char *const CASES[] = {
 		"50%",
 		"half of all members",
+		"51%",
+		"special resolution",
+		"2/3 (abstentions = no)",
+		"2/3, abstentions count in favour",
+		"2/3, Enthaltungen zählen als Ja",
+		"two thirds (all delegates)",
+		"majority (in each branch)",
 		"66%",
 		"66.67 %",
 		"simple majority",
@@ -146,6 +187,8 @@ static void a_remark_is_returned(void **state)
 		{ "deux tiers, voir article 7.2.1", "voir article 7.2.1" },
 		{ "2/3 under article 12(3)", "under article 12 (3)" },
 		{ "dos tercios (como el año pasado)", "(como el año pasado)" },
+		{ "zwei Drittel (Ja/Nein)", "(Ja/Nein)" },
+		{ "two thirds (special resolution)", "(special resolution)" },
 		{ "two thirds (resolution 3/2019)", "(resolution 3/2019)" },
 	};
 
@@ -153,6 +196,13 @@ static void a_remark_is_returned(void **state)
 		assert_string_equal(meaning(CASES[i][0]), "2/3");
 		assert_string_equal(rule.remark, CASES[i][1]);
 	}
+}
+
+static void a_number_in_words_is_not_cut_short(void **state)
+{
+	assert_int_equal(rule_read(&rule, "vingt membres", RULE_OF_QUORUM, &fault), ST_OK);
+	assert_int_equal(rule.value[RULE_PART_NUMBER], 20);
+	assert_int_equal(rule_read(&rule, "vingt et un membres", RULE_OF_QUORUM, &fault), ST_FORMAT);
 }
 
 static void the_end_of_a_long_text_is_not_dropped(void **state)
@@ -190,6 +240,8 @@ static void titles_are_compared_with_the_rules(void **state)
 		{ "Sell half of the boat", FITS },
 		{ "Raise the dues (10%)", FITS },
 		{ "Raise the dues by 75 % in 2028?", FITS },
+		{ "Sell the boat (51% needed)", FITS },
+		{ "Special resolution: the name", FITS },
 		{ "Third vote: the budget", FITS },
 		{ "2. Vorsitzender", FITS },
 		{ "", FITS },
@@ -207,14 +259,16 @@ static void titles_are_compared_with_the_rules(void **state)
 
 static void names_that_are_no_person_are_recognised(void **state)
 {
-	static const char *const NAMES[][8] = {
+	static const char *const NAMES[][12] = {
 		[ANSWER_NAME_ORDINARY] = { "Ron", "Ron Nunn", "Marie Blanc", "Keiko Sato", "王小明", "No" },
 		[ANSWER_NAME_ABSTAINS] = { "ABSTAIN", "(Abstain)", "– Enthaltung –", "Je m’abstiens",
-		                           "3. Abstención", "Abstain (no vote)", "«Vote blanc»" },
-		[ANSWER_NAME_MAY_ABSTAIN] = { "Blanc", "Weiß nicht", "I choose to abstain" },
+		                           "3. Abstención", "Abstain (no vote)", "«Vote blanc»",
+		                           "Spoilt ballot", "Weiß nicht", "I choose to abstain",
+		                           "Abstain / Enthaltung" },
+		[ANSWER_NAME_MAY_ABSTAIN] = { "Blanc", "Leer", "Abstain / Against" },
 		[ANSWER_NAME_REJECTS_ALL] = { "None of these", "RON", "Re-open Nominations (RON)",
 		                              "Keine der Genannten", "Aucun de ces candidats",
-		                              "Ninguna de las anteriores", "Nobody" },
+		                              "Ninguna de las anteriores", "Nobody", "Keine/r" },
 	};
 
 	for (size_t kind = 0; kind < COUNT(NAMES); kind++)
@@ -238,8 +292,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bylaws_are_read_in_four_languages),
+		cmocka_unit_test(qualifiers_say_whose_votes_count),
 		cmocka_unit_test(what_is_unclear_is_refused),
 		cmocka_unit_test(a_remark_is_returned),
+		cmocka_unit_test(a_number_in_words_is_not_cut_short),
 		cmocka_unit_test(the_end_of_a_long_text_is_not_dropped),
 		cmocka_unit_test(titles_are_compared_with_the_rules),
 		cmocka_unit_test(names_that_are_no_person_are_recognised),
