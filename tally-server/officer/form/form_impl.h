@@ -122,6 +122,8 @@ void form_state_part(struct form_reading *r, const struct plan_contest *c, enum 
 void form_apply_stated(struct form_reading *r);
 /* The parts that --rule states for the contest, as a bit mask. */
 unsigned int form_given_parts(const struct form *f, const struct plan_contest *c);
+/* What --rule says that an answer such as "None of the above" is in the contest. */
+enum rule_role form_given_role(const struct form *f, const struct plan_contest *c);
 /* Records an error if this earlier row has another value in the current column. */
 void form_check_repeat(const struct form_reading *r, size_t earlier);
 void form_warn_of_remark(const struct form_reading *r, const char *remark);

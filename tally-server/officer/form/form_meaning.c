@@ -3,7 +3,8 @@
  * are no person, and titles that state a rule.
  *
  * The organiser is asked where that is possible.  Otherwise an abstention becomes the blank vote, a
- * title that plainly contradicts the rules stops a form, and any other doubt is a warning.
+ * title that plainly contradicts the rules stops a form, "None of the above" among candidates stops
+ * `tally-officer new`, and any other doubt is a warning.
  */
 #include "tally-server/officer/form/form_impl.h"
 
@@ -59,6 +60,40 @@ void form_make_blank(struct form *f, struct plan_contest *c, uint16_t option)
 		          c->title.in[0], name);
 }
 
+static bool can_reopen(const struct form *f, const struct plan_contest *c)
+{
+	return c->rules.reopen == 0 && form_may_be_post(c) && decides(f, c);
+}
+
+/* Returns false if --rule does not settle this answer, which rejects all candidates. */
+static bool follow_given_role(struct form *f, struct plan_contest *c, uint16_t option)
+{
+	const enum rule_role role = form_given_role(f, c);
+
+	if (role == RULE_ROLE_ABSTAINS)
+		form_make_blank(f, c, option);
+	else if (role == RULE_ROLE_REOPENS && can_reopen(f, c))
+		form_make_reopen(&f->plan, c, option);
+	else
+		return role == RULE_ROLE_CANDIDATE;
+	return true;
+}
+
+static void refuse_rejection(struct form *f, const struct plan_contest *c, const char *name)
+{
+	const ptrdiff_t index = c - f->plan.contest;
+	char what[FINDING_BYTES], option[64];
+
+	(void)bounded_printf(what, sizeof(what),
+	                     fault_word("\"%.60s\" could be elected. In the column \"Post or "
+	                                "motion\", write vacant beside it if nobody is then elected, "
+	                                "or else abstention or candidate"),
+	                     name);
+	(void)bounded_printf(option, sizeof(option), "--rule '%td=vacant'", index + 1);
+	form_refuse(f, f->contest_row[index], NULL, what, option);
+	f->needs_answer = true;
+}
+
 static void assume_answer(struct form *f, struct plan_contest *c, uint16_t option,
                           enum answer_meaning meaning)
 {
@@ -74,6 +109,9 @@ static void assume_answer(struct form *f, struct plan_contest *c, uint16_t optio
 					  "in \"%s\", \"%s\" is counted like any other answer. If it abstains, remove "
 					  "it, or write abstention beside it in a form's column \"Post or motion\""),
 		          c->title.in[0], name);
+	else if (f->options != NULL && f->contest_row[c - f->plan.contest] > 0 && form_is_post(c) &&
+	         can_reopen(f, c))
+		refuse_rejection(f, c, name);
 	else if (decides(f, c))
 		form_warn(f,
 		          WORDS("\"%s\" can be elected like any candidate. To leave its "
@@ -85,7 +123,7 @@ static enum status ask_answer(struct form *f, struct plan_contest *c, uint16_t o
                               enum answer_meaning meaning)
 {
 	enum { ABSTAINS = 1, REOPENS, WINS };
-	const bool can_reopen = c->rules.reopen == 0 && form_may_be_post(c) && decides(f, c);
+	const bool may_reopen = can_reopen(f, c);
 	const char *name = c->option[option].name.in[0];
 	char subject[2 * TALK_LINE];
 	unsigned int chosen;
@@ -97,13 +135,13 @@ static enum status ask_answer(struct form *f, struct plan_contest *c, uint16_t o
 	talk_say(TALK_LIST, "3  It wins, like any other candidate or answer");
 	for (;;) {
 		chosen = meaning == ANSWER_NAME_ABSTAINS                  ? ABSTAINS :
-		         meaning == ANSWER_NAME_REJECTS_ALL && can_reopen ? REOPENS :
+		         meaning == ANSWER_NAME_REJECTS_ALL && may_reopen ? REOPENS :
 		                                                            WINS;
 		st = form_choose(&chosen, WINS,
 		                 WORDS("What should follow if %s gets the most votes? Type its number, or "
 		                       "press Enter for %u"),
 		                 subject);
-		if (st != ST_OK || chosen != REOPENS || can_reopen)
+		if (st != ST_OK || chosen != REOPENS || may_reopen)
 			break;
 		talk_say(TALK_WAIT, "Only one answer can leave seats vacant, and only where people are "
 		                    "elected.");
@@ -126,7 +164,7 @@ static enum status settle_answers(struct form *f, struct plan_contest *c)
 
 		count = c->options;
 		if (meaning == ANSWER_NAME_ORDINARY || is_confirmed(f, c->option[i].name.in[0]) ||
-		    (meaning == ANSWER_NAME_REJECTS_ALL && !decides(f, c)))
+		    (meaning == ANSWER_NAME_REJECTS_ALL && (!decides(f, c) || follow_given_role(f, c, i))))
 			continue;
 		if (may_ask(f, c))
 			st = ask_answer(f, c, i, meaning);

@@ -228,9 +228,13 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 	} else if (rule_read(&rule, text,
 	                     1U << RULE_PART_SHARE | 1U << RULE_PART_BASE | 1U << RULE_PART_NUMBER,
 	                     &ignored) != ST_OK ||
-	           (rule_has(&rule, RULE_PART_BASE) && rule.value[RULE_PART_BASE] != BASE_ROLL) ||
 	           (rule.share.denominator == 0 && rule.value[RULE_PART_NUMBER] - 1 >= max - 1)) {
 		form_mistake(r, "\"%s\" is neither a number nor a share such as 1/3, 25%% or >50%%", text);
+	} else if (rule_has(&rule, RULE_PART_BASE) && rule.value[RULE_PART_BASE] != BASE_ROLL) {
+		form_mistake(r,
+		             "\"%s\" cannot be checked: a quorum here counts the members who vote. If "
+		             "that is what you mean, write only the number or share, such as 20 or 1/3",
+		             text);
 	} else {
 		/* Definitions have always had a percentage in thousandths. */
 		const uint32_t scale = strchr(rule.amount, '%') != NULL && rule.share.denominator == 100 ?

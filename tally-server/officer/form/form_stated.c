@@ -74,19 +74,31 @@ static const char *rule_for(const struct form *f, const struct plan_contest *c, 
 	           NULL;
 }
 
-unsigned int form_given_parts(const struct form *f, const struct plan_contest *c)
+enum { RULE_OF_OPTION = RULE_OF_QUESTION | 1 << RULE_PART_ROLE };
+
+static struct written_rule given_rule(const struct form *f, const struct plan_contest *c)
 {
-	unsigned int parts = 0;
+	struct written_rule all = { .parts = 0 };
 
 	for (size_t i = 0; f->options != NULL && i < f->options->rules.count; i++) {
 		const char *text = rule_for(f, c, f->options->rules.word[i]);
 		struct written_rule rule;
 		struct fault ignored; /* state_given reports it */
 
-		if (text != NULL && rule_read(&rule, text, RULE_OF_QUESTION, &ignored) == ST_OK)
-			parts |= rule.parts;
+		if (text != NULL && rule_read(&rule, text, RULE_OF_OPTION, &ignored) == ST_OK)
+			(void)rule_merge(&all, &rule); /* state_given reports a conflict */
 	}
-	return parts;
+	return all;
+}
+
+unsigned int form_given_parts(const struct form *f, const struct plan_contest *c)
+{
+	return given_rule(f, c).parts & RULE_OF_QUESTION;
+}
+
+enum rule_role form_given_role(const struct form *f, const struct plan_contest *c)
+{
+	return (enum rule_role)given_rule(f, c).value[RULE_PART_ROLE];
 }
 
 /* --- collecting ------------------------------------------------------------------------------- */
@@ -98,7 +110,6 @@ static void add(struct form_reading *r, const struct plan_contest *c, struct wri
 	char text[FINDING_BYTES];
 	enum rule_part part;
 
-	rule.parts &= RULE_OF_QUESTION;
 	if ((part = rule_merge(&known->rule, &rule)) == RULE_PARTS) {
 		for (part = 0; part < RULE_PARTS; part++)
 			known->at[part] = rule_has(&rule, part) ? *at : known->at[part];
@@ -160,7 +171,7 @@ bool form_state(struct written_rule *out, struct form_reading *r, const struct p
 	if (out->remark[0] != '\0')
 		form_warn_of_remark(r, out->remark);
 	kept = *out;
-	kept.parts &= ~given | 1U << RULE_PART_KIND;
+	kept.parts &= RULE_OF_QUESTION & (~given | 1U << RULE_PART_KIND);
 	add(r, c, kept, &at);
 	return true;
 }
@@ -190,7 +201,7 @@ static void state_given(struct form_reading *r, const char *given)
 		findings_mistake(
 			&r->f->found, 0, NULL,
 			"--rule \"%s\" does not begin with a question's number or title, and \"=\"", given);
-	else if (rule_read(&rule, text, RULE_OF_QUESTION, &fault) != ST_OK)
+	else if (rule_read(&rule, text, RULE_OF_OPTION, &fault) != ST_OK)
 		findings_mistake(&r->f->found, 0, NULL, "--rule: %s", fault.what);
 	else
 		add(r, c, rule, &at);
