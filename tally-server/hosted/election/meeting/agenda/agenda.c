@@ -382,6 +382,16 @@ bool meeting_title_warning(char out[static MEETING_WARNING], const struct meetin
 	return true;
 }
 
+unsigned int meeting_unmarked_rejection(const struct meeting_question *q)
+{
+	if (q->is_motion || q->has_things || q->rules.reopen > 0 || meeting_counts_choices(q))
+		return 0;
+	for (unsigned int i = 0; i < q->names; i++)
+		if (answer_name_meaning(q->name[i]) == ANSWER_NAME_REJECTS_ALL)
+			return i + 1;
+	return 0;
+}
+
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q)
 {
 	char text[MEETING_WARNING];
@@ -393,8 +403,7 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 		meeting_check_font(q->name[i]);
 		if (meeting_is_trustee(h, meeting_person(q, i)))
 			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", meeting_person(q, i));
-		if (q->rules.reopen == 0 && !q->has_things &&
-		    answer_name_meaning(q->name[i]) == ANSWER_NAME_REJECTS_ALL)
+		if (meeting_unmarked_rejection(q) == i + 1)
 			chair_say(TALK_WAIT, "\"%s\" can be elected like any candidate, unless you mark it as "
 			          "re-opening nominations.", q->name[i]);
 		if (is_abstention(q->name[i]) && q->rules.reopen != i + 1)

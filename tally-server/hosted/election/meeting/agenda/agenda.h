@@ -54,6 +54,8 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 /* Warns the chair about unprintable characters, candidates who are also trustees, and a question
  * that asks for names but has none. Call it after a long listing, so that the warnings are seen. */
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q);
+/* Returns the number, from 1, of a name such as "None of the above" that could be elected, or 0. */
+unsigned int meeting_unmarked_rejection(const struct meeting_question *q);
 /* Returns true, and says why, if the question's text contradicts its majority or its seats. */
 bool meeting_title_warning(char out[static MEETING_WARNING], const struct meeting_question *q);
 /* Returns the question with this typed number, or NULL if there is none. */

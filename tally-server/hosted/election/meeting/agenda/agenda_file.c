@@ -313,11 +313,17 @@ static enum status end_question(struct parser *p, struct fault *fault)
 {
 	struct meeting_question *q = p->q;
 	struct quorum_share share;
+	unsigned int rejection;
 
 	if (q == NULL)
 		return ST_OK;
 	meeting_detect_motion(q);
 	meeting_trim_body(q->rules.body);
+	if ((rejection = meeting_unmarked_rejection(q)) > 0)
+		return chair_refuse(fault,
+		                    "\"%.60s\" could be elected. To leave its seat vacant, add the line "
+		                    "\"reopen: %s\". If the names are not people, add \"names: things\".",
+		                    q->name[rejection - 1], q->name[rejection - 1]);
 	if (q->ranked != NULL && p->has_majority)
 		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "
 		                    "list of members.", q->text);

@@ -179,9 +179,6 @@ enum status meeting_set_majority(struct meeting_question *q, const struct writte
 	const uint32_t votes = rule->value[RULE_PART_VOTES];
 	struct written_rule checked = *rule;
 
-	/* "50%" and "67%" are taken literally, and the chair is shown that. */
-	if (rule->doubt == RULE_DOUBT_HALF || rule->doubt == RULE_DOUBT_ROUNDED)
-		checked.doubt = RULE_CLEAR;
 	if (!rule_has(rule, RULE_PART_SHARE))
 		checked.value[RULE_PART_BASE] = BASE_VOTES; /* meeting_check_question judges it */
 	if (rule_check_majority(&checked, q->names <= 2 && q->seats == 1, fault) != ST_OK)

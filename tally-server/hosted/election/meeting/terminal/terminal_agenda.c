@@ -292,12 +292,33 @@ static enum status ask_change(unsigned int *line, bool *votes_now)
 	return ST_OK;
 }
 
+/* Asks about a name such as "None of the above". */
+static enum status ask_rejection(struct meeting_question *q)
+{
+	const unsigned int name = meeting_unmarked_rejection(q);
+	char question[2 * TALK_LINE];
+	unsigned int chosen = 0;
+	enum status st;
+
+	talk_say(TALK_LIST, "1  The seat stays vacant: candidates must finish ahead of it");
+	talk_say(TALK_LIST, "2  It wins, because the names are not people");
+	(void)snprintf(question, sizeof(question),
+	               talk_word("What should follow if %s gets the most votes? Type its number, or "
+	                         "press Enter for %u"),
+	               FORMAT("\"%s\"", q->name[name - 1]), 1U);
+	if ((st = talk_choose(&chosen, 2, question)) == ST_OK && chosen == 2)
+		q->has_things = true;
+	else if (st == ST_OK)
+		q->rules.reopen = name;
+	return st;
+}
+
 /* Going back from a line leaves that line as it was. */
 static enum status confirm(const struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
 	static struct meeting_question before;
 	unsigned int line = 0;
-	bool is_consistent, has_lost_base = false;
+	bool is_consistent, is_in_doubt, has_lost_base = false;
 	enum status st;
 	struct fault fault;
 
@@ -317,14 +338,16 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		if (!is_consistent)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
-		st = ask_change(&line, is_consistent ? votes_now : NULL);
-		if (st == ST_OK && line > 0 && (st = ask_line(h, q, line)) != ST_OK &&
+		is_in_doubt = meeting_unmarked_rejection(q) > 0;
+		st = ask_change(&line, is_consistent && !is_in_doubt ? votes_now : NULL);
+		if (st == ST_OK && (line > 0 || is_in_doubt) &&
+		    (st = line > 0 ? ask_line(h, q, line) : ask_rejection(q)) != ST_OK &&
 		    meeting_went_back() != BACK_NOT) {
 			*q = before;
 			st = ST_OK;
 		}
 		has_lost_base = reset_unused(q);
-	} while (st == ST_OK && (line > 0 || !is_consistent));
+	} while (st == ST_OK && (line > 0 || !is_consistent || is_in_doubt));
 	return st;
 }
 

@@ -114,8 +114,16 @@ static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		const char *warning = web_item_warning(h, q);
+		const unsigned int rejection = meeting_unmarked_rejection(q);
 		char text[MEETING_WARNING];
 
+		if (warning == NULL && rejection > 0) {
+			(void)snprintf(text, sizeof(text),
+			               talk_word("\"%s\" can be elected like any candidate, unless you mark "
+			                         "it as re-opening nominations."),
+			               q->name[rejection - 1]);
+			warning = text;
+		}
 		if (warning != NULL)
 			json_append(d->problems,
 			            json_pack("{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda",
