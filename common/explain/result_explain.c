@@ -452,8 +452,8 @@ struct result_sentences result_paragraphs(struct result_paragraph *p,
 	return (struct result_sentences){ paragraph_add, paragraph_end, p };
 }
 
-void result_explain(const struct result_lines *to, const struct result_contest *c,
-                    struct result_locale l)
+void result_explain_outcome_only(const struct result_lines *to, const struct result_contest *c,
+                                 struct result_locale l)
 {
 	struct result_paragraph p;
 	const struct result_sentences sentences = result_paragraphs(&p, to);
@@ -462,6 +462,15 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 	result_explain_count(&sentences, c, l);
 	result_explain_ties(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
+}
+
+void result_explain(const struct result_lines *to, const struct result_contest *c,
+                    struct result_locale l)
+{
+	struct result_paragraph p;
+	const struct result_sentences sentences = result_paragraphs(&p, to);
+
+	result_explain_outcome_only(to, c, l);
 	result_explain_next(&sentences, c, l);
 }
 

@@ -103,6 +103,9 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
 
 /* Explains how the outcome follows from the counts: the rule, the votes needed, ties, each
  * round. */
+void result_explain_outcome_only(const struct result_lines *to, const struct result_contest *c,
+                                 struct result_locale l);
+/* The same, and the next step if the outcome leaves a seat open. */
 void result_explain(const struct result_lines *to, const struct result_contest *c,
                     struct result_locale l);
 /* Emits the contest's corrections, withdrawals and call-off: "Withdrawn (Ada Lovelace): ..." */

@@ -243,7 +243,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	if (out == NULL)
 		return NULL;
 	add_line(lines, result_headline(text, c, l));
-	result_explain(&(struct result_lines){ add_line, lines }, c, l);
+	result_explain_outcome_only(&(struct result_lines){ add_line, lines }, c, l);
 	result_notices(&(struct result_lines){ add_line, lines }, c, l);
 	/* sure_len counts the named options, without the spare ones. */
 	for (uint16_t i = 0; i < c->contest->sure_len; i++)
