@@ -133,8 +133,12 @@ void site_live_slip(const struct site *s)
 
 void site_slip(const struct site *s)
 {
-	begin(s, words_in(s->tag, "Was your ballot counted?"),
-	      s->risk.has_stations ? " data-slips" : "");
+	char attributes[32];
+
+	(void)snprintf(attributes, sizeof(attributes), "%s%s",
+	               s->risk.has_stations ? " data-slips" : "",
+	               s->result->is_annulled ? " data-annulled" : "");
+	begin(s, words_in(s->tag, "Was your ballot counted?"), attributes);
 	html_say(s, words_in(s->tag, "With the program voter-observer:"));
 	html(s, "</p>\n");
 	html_command(s, "find NUMBER --archive election.kalpis");

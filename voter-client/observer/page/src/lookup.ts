@@ -71,9 +71,12 @@ export class Lookup {
     return this.place.hasAttribute("data-live");
   }
 
-  private fateOf(slip: Slip): Promise<Answer> {
+  private async fateOf(slip: Slip): Promise<Answer> {
     const { ballots, kiosks } = this.known;
-    return fateOf(slip, ballots, this.election, kiosks, this.hasSlips, this.isLive);
+    const answer = await fateOf(slip, ballots, this.election, kiosks, this.hasSlips, this.isLive);
+    if (answer.shape !== "yes" || !this.place.hasAttribute("data-annulled")) return answer;
+    const title = say("This ballot was counted, but its election was annulled.");
+    return { shape: "unsure", title, lines: [] };
   }
 
   /** Waits for a ballot that was cast after this page was loaded. */
