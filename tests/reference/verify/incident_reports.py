@@ -54,13 +54,12 @@ def false_message(state, r):
 class IncidentReports(Reports):
     """`list` has every Report on the chain, and `texts` and `attachments` those in the archive."""
 
-    TYPES, ALONE = (*range(1, 17), *range(20, 27)), ALONE
+    ALONE = ALONE
     OF_THE_CHAIN = {FALSE_MESSAGE: false_message, BREACH: breach, TWO_FATES: two_fates}
 
     def __init__(self, manifest):
         super().__init__(manifest)
-        if manifest.format >= 9:               # formats-evidence.md 2.1
-            self.TYPES = TYPES[manifest.kinds]
+        self.TYPES = TYPES[manifest.kinds]     # formats-evidence.md 2.1
         self.texts, self.attachments = {}, {}  # by the report's id; by SHA-256
         self.last = b""                        # the previous record's sort key
 
