@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/enter_impl.h"
 
+#include "common/base/file.h"
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
 #include "common/text/bounded.h"
@@ -23,7 +24,8 @@ static enum status read_text(struct invitation *out, const char *text, struct fa
 
 	if (st == ST_OK)
 		return ST_OK;
-	if (invitation_parse_address(&at, text))
+	/* A file's name can look like a host name. */
+	if (!file_is_there(text) && invitation_parse_address(&at, text))
 		return pairing_join(out, &at, false, fault);
 	(void)fault_set(fault, ST_FORMAT, "%s",
 	                fault_word(st == ST_HASH ? FAULT_TEXT("this invitation has a typing error") :
