@@ -498,6 +498,10 @@ void view_add_commands(struct notices *to, const struct officials_view *v)
 	for (size_t i = 0; i < v->commands; i++)
 		width = strlen(v->command[i].word) > width ? strlen(v->command[i].word) : width;
 	notices_add(to, TALK_PLAIN, "This screen updates by itself. You can also type:");
-	for (size_t i = 0; i < v->commands; i++)
-		notices_add(to, TALK_LIST, "%-*s %s", (int)width, v->command[i].word, v->command[i].what);
+	for (size_t i = 0; i < v->commands; i++) {
+		char word[TALK_LINE];
+
+		(void)snprintf(word, sizeof(word), "%-*s", (int)width, v->command[i].word);
+		notices_add(to, TALK_LIST, "%s %s", word, v->command[i].what);
+	}
 }

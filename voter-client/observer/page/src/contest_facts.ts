@@ -228,7 +228,8 @@ function missedFacts(r: Result): Fact[] {
   const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
   const share = hasBase ? [fraction, number(r.base, c.decimals)] : [];
   const leftOut = sum(c.votes.filter((_, i) => r.isWithdrawn[i]));
-  const losers = withStatus(r, "not elected");
+  const lost = "not elected"; // as a last argument, build.js would take it for a message
+  const losers = withStatus(r, lost);
   const best = losers.filter((i) => votes(c, i) === votes(c, losers[0]));
   return [
     inSentence("missed", number(Number(r.outcome.least[0] ?? 0n), c.decimals), ...share),
