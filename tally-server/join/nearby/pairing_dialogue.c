@@ -274,7 +274,7 @@ enum status pairing_invite(struct notices *messages, const struct snapshot *s, u
 	}
 	say_how_to_connect(s->member);
 	for (unsigned int slot = 1; slot < SLOTS && (st == ST_OK || st == ST_AGAIN); slot++)
-		if (is_unused(s, slot))
+		if (is_unused(s, slot) && !invite_is_used(s->member, slot)) /* it may just have joined */
 			st = invite_one(&round, slot, fault);
 	/* A newcomer that misses this notices when the process has gone. */
 	(void)call(&round.child, &r, &(struct pairing_order){ .kind = PAIRING_ORDER_END });
