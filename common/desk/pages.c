@@ -36,8 +36,11 @@ static void show_consent(enum consent_kind kind, const char *label, const char *
 
 	switch (kind) {
 	case CONSENT_TERM:
-		talk_say(TALK_LIST, "%s%*s  %s", label,
-		         width < TERM_COLUMNS ? (int)(TERM_COLUMNS - width) : 0, "", text);
+		if (width == 0) /* it continues the term above, and wraps within that column */
+			talk_indented(talk_indent(TALK_LIST) + TERM_COLUMNS + 2, "%s", text);
+		else
+			talk_say(TALK_LIST, "%s%*s  %s", label,
+			         width < TERM_COLUMNS ? (int)(TERM_COLUMNS - width) : 0, "", text);
 		break;
 	case CONSENT_CONTEST:
 		talk_say(TALK_LIST, "%s  [%s]", label, text);
