@@ -63,7 +63,24 @@ void register_step_add_result(struct notices *to, const struct workspace *d, con
 		result_register_lines(&(struct result_lines){ add_line, to }, r, l, true);
 }
 
-/* Returns whether anything is outstanding. */
+static bool counts_differ(const struct workspace *d)
+{
+	struct hall_count count;
+	struct hall_entries x;
+
+	if (!d->has_chain || d->due.act != DUE_NOTHING || d->me.role == PERSON_MACHINE)
+		return false;
+	hall_count(&count, d->audit.election);
+	for (uint16_t unit = 0; count.is_due && unit < d->manifest->units_len; unit++) {
+		hall_register(&x, &count, unit);
+		for (unsigned int i = 1; i < x.count; i++)
+			if (x.at[i].value != x.at[0].value)
+				return true;
+	}
+	return false;
+}
+
+/* Returns whether anything is outstanding.  Counts that differ are not, since that may be final. */
 static bool add_outstanding(struct notices *to, const struct workspace *d)
 {
 	const struct register_lacks lacks = outstanding(d);
@@ -91,6 +108,10 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 		            "Show the register to a trustee who is not an official, and ask "
 		            "them to confirm its count. Wait for that before you print the "
 		            "sheet.");
+	else if (counts_differ(d))
+		notices_add(to, TALK_NEXT,
+		            "The counts of the register differ. Before the sheet is printed, count it "
+		            "again together. Whoever was wrong types: register");
 	return lacks.organiser || lacks.witness || register_count_is_pending(d);
 }
 

@@ -290,7 +290,9 @@ static void add_place(struct notices *to, const char *path, bool has_sheet)
 	if (has_sheet)
 		platform_add_path(
 			to, TALK_PLAIN,
-			WORDS("The sheet to sign and the page for checking slips (index.html) are in:"), path);
+			WORDS("The sheet to sign (result.pdf) and the page for checking slips (index.html) are "
+		          "in:"),
+			path);
 	else if (platform()->chooser == NULL)
 		platform_add_path(
 			to, TALK_PLAIN,

@@ -131,6 +131,26 @@ static enum status show_count(const struct workspace *d, const struct step *step
 	return ST_OK;
 }
 
+/* A change of the roll is a warning at the count too, so no standing consent will cover that. */
+static void announce_standing(const struct workspace *d)
+{
+	struct notices changes = { .count = 0 };
+
+	step_add_roll_changes(&changes, d->audit.election);
+	if (changes.count > 0)
+		talk_say(TALK_PLAIN,
+		         "You also agree to end the voting when the voting machines have closed. The count "
+		         "will not start by itself, because the list of voters was changed during the "
+		         "vote. Keep this window open. It will ask you to type: count");
+	else
+		talk_say(TALK_PLAIN,
+		         "You also agree to count the votes, which cannot be undone. If all is "
+		         "in order, this computer does so by itself. It asks again if something is "
+		         "unusual, such as an absent trustee or a replaced computer, or after ten minutes "
+		         "without progress. Keep this window open.");
+	notices_free(&changes);
+}
+
 static enum status ask(struct keyring *s, const struct step *step,
                        struct standing_consent *standing, struct fault *fault)
 {
@@ -145,11 +165,7 @@ static enum status ask(struct keyring *s, const struct step *step,
 	if (st != ST_OK)
 		return st;
 	if (covers_count)
-		talk_say(TALK_PLAIN,
-		         "You also agree to count the votes, which cannot be undone. If all is "
-		         "in order, this computer does so by itself. It asks again if something is "
-		         "unusual, such as an absent trustee or a replaced computer, or after ten minutes "
-		         "without progress. Keep this window open.");
+		announce_standing(s->workspace);
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = take(s, step, fault)) == ST_OK && covers_count)

@@ -27,7 +27,7 @@ static void add_card_changes(struct notices *to, const struct workspace *d)
 	}
 	if (day.card_changes[CARD_LOST - 1] > 0)
 		notices_add(to, TALK_OK,
-		            "Cards that have been replaced: %u. You can hand out their reserve cards.",
+		            "Replacements on record: %u. You can hand out their reserve cards.",
 		            day.card_changes[CARD_LOST - 1]);
 	if (day.card_changes[CARD_ADDED - 1] > 0)
 		notices_add(to, TALK_OK,

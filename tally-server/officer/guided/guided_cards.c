@@ -142,7 +142,12 @@ static void say_handling(const struct pack *k)
 {
 	const size_t others = k->cards.count - k->reserves;
 
-	if (others > 0 && k->has_bag)
+	if (others > 1 && k->has_bag && k->d->manifest->styles_len == 1)
+		talk_say(TALK_PLAIN,
+		         "Cut out the cards, fold them with the print inside, and mix them in a bag. There "
+		         "must be exactly %zu, so destroy any copies.",
+		         others);
+	else if (others > 0 && k->has_bag)
 		talk_say(TALK_PLAIN,
 		         words_count(words_locale(),
 		                     "Cut out the card, fold it with the print inside, and put it into "

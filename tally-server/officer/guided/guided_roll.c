@@ -282,7 +282,7 @@ static enum status offer_before_opening(struct keyring *s, struct fault *fault)
 
 static enum status offer_while_open(struct keyring *s, struct fault *fault)
 {
-	enum { LOST = 1, LATE, RESERVES, DAMAGED };
+	enum { REPLACE = 1, LATE, RESERVES }; /* with a bag, a fourth word only gives advice */
 	const bool has_bag = guided_has_bag(s->workspace);
 	char rest[TALK_LINE];
 	unsigned int which = 0;
@@ -290,10 +290,9 @@ static enum status offer_while_open(struct keyring *s, struct fault *fault)
 
 	if (has_bag)
 		st = answer_menu(&which, rest,
-		                 "If a voter has lost a card, type [lost]. For a member who "
-		                 "is not on the list, type [late]. For more reserve cards, type "
-		                 "[reserves]. To exchange a damaged card, type [damaged]. Otherwise press "
-		                 "Enter");
+		                 "To exchange a damaged card, type [damaged]. For a member who is not on "
+		                 "the list, type [late]. For more reserve cards, type [reserves]. If a "
+		                 "voter has lost a card, type [lost] for advice. Otherwise press Enter");
 	else if (s->workspace->transport.is_network)
 		st = answer_menu(&which, rest,
 		                 "If a voter has lost a card, type [lost]. For a member who "
@@ -308,7 +307,7 @@ static enum status offer_while_open(struct keyring *s, struct fault *fault)
 		return guided_add_member(s, fault);
 	if (which == RESERVES)
 		return guided_more_reserves(s, fault);
-	if (which == DAMAGED || !has_bag)
+	if (which == REPLACE)
 		return guided_replace_cards(s, has_bag, fault);
 	talk_say(TALK_STOP, "A lost card without a name cannot be replaced, because nobody knows which "
 	                    "one to cancel. Help to look for it. If it stays lost, note that in the "

@@ -91,6 +91,17 @@ static struct names names_of(const struct people *people, enum person_role role)
 	return n;
 }
 
+/* The trustees who can confirm the register's count. */
+static struct names witnesses_of(const struct manifest *m)
+{
+	struct names n = { .is_full = false };
+
+	for (unsigned int i = 1; m->hall.is_set && i <= m->trustees_len; i++)
+		if (manifest_is_witness(m, i))
+			add_name(&n, m->trustees[i - 1].name);
+	return n;
+}
+
 static struct names members_of(const struct print_evening *e)
 {
 	char text[sizeof(struct bag_label) + 16];
@@ -108,6 +119,7 @@ static struct names members_of(const struct print_evening *e)
 static void write_facts(struct page *g)
 {
 	const struct print_evening *e = g->e;
+	const struct names witnesses = witnesses_of(e->m);
 
 	line(g, LINE_TITLE, WORDS("Checklist: %s"), e->m->title.in[0]);
 	if (e->m->rehearsal)
@@ -116,6 +128,8 @@ static void write_facts(struct page *g)
 	     e->m->officer->name, e->m->registrar->name);
 	line(g, LINE_FACT, WORDS("Trustees (%u needed): %s."), e->m->threshold,
 	     names_of(e->people, PERSON_TRUSTEE).text);
+	if (witnesses.text[0] != '\0')
+		line(g, LINE_FACT, WORDS("Trustees who are not officials: %s."), witnesses.text);
 	line(g, LINE_FACT, WORDS("Voting machines: %s."), names_of(e->people, PERSON_MACHINE).text);
 	line(g, LINE_FACT, WORDS("Members: %s. Reserve cards: %u. Places for late members: %u."),
 	     members_of(e).text, e->reserves, manifest_vacant_count(e->m));
@@ -130,7 +144,11 @@ static void write_before(struct page *g)
 	line(g, LINE_HEADING, WORDS("Before the polls open"));
 	line(g, LINE_STEP, WORDS("Hang up the sample ballots and the poster, whose words are: %s."),
 	     words);
-	if (e->has_bag)
+	if (e->has_bag && e->m->styles_len == 1)
+		line(g, LINE_STEP,
+		     WORDS("In front of a trustee, cut and fold the cards, and count them into an opaque "
+		           "bag. There must be one for each member. Keep the reserve cards apart."));
+	else if (e->has_bag)
 		line(g, LINE_STEP,
 		     WORDS("In front of a trustee, cut and fold the cards, and count them into an opaque "
 		           "bag for each district. There must be one for each member. Keep the reserve "
@@ -139,7 +157,9 @@ static void write_before(struct page *g)
 		line(g, LINE_STEP,
 		     WORDS("Seal each card in an envelope, and write its voter's number on it. Keep the "
 		           "reserve cards apart."));
-	line(g, LINE_STEP, WORDS("Put the register on the desk. Each member belongs to one desk."));
+	line(g, LINE_STEP,
+	     WORDS("Put the register on the desk. If you have several desks, divide it among them. Do "
+	           "not copy it."));
 	line(g, LINE_STEP,
 	     WORDS("Check the list, because it cannot be corrected once the polls are open. To correct "
 	           "it, %s types \"more\", and then \"correct\"."),
@@ -198,8 +218,14 @@ static void write_after(struct page *g)
 	     WORDS("Enough trustees type \"close\". Leave the voting machines running until they have "
 	           "closed."));
 	line(g, LINE_STEP,
-	     WORDS("Two poll workers count the signatures in the register, for each district, and sign "
-	           "that number. They include late members, and count nobody twice."));
+	     WORDS("The trustees stay until their screens show the result. They type \"count\" if the "
+	           "screen asks for it, as it does if a late member was added."));
+	line(g, LINE_STEP,
+	     g->e->m->styles_len == 1 ?
+	         WORDS("Two poll workers count the signatures in the register, and sign that number. "
+	               "They include late members, and count nobody twice.") :
+	         WORDS("Two poll workers count the signatures in the register, for each district, and "
+	               "sign that number. They include late members, and count nobody twice."));
 	line(g, LINE_STEP,
 	     WORDS("The organiser types \"register\", and enters that number. A trustee who is not an "
 	           "official counts the register again, and does the same. Without this, votes with "
