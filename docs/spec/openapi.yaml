@@ -1840,7 +1840,7 @@ components:
         | order | other keys | effect |
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
-        | `start` | | freezes the draft, and starts the election |
+        | `start` | `started_before` | freezes the draft, and starts the election |
         | `call-nominations` | `closes`, `words`, `supporters`, `message` | mails a new or changed call for the questions that have a `post` |
         | `resend-call` | `address` | mails the call to this member again, or to those who were added since |
         | `close-nominations` | | closes the call early, and tells the members |
@@ -1895,6 +1895,11 @@ components:
         version: {type: integer, minimum: 1}
         decision: {type: string, enum: [accept, waive, refuse, keep]}
         new_code: {type: boolean}
+        started_before:
+          type: boolean
+          description: >-
+            Answers the problem `started-before`. Unless it is false, such an election gets a new
+            `origin`, and its invitation and result say that earlier votes are void.
         packs: {type: boolean}
         postal: {type: string, maxLength: 254}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}

@@ -40,7 +40,8 @@ install_debian() {
 install_kalpis() {
 	cp -t "$work/root/tmp" \
 		"$packages"/kalpis-{common,kiosk,kiosk-console,node,trustee,observer,try,join}_*+deb13_*.deb
-	inside sh -c 'apt-get install -y -q --no-install-recommends /tmp/*.deb'
+	inside sh -c 'apt-get install -y -q --no-install-recommends /tmp/*.deb \
+		fonts-noto-cjk fonts-noto-color-emoji'
 }
 
 # A signed boot loader or kernel names the source of its unsigned original in Built-Using.

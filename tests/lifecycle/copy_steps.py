@@ -168,7 +168,7 @@ def undo_merge_after_the_close(life):
     cast(life, members[:1])
     draft, life.is_settled = back_up_a_new_draft(life), False
     site.crash()
-    site.pass_minutes(2)
+    site.pass_minutes(20)
     with unreachable_backups(site):
         site.roll_back(disk)
         restoring.wait_for_gateway(life)

@@ -4,3 +4,4 @@ test-lifecycle:   ## drawn elections with orders, crashes and restores, checked 
 	$(Q).ci/deps.sh install build test
 	$(Q)+$(SUBMAKE) $(CHEAP) $(LATE) $(WORDS_MO) $(WEB_BUILT) $(PAGE_BUILT)
 	$(Q)BUILD=$(BUILD) tests/lifecycle/full_lifecycle
+	$(Q)[ -n "$(PLANS)" ] || BUILD=$(BUILD) tests/lifecycle/full_accident_walk

@@ -53,14 +53,15 @@ class LifecycleServer(OperatedServer):
             self.answered += 1
             if re.search(r"server approve \w{12}", text):
                 for question in self.questions():
-                    self.attempt("approve", question, "--yes")
+                    self.attempt("approve", question, "--yes",
+                                 *["--ballots-taken=no"] * (not os.environ.get("OLD")))
 
 
 class Browsers(hall.Voters):
     """One Node.js process with the voting page's code, which serves one election after another."""
 
-    def __init__(self, run):
-        super().__init__({"RUN": run}, "--remember")
+    def __init__(self, run, remembers=True):
+        super().__init__({"RUN": run}, *["--remember"] * remembers)
 
     def cast(self, ballots):
         """ballots: {link: choices}.  Returns the page's last screen for each link."""

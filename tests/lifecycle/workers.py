@@ -12,6 +12,7 @@ import tempfile
 import traceback
 
 from testlib import write_file
+import accident_walk
 import meeting_steps
 import ports
 import steps
@@ -32,7 +33,8 @@ def run_plan(plan, folder, browsers, without):
     life, failure = Life(site, browsers, plan["options"], without), None
     signal.alarm(10 * PATIENCE_S)
     try:
-        (meeting_steps if "meeting" in plan["options"] else steps).follow(life, plan)
+        (meeting_steps if "meeting" in plan["options"] else
+         accident_walk if "accidents" in plan["options"] else steps).follow(life, plan)
     except Violation as violation:
         failure = "Violated: " + "\n    ".join(str(part) for part in violation.args if part)
     except Exception:

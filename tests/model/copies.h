@@ -16,21 +16,17 @@
 #define M_COUNTED  5
 #define M_OVER     6
 
-#define M_NO_WITNESS  0
-#define M_SILENT      1
-#define M_UNCONFIRMED 2
-#define M_CONFIRMED   3
-#define M_NEWER       4
+#define M_NOTHING_NEWER 0
+#define M_SILENT 1
+#define M_NEWER 2
 
 #define M_NO_RIVAL   0
 #define M_BEHIND     1
 #define M_NOT_BEHIND 2
 
 #define M_NO_ANSWER 0
-#define M_OVERDUE   1
-#define M_APPROVED  2
-#define M_REFUSED   3
-#define M_EXPIRED   4
+#define M_APPROVED 1
+#define M_REFUSED 2
 
 #ifndef M_IF
 #define M_IF(condition, a, b) ((condition) ? (a) : (b))
@@ -58,18 +54,11 @@
 /* Rules 2 and 6. */
 #define M_MAY_RECOVER(e) (e.has_consent || (e.losses == 0 && !e.has_moved))
 
-/* Rule 3. */
-#define M_IS_CHECKED(e) (e.destination == M_CONFIRMED && e.rival == M_NO_RIVAL)
-#define M_IS_UNCHECKED(e) (!M_IS_CHECKED(e) && (M_ASKS(e) || e.destination == M_UNCONFIRMED))
-#define M_MUST_WARN(e) (M_IS_UNCHECKED(e) && (e.answer != M_APPROVED || e.rival != M_NO_RIVAL))
-
-/* Rule 4. */
-#define M_ASKS(e) (e.has_long_gap || e.rival != M_NO_RIVAL || e.destination == M_SILENT)
-#define M_LAPSES(e) (M_IS_CHECKED(e) || (!e.has_long_gap && e.rival == M_NO_RIVAL))
-#define M_EXPIRES(e) (M_LAPSES(e) || (e.rival == M_NO_RIVAL && e.destination != M_SILENT))
-#define M_MAY_COUNT(e) (!M_MUST_STOP(e) && e.answer != M_REFUSED && \
-	(!M_ASKS(e) || e.answer == M_APPROVED || (e.answer == M_OVERDUE && M_LAPSES(e)) || \
-	 (e.answer == M_EXPIRED && M_EXPIRES(e))))
+/* Rules 4 and 5. */
+#define M_WAITS(e) (e.has_gap && (!e.has_waited || e.destination == M_SILENT))
+#define M_MAY_COUNT(e) \
+	(!M_MUST_STOP(e) && e.answer != M_REFUSED && !M_WAITS(e) && \
+	 (e.rival == M_NO_RIVAL || e.answer == M_APPROVED))
 
 /* Rule 5. */
 #define M_LACKS(e) (e.other.ballots > 0 || (e.own.ballots == 0 && e.rival == M_NOT_BEHIND))

@@ -13,7 +13,9 @@
  * - The operator may stay silent, but answers truly. They run `recover` only while the other
  *   machine is off for good, and they overrule only a copy that has not released its count.
  * - If the finish time passes in a gap, or a recovery keeps a held `end`, the trustees ask whether
- *   the votes have been counted (server-backup.md, "One count only"), and get a true answer.
+ *   the votes have been counted (server-backup.md, "One count only"), and get a true answer. They
+ *   do not ask about a gap that the destination confirms, so rule 1 excuses an earlier count of
+ *   ballots that never reached it.
  * - A restored server leaves its mark at the destination before it takes a ballot.
  * - A lost server returns after more than ten minutes, and only if its count had not been released.
  * - The clock is right. For a snapshot with its memory, setting the clock takes the boot's place.
@@ -27,17 +29,9 @@
 #ifdef OLD
 #undef M_IS_AS_OPEN
 #undef M_MAY_RECOVER
-#undef M_IS_UNCHECKED
-#undef M_ASKS
-#undef M_LAPSES
-#undef M_MUST_WARN
 #undef M_GIVES_WAY
 #define M_IS_AS_OPEN(stage) false
 #define M_MAY_RECOVER(e) true
-#define M_IS_UNCHECKED(e) M_ASKS(e)
-#define M_ASKS(e) (e.destination == M_SILENT)
-#define M_LAPSES(e) true
-#define M_MUST_WARN(e) M_IS_UNCHECKED(e)
 #define M_GIVES_WAY(e) true
 #endif
 
@@ -59,7 +53,12 @@ typedef Disk {
 	short knows = 1;       /* the set of marks; mark 0 stands for none */
 	byte mark;             /* the last one that a destination accepted */
 	bit place;             /* the destination that this disk reaches */
-	bool is_restarted, is_unconfirmed, has_gap, is_stated, is_guarded, is_blocked;
+	bool is_restarted, is_stated, is_guarded, is_blocked;
+	bool has_gap;          /* an open one */
+	bool is_unconfirmed;   /* the run of uploads has ended since the gap */
+	bool is_spared;        /* the trustees do not ask, because the gap was confirmed */
+	bool is_allowed;       /* the operator has let the count go ahead without an answer */
+	bool has_waited;
 	byte answer
 }
 typedef Place { byte mark, ballots; byte stage = M_OPEN; bool has_next, is_stated }
@@ -68,7 +67,7 @@ typedef Evidence {
 	Side own, other;
 	byte destination, rival, answer, losses;
 	short precedence, later_order;
-	bool has_long_gap, is_same_end, prefers_other, has_moved, has_consent
+	bool has_gap, has_waited, is_same_end, prefers_other, has_moved, has_consent
 }
 
 #define SNAPSHOT 2
@@ -125,7 +124,6 @@ inline boot(i, after_long_gap)
 	has_reached[i] = false;
 	disk[i].is_restarted = true;
 	disk[i].has_gap = after_long_gap && disk[i].stage <= M_HELD;
-	disk[i].answer = (disk[i].has_gap -> M_NO_ANSWER : disk[i].answer);
 	guard(i)
 }
 
@@ -143,13 +141,15 @@ inline begin_evidence()
 {
 	e.own.stage = OWN.stage;
 	e.answer = OWN.answer;
-	e.has_long_gap = OWN.has_gap
+	e.has_gap = OWN.has_gap && !OWN.is_allowed;
+	e.has_waited = OWN.has_waited
 }
 
 inline end_evidence()
 {
 	e.own.stage = 0; e.other.stage = 0; e.own.ballots = 0; e.other.ballots = 0;
-	e.destination = 0; e.rival = 0; e.answer = 0; e.losses = 0; e.has_long_gap = false;
+	e.destination = 0; e.rival = 0; e.answer = 0; e.losses = 0; e.has_gap = false;
+	e.has_waited = false;
 	e.is_same_end = false; e.prefers_other = false; e.has_consent = false;
 	both = 0; lead = 0; kept = 0; left = 0; from = 0; takes_other = false
 }
@@ -171,7 +171,7 @@ inline ask_destination(link)
 	if
 	:: kind == ABSENT || link == SILENT || !KNOWS(THERE.mark) -> skip
 	:: else ->
-		OWN.is_unconfirmed = OWN.is_unconfirmed || OWN.is_restarted && THERE.mark < OWN.mark;
+		OWN.is_unconfirmed = OWN.has_gap && (OWN.is_unconfirmed || THERE.mark < OWN.mark);
 		if
 		:: link == WORKS && (OWN.is_restarted || THERE.mark != OWN.mark ||
 		                     THERE.ballots != OWN.ballots || THERE.stage != OWN.stage) ->
@@ -179,16 +179,20 @@ inline ask_destination(link)
 			THERE.ballots = OWN.ballots;
 			THERE.stage = OWN.stage;
 			THERE.is_stated = OWN.is_stated;
-			saved = saved | (kind == SAME_DISK -> 0 : OWN.ballots)
+			saved = saved | (kind == SAME_DISK -> 0 : OWN.ballots);
+			if
+			:: OWN.has_gap && !OWN.is_unconfirmed && kind != SAME_DISK && OWN.answer != M_REFUSED ->
+				OWN.has_gap = false;
+				OWN.is_spared = true
+			:: else
+			fi
 		:: else
 		fi
 	fi;
 	e.destination =
-		(kind == ABSENT -> M_NO_WITNESS :
+		(kind == ABSENT -> M_NOTHING_NEWER :
 		(link != SILENT && !KNOWS(THERE.mark) -> M_NEWER :
-		(!has_reached[self] -> M_SILENT :
-		(OWN.is_restarted || OWN.is_unconfirmed -> M_UNCONFIRMED :
-		(kind == SAME_DISK -> M_NO_WITNESS : M_CONFIRMED)))))
+		(has_reached[self] -> M_NOTHING_NEWER : M_SILENT)))
 }
 
 /* One check of the supervisor. The address leads to the other machine, or to this one. */
@@ -203,9 +207,10 @@ inline check(link, meets_rival)
 	:: !M_MUST_STOP(e) -> ask_destination(link)
 	:: else
 	fi;
-	/* A healthy server never stops, and after a short gap it waits for nobody. */
+	/* A healthy server never stops. It waits only after a gap, and then for a day if it reaches its
+	 * backups. */
 	CHECK(4, IS_STALE(self) || accident == LOSS || was_settled || !M_MUST_STOP(e) &&
-	         (is_long || e.answer != M_OVERDUE || M_MAY_COUNT(e)));
+	         (is_long && (!e.has_waited || link == SILENT) || M_MAY_COUNT(e)));
 	if
 	:: M_MUST_STOP(e) ->
 		printf("machine %d stops\n", self);
@@ -213,12 +218,10 @@ inline check(link, meets_rival)
 	:: OWN.stage == M_HELD && M_MAY_COUNT(e) ->
 		printf("machine %d releases the count\n", self);
 		OWN.stage = M_RELEASED;
-		OWN.is_stated = OWN.is_stated || M_MUST_WARN(e);
-		/* After a long gap, a ballot is missing in silence only if the operator has left the
-		 * question open beside a working destination. */
+		OWN.is_stated = OWN.is_stated || OWN.has_gap;
+		/* After a gap, a ballot is missing in silence only if another host has confirmed it. */
 		CHECK(4, OWN.is_stated || !is_long || receipts == OWN.ballots ||
-		         (e.answer == M_OVERDUE || e.answer == M_EXPIRED) && kind != SAME_DISK &&
-		         kind != ABSENT)
+		         OWN.is_spared && kind != SAME_DISK)
 	:: else
 	fi;
 	end_evidence()
@@ -228,6 +231,9 @@ inline settle(states_loss)
 {
 	OWN.has_gap = false;
 	OWN.is_unconfirmed = false;
+	OWN.is_spared = false;
+	OWN.is_allowed = false;
+	OWN.has_waited = false;
 	OWN.answer = M_NO_ANSWER;
 	OWN.is_stated = OWN.is_stated || states_loss;
 	OWN.is_guarded = OWN.is_guarded || states_loss && OWN.stage == M_HELD;
@@ -298,11 +304,14 @@ end:	do
 		printf("machine %d ends voting\n", self);
 		OWN.stage = M_HELD }
 	:: d_step { power[self] == RUNNING && OWN.stage == M_RELEASED && !OWN.is_blocked &&
-	            (!OWN.is_guarded || tally == 0 || tally == 1 + OWN.ballots) ->
+	            (!OWN.is_guarded || OWN.is_spared || tally == 0 || tally == 1 + OWN.ballots) ->
 		printf("machine %d counts\n", self);
-		CHECK(1, tally == 0 || tally == 1 + OWN.ballots);
-		/* A ballot is missing in silence only if it never reached a separate destination. */
-		CHECK(3, OWN.is_stated || (saved & ~OWN.ballots) == 0);
+		CHECK(1, tally == 0 || tally == 1 + OWN.ballots ||
+		         OWN.is_spared && ((tally - 1) & ~saved) != 0);
+		/* A ballot is missing in silence only if it never reached a separate destination, or if a
+		 * rollback that left no gap was not noticed. */
+		CHECK(3, OWN.is_stated || (saved & ~OWN.ballots) == 0 ||
+		         accident == ROLLBACK && !is_long && !was_settled);
 		tally = 1 + OWN.ballots;
 		OWN.stage = M_COUNTED }
 	:: d_step { MAY_CHECK -> check(WORKS, false) }
@@ -312,11 +321,12 @@ end:	do
 	:: d_step { MAY_MEET -> check(SILENT, true) }
 
 	/* The operator. */
-	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && OWN.answer == M_NO_ANSWER ->
-		OWN.answer = M_OVERDUE }
-	:: d_step { MAY_CHECK && OWN.stage == M_HELD && OWN.answer == M_OVERDUE ->
-		OWN.answer = M_EXPIRED }
-	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && (OWN.has_gap || OWN.stage == M_HELD) ->
+	:: d_step { MAY_CHECK && OWN.stage == M_HELD && OWN.has_gap -> OWN.has_waited = true }
+	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && OWN.has_gap && !IS_STALE(self) ->
+		OWN.has_gap = false }
+	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && OWN.has_gap && accident == ROLLBACK ->
+		OWN.is_allowed = true }
+	:: d_step { MAY_CHECK && OWN.stage <= M_HELD && (OWN.has_gap || MAY_MEET) ->
 		OWN.answer = (IS_STALE(self) -> M_REFUSED : M_APPROVED) }
 	:: d_step { MAY_CHECK && accident == ROLLBACK && !was_settled ->
 		printf("machine %d is declared to be rolled back\n", self);

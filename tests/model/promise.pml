@@ -12,8 +12,8 @@
  * `excused` holds the ballots whose loss the threat model excuses. The operator may stay silent, but
  * answers truly. A clock that hides a gap makes it a short one.
  *
- * RULE selects one assertion. OLD selects the decisions of release 0.8.0, except that its report of
- * an unchecked count passes for a warning. MOVES=1 allows only the accidents of a move, and MOVES=0
+ * Drafts are left out. RULE selects one assertion. OLD selects release 0.8.0's merges, moves, mail,
+ * clock and witnesses. MOVES=1 allows only the accidents of a move, and MOVES=0
  * only the others.
  */
 #define M_IF(condition, a, b) ((condition) -> (a) : (b))
@@ -22,13 +22,8 @@
 #ifdef OLD
 #undef M_BY_RISK
 #undef M_MAY_RECOVER
-#undef M_MUST_WARN
-#undef M_EXPIRES
 #define M_BY_RISK(e) M_BY_ORDERS(e)
-#define M_MAY_RECOVER(e) \
-	(e.has_consent || (e.losses == 0 && (!e.has_moved || e.destination == M_CONFIRMED)))
-#define M_MUST_WARN(e) M_IS_UNCHECKED(e)
-#define M_EXPIRES(e) M_LAPSES(e)
+#define M_MAY_RECOVER(e) (e.has_consent || e.losses == 0)
 #define IS_NEW false
 #else
 #define IS_NEW true
@@ -59,14 +54,17 @@ typedef Copy {
 	byte stage = M_OPEN;
 	byte lot;              /* 0: none */
 	byte mark;             /* the last one that the destination accepted */
-	bool has_gap, is_unconfirmed, is_stated
+	bool has_gap;          /* an open one */
+	bool has_witness;      /* every open gap names the present run of uploads */
+	bool is_failing;       /* the last upload failed */
+	bool is_stated
 }
 typedef Side { byte stage, ballots, at_risk }
 typedef Evidence {
 	Side own, other;
 	byte destination, rival, answer, losses;
 	short precedence, later_order;
-	bool has_long_gap, is_same_end, prefers_other, has_moved, has_consent
+	bool has_gap, has_waited, is_same_end, prefers_other, has_moved, has_consent
 }
 
 #define DISK     0
@@ -76,7 +74,7 @@ typedef Evidence {
 Copy at[4];
 mtype kind, power;
 bool has_snapshot, has_moved, is_closed, is_clock_ahead, has_reached, has_order;
-bool is_asked, is_told;
+bool is_asked, is_told, is_allowed, has_waited;
 bool is_snapshot_old;        /* there has been a gap since, so no rollback to it is short */
 byte answer, accidents;
 bool is_forked;              /* the destination has a mark that this disk does not know */
@@ -91,6 +89,7 @@ bool takes_other;
 #define THERE at[BACKUP]
 #define SIZE(set) (((set) & 1) + ((set) >> 1))
 #define IS_WITNESS (kind == HOST || kind == SECOND_DISK && !IS_NEW)
+#define MISSED_BY_HOST (kind == HOST && !at[SAVED].is_failing -> 3 - THERE.ballots : 0)
 
 inline copy(to, from)
 {
@@ -99,7 +98,8 @@ inline copy(to, from)
 	at[to].lot = at[from].lot;
 	at[to].mark = at[from].mark;
 	at[to].has_gap = at[from].has_gap;
-	at[to].is_unconfirmed = at[from].is_unconfirmed;
+	at[to].has_witness = at[from].has_witness;
+	at[to].is_failing = at[from].is_failing;
 	at[to].is_stated = at[from].is_stated
 }
 
@@ -107,7 +107,8 @@ inline end_evidence()
 {
 	e.own.stage = 0; e.other.stage = 0; e.own.ballots = 0; e.other.ballots = 0;
 	e.own.at_risk = 0; e.other.at_risk = 0; e.destination = 0; e.answer = 0; e.losses = 0;
-	e.later_order = 0; e.has_long_gap = false; e.has_moved = false; e.has_consent = false;
+	e.later_order = 0; e.has_gap = false; e.has_waited = false; e.has_moved = false;
+	e.has_consent = false;
 	takes_other = false
 }
 
@@ -115,6 +116,8 @@ inline withdraw_question()
 {
 	is_asked = false;
 	is_told = false;
+	is_allowed = false;
+	has_waited = false;
 	answer = M_NO_ANSWER
 }
 
@@ -123,7 +126,8 @@ inline boot(after_gap)
 	power = RUNNING;
 	has_reached = false;
 	is_snapshot_old = has_snapshot && (is_snapshot_old || after_gap);
-	OWN.is_unconfirmed = OWN.is_unconfirmed || after_gap && answer == M_REFUSED;
+	OWN.has_witness = (!after_gap -> OWN.has_witness :
+	                   IS_WITNESS && !OWN.is_failing && (!OWN.has_gap || OWN.has_witness));
 	OWN.has_gap = OWN.has_gap || after_gap && OWN.stage <= M_HELD;
 	withdraw_question()
 }
@@ -142,6 +146,9 @@ inline go_back(is_excused)
 inline upload()
 {
 	OWN.mark = (OWN.mark == at[SAVED].mark -> at[SAVED].mark + 1 : OWN.mark);
+	OWN.is_failing = false;
+	OWN.has_gap = OWN.has_gap && (!OWN.has_witness || answer == M_REFUSED);
+	OWN.has_witness = OWN.has_witness && OWN.has_gap;
 	copy(BACKUP, DISK)
 }
 
@@ -150,7 +157,7 @@ inline state_loss()
 {
 	OWN.is_stated = OWN.is_stated || OWN.stage <= M_HELD;
 	OWN.has_gap = false;
-	OWN.is_unconfirmed = false;
+	OWN.has_witness = false;
 	has_hidden_loss = false;
 	power = RUNNING;
 	withdraw_question()
@@ -161,15 +168,15 @@ inline check(reaches_backups, reaches_mail)
 	has_reached = has_reached || reaches_backups;
 	if
 	:: kind != ABSENT && reaches_backups && !is_forked -> upload()
-	:: else
+	:: else -> OWN.is_failing = kind == HOST
 	fi;
 	e.destination =
-		(kind == ABSENT -> M_NO_WITNESS :
+		(kind == ABSENT -> M_NOTHING_NEWER :
 		(reaches_backups && is_forked -> M_NEWER :
-		(!has_reached -> M_SILENT :
-		(OWN.is_unconfirmed -> M_UNCONFIRMED : (IS_WITNESS -> M_CONFIRMED : M_NO_WITNESS)))));
+		(has_reached -> M_NOTHING_NEWER : M_SILENT)));
 	e.answer = answer;
-	e.has_long_gap = OWN.has_gap;
+	e.has_gap = OWN.has_gap && !is_allowed;
+	e.has_waited = has_waited;
 	if
 	:: M_MUST_STOP(e) -> power = STOPPED
 	:: else ->
@@ -179,12 +186,9 @@ inline check(reaches_backups, reaches_mail)
 			is_told = is_told || reaches_mail && (IS_NEW || !is_asked);
 			is_asked = true;
 			CHECK(MAIL, is_told || !reaches_mail)
-		:: OWN.stage == M_OPEN && M_MAY_COUNT(e) && e.destination != M_SILENT ->
-			OWN.has_gap = false;
-			withdraw_question()
 		:: OWN.stage == M_HELD && M_MAY_COUNT(e) ->
 			printf("machine 0 counts\n");
-			OWN.is_stated = OWN.is_stated || M_MUST_WARN(e) || OWN.is_unconfirmed;
+			OWN.is_stated = OWN.is_stated || OWN.has_gap;
 			OWN.stage = M_COUNTED;
 			CHECK(PROMISE, OWN.is_stated || (receipts & ~OWN.ballots & ~excused) == 0);
 			/* What follows depends on none of this. */
@@ -230,13 +234,12 @@ inline merge(consents)
 
 inline call_off(consents)
 {
-	e.destination = (kind == HOST -> M_CONFIRMED : M_NO_WITNESS);
 	e.has_moved = true;
 	e.has_consent = consents;
 	if
 	:: M_MAY_RECOVER(e) ->
 		printf("machine 0 calls off the move\n");
-		boot(false)
+		boot(IS_NEW)
 	:: else
 	fi;
 	end_evidence()
@@ -249,7 +252,7 @@ inline roll_back(is_long, has_both_disks)
 	:: has_both_disks -> copy(BACKUP, SAVED_TO)
 	:: else
 	fi;
-	go_back((!is_long -> 3 : (kind == HOST -> 3 - THERE.ballots : 0)));
+	go_back((!is_long -> 3 : MISSED_BY_HOST));
 	boot(is_long)
 }
 
@@ -287,8 +290,7 @@ end:	do
 		printf("machine 0 ends voting\n");
 		CHECK(CLOCK, is_closed);
 		OWN.stage = M_HELD }
-	:: d_step { IS_UP && is_asked && answer == M_NO_ANSWER -> answer = M_OVERDUE }
-	:: d_step { IS_UP && answer == M_OVERDUE && OWN.stage == M_HELD -> answer = M_EXPIRED }
+	:: d_step { IS_UP && is_asked && OWN.stage == M_HELD -> has_waited = true }
 
 	/* The supervisor. */
 	:: d_step { IS_UP -> check(true, true) }
@@ -297,7 +299,12 @@ end:	do
 	:: d_step { IS_UP -> check(false, false) }
 
 	/* The operator. */
-	:: d_step { IS_UP && is_told -> answer = (has_hidden_loss -> M_REFUSED : M_APPROVED) }
+	:: d_step { IS_UP && is_told && has_hidden_loss -> answer = M_REFUSED }
+	:: d_step { IS_UP && is_told -> answer = M_NO_ANSWER; is_allowed = true }
+	:: d_step { IS_UP && is_told && !has_hidden_loss ->
+		OWN.has_gap = false;
+		OWN.has_witness = false;
+		withdraw_question() }
 	:: d_step { power != STOPPED && has_hidden_loss && OWN.stage <= M_HELD ->
 		printf("machine 0 is declared to be rolled back\n");
 		state_loss() }
@@ -305,7 +312,7 @@ end:	do
 	:: d_step { power == STOPPED -> merge(true) }
 	:: d_step { power == MOVED_AWAY && is_forked -> power = STOPPED }
 	:: d_step { power == MOVED_AWAY && !is_forked -> call_off(false) }
-	:: d_step { power == MOVED_AWAY && !is_forked && OWN.ballots == receipts -> call_off(true) }
+	:: d_step { power == MOVED_AWAY && !is_forked -> call_off(true) }
 	:: d_step { IS_UP && MAY_FAIL && !has_snapshot && !has_moved && !is_forked && MOVES != 1 ->
 		has_snapshot = true;
 		is_snapshot_old = false;
@@ -318,7 +325,7 @@ end:	do
 		has_snapshot = false;
 		has_moved = true;
 		OWN.has_gap = OWN.has_gap && IS_NEW;
-		OWN.is_unconfirmed = OWN.is_unconfirmed && IS_NEW;
+		OWN.has_witness = false;   /* the new machine begins another run */
 		copy(SAVED, DISK);
 		copy(BACKUP, DISK);
 		copy(SAVED_TO, DISK);
@@ -341,7 +348,7 @@ end:	do
 		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
 		:: else
 		fi;
-		go_back((kind == HOST -> 3 - THERE.ballots : 0));
+		go_back(MISSED_BY_HOST);
 		boot(IS_NEW) }
 	:: d_step { MAY_FAIL && has_moved ->
 		printf("machine 0 is the old one again\n");
@@ -349,7 +356,7 @@ end:	do
 		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
 		:: else
 		fi;
-		go_back(0);
+		go_back(MISSED_BY_HOST);
 		power = MOVED_AWAY }
 	od
 }

@@ -19,7 +19,7 @@ from testlib import expect, read_text, wait_for
 from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
 from testlib.servers.last_steps import skip_to_count, verify_result
-from testlib.servers.mock_ssh import MockSsh
+from testlib.servers.mock_ssh import PLACE, MockSsh
 from testlib.servers.nominating import Nominator, decide, on_ballot
 from testlib.servers.operated_server import restore
 from testlib.servers.partner_harness import OperatedServer, Partners
@@ -34,7 +34,8 @@ from testlib.servers.stale_cases import (address_leads_to, alerts, boot_after_th
 
 EARLY, LATE = {1: ADA, 2: ADA, 3: ADA, 4: BEN, 5: BEN}, {6: BEN, 7: BEN, 8: BEN}
 ALL = {**EARLY, **LATE}
-LOST, UNCHECKED, RESTORED = "may have been lost", "without a check", "Was this machine restored"
+LOST, UNCHECKED = "may have been lost", "without a check"
+RESTORED = "Did any machine take ballots"
 MISSING = "Ballots may be missing"
 
 
@@ -52,8 +53,7 @@ def result_text(s, e):
     return " ".join(html.unescape(re.sub(r"<[^>]+>", " ", page)).split())
 
 
-def expect_result(s, e, ballots, warnings=(), approves=False):
-    """The count has these ballots, and the result has exactly these warnings."""
+def wait_for_result(s, e, approves):
     def is_final():
         for question in s.questions() if approves else ():
             s.operate("approve", question, "--yes")
@@ -61,6 +61,11 @@ def expect_result(s, e, ballots, warnings=(), approves=False):
 
     skip_to_count(e)
     s.wait_for("the result", is_final)
+
+
+def expect_result(s, e, ballots, warnings=(), approves=False):
+    """The count has these ballots, and the result has exactly these warnings."""
+    wait_for_result(s, e, approves)
     verify_result(e, list(ballots.values()))
     text = result_text(s, e)
     expect([w for w in (LOST, UNCHECKED) if w in text], list(warnings), "the result's warnings")
@@ -83,6 +88,15 @@ def gap_question(s):
     """Returns the id of the question, and the time that its mail gives for --rolled-back."""
     mail = " ".join(wait_mail(s, "operator@", RESTORED).split())
     return re.search(r"approve (\w{12})", mail)[1], re.search(r"--rolled-back (\S+)", mail)[1]
+
+
+def say_none_did(s, question):
+    has(s.operate("approve", question, "--ballots-taken=no"), "no longer puts the result in doubt")
+
+
+def wait_for_monitor(s):
+    s.wait_for("the monitor",
+               lambda: int(read_text(s.path("home", "hosted", "monitored"))) >= s.now() // 60)
 
 
 def wait_for_end(s, e):
@@ -110,12 +124,12 @@ def server_with_second_disk():
             yield s
 
 
-def server_with_backup_host(make=OperatedServer):
+def server_with_backup_host(make=OperatedServer, place=PLACE):
     s = make()
     os.mkdir(s.path("offsite"))
     s.ssh = MockSsh(s, s.path("offsite"))
     s.env["PATH"] = s.ssh.path
-    s.configure({"backup": {"target": "localhost:."}})
+    s.configure({"backup": {"target": place}})
     s.set_up()
     return s
 
@@ -202,11 +216,8 @@ def an_ended_old_machine_does_not_end_its_replacement():
             wait_stale(old)
             recover(old, codes=[73])
             has(recover(s, f"{old.home}/backup"), "keeps this disk's state")
-        s.operate("approve", *s.wait_for("the question on the outage", s.questions), "--yes")
-        s.pass_minutes(1)
+        say_none_did(s, *s.wait_for("the question on the outage", s.questions))
         vote(s, e, {9: BEN})
-        s.wait_for("the answer's effect",
-                   lambda: not os.path.exists(f"{e.folder}/private/doubt-gap"))
         expect_result(s, e, {**ALL, 9: BEN})
 
 
@@ -215,13 +226,14 @@ def a_held_end_is_counted_only_after_asking_about_the_replacement():
     with backed_up_server() as s:
         e = opened(s)
         s.halt()
+        s.pass_minutes(20)
         with unreachable_backups(s):
             s.start()
             vote(s, e, LATE)
             has(s.operate("recover", "--rolled-back", minute(s.now() - 60), codes=[77]),
                 "could not be checked")
             skip_to_count(e)
-            s.wait_for("the held count", lambda: s.pass_minutes(0.2) or s.questions())
+            wait_for_end(s, e)
             disk = s.snapshot()
             s.lose()
         restore(s, s.path("offsite"))
@@ -270,7 +282,7 @@ def dropping_a_ballot_needs_consent_and_can_be_undone():
 
 
 def a_declared_rollback_does_not_make_an_uncounted_end_final():
-    """The backups return only after the server's own wait, but the trustees still ask."""
+    """The server no longer waits for its backups, but the trustees still ask."""
     with backed_up_server() as s:
         e = opened(s)
         disk, since = s.snapshot(), minute(s.now())
@@ -282,8 +294,6 @@ def a_declared_rollback_does_not_make_an_uncounted_end_final():
             s.roll_back(disk)
             wait_for_end(s, e)
             s.operate("recover", "--rolled-back", since, "--yes")
-            wait_mail(s, "operator@", "has not reached its backups")
-            s.pass_minutes(61)
             wait_for_trustees_question(s)
         s.pass_minutes(1)
         wait_stale(s)
@@ -298,7 +308,7 @@ def drop_ballots_after_the_close(s, e):
     e.get()
     e.order("note", name="Kim Roe", text="The post was late.")
     s.wait_for("the note", lambda: not os.path.exists(f"{e.folder}/private/notes-due"))
-    s.pass_minutes(2)
+    s.pass_minutes(20)
     with second_history(s, disk):
         wait_open(s, e)
         e.get()
@@ -320,7 +330,7 @@ def ballots_of_the_backup_can_be_brought_back_until_the_count():
         wait_for_trustees_question(s)
         has(replace(s, e, "--undo"), "is restored")
         wait_for_trustees_question(s)
-        expect_result(s, e, ALL, [LOST], approves=True)
+        expect_result(s, e, ALL, [LOST, UNCHECKED], approves=True)   # the old disk's gap stays open
         replace(s, e, "--undo", codes=range(1, 99))
         verify_result(e, list(ALL.values()))
 
@@ -330,6 +340,7 @@ def an_end_that_was_given_up_can_be_brought_back_until_the_count():
         e = opened(s)
         disk = s.snapshot()
         vote(s, e, LATE)
+        s.pass_minutes(20)
         with second_history(s, disk):
             vote(s, e, {9: ADA})
             skip_to_count(e)
@@ -449,8 +460,8 @@ def declare_a_rollback(s, has_backups):
     if has_backups:
         copy_folder(s.path("earlier"), s.path("offsite"))
     s.roll_back(disk)
-    _, since = gap_question(s)
-    has(s.attempt("status")[1], RESTORED)
+    question, since = gap_question(s)
+    has(s.attempt("status")[1], f"server approve {question}")
     expect(copy_state(s), "unchecked", "the server")
     has(s.operate("recover", codes=[0 if has_backups else 78]), "cannot confirm")
     has(s.operate("recover", "--overrule", "--yes", codes=range(1, 99)), "--rolled-back")
@@ -489,8 +500,8 @@ def an_unchecked_copy_counts_only_after_the_answer_and_a_late_declaration_is_sta
         s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
                    "operator" in [problem["code"] for problem in e.get()["problems"]])
         expect((e.get()["phase"], s.questions()), ("counting", [question]), "hours later")
-        s.operate("approve", question, "--yes")
-        expect_result(s, e, EARLY, [UNCHECKED])
+        say_none_did(s, question)   # which is false
+        expect_result(s, e, EARLY)
         s.wait_for("the end", lambda: "finished" in s.attempt("status")[1])
         s.operate("recover", "--rolled-back", since, "--yes")
         s.wait_for("the loss", lambda: LOST in result_page(s, e))
@@ -511,7 +522,7 @@ def a_snapshot_from_before_the_opening_is_asked_about_and_a_refusal_stays_visibl
         question, since = gap_question(s)
         s.operate("approve", question, "--no")
         expect(s.questions(), [question], "the open questions")
-        has(s.attempt("status")[1], RESTORED)
+        has(s.attempt("status")[1], f"server approve {question}")
         s.operate("recover", "--rolled-back", since, "--yes")
         wait_mail(s, "member6@", "vote again")
         s.wait_for("the loss", lambda: LOST in s.fetch(e.origin + "/status/").body.decode())
@@ -527,9 +538,11 @@ def an_outage_between_the_test_ballot_and_the_start_does_not_hold_the_count():
         s.pass_minutes(180)
         s.start()
         e.organiser.token = s.login().token
-        e.get()
-        e.order("start")
+        has(str(e.get()["problems"]), "started-before")
+        origin = e.get()["origin"]
+        e.order("start", started_before=False)
         e.origin = e.get()["origin"]
+        expect(e.origin, origin, "the address")
         vote(s, e, ALL)
         expect_result(s, e, ALL)
         expect(s.operator_mail(RESTORED), [], "questions")
@@ -548,12 +561,13 @@ def a_second_outage_does_not_overrule_a_refusal():
 
 
 def an_empty_destination_is_no_evidence():
-    with backed_up_server() as s:
+    with server_with_backup_host() as s:
         e = opened(s)
         disk = s.snapshot()
         vote(s, e, LATE)
         s.operate("backup")
         s.crash()
+        s.pass_minutes(20)
         os.rename(s.path("offsite"), s.path("detached"))
         os.mkdir(s.path("offsite"))
         s.give(s.path("offsite"))
@@ -561,7 +575,7 @@ def an_empty_destination_is_no_evidence():
         wait_open(s, e)
         s.operate("backup")   # its own new mark proves nothing
         expect(copy_state(s), "unchecked", "the server")
-        expect_result(s, e, EARLY, [LOST, UNCHECKED])
+        expect_result(s, e, EARLY, [LOST, UNCHECKED], approves=True)
 
 
 def a_full_destination_is_no_evidence():
@@ -572,16 +586,15 @@ def a_full_destination_is_no_evidence():
         with full_backups(s):
             s.start()
             vote(s, e, LATE)
-            s.pass_minutes(8)
+            s.pass_minutes(20)
             s.roll_back(disk)
             wait_open(s, e)
             s.operate("backup", codes=[74])
             expect(copy_state(s), "unchecked", "the server")
-            expect_result(s, e, EARLY, [LOST, UNCHECKED])
+            expect_result(s, e, EARLY, [LOST, UNCHECKED], approves=True)
 
 
-def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
-    """A snapshot that is resumed with its memory finds this, too."""
+def a_destination_that_loses_its_mark_is_reported_but_puts_no_result_in_doubt():
     with server_with_second_disk() as s:
         e = opened(s)
         has(s.attempt("status")[1], "OK The last complete backup")
@@ -590,7 +603,7 @@ def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
         for fact in "earlier backups were missing", "WAIT The last complete backup":
             has(s.attempt("status")[1], fact)
         expect(copy_state(s), "unchecked", "the server")
-        expect_result(s, e, EARLY, [LOST, UNCHECKED])
+        expect_result(s, e, EARLY)
 
 
 def a_rollback_is_not_declared_without_a_warning_of_the_missing_disk():
@@ -638,7 +651,7 @@ def a_former_destination_says_where_the_newer_backup_is():
 
 
 def a_healthy_server_waits_for_nobody():
-    """After a short reboot nobody is asked, and after a long one the question lapses."""
+    """A short reboot leaves no gap, and the backup host confirms a long one."""
     with server_with_backup_host() as s:
         e = opened(s)
         for minutes in 8, 45:
@@ -649,9 +662,9 @@ def a_healthy_server_waits_for_nobody():
             wait_open(s, e)
             s.operate("backup")
             has(s.operate("recover"), "This is the newest copy")
-        gap_question(s)
         vote(s, e, LATE)
         expect_result(s, e, ALL)
+        expect(s.operator_mail("server approve"), [], "the questions")
 
 
 def a_short_reboot_needs_no_separate_backups():
@@ -684,8 +697,7 @@ def a_restore_asks_about_the_old_machine_and_each_gap_is_in_the_details():
         s.crash()
         s.pass_minutes(2)
         vote(s.start(), e, {6: BEN})
-        s.wait_for("the monitor",
-                   lambda: int(read_text(s.path("home", "hosted", "monitored"))) >= s.now() // 60)
+        wait_for_monitor(s)
         s.pass_minutes(20)
         vote(s, e, {7: BEN, 8: BEN})
         s.operate("backup")
@@ -733,7 +745,7 @@ def calling_off_a_move_asks_whether_the_new_machine_ran():
         old = s.snapshot()
         copy_folder(s.path("offsite"), s.path("old-disk"))
         s.lose()
-        restore_at_terminal(s, 1, question="last backup of a move.*has run before")
+        restore_at_terminal(s, 1, question="last backup of a move.*do not know")
         s.start()
         vote(s, e, LATE)
         s.operate("backup")
@@ -743,7 +755,8 @@ def calling_off_a_move_asks_whether_the_new_machine_ran():
         s.roll_back(old)
         has(s.operate("recover", codes=[77]), "recover FOLDER")
         with Terminal(s.command("recover"), env={**s.env, "LC_ALL": "C"}) as terminal:
-            terminal.answer("never started.*change nothing", 2)
+            terminal.answer(RESTORED + ".*do not know", 2)
+            terminal.answer("change nothing", 2)
             expect((terminal.wait(), copy_state(s)), (77, "moved"), "the answer no")
         recover(s, s.path("new-disk"))
         expect_result(s, e, ALL, [LOST])

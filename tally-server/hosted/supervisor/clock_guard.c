@@ -16,15 +16,16 @@
 
 #define TRUSTED FOLDERS_HOSTED "/trusted-time"   /* in minutes since 1970 */
 #define DOUBTED FOLDERS_HOSTED "/doubted-boot"   /* the boot time, by a clock that is distrusted */
+#define SERVED FOLDERS_HOSTED "/clock-synchronised" /* exists if it was, at the trusted time */
 
 enum { TOLERANCE_S = 600, SYNCHRONISED_WAIT_MS = 600000, DAY_S = 86400, WAIT_MS = 1000 * DAY_S };
-enum { SAME_BOOT_S = 2 };
+enum { SAME_BOOT_S = 2, SERVICE_WAIT_MS = 900000 };
 
 static int64_t accepted_boot_s;
 static uint64_t accepted_ms;   /* when the clock last agreed with it; 0: never checked */
 static bool is_resuming;       /* accepted_boot_s assumes that the server was never down */
 static int64_t harmless_s;     /* while resuming: a jump ahead up to this closes no election */
-static uint64_t jump_min;
+static bool awaits_service;    /* while resuming: a time service had set the clock before */
 
 bool clock_guard_is_synchronised(void)
 {
@@ -63,6 +64,7 @@ void clock_guard_resume(const struct dir *home)
 	is_resuming = saved_s != 0 && llabs(boot_s - (int64_t)dir_number(home, DOUBTED)) > SAME_BOOT_S;
 	if (!is_resuming)
 		return;
+	awaits_service = dir_has(home, SERVED);
 	accepted_ms = clock_mono_ms();
 	accepted_boot_s = saved_s - (int64_t)(accepted_ms / 1000);
 	harmless_s = time_to_deadline_s(home, (int64_t)clock_unix_s() - (boot_s - accepted_boot_s));
@@ -75,6 +77,10 @@ void clock_guard_save(const struct dir *home)
 
 	if (!is_ahead)
 		(void)dir_remove(home, DOUBTED);
+	if (!is_ahead && clock_guard_is_synchronised())
+		(void)!dir_put(home, NULL, SERVED, "%s", "");
+	else if (!is_ahead)
+		(void)dir_remove(home, SERVED);
 	if ((is_ahead ? dir_put(home, NULL, DOUBTED, "%lld", (long long)clock_boot_time_s()) :
 	                dir_put(home, NULL, TRUSTED, "%lld", trusted_s / 60)) != ST_OK)
 		(void)dir_remove(home, TRUSTED);
@@ -87,14 +93,13 @@ uint64_t clock_guard_check(void)
 	const int64_t boot_s = clock_boot_time_s(), jump_s = boot_s - accepted_boot_s;
 	const uint64_t now_ms = clock_mono_ms();
 	const bool is_synchronised = clock_guard_is_synchronised();
-	const bool is_downtime = is_resuming &&
-	                         (is_synchronised || (jump_s > 0 && jump_s < harmless_s));
+	const bool is_patient = awaits_service && now_ms < accepted_ms + SERVICE_WAIT_MS;
+	const bool is_downtime = is_resuming && (is_synchronised ||
+	                                         (jump_s > 0 && jump_s < harmless_s && !is_patient));
 
 	if (accepted_ms != 0 && llabs(jump_s) > TOLERANCE_S && !is_downtime &&
 	    now_ms < accepted_ms + (is_synchronised ? SYNCHRONISED_WAIT_MS : WAIT_MS))
 		return jump_s > 0 ? (uint64_t)(jump_s + 30) / 60 : 0;
-	if (accepted_ms != 0 && !is_resuming && jump_s > TOLERANCE_S)
-		jump_min = ((uint64_t)accepted_boot_s + accepted_ms / 1000) / 60;
 	is_resuming = false;
 	accepted_boot_s = boot_s;
 	accepted_ms = now_ms;
@@ -106,11 +111,6 @@ uint64_t clock_guard_surely_passed_s(void)
 {
 	return clock_unix_s() -
 	       (clock_mono_ms() < WAIT_MS && !clock_guard_is_synchronised() ? DAY_S : 0);
-}
-
-uint64_t clock_guard_last_jump_min(void)
-{
-	return jump_min;
 }
 
 bool clock_guard_export(void)

@@ -11,7 +11,9 @@
 
 bool clock_guard_is_synchronised(void);   /* as the kernel reports it */
 /* At the start: distrusts an unsynchronised clock that has passed an election's deadline since the
- * saved time, or is over a day ahead of it. Without this call, the time at the start is trusted. */
+ * saved time, or is over a day ahead of it. If the clock used to be synchronised, a smaller jump is
+ * distrusted too, for 15 minutes at most: a block with a later time would stop voting until then.
+ * Without this call, the time at the start is trusted. */
 void clock_guard_resume(const struct dir *home);
 /* Saves the time if it is trusted. Otherwise it lets the operator confirm the clock with a restart
  * of the service. */
@@ -21,8 +23,6 @@ void clock_guard_save(const struct dir *home);
 uint64_t clock_guard_check(void);
 /* The time by which backups expire. It lags for a day after a boot with an unsynchronised clock. */
 uint64_t clock_guard_surely_passed_s(void);
-/* The last trusted minute before the latest jump ahead that was accepted while running, or 0. */
-uint64_t clock_guard_last_jump_min(void);
 /* Before an exec: makes the program and its children exit if the clock jumps ahead. Returns false
  * if memory ran out. */
 bool clock_guard_export(void);

@@ -66,6 +66,12 @@ static int run_fetch(void)
 #define HOME_OPTION { "home", 'H', CLI_TEXT, &commands_options.home, "FOLDER", \
                       "the server's folder (default: " SETTINGS_HOME ")", 0, 0, false }
 
+#define BALLOTS_OPTION \
+	{ \
+		"ballots-taken", 0, CLI_TEXT, &commands_options.ballots_taken, "ANSWER", \
+			"did any machine take ballots in the time without records: yes or no", 0, 0, false \
+	}
+
 static const struct cli_option SERVE[] = {
 	{ "no-web", 0, CLI_FLAG, &has_no_web, NULL,
 	  "leave the web processes to `kalpis-server web`, run by another user", 0, 0, false },
@@ -102,6 +108,7 @@ static const struct cli_option TOKEN[] = {
 static const struct cli_option APPROVE[] = {
 	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "approve without asking", 0, 0, false },
 	{ "no", 0, CLI_FLAG, &commands_options.no, NULL, "refuse without asking", 0, 0, false },
+	BALLOTS_OPTION,
 	HOME_OPTION,
 	{ 0 }
 };
@@ -144,6 +151,7 @@ static const struct cli_option RESTORE[] = {
 	  "only list the times to which each election can be restored", 0, 0, false },
 	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL,
 	  "replace an election or a database that still exists", 0, 0, false },
+	BALLOTS_OPTION,
 	{ "port", 'p', CLI_NUMBER, &commands_options.port, "N",
 	  "the backup server's SSH port (default: 22)", 1, 65535, false },
 	HOME_OPTION,
@@ -159,6 +167,7 @@ static const struct cli_option RECOVER[] = {
 	  "continue with this disk alone, and give up the other state", 0, 0, false },
 	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "agree to any loss without being asked", 0,
 	  0, false },
+	BALLOTS_OPTION,
 	{ "rolled-back", 0, CLI_TEXT, &commands_options.rolled_back, "TIME",
 	  "this machine was restored from a snapshot of that time, like 2027-03-01T18:00Z", 0, 0,
 	  false },
@@ -197,7 +206,7 @@ static const struct cli_command COMMANDS[] = {
 	  "The exit code is 1 if something needs you.", STATUS, NULL, commands_status },
 	{ "token", "issue, list or revoke tokens for organisers' scripts",
 	  "Without ADDRESS, it lists the valid tokens.", TOKEN, AN_ADDRESS, commands_token },
-	{ "approve", "answer a question that an election's automatic trustee has asked",
+	{ "approve", "answer a question that an election is waiting for",
 	  "Without ID, it shows the open questions.", APPROVE, AN_ID, commands_approve },
 	{ "partner", "list the servers with which this one shares elections' keys",
 	  "ACTION is one of these:\n"
@@ -206,12 +215,12 @@ static const struct cli_command COMMANDS[] = {
 	  "  list            show the servers, and the elections shared with each\n"
 	  "  remove HOST...  take servers off the list\n"
 	  "  withdraw NAME   leave another server's election before voting opens\n"
-	  "The exit code is 1 if a test failed, and 3 if one could not be run yet.", STATUS, AN_ACTION,
-	  commands_partner },
+	  "The exit code is 1 if a test failed, and 3 if one could not be run yet.",
+	  STATUS, AN_ACTION, commands_partner },
 	{ "provider", "add, change or remove a login with which members can sign in",
 	  "Without NAME, it lists the providers. The client secret is asked for, or is the first line "
-	  "of standard input. A LIST is separated by spaces.", COMMAND_PROVIDER_OPTIONS,
-	  COMMAND_PROVIDER_OPERANDS, commands_provider },
+	  "of standard input. A LIST is separated by spaces.",
+	  COMMAND_PROVIDER_OPTIONS, COMMAND_PROVIDER_OPERANDS, commands_provider },
 	{ "block", "keep an organiser from logging in and from using tokens",
 	  "Without ADDRESS, it lists the blocked addresses.", BLOCK, AN_ADDRESS, commands_block },
 	{ "election", "stop, resume, unpublish or erase an election",
@@ -220,22 +229,26 @@ static const struct cli_command COMMANDS[] = {
 	  "  unpublish  remove the public pages of a finished election\n"
 	  "  resume     undo either of these\n"
 	  "  erase      delete it for good, also from the backups\n"
-	  "Its address then shows a notice, and its organisers are mailed.", ELECTION, AN_ELECTION,
-	  commands_election },
+	  "Its address then shows a notice, and its organisers are mailed.",
+	  ELECTION, AN_ELECTION, commands_election },
 	{ "backup", "check and update the backup now", NULL, BACKUP, NULL, commands_backup },
 	{ "restore", "restore a lost server, election or database",
 	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "
-	  "is asked for, or is the first line of standard input.", RESTORE, A_PLACE, commands_restore },
+	  "is asked for, or is the first line of standard input.",
+	  RESTORE, A_PLACE, commands_restore },
 	{ "recover", "continue on a server that was rolled back or replaced",
 	  "It merges this disk with the backup, or with another copy's backup at PLACE. It shows both "
 	  "states first, and asks before any loss. The recovery key is asked for, or is the first line "
-	  "of standard input.", RECOVER, A_PLACE, commands_recover },
+	  "of standard input.",
+	  RECOVER, A_PLACE, commands_recover },
 	{ "move", "stop this server for good, and make its last backup",
 	  "Then run `kalpis server restore` on the new machine.", STATUS, NULL, commands_move },
 	{ "bounce", "take a bounced mail on standard input, from a local mail server", NULL, STATUS,
 	  NULL, commands_bounce },
-	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "
-	  "started again.", SERVE, NULL, run_serve },
+	{ "serve", "run the server",
+	  "SIGTERM stops it and all elections; they continue when it is "
+	  "started again.",
+	  SERVE, NULL, run_serve },
 	{ "web", "run only the console and the gateways", NULL, SERVE + 1, NULL, run_web },
 	{ "fetch", "make requests to partners; the server does this by itself", NULL, STATUS, A_NUMBER,
 	  run_fetch },

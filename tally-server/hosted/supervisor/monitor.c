@@ -15,6 +15,7 @@
 #include "tally-server/hosted/supervisor/bounces/mailbox.h"
 #include "tally-server/hosted/supervisor/clients/confined_smtp.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/names.h"
 #include "tally-server/hosted/supervisor/operator/parts.h"
@@ -560,6 +561,7 @@ pid_t monitor_start(const struct dir *home)
 	for (uint64_t next_ms = 0;;) {
 		const uint64_t ahead = clock_guard_check(), now = clock_unix_min() - ahead;
 
+		presence_keeper_tick(home);
 		if ((now != m.now || clock_mono_ms() >= next_ms) && ahead == clock_guard_check()) {
 			m.now = now;
 			pass(&m, home, ahead != 0);

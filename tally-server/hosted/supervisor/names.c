@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { SUFFIXES_MAX = 10000 };
+enum { SUFFIXES_MAX = 10000, ENDING_DIGITS = 6 };
 
 static const char LETTERS[] = "abcdefghijklmnopqrstuvwxyz0123456789";
 
@@ -220,6 +220,25 @@ bool names_list_take(struct store *store, struct record *r, const struct setting
 
 	for (size_t i = 0; get_listed(name, s->names, i); i++)
 		if (claim(store, r, name))
+			return true;
+	return false;
+}
+
+bool names_take_fresh(struct store *store, struct record *r, const struct settings *s)
+{
+	char name[SETTINGS_NAME_BYTES], stem[FOLD_BYTES], ending[ENDING_DIGITS + 1];
+	size_t count = 0;
+
+	if (!s->has_names) {
+		format_random_hex(ending, ENDING_DIGITS / 2);
+		make_stem(stem, r->name, s->name_max - sizeof(ending));
+		return bounded_printf(name, sizeof(name), "%s-%s", stem, ending) &&
+		       names_take(store, r, name);
+	}
+	while (get_listed(name, s->names, count))
+		count++;
+	while (count-- > 0)
+		if (get_listed(name, s->names, count) && claim(store, r, name))
 			return true;
 	return false;
 }

@@ -46,6 +46,9 @@ bool names_list_get(char out[static SETTINGS_NAME_BYTES], const struct settings 
 size_t names_list_free(struct store *store, const struct settings *s);
 /* Gives draft r the first free name of the list. False: there is none. */
 bool names_list_take(struct store *store, struct record *r, const struct settings *s);
+/* Gives draft r a name that an earlier, lost start will not have had: its own with a random ending,
+ * or the last free one of the list. False: there is none. */
+bool names_take_fresh(struct store *store, struct record *r, const struct settings *s);
 /* Gives draft r the name NAMES_SHARED. False: another draft's test ballot is served there. */
 bool names_take_shared(struct store *store, struct record *r);
 /* Fails if the server in s->home cannot do with the list: it has partners, or a running election's

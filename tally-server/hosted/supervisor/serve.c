@@ -13,6 +13,7 @@
 #include "tally-server/hosted/supervisor/api/routes.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
 #include "tally-server/hosted/supervisor/copies/copy_check.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
@@ -228,8 +229,11 @@ static enum status update_services(struct supervisor *s, struct fault *fault)
 		log_begin(&line, LOG_LEVEL_ERROR, "copy-stopped");
 		log_end(&line);
 	}
-	if (s->state == COPY_CHECK_STOPPED)
+	if (s->state == COPY_CHECK_STOPPED) {
+		presence_keeper_pause();
 		return halt(s, fault);
+	}
+	presence_keeper_begin(s->services.home);
 	if (before == COPY_CHECK_STOPPED)
 		(void)dir_remove(s->services.home, STALE_IDLE);
 	return s->state == COPY_CHECK_STARTING || clock_guard_check() != 0 ? ST_OK :
@@ -351,6 +355,8 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	    (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
 		return fault_set(fault, ST_IO, "cannot listen on %s: %s", socket.text, fault_reason(st));
 	clock_guard_resume(home);
+	if (!stale_is_set(home))
+		presence_keeper_begin(home);
 	notify_open();
 	notify_ready();
 	loop(&s);

@@ -10,6 +10,7 @@
 #include "tally-server/hosted/election/backup/chains.h"
 #include "tally-server/hosted/election/backup/draft_restore.h"
 #include "tally-server/hosted/election/backup/election_files.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/backup/restore_log.h"
 #include "tally-server/hosted/election/conductor/count_guard.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
@@ -385,6 +386,24 @@ static void lose_time_and_ballots(void)
 
 static void leave_gap(void)
 {
+	static struct presence p;
+
+	p.count = 0;
+	(void)presence_append(&p, NOW - 20, (struct presence_absence){ .stage = PRESENCE_VOTING });
+	(void)presence_append(&p, NOW, (struct presence_absence){ .stage = PRESENCE_VOTING });
+	OK(presence_save(&p, work, &fault));
+}
+
+static void clear_gap(void)
+{
+	static struct gaps g;
+
+	gaps_read(&g, work);
+	OK(gaps_clear(work, &g.at[0], GAP_PERSON_SAID_NO, &fault));
+}
+
+static void leave_old_gap(void)
+{
 	PUT(DOUBTS_GAP, "%d %d", NOW - 20, NOW);
 }
 
@@ -522,6 +541,8 @@ static const struct scenario {
 	{ "the_tellers_work_is_kept", have_no_papers, handle_papers, see_tellers_link },
 	{ "losses_are_stated", NULL, lose_time_and_ballots, see_service },
 	{ "a_gap_is_stated", NULL, leave_gap, see_service },
+	{ "a_gap_stays_cleared", leave_gap, clear_gap, see_service },
+	{ "a_gap_of_an_earlier_release_is_stated", NULL, leave_old_gap, see_service },
 	{ "a_lack_of_evidence_is_stated", NULL, leave_unconfirmed, see_service },
 	{ "a_missing_ballot_is_stated", NULL, miss_ballot, see_service },
 	{ "a_merge_is_announced", NULL, merge_copies, see_service },
@@ -585,8 +606,10 @@ static void run_scenario(void **state)
 	s->after_backup();
 	layout_online(&draft, &restored);
 	if (facts_is(work, FACT_STARTED))
-		OK(files_carry(&restored, &later, CARRIED | CARRIED_ANSWER | CARRIED_VOTING |
-		               CARRIED_PAPERS | CARRIED_LOSSES | CARRIED_PARTNER, &fault));
+		OK(files_carry(&restored, &later,
+		               CARRIED | CARRIED_ANSWER | CARRIED_VOTING | CARRIED_PAPERS | CARRIED_LOSSES |
+		                   CARRIED_PARTNER | CARRIED_PRESENCE,
+		               &fault));
 	else
 		OK(draft_restore_finish(&draft, &o.dir, NOW, &fault));
 	wanted = transcript(s, "later");

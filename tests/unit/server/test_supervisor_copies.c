@@ -15,19 +15,15 @@ static void the_constants_are_the_same(void **state)
 		                            { M_UNSEEN, DECISION_UNSEEN },
 		                            { M_COUNTED, DECISION_COUNTED },
 		                            { M_OVER, DECISION_OVER },
-		                            { M_NO_WITNESS, DECISION_NO_WITNESS },
+		                            { M_NOTHING_NEWER, DECISION_NOTHING_NEWER },
 		                            { M_SILENT, DECISION_SILENT },
-		                            { M_UNCONFIRMED, DECISION_UNCONFIRMED },
-		                            { M_CONFIRMED, DECISION_CONFIRMED },
 		                            { M_NEWER, DECISION_NEWER },
 		                            { M_NO_RIVAL, DECISION_NO_RIVAL },
 		                            { M_BEHIND, DECISION_RIVAL_BEHIND },
 		                            { M_NOT_BEHIND, DECISION_RIVAL_NOT_BEHIND },
 		                            { M_NO_ANSWER, DECISION_NO_ANSWER },
-		                            { M_OVERDUE, DECISION_OVERDUE },
 		                            { M_APPROVED, DECISION_APPROVED },
-		                            { M_REFUSED, DECISION_REFUSED },
-		                            { M_EXPIRED, DECISION_EXPIRED } };
+		                            { M_REFUSED, DECISION_REFUSED } };
 
 	for (size_t i = 0; i < sizeof(PAIRS) / sizeof(PAIRS[0]); i++)
 		assert_int_equal(PAIRS[i][0], PAIRS[i][1]);
@@ -51,15 +47,16 @@ static bool make_case(struct decision_evidence *e, unsigned int n)
 	e->other.ballots = digit(&n, BALLOT_COUNTS);
 	e->destination = (enum decision_destination)digit(&n, DECISION_NEWER + 1);
 	e->rival = (enum decision_rival)digit(&n, DECISION_RIVAL_NOT_BEHIND + 1);
-	e->answer = (enum decision_answer)digit(&n, DECISION_EXPIRED + 1);
+	e->answer = (enum decision_answer)digit(&n, DECISION_REFUSED + 1);
 	e->precedence = (int)digit(&n, 3) - 1;
 	e->later_order = (int)digit(&n, 3) - 1;
 	e->own.at_risk = 1;
 	e->other.at_risk = digit(&n, 3);
-	e->has_long_gap = digit(&n, 2) != 0;
+	e->has_gap = digit(&n, 2) != 0;
+	e->has_waited = digit(&n, 2) != 0;
 	e->is_same_end = digit(&n, 2) != 0;
 	e->prefers_other = digit(&n, 2) != 0;
-	e->losses = e->has_long_gap;
+	e->losses = e->has_gap;
 	e->has_moved = e->is_same_end;
 	e->has_consent = e->prefers_other;
 	return n == 0;
@@ -76,13 +73,12 @@ static void every_decision_is_the_models(void **state)
 		const enum decision_stage left = d.takes_other ? e.own.stage : e.other.stage;
 
 		if (d.must_stop != M_MUST_STOP(e) || d.may_count != M_MAY_COUNT(e) ||
-		    d.is_unchecked != M_IS_UNCHECKED(e) || d.takes_other != M_TAKES_OTHER(e) ||
-		    d.must_warn != M_MUST_WARN(e) || d.may_choose != M_MAY_CHOOSE(e) ||
+		    d.takes_other != M_TAKES_OTHER(e) || d.may_choose != M_MAY_CHOOSE(e) ||
 		    d.forgets_end != M_FORGETS_END(e, left) ||
 		    d.blocks_count != M_BLOCKS_COUNT(e, kept, left) || d.may_recover != M_MAY_RECOVER(e))
 			fail_msg("the decisions differ in case %u", n);
 	}
-	assert_int_equal(n, 9331200);
+	assert_int_equal(n, 6718464);
 }
 
 int main(void)

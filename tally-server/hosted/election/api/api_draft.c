@@ -21,6 +21,7 @@
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/overview.h"
 #include "tally-server/hosted/election/api/questions/meaning.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
 #include "tally-server/hosted/election/online/mail/mail.h"
@@ -385,6 +386,28 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	return out;
 }
 
+/* The supervisor takes the answer from the order `start`. */
+static void ask_about_gap(struct api *a)
+{
+	char from[WORDS_MOMENT], to[WORDS_MOMENT];
+	struct fault question;
+	struct gaps g;
+	struct gap gap;
+
+	gaps_read(&g, &a->o->dir.work);
+	if (!(gap = gaps_extent(&g, PRESENCE_DRAFT)).is_open)
+		return;
+	online_time_in_words(from, a->o, gap.from);
+	online_time_in_words(to, a->o, gap.to);
+	(void)fault_set(&question, ST_OK,
+	                "the server lacks records from between %s and %s, so it "
+	                "cannot tell whether this election was started in that time",
+	                from, to);
+	fault_next(&question, "Unless you say that it was not, it gets a new web address, and the "
+	                      "invitation and the result say that any earlier votes are void.");
+	api_add_problem(a, "started-before", "", false, &question);
+}
+
 static enum status check(struct api_ballot *b, json_t **description, struct api *a,
                          struct fault *fault)
 {
@@ -396,6 +419,7 @@ static enum status check(struct api_ballot *b, json_t **description, struct api 
 	a->problems = json_array();   /* the ballot's problems come first, as on the screens */
 	st = api_ballot_make(b, a, false, fault);
 	api_merge_problems(a, setting_problems);
+	ask_about_gap(a);
 	for (size_t i = 0; i < json_array_size(a->problems); i++)
 		api_text_locate_flaw(json_array_get(a->problems, i), a->draft);
 	*description = st == ST_OK ? describe(a, b) : NULL;

@@ -14,6 +14,7 @@
 
 #define COUNT_GUARD_LINK  "tallies"          /* in a hosted election's settings: the record */
 #define COUNT_GUARD_HELD  "count-held"       /* there too: the server may be a stale copy */
+#define COUNT_GUARD_WAITING "count-waiting"  /* and when it began to wait for the operator */
 #define COUNT_GUARD_CHAIN "counted.kalpis"   /* in the record: the chain that was last recorded */
 
 /* Records the end of a chain that has one. `settings` is the folder with COUNT_GUARD_LINK, or NULL.

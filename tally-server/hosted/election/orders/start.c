@@ -5,6 +5,7 @@
 
 #include "tally-server/hosted/election/api/api_draft.h"
 #include "tally-server/hosted/election/api/api_format.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 
 #include <string.h>
 
@@ -22,12 +23,23 @@ enum status order_test(struct order_call *c, struct fault *fault)
 enum status order_start(struct order_call *c, struct fault *fault)
 {
 	const enum status st = api_draft_start(c->api, fault);
+	struct gaps g;
 
+	gaps_read(&g, &c->o->dir.work);
 	json_put(c->receipt, "due", api_time(60ULL * answer_time(c->o, ANSWER_OPENS)));
-	return order_confirm(c, st, online_has_partners(c->o) ? ASKING_PARTNERS :
+	(void)order_confirm(
+		c, st,
+		online_has_partners(c->o) ?
+			ASKING_PARTNERS :
 		online_has_people(c->o) ?
-		WORDS("The trustees are being invited. Voting can open once they are ready.") :
-		WORDS("The election has started. Members get their email when voting opens."));
+			WORDS("The trustees are being invited. Voting can open once they are ready.") :
+			WORDS("The election has started. Members get their email when voting opens."));
+	return !gaps_extent(&g, PRESENCE_DRAFT).is_open ?
+	           st :
+	           order_confirm(
+				   c, st,
+				   WORDS("Its result will say that votes from an earlier start may "
+	                     "be missing. If there was no such start, tell the server's operator."));
 }
 
 /* Once home has approved `open`, the partners may submit it at any moment from the opening time. */

@@ -12,34 +12,35 @@
 enum files_flag {
 	/* A restore takes these from the newest state, so that they never go back in time. */
 	CARRIED = 1 << 0,
-	CARRIED_ANSWER = 1 << 1,      /* even from a damaged folder (count_guard.h) */
-	CARRIED_VOTING = 1 << 2,      /* if voting had opened in the backup */
-	CARRIED_PAPERS = 1 << 3,      /* if, in addition, no ballot is dropped */
-	CARRIED_LOSSES = 1 << 4,      /* unless a restore is being undone */
-	CARRIED_PARTNER = 1 << 5,     /* with partners, if the chain is kept */
-	CARRIED_DRAFT = 1 << 22,      /* for a draft with nominations (draft_restore.h) */
-	ORDER_RECORD = 1 << 6,        /* only erasure removes it, and a change is backed up at once */
-	MADE_ONCE = 1 << 7,           /* a restore avoids states from before it existed */
+	CARRIED_ANSWER = 1 << 1,    /* even from a damaged folder (count_guard.h) */
+	CARRIED_VOTING = 1 << 2,    /* if voting had opened in the backup */
+	CARRIED_PAPERS = 1 << 3,    /* if, in addition, no ballot is dropped */
+	CARRIED_LOSSES = 1 << 4,    /* unless a restore is being undone */
+	CARRIED_PARTNER = 1 << 5,   /* with partners, if the chain is kept */
+	CARRIED_DRAFT = 1 << 22,    /* for a draft with nominations (draft_restore.h) */
+	CARRIED_PRESENCE = 1 << 23, /* for drafts and meetings too (presence.h) */
+	ORDER_RECORD = 1 << 6,      /* only erasure removes it, and a change is backed up at once */
+	MADE_ONCE = 1 << 7,         /* a restore avoids states from before it existed */
 
-	API_DENIED = 1 << 28,         /* gives access to a key or code; implied by BACKUP_SECRET */
-	API_ALLOWED = 1 << 29,        /* in spite of BACKUP_SECRET, because organisers need it */
-	API_READ_ONLY = 1 << 30,      /* served to voters and trustees, so it could hold a script */
+	API_DENIED = 1 << 28,    /* gives access to a key or code; implied by BACKUP_SECRET */
+	API_ALLOWED = 1 << 29,   /* in spite of BACKUP_SECRET, because organisers need it */
+	API_READ_ONLY = 1 << 30, /* served to voters and trustees, so it could hold a script */
 
-	BACKUP_NEVER = 1 << 8,        /* a server's backup omits it */
-	BACKUP_UNSHARED = 1 << 9,     /* only with partners (partners.md 5.4) */
-	BACKUP_NOT_ONLINE = 1 << 10,  /* the backup of `kalpis online` omits it */
-	BACKUP_UNSTAMPED = 1 << 11,   /* its change alone is not worth another backup */
-	BACKUP_SECRET = 1 << 12,      /* it must leave the backups once it has left the server */
+	BACKUP_NEVER = 1 << 8,       /* a server's backup omits it */
+	BACKUP_UNSHARED = 1 << 9,    /* only with partners (partners.md 5.4) */
+	BACKUP_NOT_ONLINE = 1 << 10, /* the backup of `kalpis online` omits it */
+	BACKUP_UNSTAMPED = 1 << 11,  /* its change alone is not worth another backup */
+	BACKUP_SECRET = 1 << 12,     /* it must leave the backups once it has left the server */
 
-	KEPT_BY_CHANGE = 1 << 13,     /* when the election goes back to its setup */
-	KEPT_BY_DISCARD = 1 << 14,    /* when an unfinished setup is deleted */
-	KEPT_BY_UNPACK = 1 << 15,     /* when `kalpis online` restores a backup */
-	KEPT_BY_MEETING = 1 << 16,    /* when a meeting's personal data is erased */
-	RESET_MANIFEST = 1 << 17,     /* removed with a manifest that no node has used */
-	RESET_OFFER = 1 << 18,        /* removed when a partner is replaced */
-	ERASED = 1 << 19,             /* outside the working folder, but emptied or removed with it */
-	ERASED_LAST = 1 << 20,        /* so that the service resumes an interrupted erasure */
-	HAS_ROWS = 1 << 21            /* a folder whose entries need rows of their own */
+	KEPT_BY_CHANGE = 1 << 13,  /* when the election goes back to its setup */
+	KEPT_BY_DISCARD = 1 << 14, /* when an unfinished setup is deleted */
+	KEPT_BY_UNPACK = 1 << 15,  /* when `kalpis online` restores a backup */
+	KEPT_BY_MEETING = 1 << 16, /* when a meeting's personal data is erased */
+	RESET_MANIFEST = 1 << 17,  /* removed with a manifest that no node has used */
+	RESET_OFFER = 1 << 18,     /* removed when a partner is replaced */
+	ERASED = 1 << 19,          /* outside the working folder, but emptied or removed with it */
+	ERASED_LAST = 1 << 20,     /* so that the service resumes an interrupted erasure */
+	HAS_ROWS = 1 << 21         /* a folder whose entries need rows of their own */
 };
 
 struct files_row {

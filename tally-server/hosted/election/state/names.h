@@ -234,10 +234,16 @@
 #define HISTORIES_MERGED "history-merged"   /* the numbers of saved and of invalid ballots */
 #define HISTORIES_OVERRULED "history-overruled"   /* time: a stale copy was told to continue */
 #define HISTORIES_UNCHECKED "history-unchecked"   /* time: the count went ahead without a check */
-/* See backup/doubts.h. */
-#define DOUBTS_GAP "doubt-gap"   /* the beginning and the end of an unexplained gap */
-#define DOUBTS_UNCONFIRMED "doubt-unconfirmed"   /* time: no later evidence can confirm this copy */
+/* See backup/presence.h and backup/gaps.h. */
+#define PRESENCE_FILE "presence"
+#define PRESENCE_ENDED "presence-ended"  /* time: only makes a stopped copy's backup out of date */
+#define GAPS_PREFIX "gap-"               /* then the gap's id, a hyphen and one of the next three */
+#define GAPS_CONFIRMED "confirmed"       /* the times that another host has confirmed */
+#define GAPS_ANSWER "answer"             /* the times in which no machine took ballots, or "yes" */
+#define GAPS_ORDER "order"               /* an enum gap_order */
 #define DOUBTS_MISSING "doubt-missing"   /* time: another copy had a ballot that this one lacks */
+#define DOUBTS_UNCONFIRMED "doubt-unconfirmed" /* time: a merged copy was in doubt */
+#define DOUBTS_GAP "doubt-gap" /* from releases up to 0.9.0: a gap's beginning and end */
 
 /* Written by the operator's commands. */
 #define STATE_WAS_STOPPED "was-stopped"   /* time: a stop that interrupted voting was lifted */

@@ -13,6 +13,7 @@
 #include "tally-server/hosted/election/route_table.h"
 #include "tally-server/hosted/supervisor/api/roles.h"
 #include "tally-server/hosted/supervisor/api/tokens.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/delegate.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/names.h"
@@ -317,9 +318,26 @@ static unsigned int refuse_unlisted(struct call *c)
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
-/* Passes on "start" or "test" under a name that the server's certificate has. A draft that has not
- * started gives a listed name back, and any test ballot stays at its address. */
-static unsigned int pass_on_under_listed_name(struct call *c, bool is_test)
+/* Clears the draft's open gaps if the organiser says that she had not started the election before.
+ * Returns true if one stays open. */
+static bool may_have_started_before(const struct call *c)
+{
+	const struct dir work = folders_work(&c->settings.home, c->election.id);
+	const bool says_no = json_is_false(json_object_get(c->json, "started_before"));
+	struct gaps g;
+
+	gaps_read(&g, &work);
+	for (const struct gap *gap = g.at; says_no && gap < g.at + g.count; gap++)
+		if (gap->is_open && gap->absence.stage == PRESENCE_DRAFT)
+			(void)!gaps_clear(&work, gap, GAP_PERSON_SAID_NO, NULL); /* or it stays open */
+	gaps_read(&g, &work);
+	return c->election.kind == records_kind("election") && gaps_extent(&g, PRESENCE_DRAFT).is_open;
+}
+
+/* Passes on "start" or "test" under a name that the server's certificate has, and with needs_fresh
+ * one that no lost start is likely to have had. A draft that has not started gives that name back,
+ * and any test ballot stays at its address. */
+static unsigned int pass_on_under_other_name(struct call *c, bool is_test, bool needs_fresh)
 {
 	struct record *r = &c->election;
 	const struct record before = *r;
@@ -329,7 +347,7 @@ static unsigned int pass_on_under_listed_name(struct call *c, bool is_test)
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("This server can show only one "
 		                   "test ballot at a time, and another election is being tested."),
 		                   WORDS("Try again later. A test ends after two hours."), NULL);
-	if (!is_test && !names_list_take(&c->store, r, &c->settings))
+	if (!is_test && !(needs_fresh ? names_take_fresh : names_list_take)(&c->store, r, &c->settings))
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("The election cannot start, "
 		                   "because this server has no free web address left."),
 		                   WORDS("Ask the server's operator to add names, and then start it again. "
@@ -382,8 +400,11 @@ static unsigned int give_order(struct call *c)
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full",
 		                   WORDS("The server is running as many elections as it can."),
 		                   WORDS("Wait until one has ended, or ask the server's operator."), NULL);
-	return c->settings.has_names ? pass_on_under_listed_name(c, strcmp(order, "test") == 0) :
-	                               pass_on(c);
+	const bool needs_fresh = strcmp(order, "start") == 0 && may_have_started_before(c);
+
+	return !c->settings.has_names && !needs_fresh ?
+	           pass_on(c) :
+	           pass_on_under_other_name(c, strcmp(order, "test") == 0, needs_fresh);
 }
 
 #define HANDLER(method, path, supervisor, ...) supervisor,
@@ -552,8 +573,10 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 	/* An existing folder that the database does not list must not be taken over. */
 	st = file_is_there(folder.path) ? ST_EXISTS :
 	                                  folders_make_election(&c->settings.home, id, NULL);
-	if (st == ST_OK)
+	if (st == ST_OK) {
+		(void)!presence_keeper_create(&c->settings.home, id); /* or the monitor does */
 		return 0;
+	}
 	store_run(&c->store, "DELETE FROM elections WHERE id = ?", "n", id);
 	return call_fail(c, "folder-failed", st);
 }

@@ -51,7 +51,7 @@ static uint64_t read_counts(const struct dir *home, uint64_t id)
 
 /* An election's service writes the nodes' stores, so their reader can open no other folder. SQLite
  * needs to write there even to read. */
-static bool find_ballots(struct chains_ballots *out, const struct dir *work, const char *wanted)
+bool challenge_find_ballots(struct chains_ballots *out, const struct dir *work, const char *wanted)
 {
 	const char *folders[LIMIT_TRUSTEES + 1] = { NULL };
 	struct path data[LIMIT_TRUSTEES];
@@ -77,12 +77,13 @@ static struct chains_ballots read_ballots(const struct dir *home, uint64_t id, c
 	struct chains_ballots b = { .has_wanted = wanted[0] == '\0' };
 
 	if (!dir_has(&dir.work, OFFER_FILE) && dir_has(&dir.work, LAYOUT_ARCHIVE) &&
-	    !find_ballots(&b, &dir.work, wanted))
+	    !challenge_find_ballots(&b, &dir.work, wanted))
 		(void)snprintf(b.last, sizeof(b.last), DAMAGED);
 	for (unsigned int i = 1; dir_has(&dir.home, FORMAT(MEETING_ROUND, i)); i++) {
 		const struct dir round = dir_child(&dir.home, FORMAT(MEETING_ROUND, i));
 
-		(void)find_ballots(&b, &round, wanted);   /* its opening may have been interrupted */
+		(void)challenge_find_ballots(&b, &round,
+		                             wanted); /* its opening may have been interrupted */
 	}
 	return b;
 }

@@ -5,11 +5,14 @@
 #ifndef KALPIS_COPIES_CHALLENGE_H
 #define KALPIS_COPIES_CHALLENGE_H
 
+#include "tally-server/hosted/election/backup/chains.h"
 #include "tally-server/hosted/supervisor/copies/decision.h"
 #include "tally-server/hosted/supervisor/copies/lineage.h"
 
 enum { CHALLENGE_NONCE_TEXT = 32 + 1 };
 
+/* Calls chains_find_ballots in a confined process. */
+bool challenge_find_ballots(struct chains_ballots *out, const struct dir *work, const char *wanted);
 /* Returns the evidence about another copy that answers at the console's address, and its last mark
  * in *other. `nonce` is set before the request is sent. */
 struct decision_evidence challenge_ask(struct lineage_mark *other,

@@ -39,8 +39,6 @@ static struct {
 
 struct checker {
 	uint64_t checked_min, checked_ms, mailed_min;
-	uint64_t gap_from_min;            /* the last record before a gap; 0: it has been noted */
-	uint64_t jump_min;                /* the last jump of the clock that has been dealt with */
 	size_t running;
 	struct {
 		uint64_t id;
@@ -145,17 +143,6 @@ static struct decision_evidence ask_witnesses(const struct settings *s)
 	return e;
 }
 
-static enum decision_destination judge_destination(const struct settings *s)
-{
-	if (!has_destination(s))
-		return DECISION_NO_WITNESS;
-	if (!shared->has_reached)
-		return DECISION_SILENT;
-	if (dir_has(&s->home, PARTS_WORK "/" DESTINATION_RESTARTED))
-		return DECISION_UNCONFIRMED;
-	return destination_is_witness(s) ? DECISION_CONFIRMED : DECISION_NO_WITNESS;
-}
-
 /* The backup records the end of voting at the destination, where any other copy will find it. A
  * restore may remove that end meanwhile. */
 static void update_counts(const struct checker *c, const struct settings *s,
@@ -165,7 +152,8 @@ static void update_counts(const struct checker *c, const struct settings *s,
 
 	if (c->has_waiting && has_destination(s) && shared->has_reached)
 		(void)!backups_update(s, &ignored);   /* the monitor reports a failure */
-	e.destination = judge_destination(s);
+	if (has_destination(s) && !shared->has_reached)
+		e.destination = DECISION_SILENT;
 	for (size_t i = 0; i < c->running && copy_check_state(&s->home) == COPY_CHECK_RUNNING; i++)
 		count_hold_update(s, c->election[i].id, c->election[i].is_waiting &&
 		                  count_hold_is_waiting(&s->home, c->election[i].id), e);
@@ -206,22 +194,14 @@ static bool is_check_due(const struct checker *c)
 	        clock_mono_ms() >= c->checked_ms + RETRY_MS);
 }
 
-/* The start is recorded before the first check, and so before any service or backup runs. A
- * snapshot that is resumed with its memory does not start, but its clock jumps ahead. A clock that
- * is behind the last record cannot measure the gap yet. */
+/* The start is recorded before the first check, and so before any backup runs. */
 static void check(struct checker *c, const struct settings *s)
 {
 	struct decision_evidence e;
 
 	c->checked_min = clock_unix_min();
-	if (c->jump_min != clock_guard_last_jump_min() && c->gap_from_min == 0)
-		c->gap_from_min = stale_last_record_min(&s->home, clock_guard_last_jump_min());
-	c->jump_min = clock_guard_last_jump_min();
-	if (!shared->has_checked || c->gap_from_min != 0)
+	if (!shared->has_checked)
 		(void)!dir_mark(&s->home, NULL, PARTS_WORK "/" DESTINATION_RESTARTED);
-	if (c->gap_from_min != 0 && clock_guard_check() == 0 && c->checked_min >= c->gap_from_min &&
-	    count_hold_note_gap(s, c->gap_from_min) == ST_OK)
-		c->gap_from_min = 0;
 	e = ask_witnesses(s);
 	c->checked_ms = has_destination(s) ? clock_mono_ms() : 0;
 	shared->has_checked = true;
@@ -263,9 +243,6 @@ pid_t copy_check_start(const struct dir *home)
 	(void)child_detach(-1);
 	fault_speak(talk_word);
 	(void)idle_open();
-	if (!shared->has_checked && !stale_is_set(home))
-		c.gap_from_min = stale_last_record_min(home, 0);
-	c.jump_min = clock_guard_last_jump_min();
 	for (;; (void)idle_wait(RETRY_MS)) {
 		const bool is_stale = stale_is_set(home);
 		struct fault ignored;

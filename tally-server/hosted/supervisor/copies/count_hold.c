@@ -5,10 +5,12 @@
 
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
-#include "tally-server/hosted/election/backup/doubts.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/conductor/count_guard.h"
-#include "tally-server/hosted/supervisor/copies/destination.h"
+#include "tally-server/hosted/supervisor/copies/gap_question.h"
+#include "tally-server/hosted/supervisor/copies/lineage.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/operator/notice.h"
@@ -16,21 +18,20 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
-/* In the folder of settings. Each holds a time. */
-#define ASKED "count-held-since"  /* the question was written */
-#define TOLD "operator-told"      /* the mail server last accepted it */
-#define WAITING "count-waiting"   /* the count began to wait for the answer */
-#define UNWITNESSED "unconfirmed" /* there was a gap while no other host had the backups */
-/* Release 0.8.0 wrote these instead of DOUBTS_GAP and DOUBTS_MISSING. */
+/* In the folder of settings, for each question: when the mail server last accepted it, or 0. The
+ * operator is mailed again when the count begins to wait. */
+#define TOLD "told-%s%s"
+/* Release 0.8.0 wrote these there, instead of DOUBTS_GAP and DOUBTS_MISSING. */
 #define OLD_GAP_FROM "gap-from"
 #define OLD_GAP_TO "gap-to"
 #define OLD_MISSING "missing-ballots"
 
 #define UNBROKEN "1"   /* COUNT_GUARD_HELD is empty if the count may once have been released */
 
-enum { LONG_GAP_MIN = 10, OVERDUE_MIN = 60, REMIND_MIN = 8 * 60, EXPIRED_MIN = 24 * 60 };
+enum { CONFIRMING_MIN = 3, REMIND_MIN = 8 * 60, EXPIRED_MIN = 24 * 60 };
 
 static bool is_held(const struct dir *home, uint64_t id)
 {
@@ -43,19 +44,24 @@ static enum status withdraw_question(const struct dir *hosted)
 {
 	struct fault ignored;
 
-	(void)dir_remove(hosted, TOLD);
-	(void)dir_remove(hosted, WAITING);
+	(void)dir_remove(hosted, COUNT_GUARD_WAITING);
 	return auto_record_ask(hosted->path, NULL, &ignored);
 }
 
 void count_hold_forget(const struct dir *home, uint64_t id)
 {
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
+	struct gaps g;
 
 	(void)!withdraw_question(&hosted);
-	(void)dir_remove(&hosted, UNWITNESSED);
 	if (is_held(home, id))
 		(void)dir_remove(&work, DOUBTS_MISSING);
+	gaps_read(&g, &work);
+	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
+		if (gap->is_open && gap->is_announced)   /* an undo discards that announcement */
+			(void)!gaps_give_order(&work, gap, GAP_ALLOW_COUNT, NULL);
+		else if (gap->order == GAP_HOLD_COUNT)
+			(void)!gaps_give_order(&work, gap, GAP_NO_ORDER, NULL);
 }
 
 void count_hold_break(const struct dir *home, uint64_t id)
@@ -82,18 +88,43 @@ static void release(const struct dir *home, uint64_t id)
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
 
 	(void)dir_remove(&hosted, COUNT_GUARD_HELD);
-	count_hold_forget(home, id);
+	(void)!withdraw_question(&hosted);
 }
 
-static void upgrade_doubts(const struct dir *hosted, const struct dir *work)
+static enum decision_answer read_answer(const struct dir *hosted)
 {
-	const struct lost_time_span gap = { dir_number(hosted, OLD_GAP_FROM),
-		                                dir_number(hosted, OLD_GAP_TO) };
+	struct auto_question q;
 
-	if (gap.from != 0 && doubts_add_gap(work, gap) == ST_OK)
-		(void)dir_remove(hosted, OLD_GAP_FROM);
-	if (dir_has(hosted, OLD_MISSING) && dir_mark(work, NULL, DOUBTS_MISSING) == ST_OK)
-		(void)dir_remove(hosted, OLD_MISSING);
+	if (!auto_record_question(&q, hosted->path) || auto_record_pending(&q, hosted->path))
+		return DECISION_NO_ANSWER;
+	return auto_record_reply(hosted->path, q.id) == AUTO_APPROVED ? DECISION_APPROVED :
+	                                                                DECISION_REFUSED;
+}
+
+/* With a gap and no missing ballot, the stored question was about that gap. */
+enum status count_hold_upgrade(const struct dir *home, uint64_t id)
+{
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
+	const unsigned long long from = dir_number(&hosted, OLD_GAP_FROM);
+	const unsigned long long to = dir_number(&hosted, OLD_GAP_TO);
+	const enum decision_answer answer = read_answer(&hosted);
+	enum status st = ST_OK;
+	struct gaps g;
+
+	if (from != 0 && !dir_has(&work, DOUBTS_GAP))
+		st = dir_put(&work, NULL, DOUBTS_GAP, "%llu %llu", from, to);
+	if (st == ST_OK && dir_has(&hosted, OLD_MISSING))
+		st = dir_mark(&work, NULL, DOUBTS_MISSING);
+	gaps_read(&g, &work);
+	if (st != ST_OK || g.count == 0 || dir_has(&work, DOUBTS_MISSING))
+		return st;
+	if (count_hold_may_have_been_released(home, id))
+		st = gaps_give_order(&work, g.at, GAP_ALLOW_COUNT, NULL);
+	else if (answer == DECISION_REFUSED)
+		st = gaps_give_order(&work, g.at, GAP_HOLD_COUNT, NULL);
+	else if (answer == DECISION_APPROVED)
+		st = gaps_clear(&work, g.at, GAP_PERSON_SAID_NO, NULL);
+	return st == ST_OK && dir_has(&hosted, ".") ? withdraw_question(&hosted) : st;
 }
 
 enum status count_hold_set(const struct dir *home, const struct record *r)
@@ -107,7 +138,6 @@ enum status count_hold_set(const struct dir *home, const struct record *r)
 		release(home, r->id);
 		return ST_OK;
 	}
-	upgrade_doubts(&hosted, &work);
 	return dir_put(&hosted, NULL, COUNT_GUARD_HELD, "%s",
 	               counts_ends(home, r->id) == 0 || count_hold_is_unbroken(home, r->id) ? UNBROKEN :
 	                                                                                      "");
@@ -139,25 +169,6 @@ bool count_hold_is_waiting(const struct dir *home, uint64_t id)
 }
 
 /* --- the evidence ----------------------------------------------------------------------------- */
-
-/* Returns false if there is no question. */
-static bool read_answer(enum decision_answer *out, const struct dir *hosted)
-{
-	struct auto_question q;
-
-	*out = DECISION_NO_ANSWER;
-	if (!auto_record_question(&q, hosted->path))
-		return false;
-	if (!auto_record_pending(&q, hosted->path))
-		*out = auto_record_reply(hosted->path, q.id) == AUTO_APPROVED ? DECISION_APPROVED :
-		                                                                DECISION_REFUSED;
-	else if (dir_has(hosted, WAITING) &&
-	         clock_unix_min() >= dir_number(hosted, WAITING) + EXPIRED_MIN)
-		*out = DECISION_EXPIRED;
-	else if (clock_unix_min() >= dir_number(hosted, ASKED) + OVERDUE_MIN)
-		*out = DECISION_OVERDUE;
-	return true;
-}
 
 /* Lists the held elections in which members may have voted, and returns their number. One that has
  * not opened on this disk may have opened before a rollback.
@@ -195,58 +206,9 @@ const char *count_hold_list_unbroken(char out[static DIR_TEXT], const struct dir
 }
 
 /* The count is held again whenever its service starts, but it cannot be taken back. */
-static bool may_have_been_released(const struct dir *home, uint64_t id)
+bool count_hold_may_have_been_released(const struct dir *home, uint64_t id)
 {
 	return counts_ends(home, id) > 0 && !count_hold_is_unbroken(home, id);
-}
-
-/* A meeting is never held, so its service only states the gap. */
-static enum status note_gap_in_meetings(const struct dir *home, struct lost_time_span gap)
-{
-	struct file_names names;
-	enum status st = ST_OK;
-
-	if (dir_list(home, FOLDERS_ELECTIONS, &names, PARTS_MAX) != ST_OK)
-		return ST_OK;
-	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
-		const struct election_dir dir = folders_of_election(home,
-		                                                    strtoull(names.name[i], NULL, 10));
-		json_t *view = json_read(&dir.home, STATE_MEETING_VIEW);
-
-		if (json_is_object(json_object_get(json_object_get(view, "meeting"), "vote")) &&
-		    (st = dir_make(&dir.work, NULL, ".", FILE_PRIVATE)) == ST_OK)
-			st = doubts_add_gap(&dir.work, gap);
-		json_decref(view);
-	}
-	file_names_free(&names);
-	return st;
-}
-
-/* An approval does not cover a new gap, but a refusal is never overruled. */
-enum status count_hold_note_gap(const struct settings *s, uint64_t from_min)
-{
-	const struct lost_time_span gap = { from_min, clock_unix_min() };
-	uint64_t ids[SERVICES_MAX];
-	enum status st;
-
-	if (gap.from == 0 || gap.to <= gap.from + LONG_GAP_MIN)
-		return ST_OK;
-	st = note_gap_in_meetings(&s->home, gap);
-	for (size_t i = list_held(ids, &s->home); st == ST_OK && i-- > 0;) {
-		const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, ids[i]);
-		const struct dir work = folders_work(&s->home, ids[i]);
-		enum decision_answer answer;
-
-		if (may_have_been_released(&s->home, ids[i]))
-			continue;
-		if (read_answer(&answer, &hosted) && answer == DECISION_REFUSED)
-			st = dir_mark(&work, NULL, DOUBTS_UNCONFIRMED);
-		if (st == ST_OK && !destination_is_witness(s))
-			st = dir_mark(&hosted, NULL, UNWITNESSED);
-		if (st == ST_OK && (st = withdraw_question(&hosted)) == ST_OK)
-			st = doubts_add_gap(&work, gap);
-	}
-	return st;
 }
 
 /* An answer to an earlier question does not cover this. */
@@ -258,170 +220,203 @@ void count_hold_note_missing(const struct dir *home, uint64_t id)
 		(void)!dir_mark(&work, NULL, DOUBTS_MISSING);
 }
 
-enum status count_hold_note_unconfirmed(const struct dir *home, struct fault *fault)
+bool count_hold_has_doubt(const struct dir *home, uint64_t lacked_min)
 {
 	uint64_t ids[SERVICES_MAX];
-	enum status st = ST_OK;
-
-	for (size_t i = list_held(ids, home); st == ST_OK && i-- > 0;) {
-		const struct dir work = folders_work(home, ids[i]);
-
-		if (!dir_has(&work, DOUBTS_UNCONFIRMED))
-			st = dir_mark(&work, fault, DOUBTS_UNCONFIRMED);
-	}
-	return st;
-}
-
-bool count_hold_has_doubt(const struct dir *home)
-{
-	uint64_t ids[SERVICES_MAX];
+	struct gaps g;
 
 	for (size_t i = list_held(ids, home); i-- > 0;) {
-		const struct dir hosted = folders_of(home, FOLDERS_HOSTED, ids[i]);
 		const struct dir work = folders_work(home, ids[i]);
 
-		if (dir_has(&hosted, UNWITNESSED) || dir_has(&work, DOUBTS_UNCONFIRMED) ||
-		    dir_has(&work, DOUBTS_MISSING))
+		gaps_read(&g, &work);
+		if (g.has_timeless || gaps_extent(&g, PRESENCE_VOTING).is_open ||
+		    facts_since(&work, FACT_STARTED) <= lacked_min)
 			return true;
 	}
 	return false;
 }
 
-/* --- the question ----------------------------------------------------------------------------- */
+/* --- the questions ---------------------------------------------------------------------------- */
 
-static void describe_gap(char *out, size_t size, struct lost_time_span gap, unsigned long long id,
-                         const char *machine)
-{
-	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES], option[CLOCK_TEXT_BYTES];
-
-	clock_format_here(from, gap.from);
-	clock_format_here(to, gap.to);
-	clock_format(option, 60 * gap.from, true);
-	(void)snprintf(
-		out, size,
-		talk_word("Was this machine restored from a snapshot? The server on "
-	              "%s has no records from %s to %s, while election %llu was running. Approve if "
-	              "it was only switched off or being moved, and no other machine has run in its "
-	              "place. Unless backups on another server confirm that this is the newest copy, "
-	              "the count waits at least a day for your answer. Without one, the result says "
-	              "that ballots may be missing.\n\nIf it was restored, or another machine has "
-	              "run, ballots may be lost. Then run this instead: %s"),
-		machine, from, to, id,
-		container_advice(FORMAT("sudo kalpis server recover --rolled-back %s", option)).text);
-}
-
-static void ask(const struct dir *hosted, const struct dir *work, unsigned long long id,
-                const struct decision_evidence *e)
+static void ask_about_copy(const struct dir *hosted, unsigned long long id, bool lacks_ballots)
 {
 	char machine[LINEAGE_MACHINE_BYTES];
 	struct auto_question q;
 	struct fault ignored;
 
+	if (auto_record_question(&q, hosted->path))
+		return;
 	format_random_hex(q.id, AUTO_ID_BYTES);
-	(void)lineage_machine(machine);
-	if (dir_has(work, DOUBTS_MISSING))
-		(void)snprintf(q.text, sizeof(q.text), talk_word("Another copy of the server may have "
-		               "ballots for election %llu that are missing on %s. To add them while voting "
-		               "is open, point the public address at this machine, and run \"kalpis server "
-		               "recover\" on the other one. Approve only to count without them."), id,
-		               machine);
-	else if (e->has_long_gap)
-		describe_gap(q.text, sizeof(q.text), doubts_gap(work), id, machine);
-	else
-		(void)snprintf(q.text, sizeof(q.text), e->rival != DECISION_NO_RIVAL ?
-		               talk_word("Election %llu is ready to be counted on %s, but an older copy of "
-		               "the server answers at its public address. Switch that copy off, so that "
-		               "it cannot count too.") :
-		               talk_word("Election %llu is ready to be counted. The "
-		               "server on %s has not reached its backups since it started, so it cannot "
-		               "tell whether it is the newest copy. Refuse if its disk was rolled back, or "
-		               "if another machine has replaced it. Without an answer, it counts in an "
-		               "hour. After a rollback, also get the backups working, and run \"kalpis "
-		               "server recover\"."), id, machine);
-	if (dir_mark(hosted, NULL, ASKED) == ST_OK)
-		(void)!auto_record_ask(hosted->path, &q, &ignored);
+	(void)snprintf(
+		q.text, sizeof(q.text),
+		lacks_ballots ?
+			talk_word(
+				"Another copy of the server may have ballots for election %llu that "
+				"are missing on %s. To add them while voting is open, point the public address "
+				"at this machine, and run \"kalpis server recover\" on the other one. Approve "
+				"only to count without them.") :
+			talk_word("Election %llu is ready to be counted on %s, but an older copy of "
+	                  "the server answers at its public address. Switch that copy off, so that "
+	                  "it cannot count too."),
+		id, lineage_machine(machine));
+	(void)!auto_record_ask(hosted->path, &q, &ignored);
 }
 
-/* Mails an unanswered question at each check until the mail server accepts it, and then reminds the
- * operator. They also get a reminder when the count begins to wait. */
-static void mail_question(const struct settings *s, const struct dir *hosted, bool is_waiting)
+static const char *told_name(char out[static FORMAT_BYTES], const char *id, bool is_waiting)
 {
+	return format_into(out, TOLD, id, is_waiting ? "-waiting" : "");
+}
+
+/* Mails a question at each check until the mail server accepts it, and then reminds the
+ * operator. */
+static void mail_question(const struct settings *s, const struct dir *hosted,
+                          const struct auto_question *q, bool is_waiting)
+{
+	const char *told = told_name(FORMAT_BUFFER, q->id, is_waiting);
 	char text[AUTO_QUESTION_TEXT + DIR_TEXT];
+	unsigned long long told_min = dir_number(hosted, told);
+
+	if (clock_unix_min() < told_min + REMIND_MIN)
+		return;
+	(void)snprintf(text, sizeof(text), "%s\n\n%s", q->text,
+	               container_advice(
+					   FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q->id))
+	                   .text);
+	if (notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL) == ST_OK)
+		told_min = clock_unix_min();
+	(void)!dir_put(hosted, NULL, told, "%llu", told_min);
+}
+
+/* Nobody is mailed about a gap that the backup host may be about to confirm. */
+static bool is_mailed(const struct dir *home, const struct gap *gap)
+{
+	return gap->holds_count && gap->order != GAP_HOLD_COUNT &&
+	       (gap->absence.witness[0] == '\0' || clock_unix_min() >= gap->to + CONFIRMING_MIN ||
+	        dir_has(home, PARTS_WORK "/" PARTS_PROBLEM));
+}
+
+static void mail_questions(const struct settings *s, uint64_t id, const struct gaps *g,
+                           bool is_waiting)
+{
+	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, id);
 	struct auto_question q;
 
-	if (!auto_record_pending(&q, hosted->path))
-		return;
-	if (is_waiting && !dir_has(hosted, WAITING) && dir_mark(hosted, NULL, WAITING) == ST_OK)
-		(void)dir_remove(hosted, TOLD);
-	if (clock_unix_min() < dir_number(hosted, TOLD) + REMIND_MIN)
-		return;
-	(void)snprintf(text, sizeof(text), "%s\n\n%s", q.text, container_advice(
-	               FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q.id)).text);
-	if (notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL) == ST_OK)
-		(void)!dir_mark(hosted, NULL, TOLD);
+	if (auto_record_pending(&q, hosted.path))
+		mail_question(s, &hosted, &q, is_waiting);
+	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++)
+		if (is_mailed(&s->home, gap)) {
+			gap_question_describe(&q, id, gap);
+			mail_question(s, &hosted, &q, is_waiting);
+		}
+}
+
+/* --- the decision ----------------------------------------------------------------------------- */
+
+/* A new gap starts the day's wait again. */
+static void add_evidence(struct decision_evidence *e, const struct dir *hosted,
+                         const struct gaps *g)
+{
+	uint64_t since_min = dir_number(hosted, COUNT_GUARD_WAITING);
+
+	e->answer = read_answer(hosted);
+	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
+		if (!gap->holds_count)
+			continue;
+		e->has_gap = true;
+		e->answer = gap->order == GAP_HOLD_COUNT ? DECISION_REFUSED : e->answer;
+		since_min = since_min == 0 ? 0 : MAX(since_min, gap->to);
+	}
+	e->has_waited = since_min != 0 && clock_unix_min() >= since_min + EXPIRED_MIN;
 }
 
 bool count_hold_is_due(const struct dir *home, uint64_t id)
 {
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
-	enum decision_answer answer;
+	const bool is_waiting = count_hold_is_waiting(home, id);
+	struct decision_evidence e = { .destination = DECISION_SILENT };
+	struct auto_question q;
+	struct gaps g;
 
-	if (!read_answer(&answer, &hosted))
-		return count_hold_is_waiting(home, id) || (is_held(home, id) && dir_has(&work, DOUBTS_GAP));
-	return answer == DECISION_APPROVED && count_hold_is_waiting(home, id);
+	if (!is_held(home, id))
+		return false;
+	gaps_read(&g, &work);
+	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
+		if (is_mailed(home, gap) &&
+		    !dir_has(&hosted, told_name(FORMAT_BUFFER, gap->absence.id, is_waiting)))
+			return true;
+	add_evidence(&e, &hosted, &g);
+	return is_waiting && (!dir_has(&hosted, COUNT_GUARD_WAITING) ||
+	                      (decision_take(&e).may_count && !auto_record_pending(&q, hosted.path)));
 }
 
-/* Leaves what the result has to say. */
-static enum status record_verdict(const struct dir *hosted, const struct dir *work,
-                                  const struct decision_evidence *e, struct decision d)
+/* Automatic trustees ask whether another copy has counted during an outage across the close. They
+ * need not if another host has confirmed each absence in that time, and nothing was restored. */
+static void spare_trustees_question(const struct dir *home, uint64_t id, const struct gaps *g)
 {
-	enum status st = ST_OK;
+	const struct election_dir dir = folders_of_election(home, id);
+	const struct dir keys = folders_keys(&dir.home);
+	bool is_confirmed = false;
+	struct auto_clock clock;
+	struct fault ignored;
 
-	if (e->has_long_gap && !d.must_warn)
-		(void)dir_remove(work, DOUBTS_GAP);
-	if (d.must_warn && !doubts_exist(work))
-		st = dir_mark(work, NULL, DOUBTS_UNCONFIRMED);
-	return st == ST_OK && (d.is_unchecked || dir_has(hosted, UNWITNESSED)) ?
-	           dir_mark(work, NULL, HISTORIES_UNCHECKED) :
-	           st;
+	if (!auto_record_clock(&clock, keys.path) || clock.gap_from == 0 || clock.gaps != 1 ||
+	    restore_log_get(&dir.work, 0).unix_s / 60 >= clock.gap_from)
+		return;
+	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
+		if (gap->to <= clock.gap_from || gap->from > clock.gap_to)
+			continue;
+		if (!gap->is_confirmed || gap->is_open)
+			return;
+		is_confirmed = true;
+	}
+	if (is_confirmed)
+		(void)!auto_record_forget_gap(keys.path, &clock, &ignored); /* or they ask */
 }
 
-/* A gap is asked about at once, while members can still vote again. It is settled before the count
- * only once the destination has had its say. */
+/* The service reports the doubts on the chain. A later start holds the count again, but must not
+ * ask about the same gaps. */
+static enum status prepare_count(const struct dir *home, uint64_t id, const struct gaps *g)
+{
+	const struct dir work = folders_work(home, id);
+	enum status st = gaps_warn_of_more(g) && count_hold_is_unbroken(home, id) ?
+	                     dir_mark(&work, NULL, HISTORIES_UNCHECKED) :
+	                     ST_OK;
+
+	for (const struct gap *gap = g->at; st == ST_OK && gap < g->at + g->count; gap++)
+		if (gap->holds_count)
+			st = gaps_give_order(&work, gap, GAP_ALLOW_COUNT, NULL);
+	spare_trustees_question(home, id, g);
+	return st;
+}
+
+/* A gap or a missing ballot is asked about at once, while members can still vote again. */
 void count_hold_update(const struct settings *s, uint64_t id, bool is_waiting,
                        struct decision_evidence e)
 {
 	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, id);
 	const struct dir work = folders_work(&s->home, id);
-	const bool is_asked = read_answer(&e.answer, &hosted);
-	const bool is_final = e.destination != DECISION_SILENT && e.destination != DECISION_UNCONFIRMED;
-	const bool asks_doubts = !may_have_been_released(&s->home, id);   /* or they just stay */
-	const bool lacks_ballots = asks_doubts && dir_has(&work, DOUBTS_MISSING);
-	struct decision d;
+	const bool lacks_ballots = dir_has(&work, DOUBTS_MISSING) &&
+	                           !count_hold_may_have_been_released(&s->home, id);
+	struct gaps g;
 
-	if (!is_held(&s->home, id))
+	if (is_held(&s->home, id) && facts_is(&work, FACT_OVER)) /* it was cancelled */
+		release(&s->home, id);
+	if (!is_held(&s->home, id) || (is_waiting && !presence_keeper_is_complete(&s->home, id)))
 		return;
-	e.has_long_gap = asks_doubts && dir_has(&work, DOUBTS_GAP);
+	gaps_read(&g, &work);
+	add_evidence(&e, &hosted, &g);
 	if (lacks_ballots && e.rival == DECISION_NO_RIVAL)   /* that copy is still a reason to ask */
 		e.rival = DECISION_RIVAL_BEHIND;
-	if (is_final && dir_has(&hosted, UNWITNESSED))
-		e.destination = DECISION_NO_WITNESS;
-	if (is_final && asks_doubts && dir_has(&work, DOUBTS_UNCONFIRMED))
-		e.destination = DECISION_UNCONFIRMED;
-	d = decision_take(&e);
-	if (facts_is(&work, FACT_OVER)) {   /* it was cancelled */
-		release(&s->home, id);
-	} else if (!d.may_count) {
-		if (!is_asked && (is_waiting || e.has_long_gap || lacks_ballots))
-			ask(&hosted, &work, id, &e);
-		mail_question(s, &hosted, is_waiting);
-	} else if (!is_waiting) {
-		if (is_final && !lacks_ballots && e.answer != DECISION_EXPIRED) {
-			(void)dir_remove(&work, DOUBTS_GAP);
-			(void)!withdraw_question(&hosted);
-		}
-	} else if (record_verdict(&hosted, &work, &e, d) == ST_OK) {
+	if (is_waiting && decision_take(&e).may_count) {
+		if (prepare_count(&s->home, id, &g) != ST_OK)
+			return;
 		release(&s->home, id);
 		(void)!dir_mark(&work, NULL, STATE_ORDERED);   /* this only wakes the service sooner */
+		return;
 	}
+	if (lacks_ballots || (is_waiting && e.rival != DECISION_NO_RIVAL))
+		ask_about_copy(&hosted, id, lacks_ballots);
+	if (is_waiting && !dir_has(&hosted, COUNT_GUARD_WAITING))
+		(void)!dir_mark(&hosted, NULL, COUNT_GUARD_WAITING);
+	mail_questions(s, id, &g, is_waiting);
 }

@@ -49,30 +49,21 @@ static bool takes_other(const struct decision_evidence *e)
 
 /* Rule 4. A machine that cannot reach its backups after a gap may have been replaced, and must not
  * count a second time. */
-static bool has_lapsed(const struct decision_evidence *e)
+static bool waits_for_gap(const struct decision_evidence *e)
 {
-	if (e->rival != DECISION_NO_RIVAL)
-		return false;
-	if (!e->has_long_gap || e->destination == DECISION_CONFIRMED)
-		return e->answer == DECISION_OVERDUE || e->answer == DECISION_EXPIRED;
-	return e->answer == DECISION_EXPIRED && e->destination != DECISION_SILENT;
+	return e->has_gap && (!e->has_waited || e->destination == DECISION_SILENT);
 }
 
 struct decision decision_take(const struct decision_evidence *e)
 {
-	const bool has_rival = e->rival != DECISION_NO_RIVAL;
-	const bool is_checked = e->destination == DECISION_CONFIRMED && !has_rival;
-	const bool needs_answer = e->has_long_gap || has_rival || e->destination == DECISION_SILENT;
 	struct decision d = { .must_stop = e->destination == DECISION_NEWER || gives_way(e),
 	                      .takes_other = takes_other(e) };
 	const enum decision_stage kept = d.takes_other ? e->other.stage : e->own.stage;
 	const enum decision_stage left = d.takes_other ? e->own.stage : e->other.stage;
 
-	/* Rules 3 and 4. */
-	d.may_count = !d.must_stop && e->answer != DECISION_REFUSED &&
-	              (!needs_answer || e->answer == DECISION_APPROVED || has_lapsed(e));
-	d.is_unchecked = !is_checked && (needs_answer || e->destination == DECISION_UNCONFIRMED);
-	d.must_warn = d.is_unchecked && (e->answer != DECISION_APPROVED || has_rival);
+	/* Rules 4 and 5. */
+	d.may_count = !d.must_stop && e->answer != DECISION_REFUSED && !waits_for_gap(e) &&
+	              (e->rival == DECISION_NO_RIVAL || e->answer == DECISION_APPROVED);
 	/* Rule 1. */
 	d.may_choose = rank(e, &e->own) == rank(e, &e->other) && e->precedence == 0;
 	d.forgets_end = !e->is_same_end && left == DECISION_HELD;

@@ -25,24 +25,16 @@ enum decision_stage {
 
 /* What the backup's destination has shown since the server started. */
 enum decision_destination {
-	DECISION_NO_WITNESS,    /* there is none, or it is on this machine */
+	DECISION_NOTHING_NEWER, /* or there is none */
 	DECISION_SILENT,
-	DECISION_UNCONFIRMED,   /* it lacked this copy's last mark, or has accepted no new one */
-	DECISION_CONFIRMED,
-	DECISION_NEWER          /* it has a mark that this copy does not know */
+	DECISION_NEWER /* it has a mark that this copy does not know */
 };
 
 /* Whether another copy answers at the public address, and how its last mark compares. */
 enum decision_rival { DECISION_NO_RIVAL, DECISION_RIVAL_BEHIND, DECISION_RIVAL_NOT_BEHIND };
 
-/* The operator's answer to the question whether the count may go ahead. */
-enum decision_answer {
-	DECISION_NO_ANSWER,
-	DECISION_OVERDUE,    /* there has been none for an hour */
-	DECISION_APPROVED,
-	DECISION_REFUSED,
-	DECISION_EXPIRED     /* the count has waited for one for a day */
-};
+/* The operator can approve a count beside another copy, and refuse any. */
+enum decision_answer { DECISION_NO_ANSWER, DECISION_APPROVED, DECISION_REFUSED };
 
 struct decision_copy {
 	enum decision_stage stage;
@@ -55,7 +47,8 @@ struct decision_evidence {
 	struct decision_copy own, other;
 	enum decision_destination destination;
 	enum decision_rival rival;
-	bool has_long_gap;     /* there are no records for over ten minutes of the voting period */
+	bool has_gap;    /* an open one that holds the count (election/backup/gaps.h) */
+	bool has_waited; /* the count has waited for a day */
 	enum decision_answer answer;
 	bool is_same_end;
 	int precedence;        /* > 0: `other` is sounder, or the operator's choice; < 0: `own` */
@@ -69,8 +62,6 @@ struct decision_evidence {
 struct decision {
 	bool must_stop;
 	bool may_count;      /* otherwise the operator is asked */
-	bool is_unchecked;   /* a report must say that no backup has confirmed this copy */
-	bool must_warn;      /* the result must begin by saying that ballots may be missing */
 	bool may_choose;     /* a merge could keep either state */
 	bool takes_other;    /* a merge keeps the other copy's state */
 	bool forgets_end;    /* the state that it gives up has an `end` that was never counted */

@@ -5,13 +5,15 @@
 
 #include "common/base/crash.h"
 #include "tally-server/hosted/election/base/program.h"
-#include "tally-server/hosted/supervisor/copies/count_hold.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/operator/backups.h"
 
 #include <fnmatch.h>
+#include <netdb.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 /* In PARTS_WORK. Checks have their own lock, so that they need not wait for a long backup. */
 #define DOWNLOAD      "witness"
@@ -149,9 +151,67 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	return st;
 }
 
+/* Only this machine's own addresses can be bound. No name is looked up. */
+static bool is_own_address(const char *host)
+{
+	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_DGRAM };
+	struct addrinfo *found;
+	bool is_own;
+	int fd;
+
+	if (getaddrinfo(host, NULL, &hints, &found) != 0)
+		return false;
+	fd = socket(found->ai_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+	is_own = fd < 0 || bind(fd, found->ai_addr, found->ai_addrlen) == 0;
+	if (fd >= 0)
+		(void)close(fd);
+	freeaddrinfo(found);
+	return is_own;
+}
+
+/* The place is [USER@]HOST:FOLDER, with an IPv6 address in brackets. */
 bool destination_is_witness(const struct settings *s)
 {
-	return s->backup[0] != '\0' && s->backup[0] != '/';
+	char machine[LINEAGE_MACHINE_BYTES], host[FORMAT_BYTES];
+	const char *at = s->backup + strcspn(s->backup, "@:[");
+	const char *const own[] = { "localhost",
+		                        "localhost.*",
+		                        "*.localhost",
+		                        "ip6-localhost",
+		                        lineage_machine(machine),
+		                        FORMAT("console.%s", s->domain) };
+
+	if (s->backup[0] == '\0' || s->backup[0] == '/')
+		return false;
+	at = *at == '@' ? at + 1 : s->backup;
+	(void)format_into(host, "%.*s", (int)strcspn(at + (*at == '['), *at == '[' ? "]" : ":"),
+	                  at + (*at == '['));
+	for (size_t i = 0; i < sizeof(own) / sizeof(own[0]); i++)
+		if (fnmatch(own[i], host, FNM_CASEFOLD) == 0)
+			return false;
+	return !is_own_address(host);
+}
+
+void destination_note_backup(const struct settings *s)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	char name[PRESENCE_ID_TEXT];
+
+	format_random_hex(name, PRESENCE_ID_TEXT / 2);
+	if (destination_is_witness(s) && !dir_has(&work, DESTINATION_WITNESS))
+		(void)!dir_put(&work, NULL, DESTINATION_WITNESS, "%s", name); /* or after the next one */
+}
+
+void destination_name_witness(char out[static PRESENCE_ID_TEXT], const struct dir *home,
+                              uint64_t last_min)
+{
+	const struct dir work = dir_child(home, PARTS_WORK);
+	const uint64_t saved = dir_number(&work, PARTS_SAVED);
+
+	if (!dir_get(&work, out, PRESENCE_ID_TEXT, DESTINATION_WITNESS) ||
+	    strspn(out, "0123456789abcdef") != PRESENCE_ID_TEXT - 1 || dir_has(&work, PARTS_PROBLEM) ||
+	    saved + GAPS_LONG_MIN < last_min || saved > last_min + GAPS_LONG_MIN)
+		out[0] = '\0';
 }
 
 bool destination_is_separate(const struct settings *s)
@@ -245,14 +305,21 @@ static enum status leave(const struct offsite *former, const struct settings *s,
 	lineage_read(&l, s);
 	lineage_advance(&l, there.part.text);
 	(void)format_into(l.last.next_place, "%s", s->backup);
-	if (write_mark(former, s, &l, &ignored) == ST_OK && destination_is_current(s, &there))
-		(void)dir_remove(former->dir, DESTINATION_RESTARTED);
+	(void)!write_mark(former, s, &l, &ignored);
 	lineage_wipe(&l);
 	return ST_OK;
 }
 
-/* The lack of evidence is recorded first, because the new mark would later pass for evidence. It
- * needs no start, since a snapshot may be resumed with its memory. */
+/* A restored server has made no upload yet, so it expects the last mark of its lineage. */
+static bool continues_run(const struct settings *s, const struct lineage_mark *there,
+                          const char *former)
+{
+	return destination_is_witness(s) && there->serial != 0 &&
+	       (former[0] == '\0' ? there->serial >= lineage_last(s).serial :
+	                            strcmp(former, s->backup) == 0 && destination_is_current(s, there));
+}
+
+/* The run ends before the new mark is uploaded, which would later pass for evidence. */
 enum status destination_claim(const struct settings *s, const char *part, struct fault *fault)
 {
 	const struct dir work = dir_child(&s->home, PARTS_WORK);
@@ -260,26 +327,30 @@ enum status destination_claim(const struct settings *s, const char *part, struct
 	const struct offsite former = { &work, json_text(accepted, "place"),
 	                                (unsigned int)json_uint(accepted, "port"), true, NULL, 0 };
 	const bool is_same = strcmp(former.place, s->backup) == 0;
+	char witness[PRESENCE_ID_TEXT];
 	struct lineage_mark there;
 	struct lineage l;
-	bool has_restarted;
 	enum status st = destination_check(&there, s, fault);
 
 	if (st == ST_OK || st == ST_NOT_FOUND)   /* the upload creates a missing folder */
 		st = is_same || former.place[0] == '\0' ? ST_OK : leave(&former, s, fault);
+	if (st == ST_OK && !continues_run(s, &there, former.place) &&
+	    dir_has(&work, DESTINATION_WITNESS) && !dir_remove(&work, DESTINATION_WITNESS))
+		st = dir_refuse(&work, fault, ST_IO, DESTINATION_WITNESS);
 	json_decref(accepted);
-	has_restarted = dir_has(&work, DESTINATION_RESTARTED);
 	if (st == ST_OK && is_same && !destination_is_current(s, &there))
 		st = dir_mark(&work, fault, DESTINATION_LACKED);
-	if (st != ST_OK || ((has_restarted || is_same) && !destination_is_current(s, &there) &&
-	                    (st = count_hold_note_unconfirmed(&s->home, fault)) != ST_OK))
+	if (st != ST_OK)
 		return st;
 	lineage_read(&l, s);
-	if (has_restarted || !is_same || there.serial == 0 || strcmp(there.tag, l.last.tag) != 0 ||
-	    strcmp(part, l.last.part.text) != 0 || l.restored.text[0] != '\0') {
+	if (dir_has(&work, DESTINATION_RESTARTED) || !is_same || there.serial == 0 ||
+	    strcmp(there.tag, l.last.tag) != 0 || strcmp(part, l.last.part.text) != 0 ||
+	    l.restored.text[0] != '\0') {
 		lineage_adopt(&l, &there);
 		lineage_advance(&l, part);
-		st = destination_write(s, &l, fault);
+		if ((st = destination_write(s, &l, fault)) == ST_OK &&
+		    dir_get(&work, witness, sizeof(witness), DESTINATION_WITNESS))
+			presence_keeper_confirm(&s->home, witness);
 	}
 	lineage_wipe(&l);
 	return st;

@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
-#include "tally-server/hosted/election/backup/doubts.h"
 #include "tally-server/hosted/election/backup/draft_restore.h"
 #include "tally-server/hosted/election/backup/election_files.h"
 #include "tally-server/hosted/election/backup/histories.h"
@@ -15,6 +14,7 @@
 #include "tally-server/hosted/election/lost_time.h"
 #include "tally-server/hosted/election/mail/bounce_inbox.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -330,16 +330,16 @@ static enum status take_lost_time(const struct job *j, struct fault *fault)
 	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);
 }
 
-/* The merge explains an older disk's doubts, but not those of the newer copy. */
+/* The kept record has no trace of the newer copy's own gaps, so their doubt is taken over. */
 static enum status take_doubts(const struct job *j, struct fault *fault)
 {
 	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
+	struct gaps g;
 
 	if (newer == j->kept || j->kept->progress > DECISION_HELD)
 		return ST_OK;
-	if (j->kept == &j->own)
-		doubts_clear(&j->result.work);
-	return doubts_add(&j->result.work, &newer->dir.work, fault);
+	gaps_read(&g, &newer->dir.work);
+	return gaps_warn_of_more(&g) ? dir_mark(&j->result.work, fault, DOUBTS_UNCONFIRMED) : ST_OK;
 }
 
 static enum status merge_chains(struct job *j, struct fault *fault)
@@ -421,6 +421,8 @@ static enum status prepare(struct job *j, struct fault *fault)
 	enum status st;
 
 	merge_bounces(j);
+	if (j->kept == &j->other && (st = presence_keeper_seed(work, entry.backup_min, fault)) != ST_OK)
+		return st;
 	if (j->kept->stage == GENERATIONS_DRAFT)
 		return prepare_draft(j, entry.backup_min, fault);
 	if (j->kept->stage == GENERATIONS_NO_MEMBERS ||

@@ -7,7 +7,6 @@
 #include "common/base/crash.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/system/tools.h"
-#include "tally-server/hosted/supervisor/copies/count_hold.h"
 #include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/copies/recovery.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
@@ -145,16 +144,4 @@ enum status moving_arrive(bool *is_move, const struct dir *stage, const char *se
 	*is_move = stale_read(stage).cause == STALE_MOVED && dir_has(stage, STALE_FINAL) &&
 	           (mark.serial == 0 || strcmp(mark.part.text, server) == 0);
 	return st == ST_OK && stale_is_set(stage) ? stale_clear(stage, fault) : st;
-}
-
-/* The first check notes the gap, in the elections that are held by then. */
-enum status moving_leave_gap(const struct dir *stage, const struct record *r, struct fault *fault)
-{
-	const struct dir hosted = folders_of(stage, FOLDERS_HOSTED, r->id);
-	enum status st = dir_make(&hosted, fault, ".", FILE_PRIVATE);
-
-	(void)dir_remove(stage, STALE_RESUMED);
-	if (st == ST_OK && (st = count_hold_set(stage, r)) != ST_OK)
-		return dir_refuse(&hosted, fault, st, ".");
-	return st;
 }

@@ -14,10 +14,6 @@ MUST_USE enum status moving_leave(const struct settings *s, struct fault *fault)
  * lineage at `from`. Sets *is_move if that part is a move's, and no mark there is later. */
 MUST_USE enum status moving_arrive(bool *is_move, const struct dir *stage, const char *server,
                                    const struct offsite *from, struct fault *fault);
-/* For a move of which nobody has said that no other machine ran: the time since the old server
- * stopped becomes a gap in this election's records. */
-MUST_USE enum status moving_leave_gap(const struct dir *stage, const struct record *r,
-                                      struct fault *fault);
 /* Gives the gateway of a moved election, unpacked in `folder`, the spool that it had. */
 MUST_USE enum status moving_take_spool(const struct dir *folder, const struct dir *home,
                                        struct fault *fault);

@@ -5,7 +5,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"
-#include "tally-server/hosted/election/backup/doubts.h"
 #include "tally-server/hosted/election/backup/draft_restore.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/base/program.h"
@@ -13,8 +12,10 @@
 #include "tally-server/hosted/supervisor/copies/challenge.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
 #include "tally-server/hosted/supervisor/copies/destination.h"
+#include "tally-server/hosted/supervisor/copies/gap_question.h"
 #include "tally-server/hosted/supervisor/copies/merging.h"
 #include "tally-server/hosted/supervisor/copies/moving.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
@@ -41,7 +42,8 @@ static enum status check_destination(bool *is_confirmed, const struct settings *
 	enum status st = backups_check_settings(s, fault);
 
 	*is_confirmed = st == ST_OK && (st = destination_check(&mark, s, fault)) == ST_OK &&
-	                destination_is_current(s, &mark) && !count_hold_has_doubt(&s->home) &&
+	                destination_is_current(s, &mark) &&
+	                !count_hold_has_doubt(&s->home, dir_number(&work, DESTINATION_LACKED)) &&
 	                !(dir_has(&work, DESTINATION_RESTARTED) && dir_has(&work, PARTS_PROBLEM));
 	return st;
 }
@@ -117,20 +119,23 @@ static enum status take_over(const struct settings *s, bool needs_destination, s
 	return st != ST_OK || s->backup[0] == '\0' ? st : dir_put(&work, fault, PARTS_SENT, "%s", "");
 }
 
-static enum status resume(const struct settings *s, struct fault *fault)
+static enum status resume(const struct settings *s, struct presence_return how, struct fault *fault)
 {
-	const enum status st = stale_clear(&s->home, fault);
+	enum status st;
 
-	if (st != ST_OK)
+	if ((st = presence_keeper_resume(&s->home, how, fault)) != ST_OK ||
+	    (st = stale_clear(&s->home, fault)) != ST_OK)
 		return st;
+	gap_question_advise(&s->home);
 	talk_say(TALK_OK, "The server continues on this machine. Keep any other copy switched off.");
 	talk_say(TALK_NEXT, "Run: %s", container_advice("sudo kalpis server status").text);
 	return ST_OK;
 }
 
-static enum status with_lock(const struct settings *s,
-                             enum status (*act)(const struct settings *, struct fault *),
-                             struct fault *fault)
+/* Runs `act` under the backup's lock, and then lets the copy run. */
+static enum status resume_after(const struct settings *s,
+                                enum status (*act)(const struct settings *, struct fault *),
+                                struct presence_return how, struct fault *fault)
 {
 	const struct parts p = { .work = dir_child(&s->home, PARTS_WORK) };
 	enum status st;
@@ -140,7 +145,8 @@ static enum status with_lock(const struct settings *s,
 	    (st = dir_make(&p.work, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = parts_lock(&p, &lock, fault)) != ST_OK)
 		return st;
-	st = act(s, fault);
+	if ((st = act(s, fault)) == ST_OK)
+		st = resume(s, how, fault);
 	file_unlock(lock);
 	return st;
 }
@@ -168,27 +174,34 @@ static enum status refuse_unread(const struct settings *s, bool may_overrule, en
 	return fault->st = st;
 }
 
-static enum status call_off_move(const struct settings *s, struct fault *fault)
+static enum status claim_destination(const struct settings *s, struct fault *fault)
 {
-	const enum status st = destination_claim(s, "", fault);
-
-	return st == ST_OK ? resume(s, fault) : st;
+	return destination_claim(s, "", fault);
 }
 
-/* The new machine may have run without leaving a mark. */
-static enum status confirm_call_off(bool is_confirmed, struct fault *fault)
+/* The new machine may have run without leaving a mark. An answer other than yes is consent. */
+static enum status call_off_move(const struct settings *s, struct recovery_request request,
+                                 struct fault *fault)
 {
-	const struct decision_evidence e = { .has_moved = true, .has_consent = is_confirmed };
+	const struct decision_evidence e = {
+		.has_moved = true, .has_consent = request.is_confirmed || request.answer == GAP_NO
+	};
+	struct presence_return how = { .answer = request.answer };
+	enum status st = ST_OK;
 
-	if (decision_take(&e).may_recover)
-		return ST_OK;
-	talk_say(TALK_WAIT, "The backups cannot show whether the new machine has run. Go ahead only if "
-	         "it was never started.");
-	talk_say(TALK_PLAIN, "If it has run, it may have ballots. Switch it off, copy its backup "
-	         "folder here, give that to the user kalpis-server, and run: %s",
-	         container_advice("sudo kalpis server recover FOLDER").text);
-	offer_overruling();
-	return recovery_ask(fault);
+	if (!decision_take(&e).may_recover) {
+		talk_say(TALK_WAIT, "The backups cannot show whether the new machine has run.");
+		talk_say(TALK_PLAIN,
+		         "If it has run, it may have ballots. Switch it off, copy its backup "
+		         "folder here, give that to the user kalpis-server, and run: %s",
+		         container_advice("sudo kalpis server recover FOLDER").text);
+		offer_overruling();
+		if (talk_is_terminal() && how.answer == GAP_UNKNOWN)
+			st = gap_question_ask_since(&how.answer, presence_keeper_last_min(&s->home), fault);
+		if (st == ST_OK && (how.answer == GAP_YES || !talk_is_terminal()))
+			st = recovery_ask(fault);
+	}
+	return st == ST_OK ? resume_after(s, claim_destination, how, fault) : st;
 }
 
 /* --- continuing without the other state ------------------------------------------------------- */
@@ -256,21 +269,24 @@ static enum status note_loss(struct store *store, const struct dir *home, const 
 	    (over_min != 0 && (st = restate_result(store, &work, r.id, declared, fault)) != ST_OK) ||
 	    (st = merging_note_loss(&folder, entry, fault)) != ST_OK)
 		return st;
-	if (over_min == 0)
-		doubts_clear(&work); /* the loss is stated instead */
 	if (!replacing_asks_chair(home, r.id))
 		return ST_OK;
 	return takedown_set(store, home, &r, TAKEDOWN_STOPPED, "", fault);
 }
 
 /* A declared rollback begins no epoch, so a newer backup that turns up can still be merged. */
-static enum status give_up(const struct settings *s, struct fault *fault)
+static enum status note_losses(const struct settings *s, struct fault *fault)
 {
 	enum status st = stale_each_election(&s->home, "TRUE", note_loss, fault);
 
 	if (st == ST_OK && declared_min(&s->home) == 0)
 		st = take_over(s, false, fault);
-	return st == ST_OK ? resume(s, fault) : st;
+	return st;
+}
+
+static enum status give_up(const struct settings *s, struct fault *fault)
+{
+	return resume_after(s, note_losses, (struct presence_return){ true, GAP_YES, "", 0 }, fault);
 }
 
 static void advise_declaring(void)
@@ -290,7 +306,7 @@ enum status recovery_overrule(const struct settings *s, bool is_confirmed, struc
 		return fault_set(fault, ST_PHASE, "the server has not stopped, so nothing was changed");
 	}
 	if (is_confirmed)
-		return with_lock(s, give_up, fault);
+		return give_up(s, fault);
 	(void)fault_set(fault, ST_DENIED, "this would give up the other copy's ballots, changes and "
 	                "elections, and delete its backups");
 	fault_why(fault, "Codes that were cancelled there would work again. Members would be told, and "
@@ -330,7 +346,7 @@ static enum status declare(const struct settings *s, struct recovery_request req
 	if ((!request.is_confirmed && (st = recovery_ask(fault)) != ST_OK) ||
 	    (st = stale_set(s, STALE_MERGING, &mark, fault)) != ST_OK)
 		return st;
-	return with_lock(s, give_up, fault);
+	return give_up(s, fault);
 }
 
 /* --- finding out what has happened ------------------------------------------------------------ */
@@ -353,7 +369,7 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 	if (challenge_check(s, fault) != ST_OK)
 		return refuse_beside(s, fault);
 	if (declared_min(&s->home) != 0)   /* that command was interrupted */
-		return with_lock(s, give_up, fault);
+		return give_up(s, fault);
 	if (!request.has_place && stale.other.next_place[0] != '\0' &&
 	    strcmp(stale.other.next_place, s->backup) != 0)
 		return refuse_former_place(stale.other.next_place, fault);
@@ -366,9 +382,7 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 	if (stale_is_set(&s->home) && st != ST_OK)
 		return refuse_unread(s, true, st, fault);
 	if (stale_is_set(&s->home))
-		return (st = confirm_call_off(request.is_confirmed, fault)) == ST_OK ?
-		           with_lock(s, call_off_move, fault) :
-		           st;
+		return call_off_move(s, request, fault);
 	if (is_marked && destination_is_witness(s))
 		talk_say(TALK_OK, "This is the newest copy of the server, so nothing was changed.");
 	else
@@ -472,10 +486,9 @@ static enum status say_unchanged(enum status st)
 
 /* The backup is fetched again once the other copy can no longer add to it. */
 static enum status merge(struct merging *m, const struct offsite *from, bool is_destination,
-                         bool is_confirmed, struct fault *fault)
+                         const struct restore_request *request, struct fault *fault)
 {
 	const struct settings *s = m->s;
-	struct stale other;
 	bool is_complete;
 	enum status st;
 
@@ -485,7 +498,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	    (st = fetch(m, from, fault)) != ST_OK || (st = check_lineage(m, from, fault)) != ST_OK)
 		return refuse_unread(s, m->is_newer, say_unchanged(st), fault);
 	(void)setenv("XDG_STATE_HOME", m->scratch.path, 1);   /* for the verifier's cache */
-	if ((st = preview(m, is_confirmed, fault)) != ST_OK)
+	if ((st = preview(m, request->is_confirmed, fault)) != ST_OK)
 		return st;
 	is_complete = m->is_complete;
 	if ((st = stale_set(s, m->is_newer ? STALE_BACKUP : STALE_MERGING, NULL, fault)) != ST_OK ||
@@ -494,17 +507,15 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	    (st = fetch(m, from, fault)) != ST_OK)
 		return say_unchanged(st);
 	m->is_complete = m->is_complete && is_complete;
-	other = stale_read(&m->home);
 	crash_point("recover-fetched");
 	if ((st = merging_run(m, fault)) != ST_OK ||
 	    (m->is_newer && !is_destination && (st = continue_lineage(m, from, fault)) != ST_OK))
 		return st;
-	/* A new machine may have run from a move's last backup without leaving a mark. */
-	if (m->is_complete && other.cause == STALE_MOVED &&
-	    (st = count_hold_note_gap(s, other.since_min)) != ST_OK)
-		return dir_refuse(&s->home, fault, st, DOUBTS_GAP);
 	crash_point("recover-merged");
-	return resume(s, fault);
+	return resume(s,
+	              (struct presence_return){ m->is_newer && !m->is_complete, request->answer, "",
+	                                        0 },
+	              fault);
 }
 
 /* The settings may have been replaced. */
@@ -544,8 +555,7 @@ enum status recovery_merge(const struct restore_request *request, struct fault *
 	m.other = m.own;
 	m.other.folder = dir_child(work, FORMAT(PARTS_SCRATCH "/%s", m.own.name));
 	parts_clean(&m.own, request->home);
-	st = merge(&m, has_place ? &request->from : &destination, !has_place, request->is_confirmed,
-	           fault);
+	st = merge(&m, has_place ? &request->from : &destination, !has_place, request, fault);
 	(void)rmdir(m.own.folder.path);   /* only if it is empty */
 	parts_clean(&m.own, request->home);
 	json_decref(m.choices);

@@ -13,6 +13,7 @@ enum cli_exit recovery_check(const struct settings *s);
 
 struct recovery_request {
 	bool has_place, is_confirmed;
+	enum gap_answer answer;     /* did any machine take ballots since a move's stop? */
 	uint64_t rolled_back_min;   /* the operator says that the disk went back to then; or 0 */
 };
 

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "tally-server/hosted/election/base/container.h"
+#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/operator/site_check.h"
 #include "tally-server/hosted/supervisor/sites.h"
@@ -51,6 +52,8 @@ enum status stale_set(const struct settings *s, enum stale_cause cause,
 		(void)dir_remove(&s->home, STALE_TOLD);
 		(void)dir_remove(&s->home, STALE_IDLE);
 	}
+	if (cause != STALE_MOVED) /* the destination can no longer vouch for this disk's past */
+		(void)dir_remove(&s->home, PARTS_WORK "/" DESTINATION_WITNESS);
 	file = json_pack("{si sI so so}", "cause", (int)cause, "since", (json_int_t)stale.since_min,
 	                 "own", lineage_mark_encode(&stale.own),
 	                 "other", lineage_mark_encode(other != NULL ? other : &stale.other));
@@ -202,21 +205,12 @@ static enum status remove_notice(struct store *store, const struct dir *home, co
 	return ST_OK;
 }
 
-uint64_t stale_last_record_min(const struct dir *home, uint64_t jump_min)
-{
-	const uint64_t monitored = jump_min != 0 ? jump_min : dir_number(home, LAST_MONITORED);
-	const uint64_t resumed = dir_number(home, STALE_RESUMED);
-
-	return monitored > resumed ? monitored : resumed;
-}
-
 enum status stale_clear(const struct dir *home, struct fault *fault)
 {
 	const unsigned long long since_min = stale_read(home).since_min;
 	enum status st;
 
 	if ((st = stale_each_election(home, STALE_RUNNING, remove_notice, fault)) != ST_OK ||
-	    (st = dir_mark(home, fault, STALE_RESUMED)) != ST_OK ||
 	    (st = dir_put(home, fault, LAST_MONITORED, "%llu", since_min)) != ST_OK)
 		return st;
 	(void)dir_remove(home, PARTS_WORK "/" PARTS_PROBLEM);

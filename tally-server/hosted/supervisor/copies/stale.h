@@ -1,5 +1,5 @@
 /*
- * stale.h: the record that this copy of the server must not run (docs/spec/server-copies.md §3).
+ * stale.h: the record that this copy of the server must not run (docs/spec/server-copies.md §2.2).
  *
  * Invariant: only the operator's command `recover` removes it.
  */
@@ -13,7 +13,6 @@
 /* The backup has all that this copy recorded. It holds the text of count_hold_list_unbroken. */
 #define STALE_FINAL "private/stale-final"
 #define STALE_IDLE "running/idle"      /* from the supervisor: the elections' services have ended */
-#define STALE_RESUMED "hosted/resumed" /* when a recovery or a move last ended; no gap is older */
 #define STALE_TOLD "hosted/stale-told"   /* the operator has been mailed */
 
 /* The file stores these numbers. */
@@ -42,9 +41,6 @@ MUST_USE enum status stale_check(const struct dir *home, struct fault *fault);
 MUST_USE enum status stale_await(const struct dir *home, struct fault *fault);
 /* Replaces the pages of the running elections with a notice, and has their gateways stopped. */
 MUST_USE enum status stale_publish(const struct dir *home, struct fault *fault);
-/* The last minute in which this disk is known to have been in use, or 0. Unless jump_min is 0,
- * the clock jumped ahead then, and only a recovery counts after that. */
-uint64_t stale_last_record_min(const struct dir *home, uint64_t jump_min);
 /* Lets the copy run again. The time since its stop counts as lost voting time. */
 MUST_USE enum status stale_clear(const struct dir *home, struct fault *fault);
 

@@ -14,6 +14,7 @@
 #include "tally-server/hosted/supervisor/copies/challenge.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
 #include "tally-server/hosted/supervisor/copies/destination.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -221,6 +222,7 @@ static enum status back_up(struct backup *b, struct fault *fault)
 	if (st != ST_OK || (b->is_checking && (st = dir_mark(work, fault, CHECKED)) != ST_OK))
 		return st;
 	b->is_sent = true;
+	destination_note_backup(b->s);
 	tell_elections(b, begun);
 	if (b->packed.skipped.st == ST_OK)
 		return dir_put(work, fault, PARTS_SAVED, "%llu", begun);
@@ -304,7 +306,8 @@ enum status backups_pack_final(const struct settings *s, struct fault *fault)
 	if ((st = stale_await(&s->home, fault)) != ST_OK ||
 	    (st = open_locked(&p, &lock, s, fault)) != ST_OK)
 		return st;
-	if ((st = pack_all(&p, s, fault)) == ST_OK &&
+	if ((st = presence_keeper_end(&s->home, fault)) == ST_OK &&
+	    (st = pack_all(&p, s, fault)) == ST_OK &&
 	    (st = dir_put(&s->home, fault, STALE_FINAL, "%s",
 	                  count_hold_list_unbroken(held, &s->home))) == ST_OK &&
 	    (st = pack_all(&p, s, fault)) == ST_OK)

@@ -92,6 +92,22 @@ static int misuse(const char *what)
 	return cli_misuse(&fault);
 }
 
+static enum gap_answer given_answer(void)
+{
+	if (opt->ballots_taken == NULL)
+		return GAP_UNKNOWN;
+	return strcmp(opt->ballots_taken, "no") == 0  ? GAP_NO :
+	       strcmp(opt->ballots_taken, "yes") == 0 ? GAP_YES :
+	                                                GAP_UNKNOWN;
+}
+
+static const char NO_ANSWER[] = FAULT_TEXT("give --ballots-taken=no or --ballots-taken=yes");
+
+static bool is_answer_malformed(void)
+{
+	return opt->ballots_taken != NULL && given_answer() == GAP_UNKNOWN;
+}
+
 /* --- setup and restore ------------------------------------------------------------------------ */
 
 static enum status ask_bounces(const struct settings *s, struct fault *fault)
@@ -168,10 +184,20 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 	const struct dir work = dir_child(home, PARTS_WORK);
 	char key[DIR_TEXT];
 	const struct restore_request request = {
-		home, s, { &work, opt->operand, (unsigned int)opt->port, .waits_if_busy = true }, key,
-		opt->at, opt->election, opt->yes, opt->undo, &is_move,
+		home,
+		s,
+		{ &work, opt->operand, (unsigned int)opt->port, .waits_if_busy = true },
+		key,
+		opt->at,
+		opt->election,
+		opt->yes,
+		opt->undo,
+		&is_move,
 		.may_ask = talk_is_terminal() && !opt->yes && (opt->home == NULL || container_is_inside()),
-		.keep = opt->keep == NULL ? 0 : strcmp(opt->keep, "backup") == 0 ? 1 : -1
+		.answer = given_answer(),
+		.keep = opt->keep == NULL                ? 0 :
+		        strcmp(opt->keep, "backup") == 0 ? 1 :
+		                                           -1
 	};
 	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
 
@@ -262,6 +288,10 @@ int commands_restore(void)
 	if (opt->at != NULL &&
 	    fnmatch("2[0-9][0-9][0-9]-[01][0-9]-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]Z", opt->at, 0) != 0)
 		return misuse(FAULT_TEXT("give the time in UTC, like 2027-03-01T18:00Z"));
+	if (is_answer_malformed())
+		return misuse(NO_ANSWER);
+	if (opt->ballots_taken != NULL && (is_in_place || opt->list || opt->at != NULL))
+		return misuse(FAULT_TEXT("--ballots-taken is only for a whole server's newest backup"));
 	if (is_in_place)
 		return with_settings(restore_in_place);
 	return open_home(&home, true, &fault) != ST_OK ? cli_fault(&fault) :
@@ -278,7 +308,10 @@ static enum status logged(const struct settings *s, const char *command, enum st
 
 	clock_format(when, clock_unix_s(), true);
 	if (f != NULL) {   /* a full disk must not stop the command */
-		(void)fprintf(f, "%s %s%s: %s\n", when, command, opt->yes ? " --yes" : "",
+		(void)fprintf(f, "%s %s%s%s: %s\n", when, command, opt->yes ? " --yes" : "",
+		              opt->ballots_taken == NULL ?
+		                  "" :
+		                  FORMAT(" --ballots-taken=%s", opt->ballots_taken),
 		              st == ST_OK ? "done" : "not done");
 		(void)fclose(f);
 	}
@@ -301,7 +334,8 @@ static uint64_t rolled_back_min(void)
 
 static enum status recover(const struct settings *s, struct fault *fault)
 {
-	const struct recovery_request request = { opt->operand != NULL, opt->yes, rolled_back_min() };
+	const struct recovery_request request = { opt->operand != NULL, opt->yes, given_answer(),
+		                                      rolled_back_min() };
 	bool needs_merge;
 	enum status st;
 
@@ -332,6 +366,11 @@ int commands_recover(void)
 		return misuse(FAULT_TEXT("give --keep=disk or --keep=backup"));
 	if (opt->rolled_back != NULL && rolled_back_min() == 0)
 		return misuse(FAULT_TEXT("give a past time in UTC, like 2027-03-01T18:00Z"));
+	if (is_answer_malformed())
+		return misuse(NO_ANSWER);
+	if (opt->ballots_taken != NULL && (opt->check || opt->overrule || opt->rolled_back != NULL))
+		return misuse(FAULT_TEXT("--ballots-taken does not go with --check, --overrule or "
+		                         "--rolled-back"));
 	return (code = with_settings(recover)) == CLI_YES ? (int)verdict : code;
 }
 
@@ -482,8 +521,11 @@ int commands_status(void)
 
 static enum status approve(const struct settings *s, struct fault *fault)
 {
-	const enum status st = overview_approve(s, opt->operand, opt->yes ? OVERVIEW_YES :
-	                                        opt->no ? OVERVIEW_NO : OVERVIEW_ASK, fault);
+	const enum status st = overview_approve(s, opt->operand,
+	                                        opt->yes ? OVERVIEW_YES :
+	                                        opt->no  ? OVERVIEW_NO :
+	                                                   OVERVIEW_ASK,
+	                                        given_answer(), fault);
 
 	return opt->operand == NULL || st != ST_OK ? st :
 	       logged(s, FORMAT("approve %s%s", opt->operand, opt->no ? " --no" : ""), st);
@@ -491,8 +533,12 @@ static enum status approve(const struct settings *s, struct fault *fault)
 
 int commands_approve(void)
 {
-	if ((opt->yes && opt->no) || ((opt->yes || opt->no) && opt->operand == NULL) ||
-	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_terminal()))
+	const bool has_reply = opt->yes || opt->no || opt->ballots_taken != NULL;
+
+	if (is_answer_malformed())
+		return misuse(NO_ANSWER);
+	if ((opt->yes && opt->no) || (has_reply && opt->operand == NULL) ||
+	    (opt->operand != NULL && !has_reply && !talk_is_terminal()))
 		return misuse(FAULT_TEXT("give the question's ID, and either --yes or --no"));
 	return with_settings(approve);
 }

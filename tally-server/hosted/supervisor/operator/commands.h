@@ -16,7 +16,7 @@ struct commands_options {
 	const char *operand;     /* NULL: none was given */
 	struct cli_list words;   /* further operands */
 	const char *config, *revoke, *election, *at, *reason;   /* --config and so on; see --help */
-	const char *names, *proxy, *rolled_back, *keep;
+	const char *names, *proxy, *rolled_back, *keep, *ballots_taken;
 	uint64_t days, port;     /* a token's lifetime; the backup server's SSH port */
 	bool watch, yes, no, list, database, lift;   /* watch: keep making backups; lift: unblock */
 	bool undo, check, overrule, new_key, bounces;

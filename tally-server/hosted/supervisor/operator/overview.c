@@ -15,6 +15,7 @@
 #include "tally-server/hosted/supervisor/clock_guard.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
 #include "tally-server/hosted/supervisor/copies/destination.h"
+#include "tally-server/hosted/supervisor/copies/gap_question.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
@@ -61,6 +62,16 @@ static bool find_question(struct auto_question *q, struct dir *folder, const str
 		return auto_record_reply(folder->path, q->id) != AUTO_APPROVED;
 	*folder = trustee_folder(s, row);
 	return auto_record_pending(q, folder->path);
+}
+
+/* Reads the gaps that the operator can still answer for. A meeting only states its own. */
+static void read_gaps(struct gaps *out, const struct settings *s, const json_t *row)
+{
+	const struct dir work = folders_work(&s->home, json_uint(row, "id"));
+
+	out->count = 0;
+	if (strcmp(json_text(row, "kind"), "election") == 0 && !facts_is(&work, FACT_OVER))
+		gaps_read(out, &work);
 }
 
 static void say_lines(enum talk_sign sign, char *text)
@@ -242,11 +253,41 @@ static void show_end(const struct dir *trustee)
 	talk_say(TALK_PLAIN, "The end of voting has the fingerprint %s.", digest);
 }
 
+/* Returns false if the election cannot go on without the answer. */
+static bool show_question(const char *id, bool is_waiting)
+{
+	if (is_waiting)
+		say_advice(TALK_STOP, FORMAT(talk_word("This election is waiting for you. Run: sudo kalpis "
+		                                       "server approve %s"),
+		                             id));
+	else
+		say_advice(TALK_WAIT, FORMAT(talk_word("Was this machine restored? Answer before the "
+		                                       "count: sudo kalpis server approve %s"),
+		                             id));
+	return !is_waiting;
+}
+
+static bool show_questions(const struct settings *s, const json_t *row)
+{
+	const bool is_waiting = count_hold_is_waiting(&s->home, json_uint(row, "id"));
+	struct auto_question q;
+	struct dir folder;
+	struct gaps g;
+	bool is_healthy = !find_question(&q, &folder, s, row) ||
+	                  show_question(q.id, is_waiting || strcmp(folder.path,
+	                                                           trustee_folder(s, row).path) == 0);
+
+	read_gaps(&g, s, row);
+	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
+		if (gap->holds_count)
+			is_healthy = show_question(gap->absence.id, is_waiting) && is_healthy;
+	gap_question_advise_on(&s->home, json_uint(row, "id"), true);
+	return is_healthy;
+}
+
 /* While *is_reachable, the elections' addresses are tried. The first failure clears it. */
 static bool show_elections(const struct settings *s, bool *is_reachable, const json_t *rows)
 {
-	struct auto_question q;
-	struct dir folder;
 	bool is_healthy = true;
 
 	if (json_array_size(rows) == 0)
@@ -266,17 +307,7 @@ static bool show_elections(const struct settings *s, bool *is_reachable, const j
 		show_end(&trustee);
 		*is_reachable = *is_reachable && show_address(s, row);
 		is_healthy = show_election_problems(s, row) && is_healthy;
-		if (!find_question(&q, &folder, s, row))
-			continue;
-		if (strcmp(folder.path, trustee.path) != 0 &&
-		    !count_hold_is_waiting(&s->home, json_uint(row, "id"))) {
-			say_advice(TALK_WAIT, FORMAT(talk_word("Was this machine restored? Answer before the "
-			                                       "count: sudo kalpis server approve %s"), q.id));
-		} else {
-			say_advice(TALK_STOP, FORMAT(talk_word("This election is waiting for you. Run: sudo "
-			                                       "kalpis server approve %s"), q.id));
-			is_healthy = false;
-		}
+		is_healthy = show_questions(s, row) && is_healthy;
 	}
 	return is_healthy;
 }
@@ -307,10 +338,10 @@ enum status overview_status(const struct settings *s, bool *is_healthy, struct f
 	return st;
 }
 
-/* --- the trustees' questions ------------------------------------------------------------------ */
+/* --- questions -------------------------------------------------------------------------------- */
 
-static enum status answer(const char *folder, const char *id, enum overview_reply reply,
-                          struct fault *fault)
+static enum status approve(const char *folder, const char *id, enum overview_reply reply,
+                           struct fault *fault)
 {
 	unsigned int choice = reply == OVERVIEW_YES ? 1 : 2;
 	enum status st;
@@ -325,34 +356,76 @@ static enum status answer(const char *folder, const char *id, enum overview_repl
 	return st;
 }
 
-enum status overview_approve(const struct settings *s, const char *id, enum overview_reply reply,
-                             struct fault *fault)
+struct answering {
+	const char *id; /* NULL: all open questions are shown */
+	enum overview_reply reply;
+	enum gap_answer answer;
+	bool is_found;
+};
+
+static void put_question(struct answering *a, struct auto_question *q, const json_t *row)
 {
-	json_t *rows;
+	a->is_found = true;
+	talk_say(TALK_WAIT, "Question %s, about the election %s by %s:", q->id, json_text(row, "name"),
+	         json_text(row, "creator"));
+	say_lines(TALK_PLAIN, q->text);
+	if (a->id == NULL)
+		say_advice(TALK_NEXT,
+		           FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q->id));
+}
+
+static enum status approve_gaps(struct answering *a, const struct settings *s, const json_t *row,
+                                struct fault *fault)
+{
+	const struct dir work = folders_work(&s->home, json_uint(row, "id"));
+	const enum gap_order order = a->reply == OVERVIEW_YES ? GAP_ALLOW_COUNT :
+	                             a->reply == OVERVIEW_NO  ? GAP_HOLD_COUNT :
+	                                                        GAP_NO_ORDER;
 	struct auto_question q;
-	bool is_found = false;
+	struct gaps g;
+
+	read_gaps(&g, s, row);
+	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++) {
+		if (a->id == NULL ? !gap->holds_count : strcmp(gap->absence.id, a->id) != 0)
+			continue;
+		gap_question_describe(&q, json_uint(row, "id"), gap);
+		put_question(a, &q, row);
+		if (a->id != NULL)
+			return gap_question_reply(&work, gap, a->answer, order, fault);
+	}
+	return ST_OK;
+}
+
+static enum status approve_stored(struct answering *a, const struct settings *s, const json_t *row,
+                                  struct fault *fault)
+{
+	struct auto_question q;
+	struct dir folder;
+	const bool is_open = find_question(&q, &folder, s, row);
+
+	if (a->id == NULL ? !is_open :
+	                    !auto_record_question(&q, folder.path) || strcmp(q.id, a->id) != 0)
+		return ST_OK;
+	put_question(a, &q, row);
+	if (a->id != NULL && a->answer != GAP_UNKNOWN && a->reply == OVERVIEW_ASK)
+		return fault_set(fault, ST_USAGE, "this question needs --yes or --no");
+	return a->id == NULL ? ST_OK : approve(folder.path, a->id, a->reply, fault);
+}
+
+enum status overview_approve(const struct settings *s, const char *id, enum overview_reply reply,
+                             enum gap_answer answer, struct fault *fault)
+{
+	struct answering a = { id, reply, answer, false };
+	json_t *rows;
 	enum status st = read_elections(&rows, s, fault);
 
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows) && !(is_found && id != NULL); i++) {
-		const json_t *row = json_array_get(rows, i);
-		struct dir folder;
-		const bool is_open = find_question(&q, &folder, s, row);
-
-		if (id == NULL ? !is_open : !auto_record_question(&q, folder.path) || strcmp(q.id, id) != 0)
-			continue;
-		is_found = true;
-		talk_say(TALK_WAIT, "Question %s, about the election %s by %s:", q.id,
-		         json_text(row, "name"), json_text(row, "creator"));
-		say_lines(TALK_PLAIN, q.text);
-		if (id != NULL)
-			st = answer(folder.path, id, reply, fault);
-		else
-			say_advice(TALK_NEXT,
-			           FORMAT(talk_word("To answer, run: sudo kalpis server approve %s"), q.id));
-	}
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows) && !(a.is_found && id != NULL); i++)
+		if ((st = approve_gaps(&a, s, json_array_get(rows, i), fault)) == ST_OK)
+			st = approve_stored(&a, s, json_array_get(rows, i), fault);
 	json_decref(rows);
-	if (st == ST_OK && !is_found && id == NULL)
+	if (st == ST_OK && !a.is_found && id == NULL)
 		talk_say(TALK_OK, "No election is waiting for you.");
-	return st != ST_OK || is_found || id == NULL ? st :
-	       fault_set(fault, ST_NOT_FOUND, "no election has asked the question %s", id);
+	return st != ST_OK || a.is_found || id == NULL ?
+	           st :
+	           fault_set(fault, ST_NOT_FOUND, "no election has asked the question %s", id);
 }

@@ -5,6 +5,7 @@
 #ifndef KALPIS_OPERATOR_OVERVIEW_H
 #define KALPIS_OPERATOR_OVERVIEW_H
 
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/supervisor/settings.h"
 
 /* Prints the server's status. *is_healthy is false if something needs the operator's attention. */
@@ -14,9 +15,10 @@ MUST_USE enum status overview_status(const struct settings *s, bool *is_healthy,
 bool overview_warn_of_destination(const struct settings *s);
 
 enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };   /* ASK: prompt for it */
-/* Shows the trustee's question with this id, and records the operator's reply. If id is NULL, shows
- * all open questions instead. */
+/* Shows the question with this id, and records the operator's reply. If id is NULL, shows all open
+ * questions instead. For a gap, `answer` is the answer, and `reply` concerns only the count. */
 MUST_USE enum status overview_approve(const struct settings *s, const char *id,
-                                      enum overview_reply reply, struct fault *fault);
+                                      enum overview_reply reply, enum gap_answer answer,
+                                      struct fault *fault);
 
 #endif

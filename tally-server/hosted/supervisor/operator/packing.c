@@ -25,14 +25,27 @@
 enum { PASSES = 3, BY_HAND_S = 24 * 3600, PAUSE_US = 50000 };
 
 #define OMIT(path) { (path), BACKUP_NEVER, NULL }
-static const struct files_row SERVER_FILES[] = {
-	OMIT(FOLDERS_ELECTIONS), OMIT(FOLDERS_RUNNING), OMIT(FOLDERS_HOSTED), OMIT(FOLDERS_SITES),
-	OMIT(FOLDERS_MAIL), OMIT(FOLDERS_FRONT), OMIT("*" FOLDERS_METRICS "*"), OMIT(PARTS_WORK),
-	OMIT(PROVIDERS_TESTS), OMIT(SETTINGS_OWN_RUN), OMIT("*.log"), OMIT(STORE_FILE),
-	OMIT(STORE_JOURNAL), OMIT(FOLDERS_DISCARDED), OMIT(COUNTS_FOLDER "/*/*/*.*"),
-	{ FOLDERS_LAST_ERASED, BACKUP_SECRET, NULL }, { LINEAGE_FILE, BACKUP_UNSTAMPED, NULL },
-	{ PINS_FILE, BACKUP_UNSTAMPED, NULL }, { .path = NULL }
-};
+static const struct files_row SERVER_FILES[] = { OMIT(FOLDERS_ELECTIONS),
+	                                             OMIT(FOLDERS_RUNNING),
+	                                             OMIT(FOLDERS_HOSTED),
+	                                             OMIT(FOLDERS_SITES),
+	                                             OMIT(FOLDERS_MAIL),
+	                                             OMIT(FOLDERS_FRONT),
+	                                             OMIT("*" FOLDERS_METRICS "*"),
+	                                             OMIT(PARTS_WORK),
+	                                             OMIT(PROVIDERS_TESTS),
+	                                             OMIT(SETTINGS_OWN_RUN),
+	                                             OMIT("*.log"),
+	                                             OMIT(STORE_FILE),
+	                                             OMIT(STORE_JOURNAL),
+	                                             OMIT(FOLDERS_DISCARDED),
+	                                             OMIT(COUNTS_FOLDER "/*/*/*.*"),
+	                                             { FOLDERS_LAST_ERASED, BACKUP_SECRET, NULL },
+	                                             { LINEAGE_FILE, BACKUP_UNSTAMPED, NULL },
+	                                             { PINS_FILE, BACKUP_UNSTAMPED, NULL },
+	                                             { FOLDERS_PRIVATE "/" PRESENCE_FILE,
+	                                               BACKUP_UNSTAMPED, NULL },
+	                                             { .path = NULL } };
 
 /* True if the personal data was deleted on purpose. Unlike the loss of the working folder, that
  * also removes the public state and the gateway's key. An election that was cancelled while its

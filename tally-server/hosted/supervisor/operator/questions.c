@@ -254,6 +254,17 @@ static enum status test_mail(const struct setup *u, struct fault *fault)
 	return st == ST_OK && u->is_asking ? test_mail_confirm(&mail, fault) : st;
 }
 
+/* The advice stays, and rsync's own words become the detail. */
+static enum status refuse_destination(const char *place, enum status st, struct fault *fault)
+{
+	const struct fault cause = *fault;
+
+	(void)fault_set(fault, cause.st, "a test file could not be stored at %s", place);
+	fault_why(fault, "%s", cause.what);
+	fault_next(fault, "%s", cause.next);
+	return st;
+}
+
 static enum status test_backup(const struct setup *u, struct fault *fault)
 {
 	const struct offsite to = backups_destination(&u->s, &u->work);
@@ -268,9 +279,10 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 	}
 	if (u->is_installed && (st = offsite_check_visible(to.place, true, fault)) != ST_OK)
 		return st;
-	if ((st = offsite_test(&to, fault)) == ST_OK)
-		talk_say(TALK_OK, "A test file was written there and read back.");
-	if (st == ST_OK && !destination_is_separate(&u->s))
+	if ((st = offsite_test(&to, fault)) != ST_OK)
+		return refuse_destination(to.place, st, fault);
+	talk_say(TALK_OK, "A test file was written there and read back.");
+	if (!destination_is_separate(&u->s))
 		talk_say(TALK_WAIT, "That folder is on this server's own disk, so it would be lost or "
 		         "rolled back with it. The server then cannot notice a rollback to a snapshot.");
 	return st;

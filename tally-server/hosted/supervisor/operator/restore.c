@@ -8,7 +8,10 @@
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/base/program.h"
+#include "tally-server/hosted/supervisor/copies/destination.h"
+#include "tally-server/hosted/supervisor/copies/gap_question.h"
 #include "tally-server/hosted/supervisor/copies/moving.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/recovery.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -37,7 +40,7 @@ struct job {
 	struct part_name server;
 	struct store store;
 	struct fault left_out;     /* why the first election could not be restored */
-	bool is_first_arrival;     /* the operator says that no machine has run from this move */
+	enum gap_answer answer;    /* from the request or the terminal */
 };
 
 enum status restore_check_empty(const struct dir *home, struct fault *fault)
@@ -115,8 +118,10 @@ static enum status with_backup(const struct restore_request *request,
                                enum status (*act)(struct job *, struct fault *),
                                struct fault *fault)
 {
-	struct job j = { .request = request, .home = request->home,
-	                 .stage = dir_child(request->home, STAGE) };
+	struct job j = { .request = request,
+		             .home = request->home,
+		             .answer = request->answer,
+		             .stage = dir_child(request->home, STAGE) };
 	uint8_t key[SEALED_FILE_KEY_BYTES];
 	enum status st;
 	int lock;
@@ -208,9 +213,6 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	if (st == ST_OK && !request.is_move)   /* the monitor records a move */
 		(void)!monitor_note_outage(&j->stage, id, (struct lost_time_span){ outcome.entry.backup_min,
 		                           clock_unix_min() }, false);
-	if (st == ST_OK && request.is_move && !j->is_first_arrival && records_load(&j->store, &r, id) &&
-	    r.is_started)
-		st = moving_leave_gap(&j->stage, &r, fault);
 	if (st == ST_OK && outcome.entry.loss == RESTORE_LOG_NOTHING)
 		return moving_take_spool(&request.folder, j->home, fault);
 	if (st != ST_OK || !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
@@ -266,38 +268,48 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
-/* A machine that ran from a copy of the folder, or could not upload, has left no mark in it. */
-static enum status ask_about_move(struct job *j, struct fault *fault)
+/* A machine that ran from a copy of a move's folder, or could not upload, has left no mark in it.
+ * If one has taken ballots, the backup is like that of a lost server. */
+static enum status ask_about_other_machines(struct job *j, struct fault *fault)
 {
-	unsigned int choice = 0;
+	const bool may_ask = j->request->may_ask &&
+	                     store_number(&j->store,
+	                                  "SELECT count(*) FROM elections WHERE is_started "
+	                                  "AND service = ?",
+	                                  "n", (uint64_t)RECORDS_ALWAYS) > 0;
+	bool *is_move = j->request->is_move;
+	enum status st;
 
-	talk_say(TALK_WAIT,
-	         "This is the last backup of a move. Has it been restored and started "
-	         "before, here or on another machine? Ballots that were cast there are not in it.");
-	if (talk_choose(&choice, 2,
-	                "Type 1 if this is the first time, or 2 if it has run "
-	                "before") != ST_OK ||
-	    choice == 0)
-		return fault_set(fault, ST_DENIED, "nothing was changed, because an answer is missing");
-	*j->request->is_move = j->is_first_arrival = choice == 1;
-	return ST_OK;
-}
-
-static enum status ask_about_old_machine(struct job *j, struct fault *fault)
-{
-	enum status st = ST_OK;
-
-	if (!j->request->may_ask ||
-	    store_number(&j->store,
-	                 "SELECT count(*) FROM elections WHERE "
-	                 "is_started AND service = ?",
-	                 "n", (uint64_t)RECORDS_ALWAYS) == 0 ||
-	    (*j->request->is_move && ((st = ask_about_move(j, fault)) != ST_OK || j->is_first_arrival)))
-		return st;
+	if (may_ask && *is_move && j->answer == GAP_UNKNOWN) {
+		talk_say(TALK_PLAIN, "This is the last backup of a move.");
+		if ((st = gap_question_ask_since(&j->answer, presence_keeper_last_min(&j->stage), fault)) !=
+		    ST_OK)
+			return st;
+	}
+	*is_move = *is_move && j->answer != GAP_YES;
+	if (!may_ask || *is_move)
+		return ST_OK;
 	talk_say(TALK_WAIT, "Is the old machine switched off for good? This backup has an unfinished "
 	         "election, and two machines could publish different results. If the old one may still "
 	         "be running, switch it off first, and then repeat this command.");
 	return recovery_ask(fault);
+}
+
+/* A move continues the old server's run of uploads, so another host can confirm its gap. */
+static enum status resume_presence(const struct job *j, struct fault *fault)
+{
+	const bool is_move = *j->request->is_move && j->request->time == NULL;
+	char witness[PRESENCE_ID_TEXT] = "";
+	const struct presence_return how = { !is_move, j->answer, witness,
+		                                 parts_minutes(j->server.text) };
+	enum status st;
+
+	if (is_move)
+		format_random_hex(witness, PRESENCE_ID_TEXT / 2);
+	if ((st = presence_keeper_resume(&j->stage, how, fault)) != ST_OK)
+		return st;
+	(void)dir_remove(&j->parts.work, DESTINATION_WITNESS);
+	return is_move ? dir_put(&j->parts.work, fault, DESTINATION_WITNESS, "%s", witness) : ST_OK;
 }
 
 static enum status replace_server(struct job *j, struct fault *fault)
@@ -310,12 +322,13 @@ static enum status replace_server(struct job *j, struct fault *fault)
 	                        fault)) != ST_OK ||
 	    (st = dir_make(&j->stage, fault, FOLDERS_ELECTIONS, FILE_PUBLIC)) != ST_OK ||
 	    (st = store_connect(&j->store, &j->stage, fault)) != ST_OK ||
-	    (st = ask_about_old_machine(j, fault)) != ST_OK)
+	    (st = ask_about_other_machines(j, fault)) != ST_OK)
 		return st;
 	st = j->request->time == NULL ? stage_newest(j, fault) : stage_generation(j, fault);
 	store_disconnect(&j->store);
-	if (st != ST_OK || (st = dir_put(&j->parts.work, fault, PARTS_SAVED, "%llu",
-	                                 (unsigned long long)parts_minutes(j->server.text))) != ST_OK ||
+	if (st != ST_OK || (st = resume_presence(j, fault)) != ST_OK ||
+	    (st = dir_put(&j->parts.work, fault, PARTS_SAVED, "%llu",
+	                  (unsigned long long)parts_minutes(j->server.text))) != ST_OK ||
 	    (st = move_in(j->home, &j->stage, fault)) != ST_OK)
 		return st;
 	clock_format_here(when, parts_minutes(j->server.text));
@@ -323,6 +336,7 @@ static enum status replace_server(struct job *j, struct fault *fault)
 		talk_say(TALK_OK, "The server is restored as it was on %s.", when);
 	else
 		talk_say(TALK_OK, "The database is restored as it was on %s.", when);
+	gap_question_advise(j->home);
 	*fault = j->left_out;
 	fault_next(fault, "Everything else is restored. For each election named above, run restore "
 	           "--election with another copy of the backup, or erase it.");

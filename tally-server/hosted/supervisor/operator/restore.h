@@ -7,6 +7,7 @@
 #ifndef KALPIS_OPERATOR_RESTORE_H
 #define KALPIS_OPERATOR_RESTORE_H
 
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/backup/offsite.h"
 #include "tally-server/hosted/supervisor/settings.h"
 
@@ -21,6 +22,7 @@ struct restore_request {
 	bool is_undo;           /* put back a state that was set aside */
 	bool *is_move;          /* restore_server sets it if the backup is the last one of a move */
 	bool may_ask;           /* restore_server may ask whether the old machine is off */
+	enum gap_answer answer; /* did any machine take ballots since the backup? */
 	int keep;               /* for recovery_merge; see struct merging */
 };
 

@@ -4,7 +4,9 @@
 #include "tally-server/hosted/supervisor/operator/site_check.h"
 
 #include "common/base/clock.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
+#include "common/words/words.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/system/caddy.h"
 #include "tally-server/hosted/election/system/home.h"
@@ -204,17 +206,27 @@ static bool is_in_dns(const struct settings *s, const char *name)
 
 enum status site_check_dns(const struct settings *s, struct fault *fault)
 {
-	char name[SETTINGS_NAME_BYTES];
+	enum { MISSING_SHOWN = 10 };
+	char name[SETTINGS_NAME_BYTES], missing[MISSING_SHOWN * (SETTINGS_NAME_BYTES + 2)] = "";
+	unsigned int count = 0;
 
 	if (site_is_under_localhost(s))
 		return ST_OK;
 	for (size_t i = 0; names_list_get(name, s, i); i++)
-		if (!is_in_dns(s, name)) {
-			(void)fault_set(fault, ST_CONFIG, "%s.%s is not in the DNS", name, s->domain);
-			fault_next(fault, "Add a record with this server's IP address for each name in your "
-			           "list, and for console, signin and test-ballot.");
-			return ST_CONFIG;
-		}
+		if (!is_in_dns(s, name) && count++ < MISSING_SHOWN)
+			bounded_append(missing, sizeof(missing), ", ", "%s", name);
+	if (count > 0) {
+		(void)fault_set(fault, ST_CONFIG, "these names under %s are not in the DNS: %s", s->domain,
+		                missing);
+		if (count > MISSING_SHOWN)
+			fault_why(fault,
+			          words_count(words_locale(), "%u more name is missing too.",
+			                      "%u more names are missing too.", count - MISSING_SHOWN),
+			          count - MISSING_SHOWN);
+		fault_next(fault, "Add a record with this server's IP address for each name in your "
+		                  "list, and for console, signin and test-ballot.");
+		return ST_CONFIG;
+	}
 	if (s->has_names || is_in_dns(s, FORMAT("test-%llu", (unsigned long long)clock_unix_s())))
 		return ST_OK;
 	(void)fault_set(fault, ST_CONFIG, "names under %s are not in the DNS", s->domain);

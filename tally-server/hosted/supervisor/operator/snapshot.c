@@ -8,6 +8,7 @@
 #include "common/base/crash.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
+#include "tally-server/hosted/election/backup/presence.h"
 #include "tally-server/hosted/election/system/tools.h"
 
 #include <errno.h>
@@ -168,14 +169,20 @@ static enum status try_packing(const struct snapshot *s, char stamp[static SNAPS
 enum status snapshot_pack(const struct snapshot *s, char stamp[static SNAPSHOT_STAMP_TEXT],
                           const struct dir *work, const char *tar, struct fault *fault)
 {
+	const struct dir record = dir_child(&s->folder, LAYOUT_WORK);
 	enum status st = ST_AGAIN;
+	int lock = -1; /* the record of presence has another writer, which is not paused */
 
 	for (int i = 0; i < ATTEMPTS && st == ST_AGAIN; i++) {
+		if (i > 0 && lock < 0)
+			lock = presence_lock(&record);
 		const struct pause p = pause_group(i == 0 ? 0 : s->group);
 
 		st = try_packing(s, stamp, work, tar, fault);
 		resume(p);
 	}
+	if (lock >= 0)
+		(void)close(lock);
 	(void)dir_remove(work, LIST);
 	return st;
 }

@@ -346,7 +346,8 @@ static bool keeps_partner_key(const struct staging *s)
 static enum status carry_files(const struct staging *s, struct fault *fault)
 {
 	const bool has_opened = facts_is(&s->dir.work, FACT_OPENED);
-	const unsigned int flags = CARRIED | CARRIED_ANSWER | (has_opened ? CARRIED_VOTING : 0U) |
+	const unsigned int flags = CARRIED | CARRIED_ANSWER | CARRIED_PRESENCE |
+	                           (has_opened ? CARRIED_VOTING : 0U) |
 	                           (has_opened && s->missing.ballots == 0 ? CARRIED_PAPERS : 0U) |
 	                           (s->r->is_undo ? 0U : CARRIED_LOSSES) |
 	                           (keeps_partner_key(s) ? CARRIED_PARTNER : 0U);
@@ -415,13 +416,24 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	                            &s->out->entry, fault);
 }
 
+/* A draft that this server has kept all along gains no gap by going back. */
+static enum status finish_draft(struct staging *s, struct fault *fault)
+{
+	const struct election_dir *own = s->r->is_server_lost ? NULL : &s->own;
+	const enum status st = own == NULL || !dir_has(&own->work, PRESENCE_FILE) ?
+	                           ST_OK :
+	                           files_carry(&s->dir.home, &own->home, CARRIED_PRESENCE, fault);
+
+	return st == ST_OK ? draft_restore_finish(&s->dir, own, s->out->entry.backup_min, fault) : st;
+}
+
 /* A meeting announces the new entries of its log. */
 static enum status finish_meeting(struct staging *s, struct fault *fault)
 {
 	enum status st = dir_make(&s->dir.work, fault, ".", FILE_PRIVATE);
 
 	if (st == ST_OK && s->has_orders && !s->r->is_undo)
-		st = files_carry(&s->dir.home, &s->orders.home, CARRIED_LOSSES, fault);
+		st = files_carry(&s->dir.home, &s->orders.home, CARRIED_LOSSES | CARRIED_PRESENCE, fault);
 	return st == ST_OK ? restore_log_add(&s->dir.work, &s->out->entry, fault) : st;
 }
 
@@ -457,8 +469,7 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	}
 	is_meeting = facts_is(&s->dir.home, FACT_MEETING_VIEW);
 	if (!is_meeting && !facts_is(&s->dir.work, FACT_STARTED))
-		return draft_restore_finish(&s->dir, s->r->is_server_lost ? NULL : &s->own,
-		                            entry->backup_min, fault);
+		return finish_draft(s, fault);
 	entry->orders_min = entry->backup_min;
 	if ((st = read_later_parts(s, fault)) != ST_OK ||
 	    (!s->r->is_server_lost && (st = read_own_folder(s, fault)) != ST_OK) ||

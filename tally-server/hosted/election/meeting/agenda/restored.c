@@ -7,7 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
-#include "tally-server/hosted/election/backup/doubts.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/backup/restore_log.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
@@ -40,19 +40,19 @@ static void mark_last_note(struct meeting *h, uint64_t unix_s)
 }
 
 /* A meeting cannot wait for the operator to explain a gap. */
-static void note_gap(struct meeting *h, struct lost_time_span gap)
+static void note_gap(struct meeting *h, const struct gap *gap)
 {
 	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES];
 
-	if (gap.from == 0 || !is_voting(h) || has_note(h, RESTORED_S, 60 * gap.to))
+	if (!gap->holds_count || !is_voting(h) || has_note(h, RESTORED_S, 60 * gap->to))
 		return;
-	clock_format_here(from, gap.from);
-	clock_format_here(to, gap.to);
+	clock_format_here(from, gap->from);
+	clock_format_here(to, gap->to);
 	meeting_note(h,
 	             "The server lacks records from between %s and %s, so votes from that time may "
 	             "have been lost.",
 	             from, to);
-	mark_last_note(h, 60 * gap.to);
+	mark_last_note(h, 60 * gap->to);
 }
 
 static void note(struct meeting *h, const struct restore_log_entry *entry)
@@ -74,9 +74,11 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
 	const unsigned int events = h->events;
 	size_t index = 0;
-	enum status st;
+	struct gaps g;
 
-	note_gap(h, doubts_gap(&work));
+	gaps_read(&g, &work);
+	for (size_t i = 0; i < g.count; i++)
+		note_gap(h, &g.at[i]);
 	while (restore_log_get(&work, index).unix_s != 0)
 		index++;
 	while (index-- > 0) {
@@ -85,9 +87,7 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 		if (entry.loss != RESTORE_LOG_NOTHING && !has_note(h, RESTORED_S, entry.unix_s))
 			note(h, &entry);
 	}
-	if ((st = h->events == events ? ST_OK : meeting_save(h, fault)) == ST_OK)
-		doubts_clear(&work);
-	return st;
+	return h->events == events ? ST_OK : meeting_save(h, fault);
 }
 
 const struct meeting_event *meeting_recent_restore(const struct meeting *h)

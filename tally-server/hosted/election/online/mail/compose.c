@@ -4,6 +4,7 @@
 #include "tally-server/hosted/election/online/mail/compose.h"
 
 #include "common/words/words.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/online/mail/kept_codes.h"
 #include "tally-server/hosted/election/online/mail/mail.h"
 #include "tally-server/hosted/election/online/mail/subject.h"
@@ -13,7 +14,12 @@
 
 static void put_greeting(char note[static ONLINE_TEXT], const struct online *o)
 {
+	const char *advice = gaps_advise_invited(&o->dir.work, o->language);
+
 	online_quote(note, o->message);
+	if (advice[0] != '\0')
+		(void)snprintf(note + strlen(note), ONLINE_TEXT - strlen(note), "%s%s\n",
+		               note[0] == '\0' ? "" : "\n", advice);
 	if (o->is_test)
 		(void)snprintf(note + strlen(note), ONLINE_TEXT - strlen(note), "%s\n",
 		               words_in(o->language, "This is your test ballot. It works for two hours, or "

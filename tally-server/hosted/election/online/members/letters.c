@@ -10,6 +10,7 @@
 #include "common/print/piece.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/json.h"
 #include "tally-server/hosted/election/online/mail/mail.h"
 #include "tally-server/hosted/election/online/members/interventions.h"
@@ -154,6 +155,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	const struct manifest *m = job->r->chain.manifest;
 	const struct mail_roll roll = mail_roll_of(job->r->chain.election);
 	const char *tag = m->languages[language];
+	const char *advice = language == 0 ? gaps_advise_invited(&o->dir.work, tag) : "";
 	char when[WORDS_MOMENT], trust[MAIL_TRUST_TEXT];
 	const double needed = INSTRUCTIONS_MM + (manifest_has_paper(m) ? PAPER_NOTE_MM : 0);
 
@@ -161,6 +163,10 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	letters_draw_head(p, &job->paper, who, tag);
 	if (language == 0 && o->message[0] != '\0') {
 		pdf_paragraph(p, &BODY, o->message);
+		pdf_space(p, GAP_MM);
+	}
+	if (advice[0] != '\0') {
+		pdf_paragraph(p, &BODY, advice);
 		pdf_space(p, GAP_MM);
 	}
 	if (pdf_y(p) < BODY_Y_MM || pdf_y(p) + needed > pdf_bottom(p)) {

@@ -10,6 +10,7 @@
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/accounts/code_store.h"
 #include "tally-server/hosted/election/accounts/identifier.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/html.h"
 #include "tally-server/hosted/election/online/mail/mail.h"
 #include "tally-server/hosted/election/state/delivery.h"
@@ -212,6 +213,7 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], safeguards[2 * MAIL_TRUST_TEXT];
 	const struct mail_roll roll = mail_roll_of(o->conductor.chain.election);
 	const char *l = o->language, *help = o->answer[ANSWER_ORGANISER];
+	const char *advice = gaps_advise_invited(&o->dir.work, o->language);
 	struct writer w;
 	size_t len = 0;
 	struct draft d;
@@ -224,6 +226,8 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	(void)sign_in_label(name, &o->dir);
 	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), when);
 	(void)fprintf(d.f, "\n\n%s%s", note, note[0] == '\0' ? "" : "\n");
+	if (advice[0] != '\0')
+		(void)fprintf(d.f, "%s\n\n", advice);
 	if (is_replacement)
 		(void)fprintf(d.f, words_in(l, "The organiser has reset your access to this election. "
 		              "Earlier voting links no longer work. If you cannot sign in now, write to %s "

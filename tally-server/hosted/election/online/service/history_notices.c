@@ -5,6 +5,7 @@
 #include "tally-server/hosted/election/online/service/history_notices.h"
 
 #include "common/base/alloc.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/backup/replay.h"
 #include "tally-server/hosted/election/conductor/nodes.h"
@@ -212,15 +213,13 @@ static enum status announce_merge(struct online *o, const char *key, char *text,
 static enum status announce_unchecked(struct online *o, const char *key, char *text,
                                       struct fault *fault)
 {
-	char gap[ONLINE_TEXT], fact[2 * ONLINE_TEXT];
+	char fact[ONLINE_TEXT];
 
 	(void)text;
-	(void)restores_describe_gap(gap, o);
-	(void)snprintf(fact, sizeof(fact), "%s%s%s", gap, gap[0] == '\0' ? "" : " ",
-	               words_in(o->language,
-	                        "After a restart, no backup could confirm that the server "
-	                        "had all ballots. The votes were therefore counted without a check "
-	                        "that it is the newest copy of the server."));
+	(void)restores_describe_gaps(fact, o);
+	bounded_append(fact, sizeof(fact), " ", "%s",
+	               words_in(o->language, "The votes were counted "
+	                                     "without a check that the server had all ballots."));
 	return report(o, key, fact, fault);
 }
 

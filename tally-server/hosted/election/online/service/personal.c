@@ -170,7 +170,7 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		r->stated = statements_collect(o);
 		if (stated_has_losses(&r->stated))
 			add_paragraph(out, result_events_warning(r, l.tag));
-		if (restores_describe_gap(headline, o)[0] != '\0')
+		if (restores_describe_gaps(headline, o)[0] != '\0')
 			add_paragraph(out, headline);
 		told = add_posts(out, r, l);
 		if (told < r->posts_len)

@@ -8,8 +8,9 @@
 #include "tally-server/hosted/election/online/service/restores.h"
 
 #include "common/base/clock.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
-#include "tally-server/hosted/election/backup/doubts.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/backup/restore_log.h"
 #include "tally-server/hosted/election/base/program.h"
 #include "tally-server/hosted/election/online/paper/paper.h"
@@ -66,30 +67,39 @@ void restores_describe(FILE *f, const struct online *o)
 		}
 }
 
-const char *restores_describe_gap(char out[static ONLINE_TEXT], const struct online *o)
+const char *restores_describe_gaps(char out[static ONLINE_TEXT], const struct online *o)
 {
-	const struct lost_time_span gap = doubts_gap(&o->dir.work);
 	char from[WORDS_MOMENT], to[WORDS_MOMENT];
+	struct gaps g;
+	struct gap gap;
 
 	out[0] = '\0';
-	if (gap.from == 0)
-		return out;
-	online_time_in_words(from, o, gap.from);
-	online_time_in_words(to, o, gap.to);
-	(void)snprintf(out, ONLINE_TEXT,
-	               words_in(o->language, "The server lacks records from between "
-	                                     "%s and %s, so votes from that time may have been lost."),
-	               from, to);
+	gaps_read(&g, &o->dir.work);
+	if ((gap = gaps_extent(&g, PRESENCE_VOTING)).is_open) {
+		online_time_in_words(from, o, gap.from);
+		online_time_in_words(to, o, gap.to);
+		(void)snprintf(out, ONLINE_TEXT,
+		               words_in(o->language,
+		                        "The server lacks records from "
+		                        "between %s and %s, so votes from that time may have been lost."),
+		               from, to);
+	}
+	if (gaps_extent(&g, PRESENCE_DRAFT).is_open)
+		bounded_append(
+			out, ONLINE_TEXT, " ", "%s",
+			words_in(o->language,
+		             "This election may have "
+		             "been started once before. Any votes from that earlier start are void."));
 	return out;
 }
 
-static bool is_counted(const struct dir *work, const struct restore *r)
+static bool is_counted(const struct dir *work, const struct gaps *g, const struct restore *r)
 {
 	struct restore_log_entry entry;
 	bool is_logged = false;
 
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
-		if (entry.backup_min == r->made && entry.loss == RESTORE_LOG_UNKNOWN)
+		if (entry.backup_min == r->made && gaps_leave_unknown(g, &entry))
 			return false;
 		is_logged = is_logged || entry.backup_min == r->made;
 	}
@@ -98,17 +108,21 @@ static bool is_counted(const struct dir *work, const struct restore *r)
 
 struct restores_loss restores_loss(const struct online *o)
 {
-	struct restores_loss loss = { .restores = doubts_exist(&o->dir.work) };
+	struct restores_loss loss = { .restores = 0 };
 	char list[ONLINE_TEXT], *at = list;
 	struct restore_log_entry entry;
 	struct restore r;
+	struct gaps g;
 
+	gaps_read(&g, &o->dir.work);
 	for (size_t i = 0; (entry = restore_log_get(&o->dir.work, i)).unix_s != 0; i++)
 		loss.restores += entry.dropped > 0 && entry.loss == RESTORE_LOG_COUNTED;
 	loss.ballots = (uint32_t)restore_log_dropped(&o->dir.work);
 	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_RESTORES);
 	while (read_next(&r, &at))
-		loss.restores += r.effect != EFFECT_NONE && !is_counted(&o->dir.work, &r);
+		loss.restores += r.effect != EFFECT_NONE && !is_counted(&o->dir.work, &g, &r);
+	/* A restore's own gap is not a second loss. */
+	loss.restores += gaps_warn(&g) && (loss.restores == 0 || gaps_warn_of_more(&g));
 	return loss;
 }
 

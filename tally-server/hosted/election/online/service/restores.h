@@ -16,13 +16,13 @@
 online_step step_restored;
 
 struct restores_loss {
-	uint32_t restores;   /* that lost recorded ballots, or may have; doubts.h counts as one */
+	uint32_t restores;   /* that lost recorded ballots, or may have; gaps.h counts as one */
 	uint32_t ballots;    /* known to be lost; their voters may have voted again */
 };
 struct restores_loss restores_loss(const struct online *o);
 
-/* Names the time without records that nobody has explained, or returns "". */
-const char *restores_describe_gap(char out[static ONLINE_TEXT], const struct online *o);
+/* Describes the open gaps that no restore accounts for, or returns "". */
+const char *restores_describe_gaps(char out[static ONLINE_TEXT], const struct online *o);
 /* Writes one line for each restore that may have lost votes. The lines contain no text that a user
  * typed, so they need no escaping. */
 void restores_describe(FILE *f, const struct online *o);

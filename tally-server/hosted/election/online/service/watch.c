@@ -4,6 +4,7 @@
 #include "tally-server/hosted/election/online/service/watch.h"
 
 #include "common/words/words.h"
+#include "tally-server/hosted/election/conductor/count_guard.h"
 #include "tally-server/hosted/election/lost_time.h"
 #include "tally-server/hosted/election/mail/bounce_inbox.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
@@ -11,7 +12,7 @@
 
 #include <string.h>
 
-enum { ASK_EVERY_MIN = 4 };
+enum { ASK_EVERY_MIN = 4, AHEAD_MIN = 2 };
 
 void watch_note_failure(struct problems *found, const struct online *o, online_step *step,
                         const struct fault *fault)
@@ -50,6 +51,24 @@ static bool is_halted(struct online *o, bool has_failed_step)
 	return stalled[0] == '\0' ? !has_spare_server : strcmp(stalled, "yes") == 0;
 }
 
+/* Nodes accept no block that is older than the last one, or much later than their clocks. */
+static bool is_ahead_of_clock(struct fault *cause, const struct online *o, uint64_t now)
+{
+	const struct election *e = o->conductor.chain.election;
+	char when[CLOCK_TEXT_BYTES];
+
+	if (e == NULL || online_phase(o) != ONLINE_OPEN || election_time(e) <= now + AHEAD_MIN)
+		return false;
+	clock_format_here(when, election_time(e));
+	(void)fault_set(cause, ST_AGAIN,
+	                "the election's last block is dated %s, which is later than "
+	                "the server's clock",
+	                when);
+	fault_next(cause, "If the clock is wrong, correct it. Otherwise voting resumes at that time, "
+	                  "and the organiser can then extend it.");
+	return true;
+}
+
 void watch_finish(struct online *o, struct problems *found)
 {
 	const uint64_t now = clock_unix_min();
@@ -59,6 +78,8 @@ void watch_finish(struct online *o, struct problems *found)
 
 	if (o->is_test || !facts_is(&o->dir.work, FACT_STARTED))
 		return;
+	if (is_ahead_of_clock(&cause, o, now))
+		problems_add(found, PROBLEM_CHAIN, &cause);
 	if (is_halted(o, found->of[PROBLEM_STEP].since != 0)) {
 		problems_add(found, PROBLEM_CHAIN, found->of[PROBLEM_STEP].since != 0 ? &o->problem : NULL);
 		found->of[PROBLEM_STEP].since = 0;
@@ -72,9 +93,9 @@ void watch_finish(struct online *o, struct problems *found)
 	(void)bounce_inbox_add_problem(found, &o->dir.work);
 	if (o->hosted != NULL && outbox_is_limited(o))
 		problems_add(found, PROBLEM_MAIL_LIMIT, NULL);
-	if (server_keys_question(&question, o) ||   /* or the supervisor has asked */
+	if (server_keys_question(&question, o) || /* or the supervisor has asked */
 	    (o->conductor.hosted != NULL && online_phase(o) == ONLINE_COUNTING &&
-	     auto_record_question(&question, o->conductor.hosted->path)))
+	     dir_has(o->conductor.hosted, COUNT_GUARD_WAITING)))
 		problems_add(found, PROBLEM_QUESTION, NULL);
 	problems_load(&o->problems, &o->dir.work);   /* start times survive a restart */
 	problems_update(&o->problems, found, now);

@@ -1,0 +1,694 @@
+"""
+gap_cases.py: gaps in the record of presence, and ordinary events that must leave none open
+(docs/spec/server-copies.md §3).
+
+The receipts say Ben 5, Ada 3, and the state that survives an accident has Ada 3, Ben 2. The
+operator answers truly or not at all, but adds --yes to whatever the server waits for.
+"""
+import glob
+import os
+import re
+import shutil
+import struct
+import subprocess
+import time
+
+from testlib import expect
+from testlib.terminal import Terminal
+from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
+from testlib.servers.last_steps import skip_to_count
+from testlib.servers.mock_ssh import PLACE, MockSsh
+from testlib.servers.operated_server import restore
+from testlib.servers.outages import set_clock_wrong
+from testlib.servers.partner_harness import OperatedServer
+from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, replace, start_election,
+                                           vote, wait_open, withhold_newer)
+from testlib.servers.stale_cases import copy_folder, copy_state, recover, wait_stale
+from accident_cases import (ALL, EARLY, LATE, LOST, MISSING, RESTORED, UNCHECKED, expect_result,
+                            gap_question, minute, opened, result_text, say_none_did,
+                            server_with_backup_host, server_with_second_disk, wait_for_monitor,
+                            wait_for_result, wait_for_trustees_question)
+
+HOST_IS_OFF = [["sh", "-c", "echo 'ssh: connect: No route to host' >&2; exit 255"]] * 9999
+NONE_DID, ONE_DID, UNKNOWN = ((RESTORED + ".*do not know", choice) for choice in (1, 2, 3))
+GO_AHEAD = ("change nothing", 1)
+VOID = "that vote is void"
+
+
+def words(text):
+    return " ".join(text.split())
+
+
+def at_terminal(s, command, *answers):
+    with Terminal(s.command(*command), env={**s.env, "LC_ALL": "C", "KALPIS_IN_CONTAINER": "1"}) \
+            as terminal:
+        for question, answer in answers:
+            terminal.answer(question, answer)
+        expect(terminal.wait(), 0, terminal.screen)
+
+
+def restore_at_terminal(s, place, *answers):
+    at_terminal(s, ["restore", place], ("recovery key", s.recovery_key), *answers)
+
+
+def move(s, place=None):
+    s.operate("move")
+    s.lose()
+    restore_at_terminal(s, place or s.path("offsite"), NONE_DID)
+
+
+def stay_logged_in(s, e):
+    e.organiser.token = s.operate("token", e.organiser.address).split("token=")[1]
+    e.get()
+
+
+def snapshot_with_backups(s):
+    """A snapshot of the whole machine, whose second disk has the backups."""
+    wait_for_monitor(s)
+    s.freeze()
+    copy_folder(s.path("offsite", "."), s.path("earlier"))
+    return s.snapshot()
+
+
+def roll_back_with_backups(s, disk):
+    s.crash()
+    s.pass_minutes(120)
+    withhold_newer(s, "earlier")
+    s.roll_back(disk)
+
+
+def reboot(s, minutes):
+    wait_for_monitor(s)
+    s.crash()
+    s.pass_minutes(minutes)
+    s.start()
+
+
+def told(s, e, member=6):
+    """Returns the result page, and this member's last mail."""
+    wait_mail(s, f"member{member}@", "have been counted")
+    return result_text(s, e), words(s.mailbox.texts(f"member{member}@")[-1])
+
+
+def count(s, e):
+    stay_logged_in(s, e)
+    wait_for_result(s, e, approves=True)
+
+
+def is_warned(s, e):
+    """In the first lines of the page and of the mail, which must agree."""
+    on_page, in_mail = (MISSING in re.split("Ada Quill|Ben Stone", text)[0] for text in told(s, e))
+    expect(on_page, in_mail, "the warning on the page and in the mail")
+    return on_page
+
+
+def expect_warning(s, e, warnings=(LOST, UNCHECKED)):
+    expect_result(s, e, EARLY, warnings, approves=True)
+
+
+def expect_peace(s, e):
+    """All ballots count, without a question, a wait or a warning."""
+    expect_result(s, e, ALL)
+    expect(s.operator_mail("server approve"), [], "the questions")
+
+
+# --- drafts --------------------------------------------------------------------------------------
+
+def new_draft(s):
+    e = s.login().create()
+    e.put("/draft", draft(s, closes=in_days(s, 0.4), minimum=5,
+                          questions=[people("Ada Quill", "Ben Stone")]))
+    e.put("/files/members", member_list(12))
+    return e
+
+
+def start(e, **answer):
+    e.get()
+    receipt = e.order("start", **answer)
+    e.origin = e.get()["origin"]
+    return receipt["what"]
+
+
+def is_asked(e):
+    return "started-before" in [problem["code"] for problem in e.get()["problems"]]
+
+
+def start_and_take_ballots(s, e):
+    s.pass_minutes(60)
+    start(e)
+    vote(s, e, LATE)
+    wait_mail(s, "member12@", e.origin)
+    s.mailbox.messages.clear()
+
+
+def start_again(s, e, first_origin, **answer):
+    """The three members with a receipt ignore the second invitation."""
+    s.wait_for("the console", lambda: e.get(status=0).status == 200)
+    expect(is_asked(e), True, "the question to the organiser")
+    has(start(e, **answer), "earlier start")
+    expect(e.origin == first_origin, False, "the same address")
+    has(words(wait_mail(s, "member6@", e.origin)), VOID)
+    vote(s, e, EARLY)
+    expect((s.questions(), s.operator_mail("server approve")), ([], []), "the operator's questions")
+    count(s, e)
+    expect(is_warned(s, e), True, "the warning")
+    for text in told(s, e):
+        has(text, "earlier start are void")
+
+
+def snapshot_of_the_draft(declares=False):
+    with server_with_second_disk() as s:
+        e = new_draft(s)
+        s.operate("backup")
+        disk, since = snapshot_with_backups(s), minute(s.now())
+        start_and_take_ballots(s, e)
+        s.operate("backup")
+        roll_back_with_backups(s, disk)
+        if declares:
+            s.operate("recover", "--rolled-back", since, "--yes")
+        start_again(s, e, e.origin)
+
+
+def snapshot_of_the_draft_declared():
+    snapshot_of_the_draft(declares=True)
+
+
+def restore_of_the_draft():
+    """The server and its second disk are lost. The copy on a USB drive has the draft."""
+    with server_with_second_disk() as s:
+        e = new_draft(s)
+        s.operate("backup")
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        start_and_take_ballots(s, e)
+        s.lose()
+        withhold_newer(s, "earlier")
+        s.restore()
+        start_again(s, e, e.origin, started_before=True)
+
+
+def snapshot_from_before_the_draft():
+    with OperatedServer() as s:
+        wait_for_monitor(s)
+        disk = s.snapshot()
+        start_and_take_ballots(s, lost := new_draft(s))
+        s.roll_back(disk)
+        start_again(s, new_draft(s), lost.origin)
+
+
+def healthy_outage_of_a_draft():
+    """The organiser says no. Two weeks later, a new draft is not asked."""
+    with OperatedServer() as s:
+        e = new_draft(s)
+        origin = e.get()["origin"]
+        reboot(s, 30)
+        expect(is_asked(e), True, "the question to the organiser")
+        start(e, started_before=False)
+        expect((e.origin, VOID in words(wait_mail(s, "member6@", origin))), (origin, False),
+               "the invitation")
+        vote(s, e, ALL)
+        expect_peace(s, e)
+        s.pass_minutes(15 * 24 * 60)
+        expect(is_asked(new_draft(s)), False, "a question much later")
+
+
+def healthy_outage_of_a_draft_that_a_script_starts():
+    """The operator answers later, as `status` advises."""
+    with OperatedServer() as s:
+        e = new_draft(s)
+        reboot(s, 30)
+        has(start(e), "tell the server's operator")
+        vote(s, e, ALL)
+        say_none_did(s, re.search(r"approve (\w+) --ballots-taken=no", s.attempt("status")[1])[1])
+        expect_peace(s, e)
+
+
+# --- moves ---------------------------------------------------------------------------------------
+
+def rollback_then_move(refuses=False):
+    """After a rollback without backups, the operator leaves that provider. A move needs backups."""
+    s = OperatedServer()
+    os.mkdir(s.path("offsite"))
+    s.env["PATH"] = MockSsh(s, s.path("offsite")).path
+    with s:
+        e = opened(s)
+        wait_for_monitor(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.crash()
+        s.pass_minutes(60)
+        s.roll_back(disk)
+        question, _ = gap_question(s)
+        if refuses:
+            s.operate("approve", question, "--no")
+        s.configure({"backup": {"target": PLACE}})
+        s.set_up()
+        move(s, PLACE)
+        wait_open(s.start(), e)
+        s.operate("backup")
+        expect((s.questions(), copy_state(s)), ([question], "unchecked"), "after the move")
+        expect("You have refused" in s.operate("approve"), refuses, "the refusal")
+        if refuses:
+            stay_logged_in(s, e)
+            skip_to_count(e)
+            s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
+                       "operator" in [problem["code"] for problem in e.get()["problems"]])
+            s.pass_minutes(25 * 60)
+            time.sleep(12)
+            expect(e.get()["phase"], "counting", "the phase a day later")
+        expect_warning(s, e)
+
+
+def refusal_then_move():
+    rollback_then_move(refuses=True)
+
+
+def snapshot_while_stopped_for_a_move():
+    """The move is called off, because the new machine is not ready. It never runs."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        s.operate("move")
+        s.freeze()
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        disk = s.snapshot()
+        s.operate("recover", "--yes")
+        vote(s, e, LATE)
+        s.operate("backup")
+        roll_back_with_backups(s, disk)
+        at_terminal(s, ["recover"], ONE_DID, GO_AHEAD)
+        expect_warning(s, e)
+
+
+def restore_of_a_move_that_was_called_off(answers=(ONE_DID, GO_AHEAD), warnings=(LOST,)):
+    """The old machine runs on, and is then lost with its second disk."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        s.operate("move")
+        copy_folder(s.path("offsite", "."), s.path("carried"))
+        s.operate("recover", "--yes")
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.lose()
+        s.pass_minutes(120)
+        withhold_newer(s, "carried")
+        restore_at_terminal(s, s.path("offsite"), *answers)
+        wait_open(s.start(), e)
+        expect_warning(s, e, warnings)
+
+
+def restore_of_a_move_by_somebody_who_does_not_know():
+    restore_of_a_move_that_was_called_off([UNKNOWN], (LOST, UNCHECKED))
+
+
+def snapshot_before_the_first_start():
+    with server_with_second_disk() as s:
+        e = opened(s)
+        move(s)
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        disk = s.snapshot()
+        vote(s.start(), e, LATE)
+        s.operate("backup")
+        roll_back_with_backups(s, disk)
+        expect_warning(s, e)
+
+
+def snapshot_of_a_stopped_election_after_a_move():
+    with server_with_second_disk() as s:
+        e = opened(s)
+        s.operate("election", "stop", str(e.id), "--yes")
+        move(s)
+        s.start().operate("backup")
+        disk = snapshot_with_backups(s)
+        s.operate("election", "resume", str(e.id))
+        vote(s, e, LATE)
+        roll_back_with_backups(s, disk)
+        s.operate("election", "resume", str(e.id))
+        wait_open(s, e)
+        expect_warning(s, e)
+
+
+def move_by_script(s, place, *options):
+    """It takes 20 minutes, and the election has been idle for an hour."""
+    e = opened(s)
+    s.pass_minutes(60)
+    wait_for_monitor(s)
+    s.operate("move")
+    s.lose()
+    s.pass_minutes(20)
+    output = restore(s, place, *options)
+    vote(s.start(), e, LATE)
+    return e, output
+
+
+def healthy_scripted_move_with_second_disk():
+    with server_with_second_disk() as s:
+        e, output = move_by_script(s, s.path("offsite"), "--ballots-taken=no")
+        expect(RESTORED in output, False, output)
+        expect_peace(s, e)
+
+
+def healthy_scripted_move_with_backup_host():
+    with server_with_backup_host() as s:
+        expect_peace(s, move_by_script(s, PLACE)[0])
+
+
+def healthy_scripted_move_that_is_answered_later():
+    with server_with_second_disk() as s:
+        e, output = move_by_script(s, s.path("offsite"), "--yes")
+        question = re.search(r"approve (\w+) --ballots-taken=no", output)[1]
+        for misuse in ["--ballots-taken=perhaps"], []:
+            s.operate("approve", question, *misuse, codes=[2])
+        say_none_did(s, question)
+        expect_result(s, e, ALL)
+
+
+# --- rollbacks and restores ----------------------------------------------------------------------
+
+def rollback_onto_a_full_disk():
+    """The disk is full at the boot. The operator frees space, and restarts the service."""
+    with OperatedServer() as s:
+        e = opened(s)
+        wait_for_monitor(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.crash()
+        s.pass_minutes(120)
+        subprocess.run(f"mount -t tmpfs -o size=200m none {s.home} && cp -a {disk}/. {s.home} && "
+                       f"! cat /dev/zero >{s.home}/filler 2>/dev/null", shell=True, check=True)
+        try:
+            s.start()
+            time.sleep(12)
+            subprocess.run(f"rm {s.home}/filler && mount -o remount,size=4g {s.home}", shell=True,
+                           check=True)
+            s.halt()
+            wait_open(s.start(), e)
+            expect_warning(s, e)
+        finally:
+            s.halt()
+            subprocess.run(["umount", "-l", s.home], check=True)
+
+
+def rollback_after_a_night_without_the_backup_host():
+    """The snapshot itself records that the backups are failing."""
+    with server_with_backup_host() as s:
+        e = opened(s)
+        s.ssh.prefixes += HOST_IS_OFF
+        s.operate("backup", codes=range(1, 99))
+        wait_for_monitor(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.crash()
+        s.pass_minutes(120)
+        s.ssh.prefixes.clear()
+        s.roll_back(disk)
+        s.operate("backup")
+        has(s.operate("recover"), "cannot confirm")
+        expect_warning(s, e)
+
+
+def backup_host_is_this_machine():
+    for place in "localhost:.", "127.0.0.1:.":
+        with server_with_backup_host(place=place) as s:
+            e = opened(s)
+            disk = snapshot_with_backups(s)
+            vote(s, e, LATE)
+            s.operate("backup")
+            roll_back_with_backups(s, disk)
+            s.operate("backup")
+            has(s.operate("recover"), "cannot confirm")
+            expect_warning(s, e)
+
+
+def rollback_and_an_older_backup_host():
+    with server_with_backup_host() as s:
+        e = start_election(s)
+        vote(s, e, {1: ADA})
+        s.operate("backup")
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        vote(s, e, {m: EARLY[m] for m in (2, 3, 4, 5)})
+        s.operate("backup")
+        wait_for_monitor(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        roll_back_with_backups(s, disk)
+        s.operate("backup")
+        move(s, PLACE)
+        wait_open(s.start(), e)
+        expect_warning(s, e)
+
+
+def nodes_lose_their_logs():
+    """After a power cut, a repair of the file system discards the databases' write-ahead logs. The
+    nodes may get the ballots back from an export."""
+    with server_with_backup_host() as s:
+        e = opened(s)
+        s.halt()
+        vote(s.start(), e, LATE)
+        s.pass_minutes(1)
+        wait_for_monitor(s)
+        s.crash()
+        for log in glob.glob(f"{e.folder}/private/server-*/data/*-wal"):
+            os.unlink(log)
+        wait_open(s.start(), e)
+        count(s, e)
+        expect(is_warned(s, e), "Turnout: 8 " not in told(s, e)[1], "the warning")
+
+
+def the_nodes_alone_go_back():
+    """No time is missing, but the record names a ballot that the chain lacks. No answer helps."""
+    with OperatedServer() as s:
+        e = opened(s)
+        s.halt()
+        copy_folder(e.folder, s.path("earlier"))
+        vote(s.start(), e, LATE)
+        s.pass_minutes(1)
+        wait_for_monitor(s)
+        s.halt()
+        shutil.copy2(f"{e.folder}/private/presence", s.path("earlier", "private"))
+        copy_folder(s.path("earlier"), e.folder)
+        question, _ = gap_question(s.start())
+        has(s.operate("approve", question, "--ballots-taken=no"), "may be missing")
+        expect_warning(s, e)
+
+
+def an_old_folder_is_put_back_by_hand():
+    with OperatedServer() as s:
+        e = opened(s)
+        s.operate("election", "stop", str(e.id), "--yes")
+        copy_folder(e.folder, s.path("earlier"))
+        s.operate("election", "resume", str(e.id))
+        vote(s, e, LATE)
+        s.pass_minutes(60)
+        wait_for_monitor(s)
+        s.operate("election", "stop", str(e.id), "--yes")
+        copy_folder(s.path("earlier"), e.folder)
+        s.operate("election", "resume", str(e.id))
+        wait_open(s, e)
+        expect_warning(s, e)
+
+
+def the_record_is_damaged():
+    with OperatedServer() as s:
+        e = opened(s)
+        s.halt()
+        os.truncate(f"{e.folder}/private/presence", 20)
+        wait_open(s.start(), e)
+        expect_warning(s, e)
+
+
+def two_restores_and_a_move():
+    with backed_up_server() as s:
+        e = opened(s)
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        vote(s, e, LATE)
+        s.lose()
+        s.pass_minutes(5)
+        withhold_newer(s, "earlier")
+        s.restore()
+        wait_open(s, e)
+        replace(s, e)
+        replace(s, e, "--undo")
+        move(s)
+        wait_open(s.start(), e)
+        expect_warning(s, e, [LOST])
+
+
+def rolled_back(s, late, early=EARLY):
+    e = start_election(s)
+    vote(s, e, early)
+    wait_mail(s, "member12@", e.origin)
+    s.operate("backup")
+    disk = snapshot_with_backups(s)
+    vote(s, e, late)
+    roll_back_with_backups(s, disk)
+    return e
+
+
+def the_loss_makes_a_tie():
+    """The lot's mail names the winner. The server is then lost and restored."""
+    with server_with_second_disk() as s:
+        e = rolled_back(s, {7: BEN, 8: BEN}, {**EARLY, 6: BEN})
+        count(s, e)
+        expect(is_warned(s, e), True, "the warning")
+        e.order("lot", question=0, winners=[0])
+        has(words(wait_mail(s, "member7@", "Ada Quill is elected"))[:300], MISSING)
+        s.operate("backup")
+        s.lose()
+        s.restore()
+        s.wait_for("the order", lambda: e.get() and e.order("delete", status=0).status == 202)
+        s.wait_for("the deletion", lambda: s.pass_minutes(1) or
+                   not os.path.exists(f"{e.folder}/private/presence"))
+        has(result_text(s, e)[:900], MISSING)
+
+
+def the_loss_leaves_too_few_ballots():
+    """Six members hold a receipt, and the minimum is five."""
+    with server_with_second_disk() as s:
+        e = rolled_back(s, LATE, {1: ADA, 2: ADA, 4: BEN})
+        count(s, e)
+        has(words(wait_mail(s, "member6@", "/result/")), MISSING)
+
+
+def rollback_after_the_count():
+    """Members have been told that Ben is elected. Then last night's snapshot boots."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        disk = snapshot_with_backups(s)
+        vote(s, e, LATE)
+        expect_result(s, e, ALL)
+        roll_back_with_backups(s, disk)
+        stay_logged_in(s, e)
+        s.operate("approve", gap_question(s)[0], "--yes")
+        wait_for_trustees_question(s)
+        expect(e.get()["phase"], "counting", "the phase")
+
+
+def healthy_restore_that_lost_nothing():
+    with backed_up_server() as s:
+        e = opened(s)
+        s.lose()
+        s.pass_minutes(30)
+        say_none_did(s, re.search(r"approve (\w+) --ballots", restore(s, s.path("offsite")))[1])
+        vote(s.start(), e, LATE)
+        count(s, e)
+        expect(is_warned(s, e), False, "the warning")
+
+
+def healthy_merge_that_lost_nothing():
+    with server_with_backup_host() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        s.pass_minutes(30)
+        s.roll_back(disk)
+        wait_stale(s)
+        recover(s, "--ballots-taken=no")
+        wait_open(s, e)
+        count(s, e)
+        expect((is_warned(s, e), s.operator_mail(RESTORED)), (False, []), "the doubts")
+
+
+# --- healthy servers -----------------------------------------------------------------------------
+
+def healthy_half_hour_with_second_disk():
+    with server_with_second_disk() as s:
+        e = opened(s)
+        reboot(s, 30)
+        at_terminal(s, ["approve", gap_question(s)[0]], NONE_DID)
+        vote(s, e, LATE)
+        expect_result(s, e, ALL)
+
+
+def healthy_half_hour_with_backup_host():
+    with server_with_backup_host() as s:
+        e = opened(s)
+        reboot(s, 30)
+        vote(s, e, LATE)
+        expect_peace(s, e)
+
+
+def healthy_half_hour_across_the_close(minutes=30):
+    """The machine goes down two minutes before the close."""
+    with server_with_backup_host() as s:
+        e = opened(s)
+        vote(s, e, LATE)
+        s.pass_minutes((e.get()["closes"] - s.now()) / 60 - 2)
+        s.operate("backup")
+        reboot(s, minutes)
+        s.wait_for("the result", lambda: s.pass_minutes(0.2) or e.get()["phase"] == "final")
+        expect_peace(s, e)
+
+
+def healthy_nine_minutes_across_the_close():
+    healthy_half_hour_across_the_close(9)
+
+
+def healthy_night_without_the_backup_host(minutes=None):
+    with server_with_backup_host() as s:
+        e = opened(s)
+        s.ssh.prefixes += HOST_IS_OFF
+        if minutes:
+            reboot(s, minutes)
+        vote(s, e, LATE)
+        expect_peace(s, e)
+
+
+def healthy_short_reboot_in_that_night():
+    healthy_night_without_the_backup_host(minutes=1)
+
+
+def healthy_backup_host_is_restored():
+    with server_with_backup_host() as s:
+        e = opened(s)
+        copy_folder(s.path("offsite", "."), s.path("earlier"))
+        vote(s, e, LATE)
+        s.operate("backup")
+        withhold_newer(s, "earlier")
+        s.operate("backup")
+        expect_peace(s, e)
+
+
+def healthy_clock_ahead_at_boot():
+    """The hardware clock keeps local time, two hours ahead, until the time service corrects it."""
+    with server_with_backup_host() as s:
+        e = opened(s)
+        wait_for_monitor(s)
+        s.crash()
+        set_clock_wrong(s, 7200)
+        s.start()
+        s.wait_for("the pause", lambda: "clock has jumped" in s.attempt("status")[1])
+        expect(os.path.exists(f"{s.home}/running/{e.id}"), False, "a service that dates blocks")
+        set_clock_wrong(s, 0)
+        vote(s, e, LATE)
+        expect_peace(s, e)
+
+
+def a_block_from_a_wrong_clock_is_named_as_the_obstacle():
+    s = OperatedServer()
+    set_clock_wrong(s, 1)   # it has no time service, so it has nothing to wait for
+    with s:
+        e = opened(s)
+        wait_for_monitor(s)
+        s.crash()
+        set_clock_wrong(s, 7200)
+        vote(s.start(), e, {6: BEN})
+        set_clock_wrong(s, 0)
+        mail = s.wait_for("the mail", lambda: s.pass_minutes(0.5) or
+                          [m for m in map(words, s.operator_mail()) if "cannot record" in m])[0]
+        expect(("last block is dated" in mail, "ports" in mail), (True, False), mail)
+
+
+def healthy_clock_step():
+    """A clock that was 15 minutes slow is corrected, and the operator restarts as advised."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        wait_for_monitor(s)
+        with open(s.path("bin", "clock"), "r+b") as f:
+            f.write(struct.pack("3q", s.shift, 900, 1))
+        s.wait_for("the pause", lambda: "clock has jumped" in s.attempt("status")[1])
+        s.now = lambda: time.time() + s.shift + 900
+        s.halt()
+        vote(s.start(), e, LATE)
+        say_none_did(s, gap_question(s)[0])
+        expect_result(s, e, ALL)
