@@ -143,6 +143,26 @@ await run({
     expectPeople(lists.map(([entry, gap]) => [people.map(entry).join(gap), people]));
   },
 
+  a_name_or_remark_that_could_be_a_heading_loses_nobody() {
+    const named = (names) => names.map((name) => ({ name, number: "", address: "" }));
+    const lists = ["Last", "First", "St", "First Voter"].flatMap((word) =>
+      [0, 2].map((at) => ["Ash", "Birch", "Cedar"].toSpliced(at, 0, word)),
+    );
+    const four = named(["Ada Ash", "Ben Birch", "Cy Last", "Dan Dale"]);
+    expectPeople([
+      ...lists.map((names) => [names.join("\n"), named(names)]),
+      ["Ada,Ash\nBen,Birch\nCy,Last\nDan,Dale\n", four],
+      ["Ada,Ash\nCy,Id\nBen,Birch\n", named(["Ada Ash", "Cy Id", "Ben Birch"])],
+      ["Cy,Last\nAda,Ash\nBen,Birch\nDan,Dale\n", four],
+      ["Name,Role,Paid\nAda Ash,,\nBen Birch,Chair,yes\nCy Last,Member,(no)\nDan Dale,,\n", four],
+      ["First,Last\nAda,Ash\nBen,Birch\nCy,Last\nDan,Dale\n", four],
+      ["Our club\nFirst,Last\nAda,Ash\nBen,Birch\nCy,Last\nDan,Dale\n", four],
+      ["```txt\nAda Ash, Ben Birch\nCy Last, Dan Dale\n```\n", four],
+      ["[Name],[Paid],Boat\nAda Ash,,\nBen Birch,,\nCy Last,,\nDan Dale,,\n", four],
+      ["[Name]\nAda Ash\nBen Birch\nCy Last\nDan Dale\n", four],
+    ]);
+  },
+
   names_in_lines_are_all_found_if_the_last_line_is_shorter() {
     const people = PEOPLE.slice(1).map(({ name }) => ({ name, number: "", address: "" }));
     const [a, b, c, d, e] = people.map(({ name }) => name);

@@ -9,6 +9,7 @@
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/name_columns.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -322,6 +323,59 @@ static void make_selective(struct words *w, const struct table *t, size_t row)
 			w->rank[i] = RANK_HINT;
 }
 
+/* True for a text such as "12 Elm Road, no. 4". */
+static bool is_between_digits(const char *text)
+{
+	return isdigit((unsigned char)text[0]) && isdigit((unsigned char)text[strlen(text) - 1]);
+}
+
+/* True if the cell may as well be a voter's: the surname "Last", or the remark "(member)". */
+static bool is_ambiguous(const char *text)
+{
+	return heading_is_short_name(text) || heading_is_bracketed(text) || is_between_digits(text);
+}
+
+/* Ambiguous cells count only in a row that is not below a record, and that has other evidence: a
+ * plain heading of names, numbers or addresses, both "First" and "Last", two cells in square
+ * brackets, or brackets throughout. */
+static bool supports_ambiguous(const struct table *t, size_t row, const struct words *w)
+{
+	bool has_given = false, has_family = false, has_bare = false, has_plain = false;
+	unsigned int squares = 0;
+
+	if (row > 0 && table_filled(t, row - 1) > 1 && 2 * table_filled(t, row - 1) > w->count)
+		return false;
+	for (unsigned int i = 0; i < w->count; i++) {
+		const char *text = table_text(t, row, i);
+
+		if (text[0] == '\0')
+			continue;
+		if (text[strspn(text, "0123456789")] == '\0')
+			return false;
+		squares += text[0] == '[';
+		has_bare |= !heading_is_bracketed(text);
+		has_given |= heading_name(text) == HEADING_NAME_GIVEN;
+		has_family |= heading_name(text) == HEADING_NAME_FAMILY;
+		has_plain |= (w->is[i] == HEADING_NAME || w->is[i] == HEADING_NUMBER ||
+		              heads_emails(t, row, i)) &&
+		             !is_ambiguous(text) && !is_value(t, row, i);
+	}
+	return has_plain || (has_given && has_family) || squares > 1 ||
+	       (!has_bare && (row == 0 || table_filled(t, row) > 1));
+}
+
+/* True for the surname or note "Id": it follows a number, or its row follows a record. */
+static bool is_id_of_record(const struct table *t, size_t row, unsigned int column)
+{
+	bool is_in_record = row > 0 && table_filled(t, row - 1) >= table_filled(t, row);
+
+	if (column == 0 || !fold_is_same(table_text(t, row, column), "id"))
+		return false;
+	for (unsigned int i = 0; i < column; i++)
+		is_in_record = is_in_record || isdigit((unsigned char)table_text(t, row, i)[0]);
+	return is_in_record;
+}
+
 /* Scores a row as a heading: returns how many kinds of columns it names, or 0 if it is not a
  * heading. */
 static unsigned int score_heading(const struct table *t, size_t row)
@@ -336,6 +390,9 @@ static unsigned int score_heading(const struct table *t, size_t row)
 
 		if (emails_is_address(table_text(t, row, i)))
 			return 0;
+		if ((is_ambiguous(table_text(t, row, i)) && !supports_ambiguous(t, row, &w)) ||
+		    is_id_of_record(t, row, i))
+			continue;
 		if (w.is[i] > HEADING_NAME || (w.is[i] == HEADING_WEIGHT && w.rank[i] == RANK_HINT)) {
 			if (!heads_emails(t, row, i))
 				continue;

@@ -11,6 +11,7 @@
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/register/postal.h"
+#include "tally-server/officer/register/remarks.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -334,13 +335,16 @@ static bool is_like_name(const char *text)
  * sets *are_full if most of them are full names of several words. */
 static bool is_name_list(struct columns *c, bool *are_full, const struct table *t)
 {
-	size_t cells = 0, names = 0, whole = 0, wide = 0;
-	unsigned int width;
+	size_t cells = 0, names = 0, whole = 0, wide = 0, rows = 0;
+	unsigned int width = 1;
 
 	for (size_t i = 0; i < t->rows; i++)
-		wide += t->row[i].count > 1;
+		if (t->row[i].count != 1 || !remarks_is_comment(table_text(t, i, 0))) {
+			rows++;
+			wide += (width = t->row[i].count) > 1;
+		}
 	/* The last line may be shorter than the others. */
-	width = 2 * wide > t->rows ? columns_width(t) : t->row[t->rows - 1].count;
+	width = 2 * wide > rows ? columns_width(t) : width;
 	for (size_t i = 0; i < t->rows; i++)
 		for (unsigned int k = 0; k < t->row[i].count; k++) {
 			const char *text = table_text(t, i, k);

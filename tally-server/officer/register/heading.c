@@ -139,7 +139,17 @@ bool heading_is_short_name(const char *text)
 	char folded[FOLD_BYTES];
 
 	(void)fold_heading(folded, text);
-	return is_in(HEADINGS[HEADINGS_SHORT_NAME], folded);
+	return is_in(HEADINGS[HEADINGS_SHORT_NAME], folded) ||
+	       (drop_words(folded, text, HEADINGS[HEADINGS_MEMBER]) &&
+	        is_in(HEADINGS[HEADINGS_SHORT_NAME], folded));
+}
+
+bool heading_is_bracketed(const char *text)
+{
+	char outside[FOLD_BYTES];
+
+	fold_words(outside, text);
+	return outside[0] == '\0' && strpbrk(text, "([") != NULL;
 }
 
 bool heading_is_of_payer(const char *text)

@@ -80,6 +80,8 @@ enum heading_name {
 enum heading_name heading_name(const char *text);
 /* True for "First" and "Last", which may also head dates. */
 bool heading_is_short_name(const char *text);
+/* True if it has no word outside brackets, like "[Id]". */
+bool heading_is_bracketed(const char *text);
 /* True for a column about whoever paid for a membership: "Email payeur", "Buyer name". */
 bool heading_is_of_payer(const char *text);
 /* True for a column with that person's name, or a part of it. */

@@ -44,6 +44,8 @@ bool remarks_is_total(const char *text)
 
 bool remarks_is_comment(const char *text)
 {
+	if (strncmp(text, "```", 3) == 0) /* the fence around a text that was copied from a chat */
+		return true;
 	if (text[0] != '#')
 		return false;
 	text += 1 + strspn(text + 1, " ");

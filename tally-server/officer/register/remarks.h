@@ -14,7 +14,7 @@ enum { REMARKS_BYTES = 96 };
 
 /* True for a label such as "Total" or "Summe: 12", but not for "suma.garcia@example.org". */
 bool remarks_is_total(const char *text);
-/* True for a comment such as "# moved in May", but not for a flat number such as "#101". */
+/* True for a comment such as "# moved in May" or "```", but not for a flat such as "#101". */
 bool remarks_is_comment(const char *text);
 /* Joins a row's non-empty cells with commas, for a message. Long text is truncated. */
 void remarks_text(char out[static REMARKS_BYTES], const struct table *t, size_t row);

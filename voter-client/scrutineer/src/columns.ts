@@ -3,7 +3,8 @@
  * columns.c, name_columns.c and emails.c in tally-server/officer/register do for the organiser.
  */
 import { emailOf, HINT, isBareNumber, isContinuation, isLogin, isShortName } from "./headings.ts";
-import { isStatus, isYesOrNo, namePartOf, OWN, readHeading, WORD } from "./headings.ts";
+import { isBracketed, isStatus, isYesOrNo, namePartOf } from "./headings.ts";
+import { OWN, readHeading, WORD } from "./headings.ts";
 import type { Heading } from "./headings.ts";
 import { addressIn, wordsOf } from "./table.ts";
 import type { Row } from "./table.ts";
@@ -31,7 +32,7 @@ const isVaried = ({ filled }: Column): boolean =>
 /** How many kinds of column a row names; 0 if it is no row of headings. */
 function score(rows: readonly Row[], index: number): number {
   const [cells = [], above, below] = [0, -1, 1].map((step) => rows[index + step]?.cells);
-  const kinds = cells.map((cell, i) => {
+  const possible = cells.map((cell, i) => {
     const { kind, rank } = readHeading(cell);
     if (["DISTRICT", "STYLE", "NUMBER", "NAME"].includes(kind)) return kind;
     if (kind === "WEIGHT" && rank > HINT) return kind;
@@ -44,12 +45,33 @@ function score(rows: readonly Row[], index: number): number {
     row.cells.some((cell, i) => cell !== "" && cell !== cells[i] && (i === 0 || !hasDigit(cell)));
   const isValue = (i: number): boolean =>
     rows.some((row) => row.cells[i] === cells[i] && isOther(row));
+  // The surname "Last" and the remark "(member)" are headings only with other evidence.
+  const isAmbiguous = (cell = ""): boolean =>
+    isShortName(cell) || isBracketed(cell) || /^\d.*\d$/.test(cell);
+  const [filled, before] = [cells.filter(Boolean), above?.filter(Boolean).length ?? 0];
+  const parts = cells.map(namePartOf);
+  const isPlain = (kind: string, i: number): boolean =>
+    ["NAME", "NUMBER", "EMAIL"].includes(kind) && !isAmbiguous(cells[i]) && !isValue(i);
+  const isSupported =
+    (before <= 1 || 2 * before <= cells.length) &&
+    !cells.some((cell) => /^\d+$/.test(cell)) &&
+    (possible.some(isPlain) ||
+      (parts.includes("GIVEN_NAME") && parts.includes("FAMILY_NAME")) ||
+      filled.filter((cell) => cell.startsWith("[")).length > 1 ||
+      (filled.every(isBracketed) && (index === 0 || filled.length > 1)));
+  const isIdOfRecord = (i: number): boolean =>
+    i > 0 &&
+    /^id$/i.test(cells[i] ?? "") &&
+    (before >= filled.length || cells.slice(0, i).some((cell) => /^\d/.test(cell)));
+  const kinds = possible.map((kind, i) =>
+    (isAmbiguous(cells[i]) && !isSupported) || isIdOfRecord(i) ? "" : kind,
+  );
   const found = new Set(kinds.filter(Boolean));
   const mayBePerson =
     above !== undefined &&
     found.size === 1 &&
     !["NAME", "NUMBER", "EMAIL"].some((kind) => kinds.includes(kind as "NAME")) &&
-    (cells.filter(Boolean).length === 1 || above.length >= cells.length);
+    (filled.length === 1 || above.length >= cells.length);
   const isReal = !cells.some(addressIn) && kinds.some((kind, i) => kind !== "" && !isValue(i));
   return isReal && !mayBePerson ? found.size : 0;
 }

@@ -27,9 +27,11 @@ const hasStem = (list: string, folded: string): boolean =>
 const foldAll = (text: string): string =>
   wordsOf(text.replaceAll("ß", "ss").replaceAll("°", "o")).join(" ");
 
+const foldOutside = (text: string): string => foldAll(text.replace(/[([][^)\]]*[)\]]?/g, " "));
+
 /** Brackets hold a remark, unless they hold the whole heading, or make it that of a number. */
 function fold(text: string): string {
-  const [outside, all] = [foldAll(text.replace(/[([][^)\]]*[)\]]?/g, " ")), foldAll(text)];
+  const [outside, all] = [foldOutside(text), foldAll(text)];
   const isNumber = isIn("NAME", outside) && isIn("NUMBER_WORD", all.slice(outside.length + 1));
   return outside === "" || isNumber ? all : outside;
 }
@@ -39,11 +41,13 @@ const spelled = (text: string): string =>
 const hasWord = (list: string, text: string): boolean =>
   foldAll(text).split(" ").some((word) => isIn(list, word));
 
+const withoutMember = (text: string): string =>
+  foldAll(text).split(" ").filter((w) => !isIn("MEMBER", w) && !isIn("LINK", w)).join(" ");
+
 export function namePartOf(text: string): NamePart | undefined {
   const find = (folded: string) => NAMES.find((part) => isIn(part, folded));
   if (hasWord("PAYER", text) || text.includes("#")) return undefined;
-  const rest = foldAll(text).split(" ").filter((w) => !isIn("MEMBER", w) && !isIn("LINK", w));
-  return find(fold(text)) ?? (hasWord("MEMBER", text) ? find(rest.join(" ")) : undefined);
+  return find(fold(text)) ?? (hasWord("MEMBER", text) ? find(withoutMember(text)) : undefined);
 }
 
 function rankOfNumber(folded: string): number {
@@ -78,7 +82,10 @@ export function emailOf(text: string): "plain" | "own" | "some" | "foreign" | ""
   return rest.every((word) => isIn("EMAIL_KIND", word)) ? "own" : "some";
 }
 
-export const isShortName = (text: string): boolean => isIn("SHORT_NAME", fold(text));
+export const isShortName = (text: string): boolean =>
+  isIn("SHORT_NAME", fold(text)) ||
+  (hasWord("MEMBER", text) && isIn("SHORT_NAME", withoutMember(text)));
+export const isBracketed = (text: string): boolean => /[([]/.test(text) && foldOutside(text) === "";
 export const isBareNumber = (text: string): boolean => isIn("BARE_NUMBER", spelled(text));
 export const isLogin = (text: string): boolean => hasStem("LOGIN", spelled(text));
 export const isStatus = (text: string): boolean => hasStem("STATUS", fold(text));

@@ -93,6 +93,7 @@ function columnsOf(headings: readonly string[], rows: Row[], chosen: readonly (R
 function isRemark(cells: readonly string[], { number, address, district }: Line): boolean {
   const [first = "", ...rest] = cells.filter(Boolean);
   if (/^#/.test(first) && cells.length === 1 && !/^# ?\S*\d\S*$/.test(first)) return true;
+  if (first.startsWith("```") && cells.length === 1) return true;
   if (address !== "") return false;
   const isCounted = /\d/.test(cells.join("")) || !first.includes(" ");
   const isAlone = rest.every((cell) => /\d/.test(cell) || cell === district);
