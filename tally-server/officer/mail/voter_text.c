@@ -86,30 +86,51 @@ static void put_help(struct writer *w, const struct manifest *m, uint16_t langua
 	     words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
-const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
-                            const struct mail_roll *roll, const char *tag)
+static const char *trust_text(char out[static MAIL_TRUST_TEXT], const char *readers,
+                              const struct mail_roll *roll, const char *tag)
 {
-	char holders[KEY_HOLDERS_TEXT], list[LIMIT_TEXT_BYTES], words[LIMIT_TEXT_BYTES];
+	char list[LIMIT_TEXT_BYTES], words[LIMIT_TEXT_BYTES];
 
 	(void)snprintf(list, sizeof(list), words_count(tag, "%u person can vote.",
 	               "%u people can vote.", roll->voters), roll->voters);
 	(void)snprintf(words, sizeof(words), words_in(tag, "This election’s six words: %s"),
 	               roll->words[0] != '\0' ? roll->words : "XXXX XXXX XXXX XXXX XXXX XXXX");
-	(void)snprintf(out, MAIL_TRUST_TEXT, "%s\n%s %s",
-	               key_holders_reader_sentence(holders, m, tag), list, words);
+	(void)snprintf(out, MAIL_TRUST_TEXT, "%s\n%s %s", readers, list, words);
+	return out;
+}
+
+const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
+                            const struct mail_roll *roll, const char *tag)
+{
+	char readers[KEY_HOLDERS_TEXT];
+
+	return trust_text(out, key_holders_reader_sentence(readers, m, tag), roll, tag);
+}
+
+/* The page's first screen names the trustees, so a mail only counts them. */
+static const char *brief_readers(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
+                                 const char *tag)
+{
+	if (key_holders_on_one_server(m) >= m->threshold || key_holders_are_partners(m) ||
+	    m->threshold < 2)
+		return key_holders_reader_sentence(out, m, tag);
+	(void)snprintf(out, KEY_HOLDERS_TEXT,
+	               words_in(tag, "The website's operator, or %u trustees together, could read "
+	                             "your vote."),
+	               m->threshold);
 	return out;
 }
 
 void voter_text_safeguards(struct writer *w, const struct manifest *m, const struct mail_roll *roll,
                            const char *tag)
 {
-	char trust[MAIL_TRUST_TEXT], disclosure[TERM_TEXT];
+	char trust[MAIL_TRUST_TEXT], readers[KEY_HOLDERS_TEXT], disclosure[TERM_TEXT];
 	struct manifest undated = *m;
 
 	put_heading(w, words_in(tag, "Check your vote"));
 	line(w, "%s", words_in(tag, MAIL_CHECK_STEPS));
 	put_heading(w, words_in(tag, "Privacy"));
-	line(w, "%s", mail_trust_text(trust, m, roll, tag));
+	line(w, "%s", trust_text(trust, brief_readers(readers, m, tag), roll, tag));
 	undated.claims.announce_by = 0;   /* the voting page gives the date */
 	if (is_set(terms_disclosure(disclosure, &undated, tag)))
 		line(w, "%s", disclosure);
