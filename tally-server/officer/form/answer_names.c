@@ -19,13 +19,15 @@ static const struct {
 } NAMES[] = {
 	{ ANSWER_NAME_ABSTAINS,
 	  "abstain|abstains|abstained|abstaining|i abstain|abstain from voting|abstention|abstentions|"
-	  "no opinion|no preference|blank vote|blank ballot|leave blank|enthaltung|enthaltungen|"
-	  "enthalten|stimmenthaltung|ich enthalte mich|keine meinung|leere stimme|leerer stimmzettel|"
-	  "je m abstiens|s abstenir|vote blanc|bulletin blanc|sans avis|sans opinion|"
-	  "ne se prononce pas|abstencion|abstenciones|abstenerse|me abstengo|en blanco|voto en blanco|"
-	  "sin opinion|i * to abstain|prefer not to vote|not voting|withhold|don t know|do not know|"
-	  "spoil? ballot*|spoiled ballot*|spoil? vote|spoil * ballot*|spoilt|ungultig|ungultige stimme|"
-	  "weiss nicht|vote nul|ne sais pas|je ne sais pas|nspp|voto nulo|ns nc" },
+	  "blank vote|blank ballot|leave blank|enthaltung|enthaltungen|enthalten|stimmenthaltung|"
+	  "ich enthalte mich|leere stimme|leerer stimmzettel|je m abstiens|s abstenir|vote blanc|"
+	  "bulletin blanc|abstencion|abstenciones|abstenerse|me abstengo|en blanco|voto en blanco|"
+	  "i * to abstain|prefer not to vote|not voting|withhold|spoil? ballot*|spoiled ballot*|"
+	  "spoil? vote|spoil * ballot*|spoilt|ungultig|ungultige stimme|vote nul|voto nulo" },
+	{ ANSWER_NAME_UNDECIDED,
+	  "no opinion|no preference|don t know|do not know|undecided|keine meinung|weiss nicht|"
+	  "sans avis|sans opinion|ne se prononce pas|ne sais pas|je ne sais pas|nspp|sin opinion|ns nc|"
+	  "no sabe*" },
 	{ ANSWER_NAME_REJECTS_ALL,
 	  "none|none of *|neither|neither *|nobody|no one|no candidate*|against all*|reject all*|nota|"
 	  "r o n|*reopen*nomination*|*re open*nomination*|no further *|no more *|no confidence|vacant|"
@@ -35,8 +37,8 @@ static const struct {
 	  "aucune|aucun *|aucune *|personne|ni l un* ni l autre|contre tous*|rouvrir les candidat*|"
 	  "ninguno|ninguna|ningun *|ninguno *|ninguna *|nadie|reabrir l?s candidat*|vacante" },
 	{ ANSWER_NAME_MAY_ABSTAIN,
-	  "*abstain*|*abstention*|*abstien*|*absten[cg]*|*enthalt*|blank|no vote|undecided|spoil*|leer|"
-	  "blanc|nul|blanco|nulo|no sabe*" },
+	  "*abstain*|*abstention*|*abstien*|*absten[cg]*|*enthalt*|blank|no vote|spoil*|leer|"
+	  "blanc|nul|blanco|nulo" },
 };
 
 static bool matches(const char *words, const char *patterns)
@@ -98,6 +100,13 @@ enum answer_meaning answer_name_meaning(const char *name)
 	return meaning_of(name);
 }
 
+bool answer_name_is_neutral(const char *name)
+{
+	const enum answer_meaning meaning = answer_name_meaning(name);
+
+	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_UNDECIDED;
+}
+
 static bool elects(const struct manifest_contest *c)
 {
 	for (uint16_t i = 0; i < c->sure_len; i++)
@@ -115,8 +124,7 @@ void answer_names_report(const struct manifest *m, void (*warn)(const char *sent
 		for (uint16_t i = 0; i < c->sure_len; i++) {
 			const char *name = c->options[i].name.in[0];
 
-			if (answer_name_meaning(name) != ANSWER_NAME_ABSTAINS ||
-			    outcome_is_reopen(&c->outcome, i) || !elects(c))
+			if (!answer_name_is_neutral(name) || outcome_is_reopen(&c->outcome, i) || !elects(c))
 				continue;
 			(void)bounded_printf(text, sizeof(text),
 			                     fault_word("\"%s\" can win like any other name. If it is an "

@@ -11,11 +11,14 @@ enum answer_meaning {
 	ANSWER_NAME_ORDINARY,
 	ANSWER_NAME_ABSTAINS,    /* "Abstain" */
 	ANSWER_NAME_MAY_ABSTAIN, /* "Blanc", which is also a surname */
+	ANSWER_NAME_UNDECIDED,   /* "Don't know", which abstains only among candidates */
 	ANSWER_NAME_REJECTS_ALL  /* "None of the above" */
 };
 
 /* Ignores case, accents, punctuation, a list's number, and what follows in brackets. */
 enum answer_meaning answer_name_meaning(const char *name);
+/* Whether it is neither for nor against a motion, like "Abstain" and "Don't know". */
+bool answer_name_is_neutral(const char *name);
 /* Passes `warn` a translated sentence for each abstention that could take a seat. */
 void answer_names_report(const struct manifest *m, void (*warn)(const char *sentence));
 

@@ -82,8 +82,7 @@ static unsigned int suggest(const struct plan_contest *c, const char *answer, un
 
 		if (i != taken && strcmp(word, answer) == 0)
 			return i;
-		if (i != taken && word[0] == '\0' &&
-		    answer_name_meaning(c->option[i - 1].name.in[0]) != ANSWER_NAME_ABSTAINS)
+		if (i != taken && word[0] == '\0' && !answer_name_is_neutral(c->option[i - 1].name.in[0]))
 			unknown = i;
 	}
 	return unknown > 0 ? unknown : taken == 1 ? 2 : 1;

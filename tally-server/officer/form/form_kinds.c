@@ -100,7 +100,7 @@ static void complete_motion(const struct form_reading *r, struct plan_contest *c
 
 	for (uint16_t i = 0; i < c->options; i++)
 		if (i + 1 != marked->yes && !abstains[i] &&
-		    answer_name_meaning(c->option[i].name.in[0]) != ANSWER_NAME_ABSTAINS) {
+		    !answer_name_is_neutral(c->option[i].name.in[0])) {
 			no = i;
 			against++;
 		}

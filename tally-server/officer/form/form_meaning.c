@@ -3,7 +3,7 @@
  * are no person, and titles that state a rule.
  *
  * The organiser is asked where that is possible.  Otherwise an abstention becomes the blank vote, a
- * title that plainly contradicts the rules stops a form, "None of the above" among candidates stops
+ * title that plainly contradicts the rules stops a form, "None of the above" in a stated post stops
  * `tally-officer new`, and any other doubt is a warning.
  */
 #include "tally-server/officer/form/form_impl.h"
@@ -36,9 +36,14 @@ static bool is_confirmed(const struct form *f, const char *text)
 	return one != NULL;
 }
 
+static bool is_stated_post(const struct form *f, const struct plan_contest *c)
+{
+	return (form_posts(f) >> (c - f->plan.contest) & 1) != 0;
+}
+
 static bool decides(const struct form *f, const struct plan_contest *c)
 {
-	return plan_declares_winners(c) || (form_posts(f) >> (c - f->plan.contest) & 1) != 0;
+	return plan_declares_winners(c) || is_stated_post(f, c);
 }
 
 /* On a USB drive, a question that elects nobody keeps the prompts of earlier releases. */
@@ -109,8 +114,8 @@ static void assume_answer(struct form *f, struct plan_contest *c, uint16_t optio
 					  "in \"%s\", \"%s\" is counted like any other answer. If it abstains, remove "
 					  "it, or write abstention beside it in a form's column \"Post or motion\""),
 		          c->title.in[0], name);
-	else if (f->options != NULL && f->contest_row[c - f->plan.contest] > 0 && form_is_post(c) &&
-	         can_reopen(f, c))
+	else if (f->options != NULL && f->contest_row[c - f->plan.contest] > 0 &&
+	         is_stated_post(f, c) && can_reopen(f, c))
 		refuse_rejection(f, c, name);
 	else if (decides(f, c))
 		form_warn(f,
@@ -164,6 +169,7 @@ static enum status settle_answers(struct form *f, struct plan_contest *c)
 
 		count = c->options;
 		if (meaning == ANSWER_NAME_ORDINARY || is_confirmed(f, c->option[i].name.in[0]) ||
+		    (meaning == ANSWER_NAME_UNDECIDED && !decides(f, c)) ||
 		    (meaning == ANSWER_NAME_REJECTS_ALL && (!decides(f, c) || follow_given_role(f, c, i))))
 			continue;
 		if (may_ask(f, c))

@@ -218,7 +218,8 @@ static bool is_no_person(const char *name)
 {
 	const enum answer_meaning meaning = answer_name_meaning(name);
 
-	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_REJECTS_ALL;
+	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_UNDECIDED ||
+	       meaning == ANSWER_NAME_REJECTS_ALL;
 }
 
 /* Fills `all` in the ballot's order, and returns its end. */

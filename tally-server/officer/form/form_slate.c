@@ -102,6 +102,8 @@ enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t o
 	if (c->kind == PLAN_POST && strcmp(names_answer(name), "no") == 0 &&
 	    count_answers(c, "yes") == 0)
 		return ANSWER_NAME_REJECTS_ALL;
+	if (c->kind == PLAN_POST && answer_name_meaning(name) == ANSWER_NAME_UNDECIDED)
+		return ANSWER_NAME_ABSTAINS;
 	return answer_name_meaning(name);
 }
 

@@ -207,7 +207,7 @@ static void draw_majority(struct meeting_question *q)
 		                                   "more than 30" };
 	const unsigned int i = pick(10);
 
-	assert_int_equal(meeting_parse_majority(q, INVALID[i], &fault), ST_AGAIN);
+	assert_int_equal(meeting_parse_majority(q, INVALID[i], true, &fault), ST_AGAIN);
 	assert_non_null(strstr(fault.what, "Write the majority"));
 	model.n = RULES[i].n;
 	model.d = RULES[i].d;
@@ -216,7 +216,7 @@ static void draw_majority(struct meeting_question *q)
 	if (i < 3)
 		q->needed = NEEDED_HALF + i;
 	else
-		assert_int_equal(meeting_parse_majority(q, RULES[i].text, &fault), ST_OK);
+		assert_int_equal(meeting_parse_majority(q, RULES[i].text, true, &fault), ST_OK);
 }
 
 static unsigned int votes_needed(const struct meeting_question *q, const unsigned int *sum,

@@ -398,6 +398,8 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 
 	if (meeting_title_warning(text, q))
 		chair_say(TALK_WAIT, "%s", text);
+	if (meeting_majority_warning(q) != NULL)
+		chair_say(TALK_WAIT, "%s", meeting_majority_warning(q));
 	meeting_check_font(q->text);
 	for (unsigned int i = 0; i < q->names; i++) {
 		meeting_check_font(q->name[i]);
@@ -406,7 +408,8 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 		if (meeting_unmarked_rejection(q) == i + 1)
 			chair_say(TALK_WAIT, "\"%s\" can be elected like any candidate, unless you mark it as "
 			          "re-opening nominations.", q->name[i]);
-		if (is_abstention(q->name[i]) && q->rules.reopen != i + 1)
+		if ((is_abstention(q->name[i]) || answer_name_is_neutral(q->name[i])) &&
+		    q->rules.reopen != i + 1)
 			chair_say(TALK_WAIT,
 			          "\"%s\" can win like any other name. If it is an abstention, remove "
 			          "it: members abstain with the blank vote.",

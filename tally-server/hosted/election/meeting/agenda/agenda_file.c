@@ -49,6 +49,7 @@ struct parser {
 	struct meeting_question *q;   /* NULL before the first question */
 	struct line heading;       /* the line on which q began */
 	unsigned int heading_number;
+	bool may_ask;              /* the chair is at a terminal, and can settle a doubt */
 	bool has_majority;         /* q has the setting `needed` */
 	unsigned int name_style;   /* the marker style of q's numbered options */
 	struct written_rule rule;  /* what q's settings `needed`, `of` and `tie` state */
@@ -319,7 +320,7 @@ static enum status end_question(struct parser *p, struct fault *fault)
 		return ST_OK;
 	meeting_detect_motion(q);
 	meeting_trim_body(q->rules.body);
-	if ((rejection = meeting_unmarked_rejection(q)) > 0)
+	if (p->may_ask && (rejection = meeting_unmarked_rejection(q)) > 0)
 		return chair_refuse(fault,
 		                    "\"%.60s\" could be elected. To leave its seat vacant, add the line "
 		                    "\"reopen: %s\". If the names are not people, add \"names: things\".",
@@ -329,7 +330,7 @@ static enum status end_question(struct parser *p, struct fault *fault)
 		                    "list of members.", q->text);
 	if (!p->has_majority)
 		q->needed = meeting_usual_majority(q->seats);
-	if (meeting_set_majority(q, &p->rule, fault) != ST_OK)
+	if (meeting_set_majority(q, &p->rule, p->may_ask, fault) != ST_OK)
 		return ST_AGAIN;
 	if (p->rule.share.denominator > 0 && strchr(p->rule.amount, '%') == NULL &&
 	    (q->needed = rule_needed(&share, &p->rule)) != NEEDED_OTHER)
@@ -348,9 +349,11 @@ static enum status begin_question(struct parser *p, const struct line *l, unsign
 	if (text_check(l->text, strlen(l->text), MEETING_TEXT - 1) != ST_OK)
 		return chair_refuse(fault, "Save the agenda as plain text (UTF-8), with at most %d "
 		                    "characters in a line.", MEETING_TEXT - 1);
-	*p = (struct parser){
-		.h = h, .q = &h->question[h->questions++], .heading = *l, .heading_number = number
-	};
+	*p = (struct parser){ .h = h,
+		                  .q = &h->question[h->questions++],
+		                  .heading = *l,
+		                  .heading_number = number,
+		                  .may_ask = p->may_ask };
 	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
 	return ST_OK;
@@ -415,9 +418,9 @@ static enum status read_detail(struct parser *p, const struct line *l, struct fa
 }
 
 /* Returns the number of the line that was refused, or 0. */
-static unsigned int read_lines(struct meeting *h, char *text, struct fault *fault)
+static unsigned int read_lines(struct meeting *h, char *text, bool may_ask, struct fault *fault)
 {
-	struct parser p = { .h = h };
+	struct parser p = { .h = h, .may_ask = may_ask };
 	unsigned int number = 0;
 	bool follows_gap = true;
 
@@ -464,13 +467,13 @@ static void show_added(struct meeting *h, unsigned int first, const struct encod
 }
 
 static enum status add_text(struct meeting *h, char *text, const struct encoding *encoding,
-                            struct fault *fault)
+                            bool may_ask, struct fault *fault)
 {
 	const unsigned int before = h->questions;
 	unsigned int refused;
 
 	normalise(text);
-	if ((refused = read_lines(h, text, fault)) > 0) {
+	if ((refused = read_lines(h, text, may_ask, fault)) > 0) {
 		h->questions = before;
 		fault_next(fault, talk_word("No question was added. Correct the agenda near line %u."),
 		           refused);
@@ -482,7 +485,7 @@ static enum status add_text(struct meeting *h, char *text, const struct encoding
 
 enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault)
 {
-	return add_text(h, text, &(struct encoding){ .is_guess = false }, fault);
+	return add_text(h, text, &(struct encoding){ .is_guess = false }, false, fault);
 }
 
 enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault)
@@ -498,7 +501,7 @@ enum status meeting_read_agenda(struct meeting *h, const char *path, struct faul
 		st = chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
 		                  "(UTF-8).", path);
 	else
-		st = add_text(h, text, &encoding, fault);
+		st = add_text(h, text, &encoding, talk_is_terminal(), fault);
 	free(bytes);
 	free(text);
 	return st;

@@ -163,7 +163,8 @@ static enum status ask_rule(struct meeting_question *q)
 	q->needed = (enum outcome_needed)needed;
 	while (st == ST_OK && needed == NEEDED_OTHER &&
 	       (st = talk_ask(line, "Which one? For example: %s", "3/5; 60%; 30")) == ST_OK)
-		if (chair_explain(meeting_parse_majority(q, line, &fault), &fault) == ST_OK)
+		if (chair_explain(meeting_parse_majority(q, line, talk_is_terminal(), &fault), &fault) ==
+		    ST_OK)
 			break;
 	needed = meeting_majority_rule(q).needed;
 	if (st == ST_OK && needed != NEEDED_MOST)
@@ -338,7 +339,7 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		if (!is_consistent)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
-		is_in_doubt = meeting_unmarked_rejection(q) > 0;
+		is_in_doubt = talk_is_terminal() && meeting_unmarked_rejection(q) > 0;
 		st = ask_change(&line, is_consistent && !is_in_doubt ? votes_now : NULL);
 		if (st == ST_OK && (line > 0 || is_in_doubt) &&
 		    (st = line > 0 ? ask_line(h, q, line) : ask_rejection(q)) != ST_OK &&

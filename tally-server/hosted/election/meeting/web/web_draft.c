@@ -12,6 +12,7 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
+#include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/web/web_folder.h"
 #include "tally-server/hosted/election/meeting/web/web_item.h"
 #include "tally-server/hosted/election/meeting/web/web_orders.h"
@@ -117,6 +118,8 @@ static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 		const unsigned int rejection = meeting_unmarked_rejection(q);
 		char text[MEETING_WARNING];
 
+		if (warning == NULL)
+			warning = meeting_majority_warning(q);
 		if (warning == NULL && rejection > 0) {
 			(void)snprintf(text, sizeof(text),
 			               talk_word("\"%s\" can be elected like any candidate, unless you mark "

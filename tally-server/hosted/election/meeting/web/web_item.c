@@ -94,17 +94,6 @@ static enum status read_cap(struct meeting_question *q, json_t *cap, struct faul
 	return st;
 }
 
-/* Stored drafts have "50%" and "67%", so these are taken literally, and web_item_warning says so.
- * The base has a field of its own. */
-static enum status read_majority(struct meeting_question *q, const char *text, struct fault *fault)
-{
-	struct written_rule rule;
-	const enum status st = meeting_read_majority(&rule, text, fault);
-
-	rule.doubt = rule.doubt == RULE_DOUBT_SIMPLE ? rule.doubt : RULE_CLEAR;
-	return st == ST_OK ? meeting_set_majority(q, &rule, fault) : st;
-}
-
 /* Reads the names, and the rules that depend on them. */
 static enum status read_options(struct meeting_question *q, json_t *item, struct fault *fault)
 {
@@ -186,29 +175,12 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
 	if ((st = read_options(q, item, fault)) != ST_OK || q->needed != NEEDED_OTHER)
 		return st;
-	if (read_majority(q, majority, fault) != ST_OK)
+	if (meeting_parse_majority(q, majority, false, fault) != ST_OK)
 		return ST_AGAIN;
 	if (json_object_get(item, "of") != NULL && (int)q->base != find_word(BASES, base))
 		return chair_refuse(fault, "The majority \"%s\" conflicts with \"%s\".", majority,
 		                    talk_word(MEETING_BASE_WORDS[find_word(BASES, base)]));
 	return ST_OK;
-}
-
-static const char *majority_warning(const struct meeting_question *q)
-{
-	struct written_rule rule;
-	struct fault ignored; /* a number of votes is not in doubt */
-
-	if (q->needed != NEEDED_OTHER ||
-	    rule_read(&rule, q->majority.amount, RULE_OF_MAJORITY, &ignored) != ST_OK)
-		return NULL;
-	if (rule.doubt == RULE_DOUBT_ROUNDED)
-		return talk_word("This percentage is not exactly two thirds. If your rules say two thirds, "
-		                 "choose that.");
-	return rule.doubt != RULE_DOUBT_HALF || q->majority.is_strict ?
-	           NULL :
-	           talk_word("This majority is not the same as more than half. If your rules say more "
-	                     "than half, choose that.");
 }
 
 const char *web_item_warning(const struct meeting *h, const struct meeting_question *q)
@@ -221,7 +193,7 @@ const char *web_item_warning(const struct meeting *h, const struct meeting_quest
 	if (form_unsound(&c) != NULL)
 		return talk_word(form_unsound(&c));
 	return !h->has_old_reopen_rule || q->ranked == NULL || q->rules.reopen == 0 ?
-	           majority_warning(q) :
+	           NULL :
 	           talk_word(
 				   "This meeting counts re-opened nominations by an old rule, which can elect a "
 				   "candidate whom most voters rejected. Set \"counting_rules\" to 8 before the "
