@@ -191,6 +191,8 @@ class Walk:
         shutil.rmtree(folder)
         if source:
             copy_folder(source, folder)
+            if place == PLACE and self.copy.run is not None:   # the host of that time is back
+                self.run = self.copy.run
         else:
             os.mkdir(folder)
 
@@ -252,7 +254,7 @@ class Walk:
         if fate == "new":
             self.site.crash()
             self.replace_destination(PLACE, None)
-            self.run, self.host_time = self.run + 1, 0
+            self.run, self.host_time = next(self.folders) + 1, 0
             send_backups_to(self.site, PLACE)
             self.site.start()
         elif fate == "restored" and self.copy.place == PLACE:
