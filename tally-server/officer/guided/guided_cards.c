@@ -33,7 +33,8 @@ struct pack {
 
 /* --- files ----------------------------------------------------------------------------------- */
 
-/* The PDF is private, because anybody who has it can vote with the cards. */
+/* The PDF is private, because anybody who has it can vote with the cards.  It is replaced in one
+ * step, because this dialogue can start again by itself while the user is opening the file. */
 static enum status write_pdf(struct pack *k, struct fault *fault)
 {
 	const struct workspace *d = k->d;
@@ -48,6 +49,10 @@ static enum status write_pdf(struct pack *k, struct fault *fault)
 	if (bytes != NULL)
 		mem_wipe(bytes, len);
 	free(bytes);
+	/* If the visible copy could not be replaced, it may hold other cards. */
+	if (st == ST_OK && strstr(k->pdf, PRINT_FOLDER_CARDS) == NULL &&
+	    !print_folder_delete_cards(d->files.workflow_id))
+		return fault_set(fault, ST_IO, "%s cannot be written", CARDS_PDF);
 	return st;
 }
 
@@ -272,14 +277,15 @@ static enum status print_and_delete(struct keyring *s, const char *folder, struc
 
 	if (st != ST_OK)
 		return st;
-	if (!delete_pdf(d))
-		return fault_set(fault, ST_IO, "%s cannot be written", CARDS_PDF);
 	k.has_bag = guided_has_bag(d);
 	st = card_files_read(&k.cards, d->manifest, folder, fault);
 	for (size_t i = 0; i < k.cards.count; i++)
 		k.reserves += k.cards.list[i].style == MANIFEST_NONE;
-	if (st == ST_OK && (st = guided_write_checklist(d, fault)) == ST_OK &&
-	    (st = write_pdf(&k, fault)) == ST_OK && hand_over(&k)) {
+	if (st == ST_OK && (st = guided_write_checklist(d, fault)) == ST_OK)
+		st = write_pdf(&k, fault);
+	if (st != ST_OK) {
+		(void)delete_pdf(d); /* it may hold other cards, and the first fault is reported */
+	} else if (hand_over(&k)) {
 		say_handling(&k);
 		st = finish(s, &k, folder, fault);
 	}
