@@ -235,6 +235,12 @@ static void write_after(struct page *g)
 	     WORDS("Only then print the result sheet, from the folder that the screen names. Read it, "
 	           "and sign it."));
 	line(g, LINE_STEP,
+	     WORDS(
+			 "To check the leftover cards, the organiser opens the box before a witness. In the "
+			 "result's folder, they run \"voter-observer unused election.kalpis --fingerprint\" "
+			 "with the poster's fingerprint in quotes, and scan or type each card. Both then fill "
+			 "in and sign the end of the minutes."));
+	line(g, LINE_STEP,
 	     WORDS("Once the voters have checked their slips, and no further vote is needed, everybody "
 	           "types \"stop\"."));
 }

@@ -119,10 +119,11 @@ static void draw(struct pdf *p, void *ctx)
 	archive_read_end(&in);
 	s->st = st == ST_NOT_FOUND ? ST_OK : st;
 	pdf_heading(p, words_in(s->language, "Uncollected cards"));
-	pdf_paragraph(p, &PDF_TEXT, words_in(s->language, "After voting ended, these cards were "
-	                                     "checked with “voter-observer unused” in front of "
-	                                     "witnesses. Fill in how many there were, and how many had "
-	                                     "been used to vote. None should have been."));
+	pdf_paragraph(p, &PDF_TEXT,
+	              words_in(s->language, "Fill in and sign this part only if you "
+	                                    "have checked the leftover cards with “voter-observer "
+	                                    "unused” in front of a witness. None should have been used "
+	                                    "to vote. If this part is empty, no check is recorded."));
 	names[0] = words_in(s->language, "Cards checked");
 	names[1] = words_in(s->language, "Used to vote");
 	names[2] = s->m->officer->name;
