@@ -114,3 +114,10 @@ enum role_request role_program_wait(uint64_t until_ms)
 	           (enum role_request)letter :
 	           ROLE_REQUEST_NONE;
 }
+
+void role_program_note_choice(void)
+{
+	if (self.member.dir[0] != '\0' &&
+	    member_update(member_path(&self.member, ROLE_CHOICE).text, "1", 1) != ST_OK)
+		return; /* the next menu follows, and Enter leaves it */
+}

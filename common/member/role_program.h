@@ -59,4 +59,9 @@ void role_program_release(void);
  * ROLE_REQUEST_NONE at until_ms (by clock_mono_ms), or when the caller has gone. */
 enum role_request role_program_wait(uint64_t until_ms);
 
+/* Creates ROLE_CHOICE in the member's folder, which tells `kalpis join` that the user has found
+ * what they came for, so that no further menu follows.  Does nothing in other workflows. */
+#define ROLE_CHOICE MEMBER_WORK "/choice"
+void role_program_note_choice(void);
+
 #endif

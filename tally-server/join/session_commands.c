@@ -5,6 +5,7 @@
 
 #include "common/base/subprocess.h"
 #include "common/desk/pages.h"
+#include "common/member/role_program.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/pager.h"
 #include "common/text/fold.h"
@@ -20,25 +21,30 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static const struct workspace *main_desk(const struct session *s)
 {
 	return &roles_main(&s->roles)->now->workspace;
 }
 
-/* Sets *has_acted if the dialogue has made a file, such as a request to replace a card. */
+/* Sets *has_acted if the user chose something from the dialogue's menu, even in vain, or if the
+ * dialogue has made a file. */
 static enum status visit_registrar(bool *has_acted, struct session *s, size_t i,
                                    struct fault *fault)
 {
 	const struct member_path path = member_path(&s->roles.role[i].member, MEMBER_OWN_FILES,
 	                                            PROGRAM_PERSON);
+	const struct member_path choice = member_path(&s->roles.role[i].member, ROLE_CHOICE);
 	struct file_bytes before = { .bytes = NULL }, after = { .bytes = NULL };
 	struct bundle_file file;
 	struct reader r;
 	enum status st;
 
 	member_files_read(&before, path.text, BUNDLE_BYTES);
+	(void)unlink(choice.text); /* there is usually none */
 	st = session_visit(s, i, PERSON_REGISTRAR, ROLE_REQUEST_MORE, fault);
+	*has_acted = unlink(choice.text) == 0;
 	member_files_read(&after, path.text, BUNDLE_BYTES);
 	reader_init(&r, after.bytes, after.len);
 	while (before.len > 0 && bundle_next_file(&r, &file) == ST_OK)

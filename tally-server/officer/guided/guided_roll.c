@@ -14,6 +14,7 @@
 #include "common/define/credential.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
+#include "common/member/role_program.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -277,6 +278,7 @@ static enum status offer_before_opening(struct keyring *s, struct fault *fault)
 		                               "press Enter"));
 	if (st != ST_OK || which == 0)
 		return st;
+	role_program_note_choice();
 	return which == CORRECT ? correct_list(s, fault) : guided_more_reserves(s, fault);
 }
 
@@ -303,6 +305,7 @@ static enum status offer_while_open(struct keyring *s, struct fault *fault)
 		                               "Enter"));
 	if (st != ST_OK || which == 0)
 		return st;
+	role_program_note_choice();
 	if (which == LATE)
 		return guided_add_member(s, fault);
 	if (which == RESERVES)
