@@ -72,6 +72,23 @@ enum status form_ask_line(char line[static TALK_LINE], unsigned int how, const c
 	return ST_OK;
 }
 
+/* People try these words as commands.  With a capital letter, they can be a name or an answer. */
+static bool is_meant_as_command(const char *line)
+{
+	static const char *const COMMANDS[] = { WORDS("back"), WORDS("help"), WORDS("undo") };
+
+	for (size_t i = 0; i < sizeof(COMMANDS) / sizeof(COMMANDS[0]); i++)
+		if (line[0] >= 'a' && line[0] <= 'z' &&
+		    (fold_is_same(line, COMMANDS[i]) || fold_is_same(line, talk_word(COMMANDS[i])))) {
+			talk_say(TALK_WAIT,
+			         "\"%s\" is not a command here. Go on, and correct any answer in the summary "
+			         "at the end. If this word is your answer, begin it with a capital letter.",
+			         line);
+			return true;
+		}
+	return false;
+}
+
 const char *form_ask_text(struct form *f, unsigned int how, const char *question)
 {
 	char line[TALK_LINE];
@@ -79,7 +96,7 @@ const char *form_ask_text(struct form *f, unsigned int how, const char *question
 	while (form_ask_line(line, how, talk_word(question)) == ST_OK) {
 		if (line[0] == '\0' && (how & ASK_MAY_END) != 0)
 			return "";
-		if (form_clean_answer(line))
+		if (form_clean_answer(line) && !(f->workflow == FORM_NETWORK && is_meant_as_command(line)))
 			return arena_text(&f->plan.arena, line);
 	}
 	return NULL;

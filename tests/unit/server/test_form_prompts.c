@@ -57,6 +57,16 @@ static struct form *enter(enum form_workflow workflow, const char *answers)
 	return NULL;
 }
 
+static void back_and_help_are_not_names(void **state)
+{
+	struct form *f = enter(FORM_NETWORK, START "back|help|Back||Hall|||");
+
+	assert_non_null(f);
+	assert_int_equal(f->trustees, 4);
+	assert_string_equal(f->trustee[3].name, "Back");
+	form_free(f);
+}
+
 static void fewer_than_four_trustees_need_a_yes(void **state)
 {
 	struct form *f = enter(FORM_NETWORK, START "Mina||Hall|||");
@@ -173,6 +183,7 @@ static void names_are_equal_similar_or_different(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(back_and_help_are_not_names),
 		cmocka_unit_test(fewer_than_four_trustees_need_a_yes),
 		cmocka_unit_test(a_single_trustee_must_be_joined_by_another),
 		cmocka_unit_test(settings_without_a_prompt_are_changed_in_the_summary_and_replayed),
