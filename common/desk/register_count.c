@@ -65,6 +65,14 @@ bool register_count_is_pending(const struct workspace *d)
 	return false;
 }
 
+bool register_count_is_recorded(const struct workspace *d)
+{
+	const struct report_party by = author_of(&d->me);
+
+	return d->has_chain && (d->me.role == PERSON_OFFICER || d->me.role == PERSON_TRUSTEE) &&
+	       election_statements_by(d->audit.election, &by) > 0;
+}
+
 /* --- the dialogue ---------------------------------------------------------------------------- */
 
 static void introduce(const struct workspace *d)

@@ -117,7 +117,13 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 
 void register_step_add_next(struct notices *to, const struct roles *all)
 {
-	(void)add_outstanding(to, own_desk(all)); /* its lines say so */
+	const struct workspace *d = own_desk(all);
+
+	/* Afterwards, the result shows the count. */
+	if (d != NULL && register_count_is_recorded(d) && !register_count_is_pending(d) &&
+	    d->due.act != DUE_NOTHING)
+		notices_add(to, TALK_OK, "Your count of the register is on record.");
+	(void)add_outstanding(to, d); /* its lines say so */
 }
 
 enum status register_step_run(struct session *s, struct fault *fault)
