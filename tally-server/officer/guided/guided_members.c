@@ -83,7 +83,11 @@ static enum status ask_list(struct members *out, const struct manifest *m, struc
 			voters_free(v);
 			return fault_set(fault, st, "no cards were made");
 		}
-		if (st != ST_OK || voters_check_notes(v, path, &config, fault) != ST_OK)
+		/* Duplicates are listed with the other mistakes, so that one correction is enough. */
+		if ((st == ST_OK || (st == ST_FORMAT && v->found.mistakes > 0)) &&
+		    voters_check_notes(v, path, &config, fault) != ST_OK)
+			st = ST_DUPLICATE;
+		if (st != ST_OK)
 			findings_say(&v->found, fault);
 		else if ((st = ask_left_out(v)) != ST_AGAIN)
 			return st == ST_OK ? ST_OK : fault_set(fault, st, "no cards were made");
