@@ -262,6 +262,8 @@ enum status keyring_consent(struct keyring *s, struct fault *fault)
 enum status keyring_new_key(struct keyring *s, const struct group *suite, struct fault *fault)
 {
 	const char *first = s->flow.options->first_key;
+	const bool is_place = s->workspace->me.role == PERSON_MACHINE &&
+	                      s->workspace->transport.is_network;
 	char called[WORKFLOW_NAME];
 	enum status st;
 
@@ -276,7 +278,7 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 		return st == ST_OK ? make_key(s, suite, fault) : st;
 	}
 	workflow_name(called, &s->workspace->me);
-	if ((st = talk_new_secret(s->words, called)) != ST_OK)
+	if ((st = talk_new_secret(s->words, is_place ? NULL : called)) != ST_OK)
 		return fault_set(fault, st, "no key was made");
 	if ((st = make_key(s, suite, fault)) == ST_OK && keyring_is_unlocked(s))
 		talk_say(TALK_WAIT, "During the set-up, your key stays unlocked until you have typed "

@@ -102,8 +102,9 @@ static void put_hall(const struct consent *c)
 			                "cannot confirm its count"),
 			    c->m->trustees[i - 1].name);
 	c->put(CONSENT_TERM, "",
-	       c->m->hall.officials != 0 ? words_in(l, "sign only if no other trustee is an official") :
-	                                   words_in(l, "sign only if no trustee is also an official"));
+	       c->m->hall.officials != 0 ?
+	           words_in(l, "if another trustee is an official too, do not sign") :
+	           words_in(l, "if a trustee is also an official, do not sign"));
 	if (c->m->hall.has_paper_record)
 		c->put(CONSENT_TERM, words_in(l, "Paper record"),
 		       words_in(l, "each voting machine prints the voter's choices for a ballot box"));

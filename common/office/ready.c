@@ -353,9 +353,11 @@ static void say_late_voters(struct ready *r, const struct election *e)
 	    late.given, late.voted);
 	in_words(r,
 	         words_count(words_locale(),
-	                     "%u late voter was added (%u voted). Ask the registrar for the name.",
-	                     "%u late voters were added, of whom %u voted. Ask the registrar for their "
-	                     "names.", late.given),
+	                     "%u late voter was added (%u voted). The registrar must be able to "
+	                     "say who.",
+	                     "%u late voters were added, of whom %u voted. The registrar must be able "
+	                     "to say who.",
+	                     late.given),
 	         late.given, late.voted);
 }
 

@@ -578,13 +578,17 @@ static enum status show_words(const struct passphrase *made)
 	return ST_OK;
 }
 
+/* name is NULL for a voting machine that is named after its place. */
 static enum status show_secret(const struct passphrase *made, const char *name)
 {
 	char line[TALK_LINE];
 	enum status st;
 
 	talk_clear();
-	talk_say(TALK_PLAIN, "%s, these are your five secret words:", name);
+	if (name == NULL)
+		talk_say(TALK_PLAIN, "These are this voting machine's five secret words:");
+	else
+		talk_say(TALK_PLAIN, "%s, these are your five secret words:", name);
 	if ((st = show_words(made)) != ST_OK)
 		return st;
 	talk_say(TALK_PLAIN, "Write them on paper now. Do not let anybody else see them.");

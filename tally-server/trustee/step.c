@@ -98,9 +98,10 @@ void step_add_roll_changes(struct notices *to, const struct election *e)
 		notices_warn(
 			to, TALK_WAIT,
 			words_count(words_locale(),
-		                "%u late voter was added (%u voted). Ask the registrar for the name.",
-		                "%u late voters were added, of whom %u voted. Ask the registrar for their "
-		                "names.",
+		                "%u late voter was added (%u voted). The registrar must be able to "
+		                "say who.",
+		                "%u late voters were added, of whom %u voted. The registrar must be able "
+		                "to say who.",
 		                late.given),
 			late.given, late.voted);
 	if (removed > 0)

@@ -7,6 +7,7 @@
 
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "voter-client/kiosk/screen/district.h"
 #include "voter-client/kiosk/session/votes.h"
 #include "voter-client/kiosk/voice/spoken.h"
 
@@ -334,9 +335,16 @@ static void ask_ballot(struct talk *t)
 	const struct manifest_style *style = &m->styles[t->s->style];
 
 	say(t, t->screen->title);
-	print(t, words_count(t->language, "District %s, %u contest.", "District %s, %u contests.",
-	                     style->contests_len), m->units[style->unit].name.in[t->s->set.language],
-	      style->contests_len);
+	if (district_is_shown(m))
+		print(t,
+		      words_count(t->language, "District %s, %u contest.", "District %s, %u contests.",
+		                  style->contests_len),
+		      m->units[style->unit].name.in[t->s->set.language], style->contests_len);
+	else
+		print(t,
+		      words_count(t->language, "It has %u contest.", "It has %u contests.",
+		                  style->contests_len),
+		      style->contests_len);
 	print(t, words_in(t->language, "Card fingerprint %s."), t->s->fingerprint);
 	for (uint16_t i = 0; i < t->screen->lines_len; i++)
 		if (t->screen->line[i].role == LINE_WARN)

@@ -8,6 +8,7 @@
 #include "common/define/rule_words.h"
 #include "common/text/bidi.h"
 #include "common/words/date.h"
+#include "voter-client/kiosk/screen/district.h"
 
 /* --- out of service -------------------------------------------------------------------------- */
 
@@ -193,7 +194,8 @@ void words_ballot(const struct session *s, struct screen *out)
 	out->ask = words_in(l, "Check that these details match your voting card.");
 	out->ask_brief = words_in(l, "Check this against your card.");
 	screen_fact(out, words_in(l, "Election"), out->election);
-	screen_fact(out, words_in(l, "District"), screen_text(s, &m->units[style->unit].name));
+	if (district_is_shown(m))
+		screen_fact(out, words_in(l, "District"), screen_text(s, &m->units[style->unit].name));
 	screen_fact(out, words_in(l, "Card fingerprint"), s->fingerprint);
 	if (!s->has_live) {   /* has_live: an earlier ballot counts */
 		out->status = words_in(l, "You have not voted yet.");

@@ -5,6 +5,7 @@
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
 
+#include "voter-client/kiosk/screen/district.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
@@ -89,9 +90,15 @@ static void ballot(struct spoken *t)
 	uint16_t places = style->contests_len;
 
 	spoken_text(t, t->screen->title);
-	spoken_print(t, words_count(t->language, "District %s, %u contest.",
-	                            "District %s, %u contests.", places),
-	             m->units[style->unit].name.in[t->s->set.language], places);
+	if (district_is_shown(m))
+		spoken_print(t,
+		             words_count(t->language, "District %s, %u contest.",
+		                         "District %s, %u contests.", places),
+		             m->units[style->unit].name.in[t->s->set.language], places);
+	else
+		spoken_print(t,
+		             words_count(t->language, "It has %u contest.", "It has %u contests.", places),
+		             places);
 	/* The earlier ballot's number is omitted here.  It can be compared with the slip later. */
 	if (t->s->has_live)
 		spoken_text(t, words_in(t->language, "You have already voted. A new ballot will replace "
