@@ -74,6 +74,27 @@ static void add_document(struct notices *to, const struct role *r, const char *n
 	                      member_path(&r->member, MEMBER_DOCUMENTS "/" PRINT_FOLDER).text);
 }
 
+/* Only the copy to post has a heading, because programs read the machine's own file. */
+static bool put_closing_list(char path[static LIMIT_PATH_BYTES], const struct workspace *d,
+                             const char *name, const uint8_t *list, size_t list_len)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open_memstream(&text, &len);
+	bool is_written;
+
+	if (f == NULL)
+		return false;
+	/* fclose reports errors */
+	(void)fprintf(f, "%s\n", d->manifest->title.in[0]);
+	(void)fprintf(f, talk_word("Closing list of the voting machine \"%s\""), d->me.name);
+	(void)fputs("\n\n", f);
+	(void)fwrite(list, 1, list_len, f);
+	is_written = fclose(f) == 0 && print_folder_put(path, d, name, text, len) == ST_OK;
+	free(text);
+	return is_written;
+}
+
 static void add_closing_list(struct notices *to, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
@@ -90,7 +111,7 @@ static void add_closing_list(struct notices *to, const struct role *r)
 	has_copy = find_document(folder, d, name) ?
 	               file_join(copy, sizeof(copy), folder, name) == ST_OK :
 	               file_read(hidden, &bytes, &len, CLOSING_LIST_BYTES) == ST_OK &&
-	                   print_folder_put(copy, d, name, bytes, len) == ST_OK;
+	                   put_closing_list(copy, d, name, bytes, len);
 	free(bytes);
 	platform_add_path(to, TALK_PLAIN,
 	                  WORDS("Print this machine's closing list, and post it beside the poster:"),
