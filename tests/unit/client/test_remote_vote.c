@@ -364,6 +364,8 @@ static void a_second_device_shows_the_recorded_choice(void **state)
 	looks_like("remote-check-code");
 	type(strchr(lines, '\n') + 1);
 	sees("Chair: ben.");
+	sees(booth->session.tracker); /* it is random, so the picture gets another */
+	(void)snprintf(booth->session.tracker, BALLOT_TRACKER_TEXT, "4RW2-W67P-7SGH-2T95");
 	looks_like("remote-checked");
 	type("yes");
 	assert_true(booth->is_done);
