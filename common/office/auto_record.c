@@ -110,15 +110,6 @@ static enum status save_clock(const char *folder, const struct auto_clock *c, st
 	return save(folder, CLOCK, bytes, sizeof(bytes), fault);
 }
 
-enum status auto_record_forget_gap(const char *folder, const struct auto_clock *c,
-                                   struct fault *fault)
-{
-	struct auto_clock next = *c;
-
-	next.gap_from = next.gap_to = next.gaps = 0;
-	return save_clock(folder, &next, fault);
-}
-
 enum status auto_record_begin(const char *folder, const struct manifest *m, uint64_t now,
                               struct fault *fault)
 {

@@ -34,10 +34,6 @@ MUST_USE enum status auto_record_begin(const char *folder, const struct manifest
  * written only if the record has changed. */
 MUST_USE enum status auto_record_tick(const char *folder, const struct election *e, uint64_t now,
                                       struct fault *fault);
-/* Replaces the clock record `c` by one without its interruptions. The caller has evidence that
- * no copy of this server has counted during them. */
-MUST_USE enum status auto_record_forget_gap(const char *folder, const struct auto_clock *c,
-                                            struct fault *fault);
 /* Reads the clock record.  Returns false if it is missing or damaged. */
 bool auto_record_clock(struct auto_clock *out, const char *folder);
 

@@ -13,9 +13,7 @@
  * - The operator may stay silent, but answers truly. They run `recover` only while the other
  *   machine is off for good, and they overrule only a copy that has not released its count.
  * - If the finish time passes in a gap, or a recovery keeps a held `end`, the trustees ask whether
- *   the votes have been counted (server-backup.md, "One count only"), and get a true answer. They
- *   do not ask about a gap that the destination confirms, so rule 1 excuses an earlier count of
- *   ballots that never reached it.
+ *   the votes have been counted (server-backup.md, "One count only"), and get a true answer.
  * - A restored server leaves its mark at the destination before it takes a ballot.
  * - A lost server returns after more than ten minutes, and only if its count had not been released.
  * - The clock is right. For a snapshot with its memory, setting the clock takes the boot's place.
@@ -56,7 +54,7 @@ typedef Disk {
 	bool is_restarted, is_stated, is_guarded, is_blocked;
 	bool has_gap;          /* an open one */
 	bool is_unconfirmed;   /* the run of uploads has ended since the gap */
-	bool is_spared;        /* the trustees do not ask, because the gap was confirmed */
+	bool is_confirmed;     /* the destination has cleared a gap */
 	bool is_allowed;       /* the operator has let the count go ahead without an answer */
 	bool has_waited;
 	byte answer
@@ -183,7 +181,7 @@ inline ask_destination(link)
 			if
 			:: OWN.has_gap && !OWN.is_unconfirmed && kind != SAME_DISK && OWN.answer != M_REFUSED ->
 				OWN.has_gap = false;
-				OWN.is_spared = true
+				OWN.is_confirmed = true
 			:: else
 			fi
 		:: else
@@ -221,7 +219,7 @@ inline check(link, meets_rival)
 		OWN.is_stated = OWN.is_stated || OWN.has_gap;
 		/* After a gap, a ballot is missing in silence only if another host has confirmed it. */
 		CHECK(4, OWN.is_stated || !is_long || receipts == OWN.ballots ||
-		         OWN.is_spared && kind != SAME_DISK)
+		         OWN.is_confirmed && kind != SAME_DISK)
 	:: else
 	fi;
 	end_evidence()
@@ -231,7 +229,7 @@ inline settle(states_loss)
 {
 	OWN.has_gap = false;
 	OWN.is_unconfirmed = false;
-	OWN.is_spared = false;
+	OWN.is_confirmed = false;
 	OWN.is_allowed = false;
 	OWN.has_waited = false;
 	OWN.answer = M_NO_ANSWER;
@@ -304,10 +302,9 @@ end:	do
 		printf("machine %d ends voting\n", self);
 		OWN.stage = M_HELD }
 	:: d_step { power[self] == RUNNING && OWN.stage == M_RELEASED && !OWN.is_blocked &&
-	            (!OWN.is_guarded || OWN.is_spared || tally == 0 || tally == 1 + OWN.ballots) ->
+	            (!OWN.is_guarded || tally == 0 || tally == 1 + OWN.ballots) ->
 		printf("machine %d counts\n", self);
-		CHECK(1, tally == 0 || tally == 1 + OWN.ballots ||
-		         OWN.is_spared && ((tally - 1) & ~saved) != 0);
+		CHECK(1, tally == 0 || tally == 1 + OWN.ballots);
 		/* A ballot is missing in silence only if it never reached a separate destination, or if a
 		 * rollback that left no gap was not noticed. */
 		CHECK(3, OWN.is_stated || (saved & ~OWN.ballots) == 0 ||

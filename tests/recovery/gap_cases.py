@@ -609,15 +609,19 @@ def healthy_half_hour_with_backup_host():
 
 
 def healthy_half_hour_across_the_close(minutes=30):
-    """The machine goes down two minutes before the close."""
+    """The machine goes down two minutes before the close. The backup host clears the gap, but
+    cannot rule out an earlier count, so the trustees ask."""
     with server_with_backup_host() as s:
         e = opened(s)
         vote(s, e, LATE)
         s.pass_minutes((e.get()["closes"] - s.now()) / 60 - 2)
         s.operate("backup")
         reboot(s, minutes)
-        s.wait_for("the result", lambda: s.pass_minutes(0.2) or e.get()["phase"] == "final")
-        expect_peace(s, e)
+        wait_for_trustees_question(s)
+        question, = s.questions()
+        s.operate("approve", question, "--yes")
+        expect_result(s, e, ALL)
+        expect(s.operator_mail(RESTORED), [], "the questions about a gap")
 
 
 def healthy_nine_minutes_across_the_close():

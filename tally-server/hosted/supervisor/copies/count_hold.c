@@ -349,30 +349,6 @@ bool count_hold_is_due(const struct dir *home, uint64_t id)
 	                      (decision_take(&e).may_count && !auto_record_pending(&q, hosted.path)));
 }
 
-/* Automatic trustees ask whether another copy has counted during an outage across the close. They
- * need not if another host has confirmed each absence in that time, and nothing was restored. */
-static void spare_trustees_question(const struct dir *home, uint64_t id, const struct gaps *g)
-{
-	const struct election_dir dir = folders_of_election(home, id);
-	const struct dir keys = folders_keys(&dir.home);
-	bool is_confirmed = false;
-	struct auto_clock clock;
-	struct fault ignored;
-
-	if (!auto_record_clock(&clock, keys.path) || clock.gap_from == 0 || clock.gaps != 1 ||
-	    restore_log_get(&dir.work, 0).unix_s / 60 >= clock.gap_from)
-		return;
-	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
-		if (gap->to <= clock.gap_from || gap->from > clock.gap_to)
-			continue;
-		if (!gap->is_confirmed || gap->is_open)
-			return;
-		is_confirmed = true;
-	}
-	if (is_confirmed)
-		(void)!auto_record_forget_gap(keys.path, &clock, &ignored); /* or they ask */
-}
-
 /* The service reports the doubts on the chain. A later start holds the count again, but must not
  * ask about the same gaps. */
 static enum status prepare_count(const struct dir *home, uint64_t id, const struct gaps *g)
@@ -385,7 +361,6 @@ static enum status prepare_count(const struct dir *home, uint64_t id, const stru
 	for (const struct gap *gap = g->at; st == ST_OK && gap < g->at + g->count; gap++)
 		if (gap->holds_count)
 			st = gaps_give_order(&work, gap, GAP_ALLOW_COUNT, NULL);
-	spare_trustees_question(home, id, g);
 	return st;
 }
 

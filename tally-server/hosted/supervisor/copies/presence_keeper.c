@@ -20,8 +20,7 @@
 #define OLD_MONITORED FOLDERS_HOSTED "/monitored"
 #define OLD_RESUMED FOLDERS_HOSTED "/resumed"
 
-/* A longer restart stays in the record, because automatic trustees ask about it. */
-enum { RESTART_MIN = 3 };
+enum { RESTART_MIN = 3 }; /* a longer break ends a span */
 enum { INHERITED_MIN = 14 * 24 * 60, CLOCK_STEP_S = 60 };
 
 /* What this process has seen. It is not on the disk, so no copy of the disk has it. */
