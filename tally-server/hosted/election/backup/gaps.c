@@ -98,13 +98,20 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 	g->count++;
 }
 
+/* If a restored server is restored again before it has run, the entry covers adjoining gaps. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry)
 {
-	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++)
-		if (gap->answer == GAP_NO && gap->absence.is_restore && entry->dropped == 0 &&
-		    gap->absence.stage == PRESENCE_VOTING && gap->from <= entry->backup_min &&
-		    gap->to >= entry->unix_s / 60)
+	uint64_t from = 0, to = 0;
+
+	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
+		if (gap->answer != GAP_NO || !gap->absence.is_restore ||
+		    gap->absence.stage != PRESENCE_VOTING)
+			continue;
+		from = gap->from == to ? from : gap->from;
+		to = gap->to;
+		if (entry->dropped == 0 && from <= entry->backup_min && to >= entry->unix_s / 60)
 			return false;
+	}
 	return entry->loss == RESTORE_LOG_UNKNOWN;
 }
 

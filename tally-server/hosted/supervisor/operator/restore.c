@@ -268,6 +268,15 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
+/* A server that was backed up while it was not running may have been rolled back before. Its gap
+ * then includes time about which neither --ballots-taken=no nor a move's mark says anything. */
+static bool has_gap_before_backup(const struct job *j)
+{
+	const uint64_t last_min = presence_keeper_last_min(&j->stage);
+
+	return last_min != 0 && last_min + GAPS_LONG_MIN < parts_minutes(j->server.text);
+}
+
 /* A machine that ran from a copy of a move's folder, or could not upload, has left no mark in it.
  * If one has taken ballots, the backup is like that of a lost server. */
 static enum status ask_about_other_machines(struct job *j, struct fault *fault)
@@ -280,6 +289,8 @@ static enum status ask_about_other_machines(struct job *j, struct fault *fault)
 	bool *is_move = j->request->is_move;
 	enum status st;
 
+	if (j->answer == GAP_NO && has_gap_before_backup(j))
+		j->answer = GAP_UNKNOWN;
 	if (may_ask && *is_move && j->answer == GAP_UNKNOWN) {
 		talk_say(TALK_PLAIN, "This is the last backup of a move.");
 		if ((st = gap_question_ask_since(&j->answer, presence_keeper_last_min(&j->stage), fault)) !=
@@ -299,17 +310,18 @@ static enum status ask_about_other_machines(struct job *j, struct fault *fault)
 static enum status resume_presence(const struct job *j, struct fault *fault)
 {
 	const bool is_move = *j->request->is_move && j->request->time == NULL;
+	const bool has_witness = is_move && !has_gap_before_backup(j);
 	char witness[PRESENCE_ID_TEXT] = "";
 	const struct presence_return how = { !is_move, j->answer, witness,
 		                                 parts_minutes(j->server.text) };
 	enum status st;
 
-	if (is_move)
+	if (has_witness)
 		format_random_hex(witness, PRESENCE_ID_TEXT / 2);
 	if ((st = presence_keeper_resume(&j->stage, how, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&j->parts.work, DESTINATION_WITNESS);
-	return is_move ? dir_put(&j->parts.work, fault, DESTINATION_WITNESS, "%s", witness) : ST_OK;
+	return has_witness ? dir_put(&j->parts.work, fault, DESTINATION_WITNESS, "%s", witness) : ST_OK;
 }
 
 static enum status replace_server(struct job *j, struct fault *fault)
