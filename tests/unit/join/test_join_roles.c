@@ -17,7 +17,8 @@ static void each_role_makes_only_its_own_transactions(void **state)
 		                   1U << TX_STATEMENT,
 		[PERSON_REGISTRAR] = 1U << TX_ROLL,
 		[PERSON_TRUSTEE] = 1U << TX_DKG_COMMIT | 1U << TX_DKG_DEAL | 1U << TX_DKG_COMPLAIN |
-		                   1U << TX_DKG_CONFIRM | 1U << TX_SHARE | 1U << TX_MIX | 1U << TX_STATEMENT,
+		                   1U << TX_DKG_CONFIRM | 1U << TX_SHARE | 1U << TX_MIX |
+		                   1U << TX_STATEMENT,
 	};
 
 	for (enum person_role role = PERSON_OFFICER; role <= PERSON_LAST; role++)
