@@ -8,7 +8,7 @@
 #define KALPIS_AUDIT_LISTING_H
 
 #include "common/audit/audit.h"
-#include "common/audit/opened.h"
+#include "common/audit/ballot_audit/opened.h"
 
 struct listing_item {
 	enum tx_type type;

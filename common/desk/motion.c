@@ -4,8 +4,8 @@
  */
 #include "common/desk/motion.h"
 
-#include "common/desk/route.h"
 #include "common/ledger/amend.h"
+#include "common/transport/usb/route.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,8 +6,8 @@
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/remix.h"
-#include "common/desk/route.h"
 #include "common/desk/workspace.h"
+#include "common/transport/usb/route.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
 

@@ -10,8 +10,8 @@
 #ifndef KALPIS_EXPLAIN_RISK_H
 #define KALPIS_EXPLAIN_RISK_H
 
+#include "common/audit/ballot_audit/odds.h"
 #include "common/audit/chronicle.h"
-#include "common/audit/odds.h"
 #include "common/explain/result_words.h"
 
 struct risk {

@@ -4,7 +4,7 @@
  */
 #include "common/office/ready.h"
 
-#include "common/audit/odds.h"
+#include "common/audit/ballot_audit/odds.h"
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/office/decrypt_policy.h"

@@ -3,7 +3,7 @@
  */
 #include "common/view/describe.h"
 
-#include "common/audit/opened.h"
+#include "common/audit/ballot_audit/opened.h"
 #include "common/desk/talk.h"
 #include "common/text/bidi.h"
 

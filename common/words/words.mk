@@ -7,7 +7,7 @@ WORDS_POT := $(BUILD)/words.pot
 
 # The sources whose error messages are translated, because officials, poll workers and observers
 # read them. A running node's log stays in English.
-WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/prompt common/office common/table \
+WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk common/desk/review common/prompt common/office common/table \
 	common/transport/* common/member common/view tally-server/officer tally-server/officer/* tally-server/hosted/election tally-server/hosted/election/* \
 	tally-server/hosted/election/*/* \
 	tally-server/hosted/supervisor tally-server/hosted/supervisor/* tally-server/trustee voter-client/kiosk \

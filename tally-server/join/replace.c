@@ -3,7 +3,7 @@
  */
 #include "tally-server/join/replace.h"
 
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/ledger/certificate.h"
 #include "common/text/wordlist.h"
 #include "tally-server/join/invitation.h"

@@ -4,7 +4,7 @@
 #include "tally-server/join/session.h"
 
 #include "common/base/subprocess.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/member/role_program.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/pager.h"

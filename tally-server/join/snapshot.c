@@ -5,10 +5,10 @@
 #include "tally-server/join/snapshot.h"
 
 #include "common/base/alloc.h"
-#include "common/desk/route.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
 #include "common/transport/network/comparison.h"
+#include "common/transport/usb/route.h"
 #include "tally-server/join/archive_tail.h"
 
 #include <stdio.h>

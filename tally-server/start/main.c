@@ -8,11 +8,11 @@
 #include "common/base/file.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
-#include "common/desk/pick_election.h"
-#include "common/desk/route.h"
 #include "common/desk/talk.h"
 #include "common/desk/workflow.h"
 #include "common/text/fold.h"
+#include "common/transport/usb/pick_election.h"
+#include "common/transport/usb/route.h"
 #include "crypto/mem.h"
 #include "tally-server/start/commands.h"
 

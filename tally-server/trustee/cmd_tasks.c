@@ -9,7 +9,7 @@
 
 #include "common/base/file.h"
 #include "common/base/plain_locale.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/desk/talk.h"
 #include "common/office/ready.h"
 #include "common/office/trustee_tasks.h"

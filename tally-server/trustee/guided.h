@@ -13,7 +13,7 @@
 #define KALPIS_TRUSTEE_GUIDED_H
 
 #include "common/desk/keyring.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/desk/talk.h"
 #include "common/prompt/answer.h"
 #include "tally-server/trustee/step_consent.h"

@@ -4,8 +4,8 @@
 #include "tally-server/trustee/step.h"
 
 #include "common/desk/motion.h"
-#include "common/desk/opening.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/opening.h"
+#include "common/desk/review/pages.h"
 #include "common/office/ready.h"
 #include "common/rules/mixing.h"
 #include "common/words/words.h"

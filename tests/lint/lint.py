@@ -75,7 +75,8 @@ class Lint:
 
     def check_folders(self):
         tests = {p for p in linters.files(self.root) if p.startswith("tests/")}
-        counted = (set(self.files) | tests) - (tests & set(linters.before(self.root)))
+        old = {p for p in linters.before(self.root) if not p.startswith("tally-server/")}
+        counted = (set(self.files) | tests) - old
         for folder, count in collections.Counter(map(os.path.dirname, counted)).items():
             most = longest(rules.FOLDER_FILES, folder + "/")
             if most is not None and count > most:

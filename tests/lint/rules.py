@@ -373,8 +373,9 @@ CLOCK_FILE = "common/base/clock.c"
 # memcmp tells where two strings differ: in crypto/ mem_is_equal, except on what is public.
 MEMCMP_ALLOWED = {}
 
-# The most files in any one folder: in the product .c and .h, and in tests/ all outside before.txt.
-FOLDER_FILES = {"tally-server/": 45, "tests/": 50,
+# The most files in any one folder: in the product .c and .h, and in tests/ all. Those in before.txt
+# count only under tally-server/.
+FOLDER_FILES = {**dict.fromkeys(PRODUCT, 50), "tally-server/": 45, "tests/": 50,
                 **dict.fromkeys(["tests/fuzz/corpus/", "tests/screens/", "tests/vectors/"])}
 FILE_LINES = 800
 FUNCTION_LINES = 70

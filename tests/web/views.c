@@ -7,7 +7,7 @@
  * gets it) and paper.pdf to FOLDER, and prints the result as the guided workflows show it.
  */
 #include "common/audit/audit.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/office/consent.h"
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/online/service/personal.h"

@@ -6,7 +6,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "tally-server/join/roles_list.h"
 #include "tally-server/join/screen/status_json.h"
 #include "tally-server/join/screen/view.h"

@@ -7,7 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/network.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/explain/result_words.h"
 #include "common/net/ports.h"
 #include "common/prompt/platform.h"

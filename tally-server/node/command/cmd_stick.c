@@ -5,9 +5,9 @@
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
-#include "common/desk/pages.h"
-#include "common/desk/route.h"
+#include "common/desk/review/pages.h"
 #include "common/prompt/answer.h"
+#include "common/transport/usb/route.h"
 #include "common/words/words.h"
 
 /* Print the current turnout. Trustees work offline, so they will see the turnout as it was when

@@ -8,10 +8,10 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/pick_election.h"
 #include "common/net/ports.h"
 #include "common/prompt/answer.h"
 #include "common/text/hex.h"
+#include "common/transport/usb/pick_election.h"
 #include "common/wire/message.h"
 
 #include <signal.h>

@@ -8,7 +8,7 @@
 #define KALPIS_OFFICER_GUIDED_H
 
 #include "common/desk/keyring.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/desk/talk.h"
 #include "common/prompt/answer.h"
 #include "tally-server/officer/officer.h"

@@ -10,9 +10,9 @@
 #include "tally-server/officer/form/form_ask.h"
 
 #include "common/base/file.h"
-#include "common/desk/pick_election.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
+#include "common/transport/usb/pick_election.h"
 #include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>

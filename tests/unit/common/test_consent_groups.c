@@ -1,7 +1,7 @@
 /*
  * test_consent_groups.c: the smallest group that is decrypted, and the question about a small one.
  */
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/desk/talk.h"
 #include "common/office/consent.h"
 #include "crypto/mem.h"

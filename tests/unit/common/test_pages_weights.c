@@ -5,7 +5,7 @@
 #include "common/audit/audit.h"
 #include "common/base/file.h"
 #include "common/base/writer.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

@@ -3,7 +3,7 @@
  * is refused, but a typing error raises no alarm.
  */
 #include "common/base/file.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/text/wordlist.h"
 #include "tests/unit/lib/town_case.h"
 #include "tests/unit/lib/test.h"

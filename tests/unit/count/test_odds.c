@@ -1,7 +1,7 @@
 /*
  * test_odds.c: the probability that ballot audits detect fraud, by formula and by simulation.
  */
-#include "common/audit/odds.h"
+#include "common/audit/ballot_audit/odds.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 

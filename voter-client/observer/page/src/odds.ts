@@ -1,5 +1,5 @@
 /** The probability that ballot audits at kiosks detect fraud. The numbers must match those of
- * common/audit/odds.c exactly. */
+ * common/audit/ballot_audit/odds.c exactly. */
 export interface Machine {
   readonly ballots: number;
   readonly tests: number;

@@ -6,7 +6,7 @@
 
 #include "common/define/format_number.h"
 #include "common/define/names.h"
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
 #include "common/text/bounded.h"

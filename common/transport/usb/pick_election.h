@@ -1,8 +1,8 @@
 /*
  * pick_election.h: lets the user pick an election when a USB drive or laptop holds several.
  */
-#ifndef KALPIS_DESK_PICK_ELECTION_H
-#define KALPIS_DESK_PICK_ELECTION_H
+#ifndef KALPIS_USB_PICK_ELECTION_H
+#define KALPIS_USB_PICK_ELECTION_H
 
 #include "common/desk/workspace.h"
 

@@ -2,7 +2,7 @@
  * opened.c: decodes an audited ballot's selections (ranked.md 5.1).  page/src/opened.ts does the
  * same in the browser.
  */
-#include "common/audit/opened.h"
+#include "common/audit/ballot_audit/opened.h"
 
 #include "common/count/ranking.h"
 

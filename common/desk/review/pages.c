@@ -1,7 +1,7 @@
 /*
  * pages.c: prints the review screens of the guided workflow, and asks their questions.
  */
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 
 #include "common/base/alloc.h"
 #include "common/desk/private_address.h"

@@ -2,7 +2,7 @@
  * odds.c: computes the probability that ballot audits detect a fraud, assuming that the attacker
  * spreads it over the machines so as to avoid detection.
  */
-#include "common/audit/odds.h"
+#include "common/audit/ballot_audit/odds.h"
 
 #include <stdbool.h>
 

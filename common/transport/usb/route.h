@@ -4,8 +4,8 @@
  *
  * Invariant: the note is unsigned, so it changes only who is asked first, never who may act.
  */
-#ifndef KALPIS_DESK_ROUTE_H
-#define KALPIS_DESK_ROUTE_H
+#ifndef KALPIS_USB_ROUTE_H
+#define KALPIS_USB_ROUTE_H
 
 #include "common/desk/workspace.h"
 

@@ -1,7 +1,7 @@
 /*
  * opening.c: what can and cannot be changed once the polls are open (opening.h).
  */
-#include "common/desk/opening.h"
+#include "common/desk/review/opening.h"
 
 #include "common/words/words.h"
 

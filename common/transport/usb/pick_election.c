@@ -1,7 +1,7 @@
 /*
  * pick_election.c: lists the available elections, and asks only if there is more than one.
  */
-#include "common/desk/pick_election.h"
+#include "common/transport/usb/pick_election.h"
 
 #include "common/base/file.h"
 #include "common/desk/talk.h"

@@ -2,7 +2,7 @@
  * route.c: reads and writes the note. It holds the workflow id, the recipient's role and number,
  * and the sets of absent trustees and servers.
  */
-#include "common/desk/route.h"
+#include "common/transport/usb/route.h"
 
 #include "common/base/file.h"
 

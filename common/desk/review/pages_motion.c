@@ -2,7 +2,7 @@
  * pages_motion.c: shows an official's ad hoc proposal (a notice, decision, cancellation, extension
  * or change to the roll) in plain words before it is signed.  Declared in pages.h.
  */
-#include "common/desk/pages.h"
+#include "common/desk/review/pages.h"
 
 #include "common/base/clock.h"
 #include "common/define/credential.h"
