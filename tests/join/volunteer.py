@@ -148,7 +148,7 @@ class Voter:
 
 class Desk:
     """Sees to the voters of the draw's errands, who wait until they have a reserve card."""
-    ON_RECORD = {"lost": "Cards that have been replaced", "late": "Late members on record"}
+    ON_RECORD = {"lost": "Replacements on record", "late": "Late members on record"}
 
     def __init__(self, town, team):
         self.town, self.team = town, team
