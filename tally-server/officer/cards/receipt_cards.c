@@ -4,7 +4,6 @@
 #include "tally-server/officer/cards/receipt_cards.h"
 
 #include "common/base/clock.h"
-#include "common/base/sibling.h"
 #include "common/base/subprocess.h"
 #include "common/desk/website.h"
 #include "common/print/piece.h"
@@ -13,14 +12,56 @@
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/bag.h"
 
+#include <fcntl.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 enum { LINE_BYTES = 256, REQUEST_BYTES = 4 * LIMIT_TEXT_BYTES + 2048, PATIENCE_MS = 120000 };
 enum { READY_MS = 5000 }; /* a printer first answers what it was asked before its paper ran out */
+
+/* voter-printer, on pipes, because tally-officer makes no sockets.  Both ends of `requests` stay
+ * open, so that writing to a driver that has ended raises no SIGPIPE. */
+struct driver {
+	pid_t pid;
+	int requests[2], answers;
+};
+
+static const struct driver NO_DRIVER = { .requests = { -1, -1 }, .answers = -1 };
+
+/* Call driver_end even after a failure. */
+static bool driver_start(struct driver *d, const char *const argv[])
+{
+	int answers[2];
+	bool is_started;
+
+	if (pipe2(d->requests, O_CLOEXEC) != 0 || pipe2(answers, O_CLOEXEC) != 0)
+		return false;
+	d->answers = answers[0];
+	is_started = subprocess_start(&d->pid,
+	                              &(struct subprocess){ .argv = argv,
+	                                                    .is_sibling = true,
+	                                                    .input = SUBPROCESS_FD(d->requests[0]),
+	                                                    .output = SUBPROCESS_FD(answers[1]),
+	                                                    .error = SUBPROCESS_NULL,
+	                                                    .group = SUBPROCESS_OWN_GROUP }) == ST_OK;
+	(void)close(answers[1]);
+	return is_started;
+}
+
+static void driver_end(struct driver *d)
+{
+	(void)close(d->requests[0]);
+	(void)close(d->requests[1]);
+	(void)close(d->answers);
+	if (d->pid != 0) {
+		(void)kill(d->pid, SIGKILL);
+		(void)subprocess_wait(d->pid);
+	}
+	*d = NO_DRIVER;
+}
 
 /* Reads the printer's next line that starts with `one` or `other`. */
 static bool await(char line[static LINE_BYTES], int fd, const char *one, const char *other,
@@ -45,16 +86,16 @@ static bool await(char line[static LINE_BYTES], int fd, const char *one, const c
 	return false;
 }
 
-static enum status start(struct sibling *printer, const struct receipt_job *job)
+static enum status start(struct driver *printer, const struct receipt_job *job)
 {
 	char line[LINE_BYTES], *rest = line;
 	const char *speed = "115200", *device = job->device;
 
 	if (device[0] == '\0') {
-		bool is_found = sibling_start(printer, ARGV("voter-printer", "find")) == ST_OK &&
-		                await(line, printer->fd, "found\tgood\t", "found\tlow\t", PATIENCE_MS);
+		bool is_found = driver_start(printer, ARGV("voter-printer", "find")) &&
+		                await(line, printer->answers, "found\tgood\t", "found\tlow\t", PATIENCE_MS);
 
-		sibling_end(printer);
+		driver_end(printer);
 		for (unsigned int field = 0; field < 3 && is_found; field++)
 			is_found = (speed = strsep(&rest, "\t")) != NULL && rest != NULL;
 		if (!is_found)
@@ -62,10 +103,11 @@ static enum status start(struct sibling *printer, const struct receipt_job *job)
 		device = rest;
 	}
 	if (strncmp(device, "/dev/", 5) != 0 ||
-	    sibling_start(printer, ARGV("voter-printer", "--device", device, "--width",
-	                                job->is_narrow ? "384" : "576", "--speed", speed)) != ST_OK)
+	    !driver_start(printer, ARGV("voter-printer", "--device", device, "--width",
+	                                job->is_narrow ? "384" : "576", "--speed", speed)))
 		return ST_NOT_FOUND;
-	return await(line, printer->fd, "paper good", "paper low", READY_MS) ? ST_OK : ST_NOT_FOUND;
+	return await(line, printer->answers, "paper good", "paper low", READY_MS) ? ST_OK :
+	                                                                            ST_NOT_FOUND;
 }
 
 /* A manifest's titles and names have no control characters, so they cannot add a request. */
@@ -96,28 +138,30 @@ static void compose(char out[static REQUEST_BYTES], const struct manifest *m,
 	bounded_append(out, REQUEST_BYTES, "\n", "print\t%u\n", c->number);
 }
 
-static bool print_one(int fd, const struct manifest *m, const struct print_card *c)
+static bool print_one(const struct driver *printer, const struct manifest *m,
+                      const struct print_card *c)
 {
 	char request[REQUEST_BYTES], line[LINE_BYTES];
 	bool is_sent;
 
 	compose(request, m, c);
-	is_sent = send(fd, request, strlen(request), MSG_NOSIGNAL) == (ssize_t)strlen(request);
+	is_sent = write(printer->requests[1], request, strlen(request)) == (ssize_t)strlen(request);
 	mem_wipe(request, sizeof(request));
-	return is_sent && await(line, fd, "done", "failed", PATIENCE_MS) && line[0] == 'd';
+	return is_sent && await(line, printer->answers, "done", "failed", PATIENCE_MS) &&
+	       line[0] == 'd';
 }
 
 enum status receipt_cards_print(struct receipt_job *job, const struct manifest *m,
                                 const struct card_files *cards)
 {
-	struct sibling printer = { .pid = 0 };
+	struct driver printer = NO_DRIVER;
 	enum status st = start(&printer, job);
 
 	while (st == ST_OK && job->printed < cards->count)
-		if (print_one(printer.fd, m, &cards->list[job->printed]))
+		if (print_one(&printer, m, &cards->list[job->printed]))
 			job->printed++;
 		else
 			st = ST_IO;
-	sibling_end(&printer);
+	driver_end(&printer);
 	return st;
 }
