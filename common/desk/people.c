@@ -86,6 +86,7 @@ enum status people_read(struct people *out, const void *bytes, size_t len)
 	out->definition_len = strlen(at);
 	/* Read the settings that officials need to make their keys, without validating the rest. */
 	definition_glance(&out->is, at, out->definition_len);
+	/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): out->text owns the lines */
 	out->trustees = count_role(out, PERSON_TRUSTEE);
 	if (st == ST_OK &&
 	    (out->trustees == 0 || out->trustees > LIMIT_TRUSTEES ||

@@ -51,7 +51,7 @@ static void an_overlong_line_stays_overlong(void **state)
 {
 	struct line_edit e = { .cursor = 0 };
 
-	for (size_t i = 0; i < 2 * TALK_LINE; i++)
+	for (size_t i = 0; i < (size_t)2 * TALK_LINE; i++)
 		line_edit_add(&e, 'a');
 	assert_int_equal(strlen(e.text), TALK_LINE - 1);
 }

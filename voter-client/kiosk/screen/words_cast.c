@@ -354,6 +354,7 @@ static const struct ending ENDING[END_COUNT] = {
 /* Replaces the texts that mention a slip, at a kiosk without a printer. */
 static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_VOTED] = WORDS("Write the number down, or photograph it."),
+	/* NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the pieces form one text */
 	[END_RECORDED] = WORDS("The connection to the election office is down. This machine has stored "
 	                       "your ballot, and will send it as soon as it can.\n\n"
 	                       "Keep the number."),
