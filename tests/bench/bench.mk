@@ -26,7 +26,8 @@ $(BUILD)/tests/bench/tally-signer: $(PARTS_tally-signer)
 .PHONY: bench bench-build
 bench-build: $(BENCHES) $(WAITS) $(PROBE) $(COUNTED) $(CHEAP) $(BUILD)/tests/e2e/cast \
              $(BUILD)/tests/e2e/phones $(BUILD)/tests/e2e/crowd $(BUILD)/tests/e2e/mix $(PAGE_BUILT) \
-             $(BUILD)/tests/e2e/lengthen $(BUILD)/tests/e2e/late.so $(BUILD)/tests/e2e/shifted.so
+             $(BUILD)/tests/e2e/lengthen $(BUILD)/tests/e2e/late.so $(BUILD)/tests/e2e/shifted.so \
+             $(BUILD)/tests/e2e/drive.so
 
 # Build output goes to stderr, so that stdout has only key=value lines.
 bench:   ## print the cost of operations, in units of one point decompression

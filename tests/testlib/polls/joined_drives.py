@@ -1,0 +1,26 @@
+"""
+joined_drives.py: the town of joined_election.py, with a simulated drive (drive.py) in each
+computer: `person.computer.drive`.
+"""
+from testlib.drive import Drive
+from testlib.polls import joined_election
+
+
+class Computer(joined_election.Computer):
+    def __init__(self, town, number):
+        self.drive = Drive(f"{town.root}/drive-{number}")
+        super().__init__(town, number)
+
+    def command(self, *words, **options):
+        line = super().command(*words, **options)
+        at = line.index("LC_ALL=C")
+        return [*line[:at], *map("=".join, self.drive.env.items()), *line[at:]]
+
+
+class Town(joined_election.Town):
+    Computer = Computer
+
+    def set_delay(self, ms):
+        """Each sync on every computer takes this long from now on."""
+        for person in self.people:
+            person.computer.drive.set_delay(ms)
