@@ -284,12 +284,8 @@ static enum status complete_contests(const struct jnode *root, unsigned int form
 /* What readers know, or will, and the kiosks of this program do not. */
 static enum status refuse_for_now(const struct jnode *root)
 {
-	struct jnode list = jnode_child(root, "contests"), paper = jnode_child(root, "paper_record");
+	struct jnode list = jnode_child(root, "contests");
 
-	if (paper.json != NULL)
-		return jnode_refuse(&paper, ST_DEFINITION,
-		                    "the kiosks of this release cannot print a "
-		                    "paper record: remove this key");
 	for (size_t i = 0; i < json_array_size(list.json); i++) {
 		struct jnode item = jnode_item(&list, i);
 		struct jnode type = jnode_child(&item, "type");

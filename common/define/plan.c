@@ -346,6 +346,8 @@ static json_t *write_all(const struct plan *p)
 	}
 	if (p->is_hall)
 		(void)json_object_set_new(out, "hall", json_object());
+	if (p->has_paper_record)
+		(void)json_object_set_new(out, "paper_record", json_true());
 	if (p->previous.number != 0)
 		(void)json_object_set_new(out, "previous", previous_of(p));
 	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */

@@ -142,6 +142,7 @@ struct plan {
 	const char *logo;                      /* like a picture; both need format 7 */
 	/* These make it an election of format 9 (docs/spec/hall.md). */
 	bool is_hall;
+	bool has_paper_record;             /* with is_hall */
 	struct manifest_previous previous; /* with is_hall; run_off_posts has bit i for contest i */
 };
 

@@ -12,6 +12,7 @@
 #include "common/prompt/platform.h"
 #include "common/table/book.h"
 #include "common/text/moment.h"
+#include "tally-server/officer/form/form_paper_record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -152,6 +153,8 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 		form_keep_yes(r, &p->has_weights, answer);
 	else if (form_asks(question, "voters may change their vote"))
 		form_keep_yes(r, &p->may_change, answer);
+	else if (form_asks(question, "paper record"))
+		form_keep_yes(r, &p->has_paper_record, answer);
 	else if (form_asks(question, "rehearsal"))
 		form_keep_yes(r, &p->rehearsal, answer);
 	else if (form_asks(question, "checked with belenios"))
@@ -298,6 +301,9 @@ static void read_election(struct form_reading *r)
 		form_read_website(r);
 	go_to(r, "website for voting");
 	form_check_remote(r);
+	r->f->is_new_file = format_number_includes_9(r->f->plan.counting_rules);
+	go_to(r, "paper record");
+	form_check_paper_record(r);
 	r->f->plan.opens = moment(r, "polls open at", r->hours->opens);
 	if (form_is_midnight(r->hours->closes))   /* midnight at the end of the day */
 		(void)snprintf(r->hours->closes, FORM_MOMENT, "24:00");
@@ -425,7 +431,6 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if ((r.stated = arena_alloc(&f->plan.arena, LIMIT_CONTESTS, sizeof(*r.stated))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	read_election(&r);
-	f->is_new_file = format_number_includes_9(f->plan.counting_rules);
 	if (f->is_new_file) /* it counts as format 8 does */
 		f->plan.counting_rules = MANIFEST_FORMAT_8;
 	/* The preset 7 of older forms gives way to later rules that the caller has asked for. */

@@ -12,6 +12,7 @@
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_late.h"
+#include "tally-server/officer/form/form_paper_record.h"
 #include "tally-server/officer/form/form_prompts.h"
 #include "tally-server/officer/form/form_slate.h"
 #include "tally-server/officer/form/form_website.h"
@@ -750,6 +751,8 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 		return form_ask_website(f);
 	case FORM_PART_LATE:
 		return form_ask_late(f);
+	case FORM_PART_PAPER_RECORD:
+		return form_ask_paper_record(f);
 	}
 	return form_ask_rest(f, f->has_machines);
 }

@@ -30,7 +30,8 @@ enum form_part {
 	FORM_PART_MINIMUM, /* publish_min */
 	FORM_PART_WEBSITE, /* for the result */
 	FORM_PART_LATE,    /* places for late members */
-	FORM_PART_RULES,   /* a contest's kind, seats and majority */
+	FORM_PART_PAPER_RECORD,
+	FORM_PART_RULES, /* a contest's kind, seats and majority */
 	FORM_PART_ONE_POST,
 	FORM_PART_UNOPPOSED /* form_confirm then asks for these */
 };

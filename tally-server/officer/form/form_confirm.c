@@ -29,7 +29,7 @@ struct lines {
 	struct {
 		enum form_part part;
 		uint16_t contest;
-	} of[LIMIT_CONTESTS + 12];
+	} of[LIMIT_CONTESTS + 13];
 	unsigned int count;
 	bool is_fixed; /* the next lines cannot be corrected here */
 };
@@ -200,7 +200,7 @@ static void say_slate(struct lines *l, const struct form *f)
 		             talk_word("Unopposed candidates are elected without a vote."));
 }
 
-/* This line and the next come last, because scripts rely on the numbers of the others. */
+/* This line and those of a hall come last, because scripts rely on the numbers of the others. */
 static void say_website(struct lines *l, const struct form *f)
 {
 	char link[WEBSITE_BYTES], text[TALK_LINE];
@@ -214,7 +214,7 @@ static void say_website(struct lines *l, const struct form *f)
 	say_line(l, FORM_PART_WEBSITE, 0, text);
 }
 
-static void say_late_places(struct lines *l, const struct plan *p)
+static void say_hall(struct lines *l, const struct plan *p)
 {
 	char text[TALK_LINE];
 
@@ -225,6 +225,9 @@ static void say_late_places(struct lines *l, const struct plan *p)
 					   "Late places, for members who turn out to be missing from the list: %u"),
 	               p->late_voters);
 	say_line(l, FORM_PART_LATE, 0, text);
+	say_line(l, FORM_PART_PAPER_RECORD, 0,
+	         p->has_paper_record ? talk_word("Paper record, to count by hand: yes") :
+	                               talk_word("Paper record, to count by hand: no"));
 }
 
 /* Prints the summary.  `m` is NULL if the election is not valid.  Returns false if the closing time
@@ -253,7 +256,7 @@ static bool say_all(struct lines *l, const struct form *f, const struct manifest
 		say_minimum(l, p);
 	say_slate(l, f);
 	say_website(l, f);
-	say_late_places(l, p);
+	say_hall(l, p);
 	return is_future;
 }
 

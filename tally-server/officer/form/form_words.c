@@ -60,6 +60,9 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	{ WORDS("Website for the result"), "",
 	  "~" WORDS("Where you will put the result page, like example.org/election. The cards, the "
 	            "poster and the slips then show this address") },
+	{ WORDS("Paper record"), WORDS("no"),
+	  "~" WORDS("yes: each voting machine prints the voter's choices for a ballot box, so that "
+	            "they can be counted by hand. Each machine needs a receipt printer") },
 };
 
 /* The empty cells between the first column and the column "Post or motion". */

@@ -46,8 +46,11 @@ static void only_the_key_hall_makes_a_definition_format_9(void **state)
 
 	(void)state;
 	assert_int_equal(define(&m, HALL "\"format\": 8,", BOTH("c"), "c"), ST_DEFINITION);
-	assert_int_equal(define(&m, HALL "\"paper_record\": true,", BOTH("c"), "c"), ST_DEFINITION);
+	assert_int_equal(define(&m, "\"paper_record\": true,", BOTH("c"), "c"), ST_DEFINITION);
 	assert_string_equal(why.path, "paper_record");
+	assert_int_equal(define(&m, HALL "\"paper_record\": true,", BOTH("c"), "c"), ST_OK);
+	assert_true(m->hall.has_paper_record);
+	manifest_free(m);
 	assert_int_equal(define(&m, "", BOTH("c"), "c"), ST_OK);
 	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	manifest_free(m);

@@ -17,6 +17,7 @@
 
 #define ELECTION "Question|Your answer\nName of the election|Club\n"
 static const char *election = ELECTION;
+static enum form_workflow workflow;
 
 #define BALLOT "Question|Choose|Name on the ballot|Cost|List|Category|Description|Link\n"
 #define RULES "Rule|Value|Category or list|Question\n"
@@ -72,6 +73,7 @@ static const struct manifest_contest *compile(const char *ballot, const char *ru
 	                 ST_OK);
 	free(file);
 	assert_non_null(f = form_new());
+	f->workflow = workflow;
 	assert_int_equal(form_read(f, scratch_path("form.xlsx"), &fault), ST_OK);
 	f->trustees = 3;
 	form_complete(f);
@@ -304,6 +306,33 @@ static void the_website_for_the_result_ends_the_introduction(void **state)
 	election = ELECTION;
 }
 
+#define PAPER ELECTION "Paper record|yes\nVersion of the counting rules|9\n"
+
+static void a_paper_record_is_refused_with_the_reason(void **state)
+{
+	static const char *const CASES[][2] = {
+		{ PAPER "Votes have a weight|yes\n", "could identify its voter" },
+		{ PAPER "Voters may change their vote|yes\n", "could not be found in the box" },
+		{ PAPER "Website for voting|vote.example.org\nHelp for voters|Kim\n", "from home" },
+		{ PAPER "Checked with Belenios|yes\n", "cannot be checked with Belenios" },
+		{ ELECTION "Paper record|yes\n", "needs version 9" },
+		{ PAPER, "set up with kalpis new" },
+	};
+
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		election = CASES[i][0];
+		workflow = strcmp(election, PAPER) == 0 ? FORM_DRIVE : FORM_NETWORK;
+		assert_null(compile(MOTION, NULL));
+		assert_non_null(strstr(refusal, "B3 Election: "));
+		assert_non_null(strstr(refusal, CASES[i][1]));
+	}
+	workflow = FORM_SCRIPTED;
+	election = ELECTION "Paper record|no\n";
+	(void)accepted(MOTION, NULL);
+	assert_false(m->hall.has_paper_record);
+	election = ELECTION;
+}
+
 static void only_a_public_link_to_the_look_up_names_a_website(void **state)
 {
 	static const char *const NONE[] = {
@@ -335,6 +364,7 @@ int main(void)
 		cmocka_unit_test(all_names_are_ranked_unless_the_form_says_fewer),
 		cmocka_unit_test(a_form_without_the_sheet_means_what_it_always_did),
 		cmocka_unit_test(the_website_for_the_result_ends_the_introduction),
+		cmocka_unit_test(a_paper_record_is_refused_with_the_reason),
 		cmocka_unit_test(only_a_public_link_to_the_look_up_names_a_website),
 		cmocka_unit_test(a_refusal_names_the_cell_and_the_reason),
 	};
