@@ -1,7 +1,7 @@
 /*
  * consensus.h: one replica of the ledger, as a pure machine (consensus.md).
  *
- * Simplex (Chan and Pass, TCC 2023) in the rule set for lossy networks: rules R0 to R15 of
+ * Simplex (Chan and Pass, TCC 2023) in the rule set for lossy networks: rules R0 to R16 of
  * consensus.md.  A step takes the time and one event, and says what to store, sign, send,
  * time and deliver.  It has no file, socket, clock, allocation or randomness of its own.
  *
@@ -145,6 +145,10 @@ enum status consensus_step(struct consensus *c, struct consensus_update *up, uin
  * as if it had started with amnesia.
  */
 void consensus_forget(struct consensus *c);
+
+/* R16, between two steps: the timers assume this bound from the next step on, also running ones.
+ * It must not be 0. */
+void consensus_set_delta(struct consensus *c, uint32_t delta_ms);
 
 /* Bytes to append or send.  Anything but ST_OK: there is nothing to send any more; skip it. */
 MUST_USE enum status consensus_record_encode(const struct consensus *c, uint8_t *buf, size_t cap,

@@ -29,6 +29,12 @@ uint64_t time_min(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 
+void consensus_set_delta(struct consensus *c, uint32_t delta_ms)
+{
+	assert(delta_ms > 0);
+	c->cfg.delta_ms = delta_ms;
+}
+
 uint8_t consensus_leader(const struct consensus *c, uint64_t view)
 {
 	return (uint8_t)((view - 1 + c->leader_base) % c->cfg.committee.n);

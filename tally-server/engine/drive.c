@@ -12,7 +12,13 @@
 
 #include <string.h>
 
-_Static_assert((int)ENGINE_KINDS > (int)WIRE_SYNC_RESP, "the node has kinds of its own");
+_Static_assert((int)DISK_REPORT_KIND > (int)WIRE_SYNC_RESP, "the engine has a kind of its own");
+_Static_assert((int)ENGINE_KINDS > (int)DISK_REPORT_KIND, "the node has kinds of its own");
+
+static uint64_t now_ms(const struct kalpis *e)
+{
+	return e->cfg.node.now_ms(e->cfg.node.ctx);
+}
 
 void engine_release_borrowed(const struct kalpis *e)
 {
@@ -84,6 +90,7 @@ static enum status append(struct kalpis *e, const struct consensus_record *rec)
 
 static enum status store_records(struct kalpis *e, const struct consensus_update *up)
 {
+	uint64_t begun_ms;
 	enum status st;
 
 	if (up->record_count == 0)
@@ -92,8 +99,10 @@ static enum status store_records(struct kalpis *e, const struct consensus_update
 		if ((st = append(e, &up->records[i])) != ST_OK)
 			return st;
 	crash_point("wal-append");
+	begun_ms = now_ms(e);
 	if ((st = wal_sync(e->log)) != ST_OK)
 		return st;
+	disk_times_measure(&e->disks, now_ms(e) - begun_ms);
 	crash_point("wal-sync");
 	for (size_t i = 0; i < up->record_count && st == ST_OK; i++)
 		st = up->records[i].type == CONSENSUS_RECORD_GUARD
@@ -147,8 +156,11 @@ static enum status sign_votes(struct kalpis *e, const struct consensus_update *u
 
 static void send_messages(struct kalpis *e, const struct consensus_update *up)
 {
+	uint8_t report[DISK_REPORT_BYTES];
 	size_t len;
 
+	if (up->message_count > 0 && disk_times_write_report(&e->disks, report, now_ms(e)))
+		e->cfg.node.send(e->cfg.node.ctx, CONSENSUS_ALL, false, report, sizeof(report));
 	for (size_t i = 0; i < up->message_count; i++) {
 		const struct consensus_message *m = &up->messages[i];
 
@@ -220,8 +232,11 @@ static enum status carry_out(struct kalpis *e, const struct consensus_update *up
 static enum status step(struct kalpis *e, struct consensus_update *up,
                         const struct consensus_event *ev)
 {
+	const uint64_t now = now_ms(e);
+
 	engine_release_borrowed(e);
-	return consensus_step(e->core, up, e->cfg.node.now_ms(e->cfg.node.ctx), ev);
+	consensus_set_delta(e->core, disk_times_delta_ms(&e->disks, now));
+	return consensus_step(e->core, up, now, ev);
 }
 
 /* Carry out an update and all that follows from it at once. */
@@ -254,7 +269,7 @@ static enum status kalpis_start(struct engine *base)
 	struct consensus_update up;
 
 	engine_release_borrowed(e);
-	consensus_start(e->core, &up, e->cfg.node.now_ms(e->cfg.node.ctx));
+	consensus_start(e->core, &up, now_ms(e));
 	return drive(e, &up);
 }
 
@@ -287,6 +302,11 @@ static enum status kalpis_message(struct engine *base, enum status *use, uint8_t
 	};
 	struct consensus_update up;
 
+	disk_times_note_peer(&e->disks, peer, now_ms(e));
+	if (len > 0 && bytes[0] == DISK_REPORT_KIND) {
+		*use = disk_times_read_report(&e->disks, peer, bytes, len, now_ms(e));
+		return ST_OK;
+	}
 	*use = step(e, &up, &ev);
 	return drive(e, &up);
 }

@@ -9,6 +9,7 @@
 #define KALPIS_ENGINE_IMPL_H
 
 #include "tally-server/consensus/consensus.h"
+#include "tally-server/engine/disk_times.h"
 #include "tally-server/engine/kind.h"
 #include "tally-server/log/wal.h"
 
@@ -26,6 +27,7 @@ struct kalpis {   /* the embedded engine's state */
 	void *core_memory;
 	uint8_t *frame;               /* encoding buffer of LIMIT_FRAME_BULK bytes */
 	uint64_t deadline_ms;
+	struct disk_times disks;
 	bool is_closed;               /* it may not vote yet, after lost state (R15) */
 	uint64_t lost_view;           /* the store has lost final blocks up to this view; 0: none */
 	bool again;                   /* run another consensus step immediately */

@@ -155,6 +155,11 @@ static enum status make_core(struct kalpis *e)
 	cfg.batch_min = e->cfg.batch_min;
 	cfg.batch_wait_ms = e->cfg.batch_wait_ms;
 	cfg.app = e->cfg.app;
+	e->disks = (struct disk_times){ .nodes = (uint8_t)cfg.committee.n,
+		                            .quorum = (uint8_t)cfg.committee.q,
+		                            .self = cfg.self,
+		                            .delta_ms = cfg.delta_ms,
+		                            .silence_ms = 3 * cfg.status_idle_ms };
 	bytes = consensus_bytes(&cfg);
 	if (e->core_memory == NULL && (e->core_memory = alloc_sparse(bytes + ALLOC_ALIGN, 1)) == NULL)
 		return ST_NO_MEMORY;

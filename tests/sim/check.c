@@ -228,6 +228,8 @@ void check_said(struct replica *r, const uint8_t *bytes, size_t len)
 	struct reader in;
 	struct vote v;
 
+	if (bytes[0] == DISK_REPORT_KIND)
+		return;
 	reader_init(&in, bytes, len);
 	if (wire_kind_read(&in, &kind) != ST_OK) {
 		sim_fail(r->sim, "%u says something of no kind", r->inst);

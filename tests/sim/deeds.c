@@ -495,10 +495,12 @@ static void lie(struct sim *s, uint8_t node)
 {
 	/* One draw after the other: a compiler may take arguments in any order. */
 	uint64_t height = chance(s, 50) ? UINT64_MAX : prng_below(&s->rng, 1000);
+	static const uint8_t SLOWEST_DISK[DISK_REPORT_BYTES] = { DISK_REPORT_KIND, 0xff, 0xff };
 	uint64_t view = some_view(s);
 	struct writer w;
 	size_t len;
 
+	network_send_as(s, node, CONSENSUS_ALL, SLOWEST_DISK, sizeof(SLOWEST_DISK));
 	view += prng_below(&s->rng, 2000);
 	writer_init(&w, out, sizeof(out));
 	wire_status_write(&w, view, height);

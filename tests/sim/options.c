@@ -28,14 +28,40 @@ struct figure {
 
 #define FIGURE(name) { #name, offsetof(struct sim_options, name) }
 static const struct figure figures[] = {
-	FIGURE(n), FIGURE(expect_liveness), FIGURE(core_only), FIGURE(ed25519),
-	FIGURE(gossip_again), FIGURE(link_events), FIGURE(chaos_ms), FIGURE(items),
-	FIGURE(batch_min), FIGURE(batch_wait_ms), FIGURE(wait_pct), FIGURE(loss_pct),
-	FIGURE(dup_pct), FIGURE(straggler_pct), FIGURE(delay_max_ms), FIGURE(healed_delay_ms),
-	FIGURE(link_cap), FIGURE(cuts), FIGURE(one_way_cuts), FIGURE(clogs), FIGURE(crash_pm),
-	FIGURE(power_pct), FIGURE(whole_crashes), FIGURE(nights), FIGURE(full_disks),
-	FIGURE(disk_errors), FIGURE(slow_disk_ms), FIGURE(compact_pct), FIGURE(amnesiacs),
-	FIGURE(offset_ms), FIGURE(drift_ppm), FIGURE(uplink_kbit),
+	FIGURE(n),
+	FIGURE(expect_liveness),
+	FIGURE(core_only),
+	FIGURE(ed25519),
+	FIGURE(gossip_again),
+	FIGURE(link_events),
+	FIGURE(chaos_ms),
+	FIGURE(items),
+	FIGURE(batch_min),
+	FIGURE(batch_wait_ms),
+	FIGURE(wait_pct),
+	FIGURE(loss_pct),
+	FIGURE(dup_pct),
+	FIGURE(straggler_pct),
+	FIGURE(delay_max_ms),
+	FIGURE(healed_delay_ms),
+	FIGURE(link_cap),
+	FIGURE(cuts),
+	FIGURE(one_way_cuts),
+	FIGURE(clogs),
+	FIGURE(crash_pm),
+	FIGURE(power_pct),
+	FIGURE(whole_crashes),
+	FIGURE(nights),
+	FIGURE(full_disks),
+	FIGURE(disk_errors),
+	FIGURE(slow_disk_ms),
+	FIGURE(compact_pct),
+	FIGURE(amnesiacs),
+	FIGURE(offset_ms),
+	FIGURE(drift_ppm),
+	FIGURE(uplink_kbit),
+	FIGURE(sync_ms),
+	FIGURE(slow_nodes),
 };
 enum { FIGURES = sizeof(figures) / sizeof(figures[0]) };
 
@@ -147,6 +173,14 @@ void options_random(struct sim_options *o, uint64_t seed)
 	o->batch_wait_ms = below(&rng, 500);
 	o->uplink_kbit = below(&rng, 8) == 0 ? 20000 + below(&rng, 80000) : 0;
 	o->gossip_again |= o->uplink_kbit > 0;   /* a block may take longer than delta */
+	if (below(&rng, 12) == 0) {              /* USB drives, at all nodes or at some */
+		const unsigned int all = (1u << o->n) - 1;
+
+		o->sync_ms = SIM_SYNC_MS_MAX / 4 + below(&rng, SIM_SYNC_MS_MAX * 3 / 4);
+		o->slow_nodes = below(&rng, 2) ? all : 1 + below(&rng, all);
+		o->gossip_again = true;
+		o->compact_pct = 0; /* several times a second would leave no time for anything else */
+	}
 }
 
 /* --- as text -------------------------------------------------------------------------------- */

@@ -15,8 +15,9 @@
 enum {
 	SIM_ITEMS = 256,
 	SIM_BODY_MAX = SIM_ITEMS * 8,
-	SIM_BODY_SCALE = 4096,                /* on slow uplinks a byte of a body stands for so many */
-	SIM_MORE = 10,                        /* blocks that must follow the healing */
+	SIM_BODY_SCALE = 4096, /* on slow uplinks a byte of a body stands for so many */
+	SIM_MORE = 10,         /* blocks that must follow the healing */
+	SIM_SYNC_MS_MAX = 200, /* twice the delta of the timers */
 	OPTIONS_TEXT_MAX = 1024
 };
 
@@ -31,24 +32,24 @@ enum sim_kind {
 
 /* What an active cheat may do (deeds.c). */
 enum sim_deed {
-	DEED_EQUIVOCATE,                      /* two blocks to two halves */
-	DEED_FORK,                            /* on any older base, badly justified */
-	DEED_VOTE_ALL,                        /* every vote for everything */
-	DEED_WITHHOLD,                        /* its block to all but f honest nodes */
-	DEED_EXACTLY,                         /* its block to just as many as make a quorum */
-	DEED_HIDE,                            /* a certificate to one node only */
-	DEED_LAST_MOMENT,                     /* its block when the others give up */
-	DEED_STALE,                           /* what was heard, said again later */
-	DEED_FUTURE,                          /* votes and blocks of views to come */
-	DEED_FALSE_VOTE,                      /* a false signature after a true one */
-	DEED_FALSE_CERT,                      /* a certificate with a false signature */
-	DEED_FALSE_BODY,                      /* another body under its header */
-	DEED_MUTATE,                          /* a message with one field off by one */
-	DEED_FORGE_SYNC,                      /* a chunk of its own making */
-	DEED_GARBAGE,                         /* truncated, huge and random bytes */
-	DEED_FLOOD,                           /* as many requests as it can */
-	DEED_BACKDATE,                        /* blocks of another hour */
-	DEED_LIE,                             /* heights and views that it cannot show */
+	DEED_EQUIVOCATE,  /* two blocks to two halves */
+	DEED_FORK,        /* on any older base, badly justified */
+	DEED_VOTE_ALL,    /* every vote for everything */
+	DEED_WITHHOLD,    /* its block to all but f honest nodes */
+	DEED_EXACTLY,     /* its block to just as many as make a quorum */
+	DEED_HIDE,        /* a certificate to one node only */
+	DEED_LAST_MOMENT, /* its block when the others give up */
+	DEED_STALE,       /* what was heard, said again later */
+	DEED_FUTURE,      /* votes and blocks of views to come */
+	DEED_FALSE_VOTE,  /* a false signature after a true one */
+	DEED_FALSE_CERT,  /* a certificate with a false signature */
+	DEED_FALSE_BODY,  /* another body under its header */
+	DEED_MUTATE,      /* a message with one field off by one */
+	DEED_FORGE_SYNC,  /* a chunk of its own making */
+	DEED_GARBAGE,     /* truncated, huge and random bytes */
+	DEED_FLOOD,       /* as many requests as it can */
+	DEED_BACKDATE,    /* blocks of another hour */
+	DEED_LIE,         /* heights, views and a slow disk */
 	SIM_DEEDS
 };
 extern const char *const sim_deed_name[SIM_DEEDS];
@@ -75,6 +76,7 @@ struct sim_options {
 	unsigned int whole_crashes, nights;
 	unsigned int full_disks, disk_errors;
 	unsigned int slow_disk_ms;            /* a sync takes up to this long, at half of the nodes */
+	unsigned int sync_ms, slow_nodes;     /* and this long at the nodes of this bit set */
 	unsigned int compact_pct;             /* chance after an event to write the logs afresh */
 	unsigned int amnesiacs;               /* nodes whose disks lose something */
 	unsigned int offset_ms, drift_ppm;    /* of clocks, either way */

@@ -118,6 +118,10 @@ static enum disk_fate sync_fate(struct replica *r)
 		r->lag_ms += prng_below(&s->rng, s->o.slow_disk_ms + 1);
 		sim_note(s, FAULT_SLOW_DISK);
 	}
+	if ((s->o.slow_nodes >> r->node & 1) != 0 && r->up) {
+		r->lag_ms += s->o.sync_ms;
+		sim_note(s, FAULT_SLOW_DISK);
+	}
 	if (replica_dies(r, r->up ? POINT_SYNC : POINT_START))
 		return DISK_DIES;
 	r->mark_unsynced = false;   /* a start syncs the mark before anything else */

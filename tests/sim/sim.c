@@ -243,15 +243,18 @@ static uint64_t uplink_ms(const struct sim *s)
 }
 
 /*
- * 30 s, where messages arrive within the delta of the timers; in proportion where they do not.
+ * 30 s, where messages arrive within the delta of the timers; in proportion where they do not, or
+ * where disks lengthen it (R16).
  * With seven nodes two twins may lead in a row: three views must end, and where a plan has skipped
  * a dozen in no time their timers are as long as if it had been long.
  */
 static uint64_t patience(const struct sim *s)
 {
 	uint64_t delta = s->o.delay_max_ms > SIM_DELTA_MS ? s->o.delay_max_ms : SIM_DELTA_MS;
+	uint64_t disks = (uint64_t)DISK_SYNCS * s->o.sync_ms;
 	uint64_t views = s->twins != NULL && s->o.n > 4 ? 3 : 1;
 
+	delta = disks > delta ? disks : delta;
 	return views * HEAL_MS * delta / SIM_DELTA_MS + 2 * uplink_ms(s);
 }
 

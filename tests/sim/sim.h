@@ -13,6 +13,7 @@
 
 #include "crypto/merkle.h"
 #include "tally-server/consensus/consensus.h"
+#include "tally-server/engine/disk_times.h"
 #include "tally-server/engine/engine.h"
 #include "tally-server/signer/vote_log.h"
 #include "tests/sim/options.h"

@@ -8,7 +8,7 @@
 # - Clocks: errors of up to 5 s; drift of up to 1%; all processes down for 15 minutes or more.
 # - Crashes: before, during and after each write, sync, signature and message; also of all nodes.
 # - Disks: power cuts that truncate unsynced data at any byte or leave zeros; full disks; syncs that
-#   fail or are slow.
+#   fail or are slow, up to twice the delta of the timers, at some nodes or at all.
 # - Lost state: lost logs, a flipped bit in synced data, or a restored older disk or copy.
 #
 # Slow links or disks, and Twins with seven nodes, get more time to recover (`patience` in sim.c).
