@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 static struct termios usual;
+static int waiting_at_prompt; /* bytes; what arrives later is an answer, however soon */
 
 /* --- drawing --------------------------------------------------------------------------------- */
 
@@ -110,6 +111,13 @@ static void draw(struct echo *e, const struct line_edit *line, size_t cursor)
 
 /* --- reading --------------------------------------------------------------------------------- */
 
+static int bytes_waiting(void)
+{
+	int count;
+
+	return ioctl(STDIN_FILENO, FIONREAD, &count) == 0 ? count : 0;
+}
+
 bool line_input_begin(void)
 {
 	struct termios raw;
@@ -121,14 +129,10 @@ bool line_input_begin(void)
 	raw.c_iflag |= ICRNL;
 	raw.c_cc[VMIN] = 1;
 	raw.c_cc[VTIME] = 0;
-	return tcsetattr(STDIN_FILENO, TCSANOW, &raw) == 0;
-}
-
-static int bytes_waiting(void)
-{
-	int count;
-
-	return ioctl(STDIN_FILENO, FIONREAD, &count) == 0 ? count : 0;
+	if (tcsetattr(STDIN_FILENO, TCSANOW, &raw) != 0)
+		return false;
+	waiting_at_prompt = bytes_waiting();
+	return true;
 }
 
 static bool is_key(char byte, int which)
@@ -173,7 +177,7 @@ bool line_input_read(char out[static TALK_LINE], size_t column, bool skips_paste
 	struct line_edit line = { .cursor = 0 };
 	struct echo e = { .width = SIZE_MAX / 2 };
 	struct winsize size;
-	int pasted = skips_pasted_blanks ? bytes_waiting() : 0;
+	int pasted = skips_pasted_blanks ? waiting_at_prompt : 0;
 	bool has_line;
 	char byte;
 

@@ -13,7 +13,7 @@
  * Returns false if standard input is no terminal. */
 bool line_input_begin(void);
 /* Reads the line, which begins in this column of the screen.  With `skips_pasted_blanks`, empty
- * lines that were already waiting are ignored.  Returns false at the end of input. */
+ * lines that were waiting before the prompt are ignored.  Returns false at the end of input. */
 bool line_input_read(char out[static TALK_LINE], size_t column, bool skips_pasted_blanks);
 
 #endif

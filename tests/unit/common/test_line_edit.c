@@ -2,10 +2,14 @@
  * test_line_edit.c: the editing keys correct an answer, and no other control character is lost.
  */
 #include "common/prompt/line_edit.h"
+#include "common/prompt/line_input.h"
 #include "tests/unit/lib/test.h"
 
+#include <poll.h>
+#include <pty.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 static void check(const char *keys, const char *expected)
 {
@@ -56,6 +60,38 @@ static void an_overlong_line_stays_overlong(void **state)
 	assert_int_equal(strlen(e.text), TALK_LINE - 1);
 }
 
+static void type_at(int master, const char *keys)
+{
+	struct pollfd in = { .fd = STDIN_FILENO, .events = POLLIN };
+
+	assert_int_equal(write(master, keys, strlen(keys)), strlen(keys));
+	assert_int_equal(poll(&in, 1, 60000), 1);
+}
+
+static void only_a_blank_line_from_before_the_prompt_is_skipped(void **state)
+{
+	const int saved = dup(STDIN_FILENO);
+	char line[TALK_LINE];
+	int master, terminal;
+
+	assert_int_equal(openpty(&master, &terminal, NULL, NULL, NULL), 0);
+	assert_true(saved >= 0 && dup2(terminal, STDIN_FILENO) >= 0);
+	type_at(master, "\n");
+	assert_true(line_input_begin());
+	type_at(master, "Ada\n");
+	assert_true(line_input_read(line, 1, true));
+	assert_string_equal(line, "Ada");
+
+	assert_true(line_input_begin());
+	type_at(master, "\nBen\n");
+	assert_true(line_input_read(line, 1, true));
+	assert_string_equal(line, "");
+	assert_true(dup2(saved, STDIN_FILENO) >= 0);
+	(void)close(saved);
+	(void)close(terminal);
+	(void)close(master);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -64,6 +100,7 @@ int main(void)
 		cmocka_unit_test(keys_stop_at_the_ends_and_others_do_nothing),
 		cmocka_unit_test(other_control_characters_stay_to_be_refused),
 		cmocka_unit_test(an_overlong_line_stays_overlong),
+		cmocka_unit_test(only_a_blank_line_from_before_the_prompt_is_skipped),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);
