@@ -21,9 +21,11 @@ A new folder needs `ln -s ../testlib`. A helper that one folder uses stays besid
 
 Pass the result of run_cases, run_checks or finish to sys.exit.
 """
+import faulthandler
 import gc
 import importlib
 import os
+import signal
 import sys
 
 from .cases import (EFFORT, differ, effort, expect, expect_exit, expect_in, failures, finish, holds,
@@ -57,6 +59,7 @@ def __getattr__(name):
     return getattr(importlib.import_module(CLASSES[name]), name)
 
 
+faulthandler.register(signal.SIGTERM, file=2, chain=True)   # shows where a test timed out
 gc.set_threshold(50_000)   # imports and parsers create many objects, and few cycles
 
 _CURVE = os.path.join(BUILD, "tests", "curve.so")

@@ -95,13 +95,18 @@ class OperatedServer(Server):
 
     def freeze(self):
         """Stops all of the server's processes, and returns their ids.  A process is stopped before
-        its children are listed, so none is missed."""
-        found = [self.process.pid] if self.is_running() else []
-        for pid in found:
-            send([pid], signal.SIGSTOP)
-            self.wait_for("a process to stop", lambda: state_of(pid) in b"TZD")
-            found += children(pid)
-        return found
+        its children are listed, so none is missed.  A backup that ends meanwhile continues those
+        that it had paused, so the signal is repeated."""
+        def stop_all():
+            found = [self.process.pid] if self.is_running() else []
+            for pid in found:
+                self.wait_for("a process to stop",
+                              lambda: send([pid], signal.SIGSTOP) or state_of(pid) in b"TZD")
+                found += children(pid)
+            return found
+
+        stop_all()
+        return stop_all()
 
     def crash(self):
         """A power failure.  start() continues."""
