@@ -217,12 +217,13 @@ static void no_voter_is_told_that_a_good_ballot_was_refused(void **state)
 	booths_free(&b);
 }
 
-/* The disk takes no receipt. */
-static void without_a_receipt_on_the_disk_nobody_has_voted(void **state)
+/* The disk takes no receipt for a while. */
+static void cast_without_filing(const char *name, bool has_script, enum session_end end)
 {
 	char away[600];
 
-	booths_make(&b, "full", "never", 3);
+	booths_make(&b, name, "never", 3);
+	b.face.has_script = has_script;
 	booths_up(&b);
 	booths_enter(&b, 0);
 	booths_choose_and_lock(&b, 1);
@@ -232,9 +233,19 @@ static void without_a_receipt_on_the_disk_nobody_has_voted(void **state)
 	booths_run(&b, 2000);
 	booths_run(&b, SESSION_PATIENCE_MS);
 	assert_int_equal(booths_session(&b)->at, AT_END);
-	assert_int_equal(booths_session(&b)->end, END_RECORDED);
+	assert_int_equal(booths_session(&b)->end, end);
+	assert_null(booths_told(&b, "receipt"));
 	assert_int_equal(rename(away, b.folder[1]), 0);
+	booths_command(&b, CMD_DONE);
+	booths_run(&b, 60000);
+	assert_int_equal(spool_count_in(booth_spool(b.booth), SPOOL_CAST), 1);
 	booths_free(&b);
+}
+
+static void a_receipt_that_cannot_be_filed_is_shown_but_not_told_to_a_script(void **state)
+{
+	cast_without_filing("full", false, END_VOTED);
+	cast_without_filing("full-script", true, END_RECORDED);
 }
 
 /* --- one waiting ballot for each card --------------------------------------------------------- */
@@ -309,7 +320,7 @@ static void a_ballot_that_nodes_refuse_is_called_so_again(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(without_a_receipt_on_the_disk_nobody_has_voted),
+		cmocka_unit_test(a_receipt_that_cannot_be_filed_is_shown_but_not_told_to_a_script),
 		cmocka_unit_test(a_full_table_loses_no_ballot_at_the_close),
 		cmocka_unit_test(what_was_cast_before_the_close_counts_if_it_comes_before_the_end),
 		cmocka_unit_test(after_an_outage_it_serves_once_it_knows_what_has_happened),

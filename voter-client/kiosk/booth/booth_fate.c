@@ -151,10 +151,20 @@ static enum status keep_receipt(struct booth *b, const struct spool_record *r,
 	return ST_OK;
 }
 
+static void confirm(struct booth *b, const struct slip *slip)
+{
+	booth_print_end(b, slip);
+	events_visit(b->c.events, VISIT_CAST);
+	booth_step(b, &(struct session_event){ .kind = EV_CAST, .now_ms = b->now_ms });
+}
+
+/* A voter does not wait for the filing: the signed ballot is on this disk and on a quorum's, so the
+ * receipt comes again after a power cut. */
 void booth_receipt(struct booth *b, const struct chainlink_outcome *o)
 {
 	const struct spool_record *r = find(b, o->tracker);
-	bool is_at_hand = b->is_casting && r != NULL && r->sequence == b->sequence;
+	const bool is_at_hand = b->is_casting && r != NULL && r->sequence == b->sequence;
+	const bool shows_first = is_at_hand && b->c.face != NULL && !b->c.face->has_script;
 	char path[LIMIT_PATH_BYTES];
 	struct slip slip;
 	enum status st;
@@ -162,16 +172,21 @@ void booth_receipt(struct booth *b, const struct chainlink_outcome *o)
 	if (r == NULL || r->state != SPOOL_CAST_REQUESTED)
 		return;
 	booth_slip(b, &slip, r, SLIP_DECIDED, SLIP_CAST, o->height);
+	booth_print_renew(b, &slip);
+	if (shows_first) {
+		confirm(b, &slip);
+		booth_print_tick(b);
+		b->c.face->show(b->c.face->ctx, b->session);
+	}
 	if ((st = keep_receipt(b, r, o)) != ST_OK)
 		booth_break(b, "receipt", st);
 	if (!is_at_hand || st != ST_OK)
-		return;   /* not kept, not said: it is on the chain, and its receipt comes again */
+		return;
 	if (booth_path(b, path, PAPER_RECEIPT, o->tracker) == ST_OK)
 		booth_tell(b, "receipt", path);
 	booth_tell(b, "fate", slip_fate_name(SLIP_CAST));
-	booth_print_end(b, &slip);
-	events_visit(b->c.events, VISIT_CAST);
-	booth_step(b, &(struct session_event){ .kind = EV_CAST, .now_ms = b->now_ms });
+	if (!shows_first)
+		confirm(b, &slip);
 }
 
 /* --- what waits ------------------------------------------------------------------------------ */

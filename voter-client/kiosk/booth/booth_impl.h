@@ -162,6 +162,8 @@ bool booth_print_lock(struct booth *b, const struct spool_record *r);
 void booth_print_end(struct booth *b, const struct slip *slip);
 /* After a new start: it may have been coming out when the power went. */
 void booth_print_remember(struct booth *b, const struct spool_record *r);
+/* A receipt has come: lower halves of this slip that are printed from now on say so. */
+void booth_print_renew(struct booth *b, const struct slip *slip);
 void booth_print_tick(struct booth *b);
 /* The voter has left: what they did not take is printed for nobody else. */
 void booth_print_leave(struct booth *b);

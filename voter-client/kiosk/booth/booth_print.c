@@ -1,7 +1,7 @@
 /*
  * booth_print.c: the print queue for slips, at a kiosk that has a printer (booth_impl.h).
  *
- * A slip is always saved as a file first.  A slip that fails to print completely is printed again,
+ * Every slip is also saved as a file.  A slip that fails to print completely is printed again,
  * marked as a copy.
  *
  * Invariant: with a printer, EV_LOCKED is sent only after the upper half of the slip has been
@@ -112,6 +112,19 @@ void booth_print_remember(struct booth *b, const struct spool_record *r)
 	                            .language = b->session->set.language };
 	booth_slip(b, &last->slip, r, r->state == SPOOL_CAST_REQUESTED ? SLIP_WAITING : SLIP_DECIDED,
 	           fate, 0);
+}
+
+static void renew(struct print_job *job, const struct slip *slip)
+{
+	if (job->kind == PRINT_END && job->slip.top.sequence == slip->top.sequence)
+		job->slip = *slip;
+}
+
+void booth_print_renew(struct booth *b, const struct slip *slip)
+{
+	renew(&b->prints.last, slip);
+	for (size_t i = 0; i < b->prints.len; i++)
+		renew(&b->prints.job[i], slip);
 }
 
 /* True if the lower half of a slip is queued or being printed. */

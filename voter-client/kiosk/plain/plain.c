@@ -395,7 +395,13 @@ enum status plain_open(struct face *out, int in, int to, int facts)
 	p->facts = facts;
 	p->is_terminal = isatty(in) == 1 && isatty(to) == 1;
 	p->is_for_program = !p->is_terminal && facts < 0;
-	*out = (struct face){ .ctx = p, .fd = in, .show = plain_show, .next = plain_next,
-	                      .tell = plain_tell, .forget = plain_forget, .end = plain_end };
+	*out = (struct face){ .ctx = p,
+		                  .fd = in,
+		                  .show = plain_show,
+		                  .next = plain_next,
+		                  .tell = plain_tell,
+		                  .forget = plain_forget,
+		                  .end = plain_end,
+		                  .has_script = p->is_for_program || facts >= 0 };
 	return ST_OK;
 }

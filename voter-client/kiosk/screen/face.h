@@ -28,6 +28,7 @@ struct face {
 	const uint32_t *keys;   /* bits of enum face_key that were pressed; NULL: it has no keys */
 	const bool *has_switches;   /* the person has two of them, and no keys; NULL: never */
 	struct face_sound sound;
+	bool has_script; /* it reads the facts of `tell`, and expects them before the next screen */
 	/* Show the session as it is now. */
 	void (*show)(void *ctx, const struct session *s);
 	/*
