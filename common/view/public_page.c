@@ -3,6 +3,7 @@
  */
 #include "common/view/public_page.h"
 
+#include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
 #include "common/text/bounded.h"
@@ -54,15 +55,9 @@ static enum status make_folders(const char *folder)
 static enum status update(const char *folder, const char *name, const void *bytes, size_t len)
 {
 	char path[LIMIT_PATH_BYTES];
-	uint8_t *old = NULL;
-	size_t old_len;
-	enum status st = public_page_path(path, folder, name);
+	const enum status st = public_page_path(path, folder, name);
 
-	if (st == ST_OK && (file_read(path, &old, &old_len, len) != ST_OK || old_len != len ||
-	                    memcmp(old, bytes, len) != 0))
-		st = file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC);
-	free(old);
-	return st;
+	return st == ST_OK ? derived_write(path, bytes, len, FILE_PUBLIC) : st;
 }
 
 /* As the option --node takes it. A node keeps its ports wherever it moves. */

@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/arrivals.h"
 
+#include "common/base/derived.h"
 #include "common/base/part.h"
 #include "common/desk/kept_chain.h"
 #include "common/transport/usb/usb_copy.h"
@@ -36,8 +37,8 @@ static bool take_file(struct arrivals *a, const char *copy, const struct member 
 	(void)unlink(copy);
 	if (source >= SLOT_HOSTS)
 		return rename(from.text, copy) == 0;
-	if (member_update(taken.text, "", 0) == ST_OK && rename(from.text, taken.text) == 0 &&
-	    usb_copy_open(&file, taken.text) == ST_OK) {
+	if (derived_write(taken.text, "", 0, FILE_PRIVATE) == ST_OK &&
+	    rename(from.text, taken.text) == 0 && usb_copy_open(&file, taken.text) == ST_OK) {
 		has_copy = usb_copy_file(copy, &file) == ST_OK;
 		a->is_refused[source] = !has_copy;
 		(void)close(file.fd);

@@ -4,6 +4,7 @@
 #include "tally-server/join/publish.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/desk/kept_chain.h"
 #include "common/net/ports.h"
 #include "crypto/mem.h"
@@ -13,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 /* Removes the computers that the list of people does not name, so that they can send nothing. */
 static void drop_unlisted(struct roster *offered, const struct snapshot *s)
@@ -82,7 +84,20 @@ static enum status write_moved(const struct snapshot *s)
 			                        (int)strcspn(from, "]"), from, then->base,
 			                        (int)strcspn(to, "]"), to);
 	}
-	return member_update(member_path(s->member, MEMBER_MOVED).text, text, len);
+	return derived_write(member_path(s->member, MEMBER_MOVED).text, text, len, FILE_PRIVATE);
+}
+
+/* Archives reach the disk before they are adopted, so only the new name has to. */
+static enum status adopt_archive(const struct member *m, const char *path)
+{
+	const struct member_path own = member_path(m, MEMBER_ARCHIVE);
+	struct stat old, new;
+	enum status st;
+
+	if (stat(own.text, &old) == 0 && stat(path, &new) == 0 && old.st_ino == new.st_ino)
+		return ST_OK;
+	st = member_link(path, own.text);
+	return st == ST_OK ? file_sync_folder(member_path(m, MEMBER_OUT).text) : st;
 }
 
 static enum status keep_chain(struct snapshot *s)
@@ -91,9 +106,7 @@ static enum status keep_chain(struct snapshot *s)
 
 	if (st == ST_OK)
 		st = write_moved(s);
-	return st == ST_OK ?
-	           member_link(s->workspace.chain.path, member_path(s->member, MEMBER_ARCHIVE).text) :
-	           st;
+	return st == ST_OK ? adopt_archive(s->member, s->workspace.chain.path) : st;
 }
 
 static enum status sign_bundle(uint8_t **out, size_t *len, const struct member *m,
@@ -285,7 +298,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	                      (!slot_is_trustee(m->slot) || plan.archive.version == 0 ||
 	                       m->is_replacement);
 	if (st == ST_OK && (st = publish_bundle(s, has_chain)) == ST_OK)
-		st = member_update(member_path(m, MEMBER_PLAN).text, &plan, sizeof(plan));
+		st = derived_write(member_path(m, MEMBER_PLAN).text, &plan, sizeof(plan), FILE_PRIVATE);
 	if (fault->st == ST_OK)
 		(void)member_written(m, st, fault);
 	return s;

@@ -9,6 +9,7 @@
 
 #include "common/audit/hall.h"
 #include "common/base/cli.h"
+#include "common/base/derived.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
 #include "common/desk/print_folder.h"
@@ -278,7 +279,7 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 	           "Check that you can write there, and that the disk is not full. More may be "
 	           "at the end of the log file %s",
 	           member_path(m, MEMBER_LOG).text);
-	if (member_update(member_path(m, PROBLEM).text, fault, sizeof(*fault)) != ST_OK)
+	if (derived_write(member_path(m, PROBLEM).text, fault, sizeof(*fault), FILE_PRIVATE) != ST_OK)
 		(void)fprintf(stderr, "%s\n", fault->what);
 	return st;
 }

@@ -6,6 +6,7 @@
 
 #include "common/audit/hall.h"
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/desk/image.h"
 #include "common/desk/kept_words.h"
 #include "common/desk/motion.h"
@@ -28,7 +29,9 @@ enum { SETTLE_MS = 30, ROUTINE_MS = 5000, MESSAGES_MS = 20000 };
 
 static enum status set_voting(const struct member *m, bool is_voting, struct fault *fault)
 {
-	return member_written(m, member_update(member_path(m, MEMBER_IS_VOTING).text, "1", is_voting),
+	return member_written(m,
+	                      derived_write(member_path(m, MEMBER_IS_VOTING).text, "1", is_voting,
+	                                    FILE_PRIVATE),
 	                      fault);
 }
 

@@ -4,6 +4,7 @@
 #include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
 #include "common/net/gate.h"
@@ -297,7 +298,8 @@ enum status exchange_run(const struct member *m, struct fault *fault)
 	    (x.secret = secret = mem_secret_alloc(LINK_KEY_BYTES)) == NULL ||
 	    !member_read(secret, LINK_KEY_BYTES, member_path(m, MEMBER_TRANSPORT_KEY).text) ||
 	    file_sweep(member_path(m, MEMBER_IN).text) != ST_OK ||
-	    member_update(member_path(m, MEMBER_REPORT).text, &x.report, sizeof(x.report)) != ST_OK ||
+	    derived_write(member_path(m, MEMBER_REPORT).text, &x.report, sizeof(x.report),
+	                  FILE_PRIVATE) != ST_OK ||
 	    folder_watch(&changes, member_path(m, MEMBER_OUT).text) != ST_OK)
 		return fault_set(fault, ST_IO, "the connection to the other computers cannot be set up");
 	if (m->slot < SLOT_HOSTS && (st = listen_for_members(&x, fault)) != ST_OK)

@@ -6,6 +6,7 @@
 #include "tally-server/join/exchange/exchange.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/thread.h"
 #include "common/desk/situation.h"
 #include "common/net/client.h"
@@ -75,8 +76,8 @@ static void report(const struct peer *p, enum reach_result result)
 		x->report.tag[p->slot] = tag;
 		x->report.result[p->slot] = (uint8_t)result;
 		memcpy(x->report.reached[p->slot], reached, sizeof(reached));
-		if (member_update(member_path(&x->member, MEMBER_REPORT).text, &x->report,
-		                  sizeof(x->report)) != ST_OK)
+		if (derived_write(member_path(&x->member, MEMBER_REPORT).text, &x->report,
+		                  sizeof(x->report), FILE_PRIVATE) != ST_OK)
 			x->report.result[p->slot] = REACH_UNKNOWN; /* so that it is written next time */
 	}
 	(void)pthread_mutex_unlock(&x->mutex);

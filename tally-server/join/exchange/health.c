@@ -5,6 +5,7 @@
 #include "tally-server/join/exchange/health.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/thread.h"
 #include "common/desk/situation.h"
 #include "common/net/client.h"
@@ -223,8 +224,8 @@ static void *watch(void *argument)
 		/* NOLINTNEXTLINE(*-memory-comparison,cert-exp42-c,cert-flp37-c): static */
 		if (memcmp(&contacts, &written, sizeof(contacts)) == 0)
 			continue;
-		if (member_update(member_path(m, MEMBER_CONTACTS).text, &contacts, sizeof(contacts)) ==
-		    ST_OK)
+		if (derived_write(member_path(m, MEMBER_CONTACTS).text, &contacts, sizeof(contacts),
+		                  FILE_PRIVATE) == ST_OK)
 			memcpy(&written, &contacts, sizeof(written));
 		else /* the disk may be full, and an old record must not pass for the present */
 			(void)unlink(member_path(m, MEMBER_CONTACTS).text);

@@ -62,7 +62,9 @@ static enum status gather(const struct member *m, bool keeps_archive)
 		st = member_link(archive.text, member_path(m, RECORD "/election.kalpis").text);
 	if (st == ST_OK)
 		st = gather_evidence(m, PROGRAM_SERVER, "/evidence");
-	return st == ST_OK ? gather_evidence(m, PROGRAM_PERSON, "") : st;
+	if (st == ST_OK)
+		st = gather_evidence(m, PROGRAM_PERSON, "");
+	return st == ST_OK ? file_sync_folder(member_path(m, RECORD).text) : st;
 }
 
 /* Moves the record to the user's home folder, unless it is empty.  It stays where it is if that is

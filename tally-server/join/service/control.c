@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/service/service_impl.h"
 
+#include "common/base/derived.h"
 #include "common/base/subprocess.h"
 #include "tally-server/join/service/autostart.h"
 
@@ -59,7 +60,8 @@ enum status service_start(const struct member *m, struct fault *fault)
 		return ST_OK;
 	(void)unlink(member_path(m, MEMBER_STOP).text);
 	service_forget_reports(m);
-	if (member_update(member_path(m, MEMBER_SERVICE_BUILD).text, &build, sizeof(build)) != ST_OK)
+	if (derived_write(member_path(m, MEMBER_SERVICE_BUILD).text, &build, sizeof(build),
+	                  FILE_PRIVATE) != ST_OK)
 		(void)unlink(member_path(m, MEMBER_SERVICE_BUILD).text); /* it is restarted once more */
 	if (!autostart_install(m) &&
 	    subprocess_start(&pid, &(struct subprocess){

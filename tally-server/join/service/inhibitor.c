@@ -7,6 +7,7 @@
 #include "tally-server/join/service/inhibitor.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/subprocess.h"
 #include "common/prompt/platform.h"
 #include "tally-server/join/next.h"
@@ -86,7 +87,7 @@ static void note_peers(const struct snapshot *s)
 	if (is_kiosk(&s->workspace) || has_peer(s))
 		(void)unlink(path.text);
 	else if (!member_read(&since_s, sizeof(since_s), path.text) || since_s > now_s)
-		(void)!member_update(path.text, &now_s, sizeof(now_s));
+		(void)!derived_write(path.text, &now_s, sizeof(now_s), FILE_PRIVATE);
 }
 
 static void close_end(int *end)

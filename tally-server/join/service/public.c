@@ -5,6 +5,7 @@
 #include "tally-server/join/service/public.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/desk/situation.h"
 #include "common/net/ports.h"
 
@@ -46,7 +47,7 @@ static void report(const struct public_service *p, const struct member *m, enum 
 	r.state = (uint8_t)state;
 	/* If this fails, the screen names no page. */
 	if (state == PUBLIC_NONE || member_make_folder(member_path(m, MEMBER_LIVE_OUT).text) != ST_OK ||
-	    member_update(member_path(m, STATE).text, &r, sizeof(r)) != ST_OK)
+	    derived_write(member_path(m, STATE).text, &r, sizeof(r), FILE_PRIVATE) != ST_OK)
 		public_forget_state(m);
 }
 

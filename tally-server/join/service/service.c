@@ -4,6 +4,7 @@
 #include "tally-server/join/service/service_impl.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/subprocess.h"
 #include "common/net/lookup.h"
 #include "tally-server/join/publish.h"
@@ -103,7 +104,8 @@ static void tell_trouble(const struct service *v)
 	                        v->server_trouble.st != ST_OK   ? &v->server_trouble :
 	                                                          &NONE;
 
-	if (member_update(member_path(v->member, MEMBER_PROBLEM).text, f, sizeof(*f)) != ST_OK)
+	if (derived_write(member_path(v->member, MEMBER_PROBLEM).text, f, sizeof(*f), FILE_PRIVATE) !=
+	    ST_OK)
 		(void)fprintf(stderr, "%s\n", f->what);
 }
 

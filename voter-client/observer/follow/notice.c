@@ -7,6 +7,7 @@
 
 #include "common/base/cli.h"
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
 #include "common/text/hex.h"
@@ -98,7 +99,8 @@ static enum status put(const struct notice *n, const struct copy *c, const struc
 		st = file_join(path, sizeof(path), n->folder,
 		               site_name(name, c->m, language, is_wall ? "wall" : "index", "html"));
 	if (st == ST_OK)
-		st = file_write(path, page, len, FILE_REPLACE, FILE_PUBLIC);
+		st = n->address != NULL ? derived_write(path, page, len, FILE_PUBLIC) :
+		                          file_write(path, page, len, FILE_REPLACE, FILE_PUBLIC);
 	free(page);
 	return st;
 }
@@ -132,7 +134,7 @@ static enum status put_state(const struct notice *n, const struct copy *c,
 	               ",\"voters\":%u,\"nodes\":%u,\"agreeing\":%u,\"time\":%" PRIu64 "}\n", print,
 	               election_phase_name(live->phase), live->turnout, live->roll, live->nodes,
 	               site_live_agreeing(live), live->now);
-	return st == ST_OK ? file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PUBLIC) : st;
+	return st == ST_OK ? derived_write(path, text, (size_t)len, FILE_PUBLIC) : st;
 }
 
 static enum status add_hall(struct site_live *live, const struct notice *n, const struct copy *c)
