@@ -124,6 +124,13 @@ uint32_t hall_extra_ballots(const struct hall_count *count, uint16_t contest)
 	return extra == 0 ? 0 : extra + count->lost;
 }
 
+const char *hall_person(const struct manifest *m, const struct report_party *by)
+{
+	return by->role == PARTY_OFFICER   ? m->officer->name :
+	       by->role == PARTY_REGISTRAR ? m->registrar->name :
+	                                     m->trustees[by->index - 1].name;
+}
+
 /* --- the lines of 6.1 ------------------------------------------------------------------------ */
 
 const char *hall_author_name(char out[static PARTY_TEXT], const struct report_party *by)

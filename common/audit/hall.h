@@ -48,6 +48,8 @@ void hall_register(struct hall_entries *out, const struct hall_count *count, uin
 void hall_findings(struct hall_entries *out, const struct election *e, uint16_t contest);
 /* A contest's extra ballots, with those that lost ballots may hide (4.5). */
 uint32_t hall_extra_ballots(const struct hall_count *count, uint16_t contest);
+/* An author's name in the manifest. */
+const char *hall_person(const struct manifest *m, const struct report_party *by);
 
 /* "officer", "trustee-2", and "too-close": names for programs, which are never translated. */
 const char *hall_author_name(char out[static PARTY_TEXT], const struct report_party *by);

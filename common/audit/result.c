@@ -93,8 +93,9 @@ static uint64_t count_roll(const struct result_contest *c, bool by_weight, bool 
 	return at_opening > now ? at_opening : now;
 }
 
-static enum status read_contest(struct result *r, struct result_contest *c, bool with_removed)
+void result_read_terms(struct result_contest *c, bool with_removed)
 {
+	const struct result *r = c->result;
 	const struct outcome_rule *rule = &c->contest->outcome;
 	const bool needs_roll = rule->base == BASE_CARDS || rule->base == BASE_ROLL ||
 	                        rule->quorum_share.denominator > 0 ||
@@ -107,6 +108,11 @@ static enum status read_contest(struct result *r, struct result_contest *c, bool
 			c->option[i].status = i < named ? RESULT_WITHDRAWN : RESULT_UNUSED;
 	for (unsigned int i = 0; needs_roll && i < 4; i++)
 		c->roll[i / 2][i % 2] = count_roll(c, i / 2, with_removed || i % 2);
+}
+
+static enum status read_contest(struct result *r, struct result_contest *c, bool with_removed)
+{
+	result_read_terms(c, with_removed);
 	add_up(r, c);
 	return c->ways > 0 && manifest_is_ranked(c->contest) ? result_read_ranked(c) : ST_OK;
 }

@@ -1,6 +1,6 @@
 /*
- * result_count.h: the steps from a result's counts to its seats. They read no election, so tests
- * can supply the counts themselves.
+ * result_count.h: the steps from a result's counts to its seats. Only result_read_terms reads the
+ * election, so tests and hand counts can supply the counts themselves.
  */
 #ifndef KALPIS_AUDIT_RESULT_COUNT_H
 #define KALPIS_AUDIT_RESULT_COUNT_H
@@ -9,6 +9,8 @@
 
 /* Gives r the contests and uncontested posts of its manifest, without counts. */
 MUST_USE enum status result_begin_contests(struct result *r);
+/* Fills in a contest's roll and withdrawn options. with_removed: see outcomes.md 1.6. */
+void result_read_terms(struct result_contest *c, bool with_removed);
 /* Counts them all, once their totals, rolls and withdrawn options are filled in. */
 MUST_USE enum status result_count_all(struct result *r);
 /* Counts one contest afresh. Options that are out keep their status. `waits_for` is an earlier post

@@ -113,8 +113,16 @@ bool result_is_two_way_ranking(const struct result_contest *c)
 	return is_single_seat_ranking(c) && !c->rule.has_reopen && result_order(c, 0, order) == 2;
 }
 
-/* Without a `lead`, the answer is that of outcomes.md 10.3 alone. */
-static bool is_unaffected(const struct result_contest *c, enum result_doubt which, uint64_t lead)
+/* outcomes.md 10.3, step 4, and 10.8. */
+bool result_has_no_bound(const struct result_contest *c)
+{
+	return c->ways > 0 && !result_is_two_way_ranking(c) &&
+	       (c->has_rounds || c->rule.has_reopen || c->rule.apportion.method != METHOD_NONE ||
+	        c->previous != NULL || c->waits_for != MANIFEST_NONE);
+}
+
+/* All but the members. Without a `lead`, the answer is that of outcomes.md 10.3 alone. */
+static struct doubt_contest describe(const struct result_contest *c, uint64_t lead)
 {
 	const struct manifest_contest *def = c->contest;
 	struct doubt_contest d = {
@@ -137,8 +145,29 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 		d.counts[w] = (struct doubt_count){ v->is_weighted, v->counts + view_first(def),
 		                                    def->blank ? v->counts[0] : 0, v->decimals };
 	}
+	return d;
+}
+
+static bool is_unaffected(const struct result_contest *c, enum result_doubt which, uint64_t lead)
+{
+	struct doubt_contest d = describe(c, lead);
+
 	count_members(&d, c, which);
 	return c->state == RESULT_CALLED_OFF || doubt_is_harmless(&d);
+}
+
+bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer,
+                       uint64_t weight)
+{
+	struct doubt_contest d = describe(c, first_round_lead(c));
+
+	d.minimum = 0;
+	d.heads = (struct doubt_members){ c->roll[0][0], c->total[0].ballots,
+		                              more + fewer,  fewer,
+		                              more,          0 };
+	d.weight = (struct doubt_members){ c->roll[1][0],  c->total[0].weight, (more + fewer) * weight,
+		                               fewer * weight, more * weight,      0 };
+	return doubt_is_harmless(&d);
 }
 
 bool result_doubt_is_unbounded(const struct result *r)

@@ -25,6 +25,12 @@ bool result_contest_may_depend(const struct result_contest *c);
 bool result_surplus_may_decide(const struct result_contest *c);
 /* Is that disproved, provided that the earlier posts keep their winners? */
 bool result_own_count_is_safe(const struct result_contest *c);
+/* Is it proved that the contest's own outcome stays with up to `more` further ballots, and without
+ * up to `fewer` of its own? Every ballot has this weight. It reads no election. */
+bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer,
+                       uint64_t weight);
+/* Can this kind of count be close, however large its leads are? */
+bool result_has_no_bound(const struct result_contest *c);
 /* Do two candidates compete for one seat under STV? That margin is then the whole lead. */
 bool result_is_two_way_ranking(const struct result_contest *c);
 /* Were ballots lost, or was voting interrupted? Nobody then knows how many members it concerns. */

@@ -27,21 +27,13 @@ struct doubts {
 	uint64_t close, untested;
 };
 
-/* outcomes.md 10.3, step 4, and 10.8. */
-static bool has_no_bound(const struct result_contest *c)
-{
-	return c->ways > 0 && !result_is_two_way_ranking(c) &&
-	       (c->has_rounds || c->rule.has_reopen || c->rule.apportion.method != METHOD_NONE ||
-	        c->previous != NULL || c->waits_for != MANIFEST_NONE);
-}
-
 static struct doubts find_doubts(const struct result *r)
 {
 	struct doubts d = { 0, 0 };
 	uint64_t unbounded = 0;
 
 	for (uint16_t i = 0; i < r->contests_len; i++)
-		unbounded |= (uint64_t)has_no_bound(&r->contests[i]) << i;
+		unbounded |= (uint64_t)result_has_no_bound(&r->contests[i]) << i;
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = &r->contests[i];
 
@@ -109,27 +101,20 @@ void result_register_doubts(const struct result_sentences *to, const struct resu
 
 /* --- the numbers ----------------------------------------------------------------------------- */
 
-static const char *name_of(const struct manifest *m, const struct report_party *by)
-{
-	return by->role == PARTY_OFFICER   ? m->officer->name :
-	       by->role == PARTY_REGISTRAR ? m->registrar->name :
-	                                     m->trustees[by->index - 1].name;
-}
-
 /* Has the same person said the same in an earlier role? */
 static bool is_repeated(const struct manifest *m, const struct hall_entries *x,
                         const struct hall_entry *entry)
 {
 	for (const struct hall_entry *earlier = x->at; earlier < entry; earlier++)
 		if (earlier->value == entry->value && earlier->first == entry->first &&
-		    strcmp(name_of(m, &earlier->by), name_of(m, &entry->by)) == 0)
+		    strcmp(hall_person(m, &earlier->by), hall_person(m, &entry->by)) == 0)
 			return true;
 	return false;
 }
 
 static bool is_organiser(const struct manifest *m, const struct hall_entry *entry)
 {
-	return strcmp(name_of(m, &entry->by), m->officer->name) == 0;
+	return strcmp(hall_person(m, &entry->by), m->officer->name) == 0;
 }
 
 static bool has_only_organiser(const struct manifest *m, const struct hall_entries *x)
@@ -156,7 +141,7 @@ static void say_authors(const struct result_sentences *to, const struct manifest
                         const struct hall_entries *x, const char *tag)
 {
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
-		const struct bidi_text name = bidi_isolate(name_of(m, &entry->by));
+		const struct bidi_text name = bidi_isolate(hall_person(m, &entry->by));
 
 		if (entry > x->at && (entry - x->at) % AUTHORS_PER_PARAGRAPH == 0)
 			end_paragraph(to);

@@ -9,6 +9,7 @@
 #include "common/print/result_impl.h"
 
 #include "common/explain/result_events.h"
+#include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
@@ -33,6 +34,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	static const struct pdf_type SURPLUS = { .points = 14, .is_bold = true };
 	const double mark = 9, code = 27, wide = pdf_wide(p) - code;
 	const char *warning = result_events_warning(s->result, s->tag);
+	const char *papers = result_papers_warning(s->result, s->tag);
 	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
 	char surplus[RESULT_TEXT];
 	double x = pdf_left(p), y = pdf_y(p);
@@ -48,6 +50,8 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "%s: %s"),
 		                words_in(s->tag, "Election officer"),
 		                bidi_isolate(s->m->officer->name).text);
+	if (papers[0] != '\0')
+		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, papers);
 	if (result_register_warning(surplus, s->result, s->tag)[0] != '\0')
 		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, surplus);
 	y += 3;
@@ -60,6 +64,8 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	if (warning[0] != '\0')
 		y += 2 + pdf_write(p, x + mark + 4, y + 2, wide - mark - 4, &VERDICT, warning);
 	pdf_set_y(p, y + (s->m->hall.is_set ? 3 : 0));
+	result_papers_lines(&(struct result_lines){ say_text, p }, s->result,
+	                    (struct result_locale){ s->language, s->tag }, true);
 	result_register_lines(&(struct result_lines){ say_text, p }, s->result,
 	                      (struct result_locale){ s->language, s->tag }, true);
 }

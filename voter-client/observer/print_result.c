@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
 #include "common/text/text.h"
@@ -253,6 +254,12 @@ void print_title(const struct audit *a)
 	print_digits(words_in(tongue, "last block:  "), a->head_id);
 }
 
+static void warn_of_papers(const struct result *r)
+{
+	if (result_papers_warning(r, tongue)[0] != '\0')
+		cli_words(words_in(tongue, "WARNING: "), "%s", result_papers_warning(r, tongue));
+}
+
 void print_result(const struct audit *a, const struct result *r)
 {
 	enum election_phase phase;
@@ -260,6 +267,7 @@ void print_result(const struct audit *a, const struct result *r)
 
 	if (r == NULL || (phase = election_phase(r->election)) > PHASE_FINAL)
 		return;
+	warn_of_papers(r); /* before the counts, and again before the outcomes */
 	print_title(a);
 	if (phase == PHASE_FINAL)
 		printf(words_in(tongue, "date: %s\n"), words_local_date(day, tongue, r->end_time));
@@ -279,10 +287,13 @@ void print_outcomes(const struct result *r)
 	const struct result_lines notes = labelled(words_in(tongue, "note: "));
 	const struct result_lines decisions = labelled(words_in(tongue, "decision: "));
 	const struct result_lines signatures = labelled(words_in(tongue, "register: "));
+	const struct result_lines papers = labelled(words_in(tongue, "papers: "));
 	const struct result_lines indented = labelled("  ");
 	uint16_t elected[LIMIT_OPTIONS];
 	char text[RESULT_TEXT];
 
+	warn_of_papers(r);
+	result_papers_lines(&papers, r, l, false);
 	if (result_register_warning(text, r, l.tag)[0] != '\0')
 		cli_words(words_in(tongue, "WARNING: "), "%s", text);
 	result_register_lines(&signatures, r, l, false);

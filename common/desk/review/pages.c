@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/consent.h"
@@ -470,6 +471,9 @@ void pages_result(const struct election *e)
 		talk_say(TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
+	if (result_papers_warning(r, l.tag)[0] != '\0')
+		talk_say(TALK_WAIT, "%s", result_papers_warning(r, l.tag));
+	result_papers_lines(&lines, r, l, false);
 	if (result_register_warning(text, r, l.tag)[0] != '\0')
 		talk_say(TALK_WAIT, "%s", text);
 	result_register_lines(&lines, r, l, false);

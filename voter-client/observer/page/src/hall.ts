@@ -65,6 +65,10 @@ export function districtsOf(s: State): District[] {
   });
 }
 
+/** Each contest's findings; empty without a paper record. */
+export const handCountsOf = (s: State): Compared[] =>
+  s.m.hall?.hasPaperRecord ? s.m.contests.map((_, i) => compare(s, Subject.handCount, i)) : [];
+
 /** The ballots that kiosks listed and the chain lacks. */
 export const lostBallots = (s: State): number =>
   [...s.kiosks.values()]

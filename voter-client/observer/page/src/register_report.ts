@@ -1,7 +1,7 @@
 /** What a report says about the register: its numbers, who stated them, and which outcomes a
  * surplus leaves in doubt (hall.md §4). */
 import { doubtOf, hasBound, isSurplusHarmless, isTwoWayRanking } from "./doubt.ts";
-import { districtsOf, lostBallots } from "./hall.ts";
+import { districtsOf, handCountsOf, lostBallots } from "./hall.ts";
 import type { HallEntry } from "./hall.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Names } from "./members.ts";
@@ -15,12 +15,21 @@ export interface Author {
   readonly isWitness: boolean;
   readonly value: number;
   readonly first: number;
+  readonly count: number;
+}
+
+/** The findings about one contest's papers. `leading` is 0 if there are none. */
+export interface HandCount {
+  readonly leading: number;
+  readonly isWitnessed: boolean;
+  readonly authors: readonly Author[];
 }
 
 export interface Register {
   readonly statements: number;
   readonly surplus: number;
   readonly lost: number;
+  readonly handCounts: readonly HandCount[];
   /** For each post. "untested": no bound is known for its count, or for one that it depends on. */
   readonly doubts: readonly ("none" | "close" | "untested")[];
   readonly districts: readonly {
@@ -32,12 +41,12 @@ export interface Register {
   }[];
 }
 
-function authorOf(m: Manifest, { by, value, first }: HallEntry): Author {
+function authorOf(m: Manifest, { by, value, first, count }: HallEntry): Author {
   const official = by.role === Role.officer ? m.officer : m.registrar;
   const isTrustee = by.role === Role.trustee;
   const name = (isTrustee ? m.trustees[by.index - 1] : official)?.name ?? "";
   const isWitness = isTrustee && !m.hall?.officials.includes(by.index);
-  return { name, isOrganiser: name === m.officer.name, isWitness, value, first };
+  return { name, isOrganiser: name === m.officer.name, isWitness, value, first, count };
 }
 
 function doubtsOf(state: State, results: readonly Result[]): Register["doubts"] {
@@ -65,6 +74,11 @@ export function registerOf(
     statements: state.statements.length,
     surplus: districts.reduce((sum, district) => sum + district.surplus, 0),
     lost: lostBallots(state),
+    handCounts: handCountsOf(state).map(({ leading, isWitnessed, entries }) => ({
+      leading,
+      isWitnessed,
+      authors: entries.map((entry) => authorOf(m, entry)),
+    })),
     doubts: doubtsOf(state, results),
     districts: districts.map(({ unit, ballots, leading, isWitnessed, entries }) => ({
       name: nameOf(m.units[unit]?.name ?? new Map()),

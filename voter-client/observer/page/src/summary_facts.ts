@@ -4,6 +4,7 @@ import { exactly, inSentence, labelled, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { isCarried } from "./motion.ts";
 import { tidy } from "./page_text.ts";
+import { paperFacts } from "./paper_facts.ts";
 import { registerFacts } from "./register_facts.ts";
 import type { Report } from "./report.ts";
 import { hasOtherPost } from "./result_query.ts";
@@ -107,5 +108,6 @@ export const summaryFacts = (r: Report): Fact[] =>
     .concat(
       inSentence("added", r.late.given, r.late.voted),
       exactly("organisation", isolate(r.claims[0] ?? "")),
+      paperFacts(r.register?.handCounts ?? [], r.results),
       registerFacts(r.register, r.results),
     );

@@ -1,0 +1,53 @@
+/** The sentences about a hand count, as common/explain/result_papers.c words them. */
+import { isolate } from "./bidi.ts";
+import { exactly, required } from "./fact.ts";
+import type { Fact } from "./fact.ts";
+import type { HandCount } from "./register_report.ts";
+import type { Result } from "./results.ts";
+import { counted, say } from "./say.ts";
+
+const DIFFER = 1;
+
+function finding(value: number): string {
+  if (value === 0) return say("none is recorded");
+  if (value === DIFFER) return say("the papers differ, and give another outcome");
+  if (value === 2) return say("too close to compare, because papers may be missing or extra");
+  return value === 3 ? say("the papers agree, but not for certain") : say("the papers agree");
+}
+
+function authorsOf({ authors, leading }: HandCount): string[] {
+  return authors.flatMap(({ name, value, first, count }) => [
+    value === leading
+      ? say(counted(
+        "%s stated this for %u paper.",
+        "%s stated this for %u papers.", count), isolate(name), count)
+      : say("%s stated instead: %s.", isolate(name), finding(value)),
+    ...(first === value ? [] : [say("%s had first stated: %s.", isolate(name), finding(first))]),
+  ]);
+}
+
+function sentencesOf(counts: readonly HandCount[], results: readonly Result[]): string[] {
+  const isDue = (i: number): boolean => (results[i]?.counts.length ?? 0) > 0;
+  const recorded = counts.filter(({ authors }) => authors.length > 0);
+  if (recorded.length === 0)
+    return counts.some((_, i) => isDue(i))
+      ? [say("This copy of the record has no hand count of the papers.")]
+      : [];
+  return [
+    ...(recorded.some(({ leading }) => leading === DIFFER)
+      ? [say("The papers differ from this result.")]
+      : []),
+    ...counts.flatMap((c, i) =>
+      c.authors.length > 0 || isDue(i)
+        ? [say("Hand count of “%s”: %s.", results[i]?.title ?? "", finding(c.leading)),
+          ...authorsOf(c)]
+        : [],
+    ),
+    ...(recorded.every(({ isWitnessed }) => isWitnessed)
+      ? []
+      : [say("No independent trustee has confirmed the whole hand count.")]),
+  ];
+}
+
+export const paperFacts = (counts: readonly HandCount[], results: readonly Result[]): Fact[] =>
+  sentencesOf(counts, results).map((text) => required(exactly("papers-counted", text)));
