@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define REDO_FOLDER "work/service"
@@ -121,7 +122,8 @@ static enum status write_in_place(const char *archive, const char *tail, int pat
 	return st;
 }
 
-/* The log must be gone for good before anything else replaces the archive. */
+/* A log that returns after a power cut writes the same bytes again.  So its removal needs a sync
+ * only before the archive changes, which the next log's name or archive_tail_replace provides. */
 static enum status redo(const struct member *m, bool is_in_place)
 {
 	const struct member_path archive = member_path(m, MEMBER_ARCHIVE), log = member_path(m, REDO);
@@ -132,7 +134,7 @@ static enum status redo(const struct member *m, bool is_in_place)
 		st = archive_tail_join(archive.text, m, log.text);
 	if (st != ST_OK)
 		return st;
-	return unlink(log.text) == 0 ? file_sync_folder(member_path(m, REDO_FOLDER).text) : ST_IO;
+	return unlink(log.text) == 0 ? ST_OK : ST_IO;
 }
 
 enum status archive_tail_append(const struct member *m, const char *tail, bool is_over)
@@ -146,6 +148,22 @@ enum status archive_tail_append(const struct member *m, const char *tail, bool i
 		st = redo(m, !is_over);
 	file_unlock(lock);
 	return st;
+}
+
+enum status archive_tail_replace(const struct member *m, const char *path)
+{
+	const struct member_path own = member_path(m, MEMBER_ARCHIVE);
+	struct stat old, new;
+	enum status st = ST_OK;
+
+	if (stat(own.text, &old) == 0) {
+		if (stat(path, &new) == 0 && old.st_ino == new.st_ino)
+			return ST_OK;
+		st = file_sync_folder(member_path(m, REDO_FOLDER).text);
+	}
+	if (st == ST_OK)
+		st = member_link(path, own.text);
+	return st == ST_OK ? file_sync_folder(member_path(m, MEMBER_OUT).text) : st;
 }
 
 enum status archive_tail_recover(const struct member *m)

@@ -28,6 +28,9 @@ MUST_USE enum status archive_tail_join(const char *path, const struct member *m,
 /* Makes a verified tail part of MEMBER_ARCHIVE.  The tail must have reached the disk, and is
  * removed.  Only for the service. */
 MUST_USE enum status archive_tail_append(const struct member *m, const char *tail, bool is_over);
+/* Makes the archive at `path`, which must have reached the disk, MEMBER_ARCHIVE.  Only for the
+ * service. */
+MUST_USE enum status archive_tail_replace(const struct member *m, const char *path);
 /* Finishes an append that a crash has interrupted, if there is one. */
 MUST_USE enum status archive_tail_recover(const struct member *m);
 

@@ -8,13 +8,13 @@
 #include "common/desk/kept_chain.h"
 #include "common/net/ports.h"
 #include "crypto/mem.h"
+#include "tally-server/join/archive_tail.h"
 #include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 /* Removes the computers that the list of people does not name, so that they can send nothing. */
 static void drop_unlisted(struct roster *offered, const struct snapshot *s)
@@ -87,26 +87,13 @@ static enum status write_moved(const struct snapshot *s)
 	return derived_write(member_path(s->member, MEMBER_MOVED).text, text, len, FILE_PRIVATE);
 }
 
-/* Archives reach the disk before they are adopted, so only the new name has to. */
-static enum status adopt_archive(const struct member *m, const char *path)
-{
-	const struct member_path own = member_path(m, MEMBER_ARCHIVE);
-	struct stat old, new;
-	enum status st;
-
-	if (stat(own.text, &old) == 0 && stat(path, &new) == 0 && old.st_ino == new.st_ino)
-		return ST_OK;
-	st = member_link(path, own.text);
-	return st == ST_OK ? file_sync_folder(member_path(m, MEMBER_OUT).text) : st;
-}
-
 static enum status keep_chain(struct snapshot *s)
 {
 	enum status st = s->held.pinned.len > 0 ? ST_OK : snapshot_pin(s);
 
 	if (st == ST_OK)
 		st = write_moved(s);
-	return st == ST_OK ? adopt_archive(s->member, s->workspace.chain.path) : st;
+	return st == ST_OK ? archive_tail_replace(s->member, s->workspace.chain.path) : st;
 }
 
 static enum status sign_bundle(uint8_t **out, size_t *len, const struct member *m,

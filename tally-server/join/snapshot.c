@@ -120,6 +120,8 @@ static bool set_aside_contradictions(const struct snapshot *s)
 			                                    FILE_PRIVATE) == ST_OK;
 
 			has_any |= (keeps ? rename(path, kept.text) : unlink(path)) == 0;
+			if (keeps) /* after a failure, it stays at least until the power is cut */
+				(void)!file_sync_folder(member_path(s->member, MEMBER_EVIDENCE).text);
 		}
 		audit_free(&a);
 	}
@@ -154,8 +156,12 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool is_servi
 		st = workspace_open_on(&s->workspace, network, home.text, m->workflow_id, fault);
 	}
 	arrivals_judge(&s->arrivals, &s->workspace);
-	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, MEMBER_FORK).text) == 0)
+	if (st == ST_FORK && rename(s->held.archives.text, member_path(m, MEMBER_FORK).text) == 0) {
+		/* The fork must be reported even if these fail. */
+		(void)!file_sync_folder(member_path(m, MEMBER_FORK).text);
+		(void)!file_sync_folder(m->dir);
 		return refuse_fork(m, fault);
+	}
 	return st == ST_OK ? describe(s, fault) : st;
 }
 

@@ -4,6 +4,7 @@
  */
 #include "common/transport/network/member_files.h"
 
+#include "common/transport/network/bundle_store.h"
 #include "common/transport/network/replacement.h"
 
 #include <errno.h>
@@ -44,18 +45,9 @@ void member_files_load(struct member_files *f, const struct member *m)
 	(void)member_read(&f->roster, sizeof(f->roster), member_path(m, MEMBER_ROSTER).text);
 	f->roster.slot[SLOT_ORGANISER] = m->organiser;
 	f->roster.slot[m->slot] = m->own;
-	for (unsigned int i = 0; i < SLOTS; i++) {
-		const struct member_path path = i == m->slot ? member_path(m, MEMBER_OWN_BUNDLE) :
-		                                               member_path(m, MEMBER_BUNDLE, i);
-
-		if (!roster_has(&f->roster, i))
-			continue;
-		member_files_read(&f->encoded[i], path.text, bundle_limit(i));
-		if (bundle_read(&f->bundle[i], f->encoded[i].bytes, f->encoded[i].len, m->workflow_id,
-		                &f->roster) != ST_OK ||
-		    f->bundle[i].slot != i)
-			memset(&f->bundle[i], 0, sizeof(f->bundle[i]));
-	}
+	for (unsigned int i = 0; i < SLOTS; i++)
+		if (roster_has(&f->roster, i))
+			bundle_store_load(&f->bundle[i], &f->encoded[i], m, &f->roster, i, false);
 	for (unsigned int i = 0; i < MEMBER_PROGRAMS; i++)
 		member_files_read(&f->own[i], member_path(m, MEMBER_OWN_FILES, i).text, BUNDLE_BYTES);
 	add_key_report(&f->own[PROGRAM_SERVER], m);

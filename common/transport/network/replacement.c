@@ -103,10 +103,7 @@ bool replacement_is_report(const struct workflow_file *file)
 	       memcmp(file->bytes, MAGIC, sizeof(MAGIC)) == 0;
 }
 
-/* Only the last report of a list counts, which bounds the signatures that a member can make the
- * others verify.  Returns its flags. */
-static uint8_t take_report(struct replacements *r, const uint8_t *list, size_t len,
-                           const struct manifest *m)
+struct workflow_file replacement_last_report(const uint8_t *list, size_t len)
 {
 	struct workflow_file last = { .len = 0 };
 	struct bundle_file file;
@@ -116,6 +113,15 @@ static uint8_t take_report(struct replacements *r, const uint8_t *list, size_t l
 	while (bundle_next_file(&files, &file) == ST_OK)
 		if (replacement_is_report(&file.is))
 			last = file.is;
+	return last;
+}
+
+/* Returns the report's flags. */
+static uint8_t take_report(struct replacements *r, const uint8_t *list, size_t len,
+                           const struct manifest *m)
+{
+	const struct workflow_file last = replacement_last_report(list, len);
+
 	if (last.len > REPORT_BYTES || last.len % REPLACEMENT_NOTICE_BYTES != sizeof(MAGIC) + 1)
 		return 0;
 	for (size_t at = sizeof(MAGIC) + 1; at < last.len; at += REPLACEMENT_NOTICE_BYTES)

@@ -49,6 +49,9 @@ bool replacements_have(const struct replacements *r, unsigned int slot);
 /* Writes the key report for the next bundle. */
 MUST_USE enum status replacements_report(const struct replacements *r, const struct member *m);
 bool replacement_is_report(const struct workflow_file *file);
+/* Only the last report of a list of files counts, which bounds the signatures that a member can
+ * make the others verify.  It borrows from the list, and is empty if there is none. */
+struct workflow_file replacement_last_report(const uint8_t *list, size_t len);
 /* Sets *fault to why a retired computer does nothing, and returns its status. */
 enum status replacement_refuse(struct fault *fault);
 

@@ -12,6 +12,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { COSIGNATURES_MS = 20000 };
 
@@ -95,9 +96,10 @@ static enum status write_tail(struct store *store, const struct snapshot *s, uin
 		return st;
 	if (first > 0)
 		archive_tail_begin(part.file, kept_chain_of(&s->workspace.audit)->place.end);
-	if ((st = store_export_tail(store, part.file, first, tip, what)) == ST_OK &&
-	    (st = part_sync(&part)) == ST_OK)
-		st = part_name(&part, true);
+	/* Its bytes become the redo log, but this name is needed only until the next refresh. */
+	if ((st = store_export_tail(store, part.file, first, tip, what)) == ST_OK)
+		st = fflush(part.file) == 0 && fsync(fileno(part.file)) == 0 ? part_name_unsynced(&part) :
+		                                                               ST_IO;
 	part_drop(&part);
 	return st;
 }
