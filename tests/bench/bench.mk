@@ -41,6 +41,7 @@ bench:   ## print the cost of operations, in units of one point decompression
 	$(Q)BUILD=$(BUILD) tests/bench/meek
 	$(Q)BUILD=$(BUILD) tests/bench/watch
 	$(Q)BUILD=$(BUILD) tests/bench/joined
+	$(Q)BUILD=$(BUILD) tests/bench/slow_drive
 	$(Q)BUILD=$(BUILD) tests/bench/public_page
 	$(Q)BUILD=$(BUILD) tests/bench/joined_size
 	$(Q)BUILD=$(BUILD) tests/bench/page

@@ -15,7 +15,7 @@ A new folder needs `ln -s ../testlib`. A helper that one folder uses stays besid
     ROOT, BUILD, random_seed, effort   find files, choose a seed and size a loop
     terminal.py, mail.py, qr.py        type at a program, receive mail and read QR codes
     once.py, jobs.py                   make something once for each run; split a program into jobs
-    drive.py                           count and slow down syncs
+    drive.py, power_cut.py             count and slow down syncs; lose what was not synced
     cases.bash, tests/e2e/town.bash    do the same for shell scripts
     */__init__.py                      says what each subpackage holds
 

@@ -8,8 +8,11 @@ from testlib.polls import joined_election
 
 class Computer(joined_election.Computer):
     def __init__(self, town, number):
-        self.drive = Drive(f"{town.root}/drive-{number}")
         super().__init__(town, number)
+        self.drive = self.make_drive(f"{town.root}/drive-{number}")
+
+    def make_drive(self, path):
+        return Drive(path)
 
     def command(self, *words, **options):
         line = super().command(*words, **options)

@@ -71,6 +71,12 @@ def replace(path, data):
     os.rename(path + ".new", path)
 
 
+def last_view(person):
+    """The live view, if it is waiting for a command."""
+    screen = person.screen
+    return screen.rpartition("\nTown election. ")[2] if screen.endswith("\n> ") else ""
+
+
 class Computer:
     """Switching it off ends every process on it, but keeps its files."""
 
