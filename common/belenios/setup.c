@@ -6,7 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/text/number.h"
 #include "crypto/belenios/spelling.h"
-#include "crypto/group/power.h"
+#include "crypto/group/group_edwards.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -82,7 +82,8 @@ static void lex_group(struct lex *l, struct bel_election *e)
 	char name[33] = "";
 
 	memcpy(name, t.at, t.len);
-	e->g = belenios_group(name);
+	/* Elections in Ed25519 are only verified here, so that group never meets a secret. */
+	e->g = edwards_for_public_values(belenios_group(name));
 	if (e->g == NULL)
 		lex_fail(l, ST_VERSION);
 }

@@ -12,6 +12,7 @@
 #include "crypto/belenios/spelling.h"
 #include "crypto/ct.h"
 #include "crypto/group/shamir.h"
+#include "crypto/group/group_edwards.h"
 #include "crypto/mem.h"
 #include "crypto/proof/sigma.h"
 
@@ -36,7 +37,7 @@ enum { GROUPS_LEN = sizeof(GROUPS) / sizeof(GROUPS[0]) };
 const char *belenios_group_name(const struct group *g)
 {
 	for (size_t i = 0; i < GROUPS_LEN; i++)
-		if (GROUPS[i].group() == g)
+		if (GROUPS[i].group() == g || edwards_for_public_values(GROUPS[i].group()) == g)
 			return GROUPS[i].name;
 	return NULL;
 }

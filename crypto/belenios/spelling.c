@@ -4,11 +4,13 @@
  */
 #include "crypto/belenios/spelling.h"
 
+#include "crypto/group/group_edwards.h"
+
 enum { POINT_BYTES = 32, POINT_DIGITS = 2 * POINT_BYTES };
 
 static bool is_point(const struct group *g)
 {
-	return g == group_ed25519();
+	return g == group_ed25519() || edwards_is_group(g);
 }
 
 /* Writes the point's encoding in reverse byte order, that is, as a big-endian number. */
@@ -34,7 +36,7 @@ static int digit(char c)
 }
 
 static enum status point_read(const struct group *g, struct element *out, const char *text,
-                              size_t len)
+                              size_t len, bool is_candidate)
 {
 	uint8_t bytes[POINT_BYTES];
 
@@ -48,7 +50,8 @@ static enum status point_read(const struct group *g, struct element *out, const 
 			return ST_FORMAT;
 		bytes[POINT_BYTES - 1 - i] = (uint8_t)(high << 4 | low);
 	}
-	return group_decode_var(g, out, bytes);
+	return is_candidate && edwards_is_group(g) ? edwards_candidate_read_var(out, bytes) :
+	                                             group_decode_var(g, out, bytes);
 }
 
 size_t spelling_write_var(const struct group *g, char out[static DECIMAL_TEXT],
@@ -60,13 +63,13 @@ size_t spelling_write_var(const struct group *g, char out[static DECIMAL_TEXT],
 enum status spelling_read_var(const struct group *g, struct element *out, const char *text,
                               size_t len)
 {
-	return is_point(g) ? point_read(g, out, text, len) :
-	       decimal_element_read_var(g, out, text, len);
+	return is_point(g) ? point_read(g, out, text, len, false) :
+	                     decimal_element_read_var(g, out, text, len);
 }
 
 enum status spelling_candidate_read_var(const struct group *g, struct element *out,
                                         const char *text, size_t len)
 {
-	return is_point(g) ? point_read(g, out, text, len) :
-	       decimal_candidate_read_var(g, out, text, len);
+	return is_point(g) ? point_read(g, out, text, len, true) :
+	                     decimal_candidate_read_var(g, out, text, len);
 }

@@ -16,7 +16,8 @@ size_t spelling_write_var(const struct group *g, char out[static DECIMAL_TEXT],
  * is then the identity. */
 MUST_USE enum status spelling_read_var(const struct group *g, struct element *out,
                                        const char *text, size_t len);
-/* The same, but in a modp group the membership check is left to the caller (decimal.h). */
+/* The same, but in a modp group (decimal.h) and that of group_edwards.h, the membership check is
+ * left to the caller. */
 MUST_USE enum status spelling_candidate_read_var(const struct group *g, struct element *out,
                                                  const char *text, size_t len);
 

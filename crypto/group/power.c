@@ -7,6 +7,7 @@
 #include "crypto/group/power.h"
 
 #include "crypto/group/fast/fast.h"
+#include "crypto/group/group_edwards.h"
 #include "crypto/group/group_modp.h"
 #include "crypto/group/power_impl.h"
 
@@ -139,6 +140,7 @@ bool power_many_member_var(const struct group *g, struct element *out, const str
 	size_t first = len < LANES - 1 ? len : LANES - 1;
 	struct element order;
 
+	assert(!edwards_is_group(g)); /* its candidates are checked by power_sums_var */
 	if (g->modp == NULL || g->modp->is_safe_prime) {
 		power_many_var(g, out, base, k, len);
 		return g->modp == NULL || modp_is_member_var(g, base);
@@ -219,7 +221,9 @@ void power_table_init(const struct group *g, struct power_table *out, struct ele
 {
 	const struct quad_prime *prime = quad_prime_of(g);
 
-	if (prime != NULL)
+	if (edwards_is_group(g))
+		edwards_table_init_var(storage, power_table_len(g), base);
+	else if (prime != NULL)
 		power_quad_table(prime, g, (struct quad_number *)(void *)storage, base);
 	else if (curve_backend(g) != NULL)
 		curve_backend(g)->comb_make(storage, (const struct fast_point *)(const void *)base);
@@ -318,6 +322,10 @@ void power_sums_var(const struct group *g, struct power_base *bases, size_t base
 	const struct quad_prime *prime = quad_prime_of(g);
 
 	assert(bases_len <= POWER_BASES_MAX && sums_len <= POWER_SUMS_MAX);
+	if (edwards_is_group(g)) {
+		edwards_sums_var(bases, bases_len, sums, sums_len);
+		return;
+	}
 	if (prime != NULL) {
 		power_quad_sums(prime, g, bases, bases_len, sums, sums_len);
 		return;

@@ -28,19 +28,6 @@ static struct fast_edwards generator;
 
 /* --- tables and multiplication ---------------------------------------------------------------- */
 
-static LANES_CODE void load_points(struct four_points *out, const struct fast_point a[LANES])
-{
-	const struct fast_number x[LANES] = { a[0].x.n, a[1].x.n, a[2].x.n, a[3].x.n };
-	const struct fast_number y[LANES] = { a[0].y.n, a[1].y.n, a[2].y.n, a[3].y.n };
-	const struct fast_number z[LANES] = { a[0].z.n, a[1].z.n, a[2].z.n, a[3].z.n };
-	const struct fast_number t[LANES] = { a[0].t.n, a[1].t.n, a[2].t.n, a[3].t.n };
-
-	lanes_load(&out->x, x);
-	lanes_load(&out->y, y);
-	lanes_load(&out->z, z);
-	lanes_load(&out->t, t);
-}
-
 static struct four_row *row_at(struct fast_edwards *table, size_t digit, size_t multiple)
 {
 	return (struct four_row *)(void *)table->limb[digit][multiple];
@@ -59,7 +46,7 @@ LANES_CODE bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[
 			for (size_t i = 0; i < BITS; i++)
 				fast_point_dbl(&at, &at);
 		}
-		load_points(&p, first);
+		edwards_load(&p, first);
 		edwards_row(&one, &p);
 		four_identities(&p);
 		for (size_t m = 0; m < MULTIPLES; m++) {
@@ -85,7 +72,6 @@ static LANES_CODE void add_digits(struct four_points *p, struct fast_edwards *ta
 	struct four_row *from[LANES];
 	int64_t negative[LANES];
 	struct four_points q;
-	struct lanes minus;
 	__m256d mask;
 
 	for (size_t k = 0; k < LANES; k++) {
@@ -96,13 +82,7 @@ static LANES_CODE void add_digits(struct four_points *p, struct fast_edwards *ta
 	}
 	four_load(&q, from);
 	mask = _mm256_castsi256_pd(_mm256_loadu_si256((const __m256i *)(const void *)negative));
-	lanes_pick(&minus, &q.x, &q.y, mask);
-	lanes_pick(&q.y, &q.y, &q.x, mask);
-	q.x = minus;
-	mask = _mm256_and_pd(mask, _mm256_set1_pd(-0.0));
-	for (size_t i = 0; i < 5; i++)
-		q.t.limb[i] = _mm256_xor_pd(q.t.limb[i], mask);
-	edwards_add_row(p, &q);
+	edwards_add_signed_row(p, &q, mask);
 }
 
 LANES_CODE bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4],

@@ -23,6 +23,35 @@ static LANES_INLINE void edwards_add_row(struct four_points *p, const struct fou
 	four_finish(p, &a, &b, &c, &d);
 }
 
+/* The same, but p -= q in the lanes whose mask is all ones. */
+static LANES_INLINE void edwards_add_signed_row(struct four_points *p, const struct four_points *q,
+                                                __m256d mask)
+{
+	struct four_points row;
+
+	lanes_pick(&row.x, &q->x, &q->y, mask);
+	lanes_pick(&row.y, &q->y, &q->x, mask);
+	row.z = q->z;
+	mask = _mm256_and_pd(mask, _mm256_set1_pd(-0.0));
+	for (size_t i = 0; i < 5; i++)
+		row.t.limb[i] = _mm256_xor_pd(q->t.limb[i], mask);
+	edwards_add_row(p, &row);
+}
+
+static LANES_CODE inline void edwards_load(struct four_points *out,
+                                           const struct fast_point a[LANES])
+{
+	const struct fast_number x[LANES] = { a[0].x.n, a[1].x.n, a[2].x.n, a[3].x.n };
+	const struct fast_number y[LANES] = { a[0].y.n, a[1].y.n, a[2].y.n, a[3].y.n };
+	const struct fast_number z[LANES] = { a[0].z.n, a[1].z.n, a[2].z.n, a[3].z.n };
+	const struct fast_number t[LANES] = { a[0].t.n, a[1].t.n, a[2].t.n, a[3].t.n };
+
+	lanes_load(&out->x, x);
+	lanes_load(&out->y, y);
+	lanes_load(&out->z, z);
+	lanes_load(&out->t, t);
+}
+
 /* Converts p to the form that edwards_add_row takes as q. */
 static LANES_INLINE void edwards_row(struct four_points *row, const struct four_points *p)
 {

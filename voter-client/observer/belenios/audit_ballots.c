@@ -8,6 +8,7 @@
 
 #include "common/base/alloc.h"
 #include "common/belenios/newer.h"
+#include "crypto/group/group_edwards.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,7 +56,8 @@ static void say_where(char *out, size_t size, const struct bel_question *q, size
 		               part == choices ? "overall" : "blank vote's");
 }
 
-static enum status decode(struct ballots *b, struct worker *w, size_t index, struct crew_note *note)
+static enum status decode(struct ballots *b, struct worker *w, const struct bel_election *e,
+                          size_t index, struct crew_note *note)
 {
 	const struct bel_found_ballot *f = &b->s->ballots[index];
 	const struct bel_credential *c = &b->s->a->roll->list[f->voter];
@@ -63,8 +65,7 @@ static enum status decode(struct ballots *b, struct worker *w, size_t index, str
 
 	if ((st = bel_blob_read(b->s->src, w->bytes, &f->blob)) != ST_OK)
 		return refuse(note, BEL_HASHES, st, "the file was changed while it was read");
-	st = newer_reason(bel_vote_decode(w->vote, b->s->a->election, w->bytes, f->blob.len),
-	                  w->bytes, f->blob.len);
+	st = newer_reason(bel_vote_decode(w->vote, e, w->bytes, f->blob.len), w->bytes, f->blob.len);
 	if (st != ST_OK)
 		return refuse(note, BEL_BALLOTS, st, st == ST_VERSION ?
 		              "the ballot says what only newer versions write" :
@@ -102,16 +103,14 @@ static void spend(const struct ballots *b, struct worker *w, enum bel_check chec
 	*since = now;
 }
 
-static enum status work(void *ctx, size_t worker, size_t index, struct crew_note *note)
+static enum status check(struct ballots *b, struct worker *w, size_t index, struct crew_note *note)
 {
-	struct ballots *b = ctx;
-	struct worker *w = &b->workers[worker];
 	const struct bel_election *e = b->s->a->election;
 	uint64_t since = bel_clock(b->s);
 	size_t question = 0, part = 0;
 	enum status st;
 
-	if ((st = decode(b, w, index, note)) != ST_OK)
+	if ((st = decode(b, w, e, index, note)) != ST_OK)
 		return st;
 	spend(b, w, BEL_BALLOTS, &since);
 	st = bel_vote_signed_check(w->vote, e, &b->key, &question, &part);
@@ -126,6 +125,23 @@ static enum status work(void *ctx, size_t worker, size_t index, struct crew_note
 	add(b, w, index);
 	spend(b, w, BEL_TALLY, &since);
 	return ST_OK;
+}
+
+/* The fast Ed25519 finds a point outside the subgroup only among the proofs, and the library while
+ * it reads the ballot.  So a refused ballot is read again, to give one reason on all processors. */
+static enum status work(void *ctx, size_t worker, size_t index, struct crew_note *note)
+{
+	struct ballots *b = ctx;
+	const enum status st = check(b, &b->workers[worker], index, note);
+	struct bel_election strict;
+	enum status again;
+
+	if (st == ST_OK || !edwards_is_group(b->s->a->election->g))
+		return st;
+	strict = *b->s->a->election;
+	strict.g = group_ed25519();
+	again = decode(b, &b->workers[worker], &strict, index, note);
+	return again != ST_OK ? again : st;
 }
 
 /* --- room ------------------------------------------------------------------------------------ */
