@@ -373,6 +373,8 @@ static void check_computer(const struct survey *v, const struct participant *p)
 		add(v, OBSTACLE_BATTERY, p->person, false)->number = c->battery_percent;
 	if (c->is_disk_low)
 		(void)add(v, OBSTACLE_DISK, p->person, false);
+	if (c->is_drive_slow)
+		(void)add(v, OBSTACLE_SLOW_DRIVE, p->person, false);
 }
 
 /* Such a computer is switched off or disconnected, so no firewall is to blame. */

@@ -45,7 +45,7 @@ struct computer {
 	bool has_health; /* it has just reported the rest */
 	enum node_health node;
 	bool is_attended; /* `kalpis join` is open; on a kiosk, the voting program runs */
-	bool is_on_battery, is_disk_low;
+	bool is_on_battery, is_disk_low, is_drive_slow;
 	uint8_t battery_percent;
 	int64_t clock_ahead_s; /* of this computer's clock */
 };
@@ -124,7 +124,8 @@ enum obstacle_kind {
 	OBSTACLE_TIME,            /* time: when the step that is due takes effect */
 	OBSTACLE_OLD_SPARE,       /* `who` should renew it */
 	OBSTACLE_BATTERY,         /* number: per cent */
-	OBSTACLE_DISK
+	OBSTACLE_DISK,
+	OBSTACLE_SLOW_DRIVE
 };
 
 struct obstacle {

@@ -176,6 +176,31 @@ static void say_of_computer(struct notices *to, enum talk_sign sign, const struc
 		            who.text);
 }
 
+static void say_slow_drives(struct notices *to, const struct obstacle *list, size_t len)
+{
+	char names[NAMES_MAX * (WORKFLOW_NAME + 2) + 8] = "";
+	unsigned int count = 0;
+
+	for (const struct obstacle *o = list; o < list + len; o++)
+		if (o->kind == OBSTACLE_SLOW_DRIVE && count++ <= NAMES_MAX)
+			bounded_append(names, sizeof(names), "; ", "%s",
+			               count > NAMES_MAX ? "…" : name_of(o->who).text);
+	if (count > 0)
+		notices_add(to, TALK_WAIT,
+		            words_count(words_locale(),
+		                        "%s: this computer's drive is slow, so steps and votes may take "
+		                        "longer. Please be patient, and use a faster drive next time.",
+		                        "%s: these computers' drives are slow, so steps and votes may take "
+		                        "longer. Please be patient, and use faster drives next time.",
+		                        count),
+		            names);
+}
+
+void situation_say_slow_drives(struct notices *to, const struct situation *s)
+{
+	say_slow_drives(to, s->obstacle, s->obstacles);
+}
+
 void situation_say_obstacle(struct notices *to, const struct obstacle *o, const struct workspace *d)
 {
 	const enum talk_sign sign = o->is_blocking ? TALK_STOP : TALK_WAIT;
@@ -212,6 +237,8 @@ void situation_say_obstacle(struct notices *to, const struct obstacle *o, const 
 		say_machine_open(to, o, d);
 	else if (o->kind == OBSTACLE_TIME)
 		say_time(to, o, d);
+	else if (o->kind == OBSTACLE_SLOW_DRIVE)
+		say_slow_drives(to, o, 1);
 	else
 		say_of_computer(to, sign, o);
 }
@@ -380,6 +407,7 @@ const char *situation_obstacle_name(enum obstacle_kind kind)
 		[OBSTACLE_TIME] = "time",
 		[OBSTACLE_BATTERY] = "battery",
 		[OBSTACLE_DISK] = "disk",
+		[OBSTACLE_SLOW_DRIVE] = "slow-drive",
 	};
 
 	return NAMES[kind];

@@ -11,6 +11,8 @@
 /* Says what is in the way, who can remove it, and how. */
 void situation_say_obstacle(struct notices *to, const struct obstacle *o,
                             const struct workspace *d);
+/* Says all obstacles of the kind OBSTACLE_SLOW_DRIVE at once, since a hall's drives are alike. */
+void situation_say_slow_drives(struct notices *to, const struct situation *s);
 /* Says whether one more failure would stop the vote, unless an obstacle has stopped it. */
 void situation_say_margin(struct notices *to, const struct situation *s, const struct workspace *d);
 /* Names those who are awaited, and says how many of the trustees among them are enough. */

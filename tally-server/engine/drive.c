@@ -325,8 +325,11 @@ static void kalpis_info(const struct engine *base, struct engine_info *out)
 
 	consensus_info(e->core, &info);
 	*out = (struct engine_info){
-		.view = info.view, .waiting_ms = info.waiting_ms,
-		.guarded = info.guarded, .is_closed = e->is_closed,
+		.view = info.view,
+		.waiting_ms = info.waiting_ms,
+		.disk_delay_ms = disk_times_delta_ms(&e->disks, now_ms(e)) - e->cfg.delta_ms,
+		.guarded = info.guarded,
+		.is_closed = e->is_closed,
 		.has_lost_blocks = e->lost_view > 0 &&
 		                   e->cfg.node.tip(e->cfg.node.ctx)->view < e->lost_view,
 	};

@@ -138,6 +138,7 @@ MUST_USE enum status engine_tidy(struct engine *e, bool anew);
 struct engine_info {
 	uint64_t view;
 	uint64_t waiting_ms;              /* how long work has waited without a final block */
+	uint32_t disk_delay_ms;           /* by how much slow disks have lengthened delta (R16) */
 	bool guarded;                     /* it does not sign yet, after lost state (R15) */
 	bool is_closed;                   /* guarded, or not yet in a view where it may vote */
 	bool has_lost_blocks;             /* the store was behind the log, and has not caught up */

@@ -77,20 +77,28 @@ size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 	case REQUEST_HEALTH:
 		put_health(&w, &q->health);
 		break;
+	case REQUEST_DRIVE:
+		writer_u8(&w, q->is_drive_slow);
+		break;
 	}
 	return writer_end(&w, &len) == ST_OK ? len : 0;
 }
 
+static bool get_flag(struct reader *r, bool *flag)
+{
+	uint8_t byte;
+
+	if (reader_u8(r, &byte) != ST_OK || byte > 1)
+		return false;
+	*flag = byte != 0;
+	return true;
+}
+
 static bool get_index_request(struct reader *r, struct request *q)
 {
-	uint8_t is_urgent = 0;
-
-	if (reader_u64(r, &q->seen) != ST_OK || roster_get_address(r, &q->address) != ST_OK ||
-	    reader_vec32(r, &q->bundle, &q->bundle_len, BUNDLE_SMALL_BYTES) != ST_OK ||
-	    (q->kind == REQUEST_CHANGES && reader_u8(r, &is_urgent) != ST_OK))
-		return false;
-	q->is_urgent = is_urgent != 0;
-	return is_urgent <= 1;
+	return reader_u64(r, &q->seen) == ST_OK && roster_get_address(r, &q->address) == ST_OK &&
+	       reader_vec32(r, &q->bundle, &q->bundle_len, BUNDLE_SMALL_BYTES) == ST_OK &&
+	       (q->kind != REQUEST_CHANGES || get_flag(r, &q->is_urgent));
 }
 
 static bool read_fields(struct request *q, struct reader *r)
@@ -107,6 +115,8 @@ static bool read_fields(struct request *q, struct reader *r)
 		       reader_u64(r, &q->offset) == ST_OK && q->object < OBJECTS && q->offset < q->size;
 	case REQUEST_HEALTH:
 		return get_health(r, &q->health);
+	case REQUEST_DRIVE:
+		return get_flag(r, &q->is_drive_slow);
 	}
 	return false;
 }

@@ -25,8 +25,10 @@ enum request_kind {
 	REQUEST_INDEX = 2, /* answered by an index, once it differs from `seen` */
 	REQUEST_CHUNK = 3, /* answered by up to OBJECT_CHUNK_BYTES of an object */
 	/* Release 0.8.0 answers none of the rest. */
-	REQUEST_HEALTH = 4, /* answered by the other's health */
-	REQUEST_CHANGES = 5 /* like REQUEST_INDEX, but answered by what has changed since `seen` */
+	REQUEST_HEALTH = 4,  /* answered by the other's health */
+	REQUEST_CHANGES = 5, /* like REQUEST_INDEX, but answered by what has changed since `seen` */
+	/* Nor does release 0.9.0 answer this. */
+	REQUEST_DRIVE = 6 /* answered by one byte: 1 if the other's drive is slow, or else 0 */
 };
 
 #define HEALTH_TIME_MAX (UINT64_C(1) << 37)
@@ -54,6 +56,7 @@ struct request {
 	bool is_urgent;                            /* CHANGES: answer even if nothing has */
 	uint8_t object;                            /* CHUNK */
 	uint64_t size, offset;                     /* CHUNK */
+	bool is_drive_slow;                        /* DRIVE: the sender's */
 	struct health health;                      /* HEALTH: the sender's */
 };
 

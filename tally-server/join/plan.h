@@ -52,7 +52,7 @@ struct exchange_contacts {
 		uint64_t silent_since_min; /* 0: unknown */
 		int64_t clock_ahead_s;
 		uint8_t contact; /* enum contact */
-		uint8_t has_health;
+		uint8_t has_health, is_drive_slow;
 		struct health_flags health;
 	} slot[SLOTS];
 };

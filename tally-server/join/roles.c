@@ -106,6 +106,7 @@ static void read_contact(struct computer *c, const struct member_contact *from)
 	c->node = (enum node_health)h->node;
 	c->is_attended = h->is_attended != 0;
 	c->is_disk_low = h->is_disk_low != 0;
+	c->is_drive_slow = from->is_drive_slow != 0;
 	c->is_on_battery = h->battery != 0;
 	c->battery_percent = (uint8_t)(h->battery - c->is_on_battery);
 	c->clock_ahead_s = from->clock_ahead_s;

@@ -21,12 +21,12 @@
 #include <string.h>
 
 enum {
-	FRAME_BYTES = 1 << 20,        /* of one message, unless one transaction is longer */
-	AGAIN_AFTER_MS = 2000,        /* what waits so long is said again */
+	FRAME_BYTES = 1 << 20, /* of one message, unless one transaction is longer */
+	AGAIN_AFTER_MS = 2000, /* what waits so long is said again */
 	AGAIN_EVERY_MS = 2000,
-	AGAIN_BYTES = 512 << 10
+	AGAIN_BYTES = 512 << 10,
+	SILENCE_DISK_DELAYS = 8
 };
-
 
 /* --- saying ---------------------------------------------------------------------------------- */
 
@@ -195,8 +195,12 @@ static void look_for_quorum(struct node *n, uint64_t now_ms, uint64_t silence_ms
 
 void gossip_look(struct node *n, uint64_t now_ms)
 {
-	const uint64_t silence_ms = (uint64_t)idle_interval_ms(NODE_SILENCE_MS, IDLE_SILENCE_MS);
+	uint64_t silence_ms = (uint64_t)idle_interval_ms(NODE_SILENCE_MS, IDLE_SILENCE_MS);
+	struct engine_info info;
 
+	/* A node that waits for its disk neither speaks nor listens. */
+	engine_info(n->engine, &info);
+	silence_ms += (uint64_t)SILENCE_DISK_DELAYS * info.disk_delay_ms;
 	for (uint32_t i = 0; i < n->committee.n; i++)
 		if (n->peer[i].up && n->peer[i].heard_ms + silence_ms < now_ms) {
 			n->peer[i].up = false;

@@ -187,6 +187,12 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		health_write(health, &own);
 		(void)link_reply(x->link, &e->token, health, sizeof(health));
 	}
+	if (q.kind == REQUEST_DRIVE) {
+		const uint8_t is_slow = health_is_drive_slow(x);
+
+		health_note_drive(x, slot, q.is_drive_slow);
+		(void)link_reply(x->link, &e->token, &is_slow, sizeof(is_slow));
+	}
 	if (q.kind == REQUEST_CHUNK)
 		send_chunk(x, e, &q);
 	if (q.kind != REQUEST_INDEX && q.kind != REQUEST_CHANGES)

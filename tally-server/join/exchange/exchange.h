@@ -71,6 +71,8 @@ void announce_hint(struct exchange *x, unsigned int slot, enum hint_source sourc
 const char *probe_interface(const struct address *own);
 /* Listens on the ports of the member's node for as long as the plan asks for it. */
 MUST_USE enum status probe_start_listening(struct exchange *x);
+/* Does this node's port for readers accept a connection? */
+bool probe_is_listening(const struct address *node);
 /* Can the member in slot `from` connect to every port that it will need on trustee `to`'s node? */
 bool probe_node(const struct address *node, unsigned int from, unsigned int to);
 /* Writes the address from which this computer reaches a host, or "" if there is no route. */

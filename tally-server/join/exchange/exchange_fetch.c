@@ -20,6 +20,7 @@
 
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
 enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
+enum { DRIVE_EVERY_MS = 3000, DRIVE_ANSWER_MS = 1000, DRIVE_RETRY_MS = 60000 };
 enum { PAUSE_US = 20000, FAILED_US = 1000000 };
 enum { QUEUED_BYTES = 32 << 10, QUEUE_MS = 1000, QUEUE_POLL_MS = 20 };
 enum { STRIKE_MS = 500, STRIKES_MAX = 9 };
@@ -40,7 +41,7 @@ struct peer {
 	bool is_current;           /* it has answered what release 0.8.0 does not */
 	bool is_urgent;            /* something waits for its turn, so no request is held */
 	bool has_open_ports;
-	uint64_t health_due_ms;
+	uint64_t health_due_ms, drive_due_ms;
 };
 
 /* What has been fetched from a host.  Only its thread uses this, but unlike struct peer it outlasts
@@ -150,6 +151,22 @@ static void ask_for_health(struct peer *p)
 	if (has_answer)
 		health_note(p->x, p->slot, &h);
 	p->health_due_ms = clock_mono_ms() + (has_answer ? HEALTH_EVERY_MS : HEALTH_RETRY_MS);
+}
+
+/* The same holds for this and release 0.9.0. */
+static void ask_for_drive(struct peer *p)
+{
+	const struct request q = { .kind = REQUEST_DRIVE, .is_drive_slow = health_is_drive_slow(p->x) };
+	const uint8_t *answer;
+	size_t len;
+	bool has_answer;
+
+	if (!p->is_current || clock_mono_ms() < p->drive_due_ms)
+		return;
+	has_answer = ask(p, &answer, &len, &q, DRIVE_ANSWER_MS) == ST_OK && len == 1 && answer[0] <= 1;
+	if (has_answer)
+		health_note_drive(p->x, p->slot, answer[0] == 1);
+	p->drive_due_ms = clock_mono_ms() + (has_answer ? DRIVE_EVERY_MS : DRIVE_RETRY_MS);
 }
 
 /* Also hands over our own bundle if the host lacks it.  That is how it hears from kiosks. */
@@ -486,7 +503,7 @@ static void *follow(void *argument)
 		if (p->has_no_answer) {
 			p->index = (struct object_index){ .generation = 0 };
 			p->has_open_ports = p->is_current = sources[p->slot].is_under_way = false;
-			p->health_due_ms = 0;
+			p->health_due_ms = p->drive_due_ms = 0;
 			end_turn(p, OBJECT_ARCHIVE);
 			report(p, REACH_NO);
 			(void)usleep(FAILED_US);
@@ -496,6 +513,7 @@ static void *follow(void *argument)
 			has_failed |= is_failure(fetch_bundle(p, slot));
 		report(p, reaches_node(p) ? REACH_YES : REACH_NO);
 		ask_for_health(p);
+		ask_for_drive(p);
 		if (p->index.generation != 0)
 			has_failed |= is_failure(fetch_archive(p));
 		(void)usleep(has_failed ? FAILED_US : PAUSE_US);

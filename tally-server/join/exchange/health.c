@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/derived.h"
+#include "common/base/drive_speed.h"
 #include "common/base/thread.h"
 #include "common/desk/situation.h"
 #include "common/net/client.h"
@@ -24,7 +25,11 @@
 enum {
 	TICK_US = 1000000,
 	NODE_ANSWER_MS = 3000,
+	NODE_ANSWER_SLOW_MS = 8000,
+	NODE_BUSY_MS = 60000, /* for how long a slow drive can keep a node from answering */
 	FIRST_START_MS = 15000,
+	FIRST_START_SLOW_MS = 120000,
+	DRIVE_EVERY_S = 120,
 	STATUS_REQUEST_BYTES = 64,
 	SILENT_MS = 4 * EXCHANGE_HOLD_MS, /* members ask each other at least once in each hold */
 	CLOCK_NOISE_S = 5,
@@ -112,7 +117,8 @@ static bool is_disk_low(const struct member *m)
 }
 
 /* A node says that it is stalled only after a delay, so its connections are counted too. */
-static enum node_health ask_node(struct client **client, const struct exchange_plan *plan)
+static enum node_health ask_node(struct client **client, const struct exchange_plan *plan,
+                                 uint32_t timeout_ms)
 {
 	const struct message_request request = { .kind = MESSAGE_STATUS };
 	uint8_t bytes[STATUS_REQUEST_BYTES];
@@ -128,13 +134,46 @@ static enum node_health ask_node(struct client **client, const struct exchange_p
 	     (client_open(client, NULL) != ST_OK ||
 	      client_add(*client, &only, CLIENT_READ, &plan->node.address, plan->node.key) != ST_OK)))
 		return NODE_HEALTH_UNKNOWN;
-	if ((st = client_request(*client, &answer, &len, 0, bytes, len, NODE_ANSWER_MS)) != ST_OK)
+	if ((st = client_request(*client, &answer, &len, 0, bytes, len, timeout_ms)) != ST_OK)
 		return st == ST_TIMEOUT ? NODE_HEALTH_OFF : NODE_HEALTH_UNKNOWN;
 	if (message_response_decode(&r, answer, len) != ST_OK || r.kind != MESSAGE_STATUS ||
 	    r.answer != ANSWER_OK)
 		return NODE_HEALTH_UNKNOWN;
 	return r.node.is_stalled || r.node.peers + 1 < plan->node.quorum ? NODE_HEALTH_WAITING :
 	                                                                   NODE_HEALTH_VOTING;
+}
+
+struct node_watch {
+	struct client *client;
+	uint64_t expected_ms; /* since when there should be a node; 0: not yet */
+	bool is_first_start;
+	enum node_health said; /* in its last answer */
+	uint64_t said_ms;
+};
+
+/* A node answers nothing while it waits for its drive.  If its port is open, it is still there. */
+static enum node_health watch_node(struct node_watch *w, const struct exchange_plan *plan,
+                                   bool is_drive_slow)
+{
+	enum node_health now = ask_node(&w->client, plan,
+	                                is_drive_slow ? NODE_ANSWER_SLOW_MS : NODE_ANSWER_MS);
+
+	if (now != NODE_HEALTH_OFF) {
+		w->said = now;
+		w->said_ms = clock_mono_ms();
+	} else if (is_drive_slow && clock_mono_ms() - w->said_ms < NODE_BUSY_MS &&
+	           probe_is_listening(&plan->node.address)) {
+		now = w->said;
+	}
+	if (w->expected_ms == 0 && plan->node.is_expected) {
+		w->expected_ms = clock_mono_ms();
+		w->is_first_start = plan->archive.version == 0;
+	}
+	/* News that a new node waits would arrive after the first blocks, as a false alarm. */
+	if (now != NODE_HEALTH_VOTING && w->is_first_start &&
+	    clock_mono_ms() - w->expected_ms < (is_drive_slow ? FIRST_START_SLOW_MS : FIRST_START_MS))
+		return NODE_HEALTH_UNKNOWN;
+	return now;
 }
 
 struct health health_own(struct exchange *x)
@@ -145,6 +184,28 @@ struct health health_own(struct exchange *x)
 	h.flags = x->contacts.slot[x->member.slot].health;
 	(void)pthread_mutex_unlock(&x->mutex);
 	return h;
+}
+
+bool health_is_drive_slow(struct exchange *x)
+{
+	bool is_slow;
+
+	(void)pthread_mutex_lock(&x->mutex);
+	is_slow = x->contacts.slot[x->member.slot].is_drive_slow != 0;
+	(void)pthread_mutex_unlock(&x->mutex);
+	return is_slow;
+}
+
+/* It has a thread of its own, because a sync can take seconds. */
+static void *watch_drive(void *argument)
+{
+	struct exchange *x = argument;
+	uint32_t sync_ms;
+
+	for (;; (void)sleep(DRIVE_EVERY_S))
+		if (drive_sync_ms(&sync_ms, member_path(&x->member, MEMBER_IN).text) == ST_OK)
+			health_note_drive(x, x->member.slot, sync_ms >= DRIVE_SLOW_MS);
+	return NULL;
 }
 
 /* --- the others ------------------------------------------------------------------------------ */
@@ -164,6 +225,13 @@ void health_note(struct exchange *x, unsigned int slot, const struct health *h)
 		if (llabs(ahead_s - c->clock_ahead_s) > CLOCK_NOISE_S)
 			c->clock_ahead_s = ahead_s;
 	}
+	(void)pthread_mutex_unlock(&x->mutex);
+}
+
+void health_note_drive(struct exchange *x, unsigned int slot, bool is_slow)
+{
+	(void)pthread_mutex_lock(&x->mutex);
+	x->contacts.slot[slot].is_drive_slow = is_slow;
 	(void)pthread_mutex_unlock(&x->mutex);
 }
 
@@ -195,8 +263,7 @@ static void *watch(void *argument)
 	static struct exchange_contacts contacts, written;
 	struct exchange *x = argument;
 	const struct member *m = &x->member;
-	struct client *node = NULL;
-	uint64_t starting_until_ms = 0;
+	struct node_watch node = { .client = NULL };
 
 	for (;; (void)usleep(TICK_US)) {
 		struct health own;
@@ -205,16 +272,11 @@ static void *watch(void *argument)
 		plan = x->plan;
 		(void)pthread_mutex_unlock(&x->mutex);
 		own.flags = (struct health_flags){
-			.node = (uint8_t)ask_node(&node, &plan),
+			.node = (uint8_t)watch_node(&node, &plan, health_is_drive_slow(x)),
 			.battery = health_read_batteries(&x->batteries),
 			.is_attended = has_window(m) && (m->slot < SLOT_HOSTS || plan.is_voting),
 			.is_disk_low = is_disk_low(m),
 		};
-		/* News that a new node waits would arrive after the first blocks, as a false alarm. */
-		if (starting_until_ms == 0 && plan.node.is_expected)
-			starting_until_ms = clock_mono_ms() + (plan.archive.version == 0 ? FIRST_START_MS : 0);
-		if (own.flags.node != NODE_HEALTH_VOTING && clock_mono_ms() < starting_until_ms)
-			own.flags.node = NODE_HEALTH_UNKNOWN;
 		own.unix_s = clock_unix_s();
 		health_note(x, m->slot, &own);
 		(void)pthread_mutex_lock(&x->mutex);
@@ -236,6 +298,7 @@ static void *watch(void *argument)
 enum status health_start(struct exchange *x)
 {
 	pthread_t thread;
+	const enum status st = thread_start(&thread, watch, x);
 
-	return thread_start(&thread, watch, x);
+	return st == ST_OK ? thread_start(&thread, watch_drive, x) : st;
 }

@@ -1,6 +1,6 @@
 /*
  * health.h: the exchange process's record of which members answer, and of what each says about its
- * node, clock, battery and disk.  It is written to MEMBER_CONTACTS for the screens.
+ * node, clock, battery and drive.  It is written to MEMBER_CONTACTS for the screens.
  *
  * Invariant: health is only shown.  No key is used and nothing is accepted because of it.
  */
@@ -24,11 +24,15 @@ void health_open_batteries(struct batteries *out, const char *folder);
 /* Returns the value for health_flags.battery. */
 uint8_t health_read_batteries(const struct batteries *b);
 
-/* Starts the thread that watches this computer, and writes the record. */
+/* Starts the threads that watch this computer, and write the record. */
 MUST_USE enum status health_start(struct exchange *x);
 /* This computer's health.  Any thread. */
 struct health health_own(struct exchange *x);
 /* Notes a sign of life from this slot, with its health unless that is NULL.  Any thread. */
 void health_note(struct exchange *x, unsigned int slot, const struct health *h);
+/* Whether this computer's drive was slow when it was last measured.  Any thread. */
+bool health_is_drive_slow(struct exchange *x);
+/* Notes what this slot says of its drive.  Any thread. */
+void health_note_drive(struct exchange *x, unsigned int slot, bool is_slow);
 
 #endif

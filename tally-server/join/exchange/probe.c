@@ -141,9 +141,14 @@ static bool is_open(const struct address *node, unsigned int port)
 	return false;
 }
 
+bool probe_is_listening(const struct address *node)
+{
+	return is_open(node, address_port_read(node));
+}
+
 bool probe_node(const struct address *node, unsigned int from, unsigned int to)
 {
-	if (!is_open(node, address_port_kiosk(node)) || !is_open(node, address_port_read(node)))
+	if (!is_open(node, address_port_kiosk(node)) || !probe_is_listening(node))
 		return false;
 	/* Of two nodes, the one with the higher number connects (address.h). */
 	return !slot_is_trustee(from) || from < to ||

@@ -279,7 +279,7 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
 		has_silent |= o->kind == OBSTACLE_SILENT || o->kind == OBSTACLE_ISOLATED;
-		if (o->kind != OBSTACLE_NOT_JOINED)
+		if (o->kind != OBSTACLE_NOT_JOINED && o->kind != OBSTACLE_SLOW_DRIVE)
 			situation_say_obstacle(to, o, d);
 		if (o->kind == OBSTACLE_UNREACHABLE) {
 			const struct address *at = &r->now->held.bundle[o->other->number].address;
@@ -306,6 +306,7 @@ static void add_obstacles(struct notices *to, const struct role *r, bool has_inv
 		notices_add(to, TALK_VERBATIM, "kalpis join %s", r->member.address.host);
 	}
 	replace_add_advice(to, r);
+	situation_say_slow_drives(to, s);
 }
 
 static void add_body(struct officials_view *v, const struct roles *all)
