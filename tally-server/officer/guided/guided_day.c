@@ -199,14 +199,17 @@ static enum status save_ceremony_record(const struct workspace *d, struct fault 
 	return st;
 }
 
+/* Pairing vouches only for the first key of a place. A later one can come from whoever has stolen
+ * the computer since, because no secret words protect its connection. */
 static bool needs_check_number(const struct workspace *d, const struct workflow_file *keys)
 {
 	const struct member_files *f = role_program_files();
 
 	return checks_officer(&d->transport, OFFICER_COMPARES_CHECK_NUMBER) &&
-	       !paired_is_computer(f->member, &f->roster,
-	                           slot_of_person(&d->people,
-	                                          people_machine(&d->people, keys->number)));
+	       (keys->number > PEOPLE_MACHINES || d->manifest->previous.number != 0 ||
+	        !paired_is_computer(f->member, &f->roster,
+	                            slot_of_person(&d->people,
+	                                           people_machine(&d->people, keys->number))));
 }
 
 static enum status admit_machines(struct keyring *s, struct fault *fault)
