@@ -57,7 +57,7 @@ static enum status compare_previous(const struct jnode *root, const struct manif
 	const struct jnode node = jnode_child(root, "previous");
 	const struct manifest_previous *p = &next->previous;
 
-	if (p->number != count + 1 ||
+	if (earlier[0]->previous.number != 0 || p->number != count + 1 ||
 	    memcmp(p->first, earlier[0]->election_id, sizeof(p->first)) != 0 ||
 	    memcmp(p->before, earlier[count - 1]->election_id, sizeof(p->before)) != 0)
 		return jnode_refuse(&node, ST_ELECTION, "this does not name the votes that came before");

@@ -120,7 +120,7 @@ static void judge_third_votes(const struct manifest *const votes[static 2],
 
 static void a_vote_follows_only_with_the_same_rules(void **state)
 {
-	struct manifest *one, *two, *other;
+	struct manifest *one, *two, *other, *again;
 
 	(void)state;
 	assert_int_equal(define(&one, HALL, BOTH("c"), "c"), ST_OK);
@@ -130,6 +130,11 @@ static void a_vote_follows_only_with_the_same_rules(void **state)
 	                 ST_ELECTION);
 	assert_int_equal(manifest_follows(two, &why, (const struct manifest *[]){ one }, 1), ST_OK);
 	judge_third_votes((const struct manifest *[]){ one, two }, other);
+	/* The second vote cannot pose as the first of another series. */
+	again = must_define(&(struct draft){ 2, two, two, "", HALL, BOTH("d"), "d" });
+	assert_int_equal(manifest_follows(again, &why, (const struct manifest *[]){ two }, 1),
+	                 ST_ELECTION);
+	manifest_free(again);
 	manifest_free(one);
 	manifest_free(two);
 	manifest_free(other);
