@@ -68,11 +68,16 @@ enum status presence_save(const struct presence *p, const struct dir *work, stru
 	return st;
 }
 
+/* The first span takes over the name of a missing ballot, so that no answer clears that loss. */
 static void drop_second_span(struct presence *p)
 {
 	const struct presence_absence *first = &p->span[1].before;
 	struct presence_absence *joined = &p->span[2].before;
 
+	if (p->span[1].ballot[0] != '\0' && !p->span[1].has_ballot) {
+		memcpy(p->span[0].ballot, p->span[1].ballot, sizeof(p->span[0].ballot));
+		p->span[0].has_ballot = false;
+	}
 	if (first->stage != joined->stage)
 		joined->stage = PRESENCE_VOTING;
 	joined->witness[0] = '\0';
