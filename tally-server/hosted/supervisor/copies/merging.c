@@ -83,6 +83,7 @@ static enum status unpack_other(struct job *j, struct fault *fault)
 			talk_say(TALK_WAIT, "Election %llu: the backup of %s is damaged.",
 			         (unsigned long long)j->own.r->id, when);
 		j->m->is_complete = false;
+		j->m->lacks_earlier_time = true;
 		while (names.count > 0 && strcmp(names.name[names.count - 1], j->other.part.text) >= 0)
 			names.count--;
 	}

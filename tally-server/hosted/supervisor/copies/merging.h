@@ -23,6 +23,7 @@ struct merging {
 	struct dir scratch;
 	bool is_newer;                 /* the other copy is the newer one */
 	bool is_complete;              /* it had stopped before its last backup */
+	bool lacks_earlier_time;       /* it may lack ballots even from before that backup */
 	bool is_preview;               /* only say what would be kept and lost */
 	bool may_ask;                  /* the preview lets the operator choose between two states */
 	int keep;                      /* if there is a choice: 1 the other state, -1 this disk's */

@@ -178,6 +178,13 @@ uint64_t presence_keeper_last_min(const struct dir *home)
 	           MAX(dir_number(home, OLD_MONITORED), dir_number(home, OLD_RESUMED));
 }
 
+bool presence_keeper_has_gap_before(const struct dir *home, uint64_t minute)
+{
+	const uint64_t last_min = presence_keeper_last_min(home);
+
+	return last_min != 0 && last_min + GAPS_LONG_MIN < minute;
+}
+
 /* --- later spans ------------------------------------------------------------------------------ */
 
 /* A started election's log says what a restore may have lost. */

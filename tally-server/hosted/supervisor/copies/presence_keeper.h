@@ -41,5 +41,8 @@ MUST_USE enum status presence_keeper_resume(const struct dir *home, struct prese
 void presence_keeper_confirm(const struct dir *home, const char *witness);
 /* Returns the last minute in the server's own record. */
 uint64_t presence_keeper_last_min(const struct dir *home);
+/* Does that record end in a gap before this minute? A server that was stopped or backed up while it
+ * was not running may have been rolled back, and no evidence about the time since covers that. */
+bool presence_keeper_has_gap_before(const struct dir *home, uint64_t minute);
 
 #endif

@@ -189,6 +189,9 @@ static enum status call_off_move(const struct settings *s, struct recovery_reque
 	struct presence_return how = { .answer = request.answer };
 	enum status st = ST_OK;
 
+	if (how.answer == GAP_NO &&
+	    presence_keeper_has_gap_before(&s->home, stale_read(&s->home).since_min))
+		how.answer = GAP_UNKNOWN;
 	if (!decision_take(&e).may_recover) {
 		talk_say(TALK_WAIT, "The backups cannot show whether the new machine has run.");
 		talk_say(TALK_PLAIN,
@@ -412,6 +415,7 @@ static enum status fetch(struct merging *m, const struct offsite *from, struct f
 	if ((st = parts_unpack(&m->other, m->server.text, &m->home, m->recovery_key, fault)) == ST_SEAL)
 		fault_next(fault, "Move that file out of the backup, and repeat this command.");
 	m->is_complete = dir_has(&m->home, STALE_FINAL);
+	m->lacks_earlier_time = presence_keeper_has_gap_before(&m->home, parts_minutes(m->server.text));
 	return st;
 }
 
@@ -489,6 +493,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
                          const struct restore_request *request, struct fault *fault)
 {
 	const struct settings *s = m->s;
+	struct presence_return how = { .answer = request->answer, .witness = "" };
 	bool is_complete;
 	enum status st;
 
@@ -512,10 +517,10 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	    (m->is_newer && !is_destination && (st = continue_lineage(m, from, fault)) != ST_OK))
 		return st;
 	crash_point("recover-merged");
-	return resume(s,
-	              (struct presence_return){ m->is_newer && !m->is_complete, request->answer, "",
-	                                        0 },
-	              fault);
+	how.is_restore = m->is_newer && !m->is_complete;
+	if (how.answer == GAP_NO && m->lacks_earlier_time)
+		how.answer = GAP_UNKNOWN;
+	return resume(s, how, fault);
 }
 
 /* The settings may have been replaced. */

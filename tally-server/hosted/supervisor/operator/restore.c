@@ -208,6 +208,8 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 		folders_remove(&request.folder);
 		return ST_OK;
 	}
+	if (st == ST_OK && !outcome.has_newest && j->answer == GAP_NO)
+		j->answer = GAP_UNKNOWN; /* it was about the time since the newest backup */
 	if (st == ST_OK && (request.time != NULL || outcome.entry.backup_min != parts_minutes(newest)))
 		staging_report(id, &outcome.entry);
 	if (st == ST_OK && !request.is_move)   /* the monitor records a move */
@@ -268,13 +270,9 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
-/* A server that was backed up while it was not running may have been rolled back before. Its gap
- * then includes time about which neither --ballots-taken=no nor a move's mark says anything. */
 static bool has_gap_before_backup(const struct job *j)
 {
-	const uint64_t last_min = presence_keeper_last_min(&j->stage);
-
-	return last_min != 0 && last_min + GAPS_LONG_MIN < parts_minutes(j->server.text);
+	return presence_keeper_has_gap_before(&j->stage, parts_minutes(j->server.text));
 }
 
 /* A machine that ran from a copy of a move's folder, or could not upload, has left no mark in it.

@@ -463,7 +463,8 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	if (st != ST_OK || (st = counts_apply(&s->dir.home, s->r->home, s->r->id, fault)) != ST_OK)
 		return st;
 	entry->backup_min = parts_minutes(s->part);
-	if (s->r->is_move && strcmp(s->part, s->r->newest) == 0) {
+	s->out->has_newest = s->r->newest != NULL && strcmp(s->part, s->r->newest) == 0;
+	if (s->r->is_move && s->out->has_newest) {
 		entry->loss = RESTORE_LOG_NOTHING;
 		return ST_OK;
 	}

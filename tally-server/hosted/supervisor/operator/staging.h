@@ -30,6 +30,7 @@ struct staging_request {
 
 struct staging_outcome {
 	struct restore_log_entry entry;
+	bool has_newest;                  /* the files came from the request's `newest` */
 	bool has_own_orders;              /* the orders came from the election's own folder */
 	bool is_too_early;                /* see election_files_is_too_early; also set on failure */
 	bool keeps_chain;                 /* that folder's nodes had nothing that is lost */
