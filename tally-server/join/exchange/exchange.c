@@ -9,6 +9,7 @@
 #include "common/base/subprocess.h"
 #include "common/net/gate.h"
 #include "common/net/lookup.h"
+#include "common/transport/network/bundle_store.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/join/exchange/admit.h"
@@ -81,8 +82,7 @@ bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len)
 	(void)pthread_mutex_lock(&x->mutex);
 	is_valid = bundle_read(&b, bytes, len, x->member.workflow_id, &x->plan.roster) == ST_OK;
 	if (is_valid && b.slot != x->member.slot && b.version > x->index.object[b.slot].version &&
-	    file_write(path_of(&x->member, b.slot).text, bytes, len, FILE_REPLACE,
-	               FILE_PRIVATE) == ST_OK)
+	    bundle_store_save(&x->member, &x->plan.roster, &b, bytes, len) == ST_OK)
 		note_bundle(x, &b, len);
 	(void)pthread_mutex_unlock(&x->mutex);
 	return is_valid;
@@ -90,17 +90,15 @@ bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len)
 
 static void load_bundle(struct exchange *x, unsigned int slot)
 {
+	struct file_bytes encoded;
 	struct bundle b;
-	uint8_t *bytes;
-	size_t len;
 
-	if (file_read(path_of(&x->member, slot).text, &bytes, &len, bundle_limit(slot)) == ST_OK &&
-	    bundle_read(&b, bytes, len, x->member.workflow_id, &x->plan.roster) == ST_OK &&
-	    b.slot == slot)
-		note_bundle(x, &b, len);
+	bundle_store_load(&b, &encoded, &x->member, &x->plan.roster, slot, true);
+	if (b.version != 0)
+		note_bundle(x, &b, encoded.len);
 	else
 		set_object(x, slot, (struct object_version){ 0, 0 });
-	free(bytes);
+	free(encoded.bytes);
 }
 
 static enum status follow_plan(struct exchange *x)

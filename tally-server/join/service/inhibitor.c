@@ -86,7 +86,7 @@ static void note_peers(const struct snapshot *s)
 
 	if (is_kiosk(&s->workspace) || has_peer(s))
 		(void)unlink(path.text);
-	else if (!member_read(&since_s, sizeof(since_s), path.text) || since_s > now_s)
+	else if (!member_read(&since_s, sizeof(since_s), path.text) || since_s == 0 || since_s > now_s)
 		(void)!derived_write(path.text, &now_s, sizeof(now_s), FILE_PRIVATE);
 }
 
