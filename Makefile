@@ -139,7 +139,7 @@ ONLINE_LIBS  := $(NET_LIBS) $(COMMON_LIBS) $(CRYPTO_LIBS)
 
 PROGRAMS :=
 $(eval $(call program,voter-client,voter-client/kiosk/main.c $(filter-out voter-client/kiosk/main.c,$(wildcard voter-client/kiosk/*.c voter-client/kiosk/*/*.c)),$(LIBPAPER) $(ONLINE_AR),$(ONLINE_LIBS) $(KIOSK_LIBS) $(QR_LIBS)))
-$(eval $(call program,voter-observer,voter-client/observer/main.c $(filter-out voter-client/observer/main.c,$(wildcard $(addprefix voter-client/observer/,*.c belenios/*.c count/*.c sighting/*.c site/*.c))),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
+$(eval $(call program,voter-observer,voter-client/observer/main.c $(filter-out voter-client/observer/main.c,$(wildcard $(addprefix voter-client/observer/,*.c belenios/*.c count/*.c hand_count/*.c sighting/*.c site/*.c))),$(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
 $(eval $(call program,voter-follow,voter-client/observer/follow/main.c $(filter-out voter-client/observer/follow/main.c,$(wildcard $(addprefix voter-client/observer/,follow/*.c sighting/*.c site/*.c))),$(LIBPAPER) $(ONLINE_AR),$(ONLINE_LIBS) $(QR_LIBS)))
 # Serves the public page. It is a separate program so that voter-observer needs no network access.
 $(eval $(call program,voter-page,$(addprefix voter-client/observer/serve/,main.c listener.c server.c) $(HTTPD_SRC),$(OFFLINE_AR),-lmicrohttpd $(SIGNER_LIBS)))

@@ -156,8 +156,7 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 	return c->state == RESULT_CALLED_OFF || doubt_is_harmless(&d);
 }
 
-bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer,
-                       uint64_t weight)
+bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer)
 {
 	struct doubt_contest d = describe(c, first_round_lead(c));
 
@@ -165,8 +164,6 @@ bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t f
 	d.heads = (struct doubt_members){ c->roll[0][0], c->total[0].ballots,
 		                              more + fewer,  fewer,
 		                              more,          0 };
-	d.weight = (struct doubt_members){ c->roll[1][0],  c->total[0].weight, (more + fewer) * weight,
-		                               fewer * weight, more * weight,      0 };
 	return doubt_is_harmless(&d);
 }
 

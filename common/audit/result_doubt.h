@@ -26,9 +26,8 @@ bool result_surplus_may_decide(const struct result_contest *c);
 /* Is that disproved, provided that the earlier posts keep their winners? */
 bool result_own_count_is_safe(const struct result_contest *c);
 /* Is it proved that the contest's own outcome stays with up to `more` further ballots, and without
- * up to `fewer` of its own? Every ballot has this weight. It reads no election. */
-bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer,
-                       uint64_t weight);
+ * up to `fewer` of its own? It must count heads. It reads no election. */
+bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer);
 /* Can this kind of count be close, however large its leads are? */
 bool result_has_no_bound(const struct result_contest *c);
 /* Do two candidates compete for one seat under STV? That margin is then the whole lead. */

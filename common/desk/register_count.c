@@ -4,16 +4,12 @@
 #include "common/desk/register_count.h"
 
 #include "common/audit/hall.h"
+#include "common/base/file.h"
+#include "common/desk/statement/author.h"
+#include "common/desk/statement/findings.h"
 #include "common/prompt/answer.h"
 #include "common/rules/check.h"
 #include "common/words/words.h"
-#include "crypto/sign.h"
-
-static struct report_party author_of(const struct person *p)
-{
-	return p->role == PERSON_TRUSTEE ? (struct report_party){ PARTY_TRUSTEE, p->number } :
-	                                   (struct report_party){ PARTY_OFFICER, 0 };
-}
 
 /* --- what is due ----------------------------------------------------------------------------- */
 
@@ -54,15 +50,6 @@ bool register_count_is_offered(const struct workspace *d)
 	       (d->me.role == PERSON_OFFICER ||
 	        (d->me.role == PERSON_TRUSTEE && manifest_is_witness(d->manifest, d->me.number))) &&
 	       election_statements_by(d->audit.election, &by) < STATEMENTS_MAX;
-}
-
-bool register_count_is_pending(const struct workspace *d)
-{
-	for (const struct held_file *f = d->files.items; f < d->files.items + d->files.count; f++)
-		if (!f->is_gone && f->is.kind == WORKFLOW_FILE_TX && f->is.role == d->me.role &&
-		    f->is.number == d->me.number && f->is.len > 0 && f->is.bytes[0] == TX_STATEMENT)
-			return true;
-	return false;
 }
 
 bool register_count_is_recorded(const struct workspace *d)
@@ -160,51 +147,28 @@ static void show_numbers(const struct manifest *m, const struct statement_entry 
 	}
 }
 
-static enum status sign(struct keyring *s, const struct statement_entry *entries, uint16_t count,
-                        struct fault *fault)
-{
-	struct workspace *d = s->workspace;
-	struct statement body = { .by = author_of(&d->me),
-		                      .subject = STATEMENT_REGISTER,
-		                      .count = count };
-	uint8_t tx[STATEMENT_BYTES_MAX], key[SIGN_KEY_BYTES];
-	struct sign_secret secret;
-	struct writer w;
-	size_t len;
-	enum status st;
-
-	body.number = (uint8_t)(election_statements_by(d->audit.election, &body.by) + 1);
-	writer_init(&w, tx, sizeof(tx));
-	tx_begin(&w, TX_STATEMENT);
-	statement_body(&w, &body, entries);
-	sign_from_seed(&secret, key, s->key->sign_seed);
-	if ((st = writer_end(&w, &len)) == ST_OK)
-		st = act_sign(d->params, tx, &len, sizeof(tx), &secret);
-	sign_secret_wipe(&secret);
-	if (st != ST_OK)
-		return fault_set(fault, st, "the count could not be signed: %s", fault_reason(st));
-	return workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
-}
-
 enum status register_count_state(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
 	struct statement_entry entries[LIMIT_UNITS];
+	char path[LIMIT_PATH_BYTES];
 	uint16_t count;
 	enum status st;
 
 	if (!register_count_is_offered(d))
 		return fault_set(fault, ST_PHASE, "you cannot state the register's count now");
-	if (register_count_is_pending(d)) { /* a second one would take the same number */
-		talk_say(TALK_WAIT, "Your count of the register is not on record yet.");
+	/* A second statement would take the same number. */
+	if (author_is_waiting(d, STATEMENT_REGISTER) || author_is_waiting(d, STATEMENT_HAND_COUNT)) {
+		talk_say(TALK_WAIT, "What you signed last is not on record yet.");
 		return ST_AGAIN;
 	}
+	if (file_is_there(findings_path(path, s->flow.home, d->manifest)))
+		return findings_state(s, fault);
 	introduce(d);
 	if ((st = ask_numbers(entries, &count, d->manifest)) != ST_OK)
 		return st == ST_AGAIN ? st : talk_interrupted(fault);
 	show_numbers(d->manifest, entries, count);
-	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
-	    (st = sign(s, entries, count, fault)) == ST_OK)
+	if ((st = author_sign(s, STATEMENT_REGISTER, entries, count, fault)) == ST_OK)
 		talk_say(TALK_OK, "You have signed the register's count.");
 	return st;
 }

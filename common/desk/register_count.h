@@ -19,13 +19,12 @@ struct register_lacks {
 struct register_lacks register_count_lacks(const struct workspace *d);
 /* Can the current user state the count now? A trustee who is also an official cannot. */
 bool register_count_is_offered(const struct workspace *d);
-/* Has the current user signed a count that is not on the chain yet? */
-bool register_count_is_pending(const struct workspace *d);
 /* Does the chain hold a count by the current user? */
 bool register_count_is_recorded(const struct workspace *d);
 
 /* Asks for each district's number and the secret words, and adds the signed statement to the
- * workflow files. Returns ST_AGAIN if the user stops. */
+ * workflow files. Returns ST_AGAIN if the user stops. If a hand count's findings are waiting
+ * (statement/findings.h), it has those signed instead. */
 MUST_USE enum status register_count_state(struct keyring *s, struct fault *fault);
 
 #endif

@@ -68,29 +68,38 @@ static bool simply_agrees(const struct hall_entries *x)
 	return x->count > 0;
 }
 
+static void say_author(const struct result_sentences *to, const struct manifest *m,
+                       const struct hall_entry *entry, bool is_leading, const char *tag)
+{
+	const struct bidi_text name = bidi_isolate(hall_person(m, &entry->by));
+
+	if (is_leading)
+		say(to, FACT,
+		    words_count(tag, "%s stated this for %u paper.", "%s stated this for %u papers.",
+		                entry->papers),
+		    name.text, entry->papers);
+	else
+		say(to, FACT, words_in(tag, "%s stated instead: %s."), name.text,
+		    result_papers_finding((enum statement_finding)entry->value, tag));
+	if (entry->first != entry->value)
+		say(to, FACT, words_in(tag, "%s had first stated: %s."), name.text,
+		    result_papers_finding((enum statement_finding)entry->first, tag));
+}
+
 static void say_contest(const struct result_sentences *to, const struct result_contest *c,
                         const struct hall_entries *x, struct result_locale l)
 {
 	say(to, FACT, words_in(l.tag, "Hand count of “%s”: %s."), result_title(c, l).text,
 	    x->count == 0 ? words_in(l.tag, "none is recorded") :
 	                    result_papers_finding((enum statement_finding)x->leading, l.tag));
-	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
-		const struct bidi_text name = bidi_isolate(hall_person(c->result->manifest, &entry->by));
-
-		if (entry > x->at && (entry - x->at) % AUTHORS_PER_PARAGRAPH == 0)
-			end_paragraph(to);
-		if (entry->value == x->leading)
-			say(to, FACT,
-			    words_count(l.tag, "%s stated this for %u paper.", "%s stated this for %u papers.",
-			                entry->papers),
-			    name.text, entry->papers);
-		else
-			say(to, FACT, words_in(l.tag, "%s stated instead: %s."), name.text,
-			    result_papers_finding((enum statement_finding)entry->value, l.tag));
-		if (entry->first != entry->value)
-			say(to, FACT, words_in(l.tag, "%s had first stated: %s."), name.text,
-			    result_papers_finding((enum statement_finding)entry->first, l.tag));
-	}
+	for (unsigned int pass = 0, said = 0; pass < 2; pass++) /* "this" is the leading finding */
+		for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
+			if ((entry->value == x->leading) != (pass == 0))
+				continue;
+			if (++said % AUTHORS_PER_PARAGRAPH == 0)
+				end_paragraph(to);
+			say_author(to, c->result->manifest, entry, pass == 0, l.tag);
+		}
 	end_paragraph(to);
 }
 

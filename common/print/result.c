@@ -56,9 +56,14 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, surplus);
 	y += 3;
 	pdf_mark(p, x, y + 0.5, mark, s->result->is_annulled ? PDF_NEITHER : PDF_YES);
-	y += pdf_write(p, x + mark + 4, y, wide - mark - 4, &VERDICT, s->result->is_annulled ?
-	               words_in(s->tag, "This election was annulled.") :
-	               words_in(s->tag, "The count was checked and matches the ballots."));
+	y += pdf_write(
+		p, x + mark + 4, y, wide - mark - 4, &VERDICT,
+		s->result->is_annulled ?
+			words_in(s->tag, "This election was annulled.") :
+		s->m->hall.has_paper_record ?
+			words_in(s->tag,
+	                 "The electronic count was checked and matches the electronic ballots.") :
+			words_in(s->tag, "The count was checked and matches the ballots."));
 	y += result_say(p, x + mark + 4, y, wide - mark - 4, &PDF_SOFT,
 	                words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
 	if (warning[0] != '\0')

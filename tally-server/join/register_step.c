@@ -7,9 +7,14 @@
 
 #include "common/audit/hall.h"
 #include "common/desk/register_count.h"
+#include "common/desk/statement/author.h"
+#include "common/desk/statement/findings.h"
 #include "common/explain/result_register.h"
 #include "common/prompt/answer.h"
 #include "common/words/words.h"
+#include "tally-server/join/hand_count/step.h"
+
+#include <unistd.h>
 
 /* An organiser who is also a trustee states the count as the organiser, which is her first role. */
 static const struct workspace *own_desk(const struct roles *all)
@@ -27,7 +32,7 @@ static struct register_lacks outstanding(const struct workspace *d)
 static bool is_my_turn(const struct workspace *d, struct register_lacks lacks)
 {
 	return (d->me.role == PERSON_OFFICER ? lacks.organiser : lacks.witness) &&
-	       register_count_is_offered(d) && !register_count_is_pending(d);
+	       register_count_is_offered(d) && !author_is_waiting(d, STATEMENT_REGISTER);
 }
 
 const char *register_step_command(const struct roles *all)
@@ -50,6 +55,7 @@ void register_step_add_result(struct notices *to, const struct workspace *d, con
 	char text[RESULT_TEXT];
 	const bool has_surplus = result_register_warning(text, r, l.tag)[0] != '\0';
 
+	hand_count_step_add_result(to, r);
 	if (d->me.role == PERSON_TRUSTEE && is_my_turn(d, outstanding(d))) {
 		if (has_surplus)
 			notices_add(to, TALK_WAIT,
@@ -87,7 +93,7 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 
 	if (d == NULL)
 		return false;
-	if (register_count_is_pending(d))
+	if (author_is_waiting(d, STATEMENT_REGISTER))
 		notices_add(to, TALK_WAIT,
 		            "Your count of the register is not on record yet. That needs enough trustees' "
 		            "computers. Anybody who has stopped theirs types: kalpis join");
@@ -112,7 +118,7 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 		notices_add(to, TALK_NEXT,
 		            "The counts of the register differ. Before the sheet is printed, count it "
 		            "again together. Whoever was wrong types: register");
-	return lacks.organiser || lacks.witness || register_count_is_pending(d);
+	return lacks.organiser || lacks.witness || author_is_waiting(d, STATEMENT_REGISTER);
 }
 
 void register_step_add_next(struct notices *to, const struct roles *all)
@@ -120,19 +126,25 @@ void register_step_add_next(struct notices *to, const struct roles *all)
 	const struct workspace *d = own_desk(all);
 
 	/* Afterwards, the result shows the count. */
-	if (d != NULL && register_count_is_recorded(d) && !register_count_is_pending(d) &&
+	if (d != NULL && register_count_is_recorded(d) && !author_is_waiting(d, STATEMENT_REGISTER) &&
 	    d->due.act != DUE_NOTHING)
 		notices_add(to, TALK_OK, "Your count of the register is on record.");
 	(void)add_outstanding(to, d); /* its lines say so */
+	hand_count_step_add_next(to, all);
 }
 
 enum status register_step_run(struct session *s, struct fault *fault)
 {
+	char path[LIMIT_PATH_BYTES];
+
+	/* An interrupted hand count may have left its findings. */
+	(void)unlink(findings_path(path, member_path(&s->roles.role[0].member, MEMBER_KEYS).text,
+	                           own_desk(&s->roles)->manifest));
 	return session_visit(s, 0, slot_role(s->roles.role[0].member.slot), ROLE_REQUEST_REGISTER,
 	                     fault);
 }
 
-enum status register_step_may_skip(bool *goes_on, struct session *s, struct fault *fault)
+static enum status may_skip_register(bool *goes_on, struct session *s, struct fault *fault)
 {
 	struct notices lines = { .count = 0 };
 
@@ -149,4 +161,11 @@ enum status register_step_may_skip(bool *goes_on, struct session *s, struct faul
 	               ST_OK ?
 	           ST_OK :
 	           talk_interrupted(fault);
+}
+
+enum status register_step_may_skip(bool *goes_on, struct session *s, struct fault *fault)
+{
+	const enum status st = may_skip_register(goes_on, s, fault);
+
+	return st == ST_OK && *goes_on ? hand_count_step_may_skip(goes_on, s, fault) : st;
 }

@@ -100,8 +100,9 @@ static bool read_command_line(struct command_line *c, char *const *argv)
 	else if (strcmp(argv[1], "monitor") == 0 && strcmp(argv[2], "watch") == 0)
 		c->first++;
 	has_option = is_one_of(c->command, " evidence find monitor receipt tested ");
-	if (!has_option && !is_one_of(c->command, " attach card chain compare export history publish "
-	                                          "results serve sheet unused verify "))
+	if (!has_option &&
+	    !is_one_of(c->command, " attach card chain compare export hand-count history "
+	                           "publish results serve sheet unused verify "))
 		return false;
 	find_places(c, argv, has_option);
 	return true;

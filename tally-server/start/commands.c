@@ -46,6 +46,8 @@ static const struct command COMMANDS[] = {
 	  "kalpis-join", WORDS("take part with an invitation, or continue") },
 	{ NULL, "status", "kalpis-join", "status", "kalpis-join",
 	  WORDS("see where your election stands, and who is awaited") },
+	{ NULL, "hand-count", "voter-observer", "hand-count", "kalpis-observer",
+	  WORDS("count the paper record, and compare it with the result") },
 	{ NULL, "leave", "kalpis-join", "leave", "kalpis-join",
 	  WORDS("stop taking part, and destroy your keys if you want") },
 	{ NULL, "start", NULL, NULL, NULL,

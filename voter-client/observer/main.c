@@ -7,6 +7,7 @@
 #include "common/office/report_words.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "voter-client/observer/hand_count/command.h"
 
 enum { ARCHIVES_MAX = 10000 };
 
@@ -202,6 +203,10 @@ static const struct cli_operand BALLOTS[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
+static const struct cli_operand HAND_COUNT[] = { { "FILE", CLI_TEXT, &opt.archive, 0, 0, false },
+	                                             { "SPREADSHEET", CLI_TEXT, &opt.file, 0, 0, true },
+	                                             { NULL, CLI_TEXT, NULL, 0, 0, false } };
+
 static const struct cli_operand A_RECEIPT[] = {
 	{ "RECEIPT", CLI_TEXT, &opt.file, 0, 0, false },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
@@ -240,18 +245,16 @@ static const struct cli_command COMMANDS[] = {
 	  "other. 1: they differ, and a quorum of nodes signed both. 3: they differ, and only one "
 	  "is signed.",
 	  PLAIN, BOTH, run_compare },
-	{ "history", "show what happened when, and who signed it",
-	  "The archive is verified first.",
+	{ "history", "show what happened when, and who signed it", "The archive is verified first.",
 	  PLAIN, AN_ARCHIVE, run_history },
 	{ "chain", "list the blocks of the public record, or open one",
-	  "The archive is verified first. Without --fingerprint, the exit code is 3.",
-	  CHAIN, AN_ARCHIVE, run_chain },
+	  "The archive is verified first. Without --fingerprint, the exit code is 3.", CHAIN,
+	  AN_ARCHIVE, run_chain },
 	{ "receipt", "check that the ballot on a receipt counts",
-	  "RECEIPT may also be a file written by --counted-proof.",
-	  RECEIPT, A_RECEIPT, run_receipt },
+	  "RECEIPT may also be a file written by --counted-proof.", RECEIPT, A_RECEIPT, run_receipt },
 	{ "find", "check that the ballot with the number on a slip counts",
-	  "For a test ballot, it shows the choices that the machine had recorded.",
-	  AGAINST, A_NUMBER, run_find },
+	  "For a test ballot, it shows the choices that the machine had recorded.", AGAINST, A_NUMBER,
+	  run_find },
 	{ "card", "show which ballot counts for a voting card",
 	  "Asks for the card's code; do not let anyone else see it. If the card was used in several "
 	  "votes, give all their archives.",
@@ -261,8 +264,8 @@ static const struct cli_command COMMANDS[] = {
 	  "Exit code 0: none was used. 1: some were used, and they are listed. 3: a card was read "
 	  "twice or belongs to no voter.",
 	  UNUSED, AN_ARCHIVE, run_unused },
-	{ "tested", "open a ballot that was used to audit a kiosk",
-	  NULL, TESTED, AN_OPENING, run_tested },
+	{ "tested", "open a ballot that was used to audit a kiosk", NULL, TESTED, AN_OPENING,
+	  run_tested },
 	{ "evidence", "show what a piece of evidence proves",
 	  "Exit code 1: it proves to anyone that the named party broke the rules.\n"
 	  "3: it is only a claim, or cannot be judged without --fingerprint or --archive.\n"
@@ -287,6 +290,13 @@ static const struct cli_command COMMANDS[] = {
 	  "means five ballots that rank candidate 3 and then candidate 1. After the ballots come a "
 	  "line with 0, the names and a title.",
 	  COUNT_OPTIONS, BALLOTS, run_count },
+	{ "hand-count", "count the paper record by hand, and compare it with the result",
+	  "FILE is the archive. Without SPREADSHEET, it writes tally sheets and a spreadsheet for the "
+	  "tellers. With the filled spreadsheet, it compares each question's outcome, and writes a "
+	  "sheet to sign.\n"
+	  "Exit code 0: the papers that were counted agree. 1: they differ. 3: they are too close to "
+	  "compare, or agree but not for certain. 65: the spreadsheet has mistakes.",
+	  HAND_COUNT_OPTIONS, HAND_COUNT, run_hand_count },
 	{ "sheet", "write a result sheet to sign and put up",
 	  "The archive is checked first, and nothing is written unless every check passes. Exit "
 	  "codes are the same as for verify.",

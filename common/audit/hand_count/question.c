@@ -28,26 +28,22 @@ static bool is_withheld(const struct election *e, uint16_t contest)
 	return false;
 }
 
-/* Counts each district's ballots with this contest. Returns whether all weights are equal. */
-static bool read_roll(struct hand_question *q, uint32_t ballots[static LIMIT_UNITS],
+/* Counts the voters, and each district's ballots with this contest. */
+static void read_roll(struct hand_question *q, uint32_t ballots[static LIMIT_UNITS],
                       const struct election *e, uint16_t contest)
 {
 	const struct manifest *m = election_manifest(e);
 	const struct roll *roll = election_roll(e);
 	struct ballot_record ballot;
 	struct roll_entry entry;
-	bool are_equal = true;
 
 	for (uint32_t i = 0; i < roll->count; i++) {
 		roll_at(roll, i, &entry);
 		if (roll_is_vacant(roll, i) || manifest_style_contest(m, entry.style, contest) == NULL)
 			continue;
-		are_equal &= q->voters == 0 || entry.weight == q->weight;
-		q->weight = entry.weight;
 		q->voters++;
 		ballots[m->styles[entry.style].unit] += election_find_voter(e, i, &ballot) == ST_OK;
 	}
-	return are_equal;
 }
 
 static bool has_district(const struct manifest *m, uint16_t contest, uint16_t unit)
@@ -96,10 +92,8 @@ void hand_question_read(struct hand_question *out, const struct election *e, uin
 	uint32_t ballots[LIMIT_UNITS] = { 0 };
 
 	*out = (struct hand_question){ .named = election_named(e, contest),
-		                           .minimum = c->publish_small ? 0 : m->publish_min,
-		                           .weight = 1 };
-	if (!read_roll(out, ballots, e, contest) && c->count != COUNT_HEADS)
-		out->obstacle = HAND_UNEQUAL_WEIGHTS;
+		                           .minimum = c->publish_small ? 0 : m->publish_min };
+	read_roll(out, ballots, e, contest);
 	if (is_withheld(e, contest))
 		out->obstacle = HAND_WITHHELD;
 	if (is_called_off(e, contest))

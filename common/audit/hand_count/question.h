@@ -7,14 +7,13 @@
 
 #include "common/rules/election.h"
 
-enum hand_obstacle { HAND_COUNTABLE, HAND_CALLED_OFF, HAND_WITHHELD, HAND_UNEQUAL_WEIGHTS };
+enum hand_obstacle { HAND_COUNTABLE, HAND_CALLED_OFF, HAND_WITHHELD };
 
 struct hand_question {
 	enum hand_obstacle obstacle;
 	uint16_t named;       /* the options that papers show */
 	uint32_t minimum;     /* fewer papers must not be counted */
 	uint32_t voters;      /* on the roll */
-	uint64_t weight;      /* of each of them */
 	uint32_t ballots;     /* in this copy, which may end before the close */
 	uint32_t least, most; /* the box should have had from `least` to `most` papers */
 	bool has_register;    /* its count is recorded for every district with a ballot */

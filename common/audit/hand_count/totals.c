@@ -69,47 +69,37 @@ static enum status copy_piles(struct count_pile **out, const struct count_pile *
 	return ST_OK;
 }
 
-enum status hand_totals_read(struct hand_totals *out, const struct result_contest *c,
-                             uint64_t weight)
+enum status hand_totals_read(struct hand_totals *out, const struct result_contest *c)
 {
 	const struct view *v = &c->total[0];
-	const uint64_t one = v->is_weighted ? weight : 1;
 
 	*out = (struct hand_totals){ .papers = v->ballots, .pairs = c->pairs };
-	out->blank = c->contest->blank ? (uint32_t)(v->counts[0] / one) : 0;
+	out->blank = c->contest->blank ? (uint32_t)v->counts[0] : 0;
 	for (uint16_t i = 0; !manifest_is_ranked(c->contest) && i < c->contest->options_len; i++)
-		out->votes[i] = v->counts[view_first(c->contest) + i] / one;
+		out->votes[i] = v->counts[view_first(c->contest) + i];
 	if (copy_piles(&out->piles, c->piles, c->piles_len) != ST_OK)
 		return ST_NO_MEMORY;
 	out->piles_len = c->piles_len;
 	return ST_OK;
 }
 
-enum status hand_totals_fill(struct result_contest *c, const struct hand_totals *t, uint64_t weight)
+enum status hand_totals_fill(struct result_contest *c, const struct hand_totals *t)
 {
 	const struct manifest_contest *def = c->contest;
 
 	c->state = RESULT_COMPLETE;
-	c->ways = def->count == COUNT_BOTH ? 2 : 1;
-	for (unsigned int w = 0; w < c->ways; w++) {
-		const bool is_weighted = def->count == COUNT_WEIGHT || w == 1;
-		const uint64_t one = is_weighted ? weight : 1;
-		uint64_t *counts = c->total_counts + (size_t)w * def->ciphertexts_len;
-
-		counts[0] = t->blank * one;
-		for (uint16_t i = 0; !manifest_is_ranked(def) && i < def->options_len; i++)
-			counts[view_first(def) + i] = t->votes[i] * one;
-		c->view[w] = c->total[w] = (struct view){
-			.group = MANIFEST_NONE,
-			.contest = def,
-			.counts = counts,
-			.is_weighted = is_weighted,
-			.decimals = is_weighted ? def->weight_decimals : 0,
-			.ballots = t->papers,
-			.weight = t->papers * weight,
-			.power = t->papers * one,
-		};
-	}
+	c->ways = 1;
+	c->total_counts[0] = t->blank;
+	for (uint16_t i = 0; !manifest_is_ranked(def) && i < def->options_len; i++)
+		c->total_counts[view_first(def) + i] = t->votes[i];
+	c->view[0] = c->total[0] = (struct view){
+		.group = MANIFEST_NONE,
+		.contest = def,
+		.counts = c->total_counts,
+		.ballots = t->papers,
+		.weight = t->papers,
+		.power = t->papers,
+	};
 	c->has_pairs = manifest_is_compared(def);
 	c->has_rounds = manifest_is_ranked(def) && !c->has_pairs;
 	c->pairs = t->pairs;

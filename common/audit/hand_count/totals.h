@@ -6,7 +6,7 @@
 
 #include "common/audit/result.h"
 
-/* Begin with all zeros. The numbers are unweighted. */
+/* Begin with all zeros. A paper record excludes weights (hall.md 1.4). */
 struct hand_totals {
 	uint32_t papers, blank;
 	uint64_t votes[LIMIT_OPTIONS]; /* unless the contest is ranked */
@@ -21,12 +21,10 @@ void hand_totals_free(struct hand_totals *t);
 MUST_USE enum status hand_totals_add_ranks(struct hand_totals *t, const struct manifest_contest *c,
                                            const uint8_t rank[static RANKING_OPTIONS_MAX],
                                            uint32_t papers);
-/* Takes the totals of a counted contest, in which every ballot has this weight. */
-MUST_USE enum status hand_totals_read(struct hand_totals *out, const struct result_contest *c,
-                                      uint64_t weight);
+/* Takes the totals of a counted contest. */
+MUST_USE enum status hand_totals_read(struct hand_totals *out, const struct result_contest *c);
 /* Gives a contest without counts a copy of these, ready for result_count. */
-MUST_USE enum status hand_totals_fill(struct result_contest *c, const struct hand_totals *t,
-                                      uint64_t weight);
+MUST_USE enum status hand_totals_fill(struct result_contest *c, const struct hand_totals *t);
 /* Might the papers be these ballots, less up to `missing` and with up to `extra` others? False
  * proves that they are not. Only the first `named` options are compared. */
 bool hand_totals_may_match(const struct hand_totals *papers, const struct hand_totals *ballots,

@@ -16,7 +16,7 @@ enum { PILES_TRIED_MAX = 1000 };
 enum margin { MARGIN_SAFE, MARGIN_CLOSE, MARGIN_UNKNOWN };
 
 enum status hand_recount(struct result_contest **out, const struct result_contest *like,
-                         const struct hand_totals *t, uint64_t weight)
+                         const struct hand_totals *t)
 {
 	struct result_contest *c = *out = alloc_zero(1, sizeof(*c));
 	enum status st;
@@ -36,7 +36,7 @@ enum status hand_recount(struct result_contest **out, const struct result_contes
 		if (c->is_passed_over[i])
 			c->option[i] = like->option[i];
 	}
-	st = hand_totals_fill(c, t, weight);
+	st = hand_totals_fill(c, t);
 	return st == ST_OK ? result_count(c, MANIFEST_NONE) : st;
 }
 
@@ -66,15 +66,25 @@ static bool has_same_outcome(const struct result_contest *a, const struct result
 {
 	const struct outcome *x = &a->outcome, *y = &b->outcome;
 
-	for (uint16_t i = 0; !a->has_outcome && i < a->contest->options_len; i++)
-		if (!a->is_passed_over[i] && count_ahead(a, i) != count_ahead(b, i))
+	for (uint16_t i = 0; i < a->contest->options_len; i++)
+		if (a->option[i].status != b->option[i].status ||
+		    (!a->has_outcome && !a->is_passed_over[i] && count_ahead(a, i) != count_ahead(b, i)))
 			return false;
 	for (uint16_t i = 0; i < a->rule.apportion.lists_len; i++)
 		if (x->list[i].seats != y->list[i].seats ||
 		    (x->list[i].reason == REASON_TIED) != (y->list[i].reason == REASON_TIED))
 			return false;
-	return x->kind == y->kind && memcmp(x->is_elected, y->is_elected, sizeof(x->is_elected)) == 0 &&
-	       memcmp(x->is_tied, y->is_tied, sizeof(x->is_tied)) == 0;
+	return x->kind == y->kind;
+}
+
+/* Does the outcome wait for a lot, an earlier post or the number of cards? The same wait can then
+ * end differently for other totals. */
+static bool is_waiting(const struct result_contest *c)
+{
+	for (uint16_t i = 0; c->has_outcome && i < c->contest->options_len; i++)
+		if (c->option[i].status == RESULT_UNDECIDED)
+			return true;
+	return false;
 }
 
 /* --- trials, for the rules that have no bound ------------------------------------------------ */
@@ -125,12 +135,12 @@ static void remove_supporters(struct hand_totals *t, const struct manifest_conte
 
 /* The trials add each option's supporters, remove each option's, and remove each ranking once. */
 static enum status try_one(bool *is_changed, const struct result_contest *c, size_t trial,
-                           uint32_t count, uint64_t weight)
+                           uint32_t count)
 {
 	const size_t options = c->contest->options_len;
 	struct result_contest *other = NULL;
 	struct hand_totals t;
-	enum status st = hand_totals_read(&t, c, weight);
+	enum status st = hand_totals_read(&t, c);
 
 	if (st == ST_OK && trial < options)
 		st = add_supporters(&t, c->contest, (uint16_t)trial, count);
@@ -138,7 +148,7 @@ static enum status try_one(bool *is_changed, const struct result_contest *c, siz
 		remove_supporters(&t, c->contest, (uint16_t)(trial - options), count);
 	else if (st == ST_OK)
 		(void)take_from_pile(&t, trial - 2 * options, 1); /* a pile is never empty */
-	if (st == ST_OK && (st = hand_recount(&other, c, &t, weight)) == ST_OK)
+	if (st == ST_OK && (st = hand_recount(&other, c, &t)) == ST_OK)
 		*is_changed = !has_same_outcome(c, other);
 	hand_recount_free(other);
 	hand_totals_free(&t);
@@ -146,7 +156,7 @@ static enum status try_one(bool *is_changed, const struct result_contest *c, siz
 }
 
 static enum status find_margin(enum margin *out, const struct result_contest *c, uint32_t more,
-                               uint32_t fewer, uint64_t weight)
+                               uint32_t fewer)
 {
 	const size_t trials = 2 * (size_t)c->contest->options_len +
 	                      smaller(c->piles_len, PILES_TRIED_MAX);
@@ -154,10 +164,10 @@ static enum status find_margin(enum margin *out, const struct result_contest *c,
 	enum status st = ST_OK;
 
 	*out = MARGIN_SAFE;
-	if (result_withstands(c, more, fewer, weight))
+	if (result_withstands(c, more, fewer))
 		return ST_OK;
 	for (size_t i = 0; st == ST_OK && !is_close && i < trials; i++)
-		st = try_one(&is_close, c, i, more + fewer, weight);
+		st = try_one(&is_close, c, i, more + fewer);
 	*out = is_close ? MARGIN_CLOSE : MARGIN_UNKNOWN;
 	return st;
 }
@@ -192,16 +202,14 @@ static enum status compare(struct comparison *x, const struct result_contest *te
 	struct result_contest *a = NULL, *b = NULL;
 	enum status st;
 
-	if ((st = hand_recount(&a, terms, ballots, q->weight)) == ST_OK &&
-	    (st = hand_recount(&b, terms, papers, q->weight)) == ST_OK &&
-	    (st = find_margin(&x->electronic, a, missing + extra, missing + extra, q->weight)) ==
-	        ST_OK &&
-	    (st = find_margin(&x->papers, b, missing, extra, q->weight)) == ST_OK) {
+	if ((st = hand_recount(&a, terms, ballots)) == ST_OK &&
+	    (st = hand_recount(&b, terms, papers)) == ST_OK &&
+	    (st = find_margin(&x->electronic, a, missing + extra, missing + extra)) == ST_OK &&
+	    (st = find_margin(&x->papers, b, missing, extra)) == ST_OK) {
 		x->is_same = has_same_outcome(a, b);
 		x->may_match = hand_totals_may_match(papers, ballots, a->contest, q->named, missing,
 		                                     extra);
-		x->is_open = terms->outcome.kind == OUTCOME_DEPENDS &&
-		             (missing + extra > 0 || !x->may_match);
+		x->is_open = (is_waiting(terms) || is_waiting(a)) && (missing + extra > 0 || !x->may_match);
 	}
 	hand_recount_free(a);
 	hand_recount_free(b);
@@ -214,7 +222,7 @@ enum status hand_verdict(enum statement_finding *out, const struct result_contes
 {
 	struct hand_totals ballots;
 	struct comparison x;
-	enum status st = hand_totals_read(&ballots, electronic, q->weight);
+	enum status st = hand_totals_read(&ballots, electronic);
 
 	*out = FINDING_AGREE;
 	for (const struct result_contest *c = electronic; st == ST_OK && c != NULL; c = c->previous)

@@ -15,7 +15,7 @@
 /* Counts these totals with the rule, roll, lot and candidates of `like`, and applies no decision.
  * Free *out with hand_recount_free, even after a failure. */
 MUST_USE enum status hand_recount(struct result_contest **out, const struct result_contest *like,
-                                  const struct hand_totals *t, uint64_t weight);
+                                  const struct hand_totals *t);
 void hand_recount_free(struct result_contest *c);
 
 /* `electronic` must have its totals. */
