@@ -16,7 +16,10 @@ function finding(value: number): string {
 }
 
 function authorsOf({ authors, leading }: HandCount): string[] {
-  return authors.flatMap(({ name, value, first, count }) => [
+  const ordered = [true, false].flatMap((leads) =>
+    authors.filter(({ value }) => (value === leading) === leads),
+  );
+  return ordered.flatMap(({ name, value, first, count }) => [
     value === leading
       ? say(counted(
         "%s stated this for %u paper.",
