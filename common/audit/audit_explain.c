@@ -79,8 +79,10 @@ enum status audit_explain(struct fault *fault, const struct audit *a, const char
 		          "It says that it is vote %u of the meeting whose fingerprint you gave. "
 		          "Only the archives of the earlier votes can show that.",
 		          a->manifest->previous.number);
-		fault_next(fault, "Check the archives in order, from the first vote. Each names the "
-		                  "fingerprint of the next.");
+		fault_next(fault,
+		           "Get vote-1.kalpis and the other earlier archives from the public page or "
+		           "the result folder. Put them beside this vote's archive, and check "
+		           "that again.");
 		return ST_INCOMPLETE;
 	}
 	if (a->cause == CAUSE_UNKNOWN) {

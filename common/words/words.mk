@@ -16,7 +16,8 @@ WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk com
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \
 	$(addprefix common/,base/cli.c base/fault.c base/file.c base/filetype.c base/file_version.c audit/audit.c \
 	base/scratch.c http/fetch.c \
-	audit/audit_explain.c audit/audit_report.c http/https.c http/url.c ledger/report.c paper/pdf.c \
+	audit/audit_explain.c audit/audit_report.c audit/succession/succession.c \
+	http/https.c http/url.c ledger/report.c paper/pdf.c \
 	print/result.c rules/failure.c rules/judge_text.c \
 	rules/state.c) \
 	$(addprefix tally-server/node/command/,cmd_export.c cmd_joined.c cmd_keygen.c cmd_status.c cmd_stick.c \

@@ -12,6 +12,7 @@
 #include "common/base/file.h"
 #include "common/text/base32.h"
 #include "common/words/words.h"
+#include "voter-client/observer/votes.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -26,6 +27,9 @@ struct paper {
 	bool is_whole;              /* `slip` is filled in, not only the number */
 	struct slip_code slip;
 	struct listing listing;     /* read only if the ballot was audited */
+	char near[NEAR_TEXT];       /* similar numbers in the votes that were searched */
+	unsigned int votes;         /* how many those are, if the number is in none of several */
+	bool may_be_later;          /* it may be from a vote that follows, and has no archive here */
 };
 
 /* --- reading the input ------------------------------------------------------------------------ */
@@ -149,7 +153,6 @@ static void find_near(char out[static NEAR_TEXT], const struct audit *a,
 {
 	char letters[NUMBER_LETTERS + 1];
 
-	out[0] = '\0';
 	base32_encode(letters, 0, number, BALLOT_PREFIX_BYTES);
 	for (size_t i = 0; i < NUMBER_LETTERS; i++) {
 		char own = letters[i];
@@ -173,15 +176,12 @@ static void find_near(char out[static NEAR_TEXT], const struct audit *a,
 	}
 }
 
-static void hint(const struct audit *a, const uint8_t number[static BALLOT_PREFIX_BYTES])
+static void hint(const struct paper *p)
 {
-	char near[NEAR_TEXT];
-
-	find_near(near, a, number);
-	if (near[0] == '\0')
+	if (p->near[0] == '\0')
 		tell_more("%s", words_in(tongue, "Check the number again."));
 	else
-		tell_more(words_in(tongue, "Did you mean %s?"), near);
+		tell_more(words_in(tongue, "Did you mean %s?"), p->near);
 }
 
 static bool has_kiosks(const struct audit *a)
@@ -225,8 +225,9 @@ static int tell_number(const struct audit *a, const struct paper *p)
 	enum election_phase phase = election_phase(a->election);
 	struct ballot_record b = { .height = 0 };
 
-	/* In a cancelled election, a missing ballot is not an error. */
-	if (election_find(a->election, number, &b) == ST_OK || phase == PHASE_CANCELLED) {
+	/* In a cancelled election, a missing ballot is not an error, unless it may be another's. */
+	if (election_find(a->election, number, &b) == ST_OK ||
+	    (phase == PHASE_CANCELLED && p->votes == 0 && !p->may_be_later)) {
 		print_fate(a, &b);
 		if (b.height > 0)
 			tell(words_in(tongue, "It is in block %llu of the public record."),
@@ -237,16 +238,27 @@ static int tell_number(const struct audit *a, const struct paper *p)
 	}
 	if (phase < PHASE_ENDED) {
 		(void)tell_early();
-		hint(a, number);
+		hint(p);
 		if (has_kiosks(a))
 			tell_more(words_in(tongue, "Test ballots are published only after the polls close."));
 		return CLI_UNSURE;
 	}
+	if (p->may_be_later) {
+		tell(words_in(tongue, "CANNOT TELL: no ballot in the votes so far has this number."));
+		votes_tell_unseen(a->manifest);
+		hint(p);
+		return CLI_UNSURE;
+	}
 	printf("fate=none\n");
-	tell(words_in(tongue, "NO: no ballot of this election has this number."));
-	tell_more(words_in(tongue, "First check that the number is from this election: %s."),
-	          a->manifest->title.in[observer_names(a->manifest)]);
-	hint(a, number);
+	if (p->votes > 0) {
+		tell(words_in(tongue, "NO: no ballot of votes 1 to %u has this number."), p->votes);
+		tell_more(words_in(tongue, "If your slip is from a later vote, get newer archives."));
+	} else {
+		tell(words_in(tongue, "NO: no ballot of this election has this number."));
+		tell_more(words_in(tongue, "First check that the number is from this election: %s."),
+		          a->manifest->title.in[observer_names(a->manifest)]);
+	}
+	hint(p);
 	if (manifest_is_remote(a->manifest))
 		tell_more(words_in(tongue, "If you were told that this ballot was recorded, keep its "
 		                   "number and tell the election officer."));
@@ -278,13 +290,57 @@ static int tell_slip(const struct audit *a, const struct paper *p)
 	return CLI_NO;
 }
 
+/* --- choosing the vote ----------------------------------------------------------------------- */
+
+/* Is the slip from this vote? If not, this notes what a voter may have meant. */
+static bool search(struct paper *p, const struct audit *a)
+{
+	const bool is_here = p->is_whole ?
+	                         memcmp(p->slip.election_id, a->manifest->election_id, 32) == 0 :
+	                         election_find(a->election, p->number, &(struct ballot_record){ 0 }) ==
+	                             ST_OK;
+
+	find_near(p->near, a, p->number);
+	p->may_be_later = !is_here && election_successor(a->election) != NULL;
+	return is_here;
+}
+
+/* Leaves in *a the vote that the slip is from, or else the last one. */
+static enum status open_vote(struct audit *a, struct paper *p, struct fault *fault)
+{
+	const struct observe_hook hook = { .reread = read_opening, .ctx = p, .may_be_first = true };
+	struct succession s;
+	enum status st;
+
+	if (!votes_begin(&s, opt.archive)) {
+		if ((st = open_archive(a, &hook, fault)) == ST_OK)
+			(void)search(p, a);
+		return st;
+	}
+	do {
+		listing_free(&p->listing);
+		if ((st = votes_next(&s, a, &hook, fault)) == ST_OK)
+			st = judge_archive(a, s.path, true, fault);
+	} while (st == ST_OK && !search(p, a));
+	p->votes = st == ST_OK ? 0 : s.count;
+	if (st == ST_OK) {
+		printf("vote=%u\n", s.count);
+		votes_print_heading(a->manifest);
+	} else if (st == ST_NOT_FOUND && s.count < s.last) {
+		st = fault_set(fault, ST_INCOMPLETE, "this copy of vote %u names no further vote", s.count);
+		fault_next(fault, "Get a newer copy of vote %u from the public page or from a trustee.",
+		           s.count);
+	}
+	succession_free(&s);
+	return st == ST_NOT_FOUND ? ST_OK : st;
+}
+
 int run_find(void)
 {
 	char text[BALLOT_TRACKER_TEXT];
 	struct fault fault = { 0 };
 	struct paper paper;
-	const struct observe_hook hook = { .reread = read_opening, .ctx = &paper };
-	struct audit a;
+	struct audit a = { .verdict = AUDIT_UNDECIDED };
 	int code;
 	enum status st;
 
@@ -292,9 +348,9 @@ int run_find(void)
 	if (read_paper(&paper, &fault) != ST_OK)
 		return cli_misuse(&fault);
 	ballot_tracker_format(text, paper.number);
-	if ((st = open_archive(&a, &hook, &fault)) != ST_OK) {
+	if ((st = open_vote(&a, &paper, &fault)) != ST_OK) {
 		code = cli_fault(&fault);
-	} else if (paper.is_whole) {
+	} else if (paper.is_whole && !paper.may_be_later) {
 		code = judge_slip(&a, &paper.slip, text);
 		code = code == CLI_YES ? tell_slip(&a, &paper) : code;
 	} else {

@@ -20,11 +20,11 @@ bool is_certified(const struct audit *a)
 	       (a->blocks <= 1 || a->lines[AUDIT_CERTIFICATES].outcome == AUDIT_HELD);
 }
 
-/* An archive that nobody can have made up: a single paper may be judged by it. */
-static enum status judge_archive(const struct audit *a, bool needs_fingerprint, struct fault *fault)
+enum status judge_archive(const struct audit *a, const char *path, bool needs_fingerprint,
+                          struct fault *fault)
 {
 	if (a->cause != CAUSE_NONE)
-		return audit_explain(fault, a, opt.archive);
+		return audit_explain(fault, a, path);
 	if (needs_fingerprint && a->lines[AUDIT_FINGERPRINT].outcome != AUDIT_HELD) {
 		(void)fault_set(fault, ST_INCOMPLETE, "no fingerprint was given");
 		fault_why(fault, "Without the announced fingerprint, you could be checking a fake "
@@ -33,9 +33,10 @@ static enum status judge_archive(const struct audit *a, bool needs_fingerprint, 
 		return ST_INCOMPLETE;
 	}
 	if (!is_certified(a)) {
-		(void)fault_set(fault, ST_INCOMPLETE, "%s is missing signatures from the trustees or the "
+		(void)fault_set(fault, ST_INCOMPLETE,
+		                "%s is missing signatures from the trustees or the "
 		                "nodes",
-		                opt.archive);
+		                path);
 		if (a->is_cut)
 			fault_why(fault, "The file is incomplete: the copy was probably interrupted.");
 		else
@@ -58,7 +59,7 @@ enum status open_archive(struct audit *a, const struct observe_hook *hook, struc
 		return ST_FORMAT;
 	}
 	st = observe_each(a, hook, fault);
-	return st == ST_OK ? judge_archive(a, !hook->needs_no_fingerprint, fault) : st;
+	return st == ST_OK ? judge_archive(a, opt.archive, !hook->needs_no_fingerprint, fault) : st;
 }
 
 /* --- receipt --------------------------------------------------------------------------------- */

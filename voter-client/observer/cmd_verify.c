@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "voter-client/observer/result_page.h"
+#include "voter-client/observer/votes.h"
 
 #include <stdio.h>
 
@@ -42,12 +43,40 @@ static enum status make_seekable(FILE **f)
 	return has_failed || fseek(copy, 0, SEEK_SET) != 0 ? ST_IO : ST_OK;
 }
 
+/* Closes the file. */
+static enum status check(struct audit *a, FILE *f, const uint8_t *fingerprint,
+                         const struct observe_hook *hook)
+{
+	struct audit_options o = { .clock_ns = clock_ns,
+		                       .gamma = (unsigned int)opt.gamma,
+		                       .jobs = (unsigned int)opt.jobs,
+		                       .fingerprint = fingerprint,
+		                       .each = hook->each,
+		                       .ctx = hook->ctx,
+		                       .hears_belenios = hook->hears_belenios,
+		                       .hears_again = hook->hears_again,
+		                       .may_be_first = hook->may_be_first,
+		                       .memory_least = AUDIT_MEMORY_LEAST };
+	char memory[LIMIT_PATH_BYTES];
+	enum status st;
+
+	if (cache_folder(memory) == ST_OK)
+		o.memory = memory;
+	st = audit_run(a, f, &o);
+	if (st == ST_OK && hook->reread != NULL && a->cause == CAUSE_NONE && a->blocks > 0)
+		st = fseek(f, 0, SEEK_SET) == 0 ? hook->reread(hook->ctx, a, f) : ST_IO;
+	(void)fclose(f);
+	return st;
+}
+
+static enum status explain(enum status st, const char *path, struct fault *fault)
+{
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "%s could not be read: %s", path, fault_reason(st));
+}
+
 enum status observe_each(struct audit *a, const struct observe_hook *hook, struct fault *fault)
 {
-	struct audit_options o = { .clock_ns = clock_ns, .gamma = (unsigned int)opt.gamma,
-	                           .jobs = (unsigned int)opt.jobs,
-	                           .each = hook->each, .ctx = hook->ctx };
-	char memory[LIMIT_PATH_BYTES];
 	const bool has_words = opt.fingerprint != NULL && poster_is_words(opt.fingerprint);
 	const uint8_t none[32] = { 0 };
 	uint8_t print[32];
@@ -55,35 +84,34 @@ enum status observe_each(struct audit *a, const struct observe_hook *hook, struc
 	enum status st;
 
 	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
-	if (opt.fingerprint != NULL) {
-		if ((st = poster_match(print, opt.fingerprint, none, fault)) != ST_OK)
-			return st;
-		o.fingerprint = print;
-	}
+	if (opt.fingerprint != NULL &&
+	    (st = poster_match(print, opt.fingerprint, none, fault)) != ST_OK)
+		return st;
 	if (hook->takes_page && result_page_is(opt.archive))
 		st = result_page_open(&f, opt.archive, fault);
 	else
 		st = office_open(&f, opt.archive, FETCH, fault);
 	if (st != ST_OK)
 		return st;
-	o.hears_belenios = hook->hears_belenios;
-	o.hears_again = hook->hears_again;
-	o.may_be_first = hook->may_be_first;
-	if (cache_folder(memory) == ST_OK)
-		o.memory = memory;
-	o.memory_least = AUDIT_MEMORY_LEAST;
 	if (has_words || hook->reread != NULL)
 		st = make_seekable(&f);
 	if (st == ST_OK && has_words)
 		(void)poster_match_file(print, opt.fingerprint, f);
 	if (st == ST_OK)
-		st = audit_run(a, f, &o);
-	if (st == ST_OK && hook->reread != NULL && a->cause == CAUSE_NONE && a->blocks > 0)
-		st = fseek(f, 0, SEEK_SET) == 0 ? hook->reread(hook->ctx, a, f) : ST_IO;
-	(void)fclose(f);
-	return st == ST_OK ? ST_OK :
-	       fault_set(fault, st, "%s could not be read: %s", opt.archive,
-	                 fault_reason(st));
+		st = check(a, f, opt.fingerprint != NULL ? print : NULL, hook);
+	else
+		(void)fclose(f);
+	return explain(st, opt.archive, fault);
+}
+
+enum status observe_file(struct audit *a, const char *path, const uint8_t fingerprint[static 32],
+                         const struct observe_hook *hook, struct fault *fault)
+{
+	FILE *f;
+	const enum status st = office_open(&f, path, FETCH, fault);
+
+	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
+	return st == ST_OK ? explain(check(a, f, fingerprint, hook), path, fault) : st;
 }
 
 enum status observe_result(struct result **out, const struct audit *a, struct fault *fault)
@@ -125,6 +153,7 @@ static void take_fingerprint_operand(void)
 int run_verify(void)
 {
 	struct fault fault = { 0 };
+	struct succession votes;
 	struct result *r;
 	struct audit a;
 	int code;
@@ -136,6 +165,8 @@ int run_verify(void)
 	opt.archive = opt.files.word[0];
 	if (belenios_is_archive(opt.archive))
 		return run_verify_belenios();
+	if (votes_begin(&votes, opt.archive))
+		return votes_verify(&votes);
 	if (observe(&a, &fault) != ST_OK || observe_result(&r, &a, &fault) != ST_OK) {
 		audit_free(&a);
 		return cli_fault(&fault);
@@ -151,6 +182,8 @@ int run_verify(void)
 		print_checks(&a);
 		print_result(&a, r);
 		print_verdict(&a, r);
+		if (a.verdict == AUDIT_GOOD && election_successor(a.election) != NULL)
+			votes_tell_unseen(a.manifest);
 	}
 	result_free(r);
 	audit_free(&a);

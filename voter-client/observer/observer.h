@@ -97,7 +97,15 @@ struct observe_hook {
 MUST_USE enum status observe_each(struct audit *a, const struct observe_hook *hook,
                                   struct fault *fault);
 
-/* The same, of an archive by which a single paper may be judged: nobody can have made it up. */
+/* The same with another file than that of opt, and the fingerprint that it must have. */
+MUST_USE enum status observe_file(struct audit *a, const char *path,
+                                  const uint8_t fingerprint[static 32],
+                                  const struct observe_hook *hook, struct fault *fault);
+
+/* ST_OK if a single paper may be judged by this archive, because nobody can have made it up. */
+MUST_USE enum status judge_archive(const struct audit *a, const char *path, bool needs_fingerprint,
+                                   struct fault *fault);
+/* observe_each, and then judge_archive. */
 MUST_USE enum status open_archive(struct audit *a, const struct observe_hook *hook,
                                   struct fault *fault);
 
@@ -114,6 +122,9 @@ const char *outcome_word(enum audit_outcome outcome);
 void print_checks(const struct audit *a);
 void print_result(const struct audit *a, const struct result *r);
 void print_verdict(const struct audit *a, const struct result *r);
+/* The two halves of print_verdict: notes and outcomes, and the verdict itself. */
+void print_findings(const struct audit *a, const struct result *r);
+void print_conclusion(const struct audit *a, const struct result *r);
 void print_outcomes(const struct result *r);
 /* Which election it is, and its last block here. */
 void print_title(const struct audit *a);

@@ -255,7 +255,7 @@ static const char *yes_text(const struct result *r)
 	return words_in(tongue, "YES: all checks passed. The result matches the ballots.");
 }
 
-void print_verdict(const struct audit *a, const struct result *r)
+void print_findings(const struct audit *a, const struct result *r)
 {
 	printf("\n");
 	if (r != NULL && a->verdict == AUDIT_GOOD)
@@ -264,6 +264,10 @@ void print_verdict(const struct audit *a, const struct result *r)
 		print_outcomes(r);
 	if (r != NULL && r->contests_len > 0)
 		printf("\n");
+}
+
+void print_conclusion(const struct audit *a, const struct result *r)
+{
 	if (a->cause == CAUSE_STRANGER && a->manifest != NULL)
 		print_stranger(a);
 	else if (a->cause == CAUSE_UNKNOWN || a->cause == CAUSE_LATER_VOTE)
@@ -274,4 +278,10 @@ void print_verdict(const struct audit *a, const struct result *r)
 		tell("%s", yes_text(r));
 	else
 		print_unsure(a);
+}
+
+void print_verdict(const struct audit *a, const struct result *r)
+{
+	print_findings(a, r);
+	print_conclusion(a, r);
 }

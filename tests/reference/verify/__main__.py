@@ -13,8 +13,10 @@ if __name__ == "__main__":   # run() imports this file again, as a module of its
 from . import poster
 from .audit import CHECKS, Audit
 from .command import GET_ARCHIVE, read_archive
+from .errors import Missing, Refused
 from .figures import figures, words
 from .format1 import show_format1
+from .succession import find_archives, follow
 from .summary import show_result
 
 SHOWS = {
@@ -71,6 +73,44 @@ def advise(audit):
               + GET_ARCHIVE, file=sys.stderr)
 
 
+def show(audit):
+    show_checks(audit)
+    if audit.verdict != "no" and audit.state:
+        for figure in figures(audit.state):
+            print("incident:", words(figure))
+        show_reports(audit)
+        (show_format1 if audit.m.format == 1 else show_result)(audit)
+    advise(audit)
+
+
+def conclude(audit):
+    incomplete = ", ".join(audit.incomplete())
+    print(f"\n{audit.verdict.upper()}" + (f": {audit.check}: {audit.reason}" if audit.reason else "") +
+          (f"; incomplete: {incomplete}" if incomplete else ""))
+    return {"yes": 0, "no": 1, "cannot tell": 3}[audit.verdict]
+
+
+def verify_votes(paths, fingerprint, gamma):
+    """One verdict for all votes of a meeting (hall.md 5.7)."""
+    try:
+        for path, audit in follow(paths, fingerprint, gamma):
+            print(f"=== {path} ===\n")
+            show(audit)
+            if audit.verdict != "yes":
+                return conclude(audit)
+            incomplete = ", ".join(audit.incomplete())
+            print(f"incomplete: {incomplete}\n" if incomplete else "")
+    except Refused as e:
+        print(f"NO: {e}")
+        return 1
+    except Missing as e:
+        print(f"CANNOT TELL: {e}")
+        return 3
+    unseen = f"; vote {len(paths) + 1} followed, and its archive is not here"
+    print(f"YES: votes 1 to {len(paths)}" + (unseen if audit.state.next_vote else ""))
+    return 0
+
+
 def main():
     parser = argparse.ArgumentParser(
         prog=os.path.basename(os.path.normpath(sys.argv[0])), description="Checks a whole election.",
@@ -85,15 +125,10 @@ def main():
     args = parser.parse_intermixed_args()
     if args.fingerprint and args.second:
         parser.error("give only one fingerprint")
-    audit = Audit(read_archive(args.archive), args.fingerprint or args.second, args.gamma).run()
-    show_checks(audit)
-    if audit.verdict != "no" and audit.state:
-        for figure in figures(audit.state):
-            print("incident:", words(figure))
-        show_reports(audit)
-        (show_format1 if audit.m.format == 1 else show_result)(audit)
-    advise(audit)
-    incomplete = ", ".join(audit.incomplete())
-    print(f"\n{audit.verdict.upper()}" + (f": {audit.check}: {audit.reason}" if audit.reason else "") +
-          (f"; incomplete: {incomplete}" if incomplete else ""))
-    return {"yes": 0, "no": 1, "cannot tell": 3}[audit.verdict]
+    fingerprint = args.fingerprint or args.second
+    paths = find_archives(args.archive, fingerprint)
+    if paths:
+        return verify_votes(paths, fingerprint, args.gamma)
+    audit = Audit(read_archive(args.archive), fingerprint, args.gamma).run()
+    show(audit)
+    return conclude(audit)

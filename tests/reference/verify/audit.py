@@ -124,8 +124,8 @@ class Audit:
         elif self.m.previous and poster.matches(self.fingerprint, self.m.previous.first) and \
                 not poster.matches(self.fingerprint, self.m.id):
             raise Missing(f"this archive only claims to be vote {self.m.previous.number} of the "
-                          "meeting whose first vote has that fingerprint; verify the vote before "
-                          "it, and give the fingerprint on its next-vote line")
+                          "meeting whose first vote has that fingerprint; put vote-1.kalpis and "
+                          "the other earlier archives beside it")
         else:
             require(poster.matches(self.fingerprint, self.m.id), "it is another election")
             self.counts["fingerprint"] = 1
