@@ -6,6 +6,7 @@
 #include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
+#include "common/define/vote_number.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 
@@ -19,7 +20,7 @@
 #define SITE "site"
 #define RECORD "record"
 
-enum { NODE_BYTES = ADDRESS_TEXT_MAX + 5 };
+enum { NODE_BYTES = ADDRESS_TEXT_MAX + 5, NAME_BYTES = 24 };
 
 void public_page_url(char out[static PUBLIC_PAGE_URL_BYTES], const struct address *address)
 {
@@ -70,10 +71,17 @@ static void format_node(char out[static NODE_BYTES], const struct manifest *m, u
 	                     then->base);
 }
 
+/* The routes without a number are the first vote's. */
+static const char *manifest_name(char out[static NAME_BYTES], const struct manifest *m)
+{
+	(void)snprintf(out, NAME_BYTES, "vote-%u.json", manifest_vote_number(m));
+	return manifest_vote_number(m) == 1 ? PUBLIC_PAGE_MANIFEST : out;
+}
+
 enum status public_page_record(const char *folder, const struct manifest *m,
                                const char *const hosts[static LIMIT_TRUSTEES])
 {
-	char nodes[LIMIT_TRUSTEES * NODE_BYTES + 1] = "", node[NODE_BYTES];
+	char nodes[LIMIT_TRUSTEES * NODE_BYTES + 1] = "", node[NODE_BYTES], name[NAME_BYTES];
 	enum status st = make_folders(folder);
 
 	for (unsigned int i = 0; i < m->trustees_len; i++) {
@@ -81,7 +89,7 @@ enum status public_page_record(const char *folder, const struct manifest *m,
 		bounded_append(nodes, sizeof(nodes), "", "%s\n", node);
 	}
 	if (st == ST_OK)
-		st = update(folder, PUBLIC_PAGE_MANIFEST, m->bytes, m->len);
+		st = update(folder, manifest_name(name, m), m->bytes, m->len);
 	return st == ST_OK ? update(folder, PUBLIC_PAGE_NODES, nodes, strlen(nodes)) : st;
 }
 
@@ -102,19 +110,20 @@ static enum status start(pid_t *pid, const struct public_page_settings *s, const
 enum status public_page_start(struct public_page *p, const struct manifest *m,
                               const struct public_page_settings *s)
 {
-	static const char MANIFEST[] = RECORD "/" PUBLIC_PAGE_MANIFEST;
+	char name[NAME_BYTES], manifest[2 * NAME_BYTES];
 	char fingerprint[2 * ELECTION_ID_BYTES + 1], url[PUBLIC_PAGE_URL_BYTES];
 	char node[NODE_BYTES] = "", port[8];
 	enum status st;
 
 	hex_encode(fingerprint, m->election_id, ELECTION_ID_BYTES);
+	(void)snprintf(manifest, sizeof(manifest), RECORD "/%s", manifest_name(name, m));
 	public_page_url(url, &s->address);
 	(void)snprintf(port, sizeof(port), "%u", s->address.base);
 	if (s->own_node != 0)
 		format_node(node, m, s->own_node, s->address.host);
 	st = start(&p->monitor, s,
 	           ARGV("voter-follow", "watch", "--dir", COPY, "--publish", SITE, "--manifest",
-	                MANIFEST, "--fingerprint", fingerprint, "--hall", url,
+	                manifest, "--fingerprint", fingerprint, "--hall", url,
 	                s->is_trial ? "--trial" : "--interval=5", s->own_node != 0 ? "--node" : NULL,
 	                node));
 	if (st == ST_OK)

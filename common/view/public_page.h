@@ -15,7 +15,8 @@
 
 #include <sys/types.h>
 
-/* In the record. */
+/* In the record. A later vote has vote-NUMBER.json instead of the manifest, and vote-NUMBER.kalpis
+ * for itself and each vote before it. */
 #define PUBLIC_PAGE_MANIFEST "manifest.json"
 #define PUBLIC_PAGE_NODES "nodes.txt"
 #define PUBLIC_PAGE_ARCHIVE "election.kalpis"

@@ -12,12 +12,15 @@
 #include "common/base/derived.h"
 #include "common/base/scratch.h"
 #include "common/base/subprocess.h"
+#include "common/define/vote_number.h"
 #include "common/desk/print_folder.h"
 #include "common/desk/website.h"
 #include "common/prompt/platform.h"
 #include "common/paper/pdf.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/join/service/public.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -27,6 +30,7 @@
 #include <unistd.h>
 
 #define RECORD ".kalpis-result"
+#define VOTES "result-votes"
 #define STAGING ".kalpis-new"
 #define PROBLEM MEMBER_LIVE_OUT "/result.problem"
 #define LOCK "../result.lock" /* shared by the two roles of an organiser who is a trustee */
@@ -204,18 +208,36 @@ static enum status move_in(const struct folder *f, const char *staging, unsigned
 	return st == ST_OK ? add_to_record(f, line) : st;
 }
 
-static enum status run_publish(const struct folder *f, const char *staging,
-                               const struct snapshot *s)
+/* `publish` finds the earlier votes beside the archive, and copies them into the result folder. */
+static enum status gather_votes(struct member_path *archive, const struct member *m)
 {
-	const struct member_path archive = member_path(s->member, MEMBER_ARCHIVE);
+	const struct member_path folder = member_path(m, VOTES), own = member_path(m, MEMBER_ARCHIVE);
+	enum status st;
+
+	*archive = votes_number(m) == 1 ? own : inside(folder.text, "election.kalpis");
+	if (votes_number(m) == 1)
+		return ST_OK;
+	if ((st = member_make_folder(folder.text)) == ST_OK &&
+	    (st = public_link_earlier(m, folder.text)) == ST_OK)
+		st = member_link(own.text, archive->text);
+	return st;
+}
+
+static enum status run_publish(const char *staging, const struct snapshot *s)
+{
+	struct member_path archive;
+	const enum status st = gather_votes(&archive, s->member);
 	const struct member_path log = member_path(s->member, MEMBER_LOG);
-	char link[WEBSITE_BYTES];
+	char link[WEBSITE_BYTES], poster[65];
 	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
-	const char *argv[12] = { "voter-observer", "publish",       archive.text,  staging,
-		                     "--embed",        "--fingerprint", f->fingerprint };
+	const char *argv[12] = { "voter-observer", "publish",       archive.text, staging,
+		                     "--embed",        "--fingerprint", poster };
 	const char **more = argv + 7;
 	int code;
 
+	if (st != ST_OK)
+		return st;
+	hex_encode(poster, manifest_poster_id(s->workspace.manifest), ELECTION_ID_BYTES);
 	if (pdf_local_size() == PDF_LETTER)
 		*more++ = "--letter";
 	more[0] = has_link ? "--link" : NULL;
@@ -251,7 +273,7 @@ static enum status renew(const struct folder *f, const struct snapshot *s)
 	if (st != ST_OK)
 		return st;
 	scratch_remove(staging.text);
-	if ((st = run_publish(f, staging.text, s)) == ST_OK)
+	if ((st = run_publish(staging.text, s)) == ST_OK)
 		st = move_in(f, staging.text, version_of(s));
 	scratch_remove(staging.text);
 	return st;

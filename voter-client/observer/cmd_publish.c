@@ -9,6 +9,7 @@
  * files.
  */
 #include "voter-client/observer/belenios/belenios.h"
+#include "voter-client/observer/earlier.h"
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 #include "voter-client/observer/site/site.h"
 #include "voter-client/observer/table.h"
@@ -42,6 +43,7 @@ struct publication {
 	struct part copy;
 	struct site_copy copied;
 	struct site_day day;
+	struct earlier earlier;
 	struct audit a;
 	struct result *result;
 	struct stated stated;
@@ -157,9 +159,17 @@ static enum status check(struct publication *p, struct fault *fault)
 	const char *given = opt.archive;
 	enum status st;
 
-	opt.archive = p->copy.temp;
-	st = observe_each(&p->a, &hook, fault);
-	opt.archive = given;
+	if (p->earlier.count > 0) {
+		st = observe_file(&p->a, p->copy.temp, p->earlier.votes.expected, &hook, fault);
+		observer_speak();
+		if (st == ST_OK)
+			st = succession_accept(&p->earlier.votes, &p->a, fault);
+		fault_speak(NULL);
+	} else {
+		opt.archive = p->copy.temp;
+		st = observe_each(&p->a, &hook, fault);
+		opt.archive = given;
+	}
 	if (st != ST_OK)
 		return st;
 	if (p->a.cause != CAUSE_NO_ARCHIVE)
@@ -176,6 +186,9 @@ static enum status embed(struct publication *p, struct fault *fault)
 
 	if (!opt.embeds || p->copied.len > EMBED_BYTES)
 		return ST_OK;
+	if (p->earlier.count > 0 && p->copied.len + p->earlier.total_len <= EMBED_BYTES &&
+	    (p->copied.earlier_base64 = earlier_base64(&p->earlier)) == NULL)
+		return refuse(fault, ST_NO_MEMORY, p->page);
 	if ((st = file_read(p->copy.temp, &bytes, &len, EMBED_BYTES)) != ST_OK)
 		return refuse(fault, st, p->page);
 	if ((p->copied.base64 = malloc(BASE64_CHARS(len))) != NULL)
@@ -271,6 +284,18 @@ static enum status write_output(const char *name, uint8_t *bytes, size_t len, st
 	return st == ST_OK ? ST_OK : refuse(fault, st, name);
 }
 
+static enum status put_earlier(struct earlier *e, struct fault *fault)
+{
+	char name[SUCCESSION_NAME_BYTES];
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < e->count; i++) {
+		st = write_output(succession_name(name, i + 1), e->archive[i], e->len[i], fault);
+		e->archive[i] = NULL;
+	}
+	return st;
+}
+
 static enum status put_named(struct publication *p, uint16_t language, const char *stem,
                              const char *end, uint8_t *bytes, size_t len, struct fault *fault)
 {
@@ -333,8 +358,11 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct site_publisher publisher = { opt.link, opt.trustee_page, opt.has_one_operator,
-	                                          opt.is_meeting, opt.omits_documents, &p->brand };
+	const struct site_publisher publisher = {
+		opt.link,       opt.trustee_page,    opt.has_one_operator,
+		opt.is_meeting, opt.omits_documents, &p->brand,
+		{ 0 }
+	};
 	char *page = NULL;
 	size_t len = 0;
 	enum status st = site_make(&page, &len, &p->a, p->result, &p->day, &p->copied, &publisher,
@@ -389,7 +417,8 @@ static enum status publish(struct publication *p, struct fault *fault)
 	enum status st;
 
 	observer_speak();
-	if ((st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
+	if ((st = earlier_read(&p->earlier, opt.archive, fault)) != ST_OK ||
+	    (st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
 		return st;
 	fault_speak(NULL);   /* untranslated: each page translates the findings itself */
 	if ((st = check(p, fault)) != ST_OK || (st = embed(p, fault)) != ST_OK)
@@ -400,6 +429,8 @@ static enum status publish(struct publication *p, struct fault *fault)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)
 		return refuse(fault, st, p->archive);
+	if ((st = put_earlier(&p->earlier, fault)) != ST_OK)
+		return st;
 	load_logo(&p->brand, p->a.manifest);
 	st = put_languages(p, fault);
 	if (st != ST_OK || !site_has_tables(&p->a))
@@ -435,6 +466,8 @@ int run_publish(void)
 	}
 	part_drop(&p.copy);
 	free(p.copied.base64);
+	free(p.copied.earlier_base64);
+	earlier_free(&p.earlier);
 	site_day_free(&p.day);
 	result_free(p.result);
 	audit_free(&p.a);

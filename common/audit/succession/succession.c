@@ -15,6 +15,16 @@ const char *succession_name(char out[static SUCCESSION_NAME_BYTES], unsigned int
 	return out;
 }
 
+bool succession_beside(char out[static LIMIT_PATH_BYTES], const char *file, unsigned int number)
+{
+	const char *slash = strrchr(file, '/');
+	char name[SUCCESSION_NAME_BYTES];
+
+	return bounded_printf(out, LIMIT_PATH_BYTES, "%.*s%s",
+	                      slash == NULL ? 0 : (int)(slash + 1 - file), file,
+	                      succession_name(name, number));
+}
+
 struct manifest *succession_peek(const char *path)
 {
 	struct archive_reader in = { .offset = 0 };
@@ -38,15 +48,9 @@ struct manifest *succession_peek(const char *path)
 /* Sets s->path, and returns whether that file exists. */
 static bool locate(struct succession *s, unsigned int number)
 {
-	const char *slash = strrchr(s->given, '/');
-	char name[SUCCESSION_NAME_BYTES];
-
 	if (number == s->given_number)
 		return bounded_printf(s->path, sizeof(s->path), "%s", s->given);
-	return bounded_printf(s->path, sizeof(s->path), "%.*s%s",
-	                      slash == NULL ? 0 : (int)(slash + 1 - s->given), s->given,
-	                      succession_name(name, number)) &&
-	       file_is_there(s->path);
+	return succession_beside(s->path, s->given, number) && file_is_there(s->path);
 }
 
 /* A damaged file counts, so that it is reported. A leftover from another meeting does not. */

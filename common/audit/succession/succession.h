@@ -1,8 +1,8 @@
 /*
  * succession.h: follows a meeting's votes from the first fingerprint (hall.md 5.4, 5.7).
  *
- * One archive is given, and those of the other votes lie beside it as vote-NUMBER.kalpis. The caller
- * audits each archive that succession_next names, and passes the audit to succession_accept.
+ * One archive is given, and those of the other votes lie beside it as vote-NUMBER.kalpis. The
+ * caller audits each archive that succession_next names, and passes the audit to succession_accept.
  *
  * Invariant: names and manifests only say where to look. A vote is accepted only if the verified
  * archive before it names its fingerprint.
@@ -33,6 +33,8 @@ struct succession {
 
 /* Returns `out`, which gets "vote-NUMBER.kalpis". */
 const char *succession_name(char out[static SUCCESSION_NAME_BYTES], unsigned int number);
+/* The path of a vote's archive in the same folder as `file`. False if it is too long. */
+bool succession_beside(char out[static LIMIT_PATH_BYTES], const char *file, unsigned int number);
 /* The manifest in an archive's first block, for the caller to free, or NULL. Nothing is verified,
  * and a pipe is not read. */
 struct manifest *succession_peek(const char *path);

@@ -4,10 +4,12 @@
  */
 #include "tally-server/join/service/public.h"
 
+#include "common/audit/succession/succession.h"
 #include "common/base/clock.h"
 #include "common/base/derived.h"
 #include "common/desk/situation.h"
 #include "common/net/ports.h"
+#include "common/transport/network/votes.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -131,10 +133,22 @@ static uint64_t inputs_of(const struct snapshot *s)
 	return sum;
 }
 
+enum status public_link_earlier(const struct member *m, const char *folder)
+{
+	char name[SUCCESSION_NAME_BYTES], path[LIMIT_PATH_BYTES];
+	enum status st = ST_OK;
+
+	for (unsigned int n = 1; st == ST_OK && n < votes_number(m); n++)
+		if ((st = file_join(path, sizeof(path), folder, succession_name(name, n))) == ST_OK)
+			st = member_link(member_path(m, VOTES_EARLIER_ARCHIVE, n).text, path);
+	return st;
+}
+
 static enum status record_nodes(struct public_service *p, const struct snapshot *s)
 {
 	const struct member *m = s->member;
 	const char *hosts[LIMIT_TRUSTEES];
+	char record[LIMIT_PATH_BYTES];
 	enum status st;
 
 	if (p->recorded == inputs_of(s))
@@ -145,6 +159,8 @@ static enum status record_nodes(struct public_service *p, const struct snapshot 
 		hosts[i - 1] = host[0] != '\0' ? host : NULL;
 	}
 	st = public_page_record(member_path(m, FOLDER).text, s->workspace.manifest, hosts);
+	if (st == ST_OK && (st = public_page_path(record, member_path(m, FOLDER).text, "")) == ST_OK)
+		st = public_link_earlier(m, record);
 	p->recorded = st == ST_OK ? inputs_of(s) : 0;
 	return st;
 }
@@ -159,10 +175,12 @@ static enum status record_archive(struct public_service *p, const struct snapsho
 {
 	const struct member_path own = member_path(s->member, MEMBER_ARCHIVE);
 	const uint64_t now_ms = clock_mono_ms();
-	char shown[LIMIT_PATH_BYTES];
+	const unsigned int number = votes_number(s->member);
+	char shown[LIMIT_PATH_BYTES], name[SUCCESSION_NAME_BYTES];
 	struct stat a, b;
 	const enum status st = public_page_path(shown, member_path(s->member, FOLDER).text,
-	                                        PUBLIC_PAGE_ARCHIVE);
+	                                        number == 1 ? PUBLIC_PAGE_ARCHIVE :
+	                                                      succession_name(name, number));
 
 	p->is_archive_old = stat(own.text, &a) != 0 || stat(shown, &b) != 0 || a.st_ino != b.st_ino;
 	if (st != ST_OK || !p->is_archive_old ||

@@ -36,6 +36,9 @@ struct public_service {
 uint64_t public_tend(struct public_service *p, const struct snapshot *s);
 void public_stop(struct public_service *p, const struct member *m);
 
+/* Gives the earlier votes' archives their public names in a folder, where verifiers find them. */
+MUST_USE enum status public_link_earlier(const struct member *m, const char *folder);
+
 /* --- for the officials' screen --------------------------------------------------------------- */
 
 /* What the member's service last reported. With PUBLIC_SERVING or PUBLIC_BROKEN, *address is the

@@ -101,10 +101,29 @@ static int conclude(struct follow_run *r, struct fault *fault)
 	return cli_done(code);
 }
 
+/* A vote in a hall may be one of several, whose archives are then beside the manifest. */
+static enum status begin_series(struct notice *n, struct series *s, const struct manifest *m,
+                                struct fault *fault)
+{
+	const char *given = follow_opt.archive != NULL ? follow_opt.archive : follow_opt.manifest;
+	enum status st;
+
+	if (n->address == NULL || !m->hall.is_set || given == NULL)
+		return ST_OK;
+	s->folder = n->folder;
+	s->address = n->address;
+	n->series = s;
+	if ((st = series_begin(s, m, given)) == ST_OK)
+		return ST_OK;
+	return fault_set(fault, st, "the page of vote %u cannot be made: %s", s->earlier.count + 1,
+	                 status_text(st));
+}
+
 static int watch_nodes(struct copy *c, const struct vault *vault, const struct port *port,
                        struct sink *out, struct fault *fault)
 {
 	const struct lookout_listener listener = { .ctx = c, .evidence = hear };
+	static struct series series;
 	struct follow_run r = { .port = port, .copy = c, .vault = vault, .out = out };
 	uint64_t interval = 1000 * follow_opt.interval_s;
 	char heads[LIMIT_PATH_BYTES], there[LIMIT_PATH_BYTES];
@@ -123,7 +142,8 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 		return cli_fault(fault);
 	}
 	r.presence.is_exact = follow_opt.trial || follow_opt.hall != NULL;
-	if (file_join(heads, sizeof(heads), c->folder, "heads") != ST_OK ||
+	if (begin_series(&r.notice, &series, c->m, fault) != ST_OK ||
+	    file_join(heads, sizeof(heads), c->folder, "heads") != ST_OK ||
 	    lookout_new(&r.w, port, c, vault, heads, interval, &listener, fault) != ST_OK)
 		return cli_fault(fault);
 	follow_loop(&r, &stop);
@@ -134,6 +154,7 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 		r.failed = presence_save(&r.presence, there);
 	code = conclude(&r, fault);
 	ballot_numbers_free(&r.notice.numbers);
+	series_free(&series);
 	reports_free(&r.reports);
 	lookout_free(r.w);
 	return code;

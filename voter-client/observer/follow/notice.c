@@ -5,15 +5,11 @@
  */
 #include "voter-client/observer/follow/notice.h"
 
-#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/derived.h"
 #include "common/base/file.h"
-#include "common/base/subprocess.h"
-#include "common/text/hex.h"
 #include "voter-client/observer/site/site.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +22,11 @@ static void note(struct notice *n, enum status st)
 		(void)fprintf(stderr, "voter-follow: the page in %s cannot be written: %s\n", n->folder,
 		              status_text(st));
 	n->is_failing = st != ST_OK;
+}
+
+static const char *own_folder(const struct notice *n)
+{
+	return n->series != NULL ? n->series->own_folder : n->folder;
 }
 
 /* --- while people vote ----------------------------------------------------------------------- */
@@ -96,7 +97,7 @@ static enum status put(const struct notice *n, const struct copy *c, const struc
 	                 site_live_make(&page, &len, said, live, language);
 
 	if (st == ST_OK)
-		st = file_join(path, sizeof(path), n->folder,
+		st = file_join(path, sizeof(path), is_wall ? n->folder : own_folder(n),
 		               site_name(name, c->m, language, is_wall ? "wall" : "index", "html"));
 	if (st == ST_OK)
 		st = n->address != NULL ? derived_write(path, page, len, FILE_PUBLIC) :
@@ -121,22 +122,6 @@ bool notice_is_due(struct notice *n, const struct lookout_view *v, size_t report
 	                 (v->is_level ? 0 : NOTICE_MS);
 }
 
-static enum status put_state(const struct notice *n, const struct copy *c,
-                             const struct site_live *live)
-{
-	char path[LIMIT_PATH_BYTES], print[65], text[512];
-	const enum status st = file_join(path, sizeof(path), n->folder, "state.json");
-	int len;
-
-	hex_encode(print, c->m->election_id, 32);
-	len = snprintf(text, sizeof(text),
-	               "{\"fingerprint\":\"%s\",\"phase\":\"%s\",\"turnout\":%" PRIu64
-	               ",\"voters\":%u,\"nodes\":%u,\"agreeing\":%u,\"time\":%" PRIu64 "}\n", print,
-	               election_phase_name(live->phase), live->turnout, live->roll, live->nodes,
-	               site_live_agreeing(live), live->now);
-	return st == ST_OK ? derived_write(path, text, (size_t)len, FILE_PUBLIC) : st;
-}
-
 static enum status add_hall(struct site_live *live, const struct notice *n, const struct copy *c)
 {
 	live->address = n->address;
@@ -144,7 +129,9 @@ static enum status add_hall(struct site_live *live, const struct notice *n, cons
 	live->number = n->numbers.number == NULL ? NULL : n->numbers.number[0];
 	live->numbers = n->numbers.count;
 	live->has_too_many = n->numbers.is_full;
-	return put_state(n, c, live);
+	if (n->series != NULL)
+		live->earlier = n->series->earlier;
+	return series_put_state(own_folder(n), c->m, live);
 }
 
 /* Has anything changed that a hall's page shows at once? */
@@ -205,32 +192,18 @@ void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
 
 /* --- the result ------------------------------------------------------------------------------ */
 
-/* Run voter-observer, discarding its standard output. Returns ST_OK if its exit code is a verdict
- * (yes, no or cannot tell), since it writes a page for each of these. */
-static enum status run(const char *const argv[])
-{
-	const int code = subprocess_run(&(struct subprocess){ .argv = argv, .is_sibling = true,
-	                                                      .output = SUBPROCESS_NULL });
-
-	return code == CLI_YES || code == CLI_NO || code == CLI_UNSURE ? ST_OK :
-	       code == SUBPROCESS_NOT_STARTED ? ST_NOT_FOUND : ST_IO;
-}
-
 void notice_end(struct notice *n, const struct copy *c, uint64_t now_ms)
 {
-	char archive[LIMIT_PATH_BYTES], print[65];
+	char archive[LIMIT_PATH_BYTES];
 	enum status st;
 
 	if (n->folder == NULL || (n->is_over && n->result_height == copy_height(c)) ||
 	    now_ms < n->again_ms)
 		return;
-	hex_encode(print, c->m->election_id, 32);
 	if ((st = copy_export(c, archive)) == ST_OK)
-		st = run(n->address == NULL ?
-		         ARGV("voter-observer", "publish", "--replace", "--fingerprint", print, "--",
-		              archive, n->folder) :
-		         ARGV("voter-observer", "publish", "--replace", "--fingerprint", print,
-		              "--no-documents", "--link", n->address, "--", archive, n->folder));
+		st = series_publish(own_folder(n), archive, c->m, n->address);
+	if (st == ST_OK && n->series != NULL && n->series->earlier.count > 0)
+		st = series_put_wall(n->series, archive);
 	if (st == ST_OK) {
 		n->is_over = true;
 		n->result_height = copy_height(c);

@@ -16,6 +16,7 @@
 #include "voter-client/observer/follow/lookout.h"
 #include "voter-client/observer/follow/presence.h"
 #include "voter-client/observer/follow/reports.h"
+#include "voter-client/observer/follow/series.h"
 #include "voter-client/observer/site/live.h"
 
 /* The time between rewrites of the page: after a change, and while nothing changes. */
@@ -24,6 +25,7 @@ enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
 struct notice {
 	const char *folder;          /* NULL without --publish */
 	const char *address;         /* NULL without --hall */
+	const struct series *series; /* NULL unless the manifest has `hall` too */
 	struct ballot_numbers numbers;   /* in a hall */
 	uint64_t numbers_height;     /* of the copy when they were read */
 	size_t numbers_shown;        /* on the last page */

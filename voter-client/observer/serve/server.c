@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <microhttpd.h>
 #include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -67,17 +68,51 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 	return MHD_YES;
 }
 
+static bool open_at_top(struct static_file *out, const struct server *s, const char *path)
+{
+	for (size_t i = 0; i < s->folders; i++)
+		if (static_file_open(out, s->folder[i], path))
+			return true;
+	return false;
+}
+
+/* A meeting's later votes have the routes /vote-NUMBER/NAME (public-page.md 2). All votes share the
+ * projector's page and the archives, which are at the top. */
+static bool open_route(struct static_file *out, const struct server *s, const char *path)
+{
+	static const char VOTE[] = "/vote-";
+	const size_t prefix = strlen(VOTE);
+	const size_t digits = strncmp(path, VOTE, prefix) == 0 ? strspn(path + prefix, "0123456789") :
+	                                                         0;
+	const char *name;
+	char vote[32];
+	bool is_open = false;
+
+	if (digits == 0 || digits > 2 || *(name = path + prefix + digits) != '/')
+		return open_at_top(out, s, path);
+	if (strncmp(name, VOTE, prefix) == 0 || strncmp(name, "/wall.", strlen("/wall.")) == 0)
+		return open_at_top(out, s, name);
+	(void)snprintf(vote, sizeof(vote), "%.*s", (int)(name - path), path);
+	for (size_t i = 0; !is_open && i < s->folders; i++) {
+		const int fd = openat(s->folder[i], vote + 1,
+		                      O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+
+		is_open = fd >= 0 && static_file_open(out, fd, name);
+		if (fd >= 0)
+			(void)close(fd);
+	}
+	(void)snprintf(vote, sizeof(vote), "%.*s.kalpis", (int)(name - path), path);
+	return is_open || (strcmp(name, "/election.kalpis") == 0 && open_at_top(out, s, vote));
+}
+
 static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const struct server *s = ctx;
 	struct MHD_Response *r;
 	struct static_file file;
-	size_t i = 0;
 
 	(void)method;
-	while (i < s->folders && !static_file_open(&file, s->folder[i], path))
-		i++;
-	if (i == s->folders)
+	if (!open_route(&file, s, path))
 		return refuse(c, MHD_HTTP_NOT_FOUND, "There is no such file here.\n");
 	if ((r = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
 		(void)close(file.fd);

@@ -58,16 +58,24 @@ void site_fingerprint(const struct site *s)
 
 	if (s->m == NULL)
 		return;
-	office_fingerprint_format(print, s->m->election_id);
 	html(s, "<div class=\"block\"><h3>");
 	html_text(s, words_in(s->tag, "Is this your election?"));
 	html(s, "</h3>\n<p>");
 	html_say(s, words_in(s->tag, "Compare this fingerprint with the one that was announced. "
 	                     "If they differ, this page shows a different election."));
-	wordlist_text(words, s->m->election_id);
-	html_format(s, "</p>\n<p class=\"poster\"><b data-fact=\"words\">%s</b></p>\n<p "
-	            "class=\"print\" id=\"fingerprint\" data-fact=\"fingerprint\">%s</p></div>\n",
-	            words, print);
+	wordlist_text(words, manifest_poster_id(s->m));
+	html_format(s, "</p>\n<p class=\"poster\"><b data-fact=\"words\">%s</b></p>\n", words);
+	if (s->m->previous.number != 0) {
+		office_fingerprint_format(print, s->m->previous.first);
+		html_format(s, "<p class=\"print\" data-fact=\"first\">%s</p>\n", print);
+		html_paragraph(s, NULL,
+		               words_in(s->tag, "That is the fingerprint of this meeting’s first vote. A "
+		                                "check with it needs the earlier votes’ archives too. To "
+		                                "check only this vote, use its own fingerprint:"));
+	}
+	office_fingerprint_format(print, s->m->election_id);
+	html_format(s, "<p class=\"print\" id=\"fingerprint\" data-fact=\"fingerprint\">%s</p></div>\n",
+	            print);
 }
 
 /* The sentence that links to the archive. An archive of the wrong election is not described as

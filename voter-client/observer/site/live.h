@@ -23,6 +23,13 @@ struct site_step {
 };
 enum { SITE_STEPS = 96 };        /* one day, at a step per quarter of an hour */
 
+/* The results of a meeting's votes before this one, in order. */
+struct result;
+struct site_earlier {
+	const struct result *const *result;
+	unsigned int count;
+};
+
 struct site_live {
 	enum election_phase phase;
 	uint32_t closes;             /* minutes since 1970, or 0 if not set */
@@ -45,6 +52,7 @@ struct site_live {
 	const uint8_t *number;       /* sorted, with BALLOT_PREFIX_BYTES each */
 	size_t numbers;
 	bool has_too_many;           /* `number` is incomplete, and is not shown */
+	struct site_earlier earlier;
 };
 
 struct site;

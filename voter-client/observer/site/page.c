@@ -111,6 +111,8 @@ void site_head(const struct site *s)
 	html(s, "<a class=\"skip vh\" href=\"#figures\">");
 	html_text(s, words_in(s->tag, "Skip to the figures"));
 	html(s, "</a>\n<main id=\"page\"");
+	if (s->m != NULL && s->m->hall.is_set)
+		html_format(s, " data-vote=\"%u\"", manifest_vote_number(s->m));
 	if (s->copy != NULL)
 		html_format(s, " data-copy=\"%s\"", s->copy->mark);
 	if (s->copy != NULL && s->has_result) {

@@ -363,7 +363,7 @@ static void draw_remarks(const struct site *s)
 	html(s, "<p class=\"poster\"><small>");
 	site_words_label(s);
 	html(s, "</small> <b data-fact=\"words\">");
-	wordlist_text(words, s->m->election_id);
+	wordlist_text(words, manifest_poster_id(s->m));
 	html_text(s, words);
 	html(s, "</b></p></div>\n");
 }

@@ -79,6 +79,8 @@ void site_script(const struct site *s)
 		translations(s);
 	if (s->copy != NULL && s->copy->base64 != NULL)
 		html_format(s, "<template id=\"embedded\">%s</template>\n", s->copy->base64);
+	if (s->copy != NULL && s->copy->earlier_base64 != NULL)
+		html_format(s, "<template id=\"earlier\">%s</template>\n", s->copy->earlier_base64);
 	html(s, "<script>");
 	html(s, site_verify);
 	html(s, "</script>\n");

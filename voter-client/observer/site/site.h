@@ -23,6 +23,7 @@
 #include "voter-client/observer/site/live.h"
 
 #include "common/audit/audit.h"
+#include "common/define/vote_number.h"
 #include "common/explain/result_summary.h"
 #include "common/explain/risk.h"
 #include "common/words/digits.h"
@@ -37,6 +38,7 @@ struct site_publisher {
 	bool is_meeting;
 	bool omits_documents;             /* there is no printable sheet, and no picture */
 	const struct brand *brand;        /* or NULL */
+	struct site_earlier earlier;      /* for the wall display */
 };
 
 struct site {
@@ -61,6 +63,7 @@ struct site_copy {
 	uint64_t len;                     /* bytes */
 	char mark[65];                    /* identifies this copy (page/src/report.ts) */
 	char *base64;                     /* unless NULL, the page embeds it, and offers no downloads */
+	char *earlier_base64;             /* unless NULL: the earlier votes, one on each line */
 };
 
 /* style.css and wall.css, NUL-terminated. */

@@ -357,6 +357,11 @@ static void masthead(const struct site *s)
 	else
 		html_in(s, &s->m->title);
 	html(s, "</span>");
+	if (s->m != NULL && s->m->previous.number != 0) {
+		html(s, " <small>");
+		html_fact(s, "vote", words_in(s->tag, "Vote %u"), s->m->previous.number);
+		html(s, "</small>");
+	}
 	if (s->has_result) {
 		html(s, " <small data-fact=\"date\">");
 		html_text(s, words_local_date(day, s->tag, s->result->end_time));

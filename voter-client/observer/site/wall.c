@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/design/design.h"
 #include "common/explain/result_events.h"
+#include "common/explain/result_register.h"
 #include "common/paper/qr.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -20,6 +21,7 @@
 
 /* FEW contests get a row each. With more than MANY contests or options, the votes do not fit. */
 enum { FEW = 3, MANY = 6 };
+enum { EARLIER_SHOWN = 8 };
 enum { RELOAD_S = 60, HALL_RELOAD_S = 10 };
 
 static const char HEAD[] =
@@ -61,6 +63,10 @@ static void draw_title(const struct site *s)
 	if (s->m->claims.organisation != NULL)
 		html_paragraph(s, NULL, s->m->claims.organisation);
 	html(s, "<h1>");
+	if (s->m->previous.number != 0) {
+		html_say(s, words_in(s->tag, "Vote %u"), s->m->previous.number);
+		html_text(s, words_in(s->tag, ": "));
+	}
 	html_in(s, &s->m->title);
 	html(s, "</h1>");
 	if (s->m->rehearsal)
@@ -263,6 +269,47 @@ static void draw_address(const struct site *s, const char *address)
 	html(s, "</p></aside>\n");
 }
 
+/* One vote has room for few outcomes, and for none without the warning that belongs to it. */
+static void draw_earlier_vote(const struct site *s, const struct result *r)
+{
+	char text[RESULT_TEXT];
+	const bool fits = r->posts_len <= FEW && result_events_warning(r, s->tag)[0] == '\0' &&
+	                  result_register_warning(text, r, s->tag)[0] == '\0';
+
+	html(s, "<li><small>");
+	html_say(s, words_in(s->tag, "Vote %u"), manifest_vote_number(r->manifest));
+	html_text(s, words_in(s->tag, ": "));
+	html_in(s, &r->manifest->title);
+	html(s, "</small>");
+	if (r->contests_len == 0)
+		html_paragraph(s, NULL, words_in(s->tag, "This election was cancelled. It has no result."));
+	else if (r->is_annulled)
+		html_paragraph(s, NULL, words_in(s->tag, "This election was annulled."));
+	else if (!fits)
+		html_paragraph(s, NULL, words_in(s->tag, "The result is on the web page."));
+	for (uint16_t c = 0; fits && r->contests_len > 0 && !r->is_annulled && c < r->posts_len; c++) {
+		html(s, "<p>");
+		html_in(s, &result_post(r, c)->contest->title);
+		html_text(s, words_in(s->tag, ": "));
+		html_text(s, result_headline(text, result_post(r, c), site_locale(s)));
+		html(s, "</p>");
+	}
+	html(s, "</li>\n");
+}
+
+static void draw_earlier(const struct site *s)
+{
+	const struct site_earlier *e = s->live != NULL ? &s->live->earlier : &s->publisher.earlier;
+
+	if (e->count == 0)
+		return;
+	html(s, "<ol class=\"earlier\">\n");
+	for (unsigned int i = e->count > EARLIER_SHOWN ? e->count - EARLIER_SHOWN : 0; i < e->count;
+	     i++)
+		draw_earlier_vote(s, e->result[i]);
+	html(s, "</ol>\n");
+}
+
 static void draw_foot(const struct site *s)
 {
 	char words[WORDLIST_TEXT];
@@ -270,6 +317,7 @@ static void draw_foot(const struct site *s)
 	html(s, "</main>\n");
 	if (hall_address(s) != NULL)
 		draw_address(s, hall_address(s));
+	draw_earlier(s);
 	html(s, "<footer><p>");
 	/* The wall page has no verifier, so its footer says when or where to check the count. */
 	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
@@ -277,7 +325,7 @@ static void draw_foot(const struct site *s)
 	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
 	html(s, "</p><p>");
 	site_words_label(s);
-	wordlist_text(words, s->m->election_id);
+	wordlist_text(words, manifest_poster_id(s->m));
 	html_format(s, " <b>%s</b></p></footer>\n</body>\n</html>\n", words);
 }
 

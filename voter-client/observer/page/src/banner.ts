@@ -50,7 +50,12 @@ const outcomes = ({ results, decisions }: Report): Child[] => [
 function fingerprintLine(r: Report): HTMLElement {
   if (r.checks.every((c) => c.outcome === "passed"))
     return make("p", {}, say("The archive has the fingerprint that you gave."));
-  const words = make("b", {}, posterWords(unhex(r.fingerprint)));
+  if (r.link === "unknown") {
+    const why = say("The fingerprint is not checked. That needs the archives of the earlier " +
+      "votes, which could not be loaded or verified.");
+    return make("p", { id: "uncompared" }, why);
+  }
+  const words = make("b", {}, posterWords(unhex(r.first)));
   const text = say(
     "The fingerprint is not checked yet. Compare these words with the announced ones:",
   );

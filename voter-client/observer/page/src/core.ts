@@ -35,4 +35,5 @@ export { parse } from "./json.ts";
 export { Fields } from "./members.ts";
 export { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";
 export { hallLines } from "./hall.ts";
+export { linkOf } from "./succession.ts";
 export { fingerprintOf } from "./poster_match.ts";

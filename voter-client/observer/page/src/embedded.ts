@@ -2,9 +2,7 @@
 
 export const ARCHIVE = "election.kalpis";
 
-/** Returns the embedded archive, if there is one, and makes the page's link download it. */
-export function embeddedArchive(base64: string): File | null {
-  if (base64 === "") return null;
+export function fileOf(base64: string): File {
   let letters = "";
   try {
     letters = atob(base64);
@@ -13,7 +11,13 @@ export function embeddedArchive(base64: string): File | null {
   }
   const bytes = new Uint8Array(letters.length);
   for (let i = 0; i < bytes.length; i++) bytes[i] = letters.charCodeAt(i);
-  const file = new File([bytes], ARCHIVE, { type: "application/octet-stream" });
+  return new File([bytes], ARCHIVE, { type: "application/octet-stream" });
+}
+
+/** Returns the embedded archive, if there is one, and makes the page's link download it. */
+export function embeddedArchive(base64: string): File | null {
+  if (base64 === "") return null;
+  const file = fileOf(base64);
   const link = document.querySelector<HTMLAnchorElement>(`a[href="${ARCHIVE}"]`);
   link?.setAttribute("download", ARCHIVE);
   link?.setAttribute("href", URL.createObjectURL(file));

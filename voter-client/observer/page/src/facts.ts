@@ -13,6 +13,8 @@ import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
+import { unhex } from "./bytes.ts";
+import { posterWords } from "./poster.ts";
 import { decisionsOf, decisionText, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { earlierCounts } from "./result_query.ts";
@@ -35,6 +37,7 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
       ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
       exactly("words", r.words), // below the contests
       exactly("words", r.words), // beside the fingerprint
+      ...(r.vote > 1 ? [inSentence("vote", r.vote), exactly("first", grouped(r.first))] : []),
       exactly("fingerprint", grouped(r.fingerprint)),
     ].map(required),
     ...r.results.flatMap((one) => (one.isUncontested ? [] : exactly("picture", one.title))),
@@ -113,7 +116,7 @@ function officialFacts(r: Report, d: Day): Fact[] {
     required(inSentence("officials", number(d.roll), isolate(d.registrar), isolate(d.officer))),
     ofCopy(inSentence("cosigned", r.vouch[1], trustees.length)),
     exactly("signers", d.officer, d.registrar, ...names.filter((name) => hostOf(name) === "")),
-    exactly("sheet-fingerprint", grouped(r.fingerprint), r.words),
+    exactly("sheet-fingerprint", grouped(r.fingerprint), posterWords(unhex(r.fingerprint))),
     ofCopy(exactly("last-block", grouped(d.head))),
   ];
 }

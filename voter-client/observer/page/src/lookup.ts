@@ -1,9 +1,10 @@
 /** The form in which a voter types, photographs or scans the number on a slip. */
 import { box, make } from "./dom.ts";
+import { listVotes, ownVote, pageOf, showVotes } from "./meeting.ts";
 import { Kiosks } from "./paper.ts";
 import { say } from "./say.ts";
 import { ballotsOf, fateOf, grouped, isKnown, LENGTH, slipOf, tidy } from "./slip.ts";
-import type { Ballots, Slip } from "./slip.ts";
+import type { Ballots, Fate, Slip } from "./slip.ts";
 import { percentDecode } from "./url.ts";
 import { unfinished } from "./words.ts";
 import type { Answer } from "./words.ts";
@@ -36,11 +37,41 @@ export function knownOf(page: Document): Known | null {
 }
 
 /** The page as it is served now, or null if the server does not answer. */
-const fetchPage = (): Promise<Document | null> =>
-  fetch(location.pathname, { cache: "no-store" })
+const fetchPage = (path = location.pathname): Promise<Document | null> =>
+  fetch(path, { cache: "no-store" })
     .then((response) => (response.ok ? response.text() : Promise.reject(new Error())))
     .then((text) => new DOMParser().parseFromString(text, "text/html"))
     .catch(() => null);
+
+const isLivePage = (page: Document | null): boolean =>
+  page?.getElementById("lookup")?.hasAttribute("data-live") ?? false;
+
+/** Where a slip belongs among a meeting's votes: to the vote with that number, or to none, whose
+ * ballots are then returned. Null if some could not be searched. */
+async function searchVotes(slip: Slip): Promise<number | Ballots[] | null> {
+  const votes = await listVotes();
+  showVotes(votes);
+  if (votes === null) return null;
+  const others = votes.filter(({ number }) => number !== ownVote());
+  if (slip.election !== null)
+    return others.find(({ fingerprint }) => fingerprint === slip.election)?.number ?? [];
+  const pages = await Promise.all(others.map(({ number }) => fetchPage(pageOf(number))));
+  const lists = pages.map((page) => page && knownOf(page)?.ballots);
+  const found = others[lists.findIndex((list) => list && isKnown(slip, list))];
+  // A ballot that has only just been cast is awaited on the page of the open vote.
+  const vote = found ?? others[pages.findIndex(isLivePage)];
+  const isUnsearched = (page: Document | null, i: number): boolean =>
+    page === null || (page.getElementById("lookup") !== null && !lists[i]);
+  if (vote !== undefined) return vote.number;
+  return pages.some(isUnsearched) ? null : lists.flatMap((list) => list ?? []);
+}
+
+function merged(lists: readonly Ballots[]): Ballots {
+  const all = new Map<Fate, string>();
+  for (const [fate, numbers] of lists.flatMap((list) => [...list]))
+    all.set(fate, (all.get(fate) ?? "") + numbers);
+  return all;
+}
 
 export class Lookup {
   /** The slip whose answer is awaited or shown. */
@@ -71,8 +102,21 @@ export class Lookup {
     return this.place.hasAttribute("data-live");
   }
 
-  private async fateOf(slip: Slip): Promise<Answer> {
-    const { ballots, kiosks } = this.known;
+  /** `text` is what the slip was read from. A slip of another vote leads to that vote's page. */
+  private async fateOf(slip: Slip, text: string): Promise<Answer> {
+    const isOwn = slip.election === this.election || isKnown(slip, this.known.ballots);
+    const others = isOwn ? [] : await searchVotes(slip);
+    if (typeof others === "number") {
+      const code = slip.election === null ? grouped(slip.number) : text.replace(/.*#/, "").trim();
+      location.assign(`${pageOf(others)}#${code}`);
+      return { shape: "unsure", title: say("Looking in vote %u…", others), lines: [] };
+    }
+    if (others === null && !this.isLive) {
+      const title = say("This number is not in this vote, and the others could not be searched.");
+      return { shape: "unsure", title, lines: [say("Try again in a minute.")] };
+    }
+    const { kiosks } = this.known;
+    const ballots = merged([this.known.ballots, ...(others ?? [])]);
     const answer = await fateOf(slip, ballots, this.election, kiosks, this.hasSlips, this.isLive);
     if (answer.shape !== "yes" || !this.place.hasAttribute("data-annulled")) return answer;
     const title = say("This ballot was counted, but its election was annulled.");
@@ -80,7 +124,7 @@ export class Lookup {
   }
 
   /** Waits for a ballot that was cast after this page was loaded. */
-  private async waitFor(slip: Slip): Promise<void> {
+  private async waitFor(slip: Slip, text: string): Promise<void> {
     for (let i = 0; i < RETRIES && this.current === slip; i++) {
       const page = await fetchPage();
       if (this.current !== slip) return;
@@ -93,7 +137,7 @@ export class Lookup {
       for (const part of page?.querySelectorAll("#band, #turnout, #nodes") ?? [])
         document.getElementById(part.id)?.replaceWith(part);
       if (isKnown(slip, this.known.ballots)) {
-        this.answer(this.fateOf(slip), slip);
+        this.answerFor(slip, text);
         return;
       }
       await new Promise((wake) => setTimeout(wake, RETRY_MS));
@@ -125,36 +169,34 @@ export class Lookup {
     const slip = /\..+\.|^\w{4}(-\w{4}){3}$/.test(code) ? slipOf(code) : null;
     if (slip === null) return;
     this.input.value = grouped(slip.number);
-    this.answer(this.fateOf(slip), slip);
+    this.answerFor(slip, code);
     this.place.scrollIntoView({ block: "nearest" });
   }
 
   private look(typed: string): void {
     const slip = slipOf(typed);
     const count = tidy(typed).length;
-    this.answer(
-      slip === null
-        ? {
-            shape: "unsure",
-            title: say("That is not a ballot number."),
-            lines: [
-              count === LENGTH
-                ? say("Ballot numbers never contain the letter U.")
-                : say("It should have 16 letters and digits. You typed %s.", count),
-            ],
-          }
-        : this.fateOf(slip),
-      slip,
-    );
+    const why =
+      count === LENGTH
+        ? say("Ballot numbers never contain the letter U.")
+        : say("It should have 16 letters and digits. You typed %s.", count);
+    if (slip !== null) this.answerFor(slip, typed);
+    else this.answer({ shape: "unsure", title: say("That is not a ballot number."), lines: [why] });
+  }
+
+  private answerFor(slip: Slip, text: string): void {
+    this.answer(this.fateOf(slip, text), slip);
+    if (this.isLive && !isKnown(slip, this.known.ballots)) void this.waitFor(slip, text);
   }
 
   private answer(a: Answer | Promise<Answer>, slip: Slip | null = null): void {
     const details = this.details(slip?.number ?? "");
     this.current = slip;
-    if (slip !== null && this.isLive && !isKnown(slip, this.known.ballots)) void this.waitFor(slip);
     void Promise.resolve(a)
       .catch((e: unknown) => unfinished(String(e)))
-      .then((answer) => this.status.replaceChildren(box(answer, ...details)));
+      .then((answer) => {
+        if (this.current === slip) this.status.replaceChildren(box(answer, ...details));
+      });
   }
 
   private camera(): HTMLElement {
@@ -177,8 +219,9 @@ export class Lookup {
         : await new BarcodeDetector({ formats: ["qr_code"] })
             .detect(await createImageBitmap(photo))
             .catch(() => []);
-    const slip = found.map((code) => slipOf(code.rawValue)).find((s) => s !== null);
-    if (slip == null) {
+    const text = found.map((code) => code.rawValue).find((code) => slipOf(code) !== null) ?? "";
+    const slip = slipOf(text);
+    if (slip === null) {
       this.answer({
         shape: "unsure",
         title: say("No QR code from a slip was found in this picture."),
@@ -187,6 +230,6 @@ export class Lookup {
       return;
     }
     this.input.value = grouped(slip.number);
-    this.answer(this.fateOf(slip), slip);
+    this.answerFor(slip, text);
   }
 }

@@ -1,8 +1,9 @@
 /** The entry point of the script on the public result page. */
 import { falseBars } from "./bars.ts";
 import { ChainView } from "./chain_view.ts";
-import { embeddedArchive } from "./embedded.ts";
+import { embeddedArchive, fileOf } from "./embedded.ts";
 import { unfoldAll, watchFolds } from "./folds.ts";
+import { listVotes, showVotes } from "./meeting.ts";
 import { openedView } from "./opened_view.ts";
 import { learn } from "./say.ts";
 import { Shown } from "./shown.ts";
@@ -55,7 +56,9 @@ foldAgain();
 watchFolds();
 const chain = showChain();
 const embedded = embeddedArchive(dataOf("embedded"));
-const checker = place === null ? null : new Checker(place, shown, chain, embedded);
+const earlier = dataOf("earlier").split("\n").filter(Boolean).map(fileOf);
+const checker = place === null ? null : new Checker(place, shown, chain, embedded, earlier);
 checker?.show();
 void checker?.checkUnasked();
 showLookup(chain);
+void listVotes().then(showVotes);

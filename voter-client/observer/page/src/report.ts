@@ -24,6 +24,7 @@ import { riskOf } from "./risk.ts";
 import type { Risk } from "./risk.ts";
 import { Phase } from "./state.ts";
 import type { State } from "./state.ts";
+import type { Link } from "./succession.ts";
 import { accusationsOf } from "./accusations.ts";
 import type { Accusation } from "./accusations.ts";
 import type { Cause, Failure, Verdict } from "./verdict.ts";
@@ -37,6 +38,11 @@ export interface Report {
   readonly failure: Failure | null;
   readonly checks: readonly { name: Check; outcome: Outcome; count: number }[];
   readonly fingerprint: string;
+  /** The number of a vote in a hall, and the fingerprint of the meeting's first vote. Both are only
+   * claims, unless the link is "follows". */
+  readonly vote: number;
+  readonly first: string;
+  readonly link: Link;
   readonly title: string;
   readonly isCancelled: boolean;
   readonly isRehearsal: boolean;
@@ -129,7 +135,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
     claims: [m.claims.organisation, m.claims.operator].flatMap((name) => name || []),
     turnout: { live: state.votes?.liveCount ?? 0, roll: state.voters.length },
     publishMin: m.publishMin,
-    words: posterWords(m.id),
+    words: posterWords(m.hall?.previous?.first ?? m.id),
     risk: riskOf(m, state),
     figures: figuresOf(state),
     anomalies: named(m, anomaliesOf(m, state), language),
@@ -170,9 +176,11 @@ export function reportOf(
   maths: Maths,
   language: string,
   copy: Copy = { size: 0, mark: "" },
+  link: Link = audit.manifest?.hall?.previous ? "unknown" : "first",
 ): Report {
   const { manifest, chain, trailer } = audit;
   const state = chain?.state;
+  const previous = manifest?.hall?.previous;
   const isOver = state?.phase === Phase.final || state?.phase === Phase.cancelled;
   const has = (check: Check): number => audit.counts.get(check) ?? 0;
   const isSound = manifest !== null && state !== undefined && audit.verdict !== "no";
@@ -188,6 +196,9 @@ export function reportOf(
       count: has(name),
     })),
     fingerprint: audit.fingerprint,
+    vote: previous?.number ?? 1,
+    first: previous ? hex(previous.first) : audit.fingerprint,
+    link,
     title: manifest === null ? "" : nameIn(language, manifest.title),
     isCancelled: state?.phase === Phase.cancelled,
     isRehearsal: manifest?.isRehearsal ?? false,

@@ -134,9 +134,7 @@ function unsure(r: Report): Answer {
   if (r.cause === "later-vote") {
     const lines = [
       say("This file says that it is a later vote of the meeting whose fingerprint you gave."),
-      say(
-        "Check the archives in order, from the first vote. Each names the fingerprint of the next.",
-      ),
+      say("Choose it together with vote-1.kalpis and the other archives of the earlier votes."),
     ];
     return { shape, title, lines };
   }
@@ -158,11 +156,18 @@ function unsure(r: Report): Answer {
 /** The answer for a report. `typed` is the fingerprint that the reader gave, in hex, or "". */
 export function answerOf(r: Report, typed = ""): Answer {
   if (r.verdict === "no") return no(r, typed);
+  if (r.link === "broken") {
+    const title = say("No: this vote does not follow from the meeting’s earlier votes.");
+    const next = say("Keep all the archives, and show them to a trustee.");
+    return { shape: "no", title, lines: [next] };
+  }
   if (r.verdict === "cannot tell") return unsure(r);
   const lines = [
     say("Your own computer ran all %s checks.", r.checks.length),
     say("Ballots checked: %s.", number(r.ballots)),
   ];
+  if (r.link === "follows")
+    lines.push(say("This is vote %u. The earlier votes were checked too, and lead to it.", r.vote));
   if (r.isCancelled) lines.push(say("This election was cancelled: it has no result."));
   if (r.isRehearsal) lines.push(say("REHEARSAL: this is not an election."));
   if (r.figures.length > 0)
@@ -184,7 +189,7 @@ export function answerWithPage(
   typed: string,
 ): Answer {
   const answer = answerOf(r, typed);
-  if (page === "agrees" && hasResult && r.verdict === "yes") {
+  if (page === "agrees" && hasResult && answer.shape === "yes") {
     const all = say("It found the outcomes below, and vouches for no other text on this page.");
     const title = r.isAnnulled
       ? say("This election was annulled. Your browser has checked the count.")
@@ -218,7 +223,7 @@ export function answerWithPage(
       ],
     };
   }
-  if (page === "agrees" || (page === "another election" && r.verdict !== "yes")) return answer;
+  if (page === "agrees" || (page === "another election" && answer.shape !== "yes")) return answer;
   if (page === "another election") {
     return {
       shape: "unsure",

@@ -5,7 +5,7 @@
 import type { Source } from "./archive.ts";
 import { Audit } from "./audit.ts";
 import { Batches } from "./batch.ts";
-import { concat, Reader } from "./bytes.ts";
+import { concat, Reader, same } from "./bytes.ts";
 import { compareArchives, sideOf } from "./compare.ts";
 import type { Comparison, Side } from "./compare.ts";
 import type { Engine } from "./engine.ts";
@@ -13,12 +13,14 @@ import { readManifest } from "./manifest.ts";
 import { Maths } from "./maths.ts";
 import { noble } from "./noble.ts";
 import { unpack } from "./packed.ts";
-import { fingerprintOf } from "./poster_match.ts";
+import { fingerprintOf, peekManifest } from "./poster_match.ts";
 import { BATCH, LocalProver } from "./prover.ts";
 import { copyOf, reportOf } from "./report.ts";
 import type { Report } from "./report.ts";
 import { isSigned } from "./signed.ts";
 import type { Signed } from "./signed.ts";
+import { linkOf } from "./succession.ts";
+import type { Link } from "./succession.ts";
 import type { Subtotal } from "./subtotals.ts";
 import type { Typed } from "./typed.ts";
 import type { Asked, Prover } from "./verdict.ts";
@@ -30,6 +32,8 @@ declare const PACKED: readonly [string, string];
 /** The request that the page sends to the worker that reads the archives. */
 export interface Task {
   readonly files: readonly File[];
+  /** Archives that may be those of the meeting's earlier votes. */
+  readonly earlier: readonly File[];
   readonly typed: Typed;
   /** The language in which names are reported. */
   readonly language: string;
@@ -146,17 +150,21 @@ const PROGRESS_MS = 100;
 
 type Post = (said: WorkerMessage) => void;
 
-async function askedOf(maths: Maths, { typed }: Task, source: Source): Promise<Asked> {
-  const { fingerprint, words } = typed;
-  return {
-    fingerprint: words === null ? fingerprint : await fingerprintOf(maths, source, words),
-    gamma: 0,
-  };
+/** The poster's fingerprint stands for that of a later vote once the link has been verified. */
+async function askedOf(maths: Maths, { typed }: Task, source: Source, link: Link): Promise<Asked> {
+  const { words } = typed;
+  const given = words === null ? typed.fingerprint : await fingerprintOf(maths, source, words);
+  const bytes = link === "follows" ? await peekManifest(maths, source) : null;
+  const m = bytes && readManifest(maths, bytes);
+  const first = m?.hall?.previous?.first;
+  return { fingerprint: m && first && given && same(given, first) ? m.id : given, gamma: 0 };
 }
 
 async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise<[Report, Side]> {
   const source = sourceOfFile(file);
-  const asked = await askedOf(maths, task, source);
+  const newProver = (): Prover => new RemoteProver(task.provers, () => undefined);
+  const link = await linkOf(maths, source, task.earlier.map(sourceOfFile), newProver);
+  const asked = await askedOf(maths, task, source, link);
   let [last, read] = [0, 0];
   const tell = (at = read): void => {
     read = at;
@@ -170,7 +178,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
   const audit = new Audit(maths, source, asked, prover, tell);
   await audit.run();
   const copy = await copyOf(maths, source);
-  const report = reportOf(audit, maths, task.language, copy);
+  const report = reportOf(audit, maths, task.language, copy, link);
   say({ kind: "report", report });
   return [report, sideOf(source, audit)];
 }
@@ -178,11 +186,11 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
 /** Rechecks small archives with the slow second engine, after the results have been posted. */
 async function readAgain(task: Task, reports: readonly Report[], say: Post): Promise<void> {
   const maths = new Maths(noble);
-  for (const [archive, { ballots, blocks, verdict }] of reports.entries()) {
+  for (const [archive, { ballots, blocks, verdict, link }] of reports.entries()) {
     const file = task.files[archive] as File;
     if (blocks === 0 || ballots > RECHECK_BALLOTS || file.size > 1 << 20) continue;
     const source = sourceOfFile(file);
-    const asked = await askedOf(maths, task, source);
+    const asked = await askedOf(maths, task, source, link);
     const audit = new Audit(maths, source, asked, new LocalProver(maths));
     say({ kind: "again", archive, isSame: (await audit.run()).verdict === verdict });
   }
