@@ -178,6 +178,7 @@ DOORS = [
                                   "voter-client/observer/json_result.h", "tests/e2e/scripted.c",
                                   "voter-client/observer/belenios/json_belenios.c",
                                   "voter-client/observer/table_nist.c",
+                                  "voter-client/observer/follow/series.c",
                                   "tests/e2e/mix.c", "tests/e2e/outcome.c", "tests/e2e/ranked.c",
                                   "tests/e2e/elect.c", "tests/e2e/vectors.c",
                                   "tests/counting/slate.c",

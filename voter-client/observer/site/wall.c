@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/design/design.h"
 #include "common/explain/result_events.h"
+#include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/paper/qr.h"
 #include "common/text/wordlist.h"
@@ -274,7 +275,8 @@ static void draw_earlier_vote(const struct site *s, const struct result *r)
 {
 	char text[RESULT_TEXT];
 	const bool fits = r->posts_len <= FEW && result_events_warning(r, s->tag)[0] == '\0' &&
-	                  result_register_warning(text, r, s->tag)[0] == '\0';
+	                  result_register_warning(text, r, s->tag)[0] == '\0' &&
+	                  result_papers_warning(r, s->tag)[0] == '\0';
 
 	html(s, "<li><small>");
 	html_say(s, words_in(s->tag, "Vote %u"), manifest_vote_number(r->manifest));

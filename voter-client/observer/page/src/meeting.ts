@@ -49,3 +49,25 @@ export function showVotes(votes: readonly Listed[] | null): void {
   nav.append(make("ol", {}, ...links));
   document.querySelector(".mast")?.after(nav);
 }
+
+/** The earlier votes' archives beside the page. One that is missing leaves the link unknown. */
+export async function fetchEarlier(): Promise<File[]> {
+  if (!location.protocol.startsWith("http")) return [];
+  const files = Array.from({ length: ownVote() - 1 }, (_, i) =>
+    fetch(`vote-${i + 1}.kalpis`, { cache: "no-store" })
+      .then(async (response) => (response.ok ? [new File([await response.blob()], "")] : []))
+      .catch(() => []),
+  );
+  return (await Promise.all(files)).flat();
+}
+
+/** The number in a name like vote-2.kalpis. Any other file counts as the last vote. */
+const voteInName = (file: File): number =>
+  Number(/^vote-(\d\d?)\.kalpis$/.exec(file.name)?.[1] ?? 100);
+
+/** Divides the reader's files into those of earlier votes, and those to be checked. */
+export function splitEarlier(files: readonly File[], hasEmbedded: boolean): [File[], File[]] {
+  const last = Math.max(hasEmbedded ? ownVote() : 0, ...files.map(voteInName));
+  const earlier = files.filter((file) => ownVote() > 0 && voteInName(file) < last);
+  return [earlier, files.filter((file) => !earlier.includes(file))];
+}

@@ -5,7 +5,7 @@ import type { ChainView } from "./chain_view.ts";
 import { box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { ARCHIVE } from "./embedded.ts";
-import { ownVote } from "./meeting.ts";
+import { fetchEarlier, ownVote, splitEarlier } from "./meeting.ts";
 import type { Report } from "./report.ts";
 import { number, say } from "./say.ts";
 import type { Shown } from "./shown.ts";
@@ -24,8 +24,7 @@ export class Checker {
   /** The running check was started by the page, not by the reader. */
   private isUnasked = false;
   private files: readonly File[] = [];
-  /** Of the files that the reader chose, those of a meeting's earlier votes. */
-  private chosenEarlier: readonly File[] = [];
+  private chosenEarlier: readonly File[] = []; // the reader's archives of earlier votes
   private workers: readonly Worker[] = [];
   private ready: Promise<readonly Worker[]> | undefined;
   /** Errors of workers that failed before their check began. */
@@ -106,15 +105,8 @@ export class Checker {
     return blob === null || method === "HEAD" ? null : new File([blob], ARCHIVE);
   }
 
-  /** Fetches the earlier votes' archives. One that is missing leaves the link unknown. */
-  private async fetchEarlier(): Promise<void> {
-    if (!location.protocol.startsWith("http") || this.earlier.length >= ownVote() - 1) return;
-    const files = Array.from({ length: ownVote() - 1 }, (_, i) =>
-      fetch(`vote-${i + 1}.kalpis`, { cache: "no-store" })
-        .then(async (response) => (response.ok ? [new File([await response.blob()], "")] : []))
-        .catch(() => []),
-    );
-    this.earlier = (await Promise.all(files)).flat();
+  private async loadEarlier(): Promise<void> {
+    if (this.earlier.length < ownVote() - 1) this.earlier = await fetchEarlier();
   }
 
   /** Checks the page's own archive, if it can be had without asking the reader. */
@@ -124,18 +116,15 @@ export class Checker {
     const began = Date.now();
     const file = this.embedded ?? (await this.fetchArchive());
     if (file === null) return;
-    if (this.page.bytes * ownVote() <= UNASKED_BYTES) await this.fetchEarlier();
+    if (this.page.bytes * ownVote() <= UNASKED_BYTES) await this.loadEarlier();
     this.start(await this.prepare(), [file], typed, began);
     this.isUnasked = true;
     if (this.workers.length > 0) showProgress(0);
   }
 
   private choose(files: FileList | null): void {
-    const all = [...(files ?? [])];
-    const last = Math.max(this.embedded === null ? 0 : ownVote(), ...all.map(voteInName));
-    const isEarlier = (file: File): boolean => ownVote() > 0 && voteInName(file) < last;
-    this.chosenEarlier = all.filter(isEarlier);
-    const [first, second, ...others] = all.filter((file) => !isEarlier(file));
+    const [earlier, [first, second, ...others]] = splitEarlier([...(files ?? [])], !!this.embedded);
+    this.chosenEarlier = earlier;
     this.prepare().catch(() => undefined); // check() reports any error later
     this.files = [first, second].filter((file) => file !== undefined);
     const names = [...this.chosenEarlier, ...this.files].map((f) => f.name).join(", ");
@@ -170,7 +159,7 @@ export class Checker {
       );
     } else {
       const began = Date.now();
-      Promise.all([this.prepare(), this.fetchEarlier()]).then(
+      Promise.all([this.prepare(), this.loadEarlier()]).then(
         ([workers]) => this.start(workers, files, typed, began),
         (e: unknown) => this.fail(String(e)),
       );
@@ -217,7 +206,8 @@ export class Checker {
       const error = this.earlyErrors.get(worker);
       if (error !== undefined) worker.onerror(error);
     }
-    const task = { files, earlier: [...this.chosenEarlier, ...this.earlier], typed, provers: ports };
+    const earlier = [...this.chosenEarlier, ...this.earlier];
+    const task = { files, earlier, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
     // An untranslated page is in English, but names still use the selected language.
     const own = document.querySelector<HTMLElement>(".languages [aria-current]")?.lang;
@@ -277,8 +267,8 @@ export class Checker {
   /** Whether the reader's fingerprint turned out not to be that of this page's election. */
   private isDisowned({ cause, fingerprint, first, verdict }: Report): boolean {
     if (document.body.classList.contains("forged")) return false; // keep the graver banner
-    if (this.typed === first && fingerprint === this.page.fingerprint && first !== fingerprint)
-      return verdict !== "yes";
+    const isPoster = this.typed === first && first !== fingerprint;
+    if (isPoster && fingerprint === this.page.fingerprint) return verdict !== "yes";
     if (this.typed !== "") return this.typed !== this.page.fingerprint;
     return fingerprint === this.page.fingerprint ? cause === "another-election" : verdict === "yes";
   }
@@ -289,10 +279,6 @@ export class Checker {
     this.workers = [];
   }
 }
-
-/** The number in a name like vote-2.kalpis. Any other file counts as the last vote. */
-const voteInName = (file: File): number =>
-  Number(/^vote-(\d\d?)\.kalpis$/.exec(file.name)?.[1] ?? 100);
 
 /** The page's own check uses the page's own fingerprint, and so has not passed that check. */
 const uncompared = (r: Report): Report => ({
