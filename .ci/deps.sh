@@ -90,6 +90,7 @@ packages() {
 	test  wireguard-tools    configures that VPN
 	test  groff-base         the manual pages, read for faults
 	short poppler-utils      papers turned into text and pictures
+	test  tesseract-ocr      reads the ballot papers of a paper record
 	short zbar-tools         reads the QR codes in documents
 	test  cups-daemon        CUPS itself, for slips on its printers
 	short belenios-tool      tests interoperability with Belenios

@@ -12,6 +12,7 @@
 #include "common/base/fault.h"
 #include "common/base/file.h"
 #include "common/define/manifest_load.h"
+#include "common/define/paper_record.h"
 #include "common/text/moment.h"
 #include "common/text/plain.h"
 #include "common/text/text.h"
@@ -462,6 +463,20 @@ static enum status load_tree(struct manifest **out, const struct jnode *root)
 	return st;
 }
 
+/* Frees the manifest if no kiosk could print its paper record. */
+static enum status check_paper_length(struct manifest **m, const struct jnode *root)
+{
+	const struct jnode paper = jnode_child(root, "paper_record");
+
+	if (!(*m)->hall.has_paper_record || paper_record_fits(*m))
+		return ST_OK;
+	manifest_free(*m);
+	*m = NULL;
+	return jnode_refuse(&paper, ST_DEFINITION,
+	                    "this ballot is too long for a paper record: use "
+	                    "fewer names or languages, or vote without one");
+}
+
 static enum status compile_tree(struct manifest **out, const struct jnode *root,
                                 const struct card_source *cards)
 {
@@ -482,7 +497,9 @@ static enum status compile_tree(struct manifest **out, const struct jnode *root,
 		if (json_object_get(root->json, deputies[i]) != NULL &&
 		    (st = inline_official(root, deputies[i], cards)) != ST_OK)
 			return st;
-	return (st = complete_hall(root->json)) != ST_OK ? st : load_tree(out, root);
+	if ((st = complete_hall(root->json)) != ST_OK || (st = load_tree(out, root)) != ST_OK)
+		return st;
+	return check_paper_length(out, root);
 }
 
 /* --- a definition that does not say its format (formats-files.md 2.13) ----------------------- */

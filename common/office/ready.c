@@ -7,6 +7,7 @@
 #include "common/audit/ballot_audit/odds.h"
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/define/paper_record.h"
 #include "common/office/decrypt_policy.h"
 #include "common/office/due.h"
 #include "common/office/expected_tally.h"
@@ -50,6 +51,11 @@ static void say_styles(struct ready *r, const struct expected *x)
 			                     x->by_style[s]),
 			         unit->name.in[0],
 			         x->m->styles[s].id, x->by_style[s]);
+		if (!paper_record_is_traceable(x->m, x->by_style[s]))
+			continue;
+		say(r, READY_RED, "that is too few for a paper record");
+		in_words(r, "%s has too few voters for a paper record. Tellers could tell how they voted.",
+		         unit->name.in[0]);
 	}
 }
 

@@ -56,7 +56,7 @@ static void say_denied(const char *device)
 	talk_say(TALK_PLAIN, "Then log out, log in again, and run the same command.");
 }
 
-static void say_none(const struct discover *s)
+static void say_none(const struct discover *s, bool must_be_direct)
 {
 	if (s->len == 0)
 		talk_say(TALK_STOP, "This machine has no printer.");
@@ -74,7 +74,7 @@ static void say_none(const struct discover *s)
 	}
 	talk_say(TALK_PLAIN, "For a receipt printer: plug it in, switch it on, load paper, and run the "
 	         "same command again.");
-	if (platform()->has_desktop)
+	if (platform()->has_desktop && !must_be_direct)
 		talk_say(TALK_PLAIN, "For an office printer: first add it in this computer's settings, "
 		                     "under Printers.");
 }
@@ -105,8 +105,21 @@ static enum status ask_network(const struct printer_config *c,
 	return ST_NOT_FOUND;
 }
 
+static void keep_direct(struct discover *s)
+{
+	const size_t found = s->len;
+
+	s->len = s->answer = 0;
+	for (size_t i = 0; i < found; i++) {
+		if (!printer_is_direct(s->found[i].device))
+			continue;
+		s->answer += s->found[i].how == DISCOVER_ANSWERS;
+		s->found[s->len++] = s->found[i];
+	}
+}
+
 static enum status choose(struct printer_config *c, char device[static DISCOVER_DEVICE_BYTES],
-                          struct fault *fault)
+                          bool must_be_direct, struct fault *fault)
 {
 	char text[TALK_LINE];
 	unsigned int number = 0;
@@ -117,9 +130,11 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 	(void)fflush(stdout);
 	if ((st = discover_printers(&s, kiosk_opt.devices)) != ST_OK)
 		return fault_set(fault, st, "voter-printer is not in the folder of voter-client");
+	if (must_be_direct)
+		keep_direct(&s);
 	if (s.answer == 0) {   /* no printer responds */
-		say_none(&s);
-		return talk_is_terminal() ? ask_network(c, device) : ST_NOT_FOUND;
+		say_none(&s, must_be_direct);
+		return talk_is_terminal() && !must_be_direct ? ask_network(c, device) : ST_NOT_FOUND;
 	}
 	for (unsigned int i = 0; i < s.answer && s.answer > 1; i++) {
 		describe(text, s.found[i].device);
@@ -227,7 +242,7 @@ static enum status remember(const struct printer_confs *confs, const struct prin
 	return ST_OK;
 }
 
-int run_printer(void)
+static int set_up(bool must_be_direct)
 {
 	static struct printer_confs confs;
 	char device[DISCOVER_DEVICE_BYTES] = "", home[LIMIT_PATH_BYTES], text[TALK_LINE];
@@ -241,7 +256,7 @@ int run_printer(void)
 		if (kiosk_opt.card != NULL)   /* the printer named on the command line */
 			(void)snprintf(device, sizeof(device), "%s", kiosk_opt.card);
 		else
-			st = choose(&c, device, &fault);
+			st = choose(&c, device, must_be_direct, &fault);
 	}
 	if (st == ST_OK) {
 		describe(text, device);
@@ -253,8 +268,20 @@ int run_printer(void)
 		return cli_done(CLI_YES);
 	if (fault.what[0] != '\0')
 		talk_fault(&fault);
+	else if (must_be_direct)
+		talk_say(TALK_PLAIN, "Nothing was changed.");
 	else
 		talk_say(TALK_PLAIN, "Nothing was changed. Voters will have to write down their ballot "
 		         "number.");
 	return fault.what[0] != '\0' ? cli_exit_code(st) : CLI_UNAVAILABLE;
+}
+
+int run_printer(void)
+{
+	return set_up(false);
+}
+
+int run_direct_printer(void)
+{
+	return set_up(true);
 }

@@ -262,10 +262,30 @@ static enum status lock_image(struct keyring *s, const char *config, struct faul
 	return st == ST_OK ? image_lock(config, fault) : st;
 }
 
+/* hall.md 1.4.  A printer from an earlier election is taken over. */
+static bool lacks_printer(const struct workspace *d)
+{
+	char path[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES], device[LIMIT_PATH_BYTES];
+	struct printer_config c;
+	struct fault fault;
+
+	if (!d->manifest->hall.has_paper_record ||
+	    (path_of(path, d, "ini") == ST_OK &&
+	     data_home_find(home, kiosk_opt.flow.home, &fault) == ST_OK &&
+	     printer_conf_known(&c, device, path, home) && printer_is_direct(device) &&
+	     printer_conf_write(path, &c, &fault) == ST_OK))
+		return false;
+	talk_say(TALK_STOP, "This election has a paper record. Before this machine can start, it needs "
+	                    "a receipt printer on a USB or serial cable. Office and network printers "
+	                    "could reveal votes.");
+	return true;
+}
+
 static enum status ask_day(const struct workspace *d, unsigned int *what)
 {
 	const bool asks_for_words = !kept_words_are_for(KEPT_FOR_KIOSK, NULL);
 	char ignored[TALK_LINE];
+	enum status st;
 
 	if (!d->has_chain || d->params->phase < PHASE_ENROL) {
 		talk_say(TALK_OK, "There is nothing for you to do now.");
@@ -280,9 +300,14 @@ static enum status ask_day(const struct workspace *d, unsigned int *what)
 	if (asks_for_words && d->transport.is_network && turn_takes_machines(d))
 		talk_say(TALK_PLAIN, "If they are lost, this machine needs a new invitation. For that, the "
 		                     "organiser types: invite");
-	return answer_menu(what, ignored, "To start it, type [start]. To set up its printer, "
-	                   "type [printer]. To set the PIN of the staff screen, type [pin]. "
-	                   "To stop, just press Enter");
+	(void)lacks_printer(d); /* it says so before the question, too */
+	do
+		st = answer_menu(what, ignored,
+		                 "To start it, type [start]. To set up its printer, "
+		                 "type [printer]. To set the PIN of the staff screen, type [pin]. "
+		                 "To stop, just press Enter");
+	while (st == ST_OK && *what == START && lacks_printer(d));
+	return st;
 }
 
 int run_stick(void)
@@ -290,6 +315,7 @@ int run_stick(void)
 	static const enum person_role roles[] = { PERSON_MACHINE, 0 };
 	static char config[LIMIT_PATH_BYTES];
 	unsigned int what = 0;
+	bool has_paper_record;
 	struct fault fault = { 0 };
 	struct keyring s;
 	enum status st;
@@ -307,10 +333,11 @@ int run_stick(void)
 		st = set_pin(&s, &fault);
 	if (st == ST_OK && what == START && platform()->locks_kiosk)
 		st = lock_image(&s, config, &fault);
+	has_paper_record = what == PRINTER && s.workspace->manifest->hall.has_paper_record;
 	code = keyring_end(&s, st, &fault);
 	role_program_release();
 	if (what == PRINTER && code == CLI_YES)
-		return run_printer();
+		return has_paper_record ? run_direct_printer() : run_printer();
 	if (what != START || code != CLI_YES)
 		return code;
 	kiosk_opt.config = config;

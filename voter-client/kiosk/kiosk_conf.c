@@ -86,11 +86,6 @@ static enum status load_manifest(struct kiosk *k, struct fault *fault)
 		fault_why(fault, "Voters would vote in an election that is not the one on the poster.");
 		fault_next(fault, "Compare the fingerprint with the poster, and copy the right "
 		           "manifest.json.");
-	} else if (k->manifest->hall.has_paper_record) { /* hall.md 1.4 */
-		st = fault_set(fault, ST_VERSION, "this machine cannot be used for this election");
-		fault_why(fault, "The election promises every voter a paper record, which this version of "
-		                 "Kalpis cannot print.");
-		fault_next(fault, "Install a newer version of Kalpis.");
 	}
 	free(bytes);
 	return st;

@@ -7,6 +7,7 @@
 #include "common/base/crash.h"
 #include "common/base/file.h"
 #include "common/base/progress.h"
+#include "common/define/paper_record.h"
 #include "common/office/act.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/cards.h"
@@ -189,9 +190,13 @@ static enum status write_roll(struct enrolment *en, struct fault *fault)
 /* Writes the cards and the roll. No roll is written if only reserve cards are requested. */
 static enum status make_all(struct enrolment *en, const struct voters *voters, struct fault *fault)
 {
+	size_t per_style[LIMIT_STYLES] = { 0 };
 	enum status st;
 
-	if ((st = folder_begin(&en->folder, en->request->out, fault)) != ST_OK ||
+	for (size_t i = 0; i < voters->count; i++)
+		per_style[voters->list[i].style]++;
+	if ((st = paper_record_check_members(en->m, per_style, fault)) != ST_OK ||
+	    (st = folder_begin(&en->folder, en->request->out, fault)) != ST_OK ||
 	    (st = enrol_all(en, voters, fault)) != ST_OK ||
 	    (voters->count > 0 && (st = write_roll(en, fault)) != ST_OK))
 		return st;

@@ -166,7 +166,25 @@ static void write_before(struct page *g)
 	     e->m->registrar->name);
 	line(g, LINE_STEP,
 	     WORDS("Poll workers set up the voting machines, and the organiser approves them."));
+	if (e->m->hall.has_paper_record)
+		line(g, LINE_STEP,
+		     WORDS("Give each machine a receipt printer with a full roll. Show everybody that the "
+		           "ballot box is empty, and seal it. One poll worker stays at the box with the "
+		           "stamp."));
 	line(g, LINE_STEP, WORDS("Enough trustees type \"open\". Leave every computer running."));
+}
+
+static void write_box(struct page *g)
+{
+	if (!g->e->m->hall.has_paper_record)
+		return;
+	line(g, LINE_STEP,
+	     WORDS("At the ballot box, check that the voter's slip says that the ballot is cast or "
+	           "recorded. Stamp the slip and one folded ballot paper, which the voter puts in."));
+	line(g, LINE_CASE,
+	     WORDS("A ballot paper from before a change or a test is torn up. One that was left "
+	           "behind is destroyed unread. If two voters say that their paper is wrong, test "
+	           "that machine."));
 }
 
 static void write_during(struct page *g)
@@ -195,6 +213,7 @@ static void write_during(struct page *g)
 		           "does not sign again."),
 		     keeper);
 	}
+	write_box(g);
 	if (manifest_vacant_count(e->m) > 0)
 		line(g, LINE_CASE,
 		     WORDS("A member who is not on the list: %s types \"more\", and then \"late\". "
@@ -214,6 +233,11 @@ static void write_during(struct page *g)
 static void write_after(struct page *g)
 {
 	line(g, LINE_HEADING, WORDS("After the last voter"));
+	if (g->e->m->hall.has_paper_record)
+		line(g, LINE_STEP,
+		     WORDS("Seal the ballot box's slot, lock the stamp away, and keep the box in sight. "
+		           "Count the papers in public as soon as the organiser's screen says so. Torn "
+		           "and unstamped papers do not count."));
 	line(g, LINE_STEP,
 	     WORDS("Enough trustees type \"close\". Leave the voting machines running until they have "
 	           "closed."));

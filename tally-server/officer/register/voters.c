@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/filetype.h"
+#include "common/define/paper_record.h"
 #include "common/table/book.h"
 #include "common/text/clean.h"
 #include "common/text/text.h"
@@ -192,14 +193,16 @@ static enum status read_plain_lines(struct voters *out, const struct manifest *m
 	return st;
 }
 
-/* Warns if comparing two results would reveal how many of a few voters took part. */
-static void note_differencing(struct voters *v, const struct manifest *m)
+/* Refuses styles that are too small for a paper record, and warns if comparing two results would
+ * reveal how many of a few voters took part. */
+static enum status check_styles(struct voters *v, const struct manifest *m, struct fault *fault)
 {
 	size_t per_style[LIMIT_STYLES] = { 0 };
 
 	for (size_t i = 0; i < v->count; i++)
 		per_style[v->list[i].style]++;
 	differencing_note(&v->found, m, per_style);
+	return paper_record_check_members(m, per_style, fault);
 }
 
 /* Reads the file as a table, and falls back to "STYLE WEIGHT NOTE" lines if it is not one. */
@@ -240,7 +243,7 @@ enum status voters_parse(struct voters *out, const struct manifest *m, const cha
 		fates_note(out);
 	if ((st = voters_check_list(out, path, fault)) == ST_OK &&
 	    (st = check_weights(out, m, path, config, fault)) == ST_OK)
-		note_differencing(out, m);
+		st = check_styles(out, m, fault);
 	return st;
 }
 

@@ -3,6 +3,7 @@ A mock ESC/POS receipt printer on a pseudo-terminal or a local TCP port. It repo
 status, and keeps its printouts as images.
 """
 import os
+import select
 import socket
 import struct
 import threading
@@ -12,14 +13,16 @@ import zlib
 from testlib import qr, write_file
 
 DLE, ENQ, EOT, ESC, GS = 0x10, 0x05, 0x04, 0x1b, 0x1d
+CLEAR = bytes([DLE, 0x14, 8, 1, 3, 20, 1, 6, 2, 8])   # DLE DC4 8 empties the buffers
 FIXED = 0x12                     # the bits that every answer to DLE EOT has
 # The status bits in the replies to DLE EOT 2, 3 and 4, for each paper state.
 STATUS_BITS = {"good": {}, "low": {4: 0x0c}, "empty": {2: 0x20, 4: 0x6c}, "open": {2: 0x04},
-               "jam": {2: 0x40, 3: 0x08}, "mended": {2: 0x40, 3: 0x08}}
+               "jam": {2: 0x40, 3: 0x08}, "mended": {2: 0x40, 3: 0x08}, "stalled": {}}
 
 
 class Printer:
-    """`device` is its address, and `papers` has an image of each slip that was cut off."""
+    """`device` is its address, and `papers` has an image of each slip that was cut off.
+    `commands` has the bytes that printed each, without the real-time commands."""
 
     def __init__(self, behind_a_port=False):
         if behind_a_port:
@@ -36,6 +39,9 @@ class Printer:
         self.late_reply = b""
         self.rows = []
         self.papers = []
+        self.commands = []
+        self.executed = b""          # since the last cut
+        self.stops_as = "empty"      # its state when rows_left runs out
         self.commands_in_image = 0       # real-time commands found inside image data
         self.buffer = bytearray()
         self.lock = threading.Lock()
@@ -60,14 +66,25 @@ class Printer:
                 while self.state in ("good", "low") and self.execute():
                     pass
 
-    def set(self, state, rows_left=None):
+    def set(self, state, rows_left=None, stops_as="empty"):
         with self.lock:
-            self.state, self.rows_left = state, rows_left
+            self.state, self.rows_left, self.stops_as = state, rows_left, stops_as
             while state in ("good", "low") and self.execute():   # resume the buffered commands
                 pass
 
+    def switch_off_and_on(self):
+        """Loses whatever it has not printed."""
+        while select.select([self.master], [], [], 0.1)[0]:   # until `run` has read it all
+            pass
+        with self.lock:
+            self.buffer.clear()
+            self.state, self.rows_left = "good", None
+
     def execute_real_time(self):
-        """Handles the real-time commands DLE EOT and DLE ENQ, wherever they occur in the input."""
+        """Handles the real-time commands, wherever they occur in the input."""
+        if CLEAR in self.buffer:
+            del self.buffer[:self.buffer.rindex(CLEAR) + len(CLEAR)]
+            os.write(self.master, b"\x37\x25\0")
         at = 0
         while (at := self.buffer.find(DLE, at)) >= 0 and at + 2 < len(self.buffer):
             kind, what = self.buffer[at + 1], self.buffer[at + 2]
@@ -92,20 +109,22 @@ class Printer:
         """Executes the first buffered command. Returns False if it is incomplete."""
         b = self.buffer
         if b[:2] == bytes([ESC, 0x40]):
-            del b[:2]
+            self.take(2)
         elif b[:3] == bytes([GS, 0x76, 0x30]):
             if len(b) < 8 or len(b) < 8 + (size := (b[4] + 256 * b[5]) * (b[6] + 256 * b[7])):
                 return False
             stride = b[4] + 256 * b[5]
             for at in range(8, 8 + size, stride):
                 self.rows.append(bytes(b[at:at + stride]))
-            del b[:8 + size]
+            self.take(8 + size)
             if self.rows_left is not None:
                 self.rows_left -= size // stride
                 if self.rows_left <= 0:
-                    self.state = "empty"
+                    self.state = self.stops_as
         elif b[:3] == bytes([GS, 0x56, 0x42]) and len(b) >= 4:
-            del b[:4]
+            self.take(4)
+            self.commands.append(self.executed)
+            self.executed = b""
             self.papers.append(self.picture())
             self.rows = []
         elif b[:2] == bytes([GS, 0x72]) and len(b) >= 3:
@@ -114,12 +133,18 @@ class Printer:
                 self.late_reply = b"\0"
             else:
                 os.write(self.master, b"\0")
-        elif b and b[0] == 0:
+        elif CLEAR.startswith(b):    # nothing, or the rest of it is on its way
+            return False
+        elif b[0] == 0:
             del b[:1]
         else:
             assert len(b) < 4, f"no command of ESC/POS: {bytes(b[:16])!r}"
             return False
         return True
+
+    def take(self, count):
+        self.executed += self.buffer[:count]
+        del self.buffer[:count]
 
     def picture(self):
         """The paper printed since the last cut, as a PNG."""

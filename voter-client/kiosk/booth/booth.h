@@ -87,6 +87,7 @@ struct booth_health {
 	unsigned int nodes, heard;     /* all, and those that answered in the last minute */
 	enum printer_paper paper;      /* PRINTER_PAPERS: there is no printer */
 	bool needs_slips;              /* who votes again needs the secret of the slip before */
+	bool needs_ballot_papers;      /* the election has a paper record */
 	uint32_t cast, tested, voided, waiting;
 };
 void booth_health(const struct booth *b, struct booth_health *out);

@@ -42,6 +42,9 @@ void booth_health(const struct booth *b, struct booth_health *out)
 	out->waiting = booth_pending(b);
 	out->paper = b->c.printer == NULL ? PRINTER_PAPERS : b->c.printer->paper(b->c.printer->ctx);
 	out->needs_slips = b->m->revote == REVOTE_LAST;
+	out->needs_ballot_papers = b->m->hall.has_paper_record;
+	if (out->needs_ballot_papers && b->c.session.lacks_printer)
+		out->paper = PRINTER_PAPERS;
 	read_chain(b, out);
 }
 

@@ -26,10 +26,14 @@ struct voter {
 	struct sheet sheet;                /* while it is handed to the printer */
 };
 
-/* What is still to be printed.  The secret code itself stays with the voter. */
+/* What is still to be printed.  The secret code and the choices stay with the voter. */
 enum print_kind {
-	PRINT_SECRET, PRINT_TOP, PRINT_END, PRINT_REPORT,
-	PRINT_CUT          /* nothing: an upper half hangs there whose voter has left */
+	PRINT_SECRET,
+	PRINT_BALLOT,
+	PRINT_TOP,
+	PRINT_END,
+	PRINT_REPORT,
+	PRINT_CUT /* nothing: an upper half hangs there whose voter has left */
 };
 
 struct print_job {
@@ -51,7 +55,12 @@ enum booth_turn {
 
 enum { BOOTH_PRINTS_MAX = 8, BOOTH_TRIES_MAX = 3 };
 
+/* What may hang in the printer, uncut.  Choices must never be on one piece with anything else. */
+enum print_uncut { UNCUT_NOTHING, UNCUT_SLIP, UNCUT_CHOICES };
+
 struct print_queue {
+	enum print_uncut uncut;
+	bool is_cutting; /* the printer is busy with a cut that the first job needs before it */
 	size_t len;
 	struct print_job job[BOOTH_PRINTS_MAX];
 	struct sheet report;

@@ -5,11 +5,13 @@
  * marked as a copy.
  *
  * Invariant: with a printer, EV_LOCKED is sent only after the upper half of the slip has been
- * printed.  Any failure before that voids the ballot.
+ * printed.  Any failure before that voids the ballot.  The ballot paper of a paper record comes
+ * before that half, on a piece of its own, and is never printed again.
  */
 #include "voter-client/kiosk/booth/booth_impl.h"
 
 #include "crypto/mem.h"
+#include "voter-client/kiosk/booth/ballot_paper.h"
 #include "voter-client/kiosk/booth/slip_paper.h"
 
 #include <string.h>
@@ -26,6 +28,10 @@ static bool can_print(const struct booth *b)
 
 enum session_service booth_print_service(const struct booth *b)
 {
+	if (b->m->hall.has_paper_record && !has_printer(b))
+		return SERVICE_NO_PRINTER;
+	if (b->m->hall.has_paper_record && b->c.printer->paper(b->c.printer->ctx) == PRINTER_LOW)
+		return SERVICE_NO_PAPER; /* whoever has begun can finish */
 	if (!has_printer(b) || can_print(b))
 		return SERVICE_READY;
 	return b->c.printer->paper(b->c.printer->ctx) == PRINTER_STARTING ? SERVICE_STARTING :
@@ -92,6 +98,8 @@ bool booth_print_lock(struct booth *b, const struct spool_record *r)
 		return false;
 	if (b->m->revote == REVOTE_LAST)
 		add(b, PRINT_SECRET, NULL);
+	if (b->m->hall.has_paper_record)
+		add(b, PRINT_BALLOT, NULL);
 	booth_slip(b, &slip, r, SLIP_TOP_ONLY, SLIP_VOID, 0);
 	add(b, PRINT_TOP, &slip);
 	return true;
@@ -108,6 +116,10 @@ void booth_print_remember(struct booth *b, const struct spool_record *r)
 	                      r->state == SPOOL_VOID ? SLIP_VOID : SLIP_CAST;
 	struct print_job *last = &b->prints.last;
 
+	if (b->m->hall.has_paper_record && r->state == SPOOL_VOID)
+		b->prints.uncut = UNCUT_CHOICES;
+	else
+		b->prints.uncut = UNCUT_SLIP;
 	*last = (struct print_job){ .kind = PRINT_END, .copy = 1,
 	                            .language = b->session->set.language };
 	booth_slip(b, &last->slip, r, r->state == SPOOL_CAST_REQUESTED ? SLIP_WAITING : SLIP_DECIDED,
@@ -173,6 +185,12 @@ void booth_print_report(struct booth *b, const struct sheet *s)
 
 /* --- printing --------------------------------------------------------------------------------- */
 
+static bool needs_cut(const struct booth *b, enum print_kind kind)
+{
+	return kind == PRINT_BALLOT ? b->prints.uncut != UNCUT_NOTHING :
+	                              b->prints.uncut == UNCUT_CHOICES && kind != PRINT_CUT;
+}
+
 static void begin(struct booth *b)
 {
 	const struct print_job *job = &b->prints.job[0];
@@ -180,8 +198,15 @@ static void begin(struct booth *b)
 	                                .hall_page = b->hall_page, .language = job->language,
 	                                .copy = job->copy };
 	struct sheet *sheet = &b->voter->sheet;
+	const enum print_kind kind = needs_cut(b, job->kind) ? PRINT_CUT : job->kind;
 
-	switch (job->kind) {
+	b->prints.is_cutting = kind != job->kind;
+	if (kind != PRINT_CUT)
+		b->prints.uncut = kind == PRINT_BALLOT ? UNCUT_CHOICES : UNCUT_SLIP;
+	switch (kind) {
+	case PRINT_BALLOT:
+		ballot_paper_write(sheet, b->session);
+		break;
 	case PRINT_SECRET:
 		slip_paper_secret(sheet, b->locked->tracker, &b->voter->slip_code, &how);
 		break;
@@ -199,7 +224,7 @@ static void begin(struct booth *b)
 		sheet->is_full = false;
 		break;
 	}
-	b->c.printer->print(b->c.printer->ctx, sheet, job->kind != PRINT_TOP);
+	b->c.printer->print(b->c.printer->ctx, sheet, kind != PRINT_TOP);
 	mem_wipe(sheet, sizeof(*sheet));
 }
 
@@ -231,6 +256,10 @@ static void finish(struct booth *b)
 {
 	bool is_locked = b->prints.job[0].kind == PRINT_TOP;
 
+	if (!is_locked || b->prints.is_cutting)
+		b->prints.uncut = UNCUT_NOTHING;
+	if (b->prints.is_cutting)
+		return;
 	drop_done(b);
 	if (is_locked)
 		booth_locked(b);
@@ -250,9 +279,9 @@ static void give_up_lock(struct booth *b)
 	booth_step(b, &(struct session_event){ .kind = EV_UNPRINTED });
 }
 
-/* Handles a failed print job. If it was the slip's upper half or secret code, the ballot is voided.
- * The lower half of a voter who has left is abandoned. Other jobs are retried, but only a few
- * times, because later jobs wait behind them. */
+/* Handles a failed print job. If it was the slip's upper half or came before it, the ballot is
+ * voided. The lower half of a voter who has left is abandoned. Other jobs are retried, but only a
+ * few times, because later jobs wait behind them. */
 static void fail(struct booth *b)
 {
 	struct print_job *job = &b->prints.job[0];

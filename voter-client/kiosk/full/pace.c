@@ -20,7 +20,8 @@ void pace_new_page(struct pace *p, uint64_t now_ms)
 bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 {
 	if (p->at == s->at && p->over == s->over && p->place == s->place &&
-	    p->from_review == s->from_review && p->in_order == s->in_order && p->test == s->test)
+	    p->from_review == s->from_review && p->in_order == s->in_order && p->test == s->test &&
+	    p->paper == s->paper)
 		return false;
 	p->at = s->at;
 	p->over = s->over;
@@ -28,6 +29,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 	p->from_review = s->from_review;
 	p->in_order = s->in_order;
 	p->test = s->test;
+	p->paper = s->paper;
 	pace_new_page(p, now_ms);
 	return true;
 }

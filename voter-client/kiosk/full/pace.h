@@ -30,8 +30,9 @@ enum pace_verdict {
 };
 
 struct pace {
-	enum session_at at;         /* these five identify the current screen */
+	enum session_at at; /* these identify the current screen */
 	enum session_test test;
+	enum session_paper paper;
 	enum session_over over;     /* the overlay */
 	uint16_t place;             /* the contest's index in the ballot style */
 	bool from_review;

@@ -120,7 +120,8 @@ static bool is_same_question(const struct session *a, const struct session *b)
 	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
 	       a->place == b->place && (a->at != AT_OUT || a->service == b->service) &&
 	       a->end == b->end && a->outcome == b->outcome && a->shows_details == b->shows_details &&
-	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language;
+	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language &&
+	       a->paper == b->paper;
 }
 
 /* Only in a contest does a line change something and leave the question as it was. */

@@ -378,7 +378,7 @@ static bool parse_yes_no(const struct reading *r, const struct word *w)
 		command = is_yes ? CMD_STILL : CMD_NONE;
 	else if (s->over == OVER_TEST)
 		command = is_yes ? CMD_OPEN : CMD_STAY;
-	else if (s->at == AT_BALLOT || s->at == AT_OPENED)
+	else if (s->at == AT_BALLOT || s->at == AT_OPENED || session_asks_paper(s))
 		command = is_yes ? CMD_YES : CMD_NO;
 	(void)event_of(r, command == CMD_NONE ? EV_BAD_INPUT : EV_COMMAND, command, 0);
 	return true;

@@ -281,6 +281,7 @@ static void ask_contest(struct talk *t, uint16_t first)
 
 static void ask_review(struct talk *t)
 {
+	say(t, screen_paper_advice(t->s));
 	say(t, words_in(t->language, "Check your ballot."));
 	end_line(t);
 	for (uint16_t i = 0; i < t->screen->items_len; i++) {
@@ -371,6 +372,16 @@ static void ask_decide(struct talk *t)
 	end_line(t);
 }
 
+static void ask_paper(struct talk *t)
+{
+	say(t, t->screen->ask);
+	say(t, spoken_paper_help(t->language));
+	say(t, t->screen->status);
+	say(t, t->screen->title);
+	say_hints(t);
+	end_line(t);
+}
+
 static void ask_any(struct talk *t)
 {
 	say(t, t->screen->title);
@@ -408,7 +419,10 @@ static void ask_main_screen(struct talk *t, uint16_t first)
 		ask_review(t);
 		break;
 	case AT_DECIDE:
-		ask_decide(t);
+		if (session_asks_paper(t->s))
+			ask_paper(t);
+		else
+			ask_decide(t);
 		break;
 	case AT_OUT:
 	case AT_START:

@@ -10,16 +10,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-enum { RESTART_MS = 2000, ANSWER_BYTES = 128, JOB_MS = 90000 };
+enum { RESTART_MS = 2000, ANSWER_BYTES = 128, JOB_MS = 90000, FAST_BAUD = 115200 };
 
 static const char *const PAPERS[] = {
 	[PRINTER_GOOD] = "good", [PRINTER_LOW] = "low", [PRINTER_EMPTY] = "empty",
 	[PRINTER_OPEN] = "open", [PRINTER_JAM] = "jam", [PRINTER_OFFLINE] = "offline",
 };
 
-/* Kept in locked memory, because a slip holds a secret code if voters may vote again. */
+/* Kept in locked memory, because a document may hold choices or a secret code. */
 struct remote {
 	struct printer_config c;
 	struct sibling program;
@@ -35,6 +36,16 @@ struct remote {
 bool printer_can_print(enum printer_paper paper)
 {
 	return paper == PRINTER_GOOD || paper == PRINTER_LOW;
+}
+
+bool printer_is_direct(const char *device)
+{
+	struct stat file;
+
+	if (device[0] != '/')
+		return false;
+	/* A printer that is switched off has no device file. */
+	return stat(device, &file) == 0 ? S_ISCHR(file.st_mode) : strncmp(device, "/dev/", 5) == 0;
 }
 
 /* --- the process ------------------------------------------------------------------------------ */
@@ -142,6 +153,12 @@ static enum printer_paper paper_now(void *ctx)
 	return r->paper;
 }
 
+/* A long ballot paper takes minutes on a slow serial line. */
+static uint64_t job_limit_ms(const struct remote *r)
+{
+	return r->c.speed == 0 ? JOB_MS : (uint64_t)JOB_MS * FAST_BAUD / r->c.speed;
+}
+
 static void print(void *ctx, const struct sheet *s, bool is_whole)
 {
 	struct remote *r = ctx;
@@ -158,7 +175,7 @@ static void print(void *ctx, const struct sheet *s, bool is_whole)
 	r->out_len = s->len + (size_t)n;
 	r->sent = 0;
 	r->job = PRINTER_BUSY;
-	r->job_ms = r->now_ms + JOB_MS;
+	r->job_ms = r->now_ms + job_limit_ms(r);
 	(void)send_request(r);   /* the next tick sends the rest, and handles errors */
 }
 

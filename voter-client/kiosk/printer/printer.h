@@ -52,5 +52,8 @@ struct printer_config {
 MUST_USE enum status printer_start(struct printer *out, const struct printer_config *c,
                                    struct fault *fault);
 bool printer_can_print(enum printer_paper paper);
+/* Is this a USB or serial port?  Only such a printer may get a voter's choices, because CUPS writes
+ * its jobs to disk, and a network carries them in clear. */
+bool printer_is_direct(const char *device);
 
 #endif

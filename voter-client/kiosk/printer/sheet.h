@@ -17,8 +17,8 @@ struct sheet {
 	char text[SHEET_BYTES];
 };
 
-/* Appends an item. kind is "title", "head", "text", "small", "number", "code" or "line"; or
- * "language", which sets the language of the items that follow. */
+/* Appends an item. kind is "title", "head", "label", "text", "small", "number", "code", "box" or
+ * "line"; or "language", which sets the language of the items that follow. */
 __attribute__((format(printf, 3, 4)))
 void sheet_add(struct sheet *s, const char *kind, const char *format, ...);
 

@@ -122,6 +122,8 @@ struct screen {
 
 /* Write the screen of this session.  out is large and secret. */
 void session_screen(const struct session *s, struct screen *out);
+/* What the voter must now do with a ballot paper, in their language; NULL: nothing. */
+const char *screen_paper_advice(const struct session *s);
 /* Wipe what was used of it. */
 void screen_wipe(struct screen *s);
 

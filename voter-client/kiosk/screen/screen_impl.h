@@ -52,6 +52,13 @@ void words_end(const struct session *s, struct screen *out);
 void words_wait(const struct session *s, struct screen *out);
 void words_over(const struct session *s, struct screen *out);
 
+/* The ballot paper: the question about it, the call after a "no", what to do with it, and the last
+ * screen's status.  The last two add nothing if there is nothing to say. */
+void words_ask_paper(const struct session *s, struct screen *out);
+void words_wrong_paper(const struct session *s, struct screen *out);
+void words_paper_advice(const struct session *s, struct screen *out);
+void words_to_the_box(const struct session *s, struct screen *out);
+
 void words_statement(const struct session *s, struct screen *out);
 /* Writes the screen if voting through a gateway has its own, and returns whether it did. */
 bool words_remote_screen(const struct session *s, struct screen *out);

@@ -125,6 +125,10 @@ static const struct button BUTTON[CMD_COUNT] = {
 static const struct button
 	VOTE_AGAIN = { .text = WORDS("Yes, cast a new ballot"), .brief = WORDS("Yes, vote again") },
 	MY_CHOICES = { .text = WORDS("Yes, I chose this") }, OTHER_CHOICES = { .text = WORDS("No") },
+	RIGHT_PAPER = { .text = WORDS("Yes, the paper is right"), .brief = WORDS("Yes, it is right") },
+	WRONG_PAPER = { .text = WORDS("The paper is wrong"),
+	                .detail = WORDS("We will call a poll worker. Your choices stay hidden."),
+	                .detail_brief = WORDS("We will call a poll worker.") },
 	NO_TEST = { .text = WORDS("No, go back") },
 	TYPE_AGAIN = { .text = WORDS("Start again"), .brief = WORDS("Again") },
 	STOP_ALL = { .text = WORDS("Stop without voting") },
@@ -161,6 +165,8 @@ static const struct button *button_of(const struct session *s, const struct scre
 		return &HIDE_DETAILS;
 	if ((c == CMD_YES || c == CMD_NO) && s->at == AT_OPENED)
 		return c == CMD_YES ? &MY_CHOICES : &OTHER_CHOICES;
+	if ((c == CMD_YES || c == CMD_NO) && s->at == AT_DECIDE)
+		return c == CMD_YES ? &RIGHT_PAPER : &WRONG_PAPER;
 	if (c == CMD_YES && s->has_live)   /* has_live: an earlier ballot counts */
 		return &VOTE_AGAIN;
 	if (c == CMD_STAY && s->over == OVER_TEST)

@@ -87,6 +87,10 @@ void words_decide(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
+	if (session_asks_paper(s)) {
+		words_ask_paper(s, out);
+		return;
+	}
 	out->title = words_in(l, "Your ballot is locked");
 	if (s->c.prints_nothing) {
 		out->ask = words_in(l, "Write this number down, or photograph it:");
@@ -262,6 +266,7 @@ void words_opened(const struct session *s, struct screen *out)
 		say_failure(s, out);
 		break;
 	}
+	words_paper_advice(s, out);
 	say_slip(s, out);
 }
 
@@ -432,6 +437,7 @@ void words_end(const struct session *s, struct screen *out)
 		text = NULL;   /* the card does not work any more */
 		out->status = words_in(l, "The polls have closed.");
 	}
+	words_paper_advice(s, out);
 	say_numbers(s, out);
 	if (text != NULL)
 		screen_say(out, LINE_PLAIN, needs_advice(s) ? with_advice(s, out, words_in(l, text)) :
@@ -439,4 +445,5 @@ void words_end(const struct session *s, struct screen *out)
 	say_closing(s, out);
 	if (e->sign == SIGN_VOTED)
 		say_slip(s, out);
+	words_to_the_box(s, out);
 }

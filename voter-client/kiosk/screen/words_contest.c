@@ -485,5 +485,6 @@ void words_review(const struct session *s, struct screen *out)
 	if (session_is_belenios(s))
 		screen_say(out, LINE_PLAIN, words_in(l, "Planning to test this machine? A test makes your "
 		                                        "choices public, together with your card."));
+	words_paper_advice(s, out);
 	review_status(s, out);
 }

@@ -66,6 +66,8 @@ static void staff_called_screen(const struct session *s, struct screen *out)
 	out->title = words_in(l, "Please raise your hand");
 	out->ask = words_in(l, "A poll worker will come to you. Your choices stay hidden.");
 	out->ask_brief = words_in(l, "A poll worker will come to you.");
+	if (session_asks_paper(s) && s->paper == BALLOT_PAPER_WRONG)
+		words_wrong_paper(s, out);
 	out->is_calm = true;
 }
 

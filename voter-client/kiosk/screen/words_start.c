@@ -67,7 +67,13 @@ void words_out(const struct session *s, struct screen *out)   /* out of service 
 	const char *l = screen_language(s);
 
 	out->title = words_in(l, words[s->service].title);
-	screen_say(out, LINE_PLAIN, words_in(l, words[s->service].text));
+	if (s->service == SERVICE_NO_PRINTER && s->c.manifest->hall.has_paper_record)
+		screen_say(out, LINE_PLAIN,
+		           words_in(l, "This election has a paper record, so this machine needs a receipt "
+		                       "printer on a USB or serial cable. Other printers could reveal "
+		                       "votes. Poll worker: call the technician."));
+	else
+		screen_say(out, LINE_PLAIN, words_in(l, words[s->service].text));
 	if (s->loaded_percent > 0)
 		screen_say(out, LINE_STRONG, screen_print(out, "%u %%", s->loaded_percent));
 	say_opening(s, out);

@@ -39,6 +39,11 @@ bool session_is_waiting(const struct session *s)
 	       s->at == AT_TESTING;
 }
 
+bool session_asks_paper(const struct session *s)
+{
+	return s->at == AT_DECIDE && s->paper != BALLOT_PAPER_NONE && s->paper != BALLOT_PAPER_RIGHT;
+}
+
 bool session_has_voter(const struct session *s)
 {
 	return s->at != AT_OUT && s->at != AT_START &&
@@ -138,6 +143,7 @@ void session_begin_anew(struct session *s)
 	mem_wipe(s->live_tracker, sizeof(s->live_tracker));
 	session_forget_number(s);
 	s->no_tests_left = false;
+	s->paper = BALLOT_PAPER_NONE;
 	s->has_voted_before = false;
 	s->minutes_left = s->hurried = SESSION_NO_END;
 	s->is_over = false;

@@ -9,6 +9,8 @@
  *	    DECIDE -> cast -> END            DECIDE -> test -> OPENED -> yes -> CONTEST 1 ...
  *	    DECIDE -> change (this one is void) -> REVIEW, with the same choices
  *
+ * With a paper record, DECIDE first asks whether the ballot paper is right.
+ *
  * Help and settings, the letters of a long list, and the questions "stop?" and "still there?" lie
  * over all this (enum session_over) and lead back to where the voter was, with every choice.
  *
@@ -84,7 +86,7 @@ struct session_config {
 	const struct session_staff *staff;   /* borrowed; NULL: this kiosk has none */
 	const struct session_remote *remote; /* borrowed; NULL: a registered kiosk */
 	bool prints_nothing;               /* no slips: voters copy the number of their ballot */
-	bool lacks_printer;                /* nobody could vote again without a slip: not in service */
+	bool lacks_printer; /* this election needs one, or another kind: not in service */
 	const char *page;                  /* of the election, borrowed; NULL: none */
 	const char *hall_page;             /* on the hall's network, borrowed; NULL or "": none */
 	bool has_start;                    /* AT_START comes first; else AT_CREDENTIAL */
@@ -162,6 +164,15 @@ enum session_test {
 	TEST_FAILED     /* no, or the machine itself found a difference */
 };
 
+/* The ballot paper of a paper record.  The last three apply only at AT_DECIDE and, once the ballot
+ * is cast, at AT_END; anywhere else they mean that the voter holds a paper that does not count. */
+enum session_paper {
+	BALLOT_PAPER_NONE = 0, /* none was printed in this visit */
+	BALLOT_PAPER_UNREAD,
+	BALLOT_PAPER_WRONG, /* the voter has just said so */
+	BALLOT_PAPER_RIGHT
+};
+
 /* The end of the voter's paper slip. */
 enum session_slip {
 	SLIP_OUT = 0,       /* or there is none */
@@ -230,6 +241,7 @@ struct session {
 	uint32_t loaded_percent;          /* of the chain, with SERVICE_STARTING; 0: not shown */
 	bool has_no_paper;                /* no ballot can be locked now */
 	enum session_slip slip;
+	enum session_paper paper;
 	uint32_t minutes_left;            /* of EV_LEFT */
 	bool is_over;                     /* the same: nodes take no ballot that is locked now */
 	uint32_t closes;                  /* the same; trustees may extend what the manifest says */
@@ -304,6 +316,8 @@ unsigned int session_step(struct session *s, const struct session_event *event);
 bool session_is_belenios(const struct session *s);
 /* Does it wait for the shell?  Then it takes nothing from the person. */
 bool session_is_waiting(const struct session *s);
+/* Must the voter still confirm the ballot paper?  Until then nothing is cast or tested. */
+bool session_asks_paper(const struct session *s);
 /* Do characters go into a code? */
 bool session_is_typing(const struct session *s);
 /* The characters that the code asked for can have, and how many it has. */

@@ -123,6 +123,13 @@ static void ballot_menu(const struct session *s, struct menu *m)
 /* Whoever gives up a ballot that was locked in time can lock no other after the close. */
 static void decide_menu(const struct session *s, struct menu *m)
 {
+	if (session_asks_paper(s)) {
+		add_command(m, PLACE_BODY, CMD_NO);
+		if (!s->is_over)
+			add_command(m, PLACE_BODY, CMD_CHANGE);
+		add_command(m, PLACE_NEXT, CMD_YES);
+		return;
+	}
 	if (!s->is_over) {
 		if (s->c.remote == NULL)
 			add_command(m, PLACE_BODY, CMD_TEST);

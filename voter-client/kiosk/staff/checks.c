@@ -82,7 +82,11 @@ static void check_paper(struct report *r)
 	};
 	enum printer_paper paper = r->out->health.paper;
 
-	if (paper == PRINTER_PAPERS && r->out->health.needs_slips)
+	if (paper == PRINTER_PAPERS && r->out->health.needs_ballot_papers)
+		tell(r, CHECK_PAPER, READY_RED, WORDS("no receipt printer on a cable"));
+	else if (paper == PRINTER_LOW && r->out->health.needs_ballot_papers)
+		say(r, CHECK_PAPER, READY_RED, "%s", word(r, papers[paper].text));
+	else if (paper == PRINTER_PAPERS && r->out->health.needs_slips)
 		tell(r, CHECK_PAPER, READY_RED, WORDS("no printer: without a slip nobody can vote again"));
 	else
 		say(r, CHECK_PAPER, papers[paper].colour, "%s", word(r, papers[paper].text));

@@ -332,7 +332,8 @@ static bool is_same_screen(const struct session *a, const struct session *b)
 	       a->place == b->place && a->in_order == b->in_order && a->end == b->end &&
 	       (a->at != AT_OUT || a->service == b->service) && /* AT_OUT: out of service */
 	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language &&
-	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details;
+	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details &&
+	       a->paper == b->paper;
 }
 
 /* Repeats the time-out warning when LAST_WARNING_S seconds are left. */

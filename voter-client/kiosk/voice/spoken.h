@@ -39,4 +39,7 @@ enum { SPOKEN_LETTER_BYTES = 64 };
 void spoken_letter(char out[static SPOKEN_LETTER_BYTES], const char *language, const char *letter,
                    size_t len);
 
+/* How somebody who cannot see finds the ballot paper, and checks it. */
+const char *spoken_paper_help(const char *language);
+
 #endif

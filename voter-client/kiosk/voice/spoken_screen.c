@@ -200,6 +200,7 @@ static void review(struct spoken *t)
 	char key[2 * SPOKEN_LETTER_BYTES];
 	uint16_t last = 0;
 
+	spoken_text(t, screen_paper_advice(t->s));
 	spoken_text(t, words_in(t->language, "Check your ballot."));
 	if (!t->screen->is_message)
 		spoken_text(t, t->screen->status);
@@ -217,6 +218,22 @@ static void review(struct spoken *t)
 	spoken_hint(t, t->screen->focus);
 	spoken_key(t, key, sizeof(key), t->input == INPUT_KEYS ? last : 0);
 	spoken_print(t, words_in(t->language, "To change it, %s."), key);
+}
+
+const char *spoken_paper_help(const char *language)
+{
+	return words_in(language,
+	                "It is the loose paper that came out first. Your phone or a helper "
+	                "of your choice can read it to you. To go on without that, answer yes.");
+}
+
+static void ask_paper(struct spoken *t)
+{
+	spoken_text(t, t->screen->ask);
+	spoken_text(t, spoken_paper_help(t->language));
+	spoken_text(t, t->screen->status);
+	spoken_text(t, t->screen->title);
+	spoken_hints(t);
 }
 
 static void say_cast_or_audit(struct spoken *t)
@@ -333,7 +350,10 @@ static void say_main_screen(struct spoken *t)
 		review(t);
 		break;
 	case AT_DECIDE:
-		say_cast_or_audit(t);
+		if (session_asks_paper(t->s))
+			ask_paper(t);
+		else
+			say_cast_or_audit(t);
 		break;
 	case AT_OUT:   /* AT_OUT: out of service */
 	case AT_CREDENTIAL:

@@ -37,13 +37,15 @@ enum driver_paper {
 /* --- strip.c ---------------------------------------------------------------------------------- */
 
 enum strip_kind {
-	STRIP_TITLE,        /* large and centred */
-	STRIP_HEAD,         /* large */
+	STRIP_TITLE, /* large and centred */
+	STRIP_HEAD,  /* large */
 	STRIP_TEXT,
 	STRIP_SMALL,
-	STRIP_NUMBER,       /* full width, for numbers that people compare */
-	STRIP_CODE,         /* a QR code */
-	STRIP_LINE,         /* a horizontal rule */
+	STRIP_NUMBER, /* full width, for numbers that people compare */
+	STRIP_CODE,   /* a QR code */
+	STRIP_LINE,   /* a horizontal rule */
+	STRIP_LABEL,  /* bold */
+	STRIP_BOX,    /* "MARK|TEXT": a box as wide as the mark, and a text beside it */
 	STRIP_KINDS
 };
 
@@ -69,6 +71,8 @@ struct dots {
 enum strip_kind strip_kind_of(const char *name);
 MUST_USE enum status strip_dots(struct dots *out, const struct strip *s, unsigned int width);
 void strip_dots_free(struct dots *d);
+/* Does it have boxes, and so show a voter's choices? */
+bool strip_has_choices(const struct strip *s);
 /* Renders a PDF with pages of this size in points.  A long strip takes several.  The caller frees
  * *out. */
 MUST_USE enum status strip_pdf(uint8_t **out, size_t *len, const struct strip *s, double width,

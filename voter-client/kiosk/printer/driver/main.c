@@ -7,7 +7,7 @@
  * It reads one request per line on standard input, with tabs between the fields:
  *
  *	language TAG             sets the language of the texts that follow
- *	title|head|text|small|number|code TEXT, or line
+ *	title|head|label|text|small|number|code TEXT, box MARK|TEXT, or line
  *	                         adds an item to the current document
  *	print ID                 prints the document, and cuts the paper
  *	half ID                  prints it without cutting; more of the same slip follows
@@ -20,6 +20,7 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
+#include "common/define/paper_record.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -31,6 +32,10 @@
 #include <unistd.h>
 
 enum { REQUEST_BYTES = 8192, POLL_MS = 1000 };
+
+_Static_assert((int)PAPER_RECORD_LINES_MAX <= (int)DRIVER_ITEMS_MAX, "a ballot paper must fit");
+_Static_assert((int)PAPER_RECORD_LINE_BYTES + PAPER_RECORD_LINE_EXTRA <= (int)DRIVER_TEXT_MAX,
+               "each of its lines must fit");
 
 static struct {
 	const char *device;
@@ -91,7 +96,7 @@ static void print(struct driver *d, const char *id, bool is_whole)
 	enum status st = d->is_broken ? ST_LIMIT :
 	                 d->printer.print(d->printer.ctx, &d->strip, is_whole);
 
-	mem_wipe(&d->strip, sizeof(d->strip));   /* it may hold a secret code */
+	mem_wipe(&d->strip, sizeof(d->strip)); /* it may hold choices or a secret code */
 	d->is_broken = false;
 	if (st != ST_OK)
 		report_paper(d);   /* report the cause before the failure */

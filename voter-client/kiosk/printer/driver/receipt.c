@@ -220,6 +220,15 @@ static enum status print_dots(struct receipt *r, const struct dots *d, bool is_w
 	return finish(r);
 }
 
+/* A printer that has stopped keeps what it has received, and would print it when it is refilled,
+ * perhaps in front of somebody else.  A model without this command ignores it. */
+static void discard(struct receipt *r)
+{
+	static const uint8_t clear[] = { 0x10, 0x14, 8, 1, 3, 20, 1, 6, 2, 8 }; /* DLE DC4 8 */
+
+	(void)line_write(r->line, clear, sizeof(clear), ANSWER_MS);
+}
+
 static enum status print(void *ctx, const struct strip *s, bool is_whole)
 {
 	struct receipt *r = ctx;
@@ -231,6 +240,8 @@ static enum status print(void *ctx, const struct strip *s, bool is_whole)
 		return ST_IO;
 	if ((st = strip_dots(&dots, s, r->c.width)) == ST_OK)
 		st = print_dots(r, &dots, is_whole);
+	if (st == ST_IO && strip_has_choices(s))
+		discard(r);
 	strip_dots_free(&dots);
 	return st;
 }

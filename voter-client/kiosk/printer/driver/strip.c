@@ -8,6 +8,7 @@
 #include "common/base/alloc.h"
 #include "common/paper/font_cache.h"
 #include "common/paper/qr.h"
+#include "crypto/mem.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -16,11 +17,16 @@
 #include <pango/pangocairo.h>
 
 enum {
-	EDGE = 8,                 /* left and right margin */
-	GAP = 10,                 /* under each item */
-	MODULE_MIN = 3,           /* dots per QR module: 0.4 mm, which phones can still read */
+	EDGE = 8,       /* left and right margin */
+	GAP = 10,       /* under each item */
+	MODULE_MIN = 3, /* dots per QR module: 0.4 mm, which phones can still read */
 	MODULE_MAX = 6,
-	DARK = 128                /* pixels at least this dark (of 255) are printed */
+	BOX_HIGH = 42,
+	BOX_EDGE = 2,
+	BOX_PAD = 11, /* beside the mark */
+	MARK_SIZE = 34,
+	MARK_WIDE = 21, /* of one character */
+	DARK = 128      /* pixels at least this dark (of 255) are printed */
 };
 
 static const double DOTS_TO_POINTS = 72 / 203.2;
@@ -39,6 +45,8 @@ static const struct {
 	[STRIP_NUMBER] = { "number", "Monospace Bold", 0, PANGO_ALIGN_CENTER },
 	[STRIP_CODE] = { "code", NULL, 0, PANGO_ALIGN_CENTER },
 	[STRIP_LINE] = { "line", NULL, 0, PANGO_ALIGN_CENTER },
+	[STRIP_LABEL] = { "label", "Sans Bold", 32, PANGO_ALIGN_LEFT },
+	[STRIP_BOX] = { "box", "Sans", 29, PANGO_ALIGN_LEFT },
 };
 
 enum strip_kind strip_kind_of(const char *name)
@@ -52,31 +60,89 @@ enum strip_kind strip_kind_of(const char *name)
 
 /* --- one item --------------------------------------------------------------------------------- */
 
+struct run {
+	const char *text;
+	int len; /* -1: all of it */
+	const char *font;
+	double size, x, width;
+	PangoAlignment place;
+};
+
 /* Each draw function draws at y and returns the height.  If cr is NULL, it only measures. */
-static double draw_text(cairo_t *cr, PangoContext *pango, const struct strip_item *item, double y,
-                        double width)
+static double draw_run(cairo_t *cr, PangoContext *pango, const struct run *run, double y)
 {
-	PangoFontDescription *font = pango_font_description_from_string(KINDS[item->kind].font);
+	PangoFontDescription *font = pango_font_description_from_string(run->font);
 	PangoLayout *layout = pango_layout_new(pango);
-	double size = KINDS[item->kind].size;
 	int high;
 
-	if (size <= 0)   /* fill the width; a character is 0.602 em wide */
-		size = width / (0.61 * (double)strlen(item->text));
-	pango_font_description_set_absolute_size(font, size * PANGO_SCALE);
+	pango_font_description_set_absolute_size(font, run->size * PANGO_SCALE);
 	pango_layout_set_font_description(layout, font);
-	pango_layout_set_width(layout, (int)(width * PANGO_SCALE));
+	pango_layout_set_width(layout, (int)(run->width * PANGO_SCALE));
 	pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
-	pango_layout_set_alignment(layout, KINDS[item->kind].place);
-	pango_layout_set_text(layout, item->text, -1);
+	pango_layout_set_alignment(layout, run->place);
+	pango_layout_set_text(layout, run->text, run->len);
 	pango_layout_get_pixel_size(layout, NULL, &high);
 	if (cr != NULL) {
-		cairo_move_to(cr, EDGE, y);
+		cairo_move_to(cr, run->x, y);
 		pango_cairo_show_layout(cr, layout);
 	}
 	g_object_unref(layout);
 	pango_font_description_free(font);
 	return high;
+}
+
+static struct run run_of(const struct strip_item *item, double width)
+{
+	return (struct run){ .text = item->text,
+		                 .len = -1,
+		                 .font = KINDS[item->kind].font,
+		                 .size = KINDS[item->kind].size,
+		                 .x = EDGE,
+		                 .width = width,
+		                 .place = KINDS[item->kind].place };
+}
+
+static double draw_text(cairo_t *cr, PangoContext *pango, const struct strip_item *item, double y,
+                        double width)
+{
+	struct run run = run_of(item, width);
+
+	if (run.size <= 0) /* fill the width; a character is 0.602 em wide */
+		run.size = width / (0.61 * (double)strlen(item->text));
+	return draw_run(cr, pango, &run, y);
+}
+
+/* The text beside a mark is bold.  The height is the same with and without a mark, so that a
+ * paper's length says nothing about the choices. */
+static double draw_box(cairo_t *cr, PangoContext *pango, const struct strip_item *item, double y,
+                       double width)
+{
+	const size_t len = strcspn(item->text, "|"), spaces = strspn(item->text, " ");
+	const double wide = (double)len * MARK_WIDE + 2 * BOX_PAD, down = 4;
+	const struct run mark = { .text = item->text + spaces,
+		                      .len = (int)(len - spaces),
+		                      .font = "Monospace Bold",
+		                      .size = MARK_SIZE,
+		                      .x = EDGE,
+		                      .width = wide,
+		                      .place = PANGO_ALIGN_CENTER };
+	struct run plain = run_of(item, width - wide - 2 * EDGE), bold;
+	double high;
+
+	plain.text += len + (item->text[len] == '|');
+	plain.x += wide + 2 * EDGE;
+	bold = plain;
+	bold.font = KINDS[STRIP_LABEL].font;
+	high = MAX(draw_run(NULL, pango, &plain, y), draw_run(NULL, pango, &bold, y));
+	if (cr != NULL) {
+		cairo_set_line_width(cr, BOX_EDGE);
+		cairo_rectangle(cr, EDGE + 1, (int)y + 1, wide - BOX_EDGE, BOX_HIGH - BOX_EDGE);
+		cairo_stroke(cr);
+		(void)draw_run(cr, pango, &mark,
+		               (int)(y + (BOX_HIGH - draw_run(NULL, pango, &mark, y)) / 2));
+		(void)draw_run(cr, pango, spaces < len ? &bold : &plain, y + down);
+	}
+	return MAX(high + down, BOX_HIGH);
 }
 
 static double draw_code(cairo_t *cr, const struct strip_item *item, double y, double width)
@@ -122,7 +188,11 @@ static double draw_item(cairo_t *cr, PangoContext *pango, const struct strip_ite
 	case STRIP_TEXT:
 	case STRIP_SMALL:
 	case STRIP_NUMBER:
+	case STRIP_LABEL:
 		high = draw_text(cr, pango, item, y, width);
+		break;
+	case STRIP_BOX:
+		high = draw_box(cr, pango, item, y, width);
 		break;
 	case STRIP_CODE:
 		high = draw_code(cr, item, y, width);
@@ -167,6 +237,8 @@ static enum status take_dots(struct dots *out, cairo_surface_t *paper, unsigned 
 		return ST_NO_MEMORY;
 	to_one_bit(out, cairo_image_surface_get_data(paper),
 	           (size_t)cairo_image_surface_get_stride(paper), width);
+	mem_wipe(cairo_image_surface_get_data(paper),
+	         rows * (size_t)cairo_image_surface_get_stride(paper));
 	return ST_OK;
 }
 
@@ -204,8 +276,18 @@ enum status strip_dots(struct dots *out, const struct strip *s, unsigned int wid
 
 void strip_dots_free(struct dots *d)
 {
+	if (d->bits != NULL)
+		mem_wipe(d->bits, d->rows * d->stride);
 	free(d->bits);
 	d->bits = NULL;
+}
+
+bool strip_has_choices(const struct strip *s)
+{
+	for (size_t i = 0; i < s->len; i++)
+		if (s->item[i].kind == STRIP_BOX)
+			return true;
+	return false;
 }
 
 /* --- PDF -------------------------------------------------------------------------------------- */
