@@ -12,7 +12,7 @@ WORDS_FAULTS := $(sort $(wildcard $(addsuffix /*.c,common/define common/desk com
 	tally-server/hosted/election/*/* \
 	tally-server/hosted/supervisor tally-server/hosted/supervisor/* tally-server/trustee voter-client/kiosk \
 	tally-server/start tally-server/join tally-server/join/* tally-server/try voter-client/watch voter-client/kiosk/remote \
-	voter-client/observer/count \
+	voter-client/observer/count voter-client/observer/hand_count common/desk/statement \
 	voter-client/observer voter-client/observer/belenios voter-client/observer/sighting))) \
 	$(addprefix common/,base/cli.c base/fault.c base/file.c base/filetype.c base/file_version.c audit/audit.c \
 	base/scratch.c http/fetch.c \

@@ -199,7 +199,8 @@ static bool has_other_mark(const struct book *book, const struct manifest *m)
 		for (size_t i = 0; i < t->cells; i++) {
 			const char *text = t->text + t->cell[i].at;
 
-			if (strncasecmp(text, mark, prefix) == 0 && strcasecmp(text, mark) != 0 &&
+			if (strncasecmp(text, mark, prefix) == 0 &&
+			    strncasecmp(text, mark, prefix + digits) != 0 &&
 			    strspn(text + prefix, "0123456789abcdefABCDEF") == digits)
 				return true;
 		}

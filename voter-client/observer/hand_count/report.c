@@ -33,9 +33,18 @@ __attribute__((format(printf, 3, 4))) static void say(const struct report *r,
 	if (r->pdf == NULL && type == &PDF_HEADING)
 		(void)putchar('\n');
 	if (r->pdf == NULL)
-		cli_words(type == &PDF_HEADING ? "" : "  ", "%s", text);
+		cli_words(type == &PDF_HEADING ? "" : "    ", "%s", text);
 	else if (type == &PDF_HEADING)
 		pdf_heading(r->pdf, text);
+	else
+		pdf_paragraph(r->pdf, type, text);
+}
+
+/* For a text without names, whose lines need no mark on the terminal. */
+static void remark(const struct report *r, const struct pdf_type *type, const char *text)
+{
+	if (r->pdf == NULL)
+		tell_more("%s", text);
 	else
 		pdf_paragraph(r->pdf, type, text);
 }
@@ -93,7 +102,7 @@ static void say_papers(const struct report *r, const struct hand_contest *c)
 		               words_count(tag, "%u paper may be extra.", "Up to %u papers may be extra.",
 		                           extra),
 		               extra);
-	say(r, &PDF_TEXT, "%s", text);
+	remark(r, &PDF_TEXT, text);
 }
 
 static void say_totals(const struct report *r, const struct hand_contest *x,
@@ -104,13 +113,14 @@ static void say_totals(const struct report *r, const struct hand_contest *x,
 	const uint16_t count = result_rows(c, 0, order);
 
 	if (hand_hides_totals(&x->question, x->totals.papers)) {
-		say(r, &PDF_SOFT, "%s",
-		    words_in(r->l.tag, "The totals are left out, because they could "
-		                       "show what the few missing or extra papers say."));
+		remark(r, &PDF_SOFT,
+		       words_in(r->l.tag, "The totals are left out, because they could "
+		                          "show what the few missing or extra papers say."));
 		return;
 	}
-	say(r, &PDF_SOFT, "%s %s", words_in(r->l.tag, "On the papers:"),
-	    manifest_is_ranked(c->contest) ? result_caption(text, c, &c->view[0], r->l) : "");
+	remark(r, &PDF_SOFT, words_in(r->l.tag, "On the papers:"));
+	if (manifest_is_ranked(c->contest))
+		remark(r, &PDF_SOFT, result_caption(text, c, &c->view[0], r->l));
 	for (const uint16_t *i = order; i < order + count; i++)
 		say(r, &PDF_TEXT, "%s: %llu", result_name(c, *i, r->l).text,
 		    (unsigned long long)(manifest_is_ranked(c->contest) ? result_votes(c, 0, *i) :
@@ -166,14 +176,15 @@ static void say_alone(const struct report *r, const struct result_contest *c)
 
 	say(r, &PDF_STRONG, "%s", outcome_of(text, r, c));
 	if (c->outcome.tied > 0)
-		say(r, &PDF_TEXT, "%s",
-		    c->contest->is_tie_by_lot ?
-		        words_in(tag, "Draw the lot by hand, and write its outcome on the sheet to sign.") :
-		        words_in(tag, "Settle the tie as your rules say."));
+		remark(r, &PDF_TEXT,
+		       c->contest->is_tie_by_lot ?
+		           words_in(tag,
+		                    "Draw the lot by hand, and write its outcome on the sheet to sign.") :
+		           words_in(tag, "Settle the tie as your rules say."));
 	if (hand_is_in_doubt(r->h, c))
-		say(r, &PDF_STRONG, "%s",
-		    words_in(tag, "Missing or extra papers may have changed this "
-		                  "outcome."));
+		remark(r, &PDF_STRONG,
+		       words_in(tag, "Missing or extra papers may have changed this "
+		                     "outcome."));
 	if (c->contest->is_uncontested)
 		return;
 	say_papers(r, &r->h->contest[c->index]);
@@ -185,16 +196,17 @@ static void say_basis(const struct report *r)
 	const char *tag = r->l.tag;
 
 	say(r, &PDF_HEADING, "%s", words_in(tag, "What this count rests on"));
-	say(r, &PDF_TEXT, "%s",
-	    words_in(
+	remark(
+		r, &PDF_TEXT,
+		words_in(
 			tag,
 			"There is no electronic result in this copy of the record. These outcomes come from "
 			"the papers alone, and no program can verify them. Rely on them only if the papers "
 			"were counted at once, in public, and are as many as the signatures in the register."));
 	if (r->h->result->sum.phase < PHASE_ENDED)
-		say(r, &PDF_TEXT, "%s",
-		    words_in(tag, "This copy ends before the end of voting, so it may "
-		                  "lack ballots."));
+		remark(r, &PDF_TEXT,
+		       words_in(tag, "This copy ends before the end of voting, so it may "
+		                     "lack ballots."));
 	if (r->h->lot != NULL)
 		say(r, &PDF_TEXT,
 		    words_in(tag, "Ties within a ranked count were broken by these throws of "
@@ -216,8 +228,9 @@ static void say_all(const struct report *r)
 			continue;
 		say(r, &PDF_HEADING, "%s", result_title(c, r->l).text);
 		if (x->totals.papers == 0 && !c->contest->is_uncontested)
-			say(r, &PDF_TEXT, "%s",
-			    obstacle != NULL ? obstacle : words_in(r->l.tag, "This question was not counted."));
+			remark(r, &PDF_TEXT,
+			       obstacle != NULL ? obstacle :
+			                          words_in(r->l.tag, "This question was not counted."));
 		else if (h->is_alone)
 			say_alone(r, c);
 		else
@@ -228,9 +241,9 @@ static void say_all(const struct report *r)
 		say_basis(r);
 	} else if (lacks_register) {
 		say(r, &PDF_HEADING, "%s", words_in(r->l.tag, "What this count rests on"));
-		say(r, &PDF_TEXT, "%s",
-		    words_in(r->l.tag, "The register's count is not on record, so the "
-		                       "papers were compared with the ballots alone."));
+		remark(r, &PDF_TEXT,
+		       words_in(r->l.tag, "The register's count is not on record, so the "
+		                          "papers were compared with the ballots alone."));
 	}
 }
 
