@@ -45,7 +45,9 @@ const char *hand_count_step_command(const struct roles *all)
 {
 	const struct workspace *d = own_desk(all);
 
-	if (d == NULL || d->params->phase < PHASE_CLOSED || d->params->phase > PHASE_FINAL)
+	/* If the trustees are lost early, the polls cannot even be closed. */
+	if (d == NULL || d->params->phase > PHASE_FINAL ||
+	    d->params->phase < (d->me.role == PERSON_OFFICER ? PHASE_OPEN : PHASE_CLOSED))
 		return NULL;
 	return d->params->phase == PHASE_FINAL ?
 	           WORDS("count the papers by hand, and compare them with the result") :

@@ -142,7 +142,7 @@ static bool adds_up(struct block *b, const struct row *r)
 		block_mistake(b, r->index,
 		              words_in(tongue, "bundle %s does not add up. Its votes and blanks come to "
 		                               "%llu, but “Papers” says %llu. Count it again."),
-		              r->label, (unsigned long long)(sum + blank), (unsigned long long)papers);
+		              r->label, (unsigned long long)sum + blank, (unsigned long long)papers);
 	else if (blank <= papers && (sum < least || sum > most))
 		block_mistake(b, r->index,
 		              words_in(tongue, "bundle %s does not add up. Its answers come to %llu, but "
