@@ -326,7 +326,7 @@ DEB  := $(BUILD)/deb$(RELEASE:%=-%)
 BARE := $(BUILD)/debian-$(RELEASE)
 .PHONY: deb deb-here deb-there
 deb:   ## build packages for this Debian: build/deb/*.deb; RELEASE=trixie: for that one, as root
-	$(Q).ci/deps.sh install $(if $(RELEASE),try,build deb)
+	$(Q).ci/deps.sh install $(if $(RELEASE),bare,build deb)
 	$(Q)rm -rf $(DEB) && mkdir -p $(DEB)/source
 	$(Q)tar -c --exclude=./build --exclude=./$(BUILD) --exclude-vcs --exclude=node_modules \
 		--exclude=__pycache__ . | tar -x -C $(DEB)/source
@@ -341,12 +341,14 @@ deb-here:
 	$(Q)rm -r $(DEB)/source
 
 deb-there: IN := $(notdir $(DEB))
+deb-there: LOGGED := >$(DEB).log 2>&1 || { tail -n 40 $(DEB).log; exit 1; }
 deb-there:
-	$(Q)[ -d $(BARE) ] || .ci/bare.sh new $(RELEASE) $(BARE)
+	@echo "  building the packages in a Debian $(RELEASE), for some minutes; the log is $(DEB).log"
+	$(Q)[ -d $(BARE) ] || .ci/bare.sh new $(RELEASE) $(BARE) $(LOGGED)
 	$(Q)rm -rf $(BARE)/$(IN) && mv $(DEB)/source $(BARE)/$(IN)
 	$(Q).ci/bare.sh in $(BARE) sh -c 'dpkg --configure -a; apt-get update -q && \
 		apt-get install -y -q --fix-broken && apt-get install -y -q make && \
-		make -C /$(IN) deb JOBS=$(JOBS)'
+		make -C /$(IN) deb JOBS=$(JOBS)' $(LOGGED)
 	$(Q)mv $(BARE)/$(IN)/build/deb/* $(DEB) && rm -r $(BARE)/$(IN)
 
 .PHONY: image

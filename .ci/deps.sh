@@ -13,8 +13,9 @@
 # The group `build` stands for core (every program), server (meetings and HTTP), fonts, and a group
 # for each optional program. The others are short (make test), test (also make test-all and make
 # lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, image,
-# qemu, try (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
-# full_online), online (make install-online), full (the rest of make test-full), site, and all.
+# bare (packages for another Debian), qemu, try (tests of packages), emulate and cross (tests on
+# other processors), remote (full_remote and full_online), online (make install-online), full (the
+# rest of make test-full), site, and all.
 # tests/binaries/test_dependencies compares them with what the targets use.
 set -eu
 
@@ -138,7 +139,7 @@ packages() {
 	deb   build-essential    makes packages (make deb)
 	deb   debhelper          builds Debian packages
 	try   lintian            knows what is wrong with packages (full_packages)
-	try   debootstrap        makes a minimal Debian for installation tests
+	bare  debootstrap        makes a minimal Debian, in which packages are built or tested
 	try   systemd-container  boots a minimal Debian (full_online_packages)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
 	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
@@ -149,11 +150,13 @@ packages() {
 	full  maven              downloads Keycloak
 	qemu  qemu-system-x86    boots the packages and the image
 	qemu  ovmf               Secure Boot with Microsoft's keys (full_image)
+	qemu  ntfs-3g            makes a drive that Windows has not ejected (full_image)
 	qemu  dnsmasq-base       the hall's router (full_image)
 	image mmdebstrap         installs Debian into the bootable image
 	image dpkg-dev           reads the version and date of the release
 	image squashfs-tools     compresses the image's system
 	image dosfstools         formats its EFI partition
+	image binutils           assembles its message for a legacy BIOS
 	image mtools             copies files into that partition
 	image fdisk              writes its partition table
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)
@@ -351,6 +354,7 @@ shift
 groups=$*
 ! contains "$groups" build || groups="$groups core server fonts $OPTIONAL"
 ! contains "$groups" full || groups="$groups image qemu"
+! contains "$groups" try || groups="$groups bare"
 ! contains "$groups" test || groups="$groups short"
 ! contains "$groups" short || groups="$groups unit ct"
 ! contains "$groups" fuzz || groups="$groups unit"
