@@ -83,7 +83,7 @@ enum status kiosk_ask_pin(struct passphrase *pin, struct fault *fault)
 	flaw = pin_flaw(pin->text, pin->len);
 	if (flaw == NULL)
 		return ST_OK;
-	(void)fault_set(fault, ST_FORMAT, "this PIN is too weak: %s", fault_word(flaw));
+	(void)fault_set(fault, ST_FORMAT, "this PIN cannot be used: %s", fault_word(flaw));
 	fault_next(fault, "Choose six random digits.");
 	return ST_FORMAT;
 }

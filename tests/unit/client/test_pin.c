@@ -33,6 +33,7 @@ static void obvious_pins_are_refused(void **state)
 
 	for (size_t i = 0; i < sizeof(weak) / sizeof(weak[0]); i++)
 		assert_non_null(pin_flaw(weak[i], strlen(weak[i])));
+	assert_non_null(pin_flaw("\033[B\033[1~\033[G", 10)); /* the number pad without Num Lock */
 	assert_null(pin_flaw(PIN, strlen(PIN)));
 	assert_null(pin_flaw("7K3Q-M9WX-2RTA-5HJD", 19));
 }

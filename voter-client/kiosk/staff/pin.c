@@ -51,13 +51,18 @@ static size_t clean(char out[static PIN_CHARS_MAX], const char *text, size_t len
 const char *pin_flaw(const char *text, size_t len)
 {
 	char c[PIN_CHARS_MAX];
-	size_t n = clean(c, text, len), same = 0, run = 0;
+	size_t n = clean(c, text, len), same = 0, run = 0, controls = 0;
 
 	for (size_t i = 1; i < n; i++) {
 		same += c[i] == c[i - 1];
 		run += c[i] == c[i - 1] + 1 || c[i] == c[i - 1] - 1;
 	}
+	for (size_t i = 0; i < n; i++)
+		controls += iscntrl((unsigned char)c[i]) != 0;
 	mem_wipe(c, sizeof(c));
+	if (controls > 0) /* the staff screen would take such keys as commands */
+		return WORDS("it has a key that is not a letter or digit. On the number pad, first press "
+		             "Num Lock");
 	if (n < PIN_CHARS_MIN)
 		return WORDS("it must have 6 to 32 letters or digits");
 	if (same + 1 == n || run + 1 == n)
