@@ -24,7 +24,9 @@ int __wrap_subprocess_run(const struct subprocess *s);
 static const unsigned short EXTRA[] = { 0xeb, 0x2191, 0x25b6, 0x2501 };
 enum { EXTRA_LEN = sizeof(EXTRA) / sizeof(EXTRA[0]), FIRST = ' ', ASCII_LEN = 95 };
 
-static bool is_console, has_fonts;
+static bool is_console, has_fonts, has_own_fonts;
+static unsigned int first_height = 16;
+static unsigned int spacing;                /* of the glyphs that were last read */
 static char font[160];                      /* the last one that was loaded */
 static unsigned int font_height, map_len;   /* as restored at the end */
 static struct kbd_repeat repeat = { .delay = 1000, .period = 100 };
@@ -48,10 +50,25 @@ static void answer_repeat(struct kbd_repeat *wanted)
 	*wanted = repeat;
 }
 
+/* Operations 4 and 5 set and get a font with glyphs that are not spaced by 32 rows. */
+static int answer_font(struct console_font_op *op)
+{
+	const unsigned int wanted = op->op >= 4 ? op->height : 32;
+
+	if (op->op == KD_FONT_OP_SET || op->op == 4) {
+		assert_int_equal(wanted, spacing);
+		font_height = op->height;
+		return 0;
+	}
+	if (wanted < first_height)
+		return -1;
+	spacing = wanted;
+	op->height = first_height;
+	return 0;
+}
+
 int __wrap_ioctl(int fd, unsigned long request, void *arg)
 {
-	struct console_font_op *op = arg;
-
 	(void)fd;
 	if (request == GIO_UNIMAP)
 		return answer_map(arg);
@@ -61,16 +78,14 @@ int __wrap_ioctl(int fd, unsigned long request, void *arg)
 		answer_repeat(arg);
 	if (request == PIO_UNIMAP)
 		map_len = ((struct unimapdesc *)arg)->entry_ct;
-	if (request == KDFONTOP && op->op == KD_FONT_OP_GET)
-		op->height = 16;
-	if (request == KDFONTOP && op->op == KD_FONT_OP_SET)
-		font_height = op->height;
-	return 0;
+	return request == KDFONTOP ? answer_font(arg) : 0;
 }
 
 int __wrap_access(const char *path, int mode)
 {
 	(void)mode;
+	if (strstr(path, "/etc/kalpis/") != NULL)
+		return has_own_fonts ? 0 : -1;
 	return has_fonts && (strstr(path, "setfont") || strstr(path, "Uni2")) ? 0 : -1;
 }
 
@@ -130,6 +145,18 @@ static void the_font_is_enlarged_and_restored(void **state)
 	assert_false(font_has_sizes());
 }
 
+static void a_machine_has_its_own_fonts_and_a_tall_one_is_restored(void **state)
+{
+	has_own_fonts = true;
+	first_height = 48;
+	start(true, true);
+	assert_string_equal(font, "/etc/kalpis/console-fonts/2.psf.gz");
+	font_set_size(FONT_SIZES - 1);
+	assert_string_equal(font, "/etc/kalpis/console-fonts/4.psf.gz");
+	font_stop();
+	assert_int_equal(font_height, 48);
+}
+
 static void a_held_key_repeats_soon(void **state)
 {
 	is_console = false;
@@ -162,6 +189,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(missing_symbols_get_a_substitute),
 		cmocka_unit_test(the_font_is_enlarged_and_restored),
+		cmocka_unit_test(a_machine_has_its_own_fonts_and_a_tall_one_is_restored),
 		cmocka_unit_test(a_held_key_repeats_soon),
 		cmocka_unit_test(missing_glyphs_are_reported_before_opening),
 	};

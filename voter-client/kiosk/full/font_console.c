@@ -14,9 +14,13 @@
 
 enum {
 	GLYPHS = 512,
-	SIDE = 32,                     /* pixels: the largest glyph before Linux 6.3 */
-	GLYPH_BYTES = SIDE * SIDE / 8,
-	PAIRS = 8 * GLYPHS,            /* several characters may share a glyph */
+	SIDE = 32,       /* pixels: the largest glyph before Linux 6.3 */
+	TALL_WIDTH = 64, /* and since then */
+	TALL_HEIGHT = 128,
+	SET_TALL = 4, /* KD_FONT_OP_SET_TALL, which older headers lack */
+	GET_TALL = 5,
+	GLYPH_BYTES = TALL_WIDTH * TALL_HEIGHT / 8,
+	PAIRS = 8 * GLYPHS, /* several characters may share a glyph */
 	CODES = 0x10000,
 	NAME_BYTES = 128
 };
@@ -32,10 +36,13 @@ static struct unimapdesc map;
 static unsigned char known[CODES / 8];    /* bitmap of the current font's characters */
 static bool has_sizes;
 
+/* A machine may have fonts that suit its own screen, as the bootable drive has. */
 static void name_of(char out[static NAME_BYTES], uint8_t size)
 {
-	(void)snprintf(out, NAME_BYTES, "/usr/share/consolefonts/Uni2-TerminusBold%s.psf.gz",
-	               FONT[size]);
+	(void)snprintf(out, NAME_BYTES, "/etc/kalpis/console-fonts/%u.psf.gz", size + 1U);
+	if (access(out, R_OK) != 0)
+		(void)snprintf(out, NAME_BYTES, "/usr/share/consolefonts/Uni2-TerminusBold%s.psf.gz",
+		               FONT[size]);
 }
 
 static bool read_map(struct unimapdesc *out, struct unipair pair[static PAIRS])
@@ -49,13 +56,27 @@ static bool read_map(struct unimapdesc *out, struct unipair pair[static PAIRS])
 	return true;
 }
 
+static bool get_font(unsigned int op, unsigned int width, unsigned int height)
+{
+	saved = (struct console_font_op){
+		.op = op, .width = width, .height = height, .charcount = GLYPHS, .data = glyphs
+	};
+	return ioctl(STDOUT_FILENO, KDFONTOP, &saved) == 0;
+}
+
+/* The kernel spaces the glyphs of a tall font by the height that it is given.  So the font is read
+ * again with its true height, which is the spacing that SET_TALL expects. */
+static bool save_font(void)
+{
+	return get_font(KD_FONT_OP_GET, SIDE, SIDE) || (get_font(GET_TALL, TALL_WIDTH, TALL_HEIGHT) &&
+	                                                get_font(GET_TALL, saved.width, saved.height));
+}
+
 static bool find_sizes(void)
 {
 	char name[NAME_BYTES];
 
-	saved = (struct console_font_op){ .op = KD_FONT_OP_GET, .width = SIDE, .height = SIDE,
-	                                  .charcount = GLYPHS, .data = glyphs };
-	if (ioctl(STDOUT_FILENO, KDFONTOP, &saved) != 0 || access(SETFONT, X_OK) != 0)
+	if (!save_font() || access(SETFONT, X_OK) != 0)
 		return false;
 	for (uint8_t i = 0; i < FONT_SIZES; i++) {
 		name_of(name, i);
@@ -98,7 +119,7 @@ void font_console_stop(void)
 
 	if (!has_sizes)
 		return;
-	saved.op = KD_FONT_OP_SET;
+	saved.op = saved.op == GET_TALL ? SET_TALL : KD_FONT_OP_SET;
 	if (ioctl(STDOUT_FILENO, KDFONTOP, &saved) == 0 &&
 	    ioctl(STDOUT_FILENO, PIO_UNIMAPCLR, &clear) == 0)
 		(void)ioctl(STDOUT_FILENO, PIO_UNIMAP, &map);
