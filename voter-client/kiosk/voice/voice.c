@@ -93,6 +93,7 @@ static void take_answer(struct voice *v, const char *line)
 {
 	if (strncmp(line, "card ", 5) == 0) {
 		v->has_card = strcmp(line + 5, "yes") == 0;
+		v->has_jack = false; /* the previous child may have had another card */
 	} else if (strncmp(line, "jack ", 5) == 0) {
 		v->has_jack = true;
 		v->is_plugged = strcmp(line + 5, "in") == 0;

@@ -8,6 +8,8 @@
 #include <alsa/asoundlib.h>
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 
 /* Short enough that a key press audibly interrupts the current sentence. */
 enum { CARD_LATENCY_US = 150000 };
@@ -85,4 +87,31 @@ void card_free(struct card *c)
 		return;
 	(void)snd_pcm_close(c->pcm);
 	free(c);
+}
+
+bool card_is_usb(struct card *c)
+{
+	snd_pcm_info_t *info = NULL;
+	char *name = NULL;
+	/* The driver's long name ends with the port: "Headset at usb-0000:00:14.0-1, full speed". */
+	const bool is_usb = snd_pcm_info_malloc(&info) == 0 && snd_pcm_info(c->pcm, info) == 0 &&
+	                    snd_card_get_longname(snd_pcm_info_get_card(info), &name) == 0 &&
+	                    strstr(name, " at usb-") != NULL;
+
+	free(name);
+	snd_pcm_info_free(info);
+	return is_usb;
+}
+
+bool card_default_has_changed(void)
+{
+	static struct timespec known;
+	struct stat file;
+
+	if (stat("/etc/asound.conf", &file) != 0 ||
+	    (file.st_mtim.tv_sec == known.tv_sec && file.st_mtim.tv_nsec == known.tv_nsec))
+		return false;
+	known = file.st_mtim;
+	(void)snd_config_update_free_global(); /* open cards keep what they need of it */
+	return true;
 }

@@ -35,7 +35,9 @@ enum {
 	REQUEST_BYTES = 16384,
 	/* Each name on a ballot may take several requests, because different voices read its parts. */
 	QUEUE_MAX = 8 * LIMIT_BALLOT_CIPHERTEXTS,
-	WORDS_MAX = 4, JACK_BYTES = 64
+	WORDS_MAX = 4,
+	JACK_BYTES = 64,
+	FOLLOW_MS = 300 /* between looks at which card is the default */
 };
 
 static struct {
@@ -174,6 +176,50 @@ static void handle_requests(struct speaker *s)
 		s->have = 0;   /* longer than any valid request */
 }
 
+/* --- the card and its jack -------------------------------------------------------------------- */
+
+/* The control device for jack detection: "hw:1" for the output "plughw:1,0", and none for a
+ * file. */
+static const char *find_jack(char out[static JACK_BYTES])
+{
+	const char *card = strstr(opt.card, "hw:");
+
+	if (opt.jack != NULL)
+		return opt.jack;
+	(void)snprintf(out, JACK_BYTES, "%.*s", card == NULL ? 0 : (int)strcspn(card, ","),
+	               card == NULL ? "" : card);
+	if (strncmp(opt.card, "file:", 5) == 0)
+		return "none";
+	return card == NULL ? "default" : out;
+}
+
+/* Leaves the card or the jack NULL if it cannot be used. */
+static void open_card(struct speaker *s)
+{
+	char jack[JACK_BYTES];
+
+	card_free(s->card);
+	jack_free(s->jack);
+	(void)!card_open(&s->card, opt.card);
+	(void)!jack_open(&s->jack, find_jack(jack));
+}
+
+/* Moves to the new default card.  Without jack detection, only a USB card counts as headphones.
+ * Any other may be a loudspeaker, which must not get the rest of a voter's choices. */
+static void follow_default(struct speaker *s)
+{
+	bool is_private;
+
+	open_card(s);
+	is_private = s->jack != NULL ? jack_is_in(s->jack) : s->card != NULL && card_is_usb(s->card);
+	if (!is_private) {
+		empty_queue(s);
+		s->is_stopped = true;
+		s->is_paused = false;
+	}
+	answer("jack", "", is_private ? "in" : "out");
+}
+
 static void say_jack(struct speaker *s)
 {
 	answer("jack", "", jack_is_in(s->jack) ? "in" : "out");
@@ -188,16 +234,22 @@ static void lose_jack(struct speaker *s)
 	answer("jack", "", "out");
 }
 
-/* Handles the pending requests and jack events.  If `wait` is set, it blocks until there is one. */
+/* Handles the pending requests and jack events.  If `wait` is set, it waits for one. */
 static void listen(struct speaker *s, bool wait)
 {
+	const bool follows = strcmp(opt.card, "default") == 0;
+	const int wait_ms = follows ? FOLLOW_MS : -1;
 	struct pollfd pfd[] = {
 		{ .fd = STDIN_FILENO, .events = POLLIN },
 		{ .fd = s->jack == NULL ? -1 : jack_fd(s->jack), .events = POLLIN },
 	};
 	ssize_t n;
 
-	if (s->is_over || poll(pfd, 2, wait ? -1 : 0) <= 0)
+	if (follows && card_default_has_changed()) {
+		follow_default(s);
+		return;
+	}
+	if (s->is_over || poll(pfd, 2, wait ? wait_ms : 0) <= 0)
 		return;
 	if ((pfd[1].revents & (POLLERR | POLLHUP | POLLNVAL)) != 0)
 		lose_jack(s);
@@ -224,7 +276,7 @@ static bool on_sound(void *ctx, const int16_t *samples, size_t count)
 	listen(s, false);
 	while (s->is_paused && !s->is_stopped)
 		listen(s, true);
-	return !s->is_stopped && card_play(s->card, samples, count);
+	return !s->is_stopped && s->card != NULL && card_play(s->card, samples, count);
 }
 
 static void say_next(struct speaker *s)
@@ -246,7 +298,7 @@ static void say_next(struct speaker *s)
 	    speech_say(&sink, &s->tone, now.language, now.text) != ST_OK)
 		answer("mute", now.language, "");
 	free(now.language);
-	if (s->is_stopped)
+	if (s->is_stopped && s->card != NULL)
 		card_drop(s->card);
 }
 
@@ -259,7 +311,7 @@ static void speak(struct speaker *s)
 			empty_queue(s);
 		} else {
 			say_next(s);
-			if (s->queue_len == 0) {
+			if (s->queue_len == 0 && s->card != NULL) {
 				card_finish(s->card);
 				answer("quiet", "", "");
 			}
@@ -267,33 +319,21 @@ static void speak(struct speaker *s)
 	}
 }
 
-/* The control device for jack detection: "hw:1" for the output "plughw:1,0", and none for a
- * file. */
-static const char *find_jack(char out[static JACK_BYTES])
-{
-	const char *card = strstr(opt.card, "hw:");
-
-	if (opt.jack != NULL)
-		return opt.jack;
-	(void)snprintf(out, JACK_BYTES, "%.*s", card == NULL ? 0 : (int)strcspn(card, ","),
-	               card == NULL ? "" : card);
-	if (strncmp(opt.card, "file:", 5) == 0)
-		return "none";
-	return card == NULL ? "default" : out;
-}
-
 static int run(void)
 {
 	struct speaker *s = alloc_zero(1, sizeof(*s));
-	char jack[JACK_BYTES];
 
 	if (s == NULL)
 		return CLI_OS;
 	s->tone = (struct speaker_tone){ .speed = 100, .volume = 100 };
 	s->has_voices = speech_start() == ST_OK;
-	answer("card", "", card_open(&s->card, opt.card) == ST_OK ? "yes" : "no");
-	if (jack_open(&s->jack, find_jack(jack)) == ST_OK)
+	(void)card_default_has_changed(); /* notes the present configuration */
+	open_card(s);
+	/* Both lines go out together, so the kiosk never takes this card for one without a jack. */
+	printf("card %s\n", s->card != NULL ? "yes" : "no");
+	if (s->jack != NULL)
 		say_jack(s);
+	(void)fflush(stdout);
 	speak(s);
 	empty_queue(s);
 	card_free(s->card);

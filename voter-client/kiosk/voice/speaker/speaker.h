@@ -73,6 +73,11 @@ void card_drop(struct card *c);
 /* Waits until the buffered samples have been played. */
 void card_finish(struct card *c);
 void card_free(struct card *c);
+/* Is it on a USB port, as a headset is? */
+bool card_is_usb(struct card *c);
+/* Has the system's configuration, which names the default card, changed since the last call?  If
+ * so, the next card_open and jack_open read it again. */
+bool card_default_has_changed(void);
 
 /* --- jack.c: headphone detection -------------------------------------------------------------- */
 
