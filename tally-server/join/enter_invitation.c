@@ -6,6 +6,7 @@
 #include "common/base/file.h"
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
+#include "common/prompt/platform.h"
 #include "common/text/bounded.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 
@@ -60,11 +61,15 @@ static enum status ask(char line[static TALK_LINE], const struct datagram *offer
 		talk_say(TALK_PLAIN,
 		         "If the organiser is in this room, you need no invitation. Ask them to "
 		         "type pair, and then press Enter here.");
+		if (!platform()->has_desktop)
+			return talk_ask(line, "Otherwise type the invitation that the organiser sent you");
 		return talk_ask(line, "Paste the invitation that the organiser sent you");
 	}
 	talk_say(TALK_PLAIN, "Elections nearby:");
 	for (size_t i = 0; i < count; i++)
 		talk_say(TALK_LIST, "%zu  %s (%s)", i + 1, offers[i].title, offers[i].address.host);
+	if (!platform()->has_desktop)
+		return talk_ask(line, "Type the number of your election, or an invitation");
 	return talk_ask(line, "Type the number of your election, or paste an invitation");
 }
 

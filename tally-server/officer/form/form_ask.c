@@ -235,7 +235,10 @@ static enum status ask_contests(struct form *f)
 		                              .size = sizeof(p->contest[0]) };
 	enum status st = ST_OK;
 
-	if (p->contests == 0 && f->workflow != FORM_SCRIPTED)
+	if (p->contests == 0 && f->workflow != FORM_SCRIPTED && !platform()->has_desktop)
+		talk_say(TALK_PLAIN, "Type each post or question, and then its candidates or answers. If a "
+		                     "post has one candidate or none, press Enter when there are no more.");
+	else if (p->contests == 0 && f->workflow != FORM_SCRIPTED)
 		talk_say(TALK_PLAIN,
 		         "Type each post or question, and then its candidates or answers. You "
 		         "can paste a list with one name on each line. If a post has one candidate or "

@@ -28,6 +28,7 @@ struct pack {
 	struct card_files cards;
 	size_t reserves; /* of those */
 	bool has_bag;
+	bool is_copied;             /* to a USB drive, from the bootable one */
 	char pdf[LIMIT_PATH_BYTES]; /* the copy that the user is shown */
 };
 
@@ -112,8 +113,8 @@ enum status guided_drop_cards(const struct workspace *d, unsigned int nth, struc
 
 /* --- printing -------------------------------------------------------------------------------- */
 
-/* Returns false if the user has no way to print the cards yet. */
-static bool hand_over(const struct pack *k)
+/* Returns false if the user has no way to print the file yet. */
+static bool hand_over(struct pack *k)
 {
 	char saved[TALK_LINE], checklist[LIMIT_PATH_BYTES], list[LIMIT_PATH_BYTES];
 	const bool has_checklist = k->cards.count > k->reserves &&
@@ -131,6 +132,7 @@ static bool hand_over(const struct pack *k)
 		                                   has_register ? list : NULL)) != ST_OK)
 			return false;
 		talk_say(TALK_OK, "%s", saved);
+		k->is_copied = true;
 	}
 	if (has_register)
 		talk_say(TALK_PLAIN, "From the same folder, also print %s and %s.", GUIDED_CHECKLIST,
@@ -174,8 +176,9 @@ static void say_handling(const struct pack *k)
 	else if (k->reserves > 0)
 		talk_say(TALK_PLAIN, "The last cards are reserves for voters who lose theirs. Seal each "
 		                     "one in an envelope, and write its number on the outside.");
-	talk_say(TALK_PLAIN, "Print single-sided. Otherwise one card would carry the codes of two "
-	                     "voters.");
+	if (platform()->chooser == NULL || k->is_copied)
+		talk_say(TALK_PLAIN, "Print single-sided. Otherwise one card would carry the codes of two "
+		                     "voters.");
 	talk_say(TALK_PLAIN, "Stay with the printer. Anybody who has a card can vote with it.");
 }
 
@@ -204,10 +207,35 @@ static void print_receipts(struct receipt_job *job, const struct pack *k, const 
 		         job->printed, k->cards.count);
 }
 
-static bool is_printed(const struct pack *k)
+/* The bootable drive cannot print the file, so it offers the receipt printer first.  Returns once
+ * that has printed every card, or the file has been copied; false if the user gives up. */
+static bool print_or_copy(struct receipt_job *job, struct pack *k)
+{
+	enum { RECEIPT = 1, COPY };
+	char rest[TALK_LINE];
+	unsigned int which;
+
+	while (job->printed < k->cards.count) {
+		if (answer_menu(&which, rest,
+		                "To print the voting cards on a receipt printer, plug it in and type "
+		                "[receipt]. Add 58 if its paper is 58 mm wide. To print them on another "
+		                "computer, type [copy]") != ST_OK ||
+		    (which != RECEIPT && which != COPY))
+			return false;
+		if (which == RECEIPT)
+			print_receipts(job, k, rest);
+		else if (hand_over(k))
+			return true;
+	}
+	if (k->cards.count > k->reserves)
+		talk_say(TALK_PLAIN, "You also need a list of the members, as the register that they "
+		                     "sign. A handwritten one will do.");
+	return true;
+}
+
+static bool is_printed(struct receipt_job *job, const struct pack *k)
 {
 	enum { PRINTED = 1, RECEIPT };
-	struct receipt_job job = { .printed = 0 };
 	char rest[TALK_LINE];
 	unsigned int which;
 	bool is_typed, has_warned = false;
@@ -217,12 +245,17 @@ static bool is_printed(const struct pack *k)
 		                              "cards will then be deleted from this computer") == ST_OK &&
 		       is_typed;
 	while (answer_menu(&which, rest,
-	                   "When all cards have printed correctly, type [printed]. They will then be "
-	                   "deleted from this computer. To use a receipt printer instead of the file, "
-	                   "type [receipt], and add 58 if its paper is 58 mm wide") == ST_OK) {
+	                   job->printed == k->cards.count ?
+	                       WORDS("When all cards have printed correctly, type [printed]. They will "
+	                             "then be deleted from this computer. To print them again, type "
+	                             "[receipt], and add 58 if the paper is 58 mm wide") :
+	                       WORDS("When all cards have printed correctly, type [printed]. They will "
+	                             "then be deleted from this computer. To use a receipt printer "
+	                             "instead of the file, type [receipt], and add 58 if its paper is "
+	                             "58 mm wide")) == ST_OK) {
 		if (which == RECEIPT) {
-			print_receipts(&job, k, rest);
-		} else if (which == PRINTED && job.printed % k->cards.count != 0 && !has_warned) {
+			print_receipts(job, k, rest);
+		} else if (which == PRINTED && job->printed % k->cards.count != 0 && !has_warned) {
 			talk_say(TALK_WAIT, "The receipt printer has printed only some of the cards. Go on "
 			                    "only if you have printed the file instead, and have destroyed "
 			                    "the cards from the receipt printer.");
@@ -234,24 +267,24 @@ static bool is_printed(const struct pack *k)
 	return false;
 }
 
-static void say_deleted(void)
+static void say_deleted(const struct pack *k)
 {
-	if (platform()->chooser != NULL) {
+	if (k->is_copied) {
 		talk_say(TALK_NEXT, "The cards have been deleted from this computer. Now delete them from "
 		                    "the USB drive too, and from the computer that printed them.");
 		return;
 	}
 	talk_say(TALK_OK, "The cards have been deleted from this computer. They now exist only on "
 	                  "paper.");
-	talk_say(TALK_PLAIN, "The print queue may keep a copy for a day. To delete it, run this in "
-	                     "another window: cancel -a -x");
+	if (platform()->has_desktop)
+		talk_say(TALK_PLAIN, "The print queue may keep a copy for a day. To delete it, run this in "
+		                     "another window: cancel -a -x");
 }
 
 static enum status finish(struct keyring *s, const struct pack *k, const char *folder,
-                          struct fault *fault)
+                          bool confirms, struct fault *fault)
 {
 	struct workspace *d = s->workspace;
-	const bool confirms = is_printed(k);
 	enum status st;
 
 	if (confirms && turn_lacks_roll(d) &&
@@ -259,7 +292,7 @@ static enum status finish(struct keyring *s, const struct pack *k, const char *f
 	     (st = workflow_save(&s->flow, fault)) != ST_OK))
 		return st;
 	if (confirms && delete_cards(d, folder))
-		say_deleted();
+		say_deleted(k);
 	else if (turn_lacks_roll(d))
 		talk_say(TALK_WAIT, "The polls cannot open until you confirm that the cards have been "
 		                    "printed.");
@@ -273,6 +306,7 @@ static enum status print_and_delete(struct keyring *s, const char *folder, struc
 {
 	const struct workspace *d = s->workspace;
 	struct pack k = { .d = d };
+	struct receipt_job job = { .printed = 0 };
 	enum status st = workflow_save(&s->flow, fault);
 
 	if (st != ST_OK)
@@ -285,9 +319,9 @@ static enum status print_and_delete(struct keyring *s, const char *folder, struc
 		st = write_pdf(&k, fault);
 	if (st != ST_OK) {
 		(void)delete_pdf(d); /* it may hold other cards, and the first fault is reported */
-	} else if (hand_over(&k)) {
+	} else if (k.has_bag && platform()->chooser != NULL ? print_or_copy(&job, &k) : hand_over(&k)) {
 		say_handling(&k);
-		st = finish(s, &k, folder, fault);
+		st = finish(s, &k, folder, is_printed(&job, &k), fault);
 	}
 	card_files_free(&k.cards);
 	return st;
