@@ -1,5 +1,5 @@
 /*
- * image.c: keeps the lock of a voting machine that runs from the bootable drive (image.h).
+ * image.c: keeps the lock and log of a voting machine that runs from the bootable drive (image.h).
  */
 #include "common/desk/image.h"
 
@@ -7,18 +7,25 @@
 #include "common/prompt/platform.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define LOCK "voting-machine" /* in $HOME */
+#define LOG "voting-machine.log"
 
-static enum status lock_path(char out[static LIMIT_PATH_BYTES])
+static enum status home_path(char out[static LIMIT_PATH_BYTES], const char *name)
 {
 	const char *home = getenv("HOME");
 
 	return home == NULL || !platform()->locks_kiosk ? ST_NOT_FOUND :
-	                                                  file_join(out, LIMIT_PATH_BYTES, home, LOCK);
+	                                                  file_join(out, LIMIT_PATH_BYTES, home, name);
+}
+
+static enum status lock_path(char out[static LIMIT_PATH_BYTES])
+{
+	return home_path(out, LOCK);
 }
 
 enum status image_lock(const char *config, struct fault *fault)
@@ -60,4 +67,13 @@ enum status image_locked_config(char config[static LIMIT_PATH_BYTES], struct fau
 		return fault_set(fault, st, "this computer is not a locked voting machine");
 	config[len] = '\0';
 	return ST_OK;
+}
+
+int image_open_log(void)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	if (home_path(path, LOG) != ST_OK)
+		return -1;
+	return open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 }

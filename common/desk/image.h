@@ -1,5 +1,6 @@
 /*
- * image.h: locks a voting machine that runs from the bootable drive (docs/run/drive.md).
+ * image.h: the lock and the log of a voting machine that runs from the bootable drive
+ * (docs/run/drive.md).
  */
 #ifndef KALPIS_DESK_IMAGE_H
 #define KALPIS_DESK_IMAGE_H
@@ -13,5 +14,8 @@ MUST_USE enum status image_lock(const char *config, struct fault *fault);
 MUST_USE enum status image_unlock(struct fault *fault);
 bool image_is_locked(void);
 MUST_USE enum status image_locked_config(char config[static LIMIT_PATH_BYTES], struct fault *fault);
+
+/* Opens the kiosk's log on the drive for appending.  Returns -1 on any other computer. */
+int image_open_log(void);
 
 #endif

@@ -15,7 +15,8 @@ here=$(dirname "$(realpath "$0")")
 top=$here/../..
 SOURCE_DATE_EPOCH=$(dpkg-parsechangelog -l "$top/debian/changelog" -S Timestamp)
 export SOURCE_DATE_EPOCH
-name=kalpis-$(dpkg-parsechangelog -l "$top/debian/changelog" -S Version)-amd64
+version=$(dpkg-parsechangelog -l "$top/debian/changelog" -S Version)
+name=kalpis-$version-amd64
 
 inside() {
 	"$top/.ci/bare.sh" in "$work/root" SOURCE_DATE_EPOCH="$SOURCE_DATE_EPOCH" INITRD=No "$@"
@@ -61,24 +62,30 @@ download_sources() {
 
 configure() {
 	cp -r "$here/root/." "$work/root"
-	install -D -t "$work/root/usr/lib/kalpis/menu" "$here"/menu/{*.py,keyboards}
-	inside sh -c 'python3 - /usr/share/consolefonts/Uni2-TerminusBold*x*.psf.gz' \
+	install -D -t "$work/root/usr/lib/kalpis/menu" "$here"/menu/{*.py,keyboards,places}
+	echo "$version" >"$work/root/usr/lib/kalpis/version"
+	inside python3 - <"$here/dead_keys.py" >"$work/root/tmp/dead_keys"
+	inside sh -c 'python3 - /usr/share/consolefonts/Uni2-TerminusBold[23]?x??.psf.gz' \
 		<"$here/console_fonts.py"
 	inside bash -c "$(cat "$here/configure.sh")"
 }
 
 # The files of the EFI partition. Shim's fallback program is left out, because it would add a boot
-# entry to the laptop's firmware.
+# entry to the laptop's firmware. Shim refuses to start without mmx64.efi if another Linux has left a
+# request for a key.
 collect_files() {
 	local root=$work/root efi=$work/efi
 	install -D "$root/usr/lib/shim/shimx64.efi.signed" "$efi/EFI/BOOT/BOOTX64.EFI"
 	install "$root/usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed" "$efi/EFI/BOOT/grubx64.efi"
-	install -D "$here/grub.cfg" "$efi/EFI/debian/grub.cfg"
+	install "$root/usr/lib/shim/mmx64.efi.signed" "$efi/EFI/BOOT/mmx64.efi"
 	install -D "$root"/boot/vmlinuz-* "$efi/kalpis/vmlinuz"
 	install "$root/boot/initrd" "$out/$name.packages" "$efi/kalpis"
 	mksquashfs "$root" "$efi/kalpis/root.squashfs" -noappend -quiet -no-progress -no-xattrs \
 		-comp zstd -Xcompression-level 9 -b 512K -wildcards \
 		-e 'boot/*' 'dev/*' 'run/*' usr/lib/grub usr/lib/shim usr/share/man usr/share/i18n
+	mkdir "$efi/EFI/debian"
+	sed "s/@VERSION@/$version/; s/@ROOT_HASH@/$(b2sum -l 256 <"$efi/kalpis/root.squashfs" | cut -c-64)/" \
+		"$here/grub.cfg" >"$efi/EFI/debian/grub.cfg"
 	find "$efi" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 }
 
@@ -94,6 +101,9 @@ write_image() {
 		first-lba: 34
 		start=1MiB, size=${mib}MiB, type=uefi, uuid=${id}1, name=Kalpis
 	END
+	as --32 -o "$work/no_bios.o" "$here/no_bios.s"
+	objcopy -O binary -j .text "$work/no_bios.o" "$work/no_bios"
+	dd if="$work/no_bios" of="$image" conv=notrunc status=none
 	mkfs.fat -F 32 -s 8 -n KALPIS --invariant --offset 2048 -h 2048 "$image" $((mib * 1024)) \
 		2>&1 | sed '/^mkfs.fat [0-9]/d; /block count mismatch/d'
 	(cd "$work/efi" && find -- * | sort) | while read -r path; do
@@ -104,7 +114,19 @@ write_image() {
 		fi
 	done
 	gzip -1n <"$image" >"$out/$name.img.gz"
-	(cd "$out" && sha256sum "$name.img.gz" | tee "$name.sha256")
+	(cd "$out" && sha256sum "$name.img.gz" >"$name.sha256")
+}
+
+# Runs a step with its output in the log, of which a failure shows the end.
+step() {   # what it does, function
+	echo "  [$((done += 1)) of $steps] $1"
+	"$2" >"$work/log" 2>&1
+}
+
+finish() {
+	local code=$?
+	[ $code = 0 ] || { tail -n 30 "$work/log" && echo "The image was not built."; } >&3
+	rm -rf --one-file-system "$work"
 }
 
 if [ "$(id -u)" != 0 ]; then
@@ -113,11 +135,17 @@ if [ "$(id -u)" != 0 ]; then
 fi
 packages=${1:?the folder with the packages} out=${2:?the folder for the image}
 mkdir -p "$out" && work=$(realpath "$(mktemp -d "$out/work.XXXXXX")")
-trap 'rm -rf --one-file-system "$work"' EXIT
-install_debian
-install_kalpis
-list_packages
-[ -z "${SOURCES:-}" ] || download_sources
-configure
-collect_files
-write_image
+exec 3>&2
+trap finish EXIT
+done=0 steps=6
+[ -z "${SOURCES:-}" ] || steps=7
+step "installing Debian 13, for some minutes" install_debian
+step "installing Kalpis" install_kalpis
+step "listing the packages" list_packages
+[ -z "${SOURCES:-}" ] || step "downloading their sources" download_sources
+step "locking the system" configure
+step "compressing it" collect_files
+step "writing the image" write_image
+echo "The image is $out/$name.img.gz"
+echo "Its SHA-256 is $(cut -c-64 "$out/$name.sha256")"
+echo "Next: write it onto a USB drive, and choose \"Test this laptop\" (docs/run/drive.md)."

@@ -19,14 +19,19 @@ remove_drivers() {
 	depmod "${modules##*/}"
 }
 
-# The kernel acts on some keys by itself. In these keymaps, such keys do nothing.
+# The kernel acts on some keys by itself. In these keymaps, such keys do nothing. The number pad
+# always types digits, because many laptops do not show whether Num Lock is on.
 compile_keymaps() {
+	local digits=(zero one two three four five six seven eight nine) pad=
 	local actions='Boot|SAK|KeyboardSignal|Break|Scroll_(Lock|Forward|Backward)|Show_[A-Za-z]+'
 	actions+='|(Incr|Decr|Last|Spawn)_Console|Console_[0-9]+'
+	for n in {0..9}; do pad+="s/\\bKP_$n\\b/${digits[n]}/g; "; done
+	pad+='s/\bKP_Period\b/period/g; s/\bKP_Comma\b/comma/g'
 	mkdir -p /usr/lib/kalpis/keymaps
 	while read -r name _; do
 		ckbcomp -compact -model pc105 -layout "${name%:*}" -variant "$(cut -sd: -f2 <<<"$name")" |
-			sed -E "s/\\b($actions)\\b/VoidSymbol/g" >"/usr/lib/kalpis/keymaps/$name.map"
+			sed -E "s/\\b($actions)\\b/VoidSymbol/g; $pad" |
+			cat - /tmp/dead_keys >"/usr/lib/kalpis/keymaps/$name.map"
 	done </usr/lib/kalpis/menu/keyboards
 }
 
@@ -38,11 +43,12 @@ useradd --uid 1000 --user-group --groups audio,lp,dialout --home-dir /drive/home
 mkdir -p /drive
 py3compile /usr/lib/kalpis/menu
 
-systemctl enable kalpis-menu
+systemctl enable kalpis-menu kalpis-log
 systemctl mask getty.target getty@.service serial-getty@.service console-getty.service \
 	debug-shell.service emergency.service rescue.service \
 	sleep.target suspend.target hibernate.target hybrid-sleep.target swap.target timers.target \
 	console-setup.service keyboard-setup.service e2scrub_reap.service grub-common.service \
+	alsa-restore.service alsa-state.service \
 	NetworkManager-wait-online.service
 rm -f /usr/bin/login /usr/bin/su /usr/sbin/{agetty,getty,sulogin} \
 	/usr/lib/udev/rules.d/90-console-setup.rules

@@ -1,9 +1,11 @@
 """
 console_fonts.py FONT...: adds the symbols that Kalpis draws to console fonts in the format PSF2.
 A console font has at most 512 glyphs, so the half blocks of QR codes replace two signs, and the
-other symbols share a similar glyph.
+other symbols share a similar glyph. It also writes each font at two, three and four times its size,
+for screens with many pixels.
 """
 import gzip
+import re
 import struct
 import sys
 
@@ -26,9 +28,22 @@ def add_symbols(font: bytearray) -> bytes:
     return bytes(font[:table]) + b"\xff".join(characters)
 
 
+def enlarge(font: bytes, factor: int) -> bytes:
+    start, _flags, count, size, height, width = struct.unpack("<6I", font[8:32])
+    old_bytes, new_bytes, table = size // height, (width * factor + 7) // 8, start + count * size
+    rows = []
+    for at in range(start, table, old_bytes):
+        bits = f"{int.from_bytes(font[at:at + old_bytes], 'big'):0{8 * old_bytes}b}"[:width]
+        wide = "".join(bit * factor for bit in bits).ljust(8 * new_bytes, "0")
+        rows.append(int(wide, 2).to_bytes(new_bytes, "big") * factor)
+    sizes = struct.pack("<3I", new_bytes * height * factor, height * factor, width * factor)
+    return font[:20] + sizes + font[32:start] + b"".join(rows) + font[table:]
+
+
 for path in sys.argv[1:]:
-    with open(path, "r+b") as file:
-        packed = gzip.compress(add_symbols(bytearray(gzip.decompress(file.read()))), mtime=0)
-        file.seek(0)
-        file.write(packed)
-        file.truncate()
+    with gzip.open(path) as packed:
+        font = add_symbols(bytearray(packed.read()))
+    for factor in 1, 2, 3, 4:
+        height, width = (factor * pixels for pixels in struct.unpack("<2I", font[24:32]))
+        with open(re.sub(r"\d+x\d+(?=\.psf)", f"{height}x{width}", path), "wb") as file:
+            file.write(gzip.compress(enlarge(font, factor), mtime=0))

@@ -3,7 +3,7 @@ import re
 import subprocess
 
 from testlib import PROGRAMS, expect, expect_in, read, wait_for
-from testlib.polls.joined_election import KIOSK, SECOND_KIOSK
+from testlib.polls.joined_election import KIOSK, MAYORS, SECOND_KIOSK
 from testlib.polls.receipts import Printer, codes
 from hall import MENU, Hall
 from laptop import KEYS, PATIENCE_S, WIFI, WIFI_PASSWORD
@@ -94,10 +94,11 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
     expect(len(town.printer.papers), 1, "test slips")
     laptop.shows("type: go(?!.*Look at the slip)")
     laptop.type("go")
+    laptop.uses_number_pad = True
     start_voting(town)
 
 
-def vote(town, mayor):
+def vote(town, mayor, meanwhile=lambda: None):
     """Returns the ballot number."""
     laptop = town.laptop
     laptop.keys(["ret"], "Type the code")
@@ -105,6 +106,7 @@ def vote(town, mayor):
     laptop.keys(["ret"], "Is this your ballot")
     laptop.keys(["ret"], "Choose 1")
     laptop.keys(["down"] * mayor + ["ret"], "You chose 1")
+    meanwhile()
     laptop.keys(["right"], "Is this what you want")
     number = laptop.keys(["ret"], r"must show this number: (\S+).*Cast my ballot")[1]
     laptop.keys(["ret"], "You have voted")
@@ -113,20 +115,39 @@ def vote(town, mayor):
     return number
 
 
-def listen(laptop, recording):
-    """M starts the voice, and the voter hears it out."""
+def listen(laptop, recording, start):
+    """The voter starts the voice, and hears it out."""
     path = laptop.path(recording)
     before = len(read(path))
-    laptop.press("m")
+    start()
     wait_for("speech", lambda: len(set(read(path)[before:])) > 100, PATIENCE_S, 0.5)
     wait_for("silence", lambda: len(set(read(path)[-40000:])) == 1, PATIENCE_S, 0.5)
 
 
 def a_voter_hears_the_ballot_and_gets_a_slip(town):
-    listen(town.laptop, "sound.wav")
+    listen(town.laptop, "sound.wav", lambda: town.laptop.press("m"))
     town.numbers = [vote(town, 2)]
     wait_for("the slip", lambda: len(town.printer.papers) == 2, PATIENCE_S)
     expect_in(str(codes(town.printer.papers[1], f"{town.root}/slip.png")), town.numbers[0])
+
+
+def vote_in_every_text_size(town):
+    """The sizes follow each other as usual, large, very large and small."""
+    def try_sizes():
+        for _ in range(4):
+            heights.append(laptop.reader.size[1])
+            laptop.press("z")
+            laptop.wait("the ballot in another size", lambda: all(
+                name in laptop.text() for name in MAYORS) and laptop.reader.size[1] != heights[-1])
+    laptop, heights = town.laptop, []
+    town.numbers.append(vote(town, 1, try_sizes))
+    print(f"    {laptop.screen}: fonts of {heights} pixels")
+    expect(heights[3] < heights[0] < heights[1] < heights[2], True, f"four sizes in {heights}")
+    expect(laptop.screen[1] // heights[0], 24, "rows of the usual size")
+
+
+def the_text_sizes_differ_at_1366_by_768(town):
+    vote_in_every_text_size(town)
 
 
 def no_key_combination_leaves_the_kiosk(town):
@@ -147,14 +168,19 @@ def no_key_combination_leaves_the_kiosk(town):
         "sysrq: This sysrq operation is disabled", "")), (1, False), "(menus, use of SysRq)")
 
 
-def a_power_cut_does_not_unlock_it(town):
+def restart(town, screen):
     laptop = town.laptop
     laptop.count_writes()
     laptop.cut_power()
+    laptop.screen = screen
     laptop.switch_on()
     laptop.plug_in_printer(town.printer.device)
-    laptop.order("device_add", driver="usb-audio", audiodev="headset")
     laptop.shows(LOCKED)
+
+
+def a_power_cut_does_not_unlock_it(town):
+    laptop = town.laptop
+    restart(town, (1920, 1080))
     for keys in ["ctrl", "c"], ["ctrl", "d"], ["ctrl", "z"], ["ctrl", "backslash"], ["alt", "f2"]:
         laptop.press(*keys)
     laptop.answer("type the PIN", "7")
@@ -165,12 +191,31 @@ def a_power_cut_does_not_unlock_it(town):
     start_voting(town)
 
 
-def the_next_voter_uses_a_usb_headset(town):
-    listen(town.laptop, "headset.wav")
-    town.numbers.append(vote(town, 1))
+def the_text_sizes_differ_at_1920_by_1080(town):
+    vote_in_every_text_size(town)
 
 
-def a_poll_worker_can_unlock_it(town):
+def a_headset_that_is_plugged_in_during_a_vote_gets_the_speech(town):
+    def use_headset():
+        before = len(read(laptop.path("sound.wav")))
+        listen(laptop, "headset.wav", lambda: laptop.order(
+            "device_add", driver="usb-audio", audiodev="headset", id="headset"))
+        laptop.unplug("headset")
+        return before
+    laptop, marks = town.laptop, []
+    town.numbers.append(vote(town, 1, lambda: marks.append(use_headset())))
+    expect(len(set(read(laptop.path("sound.wav"))[marks[0]:])) <= 1, True, "a silent loudspeaker")
+
+
+def the_text_sizes_differ_at_2560_by_1440(town):
+    restart(town, (2560, 1440))
+    town.laptop.converse({"type the PIN": PIN}, MENU)
+    town.laptop.answer("To continue", "")
+    start_voting(town)
+    vote_in_every_text_size(town)
+
+
+def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
     laptop = town.laptop
     laptop.keys(["f1"], "I am a poll worker")
     laptop.keys(["up", "ret"], "type the PIN")
@@ -182,10 +227,10 @@ def a_poll_worker_can_unlock_it(town):
 
 
 def its_votes_are_counted(town):
-    town.vote(10, town.second)
+    town.vote(7, town.second)
     for trustee in town.trustees[:3]:
         trustee.type("close")
-    town.laptop.shows(f"Votes cast on this machine: 2.*{LOCKED}")
+    town.laptop.shows(f"Votes cast on this machine: 5.*{LOCKED}")
     archive, fingerprint = town.check_result(town.organiser)
     for number in town.numbers:
         expect_in(subprocess.check_output([f"{PROGRAMS}/kalpis", "find", number, "-a", archive,
@@ -201,7 +246,10 @@ def the_laptops_disks_and_clock_are_untouched(town):
 
 CASES = [the_menu_appears_with_secure_boot_on, the_settings_are_a_german_keyboard_and_wpa2,
          it_pairs_as_a_voting_machine, a_receipt_printer_is_found_and_the_machine_starts,
-         a_voter_hears_the_ballot_and_gets_a_slip, no_key_combination_leaves_the_kiosk,
-         a_power_cut_does_not_unlock_it, the_next_voter_uses_a_usb_headset,
-         a_poll_worker_can_unlock_it, its_votes_are_counted,
+         a_voter_hears_the_ballot_and_gets_a_slip, the_text_sizes_differ_at_1366_by_768,
+         no_key_combination_leaves_the_kiosk, a_power_cut_does_not_unlock_it,
+         the_text_sizes_differ_at_1920_by_1080,
+         a_headset_that_is_plugged_in_during_a_vote_gets_the_speech,
+         the_text_sizes_differ_at_2560_by_1440,
+         a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks, its_votes_are_counted,
          the_laptops_disks_and_clock_are_untouched]

@@ -49,11 +49,7 @@ def answers(town):
 
 def a_clock_that_is_an_hour_ahead_is_corrected(town):
     laptop = town.laptop
-    laptop.answer("Language", "")
-    laptop.answer("To keep English", lambda: laptop.number_of("Deutsch (Deutschland)"))
-    laptop.layout = "de"
-    laptop.converse({"To go on as it is": lambda: "" if "Network: cable" in laptop.shown else "1"},
-                    "Berlin")
+    town.set_up_laptop()
     laptop.answer("other places", "iceland")
     laptop.answer("other places", lambda: laptop.number_of("Reykjavik"))
     expect(town.confirm_time("Atlantic/Reykjavik"), True, "the first guess was wrong")
@@ -87,8 +83,8 @@ def the_list_comes_from_a_fat_drive_and_the_cards_go_there(town):
                          for p in [*town.others, town.kiosk]]:
         person.answers["type same"] = "same"
         person.join(line)
-    laptop.converse({"type same": compare, "type printed": print_cards, **answers(town)},
-                    "type: open")
+    laptop.converse({"type same": compare, "type printed": print_cards, "type copy": "copy",
+                     **answers(town)}, "type: open")
     expect(len(town.cards), 16, "cards, with two in reserve")
 
 

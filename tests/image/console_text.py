@@ -26,6 +26,15 @@ def load_font(path):
                              for i, name in sorted(enumerate(names), key=lambda p: p[1])[::-1]}
 
 
+def load_screen(path):
+    """Unlike other PPM files, QEMU's have each row padded to four bytes."""
+    with open(path, "rb") as file:
+        _kind, size, _depth, pixels = file.read().split(b"\n", 3)
+    width, height = map(int, size.split())
+    return Image.frombytes("RGB", (width, height), pixels, "raw", "RGB",
+                           len(pixels) // height).convert("L")
+
+
 class ConsoleReader:
     def __init__(self, folder):
         self.glyphs = dict(map(load_font, glob.glob(f"{folder}/{FONTS}")))
@@ -54,7 +63,7 @@ class ConsoleReader:
 
     def read(self, path):
         """Tries the other sizes if the last one no longer fits. Returns "" if none does."""
-        image = Image.open(path).convert("L")
+        image = load_screen(path)
         for size in self.size, *(self.glyphs.keys() - {self.size}):
             text = self.read_as(image, size)
             if 4 * text.count(UNKNOWN) <= sum(map(str.isalpha, text)):

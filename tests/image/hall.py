@@ -14,11 +14,11 @@ MENU = "Switch off.*>\\Z"
 
 
 class Hall(Town):
-    def __init__(self, root, image, has_wifi=False, **options):
+    def __init__(self, root, image, has_wifi=False, has_router=True, **options):
         super().__init__(root, voters=14, **options)
         self.with_one_question()
         run("ip", "addr", "add", f"{ROUTER}/16", "dev", "bridge")
-        self.router = subprocess.Popen(
+        self.router = has_router and subprocess.Popen(
             ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro",
              "--interface=bridge", "--no-ping", "--dhcp-range=10.77.1.1,10.77.1.99"],
             stderr=subprocess.DEVNULL)
@@ -42,6 +42,15 @@ class Hall(Town):
         self.laptop.converse({"If both are right": answer}, MENU)
         return corrections[0]
 
+    def set_up_laptop(self):
+        """A German keyboard, and the cable."""
+        laptop, cable = self.laptop, "Network: cable\n" if self.router else "without a router"
+        laptop.answer("Language", "")
+        laptop.answer("To keep", lambda: laptop.number_of("Deutsch (Deutschland)"))
+        laptop.layout = "de"
+        laptop.converse(
+            {"To go on as it is": lambda: "" if re.search(cable, laptop.shown) else "1"}, "Berlin")
+
     def check_clock(self, observer, name):
         """By another computer's account of the laptop's clock."""
         election = observer.report()["election"]
@@ -52,5 +61,6 @@ class Hall(Town):
 
     def stop(self):
         self.laptop.cut_power()
-        self.router.kill()
+        if self.router:
+            self.router.kill()
         super().stop()

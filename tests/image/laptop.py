@@ -84,9 +84,10 @@ class Laptop:
     def __init__(self, folder, drive, has_wifi=False):
         self.folder, self.drive, self.layout = folder, drive, "us"
         self.scripts = {"journal": JOURNAL, **({"access-point": ACCESS_POINT} if has_wifi else {})}
+        self.uses_number_pad = False
         self.qemu = self.monitor = self.pixels = None
         self.events, self.writes, self.shown, self.answered, self.saved = [], 0, "", "", 0
-        self.clock_changes = []
+        self.clock_changes, self.screen = [], (1366, 768)
         self.disks = {name: read(fat_drive(self.path(name), "WINDOWS"))
                       for name in ("nvme", "sata")}
         shutil.copy(OVMF % "VARS", self.path("firmware"))
@@ -106,7 +107,8 @@ class Laptop:
         run("ip", "link", "set", "tap", "master", "bridge", "up")
         self.qemu = subprocess.Popen([
             *f"""qemu-system-x86_64 -nodefaults -accel tcg -cpu Nehalem -m 2048 -machine q35,smm=on
-            -global driver=cfi.pflash01,property=secure,value=on -display none -device VGA
+            -global driver=cfi.pflash01,property=secure,value=on -display none
+            -device bochs-display,xres={self.screen[0]},yres={self.screen[1]},vgamem=64M
             -drive if=pflash,format=raw,readonly=on,file={OVMF % "CODE"}
             -drive if=pflash,format=raw,file=firmware -uuid 0e8e5c3a-6a55-4c1e-9d0b-2f7c41b9a6d4
             -rtc base={clock:%Y-%m-%dT%H:%M:%S} -device virtio-rng-pci -device qemu-xhci
@@ -157,6 +159,10 @@ class Laptop:
         wait_for("the end", lambda: self.order("query-status")["status"] == "shutdown", PATIENCE_S)
         self.count_writes()
         self.cut_power()
+
+    def drive_writes(self):
+        return sum(node["stats"]["wr_operations"] for node in self.order("query-blockstats")
+                   if node.get("node-name") == "boot")
 
     def check_untouched(self):
         expect(self.writes, 0, "writes to the laptop's disks")
@@ -229,8 +235,9 @@ class Laptop:
     def write(self, text):
         plain, shifted = LAYOUTS[self.layout]
         for c in text:
-            self.press(*["spc"] if c == " " else [KEYS[plain.index(c)]] if c in plain else
-                       ["shift", KEYS[shifted.index(c)]])
+            self.press(*["spc"] if c == " " else
+                       [f"kp_{c}"] if c.isdigit() and self.uses_number_pad else
+                       [KEYS[plain.index(c)]] if c in plain else ["shift", KEYS[shifted.index(c)]])
 
     def type(self, line):
         self.answered = self.shown

@@ -17,9 +17,9 @@ from testlib.terminal import TIMEOUT_S, Terminal
 MENU_FOLDER = f"{ROOT}/tally-server/image/menu"
 CHOOSER = f"{MENU_FOLDER}/drives.py"
 PATIENCE_S = int(os.environ.get("PATIENCE") or TIMEOUT_S)
-REAL = "cat", "env", "rm", "sh", "stty"
+REAL = "cat", "env", "rm", "sh", "stty", "timeout"
 MOCKED = ("date", "kalpis", "loadkeys", "loginctl", "lsblk", "nmcli", "nmtui", "pkill", "setfont",
-          "setpriv", "sync", "systemctl", "voter-client")
+          "setpriv", "sync", "systemctl", "voter-client", "voter-printer", "voter-voice")
 MOCK = r"""#!/bin/sh
 root=$KALPIS_IMAGE_ROOT IFS=$(printf '\t')
 set -- "${0##*/}" "$@"
@@ -35,7 +35,12 @@ pkill*)   # only the children of the menu that called it
     done ;;
 nmcli*wifi\ list*) cat "$root/networks" ;;
 nmcli*wifi\ connect*) read -r typed; [ "$typed" = "$(cat "$root/password")" ] ;;
+nmcli*TYPE,STATE\ device)
+    while IFS=: read -r kind state _; do echo "$kind:$state"; done <"$root/devices" ;;
 nmcli*device) cat "$root/devices" ;;
+voter-voice*) cat >"$root/spoken"; cat "$root/voice" ;;
+"voter-printer find") cat "$root/printers" ;;
+voter-printer*) cat >"$root/slip" ;;
 "kalpis verify"*) cat "$root/report" ;;
 kalpis*)
     printf 'Mock election in %s > ' "$LANG"
@@ -81,10 +86,11 @@ class Laptop:
             os.symlink(self.path("mock"), self.path(f"bin/{name}"))
         for name in REAL:
             os.symlink(shutil.which(name), self.path(f"bin/{name}"))
-        for name in "log", "lsblk.json", "networks", "devices", "password", "report":
+        for name in "log", "lsblk.json", "networks", "devices", "password", "report", "printers":
             self.write(name, "")
         self.write("proc/self/mountinfo", "21 1 0:20 / / ro - squashfs /dev/dm-0 ro\n"
                                           "30 21 8:3 / /drive rw - ext4 /dev/sda3 rw\n")
+        self.write("usr/lib/kalpis/version", "1.2.3\n")
         self.set_serial("A1")
 
     def __enter__(self):
@@ -109,13 +115,16 @@ class Laptop:
         """It stands still, so that the times that the menu sets are exact."""
         self.write("sys/class/rtc/rtc0/since_epoch", str(seconds))
 
-    def plug_in(self, name, label, files=()):
-        """Each file contains its own name. A drive with the name "broken" cannot be synced."""
+    def plug_in(self, name, label, files=(), **columns):
+        """Each file contains its own name. A drive with the name "broken" cannot be synced.
+        `columns` are those of lsblk."""
         os.mkdir(path := self.path(f"media/{name}"))
         for file in files:
             self.write(f"{path}/{file}", os.fsencode(file))
-        part = {"name": name, "label": label, "model": None, "size": "8G"}
-        self.disks.append({**part, "name": f"disk-{name}", "model": "Flash", "children": [part]})
+        part = {"name": name, "label": label, "model": None, "size": "8G", "type": "part",
+                "fstype": "vfat", "parttype": "0xc", "ro": False, "mountpoint": None, **columns}
+        self.disks.append({**part, "name": f"disk-{name}", "model": "Flash", "type": "disk",
+                           "label": None, "fstype": None, "children": [part]})
         self.write("lsblk.json", json.dumps({"blockdevices": self.disks}))
         return path
 

@@ -111,7 +111,8 @@ static void keep_logs_off_the_screen(void)
 
 	if (kiosk_opt.plain || isatty(STDERR_FILENO) != 1)
 		return;
-	fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	if ((fd = image_open_log()) < 0)
+		fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	if (fd >= 0)
 		log_to(fd);
 }

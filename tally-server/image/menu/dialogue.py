@@ -1,16 +1,26 @@
 """dialogue.py: translated messages and numbered choices, in the style of common/desk/talk.h."""
+import contextlib
 import functools
 import gettext
+import glob
 import os
+import select
 import shutil
+import struct
 import sys
 import termios
 import textwrap
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 ROOT = os.environ.get("KALPIS_IMAGE_ROOT", "")   # for tests: the folder that stands in for /
 COLUMNS = 79
+INPUT_EVENT = struct.Struct("llHHi")   # time, type, code, value
+POWER_PRESSED = (1, 116, 1)
+
+
+class PowerButton(Exception):
+    """It was pressed while a question was waiting."""
 
 
 @functools.cache
@@ -35,18 +45,38 @@ def wrap(text: str, indent: str = "") -> str:
     return textwrap.fill(printable(text), COLUMNS, subsequent_indent=indent, break_on_hyphens=False)
 
 
-def say(text: str) -> None:
-    print(wrap(text), flush=True)
+def say(text: str, indent: str = "") -> None:
+    print(wrap(text, indent), flush=True)
 
 
 def clear() -> None:
     print("\033[0m\033[H\033[2J\033[3J", end="", flush=True)
 
 
+@contextlib.contextmanager
+def power_buttons() -> Iterator[list[int]]:
+    """Only root can open them, so a program of an election never reacts to one."""
+    buttons = []
+    for path in glob.glob(f"{ROOT}/sys/class/input/event*/device/name"):
+        with contextlib.suppress(OSError), open(path, "rb") as file:
+            if file.read() == b"Power Button\n":
+                buttons.append(os.open(f"{ROOT}/dev/input/{path.split('/')[-3]}", os.O_RDONLY))
+    try:
+        yield buttons
+    finally:
+        for button in buttons:
+            os.close(button)
+
+
 def ask(question: str) -> str:
     """Discards type-ahead. Raises EOFError after Ctrl-D."""
     termios.tcflush(sys.stdin, termios.TCIFLUSH)
-    print(wrap(question, "  "), end=" > ", flush=True)
+    with power_buttons() as buttons:
+        print(wrap(question, "  "), end=" > ", flush=True)
+        while (ready := select.select([0, *buttons], [], [])[0][0]) != 0:
+            if INPUT_EVENT.unpack(os.read(ready, INPUT_EVENT.size))[2:] == POWER_PRESSED:
+                print()
+                raise PowerButton
     if not (line := os.read(sys.stdin.fileno(), 4096)):
         print()
         raise EOFError
@@ -86,8 +116,15 @@ def choose(items: Sequence[str], question: str) -> int | None:
     return number_in(answer, len(items))
 
 
+def fold(text: str) -> str:
+    """Its letters and digits, without case or accents."""
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKD", text.casefold())))
+
+
 def matches(typed: str, name: str) -> bool:
-    """Is the text a part of the name, whatever the case and accents?"""
-    def fold(text: str) -> str:
-        return "".join(filter(str.isalnum, unicodedata.normalize("NFKD", text.casefold())))
     return fold(typed) in fold(name)
+
+
+def begins_word(typed: str, name: str) -> bool:
+    words = name.split()
+    return any(fold("".join(words[i:])).startswith(fold(typed)) for i in range(len(words)))

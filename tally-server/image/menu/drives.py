@@ -9,6 +9,7 @@ The answer goes to descriptor 3: a path, or for `save` a sentence. The exit code
 goes back.
 """
 import contextlib
+import dataclasses
 import glob
 import itertools
 import json
@@ -17,31 +18,77 @@ import re
 import shutil
 import subprocess
 import sys
+import tempfile
 import time
 from collections.abc import Callable, Iterator
+from typing import Any
 
+import logs
+import system
 from dialogue import (ROOT, _, ask, choose, matches, number_in, page_length, pause, printable, say,
                       show_list)
 
 ENDINGS = {"spreadsheet": (".xlsx", ".ods", ".csv", ".tsv", ".txt", ".xls"),
            "archive": (".kalpis",)}
 FOLDERS_MAX = 2000   # searched on each drive
-Choices = dict[str, str]   # the description of each path
+FORMATS = "vfat", "exfat", "ntfs"
+EFI = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
+COLUMNS = "NAME,LABEL,MODEL,SIZE,TYPE,FSTYPE,PARTTYPE,RO,MOUNTPOINT"
+# The description of each path, and a sentence about each drive that cannot be used.
+Choices = tuple[dict[str, str], list[str]]
 
 
-def drives() -> Choices:
-    """The partitions that 90-kalpis-drives.rules has put under /media."""
-    found = {}
-    listing = subprocess.run(["lsblk", "--json", "--output", "NAME,LABEL,MODEL,SIZE"],
-                             capture_output=True, check=False).stdout
+@dataclasses.dataclass
+class Drive:
+    path: str
+    name: str
+    cannot_read: str = ""    # why not, and what to do
+    cannot_write: str = ""
+
+
+def is_read_only(path: str) -> bool:
+    """The last mount on a folder is the one on top."""
+    mounts = [fields for fields in map(str.split, system.read("/proc/self/mountinfo").splitlines())
+              if ROOT + fields[4] == path]
+    return bool(mounts) and "ro" in mounts[-1][5].split(",")
+
+
+def examine(disk: dict[str, Any], part: dict[str, Any]) -> Drive:
+    """90-kalpis-drives.rules has put the partition under /media, if its format is a known one."""
+    path, names = f"{ROOT}/media/{part['name']}", []
+    unreadable = unwritable = ""
+    if part["fstype"] == "BitLocker":
+        unreadable = _("It is encrypted with BitLocker. Use a drive that is not.")
+    elif part["fstype"] not in FORMATS:
+        unreadable = _("Its format is not FAT, exFAT or NTFS. Use another drive, or format this "
+                       "one in Windows, which erases it.")
+    else:
+        try:
+            names = os.listdir(path)
+        except OSError:
+            unreadable = _("It cannot be opened. Press Enter to try again. If that does not help, "
+                           "have Windows check it for errors.")
+    if part["ro"]:
+        unwritable = _("It is write-protected.")
+    elif is_read_only(path):
+        unwritable = _("It can only be read, because it was not ejected or has errors. Have "
+                       "Windows check it for errors, and then eject it there.")
+    details = [disk["model"], part["size"], "kalpis-spare" in names and _("has a spare key")]
+    name = "%s (%s)" % (part["label"] or _("no name"), ", ".join(filter(None, details)))
+    return Drive(path, name, unreadable, unreadable or unwritable)
+
+
+def drives() -> list[Drive]:
+    """Leaves out the Kalpis drive, and the partitions that systems keep for themselves."""
+    found = []
+    listing = subprocess.run(["lsblk", "--json", "--output", COLUMNS], capture_output=True,
+                             check=False).stdout
     for disk in json.loads(listing.decode(errors="replace") or "{}").get("blockdevices", []):
-        for part in disk.get("children", [disk]):
-            path = f"{ROOT}/media/{part['name']}"
-            with contextlib.suppress(OSError):
-                has_key = "kalpis-spare" in os.listdir(path)
-                details = [disk["model"], part["size"], has_key and _("has a spare key")]
-                found[path] = "%s (%s)" % (part["label"] or _("no name"),
-                                           ", ".join(filter(None, details)))
+        parts = disk.get("children", [disk])
+        if disk["type"] == "disk" and disk["size"] != "0B" and \
+                all(part["mountpoint"] != "/drive" for part in parts):
+            data = [part for part in parts if part["fstype"] and part["parttype"] != EFI]
+            found += [examine(disk, part) for part in data or [{**disk, "fstype": None}]]
     return found
 
 
@@ -61,26 +108,36 @@ def files_below(top: str) -> Iterator[os.DirEntry[str]]:
 
 def files(endings: tuple[str, ...]) -> Choices:
     found, plugged = {}, drives()
-    for drive, name in plugged.items():
-        for entry in files_below(drive):
+    for drive in (d for d in plugged if not d.cannot_read):
+        for entry in files_below(drive.path):
             if entry.name.casefold().endswith(endings):
-                places = [os.path.dirname(os.path.relpath(entry.path, drive)),
-                          name * (len(plugged) > 1)]
+                places = [os.path.dirname(os.path.relpath(entry.path, drive.path)),
+                          drive.name * (len(plugged) > 1)]
                 found[entry.path] = "   ".join(filter(None, [entry.name, *places]))
-    return found
+    return found, [f"{d.name}: {d.cannot_read}" for d in plugged if d.cannot_read]
+
+
+def places_to(write: bool) -> Choices:
+    """A drive for a spare key may be read or written, so one that is read-only gets a note."""
+    plugged = drives()
+    return ({d.path: d.name for d in plugged if not (d.cannot_write if write else d.cannot_read)},
+            [f"{d.name}: {d.cannot_write}" for d in plugged if d.cannot_write])
 
 
 def pick(search: Callable[[], Choices], nothing: str) -> str | None:
     """Lists what there is until the user types a number. Any other text narrows a long list."""
     answer = ""
     while True:
-        shown = list(found := search())
-        if len(found) > page_length():
-            shown = ([p for p in found if matches(answer, found[p])] or shown)[:page_length()]
+        found, obstacles = search()
+        shown, room = list(found), max(page_length() - 2 * len(obstacles), 5)
+        if len(found) > room:
+            shown = ([p for p in found if matches(answer, found[p])] or shown)[:room]
         show_list([found[path] for path in shown])
         if len(found) > len(shown):
             say(_("There are more. To find one, type a part of its name."))
-        if not found:
+        for obstacle in obstacles:
+            say(f"  !  {obstacle}", "     ")
+        if not found and not obstacles:
             say(nothing)
         answer = ask(_("Type its number. If it is not listed, plug in its USB drive, and press "
                        "Enter. Leave the Kalpis drive plugged in. To go back, type 0"))
@@ -90,8 +147,8 @@ def pick(search: Callable[[], Choices], nothing: str) -> str | None:
             return shown[index]
 
 
-def pick_drive() -> str | None:
-    return pick(drives, _("No USB drive was found. It must be formatted for Windows."))
+def pick_drive(write: bool) -> str | None:
+    return pick(lambda: places_to(write), _("No USB drive was found."))
 
 
 def new_folder(drive: str, title: str) -> str:
@@ -116,7 +173,7 @@ def copy(source: str, folder: str) -> None:
 
 def save(title: str, sources: list[str]) -> str | None:
     say(_("Which USB drive should get the copy?"))
-    while drive := pick_drive():
+    while drive := pick_drive(write=True):
         folder = None
         try:
             folder = new_folder(drive, title)
@@ -141,11 +198,15 @@ def save_results() -> None:
             time.strftime("%Y-%m-%d %H:%M", time.localtime(os.path.getmtime(path)))
     if not found:
         say(_("This drive has no results yet."))
-    elif (index := choose(list(found.values()), _("What do you want to copy? Type its number. To "
-                                                  "go back, press Enter"))) is None:
-        return
-    elif sentence := save("Kalpis", [list(found)[index]]):
-        say(sentence)
+    with tempfile.TemporaryDirectory() as folder:
+        with open(log := f"{folder}/logs.txt", "w", encoding="utf-8") as file:
+            file.write(logs.gather(os.path.expanduser("~")))
+        found[log] = _("The logs, for a technician. They may name people and networks")
+        if (index := choose(list(found.values()), _("What do you want to copy? Type its number. To "
+                                                    "go back, press Enter"))) is None:
+            return
+        if sentence := save("Kalpis", [list(found)[index]]):
+            say(sentence)
     pause()
 
 
@@ -156,7 +217,7 @@ def main(command: str, *words: str) -> int:
     if command == "save":
         answer = save(words[0], list(words[1:]))
     elif command == "drive":
-        answer = pick_drive()
+        answer = pick_drive(write=False)
     else:
         answer = pick(lambda: files(ENDINGS[command]), _("No such file was found on a USB drive."))
     return int(not answer or os.write(3, os.fsencode(answer)) == 0)

@@ -18,13 +18,15 @@ import threading
 import time
 from typing import NoReturn
 
+import laptop_test
 import network
+import screen
 import settings
 import system
-from dialogue import _, ask, choose, clear, number_in, page_length, pause, say, show_list
+from dialogue import (PowerButton, _, ask, choose, clear, number_in, page_length, pause, say,
+                      show_list)
 
 LOCK = f"{system.HOME}/voting-machine"
-CHOOSER = f"{system.HERE}/drives.py"
 # Other screens and the manual tell people to type these.
 TYPED_COMMANDS = "new", "join", "status", "leave", "try", "watch", "verify", "find"
 WATCH_S = 0.2
@@ -111,7 +113,7 @@ def check_result() -> None:
     clear()
     say(_("Which file is the election's archive? It is usually called election.kalpis."))
     with tempfile.TemporaryFile() as answer:
-        command = system.as_user("sh", "-c", 'exec "$0" archive 3>&2 2>&1', CHOOSER)
+        command = system.as_user("sh", "-c", 'exec "$0" archive 3>&2 2>&1', system.CHOOSER)
         if subprocess.run(command, stderr=answer, check=False).returncode != 0:
             return
         path = os.fsdecode(os.pread(answer.fileno(), 4096, 0))
@@ -129,7 +131,7 @@ def check_result() -> None:
 
 def copy_results() -> None:
     clear()
-    system.run_on_console(*system.as_user(CHOOSER, "results"))
+    system.run_on_console(*system.as_user(system.CHOOSER, "results"))
 
 
 def ask_clock(s: settings.Settings) -> None:
@@ -165,12 +167,12 @@ def show_menu() -> None:
                _("Join an election, as a trustee or a voting machine"):
                    lambda: run_kalpis("join", "--nearby"),
                _("Rehearse"): rehearse, _("Check a result"): check_result,
-               _("Copy a result to a USB drive"): copy_results,
+               _("Copy a result or the logs to a USB drive"): copy_results,
                _("Change the language, keyboard, network or time"): change_settings,
-               _("Switch off"): switch_off}
+               _("Test this laptop"): laptop_test.run, _("Switch off"): switch_off}
     connection, can_continue = network.describe(), has_election()
     clear()
-    say(f"Kalpis    {time.strftime('%Y-%m-%d %H:%M')}    {connection}")
+    say(f"Kalpis {system.version()}    {time.strftime('%Y-%m-%d %H:%M')}    {connection}")
     print()
     show_list(list(choices))
     print()
@@ -191,6 +193,7 @@ def show_menu() -> None:
 def set_up(s: settings.Settings) -> None:
     """Another laptop may have another keyboard and network adapter, as well as another clock."""
     if s.laptop != settings.this_laptop():
+        s.inches = settings.Settings.inches
         settings.ask_language(s)
         settings.ask_keyboard(s)
         network.ask_network()
@@ -202,6 +205,7 @@ def set_up(s: settings.Settings) -> None:
 def main() -> NoReturn:
     signal.signal(signal.SIGINT, lambda *_frame: None)   # unlike SIG_IGN, it is not inherited
     system.prepare_console()
+    screen.set_menu_font()
     system.load_keyboard("us")
     require_drive()
     settings.load().apply()
@@ -219,4 +223,7 @@ def main() -> NoReturn:
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except PowerButton:
+        switch_off()

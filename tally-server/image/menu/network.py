@@ -16,10 +16,16 @@ def nmcli(fields: str, *words: str) -> list[list[str]]:
 
 
 def connections() -> list[str]:
-    """A description of each active connection."""
-    return [_("cable") if kind == "ethernet" else _('Wi-Fi "%s"') % name
-            for kind, state, name in nmcli("TYPE,STATE,CONNECTION", "device")
-            if kind in ("ethernet", "wifi") and state == "connected"]
+    """A description of each active connection. Without a router, NetworkManager gives a cable a
+    link-local address, but goes on calling it "connecting"."""
+    active = []
+    for kind, state, name in nmcli("TYPE,STATE,CONNECTION", "device"):
+        if kind in ("ethernet", "wifi") and state == "connected":
+            active.append(_("cable") if kind == "ethernet" else _('Wi-Fi "%s"') % name)
+        elif kind == "ethernet" and state.startswith("connecting") and \
+                "inet 169.254." in system.run("ip", "-4", "address").stdout:
+            active.append(_("cable, without a router"))
+    return active
 
 
 def describe() -> str:

@@ -13,14 +13,25 @@ import time
 from datetime import datetime, timedelta, timezone
 from zoneinfo import ZoneInfo
 
+import screen
 import system
-from dialogue import _, ask, choose, clear, matches, number_in, page_length, say, show_list
+from dialogue import (_, ask, begins_word, choose, clear, fold, number_in, page_length, say,
+                      show_list)
 
 FILE = f"{system.DRIVE}/settings.json"
 LANGUAGES = {"en_GB": "English", "de_DE": "Deutsch", "es_ES": "Español", "fr_FR": "Français"}
 RTC = "/sys/class/rtc/rtc0/since_epoch"
+ZONES = "/usr/share/zoneinfo"
+ABBREVIATIONS = {"us": "US", "usa": "US", "america": "US", "uk": "GB", "uae": "AE"}
 CONFIRMED_FOR = timedelta(hours=12)
 TIME = re.compile(r"(?:(20\d\d)-(\d\d?)-(\d\d?)\s+)?(\d\d?)[:.h](\d\d)(?::(\d\d))?\s*(?:([ap])m)?")
+
+
+@dataclasses.dataclass
+class Place:
+    name: str
+    zone: str
+    country: str
 
 
 @dataclasses.dataclass
@@ -31,6 +42,7 @@ class Settings:
     laptop: str = ""        # the one whose clock was confirmed
     offset_s: int = 0       # the true time, less that laptop's hardware clock
     confirmed_s: int = 0    # the true time then
+    inches: float = 14.0    # the diagonal of that laptop's screen
 
     def save(self) -> None:
         with open(FILE + ".new", "w") as file:
@@ -46,6 +58,7 @@ class Settings:
         os.environ["TZ"] = self.zone
         time.tzset()
         system.load_keyboard(self.keyboard)
+        screen.choose_kiosk_fonts(self.inches)
 
     def is_for_this_clock(self) -> bool:
         """A clock that has gone backwards has lost its battery, or has been set by Windows."""
@@ -79,15 +92,19 @@ def hardware_s() -> int:
     return int(system.read(RTC) or time.clock_gettime(time.CLOCK_BOOTTIME))
 
 
+def table(path: str) -> list[list[str]]:
+    with open(path, encoding="utf-8") as file:
+        return [line.rstrip("\n").split("\t") for line in file if not line.startswith("#")]
+
+
 def keyboards() -> list[list[str]]:
     """The keymap, country and name of each."""
-    with open(f"{system.HERE}/keyboards", encoding="utf-8") as file:
-        return [line.rstrip("\n").split("\t") for line in file]
+    return table(f"{system.HERE}/keyboards")
 
 
 def ask_language(s: Settings) -> None:
     clear()
-    say("Kalpis")
+    say(f"Kalpis {system.version()}")
     print()
     index = choose(list(LANGUAGES.values()), "Language, Sprache, idioma, langue (1-4, Enter)")
     s.language = s.language if index is None else list(LANGUAGES)[index]
@@ -104,28 +121,36 @@ def ask_keyboard(s: Settings) -> None:
     s.apply()
 
 
+def places() -> list[Place]:
+    """The cities of the time zone database, and then the common names that it lacks."""
+    countries = {row[0]: row[1] for row in table(f"{ZONES}/iso3166.tab")}
+    cities = [Place(f"{row[2].rpartition('/')[2].replace('_', ' ')}, {countries[row[0]]}", row[2],
+                    row[0]) for row in table(f"{ZONES}/zone.tab")]
+    return cities + [Place(name, zone, "") for name, zone in table(f"{system.HERE}/places")]
+
+
+def find_places(typed: str) -> list[Place]:
+    country = ABBREVIATIONS.get(fold(typed))
+    return [p for p in places()
+            if (p.country == country if country else fold(typed) and begins_word(typed, p.name))]
+
+
 def ask_zone(s: Settings) -> None:
     """First offers the zones of the keyboard's country."""
-    def table(name: str) -> list[list[str]]:
-        with open(f"/usr/share/zoneinfo/{name}", encoding="utf-8") as file:
-            return [line.rstrip("\n").split("\t") for line in file if not line.startswith("#")]
-    countries = {row[0]: row[1] for row in table("iso3166.tab")}
-    zones = {row[2]: f"{row[2].rpartition('/')[2].replace('_', ' ')}, {countries[row[0]]}"
-             for row in table("zone.tab")}
-    home = countries[next(row[1] for row in keyboards() if row[0] == s.keyboard)]
-    found = [zone for zone, name in zones.items() if name.endswith(f", {home}")]
+    home = next(row[1] for row in keyboards() if row[0] == s.keyboard)
+    found = [p for p in places() if p.country == home]
     clear()
     while True:
         say(_("Which of these places has the same time as yours?"))
         found = found[:page_length()]
-        show_list([zones[zone] for zone in found])
+        show_list([p.name for p in found])
         answer = ask(_("Type its number. For other places, type the English name of your country "
                        "or its capital"))
         if (index := number_in(answer, len(found))) is not None:
-            s.zone = found[index]
+            s.zone = found[index].zone
             s.apply()
             return
-        if others := [zone for zone, name in zones.items() if answer and matches(answer, name)]:
+        if others := find_places(answer):
             found = others
             clear()
         else:

@@ -2,6 +2,7 @@
 import contextlib
 import fcntl
 import os
+import signal
 import subprocess
 import sys
 import termios
@@ -11,9 +12,9 @@ from dialogue import ROOT
 HERE = os.path.dirname(os.path.abspath(__file__))
 DRIVE = f"{ROOT}/drive"
 HOME = f"{DRIVE}/home"
+CHOOSER = f"{HERE}/drives.py"
 USER, UID = "official", 1000
 VT_LOCKSWITCH, RFKILL_IOCTL_NOINPUT = 0x560B, 0x5201
-FONTS = [(32, 16), (28, 14), (24, 12), (22, 11)]   # height and width, in pixels
 
 
 def read(path: str) -> str:
@@ -29,25 +30,25 @@ def run(*command: str, typed: str = "") -> subprocess.CompletedProcess[str]:
                           start_new_session=True, input=typed)
 
 
-def sound_card() -> str:
-    """The last card with a headphone output, so a USB headset if there is one. The first card is
-    often that of the HDMI port."""
-    outputs = [line for line in read("/proc/asound/pcm").splitlines()
-               if line[2:5] == "-00" and "playback" in line and "HDMI" not in line]
-    return str(int(outputs[-1][:2])) if outputs else "0"
+def version() -> str:
+    return read("/usr/lib/kalpis/version")
 
 
 def as_user(*command: str) -> list[str]:
     return ["setpriv", f"--reuid={UID}", f"--regid={UID}", "--init-groups", "--no-new-privs", "env",
             "-C", HOME, f"HOME={HOME}", f"XDG_RUNTIME_DIR=/run/user/{UID}",
-            f"KALPIS_IMAGE={HERE}/drives.py", f"ALSA_CARD={sound_card()}", *command]
+            f"KALPIS_IMAGE={CHOOSER}", *command]
 
 
 def run_on_console(*command: str) -> int:
-    """Restores the console's modes afterwards, because the program may have crashed."""
+    """Restores the console's modes afterwards, because the program may have crashed. The menu's
+    own standard error is the journal."""
     modes = termios.tcgetattr(sys.stdin)
     try:
-        return subprocess.run(command, check=False).returncode
+        code = subprocess.run(command, stderr=sys.stdout, check=False).returncode
+        if code < 0 and code != -signal.SIGINT:
+            print(f"A program on the console was ended by signal {-code}.", file=sys.stderr)
+        return code
     finally:
         termios.tcsetattr(sys.stdin, termios.TCSAFLUSH, modes)
 
@@ -57,8 +58,7 @@ def load_keyboard(name: str) -> None:
 
 
 def prepare_console() -> None:
-    """No key may switch the console, stop its output, suspend a program or turn off the Wi-Fi. The
-    font is the largest that leaves 90 columns and 30 rows."""
+    """No key may switch the console, stop its output, suspend a program or turn off the Wi-Fi."""
     with contextlib.suppress(OSError):   # this lasts for as long as the file is open
         fcntl.ioctl(os.open(f"{ROOT}/dev/rfkill", os.O_RDONLY), RFKILL_IOCTL_NOINPUT)
     with contextlib.suppress(OSError):   # in tests, the terminal is not a console
@@ -66,9 +66,6 @@ def prepare_console() -> None:
     print("\033c", end="", flush=True)
     subprocess.run(["stty", "sane", "iutf8", "-ixon", "susp", "undef", "quit", "undef"],
                    check=False)
-    width, height = map(int, (read("/sys/class/graphics/fb0/virtual_size") or "0,0").split(","))
-    size = next((f"{h}x{w}" for h, w in FONTS if width >= 90 * w and height >= 30 * h), "20x10")
-    run("setfont", "-C", "/dev/tty1", f"/usr/share/consolefonts/Uni2-TerminusBold{size}.psf.gz")
 
 
 def drive_device() -> str | None:
@@ -80,11 +77,10 @@ def drive_device() -> str | None:
 
 
 def is_drive_working(device: str) -> bool:
-    """After an error, ext4 refuses every change. Setting the folder's time is one, and it reaches
-    the drive only with the journal's next commit."""
+    """After an error, ext4 refuses to open a file for writing. Opening one writes nothing."""
     try:
         os.stat(device)
-        os.utime(DRIVE)
+        os.close(os.open(f"{DRIVE}/probe", os.O_WRONLY | os.O_CREAT, 0o600))
     except OSError:
         return False
     return True
