@@ -242,7 +242,7 @@ class Partners:
                     for s in self:
                         f.write(s.wait_for("Caddy's authority", lambda: read(s.path(ROOT))))
             self.each(Partner.start)
-            if is_paired:
+            if is_paired and len(self.servers) > 1:
                 self.each(lambda s: s.operate("partner", "add", *self.others(s), codes=(0, 3)))
         except BaseException:
             self.stop()
