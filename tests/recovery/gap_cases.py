@@ -696,3 +696,20 @@ def healthy_clock_step():
         vote(s.start(), e, LATE)
         say_none_did(s, gap_question(s)[0])
         expect_result(s, e, ALL)
+
+
+def the_setup_explains_a_backup_host_that_is_off():
+    s = OperatedServer()
+    os.mkdir(s.path("offsite"))
+    s.ssh = MockSsh(s, s.path("offsite"))
+    s.env["PATH"] = s.ssh.path
+    s.configure({"backup": {"target": PLACE}})
+    s.ssh.prefixes += HOST_IS_OFF
+    code, output = s.attempt("setup", "--config", s.path("home", "server.ini"))
+    expect(code != 0, True, output)
+    has(output, f"a test file could not be stored at {PLACE} why:")
+    has(output.partition("why:")[2], "No route to host")
+    s.ssh.prefixes.clear()
+    s.set_up()
+    with s:
+        expect_result(s, opened(s), EARLY)

@@ -2,8 +2,10 @@
  * test_supervisor_names.c: the fixed list of host names, and who gets which of them.
  */
 #include "tally-server/hosted/supervisor/names.h"
+#include "tally-server/hosted/supervisor/operator/site_check.h"
 #include "tests/unit/lib/test.h"
 
+#include <netdb.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -142,6 +144,29 @@ static void the_list_must_have_the_running_elections(void **state)
 	assert_int_equal(names_list_check(&settings, &fault), ST_OK);
 }
 
+/* The DNS has only the console's name. */
+int __wrap_getaddrinfo(const char *name, const char *port, const struct addrinfo *hints,
+                       struct addrinfo **found);
+int __wrap_getaddrinfo(const char *name, const char *port, const struct addrinfo *hints,
+                       struct addrinfo **found)
+{
+	*found = NULL;
+	return strcmp(name, "console.example.org") == 0 ? 0 : EAI_NONAME;
+}
+
+static void the_setup_names_every_missing_dns_record(void **state)
+{
+	struct fault fault = { 0 };
+
+	settings.domain = "example.org";
+	assert_int_equal(site_check_dns(&settings, &fault), ST_CONFIG);
+	assert_non_null(strstr(fault.what, "test-ballot, vote1, vote2"));
+	assert_null(strstr(fault.what, "console"));
+	settings.names = "vote1..40";
+	assert_int_equal(site_check_dns(&settings, &fault), ST_CONFIG);
+	assert_non_null(strstr(fault.why, "more names are missing"));
+}
+
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -152,6 +177,7 @@ int main(void)
 		CASE(a_name_is_never_used_again_and_drafts_use_up_none),
 		CASE(one_draft_at_a_time_has_the_name_for_test_ballots),
 		CASE(the_list_must_have_the_running_elections),
+		CASE(the_setup_names_every_missing_dns_record),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);
