@@ -4,6 +4,7 @@
  */
 #include "common/print/print.h"
 
+#include "common/define/vote_number.h"
 #include "common/design/design.h"
 #include "common/explain/result_chart.h"
 #include "common/text/wordlist.h"
@@ -91,7 +92,7 @@ static void draw(struct pdf *p, void *ctx)
 	(void)pdf_fit(p, LEFT + 12, 93.5, 105, 8, &CHECKED, m->rehearsal ?
 	              words_in(of->l.tag, "REHEARSAL: this is not an election.") :
 	              words_in(of->l.tag, "The publisher has checked this count."));
-	wordlist_text(words, m->election_id);
+	wordlist_text(words, manifest_poster_id(m));
 	(void)pdf_fit(p, LEFT + 120, 95, WIDTH - 120, 5, &WORDS_TYPE, words);
 }
 

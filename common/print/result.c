@@ -28,6 +28,27 @@ static void say_text(void *ctx, const char *text)
 	pdf_paragraph(ctx, &PDF_TEXT, text);
 }
 
+/* Where a later vote stands in its meeting. Returns the height. */
+static double say_vote(struct pdf *p, const struct result_sheet *s, double y, double wide)
+{
+	const struct manifest_previous *v = &s->m->previous;
+	char words[WORDLIST_TEXT];
+	double height;
+
+	if (v->number == 0)
+		return 0;
+	wordlist_text(words, v->first);
+	height = v->run_off_vote == 0 ?
+	             result_say(p, pdf_left(p), y, wide, &PDF_SOFT, words_in(s->tag, "Vote %u"),
+	                        v->number) :
+	             result_say(p, pdf_left(p), y, wide, &PDF_SOFT,
+	                        words_in(s->tag, "Vote %u is a run-off. The sheet of vote %u has the "
+	                                         "earlier round, and any decisions about it."),
+	                        v->number, v->run_off_vote);
+	return height + result_say(p, pdf_left(p), y + height, wide, &PDF_SOFT,
+	                           words_in(s->tag, "Words on the poster: %s"), words);
+}
+
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
@@ -46,6 +67,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	y = pdf_y(p);
 	y += pdf_fit(p, x, y, wide, 17, &PDF_TITLE, s->m->title.in[s->language]);
 	y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "Result of %s"), day);
+	y += say_vote(p, s, y, wide);
 	if (s->risk.is_remote)
 		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "%s: %s"),
 		                words_in(s->tag, "Election officer"),

@@ -6,6 +6,7 @@
  */
 #include "tally-server/officer/papers/papers.h"
 
+#include "common/define/vote_number.h"
 #include "common/desk/people.h"
 #include "common/print/piece.h"
 #include "common/text/bounded.h"
@@ -140,7 +141,7 @@ static void write_before(struct page *g)
 	const struct print_evening *e = g->e;
 	char words[WORDLIST_TEXT];
 
-	wordlist_text(words, e->m->election_id);
+	wordlist_text(words, manifest_poster_id(e->m));
 	line(g, LINE_HEADING, WORDS("Before the polls open"));
 	line(g, LINE_STEP, WORDS("Hang up the sample ballots and the poster, whose words are: %s."),
 	     words);

@@ -4,6 +4,7 @@
 #include "tally-server/officer/papers/papers.h"
 
 #include "common/base/version.h"
+#include "common/define/vote_number.h"
 #include "common/desk/website.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/text/bounded.h"
@@ -23,7 +24,7 @@ static void write_words(struct pdf *p, const struct manifest *m)
 	const double wide = pdf_wide(p) / 3, y = pdf_y(p);
 	const char *words[WORDLIST_POSTER];
 
-	wordlist_poster(words, m->election_id);
+	wordlist_poster(words, manifest_poster_id(m));
 	for (int i = 0; i < WORDLIST_POSTER; i++) {
 		char word[WORDLIST_WORD_MAX + 1];
 		size_t len = strlen(words[i]);
@@ -43,8 +44,8 @@ static void write_digits(struct pdf *p, const struct manifest *m)
 	const double side = 66, y = pdf_y(p), quiet = 6;
 	char print[OFFICE_FINGERPRINT_TEXT], digits[PIECE_DIGITS];
 
-	office_fingerprint_format(print, m->election_id);
-	piece_digits(digits, m->election_id);   /* unspaced hexadecimal, for the QR code */
+	office_fingerprint_format(print, manifest_poster_id(m));
+	piece_digits(digits, manifest_poster_id(m)); /* unspaced hexadecimal, for the QR code */
 	for (int i = 0; i < 4; i++) {
 		char line[20];
 

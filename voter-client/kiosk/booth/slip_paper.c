@@ -7,6 +7,7 @@
 #include "common/ballot/ballot.h"
 #include "common/ballot/slip_code.h"
 #include "common/desk/website.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
@@ -58,12 +59,25 @@ static void add_top_code(struct sheet *out, const struct slip *s, const struct s
 	sheet_add(out, "code", "%s", text);
 }
 
+/* A later vote of a meeting has no poster of its own. */
+static void add_vote(struct sheet *out, const struct slip_print *p)
+{
+	char words[WORDLIST_TEXT];
+
+	if (p->m->previous.number == 0)
+		return;
+	wordlist_text(words, p->m->previous.first);
+	sheet_add(out, "text", say(p, WORDS("Vote %u")), p->m->previous.number);
+	sheet_add(out, "small", say(p, WORDS("Words on the poster: %s")), words);
+}
+
 void slip_paper_top(struct sheet *out, const struct slip *slip, const struct slip_print *p)
 {
 	begin(out, p);
 	if (p->m->rehearsal)
 		sheet_add(out, "head", "%s", say(p, WORDS("REHEARSAL")));
 	sheet_add(out, "title", "%s", p->m->title.in[p->language]);
+	add_vote(out, p);
 	add_copy(out, p);
 	sheet_add(out, "text", "%s", say(p, SLIP_LOCKED));
 	add_number(out, slip->top.tracker);

@@ -10,6 +10,7 @@
 #include "common/text/base32.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 
@@ -68,7 +69,7 @@ static void print_hex(struct paper *p, const char *key, const uint8_t *bytes, si
 static void print_top(struct paper *p, const struct manifest *m, const struct slip *s,
                       const struct sign_secret *kiosk)
 {
-	char number[BALLOT_TRACKER_TEXT], whole[64];
+	char number[BALLOT_TRACKER_TEXT], whole[64], words[WORDLIST_TEXT];
 	uint8_t sig[SIGN_BYTES];
 
 	slip_sign_top(sig, m, &s->top, kiosk);
@@ -76,6 +77,12 @@ static void print_top(struct paper *p, const struct manifest *m, const struct sl
 	base32_encode(whole, 0, s->top.tracker, sizeof(s->top.tracker));
 	print(p, "%s%s\n\n", m->rehearsal ? "REHEARSAL - not an election\n" : "",
 	      m->title.in[0]);
+	if (m->previous.number != 0) {
+		wordlist_text(words, m->previous.first);
+		print(p, "Vote %u\nWords on the poster:\n", m->previous.number);
+		print_wrapped(p, words);
+		print(p, "\n");
+	}
 	print_wrapped(p, SLIP_LOCKED);
 	print(p, "\n    %s\n\n", number);
 	print(p, "tracker=%s\nkiosk=%u\nsequence=%u\n", whole, s->top.kiosk, s->top.sequence);

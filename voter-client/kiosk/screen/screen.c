@@ -405,6 +405,10 @@ void session_screen(const struct session *s, struct screen *out)
 	out->over = s->over;
 	out->language = screen_language(s);
 	out->election = screen_text(s, &s->c.manifest->title);
+	if (s->c.manifest->previous.number != 0)
+		out->election = screen_print(out, words_in(out->language, "Vote %u: %s"),
+		                             s->c.manifest->previous.number,
+		                             bidi_isolate(out->election).text);
 	out->banner = s->c.manifest->rehearsal ?
 	              words_in(screen_language(s), "REHEARSAL - not an election") : NULL;
 	out->title = "";

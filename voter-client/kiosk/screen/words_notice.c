@@ -6,6 +6,7 @@
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
+#include "common/text/bidi.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
@@ -74,10 +75,17 @@ static struct message code_wrong(const struct session *s, struct screen *out)
 	                         words_in(l, "Some letters are wrong. Check them.") };
 }
 
-static struct message unknown(const struct session *s)
+static struct message unknown(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
+	const unsigned int vote = s->c.manifest->previous.number;
 
+	if (vote != 0)
+		return (struct message){
+			screen_print(out, words_in(l, "This card is not for vote %u, “%s”. Ask a poll worker."),
+			             vote, bidi_isolate(screen_text(s, &s->c.manifest->title)).text),
+			screen_print(out, words_in(l, "This card is not for vote %u."), vote)
+		};
 	if (session_is_belenios(s))   /* typos that its checksum misses (belenios.md) */
 		return (struct message){
 			words_in(l, "Unknown code. Did you mix up 1 and v, 2 and w, 3 and x, 4 and y, 5 and "
@@ -219,7 +227,7 @@ static struct message message_of(const struct session *s, struct screen *out)
 	case NOTICE_CODE_WRONG:
 		return code_wrong(s, out);
 	case NOTICE_UNKNOWN:
-		return unknown(s);
+		return unknown(s, out);
 	case NOTICE_CLOSED:
 		words_uncast(s, out);
 		return (struct message){ out->status, out->status_brief };

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/define/rule_words.h"
 #include "common/text/bidi.h"
+#include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "voter-client/kiosk/screen/district.h"
 
@@ -96,8 +97,14 @@ static const char *in_all_languages(const struct session *s, struct screen *out)
 void words_start_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
+	char words[WORDLIST_TEXT];
 
 	out->title = out->election;
+	if (s->c.manifest->previous.number != 0) {
+		wordlist_text(words, s->c.manifest->previous.first);
+		screen_say(out, LINE_PLAIN,
+		           screen_print(out, words_in(l, "Words on the poster: %s"), words));
+	}
 	if (s->c.manifest->languages_len > 1) {
 		out->ask = in_all_languages(s, out);
 		out->ask_brief = words_in(l, "Choose your language.");
