@@ -33,7 +33,7 @@ static void draw_title(const struct dashboard *d)
 
 	(void)canvas_repeat(0, 0, canvas_columns(), style, " ");
 	(void)canvas_put(0, 1, canvas_columns() - canvas_width(badge) - 4, style,
-	                 m->title.in[describe_language(m)]);
+	                 describe_title(m).text);
 	put_right(0, canvas_columns() - 1, style, badge);
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/audit/listing.h"
 #include "common/base/clock.h"
+#include "common/define/vote_number.h"
 #include "common/desk/talk.h"
 #include "common/explain/result_words.h"
 #include "common/http/url.h"
@@ -390,6 +391,16 @@ void describe_trust(const struct watcher *w, struct pane *out)
 	pane_add(out, STYLE_FAINT, talk_word("Fingerprint of this election"));
 	pane_add(out, STYLE_PLAIN, phrase("  %.39s", fingerprint).text);
 	pane_add(out, STYLE_PLAIN, phrase("  %s", fingerprint + 40).text);
-	wordlist_text(words, w->m->election_id);
+	wordlist_text(words, manifest_poster_id(w->m));
+	if (w->m->previous.number != 0)
+		pane_add(out, STYLE_FAINT, talk_word("It names the meeting with this poster"));
 	pane_add(out, STYLE_PLAIN, phrase("  %s", words).text);
+}
+
+struct phrase describe_title(const struct manifest *m)
+{
+	const char *title = m->title.in[describe_language(m)];
+
+	return m->previous.number == 0 ? phrase("%s", title) :
+	                                 phrase(talk_word("Vote %u: %s"), m->previous.number, title);
 }

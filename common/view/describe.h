@@ -10,6 +10,8 @@
 
 /* The index of the manifest's language that suits the user. */
 uint16_t describe_language(const struct manifest *m);
+/* The election's title, after its number if it follows other votes. */
+struct phrase describe_title(const struct manifest *m);
 /* Who runs this node, counted from 0. */
 struct phrase describe_operator(const struct manifest *m, unsigned int node);
 struct phrase describe_source(const struct watcher *w, unsigned int index);

@@ -70,7 +70,7 @@ void line_view_update(struct line_view *v, const struct watcher *w)
 	trustee_set done;
 
 	if (!v->has_begun) {
-		print_line(phrase("%s", w->m->title.in[describe_language(w->m)]));
+		print_line(describe_title(w->m));
 		if (w->m->rehearsal)
 			printf("%s\n", talk_word("REHEARSAL - not an election"));
 		print_pane(w, describe_trust);

@@ -14,6 +14,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/start/saved_archive.h"
+#include "tally-server/start/vote_archives.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -112,6 +113,7 @@ static bool read_command_line(struct command_line *c, char *const *argv)
 
 struct search {
 	const char *file;
+	struct url *found;     /* gets the address that worked */
 	enum status st;        /* of the last attempt */
 	struct fault *fault;   /* of the last attempt that failed for another reason than 404 */
 };
@@ -124,7 +126,9 @@ static void attempt(struct search *s, struct url *u, bool is_guess)
 	if (s->st != ST_NOT_FOUND && s->st != ST_DENIED)
 		return;
 	s->st = fetch_archive(s->file, u, is_guess, &fault);
-	if (s->st != ST_OK && s->st != ST_NOT_FOUND)
+	if (s->st == ST_OK)
+		*s->found = *u;
+	else if (s->st != ST_NOT_FOUND)
 		*s->fault = fault;
 }
 
@@ -152,11 +156,12 @@ static void search_beside(struct search *s, const struct url *page)
 }
 
 /* The address may be that of an archive, of a result page or of the election, or lead to one. */
-static enum status download(const char *file, const struct url *u, struct fault *fault)
+static enum status download(struct url *found, const char *file, const struct url *u,
+                            struct fault *fault)
 {
 	const char *name = u->path[0] == '\0' ? "" : strrchr(u->path, '/');
 	const bool is_archive = strstr(name, ".kalpis") != NULL || strcmp(name, "/chain") == 0;
-	struct search s = { .file = file, .st = ST_NOT_FOUND, .fault = fault };
+	struct search s = { .file = file, .found = found, .st = ST_NOT_FOUND, .fault = fault };
 	struct url target = *u;
 
 	(void)fault_set(fault, ST_NOT_FOUND, "no election could be loaded from %s", u->origin);
@@ -172,9 +177,10 @@ static enum status download(const char *file, const struct url *u, struct fault 
 
 /* `index` keeps several archives from one host apart. */
 static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u, size_t index,
-                        struct fault *fault)
+                        bool wants_all_votes, struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 32], fresh[LIMIT_PATH_BYTES + 32];
+	struct url found;
 	enum status st = data_home_child(folder, "downloads", fault);
 
 	if (st != ST_OK)
@@ -185,10 +191,10 @@ static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u,
 		return fault_set(fault, st, "the file name is too long");
 	(void)fprintf(stderr, "%s\n  %s\n", fault_word("Downloading the public record to:"), file);
 	(void)snprintf(fresh, sizeof(fresh), "%s.%ld.new", file, (long)getpid());
-	if ((st = download(fresh, u, fault)) == ST_OK &&
+	if ((st = download(&found, fresh, u, fault)) == ST_OK &&
 	    (st = saved_archive_store(file, fresh, fault)) != ST_OK)
 		(void)unlink(fresh);
-	return st;
+	return st == ST_OK && wants_all_votes ? vote_archives_fetch(file, &found, fault) : st;
 }
 
 /* --- the new command line --------------------------------------------------------------------- */
@@ -285,7 +291,8 @@ enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fau
 	for (size_t i = 0; i < c.count; i++) {
 		(void)snprintf(options[i], sizeof(options[i]), "-a");
 		if ((st = url_take_argument(&u, c.places[i].address, fault)) != ST_OK ||
-		    (st = save(options[i] + 2, &u, i, fault)) != ST_OK)
+		    (st = save(options[i] + 2, &u, i, c.count == 1 && is_one_of(c.command, " find verify "),
+		               fault)) != ST_OK)
 			return st;
 		(*argv)[c.places[i].index] = options[i] + (c.places[i].needs_option ? 0 : 2);
 	}

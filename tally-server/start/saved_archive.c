@@ -280,3 +280,14 @@ enum status saved_archive_store(char file[static LIMIT_PATH_BYTES], const char *
 	fault_why(fault, "%s", fault_reason(st));
 	return st;
 }
+
+bool saved_archive_conflicts(const char *one, const char *other)
+{
+	struct contents a = { .final_blocks = 0 }, b = { .final_blocks = 0 };
+	const bool conflicts = read_contents(&a, one) != ST_OK || read_contents(&b, other) != ST_OK ||
+	                       relate(&a, &b) == DIFFERS || relate(&a, &b) == OTHER_ELECTION;
+
+	free_contents(&a);
+	free_contents(&b);
+	return conflicts;
+}

@@ -18,4 +18,7 @@
 MUST_USE enum status saved_archive_store(char file[static LIMIT_PATH_BYTES], const char *download,
                                          struct fault *fault);
 
+/* Is neither chain the beginning of the other? True also if a file cannot be read. */
+bool saved_archive_conflicts(const char *one, const char *other);
+
 #endif

@@ -3,6 +3,7 @@
  */
 #include "voter-client/watch/locate.h"
 
+#include "common/audit/succession/succession.h"
 #include "common/base/file.h"
 #include "common/http/fetch.h"
 #include "common/office/office.h"
@@ -122,6 +123,15 @@ static bool find_archive(struct location *l, const char *folder)
 	return elections == 1;
 }
 
+/* A result folder has the archives of several votes, and calls the last one election.kalpis. */
+static bool find_result(struct location *l, const char *folder)
+{
+	struct succession s;
+
+	return file_join(l->file, sizeof(l->file), folder, PUBLIC_PAGE_ARCHIVE) == ST_OK &&
+	       succession_begin(&s, l->file);
+}
+
 static enum status find_file(struct location *l, const char *name, const char *folder,
                              struct fault *fault)
 {
@@ -131,24 +141,83 @@ static enum status find_file(struct location *l, const char *name, const char *f
 		return read_node(l, name, folder, fault);
 	if (!file_is_folder(name))
 		(void)snprintf(l->file, sizeof(l->file), "%s", name);
-	else if (!find_archive(l, phrase("%s/kalpis", name).text) && !find_archive(l, name))
+	else if (!find_archive(l, phrase("%s/kalpis", name).text) && !find_archive(l, name) &&
+	         !find_result(l, name))
 		return refuse(name, fault);
 	return ST_OK;
 }
 
-static bool read_manifest_id(uint8_t id[static ELECTION_ID_BYTES], const char *path)
+/* Returns NULL if the file is no manifest. The caller frees it. */
+static struct manifest *read_manifest(const char *path)
 {
 	struct manifest *m = NULL;
 	uint8_t *bytes;
 	size_t len;
-	const bool is_read = file_read(path, &bytes, &len, LIMIT_MANIFEST_BYTES) == ST_OK &&
-	                     manifest_load(&m, NULL, bytes, len) == ST_OK;
+
+	if (file_read(path, &bytes, &len, LIMIT_MANIFEST_BYTES) != ST_OK ||
+	    manifest_load(&m, NULL, bytes, len) != ST_OK)
+		m = NULL;
+	free(bytes);
+	return m;
+}
+
+static bool read_manifest_id(uint8_t id[static ELECTION_ID_BYTES], const char *path)
+{
+	struct manifest *m = read_manifest(path);
+	const bool is_read = m != NULL;
 
 	if (is_read)
 		memcpy(id, m->election_id, ELECTION_ID_BYTES);
 	manifest_free(m);
-	free(bytes);
 	return is_read;
+}
+
+static bool is_in_a_hall(const char *manifest)
+{
+	struct manifest *m = read_manifest(manifest);
+	const bool has_hall = m != NULL && m->hall.is_set;
+
+	manifest_free(m);
+	return has_hall;
+}
+
+static bool is_poster(const char *typed, const uint8_t id[static ELECTION_ID_BYTES])
+{
+	uint8_t wanted[ELECTION_ID_BYTES];
+	struct fault unused;
+
+	return typed != NULL && poster_match(wanted, typed, id, &unused) == ST_OK &&
+	       memcmp(wanted, id, sizeof(wanted)) == 0;
+}
+
+/* With the first poster, the watcher begins at a meeting's first vote, whichever was named. */
+static enum status go_to_first_vote(struct location *l, const char *fingerprint,
+                                    struct fault *fault)
+{
+	struct succession s;
+	struct audit a = { .cause = CAUSE_LATER_VOTE };
+	enum status st = ST_OK;
+
+	if (l->nodes[0] != '\0' && is_in_a_hall(l->file)) {
+		memcpy(l->page, l->origin, sizeof(l->page));
+		memcpy(l->named, l->file, sizeof(l->named));
+		/* The first vote's nodes may be gone, and with them the trustees' signatures. */
+		if (succession_beside(s.path, l->named, 1) &&
+		    fetch_public(s.path, l->page, "/vote-1.kalpis", FETCH_CHAIN_BYTES,
+		                 &(struct fault){ 0 }) == ST_OK)
+			memcpy(l->file, s.path, sizeof(l->file));
+	} else if (succession_begin(&s, l->file) && is_poster(fingerprint, s.first)) {
+		memcpy(l->named, l->file, sizeof(l->named));
+		l->named_number = s.given_number;
+		if (s.given_number > 1 && !succession_beside(l->file, l->named, 1))
+			st = refuse(l->named, fault);
+	} else if ((a.manifest = succession_peek(l->file)) != NULL &&
+	           a.manifest->previous.number != 0 &&
+	           is_poster(fingerprint, a.manifest->previous.first)) {
+		st = audit_explain(fault, &a, l->file);
+	}
+	manifest_free(a.manifest);
+	return st;
 }
 
 enum status locate_election(struct location *out, const char *name, const char *fingerprint,
@@ -160,7 +229,8 @@ enum status locate_election(struct location *out, const char *name, const char *
 
 	if (name == NULL && usb_mount_find(drive, MOUNTS, "kalpis", (const char *[]){ NULL }) != ST_OK)
 		return refuse(NULL, fault);
-	if ((st = find_file(out, name != NULL ? name : drive, folder, fault)) != ST_OK)
+	if ((st = find_file(out, name != NULL ? name : drive, folder, fault)) != ST_OK ||
+	    (st = go_to_first_vote(out, fingerprint, fault)) != ST_OK)
 		return st;
 	if (poster_read_id(out->file, own))
 		out->source.archive = out->file;

@@ -17,6 +17,11 @@ struct location {
 	char evidence[LIMIT_PATH_BYTES];   /* a node's folder of evidence, or "" */
 	char file[LIMIT_PATH_BYTES];
 	uint8_t fingerprint[ELECTION_ID_BYTES];
+
+	/* Where a meeting's other votes are: beside `named`, unless that is "". */
+	char named[LIMIT_PATH_BYTES];
+	unsigned int named_number;   /* of the vote in that file, or 0 */
+	char page[URL_ORIGIN_BYTES]; /* unless "": they must be fetched from there first */
 };
 
 /*

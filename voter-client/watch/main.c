@@ -7,11 +7,13 @@
 #include "common/base/scratch.h"
 #include "common/desk/talk.h"
 #include "common/view/dashboard.h"
+#include "common/view/describe.h"
 #include "common/view/line_view.h"
 #include "common/view/relay.h"
 #include "crypto/mem.h"
 #include "voter-client/watch/gateway_feed.h"
 #include "voter-client/watch/locate.h"
+#include "voter-client/watch/next_vote.h"
 #include "voter-client/watch/node_feed.h"
 
 #include <string.h>
@@ -27,19 +29,35 @@ static struct {
 	bool is_plain, is_once, is_relay;
 } options = { .nodes = { .word = node_words, .max = LIMIT_TRUSTEES } };
 
+/* One run of the command, which may span several votes of a meeting. */
+struct watch {
+	struct monitor monitor;
+	struct location location;
+	struct next_vote next;
+	bool moves_on;       /* the location is now that of the next vote */
+	bool has_evidence;   /* of any vote */
+	struct phrase alarm; /* of an earlier vote, or "" */
+};
+
+static bool moves_on(struct watch *all)
+{
+	return all->moves_on = next_vote_find(&all->next, &all->monitor, &all->location);
+}
+
 static const char *fingerprint_warning(void)
 {
 	return options.fingerprint != NULL ? "" : talk_word("CANNOT TELL whether this is your "
 	       "election. Give the announced fingerprint with --fingerprint.");
 }
 
-static enum status show_screen(struct monitor *w, struct fault *fault)
+static enum status show_screen(struct watch *all, struct fault *fault)
 {
+	struct monitor *w = &all->monitor;
 	struct dashboard d = { .watcher = &w->view, .advice = phrase("%s", fingerprint_warning()),
 	                       .advice_style = STYLE_WARNING };
 	enum status st = ST_OK;
 
-	for (uint64_t frame_ms = 0; st == ST_OK && !canvas_must_stop;) {
+	for (uint64_t frame_ms = 0; st == ST_OK && !canvas_must_stop && !moves_on(all);) {
 		bool is_drawn;
 
 		for (int key; (key = canvas_key()) != INPUT_NONE; frame_ms = 0)
@@ -65,8 +83,9 @@ static bool has_seen_all(const struct monitor *w, uint64_t grown_ms)
 	       (watcher_is_current(&w->view) || clock_mono_ms() >= grown_ms + LOOKOUT_TIMEOUT_MS);
 }
 
-static enum status print_lines(struct monitor *w, struct fault *fault)
+static enum status print_lines(struct watch *all, struct fault *fault)
 {
+	struct monitor *w = &all->monitor;
 	struct line_view view = { .has_begun = false };
 	uint64_t grown_ms = clock_mono_ms();
 	enum status st = ST_OK;
@@ -74,7 +93,7 @@ static enum status print_lines(struct monitor *w, struct fault *fault)
 	if (options.fingerprint == NULL)
 		printf("%s\n", fingerprint_warning());
 	while (st == ST_OK && fflush(stdout) == 0 && !canvas_must_stop &&
-	       !(options.is_once && has_seen_all(w, grown_ms))) {
+	       !(options.is_once && has_seen_all(w, grown_ms)) && !moves_on(all)) {
 		const uint64_t height = w->view.progress.height;
 
 		st = monitor_step(w, options.is_once ? ONCE_STEP_MS : STEP_MS, fault);
@@ -108,8 +127,10 @@ static enum status serve_parent(struct monitor *w, struct fault *fault)
 }
 
 /* The user's --node comes last, and so overrides the addresses from a public page. */
-static struct cli_list list_addresses(char *lines)
+static struct cli_list list_addresses(const struct location *l)
 {
+	static char text[LOCATE_NODES_BYTES];
+	char *lines = memcpy(text, l->nodes, sizeof(text));
 	static const char *words[2 * LIMIT_TRUSTEES];
 	struct cli_list all = { .word = words };
 
@@ -121,13 +142,16 @@ static struct cli_list list_addresses(char *lines)
 	return all;
 }
 
-static enum status follow(struct monitor *w, struct location *l, struct fault *fault)
+static enum status follow(struct watch *all, struct fault *fault)
 {
+	struct monitor *w = &all->monitor;
+	const struct location *l = &all->location;
 	const bool has_screen = !options.is_plain && !options.is_once && canvas_open();
 	const bool has_gateways = l->origin[0] != '\0';
 	const uint32_t usual_s = has_gateways ? GATEWAY_S : NODE_S;
 	const struct node_feed_settings settings = {
-		.addresses = list_addresses(l->nodes), .timeout_ms = LOOKOUT_TIMEOUT_MS,
+		.addresses = list_addresses(l),
+		.timeout_ms = LOOKOUT_TIMEOUT_MS,
 		.interval_ms = 1000 * (options.interval_s != 0 ? (uint32_t)options.interval_s : usual_s),
 	};
 	enum status st;
@@ -136,43 +160,89 @@ static enum status follow(struct monitor *w, struct location *l, struct fault *f
 	st = has_gateways ? gateway_feed_start(w, l->origin, settings.interval_ms, fault) :
 	                    node_feed_start(w, &settings, fault);
 	if (st == ST_OK)
-		return has_screen ? show_screen(w, fault) : print_lines(w, fault);
+		return has_screen ? show_screen(all, fault) : print_lines(all, fault);
 	canvas_close();
+	return st;
+}
+
+/* A vote that was over before the command began gets only its result. */
+static enum status print_past_vote(struct monitor *w, struct fault *fault)
+{
+	struct pane pane = { .count = 0 };
+	const enum status st = monitor_refresh(w, fault);
+
+	if (st != ST_OK)
+		return st;
+	pane_add(&pane, STYLE_STRONG, describe_title(w->view.m).text);
+	if (w->view.progress.summary.phase == PHASE_FINAL)
+		describe_totals(&w->view, &pane);
+	else
+		pane_add(&pane, STYLE_PLAIN, describe_phase(&w->view));
+	pane_print(&pane);
+	pane_clear(&pane);
+	pane_print(&w->view.alerts);
+	printf("\n");
+	return ST_OK;
+}
+
+/* The first vote's copy is in the folder itself, and a later one's in vote-NUMBER below it. */
+static enum status watch_vote(struct watch *all, const char *folder, struct fault *fault)
+{
+	const struct phrase below = phrase("%s/vote-%u", folder, all->next.count + 1);
+	struct monitor *w = &all->monitor;
+	char archive[LIMIT_PATH_BYTES];
+	enum status st = monitor_open(w, all->next.count == 0 ? folder : below.text,
+	                              &all->location.source, fault);
+
+	all->moves_on = false;
+	if (st != ST_OK)
+		return st;
+	w->evidence_folder = all->location.evidence[0] != '\0' ? all->location.evidence : NULL;
+	w->view.alarm = all->alarm;
+	st = options.is_relay ? serve_parent(w, fault) :
+	     moves_on(all)    ? print_past_vote(w, fault) :
+	                        follow(all, fault);
+	if (w->has_evidence && copy_export(&w->copy, archive) == ST_OK)
+		talk_say(TALK_PLAIN, "The evidence and the verified chain are kept in %s", w->copy.folder);
+	all->has_evidence |= w->has_evidence;
+	all->alarm = w->view.alarm;
 	return st;
 }
 
 static int run(void)
 {
-	static struct monitor w;
-	static struct location location;
-	char scratch[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
+	static struct watch all;
+	struct monitor *w = &all.monitor;
+	char scratch[LIMIT_PATH_BYTES];
 	struct fault fault = { 0 };
 	enum status st = scratch_make(scratch, &fault);
 	int code;
 
 	if (st == ST_OK)
-		st = locate_election(&location, options.election, options.fingerprint, scratch, &fault);
+		st = locate_election(&all.location, options.election, options.fingerprint, scratch, &fault);
 	canvas_catch_signals();
 	if (st == ST_OK && talk_is_terminal())
 		talk_say(TALK_PLAIN, "Fetching and verifying blocks.");
-	if (st == ST_OK && (st = monitor_open(&w, options.folder != NULL ? options.folder : scratch,
-	                                      &location.source, &fault)) == ST_OK) {
-		w.evidence_folder = location.evidence[0] != '\0' ? location.evidence : NULL;
-		st = options.is_relay ? serve_parent(&w, &fault) : follow(&w, &location, &fault);
-		if (w.has_evidence && copy_export(&w.copy, archive) == ST_OK)
-			talk_say(TALK_PLAIN, "The evidence and the verified chain are kept in %s",
-			         w.copy.folder);
+	while (st == ST_OK &&
+	       (st = watch_vote(&all, options.folder != NULL ? options.folder : scratch, &fault)) ==
+	           ST_OK &&
+	       all.moves_on) {
+		monitor_close(w);
+		memset(w, 0, sizeof(*w));
 	}
 	if (st != ST_OK && options.is_relay)
-		relay_report(&w.view, NULL, &fault);
+		relay_report(&w->view, NULL, &fault);
 	if (st != ST_OK)
 		code = st == ST_USAGE ? cli_misuse(&fault) : cli_fault(&fault);
-	else if (w.view.alarm.text[0] != '\0')
+	else if (all.alarm.text[0] != '\0')
 		code = CLI_NO;
+	else if (options.fingerprint != NULL && watcher_is_current(&w->view) && !all.next.is_blocked)
+		code = CLI_YES;
 	else
-		code = options.fingerprint != NULL && watcher_is_current(&w.view) ? CLI_YES : CLI_UNSURE;
-	monitor_close(&w);
-	if (!w.has_evidence || options.folder != NULL)
+		code = CLI_UNSURE;
+	monitor_close(w);
+	next_vote_free(&all.next);
+	if (!all.has_evidence || options.folder != NULL)
 		scratch_remove(scratch);
 	return cli_done(code);
 }

@@ -138,10 +138,9 @@ static void scan_evidence(struct monitor *w)
 	file_names_free(&names);
 }
 
-enum status monitor_step(struct monitor *w, int wait_ms, struct fault *fault)
+/* st is the outcome of the feed's step. */
+static enum status update_view(struct monitor *w, enum status st, struct fault *fault)
 {
-	enum status st = w->nodes != NULL ? node_feed_step(w, wait_ms) : gateway_feed_step(w, wait_ms);
-
 	share_copy(w);
 	if (st == ST_OK && w->view.election != NULL) {
 		const uint64_t height = copy_height(&w->copy);
@@ -154,4 +153,17 @@ enum status monitor_step(struct monitor *w, int wait_ms, struct fault *fault)
 	if (st != ST_OK)
 		(void)fault_set(fault, st, "the copy of the chain in %s cannot be updated", w->copy.folder);
 	return st;
+}
+
+enum status monitor_refresh(struct monitor *w, struct fault *fault)
+{
+	return update_view(w, ST_OK, fault);
+}
+
+enum status monitor_step(struct monitor *w, int wait_ms, struct fault *fault)
+{
+	return update_view(w,
+	                   w->nodes != NULL ? node_feed_step(w, wait_ms) :
+	                                      gateway_feed_step(w, wait_ms),
+	                   fault);
 }

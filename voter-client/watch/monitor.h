@@ -26,6 +26,8 @@ struct monitor {
 MUST_USE enum status monitor_open(struct monitor *w, const char *folder,
                                   const struct copy_source *from, struct fault *fault);
 void monitor_close(struct monitor *w);
+/* Brings the view up to the copy, which has grown without a feed. */
+MUST_USE enum status monitor_refresh(struct monitor *w, struct fault *fault);
 /* Works or waits for about wait_ms. It returns early if wake_fd is readable. */
 MUST_USE enum status monitor_step(struct monitor *w, int wait_ms, struct fault *fault);
 
