@@ -115,6 +115,11 @@ enum status store_open(struct store **out, const char *path, enum store_access a
 	return st;
 }
 
+enum status store_defer_syncs(struct store *s)
+{
+	return store_db_run(s->db, "PRAGMA synchronous = NORMAL");
+}
+
 void store_patience(struct store *s, store_patience_fn *more, void *ctx)
 {
 	store_db_patience(s->db, more, ctx);

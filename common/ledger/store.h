@@ -52,6 +52,9 @@ enum store_access {
  */
 MUST_USE enum status store_open(struct store **out, const char *path, enum store_access access,
                                 struct fault *fault);
+/* For a copy that can be fetched again: from now on, a power cut may lose the last batches.  It
+ * still cannot damage the file. */
+MUST_USE enum status store_defer_syncs(struct store *s);
 /*
  * From now on a call waits while another program holds the file, as long as more says so: it is
  * asked every few seconds.  Without it such a call is ST_AGAIN after a few seconds.

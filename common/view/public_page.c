@@ -113,6 +113,20 @@ enum status public_page_start(struct public_page *p, const struct manifest *m,
 	char name[NAME_BYTES], manifest[2 * NAME_BYTES];
 	char fingerprint[2 * ELECTION_ID_BYTES + 1], url[PUBLIC_PAGE_URL_BYTES];
 	char node[NODE_BYTES] = "", port[8];
+	const char *argv[17] = { "voter-follow",
+		                     "watch",
+		                     "--dir",
+		                     COPY,
+		                     "--publish",
+		                     SITE,
+		                     "--manifest",
+		                     manifest,
+		                     "--fingerprint",
+		                     fingerprint,
+		                     "--hall",
+		                     url,
+		                     s->is_trial ? "--trial" : "--interval=5" };
+	const char **more = argv + 13;
 	enum status st;
 
 	hex_encode(fingerprint, m->election_id, ELECTION_ID_BYTES);
@@ -121,15 +135,15 @@ enum status public_page_start(struct public_page *p, const struct manifest *m,
 	(void)snprintf(port, sizeof(port), "%u", s->address.base);
 	if (s->own_node != 0)
 		format_node(node, m, s->own_node, s->address.host);
-	st = start(&p->monitor, s,
-	           ARGV("voter-follow", "watch", "--dir", COPY, "--publish", SITE, "--manifest",
-	                manifest, "--fingerprint", fingerprint, "--hall", url,
-	                s->is_trial ? "--trial" : "--interval=5", s->own_node != 0 ? "--node" : NULL,
-	                node));
+	if (s->omits_result)
+		*more++ = "--no-result";
+	more[0] = s->own_node != 0 ? "--node" : NULL;
+	more[1] = node;
+	st = start(&p->monitor, s, argv);
 	if (st == ST_OK)
 		st = start(&p->server, s,
-		           ARGV("voter-page", "public", "--address", s->address.host, "--port", port, SITE,
-		                RECORD, s->may_be_forwarded ? "--forwarded" : NULL));
+		           ARGV("voter-page", "public", "--address", s->address.host, "--port", port,
+		                RECORD, SITE, s->may_be_forwarded ? "--forwarded" : NULL));
 	if (st != ST_OK)
 		public_page_stop(p);
 	return st;

@@ -4,7 +4,7 @@
  *
  *     FOLDER/copy/     voter-follow's copy of the chain
  *     FOLDER/site/     the pages that it writes
- *     FOLDER/record/   the caller's files, which neither program can change
+ *     FOLDER/record/   the caller's files, which come first, and which neither program can change
  *
  * Invariant: both confine themselves to these folders, and end with the caller.
  */
@@ -35,6 +35,7 @@ struct public_page_settings {
 	bool may_be_forwarded;    /* the address may not be this computer's own */
 	unsigned int own_node;    /* unless 0: the trustee whose node is on the same host */
 	bool is_trial;            /* show each ballot at once */
+	bool omits_result;        /* the caller publishes it in the record */
 };
 
 void public_page_url(char out[static PUBLIC_PAGE_URL_BYTES], const struct address *address);

@@ -9,6 +9,7 @@
  * files.
  */
 #include "voter-client/observer/belenios/belenios.h"
+#include "common/base/derived.h"
 #include "voter-client/observer/earlier.h"
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 #include "voter-client/observer/site/site.h"
@@ -37,7 +38,14 @@ enum {
 	EMBED_BYTES = 10000000  /* a larger archive would make the page too large for a mail */
 };
 
+/* One set of pages and tables. A hall's host needs two from the same verification. */
+struct edition {
+	const char *folder, *link;
+	bool omits_documents, is_derived;
+};
+
 struct publication {
+	struct edition to; /* the one that is being written */
 	uint64_t began_ms;
 	char page[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
 	struct part copy;
@@ -200,7 +208,7 @@ static enum status embed(struct publication *p, struct fault *fault)
 /* A page that embeds its archive links to no pictures, so they are not made. */
 static bool has_pictures(const struct publication *p)
 {
-	return !opt.omits_documents && p->copied.base64 == NULL;
+	return !p->to.omits_documents && p->copied.base64 == NULL;
 }
 
 /* --- removing an earlier page's files --------------------------------------------------------- */
@@ -213,14 +221,14 @@ static bool is_written(const struct publication *p, const char *tag)
 	return tag[0] == '\0';              /* the first language's file names have no tag */
 }
 
-static enum status clear_file(const char *stem, const char *tag, const char *end,
-                              struct fault *fault)
+static enum status clear_file(const struct publication *p, const char *stem, const char *tag,
+                              const char *end, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], name[SITE_NAME];
 	enum status st;
 
 	(void)snprintf(name, sizeof(name), "%s%s%s.%s", stem, tag[0] == '\0' ? "" : ".", tag, end);
-	if ((st = file_join(path, sizeof(path), opt.out, name)) != ST_OK)
+	if ((st = file_join(path, sizeof(path), p->to.folder, name)) != ST_OK)
 		return refuse(fault, st, name);
 	return unlink(path) == 0 || errno == ENOENT ? ST_OK : refuse(fault, file_status(errno), name);
 }
@@ -238,12 +246,12 @@ static enum status clear_language(const struct publication *p, const char *tag, 
 
 	for (size_t i = 0; st == ST_OK && i < sizeof(FILES) / sizeof(FILES[0]); i++)
 		if (!is_kept || (i > 0 && !site_has_tables(&p->a)) ||
-		    (opt.omits_documents && strcmp(FILES[i][1], "pdf") == 0))
-			st = clear_file(FILES[i][0], tag, FILES[i][1], fault);
+		    (p->to.omits_documents && strcmp(FILES[i][1], "pdf") == 0))
+			st = clear_file(p, FILES[i][0], tag, FILES[i][1], fault);
 	for (uint16_t c = 0; st == ST_OK && c < LIMIT_CONTESTS; c++)
 		if (!is_kept || !has_pictures(p) || !site_has_tables(&p->a) ||
 		    c >= p->a.manifest->contests_len)
-			st = clear_file(site_picture(stem, c), tag, "png", fault);
+			st = clear_file(p, site_picture(stem, c), tag, "png", fault);
 	return st;
 }
 
@@ -254,10 +262,12 @@ static enum status clear(const struct publication *p, struct fault *fault)
 	static const char LINK[] = "href=\"index.", END[] = ".html\"";
 	enum status st = clear_language(p, "", fault);
 	char tag[LIMIT_LANGUAGE_BYTES + 1];
+	char path[LIMIT_PATH_BYTES];
 	uint8_t *page = NULL;
 	size_t len;
 
-	if (st != ST_OK || file_read(p->page, &page, &len, PAGE_BYTES) != ST_OK)
+	if (st != ST_OK || file_join(path, sizeof(path), p->to.folder, "index.html") != ST_OK ||
+	    file_read(path, &page, &len, PAGE_BYTES) != ST_OK)
 		return st;
 	for (const char *at = (char *)page; st == ST_OK && (at = strstr(at, LINK)) != NULL;) {
 		at += sizeof(LINK) - 1;
@@ -273,24 +283,28 @@ static enum status clear(const struct publication *p, struct fault *fault)
 
 /* --- the files beside the page ---------------------------------------------------------------- */
 
-static enum status write_output(const char *name, uint8_t *bytes, size_t len, struct fault *fault)
+static enum status write_output(const struct publication *p, const char *name, uint8_t *bytes,
+                                size_t len, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = file_join(path, sizeof(path), opt.out, name);
+	enum status st = file_join(path, sizeof(path), p->to.folder, name);
 
 	if (st == ST_OK)
-		st = file_write(path, bytes, len, opt.replace ? FILE_REPLACE : FILE_NEW, FILE_PUBLIC);
+		st = p->to.is_derived ?
+		         derived_write(path, bytes, len, FILE_PUBLIC) :
+		         file_write(path, bytes, len, opt.replace ? FILE_REPLACE : FILE_NEW, FILE_PUBLIC);
 	free(bytes);
 	return st == ST_OK ? ST_OK : refuse(fault, st, name);
 }
 
-static enum status put_earlier(struct earlier *e, struct fault *fault)
+static enum status put_earlier(struct publication *p, struct fault *fault)
 {
+	struct earlier *e = &p->earlier;
 	char name[SUCCESSION_NAME_BYTES];
 	enum status st = ST_OK;
 
 	for (unsigned int i = 0; st == ST_OK && i < e->count; i++) {
-		st = write_output(succession_name(name, i + 1), e->archive[i], e->len[i], fault);
+		st = write_output(p, succession_name(name, i + 1), e->archive[i], e->len[i], fault);
 		e->archive[i] = NULL;
 	}
 	return st;
@@ -301,7 +315,7 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 {
 	char name[SITE_NAME];
 
-	return write_output(site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
+	return write_output(p, site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
 }
 
 /* Write one language's downloads: CSV, workbook and PDF. */
@@ -309,7 +323,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 {
 	const struct print_options options = { .size = opt.is_letter ? PDF_LETTER : PDF_A4,
 		                                   .language = language,
-		                                   .link = opt.link,
+		                                   .link = p->to.link,
 		                                   .is_meeting = opt.is_meeting,
 		                                   .stated = p->stated,
 		                                   .brand = &p->brand };
@@ -324,7 +338,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 	if ((st = table_xlsx(&bytes, &len, p->result, language)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	if ((st = put_named(p, language, "results", "xlsx", bytes, len, fault)) != ST_OK ||
-	    opt.omits_documents ||
+	    p->to.omits_documents ||
 	    (st = print_sheet(&bytes, &len, &p->a, &p->day.chronicle, &options, fault)) != ST_OK)
 		return st;
 	return put_named(p, language, "result", "pdf", bytes, len, fault);
@@ -347,7 +361,7 @@ static enum status put_pictures(struct publication *p, uint16_t language, struct
 
 static enum status put_wall(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct site_publisher publisher = { .link = opt.link, .brand = &p->brand };
+	const struct site_publisher publisher = { .link = p->to.link, .brand = &p->brand };
 	char *page = NULL;
 	size_t len = 0;
 
@@ -359,8 +373,8 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct site_publisher publisher = {
-		opt.link,       opt.trustee_page,    opt.has_one_operator,
-		opt.is_meeting, opt.omits_documents, &p->brand,
+		p->to.link,     opt.trustee_page,      opt.has_one_operator,
+		opt.is_meeting, p->to.omits_documents, &p->brand,
 		{ 0 }
 	};
 	char *page = NULL;
@@ -410,12 +424,35 @@ static void load_logo(struct brand *b, const struct manifest *m)
 	              "and 40 KB."));
 }
 
-static enum status publish(struct publication *p, struct fault *fault)
+static enum status put_edition(struct publication *p, struct fault *fault)
 {
+	const enum status st = put_languages(p, fault);
 	uint8_t *report;
 	size_t len;
+
+	if (st != ST_OK || !site_has_tables(&p->a))
+		return st;
+	if (table_nist(&report, &len, p->result, &p->day.chronicle) != ST_OK)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return write_output(p, "results.json", report, len, fault);
+}
+
+static enum status put_hall_edition(struct publication *p, struct fault *fault)
+{
 	enum status st;
 
+	p->to = (struct edition){ opt.hall_folder, opt.hall, true, true };
+	free(p->copied.base64);
+	free(p->copied.earlier_base64);
+	p->copied.base64 = p->copied.earlier_base64 = NULL;
+	return (st = clear(p, fault)) == ST_OK ? put_edition(p, fault) : st;
+}
+
+static enum status publish(struct publication *p, struct fault *fault)
+{
+	enum status st;
+
+	p->to = (struct edition){ opt.out, opt.link, opt.omits_documents, false };
 	observer_speak();
 	if ((st = earlier_read(&p->earlier, opt.archive, fault)) != ST_OK ||
 	    (st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
@@ -429,15 +466,11 @@ static enum status publish(struct publication *p, struct fault *fault)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)
 		return refuse(fault, st, p->archive);
-	if ((st = put_earlier(&p->earlier, fault)) != ST_OK)
+	if ((st = put_earlier(p, fault)) != ST_OK)
 		return st;
 	load_logo(&p->brand, p->a.manifest);
-	st = put_languages(p, fault);
-	if (st != ST_OK || !site_has_tables(&p->a))
-		return st;
-	if ((st = table_nist(&report, &len, p->result, &p->day.chronicle)) != ST_OK)
-		return fault_set(fault, st, "not enough memory");
-	return write_output("results.json", report, len, fault);
+	st = put_edition(p, fault);
+	return st == ST_OK && opt.hall != NULL ? put_hall_edition(p, fault) : st;
 }
 
 int run_publish(void)
@@ -452,6 +485,10 @@ int run_publish(void)
 		fault_next(&fault, "Give the file election.kalpis. To check a Belenios record, use "
 		           "verify.");
 		return cli_fault(&fault);
+	}
+	if ((opt.hall == NULL) != (opt.hall_folder == NULL)) {
+		(void)fault_set(&fault, ST_USAGE, "--hall and --hall-folder need each other");
+		return cli_misuse(&fault);
 	}
 	p.a.verdict = AUDIT_UNDECIDED;
 	p.began_ms = clock_mono_ms();

@@ -38,6 +38,7 @@ struct observer_options {
 	const char *reopen;
 	const char *link;
 	const char *trustee_page;
+	const char *hall, *hall_folder;
 	const char *logo, *colour;
 	bool has_one_operator;
 	bool omits_documents;

@@ -135,6 +135,7 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 	r.begun = copy_height(c);
 	r.notice.folder = follow_opt.publish;
 	r.notice.address = follow_opt.hall;
+	r.notice.omits_result = follow_opt.omits_result;
 	if (file_join(there, sizeof(there), c->folder, "presence") != ST_OK ||
 	    presence_load(&r.presence, there, c->m->trustees_len) == ST_FORMAT) {
 		(void)fault_set(fault, ST_FORMAT, "%s is not what was saved there", there);
@@ -176,6 +177,8 @@ static int follow(const struct copy_source *from, struct sink *out)
 			return cli_done(CLI_UNSURE);
 		}
 	}
+	if (st == ST_OK && follow_opt.hall != NULL && (st = store_defer_syncs(c.store)) != ST_OK)
+		(void)fault_set(&fault, st, "%s cannot be written: %s", c.folder, status_text(st));
 	if (st == ST_OK && (st = vault_open(&vault, c.folder, &fault)) == ST_OK)
 		st = node_addresses_connect(&port, c.m, &follow_opt.nodes, &fault);
 	if (st == ST_USAGE)

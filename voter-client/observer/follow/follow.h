@@ -26,6 +26,7 @@ struct follow_options {
 	uint64_t interval_s;
 	uint64_t timeout_s;
 	bool trial;
+	bool omits_result;
 	bool once;
 	bool until_end;
 	bool json;

@@ -197,8 +197,8 @@ void notice_end(struct notice *n, const struct copy *c, uint64_t now_ms)
 	char archive[LIMIT_PATH_BYTES];
 	enum status st;
 
-	if (n->folder == NULL || (n->is_over && n->result_height == copy_height(c)) ||
-	    now_ms < n->again_ms)
+	if (n->folder == NULL || n->omits_result || now_ms < n->again_ms ||
+	    (n->is_over && n->result_height == copy_height(c)))
 		return;
 	if ((st = copy_export(c, archive)) == ST_OK)
 		st = series_publish(own_folder(n), archive, c->m, n->address);

@@ -39,6 +39,7 @@ struct notice {
 	uint64_t written_ms;         /* last write in this run, or 0 */
 	uint64_t again_ms;           /* earliest next attempt at the result page */
 	uint64_t result_height;      /* of the archive that the result page was made from */
+	bool omits_result;           /* another program publishes it */
 	bool is_over;                /* the result page has been written */
 	bool is_failing;             /* the last page could not be written */
 };
