@@ -207,5 +207,8 @@ enum status hand_count_step_run(struct session *s, struct fault *fault)
 	else if (st != ST_AGAIN || (st = talk_ask(line, "To go on, press Enter")) != ST_OK)
 		st = talk_interrupted(fault);
 	(void)unlink(c.findings);
+	if (file_is_there(c.sheet))
+		platform_add_path(&s->messages, TALK_PLAIN, WORDS("The hand count's own sheet to sign is:"),
+		                  c.sheet);
 	return st;
 }
