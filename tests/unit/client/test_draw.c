@@ -4,6 +4,7 @@
  *
  * After a change that is meant: `make screens` writes the files anew; then look at the difference.
  */
+#include "common/text/wordlist.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/scenes.h"
@@ -86,6 +87,27 @@ static void a_rehearsal_says_so_on_every_screen(void **state)
 			assert_non_null(strstr(row, "REHEARSAL"));
 		}
 	m->rehearsal = false;
+}
+
+static void a_later_vote_has_its_number_and_the_first_poster(void **state)
+{
+	char words[WORDLIST_TEXT];
+
+	m->previous = (struct manifest_previous){ .number = 3, .first = { 0x12, 0x34, 0x56 } };
+	wordlist_text(words, m->previous.first);
+	scenes_play("start");
+	sheet_of(80, 24);
+	assert_non_null(strstr(sheet, "Vote 3: "));
+	assert_non_null(strstr(sheet, words));
+	sheet_of(40, 12);
+	scenes_play("code-short");
+	s->at = AT_LOOKUP;
+	scenes_send(EV_UNKNOWN, 0);
+	sheet_of(80, 24);
+	assert_non_null(strstr(sheet, "This card is not for vote 3, “"));
+	sheet_of(40, 12);
+	assert_non_null(strstr(sheet, "This card is not for vote 3"));
+	m->previous = (struct manifest_previous){ .number = 0 };
 }
 
 /* They may finish, but not for ever. */
@@ -187,6 +209,7 @@ int main(void)
 		cmocka_unit_test(screens_of_120x33_are_as_approved),
 		cmocka_unit_test(a_smaller_window_says_so),
 		cmocka_unit_test(a_rehearsal_says_so_on_every_screen),
+		cmocka_unit_test(a_later_vote_has_its_number_and_the_first_poster),
 		cmocka_unit_test(who_votes_when_the_polls_close_is_told),
 		cmocka_unit_test(nobody_is_told_that_they_have_not_voted_who_may_have),
 		cmocka_unit_test(without_a_printer_no_voter_looks_for_a_slip),
