@@ -147,7 +147,7 @@ void kept_words_forget(void)
 void kept_words_expire(void)
 {
 	if (page != NULL && page->kept.purpose != KEPT_NOTHING &&
-	    page->kept.purpose != KEPT_FOR_KIOSK &&
+	    page->kept.purpose != KEPT_FOR_KIOSK && page->kept.purpose != KEPT_FOR_NEXT_VOTE &&
 	    (clock_mono_ms() >= page->kept.until_ms || clock_unix_s() >= page->kept.until_s))
 		kept_words_forget();
 }

@@ -17,7 +17,7 @@
 static bool is_motion(enum tx_type type)
 {
 	return type == TX_NOTICE || type == TX_DECISION || type == TX_EXTEND || type == TX_CANCEL ||
-	       type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE;
+	       type == TX_ROLL_CHANGE || type == TX_CARD_CHANGE || type == TX_NEXT_VOTE;
 }
 
 /* Decodes a proposal file: a motion that the current phase allows, or a kiosk's late report. */
@@ -157,7 +157,7 @@ unsigned int motion_approvals_needed(const struct workspace *d, const struct pro
 	return d->manifest->threshold - have;
 }
 
-static bool awaits_trustee(const struct workspace *d, const struct proposal *p, unsigned int number)
+bool motion_awaits_trustee(const struct workspace *d, const struct proposal *p, unsigned int number)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	size_t have = approvals(by, LIMIT_TRUSTEES, d, p);
@@ -179,7 +179,7 @@ static bool awaits(const struct workspace *d, const struct proposal *p, const st
 	case PERSON_OFFICER:
 		return lacks_officer;
 	case PERSON_TRUSTEE:
-		return !lacks_officer && awaits_trustee(d, p, who->number);
+		return !lacks_officer && motion_awaits_trustee(d, p, who->number);
 	case PERSON_SERVER:
 		return who->number == route_server(d) && !lacks_officer && needs.trustees &&
 		       motion_approvals_needed(d, p) == 0;
@@ -194,7 +194,8 @@ bool motion_next(struct proposal *out, const struct workspace *d, const struct p
                  size_t *at)
 {
 	while (*at < d->files.count)
-		if (motion_read(out, d, &d->files.items[(*at)++]) && awaits(d, out, p))
+		if (motion_read(out, d, &d->files.items[(*at)++]) && out->tx[0] != TX_NEXT_VOTE &&
+		    awaits(d, out, p))
 			return true;
 	return false;
 }
@@ -209,7 +210,8 @@ bool motion_for(struct proposal *out, const struct workspace *d, const struct pe
 bool motion_of(struct proposal *out, const struct workspace *d, enum person_role role)
 {
 	for (size_t i = 0; i < d->files.count; i++)
-		if (d->files.items[i].is.role == role && motion_read(out, d, &d->files.items[i]))
+		if (d->files.items[i].is.role == role && motion_read(out, d, &d->files.items[i]) &&
+		    out->tx[0] != TX_NEXT_VOTE)
 			return true;
 	return false;
 }

@@ -4,7 +4,8 @@
  * and a later closing time.
  *
  * The author puts the proposal on the USB drive.  The drive then goes to those who must sign it,
- * and finally to a server.
+ * and finally to a server.  A request for the next vote is submitted in the same way, but is
+ * approved only with its draft (common/member/next_draft.h), so motion_next and motion_of skip it.
  *
  * Invariant: a pending motion never blocks a regular step of the election.
  */
@@ -34,6 +35,9 @@ bool motion_waits(const struct workspace *d, enum tx_type type);
 bool motion_clashes(const struct workspace *d, const struct proposal *p);
 /* Does a pending change issue the reserve card with this public key? */
 bool motion_issues_card(const struct workspace *d, const uint8_t *key);
+/* Does the proposal still need approvals, and lack this trustee's? */
+bool motion_awaits_trustee(const struct workspace *d, const struct proposal *p,
+                           unsigned int number);
 /* Returns how many more trustees must approve the proposal. */
 unsigned int motion_approvals_needed(const struct workspace *d, const struct proposal *p);
 /* Combines the proposal and its approvals into the transaction tx.  Returns ST_THRESHOLD if

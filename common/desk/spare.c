@@ -349,9 +349,12 @@ static const char PURPOSE[] = "spare lists";
 static enum status lists_on(const struct workspace *d, const char *red,
                             char out[static LIMIT_PATH_BYTES])
 {
+	const unsigned int vote = d->manifest == NULL ? 0 : d->manifest->previous.number;
 	char key[LIMIT_PATH_BYTES];
 	enum status st = path_on(d, red, true, key);
-	int len = st == ST_OK ? snprintf(out, LIMIT_PATH_BYTES, "%s.lists", key) : 0;
+	int len = st != ST_OK ? 0 :
+	          vote == 0   ? snprintf(out, LIMIT_PATH_BYTES, "%s.lists", key) :
+	                        snprintf(out, LIMIT_PATH_BYTES, "%s.lists-%u", key, vote);
 
 	return st != ST_OK ? st : len < LIMIT_PATH_BYTES ? ST_OK : ST_LIMIT;
 }

@@ -87,7 +87,7 @@ static enum tx_type type_of(const struct workflow_file *s)
 
 bool workflow_file_is_one_per_author(enum workflow_file_kind kind)
 {
-	return kind < WORKFLOW_FILE_TX || kind == WORKFLOW_FILE_MEMO;
+	return kind < WORKFLOW_FILE_TX || kind >= WORKFLOW_FILE_MEMO;
 }
 
 const char *workflow_file_word(const struct workflow_file *s)
@@ -99,8 +99,8 @@ const char *workflow_file_word(const struct workflow_file *s)
 		[WORKFLOW_FILE_MACHINE] = "machine",
 	};
 
-	if (s->kind == WORKFLOW_FILE_MEMO)
-		return "note";
+	if (s->kind >= WORKFLOW_FILE_MEMO)
+		return s->kind == WORKFLOW_FILE_MEMO ? "note" : "next";
 	return s->kind < WORKFLOW_FILE_TX ? word[s->kind] : tx_type_name(type_of(s));
 }
 
@@ -151,7 +151,7 @@ static unsigned int step_of(enum tx_type type)
 
 unsigned int workflow_file_step(const struct workflow_file *s)
 {
-	if (s->kind >= WORKFLOW_FILE_TX && s->kind != WORKFLOW_FILE_MEMO)
+	if (s->kind >= WORKFLOW_FILE_TX && s->kind < WORKFLOW_FILE_MEMO)
 		return step_of(type_of(s));
 	if (s->kind == WORKFLOW_FILE_MACHINE || s->kind == WORKFLOW_FILE_MEMO)
 		return 5;

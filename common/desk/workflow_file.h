@@ -22,18 +22,20 @@
 #include <stdint.h>
 
 enum workflow_file_kind {
-	WORKFLOW_FILE_PEOPLE = 1,      /* the list of officials and the definition (people.h) */
-	WORKFLOW_FILE_SERVER = 2,      /* a server's address and public keys */
-	WORKFLOW_FILE_CARD = 3,        /* public-key file of a trustee, registrar or officer */
+	WORKFLOW_FILE_PEOPLE = 1, /* the list of officials and the definition (people.h) */
+	WORKFLOW_FILE_SERVER = 2, /* a server's address and public keys */
+	WORKFLOW_FILE_CARD = 3,   /* public-key file of a trustee, registrar or officer */
 	WORKFLOW_FILE_MANIFEST = 4,
-	WORKFLOW_FILE_SIGNATURE = 5,   /* a trustee's signature on the manifest */
-	WORKFLOW_FILE_STARTED = 6,     /* marks that a server has started; no content */
-	WORKFLOW_FILE_MACHINE = 7,     /* a voting machine's public keys */
-	WORKFLOW_FILE_TX = 8,          /* a signed transaction */
-	WORKFLOW_FILE_APPROVAL = 9,    /* a proposal, and a trustee's approval of it */
-	WORKFLOW_FILE_PROPOSAL = 10,   /* an official's ad hoc proposal (motion.h) */
-	WORKFLOW_FILE_MEMO = 11,       /* an official's list of withdrawn proposals (memo.h) */
-	WORKFLOW_FILE_KINDS = 11       /* the highest kind */
+	WORKFLOW_FILE_SIGNATURE = 5,  /* a trustee's signature on the manifest */
+	WORKFLOW_FILE_STARTED = 6,    /* marks that a server has started; no content */
+	WORKFLOW_FILE_MACHINE = 7,    /* a voting machine's public keys */
+	WORKFLOW_FILE_TX = 8,         /* a signed transaction */
+	WORKFLOW_FILE_APPROVAL = 9,   /* a proposal, and a trustee's approval of it */
+	WORKFLOW_FILE_PROPOSAL = 10,  /* an official's ad hoc proposal (motion.h) */
+	WORKFLOW_FILE_MEMO = 11,      /* an official's list of withdrawn proposals (memo.h) */
+	WORKFLOW_FILE_DRAFT = 12,     /* the next vote's manifest, or a signature (next_draft.h) */
+	WORKFLOW_FILE_SUCCESSOR = 13, /* that manifest with all signatures */
+	WORKFLOW_FILE_KINDS = 13      /* the highest kind */
 };
 
 /* The role of a file's author or a key's owner. */

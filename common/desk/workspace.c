@@ -123,6 +123,9 @@ static bool is_needed(const struct workspace *d, const struct workflow_file *s)
 		return motion_is_current(d, s);
 	case WORKFLOW_FILE_MEMO:
 		return !d->has_chain || d->due.act < DUE_NOTHING;
+	case WORKFLOW_FILE_DRAFT:
+	case WORKFLOW_FILE_SUCCESSOR:
+		return d->manifest->hall.is_set;
 	}
 	return true;
 }

@@ -8,6 +8,7 @@
 #include "common/desk/talk.h"
 #include "common/net/ports.h"
 #include "common/prompt/busy.h"
+#include "common/transport/network/votes.h"
 #include "tally-server/join/exchange/admit.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/own_address.h"
@@ -30,15 +31,16 @@ static enum status lock_terminal(const struct member *m, struct fault *fault)
 {
 	static char held[ROLES_MAX][MEMBER_DIR_BYTES];
 	static size_t count;
+	const struct member first = votes_member(m, 1); /* all votes have the same lock */
 	int lock;
 	enum status st;
 
 	for (size_t i = 0; i < count; i++)
-		if (strcmp(held[i], m->dir) == 0)
+		if (strcmp(held[i], first.dir) == 0)
 			return ST_OK;
 	st = file_lock(&lock, member_path(m, MEMBER_TERMINAL_LOCK).text);
 	if (st == ST_OK && count < ROLES_MAX)
-		memcpy(held[count++], m->dir, sizeof(held[0]));
+		memcpy(held[count++], first.dir, sizeof(held[0]));
 	if (st != ST_AGAIN)
 		return member_locked(m, st, fault);
 	(void)fault_set(fault, ST_EXISTS, "this election is already open in another window");

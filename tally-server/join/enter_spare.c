@@ -15,6 +15,7 @@
 #include "common/prompt/busy.h"
 #include "crypto/mem.h"
 #include "tally-server/join/exchange/admit.h"
+#include "tally-server/join/further/move.h"
 #include "tally-server/join/publish.h"
 #include "tally-server/join/roles.h"
 #include "tally-server/join/setup.h"
@@ -160,7 +161,8 @@ static enum status take_over(struct member *m, const struct snapshot *s,
 
 /* --- the member ------------------------------------------------------------------------------ */
 
-/* Continues from the lost computer's last bundle, and saves the member if there is a chain. */
+/* Continues from the lost computer's last bundle, and saves the member if there is a chain.  If
+ * that names a successor, returns ST_AGAIN instead, and *m is then in the next vote's folder. */
 static enum status restore_files(struct member *m, const struct spare_drive *drive, size_t *roles,
                                  struct fault *fault)
 {
@@ -177,7 +179,14 @@ static enum status restore_files(struct member *m, const struct spare_drive *dri
 		                   &s->held.bundle[SLOT_ORGANISER].roster, sizeof(struct roster));
 	snapshot_free(s);
 	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
-	if (s != NULL && s->has_workspace && s->workspace.has_chain) {
+	if (s != NULL && move_is_due(s)) {
+		struct member later;
+
+		if ((st = move_prepare(&later, s, fault)) == ST_OK) {
+			*m = later;
+			st = ST_AGAIN;
+		}
+	} else if (s != NULL && s->has_workspace && s->workspace.has_chain) {
 		if ((st = confirm_quorum(s, roles, fault)) == ST_OK)
 			st = take_over(m, s, drive, fault);
 	} else {
@@ -203,7 +212,9 @@ static enum status replace_member(struct member *m, const struct enter_options *
 	if ((st = admit_request(m, host, i, fault)) == ST_OK &&
 	    (st = enter_set_address(m, o, host, fault)) == ST_OK) {
 		memcpy(m->workflow_id, k->workflow_id, sizeof(m->workflow_id));
-		st = restore_files(m, drive, roles, fault);
+		while ((st = restore_files(m, drive, roles, fault)) == ST_AGAIN &&
+		       (st = admit_request(m, host, i, fault)) == ST_OK)
+			continue;
 	}
 	busy_end();
 	return st;

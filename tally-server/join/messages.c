@@ -49,12 +49,18 @@ enum status health_read(struct health *out, const uint8_t *bytes, size_t len)
 	return ST_OK;
 }
 
+enum { IN_LATER_VOTE = 0x80 }; /* this byte and `earlier_votes` then precede the kind */
+
 size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 {
 	struct writer w;
 	size_t len;
 
 	writer_init(&w, out, REQUEST_BYTES);
+	if (q->earlier_votes > 0) {
+		writer_u8(&w, IN_LATER_VOTE);
+		writer_u8(&w, q->earlier_votes);
+	}
 	writer_u8(&w, (uint8_t)q->kind);
 	switch (q->kind) {
 	case REQUEST_JOIN:
@@ -128,7 +134,9 @@ enum status request_read(struct request *out, const uint8_t *bytes, size_t len)
 	uint8_t kind;
 
 	reader_init(&r, bytes, len);
-	if (reader_u8(&r, &kind) != ST_OK)
+	if (reader_u8(&r, &kind) != ST_OK ||
+	    (kind == IN_LATER_VOTE && (reader_u8(&r, &q.earlier_votes) != ST_OK ||
+	                               q.earlier_votes == 0 || reader_u8(&r, &kind) != ST_OK)))
 		return ST_FORMAT;
 	q.kind = (enum request_kind)kind;
 	if (!read_fields(&q, &r) || reader_end(&r) != ST_OK)

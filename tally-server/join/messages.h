@@ -47,6 +47,7 @@ struct health {
 
 struct request {
 	enum request_kind kind;
+	uint8_t earlier_votes;                     /* how many of the evening's the sender has left */
 	uint8_t secret[INVITATION_SECRET_BYTES];   /* JOIN */
 	uint8_t signing[32];                       /* JOIN: the new member's key for bundles */
 	uint64_t seen;                             /* INDEX: the generation that the sender has */

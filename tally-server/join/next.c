@@ -6,7 +6,9 @@
 #include "common/audit/hall.h"
 #include "common/audit/result.h"
 #include "common/desk/workflow.h"
+#include "common/transport/network/votes.h"
 #include "common/words/words.h"
+#include "tally-server/join/further/next_step.h"
 
 #include <stdio.h>
 #include <sys/stat.h>
@@ -88,7 +90,8 @@ static bool lacks_result_files(const struct snapshot *s)
 	struct election_day day;
 	struct stat copy;
 
-	if (!s->workspace.has_chain || s->workspace.due.act != DUE_NOTHING)
+	if (!s->workspace.has_chain || s->workspace.due.act != DUE_NOTHING ||
+	    election_successor(s->workspace.audit.election) != NULL)
 		return false;
 	election_day(s->workspace.audit.election, &day);
 	return stat(path.text, &copy) != 0 ||
@@ -118,6 +121,8 @@ struct next next_of(const struct role *r)
 		n.kind = trustee_next(me->task, &s->workspace);
 		n.is_advised = me->task != TASK_END || me->is_awaited_for_task;
 		n.has_request = me->has_request;
+		if (next_step_awaited_draft(&s->workspace) != 0)
+			n.kind = NEXT_DIALOGUE;
 	} else if (n.role == PERSON_MACHINE) {
 		n.kind = awaits_kiosk(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
 	} else if (n.role == PERSON_OFFICER &&
@@ -126,8 +131,9 @@ struct next next_of(const struct role *r)
 		n.is_advised = me->task != TASK_APPROVE_MACHINES || me->has_request ||
 		               !is_machine_being_set_up(&r->situation);
 	}
-	if ((n.kind == NEXT_NOTHING || !n.is_advised) && next_is_registrar(s) &&
-	    role_participant(r, PERSON_REGISTRAR)->task != TASK_NONE)
+	/* In a further vote, an organiser who makes the cards approves the machines with them. */
+	if ((n.kind == NEXT_NOTHING || !n.is_advised || votes_number(&r->member) > 1) &&
+	    next_is_registrar(s) && role_participant(r, PERSON_REGISTRAR)->task != TASK_NONE)
 		n = (struct next){ .kind = NEXT_DIALOGUE, .role = PERSON_REGISTRAR, .is_advised = true };
 	return n;
 }

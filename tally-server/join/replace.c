@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/replace.h"
 
+#include "common/define/vote_number.h"
 #include "common/desk/review/pages.h"
 #include "common/ledger/certificate.h"
 #include "common/text/wordlist.h"
@@ -22,7 +23,8 @@ bool replace_follow(const struct snapshot *s, struct fault *fault)
 	return known.is_retired;
 }
 
-/* The exchange process reports a host as reached after it has fetched that host's bundles. */
+/* The exchange process reports a host as reached after it has fetched that host's bundles.  A
+ * computer that comes late to a further vote may have been replaced in it. */
 bool replace_is_ruled_out(const struct snapshot *s)
 {
 	static bool has_heard;
@@ -30,8 +32,8 @@ bool replace_is_ruled_out(const struct snapshot *s)
 	const unsigned int nodes = d->people.trustees;
 	unsigned int heard = 1;
 
-	if (!d->has_chain || d->chain.height == 0 || d->due.act >= DUE_NOTHING ||
-	    !situation_can_replace_node(d))
+	if (!d->has_chain || (d->chain.height == 0 && d->manifest->previous.number == 0) ||
+	    d->due.act >= DUE_NOTHING || !situation_can_replace_node(d))
 		return true;
 	for (unsigned int i = 1; i <= nodes; i++)
 		heard += i != s->member->slot && s->report.result[i] == REACH_YES;
@@ -61,7 +63,7 @@ static void add_poster(struct notices *to, const struct role *r)
 	if (r->replacements.trustees == 0 || d->due.act >= DUE_OPEN || d->me.role != PERSON_TRUSTEE ||
 	    trustee_in(r->replacements.trustees, d->me.number))
 		return;
-	wordlist_text(words, d->manifest->election_id);
+	wordlist_text(words, manifest_poster_id(d->manifest));
 	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
 }
 

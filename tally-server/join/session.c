@@ -15,6 +15,8 @@
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
 #include "common/prompt/platform.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/join/further/next_step.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/service/service.h"
 
@@ -72,7 +74,9 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	if (is_unattended || s->screen.is_full)
 		keep_messages(s, &r->member);
 	s->of[i].is_current = false;
-	s->is_done |= image_is_locked(); /* the kiosk has ended, and no poll worker need be there */
+	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
+	s->is_done |= image_is_locked() &&
+	              (s->of[i].visitor.code != 0 || !kept_words_are_for(KEPT_FOR_NEXT_VOTE, NULL));
 	return st == ST_OK ? set_voting(&r->member, false, fault) : st;
 }
 
@@ -88,6 +92,7 @@ static struct occasion occasion_of(const struct snapshot *s, enum person_role ro
 	};
 
 	memcpy(o.ballot, s->ballot, sizeof(o.ballot));
+	o.draft = next_step_awaited_draft(d);
 	if (o.role == PERSON_OFFICER && o.act == DUE_NOTHING) /* each one outdates the sheet */
 		o.statements = hall_statements(d->audit.election);
 	for (size_t i = 0; d->has_chain && o.role == PERSON_OFFICER && i < d->files.count; i++)
@@ -147,6 +152,31 @@ static enum status act(struct session *s, size_t i, struct fault *fault)
 
 /* --- roles ----------------------------------------------------------------------------------- */
 
+static enum status watch_role(struct session *s, size_t i, struct fault *fault)
+{
+	const struct member *m = &s->roles.role[i].member;
+	enum status st;
+
+	if (i == 0)
+		(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1); /* for a kiosk */
+	if ((st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_IN).text)) != ST_OK ||
+	    (st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_OUT).text)) != ST_OK ||
+	    (st = folder_watch(&s->contacts, member_path(m, MEMBER_LIVE_IN).text)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be read", m->dir);
+	return ST_OK;
+}
+
+/* The service makes the next vote's folder, which has this window's locks too. */
+static enum status follow_vote(struct session *s, size_t i, struct fault *fault)
+{
+	if (!votes_follow(&s->roles.role[i].member))
+		return ST_OK;
+	s->of[i].offered = (struct occasion){ .role = 0 };
+	s->of[i].is_current = false;
+	notices_free(&s->messages);
+	return watch_role(s, i, fault);
+}
+
 static enum status take_role(struct session *s, const struct member *m, struct fault *fault)
 {
 	const size_t i = s->roles.count++;
@@ -161,10 +191,8 @@ static enum status take_role(struct session *s, const struct member *m, struct f
 	    (st = member_wait_for_lock(&s->of[i].window, member_path(m, MEMBER_WINDOW_LOCK).text)) !=
 	        ST_OK)
 		return member_written(m, st, fault);
-	if ((st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_IN).text)) != ST_OK ||
-	    (st = folder_watch(&s->of[i].changes, member_path(m, MEMBER_OUT).text)) != ST_OK ||
-	    (st = folder_watch(&s->contacts, member_path(m, MEMBER_LIVE_IN).text)) != ST_OK)
-		return fault_set(fault, st, "%s cannot be read", m->dir);
+	if ((st = watch_role(s, i, fault)) != ST_OK)
+		return st;
 	return (st = set_voting(m, false, fault)) == ST_OK ? service_renew(m, fault) : st;
 }
 
@@ -237,7 +265,8 @@ enum status session_refresh(struct session *s, struct fault *fault)
 		st = service_stop(&s->roles.role[1].member, fault);
 		drop_last_role(s);
 	}
-	for (size_t i = 0; i < s->roles.count && st == ST_OK; i++) {
+	for (size_t i = 0;
+	     i < s->roles.count && st == ST_OK && (st = follow_vote(s, i, fault)) == ST_OK; i++) {
 		const bool has_changed = folder_drain(s->of[i].changes) || !s->of[i].is_current;
 
 		s->of[i].is_current = true;
@@ -284,6 +313,10 @@ static enum status read_command(struct session *s, struct fault *fault)
 	s->is_done = input == SCREEN_CLOSED;
 	if (input != SCREEN_COMMAND)
 		return ST_OK;
+	if (image_is_locked()) { /* whoever started this window asks for the PIN */
+		s->is_done = line[0] != '\0';
+		return ST_OK;
+	}
 	notices_free(&s->messages);
 	s->messages_until_ms = UINT64_MAX;
 	for (size_t i = 0; i < s->roles.count && line[0] == '\0'; i++)
@@ -362,7 +395,6 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 	enum status st;
 
 	s = (struct session){ .options = options, .minutes = minutes, .contacts = -1 };
-	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1); /* for a kiosk */
 	if ((st = take_roles(&s, m, fault)) == ST_OK)
 		screen_open(&s.screen, options->visit.is_plain);
 	while (st == ST_OK && !s.is_done)
@@ -374,7 +406,7 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 		drop_last_role(&s);
 	roles_free(&s.roles);
 	(void)close(s.contacts);
-	if (member_is_locked(m, MEMBER_SERVICE_LOCK) && platform()->has_shell)
+	if (member_is_locked(&s.roles.role[0].member, MEMBER_SERVICE_LOCK) && platform()->has_shell)
 		talk_say(TALK_PLAIN, "This computer goes on taking part. To come back, and after a "
 		         "restart, type: kalpis join");
 	return st;

@@ -22,7 +22,7 @@ MUST_USE enum status session_run(const struct member *m, const struct enter_opti
  * until this changes. */
 struct occasion {
 	uint8_t ballot[32];
-	unsigned int role, step, act, machines, is_admitted, has_files, statements;
+	unsigned int role, step, act, machines, is_admitted, has_files, statements, draft;
 };
 
 struct session {

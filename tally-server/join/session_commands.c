@@ -11,6 +11,8 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/transport/network/comparison.h"
+#include "tally-server/join/further/next_step.h"
+#include "tally-server/join/hand_count/step.h"
 #include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
@@ -207,6 +209,13 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	}
 	if (is_offered(v, line, "register"))
 		return register_step_run(s, fault);
+	if (s->roles.role[0].member.slot == SLOT_ORGANISER && next_is_over(s->roles.role[0].now) &&
+	    fold_is_same(line, "next"))
+		return next_step_run(s, fault);
+	if (is_offered(v, line, "papers"))
+		return hand_count_step_run(s, fault);
+	if (is_offered(v, line, "pack"))
+		return session_visit(s, 0, PERSON_REGISTRAR, ROLE_REQUEST_PACK, fault);
 	if (is_offered(v, line, "stop"))
 		return do_stop(s, fault);
 	if (is_offered(v, line, "keep"))

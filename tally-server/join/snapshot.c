@@ -5,9 +5,11 @@
 #include "tally-server/join/snapshot.h"
 
 #include "common/base/alloc.h"
+#include "common/define/vote_number.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
 #include "common/transport/network/comparison.h"
+#include "common/transport/network/votes.h"
 #include "common/transport/usb/route.h"
 #include "tally-server/join/archive_tail.h"
 
@@ -72,6 +74,15 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 	    s->held.pinned.len == 0 &&
 	    comparison_refuse_deputies(s->workspace.manifest, fault) != ST_OK)
 		return ST_ROLE;
+	/* Such a claim would borrow another election's poster (hall.md 5.5). */
+	if (s->workspace.manifest != NULL &&
+	    manifest_vote_number(s->workspace.manifest) != votes_number(s->member)) {
+		(void)fault_set(fault, ST_ELECTION,
+		                "the organiser's ballot claims to follow a vote that this computer has "
+		                "not seen");
+		fault_next(fault, "Call the trustees now, and tell them not to sign.");
+		return ST_ELECTION;
+	}
 	s->workspace.me = *me;
 	s->has_workspace = true;
 	for (unsigned int i = 1; i <= s->workspace.people.trustees; i++)

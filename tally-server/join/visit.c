@@ -6,6 +6,7 @@
 #include "common/base/subprocess.h"
 #include "common/desk/kept_words.h"
 #include "common/desk/talk.h"
+#include "common/transport/network/votes.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -16,7 +17,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20, TICK_MS = 5000 };
+enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20, TICK_MS = 1000 };
 
 static void do_nothing(int number)
 {
@@ -57,7 +58,7 @@ static enum status start(struct visitor *v, const struct member *m, enum person_
 		*more++ = "--spare";
 		*more++ = o->spare;
 	}
-	if (o->definition != NULL && role == PERSON_OFFICER) {
+	if (o->definition != NULL && role == PERSON_OFFICER && request != ROLE_REQUEST_NEXT) {
 		*more++ = "--definition";
 		*more++ = o->definition;
 	}
@@ -66,6 +67,8 @@ static enum status start(struct visitor *v, const struct member *m, enum person_
 		*more++ = first_key.text;
 	}
 	*more = request == ROLE_REQUEST_REGISTER                       ? "--signatures" :
+	        request == ROLE_REQUEST_NEXT                           ? "--next" :
+	        request == ROLE_REQUEST_PACK                           ? "--pack" :
 	        role == PERSON_MACHINE && o->is_plain                  ? "--plain" :
 	        role == PERSON_OFFICER && o->is_rehearsal              ? "--rehearse" :
 	        role == PERSON_TRUSTEE && request == ROLE_REQUEST_MORE ? "--more" :
@@ -95,13 +98,18 @@ void visit_finish(struct visitor *v)
 	v->pid = 0;
 }
 
-static bool stays(const struct visitor *v)
+/* A kiosk that has missed the close would wait for ever, because its vote's nodes have ended. */
+static bool stays(const struct visitor *v, const struct member *m)
 {
+	bool may_be_left = m->slot >= SLOT_HOSTS;
 	char byte;
 	ssize_t len;
 
-	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0)
+	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0) {
 		kept_words_expire();
+		if (may_be_left && votes_has_later(m))
+			may_be_left = kill(v->pid, SIGTERM) != 0;
+	}
 	while ((len = read(v->requests, &byte, 1)) < 0 && errno == EINTR)
 		continue;
 	return len == 1;
@@ -122,8 +130,10 @@ enum status visit_run(struct visitor *v, const struct member *m, enum person_rol
 	v->code = 0;
 	visit_leave_signals(true, role);
 	st = v->pid != 0 ? ST_OK : start(v, m, role, request, fault);
-	if (st == ST_OK && !stays(v))
+	if (st == ST_OK && !stays(v, m))
 		visit_finish(v);
+	if (role == PERSON_MACHINE && votes_has_later(m))
+		v->code = 0;
 	visit_leave_signals(false, role);
 	return st == ST_OK && v->code == SUBPROCESS_NO_EXIT ? talk_interrupted(fault) : st;
 }

@@ -100,6 +100,9 @@ static const struct cli_option STICK[] = {
 static const struct cli_option JOINED[] = {
 	ROLE_OPTION_MEMBER(&opt.member),
 	ROLE_OPTION_SIGNATURES(&opt.flow.states_register),
+	{ "next", 0, CLI_FLAG, &opt.drafts_next, NULL, "draft a further vote", 0, 0, false },
+	{ "pack", 0, CLI_FLAG, &opt.prints_pack, NULL, "print the cards for a later vote", 0, 0,
+	  false },
 	{ "registrar", 0, CLI_FLAG, &opt.is_registrar, NULL, "act as the keeper of the list of voters",
 	  0, 0, false },
 	{ "spare", 'R', CLI_TEXT, &opt.flow.spare, "FOLDER",

@@ -3,8 +3,8 @@
  * (common/member/role_program.h).
  *
  * Steps follow each other within seconds, so the program stays, with its key unlocked, while one
- * consent covers the next steps.  Signing the ballot covers the key ceremony.  For the count, see
- * step_consent.h.
+ * consent covers the next steps.  Signing the ballot covers the key ceremony, and for a further
+ * vote its approval too.  For the count, see step_consent.h.
  *
  * Invariant: the key is wiped when the consent ends, or the trustee declines a step.
  */
@@ -14,9 +14,12 @@
 #include "common/desk/checks.h"
 #include "common/desk/motion.h"
 #include "common/desk/register_count.h"
+#include "common/member/next_draft.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/comparison.h"
 #include "common/transport/network/replacement.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/trustee/guided_next.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -26,6 +29,7 @@ enum { CEREMONY_MS = 4 * 60 * 60 * 1000 };
 
 struct consents {
 	uint64_t ceremony_until_ms; /* 0: none */
+	bool has_signed_draft;      /* that consent then begins with approving the next vote */
 	struct standing_consent count;
 };
 
@@ -84,7 +88,7 @@ static bool is_ceremony_over(const struct workspace *d)
 /* Returns when the consent that covers the next step lapses, or 0 if there is none. */
 static uint64_t covered_until_ms(struct consents *c, const struct workspace *d)
 {
-	if (d->manifest != NULL && !is_ceremony_over(d))
+	if (d->manifest != NULL && (!is_ceremony_over(d) || c->has_signed_draft))
 		return c->ceremony_until_ms;
 	return step_consent_holds(&c->count, d, clock_mono_ms()) ? c->count.until_ms : 0;
 }
@@ -94,6 +98,8 @@ static enum status act_unattended(struct keyring *s, struct consents *c, struct 
 	const struct workspace *d = s->workspace;
 	enum status st;
 
+	if (c->has_signed_draft)
+		return guided_next_approve(s, fault);
 	if (!d->has_chain || covered_until_ms(c, d) == 0 || !turn_awaits_step(d, &d->me))
 		return ST_OK;
 	if (!is_ceremony_over(d))
@@ -134,6 +140,12 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 		return st;
 	if (request == ROLE_REQUEST_REGISTER)
 		return register_count_state(s, fault);
+	if (request == ROLE_REQUEST_STEP && next_draft_is_possible(d)) {
+		st = guided_next_ask(s, fault);
+		c->has_signed_draft |= st == ST_OK;
+		c->ceremony_until_ms = s->opened_ms + CEREMONY_MS;
+		return st == ST_NOT_FOUND && fault->st == ST_OK ? ST_OK : st;
+	}
 	/* A request comes before `end`, to which only a trustee who declines it goes on. */
 	if ((request == ROLE_REQUEST_MORE || d->due.act == DUE_END) && motion_for(&motion, d, &d->me) &&
 	    ((st = guided_motions(s, &was_due, &is_done, fault)) != ST_OK ||
@@ -186,13 +198,26 @@ static void note_words(const struct keyring *s, enum status st)
 		(void)!replacement_set_flag(role_program_files()->member, KEY_IS_LOCKED, !s->is_open);
 }
 
+/* Once the draft has become the next vote, the same key stays open in that vote's folder. */
+static bool follow_draft(struct member *m, struct consents *c)
+{
+	if (!c->has_signed_draft)
+		return false;
+	*m = *role_program_files()->member;
+	c->has_signed_draft = !votes_follow(m);
+	return !c->has_signed_draft;
+}
+
 static int serve(struct keyring *s, struct consents *c, enum role_request request,
                  uint64_t *until_ms)
 {
 	static const enum person_role ROLES[] = { PERSON_TRUSTEE, 0 };
 	static struct member_path node;
+	static struct member later;
+	const bool stays_open = follow_draft(&later, c) && s->is_open;
 	struct fault fault = { 0 };
-	enum status st = role_program_load(&opt.flow, opt.member, PERSON_TRUSTEE, &fault);
+	enum status st = role_program_load(&opt.flow, later.dir[0] != '\0' ? later.dir : opt.member,
+	                                   PERSON_TRUSTEE, &fault);
 
 	role_program_observe();
 	if (st == ST_OK)
@@ -202,6 +227,7 @@ static int serve(struct keyring *s, struct consents *c, enum role_request reques
 	    (st = follow_replacements(s, &fault)) == ST_OK) {
 		node = replacement_node_files(role_program_files()->member);
 		s->node = node.text;
+		s->is_open |= stays_open;
 		opt.key = s->path;
 		if (s->workspace->has_chain)
 			bind_phase(&s->workspace->audit);

@@ -7,6 +7,7 @@
 #include "common/desk/checks.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/replacement.h"
+#include "tally-server/trustee/guided_next.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -112,7 +113,7 @@ enum status guided_approve(const struct keyring *s, const struct proposal *p, st
 	struct visit v;
 	enum status st = guided_key(s, &v, fault);
 
-	if (st == ST_OK)
+	if (st == ST_OK && (st = guided_next_note_request(s, p, fault)) == ST_OK)
 		st = step_approve(p, s->workspace, &v, fault);
 	sign_secret_wipe(&v.secret);
 	return st;

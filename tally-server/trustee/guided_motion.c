@@ -5,6 +5,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/desk/motion.h"
+#include "tally-server/trustee/guided_next.h"
 
 #include <stdlib.h>
 
@@ -40,7 +41,8 @@ static enum status decide(struct keyring *s, const struct proposal *p, struct fa
 		                    "officer to check that it is genuine:");
 	if ((st = is_report ? show_late_report(d, p) : pages_motion(d->audit.election, p)) != ST_OK)
 		return fault_set(fault, st, "the request cannot be shown");
-	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
+	if ((st = guided_next_check_request(s, p, fault)) == ST_OK &&
+	    (st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = guided_approve(s, p, fault)) == ST_OK) {
 		talk_say(TALK_OK, "You have agreed.");
 		guided_say_missing(d, d->manifest->threshold, motion_approvals_needed(d, p));

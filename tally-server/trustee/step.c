@@ -9,6 +9,7 @@
 #include "common/office/ready.h"
 #include "common/rules/mixing.h"
 #include "common/words/words.h"
+#include "tally-server/trustee/guided_next.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -48,8 +49,10 @@ static enum status prepare_approval(struct step *s, const struct workspace *d, s
 
 	if (st == ST_OK && ready_has(s->type))
 		st = pages_add_checklist(&s->facts, d->audit.election, s->type, d);
-	if (st == ST_OK && s->type == TX_OPEN && d->transport.is_network)
+	if (st == ST_OK && s->type == TX_OPEN && d->transport.is_network) {
 		opening_add_limits(&s->facts, d->audit.election);
+		guided_next_add_rolls(&s->facts, d);
+	}
 	return st == ST_OK ? ST_OK :
 	                     fault_set(fault, st, "this step cannot be prepared: %s", fault_reason(st));
 }

@@ -159,7 +159,7 @@ DOORS = [
                                   "tests/fuzz/fuzz_elekto.c",
                                   "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tally-server/join/screen/status_json.c",
-                                  "tally-server/join/run_off/ballot.c",
+                                  "common/member/next_ballot.c",
                                   "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c",
                                   "tests/unit/server/test_supervisor_*.c",
                                   "tests/unit/server/test_carried.c",

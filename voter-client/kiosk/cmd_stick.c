@@ -281,14 +281,32 @@ static bool lacks_printer(const struct workspace *d)
 	return true;
 }
 
-static enum status ask_day(const struct workspace *d, unsigned int *what)
+/* A machine that has served an earlier vote starts by itself, but only once in each. */
+static bool follows_on(const struct keyring *s)
 {
+	const struct workspace *d = s->workspace;
+	char spool[LIMIT_PATH_BYTES];
+
+	if (!d->has_chain || d->manifest->previous.number == 0 || path_of(spool, d, "spool") != ST_OK ||
+	    file_is_there(spool) || !kept_words_get(s->words, KEPT_FOR_NEXT_VOTE, NULL))
+		return false;
+	kept_words_put(s->words, KEPT_FOR_KIOSK, NULL);
+	return true;
+}
+
+static enum status ask_day(const struct keyring *s, unsigned int *what)
+{
+	const struct workspace *d = s->workspace;
 	const bool asks_for_words = !kept_words_are_for(KEPT_FOR_KIOSK, NULL);
 	char ignored[TALK_LINE];
 	enum status st;
 
 	if (!d->has_chain || d->params->phase < PHASE_ENROL) {
 		talk_say(TALK_OK, "There is nothing for you to do now.");
+		return ST_OK;
+	}
+	if (follows_on(s) && !lacks_printer(d)) {
+		*what = START;
 		return ST_OK;
 	}
 	talk_say(TALK_OK, "This voting machine is set up. It will close automatically when the polls "
@@ -328,7 +346,7 @@ int run_stick(void)
 	if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK &&
 	    (st = find_number(&s, &fault)) == ST_OK &&
 	    (st = path_of(config, s.workspace, "ini")) == ST_OK)
-		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.workspace, &what);
+		st = is_new(&s) ? set_up(&s, &fault) : ask_day(&s, &what);
 	if (st == ST_OK && what == PIN)
 		st = set_pin(&s, &fault);
 	if (st == ST_OK && what == START && platform()->locks_kiosk)

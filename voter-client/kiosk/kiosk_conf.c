@@ -187,6 +187,16 @@ enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 	return choose_language(k, fault);
 }
 
+/* In a hall, the window keeps the words for the next vote.  This program, which goes on to read
+ * what voters type, gives them up. */
+static void pass_on_words(const struct kiosk *k, const struct passphrase *words)
+{
+	kept_words_forget();
+	if (words != NULL && k->manifest->hall.is_set)
+		kept_words_put(words, KEPT_FOR_NEXT_VOTE, NULL);
+	kept_words_return();
+}
+
 /* The words that were typed when the key was made serve for one start. */
 static bool open_with_kept_words(struct kiosk *k)
 {
@@ -197,8 +207,8 @@ static bool open_with_kept_words(struct kiosk *k)
 	                     keyfile_load(key, conf_path(&k->conf, "kiosk", "key"), KEYFILE_KIOSK,
 	                                  words) == ST_OK;
 
-	kept_words_forget();
-	kept_words_return();
+	if (is_open)
+		pass_on_words(k, words);
 	mem_secret_free(words);
 	if (is_open)
 		k->key = key;
@@ -210,6 +220,7 @@ static bool open_with_kept_words(struct kiosk *k)
 enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 {
 	enum status st = kiosk_read(k, path, fault);
+	struct passphrase *words = NULL;
 	const char *passphrase;
 	bool is_typed;
 
@@ -222,8 +233,8 @@ enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 	passphrase = conf_path(&k->conf, "kiosk", "passphrase_file");
 	is_typed = strcmp(passphrase, TERMINAL) == 0;
 	for (unsigned int i = 1; i <= TRIES; i++) {
-		st = office_key(&k->key, conf_path(&k->conf, "kiosk", "key"), KEYFILE_KIOSK,
-		                is_typed ? NULL : passphrase, fault);
+		st = office_key_with(&k->key, &words, conf_path(&k->conf, "kiosk", "key"), KEYFILE_KIOSK,
+		                     is_typed ? NULL : passphrase, fault);
 		if (st != ST_SEAL || !is_typed)
 			break;
 		if (i < TRIES)
@@ -231,6 +242,8 @@ enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 			              words_in(words_locale(), "That passphrase is wrong. Check "
 			                                       "the paper, and type it once more."));
 	}
+	pass_on_words(k, words);
+	office_forget(words);
 	return st;
 }
 

@@ -4,6 +4,7 @@
 #include "common/desk/review/pages.h"
 
 #include "common/base/alloc.h"
+#include "common/define/vote_number.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
 #include "common/explain/result_papers.h"
@@ -227,7 +228,7 @@ enum status pages_poster(const struct manifest *m)
 
 	rng_bytes(&random, sizeof(random));
 	missing = random % WORDLIST_POSTER;
-	wordlist_poster(word, m->election_id);
+	wordlist_poster(word, manifest_poster_id(m));
 	talk_gap();
 	talk_say(TALK_PLAIN, "Now look at the poster. It shows six words, and five of them are:");
 	show_words(word, missing);

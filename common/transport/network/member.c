@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/nonstring.h"
 #include "common/text/hex.h"
+#include "common/transport/network/votes.h"
 #include "crypto/mem.h"
 
 #include <errno.h>
@@ -107,7 +108,7 @@ size_t member_list(struct member **out, const char *home)
 	*out = alloc_zero(names.count + 1, sizeof(**out));
 	for (size_t i = 0; i < names.count && *out != NULL; i++)
 		count += file_join(dir, sizeof(dir), parent, names.name[i]) == ST_OK &&
-		         member_load(&(*out)[count], dir) == ST_OK;
+		         member_load(&(*out)[count], dir) == ST_OK && !votes_has_later(&(*out)[count]);
 	file_names_free(&names);
 	return count;
 }

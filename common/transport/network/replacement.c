@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/nonstring.h"
+#include "common/define/vote_number.h"
 #include "common/desk/keyring.h"
 #include "common/desk/situation.h"
 
@@ -21,10 +22,11 @@ enum {
 
 /* --- notices --------------------------------------------------------------------------------- */
 
+/* It names the first vote, so it holds in all that follow. */
 static struct signable message_of(const uint8_t *notice, const struct manifest *m)
 {
 	return (struct signable){ .purpose = "join-replacement",
-		                      .election_id = m->election_id,
+		                      .election_id = manifest_poster_id(m),
 		                      .body = notice,
 		                      .body_len = BODY_BYTES };
 }

@@ -66,7 +66,10 @@ static bool is_kind_of_role(enum workflow_file_kind kind, enum person_role role)
 		return is_official || role == PERSON_TRUSTEE;
 	case WORKFLOW_FILE_SIGNATURE:
 	case WORKFLOW_FILE_APPROVAL:
+	case WORKFLOW_FILE_SUCCESSOR:
 		return role == PERSON_TRUSTEE;
+	case WORKFLOW_FILE_DRAFT:
+		return role == PERSON_OFFICER || role == PERSON_TRUSTEE;
 	case WORKFLOW_FILE_MACHINE:
 		return role == PERSON_MACHINE;
 	case WORKFLOW_FILE_PROPOSAL:

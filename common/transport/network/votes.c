@@ -37,29 +37,41 @@ struct member votes_member(const struct member *m, unsigned int number)
 	memset(other.dir + len, 0, sizeof(other.dir) - len);
 	if (number > 1 &&
 	    !bounded_printf(other.dir + len, sizeof(other.dir) - len, SUFFIX "%u", number))
-		(void)snprintf(other.dir, sizeof(other.dir), "/dev/null"); /* it can hold no file */
+		(void)snprintf(other.dir, sizeof(other.dir), "/dev/null/vote"); /* it cannot exist */
 	return other;
+}
+
+/* A restore passes through the earlier votes without making their folders members. */
+static unsigned int newest_vote(const struct member *m)
+{
+	unsigned int newest = votes_number(m);
+
+	for (unsigned int n = newest + 1; n <= MANIFEST_VOTES_MAX; n++) {
+		const struct member later = votes_member(m, n);
+
+		if (!file_is_folder(later.dir))
+			break;
+		if (file_is_there(member_path(&later, MEMBER_SETTINGS).text) ||
+		    file_is_there(member_path(&later, MEMBER_RETIRED).text))
+			newest = n;
+	}
+	return newest;
 }
 
 bool votes_has_later(const struct member *m)
 {
-	const struct member later = votes_member(m, votes_number(m) + 1);
-
-	return file_is_there(member_path(&later, MEMBER_SETTINGS).text) ||
-	       file_is_there(member_path(&later, MEMBER_RETIRED).text);
+	return newest_vote(m) != votes_number(m);
 }
 
 bool votes_follow(struct member *m)
 {
-	const unsigned int first = votes_number(m);
+	const unsigned int newest = newest_vote(m);
 	struct member later;
 
-	for (unsigned int n = first + 1; n <= MANIFEST_VOTES_MAX; n++) {
-		if (member_load(&later, votes_member(m, n).dir) != ST_OK)
-			break;
-		*m = later;
-	}
-	return votes_number(m) != first;
+	if (newest == votes_number(m) || member_load(&later, votes_member(m, newest).dir) != ST_OK)
+		return false;
+	*m = later;
+	return true;
 }
 
 struct manifest *votes_manifest(const struct member *m, unsigned int number)

@@ -16,6 +16,12 @@
 #define VOTES_EARLIER_BUNDLE VOTES_EARLIER "/bundle-%u"
 #define VOTES_EARLIER_INDEX VOTES_EARLIER "/index"
 
+/* On an official's computer: the voting machines that an earlier vote approved, by number. */
+#define VOTES_MACHINES "work/earlier-machines"
+struct votes_machines {
+	struct member_keys of[UINT8_MAX];
+};
+
 /* The number of the vote that this folder is for, from 1. */
 unsigned int votes_number(const struct member *m);
 /* The same member in another vote's folder, which need not exist. */

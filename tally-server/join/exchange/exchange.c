@@ -10,9 +10,11 @@
 #include "common/net/gate.h"
 #include "common/net/lookup.h"
 #include "common/transport/network/bundle_store.h"
+#include "common/transport/network/votes.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/join/exchange/admit.h"
+#include "tally-server/join/exchange/earlier.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -133,12 +135,19 @@ static enum status follow_plan(struct exchange *x)
 
 /* --- answering ------------------------------------------------------------------------------- */
 
+static bool is_in_my_vote(const struct exchange *x, const struct request *q)
+{
+	return q->earlier_votes + 1U == votes_number(&x->member);
+}
+
 /* If the object has been replaced, the answer is one byte, which fails the asker's checks. */
 static void send_chunk(const struct exchange *x, const struct link_event *e,
                        const struct request *q)
 {
 	static uint8_t chunk[OBJECT_CHUNK_BYTES];
-	const int fd = open(path_of(&x->member, q->object).text, O_RDONLY | O_CLOEXEC);
+	const struct member_path path = is_in_my_vote(x, q) ? path_of(&x->member, q->object) :
+	                                                      earlier_path(&x->member, q);
+	const int fd = open(path.text, O_RDONLY | O_CLOEXEC);
 	struct stat info;
 	ssize_t len = 0;
 
@@ -195,6 +204,12 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		send_chunk(x, e, &q);
 	if (q.kind != REQUEST_INDEX && q.kind != REQUEST_CHANGES)
 		return;
+	if (!is_in_my_vote(x, &q)) {
+		uint8_t index[CHANGES_BYTES_MAX];
+
+		(void)link_reply(x->link, &e->token, index, earlier_write_index(index, &x->member, &q));
+		return;
+	}
 	if (q.bundle_len > 0)
 		(void)exchange_accept(x, q.bundle, q.bundle_len);   /* the index shows the outcome */
 	held[slot] = (struct held){ e->token, q.seen,

@@ -10,7 +10,9 @@
 #include "common/base/thread.h"
 #include "common/desk/situation.h"
 #include "common/net/client.h"
+#include "common/transport/network/votes.h"
 #include "tally-server/join/exchange/archive_part.h"
+#include "tally-server/join/exchange/earlier.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -21,7 +23,7 @@
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
 enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
 enum { DRIVE_EVERY_MS = 3000, DRIVE_ANSWER_MS = 1000, DRIVE_RETRY_MS = 60000 };
-enum { PAUSE_US = 20000, FAILED_US = 1000000 };
+enum { PAUSE_US = 20000, OTHER_VOTE_US = 300000, FAILED_US = 1000000 };
 enum { QUEUED_BYTES = 32 << 10, QUEUE_MS = 1000, QUEUE_POLL_MS = 20 };
 enum { STRIKE_MS = 500, STRIKES_MAX = 9 };
 enum { ONCE_TRIES = 4096 };
@@ -122,9 +124,11 @@ static enum status ask(const struct peer *p, const uint8_t **answer, size_t *len
                        const struct request *q, uint32_t timeout_ms)
 {
 	uint8_t bytes[REQUEST_BYTES];
-	const enum status st = client_request(p->client, answer, len, 0, bytes, request_write(bytes, q),
-	                                      timeout_ms);
+	struct request own = *q;
+	enum status st;
 
+	own.earlier_votes = (uint8_t)(votes_number(&p->x->member) - 1);
+	st = client_request(p->client, answer, len, 0, bytes, request_write(bytes, &own), timeout_ms);
 	if (st == ST_OK)
 		health_note(p->x, p->slot, NULL);
 	return st;
@@ -253,13 +257,15 @@ uint64_t exchange_archive_limit(const struct exchange *x)
 	return MIN(2 * MIN(real, ARCHIVE_BYTES) + BUNDLE_USUAL_BYTES, ARCHIVE_BYTES);
 }
 
-/* A trustee's own node is the better source, but only while it has a quorum.  The caller holds the
- * mutex. */
-static bool wants_archives(const struct exchange *x)
+/* A trustee's own node is the better source, but only while it has a quorum.  Even a kiosk that is
+ * in use needs the archive of a vote that others have left.  The caller holds the mutex. */
+static bool wants_archives(const struct peer *p)
 {
+	const struct exchange *x = p->x;
 	const uint8_t node = x->contacts.slot[x->member.slot].health.node;
 
-	return x->plan.wants_archives || node == NODE_HEALTH_OFF || node == NODE_HEALTH_WAITING;
+	return x->plan.wants_archives || p->index.generation == GENERATION_AHEAD ||
+	       node == NODE_HEALTH_OFF || node == NODE_HEALTH_WAITING;
 }
 
 /* The caller holds the mutex. */
@@ -272,7 +278,7 @@ static bool is_wanted(const struct peer *p, unsigned int object)
 	if (offered.size == 0)
 		return false;
 	if (object == OBJECT_ARCHIVE)
-		return wants_archives(x) && offered.size > ARCHIVE_MAGIC_BYTES &&
+		return wants_archives(p) && offered.size > ARCHIVE_MAGIC_BYTES &&
 		       offered.size <= exchange_archive_limit(x) && clock_mono_ms() >= s->rests_until_ms &&
 		       (s->needs_whole ||
 		        (is_longer(offered, x->plan.archive) && !is_same(offered, s->delivered)));
@@ -385,7 +391,7 @@ static void compare_chains(const struct peer *p, struct archive_place *own)
 	have = x->plan.archive;
 	*own = x->plan.place;
 	refusals = x->plan.refusals[p->slot];
-	wants = wants_archives(x);
+	wants = wants_archives(p);
 	(void)pthread_mutex_unlock(&x->mutex);
 	if (refusals != s->refusals) {
 		s->refusals = refusals;
@@ -493,7 +499,7 @@ static void *follow(void *argument)
 	struct peer *p = argument;
 
 	for (;;) {
-		bool has_failed = false;
+		bool has_failed = false, is_elsewhere;
 
 		if (!connect_to(p)) {
 			(void)usleep(FAILED_US);
@@ -511,12 +517,13 @@ static void *follow(void *argument)
 		}
 		for (unsigned int slot = 0; slot < SLOTS; slot++)
 			has_failed |= is_failure(fetch_bundle(p, slot));
-		report(p, reaches_node(p) ? REACH_YES : REACH_NO);
+		is_elsewhere = p->index.generation >= GENERATION_BEHIND;
+		report(p, is_elsewhere ? REACH_UNKNOWN : reaches_node(p) ? REACH_YES : REACH_NO);
 		ask_for_health(p);
 		ask_for_drive(p);
 		if (p->index.generation != 0)
 			has_failed |= is_failure(fetch_archive(p));
-		(void)usleep(has_failed ? FAILED_US : PAUSE_US);
+		(void)usleep(has_failed ? FAILED_US : is_elsewhere ? OTHER_VOTE_US : PAUSE_US);
 	}
 	return NULL;
 }

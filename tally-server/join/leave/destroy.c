@@ -10,8 +10,10 @@
 #include "common/desk/print_folder.h"
 #include "common/desk/talk.h"
 #include "common/text/bounded.h"
+#include "common/transport/network/votes.h"
 #include "tally-server/join/result_folder.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -124,14 +126,17 @@ static bool remove_retired(const struct member *m)
 	for (size_t i = 0; i < names.count; i++) {
 		const struct member_path old = member_path(m, "../%.100s", names.name[i]);
 		struct file_bytes settings = { .bytes = NULL };
+		struct member retired = *m;
 
 		member_files_read(&settings,
 		                  member_path(m, "../%.100s/" MEMBER_RETIRED, names.name[i]).text,
 		                  LIMIT_PATH_BYTES);
-		if (settings.len > 0 && memmem(settings.bytes, settings.len, &m->own, sizeof(m->own))) {
-			scratch_remove(old.text);
-			is_gone &= !file_is_there(old.text);
-		}
+		if (settings.len > 0 && memmem(settings.bytes, settings.len, &m->own, sizeof(m->own)) &&
+		    bounded_printf(retired.dir, sizeof(retired.dir), "%s", old.text))
+			for (unsigned int n = 1; n <= votes_number(&retired); n++) {
+				scratch_remove(votes_member(&retired, n).dir);
+				is_gone &= !file_is_there(votes_member(&retired, n).dir);
+			}
 		free(settings.bytes);
 	}
 	file_names_free(&names);
@@ -142,7 +147,7 @@ static bool remove_retired(const struct member *m)
 static enum status destroy(const struct member *m, struct fault *fault)
 {
 	const bool keeps_documents = m->slot == SLOT_ORGANISER;
-	bool is_gone = unlink(member_path(m, MEMBER_SETTINGS).text) == 0;
+	bool is_gone = unlink(member_path(m, MEMBER_SETTINGS).text) == 0 || errno == ENOENT;
 
 	is_gone &= remove_retired(m);
 	/* If these fail, the folders are kept where they are. */
@@ -176,13 +181,26 @@ enum status destroy_roles(const struct roles *all, struct fault *fault)
 		const bool keeps_archive = r == main && r->member.slot < SLOT_HOSTS &&
 		                           !result_folder_is_due(r->now);
 
-		st = member_written(&r->member, gather(&r->member, keeps_archive), fault);
+		for (unsigned int n = 1; n <= votes_number(&r->member) && st == ST_OK; n++) {
+			const struct member then = votes_member(&r->member, n);
+
+			st = member_written(&then, gather(&then, keeps_archive), fault);
+		}
 	}
 	if (st != ST_OK)
 		return st;
-	for (const struct role *r = all->role; r < end; r++)
-		if (destroy(&r->member, fault) != ST_OK)
-			st = ST_IO;
+	/* The oldest vote goes first, since it would otherwise become the member again. */
+	for (const struct role *r = all->role; r < end; r++) {
+		const unsigned int last = votes_number(&r->member);
+
+		scratch_remove(votes_member(&r->member, last + 1).dir); /* of an interrupted move */
+		for (unsigned int n = 1; n <= last; n++) {
+			const struct member then = votes_member(&r->member, n);
+
+			if (destroy(&then, fault) != ST_OK)
+				st = ST_IO;
+		}
+	}
 	if (st == ST_OK)
 		talk_say(TALK_OK, "The keys and logs have been deleted from this computer.");
 	return st;

@@ -8,6 +8,7 @@
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
 #include "common/prompt/platform.h"
+#include "common/transport/network/votes.h"
 #include "crypto/mem.h"
 #include "tally-server/join/leave/destroy.h"
 #include "tally-server/join/leave/request.h"
@@ -131,13 +132,20 @@ static bool save_result(struct notices *to, const struct snapshot *now)
 	return true;
 }
 
-static enum status stop_processes(const struct roles *all, struct fault *fault)
+/* Sets *has_moved if a further vote has begun since the roles were loaded. */
+static enum status stop_processes(bool *has_moved, const struct roles *all, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	for (const struct role *r = all->role; r < all->role + all->count && st == ST_OK; r++)
-		if ((st = service_stop(&r->member, fault)) == ST_OK && slot_is_trustee(r->member.slot))
-			st = service_stop_node(&r->member, fault);
+	for (const struct role *r = all->role; r < all->role + all->count && st == ST_OK; r++) {
+		struct member m = r->member;
+
+		do
+			if ((st = service_stop(&m, fault)) == ST_OK && slot_is_trustee(m.slot))
+				st = service_stop_node(&m, fault);
+		while (st == ST_OK && votes_follow(&m));
+		*has_moved |= votes_has_later(&r->member);
+	}
 	return st;
 }
 
@@ -171,17 +179,22 @@ enum status leave_now(const struct roles *all, enum leave_choice choice, struct 
 {
 	const enum stake stake = stake_of(all);
 	struct notices said = { .count = 0 };
-	bool is_saved, destroys = choice == LEAVE_AND_DESTROY;
+	bool is_saved, has_moved = false, destroys = choice == LEAVE_AND_DESTROY;
 	enum status st;
 
 	busy_begin(busy_print);
-	st = stop_processes(all, fault);
+	st = stop_processes(&has_moved, all, fault);
 	is_saved = st == ST_OK && save_result(&said, roles_main(all)->now);
 	busy_end();
 	notices_flush(&said);
 	if (st != ST_OK)
 		return st;
 	talk_say(TALK_OK, "This computer has stopped taking part.");
+	if (has_moved) {
+		talk_say(TALK_WAIT, "A further vote has just begun, so the keys are kept. To take part, "
+		                    "type: kalpis join");
+		return ST_OK;
+	}
 	if (choice == LEAVE_AND_ASK && is_saved && (destroys = wants_to_destroy(all, stake)) &&
 	    stake >= STAKE_UNKNOWN && (st = authorise(&destroys, all, fault)) != ST_OK)
 		return st;

@@ -116,12 +116,22 @@ static enum stake stake_of_finished(const struct workspace *d)
 	return next_has_tie(d->audit.election) ? STAKE_TIE : STAKE_COUNTED;
 }
 
+/* The others may have gone on with a draft that this computer has signed. */
+static bool may_have_further_vote(const struct snapshot *s)
+{
+	const struct file_bytes *own = &s->held.own[PROGRAM_PERSON];
+
+	return election_successor(s->workspace.audit.election) != NULL ||
+	       has_file(own->bytes, own->len, WORKFLOW_FILE_DRAFT);
+}
+
 static enum stake stake_of_role(const struct role *r)
 {
 	if (r->replacements.is_retired)
 		return STAKE_REPLACED;
 	if (next_is_over(r->now))
-		return stake_of_finished(&r->now->workspace);
+		return may_have_further_vote(r->now) ? STAKE_UNKNOWN :
+		                                       stake_of_finished(&r->now->workspace);
 	if (!may_be_signed(r))
 		return STAKE_UNSIGNED;
 	return role_is_sound(r) && r->now->workspace.has_chain ? STAKE_RUNNING : STAKE_UNKNOWN;

@@ -76,12 +76,13 @@ void further_machine_follow(const struct snapshot *s)
 
 /* --- the organiser --------------------------------------------------------------------------- */
 
+/* A newcomer begins in the first vote, so that vote's list of people must have its place. */
 bool further_machine_is_possible(const struct snapshot *s)
 {
 	const struct person *first = people_find(&s->workspace.people, PERSON_MACHINE, 1);
 
 	return s->held.pinned.len > 0 && turn_takes_machines(&s->workspace) && first != NULL &&
-	       !people_is_gateway(first) &&
+	       s->workspace.manifest->previous.number == 0 && !people_is_gateway(first) &&
 	       people_find(&s->workspace.people, PERSON_MACHINE, PEOPLE_MACHINES) == NULL;
 }
 

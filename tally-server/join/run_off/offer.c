@@ -4,11 +4,12 @@
 #include "tally-server/join/run_off/offer.h"
 
 #include "common/explain/result_words.h"
+#include "common/member/next_ballot.h"
 #include "common/member/role_program.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
 #include "common/words/words.h"
-#include "tally-server/join/run_off/ballot.h"
+#include "tally-server/join/further/next_step.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -22,16 +23,6 @@ static struct result *result_of(const struct role *r)
 	if (role_is_sound(r) && d->has_chain && d->due.act == DUE_NOTHING)
 		(void)!result_new(&result, d->audit.election, false);
 	return result;
-}
-
-static bool has_run_off(const struct result *r)
-{
-	struct run_off next;
-
-	for (uint16_t i = 0; i < r->contests_len; i++)
-		if (run_off_ballot_has(&next, &r->contests[i]))
-			return true;
-	return false;
 }
 
 /* A motion that is tied, or misses its majority, is simply not carried. */
@@ -55,11 +46,15 @@ void run_off_add_next(struct notices *to, const struct roles *all)
 	struct result *r = all->role[0].member.slot == SLOT_ORGANISER ? result_of(roles_main(all)) :
 	                                                                NULL;
 
-	if (r == NULL)
+	if (r == NULL || next_step_is_under_way(&roles_main(all)->now->workspace)) {
+		result_free(r);
 		return;
+	}
 	if (awaits_lot(r))
 		notices_add(to, TALK_NEXT, "To record who has won the tie, for example by lot, type: more");
-	if (has_run_off(r))
+	if (next_ballot_has_any_run_off(r) && next_step_is_offered(all))
+		notices_add(to, TALK_NEXT, "For a run-off on these computers, type: next");
+	else if (next_ballot_has_any_run_off(r))
 		notices_add(to, TALK_NEXT, "For a run-off, type quit, and then: %s",
 		            r->manifest->rehearsal ? "kalpis new --again --rehearse" :
 		                                     "kalpis new --again");
@@ -68,63 +63,6 @@ void run_off_add_next(struct notices *to, const struct roles *all)
 
 /* --- kalpis new --again ---------------------------------------------------------------------- */
 
-/* Says what the organiser must take care of herself for this candidate. */
-static void warn_of_option(const struct result_contest *c, uint16_t option, struct result_locale l)
-{
-	const struct result *r = c->result;
-	struct election_notice n;
-
-	for (const struct result_contest *p = r->contests; p < r->contests + r->posts_len; p++) {
-		const uint16_t same = manifest_find_person(p->contest, c->contest->options[option].person);
-
-		if (p != c && same != MANIFEST_NONE && p->option[same].status == RESULT_ELECTED)
-			talk_say(TALK_WAIT, "%s has already been elected to another post: %s",
-			         result_name(c, option, l).text, result_title(p, l).text);
-	}
-	for (size_t i = 0; election_notice_at(r->election, i, 0, &n); i++)
-		if (n.kind == NOTICE_CORRECTION && n.contest == c->index && n.option == option)
-			talk_say(TALK_WAIT, "The run-off lacks this correction for %s, so make it again: %s",
-			         result_name(c, option, l).text, n.text);
-}
-
-static void print_contest(const struct result_contest *c, const struct run_off *next,
-                          struct result_locale l)
-{
-	talk_say(TALK_PLAIN,
-	         next->keeps_majority ?
-	             words_count(l.tag, "%s: %u seat, with the same majority as before",
-	                         "%s: %u seats, with the same majority as before", next->seats) :
-	             words_count(l.tag, "%s: %u seat, won by the most votes",
-	                         "%s: %u seats, won by the most votes", next->seats),
-	         result_title(c, l).text, next->seats);
-	for (uint16_t i = 0; i < next->len; i++)
-		talk_say(TALK_LIST, "%s", result_name(c, next->options[i], l).text);
-	for (uint16_t i = 0; i < next->len; i++)
-		warn_of_option(c, next->options[i], l);
-}
-
-static void print_run_off(const struct people *people, const struct result *r)
-{
-	const struct result_locale l = { 0, words_user_language() };
-	uint16_t tied[LIMIT_OPTIONS];
-	struct run_off next;
-
-	talk_say(TALK_PLAIN, "\"%s\" has left seats open. This run-off would decide:", people->title);
-	talk_gap();
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (run_off_ballot_has(&next, c))
-			print_contest(c, &next, l);
-	talk_gap();
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (!run_off_ballot_has(&next, c) && is_unsettled(c) &&
-		    (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
-		     result_with_status(c, RESULT_TIED, tied) > 0))
-			talk_say(TALK_WAIT, "\"%s\" is open too, but is not part of this run-off.",
-			         result_title(c, l).text);
-	talk_say(TALK_PLAIN, "A run-off is a new election with the same people. They all join again, "
-	                     "and the voters get new cards.");
-}
-
 static enum status ask(bool *is_taken, const struct member *m, const struct people *people,
                        const struct result *r, struct fault *fault)
 {
@@ -132,13 +70,15 @@ static enum status ask(bool *is_taken, const struct member *m, const struct peop
 	size_t len;
 	enum status st;
 
-	print_run_off(people, r);
+	next_ballot_print_run_off(r);
+	talk_say(TALK_PLAIN, "A run-off is a new election with the same people. They all join again, "
+	                     "and the voters get new cards.");
 	if (answer_word(is_taken, "To hold it, type [run-off]. To start with your earlier answers "
 	                          "instead, press Enter") != ST_OK)
 		return talk_interrupted(fault);
 	if (!*is_taken)
 		return ST_OK;
-	if ((st = run_off_ballot_write(&text, &len, people, r)) == ST_OK) {
+	if ((st = next_ballot_write_people(&text, &len, people, r)) == ST_OK) {
 		st = member_written(
 			m,
 			member_update(member_path(m, MEMBER_KEYS "/" ROLE_PREPARED_ELECTION).text, text, len),
@@ -178,7 +118,8 @@ enum status run_off_offer(bool *is_taken, const struct member *m, const struct e
 		busy_end();
 	}
 	/* After a rehearsal, the same command begins the real election. */
-	if (r != NULL && has_run_off(r) && r->manifest->rehearsal == o->visit.is_rehearsal)
+	if (r != NULL && next_ballot_has_any_run_off(r) &&
+	    r->manifest->rehearsal == o->visit.is_rehearsal)
 		st = ask(is_taken, m, &last.now->workspace.people, r, fault);
 	result_free(r);
 	snapshot_free(last.now);

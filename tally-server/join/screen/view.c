@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
+#include "common/define/vote_number.h"
 #include "common/desk/network.h"
 #include "common/desk/review/pages.h"
 #include "common/explain/result_words.h"
@@ -15,6 +16,8 @@
 #include "common/text/wordlist.h"
 #include "common/transport/network/comparison.h"
 #include "common/words/words.h"
+#include "tally-server/join/further/next_step.h"
+#include "tally-server/join/hand_count/step.h"
 #include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
 #include "tally-server/join/leave/request.h"
@@ -103,6 +106,21 @@ void view_add_result(struct notices *to, const struct workspace *d)
 	result_free(r);
 }
 
+/* Only the result folder has the earlier votes' archives beside the last. */
+static void add_evening(struct notices *to, const struct snapshot *s)
+{
+	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], file[CLI_TYPED_BYTES], fingerprint[65];
+
+	if (s->workspace.manifest->previous.number == 0 || !result_folder_is_due(s) ||
+	    !result_folder_is_current(folder, s) ||
+	    file_join(path, sizeof(path), folder, "election.kalpis") != ST_OK)
+		return;
+	hex_encode(fingerprint, manifest_poster_id(s->workspace.manifest), 32);
+	notices_add(to, TALK_PLAIN, "To verify all the votes, with the fingerprint on the poster:");
+	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s", cli_typed(file, path),
+	            fingerprint);
+}
+
 static void add_files(struct notices *to, const struct roles *all)
 {
 	const struct role *main = roles_main(all);
@@ -116,6 +134,7 @@ static void add_files(struct notices *to, const struct roles *all)
 	notices_add(to, TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
 	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s",
 	            cli_typed(file, member_path(&main->member, MEMBER_ARCHIVE).text), fingerprint);
+	add_evening(to, main->now);
 }
 
 /* --- this computer --------------------------------------------------------------------------- */
@@ -184,7 +203,7 @@ static void add_identity(struct notices *to, const struct roles *all)
 	if (!d->has_chain || d->due.act < DUE_OPEN || d->due.act > DUE_CLOSE || !role_is_sound(main) ||
 	    d->me.role == PERSON_MACHINE)
 		return;
-	wordlist_text(words, d->manifest->election_id);
+	wordlist_text(words, manifest_poster_id(d->manifest));
 	notices_add(to, TALK_PLAIN, "On the poster: %s", words);
 }
 
@@ -346,7 +365,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 
 /* --- what this person can do ----------------------------------------------------------------- */
 
-static void add_next(struct notices *to, const struct role *r)
+static void add_next(struct notices *to, const struct role *r, const struct roles *all)
 {
 	static const char *const SENTENCES[] = {
 		[NEXT_DIALOGUE] = WORDS("It is your turn. When you are ready, type: go"),
@@ -363,10 +382,14 @@ static void add_next(struct notices *to, const struct role *r)
 	desk_view_add(to, r);
 	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
-	if (workflow_is_abandoned(&r->now->workspace) && r->member.slot == SLOT_ORGANISER)
-		notices_add(to, TALK_NEXT,
-		            "To start again with the same answers, type quit, and then: "
-		            "kalpis new --again");
+	if (!workflow_is_abandoned(&r->now->workspace) || r->member.slot != SLOT_ORGANISER ||
+	    next_step_is_under_way(&r->now->workspace))
+		return;
+	if (next_step_is_offered(all))
+		notices_add(to, TALK_NEXT, "To vote again on these computers, type: next");
+	notices_add(to, TALK_NEXT,
+	            "To start again with the same answers, type quit, and then: "
+	            "kalpis new --again");
 }
 
 static void offer(struct officials_view *v, bool is_offered, const char *word, const char *what)
@@ -386,7 +409,10 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	offer(v, is_sound && d->has_chain && d->due.act == DUE_NOTHING, "details",
 	      WORDS("see the votes for each answer"));
 	offer(v, register_step_command(all) != NULL, "register", register_step_command(all));
+	offer(v, hand_count_step_command(all) != NULL, "papers", hand_count_step_command(all));
 	offer(v, more != NULL, "more", more);
+	offer(v, next_step_is_offered(all), "next", WORDS("hold another vote on these computers"));
+	offer(v, next_step_offers_pack(all), "pack", WORDS("print the cards for a later vote now"));
 	offer(v, invites && pairing_is_needed(first->now), "pair",
 	      WORDS("let a computer in this room join without an invitation"));
 	offer(v, invites, "invite",
@@ -441,10 +467,11 @@ struct officials_view *view_compose(const struct roles *all)
 	public_view_add(v, all);
 	warnings_of_election(&v->body, all);
 	add_body(v, all);
+	next_step_add_state(&v->body, all);
 	warnings_of_computer(&v->body, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
-			add_next(&v->next, &all->role[i]);
+			add_next(&v->next, &all->role[i], all);
 	run_off_add_next(&v->next, all);
 	register_step_add_next(&v->next, all);
 	return v;

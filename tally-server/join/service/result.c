@@ -52,6 +52,12 @@ static _Noreturn void save(const struct snapshot *s)
 	_exit(0);
 }
 
+void service_save_result(const struct snapshot *s)
+{
+	if (result_folder_is_due(s) && fork() == 0)
+		save(s);
+}
+
 uint64_t service_tend_result(const struct snapshot *s)
 {
 	static uint64_t size, next_ms;

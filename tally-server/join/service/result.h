@@ -10,5 +10,7 @@
 /* Returns when it wants to be called again, by clock_mono_ms, or UINT64_MAX.  The caller reaps the
  * children that it starts. */
 uint64_t service_tend_result(const struct snapshot *s);
+/* Saves it once more, in a child that may outlive the service. */
+void service_save_result(const struct snapshot *s);
 
 #endif

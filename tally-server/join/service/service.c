@@ -7,6 +7,7 @@
 #include "common/base/derived.h"
 #include "common/base/subprocess.h"
 #include "common/net/lookup.h"
+#include "common/transport/network/votes.h"
 #include "tally-server/join/publish.h"
 #include "tally-server/join/replace.h"
 #include "tally-server/join/service/autostart.h"
@@ -164,6 +165,7 @@ enum status service_serve(const struct member *member, struct fault *fault)
 {
 	struct member own = *member, *m = &own;
 	struct service v = { .member = m, .files = -1 };
+	bool moves = false;
 	int lock;
 	enum status st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 
@@ -173,12 +175,15 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		(void)usleep(POLL_MS * 1000);
 		st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 	}
+	if (st == ST_OK && votes_has_later(m))
+		return ST_OK;
 	if (st == ST_OK && (st = open_descriptors(&v)) == ST_OK) {
 		service_forget_reports(m);
 		st = refresh(&v);
 	}
-	while (st == ST_OK && !v.is_retired && !file_is_there(member_path(m, MEMBER_STOP).text)) {
-		uint64_t until_ms = service_tend_address(&v, m);
+	while (st == ST_OK && !v.is_retired && !file_is_there(member_path(m, MEMBER_STOP).text) &&
+	       !(moves = service_tend_move(&v) <= clock_mono_ms())) {
+		uint64_t until_ms = earlier(service_tend_move(&v), service_tend_address(&v, m));
 
 		until_ms = earlier(until_ms, tend_exchange(&v));
 		until_ms = earlier(until_ms, service_tend_server(&v));
@@ -202,6 +207,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		st = ST_TIMEOUT;
 	if (v.is_retired && st == ST_OK)
 		autostart_remove(m);
+	if (moves)
+		st = service_move(v.now, fault);
 	snapshot_free(v.now);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s", fault_reason(st));
 }

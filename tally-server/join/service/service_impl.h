@@ -29,6 +29,7 @@ struct service {
 	uint64_t address_at_ms;
 	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw; /* what it was last given: see inputs_of */
+	uint64_t move_at_ms; /* when to move on to the next vote; 0: there is none yet */
 	bool has_node_changed;
 	bool is_retired; /* another computer has taken its place */
 	struct public_service public;
@@ -40,6 +41,11 @@ uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
 /* Updates *m, which is v->member, if this computer has a new address. */
 uint64_t service_tend_address(struct service *v, struct member *m);
+/* Sets v->move_at_ms once the chain has a successor. */
+uint64_t service_tend_move(struct service *v);
+/* Stops the node, makes the next vote's folder, and starts its service.  The other children must
+ * have ended. */
+MUST_USE enum status service_move(const struct snapshot *s, struct fault *fault);
 /* The loop starts it again. */
 void service_stop_exchange(struct service *v);
 /* To be called when v->server has exited. */

@@ -250,6 +250,10 @@ static bool say_all(struct lines *l, const struct form *f, const struct manifest
 		if (post != MANIFEST_NONE)
 			say_rules(&m->contests[post]);
 	}
+	if (f->is_further_vote) {
+		say_slate(l, f);
+		return is_future;
+	}
 	say_day(l, f);
 	say_people(l, f);
 	if (!f->for_belenios)   /* Belenios publishes every count */
@@ -390,7 +394,7 @@ static enum status ask_reply(enum reply *reply, char rest[static TALK_LINE], con
 	unsigned int which = 0;
 	enum status st;
 
-	if (f->is_file && f->plan.is_hall)
+	if (f->is_file && f->plan.is_hall && !f->is_further_vote)
 		st = answer_menu(&which, rest,
 		                 offers_seats ?
 		                     WORDS("Are several to be elected? Then type [seats]. If it is right, "

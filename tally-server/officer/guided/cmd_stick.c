@@ -9,6 +9,7 @@
 #include "common/desk/register_count.h"
 #include "common/member/role_program.h"
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/guided/guided_next.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -125,6 +126,13 @@ static enum status state_register(struct keyring *s, struct fault *fault)
 	const enum status st = keyring_has_key(s) ? ST_OK : spare_take(s, fault);
 
 	return st == ST_OK ? register_count_state(s, fault) : st;
+}
+
+static enum status prepare_further_vote(struct keyring *s, struct fault *fault)
+{
+	if (!s->workspace->has_chain)
+		return ST_OK;
+	return opt.drafts_next ? guided_next_vote(s, fault) : guided_pack_ahead(s, fault);
 }
 
 static enum status serve(struct keyring *s, struct fault *fault)
@@ -261,6 +269,8 @@ static enum status run(struct keyring *s, struct fault *fault)
 	opt.key = st == ST_OK ? s->path : NULL;
 	if (st != ST_OK)
 		return st;
+	if (opt.drafts_next || opt.prints_pack)
+		return prepare_further_vote(s, fault);
 	return opt.flow.states_register ? state_register(s, fault) : serve(s, fault);
 }
 
@@ -277,7 +287,8 @@ int run_joined(void)
 {
 	static struct keyring s;
 	struct fault fault = { 0 };
-	const enum person_role role = opt.is_registrar ? PERSON_REGISTRAR : PERSON_OFFICER;
+	const enum person_role role = opt.is_registrar || opt.prints_pack ? PERSON_REGISTRAR :
+	                                                                    PERSON_OFFICER;
 	int code;
 
 	talk_begin();

@@ -14,10 +14,12 @@
 #include "common/text/text.h"
 #include "common/transport/usb/pick_election.h"
 #include "tally-server/officer/form/lookalikes.h"
+#include "tally-server/officer/guided/guided_next.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 
 enum { ANSWERS_BYTES = 1 << 22 };
@@ -137,9 +139,20 @@ static void keep_people(struct form *f, const struct people *known)
 	f->for_belenios = known->is.suite != group_ristretto255();
 }
 
-/* Ask all questions once. *is_right is set if the user confirms the summary. */
+/* The rules of a further vote are not asked for.  These decide how its questions are counted. */
+static void keep_rules(struct form *f, const struct manifest *last)
+{
+	f->is_further_vote = true;
+	f->plan.has_finish = true;
+	f->plan.has_weights = last->weights_reveal;
+	for (uint16_t i = 0; !f->is_file && i < last->contests_len; i++)
+		f->plan.weight_decimals = MAX(f->plan.weight_decimals, last->contests[i].weight_decimals);
+}
+
+/* Ask all questions once. `last` is the vote that this one follows, or NULL.
+ * *is_right is set if the user confirms the summary. */
 static enum status ask_all(struct form **form, const struct people *known, bool keeps_old_format,
-                           bool *is_right, struct fault *fault)
+                           const struct manifest *last, bool *is_right, struct fault *fault)
 {
 	struct form *f;
 	enum status st;
@@ -165,6 +178,8 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 		talk_say(TALK_WAIT, "%s", f->found.note[i]);
 	if (known != NULL)
 		keep_people(f, known);
+	if (last != NULL)
+		keep_rules(f, last);
 	if ((st = form_ask_rest(f, true)) != ST_OK)
 		return st;
 	*is_right = opt.definition != NULL;
@@ -191,7 +206,8 @@ static enum status check_definition(const char *definition, size_t len, struct f
 }
 
 static enum status ask_election(char **people, size_t *len, const struct people *known,
-                                bool keeps_old_format, const char *kept, struct fault *fault)
+                                bool keeps_old_format, const struct manifest *last,
+                                const char *kept, struct fault *fault)
 {
 	struct form *form = NULL;
 	char *definition = NULL;
@@ -213,7 +229,7 @@ static enum status ask_election(char **people, size_t *len, const struct people 
 		talk_say(TALK_PLAIN, "Your earlier answers are filled in below. You can correct any of "
 		         "them at the end.");
 	while (st == ST_OK && !is_right) {
-		st = ask_all(&form, known, keeps_old_format, &is_right, fault);
+		st = ask_all(&form, known, keeps_old_format, last, &is_right, fault);
 		if (st == ST_OK || st == ST_DENIED || st == ST_NO_MEMORY)
 			continue;
 		findings_say(&form->found, fault);   /* the form has mistakes, or is not a form */
@@ -229,7 +245,23 @@ static enum status ask_election(char **people, size_t *len, const struct people 
 enum status guided_ask_election(char **people, size_t *len, const struct people *known,
                                 const char *kept, struct fault *fault)
 {
-	return ask_election(people, len, known, false, kept, fault);
+	return ask_election(people, len, known, false, NULL, kept, fault);
+}
+
+enum status guided_ask_ballot(struct manifest **out, const struct workspace *d, struct fault *fault)
+{
+	struct people asked = { .text = NULL };
+	char *text = NULL, kept[LIMIT_PATH_BYTES];
+	size_t len = 0;
+	enum status st = file_join(kept, sizeof(kept), d->home, "next-" GUIDED_ANSWERS);
+
+	if (st == ST_OK &&
+	    (st = ask_election(&text, &len, &d->people, false, d->manifest, kept, fault)) == ST_OK &&
+	    (st = people_read(&asked, text, len)) == ST_OK)
+		st = form_compile_text(out, asked.definition, asked.definition_len, fault);
+	people_free(&asked);
+	free(text);
+	return st;
 }
 
 /* The computers that have joined such a set-up may run a release that lacks format 9. */
@@ -285,7 +317,7 @@ enum status guided_change_now(struct keyring *s, struct fault *fault)
 		return st;
 	if ((st = file_join(kept, sizeof(kept), s->workspace->home, GUIDED_ANSWERS)) == ST_OK &&
 	    (st = ask_election(&people, &len, keeps_people ? known : NULL, began_without_hall(known),
-	                       kept, fault)) == ST_OK)
+	                       NULL, kept, fault)) == ST_OK)
 		st = workspace_change(s->workspace, people, len, fault);
 	free(people);
 	return st;

@@ -13,6 +13,7 @@
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/folder.h"
 #include "tally-server/officer/cards/receipt_cards.h"
+#include "tally-server/officer/guided/guided_next.h"
 #include "tally-server/officer/papers/papers.h"
 #include "tally-server/officer/viewer.h"
 
@@ -25,6 +26,7 @@ static const char CARDS_PDF[] = "cards.pdf";
 /* The cards of one folder. */
 struct pack {
 	const struct workspace *d;
+	const struct manifest *m; /* whose title and styles the cards show */
 	struct card_files cards;
 	size_t reserves; /* of those */
 	bool has_bag;
@@ -41,9 +43,9 @@ static enum status write_pdf(struct pack *k, struct fault *fault)
 	const struct workspace *d = k->d;
 	uint8_t *bytes = NULL;
 	size_t len = 0;
-	enum status st = (k->has_bag ? print_bag : print_cards)(&bytes, &len, d->manifest,
-	                                                        k->cards.list, k->cards.count,
-	                                                        pdf_local_size(), fault);
+	enum status st = (k->has_bag ? print_bag : print_cards)(&bytes, &len, k->m, k->cards.list,
+	                                                        k->cards.count, pdf_local_size(),
+	                                                        fault);
 
 	if (st == ST_OK)
 		st = guided_write_private(k->pdf, d, CARDS_PDF, PRINT_FOLDER_CARDS, bytes, len, fault);
@@ -117,7 +119,7 @@ enum status guided_drop_cards(const struct workspace *d, unsigned int nth, struc
 static bool hand_over(struct pack *k)
 {
 	char saved[TALK_LINE], checklist[LIMIT_PATH_BYTES], list[LIMIT_PATH_BYTES];
-	const bool has_checklist = k->cards.count > k->reserves &&
+	const bool has_checklist = k->m == k->d->manifest && k->cards.count > k->reserves &&
 	                           guided_find_paper(checklist, k->d, GUIDED_CHECKLIST);
 	const bool has_register = has_checklist && guided_find_paper(list, k->d, GUIDED_REGISTER);
 
@@ -149,7 +151,7 @@ static void say_handling(const struct pack *k)
 {
 	const size_t others = k->cards.count - k->reserves;
 
-	if (others > 1 && k->has_bag && k->d->manifest->styles_len == 1)
+	if (others > 1 && k->has_bag && k->m->styles_len == 1)
 		talk_say(TALK_PLAIN,
 		         "Cut out the cards, fold them with the print inside, and mix them in a bag. There "
 		         "must be exactly %zu, so destroy any copies.",
@@ -194,7 +196,7 @@ static void print_receipts(struct receipt_job *job, const struct pack *k, const 
 	}
 	job->is_narrow |= strncmp(options, "58", 2) == 0;
 	job->device = options + strspn(options, "0123456789 m");
-	if ((st = receipt_cards_print(job, k->d->manifest, &k->cards)) == ST_OK)
+	if ((st = receipt_cards_print(job, k->m, &k->cards)) == ST_OK)
 		talk_say(TALK_OK, "All cards have been printed on the receipt printer.");
 	else if (st == ST_NOT_FOUND)
 		talk_say(TALK_WAIT, "No receipt printer is ready. Plug one into this computer, switch it "
@@ -302,10 +304,19 @@ static enum status finish(struct keyring *s, const struct pack *k, const char *f
 	return ST_OK;
 }
 
+/* Returns false if the user has no way to print the cards yet. */
+static bool offer_to_print(struct receipt_job *job, struct pack *k)
+{
+	if (!(k->has_bag && platform()->chooser != NULL ? print_or_copy(job, k) : hand_over(k)))
+		return false;
+	say_handling(k);
+	return true;
+}
+
 static enum status print_and_delete(struct keyring *s, const char *folder, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
-	struct pack k = { .d = d };
+	struct pack k = { .d = d, .m = d->manifest };
 	struct receipt_job job = { .printed = 0 };
 	enum status st = workflow_save(&s->flow, fault);
 
@@ -319,12 +330,39 @@ static enum status print_and_delete(struct keyring *s, const char *folder, struc
 		st = write_pdf(&k, fault);
 	if (st != ST_OK) {
 		(void)delete_pdf(d); /* it may hold other cards, and the first fault is reported */
-	} else if (k.has_bag && platform()->chooser != NULL ? print_or_copy(&job, &k) : hand_over(&k)) {
-		say_handling(&k);
+	} else if (offer_to_print(&job, &k)) {
 		st = finish(s, &k, folder, is_printed(&job, &k), fault);
 	}
 	card_files_free(&k.cards);
 	return st;
+}
+
+enum status guided_print_pack(bool *is_done, const struct workspace *d,
+                              const struct manifest *label, const struct card_files *cards,
+                              bool has_bag, struct fault *fault)
+{
+	struct pack k = { .d = d, .m = label, .cards = *cards, .has_bag = has_bag };
+	struct receipt_job job = { .printed = 0 };
+	enum status st;
+
+	for (size_t i = 0; i < k.cards.count; i++)
+		k.reserves += k.cards.list[i].style == MANIFEST_NONE;
+	if ((st = write_pdf(&k, fault)) == ST_OK && offer_to_print(&job, &k))
+		*is_done = is_printed(&job, &k);
+	if (!delete_pdf(d) && st == ST_OK)
+		st = fault_set(fault, ST_IO, "%s cannot be removed", CARDS_PDF);
+	if (st == ST_OK && *is_done)
+		say_deleted(&k);
+	return st;
+}
+
+enum status guided_delete_cards(const struct workspace *d, struct fault *fault)
+{
+	char folder[LIMIT_PATH_BYTES];
+
+	return guided_folder(folder, d, 1) == ST_OK && delete_cards(d, folder) ?
+	           ST_OK :
+	           fault_set(fault, ST_IO, "%s cannot be removed", folder);
 }
 
 /* --- all folders ----------------------------------------------------------------------------- */

@@ -14,6 +14,8 @@
 #include "common/text/text.h"
 #include "common/transport/network/comparison.h"
 #include "common/transport/network/paired.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/officer/guided/guided_next.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
@@ -201,23 +203,36 @@ static enum status save_ceremony_record(const struct workspace *d, struct fault 
 
 /* Pairing vouches only for the first key of a place. A later one can come from whoever has stolen
  * the computer since, because no secret words protect its connection. */
+static bool was_in_earlier_vote(const struct workflow_file *keys)
+{
+	const struct member_keys *known;
+	struct votes_machines all;
+	struct pubfile now;
+
+	known = &all.of[keys->number - 1];
+	return member_read(&all, sizeof(all),
+	                   member_path(role_program_files()->member, VOTES_MACHINES).text) &&
+	       pubfile_parse(&now, (const char *)keys->bytes, keys->len) == ST_OK &&
+	       memcmp(now.signing, known->signing, sizeof(now.signing)) == 0 &&
+	       memcmp(now.transport, known->transport, sizeof(now.transport)) == 0;
+}
+
 static bool needs_check_number(const struct workspace *d, const struct workflow_file *keys)
 {
 	const struct member_files *f = role_program_files();
 
 	return checks_officer(&d->transport, OFFICER_COMPARES_CHECK_NUMBER) &&
+	       !was_in_earlier_vote(keys) &&
 	       (keys->number > PEOPLE_MACHINES || d->manifest->previous.number != 0 ||
 	        !paired_is_computer(f->member, &f->roster,
 	                            slot_of_person(&d->people,
 	                                           people_machine(&d->people, keys->number))));
 }
 
-static enum status admit_machines(struct keyring *s, struct fault *fault)
+void guided_list_machines(const struct workspace *d)
 {
-	const struct workspace *d = s->workspace;
 	char name[LIMIT_TEXT_BYTES];
 	bool compares = false;
-	enum status st;
 
 	talk_say(TALK_PLAIN, "These voting machines have been set up:");
 	for (size_t i = 0; i < d->files.count; i++)
@@ -238,13 +253,27 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 		         "screen, or call whoever set it up. If it does not show this number, somebody "
 		         "else has used its invitation: press Enter, and then type invite.");
 	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
-	st = keyring_consent(s, fault);
+}
+
+enum status guided_approve_machines(struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	enum status st = ST_OK;
+
 	for (size_t i = 0; i < d->files.count && st == ST_OK; i++)
 		if (turn_is_new_machine(d, &d->files.items[i]))
 			st = admit(s, &d->files.items[i].is, fault);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "The voting machines are approved.");
 	return st;
+}
+
+static enum status admit_machines(struct keyring *s, struct fault *fault)
+{
+	enum status st;
+
+	guided_list_machines(s->workspace);
+	return (st = keyring_consent(s, fault)) == ST_OK ? guided_approve_machines(s, fault) : st;
 }
 
 enum status guided_admit(struct keyring *s, struct fault *fault)

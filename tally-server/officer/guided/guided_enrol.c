@@ -10,6 +10,7 @@
 #include "common/base/file.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cards/bag.h"
+#include "tally-server/officer/guided/guided_next.h"
 
 static void say_members(const struct members *all, const struct workspace *d)
 {
@@ -64,8 +65,12 @@ static enum status ask_and_make(struct keyring *s, struct fault *fault)
 	const struct workspace *d = s->workspace;
 	const bool offers_bag = d->transport.is_network && bag_is_possible(d->manifest);
 	struct members all;
-	enum status st = guided_ask_members(&all, d->manifest,
-	                                    offers_bag ? CARDS_UNDECIDED : CARDS_NAMED, fault);
+	enum status st = d->manifest->previous.number != 0 ? guided_enrol_again(s, fault) :
+	                                                     ST_NOT_FOUND;
+
+	if (st != ST_NOT_FOUND || fault->st != ST_OK)
+		return st;
+	st = guided_ask_members(&all, d->manifest, offers_bag ? CARDS_UNDECIDED : CARDS_NAMED, fault);
 
 	if (st == ST_OK) {
 		say_members(&all, d);

@@ -30,11 +30,14 @@ static bool copy_to_visible(char path[static LIMIT_PATH_BYTES], const struct wor
 enum status guided_write_public(const struct workspace *d, const char *name, const void *bytes,
                                 size_t len, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES];
+	const unsigned int vote = d->manifest == NULL ? 0 : d->manifest->previous.number;
+	char path[LIMIT_PATH_BYTES], numbered[LIMIT_PATH_BYTES];
 	const enum status st = file_set_print(&d->files, name, bytes, len, fault);
 
+	/* An evening's votes share the visible folder.  A failure has been reported. */
+	(void)snprintf(numbered, sizeof(numbered), "vote-%u-%s", vote, name);
 	if (st == ST_OK)
-		(void)copy_to_visible(path, d, name, bytes, len); /* it reports a failure */
+		(void)copy_to_visible(path, d, vote == 0 ? name : numbered, bytes, len);
 	return st;
 }
 

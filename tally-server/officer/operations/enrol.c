@@ -70,6 +70,9 @@ static enum status begin_cards(struct enrolment *en, const struct voters *voters
 	if (en->request->earlier != NULL)
 		cards_keep_reserves(&en->cards, en->request->earlier);
 	cards_expect(&en->cards, voters->count + en->request->reserves);
+	if (en->request->code_lines != NULL &&
+	    (st = cards_have_codes(&en->cards, en->request->code_lines, &(unsigned int){ 0 })) != ST_OK)
+		return fault_set(fault, st, "a card cannot be written in %s", en->folder.cards);
 	return read_codes(&en->cards, en->request->codes, voters->count + en->request->reserves, fault);
 }
 

@@ -16,6 +16,7 @@ struct enrol_request {
 	const char *out;         /* the folder to create */
 	const char *list_name;   /* the voter list's name in messages; NULL: only reserve cards */
 	const char *codes;       /* a file of existing codes, one per card; NULL: generate them */
+	const char *code_lines;  /* the same as a text, instead of the file; or NULL */
 	uint64_t reserves;       /* the number of reserve cards */
 	const char *earlier;     /* the text of a list of reserve cards to continue, or NULL */
 	bool is_one_file;        /* write all cards into one file */

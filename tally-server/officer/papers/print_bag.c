@@ -54,8 +54,10 @@ static void write_upper_half(struct pdf *p, const struct pack *k, const struct p
 	y += pdf_fit(p, x, y, wide, 4.5, &STRONG, text);
 	if (c->style < m->styles_len && m->styles_len > 1)
 		y += pdf_fit(p, x, y, wide, 4, &SMALL, bag_label(m, c->style).text);
-	y += 1 + pdf_fit(p, x, y + 1, wide, 4, &SMALL, words_in(k->tag, "Card fingerprint"));
-	y += pdf_fit(p, x, y, wide, 4.5, &STRONG, c->print);
+	if (c->print[0] != '\0') { /* a pack that is printed ahead has none */
+		y += 1 + pdf_fit(p, x, y + 1, wide, 4, &SMALL, words_in(k->tag, "Card fingerprint"));
+		y += pdf_fit(p, x, y, wide, 4.5, &STRONG, c->print);
+	}
 	(void)pdf_fit(p, x, y, wide, b.y + b.high + 1 - y, &SMALL,
 	              words_in(k->tag, PRINT_CARD_TESTING));
 }

@@ -1,0 +1,387 @@
+/*
+ * next_ballot.c: edits the last vote's manifest into that of the next (next_ballot.h).
+ */
+#include "common/member/next_ballot.h"
+
+#include "common/define/jnode.h"
+#include "common/define/vote_number.h"
+#include "common/desk/talk.h"
+#include "common/explain/result_words.h"
+#include "common/text/hex.h"
+#include "common/words/words.h"
+
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Keys that belong to one vote (hall.md 5.4), and keys of a contest or an option that a run-off
+ * keeps. */
+static const char *const TIMES[] = { "opens", "closes", "announce_by", NULL };
+static const char *const POSTS[] = { "uncontested", "if_declined", NULL };
+static const char *const CONTEST_KEYS[] = {
+	"id",    "description", "link",   "count",         "too_small",       "weight_name",
+	"order", "tie",         "quorum", "quorum_weight", "weight_decimals", NULL
+};
+static const char *const OPTION_KEYS[] = { "id", "description", "link", "picture", NULL };
+
+static bool is_choice(const struct manifest_contest *c)
+{
+	switch (c->type) {
+	case CONTEST_CHOOSE:
+		return true;
+	case CONTEST_SCORE:
+	case CONTEST_RANKED:
+		break;
+	}
+	return false;
+}
+
+static bool find_run_off(struct run_off *out, const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+
+	if (!c->has_outcome || c->is_annulled || c->waits_for != MANIFEST_NONE || result_is_motion(c) ||
+	    rule->budget.amount > 0 || rule->apportion.method != METHOD_NONE ||
+	    rule->categories_len > 0 || run_off_has_ruling(c))
+		return false;
+	run_off_find(out, c);
+	return out->len > out->seats &&
+	       (out->is_for_tie ? !c->contest->is_tie_by_lot : is_choice(c->contest));
+}
+
+bool next_ballot_has_any_run_off(const struct result *r)
+{
+	struct run_off next;
+
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		if (find_run_off(&next, &r->contests[i]))
+			return true;
+	return false;
+}
+
+/* --- the run-off ----------------------------------------------------------------------------- */
+
+/* Remembers a failure, which can only be a lack of memory. */
+struct edit {
+	const struct manifest *manifest;
+	bool has_failed;
+};
+
+/* Consumes the value. */
+static void put(struct edit *e, json_t *object, const char *key, json_t *value)
+{
+	e->has_failed |= json_object_set_new(object, key, value) != 0;
+}
+
+static void append(struct edit *e, json_t *array, json_t *value)
+{
+	e->has_failed |= json_array_append_new(array, value) != 0;
+}
+
+static void copy_keys(struct edit *e, json_t *to, const json_t *from, const char *const *keys)
+{
+	for (; *keys != NULL; keys++)
+		if (json_object_get(from, *keys) != NULL)
+			put(e, to, *keys, json_incref(json_object_get(from, *keys)));
+}
+
+static void drop_keys(json_t *from, const char *const *keys)
+{
+	for (; *keys != NULL; keys++)
+		(void)json_object_del(from, *keys);
+}
+
+static json_t *tree_of(const struct manifest *m)
+{
+	return json_loadb((const char *)m->bytes, m->len, 0, NULL);
+}
+
+/* A title that is marked already, or has no room, stays as it is. */
+static json_t *localised(struct edit *e, const struct manifest_text *text, bool is_title)
+{
+	json_t *all = json_object();
+
+	for (uint16_t i = 0; i < e->manifest->languages_len; i++) {
+		const char *language = e->manifest->languages[i];
+		char mark[LIMIT_TEXT_BYTES], marked[2 * LIMIT_TEXT_BYTES];
+
+		(void)snprintf(mark, sizeof(mark), words_in(language, "Run-off: %s"), "");
+		(void)snprintf(marked, sizeof(marked), words_in(language, "Run-off: %s"), text->in[i]);
+		put(e, all, language,
+		    json_string(is_title && strncmp(text->in[i], mark, strlen(mark)) != 0 &&
+		                        strlen(marked) <= LIMIT_TEXT_BYTES ?
+		                    marked :
+		                    text->in[i]));
+	}
+	return all;
+}
+
+/* The names come from the chain, which has those of late candidates. */
+static json_t *options_of(struct edit *e, const json_t *first, const struct result_contest *c,
+                          const struct run_off *next)
+{
+	json_t *options = json_array();
+
+	for (uint16_t i = 0; i < next->len; i++) {
+		json_t *option = json_object();
+
+		copy_keys(e, option, json_array_get(json_object_get(first, "options"), next->options[i]),
+		          OPTION_KEYS);
+		put(e, option, "name", localised(e, &c->contest->options[next->options[i]].name, false));
+		append(e, options, option);
+	}
+	return options;
+}
+
+/* Voters choose in a run-off, also after a ranking or points.  They may then leave it blank. */
+static json_t *contest_of(struct edit *e, const json_t *first, const struct result_contest *c,
+                          const struct run_off *next)
+{
+	static const char *const MAJORITY[] = { "needed", "needed_of", NULL };
+	static const char *const MINIMUM[] = { "min_votes", NULL };
+	const bool was_choice = is_choice(c->contest);
+	json_t *contest = json_object();
+
+	put(e, contest, "tie", json_string("again"));
+	copy_keys(e, contest, first, CONTEST_KEYS);
+	put(e, contest, "title", localised(e, &c->contest->title, true));
+	put(e, contest, "type", json_string("choose"));
+	put(e, contest, "seats", json_integer(next->seats));
+	put(e, contest, "max", json_integer(next->seats));
+	put(e, contest, "min", json_integer(!was_choice || c->contest->min > 0));
+	put(e, contest, "blank", json_boolean(!was_choice || c->contest->blank));
+	put(e, contest, "needed", json_string("most"));
+	if (!next->is_for_tie)
+		copy_keys(e, contest, first, MINIMUM);
+	if (next->keeps_majority)
+		copy_keys(e, contest, first, MAJORITY);
+	put(e, contest, "options", options_of(e, first, c, next));
+	return contest;
+}
+
+static bool has_contest(const json_t *contests, const json_t *id)
+{
+	for (size_t i = 0; i < json_array_size(contests); i++)
+		if (json_equal(json_object_get(json_array_get(contests, i), "id"), id))
+			return true;
+	return false;
+}
+
+/* A style cannot be empty, so one without a run-off is left out. */
+static void trim_styles(json_t *styles, const json_t *contests)
+{
+	for (size_t i = json_array_size(styles); i-- > 0;) {
+		json_t *ids = json_object_get(json_array_get(styles, i), "contests");
+
+		for (size_t k = json_array_size(ids); k-- > 0;)
+			if (!has_contest(contests, json_array_get(ids, k)))
+				(void)json_array_remove(ids, k);
+		if (json_array_size(ids) == 0)
+			(void)json_array_remove(styles, i);
+	}
+}
+
+/* Gives root, which is a definition or a manifest, the title, questions and styles of the
+ * run-off. */
+static enum status put_run_off(json_t *root, const struct result *r)
+{
+	static const char *const STYLES[] = { "styles", NULL };
+	struct edit e = { .manifest = r->manifest };
+	json_t *last = tree_of(r->manifest), *contests = json_array();
+	const json_t *first = json_object_get(last, "contests");
+	struct run_off next;
+
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		if (find_run_off(&next, &r->contests[i]))
+			append(&e, contests, contest_of(&e, json_array_get(first, i), &r->contests[i], &next));
+	copy_keys(&e, root, last, STYLES);
+	trim_styles(json_object_get(root, "styles"), contests);
+	put(&e, root, "contests", contests);
+	put(&e, root, "title", localised(&e, &r->manifest->title, true));
+	drop_keys(root, TIMES);
+	drop_keys(root, POSTS);
+	e.has_failed |= last == NULL;
+	json_decref(last);
+	return e.has_failed ? ST_NO_MEMORY : ST_OK;
+}
+
+/* --- a draft --------------------------------------------------------------------------------- */
+
+static json_t *ids_of(struct edit *e, const json_t *contests)
+{
+	json_t *ids = json_array();
+
+	for (size_t i = 0; i < json_array_size(contests); i++)
+		append(e, ids, json_incref(json_object_get(json_array_get(contests, i), "id")));
+	return ids;
+}
+
+/* Names the earlier votes, and loads the manifest.  Consumes root, and run_off, which may be
+ * NULL. */
+static enum status finish(struct manifest **out, struct refusal *why, struct edit *e, json_t *root,
+                          json_t *run_off, uint32_t draft)
+{
+	const struct manifest *last = e->manifest;
+	char first[2 * ELECTION_ID_BYTES + 1], before[sizeof(first)];
+	uint8_t *bytes = malloc(LIMIT_MANIFEST_BYTES);
+	size_t len;
+	enum status st = ST_NO_MEMORY;
+
+	hex_encode(first, manifest_poster_id(last), ELECTION_ID_BYTES);
+	hex_encode(before, last->election_id, ELECTION_ID_BYTES);
+	put(e, root, "previous",
+	    json_pack("{s:i, s:s, s:s, s:I, s:o*}", "number", (int)manifest_vote_number(last) + 1,
+	              "first", first, "before", before, "draft", (json_int_t)draft, "run_off",
+	              run_off));
+	if (bytes != NULL && !e->has_failed &&
+	    (st = jnode_encode(root, bytes, LIMIT_MANIFEST_BYTES, &len)) == ST_OK)
+		st = manifest_load(out, why, bytes, len);
+	if (st != ST_OK)
+		*out = NULL;
+	free(bytes);
+	json_decref(root);
+	return st;
+}
+
+enum status next_ballot_run_off(struct manifest **out, struct refusal *why, const struct result *r,
+                                uint32_t draft)
+{
+	struct edit e = { .manifest = r->manifest };
+	json_t *root = tree_of(r->manifest), *run_off = json_object();
+
+	e.has_failed = put_run_off(root, r) != ST_OK;
+	put(&e, run_off, "vote", json_integer(manifest_vote_number(r->manifest)));
+	put(&e, run_off, "posts", ids_of(&e, json_object_get(root, "contests")));
+	return finish(out, why, &e, root, run_off, draft);
+}
+
+enum status next_ballot_repeat(struct manifest **out, struct refusal *why,
+                               const struct manifest *last, uint32_t draft)
+{
+	struct edit e = { .manifest = last };
+	json_t *root = tree_of(last);
+
+	drop_keys(root, TIMES);
+	return finish(out, why, &e, root,
+	              json_incref(json_object_get(json_object_get(root, "previous"), "run_off")),
+	              draft);
+}
+
+enum status next_ballot_other(struct manifest **out, struct refusal *why,
+                              const struct manifest *first, const struct manifest *last,
+                              const struct manifest *asked, uint32_t draft)
+{
+	static const char *const BALLOT[] = { "title", "contests", NULL };
+	struct edit e = { .manifest = last };
+	json_t *root = tree_of(first), *ballot = tree_of(asked);
+	json_t *styles = json_object_get(root, "styles"), *given = json_object_get(ballot, "styles");
+
+	drop_keys(root, TIMES);
+	drop_keys(root, POSTS);
+	copy_keys(&e, root, ballot, TIMES);
+	copy_keys(&e, root, ballot, POSTS);
+	copy_keys(&e, root, ballot, BALLOT);
+	for (size_t i = 0; asked->styles_len == 1 && i < json_array_size(styles); i++)
+		put(&e, json_array_get(styles, i), "contests",
+		    json_incref(json_object_get(json_array_get(given, 0), "contests")));
+	if (asked->styles_len > 1)
+		put(&e, root, "styles", json_incref(given));
+	json_decref(ballot);
+	return finish(out, why, &e, root, NULL, draft);
+}
+
+/* --- the list of people ---------------------------------------------------------------------- */
+
+static enum status write_all(char **out, size_t *len, const struct people *people,
+                             const json_t *root, const char *language)
+{
+	FILE *f = open_memstream(out, len);
+	bool is_written;
+
+	if (f == NULL)
+		return ST_NO_MEMORY;
+	(void)fprintf(f, "title\t%s\n",
+	              json_string_value(json_object_get(json_object_get(root, "title"), language)));
+	for (const struct person *p = people->list; p < people->list + people->count; p++)
+		(void)fprintf(f, "%s\t%s\t%s\n", people_role_name(p->role), p->name, p->phone);
+	(void)fputc('\n', f);
+	is_written = json_dumpf(root, f, JSON_INDENT(2)) == 0;
+	return fclose(f) == 0 && is_written ? ST_OK : ST_NO_MEMORY;
+}
+
+enum status next_ballot_write_people(char **out, size_t *len, const struct people *people,
+                                     const struct result *r)
+{
+	static const char *const HOURS[] = { "closing", "members_close", "previous", NULL };
+	static const char MARK[] = "\xef\xbb\xbf";
+	const size_t skipped = strncmp(people->definition, MARK, strlen(MARK)) == 0 ? strlen(MARK) : 0;
+	json_t *root = json_loadb(people->definition + skipped, people->definition_len - skipped, 0,
+	                          NULL);
+	enum status st = root == NULL ? ST_FORMAT : put_run_off(root, r);
+
+	*out = NULL;
+	drop_keys(root, HOURS);
+	if (st == ST_OK)
+		st = write_all(out, len, people, root, r->manifest->languages[0]);
+	json_decref(root);
+	return st;
+}
+
+/* --- for the organiser ----------------------------------------------------------------------- */
+
+/* Says what the organiser must take care of herself for this candidate. */
+static void warn_of_option(const struct result_contest *c, uint16_t option, struct result_locale l)
+{
+	const struct result *r = c->result;
+	struct election_notice n;
+
+	for (const struct result_contest *p = r->contests; p < r->contests + r->posts_len; p++) {
+		const uint16_t same = manifest_find_person(p->contest, c->contest->options[option].person);
+
+		if (p != c && same != MANIFEST_NONE && p->option[same].status == RESULT_ELECTED)
+			talk_say(TALK_WAIT, "%s has already been elected to another post: %s",
+			         result_name(c, option, l).text, result_title(p, l).text);
+	}
+	for (size_t i = 0; election_notice_at(r->election, i, 0, &n); i++)
+		if (n.kind == NOTICE_CORRECTION && n.contest == c->index && n.option == option)
+			talk_say(TALK_WAIT, "The run-off lacks this correction for %s, so make it again: %s",
+			         result_name(c, option, l).text, n.text);
+}
+
+static void print_contest(const struct result_contest *c, const struct run_off *next,
+                          struct result_locale l)
+{
+	talk_say(TALK_PLAIN,
+	         next->keeps_majority ?
+	             words_count(l.tag, "%s: %u seat, with the same majority as before",
+	                         "%s: %u seats, with the same majority as before", next->seats) :
+	             words_count(l.tag, "%s: %u seat, won by the most votes",
+	                         "%s: %u seats, won by the most votes", next->seats),
+	         result_title(c, l).text, next->seats);
+	for (uint16_t i = 0; i < next->len; i++)
+		talk_say(TALK_LIST, "%s", result_name(c, next->options[i], l).text);
+	for (uint16_t i = 0; i < next->len; i++)
+		warn_of_option(c, next->options[i], l);
+}
+
+void next_ballot_print_run_off(const struct result *r)
+{
+	const struct result_locale l = { 0, words_user_language() };
+	uint16_t tied[LIMIT_OPTIONS];
+	struct run_off next;
+
+	talk_say(TALK_PLAIN,
+	         "\"%s\" has left seats open. This run-off would decide:", r->manifest->title.in[0]);
+	talk_gap();
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		if (find_run_off(&next, c))
+			print_contest(c, &next, l);
+	talk_gap();
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		if (!find_run_off(&next, c) && !result_is_motion(c) && !run_off_has_ruling(c) &&
+		    (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
+		     result_with_status(c, RESULT_TIED, tied) > 0))
+			talk_say(TALK_WAIT, "\"%s\" is open too, but is not part of this run-off.",
+			         result_title(c, l).text);
+}

@@ -1,0 +1,36 @@
+/*
+ * next_ballot.h: derives the ballot of a further vote from the vote before it (hall.md 5.4).
+ *
+ * Invariant: only the title, the times, the questions and the styles differ from that vote's.
+ */
+#ifndef KALPIS_MEMBER_NEXT_BALLOT_H
+#define KALPIS_MEMBER_NEXT_BALLOT_H
+
+#include "common/audit/run_off.h"
+#include "common/define/refusal.h"
+#include "common/desk/people.h"
+
+/* Does any contest need a run-off that can be filled in?  Motions, budgets, lists and categories
+ * get none, nor does a tie that the signed rules settle by lot. */
+bool next_ballot_has_any_run_off(const struct result *r);
+/* Says what the run-off would decide, and what it leaves open. */
+void next_ballot_print_run_off(const struct result *r);
+
+/* Each makes the manifest of a draft with this number, which the caller frees.  A run-off depends
+ * only on the result, so that every trustee can derive it too. */
+MUST_USE enum status next_ballot_run_off(struct manifest **out, struct refusal *why,
+                                         const struct result *r, uint32_t draft);
+/* The same questions as `last`, which was cancelled, without its times. */
+MUST_USE enum status next_ballot_repeat(struct manifest **out, struct refusal *why,
+                                        const struct manifest *last, uint32_t draft);
+/* The title, times and questions of `asked`.  If that has one style, all of `first`'s get it. */
+MUST_USE enum status next_ballot_other(struct manifest **out, struct refusal *why,
+                                       const struct manifest *first, const struct manifest *last,
+                                       const struct manifest *asked, uint32_t draft);
+
+/* For a run-off that is an election of its own: writes a list of people (people.h) with the same
+ * people, and the run-off as its definition.  The caller frees *out. */
+MUST_USE enum status next_ballot_write_people(char **out, size_t *len, const struct people *people,
+                                              const struct result *r);
+
+#endif

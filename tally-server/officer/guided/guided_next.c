@@ -1,0 +1,188 @@
+/*
+ * guided_next.c: the organiser's dialogue for `next` (guided_next.h).
+ */
+#include "tally-server/officer/guided/guided_next.h"
+
+#include "common/base/file.h"
+#include "common/desk/motion.h"
+#include "common/ledger/amend.h"
+#include "common/member/next_ballot.h"
+#include "common/member/next_draft.h"
+#include "common/member/role_program.h"
+#include "common/transport/network/votes.h"
+#include "common/words/words.h"
+#include "tally-server/officer/official.h"
+
+#include <string.h>
+
+#define LAST_DRAFT "next-draft" /* in the vote's home folder: the number of the last one */
+
+enum choice { CHOSE_NOTHING, CHOSE_OTHER, CHOSE_RUN_OFF, CHOSE_REPEAT };
+
+/* --- a draft that has been sent -------------------------------------------------------------- */
+
+/* The requests to record earlier drafts stay, since a trustee may have approved one. */
+static enum status offer_to_withdraw(bool *goes_on, struct keyring *s, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	struct next_draft draft;
+	bool is_signed;
+
+	if ((*goes_on = !next_draft_read(&draft, d)))
+		return ST_OK;
+	is_signed = next_draft_is_signed(&draft);
+	talk_say(TALK_WAIT,
+	         is_signed ? WORDS("All trustees have signed \"%s\", so it can no longer be changed.") :
+	                     WORDS("The trustees are signing \"%s\"."),
+	         draft.manifest->title.in[0]);
+	next_draft_free(&draft);
+	if (is_signed)
+		return ST_OK;
+	if (answer_word(goes_on, "To withdraw it, type [back]. To wait, press Enter") != ST_OK)
+		return talk_interrupted(fault);
+	for (size_t i = 0; i < d->files.count && *goes_on; i++)
+		d->files.items[i].is_gone |= d->files.items[i].is.kind == WORKFLOW_FILE_DRAFT &&
+		                             d->files.items[i].is.role == PERSON_OFFICER;
+	return *goes_on ? workflow_save(&s->flow, fault) : ST_OK;
+}
+
+/* --- the ballot ------------------------------------------------------------------------------ */
+
+/* r is NULL if the last vote was cancelled. */
+static enum status choose(enum choice *choice, const struct result *r)
+{
+	char rest[TALK_LINE];
+	unsigned int which = 0;
+	enum status st = ST_OK;
+
+	*choice = CHOSE_OTHER;
+	if (r == NULL) {
+		st = answer_menu(&which, rest,
+		                 "To vote on the same questions again, type [repeat]. For other questions, "
+		                 "type [other]. To go back, press Enter");
+		*choice = which == 1 ? CHOSE_REPEAT : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
+	} else if (next_ballot_has_any_run_off(r)) {
+		next_ballot_print_run_off(r);
+		st = answer_menu(&which, rest,
+		                 "To hold it, type [run-off]. For a vote on other questions, type [other]. "
+		                 "To go back, press Enter");
+		*choice = which == 1 ? CHOSE_RUN_OFF : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
+	}
+	return st;
+}
+
+static enum status make_other(struct manifest **out, struct refusal *why, const struct workspace *d,
+                              uint32_t number, struct fault *fault)
+{
+	struct manifest *first = votes_manifest(role_program_files()->member, 1), *asked = NULL;
+	enum status st = first == NULL ? ST_NOT_FOUND : ST_OK;
+
+	talk_say(TALK_PLAIN, "The people, the districts, the languages and the rules stay those of the "
+	                     "first vote. Only the title and the questions are new.");
+	if (st == ST_OK && (first->languages_len > 1 || first->styles_len > 1))
+		talk_say(TALK_PLAIN, "Typed questions are in one language, and for all districts. For "
+		                     "anything else, use a copy of the first vote's form.");
+	if (st == ST_OK && (st = guided_ask_ballot(&asked, d, fault)) == ST_OK)
+		st = next_ballot_other(out, why, first, d->manifest, asked, number);
+	manifest_free(first);
+	manifest_free(asked);
+	return st;
+}
+
+/* Leaves *out NULL if the user goes back. */
+static enum status make_ballot(struct manifest **out, const struct workspace *d, uint32_t number,
+                               struct fault *fault)
+{
+	struct refusal why = { "", "", 0 };
+	struct result *r = NULL;
+	enum choice choice = CHOSE_NOTHING;
+	enum status st = d->due.act == DUE_NOTHING ? result_new(&r, d->audit.election, false) : ST_OK;
+
+	if (st == ST_OK && (st = choose(&choice, r)) == ST_OK && choice != CHOSE_NOTHING)
+		st = choice == CHOSE_RUN_OFF ? next_ballot_run_off(out, &why, r, number) :
+		     choice == CHOSE_REPEAT  ? next_ballot_repeat(out, &why, d->manifest, number) :
+		                               make_other(out, &why, d, number, fault);
+	result_free(r);
+	if (st == ST_OK && *out != NULL)
+		st = next_draft_check(*out, &why, role_program_files()->member);
+	if (st == ST_OK || st == ST_DENIED || fault->what[0] != '\0')
+		return st;
+	(void)fault_set(fault, st, "this ballot cannot follow the last vote");
+	fault_why(fault, "%s: %s", why.path, why.reason[0] != '\0' ? why.reason : fault_reason(st));
+	fault_next(fault, "To change it, type next again. For a new election, type quit, and then: "
+	                  "kalpis new --again");
+	return st;
+}
+
+/* --- sending it ------------------------------------------------------------------------------ */
+
+static void say_what_follows(const struct workspace *d, const struct manifest *m)
+{
+	const struct roster *roster = &role_program_files()->roster;
+
+	talk_gap();
+	talk_say(TALK_PLAIN,
+	         "You are about to send vote %u, \"%s\", to the trustees. The voters get "
+	         "new cards, and use these machines:",
+	         m->previous.number, m->title.in[0]);
+	for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
+		if (p->role == PERSON_MACHINE && roster_has(roster, slot_of_person(&d->people, p)))
+			talk_say(TALK_LIST, "    %s", p->name);
+	if (m->rehearsal)
+		talk_say(TALK_WAIT, "It is a rehearsal too. For a real vote, press Enter, type quit, and "
+		                    "then: kalpis new --again");
+	if (d->due.act == DUE_NOTHING)
+		talk_say(TALK_WAIT,
+		         "Lots and winners who decline must be recorded first. Once the trustees "
+		         "sign, nothing more can be recorded about the last vote.");
+}
+
+static enum status send(struct keyring *s, const struct manifest *m, struct fault *fault)
+{
+	struct workspace *d = s->workspace;
+	uint8_t tx[1 + 2 * TX_HASH_BYTES];
+	struct proposal p = { .tx = tx };
+	struct official o = { .signer = 0 };
+	struct writer w;
+	enum status st;
+
+	memcpy(p.election_id, d->manifest->election_id, sizeof(p.election_id));
+	writer_init(&w, tx, sizeof(tx));
+	tx_begin(&w, TX_NEXT_VOTE);
+	amend_next_vote_body(&w, &(struct amend_next_vote){ .anchor = d->params->anchor,
+	                                                    .successor = m->election_id });
+	if ((st = writer_end(&w, &p.tx_len)) != ST_OK ||
+	    (st = act_judge(d->audit.election, &p)) != ST_OK)
+		return fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));
+	if ((st = official_take(&o, d->manifest, s->key, false, fault)) == ST_OK)
+		official_sign(&o, d->params, &p);
+	official_forget(&o);
+	if (st == ST_OK && (st = motion_add(d, &p, fault)) == ST_OK)
+		st = workspace_add(d, WORKFLOW_FILE_DRAFT, m->bytes, m->len, fault);
+	return st;
+}
+
+enum status guided_next_vote(struct keyring *s, struct fault *fault)
+{
+	const struct member *me = role_program_files()->member;
+	const struct member_path counter = member_home_file(me, PROGRAM_PERSON, LAST_DRAFT);
+	const struct workspace *d = s->workspace;
+	struct manifest *m = NULL;
+	uint32_t number;
+	bool goes_on;
+	enum status st = offer_to_withdraw(&goes_on, s, fault);
+
+	if (st != ST_OK || !goes_on || next_draft_obstacle(d, role_program_files()) != NULL)
+		return st;
+	(void)member_read(&number, sizeof(number), counter.text); /* or zero */
+	if ((st = make_ballot(&m, d, ++number, fault)) == ST_OK && m != NULL) {
+		say_what_follows(d, m);
+		if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
+		    (st = member_written(me, member_update(counter.text, &number, sizeof(number)),
+		                         fault)) == ST_OK &&
+		    (st = send(s, m, fault)) == ST_OK)
+			talk_say(TALK_OK, "The ballot has been sent to the trustees.");
+	}
+	manifest_free(m);
+	return st;
+}
