@@ -1,6 +1,6 @@
 """
 papers.py FOLDER: makes the manual's pictures of printed documents, from a stored election, and of
-a slip, from a kiosk with a mock printer.
+a slip and a ballot paper, from a kiosk with a mock printer.
 """
 import os
 import runpy
@@ -29,3 +29,13 @@ with tempfile.TemporaryDirectory() as folder:
     finally:
         day.e.stop_nodes()
     write_file(os.path.join(sys.argv[1], "slip.png"), day.printer.papers[0])
+
+with tempfile.TemporaryDirectory() as folder:
+    test = runpy.run_path(os.path.join(ROOT, "tests/kiosk/test_paper_record"))
+    election = test["Election"](folder, test["PROGRAMS"], 2, test["DEFINITION"], quiet=True)
+    try:
+        hall = test["Hall"](election)
+        write_file(os.path.join(sys.argv[1], "ballot-paper.png"), hall.vote(hall.short[0], ["3"]))
+        hall.kiosk.leave()
+    finally:
+        election.stop_nodes()

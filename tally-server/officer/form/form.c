@@ -176,6 +176,7 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 	else
 		return false;
 	p->has_finish = p->finish_minutes > 0;
+	p->is_hall = p->is_hall || p->has_paper_record;
 	return true;
 }
 

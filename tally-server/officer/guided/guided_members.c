@@ -5,6 +5,7 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
+#include "common/define/paper_record.h"
 #include "common/prompt/platform.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
@@ -123,6 +124,19 @@ static enum status ask_number(char line[static TALK_LINE], const struct manifest
 	                question, talk_word("list"), talk_word("named"));
 }
 
+/* Says why, if so few members cannot have a paper record. */
+static bool refuses_number(const struct manifest *m, uint16_t style, size_t number)
+{
+	size_t members[LIMIT_STYLES] = { 0 };
+	struct fault fault = { 0 };
+
+	members[style] = number;
+	if (paper_record_check_members(m, members, &fault) == ST_OK)
+		return false;
+	talk_fault(&fault);
+	return true;
+}
+
 /* Asks for each district's number, unless the user turns to a list.  *total is then 0, and
  * out->path has the list's name if that was given.  ST_AGAIN: the user just pressed Enter. */
 static enum status ask_numbers(struct members *out, uint64_t *total, const struct manifest *m,
@@ -136,6 +150,8 @@ static enum status ask_numbers(struct members *out, uint64_t *total, const struc
 		if ((st = ask_number(line, m, style, offers_names)) != ST_OK || line[0] == '\0')
 			return st == ST_OK ? ST_AGAIN : st;
 		if (answer_is_secret(line))
+			continue;
+		if (talk_number(&number, line, "") && refuses_number(m, style, number))
 			continue;
 		if (talk_number(&number, line, "") &&
 		    (number > 0 || *total > 0 || style + 1 < m->styles_len) &&

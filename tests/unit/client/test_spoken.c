@@ -603,6 +603,37 @@ static void after_the_lock_one_key_casts(void **state)
 	                    "Take your paper slip.\n");
 }
 
+static void a_blind_voter_is_asked_about_the_ballot_paper(void **state)
+{
+	m->hall.has_paper_record = true;
+	begin(false);
+	found(1, NULL);
+	(void)command(CMD_YES);
+	(void)send_event(EV_OPTION, 0);
+	(void)command(CMD_NEXT);
+	(void)command(CMD_LOCK);
+	m->hall.has_paper_record = false;
+	lock_it();
+	assert_said("a helper of your choice can read it");
+	assert_said("Is your ballot paper right?\nIf yes, press Enter.\n");
+	assert_said("If no, press the up arrow 2 times.");
+	assert_int_equal(command(CMD_CAST), 0);
+	assert_int_equal(command(CMD_NO), EFFECT_CALL);
+	assert_said("do not show it");
+	(void)command(CMD_CLOSE);
+	assert_int_equal(command(CMD_CHANGE), EFFECT_VOID);
+	assert_said("Tear up the ballot paper");
+	m->hall.has_paper_record = true;
+	(void)command(CMD_LOCK);
+	m->hall.has_paper_record = false;
+	lock_it();
+	assert_int_equal(send_event(EV_SELECT, 0), 0);
+	assert_said("To cast your ballot, press Enter.");
+	assert_int_equal(send_event(EV_SELECT, 0), EFFECT_CAST);
+	(void)send_event(EV_CAST, 0);
+	assert_said("take it to the ballot box");
+}
+
 static int setup(void **state)
 {
 	if (crypto_init() != ST_OK)
@@ -645,6 +676,7 @@ int main(void)
 		cmocka_unit_test(a_blind_voter_votes_with_one_switch),
 		cmocka_unit_test(a_repeated_review_starts_at_the_focus),
 		cmocka_unit_test(after_the_lock_one_key_casts),
+		cmocka_unit_test(a_blind_voter_is_asked_about_the_ballot_paper),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -44,6 +44,7 @@ static bool has_start;
 static const char *page;
 /* Treats the election as a Belenios one. The screens do not depend on its real group. */
 static bool is_belenios;
+static bool has_paper_record;
 
 static void at_code(void)
 {
@@ -59,6 +60,8 @@ static void at_code(void)
 	m->suite = is_belenios ? group_belenios2048() : group_ristretto255();
 	m->belenios.administrator = is_belenios ? "A" : NULL;
 	is_belenios = false;
+	m->hall.has_paper_record = has_paper_record;
+	has_paper_record = false;
 	session_init(s, &c);
 	s->now_ms = now;
 	scenes_send(EV_SERVICE, SERVICE_READY);
@@ -579,6 +582,47 @@ static void change(void)
 	assert_int_equal(s->at, AT_REVIEW);
 }
 
+static void paper_asked(void)
+{
+	has_paper_record = true;
+	decide();
+}
+
+static void paper_wrong(void)
+{
+	paper_asked();
+	command(CMD_NO);
+	assert_int_equal(s->over, OVER_CALLED);
+}
+
+static void paper_change(void)
+{
+	paper_asked();
+	command(CMD_CHANGE);
+}
+
+static void paper_left(void)
+{
+	paper_asked();
+	scenes_send(EV_DISMISS, 0);
+}
+
+static void paper_voted(void)
+{
+	paper_asked();
+	command(CMD_YES);
+	command(CMD_CAST);
+	scenes_send(EV_CAST, 0);
+	assert_int_equal(s->end, END_VOTED);
+}
+
+static void paper_no_printer(void)
+{
+	has_paper_record = true;
+	at_code();
+	scenes_send(EV_SERVICE, SERVICE_NO_PRINTER);
+}
+
 const struct scene SCENES[] = {
 	{ "start", start },
 	{ "help", help },
@@ -636,6 +680,12 @@ const struct scene SCENES[] = {
 	{ "test-failed", test_failed },
 	{ "opened-to-copy", opened_to_copy },
 	{ "slip-stuck", slip_stuck },
+	{ "paper-asked", paper_asked },
+	{ "paper-wrong", paper_wrong },
+	{ "paper-change", paper_change },
+	{ "paper-left", paper_left },
+	{ "paper-voted", paper_voted },
+	{ "paper-no-printer", paper_no_printer },
 	{ "belenios-code", belenios_code },
 	{ "belenios-typed", belenios_typed },
 	{ "belenios-mistyped", belenios_mistyped },

@@ -326,6 +326,10 @@ static void a_paper_record_is_refused_with_the_reason(void **state)
 		assert_non_null(strstr(refusal, "B3 Election: "));
 		assert_non_null(strstr(refusal, CASES[i][1]));
 	}
+	workflow = FORM_NETWORK;
+	election = PAPER;
+	(void)accepted(MOTION, NULL);
+	assert_true(m->hall.has_paper_record);
 	workflow = FORM_SCRIPTED;
 	election = ELECTION "Paper record|no\n";
 	(void)accepted(MOTION, NULL);
