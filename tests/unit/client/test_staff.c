@@ -2,6 +2,7 @@
  * test_staff.c: the poll workers' screens need a PIN, report only checks that were really made, and
  * cannot cast a voter's ballot (kiosk.md: K13, K15).
  */
+#include "common/base/drive_speed.h"
 #include "common/base/file.h"
 #include "common/words/words.h"
 #include "tests/unit/lib/snapshot.h"
@@ -26,6 +27,16 @@ static const struct face face = { .keys = &keys };
 static const char *lacks;      /* a character that the font lacks */
 
 static bool has_printer;
+
+static uint32_t sync_ms;
+
+__typeof__(drive_sync_ms) __wrap_drive_sync_ms;
+enum status __wrap_drive_sync_ms(uint32_t *ms, const char *folder)
+{
+	(void)folder;
+	*ms = sync_ms;
+	return ST_OK;
+}
 
 static void size(uint16_t *columns, uint16_t *rows)
 {
@@ -447,11 +458,24 @@ static void a_letter_that_no_font_has_is_in_the_report(void **state)
 	end();
 }
 
+static void a_slow_disk_is_in_the_report(void **state)
+{
+	for (sync_ms = 199; sync_ms <= 200; sync_ms++) {
+		make(sync_ms == 200 ? "slow-disk" : "quick-disk");
+		open_staff_screen();
+		type("730182");
+		assert_int_equal(shows("slow: votes take longer"), sync_ms == 200);
+		end();
+	}
+	sync_ms = 0;
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nothing_is_seen_without_the_pin),
 		cmocka_unit_test(a_letter_that_no_font_has_is_in_the_report),
+		cmocka_unit_test(a_slow_disk_is_in_the_report),
 		cmocka_unit_test(an_abandoned_pin_is_cleared),
 		cmocka_unit_test(the_report_lists_failed_checks),
 		cmocka_unit_test(while_voting_is_paused_nobody_begins),

@@ -289,8 +289,8 @@ static const struct ending ENDING[END_COUNT] = {
 	[END_RECORDED] = {
 		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("Do not vote again. You have done all you need to do."),
-		WORDS("The connection to the election office is down. This machine has stored your "
-		      "ballot, and will send it as soon as it can.\n\n"
+		WORDS("The election's servers have not confirmed your ballot yet. This machine has stored "
+		      "it, and keeps sending it.\n\n"
 		      "Keep your paper slip."),
 		WORDS("Waiting to be sent. Do not vote again.") },
 	[END_KEPT] = {
@@ -360,8 +360,8 @@ static const struct ending ENDING[END_COUNT] = {
 static const char *const WITHOUT_SLIP[END_COUNT] = {
 	[END_VOTED] = WORDS("Write the number down, or photograph it."),
 	/* NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the pieces form one text */
-	[END_RECORDED] = WORDS("The connection to the election office is down. This machine has stored "
-	                       "your ballot, and will send it as soon as it can.\n\n"
+	[END_RECORDED] = WORDS("The election's servers have not confirmed your ballot yet. This "
+	                       "machine has stored it, and keeps sending it.\n\n"
 	                       "Keep the number."),
 	[END_KEPT] = WORDS("This machine has stored your ballot, and will send it as soon as it can. "
 	                   "Keep the number.\n\n"

@@ -38,8 +38,8 @@ static const struct rewording SENTENCES[] = {
 	{ "This machine has stored your ballot, and will send it as soon as it can. Keep the "
 	  "number.\n\nIf you have not voted here, tell a poll worker now.",
 	  WORDS("If that was not you, tell the chair now.") },
-	{ "The connection to the election office is down. This machine has stored your ballot, and "
-	  "will send it as soon as it can.\n\nKeep the number.",
+	{ "The election's servers have not confirmed your ballot yet. This machine has stored it, and "
+	  "keeps sending it.\n\nKeep the number.",
 	  WORDS("This machine will send your ballot as soon as it can. Write the number down and tell "
 	        "the chair now.") },
 	{ "Your choices were deleted. If you arrived in time, tell a poll worker now.",

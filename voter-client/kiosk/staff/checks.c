@@ -4,6 +4,7 @@
  */
 #include "voter-client/kiosk/staff/checks.h"
 
+#include "common/base/drive_speed.h"
 #include "common/words/words.h"
 
 #include <stdarg.h>
@@ -142,7 +143,9 @@ static void check_disk(struct report *r)
 		return;
 	}
 	free_mb = (uint64_t)disk.f_bavail * disk.f_frsize >> 20;
-	if (free_mb >= DISK_NOTE_MB)
+	if (free_mb >= DISK_NOTE_MB && r->out->sync_ms >= DRIVE_SLOW_MS)
+		tell(r, CHECK_DISK, READY_NOTE, WORDS("slow: votes take longer"));
+	else if (free_mb >= DISK_NOTE_MB)
 		tell(r, CHECK_DISK, READY_GOOD, WORDS("good"));
 	else
 		say(r, CHECK_DISK, free_mb < DISK_RED_MB ? READY_RED : READY_NOTE,
@@ -196,6 +199,8 @@ void checks_make(struct checks *out, const struct checks_config *c)
 
 	memset(out, 0, sizeof(*out));
 	try_lock(&r);
+	if (drive_sync_ms(&out->sync_ms, c->folder) != ST_OK)
+		out->sync_ms = 0;
 	checks_renew(out, c);
 }
 

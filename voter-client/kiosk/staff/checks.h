@@ -34,6 +34,7 @@ struct checks {
 	struct check check[CHECK_COUNT];
 	unsigned int good, red;   /* how many checks are READY_GOOD and READY_RED */
 	struct booth_health health;
+	uint32_t sync_ms; /* of the disk, or 0 if it could not be measured */
 };
 
 struct checks_config {
@@ -46,9 +47,9 @@ struct checks_config {
 };
 
 const char *checks_name(const char *language, enum check_id id);
-/* Runs all checks, including a trial of locking a ballot, which takes most of the time. */
+/* Runs all checks, including the slow ones: locking a ballot, and timing the disk. */
 void checks_make(struct checks *out, const struct checks_config *c);
-/* Repeats all checks except the slow one of locking a ballot. */
+/* Repeats all checks except the slow ones. */
 void checks_renew(struct checks *out, const struct checks_config *c);
 bool checks_is_good(const struct check *c);
 
