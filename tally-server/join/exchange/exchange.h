@@ -39,6 +39,7 @@ struct exchange {
 	struct last_heard {
 		uint64_t at_ms;             /* or since when it has been expected */
 		uint64_t at_min, health_ms; /* 0: never */
+		uint64_t starts_until_ms;   /* see health_is_starting */
 	} heard[SLOTS];
 };
 

@@ -20,7 +20,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
+enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, ANSWER_SLOW_MS = 40000, CHUNK_MS = 60000 };
 enum { HEALTH_EVERY_MS = 1000, HEALTH_ANSWER_MS = 2000, HEALTH_RETRY_MS = 10000 };
 enum { DRIVE_EVERY_MS = 3000, DRIVE_ANSWER_MS = 1000, DRIVE_RETRY_MS = 60000 };
 enum { PAUSE_US = 20000, OTHER_VOTE_US = 300000, FAILED_US = 1000000 };
@@ -195,7 +195,8 @@ static enum status ask_for_index(struct peer *p)
 		q.bundle = own;
 		q.bundle_len = len;
 	}
-	st = ask(p, &answer, &len, &q, ANSWER_MS);
+	st = ask(p, &answer, &len, &q,
+	         health_has_slow_drive_with(x, p->slot) ? ANSWER_SLOW_MS : ANSWER_MS);
 	free(own);
 	p->is_urgent = false;
 	if (st != ST_OK)
@@ -499,19 +500,20 @@ static void *follow(void *argument)
 	struct peer *p = argument;
 
 	for (;;) {
-		bool has_failed = false, is_elsewhere;
+		bool has_failed = false, is_elsewhere, is_starting;
 
 		if (!connect_to(p)) {
 			(void)usleep(FAILED_US);
 			continue;
 		}
+		is_starting = health_is_starting(p->x, p->slot);
 		p->has_no_answer = ask_for_index(p) != ST_OK;
 		if (p->has_no_answer) {
 			p->index = (struct object_index){ .generation = 0 };
 			p->has_open_ports = p->is_current = sources[p->slot].is_under_way = false;
 			p->health_due_ms = p->drive_due_ms = 0;
 			end_turn(p, OBJECT_ARCHIVE);
-			report(p, REACH_NO);
+			report(p, is_starting ? REACH_UNKNOWN : REACH_NO);
 			(void)usleep(FAILED_US);
 			continue;
 		}

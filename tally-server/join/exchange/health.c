@@ -32,6 +32,8 @@ enum {
 	DRIVE_EVERY_S = 120,
 	STATUS_REQUEST_BYTES = 64,
 	SILENT_MS = 4 * EXCHANGE_HOLD_MS, /* members ask each other at least once in each hold */
+	SILENT_SLOW_MS = 60000,           /* a member answers nothing while it saves a bundle */
+	STARTING_MS = 60000,
 	CLOCK_NOISE_S = 5,
 	SUPPLIES_MAX = 64,
 	DISK_LOW_BYTES = 200 << 20,
@@ -196,15 +198,21 @@ bool health_is_drive_slow(struct exchange *x)
 	return is_slow;
 }
 
+static void measure_drive(struct exchange *x)
+{
+	uint32_t sync_ms;
+
+	if (drive_sync_ms(&sync_ms, member_path(&x->member, MEMBER_IN).text) == ST_OK)
+		health_note_drive(x, x->member.slot, sync_ms >= DRIVE_SLOW_MS);
+}
+
 /* It has a thread of its own, because a sync can take seconds. */
 static void *watch_drive(void *argument)
 {
-	struct exchange *x = argument;
-	uint32_t sync_ms;
-
-	for (;; (void)sleep(DRIVE_EVERY_S))
-		if (drive_sync_ms(&sync_ms, member_path(&x->member, MEMBER_IN).text) == ST_OK)
-			health_note_drive(x, x->member.slot, sync_ms >= DRIVE_SLOW_MS);
+	for (;;) {
+		(void)sleep(DRIVE_EVERY_S);
+		measure_drive(argument);
+	}
 	return NULL;
 }
 
@@ -232,7 +240,34 @@ void health_note_drive(struct exchange *x, unsigned int slot, bool is_slow)
 {
 	(void)pthread_mutex_lock(&x->mutex);
 	x->contacts.slot[slot].is_drive_slow = is_slow;
+	x->heard[slot].starts_until_ms = 0;
 	(void)pthread_mutex_unlock(&x->mutex);
+}
+
+bool health_is_starting(struct exchange *x, unsigned int slot)
+{
+	bool is_starting;
+
+	(void)pthread_mutex_lock(&x->mutex);
+	is_starting = clock_mono_ms() < x->heard[slot].starts_until_ms;
+	(void)pthread_mutex_unlock(&x->mutex);
+	return is_starting;
+}
+
+/* The caller holds the mutex. */
+static bool has_slow_drive_with(const struct exchange *x, unsigned int slot)
+{
+	return x->contacts.slot[slot].is_drive_slow || x->contacts.slot[x->member.slot].is_drive_slow;
+}
+
+bool health_has_slow_drive_with(struct exchange *x, unsigned int slot)
+{
+	bool has;
+
+	(void)pthread_mutex_lock(&x->mutex);
+	has = has_slow_drive_with(x, slot);
+	(void)pthread_mutex_unlock(&x->mutex);
+	return has;
 }
 
 /* Kiosks do not talk to each other.  The caller holds the mutex. */
@@ -243,17 +278,20 @@ static void judge_contacts(struct exchange *x)
 	for (unsigned int i = 0; i < SLOTS; i++) {
 		struct member_contact *c = &x->contacts.slot[i];
 		struct last_heard *heard = &x->heard[i];
+		const uint64_t silent_ms = has_slow_drive_with(x, i) || now_ms < heard->starts_until_ms ?
+		                               SILENT_SLOW_MS :
+		                               SILENT_MS;
 
 		if (!roster_has(&x->plan.roster, i) ||
 		    (i >= SLOT_HOSTS && x->member.slot >= SLOT_HOSTS && i != x->member.slot))
-			*heard = (struct last_heard){ .at_ms = 0 };
+			*heard = (struct last_heard){ .starts_until_ms = now_ms + STARTING_MS };
 		if (heard->at_ms == 0)
 			heard->at_ms = now_ms;
-		c->contact = now_ms - heard->at_ms > SILENT_MS ? CONTACT_SILENT :
+		c->contact = now_ms - heard->at_ms > silent_ms ? CONTACT_SILENT :
 		             heard->at_min != 0                ? CONTACT_ANSWERS :
 		                                                 CONTACT_UNKNOWN;
 		c->silent_since_min = c->contact == CONTACT_SILENT ? heard->at_min : 0;
-		c->has_health = heard->health_ms != 0 && now_ms - heard->health_ms <= SILENT_MS;
+		c->has_health = heard->health_ms != 0 && now_ms - heard->health_ms <= silent_ms;
 	}
 }
 
@@ -298,7 +336,9 @@ static void *watch(void *argument)
 enum status health_start(struct exchange *x)
 {
 	pthread_t thread;
-	const enum status st = thread_start(&thread, watch, x);
+	enum status st;
 
+	measure_drive(x);
+	st = thread_start(&thread, watch, x);
 	return st == ST_OK ? thread_start(&thread, watch_drive, x) : st;
 }

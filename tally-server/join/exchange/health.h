@@ -24,12 +24,18 @@ void health_open_batteries(struct batteries *out, const char *folder);
 /* Returns the value for health_flags.battery. */
 uint8_t health_read_batteries(const struct batteries *b);
 
-/* Starts the threads that watch this computer, and write the record. */
+/* Measures the drive.  Then starts the threads that watch this computer, and write the record. */
 MUST_USE enum status health_start(struct exchange *x);
 /* This computer's health.  Any thread. */
 struct health health_own(struct exchange *x);
 /* Notes a sign of life from this slot, with its health unless that is NULL.  Any thread. */
 void health_note(struct exchange *x, unsigned int slot, const struct health *h);
+/* Has this slot just joined, and not yet said whether its drive is slow?  If it is, the computer
+ * may be busy with its first files.  Any thread. */
+bool health_is_starting(struct exchange *x, unsigned int slot);
+/* Can a slow drive, here or there, hold up messages between this computer and this slot?  Any
+ * thread. */
+bool health_has_slow_drive_with(struct exchange *x, unsigned int slot);
 /* Whether this computer's drive was slow when it was last measured.  Any thread. */
 bool health_is_drive_slow(struct exchange *x);
 /* Notes what this slot says of its drive.  Any thread. */

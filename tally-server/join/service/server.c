@@ -401,6 +401,16 @@ uint64_t service_tend_server(struct service *v)
 	return MIN(job_ms, look_ms);
 }
 
+/* A node on a slow drive can be too busy to answer.  The exchange process keeps watching it. */
+static bool is_waiting_for_drive(const struct member *m)
+{
+	struct exchange_contacts contacts;
+
+	return is_node_running(m) &&
+	       member_read(&contacts, sizeof(contacts), member_path(m, MEMBER_CONTACTS).text) &&
+	       contacts.slot[m->slot].is_drive_slow != 0;
+}
+
 void service_end_server(struct service *v, bool has_succeeded)
 {
 	const bool is_trustee = slot_is_trustee(v->member->slot);
@@ -418,10 +428,12 @@ void service_end_server(struct service *v, bool has_succeeded)
 	/* A node also refuses a transaction that has just become obsolete. */
 	if (has_succeeded || (is_trustee && node.job == JOB_SUBMIT))
 		return;
+	v->server_rests_ms = now_ms + RESTART_MS;
+	if (is_trustee && is_waiting_for_drive(v->member))
+		return;
 	(void)fault_set(&v->server_trouble, ST_IO, "your server has a problem");
 	fault_next(&v->server_trouble, "The reason is at the end of the log file %s",
 	           member_path(v->member, is_trustee ? SERVER_LOG : MEMBER_LOG).text);
-	v->server_rests_ms = now_ms + RESTART_MS;
 }
 
 enum status service_stop_node(const struct member *m, struct fault *fault)

@@ -185,16 +185,20 @@ bool server_is_in_sync(const struct node_files *h)
 	uint64_t begun = clock_mono_ms();
 	struct fault none = { 0 };
 	struct node_status now = { .peers = 0 };
+	enum status st;
 
 	if (!has_others(d))
 		return true;
-	while (status_ask(&now, &none) == ST_OK &&
+	while ((st = status_ask(&now, &none)) == ST_OK &&
 	       (now.peers == 0 || now.height < d->chain.height) && clock_mono_ms() - begun < SYNC_MS)
 		(void)usleep(POLL_EVERY_MS * 1000);
 	if (now.peers > 0 && now.height >= d->chain.height)
 		return true;
 	address_format(address, &d->manifest->trustees[d->me.number - 1].address);
-	if (now.peers == 0 && now.phase >= PHASE_FINAL)
+	if (st != ST_OK)
+		talk_say(TALK_WAIT, "This server does not answer at the moment. It may be waiting for a "
+		                    "slow drive.");
+	else if (now.peers == 0 && now.phase >= PHASE_FINAL)
 		talk_say(TALK_WAIT, "The election is over, and no other server can be reached. They may "
 		         "have been stopped.");
 	else if (now.peers == 0)
