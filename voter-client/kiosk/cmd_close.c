@@ -146,7 +146,10 @@ static int tell(const struct kiosk *k, struct booth *b, const struct closing *c,
 	hex_encode(root, a.root, sizeof(a.root));
 	if (kiosk_opt.speaks) {
 		talk_say(TALK_OK, "Votes cast on this machine: %u. Tests: %u.", a.cast, a.tested);
-		if (state == CLOSING_DONE && lost == 0)
+		if (state == CLOSING_DONE && lost == 0 && k->manifest->hall.is_set)
+			talk_say(TALK_NEXT, "All votes have reached the servers. If another vote may follow, "
+			                    "leave the machine on. Otherwise you can switch it off.");
+		else if (state == CLOSING_DONE && lost == 0)
 			talk_say(TALK_NEXT, "All votes have reached the servers. You can switch the machine "
 			         "off.");
 	} else {

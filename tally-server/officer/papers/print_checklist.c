@@ -214,7 +214,6 @@ static void write_during(struct page *g)
 		           "does not sign again."),
 		     keeper);
 	}
-	write_box(g);
 	if (manifest_vacant_count(e->m) > 0)
 		line(g, LINE_CASE,
 		     WORDS("A member who is not on the list: %s types \"more\", and then \"late\". "
@@ -265,6 +264,15 @@ static void write_after(struct page *g)
 			 "result's folder, they run \"voter-observer unused election.kalpis --fingerprint\" "
 			 "with the poster's fingerprint in quotes, and scan or type each card. Both then fill "
 			 "in and sign the end of the minutes."));
+	if (manifest_vote_number(g->e->m) > 1)
+		line(g, LINE_CASE,
+		     WORDS(
+				 "This is a later vote, so that command needs the fingerprint on its result sheet "
+				 "instead of the poster's."));
+	if (g->e->m->hall.is_set)
+		line(g, LINE_CASE,
+		     WORDS("For a run-off or another vote, the organiser types \"next\". All trustees must "
+		           "stay, and the voting machines stay on."));
 	line(g, LINE_STEP,
 	     WORDS("Once the voters have checked their slips, and no further vote is needed, everybody "
 	           "types \"stop\"."));
@@ -276,6 +284,7 @@ static void write_all(struct page *g)
 	write_facts(g);
 	write_before(g);
 	write_during(g);
+	write_box(g);
 	write_after(g);
 }
 
