@@ -1,14 +1,27 @@
 """
 officials.py FOLDER: makes the manual's screenshots of the officials' and observers' screens, from
-an election with `kalpis new` and `kalpis join`. `make pictures` runs it.
+an election with `kalpis new` and `kalpis join`. Its unnamed cards and its checklist go into
+FOLDER/../papers. `make pictures` runs it.
 """
 import re
+import subprocess
 import sys
 
 from testlib import run_cases
 from testlib.polls.hall_election import Hall
+from testlib.polls.joined_desk import Desk
 from testlib.screen import Screen, picture
 from network import enter, run
+
+
+class PhotographedDesk(Desk):
+    def print_cards(self):
+        answer = super().print_cards()
+        for name, source in ("bag", "SECRET-voting-cards"), ("checklist", "checklist"):
+            subprocess.run(["pdftoppm", "-png", "-gray", "-singlefile", "-r", "72",
+                            f"{self.folder}/{source}.pdf", f"{sys.argv[1]}/../papers/{name}"],
+                           check=True)
+        return answer
 
 
 def shoot(person, name, pattern, *words):
@@ -31,6 +44,7 @@ def shoot_window(person, name, pattern):
 
 
 def before_the_vote(town):
+    PhotographedDesk(town, "30")
     town.begin("--spare", town.organiser.red)
     lines = {person: town.invitation(person.name) for person in town.people[2:]}
     town.invite(town.trustees[1])
