@@ -18,7 +18,7 @@ MODELS = pathlib.Path(__file__).resolve().parent / "protocol"
 RECORD = MODELS / "verdicts.txt"
 VERSION = "2.05"
 CPU_SECONDS = 120   # for one case
-HEADINGS = ("row", "if", "outside", "also")
+HEADINGS = ("row", "if", "outside", "argued", "also")
 
 
 class Case(NamedTuple):
