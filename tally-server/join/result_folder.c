@@ -131,16 +131,22 @@ bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct s
 	return is_current;
 }
 
+bool result_folder_is_awaited(const struct snapshot *s)
+{
+	return public_awaits_result(&(struct public_result){ .url = "" }, s, version_of(s));
+}
+
 /* --- filling it ------------------------------------------------------------------------------ */
 
-static enum status add_to_record(const struct folder *f, const char *line)
+static enum status add_to_record(const struct folder *f, const char *line, bool syncs)
 {
 	FILE *record = fopen(inside(f->path, RECORD).text, "ae");
 	bool is_written;
 
 	if (record == NULL)
 		return file_status(errno);
-	is_written = fputs(line, record) >= 0 && fflush(record) == 0 && fsync(fileno(record)) == 0;
+	is_written = fputs(line, record) >= 0 && fflush(record) == 0 &&
+	             (!syncs || fsync(fileno(record)) == 0);
 	return fclose(record) == 0 && is_written ? ST_OK : ST_IO;
 }
 
@@ -188,6 +194,7 @@ static enum status remove_outdated(const struct folder *f, const char *staging)
 	return st;
 }
 
+/* The record names all files before any is moved, and the version only once all are durable. */
 static enum status move_in(const struct folder *f, const char *staging, unsigned int version)
 {
 	struct file_names new = { .count = 0 };
@@ -196,43 +203,47 @@ static enum status move_in(const struct folder *f, const char *staging, unsigned
 
 	if (st == ST_OK)
 		st = file_list(&new, staging, FILES_MAX);
-	for (size_t i = 0; st == ST_OK && i < new.count; i++) {
-		const char *name = new.name[i];
-
-		if ((st = keep_users_file(f, name)) == ST_OK &&
-		    (st = identify(line, staging, name) ? add_to_record(f, line) : ST_IO) == ST_OK)
-			st = file_name(inside(staging, name).text, inside(f->path, name).text, FILE_REPLACE);
-	}
+	for (size_t i = 0; st == ST_OK && i < new.count; i++)
+		if ((st = keep_users_file(f, new.name[i])) == ST_OK)
+			st = identify(line, staging, new.name[i]) ? add_to_record(f, line, i + 1 == new.count) :
+			                                            ST_IO;
+	for (size_t i = 0; st == ST_OK && i < new.count; i++)
+		if (rename(inside(staging, new.name[i]).text, inside(f->path, new.name[i]).text) != 0)
+			st = file_status(errno);
 	file_names_free(&new);
+	if (st == ST_OK)
+		st = file_sync_folder(f->path);
 	(void)snprintf(line, sizeof(line), VERSION "%u", version);
-	return st == ST_OK ? add_to_record(f, line) : st;
+	return st == ST_OK ? add_to_record(f, line, true) : st;
 }
 
-/* `publish` finds the earlier votes beside the archive, and copies them into the result folder. */
+/* `publish` finds the earlier votes beside the archive, and copies them into the result folder.
+ * The archive gets a second name, which keeps these bytes if the service stores a longer one. */
 static enum status gather_votes(struct member_path *archive, const struct member *m)
 {
 	const struct member_path folder = member_path(m, VOTES), own = member_path(m, MEMBER_ARCHIVE);
 	enum status st;
 
-	*archive = votes_number(m) == 1 ? own : inside(folder.text, "election.kalpis");
-	if (votes_number(m) == 1)
-		return ST_OK;
+	*archive = inside(folder.text, "election.kalpis");
 	if ((st = member_make_folder(folder.text)) == ST_OK &&
 	    (st = public_link_earlier(m, folder.text)) == ST_OK)
 		st = member_link(own.text, archive->text);
 	return st;
 }
 
-static enum status run_publish(const char *staging, const struct snapshot *s)
+/* Writes to `staging`, to the public page, or with one verification to both. */
+static enum status run_publish(const char *staging, const struct public_result *page,
+                               const struct snapshot *s)
 {
 	struct member_path archive;
 	const enum status st = gather_votes(&archive, s->member);
 	const struct member_path log = member_path(s->member, MEMBER_LOG);
 	char link[WEBSITE_BYTES], poster[65];
 	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
-	const char *argv[12] = { "voter-observer", "publish",       archive.text, staging,
-		                     "--embed",        "--fingerprint", poster };
-	const char **more = argv + 7;
+	const char *argv[16] = { "voter-observer", "publish",
+		                     archive.text,     staging != NULL ? staging : page->folder,
+		                     "--fingerprint",  poster };
+	const char **more = argv + 6;
 	int code;
 
 	if (st != ST_OK)
@@ -240,8 +251,17 @@ static enum status run_publish(const char *staging, const struct snapshot *s)
 	hex_encode(poster, manifest_poster_id(s->workspace.manifest), ELECTION_ID_BYTES);
 	if (pdf_local_size() == PDF_LETTER)
 		*more++ = "--letter";
-	more[0] = has_link ? "--link" : NULL;
-	more[1] = link;
+	*more++ = staging != NULL ? "--embed" : "--no-documents";
+	if (staging == NULL) {
+		*more++ = "--replace";
+	} else if (page != NULL) {
+		*more++ = "--hall";
+		*more++ = page->url;
+		*more++ = "--hall-folder";
+		*more++ = page->folder;
+	}
+	more[0] = has_link || staging == NULL ? "--link" : NULL;
+	more[1] = staging == NULL ? page->url : link;
 	code = subprocess_run(&(struct subprocess){
 		.argv = argv,
 		.is_sibling = true,
@@ -249,10 +269,9 @@ static enum status run_publish(const char *staging, const struct snapshot *s)
 		.output = SUBPROCESS_NULL,
 		.error.file = log.text,
 	});
-
-	return code == CLI_YES || (code == CLI_UNSURE && s->workspace.audit.verdict != AUDIT_GOOD) ?
-	           ST_OK :
-	           ST_IO;
+	if (code != CLI_YES && (code != CLI_UNSURE || s->workspace.audit.verdict == AUDIT_GOOD))
+		return ST_IO;
+	return page != NULL ? public_take_result(page, archive.text, version_of(s)) : ST_OK;
 }
 
 static enum status create(const struct folder *f)
@@ -268,12 +287,18 @@ static enum status create(const struct folder *f)
 static enum status renew(const struct folder *f, const struct snapshot *s)
 {
 	const struct member_path staging = inside(f->path, STAGING);
+	struct public_result page;
+	const bool has_page = public_awaits_result(&page, s, version_of(s));
 	enum status st = f->record == NULL ? create(f) : ST_OK;
 
 	if (st != ST_OK)
 		return st;
 	scratch_remove(staging.text);
-	if ((st = run_publish(staging.text, s)) == ST_OK)
+	if ((st = run_publish(staging.text, has_page ? &page : NULL, s)) != ST_OK && has_page) {
+		scratch_remove(staging.text);
+		st = run_publish(staging.text, NULL, s);
+	}
+	if (st == ST_OK)
 		st = move_in(f, staging.text, version_of(s));
 	scratch_remove(staging.text);
 	return st;
@@ -282,6 +307,7 @@ static enum status renew(const struct folder *f, const struct snapshot *s)
 enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 {
 	const struct member *m = s->member;
+	struct public_result page;
 	struct folder f;
 	int lock;
 	enum status st = member_wait_for_lock(&lock, member_path(m, LOCK).text);
@@ -290,6 +316,9 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 		return member_locked(m, st, fault);
 	if ((st = find(&f, s->workspace.manifest)) == ST_OK && !has_version(&f, version_of(s)))
 		st = renew(&f, s);
+	/* After a failure, the log has the reason, and the service tries again. */
+	if (public_awaits_result(&page, s, version_of(s)))
+		(void)run_publish(NULL, &page, s);
 	free(f.record);
 	file_unlock(lock);
 	(void)unlink(member_path(m, PROBLEM).text);

@@ -19,8 +19,10 @@ bool result_folder_is_due(const struct snapshot *s);
 
 /* Does the folder have this result with all its decisions?  If so, `path` names it. */
 bool result_folder_is_current(char path[static LIMIT_PATH_BYTES], const struct snapshot *s);
-/* Creates or renews the folder, unless it is current.  That takes as long as a verification.  A
- * failure is also recorded for result_folder_describe. */
+/* Is the public page being served without it? */
+bool result_folder_is_awaited(const struct snapshot *s);
+/* Creates or renews the folder and the public page's result, unless they are current.  That takes
+ * as long as a verification.  The folder's failure is also recorded for result_folder_describe. */
 MUST_USE enum status result_folder_save(const struct snapshot *s, struct fault *fault);
 /* Says where the result is, or why it is not there. */
 void result_folder_describe(struct notices *to, const struct snapshot *s);

@@ -7,8 +7,10 @@
 #include "common/audit/succession/succession.h"
 #include "common/base/clock.h"
 #include "common/base/derived.h"
+#include "common/base/scratch.h"
 #include "common/desk/situation.h"
 #include "common/net/ports.h"
+#include "common/text/bounded.h"
 #include "common/transport/network/votes.h"
 
 #include <string.h>
@@ -17,13 +19,15 @@
 
 #define FOLDER "public"
 #define STATE MEMBER_LIVE_OUT "/public"
+#define RESULT_MARK "%s.result" /* in the record: the version and address that it was made for */
 #define SWITCH "public-off" /* has one byte while the page is switched off */
 
 enum {
 	LISTEN_MS = 1000, /* between looks for another member */
 	SURVIVE_MS = 3000,
 	RETRY_MS = 10000,
-	COPY_BYTES_PER_MS = 100
+	COPY_BYTES_PER_MS = 100,
+	MARK_BYTES = PUBLIC_PAGE_URL_BYTES + 12
 };
 
 /* Stored as it is in memory. */
@@ -153,13 +157,17 @@ static enum status record_nodes(struct public_service *p, const struct snapshot 
 
 	if (p->recorded == inputs_of(s))
 		return ST_OK;
+	if ((st = public_page_path(record, member_path(m, FOLDER).text, "")) != ST_OK)
+		return st;
+	if (p->recorded == 0 && p->page.server == 0) /* a power cut may have torn its files */
+		scratch_remove(record);
 	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++) {
 		const char *host = i == m->slot ? m->address.host : s->held.bundle[i].address.host;
 
 		hosts[i - 1] = host[0] != '\0' ? host : NULL;
 	}
 	st = public_page_record(member_path(m, FOLDER).text, s->workspace.manifest, hosts);
-	if (st == ST_OK && (st = public_page_path(record, member_path(m, FOLDER).text, "")) == ST_OK)
+	if (st == ST_OK)
 		st = public_link_earlier(m, record);
 	p->recorded = st == ST_OK ? inputs_of(s) : 0;
 	return st;
@@ -182,7 +190,10 @@ static enum status record_archive(struct public_service *p, const struct snapsho
 	                                        number == 1 ? PUBLIC_PAGE_ARCHIVE :
 	                                                      succession_name(name, number));
 
-	p->is_archive_old = stat(own.text, &a) != 0 || stat(shown, &b) != 0 || a.st_ino != b.st_ino;
+	/* The result's pages bring their own archive. */
+	p->is_archive_old = stat(own.text, &a) != 0 || stat(shown, &b) != 0 ||
+	                    (a.st_ino != b.st_ino &&
+	                     !(number == 1 && s->workspace.due.act == DUE_NOTHING));
 	if (st != ST_OK || !p->is_archive_old ||
 	    (now_ms < p->relink_ms && s->workspace.params->phase == PHASE_OPEN))
 		return st;
@@ -198,6 +209,43 @@ static enum status record(struct public_service *p, const struct snapshot *s)
 	return st == ST_OK ? record_archive(p, s) : st;
 }
 
+/* --- the result ------------------------------------------------------------------------------ */
+
+static void describe_result(struct member_path *mark, char text[static MARK_BYTES],
+                            const struct public_result *r, unsigned int version)
+{
+	(void)bounded_printf(mark->text, sizeof(mark->text), RESULT_MARK, r->folder);
+	(void)bounded_printf(text, MARK_BYTES, "%u %s", version, r->url);
+}
+
+bool public_awaits_result(struct public_result *out, const struct snapshot *s, unsigned int version)
+{
+	char wanted[MARK_BYTES], found[MARK_BYTES];
+	struct member_path mark;
+	struct address address;
+
+	if (votes_number(s->member) != 1 || public_read_state(&address, s->member) != PUBLIC_SERVING ||
+	    public_page_path(out->folder, member_path(s->member, FOLDER).text, "") != ST_OK)
+		return false;
+	public_page_url(out->url, &address);
+	describe_result(&mark, wanted, out, version);
+	return !member_read(found, strlen(wanted), mark.text) ||
+	       memcmp(found, wanted, strlen(wanted)) != 0;
+}
+
+enum status public_take_result(const struct public_result *r, const char *archive,
+                               unsigned int version)
+{
+	char text[MARK_BYTES], shown[LIMIT_PATH_BYTES];
+	struct member_path mark;
+	enum status st = file_join(shown, sizeof(shown), r->folder, PUBLIC_PAGE_ARCHIVE);
+
+	describe_result(&mark, text, r, version);
+	if (st == ST_OK)
+		st = member_link(archive, shown);
+	return st == ST_OK ? derived_write(mark.text, text, strlen(text), FILE_PRIVATE) : st;
+}
+
 /* --- the programs ---------------------------------------------------------------------------- */
 
 static enum status start(struct public_service *p, const struct snapshot *s)
@@ -210,6 +258,7 @@ static enum status start(struct public_service *p, const struct snapshot *s)
 								 .folder = folder.text,
 								 .address = p->address,
 								 .may_be_forwarded = m->has_given_address,
+								 .omits_result = votes_number(m) == 1,
 								 .own_node = slot_is_trustee(m->slot) ? m->slot : 0 });
 }
 

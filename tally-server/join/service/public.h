@@ -39,6 +39,19 @@ void public_stop(struct public_service *p, const struct member *m);
 /* Gives the earlier votes' archives their public names in a folder, where verifiers find them. */
 MUST_USE enum status public_link_earlier(const struct member *m, const char *folder);
 
+/* --- the first vote's result, which the service publishes with the result folder -------------- */
+
+struct public_result {
+	char folder[LIMIT_PATH_BYTES], url[PUBLIC_PAGE_URL_BYTES];
+};
+
+/* Is the page being served without this version of the result?  If so, *out says where it goes. */
+bool public_awaits_result(struct public_result *out, const struct snapshot *s,
+                          unsigned int version);
+/* Once its pages have been made from `archive`, serves that beside them. */
+MUST_USE enum status public_take_result(const struct public_result *r, const char *archive,
+                                        unsigned int version);
+
 /* --- for the officials' screen --------------------------------------------------------------- */
 
 /* What the member's service last reported. With PUBLIC_SERVING or PUBLIC_BROKEN, *address is the

@@ -13,6 +13,7 @@
 
 enum {
 	SIGNATURES_MS = 10000, /* the nodes' signatures follow a result, and would renew it at once */
+	TWIN_MS = 2000,        /* the trustee on an organiser's computer also needs the public page */
 	RETRY_MS = 60000,
 	FILES_MAX = 1 << 16,
 	NICENESS = 10 /* the screens of this computer come first */
@@ -63,22 +64,28 @@ uint64_t service_tend_result(const struct snapshot *s)
 	static uint64_t size, next_ms;
 	static pid_t child;
 	static bool has_tried; /* for this size */
+	static bool was_awaited;
 	const uint64_t now_ms = clock_mono_ms();
 	char path[LIMIT_PATH_BYTES];
+	bool is_awaited;
 
 	if (!result_folder_is_due(s))
 		return UINT64_MAX;
-	if (size != s->workspace.chain.size) {
+	is_awaited = result_folder_is_awaited(s);
+	if (size != s->workspace.chain.size || (is_awaited && !was_awaited)) {
 		size = s->workspace.chain.size;
 		has_tried = false;
 		next_ms = now_ms + (s->workspace.audit.verdict == AUDIT_GOOD ? 0 : SIGNATURES_MS);
+		if (s->member->slot == SLOT_ORGANISER && people_officer_trustee(&s->workspace.people) != 0)
+			next_ms += TWIN_MS;
 	}
+	was_awaited = is_awaited;
 	if (child > 0 && kill(child, 0) == 0) /* its end wakes the service */
 		return now_ms + RETRY_MS;
 	child = 0;
 	if (now_ms < next_ms)
 		return next_ms;
-	if ((!has_tried || !result_folder_is_current(path, s)) && (child = fork()) == 0)
+	if ((!has_tried || is_awaited || !result_folder_is_current(path, s)) && (child = fork()) == 0)
 		save(s);
 	has_tried = true;
 	return next_ms = now_ms + RETRY_MS;
