@@ -47,7 +47,7 @@ Accident = collections.namedtuple("Accident", "stage kind victim detail")
 class Draw:
     """Three of four consecutive seeds are survivable."""
 
-    def __init__(self, seed):
+    def __init__(self, seed, most_votes=3):
         rng = random.Random(seed)
         self.seed, self.is_ranked = seed, seed % 7 == 0
         self.strikes_a_locked_ballot = rng.random() < 0.5
@@ -62,6 +62,7 @@ class Draw:
             self.accidents.sort(key=lambda a: STAGES[a.stage])
             if self.is_survivable() == (seed % 4 != 3) and (seed % 8 != 7 or self.may_fail()):
                 self.postpone(random.Random(f"register {seed}"))
+                self.votes = min(self.draw_votes(random.Random(f"evening {seed}")), most_votes)
                 return
         raise AssertionError(f"no draw for seed {seed}")
 
@@ -71,6 +72,13 @@ class Draw:
         accidents can happen too."""
         words = rng.choice([[], ["lost"], ["late"], ["lost", "late"]])
         return dict(zip(rng.sample(BUSY_VOTERS, len(words)), words))
+
+    def draw_votes(self, rng):
+        """A further vote needs every official's own computer and words until it opens, and gets
+        no further machine."""
+        is_early = any(a.kind in ("loss", "words") and ORDER[a.stage] <= STAGES["the opening"]
+                       for a in self.accidents)
+        return 1 if is_early or self.is_ranked or self.further_machine else rng.choice([2, 2, 3])
 
     def add(self, rng):
         kind = rng.choice([*DETAILS, "address", "loss", "loss"])
@@ -135,6 +143,7 @@ class Draw:
 
     def __str__(self):
         extras = (", ranked" * self.is_ranked + ", paired" * self.pairs +
+                  f", in vote {self.votes}" * (self.votes > 1) +
                   f", another kiosk at voter {self.further_machine}" * bool(self.further_machine))
         return f"seed {self.seed}{extras}: " + "; ".join(
             f"{a.kind} {a.detail}".strip() + f" ({a.victim.split()[0].replace('Town', 'kiosk')}) "
@@ -229,7 +238,12 @@ class Hall(Town):
     def progress(self):
         step = max(p.step for p in self.people)
         said = "".join(t.screen for t in self.trustees) if step in (1, 2) else ""
-        if any("counted this result" in t.view for t in self.trustees):
+        further = self.team.further
+        if not further.is_last():
+            return 0
+        if further.number > 1 and step == 0:
+            return further.progress()
+        if any(map(further.has_result, self.trustees)):
             return 9.5
         if step == 7 and any(t.has_closed for t in self.trustees):
             return 7.9
@@ -368,9 +382,9 @@ class Hall(Town):
                 run("umount", "-l", laptop.home)
 
 
-def hold_election(seed):
+def hold_election(seed, most_votes):
     """Runs in a network namespace of its own, and ends with a line about the outcome."""
-    draw = Draw(seed)
+    draw = Draw(seed, most_votes)
     # The screens do not prepare anybody for a power cut if the files are in memory.
     folder = tempfile.mkdtemp(prefix=f"kalpis-accidents-{seed}-",
                               dir=BUILD if draw.has_power_cut() else None)
@@ -393,16 +407,16 @@ def hold_election(seed):
     return 0
 
 
-def hold_elections(seeds, at_once):
+def hold_elections(seeds, at_once, most_votes=3):
     """Records a case for each seed."""
     seeds, running = list(seeds), {}
     while seeds or running:
         while seeds and len(running) < at_once:
             log = tempfile.NamedTemporaryFile()
             child = subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "unshare", "-n", "-m",
-                                      sys.executable, __file__, str(seeds[0])],
+                                      sys.executable, __file__, str(seeds[0]), str(most_votes)],
                                      stdout=log, stderr=log)
-            running[child.pid] = Draw(seeds.pop(0)), log, child
+            running[child.pid] = Draw(seeds.pop(0), most_votes), log, child
         pid, status = os.wait()
         draw, log, _ = running.pop(pid)
         said = read(log.name).decode().strip()
@@ -415,4 +429,4 @@ def hold_elections(seeds, at_once):
 
 
 if __name__ == "__main__":
-    sys.exit(hold_election(int(sys.argv[1])))
+    sys.exit(hold_election(*map(int, sys.argv[1:])))

@@ -9,6 +9,7 @@ import time
 
 from testlib.polls.joined_election import CODE, KIOSK, KIOSKS, PATIENCE_S, PROMPT, Person
 from testlib.terminal import ESCAPES, Terminal
+from further_votes import FurtherVotes
 from newcomers import Newcomers
 
 VIEW = "This screen updates by itself"
@@ -155,7 +156,7 @@ class Desk:
         self.errands, self.served, self.reserve = dict(town.draw.errands), [], None
 
     def word(self):
-        return self.errands.get(len(self.team.slips), "")
+        return self.errands.get(len(self.team.slips), "") if self.team.further.is_last() else ""
 
     def act(self, may_go_on):
         anna, turn, word = self.town.organiser, len(self.team.slips), self.word()
@@ -185,7 +186,7 @@ class Team:
         self.done, self.seen_since, self.furthest, self.invitee = {}, {}, 0, None
         self.poster, self.views, self.retiring = None, set(), []
         self.answers, self.desk = dict(town.organiser.answers), Desk(town, self)
-        self.newcomers = Newcomers(town, self)
+        self.newcomers, self.further = Newcomers(town, self), FurtherVotes(town, self)
         self.begin()
 
     def begin(self, *options):
@@ -534,11 +535,15 @@ class Team:
             kiosk.computer.switch_on()
         self.desk.act(may_go_on)
         self.newcomers.act(may_go_on)
+        self.further.act()
         self.voter.act(may_go_on)
         present = [t for t in self.town.trustees if t.is_at_work()]
-        if (present and all("counted this result" in t.view for t in present) and
+        if (present and all(map(self.further.has_result, present)) and
                 self.have_old_computers_retired() and self.is_register_counted(present)):
-            self.outcome = "result"
+            if self.further.is_last():
+                self.outcome = "result"
+            else:
+                self.further.begin()
 
     def describe(self):
         return "\n".join(

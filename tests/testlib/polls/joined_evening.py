@@ -17,6 +17,7 @@ from testlib.polls.joined_election import KIOSKS, MAYORS, PATIENCE_S, Town
 
 MEMBERS = 10   # with fewer votes, the trustees are asked before the count
 TIE, CLEAR = [1, 2] * 5, [1] * 6 + [2] * 4
+STARTED = r"Step \d of 9.*?Getting ready"   # on a kiosk, in a new vote
 # `slips` has the number on each voter's slip.
 Vote = collections.namedtuple("Vote", "fingerprint archive cards slips")
 
@@ -67,7 +68,7 @@ class Evening(Town):
         """Waits until these kiosks are approved, opens the vote, and hands out the oldest pack."""
         self.number += 1
         for kiosk in self.kiosks if kiosks is None else kiosks:
-            kiosk.sees("Getting ready")
+            kiosk.sees(STARTED)
         super().open_polls()
         pack, self.cast, self.slips = self.packs.pop(0), [], []
         self.cards = [card.code for card in pack if not card.label.startswith("Reserve")]
