@@ -15,9 +15,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20, TICK_MS = 1000 };
+enum { ARGUMENTS_MAX = 16, MESSAGES_BYTES = 1 << 20, TICK_MS = 5000, KIOSK_TICK_MS = 250 };
 
 static void do_nothing(int number)
 {
@@ -98,18 +99,24 @@ void visit_finish(struct visitor *v)
 	v->pid = 0;
 }
 
-/* A kiosk that has missed the close would wait for ever, because its vote's nodes have ended. */
-static bool stays(const struct visitor *v, const struct member *m)
+/* Returns when a kiosk has ended, or has been told to.  One that has missed the close, or whose
+ * vote was cancelled, would otherwise never go on to the next vote. */
+static void watch_kiosk(const struct visitor *v, const struct member *m)
 {
-	bool may_be_left = m->slot >= SLOT_HOSTS;
+	siginfo_t ended = { .si_pid = 0 };
+
+	while (waitid(P_PID, (id_t)v->pid, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 &&
+	       ended.si_pid == 0 && !(votes_has_later(m) && kill(v->pid, SIGTERM) == 0))
+		(void)poll(NULL, 0, KIOSK_TICK_MS);
+}
+
+static bool stays(const struct visitor *v)
+{
 	char byte;
 	ssize_t len;
 
-	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0) {
+	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0)
 		kept_words_expire();
-		if (may_be_left && votes_has_later(m))
-			may_be_left = kill(v->pid, SIGTERM) != 0;
-	}
 	while ((len = read(v->requests, &byte, 1)) < 0 && errno == EINTR)
 		continue;
 	return len == 1;
@@ -130,7 +137,9 @@ enum status visit_run(struct visitor *v, const struct member *m, enum person_rol
 	v->code = 0;
 	visit_leave_signals(true, role);
 	st = v->pid != 0 ? ST_OK : start(v, m, role, request, fault);
-	if (st == ST_OK && !stays(v, m))
+	if (st == ST_OK && role == PERSON_MACHINE)
+		watch_kiosk(v, m);
+	if (st == ST_OK && !stays(v))
 		visit_finish(v);
 	if (role == PERSON_MACHINE && votes_has_later(m))
 		v->code = 0;

@@ -124,7 +124,8 @@ void desk_view_add(struct notices *to, const struct role *r)
 
 	if (!d->has_chain || workflow_is_abandoned(d))
 		return;
-	if (r->member.slot == SLOT_ORGANISER && d->params->phase == PHASE_ENROL)
+	if (r->member.slot == SLOT_ORGANISER && d->params->phase == PHASE_ENROL &&
+	    d->manifest->previous.number == 0)
 		add_document(to, r, "poster.pdf",
 		             WORDS("Print the poster and the sample ballots from this folder:"));
 	if (r->member.slot == SLOT_ORGANISER && d->due.act == DUE_NOTHING)

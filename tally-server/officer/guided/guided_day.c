@@ -93,7 +93,9 @@ enum status guided_reprint(const struct workspace *d, struct fault *fault)
 	char path[LIMIT_PATH_BYTES];
 	enum status st = file_join(path, sizeof(path), d->files.folder, "1-to-print/poster.pdf");
 
-	if (st != ST_OK || file_is_there(path) || (st = print_papers(d, d->manifest, fault)) != ST_OK)
+	/* The first poster serves every further vote. */
+	if (st != ST_OK || file_is_there(path) || d->manifest->previous.number != 0 ||
+	    (st = print_papers(d, d->manifest, fault)) != ST_OK)
 		return st;
 	if (!say_folder(d, WORDS("The poster and the sample ballots are in this folder:")))
 		talk_say(TALK_OK, "The poster and the sample ballots have been put back on the white USB "

@@ -37,6 +37,8 @@ class Evening(Town):
         self.organiser.answers.update({
             "How many members may vote": str(members), "type printed": self.print_pack,
             "And the next one": [*KIOSKS[1:kiosks], ""], "type complete": "complete"})
+        if self.organiser in self.trustees:
+            self.organiser.answers["First trustee"] = self.organiser.name
         for person in self.organiser, *self.trustees:
             person.answers["How many members signed"] = lambda: str(len(self.cast))
 
