@@ -308,7 +308,7 @@ static bool search(struct paper *p, const struct audit *a)
 /* Leaves in *a the vote that the slip is from, or else the last one. */
 static enum status open_vote(struct audit *a, struct paper *p, struct fault *fault)
 {
-	const struct observe_hook hook = { .reread = read_opening, .ctx = p, .may_be_first = true };
+	const struct observe_hook hook = { .reread = read_opening, .ctx = p };
 	struct succession s;
 	enum status st;
 

@@ -7,6 +7,7 @@
 #include "common/audit/cache.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "voter-client/observer/earlier.h"
 #include "voter-client/observer/result_page.h"
 #include "voter-client/observer/votes.h"
 
@@ -19,7 +20,7 @@ static uint64_t clock_ns(void)
 
 static enum status observe(struct audit *a, struct fault *fault)
 {
-	return observe_each(a, &(struct observe_hook){ .may_be_first = true, .takes_page = true },
+	return observe_each(a, &(struct observe_hook){ .takes_page = true },
 	                    fault);
 }
 
@@ -55,7 +56,7 @@ static enum status check(struct audit *a, FILE *f, const uint8_t *fingerprint,
 		                       .ctx = hook->ctx,
 		                       .hears_belenios = hook->hears_belenios,
 		                       .hears_again = hook->hears_again,
-		                       .may_be_first = hook->may_be_first,
+		                       .may_be_first = true,
 		                       .memory_least = AUDIT_MEMORY_LEAST };
 	char memory[LIMIT_PATH_BYTES];
 	enum status st;
@@ -75,7 +76,8 @@ static enum status explain(enum status st, const char *path, struct fault *fault
 	                     fault_set(fault, st, "%s could not be read: %s", path, fault_reason(st));
 }
 
-enum status observe_each(struct audit *a, const struct observe_hook *hook, struct fault *fault)
+static enum status observe_alone(struct audit *a, const struct observe_hook *hook,
+                                 struct fault *fault)
 {
 	const bool has_words = opt.fingerprint != NULL && poster_is_words(opt.fingerprint);
 	const uint8_t none[32] = { 0 };
@@ -112,6 +114,21 @@ enum status observe_file(struct audit *a, const char *path, const uint8_t finger
 
 	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
 	return st == ST_OK ? explain(check(a, f, fingerprint, hook), path, fault) : st;
+}
+
+enum status observe_each(struct audit *a, const struct observe_hook *hook, struct fault *fault)
+{
+	struct earlier earlier = { .count = 0 };
+	enum status st = earlier_read(&earlier, opt.archive, fault);
+
+	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
+	if (st == ST_OK && earlier.count == 0)
+		st = observe_alone(a, hook, fault);
+	else if (st == ST_OK &&
+	         (st = observe_file(a, opt.archive, earlier.votes.expected, hook, fault)) == ST_OK)
+		st = succession_accept(&earlier.votes, a, fault);
+	earlier_free(&earlier);
+	return st;
 }
 
 enum status observe_result(struct result **out, const struct audit *a, struct fault *fault)

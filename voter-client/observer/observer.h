@@ -89,11 +89,11 @@ struct observe_hook {
 	bool takes_page;          /* opt.archive may be a result page (result_page.h) */
 	bool hears_belenios;      /* of a Belenios election alone */
 	bool hears_again;         /* manifest and head are all that it looks at */
-	bool may_be_first;        /* audit.h */
 };
 /*
  * Check the archive of opt; *a is the caller's to audit_free.  The fingerprint is taken from opt
- * when given.  ST_OK: *a holds the verdict, whatever it is.
+ * when given.  For a meeting's later vote it may be the poster's, if the earlier archives are beside
+ * that one.  ST_OK: *a holds the verdict, whatever it is.
  */
 MUST_USE enum status observe_each(struct audit *a, const struct observe_hook *hook,
                                   struct fault *fault);

@@ -70,16 +70,15 @@ static bool has_archive(struct succession *s, unsigned int number)
 bool succession_begin(struct succession *out, const char *path)
 {
 	struct manifest *m = succession_peek(path);
-	const bool is_in_a_hall = m != NULL && m->hall.is_set;
 
 	*out = (struct succession){ .given = path };
-	if (is_in_a_hall) {
+	if (m != NULL && m->hall.is_set) {
 		out->given_number = manifest_vote_number(m);
 		memcpy(out->first, manifest_poster_id(m), sizeof(out->first));
 		memcpy(out->expected, out->first, sizeof(out->expected));
 	}
 	manifest_free(m);
-	if (!is_in_a_hall || !has_archive(out, 1))
+	if (out->given_number == 0 || !has_archive(out, 1))
 		return false;
 	out->last = MANIFEST_VOTES_MAX;
 	while (out->last > out->given_number && !has_archive(out, out->last))

@@ -153,7 +153,7 @@ static void explain(const struct site *s)
 
 static void why_unsure(const struct site *s)
 {
-	if (s->a->cause == CAUSE_UNKNOWN) {
+	if (s->a->cause == CAUSE_UNKNOWN || s->a->cause == CAUSE_LATER_VOTE) {
 		explain(s);
 		return;
 	}
