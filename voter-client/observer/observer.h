@@ -92,8 +92,8 @@ struct observe_hook {
 };
 /*
  * Check the archive of opt; *a is the caller's to audit_free.  The fingerprint is taken from opt
- * when given.  For a meeting's later vote it may be the poster's, if the earlier archives are beside
- * that one.  ST_OK: *a holds the verdict, whatever it is.
+ * when given.  For a meeting's later vote it may be the poster's, if the earlier archives are
+ * beside that one.  ST_OK: *a holds the verdict, whatever it is.
  */
 MUST_USE enum status observe_each(struct audit *a, const struct observe_hook *hook,
                                   struct fault *fault);

@@ -28,6 +28,7 @@ COUNCIL = ["Emmy Noether", "Grace Hopper", "Kurt Gödel", "Sofia Kovalevskaya", 
            "Mary Somerville", "Niels Abel", "Sophie Germain"]
 PATIENCE_S = int(os.environ.get("PATIENCE") or 240)
 PROMPT = re.compile(r"(?:^|\n)((?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))\Z")
+PARTICIPANT = re.compile(r"\n  [^\n]* \((?:organiser|trustee|voting machine)\): \Z")
 CODE = re.compile(r"".join(rf"^ +{line}\.  ([a-z ]+)\n" for line in range(1, 5)), re.M)
 SIX_DIGITS = r"six digits: (\d+ \d+).*?To stop, press Enter"
 # These prompts belong to reading the ballot, comparing, or a warning.
@@ -191,7 +192,8 @@ class Person:
             screen = self.screen
             if shown := re.findall(r"^        ([^\W\d_]+(?: [^\W\d_]+){4})$", screen, re.M):
                 self.words = shown[-1]
-            if not (prompt := PROMPT.search(screen[asked:])):
+            # A read can end in the middle of a line that lists a participant.
+            if not (prompt := PROMPT.search(screen[asked:])) or PARTICIPANT.search(prompt[1]):
                 continue
             asked, question = len(screen), " ".join(prompt[1].split())
             self.prompts.append(question)

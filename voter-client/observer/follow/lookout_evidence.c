@@ -58,6 +58,15 @@ static struct evidence_branch branch_of(const struct certified_head *head, uint8
 	                                 .certificate = head->certificate };
 }
 
+/* Only a head names its election, so other answers of such a node would just seem invalid. */
+static bool may_be_of_another_vote(const struct lookout *w, const struct question *q)
+{
+	const struct peer *p = &w->peer[q->node];
+
+	return q != &p->head_question &&
+	       (lookout_may_have_moved_on(w) || (w->copy->m->hall.is_set && !p->has_answered));
+}
+
 void lookout_accuse_answer(struct lookout *w, const struct question *q, const uint8_t *answer,
                            size_t answer_len, struct replay *before)
 {
@@ -66,9 +75,11 @@ void lookout_accuse_answer(struct lookout *w, const struct question *q, const ui
 
 	enum status st;
 
-	w->peer[q->node].is_false = true;
 	lookout_rest(w, q->node);
-	accuse(w, &e, q->node, before);
+	if (!may_be_of_another_vote(w, q)) {
+		w->peer[q->node].is_false = true;
+		accuse(w, &e, q->node, before);
+	}
 	/* To judge it the replay was moved. */
 	if (before != NULL && (st = replay_undo(before)) != ST_OK)
 		lookout_fail(w, st);

@@ -132,6 +132,12 @@ static void take_nothing(struct lookout *w, uint32_t node, uint64_t had)
 	}
 }
 
+bool lookout_may_have_moved_on(const struct lookout *w)
+{
+	return w->copy->m->hall.is_set &&
+	       election_phase(replay_election(w->copy->replay)) >= PHASE_FINAL;
+}
+
 void lookout_heads_silence(struct lookout *w, uint32_t node)
 {
 	w->peer[node].has_answered = false;
@@ -154,12 +160,15 @@ void lookout_heads_answer(struct lookout *w, uint32_t node, const uint8_t *bytes
 			st = certified_head_check(&head, &w->copy->committee);
 		if (st == ST_OK)
 			take_head(w, node, &head, q->had);
-	} else if (st == ST_OK && r.answer == ANSWER_REFUSED && r.status == ST_NOT_FOUND) {
+	} else if (st == ST_OK && r.answer == ANSWER_REFUSED && r.status == ST_NOT_FOUND &&
+	           !lookout_may_have_moved_on(w)) {
 		take_nothing(w, node, q->had);
 	} else if (st == ST_OK) {
 		w->peer[node].has_answered = false;   /* busy, or in trouble: no answer to the question */
 	}
-	if (st != ST_OK)
+	if (st == ST_ELECTION && w->copy->m->hall.is_set)
+		w->peer[node].has_answered = false;   /* it serves another of the meeting's votes */
+	else if (st != ST_OK)
 		lookout_accuse_answer(w, q, bytes, len, NULL);
 	end_round(w);
 }

@@ -111,6 +111,8 @@ void lookout_grown(struct lookout *w);
 void lookout_heads_tick(struct lookout *w);
 void lookout_heads_answer(struct lookout *w, uint32_t node, const uint8_t *bytes, size_t len);
 void lookout_heads_silence(struct lookout *w, uint32_t node);
+/* Once a vote in a hall is over, its nodes may serve the next, with the same keys and ports. */
+bool lookout_may_have_moved_on(const struct lookout *w);
 void lookout_heads_compare(struct lookout *w);
 
 /* lookout_blocks.c */
