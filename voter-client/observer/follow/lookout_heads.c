@@ -167,7 +167,7 @@ void lookout_heads_answer(struct lookout *w, uint32_t node, const uint8_t *bytes
 		w->peer[node].has_answered = false;   /* busy, or in trouble: no answer to the question */
 	}
 	if (st == ST_ELECTION && w->copy->m->hall.is_set)
-		w->peer[node].has_answered = false;   /* it serves another of the meeting's votes */
+		w->peer[node].has_answered = false; /* it serves another of the meeting's votes */
 	else if (st != ST_OK)
 		lookout_accuse_answer(w, q, bytes, len, NULL);
 	end_round(w);
