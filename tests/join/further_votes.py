@@ -40,7 +40,7 @@ class FurtherVotes:
         team.slips.clear()
         town.cast, town.cards, team.furthest = [], [], 0
         for person in town.people:
-            person.step, person.has_closed = 0, False
+            person.step, person.has_closed, person.typed_at = 0, False, len(person.text)
             self.read_up_to[person] = len(person.earlier + person.text)
         team.answers.update({
             "What is the election called?": TITLES[self.number], "What do you vote on?": "Mayor",

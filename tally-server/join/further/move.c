@@ -80,8 +80,11 @@ static enum status carry_home(const struct move *v, enum member_program program,
 	                  member_home_file(v->new, program, folder).text, patterns);
 }
 
-/* The bundles give the hosts' addresses, and keep their versions rising.  A window's locks are the
- * same files in both folders, so it holds them without a gap. */
+_Static_assert(SLOT_HOSTS == 15, "the patterns below name the hosts' slots");
+
+/* The hosts' bundles give their addresses.  A kiosk's would ask for its approval, and the count
+ * would then wait for it even if it is gone.  A window's locks are the same files in both folders,
+ * so it holds them without a gap. */
 static enum status carry_member(const struct move *v)
 {
 	enum status st;
@@ -90,7 +93,8 @@ static enum status carry_member(const struct move *v)
 	                ARGV(MEMBER_SIGNING_KEY, MEMBER_ROSTER, MEMBER_NOTICE, "invitation",
 	                     MEMBER_INVITATIONS, "paired-*", "public-off"))) != ST_OK ||
 	    (st = carry(v, MEMBER_IN,
-	                ARGV("bundle-[0-9]", "bundle-[0-9][0-9]", "kept-*", "claim-*"))) != ST_OK ||
+	                ARGV("bundle-[0-9]", "bundle-1[0-4]", "kept-[0-9]", "kept-1[0-4]",
+	                     "claim-*"))) != ST_OK ||
 	    (st = carry(v, MEMBER_LIVE_IN, ARGV(NULL))) != ST_OK ||
 	    (st = carry(v, MEMBER_OUT, ARGV("transport.key", "bundle"))) != ST_OK ||
 	    (st = carry(v, MEMBER_LIVE_OUT, ARGV("window.lock", "typed-address"))) != ST_OK ||

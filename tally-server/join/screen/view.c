@@ -466,8 +466,8 @@ struct officials_view *view_compose(const struct roles *all)
 	view_turnout(v->turnout, &main->now->workspace);
 	public_view_add(v, all);
 	warnings_of_election(&v->body, all);
-	add_body(v, all);
 	next_step_add_state(&v->body, all);
+	add_body(v, all);
 	warnings_of_computer(&v->body, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))

@@ -44,7 +44,7 @@ class Evening(Town):
 
     def print_pack(self):
         path = re.findall(r"^(/.*cards\.pdf)$", self.organiser.screen, re.M)[-1]
-        self.packs.append(cards_of(path))
+        self.packs.append(sorted(cards_of(path), key=lambda card: (len(card.label), card.label)))
         return "printed"
 
     def print_ahead(self):
