@@ -26,7 +26,7 @@
 #include <unistd.h>
 
 enum {
-	FIRST_REPLY_MS = 5000,      /* time-out of the first reply, allowing for a slow boot */
+	FIRST_REPLY_MS = 30000,     /* time-out of the first reply, allowing for a slow boot */
 	ANSWER_MS = 100,
 	CALL_VOLUME = 140,          /* percent */
 	TRIAL_MS = 20000,
