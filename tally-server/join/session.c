@@ -359,6 +359,17 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 	return fds[0].revents != 0 || s->screen.is_full ? read_command(s, fault) : ST_OK;
 }
 
+/* Between two votes, anybody may stand at a locked voting machine, and it takes no commands. */
+static void show_lock(struct session *s, struct officials_view *v)
+{
+	notices_free(&s->messages);
+	notices_free(&v->next);
+	v->commands = 0;
+	notices_add(&v->next, TALK_WAIT,
+	            "This voting machine is locked. If there is another vote, it starts by itself.");
+	notices_add(&v->next, TALK_PLAIN, "A poll worker can unlock it. For that, type: unlock");
+}
+
 /* The trustee's role comes first, because the others wait for its part in the key ceremony. */
 static enum status step(struct session *s, struct fault *fault)
 {
@@ -372,6 +383,8 @@ static enum status step(struct session *s, struct fault *fault)
 			return st;
 	if ((v = view_compose(&s->roles)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (image_is_locked())
+		show_lock(s, v);
 	screen_show(&s->screen, v, &s->messages);
 	view_free(v);
 	return wait_for_news(s, fault);

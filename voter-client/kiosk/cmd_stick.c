@@ -309,6 +309,8 @@ static enum status ask_day(const struct keyring *s, unsigned int *what)
 		*what = START;
 		return ST_OK;
 	}
+	if (image_is_locked()) /* the menu below would let a voter set a new PIN */
+		return ST_OK;
 	talk_say(TALK_OK, "This voting machine is set up. It will close automatically when the polls "
 	         "close.");
 	warn_of_letters(d->manifest);
