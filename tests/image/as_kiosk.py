@@ -1,4 +1,5 @@
 """as_kiosk.py: the laptop is a voting machine with a German keyboard, on Wi-Fi, with a printer."""
+import os
 import re
 import subprocess
 
@@ -56,11 +57,17 @@ def the_settings_are_a_german_keyboard_and_wpa2(town):
 
 
 def it_pairs_as_a_voting_machine(town):
-    laptop, anna = town.laptop, town.organiser
     town.begin()
     town.invite(*town.trustees, town.second)
     town.trustees[0].sees("Step [56] of 9")
-    anna.sees("Print this file now.*deleted from this computer")
+    town.organiser.sees("Print this file now.*deleted from this computer")
+    pair(town)
+    town.open_polls()
+    town.check_clock(town.trustees[0], KIOSK)
+
+
+def pair(town):
+    laptop, anna = town.laptop, town.organiser
     town.begin_pairing()
     laptop.answer("Type a number", lambda: laptop.number_of("Join an election"))
     anna.enter(laptop.converse({}, r"six digits: (\d+ \d+)")[1])
@@ -68,8 +75,6 @@ def it_pairs_as_a_voting_machine(town):
     laptop.shows("invitation has been accepted|Step [1-9] of 9")
     laptop.converse({"type same": lambda: compare(town), "they disappear": town.write_down_words,
                      "Secret words": lambda: town.words}, "To start it, type start")
-    town.open_polls()
-    town.check_clock(town.trustees[0], KIOSK)
 
 
 def compare(town):
@@ -99,7 +104,7 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
 
 
 def vote(town, mayor, meanwhile=lambda: None):
-    """Returns the ballot number."""
+    """Returns the ballot number, if the machine has a printer."""
     laptop = town.laptop
     laptop.keys(["ret"], "Type the code")
     laptop.write(town.cards[len(town.cast)])
@@ -108,7 +113,7 @@ def vote(town, mayor, meanwhile=lambda: None):
     laptop.keys(["down"] * mayor + ["ret"], "You chose 1")
     meanwhile()
     laptop.keys(["right"], "Is this what you want")
-    number = laptop.keys(["ret"], r"must show this number: (\S+).*Cast my ballot")[1]
+    number = laptop.keys(["ret"], r"(?:must show this number: (\S+)|Write this).*Cast my ballot")[1]
     laptop.keys(["ret"], "You have voted")
     town.cast.append((mayor, ""))
     laptop.keys(["ret"], START)
@@ -117,11 +122,13 @@ def vote(town, mayor, meanwhile=lambda: None):
 
 def listen(laptop, recording, start):
     """The voter starts the voice, and hears it out."""
+    def heard():   # QEMU makes the file when it first needs it
+        return read(path) if os.path.exists(path) else b""
     path = laptop.path(recording)
-    before = len(read(path))
+    before = len(heard())
     start()
-    wait_for("speech", lambda: len(set(read(path)[before:])) > 100, PATIENCE_S, 0.5)
-    wait_for("silence", lambda: len(set(read(path)[-40000:])) == 1, PATIENCE_S, 0.5)
+    wait_for("speech", lambda: len(set(heard()[before:])) > 100, PATIENCE_S, 0.5)
+    wait_for("silence", lambda: len(set(heard()[-40000:])) == 1, PATIENCE_S, 0.5)
 
 
 def a_voter_hears_the_ballot_and_gets_a_slip(town):
@@ -136,9 +143,11 @@ def vote_in_every_text_size(town):
     def try_sizes():
         for _ in range(4):
             heights.append(laptop.reader.size[1])
-            laptop.press("z")
-            laptop.wait("the ballot in another size", lambda: all(
-                name in laptop.text() for name in MAYORS) and laptop.reader.size[1] != heights[-1])
+            laptop.keys(["f1"], "Text size")
+            laptop.keys(["down", "ret"], "Text size")
+            laptop.wait("another size", lambda: "Text size" in laptop.text() and
+                        laptop.reader.size[1] != heights[-1])
+            laptop.keys(["esc"], ".*".join(MAYORS))
     laptop, heights = town.laptop, []
     town.numbers.append(vote(town, 1, try_sizes))
     print(f"    {laptop.screen}: fonts of {heights} pixels")
@@ -220,7 +229,8 @@ def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
     laptop.keys(["f1"], "I am a poll worker")
     laptop.keys(["up", "ret"], "type the PIN")
     laptop.type(PIN)
-    laptop.shows("checks passed.*Unlock this computer")
+    laptop.shows("checks passed.*Read on")
+    laptop.keys(["ret"], "Unlock this computer")
     laptop.keys(["up", "ret"], "type: go")
     laptop.type("go")
     start_voting(town)

@@ -83,7 +83,7 @@ def the_list_comes_from_a_fat_drive_and_the_cards_go_there(town):
                          for p in [*town.others, town.kiosk]]:
         person.answers["type same"] = "same"
         person.join(line)
-    laptop.converse({"type same": compare, "type printed": print_cards, "type copy": "copy",
+    laptop.converse({"type same": compare, "type printed": print_cards, "How many members": "named",
                      **answers(town)}, "type: open")
     expect(len(town.cards), 16, "cards, with two in reserve")
 

@@ -18,8 +18,10 @@ def flipped_bit(drive, name, offset):
     with open(drive, "r+b") as file, mmap.mmap(file.fileno(), 0) as content:
         at = content.find(start) + offset
         content[at] ^= 1
-        yield
-        content[at] ^= 1
+        try:
+            yield
+        finally:
+            content[at] ^= 1
 
 
 def each_flipped_bit_in_the_root_is_refused_with_advice(town):

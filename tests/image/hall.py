@@ -13,17 +13,15 @@ ROUTER = "10.77.255.254"
 MENU = "Switch off.*>\\Z"
 
 
-class Hall(Town):
-    def __init__(self, root, image, has_wifi=False, has_router=True, **options):
-        super().__init__(root, voters=14, **options)
-        self.with_one_question()
+class WithLaptop(Town):
+    def add_laptop(self, image, has_wifi=False, has_router=True):
         run("ip", "addr", "add", f"{ROUTER}/16", "dev", "bridge")
         self.router = has_router and subprocess.Popen(
             ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro",
              "--interface=bridge", "--no-ping", "--dhcp-range=10.77.1.1,10.77.1.99"],
             stderr=subprocess.DEVNULL)
-        write_drive(image, f"{root}/drive")
-        self.laptop = Laptop(self.folder("laptop"), f"{root}/drive", has_wifi)
+        write_drive(image, f"{self.root}/drive")
+        self.laptop = Laptop(self.folder("laptop"), f"{self.root}/drive", has_wifi)
         self.words = None
 
     def write_down_words(self):
@@ -64,3 +62,10 @@ class Hall(Town):
         if self.router:
             self.router.kill()
         super().stop()
+
+
+class Hall(WithLaptop):
+    def __init__(self, root, image, has_wifi=False, has_router=True, **options):
+        super().__init__(root, voters=14, **options)
+        self.with_one_question()
+        self.add_laptop(image, has_wifi, has_router)

@@ -234,7 +234,7 @@ class Laptop:
 
     def write(self, text):
         plain, shifted = LAYOUTS[self.layout]
-        for c in text:
+        for c in text.replace("á", "´a"):
             self.press(*["spc"] if c == " " else
                        [f"kp_{c}"] if c.isdigit() and self.uses_number_pad else
                        [KEYS[plain.index(c)]] if c in plain else ["shift", KEYS[shifted.index(c)]])

@@ -101,7 +101,7 @@ def the_organiser_pairs_with_everybody(town):
         "First name on the ballot": MAYORS[0], "Next name": [MAYORS[1], ""],
         "a post, a motion or a poll": "1", "How many seats": "", "Which majority": "",
         "If it is right": "", "they disappear": town.write_down_words, **answers(town)},
-        r"type: pair.*> ?_?\Z")
+        "Type: pair")
     laptop.type("pair")
     for person in town.others:
         town.connect(person)
@@ -113,7 +113,8 @@ def the_organiser_pairs_with_everybody(town):
 
 
 def the_list_is_read_from_the_dirty_drive_and_the_cards_are_receipts(town):
-    town.laptop.converse({"type printed": "printed", "type copy": "receipt", **answers(town)},
+    town.laptop.converse({"How many members": "list", "type printed": "printed",
+                          "type copy": "receipt", **answers(town)},
                          "exist only on paper|Step [67] of 9")
     town.cards = [codes(paper, f"{town.root}/card.png")[0] for paper in town.printer.papers[1:]]
     expect(len(set(town.cards)) >= 14, True, f"a card for each voter, among {len(town.cards)}")
