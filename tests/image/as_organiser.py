@@ -39,7 +39,7 @@ def choose(town):
     question = town.laptop.shown.rpartition("Which ")[2]
     wanted = "members 2027.csv" if "list of voters" in question else \
         "election.kalpis" if "archive" in question else "RED" if "red one" in question else "CLUB"
-    return town.laptop.number_of(wanted) if f"  {wanted}" in question else ""
+    return town.laptop.number_of(wanted) if re.search(rf"\d  {wanted}", question) else ""
 
 
 def answers(town):

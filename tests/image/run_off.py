@@ -1,4 +1,4 @@
-"""run_off.py: the laptop is the only voting machine of a tie and its run-off, with a paper record."""
+"""run_off.py: the laptop takes the votes of a tie and its run-off, with a paper record."""
 import json
 
 from testlib import expect, read, wait_for, write_file
