@@ -34,6 +34,11 @@ static struct findings read_findings(const struct result *r)
 	return f;
 }
 
+bool result_papers_differ(const struct result *r)
+{
+	return read_findings(r).differ;
+}
+
 const char *result_papers_warning(const struct result *r, const char *tag)
 {
 	const struct findings f = read_findings(r);

@@ -10,6 +10,8 @@
 #include "common/explain/result_explain.h"
 #include "common/ledger/statement.h"
 
+/* Has anybody stated that the papers differ? */
+bool result_papers_differ(const struct result *r);
 /* The sentence that must come before everything else, if the papers differ or no hand count is
  * recorded. Otherwise "". */
 const char *result_papers_warning(const struct result *r, const char *tag);

@@ -77,7 +77,8 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	if (result_register_warning(surplus, s->result, s->tag)[0] != '\0')
 		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, surplus);
 	y += 3;
-	pdf_mark(p, x, y + 0.5, mark, s->result->is_annulled ? PDF_NEITHER : PDF_YES);
+	pdf_mark(p, x, y + 0.5, mark,
+	         s->result->is_annulled || result_papers_differ(s->result) ? PDF_NEITHER : PDF_YES);
 	y += pdf_write(
 		p, x + mark + 4, y, wide - mark - 4, &VERDICT,
 		s->result->is_annulled ?

@@ -38,7 +38,8 @@ static void draw_papers(const struct site *s, const char *class, bool is_warning
 
 	if (!s->m->hall.has_paper_record || is_warning != (warning[0] != '\0'))
 		return;
-	html_format(s, "<div class=\"%s\" id=\"hand-count\">", class);
+	html_format(s, "<div class=\"%s%s\" id=\"hand-count\">", class,
+	            result_papers_differ(s->result) ? " papers-differ" : "");
 	if (is_warning) {
 		html(s, "<p><b data-fact=\"papers-counted\">");
 		html_text(s, warning);
