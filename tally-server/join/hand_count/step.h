@@ -13,7 +13,8 @@ const char *hand_count_step_command(const struct roles *all);
 void hand_count_step_add_result(struct notices *to, const struct result *r);
 /* Once there is a result, says whether the hand count is outstanding. */
 void hand_count_step_add_next(struct notices *to, const struct roles *all);
-/* Before `stop` or `next`: if it is outstanding, asks whether to go on without it. */
+/* Before `stop` or `next`: asks whether to go on if it is outstanding, or if the papers differ from
+ * a result that has not been annulled. */
 MUST_USE enum status hand_count_step_may_skip(bool *goes_on, struct session *s,
                                               struct fault *fault);
 
