@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/hand_count/hand_count.h"
 
+#include "common/define/vote_number.h"
 #include "common/print/piece.h"
 #include "common/table/xlsx_write.h"
 #include "common/words/words.h"
@@ -90,7 +91,8 @@ static void draw_steps(struct pdf *p, const struct hand_count *h)
 {
 	static const char *const STEPS[] = {
 		WORDS("Count at once, in public, and in pairs. Do not look at the electronic result."),
-		WORDS("Open the box. Put torn and unstamped papers aside unread: they never count."),
+		WORDS("Open the box. Put torn and unstamped papers aside unread: they never count. Nor do "
+		      "papers that have the number of another vote."),
 		WORDS("Mix the papers, make bundles of 25, and number the bundles."),
 		WORDS("Take one sheet for each bundle and question. One teller reads aloud, the other "
 		      "writes, and both sign. Leave out papers that do not have the question."),
@@ -103,6 +105,7 @@ static void draw_steps(struct pdf *p, const struct hand_count *h)
 
 	piece_rehearsal(p, h->m, tag);
 	pdf_paragraph(p, &PDF_TITLE, h->m->title.in[h->locale.names]);
+	pdf_format(p, &PDF_STRONG, words_in(tag, "Vote %u"), manifest_vote_number(h->m));
 	pdf_heading(p, words_in(tag, "Counting the papers by hand"));
 	for (unsigned int i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++)
 		pdf_format(p, &PDF_TEXT, "%u. %s", i + 1, words_in(tag, STEPS[i]));
@@ -168,6 +171,7 @@ static void draw_sheet(struct pdf *p, const struct hand_count *h, uint16_t conte
 
 	pdf_new_page(p);
 	pdf_paragraph(p, &PDF_SOFT, h->m->title.in[h->locale.names]);
+	pdf_format(p, &PDF_SOFT, words_in(tag, "Vote %u"), manifest_vote_number(h->m));
 	pdf_heading(p, hand_title(title, h->m, contest, h->locale.names));
 	pdf_paragraph(p, &PDF_TEXT,
 	              manifest_is_ranked(c) ?

@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { THROWS_MIN = 10, THROWS_MAX = 60 };
+enum { THROWS_MIN = 10, THROWS_MAX = 60, PAPERS_PER_MISCOUNT = 50 };
 
 static const char *folder = "hand-count", *findings, *lot;
 static bool is_alone;
@@ -154,6 +154,23 @@ static enum status save_findings(const struct hand_count *h, struct fault *fault
 
 /* --- counting -------------------------------------------------------------------------------- */
 
+/* hall.md 7.6. A machine can change many votes without changing the outcome. */
+static enum status compare_totals(struct hand_contest *c, const struct result_contest *electronic)
+{
+	const uint32_t papers = c->totals.papers;
+	const uint64_t miscounted = 1 + papers / PAPERS_PER_MISCOUNT;
+	struct hand_totals ballots;
+	const enum status st = hand_totals_read(&ballots, electronic);
+
+	c->has_other_totals = st == ST_OK &&
+	                      !hand_totals_may_match(&c->totals, &ballots, electronic->contest,
+	                                             c->question.named,
+	                                             hand_missing(&c->question, papers) + miscounted,
+	                                             hand_extra(&c->question, papers) + miscounted);
+	hand_totals_free(&ballots);
+	return st;
+}
+
 static enum status compare(int *code, struct hand_count *h, struct fault *fault)
 {
 	enum statement_finding worst = FINDING_AGREE;
@@ -165,7 +182,8 @@ static enum status compare(int *code, struct hand_count *h, struct fault *fault)
 		if (c->totals.papers == 0)
 			continue;
 		if (hand_verdict(&c->finding, electronic, &c->totals, &c->question) != ST_OK ||
-		    hand_recount(&c->by_papers, electronic, &c->totals) != ST_OK)
+		    hand_recount(&c->by_papers, electronic, &c->totals) != ST_OK ||
+		    compare_totals(c, electronic) != ST_OK)
 			return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
 		worst = c->finding < worst ? c->finding : worst;
 	}

@@ -20,6 +20,7 @@ struct hand_contest {
 	struct hand_totals totals;        /* without papers, it was not counted */
 	enum statement_finding finding;   /* unless the papers are counted alone */
 	struct result_contest *by_papers; /* the same; owned */
+	bool has_other_totals;            /* the same: they differ by more than a slight miscount */
 };
 
 struct hand_count {

@@ -8,6 +8,7 @@
 
 #include "common/audit/result_count.h"
 #include "common/audit/result_doubt.h"
+#include "common/define/vote_number.h"
 #include "common/explain/result_papers.h"
 #include "common/print/piece.h"
 #include "common/text/bounded.h"
@@ -163,6 +164,17 @@ static void say_comparison(const struct report *r, const struct result_contest *
 		say(r, &PDF_TEXT, words_in(r->l.tag, "Electronic count: %s"),
 		    result_headline(text, c, r->l));
 		say(r, &PDF_TEXT, words_in(r->l.tag, "Papers: %s"), outcome_of(text, r, x->by_papers));
+		if (!result_withstands(x->by_papers, hand_missing(&x->question, x->totals.papers),
+		                       hand_extra(&x->question, x->totals.papers)))
+			remark(r, &PDF_TEXT,
+			       words_in(r->l.tag,
+			                "Missing or extra papers might change the papers' outcome, "
+			                "but they cannot explain the difference between the counts."));
+	} else if (x->has_other_totals) {
+		remark(r, &PDF_STRONG,
+		       words_in(r->l.tag, "However, the totals are further from the electronic ones than a "
+		                          "slight miscount would explain. Count again. If that stays so, "
+		                          "a machine may have changed votes."));
 	}
 	say_papers(r, x);
 	if (x->finding != FINDING_TOO_CLOSE)
@@ -265,6 +277,7 @@ void hand_draw_report(struct pdf *p, void *hand_count)
 
 	piece_rehearsal(p, h->m, tag);
 	pdf_paragraph(p, &PDF_TITLE, h->m->title.in[h->locale.names]);
+	pdf_format(p, &PDF_SOFT, words_in(tag, "Vote %u"), manifest_vote_number(h->m));
 	pdf_paragraph(p, &PDF_SOFT,
 	              h->is_alone ?
 	                  words_in(tag, "Result of the papers, counted by hand") :
