@@ -223,7 +223,7 @@ static void review(struct spoken *t)
 const char *spoken_paper_help(const char *language)
 {
 	return words_in(language,
-	                "It is the loose paper that came out first. Your phone or a helper "
+	                "It is the loose paper that came out last. Your phone or a helper "
 	                "of your choice can read it to you. To go on without that, answer yes.");
 }
 
