@@ -189,7 +189,9 @@ const char *next_draft_obstacle(const struct workspace *d, const struct member_f
 {
 	struct stat archive;
 
-	if (!d->manifest->hall.is_set || strcmp(d->manifest->engine, "kalpis") != 0)
+	/* A run-off has no closing time, so it could not keep the rule to close by the clock. */
+	if (!d->manifest->hall.is_set || strcmp(d->manifest->engine, "kalpis") != 0 ||
+	    d->manifest->day.closes_automatically)
 		return WORDS("This kind of election cannot be followed by another vote.");
 	if (!next_draft_is_possible(d))
 		return WORDS("The key ceremony failed.");

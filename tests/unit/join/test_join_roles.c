@@ -2,6 +2,7 @@
  * test_join_roles.c: what one official of an election over a network cannot do in another's place.
  */
 #include "common/desk/memo.h"
+#include "common/member/next_draft.h"
 #include "common/transport/network/member_files.h"
 #include "tally-server/join/screen/warnings.h"
 #include "tests/unit/lib/acts.h"
@@ -116,12 +117,24 @@ static void a_deputys_changes_are_counted_on_the_screens(void **state)
 	scratch_remove();
 }
 
+/* Its run-off would have that rule without a closing time, and so be no valid manifest. */
+static void no_vote_follows_one_that_closes_by_the_clock(void **state)
+{
+	static struct manifest m = { .engine = "kalpis", .hall.is_set = true };
+	static struct workspace d = { .manifest = &m };
+
+	assert_null(strstr(next_draft_obstacle(&d, NULL), "cannot be followed"));
+	m.day.closes_automatically = true;
+	assert_non_null(strstr(next_draft_obstacle(&d, NULL), "cannot be followed"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_role_makes_only_its_own_transactions),
 		cmocka_unit_test(no_memo_withdraws_a_late_report),
 		cmocka_unit_test(a_deputys_changes_are_counted_on_the_screens),
+		cmocka_unit_test(no_vote_follows_one_that_closes_by_the_clock),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
