@@ -84,7 +84,7 @@ static void put_previous(const struct consent *c)
 		c->put(CONSENT_TERM, words_in(l, "Vote before"), digits);
 	for (uint16_t i = 0; i < c->m->posts_len; i++)
 		if ((p->run_off_posts >> i & 1) != 0)
-			put(c, CONSENT_TERM, words_in(l, "Run-off"), words_in(l, "repeats “%s” of vote %u"),
+			put(c, CONSENT_TERM, words_in(l, "Run-off"), words_in(l, "“%s” continues vote %u"),
 			    c->m->contests[i].title.in[c->names], p->run_off_vote);
 }
 

@@ -204,6 +204,7 @@ static bool follow_draft(struct member *m, struct consents *c)
 	if (!c->has_signed_draft)
 		return false;
 	*m = *role_program_files()->member;
+	c->count = (struct standing_consent){ .until_ms = 0 }; /* it was for the last vote */
 	c->has_signed_draft = !votes_follow(m);
 	return !c->has_signed_draft;
 }

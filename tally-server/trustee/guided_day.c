@@ -4,6 +4,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/base/clock.h"
+#include "common/define/vote_number.h"
 #include "common/desk/checks.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/replacement.h"
@@ -214,6 +215,11 @@ enum status guided_declare(struct keyring *s, struct fault *fault)
 	talk_say(TALK_WAIT, "This computer uses your spare key, and cannot tell whether a computer "
 	                    "that you used before has already helped to count. Counting twice could "
 	                    "show how somebody voted.");
+	if (d->manifest->hall.is_set)
+		talk_say(TALK_PLAIN,
+		         "The question is only about vote %u, \"%s\". If you know that it already has "
+		         "a result, answer yes.",
+		         manifest_vote_number(d->manifest), d->manifest->title.in[0]);
 	if (answer_menu(&which, rest,
 	                "Before you set up your spare key here, did you agree to close the polls, to "
 	                "end the voting or to count, on this or any other computer? If you are sure "

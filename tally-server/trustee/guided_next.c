@@ -199,6 +199,9 @@ static enum status show(const struct manifest *m, const struct record *r, struct
 	if (m->previous.run_off_vote != 0)
 		talk_say(TALK_OK, "It is a run-off. This computer has worked out the same candidates from "
 		                  "the result.");
+	else
+		talk_say(TALK_WAIT, "It has not checked the times, the questions, or the majority and "
+		                    "quorum of each. Make sure that no post is voted on twice.");
 	talk_gap();
 	st = pages_ballot(m, NULL);
 	pager_finish();

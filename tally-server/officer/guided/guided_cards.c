@@ -151,6 +151,9 @@ static void say_handling(const struct pack *k)
 {
 	const size_t others = k->cards.count - k->reserves;
 
+	if (k->m != k->d->manifest)
+		talk_say(TALK_WAIT, "These cards are for a later vote. Keep them apart from the cards and "
+		                    "bags that are in use.");
 	if (others > 1 && k->has_bag && k->m->styles_len == 1)
 		talk_say(TALK_PLAIN,
 		         "Cut out the cards, fold them with the print inside, and mix them in a bag. There "

@@ -35,6 +35,9 @@ static enum status offer_to_withdraw(bool *goes_on, struct keyring *s, struct fa
 	         is_signed ? WORDS("All trustees have signed \"%s\", so it can no longer be changed.") :
 	                     WORDS("The trustees are signing \"%s\"."),
 	         draft.manifest->title.in[0]);
+	if (!is_signed && draft.manifest->previous.run_off_vote != 0 && d->due.act == DUE_NOTHING)
+		talk_say(TALK_PLAIN, "Whoever has signed this run-off can approve no lot or other decision "
+		                     "about the last vote, even if you withdraw it.");
 	next_draft_free(&draft);
 	if (is_signed)
 		return ST_OK;
@@ -47,6 +50,24 @@ static enum status offer_to_withdraw(bool *goes_on, struct keyring *s, struct fa
 }
 
 /* --- the ballot ------------------------------------------------------------------------------ */
+
+/* That trustee would refuse a run-off, and all who sign it would then refuse the decision. */
+static enum status check_no_decision_is_approved(const struct workspace *d, struct fault *fault)
+{
+	struct approval_file a;
+
+	for (size_t i = 0; i < d->files.count; i++)
+		if (approval_file_read(&a, &d->files.items[i].is) == ST_OK &&
+		    a.proposal.tx[0] == TX_DECISION && act_judge(d->audit.election, &a.proposal) == ST_OK) {
+			(void)fault_set(fault, ST_CONFLICT, "this run-off cannot be held on these computers");
+			fault_why(fault, "A trustee has approved a decision that is not on record. With a "
+			                 "run-off too, one post could get two winners.");
+			fault_next(fault, "To record the decision after all, type: more. For a run-off as a "
+			                  "new election, type quit, and then: kalpis new --again");
+			return ST_CONFLICT;
+		}
+	return ST_OK;
+}
 
 /* r is NULL if the last vote was cancelled. */
 static enum status choose(enum choice *choice, const struct result *r)
@@ -98,7 +119,9 @@ static enum status make_ballot(struct manifest **out, const struct workspace *d,
 	enum choice choice = CHOSE_NOTHING;
 	enum status st = d->due.act == DUE_NOTHING ? result_new(&r, d->audit.election, false) : ST_OK;
 
-	if (st == ST_OK && (st = choose(&choice, r)) == ST_OK && choice != CHOSE_NOTHING)
+	if (st == ST_OK && (st = choose(&choice, r)) == ST_OK && choice == CHOSE_RUN_OFF)
+		st = check_no_decision_is_approved(d, fault);
+	if (st == ST_OK && choice != CHOSE_NOTHING)
 		st = choice == CHOSE_RUN_OFF ? next_ballot_run_off(out, &why, r, number) :
 		     choice == CHOSE_REPEAT  ? next_ballot_repeat(out, &why, d->manifest, number) :
 		                               make_other(out, &why, d, number, fault);
@@ -133,7 +156,7 @@ static void say_what_follows(const struct workspace *d, const struct manifest *m
 		                    "then: kalpis new --again");
 	if (d->due.act == DUE_NOTHING)
 		talk_say(TALK_WAIT,
-		         "Lots and winners who decline must be recorded first. Once the trustees "
+		         "If a lot was drawn or a winner declines, record that first. Once the trustees "
 		         "sign, nothing more can be recorded about the last vote.");
 }
 

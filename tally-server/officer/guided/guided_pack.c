@@ -341,11 +341,14 @@ static void say_members(const struct same_members *all, const struct ahead *a)
 		         all->late);
 	for (size_t i = 0; i < count && a->number != 0; i++)
 		if (a->card[i] >= a->count - a->lent)
-			talk_say(
-				TALK_WAIT,
-				"Reserve card %zu is now an ordinary card. Give it to a late member of \"%s\".",
-				a->reserves + a->lent - (a->count - 1 - a->card[i]),
-				bag_label(all->first, all->holders.list[i].style).text);
+			talk_say(TALK_WAIT,
+			         all->has_bag ?
+			             WORDS("Reserve card %zu is now an ordinary card, because of a late "
+			                   "member. Mix it into the bag for \"%s\".") :
+			             WORDS("Reserve card %zu is now an ordinary card. Give it to a late "
+			                   "member of \"%s\"."),
+			         a->reserves + a->lent - (a->count - 1 - a->card[i]),
+			         bag_label(all->first, all->holders.list[i].style).text);
 	talk_say(TALK_PLAIN, "The members sign again, so the desk needs an empty register.");
 	talk_say(TALK_PLAIN, a->number != 0 ?
 	                         WORDS("You are about to make this pack valid for them.") :

@@ -279,6 +279,10 @@ enum status guided_propose(struct keyring *s, struct fault *fault)
 			                     "Your request is still open: %u more trustee must agree.",
 			                     "Your request is still open: %u more trustees must agree.",
 			                     needed), needed);
+		if (p.tx[0] == TX_DECISION && s->workspace->manifest->hall.is_set &&
+		    needed < s->workspace->manifest->threshold)
+			talk_say(TALK_PLAIN, "A trustee has already agreed. If you withdraw the request, any "
+			                     "run-off must be held as a new election.");
 		if ((st = pages_motion(s->workspace->audit.election, &p)) == ST_OK)
 			st = answer_word(&withdraws, "To withdraw it, type [back]. To wait, press Enter");
 		if (st != ST_OK || !withdraws)
