@@ -75,7 +75,8 @@ static void report(const struct peer *p, enum reach_result result)
 		hints_add(&x->hints[p->slot], HINT_WORKED, &p->address);
 	}
 	if (x->report.tag[p->slot] != tag || x->report.result[p->slot] != result ||
-	    strcmp(x->report.reached[p->slot], reached) != 0) {
+	    strcmp(x->report.reached[p->slot], reached) != 0 ||
+	    !file_is_there(member_path(&x->member, MEMBER_REPORT).text)) {
 		x->report.tag[p->slot] = tag;
 		x->report.result[p->slot] = (uint8_t)result;
 		memcpy(x->report.reached[p->slot], reached, sizeof(reached));

@@ -175,9 +175,12 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		(void)usleep(POLL_MS * 1000);
 		st = file_lock(&lock, member_path(m, MEMBER_SERVICE_LOCK).text);
 	}
-	if (st == ST_OK && votes_has_later(m))
+	/* The window and the last vote's service may both start one.  The other's files must stay. */
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s", fault_reason(st));
+	if (votes_has_later(m))
 		return ST_OK;
-	if (st == ST_OK && (st = open_descriptors(&v)) == ST_OK) {
+	if ((st = open_descriptors(&v)) == ST_OK) {
 		service_forget_reports(m);
 		st = refresh(&v);
 	}
