@@ -24,6 +24,7 @@ def start(folder, image):
     town.fat, town.red = fat_drive(f"{folder}/fat", "CLUB"), fat_drive(f"{folder}/red", "RED")
     run("mmd", "-i", f"{town.fat}@@1M", "::Office")
     run("mcopy", "-i", f"{town.fat}@@1M", town.voters, "::Office")
+    town.laptop.plug_in("fat", town.fat)   # already there when Linux starts
     return town
 
 
@@ -57,7 +58,6 @@ def a_clock_that_is_an_hour_ahead_is_corrected(town):
 
 def the_organiser_types_the_ballot(town):
     laptop = town.laptop
-    laptop.plug_in("fat", town.fat)
     laptop.plug_in("red", town.red)
     laptop.answer("Type a number", lambda: laptop.number_of("Organise an election"))
     laptop.converse({
