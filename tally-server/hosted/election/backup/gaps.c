@@ -84,6 +84,7 @@ static void add_absence(struct gaps *g, const struct dir *work, const struct pre
 	judge(gap, work, gap->to > gap->from + GAPS_LONG_MIN || gap->absence.is_restore);
 }
 
+/* The id of that release's question may follow the times. */
 static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 {
 	char text[FORMAT_BYTES], *at = text;
@@ -93,7 +94,10 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 		return;
 	*gap = (struct gap){ .from = (uint32_t)strtoull(at, &at, 10) };
 	gap->to = (uint32_t)strtoull(at, &at, 10);
-	(void)snprintf(gap->absence.id, sizeof(gap->absence.id), "%012" PRIx32, (uint32_t)gap->to);
+	if (*at == ' ' && strspn(at + 1, "0123456789abcdef") == sizeof(gap->absence.id) - 1)
+		memcpy(gap->absence.id, at + 1, sizeof(gap->absence.id) - 1);
+	else
+		(void)snprintf(gap->absence.id, sizeof(gap->absence.id), "%012" PRIx32, (uint32_t)gap->to);
 	judge(gap, work, true);
 	g->count++;
 }

@@ -101,6 +101,22 @@ static enum decision_answer read_answer(const struct dir *hosted)
 	                                                                DECISION_REFUSED;
 }
 
+/* The operator's mail names that id. An answer under the gap's own id would be lost by renaming. */
+static enum status keep_question_id(struct gaps *g, const struct dir *hosted,
+                                    const struct dir *work)
+{
+	struct auto_question q;
+	enum status st;
+
+	if (!auto_record_question(&q, hosted->path) || g->at->answer != GAP_UNKNOWN ||
+	    g->at->order != GAP_NO_ORDER)
+		return ST_OK;
+	st = dir_put(work, NULL, DOUBTS_GAP, "%llu %llu %s", (unsigned long long)g->at->from,
+	             (unsigned long long)g->at->to, q.id);
+	gaps_read(g, work);
+	return st;
+}
+
 /* With a gap and no missing ballot, the stored question was about that gap. */
 enum status count_hold_upgrade(const struct dir *home, uint64_t id)
 {
@@ -116,7 +132,8 @@ enum status count_hold_upgrade(const struct dir *home, uint64_t id)
 	if (st == ST_OK && dir_has(&hosted, OLD_MISSING))
 		st = dir_mark(&work, NULL, DOUBTS_MISSING);
 	gaps_read(&g, &work);
-	if (st != ST_OK || g.count == 0 || dir_has(&work, DOUBTS_MISSING))
+	if (st != ST_OK || g.count == 0 || dir_has(&work, DOUBTS_MISSING) ||
+	    (st = keep_question_id(&g, &hosted, &work)) != ST_OK)
 		return st;
 	if (count_hold_may_have_been_released(home, id))
 		st = gaps_give_order(&work, g.at, GAP_ALLOW_COUNT, NULL);
