@@ -41,13 +41,14 @@ enum status service_renew(const struct member *m, struct fault *fault)
 {
 	const struct build own = own_build();
 	struct build running;
+	enum status st;
 
-	return !member_is_locked(m, MEMBER_SERVICE_LOCK) ||
-	               (member_read(&running, sizeof(running),
-	                            member_path(m, MEMBER_SERVICE_BUILD).text) &&
-	                memcmp(&running, &own, sizeof(own)) == 0) ?
-	           ST_OK :
-	           service_stop(m, fault);
+	if (!member_is_locked(m, MEMBER_SERVICE_LOCK) ||
+	    (member_read(&running, sizeof(running), member_path(m, MEMBER_SERVICE_BUILD).text) &&
+	     memcmp(&running, &own, sizeof(own)) == 0))
+		return ST_OK;
+	st = service_stop(m, fault);
+	return st == ST_OK && slot_is_trustee(m->slot) ? service_stop_node(m, fault) : st;
 }
 
 enum status service_start(const struct member *m, struct fault *fault)

@@ -14,7 +14,7 @@
 
 /* Starts the service unless it is running. */
 MUST_USE enum status service_start(const struct member *m, struct fault *fault);
-/* Ends a service that another installation of Kalpis has started, as before an upgrade. */
+/* Ends a service and node that another installation of Kalpis has started before an upgrade. */
 MUST_USE enum status service_renew(const struct member *m, struct fault *fault);
 /* Ends it, and waits.  A trustee's node keeps running. */
 MUST_USE enum status service_stop(const struct member *m, struct fault *fault);
