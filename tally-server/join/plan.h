@@ -52,8 +52,9 @@ struct exchange_contacts {
 		uint64_t silent_since_min; /* 0: unknown */
 		int64_t clock_ahead_s;
 		uint8_t contact; /* enum contact */
-		uint8_t has_health, is_drive_slow;
+		uint8_t has_health;
 		struct health_flags health;
+		uint8_t is_drive_slow; /* last, since a service of 0.9.0 may still be writing the file */
 	} slot[SLOTS];
 };
 
