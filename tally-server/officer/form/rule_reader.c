@@ -283,6 +283,9 @@ static void read_bare_number(struct parser *p, const struct rule_term *t)
 {
 	struct amount a = { .bound = take_bound(p) };
 
+	if (rule_has(p->out, RULE_PART_NUMBER) && is_whole(p, t) && a.bound == BOUND_NONE &&
+	    t[-1].kind == TERM_OPEN && t->value == p->out->value[RULE_PART_NUMBER])
+		return; /* "twenty (20)" */
 	if ((p->allowed & 1U << RULE_PART_NUMBER) != 0 && !rule_has(p->out, RULE_PART_NUMBER)) {
 		write_number(&a, t, "");
 		state(p, RULE_PART_NUMBER, is_whole(p, t) ? t->value : 0);
@@ -556,7 +559,8 @@ static enum status refuse_word(const char *text, const struct rule_term *word, u
 		fault_next(fault,
 		           "Write it like \"most votes\", \"two thirds\" or \"3/5 of all members\".");
 	else if ((allowed & 1U << RULE_PART_TIE) != 0)
-		fault_next(fault, "Write \"another vote\" or \"drawing lots\".");
+		fault_next(fault, "Write \"another vote\" or \"drawing lots\", whichever your rules try "
+		                  "first. For a casting vote, leave this empty, and apply it yourself.");
 	return ST_FORMAT;
 }
 
@@ -732,6 +736,7 @@ static void read_title(struct title_claim *out, const char *title)
 	const struct rule_term *end = terms + rule_terms_split(terms, title), *to;
 
 	*out = (struct title_claim){ .is_plain = false };
+	rule_terms_find_seats(terms, (size_t)(end - terms));
 	for (const struct rule_term *t = terms; t < end; t = to + (to < end)) {
 		const bool begins_clause = t == terms || ends_clause(t - 1);
 		const bool is_plain = begins_clause && (to = plain_end(t, end)) > t;

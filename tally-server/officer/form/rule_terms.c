@@ -22,7 +22,8 @@ static const struct {
 	{ TERM_FILLER, 0, 0,
 	  "|the|all|those|total|entire|whole|is|are|be|to|by|for|do|does|shall|will|who|which|that|"
 	  "to pass|to win|to carry|ballot|towards|number|rds|rd|ths|th|"
-	  "in person|in person or by proxy|at the meeting|"
+	  "in person|in person or by proxy|at the meeting|at the general meeting|"
+	  "at a general meeting|at the membership meeting|at the agm|candidate with the|wer|erhalt|"
 	  "die|das|den|dem|alle|ist|sind|wird|werden|durch|zur annahme|tel|insgesamt|"
 	  "le|la|les|l|tous|toutes|est|sont|ne|n|aux|au|par|ensemble|e|eme|emes|totalite|"
 	  "el|los|las|todos|todas|es|son|se|por|parte|partes|ni|"
@@ -88,8 +89,10 @@ static const struct {
 	  "nominierung neu eroffnen|rouvrir les candidatures|vacante|reabrir las candidaturas|" },
 	{ TERM_TIE, false, 0,
 	  "|again|another vote|run off|runoff|weitere abstimmung|stichwahl|nouveau vote|"
-	  "otra votacion|" },
-	{ TERM_TIE, true, 0, "|lot|lots|drawing lots|das los|losentscheid|tirage au sort|sorteo|" },
+	  "otra votacion|run off election|runoff election|second tour|deuxieme tour|segunda vuelta|" },
+	{ TERM_TIE, true, 0,
+	  "|lot|lots|drawing lots|coin toss|toss of a coin|das los|losentscheid|losverfahren|munzwurf|"
+	  "tirage au sort|sorteo|" },
 	{ TERM_CONDITION, 0, 0,
 	  "|unless|if|only|otherwise|provided|quorum|weighted|<|≤|wenn|falls|sofern|nur|sonst|si|sauf|"
 	  "sinon|seulement|salvo|solo|delegates|delegierte|delegierten|delegues|delegados|"
@@ -134,7 +137,8 @@ static const struct {
 	{ TERM_MOST, 0, 0,
 	  "|most|most votes|plurality|relative majority|first past the post|meisten stimmen|"
 	  "relative mehrheit|relativer mehrheit|plus de voix|majorite relative|mas votos|"
-	  "mayoria relativa|" },
+	  "mayoria relativa|greatest number of votes|highest number of votes|largest number of votes|"
+	  "meisten abgegebenen stimmen|plus grand nombre de voix|mayor numero de votos|" },
 	{ TERM_MAJORITY, 0, 0, "|majority|mehrheit|majorite|mayoria|" },
 	{ TERM_SIMPLE, 0, 0, "|simple|einfache|einfacher|" },
 	{ TERM_ABSOLUTE, 0, 0, "|absolute|absoluter|absolue|absoluta|" },
@@ -153,14 +157,17 @@ static const struct {
 	  "|present|present or represented|cards|voting cards|voting cards handed out|anwesende|"
 	  "anwesenden|erschienenen|anwesenden oder vertretenen|presents|presents ou representes|"
 	  "presents et representes|presentes|presentes o representados|presentes y representados|"
-	  "asistentes|" },
+	  "asistentes|attending|in attendance|" },
 	{ TERM_BASE, BASE_ROLL, 0,
 	  "|members|membership|voting members|voting membership|roll|eligible|eligible voters|"
 	  "entitled to vote|mitglieder|mitgliedern|vereinsmitglieder|stimmberechtigte|"
 	  "stimmberechtigten|wahlberechtigten|membres|adherents|inscrits|miembros|socios|asociados|"
 	  "censo|con derecho a voto|con derecho de voto|electorate|registered voters|"
 	  "in good standing|with voting rights|mitgliederzahl|electeurs|ayant le droit de vote|"
-	  "a jour de leur cotisation|a jour de cotisation|" },
+	  "a jour de leur cotisation|a jour de cotisation|associes|members of the association|"
+	  "members of the society|members of the club|voting members of the association|"
+	  "voting members of the society|voting members of the club|mitglieder des vereins|"
+	  "membres de l association|miembros de la asociacion|" },
 	{ TERM_ABSTENTIONS, 0, 0,
 	  "|abstention|enthaltung|abstencion|"
 	  "abstentions|blank|blanks|blank ones|blank votes|blank ballots|enthaltungen|"
@@ -182,6 +189,16 @@ static const struct {
 	{ TERM_SHARES, 0, 0, "|shares|anteile|parts|participaciones|" },
 	{ TERM_TURNOUT, 0, 0, "|turnout|" },
 };
+
+/* In a title such as "Two auditors", the number before one of these is that of the seats. */
+static const char OFFICERS[] =
+	"|auditors|trustees|directors|delegates|representatives|officers|governors|councillors|"
+	"deputies|stewards|scrutineers|tellers|members|"
+	"kassenprufer|kassenpruferinnen|kassenprufende|kassenprufern|rechnungsprufer|"
+	"rechnungsprufern|revisoren|beisitzer|beisitzern|beisitzerinnen|beisitzende|delegierte|"
+	"delegierten|vertreter|stellvertreter|vorstandsmitglieder|vorstandsmitgliedern|"
+	"administrateurs|verificateurs|commissaires|delegues|representants|suppleants|assesseurs|"
+	"vocales|auditores|consejeros|delegados|representantes|suplentes|";
 
 /* German joins these, as in "Zweidrittelmehrheit".  A part precedes those that begin it. */
 static const char *const COMPOUND_PARTS[] = { "drittel",  "viertel", "funftel", "zehntel",
@@ -344,6 +361,32 @@ static size_t match(struct rule_term *out, const struct token *t, size_t left)
 	}
 	out->len = (size_t)(t[used - 1].text - t->text) + t[used - 1].len;
 	return used;
+}
+
+static bool is_officers(const struct rule_term *t)
+{
+	char word[FOLD_BYTES], folded[FOLD_BYTES];
+
+	(void)bounded_printf(word, sizeof(word), "|%.*s|", (int)t->len, t->text); /* unknown if cut */
+	fold(folded, word);
+	return strstr(OFFICERS, folded) != NULL;
+}
+
+void rule_terms_find_seats(struct rule_term *terms, size_t count)
+{
+	for (size_t i = 0; i + 1 < count; i++) {
+		/* Other words may label the number, as in "Item 4". */
+		const enum rule_term_kind before = i == 0 ? TERM_FILLER : terms[i - 1].kind;
+		const bool is_count = terms[i].kind == TERM_NUMBER && terms[i].value > 1 &&
+		                      (before == TERM_FILLER || before == TERM_OF || before == TERM_OPEN ||
+		                       before == TERM_COMMA);
+		struct rule_term *next = &terms[i + 1];
+
+		if (is_count && next->kind != TERM_BASE &&
+		    (is_officers(next) ||
+		     (next->kind == TERM_UNKNOWN && i + 2 < count && is_officers(next + 1))))
+			next->kind = TERM_SEATS;
+	}
 }
 
 size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char *text)

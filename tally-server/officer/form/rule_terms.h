@@ -69,5 +69,8 @@ enum { RULE_TERMS_MAX = 256 };
 
 /* Returns the number of terms.  If there are too many, the last one is unknown. */
 size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char *text);
+/* For titles: gives TERM_SEATS to the word after the number in "Two auditors" or "3 board
+ * members". */
+void rule_terms_find_seats(struct rule_term *terms, size_t count);
 
 #endif

@@ -68,6 +68,11 @@ static void bylaws_are_read_in_four_languages(void **state)
 		{ "more than half and at least 30 votes", ">1/2" },
 		{ "unanimous", "1/1" },
 		{ "most votes", "most" },
+		{ "the candidate with the highest number of votes", "most" },
+		{ "wer die meisten abgegebenen Stimmen erhält", "most" },
+		{ "3/5 of the voting members of the Society present at the general meeting", "3/5 cards" },
+		{ "3/5 of the members of the club", "3/5 roll" },
+		{ "3/5 (of those attending)", "3/5 cards" },
 		{ "die meisten Stimmen", "most" },
 		{ "Zweidrittelmehrheit der abgegebenen gültigen Stimmen", "2/3 votes" },
 		{ "3/4-Mehrheit aller stimmberechtigten Mitglieder", "3/4 roll" },
@@ -133,6 +138,8 @@ static void what_is_unclear_is_refused(void **state)
 		"2/3, abstentions count in favour",
 		"2/3, Enthaltungen zählen als Ja",
 		"two thirds (all delegates)",
+		"two thirds of the Association",
+		"two thirds of 30 delegates",
 		"majority (in each branch)",
 		"66%",
 		"66.67 %",
@@ -202,6 +209,9 @@ static void a_number_in_words_is_not_cut_short(void **state)
 {
 	assert_int_equal(rule_read(&rule, "vingt membres", RULE_OF_QUORUM, &fault), ST_OK);
 	assert_int_equal(rule.value[RULE_PART_NUMBER], 20);
+	assert_int_equal(rule_read(&rule, "more than ten (10)", RULE_OF_QUORUM, &fault), ST_OK);
+	assert_true(rule.value[RULE_PART_NUMBER] == 10 && rule.share.is_more_than);
+	assert_int_equal(rule_read(&rule, "ten (12)", RULE_OF_QUORUM, &fault), ST_FORMAT);
 	assert_int_equal(rule_read(&rule, "vingt et un membres", RULE_OF_QUORUM, &fault), ST_FORMAT);
 }
 
@@ -235,6 +245,15 @@ static void titles_are_compared_with_the_rules(void **state)
 		{ "Vender el barco: mayoría de dos tercios", DIFFERS },
 		{ "Selling the boat requires a two-thirds vote", MAY_DIFFER },
 		{ "Motion 2/3", MAY_DIFFER },
+		{ "Two auditors", DIFFERS },
+		{ "Zwei Kassenprüfende", DIFFERS },
+		{ "3 board members", DIFFERS },
+		{ "Election of 2 trustees", MAY_DIFFER },
+		{ "Élection de deux délégués", MAY_DIFFER },
+		{ "Two youth representatives", MAY_DIFFER },
+		{ "Item 4 Trustees", FITS },
+		{ "2. Beisitzer", FITS },
+		{ "Three designs for the hall", FITS },
 		{ "Chair (1 seat, majority required)", FITS },
 		{ "New members (more than half)", FITS },
 		{ "Sell half of the boat", FITS },
