@@ -102,18 +102,13 @@ static enum status gather(struct form *f, bool *asks_kinds, struct fault *fault)
 	return st;
 }
 
-/* Without a terminal there is no summary, so notes say how each question is decided. */
 static enum status check_definition(struct form *f, struct fault *fault)
 {
-	char text[CONSEQUENCE_TEXT];
 	struct manifest *m = NULL;
 	const enum status st = form_compile(&m, f, fault);
 
 	if (st == ST_OK && !talk_is_terminal())
 		lookalikes_report(m, form_print_warning);
-	for (uint16_t i = 0; st == ST_OK && !talk_is_terminal() && i < m->contests_len; i++)
-		findings_note(&f->found, "%s: %s", m->contests[i].title.in[0],
-		              consequence_text(text, &m->contests[i], 0, words_locale()));
 	manifest_free(m);
 	return st;
 }
@@ -136,11 +131,28 @@ static enum status write_definition(struct form *f, struct fault *fault)
 	return st;
 }
 
+/* Without a terminal there is no summary, so notes say how each question is decided. */
+static void print_rules(const struct form *f)
+{
+	char text[CONSEQUENCE_TEXT];
+	struct manifest *m = NULL;
+	struct fault ignored; /* check_definition has passed */
+
+	if (talk_is_terminal() || form_compile(&m, f, &ignored) != ST_OK)
+		return;
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_locale()); i++)
+			if (text[0] != '\0')
+				cli_words(fault_word("note: "), "%s: %s", c->title.in[0], text);
+	manifest_free(m);
+}
+
 static void say_next(const struct form *f)
 {
 	printf("questions=%u\ntrustees=%u\nthreshold=%u\ndefinition=%s\n", f->plan.contests,
 	       f->trustees, f->plan.threshold, opt.out);
 	print_notes(f, false);
+	print_rules(f);
 	cli_say("Next: put these card files in the same folder, then run: tally-officer check %s",
 	        opt.out);
 	for (unsigned int i = 0; i < f->trustees; i++)

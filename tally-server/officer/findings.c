@@ -103,5 +103,7 @@ void findings_say(const struct findings *f, const struct fault *fault)
 		         f->mistake[i].text);
 	if (f->mistakes > kept)
 		talk_say(TALK_LIST, "and %zu more", f->mistakes - kept);
+	if (f->advice[0] != '\0')
+		talk_say(TALK_PLAIN, "%s", f->advice);
 	talk_say(TALK_PLAIN, "Nothing was created. Correct the file, save it, and choose it again.");
 }

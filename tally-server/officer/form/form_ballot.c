@@ -77,7 +77,12 @@ static void read_choice(struct form_reading *r, const char *text, struct plan_co
 	copy_part(keywords, text, false);
 	form_word(word, form_next(part, &rest) == NULL ? "" : part);
 	c->ranked = plan_default_rule(strcmp(word, FORM_ORDER) == 0, false);
-	if (c->ranked == NULL)
+	if (c->ranked == NULL && strpbrk(text, "0123456789") == NULL)
+		form_mistake(r,
+		             "\"%s\" was not understood. Write how many names a voter may choose, or "
+		             "\"in order\" for the single transferable vote",
+		             text);
+	else if (c->ranked == NULL)
 		form_keep_number(r, &c->max, text, LIMIT_OPTIONS);
 	while (c->ranked != NULL && form_next(part, &rest) != NULL) {
 		form_word(word, part);

@@ -216,7 +216,9 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 {
 	const char *text = table_shown(r->t, r->row, r->column);
 	struct written_rule rule;
-	struct fault ignored;
+	struct fault fault;
+	const enum status st = rule_read(
+		&rule, text, 1U << RULE_PART_SHARE | 1U << RULE_PART_BASE | 1U << RULE_PART_NUMBER, &fault);
 
 	*share = (struct quorum_share){ 0 };
 	if (table_kind(r->t, r->row, r->column) == CELL_DAY) {
@@ -225,9 +227,10 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 	           (table_kind(r->t, r->row, r->column) == CELL_NUMBER &&
 	            strpbrk(text, "%/") == NULL)) {
 		*number = read_number(r, 1, max);
-	} else if (rule_read(&rule, text,
-	                     1U << RULE_PART_SHARE | 1U << RULE_PART_BASE | 1U << RULE_PART_NUMBER,
-	                     &ignored) != ST_OK ||
+	} else if (st != ST_OK && text[strspn(text, "0123456789,./%> ")] != '\0') {
+		form_mistake(r, "%.250s. Write a number, or a share such as 1/3, 25%% or >50%%",
+		             fault.what);
+	} else if (st != ST_OK ||
 	           (rule.share.denominator == 0 && rule.value[RULE_PART_NUMBER] - 1 >= max - 1)) {
 		form_mistake(r, "\"%s\" is neither a number nor a share such as 1/3, 25%% or >50%%", text);
 	} else if (rule_has(&rule, RULE_PART_BASE) && rule.value[RULE_PART_BASE] != BASE_ROLL) {
