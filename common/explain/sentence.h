@@ -8,6 +8,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
 
@@ -16,10 +17,15 @@ static inline void say(const struct result_sentences *to, const char *fact, cons
 {
 	char text[RESULT_TEXT];
 	va_list args;
+	size_t len;
 
 	va_start(args, format);
 	(void)vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
+	/* A name may bring its own full stop, as in "Held by Acme Inc." */
+	len = strlen(text);
+	if (len > 2 && strcmp(text + len - 2, "..") == 0 && text[len - 3] != '.')
+		text[len - 1] = '\0';
 	to->sentence(to->ctx, fact, text);
 }
 
