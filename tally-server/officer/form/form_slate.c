@@ -184,7 +184,8 @@ bool form_title_differs(struct title_claim *out, const struct plan_contest *c, s
 		return false;
 	(void)form_rule_words(set, c, words_locale());
 	set[strlen(set) - 1] = '\0'; /* the full stop */
-	(void)fault_set(fault, ST_FORMAT, "the title \"%.120s\" does not match what was set. %s",
+	(void)fault_set(fault, ST_FORMAT,
+	                "the title \"%.120s\" does not match how the votes will be counted. %s",
 	                c->title.in[0], set);
 	return true;
 }

@@ -704,6 +704,17 @@ json_t *api_ballot_questions(const struct api_ballot *b)
 	return questions;
 }
 
+/* The console lists a draft's other conditions itself, but not a number of votes that is part of
+ * `majority_text`. */
+static const char *main_rule(char out[static CONSEQUENCE_TEXT], const struct manifest_contest *c,
+                             const char *language)
+{
+	if (c->outcome.min_votes > 0)
+		return consequence_text(out, c, 0, language);
+	(void)consequence_paragraph(out, c, 0, 0, language);
+	return out;
+}
+
 json_t *api_ballot_consequences(const struct api_ballot *b, const struct api *a)
 {
 	json_t *all = json_array();
@@ -713,8 +724,8 @@ json_t *api_ballot_consequences(const struct api_ballot *b, const struct api *a)
 		json_append(all, json_string(""));
 	for (size_t k = 0; k < b->manifest->contests_len && !b->lacks_vote; k++)
 		(void)json_array_set_new(all, api_ballot_question(b, k),
-		                         api_string(consequence_text(text, &b->manifest->contests[k], 0,
-		                                                     a->language)));
+		                         api_string(
+									 main_rule(text, &b->manifest->contests[k], a->language)));
 	return all;
 }
 

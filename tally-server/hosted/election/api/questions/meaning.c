@@ -37,8 +37,8 @@ static enum status read_majority(struct written_rule *out, const json_t *q, stru
 		return fault_set(fault, ST_FORMAT, "\"%s\" conflicts with the fewest votes needed to win",
 		                 text);
 	if (out->share.denominator > 0 && rule_merge(out, &base) != RULE_PARTS)
-		return fault_set(fault, ST_FORMAT, "\"%s\" conflicts with what the share is counted of",
-		                 text);
+		return fault_set(fault, ST_FORMAT,
+		                 "\"%s\" conflicts with your answer to \"A majority of what?\"", text);
 	return ST_OK;
 }
 

@@ -141,7 +141,7 @@ export function OpenSeats(p: OutcomeProps) {
     <div class="inset warn tight">
       <h3>{heading}</h3>
       {missed && !missed.keeps_majority && (
-        <p>{say("The most votes win it. If your rules differ, change its draft.")}</p>
+        <p>{say("Whoever gets the most votes wins. If your rules differ, change the draft.")}</p>
       )}
       {missed?.holders.map(({ option, post }) => (
         <p key={option}>{say("%s has already won “%s”.", options[option]?.name ?? "", post)}</p>

@@ -31,7 +31,7 @@ export function Winners({ store }: { store: Store }) {
       {open > 1 && (
         <RunOffButton
           store={store}
-          label={say("Set up one run-off for all %u questions", open)}
+          label={say("Set up one run-off for the %u open questions", open)}
           note={say("You get a new draft with the same members and trustees.")}
         />
       )}

@@ -148,7 +148,8 @@ function Original({ row: { row, same_as: other }, decisions, decide }: ListProps
   const swap = (): void => decide(withDecision(rest, [other.row], { choice: "leave-out" }));
   return (
     <Note>
-      {say("If it is the same person, row %u is used.", other.row)} {other.address}{" "}
+      {say("If it is the same person, row %u is used.", other.row)}{" "}
+      {other.address && `${say("Its address is %s.", other.address)} `}
       <Button id={`use-row-${row}`} look="word" act={swap}>
         {say("Use row %u instead", row)}
       </Button>

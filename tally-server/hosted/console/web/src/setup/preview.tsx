@@ -25,12 +25,19 @@ import { asked } from "./texts.tsx";
 /** The server's reading of a question's `majority_text`. */
 type Share = ReturnType<typeof asked>["share"];
 
+const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
+
+/** The signed rules have a share in its lowest terms: 60% is 3/5. */
+function reduced({ numerator: n, denominator: d, is_more_than: isMoreThan }: NonNullable<Share>) {
+  return { numerator: n / gcd(n, d), denominator: d / gcd(n, d), isMoreThan };
+}
+
 /** The question's majority, which the voting page states above the options. */
 function outcomeOf(q: Question, share: Share): Contest["outcome"] {
   const base = q.majority_of ?? share?.of ?? "votes";
   const outcome: Partial<NonNullable<Contest["outcome"]>> = {
     needed: share
-      ? { ...share, isMoreThan: share.is_more_than }
+      ? reduced(share)
       : q.majority_text
         ? "most"
         : (q.majority ?? (q.kind === "motion" ? "half" : "most")),

@@ -118,7 +118,7 @@ export function MajorityFields(p: QuestionProps & { label?: string; isMixed?: bo
       {majority !== "most" && (
         <Pick
           at={`${at}/majority_of`}
-          label={say("What the share is counted of")}
+          label={say("A majority of what?")}
           value={q.majority_of ?? (isMotion || majority === "other" ? null : "votes")}
           choices={BASES.map((base) => [base, baseName(base)])}
           set={(base) => edit({ majority_of: base })}

@@ -7,8 +7,12 @@ import { count, say } from "../words.ts";
 
 type Share = NonNullable<Fraction>;
 
-/** Reads "2/3", "50%" or "12.5%". */
+/** Reads "2/3", "12.5%" or ">50%". */
 function parse(text: string): Fraction {
+  if (text.startsWith(">")) {
+    const share = parse(text.slice(1).trim());
+    return share && { ...share, is_more_than: true };
+  }
   const [, top, bottom] = /^(\d{1,4}) *\/ *(\d{1,4})$/.exec(text) ?? [];
   const [, whole, decimals = ""] = /^(\d{1,3})(?:[.,](\d{1,2}))?\s*%$/.exec(text) ?? [];
   const numerator = Number(whole === undefined ? top : whole + decimals);
@@ -57,7 +61,7 @@ function Amount(p: {
     if (share) p.set({ ...p.share, ...share }, 0);
     else if (text === "" || (p.number !== undefined && /^\d{1,6}$/.test(text)))
       p.set(null, Number(text));
-    else return say("Write a share like %s or %s.", "25%", "1/3");
+    else return say("Use only digits and signs, as in %s, %s or %s.", "25%", "1/3", ">50%");
     return null;
   };
   const value = p.share ? format(p.share) : String(p.number || "");

@@ -139,9 +139,13 @@ export function ruleSentences(q: Question, consequence = ""): string[] {
   const isTicked = methodOf(q) === "most";
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}.`,
-    isTicked && (consequence || needsShare(q)) ? "" : `${methodName(methodOf(q))}.`,
+    (isTicked && needsShare(q)) || (consequence && (isTicked || isStv(q)))
+      ? ""
+      : `${methodName(methodOf(q))}.`,
     consequence && isRanked(q) ? "" : (consequence && isTicked ? ticksSentence : methodSentence)(q),
-    isStv(q) ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.") : "",
+    isStv(q) && !consequence
+      ? say("Candidates who tie are separated by earlier rounds, or by automatic lot.")
+      : "",
     isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",
     methodOf(q) === "points" && q.choices
