@@ -172,12 +172,16 @@ static enum status write_all(int fd, const uint8_t *p, size_t len)
 	return ST_OK;
 }
 
-/* "folder" of "folder/name"; "." of "name"; "/" of "/name". */
+/* "folder" of "folder/name" and of "folder/name/"; "." of "name"; "/" of "/name". */
 static enum status folder_of(char out[static PATH_MAX], const char *path)
 {
-	const char *slash = strrchr(path, '/');
-	size_t len = slash == NULL ? 0 : (size_t)(slash - path);
+	size_t len = strlen(path);
+	const char *slash;
 
+	while (len > 1 && path[len - 1] == '/')
+		len--;
+	slash = memrchr(path, '/', len);
+	len = slash == NULL ? 0 : (size_t)(slash - path);
 	if (len >= PATH_MAX)
 		return ST_LIMIT;
 	if (slash == NULL)
