@@ -38,6 +38,12 @@ bool next_step_is_under_way(const struct workspace *d)
 	return has_draft || (d->has_chain && election_successor(d->audit.election) != NULL);
 }
 
+bool next_step_may_succeed(const struct snapshot *s)
+{
+	return next_step_is_under_way(&s->workspace) &&
+	       next_draft_obstacle(&s->workspace, &s->held) == NULL;
+}
+
 unsigned int next_step_awaited_draft(const struct workspace *d)
 {
 	struct next_draft draft;

@@ -13,6 +13,8 @@ bool next_step_is_offered(const struct roles *all);
 bool next_step_offers_pack(const struct roles *all);
 /* Is a draft being signed, or its vote about to begin? */
 bool next_step_is_under_way(const struct workspace *d);
+/* The same, unless an obstacle has arisen since, such as the end of the day. */
+bool next_step_may_succeed(const struct snapshot *s);
 /* The number of the draft that awaits this trustee, or 0. */
 unsigned int next_step_awaited_draft(const struct workspace *d);
 /* Says whom a draft is waiting for. */

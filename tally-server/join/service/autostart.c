@@ -7,6 +7,8 @@
 #include "common/base/sibling.h"
 #include "common/base/subprocess.h"
 #include "common/prompt/platform.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/join/further/next_step.h"
 #include "tally-server/join/next.h"
 
 #include <linux/magic.h>
@@ -153,23 +155,7 @@ static bool write_unit(const struct member *m)
 	return is_written;
 }
 
-/* `restart`, because systemd may not have noticed yet that the previous service has ended. */
-bool autostart_install(const struct member *m)
-{
-	const struct member_path unit = unit_path(m);
-
-	if (!has_own_manager() || autostart_is_in_ram(m->dir) ||
-	    file_is_there(member_path(m, OVER).text) || !write_unit(m) ||
-	    !SYSTEMCTL("enable", unit.text) || !SYSTEMCTL("restart", unit_name(&unit))) {
-		autostart_remove(m);
-		return false;
-	}
-	if (!is_lingering() && member_update(member_path(m, OUR_LINGER).text, "", 0) == ST_OK)
-		(void)LOGINCTL("enable-linger"); /* autostart_is_active tells */
-	return true;
-}
-
-void autostart_remove(const struct member *m)
+static void remove_unit(const struct member *m)
 {
 	const struct member_path unit = unit_path(m), linger = member_path(m, OUR_LINGER);
 
@@ -183,13 +169,53 @@ void autostart_remove(const struct member *m)
 		(void)unlink(linger.text);
 }
 
+/* A move to the next vote may have been interrupted before it removed one. */
+static void remove_earlier_units(const struct member *m)
+{
+	for (unsigned int n = 1; n < votes_number(m); n++) {
+		const struct member then = votes_member(m, n);
+
+		remove_unit(&then);
+	}
+}
+
+/* `restart`, because systemd may not have noticed yet that the previous service has ended. */
+bool autostart_install(const struct member *m)
+{
+	const struct member_path unit = unit_path(m);
+
+	if (!has_own_manager() || autostart_is_in_ram(m->dir) ||
+	    file_is_there(member_path(m, OVER).text) || !write_unit(m) ||
+	    !SYSTEMCTL("enable", unit.text) || !SYSTEMCTL("restart", unit_name(&unit))) {
+		autostart_remove(m);
+		return false;
+	}
+	if (!is_lingering() && member_update(member_path(m, OUR_LINGER).text, "", 0) == ST_OK)
+		(void)LOGINCTL("enable-linger"); /* autostart_is_active tells */
+	remove_earlier_units(m);
+	return true;
+}
+
+void autostart_remove(const struct member *m)
+{
+	remove_earlier_units(m);
+	remove_unit(m);
+}
+
 bool autostart_is_active(const struct member *m)
 {
 	return file_is_there(unit_path(m).text) && is_lingering();
 }
 
+/* After a failure, the next call tries again. */
 void autostart_follow(const struct snapshot *s)
 {
-	if (next_is_over(s)) /* after a failure, the next call tries again */
-		(void)!member_update(member_path(s->member, OVER).text, "", 0);
+	const struct member_path over = member_path(s->member, OVER);
+
+	if (!next_is_over(s))
+		return;
+	if (!next_step_may_succeed(s))
+		(void)!member_update(over.text, "", 0);
+	else if (unlink(over.text) == 0)
+		(void)!file_sync_folder(member_path(s->member, MEMBER_WORK).text);
 }

@@ -9,7 +9,10 @@
 #include "common/base/clock.h"
 #include "common/base/derived.h"
 #include "common/base/subprocess.h"
+#include "common/member/next_draft.h"
 #include "common/prompt/platform.h"
+#include "common/transport/network/votes.h"
+#include "tally-server/join/further/next_step.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/service/autostart.h"
 
@@ -26,7 +29,7 @@ enum { RETRY_MS = 10000, GNOME_RENEW_MS = 60000, ALONE_S = 2 * 60 * 60 };
 #define GNOME_HOLD_S "130" /* overlaps the next one, because GNOME may suspend in any gap */
 
 static struct {
-	bool is_needed;
+	bool is_needed, awaits_vote;
 	int pipe;          /* the write end, or -1 */
 	int gnome_pipe[2]; /* the same for GNOME's, with both ends */
 	uint64_t retry_ms, gnome_ms;
@@ -46,8 +49,21 @@ bool inhibitor_is_needed(const struct snapshot *s)
 		return false;
 	if (is_kiosk(d))
 		return member_is_voting(s->member) && member_is_locked(s->member, MEMBER_WINDOW_LOCK);
-	return d->has_chain && !next_is_over(s) &&
-	       (d->due.act > DUE_OPEN || turn_count(d, TX_OPEN) > 0);
+	if (next_is_over(s))
+		return next_step_may_succeed(s);
+	return d->has_chain &&
+	       (votes_number(s->member) > 1 || d->due.act > DUE_OPEN || turn_count(d, TX_OPEN) > 0);
+}
+
+/* Nobody touches a kiosk between two votes, so it must not fall asleep by itself.  Closing its lid
+ * still works, because the last vote may have been the evening's last. */
+static bool awaits_vote(const struct snapshot *s)
+{
+	const struct workspace *d = &s->workspace;
+
+	if (!platform()->may_sleep || !is_kiosk(d) || !member_is_locked(s->member, MEMBER_WINDOW_LOCK))
+		return false;
+	return next_is_over(s) ? next_draft_obstacle(d, &s->held) == NULL : votes_number(s->member) > 1;
 }
 
 bool inhibitor_is_held(const struct member *m)
@@ -158,12 +174,16 @@ uint64_t inhibitor_tend(const struct snapshot *s)
 {
 	const uint64_t now_ms = clock_mono_ms();
 
-	if (s->has_workspace) /* a full disk, for example, changes nothing */
+	if (s->has_workspace) { /* a full disk, for example, changes nothing */
 		self.is_needed = inhibitor_is_needed(s);
-	if (!self.is_needed) {
+		self.awaits_vote = awaits_vote(s);
+	}
+	if (!self.is_needed && !self.awaits_vote) {
 		release();
 		return UINT64_MAX;
 	}
+	if (!self.is_needed)
+		close_end(&self.pipe);
 	if (now_ms < self.retry_ms)
 		return self.retry_ms;
 	self.retry_ms = now_ms + RETRY_MS;
@@ -173,7 +193,7 @@ uint64_t inhibitor_tend(const struct snapshot *s)
 		release();
 		return self.retry_ms;
 	}
-	if (!has_reader())
+	if (self.is_needed && !has_reader())
 		ask_logind(s->member);
 	if (now_ms >= self.gnome_ms) {
 		ask_gnome();

@@ -1,9 +1,9 @@
 /*
  * inhibitor.h: keeps this computer awake from the opening of the polls to the result, with a logind
- * inhibitor against sleep and the lid switch.
+ * inhibitor against sleep and the lid switch.  For a further vote, it begins with the draft.
  *
  * Invariant: the inhibitor ends with the service that holds it, and after two hours without any
- * other computer, unless this is a kiosk in use.
+ * other computer, unless this is a kiosk.
  */
 #ifndef KALPIS_JOIN_SERVICE_INHIBITOR_H
 #define KALPIS_JOIN_SERVICE_INHIBITOR_H

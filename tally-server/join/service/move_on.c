@@ -20,6 +20,22 @@ uint64_t service_tend_move(struct service *v)
 	return v->move_at_ms == 0 || v->trouble.st != ST_OK ? UINT64_MAX : v->move_at_ms;
 }
 
+static bool is_stopped(const struct member *m)
+{
+	return file_is_there(member_path(m, MEMBER_STOP).text);
+}
+
+enum status service_hand_over(const struct member *m, struct fault *fault)
+{
+	struct member later = *m;
+	enum status st = ST_OK;
+
+	if (!is_stopped(m) && votes_follow(&later) && !is_stopped(&later))
+		st = service_start(&later, fault);
+	autostart_remove(m);
+	return st;
+}
+
 enum status service_move(const struct snapshot *s, struct fault *fault)
 {
 	const struct member *m = s->member;
@@ -30,9 +46,7 @@ enum status service_move(const struct snapshot *s, struct fault *fault)
 	    (st = member_save(&later, fault)) != ST_OK)
 		return st;
 	(void)!member_update(member_path(m, MEMBER_OUT "/moved-on").text, "", 0); /* wakes the window */
-	if (!file_is_there(member_path(m, MEMBER_STOP).text))
-		st = service_start(&later, fault);
-	autostart_remove(m);
+	st = service_hand_over(m, fault);
 	service_save_result(s);
 	return st;
 }

@@ -178,8 +178,8 @@ enum status service_serve(const struct member *member, struct fault *fault)
 	/* The window and the last vote's service may both start one.  The other's files must stay. */
 	if (st != ST_OK)
 		return fault_set(fault, st, "%s", fault_reason(st));
-	if (votes_has_later(m))
-		return ST_OK;
+	if (votes_has_later(m)) /* for example, the power failed at the end of the move */
+		return service_hand_over(m, fault);
 	if ((st = open_descriptors(&v)) == ST_OK) {
 		service_forget_reports(m);
 		st = refresh(&v);

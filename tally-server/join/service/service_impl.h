@@ -46,6 +46,8 @@ uint64_t service_tend_move(struct service *v);
 /* Stops the node, makes the next vote's folder, and starts its service.  The other children must
  * have ended. */
 MUST_USE enum status service_move(const struct snapshot *s, struct fault *fault);
+/* Starts the newest vote's service, unless the member has been stopped, and removes m's unit. */
+MUST_USE enum status service_hand_over(const struct member *m, struct fault *fault);
 /* The loop starts it again. */
 void service_stop_exchange(struct service *v);
 /* To be called when v->server has exited. */

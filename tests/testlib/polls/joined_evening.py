@@ -58,11 +58,20 @@ class Evening(Town):
         return next(path for path in found if re.search(
             rf"/\d+-\w{{4}}{f'-vote-{number}' * (number > 1)}$", path))
 
+    def archive_of(self, person, number=None):
+        return f"{self.folder_of(person, number)}/out/election.kalpis"
+
     def poster_word(self, person):
         """The word that this person's screen asks for, from the first vote's poster."""
         asked = re.findall(r"[A-Z_]+(?:  [A-Z_]+){5}", person.screen)[-1].split()
         poster = re.search(r"On the poster:((?:\s+[A-Z]+){6})", self.organiser.screen)[1].split()
         return poster[asked.index("______")]
+
+    def let_sign(self, *trustees):
+        """The others press Enter when they are asked for their secret words."""
+        for trustee in self.trustees:
+            trustee.answers["Secret words"] = (lambda t=trustee: t.words) \
+                if trustee in trustees else ""
 
     # --- opening ---------------------------------------------------------------------------------
 
@@ -117,7 +126,7 @@ class Evening(Town):
     def await_result(self):
         for person in dict.fromkeys([self.organiser, *self.trustees]):
             person.sees("counted this result")
-        archive = f"{self.folder_of(self.organiser)}/out/election.kalpis"
+        archive = self.archive_of(self.organiser)
         self.held.append(Vote(self.organiser.fingerprint(), archive, self.cards, self.slips))
         report = json.loads(subprocess.check_output(
             [f"{PROGRAMS}/kalpis", "verify", archive, "--fingerprint", self.held[-1].fingerprint,
@@ -140,6 +149,22 @@ class Evening(Town):
             trustee.type("close")
         self.await_result()
         self.state_register()
+
+    def expect_one_tally_each(self):
+        """Before a trustee's program computes a decryption share, it records the vote and the
+        tally in KEY.opening (formats.md). This reads them on every computer there has been."""
+        records = {read(path)[16:112] for path in glob.glob(
+            f"{self.root}/home-*/.local/share/kalpis/joined/*/keys/*/*.key.opening*")}
+        expect(sorted(record[:32].hex() for record in records),
+               sorted(vote.fingerprint for vote in self.held), "the vote of each decrypted tally")
+
+    def winners(self, person, number):
+        """The elected choices, by this official's own archive of that vote."""
+        report = json.loads(subprocess.check_output(
+            [f"{PROGRAMS}/kalpis", "verify", self.archive_of(person, number), "--fingerprint",
+             self.held[number - 1].fingerprint, "--json"]))
+        return [choice for choice, option in enumerate(report["contests"][0]["options"], 1)
+                if option["status"] == "elected"]
 
     def hold_votes(self, votes):
         """A tie, its run-off, and then other votes. Returns `held`."""

@@ -3,11 +3,45 @@ leaving.py: how the people of joined_election.py leave an election, and what mus
 afterwards.
 """
 import glob
+import os
+import struct
 
-from testlib import expect, wait_for
-from testlib.polls.joined_election import PATIENCE_S
+from testlib import BUILD, expect, wait_for, write_file
+from testlib.polls.joined_election import PATIENCE_S, Computer
+from network import run
 
 OFFER, ENTRIES_MAX = "type destroy", 4
+# Each drops its own options, and runs the rest.
+MOCKS = {"systemd-inhibit": 'shift 5; exec "$@"', "gnome-session-inhibit": 'shift 6; "$@"'}
+
+
+class Laptop(Computer):
+    """It has its own clock, and mocks of the programs that keep it awake."""
+
+    def __init__(self, town, number):
+        self.clock, self.mocks = f"{town.root}/clock-{number}", town.folder("mocks")
+        write_file(self.clock, bytes(24))
+        for name, script in MOCKS.items():
+            if not os.path.exists(path := f"{self.mocks}/{name}"):
+                write_file(path, f"#!/bin/sh\n{script}\n")
+                os.chmod(path, 0o755)
+        super().__init__(town, number)
+
+    def switch_on(self):
+        super().switch_on()
+        run(*self.inside(), "sh", "-c", "mount -t tmpfs run /run && mkdir -p /run/systemd/system")
+
+    def command(self, *words, term="dumb"):
+        return ["env", f"SHIFTED_CLOCK={self.clock}", f"LD_PRELOAD={BUILD}/tests/e2e/shifted.so",
+                f"PATH={self.mocks}:{os.environ['PATH']}", *super().command(*words, term=term)]
+
+    def set_clock(self, ahead_s):
+        with open(self.clock, "r+b") as f:
+            f.write(struct.pack("q", ahead_s))
+
+    def is_kept_awake(self):
+        """Both inhibitors last for as long as their `cat` runs."""
+        return "cat" in self.programs()
 
 
 def keys(person):
