@@ -168,7 +168,12 @@ static enum status replace(struct change *c, const char *typed, bool has_bag, st
 	         c->what.card);
 	talk_say(TALK_LIST, "    %s", h.text);
 	if (has_bag)
-		talk_say(TALK_PLAIN, "Check that it shows the fingerprint %s, and keep it.", c->old_card);
+		talk_say(TALK_PLAIN,
+		         c->s->workspace->manifest->previous.number == 0 ?
+		             WORDS("Check that it shows the fingerprint %s, and keep it.") :
+		             WORDS("Check that it shows the fingerprint %s, and keep it. A card that was "
+		                   "printed ahead has none, and must show the number of this vote's pack."),
+		         c->old_card);
 	if ((st = agree_and_sign(c, fault)) != ST_OK)
 		return st == ST_AGAIN ? ST_NOT_FOUND : st;
 	if (c->s->workspace->transport.is_network)

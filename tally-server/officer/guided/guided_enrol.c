@@ -87,7 +87,7 @@ enum status guided_enrol(struct keyring *s, struct fault *fault)
 	struct workspace *d = s->workspace;
 	char roll[LIMIT_PATH_BYTES];
 	const bool is_made = guided_file(roll, d, 1, "roll-0000.tx") == ST_OK && file_is_there(roll);
-	enum status st = is_made ? ST_OK : ask_and_make(s, fault);
+	enum status st = is_made ? guided_finish_pack(d, fault) : ask_and_make(s, fault);
 
 	if (st == ST_OK && (!d->transport.is_network || !guided_has_cards(d, 1)))
 		st = guided_take_files(d, 1, WORKFLOW_FILE_TX, fault);

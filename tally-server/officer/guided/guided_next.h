@@ -37,6 +37,8 @@ void guided_free_same_members(struct same_members *all);
 /* Makes a further vote's roll and cards for the same members, from a pack that was printed ahead if
  * there is one.  ST_NOT_FOUND, without a fault: the members must be asked for. */
 MUST_USE enum status guided_enrol_again(struct keyring *s, struct fault *fault);
+/* Once the roll is made: deletes the cards to print if they are those of such a pack. */
+MUST_USE enum status guided_finish_pack(const struct workspace *d, struct fault *fault);
 /* The dialogue that prints a pack for a later vote. */
 MUST_USE enum status guided_pack_ahead(struct keyring *s, struct fault *fault);
 

@@ -28,6 +28,7 @@
 
 #define CARDS "cards"
 #define CODES "codes"
+#define TAKEN "pack-taken" /* in a vote's home folder: the number of the pack that it enrols */
 
 static const char PURPOSE[] = "pack of cards";
 
@@ -50,6 +51,28 @@ static enum status delete_codes(unsigned int number)
 		return ST_IO;
 	*strrchr(path.text, '/') = '\0';
 	return file_sync_folder(path.text);
+}
+
+/* Returns 0 if this vote has taken no pack. */
+static uint32_t taken_pack(const struct workspace *d)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint32_t number;
+
+	return file_join(path, sizeof(path), d->home, TAKEN) == ST_OK &&
+	               member_read(&number, sizeof(number), path) ?
+	           number :
+	           0;
+}
+
+static enum status note_taken_pack(const struct workspace *d, uint32_t number, struct fault *fault)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = file_join(path, sizeof(path), d->home, TAKEN);
+
+	if (st == ST_OK)
+		st = member_update(path, &number, sizeof(number));
+	return member_written(role_program_files()->member, st, fault);
 }
 
 static void format_line(char out[static LINE_BYTES], const struct same_members *all, size_t index)
@@ -326,6 +349,21 @@ static enum status take_codes(char **out, const struct ahead *a, size_t used,
 
 /* --- the roll -------------------------------------------------------------------------------- */
 
+/* The desk can find the card only by its holder's number, which is not printed on it. */
+static void say_lent_reserve(const struct same_members *all, size_t holder, size_t reserve)
+{
+	const struct voter *v = &all->holders.list[holder];
+
+	talk_say(TALK_WAIT,
+	         all->has_bag ?
+	             WORDS("Reserve card %zu is now an ordinary card, because of a late member. Write "
+	                   "the serial number %s on it, and mix it into the bag for \"%s\".") :
+	             WORDS("Reserve card %zu is now an ordinary card, for voter no. \"%s\". Give it to "
+	                   "a late member of \"%s\", and write that number into the register."),
+	         reserve, all->has_bag ? bag_serial(v->note) : v->note,
+	         bag_label(all->first, v->style).text);
+}
+
 static void say_members(const struct same_members *all, const struct ahead *a)
 {
 	const size_t count = all->holders.count;
@@ -341,19 +379,29 @@ static void say_members(const struct same_members *all, const struct ahead *a)
 		         all->late);
 	for (size_t i = 0; i < count && a->number != 0; i++)
 		if (a->card[i] >= a->count - a->lent)
-			talk_say(TALK_WAIT,
-			         all->has_bag ?
-			             WORDS("Reserve card %zu is now an ordinary card, because of a late "
-			                   "member. Mix it into the bag for \"%s\".") :
-			             WORDS("Reserve card %zu is now an ordinary card. Give it to a late "
-			                   "member of \"%s\"."),
-			         a->reserves + a->lent - (a->count - 1 - a->card[i]),
-			         bag_label(all->first, all->holders.list[i].style).text);
+			say_lent_reserve(all, i, a->reserves + a->lent - (a->count - 1 - a->card[i]));
 	talk_say(TALK_PLAIN, "The members sign again, so the desk needs an empty register.");
 	talk_say(TALK_PLAIN, a->number != 0 ?
 	                         WORDS("You are about to make this pack valid for them.") :
 	                         WORDS("You are about to make a new voting card for each of them. The "
 	                               "cards of earlier votes no longer work."));
+}
+
+enum status guided_finish_pack(const struct workspace *d, struct fault *fault)
+{
+	return taken_pack(d) != 0 ? guided_delete_cards(d, fault) : ST_OK;
+}
+
+/* An interruption can lose a pack's codes before its roll is stored. */
+static enum status give_up_taken_pack(const struct workspace *d, struct fault *fault)
+{
+	const uint32_t number = taken_pack(d);
+
+	if (number == 0)
+		return ST_OK;
+	if (!file_is_there(pack_file(number, CODES).text))
+		talk_say(TALK_WAIT, "Pack %u will never be valid. Destroy any of its cards.", number);
+	return note_taken_pack(d, 0, fault);
 }
 
 static enum status enrol(struct keyring *s, struct same_members *all, const struct ahead *a,
@@ -375,14 +423,14 @@ static enum status enrol(struct keyring *s, struct same_members *all, const stru
 		                                       all->first->styles[v->list[i].style].id);
 	if (st == ST_OK && file_is_there(out))
 		st = guided_drop_cards(d, 1, fault);
-	if (st == ST_OK && a->number != 0)
+	if (st == ST_OK && a->number != 0 && (st = note_taken_pack(d, a->number, fault)) == ST_OK)
 		st = take_codes(&codes, a, v->count + a->reserves, s->words, fault);
 	request.code_lines = codes;
 	if (st == ST_OK)
 		st = enrol_make(NULL, d->audit.election, &request, v, s->key, fault);
 	mem_secret_free(codes);
-	if (st == ST_OK && a->number != 0)
-		st = guided_delete_cards(d, fault);
+	if (st == ST_OK)
+		st = guided_finish_pack(d, fault);
 	if (st == ST_OK && all->names[0] != '\0' &&
 	    (st = guided_file(names, d, 1, FOLDER_NAMES)) == ST_OK)
 		st = member_written(role_program_files()->member, member_link(all->names, names), fault);
@@ -409,11 +457,12 @@ enum status guided_enrol_again(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
 	struct ahead a = { .number = 0 };
-	struct same_members all;
+	struct same_members all = { .first = NULL };
 	bool has_machines = false;
-	enum status st = guided_same_members(&all, d, false, fault);
+	enum status st = give_up_taken_pack(d, fault);
 
-	if (st == ST_OK && (st = choose_pack(&a, &all, d->manifest, fault)) == ST_OK) {
+	if (st == ST_OK && (st = guided_same_members(&all, d, false, fault)) == ST_OK &&
+	    (st = choose_pack(&a, &all, d->manifest, fault)) == ST_OK) {
 		say_members(&all, &a);
 		has_machines = people_has_one_official(&d->people) &&
 		               turn_awaits_step(d, people_find(&d->people, PERSON_OFFICER, 1));
