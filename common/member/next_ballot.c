@@ -328,13 +328,12 @@ enum status next_ballot_write_people(char **out, size_t *len, const struct peopl
 	return st;
 }
 
-/* --- for the organiser ----------------------------------------------------------------------- */
+/* --- for the officials ----------------------------------------------------------------------- */
 
-/* Says what the organiser must take care of herself for this candidate. */
-static void warn_of_option(const struct result_contest *c, uint16_t option, struct result_locale l)
+static void warn_of_other_post(const struct result_contest *c, uint16_t option,
+                               struct result_locale l)
 {
 	const struct result *r = c->result;
-	struct election_notice n;
 
 	for (const struct result_contest *p = r->contests; p < r->contests + r->posts_len; p++) {
 		const uint16_t same = manifest_find_person(p->contest, c->contest->options[option].person);
@@ -343,7 +342,14 @@ static void warn_of_option(const struct result_contest *c, uint16_t option, stru
 			talk_say(TALK_WAIT, "%s has already been elected to another post: %s",
 			         result_name(c, option, l).text, result_title(p, l).text);
 	}
-	for (size_t i = 0; election_notice_at(r->election, i, 0, &n); i++)
+}
+
+static void warn_of_correction(const struct result_contest *c, uint16_t option,
+                               struct result_locale l)
+{
+	struct election_notice n;
+
+	for (size_t i = 0; election_notice_at(c->result->election, i, 0, &n); i++)
 		if (n.kind == NOTICE_CORRECTION && n.contest == c->index && n.option == option)
 			talk_say(TALK_WAIT, "The run-off lacks this correction for %s, so make it again: %s",
 			         result_name(c, option, l).text, n.text);
@@ -362,13 +368,30 @@ static void print_contest(const struct result_contest *c, const struct run_off *
 	for (uint16_t i = 0; i < next->len; i++)
 		talk_say(TALK_LIST, "%s", result_name(c, next->options[i], l).text);
 	for (uint16_t i = 0; i < next->len; i++)
-		warn_of_option(c, next->options[i], l);
+		warn_of_correction(c, next->options[i], l);
+}
+
+void next_ballot_warn_of_posts(const struct result *r)
+{
+	const struct result_locale l = { 0, words_user_language() };
+	uint16_t tied[LIMIT_OPTIONS];
+	struct run_off next;
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		if (find_run_off(&next, c)) {
+			for (uint16_t i = 0; i < next.len; i++)
+				warn_of_other_post(c, next.options[i], l);
+		} else if (!result_is_motion(c) && !run_off_has_ruling(c) &&
+		           (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
+		            result_with_status(c, RESULT_TIED, tied) > 0)) {
+			talk_say(TALK_WAIT, "\"%s\" is open too, but is not part of this run-off.",
+			         result_title(c, l).text);
+		}
 }
 
 void next_ballot_print_run_off(const struct result *r)
 {
 	const struct result_locale l = { 0, words_user_language() };
-	uint16_t tied[LIMIT_OPTIONS];
 	struct run_off next;
 
 	talk_say(TALK_PLAIN,
@@ -378,10 +401,5 @@ void next_ballot_print_run_off(const struct result *r)
 		if (find_run_off(&next, c))
 			print_contest(c, &next, l);
 	talk_gap();
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (!find_run_off(&next, c) && !result_is_motion(c) && !run_off_has_ruling(c) &&
-		    (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
-		     result_with_status(c, RESULT_TIED, tied) > 0))
-			talk_say(TALK_WAIT, "\"%s\" is open too, but is not part of this run-off.",
-			         result_title(c, l).text);
+	next_ballot_warn_of_posts(r);
 }

@@ -13,7 +13,9 @@
 /* Does any contest need a run-off that can be filled in?  Motions, budgets, lists and categories
  * get none, nor does a tie that the signed rules settle by lot. */
 bool next_ballot_has_any_run_off(const struct result *r);
-/* Says what the run-off would decide, and what it leaves open. */
+/* Names the run-off's candidates who have won another post, and the posts that it leaves open. */
+void next_ballot_warn_of_posts(const struct result *r);
+/* Says what the run-off would decide, with those warnings. */
 void next_ballot_print_run_off(const struct result *r);
 
 /* Each makes the manifest of a draft with this number, which the caller frees.  A run-off depends

@@ -184,8 +184,10 @@ static enum status judge(const struct keyring *s, const struct manifest *m, cons
 
 /* --- signing and approving ------------------------------------------------------------------- */
 
-static enum status show(const struct manifest *m, const struct record *r, struct fault *fault)
+static enum status show(const struct manifest *m, const struct workspace *d, const struct record *r,
+                        struct fault *fault)
 {
+	struct result *last = NULL;
 	enum status st;
 
 	pager_begin_whole();
@@ -202,6 +204,10 @@ static enum status show(const struct manifest *m, const struct record *r, struct
 	else
 		talk_say(TALK_WAIT, "It has not checked the times, the questions, or the majority and "
 		                    "quorum of each. Make sure that no post is voted on twice.");
+	if (m->previous.run_off_vote != 0 && d->due.act == DUE_NOTHING &&
+	    result_new(&last, d->audit.election, false) == ST_OK)
+		next_ballot_warn_of_posts(last);
+	result_free(last);
 	talk_gap();
 	st = pages_ballot(m, NULL);
 	pager_finish();
@@ -268,7 +274,7 @@ enum status guided_next_ask(struct keyring *s, struct fault *fault)
 	if (next_draft_read(&draft, d) && next_draft_awaits(&draft, d, d->me.number) &&
 	    (st = read_record(&r, d, fault)) == ST_OK &&
 	    (st = judge(s, draft.manifest, &r, fault)) == ST_OK &&
-	    (st = show(draft.manifest, &r, fault)) == ST_OK &&
+	    (st = show(draft.manifest, d, &r, fault)) == ST_OK &&
 	    (st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = sign(s, &draft, &r, fault)) == ST_OK)
 		st = guided_next_approve(s, fault);

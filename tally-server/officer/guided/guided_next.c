@@ -139,6 +139,23 @@ static enum status make_ballot(struct manifest **out, const struct workspace *d,
 
 /* --- sending it ------------------------------------------------------------------------------ */
 
+/* A report about a machine that has since been replaced does not count. */
+static bool is_reported(const struct workspace *d, const struct person *machine)
+{
+	const struct audit *a = &d->audit;
+	struct params_device later;
+
+	for (size_t i = 0; i < a->reports_len; i++) {
+		const struct audit_report *r = &a->reports[i];
+
+		if (r->has_about && r->about.role == PARTY_KIOSK &&
+		    people_machine(&d->people, r->about.index + 1U) == machine &&
+		    election_device(a->election, r->about.index + PEOPLE_MACHINES, &later) != ST_OK)
+			return true;
+	}
+	return false;
+}
+
 static void say_what_follows(const struct workspace *d, const struct manifest *m)
 {
 	const struct roster *roster = &role_program_files()->roster;
@@ -151,6 +168,12 @@ static void say_what_follows(const struct workspace *d, const struct manifest *m
 	for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
 		if (p->role == PERSON_MACHINE && roster_has(roster, slot_of_person(&d->people, p)))
 			talk_say(TALK_LIST, "    %s", p->name);
+	for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
+		if (p->role == PERSON_MACHINE && is_reported(d, p))
+			talk_say(TALK_WAIT,
+			         "The last vote's record has a report about \"%s\". To do without that "
+			         "machine, switch it off before you go on.",
+			         p->name);
 	if (m->rehearsal)
 		talk_say(TALK_WAIT, "It is a rehearsal too. For a real vote, press Enter, type quit, and "
 		                    "then: kalpis new --again");
