@@ -32,11 +32,12 @@ class Inode:
 
 class VolatileDrive(Drive):
     """`proc` returns the /proc of the processes that use it, and `folders` are on it. They must
-    be empty at first. `synced` counts the syncs of each path."""
+    be empty at first. `synced` counts the syncs of each path. Once `halts_at` is true of
+    one, no sync returns until the power is cut."""
 
     def __init__(self, path, proc, folders):
         super().__init__(path)
-        self.proc, self.folders = proc, folders
+        self.proc, self.folders, self.halts_at, self.is_halted = proc, folders, None, False
         self.inodes, self.synced, self.lock = {}, collections.Counter(), threading.Lock()
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
@@ -81,7 +82,11 @@ class VolatileDrive(Drive):
                 self.keep_all()
             elif thread:
                 inode = self.inode(f"{self.proc()}/{thread}/fd/{fd}", 0)
-                self.synced[os.readlink(inode.path)] += 1
+                path = os.readlink(inode.path)
+                if self.halts_at and self.halts_at(path):
+                    self.is_halted = True
+                    return
+                self.synced[path] += 1
                 try:
                     os.close(os.open(inode.path, os.O_RDONLY | os.O_NONBLOCK))
                     self.keep(inode)
@@ -96,7 +101,7 @@ class VolatileDrive(Drive):
             for index, request in enumerate(self.shared.request[:]):
                 if request:
                     with self.lock:
-                        if self.shared.request[index]:
+                        if self.shared.request[index] and not self.is_halted:
                             self.serve(index)
             time.sleep(0.004)
 
@@ -106,6 +111,7 @@ class VolatileDrive(Drive):
             self.forget()
 
     def forget(self):
+        self.halts_at, self.is_halted = None, False
         ctypes.memset(self.shared.request, 0, ctypes.sizeof(self.shared.request))
         while self.inodes:
             os.close(self.inodes.popitem()[1].fd)
