@@ -7,10 +7,12 @@
 #include "common/define/terms.h"
 #include "common/desk/checks.h"
 #include "common/desk/situation.h"
+#include "common/member/role_program.h"
 #include "common/office/consent.h"
 #include "common/prompt/pager.h"
 #include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
+#include "crypto/mem.h"
 #include "tally-server/trustee/binding.h"
 
 #include <stdlib.h>
@@ -167,6 +169,37 @@ static enum status compare(const struct workspace *d, bool signs)
 	return st;
 }
 
+/* The files were loaded before the trustee began to read. */
+static bool is_withdrawn(void)
+{
+	static struct member_files now;
+	const struct member_files *shown = role_program_files();
+	const struct bundle *before = &shown->bundle[SLOT_ORGANISER];
+	const struct bundle *after = &now.bundle[SLOT_ORGANISER];
+	bool differs;
+
+	member_files_load(&now, shown->member);
+	differs = after->version > before->version &&
+	          !mem_is_zero(before->ballot, sizeof(before->ballot)) &&
+	          !mem_is_equal(after->ballot, before->ballot, sizeof(before->ballot));
+	member_files_free(&now);
+	return differs;
+}
+
+/* It waits, because the new ballot fills the screen at once. */
+static enum status say_withdrawn(void)
+{
+	char line[TALK_LINE];
+	enum status st;
+
+	talk_gap();
+	talk_say(TALK_WAIT, "The organiser has changed the ballot while this screen was open, so you "
+	                    "have not signed it. Ask what has changed. The new ballot has other words "
+	                    "to compare.");
+	st = talk_ask(line, "To go on, press Enter");
+	return st == ST_OK ? ST_AGAIN : st;
+}
+
 static enum status review_ballot(const struct workspace *d, bool signs, struct fault *fault)
 {
 	enum status st;
@@ -182,6 +215,8 @@ static enum status review_ballot(const struct workspace *d, bool signs, struct f
 	    (st = review_groups(d->manifest)) == ST_OK)
 		st = compare(d, signs);
 	pager_finish();
+	if ((st == ST_OK || st == ST_AGAIN) && d->transport.is_network && is_withdrawn())
+		st = say_withdrawn();
 	if (st != ST_OK)
 		kept_words_forget();
 	if (st == ST_OK || st == ST_AGAIN)
