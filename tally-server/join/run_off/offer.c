@@ -5,6 +5,7 @@
 
 #include "common/explain/result_words.h"
 #include "common/member/next_ballot.h"
+#include "common/member/next_draft.h"
 #include "common/member/role_program.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
@@ -41,15 +42,8 @@ static bool awaits_lot(const struct result *r)
 	return false;
 }
 
-void run_off_add_next(struct notices *to, const struct roles *all)
+static void add_for_organiser(struct notices *to, const struct roles *all, const struct result *r)
 {
-	struct result *r = all->role[0].member.slot == SLOT_ORGANISER ? result_of(roles_main(all)) :
-	                                                                NULL;
-
-	if (r == NULL || next_step_is_under_way(&roles_main(all)->now->workspace)) {
-		result_free(r);
-		return;
-	}
 	if (awaits_lot(r))
 		notices_add(to, TALK_NEXT, "To record who has won the tie, for example by lot, type: more");
 	if (next_ballot_has_any_run_off(r) && next_step_is_offered(all))
@@ -58,6 +52,32 @@ void run_off_add_next(struct notices *to, const struct roles *all)
 		notices_add(to, TALK_NEXT, "For a run-off, type quit, and then: %s",
 		            r->manifest->rehearsal ? "kalpis new --again --rehearse" :
 		                                     "kalpis new --again");
+}
+
+static void add_for_others(struct notices *to, const struct role *role, const struct result *r)
+{
+	const struct workspace *d = &role->now->workspace;
+
+	if (!next_ballot_has_any_run_off(r) || next_draft_obstacle(d, &role->now->held) != NULL)
+		return;
+	notices_add(to, TALK_WAIT,
+	            role->member.slot < SLOT_HOSTS ?
+	                WORDS("A run-off may follow, and it needs you. Ask the organiser before you "
+	                      "leave.") :
+	                WORDS("A run-off may follow. Leave this computer switched on."));
+}
+
+void run_off_add_next(struct notices *to, const struct roles *all)
+{
+	const struct role *main = roles_main(all);
+	struct result *r = result_of(main);
+
+	if (r != NULL && !next_step_is_under_way(&main->now->workspace)) {
+		if (all->role[0].member.slot == SLOT_ORGANISER)
+			add_for_organiser(to, all, r);
+		else
+			add_for_others(to, main, r);
+	}
 	result_free(r);
 }
 

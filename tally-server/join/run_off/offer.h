@@ -8,7 +8,7 @@
 #include "common/prompt/notices.h"
 #include "tally-server/join/enter.h"
 
-/* Adds the organiser's next step after a tie or a missed majority, if any. */
+/* After a tie or a missed majority, adds the organiser's next step, or asks the others to stay. */
 void run_off_add_next(struct notices *to, const struct roles *all);
 /* With --again, offers a run-off if the last election that this computer organised needs one.  If
  * the user takes it, sets *is_taken, and prepares it in m's folder for the officer's program. */

@@ -380,7 +380,9 @@ static void add_next(struct notices *to, const struct role *r, const struct role
 		            "You are asked for your approval. To read the request, type: "
 		            "more");
 	desk_view_add(to, r);
-	if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
+	if (next.kind == NEXT_COUNT && next.is_advised && r->now->workspace.due.act == DUE_END)
+		notices_add(to, TALK_NEXT, "To end the voting, so that the count can begin, type: count");
+	else if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
 		notices_add(to, TALK_NEXT, "%s", talk_word(SENTENCES[next.kind]));
 	if (!workflow_is_abandoned(&r->now->workspace) || r->member.slot != SLOT_ORGANISER ||
 	    next_step_is_under_way(&r->now->workspace))
@@ -472,8 +474,8 @@ struct officials_view *view_compose(const struct roles *all)
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
 			add_next(&v->next, &all->role[i], all);
-	run_off_add_next(&v->next, all);
 	register_step_add_next(&v->next, all);
+	run_off_add_next(&v->next, all);
 	return v;
 }
 
