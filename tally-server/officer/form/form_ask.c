@@ -264,16 +264,36 @@ static enum status ask_contests(struct form *f)
 	return st;
 }
 
-/* Asks for one contest again. An empty title deletes it, unless it is the only one. */
+/* Returns "" to delete the contest, which the only one cannot be, and NULL if the user aborts. */
+static const char *ask_title_again(struct form *f, const char *before)
+{
+	const bool is_only = f->plan.contests == 1;
+	const char *title;
+	bool removes = false;
+
+	if (f->workflow != FORM_NETWORK)
+		return is_only ? form_ask_text(f, ASK_REQUIRED, WORDS("What do you vote on?")) :
+		                 form_ask_text(f, ASK_MAY_END,
+		                               WORDS("What do you vote on? To leave this question out, "
+		                                     "press Enter"));
+	title = form_ask_text(f, ASK_MAY_END,
+	                      is_only ? WORDS("What do you vote on? To keep the title, press Enter") :
+	                                WORDS("What do you vote on? To keep the title, or to remove "
+	                                      "the question, press Enter"));
+	if (title == NULL || title[0] != '\0')
+		return title;
+	if (!is_only &&
+	    answer_word(&removes, "To keep \"%s\", press Enter. To remove it, type [remove]", before) !=
+	        ST_OK)
+		return NULL;
+	return removes ? "" : before;
+}
+
 static enum status ask_contest_again(struct form *f, uint16_t index)
 {
 	struct plan *p = &f->plan;
 	struct plan_contest *c = &p->contest[index];
-	const char *title = p->contests == 1 ?
-	                        form_ask_text(f, ASK_REQUIRED, WORDS("What do you vote on?")) :
-	                        form_ask_text(f, ASK_MAY_END,
-	                                      WORDS("What do you vote on? To leave this "
-	                                            "question out, press Enter"));
+	const char *title = ask_title_again(f, c->title.in[0]);
 
 	if (title == NULL)
 		return ST_DENIED;
@@ -282,8 +302,10 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 		memmove(c, c + 1, (size_t)(p->contests - index) * sizeof(*c));
 		return ST_OK;
 	}
-	c->title = (struct manifest_text){ .in[0] = title };
-	c->id[0] = '\0'; /* it is derived from the title again */
+	if (title != c->title.in[0]) {
+		c->title = (struct manifest_text){ .in[0] = title };
+		c->id[0] = '\0'; /* it is derived from the title again */
+	}
 	return ask_contest(f, c);
 }
 
