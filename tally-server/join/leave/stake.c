@@ -238,7 +238,8 @@ void stake_say_loss(const struct roles *all, enum stake stake)
 		talk_say(TALK_WAIT, "A tie is still open. The keys are needed to record the lot.");
 	if (stake >= STAKE_COUNTED && stake < STAKE_UNKNOWN && main->member.slot < SLOT_HOSTS)
 		talk_say(TALK_PLAIN,
-		         "Without the keys, nobody can record that a winner declines, or annul a vote.");
+		         "Keep them until no appeal is possible. Without the keys, nobody can record that "
+		         "a winner declines, or annul a vote.");
 	if (all->role[0].member.slot == SLOT_ORGANISER && stake != STAKE_REPLACED &&
 	    stake != STAKE_RUNNING)
 		talk_say(TALK_PLAIN, "Keep them if you want to type: kalpis new --again");

@@ -152,8 +152,11 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = guided_reprint(d, fault);
 	if (st == ST_OK && d->me.role == PERSON_OFFICER && d->manifest != NULL && !d->has_chain) {
 		was_due = true;
-		talk_say(TALK_OK, "There is nothing for you to do now. The trustees are signing the "
-		         "ballot.");
+		talk_say(
+			TALK_OK,
+			d->transport.is_network ? /* the organiser may be one of them */
+				WORDS("The ballot is with the trustees for signing.") :
+				WORDS("There is nothing for you to do now. The trustees are signing the ballot."));
 		st = guided_change(s, &changes, fault);
 	}
 	if (st == ST_OK && d->me.role == PERSON_OFFICER) {

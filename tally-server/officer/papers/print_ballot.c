@@ -12,6 +12,7 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
+#include <string.h>
 
 struct sample {
 	const struct manifest *m;
@@ -198,13 +199,15 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 {
 	const struct manifest_style *style = &s->m->styles[s->style];
 	const char *tag = s->m->languages[language];
+	const char *district = s->m->units[style->unit].name.in[language];
 	const struct manifest_contest *posts[LIMIT_CONTESTS];
 
 	pdf_set_language(p, tag);
 	pdf_paragraph(p, &PDF_SOFT, words_in(tag, "Sample ballot. It cannot be used to vote."));
 	pdf_paragraph(p, &PDF_TITLE, s->m->title.in[language]);
 	piece_rehearsal(p, s->m, tag);
-	pdf_paragraph(p, &PDF_HEADING, s->m->units[style->unit].name.in[language]);
+	if (strcmp(district, s->m->title.in[language]) != 0)
+		pdf_paragraph(p, &PDF_HEADING, district);
 	if (s->m->details.description.in[language] != NULL)
 		pdf_paragraph(p, &PDF_TEXT, s->m->details.description.in[language]);
 	for (uint16_t i = 0, len = print_ballot_posts(posts, s->m, s->style); i < len; i++)
