@@ -8,10 +8,12 @@
 
 #include <string.h>
 
-/* An election without districts has one unit, which is named after the election. */
+/* An election without districts has one unit, which is named after the election.  A further
+ * vote keeps that name under another title. */
 static inline bool district_is_shown(const struct manifest *m)
 {
-	return m->units_len > 1 || strcmp(m->units[0].name.in[0], m->title.in[0]) != 0;
+	return m->units_len > 1 ||
+	       (m->previous.number == 0 && strcmp(m->units[0].name.in[0], m->title.in[0]) != 0);
 }
 
 #endif

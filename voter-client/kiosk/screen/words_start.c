@@ -206,6 +206,11 @@ void words_ballot(const struct session *s, struct screen *out)
 	out->title = words_in(l, "Is this your ballot?");
 	out->ask = words_in(l, "Check that these details match your voting card.");
 	out->ask_brief = words_in(l, "Check this against your card.");
+	/* A card that was printed ahead has neither this vote's title nor a fingerprint. */
+	if (m->previous.number != 0) {
+		out->ask = words_in(l, "If your card has a fingerprint, check that it matches.");
+		out->ask_brief = words_in(l, "Compare any fingerprint on your card.");
+	}
 	screen_fact(out, words_in(l, "Election"), out->election);
 	if (district_is_shown(m))
 		screen_fact(out, words_in(l, "District"), screen_text(s, &m->units[style->unit].name));
