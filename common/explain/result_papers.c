@@ -58,11 +58,11 @@ const char *result_papers_finding(enum statement_finding finding, const char *ta
 	case FINDING_TOO_CLOSE:
 		return words_in(tag, "too close to compare, because papers may be missing or extra");
 	case FINDING_AGREE_NOT_CERTAIN:
-		return words_in(tag, "the papers agree, but not for certain");
+		return words_in(tag, "the papers give the same outcome, but not for certain");
 	case FINDING_AGREE:
 		break;
 	}
-	return words_in(tag, "the papers agree");
+	return words_in(tag, "the papers give the same outcome");
 }
 
 static bool simply_agrees(const struct hall_entries *x)
@@ -126,8 +126,8 @@ void result_papers_findings(const struct result_sentences *to, const struct resu
 	}
 	if (omitted > 0)
 		say(to, FACT,
-		    words_count(l.tag, "In the hand count, the papers agree on %u question.",
-		                "In the hand count, the papers agree on %u questions.", omitted),
+		    words_count(l.tag, "The hand count gives the same outcome for %u question.",
+		                "The hand count gives the same outcome for %u questions.", omitted),
 		    omitted);
 	if (f.lacks_witness)
 		say(to, FACT, "%s",

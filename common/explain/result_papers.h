@@ -15,7 +15,7 @@ bool result_papers_differ(const struct result *r);
 /* The sentence that must come before everything else, if the papers differ or no hand count is
  * recorded. Otherwise "". */
 const char *result_papers_warning(const struct result *r, const char *tag);
-/* The end of a sentence: "the papers agree". */
+/* The end of a sentence: "the papers give the same outcome". */
 const char *result_papers_finding(enum statement_finding finding, const char *tag);
 /* One paragraph for each contest, once any was counted. With is_brief, those that simply agree are
  * only counted. */

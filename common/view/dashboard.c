@@ -254,6 +254,7 @@ static int update_totals(struct dashboard *d)
 		pane_clear(&d->totals);
 		describe_totals(w, &d->totals);
 		d->totals_version = version;
+		d->search_error = NULL; /* the new block may have that ballot */
 	}
 	return pane_draw(&d->totals, 0, 0, 0);
 }

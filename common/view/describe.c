@@ -7,6 +7,8 @@
 #include "common/base/clock.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_papers.h"
+#include "common/explain/result_register.h"
 #include "common/explain/result_words.h"
 #include "common/http/url.h"
 #include "common/office/key_holders.h"
@@ -337,8 +339,13 @@ static void add_sentence(void *pane, const char *text)
 
 static void add_result(struct pane *out, const struct result *r, struct result_locale l)
 {
+	const struct result_lines sentences = { add_sentence, out };
 	char text[RESULT_TEXT], line[sizeof(struct bidi_text) + 2 + RESULT_TEXT];
 
+	if (result_papers_warning(r, l.tag)[0] != '\0')
+		pane_add(out, STYLE_WARNING, result_papers_warning(r, l.tag));
+	if (result_register_warning(text, r, l.tag)[0] != '\0')
+		pane_add(out, STYLE_WARNING, text);
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 		const struct bidi_text title = result_title(c, l);
@@ -351,10 +358,14 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 		for (unsigned int way = 0; way < c->ways; way++)
 			add_counts(out, c, way, l);
 		if (c->has_rounds)
-			result_explain(&(struct result_lines){ add_sentence, out }, c, l);
+			result_explain(&sentences, c, l);
 		else
-			result_outcome_notes(&(struct result_lines){ add_sentence, out }, c, l);
+			result_outcome_notes(&sentences, c, l);
 	}
+	if (r->manifest->hall.is_set)
+		pane_add(out, STYLE_PLAIN, "");
+	result_papers_lines(&sentences, r, l, false);
+	result_register_lines(&sentences, r, l, false);
 }
 
 void describe_totals(const struct watcher *w, struct pane *out)

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/observer.h"
 #include "common/base/clock.h"
+#include "common/explain/result_papers.h"
 #include "voter-client/observer/site/site.h"
 
 #include "common/text/hex.h"
@@ -252,6 +253,9 @@ static const char *yes_text(const struct result *r)
 	if (r->is_annulled)
 		return words_in(tongue, "YES: all checks passed. The count is correct, but the election "
 		                "was annulled.");
+	if (result_papers_differ(r))
+		return words_in(tongue, "YES: all checks passed. The electronic count matches the "
+		                        "electronic ballots, but the papers differ from it.");
 	return words_in(tongue, "YES: all checks passed. The result matches the ballots.");
 }
 

@@ -179,6 +179,10 @@ static void say_comparison(const struct report *r, const struct result_contest *
 	say_papers(r, x);
 	if (x->finding != FINDING_TOO_CLOSE)
 		say_totals(r, x, x->by_papers);
+	else
+		remark(r, &PDF_TEXT,
+		       words_in(r->l.tag, "Check that every stamped paper was counted once, and that every "
+		                          "bundle was entered."));
 }
 
 static void say_alone(const struct report *r, const struct result_contest *c)

@@ -12,7 +12,8 @@ function finding(value: number): string {
   if (value === 0) return say("none is recorded");
   if (value === DIFFER) return say("the papers differ, and give another outcome");
   if (value === 2) return say("too close to compare, because papers may be missing or extra");
-  return value === 3 ? say("the papers agree, but not for certain") : say("the papers agree");
+  if (value === 3) return say("the papers give the same outcome, but not for certain");
+  return say("the papers give the same outcome");
 }
 
 function authorsOf({ authors, leading }: HandCount): string[] {
