@@ -6,6 +6,7 @@
 #include "common/audit/result_doubt.h"
 #include "common/audit/result_rules.h"
 #include "common/explain/sentence.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 
 #include <string.h>
@@ -346,6 +347,33 @@ const char *result_events_gaps(char out[static RESULT_TEXT], uint32_t minutes, c
 		"The server has no records for about %u minute of the vote, for example during a restart.",
 		"The server has no records for about %u minutes of the vote, for example during a restart.",
 		minutes), minutes);
+	return out;
+}
+
+const char *result_events_corrections(char out[static RESULT_TEXT], const struct audit *a,
+                                      uint16_t unit, struct result_locale l)
+{
+	const struct bidi_text name = bidi_isolate(a->manifest->units[unit].name.in[l.names]);
+	struct election_corrections c;
+
+	out[0] = '\0';
+	election_corrections(a->election, unit, &c);
+	if (c.struck + c.added > 0)
+		bounded_append(out, RESULT_TEXT, "",
+		               words_in(l.tag,
+		                        "Voter list of %s: %u removed, %u added, %u voting codes "
+		                        "replaced, blocked or given to late voters (new codes used: %u)"),
+		               name.text, c.struck, c.added, c.changed, c.changed_voted);
+	else if (c.changed > 0)
+		bounded_append(out, RESULT_TEXT, "",
+		               words_count(l.tag,
+		                           "Voter list of %s: %u voting code was replaced, blocked or "
+		                           "given to a late voter (new codes used: %u)",
+		                           "Voter list of %s: "
+		                           "%u voting codes were replaced, blocked or given to late voters "
+		                           "(new codes used: %u)",
+		                           c.changed),
+		               name.text, c.changed, c.changed_voted);
 	return out;
 }
 

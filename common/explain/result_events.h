@@ -47,6 +47,9 @@ void result_events_explain(const struct result_sentences *to, const struct resul
 
 /* Words the publisher's gaps in service, for the result's details. */
 const char *result_events_gaps(char out[static RESULT_TEXT], uint32_t minutes, const char *tag);
+/* How a district's list of voters was changed, or "" if it was not. */
+const char *result_events_corrections(char out[static RESULT_TEXT], const struct audit *a,
+                                      uint16_t unit, struct result_locale l);
 /* Returns the text of a report that is a note from an online election's organiser, or else NULL. */
 const char *result_events_note(const struct manifest *m, const struct audit_report *report);
 /* The sentence that must come before the winners if ballots may be missing, or else "". */

@@ -237,9 +237,13 @@ static void say_odds(struct pdf *p, const struct result_sheet *s)
 
 		risk_assess(&odds, &s->risk, &s->result->contests[i]);
 		if (odds.kind != RISK_UNKNOWN && s->risk.tests > 0)
-			pdf_format(p, &PDF_SOFT, words_in(s->tag, "%s: the audits had a %u %% chance of "
-			           "catching a fraud large enough to change the outcome."),
-			           result_title(&s->result->contests[i], l).text, odds.caught);
+			pdf_format(
+				p, &PDF_SOFT,
+				words_in(
+					s->tag,
+					"%s: if every test is looked up, the audits "
+					"have a %u %% chance of catching a fraud large enough to change the outcome."),
+				result_title(&s->result->contests[i], l).text, odds.caught);
 	}
 }
 
@@ -262,6 +266,16 @@ static void say_key(struct pdf *p, const struct result_sheet *s)
 		           "of voters, which the checks cannot confirm."));
 }
 
+static void say_corrections(struct pdf *p, const struct result_sheet *s)
+{
+	const struct result_locale l = { s->language, s->tag };
+	char text[RESULT_TEXT];
+
+	for (uint16_t unit = 0; s->m->hall.is_set && unit < s->m->units_len; unit++)
+		if (result_events_corrections(text, s->a, unit, l)[0] != '\0')
+			pdf_paragraph(p, &PDF_SOFT, text);
+}
+
 static void say_risks(struct pdf *p, const struct result_sheet *s)
 {
 	const struct risk_reason *reason;
@@ -272,6 +286,8 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 		           words_in(s->tag, reason->text));
 		if (i == 0 && s->risk.has_stations)
 			say_odds(p, s);
+		if (i == 1)
+			say_corrections(p, s);
 	}
 	say_key(p, s);
 }

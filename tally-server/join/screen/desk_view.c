@@ -12,6 +12,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { CLOSING_LIST_BYTES = 1 << 26 };
 
@@ -74,10 +75,21 @@ static void add_document(struct notices *to, const struct role *r, const char *n
 	                      member_path(&r->member, MEMBER_DOCUMENTS "/" PRINT_FOLDER).text);
 }
 
+static unsigned int count_cast(const uint8_t *list, size_t len)
+{
+	static const char ENDING[] = " CAST\n";
+	unsigned int count = 0;
+
+	for (size_t at = 0; at + strlen(ENDING) <= len; at++)
+		count += memcmp(list + at, ENDING, strlen(ENDING)) == 0;
+	return count;
+}
+
 /* Only the copy to post has a heading, because programs read the machine's own file. */
 static bool put_closing_list(char path[static LIMIT_PATH_BYTES], const struct workspace *d,
                              const char *name, const uint8_t *list, size_t list_len)
 {
+	const unsigned int cast = count_cast(list, list_len);
 	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -88,6 +100,11 @@ static bool put_closing_list(char path[static LIMIT_PATH_BYTES], const struct wo
 	/* fclose reports errors */
 	(void)fprintf(f, "%s\n", d->manifest->title.in[0]);
 	(void)fprintf(f, talk_word("Closing list of the voting machine \"%s\""), d->me.name);
+	(void)fputc('\n', f);
+	(void)fprintf(f,
+	              words_count(words_user_language(), "%u ballot was cast.", "%u ballots were cast.",
+	                          cast),
+	              cast);
 	(void)fputs("\n\n", f);
 	(void)fwrite(list, 1, list_len, f);
 	is_written = fclose(f) == 0 && print_folder_put(path, d, name, text, len) == ST_OK;

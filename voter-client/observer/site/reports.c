@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/explain/result_events.h"
 #include "common/explain/result_register.h"
 #include "common/words/words.h"
 
@@ -200,23 +201,12 @@ static void incidents(const struct site *s)
 
 static void correction(const struct site *s, uint16_t unit)
 {
-	const struct bidi_text name = bidi_isolate(s->m->units[unit].name.in[s->language]);
-	struct election_corrections c;
+	char text[RESULT_TEXT];
 
-	election_corrections(s->a->election, unit, &c);
-	if (c.struck + c.added + c.changed == 0)
+	if (result_events_corrections(text, s->a, unit, site_locale(s))[0] == '\0')
 		return;
 	html(s, "<li data-fact=\"correction\">");
-	if (c.struck + c.added == 0)
-		html_say(s, words_count(s->tag, "Voter list of %s: %u voting code was replaced, blocked or "
-		                        "given to a late voter (new codes used: %u)", "Voter list of %s: "
-		                        "%u voting codes were replaced, blocked or given to late voters "
-		                        "(new codes used: %u)", c.changed),
-		         name.text, c.changed, c.changed_voted);
-	else
-		html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u voting codes "
-		                     "replaced, blocked or given to late voters (new codes used: %u)"),
-		         name.text, c.struck, c.added, c.changed, c.changed_voted);
+	html_text(s, text);
 	html(s, "</li>\n");
 }
 
