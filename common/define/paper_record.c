@@ -51,7 +51,7 @@ static void put_heading(struct writing *w)
 {
 	const struct paper_record_line title = { .kind = PAPER_RECORD_TITLE };
 	const struct manifest *m = w->m;
-	char number[LIMIT_LANGUAGES][64];
+	char number[LIMIT_LANGUAGES][128];
 	struct manifest_text t;
 
 	if (m->rehearsal)
@@ -59,7 +59,8 @@ static void put_heading(struct writing *w)
 	put_words(w, title, WORDS("BALLOT PAPER"));
 	put_text(w, (struct paper_record_line){ .kind = PAPER_RECORD_TEXT }, &m->title);
 	for (uint16_t i = 0; i < m->languages_len; i++) {
-		(void)bounded_printf(number[i], sizeof(number[i]), words_in(m->languages[i], "Vote %u"),
+		(void)bounded_printf(number[i], sizeof(number[i]),
+		                     words_in(m->languages[i], "Vote %u (same on every paper)"),
 		                     m->previous.number == 0 ? 1 : m->previous.number);
 		t.in[i] = number[i];
 	}

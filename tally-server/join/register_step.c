@@ -103,8 +103,8 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 		            "register counted. Then type: register");
 	else if (is_my_turn(d, lacks))
 		notices_add(to, TALK_NEXT,
-		            "Before the sheet is printed, one trustee confirms the "
-		            "register's count. If you have seen it, type: register");
+		            "Before the sheet is printed, one trustee counts the signatures "
+		            "in the register again. If you have done so, type: register");
 	else if (lacks.organiser)
 		notices_add(to, TALK_WAIT,
 		            "The organiser has not stated the register's count yet. Wait "

@@ -238,7 +238,8 @@ static enum status remember(const struct printer_confs *confs, const struct prin
 		printf("config=%s\n", confs->path[i]);
 	if (!talk_is_terminal())
 		printf("printer=%s\n", c->device);
-	talk_say(TALK_NEXT, "If the voting machine is running, stop it and start it again.");
+	if (kiosk_opt.member == NULL) /* `kalpis join` offers this only before the start */
+		talk_say(TALK_NEXT, "If the voting machine is running, stop it and start it again.");
 	return ST_OK;
 }
 

@@ -225,11 +225,14 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 	         ST_OK :
 	         keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	if (st == ST_OK) {
-		talk_say(TALK_PLAIN, "Choose six random digits.");
 		role_program_release();
-		if ((st = kiosk_ask_pin(pin, fault)) == ST_OK)
-			st = save_pin(s->workspace, pin, fault);
+		talk_say(TALK_PLAIN, "Choose six random digits.");
+		st = kiosk_ask_pin(pin, fault);
+		if (kiosk_opt.member != NULL)
+			role_program_observe();
 	}
+	if (st == ST_OK)
+		st = save_pin(s->workspace, pin, fault);
 	mem_secret_free(pin);
 	return st;
 }
@@ -355,9 +358,9 @@ int run_stick(void)
 		st = lock_image(&s, config, &fault);
 	has_paper_record = what == PRINTER && s.workspace->manifest->hall.has_paper_record;
 	code = keyring_end(&s, st, &fault);
-	role_program_release();
 	if (what == PRINTER && code == CLI_YES)
-		return has_paper_record ? run_direct_printer() : run_printer();
+		code = has_paper_record ? run_direct_printer() : run_printer();
+	role_program_release();
 	if (what != START || code != CLI_YES)
 		return code;
 	kiosk_opt.config = config;

@@ -28,21 +28,34 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, TRIES = 2 };
+enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, VALUE_COLUMNS = 58, TRIES = 2 };
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
+/* The text wraps within its own column. Without a label, it continues the term above. */
+static void show_term(const char *label, const char *text)
+{
+	const size_t width = text_width(label, strlen(label)), len = strlen(text);
+	const size_t gap = width < TERM_COLUMNS ? TERM_COLUMNS - width : 0;
+	size_t take = 0, skip = 0;
+
+	if (width > 0) {
+		text_wrap(text, len, VALUE_COLUMNS, &take, &skip);
+		if (skip == 0 || width > TERM_COLUMNS) { /* digits stay whole */
+			take = len;
+			skip = 0;
+		}
+		talk_say(TALK_LIST, "%s%*s  %.*s", label, (int)gap, "", (int)take, text);
+	}
+	if (take + skip < len)
+		talk_indented(talk_indent(TALK_LIST) + TERM_COLUMNS + 2, "%s", text + take + skip);
+}
+
 static void show_consent(enum consent_kind kind, const char *label, const char *text)
 {
-	const size_t width = text_width(label, strlen(label));
-
 	switch (kind) {
 	case CONSENT_TERM:
-		if (width == 0) /* it continues the term above, and wraps within that column */
-			talk_indented(talk_indent(TALK_LIST) + TERM_COLUMNS + 2, "%s", text);
-		else
-			talk_say(TALK_LIST, "%s%*s  %s", label,
-			         width < TERM_COLUMNS ? (int)(TERM_COLUMNS - width) : 0, "", text);
+		show_term(label, text);
 		break;
 	case CONSENT_CONTEST:
 		talk_say(TALK_LIST, "%s  [%s]", label, text);

@@ -180,8 +180,9 @@ static void write_box(struct page *g)
 	if (!g->e->m->hall.has_paper_record)
 		return;
 	line(g, LINE_STEP,
-	     WORDS("At the ballot box, check that the voter's slip says that the ballot is cast or "
-	           "recorded. Stamp the slip and one folded ballot paper, which the voter puts in."));
+	     WORDS("At the ballot box, ask \"Did you read your paper?\" Check that the voter's slip "
+	           "says that the ballot is cast or recorded. Stamp the slip and one folded ballot "
+	           "paper, which the voter puts in."));
 	line(g, LINE_CASE,
 	     WORDS("A ballot paper from before a change or a test is torn up. One that was left "
 	           "behind is destroyed unread. If two voters say that their paper is wrong, test "
@@ -235,9 +236,7 @@ static void write_after(struct page *g)
 	line(g, LINE_HEADING, WORDS("After the last voter"));
 	if (g->e->m->hall.has_paper_record)
 		line(g, LINE_STEP,
-		     WORDS("Seal the ballot box's slot, lock the stamp away, and keep the box in sight. "
-		           "Count the papers in public as soon as the organiser's screen says so. Torn "
-		           "and unstamped papers do not count."));
+		     WORDS("Seal the ballot box's slot, lock the stamp away, and keep the box in sight."));
 	line(g, LINE_STEP,
 	     WORDS("Enough trustees type \"close\". Leave the voting machines running until they have "
 	           "closed."));
@@ -254,6 +253,10 @@ static void write_after(struct page *g)
 	     WORDS("The organiser types \"register\", and enters that number. A trustee who is not an "
 	           "official counts the register again, and does the same. Without this, votes with "
 	           "the cards of absent members may go unnoticed."));
+	if (g->e->m->hall.has_paper_record)
+		line(g, LINE_STEP,
+		     WORDS("The organiser types \"papers\", and tellers count the ballot papers in public. "
+		           "Torn and unstamped papers do not count."));
 	line(g, LINE_STEP, WORDS("Seal the register and all leftover cards in a box."));
 	line(g, LINE_STEP,
 	     WORDS("Only then print the result sheet, from the folder that the screen names. Read it, "

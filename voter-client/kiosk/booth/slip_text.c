@@ -119,7 +119,7 @@ struct slip_ending slip_ending_of(const struct slip *s)
 		s->is_lost ? WORDS("It did not reach the election in time.") :
 		             WORDS("You have not voted with this ballot."),
 		s->is_lost ? WORDS("Take this slip to the election officer.") :
-		             WORDS("Your card still works: ask a poll worker."), false };
+		             WORDS("Your card still works."), false };
 }
 
 static void print_ending(struct paper *p, const struct slip *s, const char *page)

@@ -187,7 +187,7 @@ static const struct message FIXED[NOTICE_COUNT] = {
 		WORDS("Those are not the last letters of this voter's code."),
 		WORDS("Not this voter's code.") },
 	[NOTICE_NO_SLIP] = {
-		WORDS("Your slip could not be printed. Nothing is locked. Your choices are kept."),
+		WORDS("The printer did not finish. Nothing is locked. Your choices are kept."),
 		WORDS("Not locked: no slip was printed.") },
 	[NOTICE_QUESTION] = {
 		WORDS("Press ↓ to move to what you want, then press Enter."),

@@ -68,6 +68,9 @@ static void staff_called_screen(const struct session *s, struct screen *out)
 	out->ask_brief = words_in(l, "A poll worker will come to you.");
 	if (session_asks_paper(s) && s->paper == BALLOT_PAPER_WRONG)
 		words_wrong_paper(s, out);
+	else if (s->has_no_paper)
+		screen_say(out, LINE_PLAIN,
+		           words_in(l, "The printer needs paper for your slip. Your choices are kept."));
 	out->is_calm = true;
 }
 
