@@ -258,7 +258,7 @@ static void a_text_of_several_lines_is_spoken_to_its_end(void **state)
 	s->at = AT_END;
 	s->end = END_RECORDED;
 	assert_speaks("ending", END_RECORDED);
-	assert_said("send it as soon as it can.\nKeep your paper slip. After the count, look up "
+	assert_said("keeps sending it.\nKeep your paper slip. After the count, look up "
 	            "this number on the election officer's result page.\n");
 }
 
