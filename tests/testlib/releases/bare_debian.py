@@ -32,11 +32,12 @@ def sh(command):
     subprocess.run(command, shell=True, check=True)
 
 
-def require_root():
+def require_root(groups="remote try"):
+    """Also installs these groups of packages."""
     if os.geteuid() != 0:
         skip("only root can make a bare Debian")
         sys.exit(0)
-    sh(".ci/deps.sh install remote try >&2")
+    sh(f".ci/deps.sh install {groups} >&2")
 
 
 def packages(commit=None, release=RELEASE):
