@@ -85,7 +85,7 @@ def the_list_comes_from_a_fat_drive_and_the_cards_go_there(town):
         person.join(line)
     laptop.converse({"type same": compare, "type printed": print_cards, "How many members": "named",
                      **answers(town)}, "type: open")
-    expect(len(town.cards), 16, "cards, with two in reserve")
+    expect(len(town.cards), 19, "cards, with five in reserve")
 
 
 def the_spare_keys_are_on_the_chosen_drive(town):
