@@ -1,10 +1,11 @@
 """hall.py: a town of joined_election.py with a router, and a borrowed laptop for one person."""
 import datetime
+import os
 import re
 import subprocess
 from zoneinfo import ZoneInfo
 
-from testlib import expect, expect_in
+from testlib import expect, expect_in, write_file
 from testlib.polls.joined_election import Town
 from laptop import Laptop, write_drive
 from network import run
@@ -22,7 +23,7 @@ class WithLaptop(Town):
             stderr=subprocess.DEVNULL)
         write_drive(image, f"{self.root}/drive")
         self.laptop = Laptop(self.folder("laptop"), f"{self.root}/drive", has_wifi)
-        self.words = None
+        self.words = self.printer = None
 
     def write_down_words(self):
         self.words = re.search(r"\n {8}(\w+(?: \w+){4})\n", self.laptop.shown)[1]
@@ -59,6 +60,9 @@ class WithLaptop(Town):
 
     def stop(self):
         self.laptop.cut_power()
+        if self.printer and (folder := os.environ.get("SCREENS")):
+            for number, paper in enumerate(self.printer.papers, 1):
+                write_file(f"{folder}/paper-{number:02}.png", paper)
         if self.router:
             self.router.kill()
         super().stop()

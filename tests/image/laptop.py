@@ -79,7 +79,7 @@ def credentials(scripts):
 
 
 class Laptop:
-    """SCREENS=FOLDER saves each screen that a test waits for."""
+    """SCREENS=FOLDER saves each screen that a test waits for, and hall.py adds the printouts."""
 
     def __init__(self, folder, drive, has_wifi=False):
         self.folder, self.drive, self.layout = folder, drive, "us"
