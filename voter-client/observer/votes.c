@@ -96,7 +96,7 @@ static void print_end(const struct succession *s, const struct audit *a, const s
 		print_conclusion(a, NULL);
 	} else {
 		tell(words_in(tongue, "YES: all checks passed for votes 1 to %u."), s->count);
-		if (s->has_successor)
+		if (s->has_successor && a->manifest != NULL)
 			votes_tell_unseen(a->manifest);
 		else
 			tell_more("%s", words_in(tongue, "The last archive names no further vote. An older "

@@ -260,7 +260,8 @@ static bool is_printed(struct receipt_job *job, const struct pack *k)
 	                             "58 mm wide")) == ST_OK) {
 		if (which == RECEIPT) {
 			print_receipts(job, k, rest);
-		} else if (which == PRINTED && job->printed % k->cards.count != 0 && !has_warned) {
+		} else if (which == PRINTED && job->printed > 0 && job->printed < k->cards.count &&
+		           !has_warned) {
 			talk_say(TALK_WAIT, "The receipt printer has printed only some of the cards. Go on "
 			                    "only if you have printed the file instead, and have destroyed "
 			                    "the cards from the receipt printer.");
