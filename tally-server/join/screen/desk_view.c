@@ -32,7 +32,8 @@ static void add_card_changes(struct notices *to, const struct workspace *d)
 		            day.card_changes[CARD_LOST - 1]);
 	if (day.card_changes[CARD_ADDED - 1] > 0)
 		notices_add(to, TALK_OK,
-		            "Late members on record: %u of %u. You can hand out their reserve cards.",
+		            "Late members on record: %u (the limit is %u). You can hand out their reserve "
+		            "cards.",
 		            day.card_changes[CARD_ADDED - 1], manifest_vacant_count(d->manifest));
 }
 
@@ -115,14 +116,21 @@ static bool put_closing_list(char path[static LIMIT_PATH_BYTES], const struct wo
 static void add_closing_list(struct notices *to, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
-	char name[32], hidden[LIMIT_PATH_BYTES], folder[LIMIT_PATH_BYTES], copy[LIMIT_PATH_BYTES];
+	const unsigned int vote = d->manifest->previous.number;
+	char own[32], name[48], hidden[LIMIT_PATH_BYTES], folder[LIMIT_PATH_BYTES],
+		copy[LIMIT_PATH_BYTES];
 	uint8_t *bytes = NULL;
 	size_t len;
 	bool has_copy;
 
-	(void)snprintf(name, sizeof(name), "closing-%u.txt", next_machine_number(r->now) - 1);
+	(void)snprintf(own, sizeof(own), "closing-%u.txt", next_machine_number(r->now) - 1);
+	/* An evening's votes share the visible folder. */
+	if (vote == 0)
+		(void)snprintf(name, sizeof(name), "%s", own);
+	else
+		(void)snprintf(name, sizeof(name), "vote-%u-%s", vote, own);
 	if (!platform()->has_shell ||
-	    file_join(hidden, sizeof(hidden), next_machine_receipts(r->now).text, name) != ST_OK ||
+	    file_join(hidden, sizeof(hidden), next_machine_receipts(r->now).text, own) != ST_OK ||
 	    !file_is_there(hidden))
 		return;
 	has_copy = find_document(folder, d, name) ?
@@ -133,6 +141,18 @@ static void add_closing_list(struct notices *to, const struct role *r)
 	platform_add_path(to, TALK_PLAIN,
 	                  WORDS("Print this machine's closing list, and post it beside the poster:"),
 	                  has_copy ? copy : hidden);
+}
+
+/* A further vote reuses the first vote's register, if Kalpis made one. */
+static void add_register(struct notices *to, const struct workspace *d)
+{
+	char folder[LIMIT_PATH_BYTES];
+
+	if (find_document(folder, d, "register.pdf"))
+		platform_add_path(to, TALK_PLAIN,
+		                  WORDS("The members sign again. Print register.pdf from this folder, and "
+		                        "write in any late members of earlier votes:"),
+		                  folder);
 }
 
 void desk_view_add(struct notices *to, const struct role *r)
@@ -147,6 +167,9 @@ void desk_view_add(struct notices *to, const struct role *r)
 		             WORDS("Print the poster and the sample ballots from this folder:"));
 	if (r->member.slot == SLOT_ORGANISER && d->due.act == DUE_NOTHING)
 		add_document(to, r, "minutes.pdf", WORDS("Print the minutes from this folder:"));
+	if (next_is_registrar(r->now) && d->params->phase == PHASE_ENROL &&
+	    d->manifest->previous.number != 0)
+		add_register(to, d);
 	if (next_is_registrar(r->now))
 		add_for_registrar(to, r);
 	if (next_is_admitted(r->now) && d->params->phase >= PHASE_ENDED)
