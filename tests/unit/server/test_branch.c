@@ -307,6 +307,11 @@ static void and_few_where_there_are_many_choices(void **state)
 
 /* --- what it says ----------------------------------------------------------------------------- */
 
+static uint64_t clock_at_zero(void *ctx)
+{
+	return 0;
+}
+
 /* Node 3 of four, which hears two others; of its engine there is what engine_info asks. */
 static struct node *hearing_two(void)
 {
@@ -318,6 +323,7 @@ static struct node *hearing_two(void)
 	assert_non_null(n);
 	assert_non_null(e);
 	e->base.kind = &engine_kalpis;
+	e->cfg.node.now_ms = clock_at_zero;
 	n->engine = &e->base;
 	consensus_defaults(&cfg, 500);
 	assert_int_equal(manifest_committee(&cfg.committee, town.m), ST_OK);

@@ -38,7 +38,7 @@ static void every_word_is_known_in_every_language(void **state)
 		for (unsigned int s = 0; s < FORM_SHEETS; s++)
 			count += look_up(&FORM_SHEET[s], language);
 	assert_true(languages >= 4);
-	assert_int_equal(count, languages * 83); /* the form has 83 keywords */
+	assert_int_equal(count, languages * 85); /* the form has 85 keywords */
 }
 
 static void a_question_may_name_its_language(void **state)
