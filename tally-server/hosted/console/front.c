@@ -251,6 +251,7 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 	static const char *const PARTS[][2] = {
 		{ "/meeting.json", "meeting" }, { "/nominations.json", "nominations" },
 		{ "/result.json", "result" }, { "/slate.json", "slate" },
+		{ "/check_in.json", "check_in" },
 	};
 	char site[NAME_BYTES], link[LINK_BYTES];
 

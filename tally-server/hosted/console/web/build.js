@@ -84,8 +84,13 @@ const onDemand = {
   footer: { js: "};" },
   plugins: [leaveOutShared],
 };
-const PARTS =
-  ["meeting/meeting.tsx", "nominations/nominations.ts", "result/result.tsx", "slate/rules.tsx"];
+const PARTS = [
+  "check_in/check_in.tsx",
+  "meeting/meeting.tsx",
+  "nominations/nominations.ts",
+  "result/result.tsx",
+  "slate/rules.tsx",
+];
 const parts = [];
 for (const entry of PARTS) parts.push([dirname(entry), await bundle(folder, entry, onDemand)]);
 const script = await bundle(folder, "page.tsx", {

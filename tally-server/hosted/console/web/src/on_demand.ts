@@ -5,6 +5,7 @@
  */
 import { noAnswer } from "./api.ts";
 import { loadCatalogue, neededParts } from "./catalogues.ts";
+import type * as checkIn from "./check_in/check_in.tsx";
 import type * as meeting from "./meeting/meeting.tsx";
 import { SHARED } from "./meeting/shared.ts";
 import type * as nominations from "./nominations/nominations.ts";
@@ -13,6 +14,7 @@ import type * as slate from "./slate/rules.tsx";
 import { language } from "./words.ts";
 
 export interface Bundles {
+  check_in: typeof checkIn;
   meeting: typeof meeting;
   nominations: typeof nominations;
   result: typeof result;

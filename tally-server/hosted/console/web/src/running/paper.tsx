@@ -1,16 +1,16 @@
 /** The paper ballots of a running election: printing, checking in, typing and confirming. */
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
+import { Downloaded } from "../downloaded.tsx";
 import { Moment, Numeric } from "../fields.tsx";
 import { useAction } from "../hooks.ts";
 import { TellersDialog } from "../organisers.tsx";
 import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
-import type { Election, Paper } from "../types.ts";
+import type { Election, ItemOf, Paper } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { DAY, listOf, localTime, momentOf, number, say, zoneName } from "../words.ts";
-import { CheckInDialog, refusalOf } from "./check_in.tsx";
 import { Approval, LateResult, Replaces } from "./orders.tsx";
 import { MistakeDialog, Mistaken } from "./mistakes.tsx";
 import { NoteButton } from "./note.tsx";
@@ -72,6 +72,19 @@ function ConfirmDialog(p: OrderProps) {
     </OrderDialog>
   );
 }
+
+export const refusalOf = (reason: ItemOf<Paper["refused"]>["reason"]): string =>
+  ({
+    voted: say("This member has voted online, and that vote counts."),
+    removed: say("This member was removed from the list."),
+    "no-place": say("This member was only just added. Try again in a few minutes."),
+    limit: say("No more papers are allowed in this election."),
+    late: say("The time for typing is over."),
+  })[reason];
+
+const CheckInDialog = (p: OrderProps) => (
+  <Downloaded from="check_in" draw={(screens) => <screens.CheckInDialog {...p} />} />
+);
 
 const DIALOGS = {
   checkIn: CheckInDialog,

@@ -4,12 +4,13 @@ import { Dialog, Form } from "../dialog.tsx";
 import { focusField, Text } from "../fields.tsx";
 import { usePolling } from "../hooks.ts";
 import { hasStatus, mistake } from "../refusal.ts";
+import type { OrderProps } from "../running/orders.tsx";
+import { refusalOf } from "../running/paper.tsx";
 import type { Store } from "../store.ts";
-import type { ItemOf, Paper, Receipt } from "../types.ts";
+import type { ItemOf, Receipt } from "../types.ts";
 import { Button, Chip, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, momentOf, say } from "../words.ts";
-import type { OrderProps } from "./orders.tsx";
 
 const AT_ONCE = 500;
 const LINE_MAX = 200;
@@ -20,15 +21,6 @@ const unfinished = new Map<number, string>();
 
 /** A typed line and its member. `already` is the time of an earlier check-in. */
 type Row = ItemOf<Receipt["found"]> & { line: string; already?: number | undefined };
-
-export const refusalOf = (reason: ItemOf<Paper["refused"]>["reason"]): string =>
-  ({
-    voted: say("This member has voted online, and that vote counts."),
-    removed: say("This member was removed from the list."),
-    "no-place": say("This member was only just added. Try again in a few minutes."),
-    limit: say("No more papers are allowed in this election."),
-    late: say("The time for typing is over."),
-  })[reason];
 
 /** Another teller's order changes the revision, but does not matter to this one. */
 async function order(store: Store, body: object): Promise<Receipt> {
