@@ -103,15 +103,34 @@ static void say_tie(char out[static RULE_WORDS_TEXT], const struct manifest_cont
 		say(out, "%s", words_in(l, "The count does not settle a tie."));
 	else if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
 		say(out, "%s", words_in(l, "A tie is decided by lot."));
+	else if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+		say(out, "%s", words_in(l, "A tie does not reach this majority, so no lot is drawn."));
 	else
 		say(out, "%s", words_in(l, "A tie for the last seat is decided by lot."));
+}
+
+struct quorum_share rule_lowest_terms(struct quorum_share s)
+{
+	uint32_t common = s.denominator;
+
+	for (uint32_t rest = s.numerator; rest > 0;) {
+		const uint32_t next = common % rest;
+
+		common = rest;
+		rest = next;
+	}
+	if (common > 0) {
+		s.numerator /= common;
+		s.denominator /= common;
+	}
+	return s;
 }
 
 static void say_quorum(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                        const char *l)
 {
-	const struct quorum_share heads = c->outcome.quorum_share;
-	const struct quorum_share weight = c->outcome.quorum_weight_share;
+	const struct quorum_share heads = rule_lowest_terms(c->outcome.quorum_share);
+	const struct quorum_share weight = rule_lowest_terms(c->outcome.quorum_weight_share);
 	char text[DIGITS_TEXT];
 
 	if (c->outcome.quorum > 0)

@@ -15,6 +15,8 @@ extern const char *const RULE_NEEDED_WORDS[];
 /* Names the rule's majority: "more than half", "at least 3/5". Returns out. */
 const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
                           const char *language);
+/* Reduces a share: forms store 25% as 250/1000. */
+struct quorum_share rule_lowest_terms(struct quorum_share s);
 /* Tells a voter what abstaining does. Returns "" if the contest has no majority, or if the voter
  * must choose. */
 const char *rule_abstention(const struct manifest_contest *c, const char *language);

@@ -29,7 +29,7 @@ static struct draft begin(char *out, const struct result_contest *c, struct resu
 	return (struct draft){ .c = c, .l = l, .tag = l.tag, .out = out };
 }
 
-#define say(draft, ...) bounded_append((draft)->out, RESULT_TEXT, " ", __VA_ARGS__)
+#define say(draft, ...) bounded_sentence((draft)->out, RESULT_TEXT, __VA_ARGS__)
 
 /* Emits the draft, unless it is empty, and clears it. */
 static void flush(const struct draft *t, const struct result_lines *to)

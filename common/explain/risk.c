@@ -41,7 +41,7 @@ void risk_make(struct risk *out, const struct election *e, const struct chronicl
 	out->machine[out->machines++] = (struct odds_machine){ .ballots = out->unaccounted };
 }
 
-#define say(out, ...) bounded_append(out, RESULT_TEXT, " ", __VA_ARGS__)
+#define say(out, ...) bounded_sentence(out, RESULT_TEXT, __VA_ARGS__)
 
 const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, const char *tag)
 {

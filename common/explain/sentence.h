@@ -5,10 +5,10 @@
 #define KALPIS_EXPLAIN_SENTENCE_H
 
 #include "common/explain/result_explain.h"
+#include "common/text/bounded.h"
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
 
@@ -17,15 +17,11 @@ static inline void say(const struct result_sentences *to, const char *fact, cons
 {
 	char text[RESULT_TEXT];
 	va_list args;
-	size_t len;
 
+	text[0] = '\0';
 	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
+	bounded_vsentence(text, sizeof(text), format, args);
 	va_end(args);
-	/* A name may bring its own full stop, as in "Held by Acme Inc." */
-	len = strlen(text);
-	if (len > 2 && strcmp(text + len - 2, "..") == 0 && text[len - 3] != '.')
-		text[len - 1] = '\0';
 	to->sentence(to->ctx, fact, text);
 }
 

@@ -33,3 +33,26 @@ void bounded_append(char *out, size_t size, const char *separator, const char *f
 	(void)vsnprintf(out + len, size - len, format, args);
 	va_end(args);
 }
+
+void bounded_vsentence(char *out, size_t size, const char *format, va_list args)
+{
+	const size_t format_len = strlen(format);
+	size_t len;
+
+	bounded_append(out, size, " ", "%s", "");
+	len = strlen(out);
+	(void)vsnprintf(out + len, size - len, format, args);
+	len = strlen(out);
+	if (format_len > 1 && format[format_len - 1] == '.' && format[format_len - 2] != '.' &&
+	    len > 1 && strcmp(out + len - 2, "..") == 0)
+		out[len - 1] = '\0';
+}
+
+void bounded_sentence(char *out, size_t size, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	bounded_vsentence(out, size, format, args);
+	va_end(args);
+}

@@ -227,6 +227,8 @@ enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
 	                      c->title.in[0], usual + 1U)) == ST_OK &&
 	       line[0] != '\0' && read_majority(&rule, c, line, &fault) != ST_OK) {
 		talk_fault(&fault);
+		talk_say(TALK_PLAIN,
+		         "Type only the majority. The form has rows for a quorum and for ties.");
 		rule = (struct written_rule){ .parts = 0 };
 	}
 	if (st == ST_OK && rule.remark[0] != '\0')

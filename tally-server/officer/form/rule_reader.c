@@ -6,6 +6,7 @@
  */
 #include "tally-server/officer/form/rule_reader.h"
 
+#include "common/define/rule_words.h"
 #include "common/text/bounded.h"
 #include "tally-server/officer/form/rule_terms.h"
 
@@ -283,9 +284,6 @@ static void read_bare_number(struct parser *p, const struct rule_term *t)
 {
 	struct amount a = { .bound = take_bound(p) };
 
-	if (rule_has(p->out, RULE_PART_NUMBER) && is_whole(p, t) && a.bound == BOUND_NONE &&
-	    t[-1].kind == TERM_OPEN && t->value == p->out->value[RULE_PART_NUMBER])
-		return; /* "twenty (20)" */
 	if ((p->allowed & 1U << RULE_PART_NUMBER) != 0 && !rule_has(p->out, RULE_PART_NUMBER)) {
 		write_number(&a, t, "");
 		state(p, RULE_PART_NUMBER, is_whole(p, t) ? t->value : 0);
@@ -615,20 +613,11 @@ static const struct quorum_share NAMED_SHARES[] = {
 
 enum outcome_needed rule_needed(struct quorum_share *share, const struct written_rule *r)
 {
-	uint32_t common = r->share.denominator;
-
 	*share = (struct quorum_share){ 0 };
 	for (enum outcome_needed needed = NEEDED_MOST; needed < NEEDED_OTHER; needed++)
-		if (common == 0 || is_same_share(r->share, NAMED_SHARES[needed]))
+		if (r->share.denominator == 0 || is_same_share(r->share, NAMED_SHARES[needed]))
 			return needed;
-	for (uint32_t rest = r->share.numerator; rest > 0;) {
-		const uint32_t next = common % rest;
-
-		common = rest;
-		rest = next;
-	}
-	*share = (struct quorum_share){ r->share.numerator / common, r->share.denominator / common,
-		                            r->share.is_more_than };
+	*share = rule_lowest_terms(r->share);
 	return NEEDED_OTHER;
 }
 

@@ -193,7 +193,8 @@ static const struct {
 /* In a title such as "Two auditors", the number before one of these is that of the seats. */
 static const char OFFICERS[] =
 	"|auditors|trustees|directors|delegates|representatives|officers|governors|councillors|"
-	"deputies|stewards|scrutineers|tellers|members|"
+	"deputies|stewards|scrutineers|tellers|members|presidents|chairs|secretaries|treasurers|"
+	"examiners|wardens|alternates|vorsitzende|vorsitzenden|presidentes|vicepresidentes|"
 	"kassenprufer|kassenpruferinnen|kassenprufende|kassenprufern|rechnungsprufer|"
 	"rechnungsprufern|revisoren|beisitzer|beisitzern|beisitzerinnen|beisitzende|delegierte|"
 	"delegierten|vertreter|stellvertreter|vorstandsmitglieder|vorstandsmitgliedern|"
@@ -379,14 +380,26 @@ void rule_terms_find_seats(struct rule_term *terms, size_t count)
 		const enum rule_term_kind before = i == 0 ? TERM_FILLER : terms[i - 1].kind;
 		const bool is_count = terms[i].kind == TERM_NUMBER && terms[i].value > 1 &&
 		                      (before == TERM_FILLER || before == TERM_OF || before == TERM_OPEN ||
-		                       before == TERM_COMMA);
+		                       before == TERM_COMMA || before == TERM_ELECT);
 		struct rule_term *next = &terms[i + 1];
 
 		if (is_count && next->kind != TERM_BASE &&
 		    (is_officers(next) ||
 		     (next->kind == TERM_UNKNOWN && i + 2 < count && is_officers(next + 1))))
 			next->kind = TERM_SEATS;
+		/* "Auditors (2)" */
+		if (is_count && i > 1 && before == TERM_OPEN && next->kind == TERM_CLOSE &&
+		    terms[i - 2].kind != TERM_BASE && is_officers(&terms[i - 2]))
+			terms[i - 1].kind = TERM_ELECT;
 	}
+}
+
+/* Do the terms end like "twenty (20)"? */
+static bool repeats_number(const struct rule_term *end, size_t count)
+{
+	return count >= 4 && end[-4].kind == TERM_NUMBER && !is_digit(end[-4].text[0]) &&
+	       end[-3].kind == TERM_OPEN && end[-2].kind == TERM_NUMBER &&
+	       end[-2].value == end[-4].value && end[-2].divisor == 1 && end[-1].kind == TERM_CLOSE;
 }
 
 size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char *text)
@@ -395,7 +408,10 @@ size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char 
 	size_t count = 0;
 
 	split_tokens(&all, text);
-	for (size_t i = 0; i < all.count; count++)
-		i += match(&out[count], &all.at[i], all.count - i);
+	for (size_t i = 0; i < all.count;) {
+		i += match(&out[count++], &all.at[i], all.count - i);
+		if (repeats_number(out + count, count))
+			count -= 3;
+	}
 	return count;
 }

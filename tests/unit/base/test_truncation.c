@@ -40,11 +40,21 @@ static void marked_truncations_and_measuring_calls_pass(void **state)
 	assert_string_equal(text, "fou");
 }
 
+static void a_sentence_ends_with_one_full_stop(void **state)
+{
+	char text[64] = "";
+
+	bounded_sentence(text, sizeof(text), "Ada leads %s.", "Acme Inc.");
+	bounded_sentence(text, sizeof(text), "%s", "And then..");
+	assert_string_equal(text, "Ada leads Acme Inc. And then..");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_unmarked_truncation_aborts_and_names_its_function),
 		cmocka_unit_test(marked_truncations_and_measuring_calls_pass),
+		cmocka_unit_test(a_sentence_ends_with_one_full_stop),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

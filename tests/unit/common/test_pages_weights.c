@@ -120,7 +120,8 @@ static void signers_see_the_outcome_rule(void **state)
 	assert_non_null(strstr(said, "To win, a name needs at least two thirds of all ballots, "
 	                             "including blank ones. An abstention has the same effect as a "
 	                             "vote against. A "
-	                             "tie for the last seat is decided by lot. With fewer than 4 "
+	                             "tie does not reach this majority, so no lot is drawn. "
+	                             "With fewer than 4 "
 	                             "ballots nothing is decided. The name that appears first on "
 	                             "the ballot varies from one voting card to another."));
 	acts_town_free(t);
