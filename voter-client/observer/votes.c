@@ -3,7 +3,10 @@
  */
 #include "voter-client/observer/votes.h" /* tongue: the user's language */
 
+#include "common/explain/result_papers.h"
+#include "common/explain/result_register.h"
 #include "common/text/bidi.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -51,6 +54,25 @@ void votes_tell_unseen(const struct manifest *m)
 
 /* --- verify ---------------------------------------------------------------------------------- */
 
+/* For each vote, by its number, what the final list must repeat. */
+static char warnings[MANIFEST_VOTES_MAX + 1][2 * RESULT_TEXT];
+
+static void keep_warnings(const struct result *r)
+{
+	char *out = warnings[manifest_vote_number(r->manifest)];
+	char text[RESULT_TEXT];
+	const char *const all[] = {
+		r->contests_len == 0 ? words_in(tongue, "The election was cancelled.") : "",
+		r->is_annulled ? words_in(tongue, "The result was annulled.") : "",
+		result_papers_warning(r, tongue),
+		result_register_warning(text, r, tongue),
+	};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
+		if (all[i][0] != '\0')
+			bounded_sentence(out, sizeof(warnings[0]), "%s", all[i]);
+}
+
 /* A vote that passes gets no verdict of its own, so that the only one is that of the whole. */
 static enum status print_vote(const struct succession *s, const struct audit *a, bool is_first,
                               struct fault *fault)
@@ -67,6 +89,8 @@ static enum status print_vote(const struct succession *s, const struct audit *a,
 		print_checks(a);
 		print_result(a, r);
 		print_findings(a, r);
+		if (r != NULL && a->verdict == AUDIT_GOOD)
+			keep_warnings(r);
 	}
 	result_free(r);
 	return st;
@@ -77,8 +101,13 @@ static void print_list(const struct succession *s)
 	if (s->passed > 0)
 		tell("%s", words_in(tongue, "These votes follow from the fingerprint that you gave, and "
 		                            "passed all checks:"));
-	for (unsigned int i = 0; i < s->passed; i++)
+	for (unsigned int i = 0; i < s->passed; i++) {
+		const char *warning = warnings[manifest_vote_number(s->manifest[i])];
+
 		votes_print_heading(s->manifest[i]);
+		if (warning[0] != '\0')
+			cli_words(words_in(tongue, "WARNING: "), "%s", warning);
+	}
 	printf("\n");
 }
 
