@@ -354,6 +354,19 @@ static bool has_same_election(const struct member *all, size_t count, const stru
 	return false;
 }
 
+/* An organiser who began without a network takes her role as a trustee to her new address. */
+static enum status follow_organiser(struct member *m, const struct member *organiser,
+                                    const struct enter_options *o, struct fault *fault)
+{
+	enum status st;
+
+	if (m->slot >= SLOT_HOSTS || m->has_given_address || ports_loopback(m->address.host) == NULL ||
+	    ports_loopback(organiser->address.host) != NULL)
+		return ST_OK;
+	st = member_set_address(m, o->home, organiser->address.host, fault);
+	return st == ST_OK ? service_stop(m, fault) : st;
+}
+
 enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
                              const struct member *m, const struct enter_options *o,
                              struct fault *fault)
@@ -379,6 +392,8 @@ enum status enter_other_role(struct member out[static ROLES_MAX], size_t *count,
 		out[is_organiser] = all[i];
 		out[!is_organiser] = *m;
 		*count = ROLES_MAX;
+		if (st == ST_OK)
+			st = follow_organiser(&out[1], &out[0], o, fault);
 	}
 	snapshot_free(r.now);
 	r.now = NULL;
