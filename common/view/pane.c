@@ -77,7 +77,8 @@ static void draw_bar(const struct pane_line *line, int row, int names)
 
 int pane_draw(const struct pane *p, int row, int rows, int scroll)
 {
-	const int width = canvas_columns() < TEXT_COLUMNS_MAX ? canvas_columns() - 2 : TEXT_COLUMNS_MAX;
+	const int room = canvas_columns() - 2;
+	const int width = room < TEXT_COLUMNS_MAX ? room : TEXT_COLUMNS_MAX;
 	const int names = name_columns(p);
 	int at = -scroll;
 
