@@ -3,5 +3,10 @@ import { readFileSync } from "node:fs";
 
 export function wordlist() {
   const path = new URL("../../../common/text/wordlist_english.c", import.meta.url);
-  return [...readFileSync(path, "utf8").matchAll(/"([a-z]+)"/g)].map(([, word]) => word).join(" ");
+  const words = [...readFileSync(path, "utf8").matchAll(/"([a-z]+)"/g)].map(([, word]) => word);
+  const shorten = (word, i) => {
+    const shared = [...word].findIndex((letter, k) => letter !== words[i - 1]?.[k]);
+    return shared + word.slice(shared);
+  };
+  return words.map(shorten).join("");
 }

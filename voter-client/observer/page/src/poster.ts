@@ -1,6 +1,9 @@
 /** The six words that stand for an election's fingerprint on a poster (common/text/wordlist.c). */
 
-/** The word list, separated by spaces. build.js substitutes it at build time. */
+/**
+ * The word list, which build.js substitutes. A digit stands for that many letters of the previous
+ * word: "0able2out" is "able" and "about".
+ */
 declare const WORDLIST: string;
 
 const WORDS = 6;
@@ -8,7 +11,9 @@ const BITS = 11n;
 
 /** Encodes the first 66 bits of a fingerprint as six words. */
 export function posterWords(fingerprint: Uint8Array): string {
-  const list = WORDLIST.toUpperCase().split(" ");
+  const list: string[] = [];
+  for (const [, shared, rest = ""] of WORDLIST.toUpperCase().matchAll(/(\d)(\D+)/g))
+    list.push((list.at(-1) ?? "").slice(0, Number(shared)) + rest);
   const bits = fingerprint.subarray(0, 9).reduce((all, byte) => (all << 8n) | BigInt(byte), 0n);
   return Array.from({ length: WORDS }, (_, i) => {
     const from = 72n - BITS * BigInt(i + 1);
