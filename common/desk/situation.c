@@ -476,9 +476,13 @@ static void check_chain(const struct survey *v)
 			continue;
 		has_open = true;
 		if (file_set_find(&d->files, WORKFLOW_FILE_PROPOSAL, PERSON_MACHINE, k + 1) == NULL ||
-		    !is_late)
-			add(v, OBSTACLE_MACHINE_OPEN, location, is_early || v->out->trustees_needed > 0)->time =
-				is_early ? d->due.not_before : 0;
+		    !is_late) {
+			struct obstacle *o = add(v, OBSTACLE_MACHINE_OPEN, location,
+			                         is_early || v->out->trustees_needed > 0);
+
+			o->time = is_early ? d->due.not_before : 0;
+			o->number = newest_kiosk(d, location) != k;
+		}
 	}
 	if (is_early && !has_open && due_step(d->due.act) != TX_GENESIS &&
 	    v->out->trustees_needed == 0) {

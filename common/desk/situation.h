@@ -120,7 +120,8 @@ enum obstacle_kind {
 	OBSTACLE_SECRET_WORDS,    /* `who` has failed to type them */
 	OBSTACLE_UNATTENDED,      /* `who` is needed, but has closed the window */
 	OBSTACLE_MISSING_TRUSTEE, /* the others can go on without `who` */
-	OBSTACLE_MACHINE_OPEN,    /* time: from when the voting can end without it, or 0 for now */
+	OBSTACLE_MACHINE_OPEN,    /* time: from when the voting can end without it, or 0 for now;
+	                           * number: 1 if the machine has been replaced */
 	OBSTACLE_TIME,            /* time: when the step that is due takes effect */
 	OBSTACLE_OLD_SPARE,       /* `who` should renew it */
 	OBSTACLE_BATTERY,         /* number: per cent */

@@ -65,6 +65,9 @@ static void say_machine_open(struct notices *to, const struct obstacle *o,
 	            "The voting machine \"%s\" has not reported its last votes. It does "
 	            "so by itself if it is connected and started, once its last voter has finished.",
 	            o->who->name);
+	if (o->number > 0)
+		notices_add(to, TALK_LIST,
+		            "    This means its old computer, not the one that replaced it.");
 	if (o->time != 0)
 		notices_add(to, TALK_LIST, "    The count cannot begin without it before %s.",
 		            time_of(o->time).text);

@@ -455,9 +455,8 @@ class Team:
             return "register"
         if "type: close" in view and len(self.slips) == len(self.town.votes):
             return "close" if may_close or any(t.has_closed for t in self.town.trustees) else None
-        # One that was replaced before it heard of its approval never starts.
-        was_replaced = any(not c.init for c in kiosk.earlier_computers) or any(
-            f.name == KIOSK and "must now approve this machine" in f.view for f in self.finders)
+        # Whoever finds an old computer lacks its secret words, and cannot start it.
+        was_replaced = "This means its old computer" in view
         if "has not reported its last votes" in view and (self.is_gone(kiosk) or was_replaced):
             if "If it cannot be brought back, the trustees can type count" in view:
                 return "count" if person in self.town.trustees else None
