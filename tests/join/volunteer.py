@@ -30,7 +30,7 @@ class Volunteer(Person):
         self.earlier_computers, self.invited, self.forgotten = [], "", None
         self.text, self.view, self.step, self.typed_at, self.has_ended = "", "", 0, 0, True
         self.has_closed = self.has_closed_before = self.is_locked_out = False
-        self.since, self.command, self.told = 0, (), ""
+        self.since, self.command, self.told, self.spare_line = 0, (), "", None
 
     @property
     def screen(self):
@@ -274,6 +274,7 @@ class Team:
             "who lost the card": f"M-{len(self.slips):03}", "If nothing has happened": "",
             "type without": "without", "If they can all come": "", "If you agree to that": "yes",
             "To look at the new ballot": "new", "type replace": "replace",
+            "Paste the invitation": person.spare_line,   # after an interrupted replacement
             "Which one do you need now": lambda: re.findall(r"^ *(\d+)  ", recent, re.M)[-1],
             "Who needs a new invitation":
                 lambda: re.findall(rf"(\d+)  {self.invitee.short}", recent)[-1],
@@ -343,6 +344,7 @@ class Team:
             self.invite_again(person)
         elif line and self.has_spare(person):
             self.take_another_computer(person)
+            person.spare_line = line[1]
             person.join(line[1])
         elif person.computer.away == "until it is needed" and (line or "are back" in view):
             self.call_back(person)
@@ -449,7 +451,7 @@ class Team:
                 self.wait_until(when[1])
             elif person not in absent:
                 return "more"
-        if word := re.search(r"(?:ready|to open|the count), type: (go|open|count)", view):
+        if word := re.search(r"(?:ready|to open|the count|can begin), type: (go|open|count)", view):
             return word[1]
         if "type: register" in view:
             return "register"
