@@ -324,6 +324,7 @@ static struct node *hearing_two(void)
 	assert_non_null(e);
 	e->base.kind = &engine_kalpis;
 	e->cfg.node.now_ms = clock_at_zero;
+	e->disks.quorum = 3;
 	n->engine = &e->base;
 	consensus_defaults(&cfg, 500);
 	assert_int_equal(manifest_committee(&cfg.committee, town.m), ST_OK);
