@@ -41,8 +41,9 @@ def build(commit, *targets):
         source = subprocess.check_output(["git", "-C", ROOT, "archive", commit])
         subprocess.run(["tar", "-x", "-C", folder], input=source, check=True)
     folder = once(os.path.join(KEPT, f"release-{commit}"), unpack)
+    # In a test's own network namespace, npm would try its registry for ten minutes.
     subprocess.run(["flock", "-o", folder, "make", "-s", "-C", folder, "BUILD=build", *targets],
-                   check=True)
+                   check=True, env={**os.environ, "npm_config_prefer_offline": "true"})
     return os.path.join(folder, "build")
 
 
