@@ -6,6 +6,7 @@
 
 #include "common/base/subprocess.h"
 
+#include <errno.h>
 #include <linux/kd.h>
 #include <stdio.h>
 #include <string.h>
@@ -34,7 +35,7 @@ static struct console_font_op saved;      /* the original font; `map` has its ch
 static struct unipair pairs[PAIRS];
 static struct unimapdesc map;
 static unsigned char known[CODES / 8];    /* bitmap of the current font's characters */
-static bool has_sizes;
+static bool has_sizes, is_saved;
 
 /* A machine may have fonts that suit its own screen, as the bootable drive has. */
 static void name_of(char out[static NAME_BYTES], uint8_t size)
@@ -72,11 +73,14 @@ static bool save_font(void)
 	                                                get_font(GET_TALL, saved.width, saved.height));
 }
 
+/* Linux cannot return every font that it can load, such as one of 48 by 24 pixels.  The sizes are
+ * still offered then, and the usual one remains at the end. */
 static bool find_sizes(void)
 {
 	char name[NAME_BYTES];
 
-	if (!save_font() || access(SETFONT, X_OK) != 0)
+	is_saved = save_font();
+	if ((!is_saved && errno == ENOSYS) || access(SETFONT, X_OK) != 0)
 		return false;
 	for (uint8_t i = 0; i < FONT_SIZES; i++) {
 		name_of(name, i);
@@ -117,7 +121,7 @@ void font_console_stop(void)
 {
 	struct unimapinit clear = { 0 };
 
-	if (!has_sizes)
+	if (!has_sizes || !is_saved)
 		return;
 	saved.op = saved.op == GET_TALL ? SET_TALL : KD_FONT_OP_SET;
 	if (ioctl(STDOUT_FILENO, KDFONTOP, &saved) == 0 &&
