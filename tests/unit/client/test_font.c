@@ -8,6 +8,7 @@
 #include "voter-client/kiosk/full/letters.h"
 #include "voter-client/kiosk/full/repeat.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/kd.h>
 #include <stdio.h>
@@ -25,6 +26,7 @@ static const unsigned short EXTRA[] = { 0xeb, 0x2191, 0x25b6, 0x2501 };
 enum { EXTRA_LEN = sizeof(EXTRA) / sizeof(EXTRA[0]), FIRST = ' ', ASCII_LEN = 95 };
 
 static bool is_console, has_fonts, has_own_fonts;
+static int get_error;                       /* of every attempt to read the font, or 0 */
 static unsigned int first_height = 16;
 static unsigned int spacing;                /* of the glyphs that were last read */
 static char font[160];                      /* the last one that was loaded */
@@ -55,6 +57,10 @@ static int answer_font(struct console_font_op *op)
 {
 	const unsigned int wanted = op->op >= 4 ? op->height : 32;
 
+	if (get_error != 0) {
+		errno = get_error;
+		return -1;
+	}
 	if (op->op == KD_FONT_OP_SET || op->op == 4) {
 		assert_int_equal(wanted, spacing);
 		font_height = op->height;
@@ -157,6 +163,20 @@ static void a_machine_has_its_own_fonts_and_a_tall_one_is_restored(void **state)
 	assert_int_equal(font_height, 48);
 }
 
+static void a_font_that_cannot_be_saved_leaves_the_sizes(void **state)
+{
+	get_error = ENOSYS;
+	start(true, true);
+	assert_false(font_has_sizes());
+	get_error = EINVAL;
+	start(true, true);
+	assert_true(font_has_sizes());
+	get_error = 0;
+	font_height = 0;
+	font_stop();
+	assert_int_equal(font_height, 0);
+}
+
 static void a_held_key_repeats_soon(void **state)
 {
 	is_console = false;
@@ -190,6 +210,7 @@ int main(void)
 		cmocka_unit_test(missing_symbols_get_a_substitute),
 		cmocka_unit_test(the_font_is_enlarged_and_restored),
 		cmocka_unit_test(a_machine_has_its_own_fonts_and_a_tall_one_is_restored),
+		cmocka_unit_test(a_font_that_cannot_be_saved_leaves_the_sizes),
 		cmocka_unit_test(a_held_key_repeats_soon),
 		cmocka_unit_test(missing_glyphs_are_reported_before_opening),
 	};
