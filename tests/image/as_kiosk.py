@@ -228,8 +228,8 @@ def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
     laptop = town.laptop
     laptop.keys(["f1"], "I am a poll worker")
     laptop.keys(["up", "ret"], "type the PIN")
-    laptop.type(PIN)
-    laptop.shows("checks passed.*Read on")
+    laptop.write(PIN)
+    laptop.keys(["ret"], "checks passed.*Read on")
     laptop.keys(["ret"], "Unlock this computer")
     laptop.keys(["up", "ret"], "type: go")
     laptop.type("go")
