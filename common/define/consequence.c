@@ -230,8 +230,7 @@ static const char *other_rules(char out[static RULE_WORDS_TEXT], const struct ma
 		cut(out, rule_words(said, c, tag));
 	if (c->rule != NULL)
 		cut(out, words_in(tag, c->rule->sentence));
-	/* Two names cannot both have such a majority. */
-	if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+	if (rule_excludes_ties(c))
 		cut(out, words_in(tag, "The count does not settle a tie."));
 	return out;
 }

@@ -94,6 +94,14 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	return out;
 }
 
+bool rule_excludes_ties(const struct manifest_contest *c)
+{
+	const struct quorum_share s = c->outcome.needed_share;
+
+	return c->max == 1 && c->outcome.needed != NEEDED_MOST &&
+	       (c->outcome.needed != NEEDED_OTHER || 2 * s.numerator + s.is_more_than > s.denominator);
+}
+
 static void say_tie(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                     const char *l)
 {
@@ -103,7 +111,7 @@ static void say_tie(char out[static RULE_WORDS_TEXT], const struct manifest_cont
 		say(out, "%s", words_in(l, "The count does not settle a tie."));
 	else if (c->outcome.budget.amount > 0 || c->outcome.apportion.method != METHOD_NONE)
 		say(out, "%s", words_in(l, "A tie is decided by lot."));
-	else if (c->max == 1 && c->outcome.needed != NEEDED_MOST && c->outcome.needed != NEEDED_OTHER)
+	else if (rule_excludes_ties(c))
 		say(out, "%s", words_in(l, "A tie does not reach this majority, so no lot is drawn."));
 	else
 		say(out, "%s", words_in(l, "A tie for the last seat is decided by lot."));
