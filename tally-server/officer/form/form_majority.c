@@ -11,6 +11,7 @@
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
+#include "tally-server/officer/form/rule_terms.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -209,6 +210,17 @@ static enum status read_majority(struct written_rule *out, struct plan_contest *
 	return form_apply_rule(c, out, fault);
 }
 
+static bool has_other_rule(const char *line)
+{
+	struct rule_term terms[RULE_TERMS_MAX];
+	const size_t count = rule_terms_split(terms, line);
+
+	for (size_t i = 0; i < count; i++)
+		if (terms[i].kind == TERM_CONDITION || terms[i].kind == TERM_TIE)
+			return true;
+	return false;
+}
+
 enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
 {
 	struct written_rule rule = { .parts = 0 };
@@ -227,8 +239,9 @@ enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
 	                      c->title.in[0], usual + 1U)) == ST_OK &&
 	       line[0] != '\0' && read_majority(&rule, c, line, &fault) != ST_OK) {
 		talk_fault(&fault);
-		talk_say(TALK_PLAIN,
-		         "Type only the majority. The form has rows for a quorum and for ties.");
+		if (has_other_rule(line))
+			talk_say(TALK_PLAIN,
+			         "Type only the majority. The form has rows for a quorum and for ties.");
 		rule = (struct written_rule){ .parts = 0 };
 	}
 	if (st == ST_OK && rule.remark[0] != '\0')

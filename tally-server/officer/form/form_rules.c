@@ -325,6 +325,22 @@ static const struct stated_row *find_stated(const char *word)
 	return NULL;
 }
 
+/* Also reads words, such as "two (2)" or "two seats". */
+static uint32_t read_stated_number(const struct form_reading *r, const struct stated_row *row)
+{
+	struct written_rule rule;
+	struct fault ignored; /* read_number reports it */
+	uint32_t value = 0;
+
+	if (rule_read(&rule, table_text(r->t, r->row, r->column),
+	              1U << RULE_PART_NUMBER | 1U << row->part, &ignored) == ST_OK &&
+	    !rule.share.is_more_than && rule.remark[0] == '\0')
+		value = rule.parts == 1U << RULE_PART_NUMBER ? rule.value[RULE_PART_NUMBER] :
+		        rule.parts == 1U << row->part        ? rule.value[row->part] :
+		                                               0;
+	return value > 0 && value <= row->max ? value : read_number(r, 1, row->max);
+}
+
 static void read_stated(struct form_reading *r, const struct stated_row *row,
                         const struct plan_contest *c)
 {
@@ -333,7 +349,7 @@ static void read_stated(struct form_reading *r, const struct stated_row *row,
 
 	note_cell(r, c, "%s", row->key);
 	if (row->allowed == 0) {
-		form_state_part(r, c, row->part, read_number(r, 1, row->max));
+		form_state_part(r, c, row->part, read_stated_number(r, row));
 	} else if (form_state(&rule, r, c, form_cell_text(r), row->allowed) && rule.parts == 0) {
 		(void)fault_set(&fault, ST_FORMAT, "\"%s\" was not understood",
 		                table_text(r->t, r->row, r->column));

@@ -162,6 +162,8 @@ bool form_state(struct written_rule *out, struct form_reading *r, const struct p
 		if (given == 0) {
 			if (r->f->found.mistakes == 0) /* the advice is shown with the first error */
 				(void)bounded_printf(r->f->found.advice, FINDING_BYTES, "%s", fault.next);
+			else if (fault.next[0] != '\0' && strcmp(fault.next, r->f->found.advice) != 0)
+				bounded_append(fault.what, sizeof(fault.what), ". ", "%s", fault.next);
 			refuse_at(r->f, c, &at, fault.what);
 			return false;
 		}

@@ -60,7 +60,13 @@ static const struct {
 	{ TERM_NUMBER, 10, 1, "|ten|zehn|dix|diez|" },
 	{ TERM_NUMBER, 11, 1, "|eleven|elf|onze|" },
 	{ TERM_NUMBER, 12, 1, "|twelve|zwolf|douze|doce|" },
+	{ TERM_NUMBER, 13, 1, "|thirteen|dreizehn|treize|trece|" },
+	{ TERM_NUMBER, 14, 1, "|fourteen|vierzehn|quatorze|catorce|" },
 	{ TERM_NUMBER, 15, 1, "|fifteen|funfzehn|quinze|quince|" },
+	{ TERM_NUMBER, 16, 1, "|sixteen|sechzehn|seize|dieciseis|" },
+	{ TERM_NUMBER, 17, 1, "|seventeen|siebzehn|dix sept|diecisiete|" },
+	{ TERM_NUMBER, 18, 1, "|eighteen|achtzehn|dix huit|dieciocho|" },
+	{ TERM_NUMBER, 19, 1, "|nineteen|neunzehn|dix neuf|diecinueve|" },
 	{ TERM_NUMBER, 20, 1, "|twenty|zwanzig|vingt|veinte|" },
 	{ TERM_NUMBER, 25, 1, "|twenty five|funfundzwanzig|vingt cinq|veinticinco|" },
 	{ TERM_NUMBER, 30, 1, "|thirty|dreissig|trente|treinta|" },
@@ -394,6 +400,14 @@ void rule_terms_find_seats(struct rule_term *terms, size_t count)
 	}
 }
 
+/* Do the terms end like "thirty-two"? */
+static bool has_tens_and_units(const struct rule_term *end, size_t count)
+{
+	return count >= 2 && end[-2].kind == TERM_NUMBER && !is_digit(end[-2].text[0]) &&
+	       end[-2].value >= 20 && end[-2].value % 10 == 0 && end[-2].text[end[-2].len] == '-' &&
+	       end[-1].kind == TERM_NUMBER && !is_digit(end[-1].text[0]) && end[-1].value < 10;
+}
+
 /* Do the terms end like "twenty (20)"? */
 static bool repeats_number(const struct rule_term *end, size_t count)
 {
@@ -410,6 +424,11 @@ size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char 
 	split_tokens(&all, text);
 	for (size_t i = 0; i < all.count;) {
 		i += match(&out[count++], &all.at[i], all.count - i);
+		if (has_tens_and_units(out + count, count)) {
+			count--;
+			out[count - 1].value += out[count].value;
+			out[count - 1].len += 1 + out[count].len;
+		}
 		if (repeats_number(out + count, count))
 			count -= 3;
 	}
