@@ -69,7 +69,7 @@ enum status guided_compare_code(const struct workspace *d, bool signs)
 	talk_say(TALK_PLAIN, "Each of them must see this code on their own screen. Compare all 24 "
 	                     "words:");
 	st = (signs ? comparison_ask_to_sign : comparison_ask)(m->election_id, &files->roster);
-	if (st == ST_CONFLICT && !guided_is_withdrawn())
+	if (st == ST_CONFLICT)
 		talk_say(TALK_STOP, "Nothing was signed, and the election cannot start without you. Tell "
 		                    "all the other trustees not to sign.");
 	if (st != ST_OK)

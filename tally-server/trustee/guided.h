@@ -30,8 +30,6 @@ bool guided_compares_code(const struct workspace *d);
 
 /* --- before the chain (guided_sign.c) --------------------------------------------------------- */
 
-/* Under `kalpis join`: has the organiser changed the ballot since this program loaded it? */
-bool guided_is_withdrawn(void);
 MUST_USE enum status guided_card(struct keyring *s, struct fault *fault); /* public-key file */
 /* Shows the ballot and signs the manifest.  The last trustee to sign also creates block 0. */
 MUST_USE enum status guided_sign(struct keyring *s, struct fault *fault);

@@ -169,7 +169,8 @@ static enum status compare(const struct workspace *d, bool signs)
 	return st;
 }
 
-bool guided_is_withdrawn(void)
+/* Has the organiser changed the ballot since this program loaded it? */
+static bool is_withdrawn(void)
 {
 	static struct member_files now;
 	const struct member_files *shown = role_program_files();
@@ -212,9 +213,9 @@ static enum status review_ballot(const struct workspace *d, bool signs, struct f
 	talk_gap();
 	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&
 	    (st = review_groups(d->manifest)) == ST_OK)
-		st = d->transport.is_network && guided_is_withdrawn() ? ST_AGAIN : compare(d, signs);
+		st = d->transport.is_network && is_withdrawn() ? ST_AGAIN : compare(d, signs);
 	pager_finish();
-	if ((st == ST_OK || st == ST_AGAIN) && d->transport.is_network && guided_is_withdrawn())
+	if ((st == ST_OK || st == ST_AGAIN) && d->transport.is_network && is_withdrawn())
 		st = say_withdrawn();
 	if (st != ST_OK)
 		kept_words_forget();
