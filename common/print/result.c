@@ -193,11 +193,22 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 /* --- remaining risks ------------------------------------------------------------------------- */
 
 /* Lists the problem reports and mismatches on the chain, which readers might otherwise overlook. */
+static void say_corrections(struct pdf *p, const struct result_sheet *s)
+{
+	const struct result_locale l = { s->language, s->tag };
+	char text[RESULT_TEXT];
+
+	for (uint16_t unit = 0; s->m->hall.is_set && unit < s->m->units_len; unit++)
+		if (result_events_corrections(text, s->a, unit, l)[0] != '\0')
+			pdf_paragraph(p, &PDF_TEXT, text);
+}
+
 static void say_reports(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type NOTE = { .points = 9 };
 	unsigned int proofs = 0, claims = 0;
 
+	say_corrections(p, s);
 	for (size_t i = 0; i < s->a->reports_len; i++) {
 		const struct audit_report *r = &s->a->reports[i];
 
@@ -266,16 +277,6 @@ static void say_key(struct pdf *p, const struct result_sheet *s)
 		           "of voters, which the checks cannot confirm."));
 }
 
-static void say_corrections(struct pdf *p, const struct result_sheet *s)
-{
-	const struct result_locale l = { s->language, s->tag };
-	char text[RESULT_TEXT];
-
-	for (uint16_t unit = 0; s->m->hall.is_set && unit < s->m->units_len; unit++)
-		if (result_events_corrections(text, s->a, unit, l)[0] != '\0')
-			pdf_paragraph(p, &PDF_SOFT, text);
-}
-
 static void say_risks(struct pdf *p, const struct result_sheet *s)
 {
 	const struct risk_reason *reason;
@@ -286,8 +287,6 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 		           words_in(s->tag, reason->text));
 		if (i == 0 && s->risk.has_stations)
 			say_odds(p, s);
-		if (i == 1)
-			say_corrections(p, s);
 	}
 	say_key(p, s);
 }
