@@ -9,6 +9,7 @@ import hashlib
 import json
 import os
 import re
+import select
 import socket
 import struct
 import subprocess
@@ -124,8 +125,12 @@ class Computer:
     def switch_off(self):
         if self.init:
             run("ip", "link", "del", f"v{self.number}-{self.boots}")
+            pid = self.init.pid
+            first = os.pidfd_open(int(read(f"/proc/{pid}/task/{pid}/children")))
             self.init.kill()
             self.init.communicate()
+            select.select([first], [], [], 10)   # it ends last; until then, others may hold locks
+            os.close(first)
             self.init = None
 
     def processes(self):
