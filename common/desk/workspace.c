@@ -400,6 +400,15 @@ static void drop_renamed_cards(struct workspace *d)
 	}
 }
 
+enum status workspace_refuse_later_vote(struct fault *fault)
+{
+	(void)fault_set(fault, ST_ELECTION,
+	                "the organiser's ballot claims to follow a vote that this computer has "
+	                "not seen");
+	fault_next(fault, "Call the trustees now, and tell them not to sign.");
+	return ST_ELECTION;
+}
+
 static enum status read_election(struct workspace *d, struct fault *fault)
 {
 	const struct workflow_file *manifest = file_set_find(&d->files, WORKFLOW_FILE_MANIFEST,
@@ -415,6 +424,10 @@ static enum status read_election(struct workspace *d, struct fault *fault)
 		                     FAULT_TEXT("the ballot that the organiser sent is invalid: %s %s") :
 		                     FAULT_TEXT("the ballot on this USB drive is invalid: %s %s"),
 		                 why.path, why.reason);
+	/* No vote follows another on a drive.  With that claim, any ballot would have the words on the
+	 * poster (hall.md 5.5). */
+	if (!d->transport.is_network && d->manifest->previous.number != 0)
+		return workspace_refuse_later_vote(fault);
 	if ((st = choose_chain(d, fault)) != ST_OK)
 		return st;
 	if (is_outdated(d)) {

@@ -80,6 +80,8 @@ MUST_USE enum status workspace_make_genesis(struct workspace *d, struct fault *f
 /* Hands the current files and chain to the transport. */
 MUST_USE enum status workspace_save(struct workspace *d, struct fault *fault);
 void workspace_close(struct workspace *d);
+/* Sets the fault for a manifest whose `previous` nobody has checked, and returns ST_ELECTION. */
+MUST_USE enum status workspace_refuse_later_vote(struct fault *fault);
 
 /* Builds the path of a key file: d->home/ROLE-NUMBER.key. */
 MUST_USE enum status workspace_key_path(const struct workspace *d, enum person_role role,

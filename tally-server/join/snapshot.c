@@ -76,13 +76,8 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 		return ST_ROLE;
 	/* Such a claim would borrow another election's poster (hall.md 5.5). */
 	if (s->workspace.manifest != NULL &&
-	    manifest_vote_number(s->workspace.manifest) != votes_number(s->member)) {
-		(void)fault_set(fault, ST_ELECTION,
-		                "the organiser's ballot claims to follow a vote that this computer has "
-		                "not seen");
-		fault_next(fault, "Call the trustees now, and tell them not to sign.");
-		return ST_ELECTION;
-	}
+	    manifest_vote_number(s->workspace.manifest) != votes_number(s->member))
+		return workspace_refuse_later_vote(fault);
 	s->workspace.me = *me;
 	s->has_workspace = true;
 	for (unsigned int i = 1; i <= s->workspace.people.trustees; i++)
