@@ -184,6 +184,19 @@ static enum status judge(const struct keyring *s, const struct manifest *m, cons
 
 /* --- signing and approving ------------------------------------------------------------------- */
 
+/* The ballot's pages list every district, and cannot show that one has lost its ballot style. */
+static void warn_of_districts(const struct manifest *m)
+{
+	struct manifest *first = votes_manifest(role_program_files()->member, 1);
+
+	for (uint16_t i = 0; first != NULL && i < first->styles_len; i++)
+		if (manifest_find_style(m, first->styles[i].id) == MANIFEST_NONE)
+			talk_say(m->previous.run_off_vote != 0 ? TALK_PLAIN : TALK_STOP,
+			         "The voters in %s (%s) get no ballot in this vote.",
+			         first->units[first->styles[i].unit].name.in[0], first->styles[i].id);
+	manifest_free(first);
+}
+
 static enum status show(const struct manifest *m, const struct workspace *d, const struct record *r,
                         struct fault *fault)
 {
@@ -204,6 +217,7 @@ static enum status show(const struct manifest *m, const struct workspace *d, con
 	else
 		talk_say(TALK_WAIT, "It has not checked the times, the questions, or the majority and "
 		                    "quorum of each. Make sure that no post is voted on twice.");
+	warn_of_districts(m);
 	if (m->previous.run_off_vote != 0 && d->due.act == DUE_NOTHING &&
 	    result_new(&last, d->audit.election, false) == ST_OK)
 		next_ballot_warn_of_posts(last);
