@@ -6,6 +6,7 @@
 #include "common/define/jnode.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_register.h"
 #include "common/explain/result_words.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -381,6 +382,13 @@ void next_ballot_warn_of_posts(const struct result *r)
 		if (find_run_off(&next, c)) {
 			for (uint16_t i = 0; i < next.len; i++)
 				warn_of_other_post(c, next.options[i], l);
+			/* "Too few to change an outcome" does not cover this (outcomes.md 10.1). */
+			if (!next.is_for_tie && next.len < c->contest->options_len &&
+			    result_register_surplus(r) > 0)
+				talk_say(TALK_WAIT,
+				         "There were more ballots than signatures. Check whether the extra ones "
+				         "could have decided who is in the run-off for \"%s\".",
+				         result_title(c, l).text);
 		} else if (!result_is_motion(c) && !run_off_has_ruling(c) &&
 		           (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
 		            result_with_status(c, RESULT_TIED, tied) > 0)) {

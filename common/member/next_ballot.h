@@ -13,7 +13,8 @@
 /* Does any contest need a run-off that can be filled in?  Motions, budgets, lists and categories
  * get none, nor does a tie that the signed rules settle by lot. */
 bool next_ballot_has_any_run_off(const struct result *r);
-/* Names the run-off's candidates who have won another post, and the posts that it leaves open. */
+/* Names the run-off's candidates who have won another post, and the posts that it leaves open.
+ * Warns if extra ballots may have chosen its candidates. */
 void next_ballot_warn_of_posts(const struct result *r);
 /* Says what the run-off would decide, with those warnings. */
 void next_ballot_print_run_off(const struct result *r);
