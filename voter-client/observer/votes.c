@@ -3,10 +3,8 @@
  */
 #include "voter-client/observer/votes.h" /* tongue: the user's language */
 
-#include "common/explain/result_papers.h"
-#include "common/explain/result_register.h"
+#include "common/explain/result_warnings.h"
 #include "common/text/bidi.h"
-#include "common/text/bounded.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -55,23 +53,7 @@ void votes_tell_unseen(const struct manifest *m)
 /* --- verify ---------------------------------------------------------------------------------- */
 
 /* For each vote, by its number, what the final list must repeat. */
-static char warnings[MANIFEST_VOTES_MAX + 1][2 * RESULT_TEXT];
-
-static void keep_warnings(const struct result *r)
-{
-	char *out = warnings[manifest_vote_number(r->manifest)];
-	char text[RESULT_TEXT];
-	const char *const all[] = {
-		r->contests_len == 0 ? words_in(tongue, "The election was cancelled.") : "",
-		r->is_annulled ? words_in(tongue, "The result was annulled.") : "",
-		result_papers_warning(r, tongue),
-		result_register_warning(text, r, tongue),
-	};
-
-	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
-		if (all[i][0] != '\0')
-			bounded_sentence(out, sizeof(warnings[0]), "%s", all[i]);
-}
+static char warnings[MANIFEST_VOTES_MAX + 1][RESULT_WARNINGS_TEXT];
 
 /* A vote that passes gets no verdict of its own, so that the only one is that of the whole. */
 static enum status print_vote(const struct succession *s, const struct audit *a, bool is_first,
@@ -90,7 +72,7 @@ static enum status print_vote(const struct succession *s, const struct audit *a,
 		print_result(a, r);
 		print_findings(a, r);
 		if (r != NULL && a->verdict == AUDIT_GOOD)
-			keep_warnings(r);
+			(void)result_warnings(warnings[manifest_vote_number(r->manifest)], r, tongue);
 	}
 	result_free(r);
 	return st;

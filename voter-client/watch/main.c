@@ -5,11 +5,15 @@
 #include "common/base/log.h"
 #include "common/base/sandbox.h"
 #include "common/base/scratch.h"
+#include "common/define/vote_number.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_papers.h"
+#include "common/explain/result_warnings.h"
 #include "common/view/dashboard.h"
 #include "common/view/describe.h"
 #include "common/view/line_view.h"
 #include "common/view/relay.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "voter-client/watch/gateway_feed.h"
 #include "voter-client/watch/locate.h"
@@ -37,6 +41,9 @@ struct watch {
 	bool moves_on;       /* the location is now that of the next vote */
 	bool has_evidence;   /* of any vote */
 	struct phrase alarm; /* of an earlier vote, or "" */
+	struct pane warnings; /* those of the earlier votes' results, a line for each vote */
+	struct phrase banner; /* the one of them that stays on the screen, or "" */
+	bool papers_differ;   /* in the vote of that one */
 };
 
 static bool moves_on(struct watch *all)
@@ -53,8 +60,12 @@ static const char *fingerprint_warning(void)
 static enum status show_screen(struct watch *all, struct fault *fault)
 {
 	struct monitor *w = &all->monitor;
-	struct dashboard d = { .watcher = &w->view, .advice = phrase("%s", fingerprint_warning()),
-	                       .advice_style = STYLE_WARNING };
+	const char *space = options.fingerprint == NULL ? " " : "";
+	struct dashboard d = {
+		.watcher = &w->view,
+		.advice = phrase("%s%s%s", fingerprint_warning(), space, all->banner.text),
+		.advice_style = STYLE_WARNING,
+	};
 	enum status st = ST_OK;
 
 	for (uint64_t frame_ms = 0; st == ST_OK && !canvas_must_stop && !moves_on(all);) {
@@ -156,6 +167,8 @@ static enum status follow(struct watch *all, struct fault *fault)
 	};
 	enum status st;
 
+	for (size_t i = 0; i < all->warnings.count; i++)
+		pane_add(&w->view.alerts, STYLE_WARNING, all->warnings.line[i].text);
 	w->wake_fd = has_screen ? STDIN_FILENO : -1;
 	st = has_gateways ? gateway_feed_start(w, l->origin, settings.interval_ms, fault) :
 	                    node_feed_start(w, &settings, fault);
@@ -185,6 +198,28 @@ static enum status print_past_vote(struct monitor *w, struct fault *fault)
 	return ST_OK;
 }
 
+/* The next vote's view covers this result, whose last statements may only just have been merged. */
+static enum status keep_warnings(struct watch *all, struct fault *fault)
+{
+	const struct copy *c = &all->monitor.copy;
+	char text[RESULT_WARNINGS_TEXT];
+	struct result *r;
+
+	if (result_new(&r, replay_election(c->replay), false) != ST_OK)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (result_warnings(text, r, words_user_language())[0] != '\0') {
+		const struct phrase line = phrase(talk_word("Vote %u: %s"), manifest_vote_number(c->m),
+		                                  text);
+
+		pane_add(&all->warnings, STYLE_WARNING, line.text);
+		if (result_papers_differ(r) || !all->papers_differ)
+			all->banner = line;
+		all->papers_differ |= result_papers_differ(r);
+	}
+	result_free(r);
+	return ST_OK;
+}
+
 /* The first vote's copy is in the folder itself, and a later one's in vote-NUMBER below it. */
 static enum status watch_vote(struct watch *all, const char *folder, struct fault *fault)
 {
@@ -206,7 +241,7 @@ static enum status watch_vote(struct watch *all, const char *folder, struct faul
 		talk_say(TALK_PLAIN, "The evidence and the verified chain are kept in %s", w->copy.folder);
 	all->has_evidence |= w->has_evidence;
 	all->alarm = w->view.alarm;
-	return st;
+	return st == ST_OK && all->moves_on ? keep_warnings(all, fault) : st;
 }
 
 static int run(void)
@@ -242,6 +277,7 @@ static int run(void)
 		code = CLI_UNSURE;
 	monitor_close(w);
 	next_vote_free(&all.next);
+	pane_clear(&all.warnings);
 	if (!all.has_evidence || options.folder != NULL)
 		scratch_remove(scratch);
 	return cli_done(code);
