@@ -7,6 +7,7 @@
 #include "common/define/vote_number.h"
 #include "common/design/design.h"
 #include "common/explain/result_chart.h"
+#include "common/explain/result_warnings.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
@@ -78,7 +79,8 @@ static void draw(struct pdf *p, void *ctx)
 	const struct picture *of = ctx;
 	const struct manifest *m = of->c->result->manifest;
 	uint16_t order[LIMIT_OPTIONS], len = result_order(of->c, 0, order);
-	char words[WORDLIST_TEXT];
+	char words[WORDLIST_TEXT], warnings[RESULT_WARNINGS_TEXT];
+	const bool warns = result_warnings(warnings, of->c->result, of->l.tag)[0] != '\0';
 
 	draw_head(p, of->c, of->l);
 	for (uint16_t i = 0; i < len && i < BARS; i++) {
@@ -88,10 +90,10 @@ static void draw(struct pdf *p, void *ctx)
 			result_chart_bar(&bar, of->c, i, of->l.tag);
 		draw_bar(p, of, &bar, 47 + 10.5 * i);
 	}
-	pdf_mark(p, LEFT, 92, 9, m->rehearsal || of->c->is_annulled ? PDF_NEITHER : PDF_YES);
+	pdf_mark(p, LEFT, 92, 9, m->rehearsal || of->c->is_annulled || warns ? PDF_NEITHER : PDF_YES);
 	(void)pdf_fit(p, LEFT + 12, 93.5, 105, 8, &CHECKED, m->rehearsal ?
 	              words_in(of->l.tag, "REHEARSAL: this is not an election.") :
-	              words_in(of->l.tag, "The publisher has checked this count."));
+	              warns ? warnings : words_in(of->l.tag, "The publisher has checked this count."));
 	wordlist_text(words, manifest_poster_id(m));
 	(void)pdf_fit(p, LEFT + 120, 95, WIDTH - 120, 5, &WORDS_TYPE, words);
 }

@@ -110,7 +110,9 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, "</head>\n<body>\n<header>");
 	draw_title(s);
 	html_format(s, "<p%s><strong>",
-	            s->live == NULL && !s->result->is_annulled ? " class=\"yes\"" : "");
+	            s->live == NULL && !s->result->is_annulled && !result_papers_differ(s->result) ?
+	                " class=\"yes\"" :
+	                "");
 	html_text(s, headline);
 	if (s->live != NULL && s->live->phase == PHASE_OPEN && s->live->closes > 0) {
 		clock_format_here(closes, s->live->closes);
