@@ -186,6 +186,21 @@ def restore_of_the_draft():
         start_again(s, e, e.origin, started_before=True)
 
 
+def rollback_of_the_draft_then_restore():
+    """The operator's no is true, because it is about the time since the last backup."""
+    with server_with_second_disk() as s:
+        e = new_draft(s)
+        s.operate("backup")
+        reboot(s, 120)   # as after a snapshot of the disk, which keeps every file's inode and times
+        expect(is_asked(e), True, "the question after the rollback")
+        stay_logged_in(s, e)
+        s.operate("backup")
+        s.lose()
+        restore(s, s.path("offsite"), "--ballots-taken=no")
+        s.start().wait_for("the console", lambda: e.get(status=0).status == 200)
+        expect(is_asked(e), True, "the question after the restore")
+
+
 def snapshot_from_before_the_draft():
     with OperatedServer() as s:
         wait_for_monitor(s)

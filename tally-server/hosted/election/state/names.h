@@ -236,7 +236,7 @@
 #define HISTORIES_UNCHECKED "history-unchecked"   /* time: the count went ahead without a check */
 /* See backup/presence.h and backup/gaps.h. */
 #define PRESENCE_FILE "presence"
-#define PRESENCE_ENDED "presence-ended"  /* time: only makes a stopped copy's backup out of date */
+#define PRESENCE_ENDED "presence-ended"  /* time: only makes the next backup take the record */
 #define GAPS_PREFIX "gap-"               /* then the gap's id, a hyphen and one of the next three */
 #define GAPS_CONFIRMED "confirmed"       /* the times that another host has confirmed */
 #define GAPS_ANSWER "answer"             /* the times in which no machine took ballots, or "yes" */

@@ -231,6 +231,18 @@ static enum status store_answer(const struct dir *work, enum gap_answer answer, 
 	                           gaps_clear(work, &g.at[g.count - 1], GAP_PERSON_SAID_NO, fault);
 }
 
+/* A span that only grows is not worth a backup, but a new one is. An older record would join its
+ * absence to that of a restore, and the answer about the restore would clear both. */
+static enum status save(const struct presence *p, const char *last_id, uint64_t id,
+                        const struct dir *work, struct fault *fault)
+{
+	const enum status st = presence_save(p, work, fault);
+
+	return st != ST_OK || id == 0 || strcmp(p->span[p->count - 1].before.id, last_id) == 0 ?
+	           st :
+	           dir_mark(work, fault, PRESENCE_ENDED);
+}
+
 static enum status update(const struct pass *pass, uint64_t id, const struct dir *work,
                           struct fault *fault)
 {
@@ -244,10 +256,12 @@ static enum status update(const struct pass *pass, uint64_t id, const struct dir
 	    (st = begin_record(&p, pass, id, work, st == ST_FORMAT)) != ST_OK)
 		(void)dir_refuse(work, fault, st, PRESENCE_FILE);
 	if (st == ST_OK) {
+		const struct presence_absence last = p.span[p.count - 1].before;
+
 		extend(&p, pass, id, work);
 		if (pass->how == NULL && facts_is(work, FACT_OPENED))
 			(void)examine_chain(&p, work); /* the count waits until that succeeds */
-		st = presence_save(&p, work, fault);
+		st = save(&p, last.id, id, work, fault);
 	}
 	if (st == ST_OK && pass->how != NULL)
 		st = store_answer(work, pass->how->answer, fault);
