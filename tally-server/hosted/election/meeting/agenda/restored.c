@@ -90,6 +90,22 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 	return h->events == events ? ST_OK : meeting_save(h, fault);
 }
 
+bool meeting_note_new_gap(struct meeting *h)
+{
+	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
+	const unsigned int events = h->events;
+	uint64_t opened_min = 0;
+	struct gaps g;
+
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		opened_min = e->kind == EVENT_OPENED ? e->minute : opened_min;
+	gaps_read(&g, &work);
+	for (size_t i = 0; i < g.count; i++)
+		if (g.at[i].to > opened_min)
+			note_gap(h, &g.at[i]);
+	return h->events != events;
+}
+
 const struct meeting_event *meeting_recent_restore(const struct meeting *h)
 {
 	for (unsigned int i = h->events; i-- > 0;) {

@@ -10,6 +10,9 @@
 /* Adds a note to the record for each new entry of the restore log, and for a gap during an open
  * vote, and saves the meeting. */
 MUST_USE enum status meeting_record_restores(struct meeting *h, struct fault *fault);
+/* For a service that is running: notes a gap that has ended since the open vote began. Returns true
+ * if it has, and the caller then saves the meeting. */
+bool meeting_note_new_gap(struct meeting *h);
 bool meeting_is_restore(const struct meeting_event *e);
 /* Returns the last restore's note until the next vote begins, and otherwise NULL. */
 const struct meeting_event *meeting_recent_restore(const struct meeting *h);

@@ -126,6 +126,11 @@ static void follow_vote(struct web_chair *c)
 	struct fault ignored;   /* the next tick tries again */
 	unsigned long count;
 
+	/* After a jump of the clock, this service may start before the monitor records the gap. */
+	if (c->h->is_open && meeting_note_new_gap(c->h)) {
+		(void)!meeting_save(c->h, &ignored);   /* or with the next order */
+		meeting_project_turnout(c->h, c->ballots);
+	}
 	if (!c->h->is_open || meeting_restart_stopped_nodes(c->h, &ignored) != ST_OK)
 		return;
 	count = meeting_ballot_count(c->h);
