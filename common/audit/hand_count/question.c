@@ -59,14 +59,14 @@ static bool has_district(const struct manifest *m, uint16_t contest, uint16_t un
 static void read_register(struct hand_question *q, const uint32_t ballots[static LIMIT_UNITS],
                           const struct election *e, uint16_t contest)
 {
-	uint32_t surplus = 0, shortfall = 0, agreed = 0, hidden;
+	uint32_t surplus = 0, shortfall = 0, hidden;
 	struct hall_count count;
 	struct hall_entries x;
 
 	hall_count(&count, e);
 	q->has_register = count.is_due;
 	for (uint16_t unit = 0; unit < election_manifest(e)->units_len; unit++) {
-		uint32_t least = count.ballots[unit], most = least, lowest = UINT32_MAX;
+		uint32_t least = count.ballots[unit], most = least;
 
 		q->ballots += ballots[unit];
 		if (!count.is_due || !has_district(election_manifest(e), contest, unit))
@@ -76,15 +76,12 @@ static void read_register(struct hand_question *q, const uint32_t ballots[static
 		for (unsigned int i = 0; i < x.count; i++) {
 			least = x.at[i].value < least ? x.at[i].value : least;
 			most = x.at[i].value > most ? x.at[i].value : most;
-			lowest = x.at[i].value < lowest ? x.at[i].value : lowest;
 		}
 		surplus += count.ballots[unit] - least;
 		shortfall += most - count.ballots[unit];
-		agreed += x.count > 0 && lowest > count.ballots[unit] ? lowest - count.ballots[unit] : 0;
 	}
 	hidden = count.lost > shortfall ? count.lost - shortfall : 0;
 	q->most = q->ballots + shortfall + hidden;
-	q->disputed = shortfall + hidden - (count.lost > agreed ? count.lost : agreed);
 	q->least = q->ballots > surplus + hidden ? q->ballots - surplus - hidden : 0;
 }
 

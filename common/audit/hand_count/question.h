@@ -16,7 +16,6 @@ struct hand_question {
 	uint32_t voters;      /* on the roll */
 	uint32_t ballots;     /* in this copy, which may end before the close */
 	uint32_t least, most; /* the box should have had from `least` to `most` papers */
-	uint32_t disputed;    /* how far `most` falls if each district's lowest count is right */
 	bool has_register;    /* its count is recorded for every district with a ballot */
 };
 

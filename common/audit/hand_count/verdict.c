@@ -184,8 +184,7 @@ struct comparison {
 /* 7.4 */
 static enum statement_finding finding_of(const struct comparison *x)
 {
-	if (!x->is_same && !x->may_match &&
-	    (x->electronic != MARGIN_CLOSE || x->papers != MARGIN_CLOSE))
+	if (!x->is_same && !x->may_match)
 		return FINDING_DIFFER;
 	if (!x->is_same || x->electronic == MARGIN_CLOSE)
 		return FINDING_TOO_CLOSE;
@@ -194,27 +193,22 @@ static enum statement_finding finding_of(const struct comparison *x)
 	           FINDING_AGREE_NOT_CERTAIN;
 }
 
-/* Once the papers cannot be the ballots, a disputed count of the register no longer makes them
- * close. Otherwise anybody could hide a difference by overstating it. */
 static enum status compare(struct comparison *x, const struct result_contest *terms,
                            const struct hand_totals *ballots, const struct hand_totals *papers,
                            const struct hand_question *q)
 {
-	const uint32_t extra = hand_extra(q, papers->papers);
-	uint32_t missing = hand_missing(q, papers->papers);
+	const uint32_t missing = hand_missing(q, papers->papers), extra = hand_extra(q, papers->papers);
 	struct result_contest *a = NULL, *b = NULL;
 	enum status st;
 
 	if ((st = hand_recount(&a, terms, ballots)) == ST_OK &&
-	    (st = hand_recount(&b, terms, papers)) == ST_OK) {
+	    (st = hand_recount(&b, terms, papers)) == ST_OK &&
+	    (st = find_margin(&x->electronic, a, missing + extra, missing + extra)) == ST_OK &&
+	    (st = find_margin(&x->papers, b, missing, extra)) == ST_OK) {
 		x->is_same = has_same_outcome(a, b);
 		x->may_match = hand_totals_may_match(papers, ballots, a->contest, q->named, missing,
 		                                     extra);
 		x->is_open = (is_waiting(terms) || is_waiting(a)) && (missing + extra > 0 || !x->may_match);
-		if (!x->is_same && !x->may_match)
-			missing -= (uint32_t)smaller(missing, q->disputed);
-		if ((st = find_margin(&x->electronic, a, missing + extra, missing + extra)) == ST_OK)
-			st = find_margin(&x->papers, b, missing, extra);
 	}
 	hand_recount_free(a);
 	hand_recount_free(b);
