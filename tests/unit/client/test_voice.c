@@ -209,8 +209,8 @@ static void a_key_starts_and_stops_speech(void **state)
 	press(EV_COMMAND, CMD_MUTE);
 	assert_true(s->set.is_muted);
 	assert_false(s->set.is_hidden);
-	assert_string_equal(asked(), "stop\nsay\ten\tThe voice is off.\n"
-	                    "say\ten\tTo hear it again, press M, as in mike.\n");
+	assert_string_equal(asked(), "stop\tprivate\nsay\ten\tThe voice is off.\n"
+	                             "say\ten\tTo hear it again, press M, as in mike.\n");
 	press(EV_FOCUS_NEXT, 0);
 	assert_string_equal(asked(), "");
 	end();
@@ -242,10 +242,10 @@ static void a_new_key_ends_the_old_sentence(void **state)
 	(void)asked();
 	press(EV_SELECT, 0);
 	said = asked();
-	assert_int_equal(strncmp(said, "stop\nsay\ten\tType the code", 25), 0);
+	assert_int_equal(strncmp(said, "stop\tprivate\nsay\ten\tType the code", 33), 0);
 	assert_null(strstr(said + 5, "stop"));
 	press(EV_COMMAND, CMD_FASTER);
-	assert_string_equal(asked(), "speed\t125\nvolume\t15\nstop\nsay\ten\tSpeed 5 of 7.\n");
+	assert_string_equal(asked(), "speed\t125\nvolume\t15\nstop\tprivate\nsay\ten\tSpeed 5 of 7.\n");
 	press(EV_COMMAND, CMD_PAUSE);
 	assert_string_equal(asked(), "pause\n");
 	press(EV_COMMAND, CMD_PAUSE);

@@ -178,9 +178,17 @@ static void ask(struct voice *v, const char *format, ...)
 		queue_request(v, (size_t)len);
 }
 
+/* Whether only the voter can hear.  A machine without jack detection is assumed to have only
+ * headphones. */
+static bool is_private(const struct voice *v)
+{
+	return !v->has_jack || v->is_plugged;
+}
+
 /* Interrupts speech, and drops the sentences that are not sent yet.  The first request is kept,
- * because it may be partly sent, and so are settings. */
-static void stop_speech(struct voice *v)
+ * because it may be partly sent, and so are settings.  The child enforces needs_headphones for
+ * what follows, because its report that they are out may still be unread. */
+static void stop_speech(struct voice *v, bool needs_headphones)
 {
 	size_t keep = 0, at = 0, len;
 
@@ -195,7 +203,7 @@ static void stop_speech(struct voice *v)
 	}
 	mem_wipe(v->out + keep, v->out_len - keep);
 	v->out_len = keep;
-	ask(v, "stop\n");
+	ask(v, needs_headphones ? "stop\tprivate\n" : "stop\n");
 }
 
 static void say_piece(struct voice *v, const char *language, const struct clips_piece *piece)
@@ -248,7 +256,7 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 	uint16_t index = manifest_find_language(v->c.manifest, language);
 
 	if (!v->has_begun)
-		stop_speech(v);
+		stop_speech(v, is_private(v));
 	v->has_begun = true;
 	log_sentence(v, language, text);
 	while (*text != '\0') {
@@ -288,7 +296,7 @@ static void call(struct voice *v, const struct session *s)
 	if (!is_called || was_called || (v->speaker.pid == 0 && begin_process(v) != ST_OK))
 		return;
 	send_settings(v, &s->set);
-	stop_speech(v);
+	stop_speech(v, false);
 	ask(v, "volume\t%u\nchime\n", CALL_VOLUME);
 	v->told.speed = UINT8_MAX;
 	v->has_begun = true;
@@ -302,13 +310,6 @@ static enum spoken_input input_of(const struct voice *v, const struct session *s
 	if (s->set.scan != 0)
 		return INPUT_ONE_SWITCH;
 	return v->face.has_switches != NULL && *v->face.has_switches ? INPUT_SWITCHES : INPUT_KEYS;
-}
-
-/* Whether only the voter can hear.  A machine without jack detection is assumed to have only
- * headphones. */
-static bool is_private(const struct voice *v)
-{
-	return !v->has_jack || v->is_plugged;
 }
 
 /* Asks for headphones if the voter has turned speech on without them. */
@@ -330,7 +331,7 @@ static void fall_silent(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->set.language];
 
-	stop_speech(v);
+	stop_speech(v, is_private(v));
 	if (!is_private(v) || v->before.since_ms != s->since_ms)
 		return;
 	v->has_begun = true;

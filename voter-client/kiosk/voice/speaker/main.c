@@ -10,6 +10,7 @@
  *	play LANGUAGE TEXT FILE        queues a recording; TEXT is synthesised if it cannot be played
  *	chime                          queues the chime that calls a poll worker
  *	stop                           stops speaking, and empties the queue
+ *	stop private                   the same, and what follows is only for headphones
  *	pause, go                      pauses and resumes
  *	speed PERCENT, volume PERCENT  apply from the next sentence on
  *	speaks LANGUAGE                asks whether the language has a voice
@@ -58,6 +59,8 @@ struct speaker {
 	bool has_voices;
 	bool is_paused;
 	bool is_stopped;     /* the current sentence is to be abandoned */
+	bool is_private;     /* what follows the last "stop" is for headphones only */
+	bool is_unplugged;   /* as last reported */
 	bool is_over;        /* standard input has ended */
 	size_t have;
 	char in[REQUEST_BYTES];
@@ -82,6 +85,13 @@ static void empty_queue(struct speaker *s)
 	s->queue_at = s->queue_len = 0;
 }
 
+static void stop(struct speaker *s)
+{
+	empty_queue(s);
+	s->is_stopped = true;
+	s->is_paused = false;
+}
+
 static char *copy_word(char **to, const char *word)
 {
 	char *at = *to;
@@ -100,7 +110,8 @@ static void add(struct speaker *s, char *const word[static WORDS_MAX])
 
 	for (size_t i = 1; i < WORDS_MAX && word[i] != NULL; i++)
 		len += strlen(word[i]) + 1;
-	if (s->queue_len == QUEUE_MAX || (room = malloc(len)) == NULL)
+	if ((s->is_private && s->is_unplugged) || s->queue_len == QUEUE_MAX ||
+	    (room = malloc(len)) == NULL)
 		return;
 	new->language = copy_word(&room, word[1]);
 	new->text = copy_word(&room, word[2]);
@@ -121,9 +132,8 @@ static void set_percent(unsigned int *out, const char *text)
 static void handle_request(struct speaker *s, char *word[static WORDS_MAX])
 {
 	if (strcmp(word[0], "stop") == 0) {
-		empty_queue(s);
-		s->is_stopped = true;
-		s->is_paused = false;
+		stop(s);
+		s->is_private = word[1] != NULL && strcmp(word[1], "private") == 0;
 	} else if (strcmp(word[0], "pause") == 0) {
 		s->is_paused = true;
 	} else if (strcmp(word[0], "go") == 0) {
@@ -204,6 +214,14 @@ static void open_card(struct speaker *s)
 	(void)!jack_open(&s->jack, find_jack(jack));
 }
 
+static void report_jack(struct speaker *s, bool is_in)
+{
+	s->is_unplugged = !is_in;
+	if (s->is_private && s->is_unplugged)
+		stop(s);
+	answer("jack", "", is_in ? "in" : "out");
+}
+
 /* Moves to the new default card.  Without jack detection, only a USB card counts as headphones.
  * Any other may be a loudspeaker, which must not get the rest of a voter's choices. */
 static void follow_default(struct speaker *s)
@@ -212,17 +230,14 @@ static void follow_default(struct speaker *s)
 
 	open_card(s);
 	is_private = s->jack != NULL ? jack_is_in(s->jack) : s->card != NULL && card_is_usb(s->card);
-	if (!is_private) {
-		empty_queue(s);
-		s->is_stopped = true;
-		s->is_paused = false;
-	}
-	answer("jack", "", is_private ? "in" : "out");
+	if (!is_private)
+		stop(s);
+	report_jack(s, is_private);
 }
 
 static void say_jack(struct speaker *s)
 {
-	answer("jack", "", jack_is_in(s->jack) ? "in" : "out");
+	report_jack(s, jack_is_in(s->jack));
 }
 
 /* The sound card was unplugged, and the headphones with it.  Its descriptor must be closed, or poll
@@ -231,7 +246,7 @@ static void lose_jack(struct speaker *s)
 {
 	jack_free(s->jack);
 	s->jack = NULL;
-	answer("jack", "", "out");
+	report_jack(s, false);
 }
 
 /* Handles the pending requests and jack events.  If `wait` is set, it waits for one. */
