@@ -119,11 +119,12 @@ static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned i
 	return st;
 }
 
-static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brief)
+static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brief,
+                            const struct plan_rules *before)
 {
 	const unsigned int count = (unsigned int)c->options + c->spares;
 	const struct form_list names = names_of(f, c);
-	unsigned int seats = 1;
+	unsigned int seats = before != NULL && before->seats > 0 ? before->seats : 1;
 	enum status st = form_choose(&seats, LIMIT_OPTIONS,
 	                             WORDS("How many seats does \"%s\" have? "
 	                                   "For %u, press Enter"),
@@ -135,7 +136,7 @@ static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brie
 		return st == ST_OK && c->spares > 0 ? require_names(f, c, &names) : st;
 	if ((st = ask_voting(f, c, seats, is_brief)) != ST_OK || c->ranked != NULL)
 		return st;
-	return form_ask_majority(c, NEEDED_MOST);
+	return form_ask_majority(c, NEEDED_MOST, before);
 }
 
 static void forget_ids(struct plan_contest *c)
@@ -186,6 +187,7 @@ static enum plan_kind suggest_kind(const struct form *f, const struct plan_conte
 static enum status ask_rules(struct form *f, struct plan_contest *c)
 {
 	const bool is_brief = f->workflow == FORM_NETWORK && c->kind == PLAN_UNSAID;
+	const struct plan_rules rules = c->rules, *before;
 	enum plan_kind kind = suggest_kind(f, c);
 	enum status st = ST_OK;
 
@@ -193,6 +195,7 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 		kind = PLAN_POST;
 	else if ((st = form_ask_kind(&kind, c, is_brief && form_is_plain_motion(c))) != ST_OK)
 		return st;
+	before = kind == c->kind ? &rules : NULL;
 	if (kind != PLAN_POLL || c->kind == PLAN_POST || c->kind == PLAN_MOTION) {
 		c->rules.seats = c->rules.min_votes = 0;
 		c->rules.has_needed = false;
@@ -205,8 +208,8 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 	forget_ids(c);
 	if (kind == PLAN_POST)
 		drop_numbers(c);
-	return kind == PLAN_MOTION ? form_ask_motion(c, is_brief) :
-	       kind == PLAN_POST   ? ask_post(f, c, is_brief) :
+	return kind == PLAN_MOTION ? form_ask_motion(c, is_brief, before) :
+	       kind == PLAN_POST   ? ask_post(f, c, is_brief, before) :
 	                             ask_voting(f, c, 0, false);
 }
 

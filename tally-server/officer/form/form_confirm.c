@@ -102,6 +102,10 @@ static void say_rules(const struct manifest_contest *c)
 	for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_user_language()); i++)
 		if (text[0] != '\0')
 			talk_indented(INDENT, "%s", text);
+	if (c->has_outcome && c->outcome.base == BASE_CARDS)
+		talk_indented(INDENT, "%s",
+		              talk_word("The count does not know how many cards were handed out. If that "
+		                        "number matters, it leaves the outcome for you to decide."));
 }
 
 /* Prints the voting hours, if they are set. Returns false if the closing time has passed. */
@@ -116,6 +120,7 @@ static bool say_hours(const struct plan *p)
 	clock_format_here(opens, from);
 	clock_format_here(closes, to);
 	talk_say(TALK_LIST, "    from %s to %s", opens, closes);
+	talk_say(TALK_LIST, "    [the polls cannot close earlier]");
 	return to > clock_unix_min();
 }
 
@@ -180,6 +185,14 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	               words_count(words_locale(), "A result is published only with at least %u vote.",
 	                           "A result is published only with at least %u votes.", votes), votes);
 	say_line(l, FORM_PART_MINIMUM, 0, text);
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->rules.quorum > 0 && c->rules.quorum < votes) {
+			talk_say(TALK_WAIT,
+			         "That is more than the quorum of \"%s\", so a valid vote could end "
+			         "without a result.",
+			         c->title.in[0]);
+			break;
+		}
 }
 
 static void say_slate(struct lines *l, const struct form *f)

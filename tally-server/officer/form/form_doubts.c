@@ -114,11 +114,11 @@ static enum status ask_answers(struct plan_contest *c, bool is_skipped)
 	return st;
 }
 
-enum status form_ask_motion(struct plan_contest *c, bool is_brief)
+enum status form_ask_motion(struct plan_contest *c, bool is_brief, const struct plan_rules *before)
 {
 	const enum status st = ask_answers(c, is_brief && form_is_plain_motion(c));
 
-	return st == ST_OK ? form_ask_majority(c, NEEDED_HALF) : st;
+	return st == ST_OK ? form_ask_majority(c, NEEDED_HALF, before) : st;
 }
 
 enum status form_ask_unsaid(struct form *f)
@@ -138,7 +138,7 @@ enum status form_ask_unsaid(struct form *f)
 			continue;
 		c->kind = kind;
 		if (kind == PLAN_MOTION)
-			st = c->rules.has_needed ? ask_answers(c, false) : form_ask_motion(c, false);
+			st = c->rules.has_needed ? ask_answers(c, false) : form_ask_motion(c, false, NULL);
 	}
 	return st;
 }

@@ -188,9 +188,12 @@ MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_conte
                                    bool is_skipped);
 /* Makes the contest a motion, with the answers and the majority that the user names.  If is_brief,
  * plain answers are not asked about. */
-MUST_USE enum status form_ask_motion(struct plan_contest *c, bool is_brief);
-/* Asks for the majority, and whether abstentions count (form_majority.c). */
-MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual);
+MUST_USE enum status form_ask_motion(struct plan_contest *c, bool is_brief,
+                                     const struct plan_rules *before);
+/* Asks for the majority, and whether abstentions count (form_majority.c).  If the question is being
+ * changed, `before` has its rules, and Enter keeps them.  Otherwise it is NULL. */
+MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual,
+                                       const struct plan_rules *before);
 /* Asks for one of the contests, from 1; 0 if none is chosen (form_majority.c). */
 MUST_USE enum status form_ask_which(unsigned int *chosen, const struct plan *p);
 /* Asks about those questions of a file that its rules for posts could be misapplied to. */

@@ -221,8 +221,32 @@ static bool has_other_rule(const char *line)
 	return false;
 }
 
-enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
+static enum status ask_line(char line[static TALK_LINE], const struct plan_contest *c,
+                            enum outcome_needed usual, const struct plan_rules *kept)
 {
+	static struct plan_contest shown;
+	char text[RULE_WORDS_TEXT];
+
+	if (kept == NULL)
+		return talk_ask(line,
+		                "Which majority does \"%s\" need? Type its number, or press Enter for %u",
+		                c->title.in[0], usual + 1U);
+	shown = *c;
+	shown.rules = *kept;
+	talk_say(TALK_PLAIN, "%s", form_rule_words(text, &shown, words_locale()));
+	return talk_ask(line,
+	                "Which majority does \"%s\" need? Type its number, or press Enter to keep this "
+	                "rule",
+	                c->title.in[0]);
+}
+
+enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual,
+                              const struct plan_rules *before)
+{
+	const bool may_keep = before != NULL && before->has_needed &&
+	                      (before->needed != usual || before->needed_of != BASE_VOTES ||
+	                       before->min_votes > 0);
+	struct plan_rules kept = may_keep ? *before : c->rules;
 	struct written_rule rule = { .parts = 0 };
 	bool do_abstentions_count = false;
 	char line[TALK_LINE];
@@ -233,16 +257,19 @@ enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual)
 		talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(MAJORITIES[i].word));
 	talk_say(TALK_LIST, "Or type your rule, such as: 3/5 of all members");
 	store(&c->rules, MAJORITY, usual);
-	while ((st = talk_ask(line,
-	                      "Which majority does \"%s\" need? Type its number, or "
-	                      "press Enter for %u",
-	                      c->title.in[0], usual + 1U)) == ST_OK &&
-	       line[0] != '\0' && read_majority(&rule, c, line, &fault) != ST_OK) {
+	kept.seats = c->rules.seats;
+	kept.reopen = c->rules.reopen;
+	while ((st = ask_line(line, c, usual, may_keep ? &kept : NULL)) == ST_OK && line[0] != '\0' &&
+	       read_majority(&rule, c, line, &fault) != ST_OK) {
 		talk_fault(&fault);
 		if (has_other_rule(line))
 			talk_say(TALK_PLAIN,
 			         "Type only the majority. The form has rows for a quorum and for ties.");
 		rule = (struct written_rule){ .parts = 0 };
+	}
+	if (st == ST_OK && may_keep && line[0] == '\0') {
+		c->rules = kept;
+		return ST_OK;
 	}
 	if (st == ST_OK && rule.remark[0] != '\0')
 		say_remark(&rule);

@@ -448,7 +448,8 @@ static void check_repeats(const struct form_reading *r, const struct columns *at
 
 	for (size_t row = 0; row < r->row; row++) {
 		if (table_text(r->t, row, at->value)[0] == '\0' ||
-		    (r->f->plan.contests > 1 &&
+		    (r->f->plan.contests > 1 && question[0] != '\0' &&
+		     table_text(r->t, row, at->question)[0] != '\0' &&
 		     !fold_is_same(table_text(r->t, row, at->question), question)) ||
 		    !fold_is_same(table_text(r->t, row, at->subset), table_text(r->t, r->row, at->subset)))
 			continue;
@@ -471,6 +472,24 @@ static void read_rule_name(struct form_reading *r, const struct stated_row *row,
 		form_warn_of_remark(r, brackets);
 }
 
+/* A meeting usually has one quorum, so that row needs no question. */
+static void read_common_quorum(struct form_reading *r, const struct columns *at)
+{
+	struct plan *p = &r->f->plan;
+	const struct plan_rules *first = &p->contest[0].rules;
+
+	r->column = at->rule;
+	read_rule_name(r, NULL, p->contest);
+	r->column = at->value;
+	check_repeats(r, at, "quorum");
+	(void)read_question_rule(r, "quorum", &p->contest[0].rules);
+	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++) {
+		c->rules.quorum = first->quorum;
+		c->rules.quorum_share = first->quorum_share;
+		note_cell(r, c, "quorum");
+	}
+}
+
 static void read_rule(struct form_reading *r, const struct columns *at)
 {
 	const char *subset = table_text(r->t, r->row, at->subset), *key;
@@ -479,9 +498,14 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 	char word[FOLD_BYTES];
 
 	r->column = at->question;
+	form_word(word, table_text(r->t, r->row, at->rule));
+	if (strcmp(word, "quorum") == 0 && r->f->plan.contests > 1 &&
+	    table_text(r->t, r->row, at->question)[0] == '\0') {
+		read_common_quorum(r, at);
+		return;
+	}
 	if ((c = find_contest(r)) == NULL)
 		return;
-	form_word(word, table_text(r->t, r->row, at->rule));
 	stated = find_stated(word);
 	r->column = at->rule;
 	read_rule_name(r, stated, c);

@@ -20,7 +20,9 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	            "German\"") },
 	{ WORDS("Day of voting"), "", "~2027-05-03" },
 	{ WORDS("Polls open at"), "", "~8:00" },
-	{ WORDS("Polls close at"), "", "~18:00" },
+	{ WORDS("Polls close at"), "",
+	  "~" WORDS("18:00. The polls then cannot close earlier. For a meeting, leave the day and both "
+	            "times empty") },
 	{ WORDS("Hours ahead of UTC"), "",
 	  "~" WORDS("For example 2 for Paris in summer, -4 for New York; leave empty to use this "
 	            "computer's time zone") },
