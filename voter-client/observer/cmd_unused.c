@@ -177,6 +177,8 @@ static uint32_t tell_rest(const struct cards *c)
 
 static int tell_all(const struct cards *c)
 {
+	const size_t checked = c->count - c->unknown;
+
 	printf("cards=%zu\nvoted=%zu\ntwice=%zu\nunknown=%zu\n", c->count, c->voted, c->twice,
 	       c->unknown);
 	if (c->voted > 0) {
@@ -186,12 +188,23 @@ static int tell_all(const struct cards *c)
 		     c->count);
 		return CLI_NO;
 	}
-	if (c->count == 0)
+	if (c->unknown > 0)
+		tell(words_count(tongue,
+		                 "%u card is not in this vote's record, so it was not checked. It may be a "
+		                 "reserve card, or belong to another vote.",
+		                 "%u cards are not in this vote's record, so they were not checked. They "
+		                 "may be reserve cards, or belong to another vote.",
+		                 (unsigned int)c->unknown),
+		     (unsigned int)c->unknown);
+	if (checked == 0)
 		tell(words_in(tongue, "No card was checked."));
-	else if (c->count == 1)
-		tell(words_in(tongue, "Nobody has voted with this card."));
+	else if (checked == 1)
+		tell(c->unknown > 0 ? words_in(tongue, "Nobody has voted with the other card.") :
+		                      words_in(tongue, "Nobody has voted with this card."));
 	else
-		tell(words_in(tongue, "Nobody has voted with any of the %zu cards."), c->count);
+		tell(c->unknown > 0 ? words_in(tongue, "Nobody has voted with the other %zu cards.") :
+		                      words_in(tongue, "Nobody has voted with any of the %zu cards."),
+		     checked);
 	if (tell_rest(c) > 0 && c->count == 0)
 		return CLI_UNSURE;
 	return c->twice + c->unknown > 0 ? CLI_UNSURE : CLI_YES;

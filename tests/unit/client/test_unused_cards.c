@@ -132,6 +132,8 @@ static void duplicate_and_unknown_cards_are_reported(void **state)
 
 	assert_int_equal(ask(PHASE_ENDED, (const int[]){ 0, 3, 0, 99, -1 }, said), CLI_UNSURE);
 	assert_non_null(strstr(said, "cards=3\nvoted=0\ntwice=1\nunknown=1\n"));
+	assert_non_null(strstr(said, "1 card is not in this vote's record"));
+	assert_non_null(strstr(said, "Nobody has voted with the other 2 cards."));
 }
 
 static void a_file_from_windows_is_read(void **state)
