@@ -155,6 +155,16 @@ static void add_register(struct notices *to, const struct workspace *d)
 		                  folder);
 }
 
+static void add_samples(struct notices *to, const struct role *r)
+{
+	const struct manifest *m = r->now->workspace.manifest;
+	char name[LIMIT_ID_BYTES + 32];
+
+	(void)snprintf(name, sizeof(name), "vote-%u-ballot-%s.pdf", m->previous.number,
+	               m->styles[0].id);
+	add_document(to, r, name, WORDS("Print this vote's own sample ballots from this folder:"));
+}
+
 void desk_view_add(struct notices *to, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
@@ -165,6 +175,8 @@ void desk_view_add(struct notices *to, const struct role *r)
 	    d->manifest->previous.number == 0)
 		add_document(to, r, "poster.pdf",
 		             WORDS("Print the poster and the sample ballots from this folder:"));
+	else if (r->member.slot == SLOT_ORGANISER && d->params->phase == PHASE_ENROL)
+		add_samples(to, r);
 	if (r->member.slot == SLOT_ORGANISER && d->due.act == DUE_NOTHING)
 		add_document(to, r, "minutes.pdf", WORDS("Print the minutes from this folder:"));
 	if (next_is_registrar(r->now) && d->params->phase == PHASE_ENROL &&

@@ -147,7 +147,9 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = guided_take_lists(s, fault);
 	if (st == ST_OK)
 		st = guided_resume_lists(s, fault);
-	if (st == ST_OK && d->me.role == PERSON_OFFICER && d->manifest != NULL &&
+	/* In a further vote, the organiser may act only as its registrar. */
+	if (st == ST_OK && d->manifest != NULL &&
+	    (d->me.role == PERSON_OFFICER || d->manifest->previous.number != 0) &&
 	    (!d->has_chain || d->due.act <= DUE_CLOSE))
 		st = guided_reprint(d, fault);
 	if (st == ST_OK && d->me.role == PERSON_OFFICER && d->manifest != NULL && !d->has_chain) {

@@ -11,6 +11,7 @@
 #include "common/desk/print_folder.h"
 #include "common/print/print.h"
 #include "common/prompt/platform.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/transport/network/comparison.h"
 #include "common/transport/network/paired.h"
@@ -63,10 +64,31 @@ static bool say_folder(const struct workspace *d, const char *what)
 	return d->transport.is_network;
 }
 
+/* With is_once, existing files are kept. */
+static enum status print_samples(const struct workspace *d, const struct manifest *m, bool is_once,
+                                 struct fault *fault)
+{
+	char name[LIMIT_ID_BYTES + 16], path[LIMIT_PATH_BYTES];
+	enum status st = ST_OK;
+	uint8_t *bytes;
+	size_t len;
+
+	for (uint16_t i = 0; i < m->styles_len && st == ST_OK; i++) {
+		(void)snprintf(name, sizeof(name), "ballot-%s.pdf", m->styles[i].id);
+		if (is_once &&
+		    bounded_printf(path, sizeof(path), "%s/" PRINT_FOLDER "/%s", d->files.folder, name) &&
+		    file_is_there(path))
+			continue;
+		if ((st = print_ballot(&bytes, &len, m, i, pdf_local_size(), fault)) == ST_OK)
+			st = guided_write_public(d, name, bytes, len, fault);
+		free(bytes);
+	}
+	return st;
+}
+
 static enum status print_papers(const struct workspace *d, const struct manifest *m,
                                 struct fault *fault)
 {
-	char name[LIMIT_ID_BYTES + 16];
 	uint8_t *bytes;
 	size_t len;
 	enum status st = print_poster(&bytes, &len, m, pdf_local_size(), fault);
@@ -79,13 +101,7 @@ static enum status print_papers(const struct workspace *d, const struct manifest
 		st = file_set_print(&d->files, "visits.pdf", bytes, len, fault);
 		free(bytes);
 	}
-	for (uint16_t i = 0; i < m->styles_len && st == ST_OK; i++) {
-		(void)snprintf(name, sizeof(name), "ballot-%s.pdf", m->styles[i].id);
-		if ((st = print_ballot(&bytes, &len, m, i, pdf_local_size(), fault)) == ST_OK)
-			st = guided_write_public(d, name, bytes, len, fault);
-		free(bytes);
-	}
-	return st;
+	return st == ST_OK ? print_samples(d, m, false, fault) : st;
 }
 
 enum status guided_reprint(const struct workspace *d, struct fault *fault)
@@ -94,8 +110,9 @@ enum status guided_reprint(const struct workspace *d, struct fault *fault)
 	enum status st = file_join(path, sizeof(path), d->files.folder, "1-to-print/poster.pdf");
 
 	/* The first poster serves every further vote. */
-	if (st != ST_OK || file_is_there(path) || d->manifest->previous.number != 0 ||
-	    (st = print_papers(d, d->manifest, fault)) != ST_OK)
+	if (d->manifest->previous.number != 0)
+		return print_samples(d, d->manifest, true, fault);
+	if (st != ST_OK || file_is_there(path) || (st = print_papers(d, d->manifest, fault)) != ST_OK)
 		return st;
 	if (!say_folder(d, WORDS("The poster and the sample ballots are in this folder:")))
 		talk_say(TALK_OK, "The poster and the sample ballots have been put back on the white USB "
