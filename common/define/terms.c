@@ -81,7 +81,11 @@ static void say_people(struct terms *t, const struct manifest *m)
 		    words_in(l, "differ, so some votes count more than others"));
 	say(t, words_in(l, "Voters’ list"), words_in(l, "kept by %s"), m->registrar->name);
 	say(t, words_in(l, "Election officer"), "%s", m->officer->name);
-	if (m->day.card_changes[CARD_LOST - 1] > 0)
+	/* A lost card cannot be replaced if it has no name. */
+	if (m->day.card_changes[CARD_LOST - 1] > 0 && m->hall.is_set)
+		say(t, words_in(l, "Replacement cards"), words_in(l, "at most %u"),
+		    m->day.card_changes[CARD_LOST - 1]);
+	else if (m->day.card_changes[CARD_LOST - 1] > 0)
 		say(t, manifest_is_remote(m) ? words_in(l, "Lost voting codes") : words_in(l, "Lost cards"),
 		    words_in(l, "officials can replace up to %u"), m->day.card_changes[CARD_LOST - 1]);
 	if (m->day.card_changes[CARD_PROXY_GIVEN - 1] > 0)

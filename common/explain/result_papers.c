@@ -7,9 +7,11 @@
 #include "common/explain/sentence.h"
 #include "common/words/words.h"
 
+#include <string.h>
+
 #define FACT "papers-counted"
 
-enum { FEW_CONTESTS = 2, AUTHORS_PER_PARAGRAPH = 3 };
+enum { FEW_CONTESTS = 2, AUTHOR_BYTES = 512 /* an author's sentences, without the name */ };
 
 /* What all contests have in common. */
 struct findings {
@@ -97,12 +99,15 @@ static void say_contest(const struct result_sentences *to, const struct result_c
 	say(to, FACT, words_in(l.tag, "Hand count of “%s”: %s."), result_title(c, l).text,
 	    x->count == 0 ? words_in(l.tag, "none is recorded") :
 	                    result_papers_finding((enum statement_finding)x->leading, l.tag));
-	for (unsigned int pass = 0, said = 0; pass < 2; pass++) /* "this" is the leading finding */
+	for (size_t pass = 0, len = 0; pass < 2; pass++) /* "this" is the leading finding */
 		for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
 			if ((entry->value == x->leading) != (pass == 0))
 				continue;
-			if (++said % AUTHORS_PER_PARAGRAPH == 0)
+			if (len > RESULT_TEXT / 2) {
 				end_paragraph(to);
+				len = 0;
+			}
+			len += AUTHOR_BYTES + 2 * strlen(hall_person(c->result->manifest, &entry->by));
 			say_author(to, c->result->manifest, entry, pass == 0, l.tag);
 		}
 	end_paragraph(to);

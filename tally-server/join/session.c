@@ -52,6 +52,19 @@ static void keep_messages(struct session *s, const struct member *m)
 			s->messages_until_ms = UINT64_MAX;
 }
 
+static bool has_open_polls(const struct snapshot *s)
+{
+	return s->has_workspace && s->workspace.has_chain && s->workspace.params->phase == PHASE_OPEN;
+}
+
+static bool has_error(const struct notices *messages)
+{
+	for (size_t i = 0; i < messages->count; i++)
+		if (messages->list[i].sign == TALK_STOP)
+			return true;
+	return false;
+}
+
 enum status session_visit(struct session *s, size_t i, enum person_role role,
                           enum role_request request, struct fault *fault)
 {
@@ -73,6 +86,9 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	busy_end();
 	if (is_unattended || s->screen.is_full)
 		keep_messages(s, &r->member);
+	s->messages_need_open_polls = !is_unattended &&
+	                              (role == PERSON_OFFICER || role == PERSON_REGISTRAR) &&
+	                              has_open_polls(r->now) && !has_error(&s->messages);
 	s->of[i].is_current = false;
 	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
 	s->is_done |= image_is_locked() &&
@@ -319,6 +335,7 @@ static enum status read_command(struct session *s, struct fault *fault)
 	}
 	notices_free(&s->messages);
 	s->messages_until_ms = UINT64_MAX;
+	s->messages_need_open_polls = false;
 	for (size_t i = 0; i < s->roles.count && line[0] == '\0'; i++)
 		s->of[i].is_current = false;
 	if (takes_address(s, line))
@@ -353,6 +370,10 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 	for (size_t i = 0; i < s->roles.count; i++)
 		if (fds[3 + 2 * i].revents != 0) /* the trustee's consent has lapsed */
 			visit_finish(&s->of[i].visitor);
+	if (s->messages_need_open_polls && !has_open_polls(roles_main(&s->roles)->now)) {
+		s->messages_need_open_polls = false;
+		notices_free(&s->messages);
+	}
 	if (clock_mono_ms() >= s->messages_until_ms ||
 	    (s->messages_until_ms != UINT64_MAX && next_is_over(roles_main(&s->roles)->now)))
 		notices_free(&s->messages);

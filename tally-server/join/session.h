@@ -40,6 +40,7 @@ struct session {
 	struct screen screen;
 	struct notices messages;
 	uint64_t messages_until_ms;
+	bool messages_need_open_polls; /* they are the desk's instructions during the vote */
 	bool is_done;
 };
 

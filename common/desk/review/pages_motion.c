@@ -47,6 +47,8 @@ static void say_decision(unsigned int kind, const char *contest, const char *opt
 
 	talk_say(TALK_PLAIN, "%s: %s%s%s.", talk_word(what[kind]), contest, option == NULL ? "" : ", ",
 	         option == NULL ? "" : option);
+	if (kind == DECISION_LOT && option != NULL)
+		talk_say(TALK_PLAIN, "This means that %s has won the tie.", option);
 }
 
 static enum status show_notice(const struct election *e, const struct tx *tx)

@@ -115,8 +115,8 @@ static const char *unfinished(const struct workspace *d)
 		             "Otherwise, its findings go on a sheet to sign.");
 	if (may_need_annulment(d))
 		return WORDS("The papers differ, and no annulment is on record. If your rules require "
-		             "one, go back and type more. It cannot be recorded once the trustees have "
-		             "left or have signed another vote.");
+		             "one, go back and type more. Later, that needs enough trustees' computers "
+		             "again, and it is impossible once they have signed another vote.");
 	return NULL;
 }
 

@@ -139,6 +139,8 @@ static enum status ask_subject(struct draft_request *request, const struct topic
 	if (c == NULL)
 		return ST_AGAIN;
 	request->contest = c->id;
+	if (t->type == TX_DECISION && strcmp(t->kind, "lot") == 0)
+		talk_say(TALK_PLAIN, "Choose the name that has won the tie.");
 	return t->has_option && c->options_len > 0 ? choose_option(request, c, t->needs_option) : ST_OK;
 }
 

@@ -52,8 +52,9 @@ static const char FOR_PACK[] = WORDS("Anybody who has this card can vote with it
 static const char FOR_PHONES[] = WORDS("Anybody with this card, or a photo of it, can vote with "
                                        "it. Keep it hidden, and vote in private.");
 
-const char PRINT_CARD_TESTING[] = WORDS("To test a voting machine, lock a ballot with believable "
-                                        "made-up choices, and choose Test this machine.");
+const char PRINT_CARD_TESTING[] = WORDS(
+	"If you wish, test the machine before you vote: lock believable "
+	"made-up choices, and choose Test this machine.");
 
 /* Print the instructions in as many languages as fit. Returns where the next text begins. */
 static double write_advice(struct pdf *p, const struct manifest *m, const char *text, double x,

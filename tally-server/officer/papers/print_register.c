@@ -111,6 +111,9 @@ static void write_district(struct pdf *p, const struct book_of_members *b, uint1
 	pdf_paragraph(p, &PDF_SOFT,
 	              words_in(b->tag, "Register of members. Sign beside your name to get your voting "
 	                               "card."));
+	pdf_paragraph(p, &PDF_SOFT,
+	              words_in(b->tag, "If several votes are held, each has its own register. This one "
+	                               "is for vote number ____."));
 	pdf_space(p, 2);
 	pdf_table(p, columns, 3);
 	for (size_t line = 0; line < v->count; line++) {

@@ -10,6 +10,7 @@
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
+#include <string.h>
 
 struct message {
 	const char *text;
@@ -77,9 +78,16 @@ static struct message code_wrong(const struct session *s, struct screen *out)
 
 static struct message unknown(const struct session *s, struct screen *out)
 {
+	enum { SHORT_TITLE_BYTES = 24 }; /* a longer one leaves no room for the advice */
 	const char *l = screen_language(s);
 	const unsigned int vote = s->c.manifest->previous.number;
 
+	if (vote != 0 && strlen(screen_text(s, &s->c.manifest->title)) > SHORT_TITLE_BYTES)
+		return (struct message){
+			screen_print(out, words_in(l, "This card is not for vote %u. Ask a poll worker."),
+			             vote),
+			screen_print(out, words_in(l, "This card is not for vote %u."), vote)
+		};
 	if (vote != 0)
 		return (struct message){
 			screen_print(out, words_in(l, "This card is not for vote %u, “%s”. Ask a poll worker."),

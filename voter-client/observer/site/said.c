@@ -446,7 +446,8 @@ const char *const site_said[] = {
 	WORDS("Look it up on the page of the election that is named on the slip."),
 	WORDS("The machine signed this slip."),
 	WORDS("No ballot has this number."),
-	WORDS("First check that the number is from this election."),
+	WORDS("First check that the number is from this election. Each vote has its own "
+	      "page."),
 	WORDS("Check the number again."),
 	WORDS("If your slip says VOID, no ballot was cast. If it says CAST, RECORDED or "
 	      "TEST, keep it and show it to the election officer, because the machine "
