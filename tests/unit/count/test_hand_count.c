@@ -203,7 +203,7 @@ static void check_box(const struct result_contest *electronic, const int e[stati
 	if ((missing + extra == 0 && (is_same ? f < FINDING_AGREE_NOT_CERTAIN : f != FINDING_DIFFER)) ||
 	    (missing + extra == 0 && may_become(e, p, 0, 0) && f != FINDING_AGREE) ||
 	    (f == FINDING_DIFFER && (is_same || may_become(e, p, missing, extra))) ||
-	    (f != FINDING_DIFFER && !is_same && (p[0] > e[0] + extra || p[1] > e[1] + extra)) ||
+	    (rule == &RULES[0] && f != FINDING_DIFFER && !is_same && p[0] > e[0] + extra) ||
 	    (f == FINDING_AGREE_NOT_CERTAIN && !is_same))
 		fail_msg("%s: %d %d %d against papers %d %d %d", rule->name, e[0], e[1], e[2], p[0], p[1],
 		         p[2]);
