@@ -86,9 +86,10 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	busy_end();
 	if (is_unattended || s->screen.is_full)
 		keep_messages(s, &r->member);
-	s->messages_need_open_polls = !is_unattended &&
-	                              (role == PERSON_OFFICER || role == PERSON_REGISTRAR) &&
-	                              has_open_polls(r->now) && !has_error(&s->messages);
+	if (!is_unattended)
+		s->messages_need_open_polls = (role == PERSON_OFFICER || role == PERSON_REGISTRAR) &&
+		                              has_open_polls(r->now);
+	s->messages_need_open_polls &= !has_error(&s->messages);
 	s->of[i].is_current = false;
 	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
 	s->is_done |= image_is_locked() &&

@@ -132,6 +132,9 @@ static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brie
 
 	c->rules.seats = seats;
 	c->max = MAX(MIN(seats, count), 1);
+	if (st == ST_OK && count <= seats && before != NULL && before->needed != NEEDED_MOST)
+		talk_say(TALK_WAIT, "This post is now unopposed, so its majority was dropped. If you add "
+		                    "names later, set it again.");
 	if (st != ST_OK || count <= seats)
 		return st == ST_OK && c->spares > 0 ? require_names(f, c, &names) : st;
 	if ((st = ask_voting(f, c, seats, is_brief)) != ST_OK || c->ranked != NULL)
@@ -202,6 +205,12 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 		c->rules.needed = NEEDED_MOST;
 		c->rules.needed_of = BASE_VOTES;
 	}
+	if (before != NULL && (c->ranked != NULL || c->max != MAX(before->seats, 1)))
+		talk_say(TALK_WAIT,
+		         c->ranked != NULL ?
+		             talk_word("Until now, voters ranked the names. To keep that, say so again.") :
+		             talk_word("Until now, each voter chose up to %u. To keep that, say so again."),
+		         (unsigned int)c->max);
 	c->kind = kind;
 	c->ranked = NULL;
 	c->rules.reopen = 0;

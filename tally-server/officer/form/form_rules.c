@@ -488,6 +488,7 @@ static void read_common_quorum(struct form_reading *r, const struct columns *at)
 		c->rules.quorum_share = first->quorum_share;
 		note_cell(r, c, "quorum");
 	}
+	form_warn(r->f, WORDS("the row \"Quorum\" names no question, so it applies to all of them"));
 }
 
 static void read_rule(struct form_reading *r, const struct columns *at)

@@ -166,6 +166,9 @@ static void headphones_start_and_stop_speech(void **state)
 	process_events();
 	assert_true(s->set.speaks);
 	assert_non_null(strstr(asked(), "say\ten\tTo start, press Enter.\n"));
+	answers("jack out\njack in\n");
+	process_events();
+	assert_non_null(strstr(asked(), "say\ten\tTo start, press Enter.\n"));
 	press(EV_COMMAND, CMD_HIDE);
 	assert_true(s->set.is_hidden);
 	answers("jack out\n");

@@ -95,8 +95,13 @@ static void take_answer(struct voice *v, const char *line)
 		v->has_card = strcmp(line + 5, "yes") == 0;
 		v->has_jack = false; /* the previous child may have had another card */
 	} else if (strncmp(line, "jack ", 5) == 0) {
+		const bool is_in = strcmp(line + 5, "in") == 0;
+
+		/* A loose plug has made the child drop its speech, so the screen is read again. */
+		if (is_in && !v->is_plugged && v->was_plugged)
+			v->was_plugged = v->was_heard = false;
 		v->has_jack = true;
-		v->is_plugged = strcmp(line + 5, "in") == 0;
+		v->is_plugged = is_in;
 	} else if (strncmp(line, "speaks ", 7) == 0 && v->languages < LIMIT_LANGUAGES) {
 		v->speaks[v->languages++] = strstr(line, " yes") != NULL;
 	} else if (strcmp(line, "quiet") == 0) {
