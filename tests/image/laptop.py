@@ -253,7 +253,10 @@ class Laptop:
         end = re.compile(until.replace(" ", r"\s+"), re.S)
 
         def next_question():
-            prompt = self.new_prompt() or ""
+            before, prompt = self.shown, self.new_prompt() or ""
+            if self.shown == before != self.answered and before.endswith("press the space bar."):
+                self.answered = before
+                self.press("spc")
             return end.search(self.shown) or next((p for p in answers if p in prompt), None)
         while isinstance(found := self.wait(repr(until), next_question), str):
             text = answers[found]
