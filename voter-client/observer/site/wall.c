@@ -7,8 +7,7 @@
 #include "common/base/clock.h"
 #include "common/design/design.h"
 #include "common/explain/result_events.h"
-#include "common/explain/result_papers.h"
-#include "common/explain/result_register.h"
+#include "common/explain/result_warnings.h"
 #include "common/paper/qr.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -91,6 +90,13 @@ static void draw_renewal(const struct site *s)
 	            HALL_RELOAD_S);
 }
 
+static bool has_warnings(const struct site *s, const struct result *r)
+{
+	char text[RESULT_WARNINGS_TEXT];
+
+	return result_warnings(text, r, s->tag)[0] != '\0';
+}
+
 static void draw_head(const struct site *s, const char *headline)
 {
 	char closes[CLOCK_TEXT_BYTES];
@@ -110,9 +116,7 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, "</head>\n<body>\n<header>");
 	draw_title(s);
 	html_format(s, "<p%s><strong>",
-	            s->live == NULL && !s->result->is_annulled && !result_papers_differ(s->result) ?
-	                " class=\"yes\"" :
-	                "");
+	            s->live == NULL && !has_warnings(s, s->result) ? " class=\"yes\"" : "");
 	html_text(s, headline);
 	if (s->live != NULL && s->live->phase == PHASE_OPEN && s->live->closes > 0) {
 		clock_format_here(closes, s->live->closes);
@@ -276,9 +280,7 @@ static void draw_address(const struct site *s, const char *address)
 static void draw_earlier_vote(const struct site *s, const struct result *r)
 {
 	char text[RESULT_TEXT];
-	const bool fits = r->posts_len <= FEW && result_events_warning(r, s->tag)[0] == '\0' &&
-	                  result_register_warning(text, r, s->tag)[0] == '\0' &&
-	                  result_papers_warning(r, s->tag)[0] == '\0';
+	const bool fits = r->posts_len <= FEW && !has_warnings(s, r);
 
 	html(s, "<li><small>");
 	html_say(s, words_in(s->tag, "Vote %u"), manifest_vote_number(r->manifest));
@@ -291,7 +293,7 @@ static void draw_earlier_vote(const struct site *s, const struct result *r)
 		html_paragraph(s, NULL, words_in(s->tag, "This election was annulled."));
 	else if (!fits)
 		html_paragraph(s, NULL, words_in(s->tag, "The result is on the web page."));
-	for (uint16_t c = 0; fits && r->contests_len > 0 && !r->is_annulled && c < r->posts_len; c++) {
+	for (uint16_t c = 0; fits && c < r->posts_len; c++) {
 		html(s, "<p>");
 		html_in(s, &result_post(r, c)->contest->title);
 		html_text(s, words_in(s->tag, ": "));
