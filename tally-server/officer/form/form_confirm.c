@@ -7,6 +7,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/count/outcome.h"
 #include "common/define/consequence.h"
 #include "common/desk/website.h"
 #include "common/prompt/answer.h"
@@ -176,6 +177,29 @@ static void say_day(struct lines *l, const struct form *f)
 	say_line(l, FORM_PART_FINISH, 0, text);
 }
 
+/* The list of voters is not known yet, so for a share the warning names the size that matters. */
+static bool warn_of_low_quorum(const struct plan_contest *c, uint32_t minimum)
+{
+	const struct quorum_share share = c->rules.quorum_share;
+
+	if (share.numerator > 0 && minimum > 1) {
+		uint64_t voters = (uint64_t)(minimum - 1) * share.denominator / share.numerator;
+
+		voters += outcome_quorum(0, share, voters) < minimum;
+		talk_say(TALK_WAIT,
+		         "With fewer than %llu voters, that is more than the quorum of \"%s\", so a "
+		         "valid vote could end without a result.",
+		         (unsigned long long)voters, c->title.in[0]);
+		return true;
+	}
+	if (c->rules.quorum == 0 || c->rules.quorum >= minimum)
+		return false;
+	talk_say(TALK_WAIT,
+	         "That is more than the quorum of \"%s\", so a valid vote could end without a result.",
+	         c->title.in[0]);
+	return true;
+}
+
 static void say_minimum(struct lines *l, const struct plan *p)
 {
 	const uint32_t votes = p->publish_min > 0 ? p->publish_min : USUAL_MINIMUM;
@@ -185,14 +209,9 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	               words_count(words_locale(), "A result is published only with at least %u vote.",
 	                           "A result is published only with at least %u votes.", votes), votes);
 	say_line(l, FORM_PART_MINIMUM, 0, text);
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->rules.quorum > 0 && c->rules.quorum < votes) {
-			talk_say(TALK_WAIT,
-			         "That is more than the quorum of \"%s\", so a valid vote could end "
-			         "without a result.",
-			         c->title.in[0]);
+	for (uint16_t i = 0; i < p->contests; i++)
+		if (warn_of_low_quorum(&p->contest[i], votes))
 			break;
-		}
 }
 
 static void say_slate(struct lines *l, const struct form *f)
