@@ -126,8 +126,7 @@ static void say_chosen(char out[static CONSEQUENCE_TEXT], const struct manifest_
 		say(out, words_in(tag, "To win, a name needs %s."), share_of(share, rule, tag));
 	else if (rule->seats == 1)
 		say(out, "%s", words_in(tag, "The name with the most votes wins."));
-	if (rule->needed == NEEDED_OTHER && rule->seats == 1 &&
-	    2 * s.numerator + s.is_more_than <= s.denominator) /* two answers can reach that share */
+	if (rule->needed == NEEDED_OTHER && rule->seats == 1 && !rule_is_over_half(s))
 		say(out, "%s", words_in(tag, "It also needs the most votes."));
 	if (rule->seats > 1)
 		say(out,

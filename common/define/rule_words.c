@@ -94,12 +94,15 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	return out;
 }
 
+bool rule_is_over_half(struct quorum_share s)
+{
+	return 2 * s.numerator + s.is_more_than > s.denominator;
+}
+
 bool rule_excludes_ties(const struct manifest_contest *c)
 {
-	const struct quorum_share s = c->outcome.needed_share;
-
 	return c->max == 1 && c->outcome.needed != NEEDED_MOST &&
-	       (c->outcome.needed != NEEDED_OTHER || 2 * s.numerator + s.is_more_than > s.denominator);
+	       (c->outcome.needed != NEEDED_OTHER || rule_is_over_half(c->outcome.needed_share));
 }
 
 static void say_tie(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,

@@ -105,6 +105,9 @@ static void say_paper_and_removals(struct terms *t, const struct manifest *m)
 		say(t, words_in(l, "Removed members"), words_in(l, "officials can remove up to %u who "
 		    "have not voted; this can lower a quorum or a majority"),
 		    m->day.card_changes[CARD_REMOVED - 1]);
+	if (m->hall.has_paper_record)
+		say(t, words_in(l, "Paper record"), "%s",
+		    words_in(l, "each voting machine prints the voter's choices for a ballot box"));
 	if (!manifest_has_paper(m))
 		return;
 	clock_format_here(deadline, m->day.closes);

@@ -7,7 +7,7 @@
 
 #include "common/define/manifest.h"
 
-enum { TERMS_MAX = 29, TERM_TEXT = 640 };
+enum { TERMS_MAX = 30, TERM_TEXT = 640 };
 
 struct term {
 	const char *what;            /* the label, such as "Each voter" */

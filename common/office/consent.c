@@ -105,9 +105,6 @@ static void put_hall(const struct consent *c)
 	       c->m->hall.officials != 0 ?
 	           words_in(l, "if another trustee is an official too, do not sign") :
 	           words_in(l, "if a trustee is also an official, do not sign"));
-	if (c->m->hall.has_paper_record)
-		c->put(CONSENT_TERM, words_in(l, "Paper record"),
-		       words_in(l, "each voting machine prints the voter's choices for a ballot box"));
 	if (c->m->previous.number != 0)
 		put_previous(c);
 }

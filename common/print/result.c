@@ -192,7 +192,6 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 
 /* --- remaining risks ------------------------------------------------------------------------- */
 
-/* Lists the problem reports and mismatches on the chain, which readers might otherwise overlook. */
 static void say_corrections(struct pdf *p, const struct result_sheet *s)
 {
 	const struct result_locale l = { s->language, s->tag };
@@ -203,6 +202,7 @@ static void say_corrections(struct pdf *p, const struct result_sheet *s)
 			pdf_paragraph(p, &PDF_TEXT, text);
 }
 
+/* Lists the problem reports and mismatches on the chain, which readers might otherwise overlook. */
 static void say_reports(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type NOTE = { .points = 9 };

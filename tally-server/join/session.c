@@ -352,6 +352,15 @@ static enum status read_command(struct session *s, struct fault *fault)
 	return ST_OK;
 }
 
+static bool messages_are_outdated(struct session *s)
+{
+	const struct snapshot *now = roles_main(&s->roles)->now;
+
+	return clock_mono_ms() >= s->messages_until_ms ||
+	       (s->messages_until_ms != UINT64_MAX && next_is_over(now)) ||
+	       (s->messages_need_open_polls && !has_open_polls(now));
+}
+
 static enum status wait_for_news(struct session *s, struct fault *fault)
 {
 	struct pollfd fds[2 + 2 * ROLES_MAX] = {
@@ -371,13 +380,10 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 	for (size_t i = 0; i < s->roles.count; i++)
 		if (fds[3 + 2 * i].revents != 0) /* the trustee's consent has lapsed */
 			visit_finish(&s->of[i].visitor);
-	if (s->messages_need_open_polls && !has_open_polls(roles_main(&s->roles)->now)) {
+	if (messages_are_outdated(s)) {
 		s->messages_need_open_polls = false;
 		notices_free(&s->messages);
 	}
-	if (clock_mono_ms() >= s->messages_until_ms ||
-	    (s->messages_until_ms != UINT64_MAX && next_is_over(roles_main(&s->roles)->now)))
-		notices_free(&s->messages);
 	return fds[0].revents != 0 || s->screen.is_full ? read_command(s, fault) : ST_OK;
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/define/format_number.h"
 #include "common/define/names.h"
+#include "common/define/rule_words.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -145,7 +146,7 @@ enum status form_apply_rule(struct plan_contest *c, const struct written_rule *r
 	if (rule_check_majority(rule, is_motion || (c->options + c->spares == 2 && c->max <= 1),
 	                        fault) != ST_OK)
 		return ST_FORMAT;
-	if (is_motion && s.denominator > 0 && 2 * s.numerator + s.is_more_than <= s.denominator &&
+	if (is_motion && s.denominator > 0 && !rule_is_over_half(s) &&
 	    rule->value[RULE_PART_BASE] == BASE_VOTES)
 		return fault_set(fault, ST_FORMAT,
 		                 "a motion cannot be carried by half of the votes cast, or by less");

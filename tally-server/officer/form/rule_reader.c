@@ -704,8 +704,7 @@ static void read_claim(struct title_claim *out, const struct rule_term *from,
 	has_cue = p.has_cue || p.has_votes ||
 	          (p.says_majority && (is_plain || r.share.numerator > 1)) ||
 	          (is_plain && rule_has(&r, RULE_PART_BASE));
-	if (!has_cue &&
-	    (!is_plain || 2 * r.share.numerator + r.share.is_more_than <= r.share.denominator))
+	if (!has_cue && (!is_plain || !rule_is_over_half(r.share)))
 		r.parts &= ~(1U << RULE_PART_SHARE);
 	if (!rule_has(&r, RULE_PART_SHARE))
 		r.parts &= ~(1U << RULE_PART_BASE);

@@ -249,12 +249,6 @@ static void say_rules(struct pdf *p, const struct sample *s, const char *l)
 	pdf_row(p, &PDF_TEXT, (const char *[]){ words_in(l, "This ballot"), ballot });
 	for (size_t i = 0; i < terms; i++)
 		pdf_row(p, &PDF_TEXT, (const char *[]){ term[i].what, term[i].text });
-	if (m->hall.has_paper_record)
-		pdf_row(p, &PDF_TEXT,
-		        (const char *[]){
-					words_in(l, "Paper record"),
-					words_in(l,
-		                     "each voting machine prints the voter's choices for a ballot box") });
 	say_elected(p, s, l);
 }
 

@@ -76,24 +76,28 @@ static struct message code_wrong(const struct session *s, struct screen *out)
 	                         words_in(l, "Some letters are wrong. Check them.") };
 }
 
-static struct message unknown(const struct session *s, struct screen *out)
+static struct message for_another_vote(const struct session *s, struct screen *out)
 {
 	enum { SHORT_TITLE_BYTES = 24 }; /* a longer one leaves no room for the advice */
-	const char *l = screen_language(s);
+	const char *l = screen_language(s), *title = screen_text(s, &s->c.manifest->title);
 	const unsigned int vote = s->c.manifest->previous.number;
 
-	if (vote != 0 && strlen(screen_text(s, &s->c.manifest->title)) > SHORT_TITLE_BYTES)
-		return (struct message){
+	return (struct message){
+		strlen(title) > SHORT_TITLE_BYTES ?
 			screen_print(out, words_in(l, "This card is not for vote %u. Ask a poll worker."),
-			             vote),
-			screen_print(out, words_in(l, "This card is not for vote %u."), vote)
-		};
-	if (vote != 0)
-		return (struct message){
+		                 vote) :
 			screen_print(out, words_in(l, "This card is not for vote %u, “%s”. Ask a poll worker."),
-			             vote, bidi_isolate(screen_text(s, &s->c.manifest->title)).text),
-			screen_print(out, words_in(l, "This card is not for vote %u."), vote)
-		};
+		                 vote, bidi_isolate(title).text),
+		screen_print(out, words_in(l, "This card is not for vote %u."), vote)
+	};
+}
+
+static struct message unknown(const struct session *s, struct screen *out)
+{
+	const char *l = screen_language(s);
+
+	if (s->c.manifest->previous.number != 0)
+		return for_another_vote(s, out);
 	if (session_is_belenios(s))   /* typos that its checksum misses (belenios.md) */
 		return (struct message){
 			words_in(l, "Unknown code. Did you mix up 1 and v, 2 and w, 3 and x, 4 and y, 5 and "

@@ -66,7 +66,7 @@ const char *meeting_majority_text(const struct meeting_question *q)
 		rule = talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
 	if (r.min_votes > 0 && (q->is_motion || q->needed == NEEDED_OTHER))
 		return format_into(text, talk_word("%s, and at least %u"), rule, r.min_votes);
-	if (r.needed == NEEDED_OTHER && 2 * s.numerator + s.is_more_than <= s.denominator)
+	if (r.needed == NEEDED_OTHER && !rule_is_over_half(s))
 		return format_into(text, talk_word("most votes, and %s"), rule);   /* half or less */
 	return format_into(text, "%s", rule);
 }
