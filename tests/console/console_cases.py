@@ -120,6 +120,8 @@ def the_start_is_at_most_30_actions_from_the_login(o):
     o.press("test")
     wait_mail(o.server, KIM, "Thank you! Kim")
     o.open_dialog("next", "start")
+    if getattr(o, "had_outage", False):
+        deny_an_earlier_start(o)
     o.press("confirm", "running")
     print(f"{o.actions} actions from the login to the start")
     expect(o.actions <= 30, True, f"{o.actions} actions")
@@ -200,6 +202,14 @@ def a_draft_survives_a_reload_and_an_expired_login(o):
     o.log_in("review")
     expect(o.value("f-message"), "Typed without a server", "the message")
     o.sees("Typed without a server", "#mail")
+    o.had_outage = True
+
+
+@without_counting
+def deny_an_earlier_start(o):
+    o.sees("Had you already started this election?", "dialog")
+    o.look("started-before")
+    o.press("f-started_before-no")
 
 
 @without_counting
