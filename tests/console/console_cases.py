@@ -120,8 +120,7 @@ def the_start_is_at_most_30_actions_from_the_login(o):
     o.press("test")
     wait_mail(o.server, KIM, "Thank you! Kim")
     o.open_dialog("next", "start")
-    if getattr(o, "had_outage", False):
-        deny_an_earlier_start(o)
+    deny_an_earlier_start(o)
     o.press("confirm", "running")
     print(f"{o.actions} actions from the login to the start")
     expect(o.actions <= 30, True, f"{o.actions} actions")
@@ -207,9 +206,11 @@ def a_draft_survives_a_reload_and_an_expired_login(o):
 
 @without_counting
 def deny_an_earlier_start(o):
-    o.sees("Had you already started this election?", "dialog")
-    o.look("started-before")
-    o.press("f-started_before-no")
+    """For two weeks after an outage, every start asks (server-copies.md 3.7)."""
+    if getattr(o, "had_outage", False):
+        o.sees("Had you already started this election?", "dialog")
+        o.look("started-before")
+        o.press("f-started_before-no")
 
 
 @without_counting
@@ -324,6 +325,7 @@ def a_tie_gives_a_run_off_which_people_hold_and_cancel(o):
     o.press("next", "review")
     o.sees("Counting needs 2 of these people")
     o.press("next")
+    deny_an_earlier_start(o)
     o.press("confirm", "running")
     wait_mail(o.server, "holder1@example.org", "#token=")
     o.press("remind-trustee-1")
