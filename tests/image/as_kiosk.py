@@ -138,6 +138,18 @@ def a_voter_hears_the_ballot_and_gets_a_slip(town):
     expect_in(str(codes(town.printer.papers[1], f"{town.root}/slip.png")), town.numbers[0])
 
 
+def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
+    laptop = town.laptop
+    laptop.keys(["f1"], "I am a poll worker")
+    laptop.keys(["up", "ret"], "type the PIN")
+    laptop.write(PIN)
+    if laptop.keys(["ret"], "checks passed.*(Read on|Back to voters)")[1] != "Back to voters":
+        laptop.keys(["ret"], "Unlock this computer")   # a failed check takes up room
+    laptop.keys(["up", "ret"], "type: go")
+    laptop.type("go")
+    start_voting(town)
+
+
 def vote_in_every_text_size(town):
     """The sizes follow each other as usual, large, very large and small."""
     def try_sizes():
@@ -224,18 +236,6 @@ def the_text_sizes_differ_at_2560_by_1440(town):
     vote_in_every_text_size(town)
 
 
-def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
-    laptop = town.laptop
-    laptop.keys(["f1"], "I am a poll worker")
-    laptop.keys(["up", "ret"], "type the PIN")
-    laptop.write(PIN)
-    laptop.keys(["ret"], "checks passed.*Read on")
-    laptop.keys(["ret"], "Unlock this computer")
-    laptop.keys(["up", "ret"], "type: go")
-    laptop.type("go")
-    start_voting(town)
-
-
 def its_votes_are_counted(town):
     town.vote(7, town.second)
     for trustee in town.trustees[:3]:
@@ -256,10 +256,11 @@ def the_laptops_disks_and_clock_are_untouched(town):
 
 CASES = [the_menu_appears_with_secure_boot_on, the_settings_are_a_german_keyboard_and_wpa2,
          it_pairs_as_a_voting_machine, a_receipt_printer_is_found_and_the_machine_starts,
-         a_voter_hears_the_ballot_and_gets_a_slip, the_text_sizes_differ_at_1366_by_768,
+         a_voter_hears_the_ballot_and_gets_a_slip,
+         a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks,
+         the_text_sizes_differ_at_1366_by_768,
          no_key_combination_leaves_the_kiosk, a_power_cut_does_not_unlock_it,
          the_text_sizes_differ_at_1920_by_1080,
          a_headset_that_is_plugged_in_during_a_vote_gets_the_speech,
-         the_text_sizes_differ_at_2560_by_1440,
-         a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks, its_votes_are_counted,
+         the_text_sizes_differ_at_2560_by_1440, its_votes_are_counted,
          the_laptops_disks_and_clock_are_untouched]
