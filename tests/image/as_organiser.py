@@ -143,7 +143,7 @@ def its_share_of_the_key_counts_the_votes(town):
     laptop = town.laptop
     laptop.shows("goes on even if.*type: close")
     laptop.type("close")
-    laptop.converse(answers(town), "You have agreed|has agreed|Step [89]")
+    laptop.converse(answers(town), "begun to approve closing|Step [89]")
     for trustee in town.others[:2]:
         trustee.type("close")
     laptop.converse(answers(town), "Ada Lovelace is elected.*result to a USB drive, type: save")
