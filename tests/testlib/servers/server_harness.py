@@ -304,6 +304,11 @@ class Server:
         with open(self.path("bin", "clock"), "r+b") as f:
             f.write(struct.pack("q", self.shift))
 
+    def wait_for_monitor(self):
+        """Until the monitor has seen this minute, a jump of the clock can count as a gap."""
+        minute = self.now() // 60
+        self.wait_for("the monitor", lambda: int(read(self.home, "hosted", "monitored")) >= minute)
+
     def wait_for(self, what, condition):
         """Returns the first true value.  A socket that is not there yet counts as false, and so
         does a response that is cut off because a gateway stops.
