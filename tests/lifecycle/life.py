@@ -97,7 +97,8 @@ class Life:
         self.trustees = Trustees(site, self.origin) if "people" in options else None
         if "nominations" in options:
             nomination_steps.collect(self, local_time(self.model.closes))
-        self.order("start")
+        is_asked = "started-before" in [problem["code"] for problem in self.api.get()["problems"]]
+        self.order("start", **({"started_before": False} if is_asked else {}))
         if "nominations" in options:
             nomination_steps.check_told(self)
 
