@@ -206,14 +206,13 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 		c->rules.needed_of = BASE_VOTES;
 	}
 	if (before != NULL && (c->ranked != NULL || c->max != MAX(before->seats, 1)))
-		talk_say(
-			TALK_WAIT,
-			c->ranked != NULL ?
-				talk_word(
-					"Until now, voters ranked the names. That is kept only if you choose it again.") :
-				talk_word(
-					"Until now, each voter chose up to %u. That is kept only if you choose it again."),
-			(unsigned int)c->max);
+		talk_say(TALK_WAIT,
+		         c->ranked != NULL ?
+		             talk_word("Until now, voters ranked the names. That is kept only if you "
+		                       "choose it again.") :
+		             talk_word("Until now, each voter chose up to %u. That is kept only if you "
+		                       "choose it again."),
+		         (unsigned int)c->max);
 	c->kind = kind;
 	c->ranked = NULL;
 	c->rules.reopen = 0;
