@@ -98,6 +98,8 @@ class Life:
         if "nominations" in options:
             nomination_steps.collect(self, local_time(self.model.closes))
         is_asked = "started-before" in [problem["code"] for problem in self.api.get()["problems"]]
+        if is_asked and not {"draft_server_lost", "draft_folder_lost", "two_drafts"} & {*options}:
+            raise Violation("a healthy server asks nothing", "about an earlier start")
         self.order("start", **({"started_before": False} if is_asked else {}))
         if "nominations" in options:
             nomination_steps.check_told(self)

@@ -177,27 +177,43 @@ static void say_day(struct lines *l, const struct form *f)
 	say_line(l, FORM_PART_FINISH, 0, text);
 }
 
-/* The list of voters is not known yet, so for a share the warning names the size that matters. */
-static bool warn_of_low_quorum(const struct plan_contest *c, uint32_t minimum)
+/* The fewest voters for whom a quorum that is a share reaches the minimum; 0 without a share. */
+static uint64_t voters_for_minimum(struct quorum_share share, uint32_t minimum)
 {
-	const struct quorum_share share = c->rules.quorum_share;
+	uint64_t voters;
 
-	if (share.numerator > 0 && minimum > 1) {
-		uint64_t voters = (uint64_t)(minimum - 1) * share.denominator / share.numerator;
+	if (share.numerator == 0 || minimum < 2)
+		return 0;
+	voters = (uint64_t)(minimum - 1) * share.denominator / share.numerator;
+	return voters + (outcome_quorum(0, share, voters) < minimum);
+}
 
-		voters += outcome_quorum(0, share, voters) < minimum;
+/* The list of voters is not known yet, so for a share the warning names the size that matters. */
+static void warn_of_low_quorum(const struct plan *p, uint32_t minimum)
+{
+	const char *title = NULL;
+	uint64_t most = 0;
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++) {
+		const uint64_t voters = voters_for_minimum(c->rules.quorum_share, minimum);
+
+		if (c->rules.quorum > 0 && c->rules.quorum < minimum) {
+			talk_say(TALK_WAIT,
+			         "That is more than the quorum of \"%s\", so a valid vote could end "
+			         "without a result.",
+			         c->title.in[0]);
+			return;
+		}
+		if (voters > most) {
+			most = voters;
+			title = c->title.in[0];
+		}
+	}
+	if (title != NULL)
 		talk_say(TALK_WAIT,
 		         "With fewer than %llu voters, that is more than the quorum of \"%s\", so a "
 		         "valid vote could end without a result.",
-		         (unsigned long long)voters, c->title.in[0]);
-		return true;
-	}
-	if (c->rules.quorum == 0 || c->rules.quorum >= minimum)
-		return false;
-	talk_say(TALK_WAIT,
-	         "That is more than the quorum of \"%s\", so a valid vote could end without a result.",
-	         c->title.in[0]);
-	return true;
+		         (unsigned long long)most, title);
 }
 
 static void say_minimum(struct lines *l, const struct plan *p)
@@ -209,9 +225,7 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	               words_count(words_locale(), "A result is published only with at least %u vote.",
 	                           "A result is published only with at least %u votes.", votes), votes);
 	say_line(l, FORM_PART_MINIMUM, 0, text);
-	for (uint16_t i = 0; i < p->contests; i++)
-		if (warn_of_low_quorum(&p->contest[i], votes))
-			break;
+	warn_of_low_quorum(p, votes);
 }
 
 static void say_slate(struct lines *l, const struct form *f)
