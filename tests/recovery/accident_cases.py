@@ -94,11 +94,6 @@ def say_none_did(s, question):
     has(s.operate("approve", question, "--ballots-taken=no"), "no longer puts the result in doubt")
 
 
-def wait_for_monitor(s):
-    s.wait_for("the monitor",
-               lambda: int(read_text(s.path("home", "hosted", "monitored"))) >= s.now() // 60)
-
-
 def wait_for_end(s, e):
     s.wait_for("the end", lambda: s.pass_minutes(0.2) or
                os.listdir(f"{s.home}/private/counts/{e.id}/tallies"))
@@ -697,7 +692,7 @@ def a_restore_asks_about_the_old_machine_and_each_gap_is_in_the_details():
         s.crash()
         s.pass_minutes(2)
         vote(s.start(), e, {6: BEN})
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.pass_minutes(20)
         vote(s, e, {7: BEN, 8: BEN})
         s.operate("backup")

@@ -18,7 +18,7 @@ from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
 from testlib.servers.last_steps import skip_to_count
 from testlib.servers.mock_ssh import PLACE, MockSsh
-from testlib.servers.operated_server import restore
+from testlib.servers.operated_server import remove, restore
 from testlib.servers.outages import set_clock_wrong
 from testlib.servers.partner_harness import OperatedServer
 from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, replace, start_election,
@@ -26,8 +26,8 @@ from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, replace, 
 from testlib.servers.stale_cases import copy_folder, copy_state, recover, wait_stale
 from accident_cases import (ALL, EARLY, LATE, LOST, MISSING, RESTORED, UNCHECKED, expect_result,
                             gap_question, minute, opened, result_text, say_none_did,
-                            server_with_backup_host, server_with_second_disk, wait_for_monitor,
-                            wait_for_result, wait_for_trustees_question)
+                            server_with_backup_host, server_with_second_disk, wait_for_result,
+                            wait_for_trustees_question)
 
 HOST_IS_OFF = [["sh", "-c", "echo 'ssh: connect: No route to host' >&2; exit 255"]] * 9999
 NONE_DID, ONE_DID, UNKNOWN = ((RESTORED + ".*do not know", choice) for choice in (1, 2, 3))
@@ -64,7 +64,7 @@ def stay_logged_in(s, e):
 
 def snapshot_with_backups(s):
     """A snapshot of the whole machine, whose second disk has the backups."""
-    wait_for_monitor(s)
+    s.wait_for_monitor()
     s.freeze()
     copy_folder(s.path("offsite", "."), s.path("earlier"))
     return s.snapshot()
@@ -78,7 +78,7 @@ def roll_back_with_backups(s, disk):
 
 
 def reboot(s, minutes):
-    wait_for_monitor(s)
+    s.wait_for_monitor()
     s.crash()
     s.pass_minutes(minutes)
     s.start()
@@ -186,6 +186,21 @@ def restore_of_the_draft():
         start_again(s, e, e.origin, started_before=True)
 
 
+def restore_of_the_drafts_folder():
+    """The server keeps running, and the organiser looks before its monitor's next minute."""
+    with server_with_second_disk() as s:
+        e = new_draft(s)
+        s.operate("backup")
+        remove(s, e.folder)
+        s.pass_minutes(30 - s.now() % 60 / 60)
+        s.wait_for_monitor()
+        restore(s, "--election", e.id)
+        expect(is_asked(e), True, "the question to the organiser")
+        start(e, started_before=False)
+        vote(s, e, ALL)
+        expect_peace(s, e)
+
+
 def rollback_of_the_draft_then_restore():
     """The operator's no is true, because it is about the time since the last backup."""
     with server_with_second_disk() as s:
@@ -203,7 +218,7 @@ def rollback_of_the_draft_then_restore():
 
 def snapshot_from_before_the_draft():
     with OperatedServer() as s:
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         disk = s.snapshot()
         start_and_take_ballots(s, lost := new_draft(s))
         s.roll_back(disk)
@@ -246,7 +261,7 @@ def rollback_then_move(refuses=False):
     s.env["PATH"] = MockSsh(s, s.path("offsite")).path
     with s:
         e = opened(s)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         disk = s.snapshot()
         vote(s, e, LATE)
         s.crash()
@@ -345,7 +360,7 @@ def move_by_script(s, place, *options):
     """It takes 20 minutes, and the election has been idle for an hour."""
     e = opened(s)
     s.pass_minutes(60)
-    wait_for_monitor(s)
+    s.wait_for_monitor()
     s.operate("move")
     s.lose()
     s.pass_minutes(20)
@@ -382,7 +397,7 @@ def rollback_onto_a_full_disk():
     """The disk is full at the boot. The operator frees space, and restarts the service."""
     with OperatedServer() as s:
         e = opened(s)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         disk = s.snapshot()
         vote(s, e, LATE)
         s.crash()
@@ -408,7 +423,7 @@ def rollback_after_a_night_without_the_backup_host():
         e = opened(s)
         s.ssh.prefixes += HOST_IS_OFF
         s.operate("backup", codes=range(1, 99))
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         disk = s.snapshot()
         vote(s, e, LATE)
         s.crash()
@@ -441,7 +456,7 @@ def rollback_and_an_older_backup_host():
         copy_folder(s.path("offsite", "."), s.path("earlier"))
         vote(s, e, {m: EARLY[m] for m in (2, 3, 4, 5)})
         s.operate("backup")
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         disk = s.snapshot()
         vote(s, e, LATE)
         roll_back_with_backups(s, disk)
@@ -459,7 +474,7 @@ def nodes_lose_their_logs():
         s.halt()
         vote(s.start(), e, LATE)
         s.pass_minutes(1)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.crash()
         for log in glob.glob(f"{e.folder}/private/server-*/data/*-wal"):
             os.unlink(log)
@@ -476,7 +491,7 @@ def the_nodes_alone_go_back():
         copy_folder(e.folder, s.path("earlier"))
         vote(s.start(), e, LATE)
         s.pass_minutes(1)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.halt()
         shutil.copy2(f"{e.folder}/private/presence", s.path("earlier", "private"))
         copy_folder(s.path("earlier"), e.folder)
@@ -493,7 +508,7 @@ def an_old_folder_is_put_back_by_hand():
         s.operate("election", "resume", str(e.id))
         vote(s, e, LATE)
         s.pass_minutes(60)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.operate("election", "stop", str(e.id), "--yes")
         copy_folder(s.path("earlier"), e.folder)
         s.operate("election", "resume", str(e.id))
@@ -672,7 +687,7 @@ def healthy_clock_ahead_at_boot():
     """The hardware clock keeps local time, two hours ahead, until the time service corrects it."""
     with server_with_backup_host() as s:
         e = opened(s)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.crash()
         set_clock_wrong(s, 7200)
         s.start()
@@ -688,7 +703,7 @@ def a_block_from_a_wrong_clock_is_named_as_the_obstacle():
     set_clock_wrong(s, 1)   # it has no time service, so it has nothing to wait for
     with s:
         e = opened(s)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         s.crash()
         set_clock_wrong(s, 7200)
         vote(s.start(), e, {6: BEN})
@@ -702,7 +717,7 @@ def healthy_clock_step():
     """A clock that was 15 minutes slow is corrected, and the operator restarts as advised."""
     with server_with_second_disk() as s:
         e = opened(s)
-        wait_for_monitor(s)
+        s.wait_for_monitor()
         with open(s.path("bin", "clock"), "r+b") as f:
             f.write(struct.pack("3q", s.shift, 900, 1))
         s.wait_for("the pause", lambda: "clock has jumped" in s.attempt("status")[1])

@@ -349,6 +349,16 @@ enum status presence_keeper_resume(const struct dir *home, struct presence_retur
 	return visit_all(&pass, update, fault);
 }
 
+void presence_keeper_catch_up(const struct dir *home, uint64_t id)
+{
+	const struct pass pass = { .home = home, .now = clock_unix_min() };
+	const struct dir work = work_of(home, id);
+	struct fault ignored; /* the monitor tries again */
+
+	if (presence_keeper_last_min(home) + 1 >= pass.now && is_unfinished(home, id))
+		(void)update(&pass, id, &work, &ignored);
+}
+
 bool presence_keeper_is_complete(const struct dir *home, uint64_t id)
 {
 	const struct dir work = work_of(home, id);

@@ -9,6 +9,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
@@ -235,6 +236,7 @@ static enum status finish(struct replacing *j, bool has_record, struct fault *fa
 	staging_report(id, &entry);
 	(void)!monitor_note_outage(home, id, (struct lost_time_span){ entry.unix_s / 60,
 	                           clock_unix_min() }, false);
+	presence_keeper_catch_up(home, id);
 	if (!has_record && replacing_asks_chair(home, id))
 		(void)dir_remove(home, FORMAT(STOPPED, id));
 	if ((st = resume(j, fault)) != ST_OK)
