@@ -211,8 +211,8 @@ static void warn_of_low_quorum(const struct plan *p, uint32_t minimum)
 	}
 	if (title != NULL)
 		talk_say(TALK_WAIT,
-		         "With fewer than %llu voters, that is more than the quorum of \"%s\", so a "
-		         "valid vote could end without a result.",
+		         "With fewer than %llu voters on the list, that is more than the quorum of "
+		         "\"%s\", so a valid vote could end without a result.",
 		         (unsigned long long)most, title);
 }
 
