@@ -144,7 +144,7 @@ def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
     laptop.keys(["up", "ret"], "type the PIN")
     laptop.write(PIN)
     if laptop.keys(["ret"], "checks passed.*(Read on|Back to voters)")[1] != "Back to voters":
-        laptop.keys(["ret"], "Unlock this computer")   # a failed check takes up room
+        laptop.keys(["ret"], "Unlock this computer")   # the staff screen has two pages
     laptop.keys(["up", "ret"], "type: go")
     laptop.type("go")
     start_voting(town)
