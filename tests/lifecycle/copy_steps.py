@@ -169,7 +169,7 @@ def undo_merge_after_the_close(life):
     draft, life.is_settled = back_up_a_new_draft(life), False
     site.crash()
     site.pass_minutes(20)
-    with unreachable_backups(site):
+    with unreachable_backups(site), site.operator_away():   # an approval would start the count
         site.roll_back(disk)
         restoring.wait_for_gateway(life)
         members[1].cancel_code("online")
@@ -253,7 +253,8 @@ def move(life):
     told = [m.number for m in life.model.members
             if any("restored" in text and "#nominate" not in text
                    for text in life.site.inbox(m.address))]
-    require(DID_ITS_JOB, life.model.restores == 0 and told and f"told of a restore: {told}")
+    was_restored = life.model.restores or "replacement_lost" in life.model.options
+    require(DID_ITS_JOB, not was_restored and told and f"told of a restore: {told}")
 
 
 @step(WAITING + ALWAYS, most=1, can_hurry=True)

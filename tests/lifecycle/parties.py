@@ -24,6 +24,7 @@ class LifecycleServer(OperatedServer):
         super().__init__(folder, leases=1)
         self.inboxes, self.delivered, self.answered = {}, 0, 0
         self.old_machine, self.cleanup = None, contextlib.ExitStack()
+        self.is_operator_away = False
         self.use_backups()
 
     def stop(self):
@@ -47,8 +48,18 @@ class LifecycleServer(OperatedServer):
             self.delivered += 1
         return self.inboxes.get(address, [])
 
+    @contextlib.contextmanager
+    def operator_away(self):
+        self.is_operator_away = True
+        try:
+            yield
+        finally:
+            self.is_operator_away = False
+
     def approve_everything(self):
         """A careless operator, against whom the server must still keep to one count."""
+        if self.is_operator_away:
+            return
         for text in self.inbox(self.settings["server"]["contact"])[self.answered:]:
             self.answered += 1
             if re.search(r"server approve \w{12}", text):
