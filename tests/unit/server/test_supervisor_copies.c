@@ -1,6 +1,7 @@
 /*
  * test_supervisor_copies.c: for all evidence, the product decides as tests/model/copies.h does.
- * A full record of presence keeps what it knows of a lost ballot.
+ * A full record of presence keeps what it knows of a lost ballot. A restore's loss is unknown until
+ * every gap that it covers is cleared.
  */
 #include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/supervisor/copies/decision.h"
@@ -132,6 +133,30 @@ static void no_answer_clears_a_lost_ballot_whose_span_was_dropped(void **state)
 	assert_true(warns_after_many_reboots(false));
 }
 
+static void one_entry_covers_two_restores_with_a_short_run_between_them(void **state)
+{
+	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_restore = true };
+	const struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 172,
+		                                     .backup_min = 106,
+		                                     .loss = RESTORE_LOG_UNKNOWN };
+	const struct gaps cleared = {
+		.count = 4,
+		.at = { { .absence = restore, .from = 10, .to = 50, .answer = GAP_NO },
+		        { .absence = restore, .from = 106, .to = 138, .answer = GAP_NO },
+		        { .absence.stage = PRESENCE_VOTING, .from = 139, .to = 144 }, /* a restart */
+		        { .absence = restore, .from = 145, .to = 172, .answer = GAP_NO } }
+	};
+
+	(void)state;
+	assert_false(gaps_leave_unknown(&cleared, &entry));
+	for (size_t i = 0; i < cleared.count; i++) {
+		g = cleared;
+		g.at[i].answer = GAP_UNKNOWN;
+		g.at[i].is_open = true;
+		assert_int_equal(gaps_leave_unknown(&g, &entry), i > 0);
+	}
+}
+
 static int set_up(void **state)
 {
 	const char *tmp = getenv("TMPDIR");
@@ -153,6 +178,7 @@ int main(void)
 		cmocka_unit_test(the_constants_are_the_same),
 		cmocka_unit_test(every_decision_is_the_models),
 		cmocka_unit_test(no_answer_clears_a_lost_ballot_whose_span_was_dropped),
+		cmocka_unit_test(one_entry_covers_two_restores_with_a_short_run_between_them),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

@@ -102,18 +102,21 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 	g->count++;
 }
 
-/* If a restored server is restored again before it has run, the entry covers adjoining gaps. */
+/* If a server is restored again before it has announced a restore, one entry covers both. The
+ * server may have run between them. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry)
 {
-	uint64_t from = 0, to = 0;
+	bool is_clear_since_backup = false;
 
 	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
 		if (gap->answer != GAP_NO || !gap->absence.is_restore ||
-		    gap->absence.stage != PRESENCE_VOTING)
+		    gap->absence.stage != PRESENCE_VOTING) {
+			is_clear_since_backup = is_clear_since_backup && !gap->is_open;
 			continue;
-		from = gap->from == to ? from : gap->from;
-		to = gap->to;
-		if (entry->dropped == 0 && from <= entry->backup_min && to >= entry->unix_s / 60)
+		}
+		if (gap->from <= entry->backup_min && entry->backup_min <= gap->to)
+			is_clear_since_backup = true;
+		if (entry->dropped == 0 && is_clear_since_backup && gap->to >= entry->unix_s / 60)
 			return false;
 	}
 	return entry->loss == RESTORE_LOG_UNKNOWN;
