@@ -541,6 +541,9 @@ def follow(life, plan):
     """Takes the plan's steps, and then those that are left until the result is public."""
     life.start()
     if life.trustees and "early_backup" not in life.without:
+        # A backup cannot pause a service that starts during it, and would ask to be repeated.
+        life.site.wait_for("the service", lambda: os.path.exists(
+            life.site.path("home", "running", str(life.api.id))))
         back_up(life)   # nothing happens until they act, so this is from before the opening
     if "replaced_trustee" in life.model.options:
         trustee_steps.replace_trustee(life)
