@@ -157,6 +157,21 @@ static void one_entry_covers_two_restores_with_a_short_run_between_them(void **s
 	}
 }
 
+/* `restore --election` leaves no open gap if it follows the backup within ten minutes. */
+static void a_later_no_does_not_clear_a_restore_without_a_gap(void **state)
+{
+	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_restore = true };
+	struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 133, .loss = RESTORE_LOG_UNKNOWN };
+
+	(void)state;
+	g = (struct gaps){ .count = 2,
+		               .at = { { .absence = restore, .from = 100, .to = 130, .answer = GAP_NO },
+		                       { .absence = restore, .to = 530, .answer = GAP_NO } } };
+	for (entry.backup_min = 100; entry.backup_min <= 130; entry.backup_min++)
+		for (g.at[1].from = 133; g.at[1].from <= 530; g.at[1].from++)
+			assert_true(gaps_leave_unknown(&g, &entry));
+}
+
 static int set_up(void **state)
 {
 	const char *tmp = getenv("TMPDIR");
@@ -179,6 +194,7 @@ int main(void)
 		cmocka_unit_test(every_decision_is_the_models),
 		cmocka_unit_test(no_answer_clears_a_lost_ballot_whose_span_was_dropped),
 		cmocka_unit_test(one_entry_covers_two_restores_with_a_short_run_between_them),
+		cmocka_unit_test(a_later_no_does_not_clear_a_restore_without_a_gap),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

@@ -103,9 +103,11 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 }
 
 /* If a server is restored again before it has announced a restore, one entry covers both. The
- * server may have run between them. */
+ * server may have run between them. The last gap must be this restore's own: a later "no" says
+ * nothing about a restore that left no gap. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry)
 {
+	const uint64_t restored_min = entry->unix_s / 60;
 	bool is_clear_since_backup = false;
 
 	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
@@ -116,7 +118,8 @@ bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *en
 		}
 		if (gap->from <= entry->backup_min && entry->backup_min <= gap->to)
 			is_clear_since_backup = true;
-		if (entry->dropped == 0 && is_clear_since_backup && gap->to >= entry->unix_s / 60)
+		if (entry->dropped == 0 && is_clear_since_backup && restored_min <= gap->to &&
+		    (gap->from < restored_min || gap->from <= entry->backup_min))
 			return false;
 	}
 	return entry->loss == RESTORE_LOG_UNKNOWN;
