@@ -351,7 +351,7 @@ enum status presence_keeper_resume(const struct dir *home, struct presence_retur
 
 void presence_keeper_catch_up(const struct dir *home, uint64_t id)
 {
-	const struct pass pass = { .home = home, .now = clock_unix_min() };
+	const struct pass pass = begin_pass(home, 0);
 	const struct dir work = work_of(home, id);
 	struct fault ignored; /* the monitor tries again */
 

@@ -38,7 +38,8 @@ struct presence_return {
 MUST_USE enum status presence_keeper_resume(const struct dir *home, struct presence_return how,
                                             struct fault *fault);
 /* For `restore --election`: does for this record what the monitor would do only in its next minute.
- * Does nothing if the server is not running, because its start updates every record. */
+ * Does nothing if the server's own record ends before the previous minute: the server has then
+ * stopped, and its start updates every record. */
 void presence_keeper_catch_up(const struct dir *home, uint64_t id);
 /* Clears every absence that names this run of uploads, which another host has just confirmed. */
 void presence_keeper_confirm(const struct dir *home, const char *witness);
