@@ -248,13 +248,16 @@ def old_dns(life, later_votes=(0, 1, 2)):
 @step(WAITING + ALWAYS, weight=3, most=1, can_hurry=True)
 def move(life):
     """The model does not change, so nothing may be lost, and the report may name no restore."""
+    def told_of_a_restore():
+        return [m.number for m in life.model.members for text in life.site.inbox(m.address)
+                if "restored" in text and "#nominate" not in text]
+
+    before = told_of_a_restore() if "replacement_lost" in life.model.options else []
     move_home(life)
     restart(life)
-    told = [m.number for m in life.model.members
-            if any("restored" in text and "#nominate" not in text
-                   for text in life.site.inbox(m.address))]
-    was_restored = life.model.restores or "replacement_lost" in life.model.options
-    require(DID_ITS_JOB, not was_restored and told and f"told of a restore: {told}")
+    told = told_of_a_restore()
+    require(DID_ITS_JOB, life.model.restores == 0 and told != before and
+            f"told of a restore: {told}")
 
 
 @step(WAITING + ALWAYS, most=1, can_hurry=True)
