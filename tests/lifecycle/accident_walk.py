@@ -67,6 +67,7 @@ class Copy:
     place: str
     time: float
     run: int | None    # of healthy uploads to the host; None: they were failing, or went elsewhere
+    is_unannounced: bool
     restores: int = 0  # how often it has been restored, if it is a move's
 
 
@@ -75,6 +76,8 @@ class Walk:
         self.site, self.browsers, self.answers = site, browsers, "answers" in options
         self.receipts, self.excused = {}, set()   # {link: the time of its ballot}; links
         self.copy, self.api, self.starts, self.has_said_yes = None, None, 0, False
+        self.is_unannounced = False   # members were not yet told of a restore at the last backup
+        self.may_warn = False   # such a backup was restored (server-copies.md 3.6)
         self.voters, self.folders = iter(range(1, MEMBERS + 1)), itertools.count()
         self.run, self.host_time = 0, 0   # the host's run of uploads, and the time of the last
         os.mkdir(site.path("host"))
@@ -124,6 +127,7 @@ class Walk:
             site.path("home", "hosted", "monitored"))) >= site.now() // 60)
 
     def back_up(self):
+        self.is_unannounced = os.path.exists(os.path.join(self.api.folder, "private", "restored"))
         if self.place() and self.site.attempt("backup")[0] == 0 and self.place() == PLACE:
             self.host_time = self.site.now()
 
@@ -184,7 +188,8 @@ class Walk:
         if backups:
             copy_folder(self.folder_of(place), backups)
         self.copy = Copy(site.snapshot(), backups, place, site.now(),
-                         self.run if place == PLACE and not self.ssh.prefixes else None)
+                         self.run if place == PLACE and not self.ssh.prefixes else None,
+                         self.is_unannounced)
 
     def replace_destination(self, place, source):
         folder = self.folder_of(place)
@@ -291,6 +296,7 @@ class Walk:
         from_copy = from_copy or not place or not os.listdir(self.folder_of(place))
         if from_copy and not (copy.backups and os.listdir(copy.backups)):
             return self.roll_back(False)
+        self.may_warn |= copy.is_unannounced if from_copy else self.is_unannounced
         site.lose()
         site.pass_minutes(30)
         if from_copy:
@@ -361,7 +367,7 @@ class Walk:
                     for text in told]
         require(PROMISE, lost - self.excused and not all(warnings) and
                 f"{len(lost)} of {len(self.receipts)} ballots are lost in silence")
-        must_be_clean = not lost and self.answers and not self.has_said_yes
+        must_be_clean = not lost and self.answers and not self.has_said_yes and not self.may_warn
         require(PROMISE, must_be_clean and any(warnings) and f"a right result warns: {told[1]}")
         return ("lost, and warned" if lost and all(warnings) else "lost, and excused" if lost else
                 "complete, with every answer no" if must_be_clean else

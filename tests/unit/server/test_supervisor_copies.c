@@ -1,7 +1,7 @@
 /*
  * test_supervisor_copies.c: for all evidence, the product decides as tests/model/copies.h does.
  * A full record of presence keeps what it knows of a lost ballot. A restore's loss is unknown until
- * every gap that it covers is cleared.
+ * all the time since its backup is cleared.
  */
 #include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/supervisor/copies/decision.h"
@@ -133,28 +133,20 @@ static void no_answer_clears_a_lost_ballot_whose_span_was_dropped(void **state)
 	assert_true(warns_after_many_reboots(false));
 }
 
-static void one_entry_covers_two_restores_with_a_short_run_between_them(void **state)
+/* Ballots may have been lost between two gaps, for example in a history that a merge dropped. */
+static void only_adjoining_gaps_clear_an_entry_for_two_restores(void **state)
 {
 	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_restore = true };
-	const struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 172,
-		                                     .backup_min = 106,
+	const struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 300,
+		                                     .backup_min = 100,
 		                                     .loss = RESTORE_LOG_UNKNOWN };
-	const struct gaps cleared = {
-		.count = 4,
-		.at = { { .absence = restore, .from = 10, .to = 50, .answer = GAP_NO },
-		        { .absence = restore, .from = 106, .to = 138, .answer = GAP_NO },
-		        { .absence.stage = PRESENCE_VOTING, .from = 139, .to = 144 }, /* a restart */
-		        { .absence = restore, .from = 145, .to = 172, .answer = GAP_NO } }
-	};
 
 	(void)state;
-	assert_false(gaps_leave_unknown(&cleared, &entry));
-	for (size_t i = 0; i < cleared.count; i++) {
-		g = cleared;
-		g.at[i].answer = GAP_UNKNOWN;
-		g.at[i].is_open = true;
-		assert_int_equal(gaps_leave_unknown(&g, &entry), i > 0);
-	}
+	g = (struct gaps){ .count = 2,
+		               .at = { { .absence = restore, .from = 100, .to = 130, .answer = GAP_NO },
+		                       { .absence = restore, .to = 300, .answer = GAP_NO } } };
+	for (g.at[1].from = 130; g.at[1].from <= 300; g.at[1].from++)
+		assert_int_equal(gaps_leave_unknown(&g, &entry), g.at[1].from > 130);
 }
 
 /* `restore --election` leaves no open gap if it follows the backup within ten minutes. */
@@ -193,7 +185,7 @@ int main(void)
 		cmocka_unit_test(the_constants_are_the_same),
 		cmocka_unit_test(every_decision_is_the_models),
 		cmocka_unit_test(no_answer_clears_a_lost_ballot_whose_span_was_dropped),
-		cmocka_unit_test(one_entry_covers_two_restores_with_a_short_run_between_them),
+		cmocka_unit_test(only_adjoining_gaps_clear_an_entry_for_two_restores),
 		cmocka_unit_test(a_later_no_does_not_clear_a_restore_without_a_gap),
 	};
 

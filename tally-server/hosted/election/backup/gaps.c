@@ -102,24 +102,18 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 	g->count++;
 }
 
-/* If a server is restored again before it has announced a restore, one entry covers both. The
- * server may have run between them. The last gap must be this restore's own: a later "no" says
- * nothing about a restore that left no gap. */
+/* If a restored server is restored again before it has run, the entry covers adjoining gaps. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry)
 {
-	const uint64_t restored_min = entry->unix_s / 60;
-	bool is_clear_since_backup = false;
+	uint64_t from = 0, to = 0;
 
 	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
 		if (gap->answer != GAP_NO || !gap->absence.is_restore ||
-		    gap->absence.stage != PRESENCE_VOTING) {
-			is_clear_since_backup = is_clear_since_backup && !gap->is_open;
+		    gap->absence.stage != PRESENCE_VOTING)
 			continue;
-		}
-		if (gap->from <= entry->backup_min && entry->backup_min <= gap->to)
-			is_clear_since_backup = true;
-		if (entry->dropped == 0 && is_clear_since_backup && restored_min <= gap->to &&
-		    (gap->from < restored_min || gap->from <= entry->backup_min))
+		from = gap->from == to ? from : gap->from;
+		to = gap->to;
+		if (entry->dropped == 0 && from <= entry->backup_min && to >= entry->unix_s / 60)
 			return false;
 	}
 	return entry->loss == RESTORE_LOG_UNKNOWN;

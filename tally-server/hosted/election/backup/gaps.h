@@ -47,7 +47,7 @@ bool gaps_warn_of_more(const struct gaps *g); /* than those that are announced *
  * and of this stage. If there is none, it is all zeros. */
 struct gap gaps_extent(const struct gaps *g, enum presence_stage stage);
 /* May this restore have lost ballots that it could not count? Not if a person has said that no
- * machine took any in its gap, and no gap since its backup is open. */
+ * machine took any between its backup and itself. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry);
 /* Returns what an invitation must say after an open gap of the draft, or "". */
 const char *gaps_advise_invited(const struct dir *work, const char *language);
