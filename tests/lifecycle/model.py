@@ -131,7 +131,7 @@ class Model:
         self.announce_by = self.closes + 72 * HOUR_S if "held" in options else 0
         self.restores, self.once_lost, self.may_lack_spoiled = 0, [], False
         self.was_stopped = self.was_rebooted = False
-        self.lacks_evidence = False   # the backups could not confirm the server after a start
+        self.lacks_evidence = False   # the server cannot tell that no ballot was lost
         for number in range(MEMBERS):
             self.add(weight=1 + number % 2 * ("weights" in options))
         if "paper_only" in options:

@@ -33,6 +33,7 @@ def replace_trustee(life):
         life.eventually(DID_ITS_JOB, lambda: not trustees.token_of(ABSENT) and "no invitation")
         remove_folder(site, life.api.folder)
         site.operate("restore", "--election", str(life.api.id), "--yes", typed=site.recovery_key)
+        life.model.lacks_evidence = True   # nothing shows that voting had not opened
         wait_for_other_keys(life)
         if life.read_console()["state"]["trustees"][ABSENT]["name"] != SUCCESSOR["name"]:
             trustees.cancelled.append(trustees.token_of(ABSENT))
