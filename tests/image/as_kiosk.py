@@ -143,7 +143,9 @@ def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
     laptop.keys(["f1"], "I am a poll worker")
     laptop.keys(["up", "ret"], "type the PIN")
     laptop.write(PIN)
-    if laptop.keys(["ret"], "checks passed.*(Read on|Back to voters)")[1] != "Back to voters":
+    # Under emulation, checking the PIN can outlast CHAINLINK_LOST_MS. The report is then longer
+    # until the nodes have answered again.
+    if laptop.keys(["ret"], "The polls are open.*(Read on|Back to voters)")[1] != "Back to voters":
         laptop.keys(["ret"], "Unlock this computer")   # the staff screen has two pages
     laptop.keys(["up", "ret"], "type: go")
     laptop.type("go")
