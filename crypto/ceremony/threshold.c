@@ -11,6 +11,8 @@
 
 #include <string.h>
 
+enum { AT_ONCE = 32 };   /* decryption shares in one call of group_mul_many */
+
 static const char PURPOSE[] = "share";
 
 enum { COMBINE_WORK = 128 };   /* scratch of the sum of t multiples: a table for each */
@@ -135,8 +137,14 @@ enum status thdec_share_make(const struct thdec *d, struct element *partial, uin
 	group_mul_base(d->g, &key, x);
 	if (!group_is_equal(d->g, &key, share_key))
 		return ST_KEY;
-	for (size_t k = 0; k < d->count; k++)
-		group_mul(d->g, &partial[k], &d->alpha[k], x);
+	for (size_t at = 0; at < d->count; at += AT_ONCE) {
+		const size_t len = d->count - at < AT_ONCE ? d->count - at : AT_ONCE;
+		struct group_multiple multiples[AT_ONCE];
+
+		for (size_t i = 0; i < len; i++)
+			multiples[i] = (struct group_multiple){ x, &d->alpha[at + i] };
+		group_mul_many(d->g, partial + at, multiples, len);
+	}
 	statement(d, &about, context, index, share_key, partial);
 	if ((st = dleq_prove(d->g, proof, &about, x)) != ST_OK)
 		goto fail;

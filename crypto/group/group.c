@@ -328,6 +328,53 @@ bool group_is_identity(const struct group *g, const struct element *a)
 	return g->is_equal(g, a, &e);
 }
 
+/* sums[j] = the sum of the m[i] with i % 4 = j, for len <= GROUP_MULTIPLES_MAX. */
+static void four_sums(const struct group *g, struct element sums[4], const struct group_multiple *m,
+                      size_t len)
+{
+	struct element product;
+
+	if (g->four_sums != NULL && g->four_sums(g, sums, m, len))
+		return;
+	for (size_t i = 0; i < 4; i++)
+		g->identity(g, &sums[i]);
+	for (size_t i = 0; i < len; i++) {
+		g->mul(g, &product, m[i].a, m[i].k);
+		g->add(g, &sums[i % 4], &sums[i % 4], &product);
+	}
+	mem_wipe(&product, sizeof(product));
+}
+
+void group_mul_many(const struct group *g, struct element *out, const struct group_multiple *m,
+                    size_t len)
+{
+	struct element products[4];
+
+	for (size_t at = 0; at < len; at += 4) {
+		size_t n = len - at < 4 ? len - at : 4;
+
+		four_sums(g, products, m + at, n);
+		memcpy(out + at, products, n * sizeof(*out));
+	}
+	mem_wipe(products, sizeof(products));
+}
+
+void group_add_multiples(const struct group *g, struct element *sums, size_t sums_len,
+                         const struct group_multiple *m, size_t len)
+{
+	struct element parts[4];
+
+	assert(sums_len == 1 || sums_len == 2);
+	for (size_t at = 0; at < len; at += GROUP_MULTIPLES_MAX) {
+		size_t n = len - at < GROUP_MULTIPLES_MAX ? len - at : GROUP_MULTIPLES_MAX;
+
+		four_sums(g, parts, m + at, n);
+		for (size_t i = 0; i < 4; i++)
+			g->add(g, &sums[i % sums_len], &sums[i % sums_len], &parts[i]);
+	}
+	mem_wipe(parts, sizeof(parts));
+}
+
 void group_mul(const struct group *g, struct element *out, const struct element *a,
                const struct scalar *k)
 {

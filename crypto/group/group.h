@@ -147,6 +147,19 @@ bool group_is_identity(const struct group *g, const struct element *a);
 /* out = k * a, for secret k. */
 void group_mul(const struct group *g, struct element *out, const struct element *a,
                const struct scalar *k);
+/* k * a, for secret k.  Both are borrowed. */
+struct group_multiple {
+	const struct scalar *k;
+	const struct element *a;
+};
+/* out[i] = m[i], for each i < len.  Four at once can cost as little as one.  out[i] may be m[i].a,
+ * but not the element of a later multiple. */
+void group_mul_many(const struct group *g, struct element *out, const struct group_multiple *m,
+                    size_t len);
+/* sums[i % sums_len] += m[i], for each i < len, which can cost much less than the separate
+ * multiples.  sums_len is 1 or 2, and no sum may be the element of a multiple. */
+void group_add_multiples(const struct group *g, struct element *sums, size_t sums_len,
+                         const struct group_multiple *m, size_t len);
 /* out = k * generator, for secret k. */
 void group_mul_base(const struct group *g, struct element *out, const struct scalar *k);
 /* out = k * a, public k. */

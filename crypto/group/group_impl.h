@@ -9,7 +9,7 @@
 
 #include "crypto/group/group.h"
 
-enum { GROUP_DECODE_MANY = 8 };
+enum { GROUP_DECODE_MANY = 8, GROUP_MULTIPLES_MAX = 32 };
 
 struct modp;   /* parameters of a modp group, private to group_modp.c */
 
@@ -87,6 +87,10 @@ struct group {
 	bool (*is_equal)(const struct group *g, const struct element *a, const struct element *b);
 	void (*mul)(const struct group *g, struct element *out, const struct element *a,
 	            const struct scalar *k);
+	/* sums[j] = the sum of the m[i] with i % 4 = j, for len <= GROUP_MULTIPLES_MAX.  False, or
+	 * NULL: group.c uses mul and add. */
+	bool (*four_sums)(const struct group *g, struct element sums[4],
+	                  const struct group_multiple *m, size_t len);
 	void (*mul_base)(const struct group *g, struct element *out, const struct scalar *k);
 	void (*mul_var)(const struct group *g, struct element *out, const struct element *a,
 	                const struct scalar *k);

@@ -213,7 +213,7 @@ static const struct fast_backend *curve_backend(const struct group *g)
 {
 	const struct fast_backend *backend = g->modp == NULL ? fast_chosen() : NULL;
 
-	return backend != NULL && backend->multiples != NULL ? backend : NULL;
+	return backend != NULL && backend->comb_mul != NULL ? backend : NULL;
 }
 
 void power_table_init(const struct group *g, struct power_table *out, struct element *storage,
@@ -291,20 +291,21 @@ static void curve_sums(const struct group *g, struct power_base *bases, size_t b
 {
 	const struct fast_backend *backend = curve_backend(g);
 	struct element a[POWER_SUMS_MAX], part;
-	struct scalar k[POWER_SUMS_MAX] = { 0 };
+	struct group_multiple multiples[POWER_SUMS_MAX];
+	const struct scalar zero = { 0 };
 
 	for (size_t b = 0; b < bases_len; b++)
 		bases[b].is_member = true;
 	for (size_t i = 0; i < sums_len; i++) {
+		multiples[i] = (struct group_multiple){ &zero, &a[i] };
 		group_identity(g, &a[i]);
 		for (size_t b = 0; b < bases_len; b++)
 			if (has_base(&sums[i], b)) {
 				g->add_var(g, &a[i], &a[i], bases[b].at);
-				k[i] = *sums[i].k;
+				multiples[i].k = sums[i].k;
 			}
 	}
-	backend->multiples((struct fast_point *)(void *)a, power_words(k),
-	                   sizeof(k[0]) / sizeof(uint64_t), sums_len);
+	group_mul_many(g, a, multiples, sums_len);
 	for (size_t i = 0; i < sums_len; i++) {
 		sums[i].out = a[i];
 		for (size_t t = 0; t < POWER_TABLES_MAX; t++)

@@ -28,10 +28,12 @@ struct secrets {
 	struct scalar mask[MIX_ANSWERS];
 	struct scalar witness[MIX_ANSWERS];  /* the witnesses of the head's responses */
 	struct scalar chain_g, chain_h;      /* the last link is chain_g * g + chain_h * h */
-	struct scalar r, c, chain, w, w_chain, u, k;
+	struct scalar r, c, chain, w_chain, u, k;
+	struct scalar w[ROWS_AT_ONCE];
 	struct element part;
 	struct element t[MIX_ELEMENTS];
 	struct element points[2 * ROWS_AT_ONCE];
+	struct element stripped[ROWS_AT_ONCE];   /* strip * alpha */
 	uint16_t order[MIX_LIST_MAX];        /* order[i] is the input that becomes row i */
 };
 
@@ -115,6 +117,7 @@ static enum status make_outputs(struct prover *v, size_t first, size_t len)
 	struct secrets *own = v->own;
 	const uint8_t *bytes[2 * ROWS_AT_ONCE];
 	struct element *out[2 * ROWS_AT_ONCE];
+	struct group_multiple multiples[ROWS_AT_ONCE];
 	enum status st;
 
 	for (size_t i = 0; i < 2 * width * len; i++) {
@@ -124,12 +127,14 @@ static enum status make_outputs(struct prover *v, size_t first, size_t len)
 	}
 	if ((st = group_decode_many_var(v->g, out, bytes, 2 * width * len)) != ST_OK)
 		return st;
+	for (size_t i = 0; i < width * len; i++)
+		multiples[i] = (struct group_multiple){ &own->strip, &own->points[2 * i] };
+	group_mul_many(v->g, own->stripped, multiples, width * len);
 	for (size_t i = 0; i < width * len; i++) {
 		struct element *alpha = &own->points[2 * i], *beta = &own->points[2 * i + 1];
 
 		mix_draw(&own->r, &own->early, "r", first * width + i);
-		group_mul(v->g, &own->part, alpha, &own->strip);
-		group_sub(v->g, beta, beta, &own->part);
+		group_sub(v->g, beta, beta, &own->stripped[i]);
 		group_table_mul(v->g, &own->part, &v->after, &own->r);
 		group_add(v->g, beta, beta, &own->part);
 		group_mul_base(v->g, &own->part, &own->r);
@@ -157,16 +162,15 @@ static void make_commitments(struct prover *v, size_t first, size_t len)
 
 /* --- the chain and the masks ------------------------------------------------------------------ */
 
-/* Adds row i's terms to t3, t4 and t5: its nonce w times F_i, alpha' and beta'. */
-static void add_masks(struct prover *v, size_t i, const struct element output[2])
+/* *t += the sum of w[i] * of[i * stride] over len rows. */
+static void add_masks(struct prover *v, struct element *t, const struct element *of, size_t stride,
+                      size_t len)
 {
-	const struct element *const of[3] = { &v->s->bases[i + 1], &output[0], &output[1] };
-	struct secrets *own = v->own;
+	struct group_multiple multiples[ROWS_AT_ONCE];
 
-	for (size_t k = 0; k < 3; k++) {
-		group_mul(v->g, &own->part, of[k], &own->w);
-		group_add(v->g, &own->t[2 + k], &own->t[2 + k], &own->part);
-	}
+	for (size_t i = 0; i < len; i++)
+		multiples[i] = (struct group_multiple){ &v->own->w[i], &of[i * stride] };
+	group_add_multiples(v->g, t, 1, multiples, len);
 }
 
 /* *out = of_g * g + of_h * h */
@@ -180,14 +184,13 @@ static void combine(struct prover *v, struct element *out, const struct scalar *
 
 /* Extends the commitment chain: c^ = r^ g + u' * (previous link), and t^ = w^ g + w * (previous
  * link). */
-static void add_link(struct prover *v, size_t i, struct element out[2])
+static void add_link(struct prover *v, size_t i, const struct scalar *w, struct element out[2])
 {
 	const struct group *g = v->g;
 	struct secrets *own = v->own;
 
 	mix_draw(&own->c, &own->early, "c", i);
 	mix_draw(&own->chain, &own->late, "chain", i);
-	mix_draw(&own->w, &own->late, "w", i);
 	mix_draw(&own->w_chain, &own->late, "w^", i);
 	own->u = v->u[own->order[i]];
 	group_scalar_add(g, &own->witness[0], &own->witness[0], &own->c);
@@ -197,8 +200,8 @@ static void add_link(struct prover *v, size_t i, struct element out[2])
 		group_scalar_mul(g, &own->r, &own->r, &v->z[k]);
 		mul_add(g, &own->witness[3], &own->r, &own->u);
 	}
-	mul_add(g, &own->w_chain, &own->w, &own->chain_g);
-	group_scalar_mul(g, &own->k, &own->w, &own->chain_h);
+	mul_add(g, &own->w_chain, w, &own->chain_g);
+	group_scalar_mul(g, &own->k, w, &own->chain_h);
 	combine(v, &out[1], &own->w_chain, &own->k);
 	mul_add(g, &own->chain, &own->u, &own->chain_g);
 	own->chain_g = own->chain;
@@ -219,6 +222,7 @@ static enum status make_chain(struct prover *v, size_t first, size_t len)
 	const size_t width = v->s->width;
 	const uint8_t *bytes[2 * ROWS_AT_ONCE];
 	struct element *outputs[2 * ROWS_AT_ONCE];
+	struct secrets *own = v->own;
 	enum status st;
 
 	/* For each row, list its alphas and then its betas. */
@@ -230,19 +234,16 @@ static enum status make_chain(struct prover *v, size_t first, size_t len)
 	}
 	if ((st = group_decode_many_var(v->g, outputs, bytes, 2 * width * len)) != ST_OK)
 		return st;
+	/* Fold each row's alphas into the first of them, and likewise its betas. */
+	for (size_t i = 0; width > 1 && i < 2 * len; i++)
+		sum_var(v, &v->points[i * width], v->z, &v->points[i * width], width);
 	for (size_t i = 0; i < len; i++) {
-		struct element folded[2];
-
-		for (size_t k = 0; k < 2; k++) {
-			const struct element *parts = &v->points[(2 * i + k) * width];
-
-			folded[k] = parts[0];
-			if (width > 1)
-				sum_var(v, &folded[k], v->z, parts, width);
-		}
-		add_link(v, first + i, &v->own->points[2 * i]);
-		add_masks(v, first + i, folded);
+		mix_draw(&own->w[i], &own->late, "w", first + i);
+		add_link(v, first + i, &own->w[i], &own->points[2 * i]);
 	}
+	add_masks(v, &own->t[2], &v->s->bases[first + 1], 1, len);
+	add_masks(v, &own->t[3], v->points, 2 * width, len);
+	add_masks(v, &own->t[4], v->points + width, 2 * width, len);
 	put_points(v, first, len, MIX_CHAIN, 2);
 	return ST_OK;
 }
@@ -321,10 +322,10 @@ static void make_answers(struct prover *v)
 		answer(v, head + (MIX_ELEMENTS + i) * MIX_PART_BYTES, &own->mask[i], &x, &own->witness[i]);
 	for (size_t i = 0; i < v->s->len; i++) {
 		mix_draw(&own->chain, &own->late, "chain", i);
-		mix_draw(&own->w, &own->late, "w", i);
+		mix_draw(&own->k, &own->late, "w", i);
 		mix_draw(&own->w_chain, &own->late, "w^", i);
 		answer(v, v->layer + mix_offset(v->s, i, MIX_S_CHAIN), &own->w_chain, &x, &own->chain);
-		answer(v, v->layer + mix_offset(v->s, i, MIX_S_U), &own->w, &x, &v->u[own->order[i]]);
+		answer(v, v->layer + mix_offset(v->s, i, MIX_S_U), &own->k, &x, &v->u[own->order[i]]);
 	}
 }
 

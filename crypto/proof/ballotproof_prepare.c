@@ -26,9 +26,10 @@
 enum {
 	ENTROPY_BYTES = 64,
 	DEVICE_BYTES_MAX = 64,
-	AT_ONCE = 4,       /* ciphertexts or bits per call of ballotproof_prepare_step */
+	AT_ONCE = 8,       /* ciphertexts or bits per call of ballotproof_prepare_step */
 	ENCODED_MAX = AT_ONCE * PREPARED_ENCODINGS
 };
+enum { SUM_D, SUM_CHECK, SUMS };   /* places in p->sums */
 
 /* The struct and the group elements are stored in an array of scalars. */
 _Static_assert(_Alignof(struct ballotproof_prepared) <= _Alignof(struct scalar), "fits alignment");
@@ -146,8 +147,8 @@ void ballotproof_prepared_draw(struct ballotproof_prepared *p,
 	p->is_ready = false;
 	p->is_wrong = false;
 	p->done = 0;
-	group_identity(g, &p->squares);
-	group_identity(g, &p->check);
+	group_identity(g, &p->sums[SUM_D]);
+	group_identity(g, &p->sums[SUM_CHECK]);
 	lay_out(p, l);
 	for (uint32_t i = 0; i < l->ciphertexts_len; i++)
 		draw(p, g, &p->r[i], "ballot-secret-r", i);
@@ -165,15 +166,46 @@ void ballotproof_prepared_draw(struct ballotproof_prepared *p,
 
 /* --- points ------------------------------------------------------------------------------- */
 
+static bool has_table(const struct ballotproof_setup *s, const struct element *base)
+{
+	return (size_t)(base - s->bases) < BALLOTPROOF_BASE_Y + s->tables_len;
+}
+
 void ballotproof_prepared_mul(const struct ballotproof_setup *s, struct element *out, size_t index,
                               const struct scalar *k)
 {
 	if (index == BALLOTPROOF_BASE_G)
 		group_mul_base(s->g, out, k);
-	else if (index - BALLOTPROOF_BASE_Y < s->tables_len)
+	else if (has_table(s, &s->bases[index]))
 		group_table_mul(s->g, out, &s->tables[index - BALLOTPROOF_BASE_Y], k);
 	else
 		group_mul(s->g, out, &s->bases[index], k);
+}
+
+/* out[i] = m[i], for multiples of s->bases.  Tables are used until a base lacks one. */
+static void mul_bases(const struct ballotproof_setup *s, struct element *out,
+                      const struct group_multiple *m, size_t len)
+{
+	size_t i = 0;
+
+	for (; i < len && has_table(s, m[i].a); i++)
+		ballotproof_prepared_mul(s, &out[i], (size_t)(m[i].a - s->bases), m[i].k);
+	group_mul_many(s->g, out + i, m + i, len - i);
+}
+
+/* Likewise, sums[i % SUMS] += m[i].  Each SUMS consecutive multiples have the same base. */
+static void add_bases(const struct ballotproof_setup *s, struct element sums[SUMS],
+                      const struct group_multiple *m, size_t len)
+{
+	struct element product;
+	size_t i = 0;
+
+	for (; i < len && has_table(s, m[i].a); i++) {
+		mul_bases(s, &product, &m[i], 1);
+		group_add(s->g, &sums[i % SUMS], &sums[i % SUMS], &product);
+	}
+	group_add_multiples(s->g, sums, SUMS, m + i, len - i);
+	mem_wipe(&product, sizeof(product));
 }
 
 /* Encodes the points twice, the second time from different projective coordinates, and compares.
@@ -226,7 +258,7 @@ static void add_base(struct ballotproof_prepared *p, const struct ballotproof_se
 	struct element e;
 
 	ballotproof_prepared_mul(setup, &e, index, k);
-	group_add(setup->g, &p->check, &p->check, &e);
+	group_add(setup->g, &p->sums[SUM_CHECK], &p->sums[SUM_CHECK], &e);
 	mem_wipe(&e, sizeof(e));
 	mem_wipe(k, sizeof(*k));
 }
@@ -239,7 +271,7 @@ static size_t weight_of(enum ballotproof_prepared_point which)
 
 /*
  * The checksum is the sum of (n - i) * P_i over all n points.  This recomputes the part on the
- * bases g, y and h from the secret scalars.  Distinct weights detect both a corrupted point and two
+ * bases g and y from the secret scalars.  Distinct weights detect both a corrupted point and two
  * swapped points.
  */
 static void check_bases(struct ballotproof_prepared *p, const struct ballotproof_setup *setup)
@@ -258,12 +290,6 @@ static void check_bases(struct ballotproof_prepared *p, const struct ballotproof
 		ballotproof_prepared_weigh(g, &k, &p->r[i], all - m - i);
 	ballotproof_prepared_weigh(g, &k, &p->s, weight_of(PREPARED_S_Y));
 	add_base(p, setup, BALLOTPROOF_BASE_Y, &k);
-	group_scalar_zero(g, &k);
-	ballotproof_prepared_weigh(g, &k, &p->r_a, weight_of(PREPARED_A));
-	ballotproof_prepared_weigh(g, &k, &p->r_d, weight_of(PREPARED_D));
-	ballotproof_prepared_weigh(g, &k, &p->r_b, weight_of(PREPARED_BLIND_B));
-	ballotproof_prepared_weigh(g, &k, &p->r_c, weight_of(PREPARED_BLIND_C));
-	add_base(p, setup, BALLOTPROOF_BASE_H, &k);
 }
 
 static bool points_agree(const struct ballotproof_prepared *p,
@@ -279,7 +305,7 @@ static bool points_agree(const struct ballotproof_prepared *p,
 		group_add(g, &part, &part, &p->r_g[i]);   /* all points are contiguous, from r_g on */
 		group_add(g, &sum, &sum, &part);
 	}
-	is_same = group_is_equal(g, &sum, &p->check);
+	is_same = group_is_equal(g, &sum, &p->sums[SUM_CHECK]);
 	mem_wipe(&part, sizeof(part));
 	mem_wipe(&sum, sizeof(sum));
 	return is_same;
@@ -287,28 +313,62 @@ static bool points_agree(const struct ballotproof_prepared *p,
 
 /* --- step by step ------------------------------------------------------------------------- */
 
-/* Computes a_k·G_k, adds a_k²·G_k to the sum for D, and adds their share of the checksum. */
-static void prepare_bit(struct ballotproof_prepared *p, const struct ballotproof_setup *setup,
-                        size_t k)
-{
-	const struct ballotlayout *l = setup->layout;
-	size_t base = BALLOTPROOF_BASE_G1 + k;
-	const struct group *g = setup->g;
-	struct scalar square, weighed;
-	struct element e;
+/* The multiples of up to AT_ONCE bases G_k, and of h.  Without tables, they cost much less together
+ * than one by one. */
+struct step {
+	struct group_multiple points[AT_ONCE + PREPARED_A + 1];
+	struct group_multiple terms[(AT_ONCE + 1) * SUMS];
+	struct scalar k[AT_ONCE + 1][SUMS];   /* the scalars of the terms */
+	size_t points_len, bases_len;
+};
 
-	ballotproof_prepared_mul(setup, &p->a_g[k], base, &p->a[k]);
-	group_scalar_mul(g, &square, &p->a[k], &p->a[k]);
-	ballotproof_prepared_mul(setup, &e, base, &square);
-	group_add(g, &p->squares, &p->squares, &e);
-	group_scalar_zero(g, &weighed);
-	ballotproof_prepared_weigh(g, &weighed, &square, weight_of(PREPARED_D));
-	group_scalar_neg(g, &weighed, &weighed);
-	ballotproof_prepared_weigh(g, &weighed, &p->a[k],
-	           weight_of(PREPARED_A) + l->bits_len - k + PREPARED_POINTS);
-	add_base(p, setup, base, &weighed);
-	mem_wipe(&square, sizeof(square));
-	mem_wipe(&e, sizeof(e));
+/* Adds a base, whose factor in D is already in s->k. */
+static void step_add_base(struct step *s, const struct group *g, const struct element *base)
+{
+	struct scalar *k = s->k[s->bases_len];
+
+	group_scalar_zero(g, &k[SUM_CHECK]);
+	ballotproof_prepared_weigh(g, &k[SUM_CHECK], &k[SUM_D], weight_of(PREPARED_D));
+	for (size_t i = 0; i < SUMS; i++)
+		s->terms[s->bases_len * SUMS + i] = (struct group_multiple){ &k[i], base };
+	s->bases_len++;
+}
+
+/* Adds the point k times the latest base, which has this weight in the checksum. */
+static void step_add_point(struct step *s, const struct group *g, const struct scalar *k,
+                           size_t weight)
+{
+	const size_t latest = s->bases_len - 1;
+
+	s->points[s->points_len++] = (struct group_multiple){ k, s->terms[latest * SUMS].a };
+	ballotproof_prepared_weigh(g, &s->k[latest][SUM_CHECK], k, weight);
+}
+
+/* For len bits, computes a_k·G_k and their terms of D and of the checksum.  The multiples of h are
+ * computed with the last bit, whose point they follow in memory. */
+static void prepare_bits(struct ballotproof_prepared *p, const struct ballotproof_setup *setup,
+                         size_t first, size_t len)
+{
+	const size_t bits = setup->layout->bits_len;
+	const struct group *g = setup->g;
+	struct step s = { .points_len = 0 };
+
+	for (size_t i = 0, k = first; i < len; i++, k++) {
+		group_scalar_mul(g, &s.k[i][SUM_D], &p->a[k], &p->a[k]);
+		group_scalar_neg(g, &s.k[i][SUM_D], &s.k[i][SUM_D]);
+		step_add_base(&s, g, &setup->bases[BALLOTPROOF_BASE_G1 + k]);
+		step_add_point(&s, g, &p->a[k], weight_of(PREPARED_A) + bits - k + PREPARED_POINTS);
+	}
+	if (first + len == bits) {
+		s.k[len][SUM_D] = p->r_d;
+		step_add_base(&s, g, &setup->bases[BALLOTPROOF_BASE_H]);
+		step_add_point(&s, g, &p->r_b, weight_of(PREPARED_BLIND_B));
+		step_add_point(&s, g, &p->r_c, weight_of(PREPARED_BLIND_C));
+		step_add_point(&s, g, &p->r_a, weight_of(PREPARED_A));
+	}
+	mul_bases(setup, &p->a_g[first], s.points, s.points_len);
+	add_bases(setup, p->sums, s.terms, s.bases_len * SUMS);
+	mem_wipe(&s, sizeof(s));
 }
 
 /* A = r_A·h + Σ a_k·G_k     D = r_D·h − Σ a_k²·G_k     T_1 = s·g */
@@ -325,20 +385,16 @@ static bool prepare_rest(struct ballotproof_prepared *p, const struct ballotproo
 		group_add(g, &all_g, &all_g, &setup->bases[BALLOTPROOF_BASE_G1 + k]);
 		group_add(g, &all_a_g, &all_a_g, &p->a_g[k]);
 	}
-	ballotproof_prepared_mul(setup, &e[PREPARED_A], BALLOTPROOF_BASE_H, &p->r_a);
 	group_add(g, &e[PREPARED_A], &e[PREPARED_A], &all_a_g);
-	ballotproof_prepared_mul(setup, &e[PREPARED_D], BALLOTPROOF_BASE_H, &p->r_d);
-	group_sub(g, &e[PREPARED_D], &e[PREPARED_D], &p->squares);
+	e[PREPARED_D] = p->sums[SUM_D];
 	ballotproof_prepared_mul(setup, &e[PREPARED_T1], BALLOTPROOF_BASE_G, &p->s);
 	ballotproof_prepared_mul(setup, &e[PREPARED_S_Y], BALLOTPROOF_BASE_Y, &p->s);
-	ballotproof_prepared_mul(setup, &e[PREPARED_BLIND_B], BALLOTPROOF_BASE_H, &p->r_b);
-	ballotproof_prepared_mul(setup, &e[PREPARED_BLIND_C], BALLOTPROOF_BASE_H, &p->r_c);
 	group_add(g, &p->all_b, &e[PREPARED_BLIND_B], &all_g);
 	group_add(g, &p->all_c, &e[PREPARED_BLIND_C], &all_a_g);
 	mem_wipe(&all_a_g, sizeof(all_a_g));
 	check_bases(p, setup);
-	encoded = ballotproof_prepared_encoding(p, g, setup->layout->ciphertexts_len, 0);
-	is_good = encode_twice(g, encoded, e, PREPARED_T1 + 1);
+	encoded = ballotproof_prepared_encoding(p, g, setup->layout->ciphertexts_len, PREPARED_A);
+	is_good = encode_twice(g, encoded, &e[PREPARED_A], PREPARED_T1 - PREPARED_A + 1);
 	return is_good & points_agree(p, setup);
 }
 
@@ -355,8 +411,7 @@ enum status ballotproof_prepare_step(struct scalar *secrets, const struct ballot
 	if (p->done < m) {
 		p->is_wrong |= !prepare_ciphertexts(p, setup, p->done, len);
 	} else if (p->done < all) {
-		for (size_t k = p->done - m; k < p->done - m + len; k++)
-			prepare_bit(p, setup, k);
+		prepare_bits(p, setup, p->done - m, len);
 	} else {
 		p->is_wrong |= !prepare_rest(p, setup);
 		if (p->is_wrong) {

@@ -12,14 +12,15 @@
 
 #include "crypto/proof/ballotproof_impl.h"
 
-/* The points that follow those of the ciphertexts and bits. */
+/* The points that follow those of the ciphertexts and bits.  prepare_bits relies on the order of
+ * the first three. */
 enum ballotproof_prepared_point {
+	PREPARED_BLIND_B,  /* r_B·h */
+	PREPARED_BLIND_C,  /* r_C·h */
 	PREPARED_A,
 	PREPARED_D,
 	PREPARED_T1,
 	PREPARED_S_Y,      /* s·y */
-	PREPARED_BLIND_B,  /* r_B·h */
-	PREPARED_BLIND_C,  /* r_C·h */
 	PREPARED_POINTS
 };
 
@@ -45,9 +46,8 @@ struct ballotproof_prepared {
 	struct element *r_y;               /* M: r_i·y */
 	struct element *a_g;               /* N: a_k·G_k */
 	struct element *rest;              /* PREPARED_POINTS */
-	uint8_t *encoded;                  /* PREPARED_ENCODINGS per ciphertext, then A, D and T_1 */
-	struct element squares;            /* Σ a_k²·G_k */
-	struct element check;              /* the expected checksum of all points */
+	uint8_t *encoded;                  /* PREPARED_ENCODINGS per ciphertext, then those of rest */
+	struct element sums[2];            /* D, and the expected checksum of all points */
 	struct element all_b;              /* r_B·h + Σ G_k: B, if all bits were 1 */
 	struct element all_c;              /* r_C·h + Σ a_k·G_k: C, if all bits were 0 */
 

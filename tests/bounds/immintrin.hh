@@ -115,7 +115,8 @@ static inline __m256i _mm256_add_epi64(__m256i a, __m256i b)
 }
 static inline __m256i _mm256_sub_epi64(__m256i a, __m256i b)
 {
-	return EACH(4, a.at[i] == 0 && b.at[i] == MASK ? MASK : int_add(a.at[i], b.at[i], -1));
+	return EACH(4, (a.at[i] == 0 || a.at[i] == MASK) && b.at[i] == MASK ?
+	               MASK : int_add(a.at[i], b.at[i], -1));
 }
 static inline __m256i _mm256_slli_epi64(__m256i a, int n)
 {
@@ -138,6 +139,8 @@ static inline __m256i _mm256_mul_epu32(__m256i a, __m256i b)
 	return EACH(4, mul_32(a.at[i], b.at[i]));
 }
 static inline __m256i _mm256_cmpeq_epi64(__m256i, __m256i) { return EACH(4, MASK); }
+static inline __m256i _mm256_cmpgt_epi64(__m256i, __m256i) { return EACH(4, MASK); }
+static inline __m256i _mm256_xor_si256(__m256i, __m256i) { return EACH(4, MASK); }
 static inline __m256i _mm256_loadu_si256(const __m256i *p) { return *p; }
 static inline void _mm256_storeu_si256(__m256i *p, __m256i a) { *p = a; }
 

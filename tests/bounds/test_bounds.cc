@@ -6,6 +6,7 @@
 #include "tests/bounds/immintrin.hh"
 
 #include <assert.h>
+#include <initializer_list>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -31,6 +32,7 @@ void mem_wipe(void *, size_t)
 #include "crypto/group/fast/fast_edwards_rows.h"
 #include "crypto/group/fast/fast_gather.h"
 #include "crypto/group/fast/fast_pair.h"
+#include "crypto/group/fast/fast_select.h"
 
 /* Macros and namespaces keep the static names of these source files from colliding. */
 #include "crypto/group/fast/fast_points.c"
@@ -48,6 +50,9 @@ namespace read_lanes {
 }
 namespace write_lanes {
 #include "crypto/group/fast/fast_write_avx2.c"
+}
+namespace secret {
+#include "crypto/group/fast/fast_secret_avx2.c"
 }
 namespace subsets {
 #include "crypto/group/fast/fast_subsets_avx2.c"
@@ -177,12 +182,12 @@ static void lanes_points()
 	four_add_niels(&p, &niels);
 	are_size_1(p);
 	p = points_any();
-	four_double(&p);
+	four_double(&p, 2);
 	are_size_1(p);
 	edwards_row(&row, &p);
 	are_size_1(row);
 	p = points_any();
-	edwards_add_row(&p, &row);
+	four_add_row(&p, &row);
 	are_size_1(p);
 }
 
@@ -292,6 +297,26 @@ static void lanes_written()
 	write_lanes::encode(&s, &p);
 	is_size_1(s);
 	lanes_reduce(v, &s);
+}
+
+/* Starts from points with any limbs that libdecaf may leave. A mask covers every digit at once. */
+static void lanes_secret_sums()
+{
+	static struct secret::terms terms;
+	static struct secret::scratch w;
+
+	for (struct fast_point &p : w.points)
+		for (struct fast_padded *n : { &p.x, &p.y, &p.z, &p.t })
+			n->n = number_any(bounds_power(55));
+	four_import(&w.p, w.points);
+	are_size_1(w.p);
+	secret::make_table(&terms, &w);
+	w.p = points_any();
+	secret::add_digit(&w, &terms, 0);
+	are_size_1(w.row);
+	are_size_1(w.p);
+	four_export(w.points, &w.p);
+	is_point(w.points[0]);
 }
 
 static void lanes_subsets()
@@ -472,6 +497,7 @@ int main(int argc, char **argv)
 	prove("point_operations_keep_the_limb_bounds", field_points);
 	prove("encodings_are_read_in_lanes", lanes_read);
 	prove("encodings_are_written_in_lanes", lanes_written);
+	prove("sums_of_secret_multiples_have_size_1", lanes_secret_sums);
 	prove("points_of_signatures_are_read_in_lanes", lanes_subsets);
 	prove("products_of_pairs_have_size_1", pair_products);
 	prove("sums_of_points_in_pairs_have_size_1", pair_points);

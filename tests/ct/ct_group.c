@@ -62,6 +62,15 @@ static void element_select(struct bench *t) { group_select(t->g, &t->c, &t->a, &
 static void element_is_equal(struct bench *t) { t->answer = group_is_equal(t->g, &t->a, &t->b); }
 static void element_is_identity(struct bench *t) { t->answer = group_is_identity(t->g, &t->a); }
 static void mul(struct bench *t) { group_mul(t->g, &t->c, &t->a, &t->k); }
+static void multiples(struct bench *t)
+{
+	const struct group_multiple m[] = { { &t->j, &t->a }, { &t->k, &t->b }, { &t->k, &t->a },
+	                                    { &t->j, &t->b }, { &t->j, &t->a } };
+
+	/* The 2048-bit groups only repeat mul, which takes long here. */
+	group_mul_many(t->g, t->sums, m, group_is_ristretto(t->g) ? 3 : 1);
+	group_add_multiples(t->g, t->sums, 2, m, group_is_ristretto(t->g) ? 5 : 1);
+}
 static void mul_base(struct bench *t) { group_mul_base(t->g, &t->c, &t->k); }
 static void table_mul(struct bench *t) { group_table_mul(t->g, &t->c, &t->table, &t->k); }
 static void table_init(struct bench *t) { group_table_init(t->g, &t->table, &t->a); }
@@ -112,6 +121,7 @@ static const struct {
 	{"is_equal", element_is_equal, false},
 	{"is_identity", element_is_identity, false},
 	{"mul", mul, false},
+	{"multiples", multiples, false},
 	{"mul_base", mul_base, false},
 	{"table_mul", table_mul, false},
 	{"table_init", table_init, false},
@@ -146,11 +156,36 @@ static void hide(struct bench *t)
 	VALGRIND_MAKE_MEM_UNDEFINED(&t->bit, sizeof(t->bit));
 }
 
-int main(void)
+static bool is_as_expected(const struct group *g)
 {
 	static struct bench fresh, t;
-	const struct group *const groups[] = {group_ristretto255(), group_belenios2048(),
-	                                      group_rfc3526_2048(), group_tiny()};
+	bool is_good = true;
+
+	prepare(&fresh, g);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		unsigned long before;
+		unsigned long leaks;
+
+		t = fresh;
+		hide(&t);
+		before = VALGRIND_COUNT_ERRORS;
+		cases[i].run(&t);
+		leaks = VALGRIND_COUNT_ERRORS - before;
+		VALGRIND_MAKE_MEM_DEFINED(&t, sizeof(t));
+		if ((leaks > 0) == cases[i].is_control)
+			continue;
+		printf("%s, %s, %s: %s\n", group_name(g), group_arithmetic(), cases[i].name,
+		       leaks > 0 ? "depends on a secret" : "a control that shows no leak");
+		is_good = false;
+	}
+	return is_good;
+}
+
+int main(void)
+{
+	/* Valgrind has no AVX-512.  For secrets, "ifma" runs the code of "avx2". */
+	static const char *const ARITHMETICS[] = { "avx2", "portable", "library" };
+	const struct group *const groups[] = {group_belenios2048(), group_rfc3526_2048(), group_tiny()};
 	int bad = 0;
 
 	if (!RUNNING_ON_VALGRIND) {
@@ -159,26 +194,16 @@ int main(void)
 	}
 	if (crypto_init() != ST_OK)
 		return 1;
-	for (size_t n = 0; n < sizeof(groups) / sizeof(groups[0]); n++) {
-		prepare(&fresh, groups[n]);
-		for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-			unsigned long before;
-			unsigned long leaks;
-
-			t = fresh;
-			hide(&t);
-			before = VALGRIND_COUNT_ERRORS;
-			cases[i].run(&t);
-			leaks = VALGRIND_COUNT_ERRORS - before;
-			VALGRIND_MAKE_MEM_DEFINED(&t, sizeof(t));
-			if ((leaks > 0) == cases[i].is_control)
-				continue;
-			printf("%s %s: %s\n", group_name(groups[n]), cases[i].name,
-			       leaks > 0 ? "depends on a secret" : "a control that shows no leak");
-			bad = 1;
+	for (size_t n = 0; n < sizeof(groups) / sizeof(groups[0]); n++)
+		bad |= !is_as_expected(groups[n]);
+	printf("constant time: %zu functions in every group, ristretto255 with",
+	       sizeof(cases) / sizeof(cases[0]));
+	for (size_t n = 0; n < sizeof(ARITHMETICS) / sizeof(ARITHMETICS[0]); n++)
+		if (group_arithmetic_choose(ARITHMETICS[n]) == ST_OK) {
+			printf(" %s,", ARITHMETICS[n]);
+			bad |= !is_as_expected(group_ristretto255());
 		}
-	}
-	printf("constant time: %zu functions in %zu groups, %s\n", sizeof(cases) / sizeof(cases[0]),
-	       sizeof(groups) / sizeof(groups[0]), bad ? "NOT as expected" : "all as expected");
+	bad |= !group_arithmetic_is_sound();
+	printf(" %s\n", bad ? "NOT as expected" : "all as expected");
 	return bad;
 }

@@ -12,9 +12,9 @@
  *
  * tests/bounds/ proves the limb bounds that these files state.
  *
- * These functions are constant-time: comb_make, comb_mul, fast_point_add_secret, those of struct
- * fast_secret, and fast_scalar_* except for fast_scalar_mul_var and fast_scalar_center.  Use the
- * others on public data only.
+ * These functions are constant-time: comb_make, comb_mul, secret_sums, fast_point_add_secret, those
+ * of struct fast_secret, and fast_scalar_* except for fast_scalar_mul_var and fast_scalar_center.
+ * Use the others on public data only.
  */
 #ifndef KALPIS_GROUP_FAST_H
 #define KALPIS_GROUP_FAST_H
@@ -29,6 +29,7 @@ enum {
 	FAST_WINDOWS = 8,     /* windows processed in parallel */
 	FAST_BITS_MAX = 14,   /* maximum window width */
 	FAST_WORDS = 5,       /* 64-bit words of a term's scalar */
+	FAST_SECRET_MAX = 32, /* terms in one call of secret_sums */
 	FAST_COMB_BYTES = 30720,
 	FAST_FEW_BYTES = 1440 /* workspace per term for `few` */
 };
@@ -87,9 +88,10 @@ struct fast_backend {
 	 * comb_mul multiplies by a scalar below the group order.  NULL: libdecaf is used instead. */
 	void (*comb_make)(void *table, const struct fast_point *base);
 	void (*comb_mul)(struct fast_point *out, const void *table, const uint64_t k[4]);
-	/* a[i] = k[i] * a[i] for each i < len, with the scalars as in fast_sum.  NULL if comb_mul
-	 * is. */
-	void (*multiples)(struct fast_point *a, const uint64_t *k, size_t stride, size_t len);
+	/* sums[j] = the sum of k[i] * a[i] over the i with i % 4 = j, in constant time.  len is at most
+	 * FAST_SECRET_MAX, and the scalars are below the group order.  NULL if comb_mul is. */
+	void (*secret_sums)(struct fast_point sums[4], const uint64_t *const k[],
+	                    const struct fast_point *const a[], size_t len);
 };
 
 extern const struct fast_backend fast_portable;
@@ -105,7 +107,8 @@ void fast_windows_plain(struct fast_point sums[FAST_WINDOWS], const struct fast_
 uint32_t fast_read_avx2(struct fast_point *const out[], const uint8_t *const bytes[], size_t len);
 
 void fast_few_avx2(struct fast_point *out, const struct fast_term *terms, size_t len, void *work);
-void fast_multiples_avx2(struct fast_point *a, const uint64_t *k, size_t stride, size_t len);
+void fast_secret_sums_avx2(struct fast_point sums[4], const uint64_t *const k[],
+                           const struct fast_point *const a[], size_t len);
 void fast_comb_make_avx2(void *table, const struct fast_point *base);
 void fast_comb_mul_avx2(struct fast_point *out, const void *table, const uint64_t k[4]);
 

@@ -7,22 +7,21 @@
  *
  * The table holds 1..8 times 256^m * base.  Lane k adds the terms with m = 4j + k.
  *
- * Constant time: every lookup reads a whole row, and signs are applied with masks.
+ * Constant time: see fast_select.h.
  */
 #include "crypto/group/fast/fast.h"
 
 #if defined(__x86_64__)
 
 #include "crypto/group/fast/fast_four.h"
+#include "crypto/group/fast/fast_select.h"
 #include "crypto/mem.h"
 
-#include <assert.h>
+enum { ROWS = 8, MULTIPLES = SELECT_MULTIPLES };
 
-enum { DIGITS = 64, ROWS = 8, MULTIPLES = 8 };
-
-/* The multiples 1..8 of four points, one per lane, as limbs of y - x, y + x and 2dt. */
+/* The multiples 1..8 of four points, one per lane, as y - x, y + x and 2dt. */
 struct row {
-	double limb[MULTIPLES][3][5][LANES];
+	struct lanes coordinate[3][MULTIPLES];
 };
 
 struct comb {
@@ -39,7 +38,7 @@ static void put_row(struct row *out, const struct fast_term terms[LANES * MULTIP
 		for (size_t n = 0; n < 3; n++)
 			for (size_t l = 0; l < 5; l++)
 				for (size_t k = 0; k < LANES; k++)
-					out->limb[i][n][l][k] = terms[k * MULTIPLES + i].point.limb[n][l];
+					out->coordinate[n][i].limb[l][k] = terms[k * MULTIPLES + i].point.limb[n][l];
 }
 
 void fast_comb_make_avx2(void *table, const struct fast_point *base)
@@ -65,81 +64,26 @@ void fast_comb_make_avx2(void *table, const struct fast_point *base)
 
 /* --- multiplication --------------------------------------------------------------------------- */
 
-/* Recodes k into signed digits, so that k = the sum of out[i] * 16^i. */
-static void digits_of(int64_t out[DIGITS], const uint64_t k[4])
-{
-	int64_t carry = 0;
-
-	for (size_t i = 0; i < DIGITS; i++) {
-		int64_t d = (int64_t)(k[i / 16] >> (4 * (i % 16)) & 15) + carry;
-
-		carry = (d + 7) >> 4;          /* a digit of 9 or more becomes d - 16 */
-		out[i] = d - carry * 16;
-	}
-}
-
-/* Reads one limb of multiples i and i + 1, and keeps the one whose mask is set. */
-static LANES_INLINE __m256d read_two(const struct row *row, size_t i, size_t n, size_t l,
-                                     const __m256d mask[MULTIPLES])
-{
-	return _mm256_or_pd(_mm256_and_pd(mask[i], _mm256_loadu_pd(row->limb[i][n][l])),
-	                    _mm256_and_pd(mask[i + 1], _mm256_loadu_pd(row->limb[i + 1][n][l])));
-}
-
-static LANES_INLINE __m256d read_limb(const struct row *row, size_t n, size_t l,
-                                      const __m256d mask[MULTIPLES])
-{
-	return _mm256_or_pd(_mm256_or_pd(read_two(row, 0, n, l, mask), read_two(row, 2, n, l, mask)),
-	                    _mm256_or_pd(read_two(row, 4, n, l, mask), read_two(row, 6, n, l, mask)));
-}
-
-static LANES_INLINE void read_number(struct lanes *out, const struct row *row, size_t n,
-                                     const __m256d mask[MULTIPLES])
-{
-	out->limb[0] = read_limb(row, n, 0, mask);
-	out->limb[1] = read_limb(row, n, 1, mask);
-	out->limb[2] = read_limb(row, n, 2, mask);
-	out->limb[3] = read_limb(row, n, 3, mask);
-	out->limb[4] = read_limb(row, n, 4, mask);
-}
-
-/* Lane k of *out = digit[k] times that lane's point. */
-static LANES_CODE void read_row(struct four_niels *out, const struct row *row, __m256i digit)
-{
-	const __m256i zero = _mm256_setzero_si256();
-	__m256i is_negative = _mm256_cmpgt_epi64(zero, digit);
-	__m256i size = _mm256_sub_epi64(_mm256_xor_si256(digit, is_negative), is_negative);
-	__m256d sign = _mm256_castsi256_pd(is_negative), one, mask[MULTIPLES];
-	struct lanes minus, plus;
-
-	for (size_t i = 0; i < MULTIPLES; i++)
-		mask[i] = _mm256_castsi256_pd(_mm256_cmpeq_epi64(size, lanes_all(i + 1)));
-	read_number(&minus, row, 0, mask);
-	read_number(&plus, row, 1, mask);
-	read_number(&out->t, row, 2, mask);
-	/* The digit 0 gives the identity: x = t = 0, y = 1. */
-	one = _mm256_and_pd(_mm256_castsi256_pd(_mm256_cmpeq_epi64(size, zero)), _mm256_set1_pd(1));
-	minus.limb[0] = _mm256_or_pd(minus.limb[0], one);
-	plus.limb[0] = _mm256_or_pd(plus.limb[0], one);
-	lanes_pick(&out->minus, &minus, &plus, sign);
-	lanes_pick(&out->plus, &plus, &minus, sign);
-	for (size_t l = 0; l < 5; l++)
-		out->t.limb[l] = _mm256_xor_pd(out->t.limb[l], _mm256_and_pd(sign, _mm256_set1_pd(-0.0)));
-}
-
-/* *sum += the sum over m of e_(2m + odd) * 256^m * base, spread over the lanes. */
+/* *sum += the sum over m of digits[2m] * 256^m * base, spread over the lanes. */
 static LANES_CODE void add_digits(struct four_points *sum, const struct comb *comb,
-                                  const int64_t digits[DIGITS], size_t odd)
+                                  const int8_t *digits)
 {
-	struct four_niels niels;
+	struct selection s;
+	struct lanes minus, plus;
+	struct four_niels q;
 
 	for (size_t j = 0; j < ROWS; j++) {
-		const int64_t *e = &digits[8 * j + odd];
-
-		read_row(&niels, &comb->row[j], _mm256_set_epi64x(e[6], e[4], e[2], e[0]));
-		four_add_niels(sum, &niels);
+		select_digits(&s, &digits[8 * j], 2);
+		select_coordinate(&minus, &s, comb->row[j].coordinate[0], 1);
+		select_coordinate(&plus, &s, comb->row[j].coordinate[1], 1);
+		select_coordinate(&q.t, &s, comb->row[j].coordinate[2], 0);
+		lanes_pick(&q.minus, &minus, &plus, s.is_negative);
+		lanes_pick(&q.plus, &plus, &minus, s.is_negative);
+		lanes_negate_if(&q.t, &q.t, s.is_negative);
+		four_add_niels(sum, &q);
 	}
-	mem_wipe(&niels, sizeof(niels));
+	mem_wipe(&s, sizeof(s));
+	mem_wipe(&q, sizeof(q));
 }
 
 /* Rotates the lanes: lane k gets lane k + 2 if by_two, and lane k + 1 otherwise. */
@@ -164,15 +108,14 @@ static LANES_INLINE void add_rotated(struct four_points *p, bool by_two)
 LANES_CODE void fast_comb_mul_avx2(struct fast_point *out, const void *table, const uint64_t k[4])
 {
 	struct fast_number four[LANES];
-	int64_t digits[DIGITS];
+	int8_t digits[SELECT_DIGITS];
 	struct four_points sum;
 
-	digits_of(digits, k);
+	select_recode(digits, k);
 	four_identities(&sum);
-	add_digits(&sum, table, digits, 1);
-	for (size_t i = 0; i < 4; i++)
-		four_double(&sum);
-	add_digits(&sum, table, digits, 0);
+	add_digits(&sum, table, digits + 1);
+	four_double(&sum, SELECT_BITS);
+	add_digits(&sum, table, digits);
 	add_rotated(&sum, true);
 	add_rotated(&sum, false);
 	lanes_store(four, &sum.x);

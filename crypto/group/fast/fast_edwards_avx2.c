@@ -46,7 +46,7 @@ LANES_CODE bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[
 			for (size_t i = 0; i < BITS; i++)
 				fast_point_dbl(&at, &at);
 		}
-		edwards_load(&p, first);
+		four_import(&p, first);
 		edwards_row(&one, &p);
 		four_identities(&p);
 		for (size_t m = 0; m < MULTIPLES; m++) {
@@ -56,7 +56,7 @@ LANES_CODE bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[
 			};
 
 			if (m > 0)
-				edwards_add_row(&p, &one);
+				four_add_row(&p, &one);
 			edwards_row(&row, &p);
 			four_store(to, &row);
 		}
@@ -82,7 +82,7 @@ static LANES_CODE void add_digits(struct four_points *p, struct fast_edwards *ta
 	}
 	four_load(&q, from);
 	mask = _mm256_castsi256_pd(_mm256_loadu_si256((const __m256i *)(const void *)negative));
-	edwards_add_signed_row(p, &q, mask);
+	four_add_signed_row(p, &q, mask);
 }
 
 LANES_CODE bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4],

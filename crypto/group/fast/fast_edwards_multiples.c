@@ -44,7 +44,7 @@ static LANES_CODE __attribute__((noinline)) void add_signed(struct four_points *
 	const __m256i negative = _mm256_set_epi64x(-(digit[3] < 0), -(digit[2] < 0), -(digit[1] < 0),
 	                                           -(digit[0] < 0));
 
-	edwards_add_signed_row(p, row, _mm256_castsi256_pd(negative));
+	four_add_signed_row(p, row, _mm256_castsi256_pd(negative));
 }
 
 static LANES_CODE void add(struct four_points *p, const struct four_points *q)
@@ -117,10 +117,10 @@ LANES_CODE void fast_edwards_add_multiples(const struct fast_edwards_round *roun
 			for (size_t i = 0; i < LANES; i++)
 				gathering[r].bucket[m][i] = IDENTITY;
 	}
-	edwards_load(&power, points);
+	four_import(&power, points);
 	for (size_t at = 0; at < DIGITS; at++) {
-		for (size_t i = 0; i < BITS && at > 0; i++)
-			four_double(&power);
+		if (at > 0)
+			four_double(&power, BITS);
 		edwards_row(&row, &power);
 		for (size_t r = 0; r < count; r++)
 			gather(&gathering[r], &row, at);

@@ -1,7 +1,7 @@
 /*
  * fast_few_avx2.c: multi-scalar multiplication with few terms (fast.h), by Straus's method (1964).
  * Each point has a table of its multiples up to 2^(BITS - 1), and all points share the doublings.
- * Each lane handles a quarter of the digits.  For separate multiples, each lane handles one term.
+ * Each lane handles a quarter of the digits.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -40,49 +40,29 @@ static LANES_CODE void make_tables(struct four_row *tables, const struct fast_te
 
 		if (m > 0)
 			four_add_niels(&p, &one);
-		lanes_sub(&row.x, &p.y, &p.x);
-		lanes_tighten(&row.x);
-		lanes_add(&row.y, &p.y, &p.x);
-		lanes_tighten(&row.y);
-		lanes_add(&row.z, &p.z, &p.z);
-		lanes_tighten(&row.z);
-		lanes_mul_small(&row.t, &p.t, 2 * FAST_D);
+		four_to_row(&row, &p);
 		four_store(to, &row);
 	}
 }
 
-/* In each lane, adds a term's point multiplied by a digit.  With are_separate, lane k takes digit
- * `at` of term k.  Otherwise it takes that digit of quarter k of the only term. */
-static LANES_CODE void add_digits(struct four_points *p, struct four_row *tables,
-                                  const struct fast_term *terms, size_t at, bool are_separate)
+/* In each lane k, adds the term's point multiplied by digit `at` of quarter k of its scalar. */
+static LANES_CODE void add_digits(struct four_points *p, struct four_row *table,
+                                  const struct fast_term *term, size_t at)
 {
 	struct four_row *from[LANES];
-	struct lanes a, b, c, d, minus;
 	struct four_points q;
 	int64_t negative[LANES];
 	__m256d mask;
 
 	for (size_t k = 0; k < LANES; k++) {
-		const size_t term = are_separate ? k : 0, place = are_separate ? at : k * DIGITS + at;
-		int32_t digit = fast_digit(fast_digits(&terms[term], place, BITS, 1), BITS);
+		int32_t digit = fast_digit(fast_digits(term, k * DIGITS + at, BITS, 1), BITS);
 
 		negative[k] = digit >> 31;
-		from[k] = &tables[term * TABLE + (size_t)(digit < 0 ? -digit : digit)];
+		from[k] = &table[digit < 0 ? -digit : digit];
 	}
 	mask = _mm256_castsi256_pd(_mm256_loadu_si256((const __m256i *)(const void *)negative));
 	four_load(&q, from);
-	lanes_pick(&minus, &q.x, &q.y, mask);
-	lanes_pick(&q.y, &q.y, &q.x, mask);
-	mask = _mm256_and_pd(mask, _mm256_set1_pd(-0.0));
-	for (size_t i = 0; i < 5; i++)
-		q.t.limb[i] = _mm256_xor_pd(q.t.limb[i], mask);
-	lanes_sub(&a, &p->y, &p->x);
-	lanes_mul(&a, &a, &minus);
-	lanes_add(&b, &p->y, &p->x);
-	lanes_mul(&b, &b, &q.y);
-	lanes_mul(&c, &p->t, &q.t);
-	lanes_mul(&d, &p->z, &q.z);
-	four_finish(p, &a, &b, &c, &d);
+	four_add_signed_row(p, &q, mask);
 }
 
 /* --- doubling one point ----------------------------------------------------------------------- */
@@ -162,44 +142,16 @@ LANES_CODE void fast_few_avx2(struct fast_point *out, const struct fast_term *te
 	}
 	four_identities(&sum);
 	for (size_t at = DIGITS; at-- > 0;) {
-		for (size_t i = 0; i < BITS && at + 1 < DIGITS; i++)
-			four_double(&sum);
+		if (at + 1 < DIGITS)
+			four_double(&sum, BITS);
 		for (size_t i = 0; i < len; i++)
-			add_digits(&sum, &tables[i * TABLE], &terms[i], at, false);
+			add_digits(&sum, &tables[i * TABLE], &terms[i], at);
 	}
 	four_export(quarters, &sum);
 	*out = quarters[LANES - 1];
 	for (size_t k = LANES - 1; k-- > 0;) {
 		double_one(out, (size_t)BITS * DIGITS);
 		fast_point_add(out, out, &quarters[k]);
-	}
-}
-
-/* --- separate multiples ----------------------------------------------------------------------- */
-
-LANES_CODE void fast_multiples_avx2(struct fast_point *a, const uint64_t *k, size_t stride,
-                                    size_t len)
-{
-	for (size_t first = 0; first < len; first += LANES) {
-		const size_t count = len - first < LANES ? len - first : LANES;
-		struct four_row tables[LANES * TABLE];
-		struct fast_term terms[LANES];
-		struct fast_point products[LANES];
-		struct four_points sum;
-
-		fast_put_terms(fast_avx2(), terms, k + first * stride, stride, a + first, count);
-		for (size_t i = count; i < LANES; i++)
-			terms[i] = terms[0];
-		make_tables(tables, (const struct fast_term *[]){ terms, terms + 1, terms + 2, terms + 3 });
-		four_identities(&sum);
-		for (size_t at = (size_t)DIGITS * LANES; at-- > 0;) {
-			for (size_t i = 0; i < BITS; i++)
-				four_double(&sum);
-			add_digits(&sum, tables, terms, at, true);
-		}
-		four_export(products, &sum);
-		for (size_t i = 0; i < count; i++)
-			a[first + i] = products[i];
 	}
 }
 

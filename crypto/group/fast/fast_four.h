@@ -61,6 +61,50 @@ static LANES_INLINE void four_add_niels(struct four_points *p, const struct four
 	four_finish(p, &a, &b, &c, &d);
 }
 
+static LANES_INLINE void four_to_row_xyz(struct four_points *row, const struct four_points *p)
+{
+	lanes_sub(&row->x, &p->y, &p->x);
+	lanes_tighten(&row->x);
+	lanes_add(&row->y, &p->y, &p->x);
+	lanes_tighten(&row->y);
+	lanes_add(&row->z, &p->z, &p->z);
+	lanes_tighten(&row->z);
+}
+
+/* Converts p to a "row", whose four fields hold y - x, y + x, 2z and 2dt. */
+static LANES_INLINE void four_to_row(struct four_points *row, const struct four_points *p)
+{
+	four_to_row_xyz(row, p);
+	lanes_mul_small(&row->t, &p->t, 2 * FAST_D);
+}
+
+/* p += q, where q is a row. */
+static LANES_INLINE void four_add_row(struct four_points *p, const struct four_points *q)
+{
+	struct lanes a, b, c, d;
+
+	lanes_sub(&a, &p->y, &p->x);
+	lanes_mul(&a, &a, &q->x);
+	lanes_add(&b, &p->y, &p->x);
+	lanes_mul(&b, &b, &q->y);
+	lanes_mul(&c, &p->t, &q->t);
+	lanes_mul(&d, &p->z, &q->z);
+	four_finish(p, &a, &b, &c, &d);
+}
+
+/* The same, but p -= q in the lanes whose mask is all ones. */
+static LANES_INLINE void four_add_signed_row(struct four_points *p, const struct four_points *q,
+                                             __m256d mask)
+{
+	struct four_points row;
+
+	lanes_pick(&row.x, &q->x, &q->y, mask);
+	lanes_pick(&row.y, &q->y, &q->x, mask);
+	row.z = q->z;
+	lanes_negate_if(&row.t, &q->t, mask);
+	four_add_row(p, &row);
+}
+
 /* p += q */
 static LANES_CODE inline void four_add(struct four_points *p, const struct four_points *q)
 {
@@ -81,27 +125,29 @@ static LANES_CODE inline void four_add(struct four_points *p, const struct four_
 	four_finish(p, &a, &b, &c, &d);
 }
 
-/* p += p */
-static LANES_CODE inline void four_double(struct four_points *p)
+/* p = 2^times * p, for times > 0.  Doubling does not read t, so only the last step computes it. */
+static LANES_CODE inline void four_double(struct four_points *p, size_t times)
 {
 	struct lanes a, b, c, e, f, g, h;
 
-	lanes_add(&e, &p->x, &p->y);
-	lanes_tighten(&e);
-	lanes_sqr(&e, &e);
-	lanes_sqr(&a, &p->x);
-	lanes_sqr(&b, &p->y);
-	lanes_sqr(&c, &p->z);
-	lanes_add(&h, &a, &b);
-	lanes_sub(&e, &e, &h);         /* 2xy */
-	lanes_sub(&g, &b, &a);
-	lanes_add(&f, &c, &c);
-	lanes_sub(&f, &f, &g);         /* 2z^2 - g */
-	lanes_tighten(&f);
-	lanes_tighten(&h);
-	lanes_mul(&p->x, &e, &f);
-	lanes_mul(&p->y, &g, &h);
-	lanes_mul(&p->z, &g, &f);
+	do {
+		lanes_add(&e, &p->x, &p->y);
+		lanes_tighten(&e);
+		lanes_sqr(&e, &e);
+		lanes_sqr(&a, &p->x);
+		lanes_sqr(&b, &p->y);
+		lanes_sqr(&c, &p->z);
+		lanes_add(&h, &a, &b);
+		lanes_sub(&e, &e, &h);         /* 2xy */
+		lanes_sub(&g, &b, &a);
+		lanes_add(&f, &c, &c);
+		lanes_sub(&f, &f, &g);         /* 2z^2 - g */
+		lanes_tighten(&f);
+		lanes_tighten(&h);
+		lanes_mul(&p->x, &e, &f);
+		lanes_mul(&p->y, &g, &h);
+		lanes_mul(&p->z, &g, &f);
+	} while (--times > 0);
 	lanes_mul(&p->t, &e, &h);
 }
 

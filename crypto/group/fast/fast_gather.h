@@ -63,6 +63,20 @@ static LANES_INLINE void four_store(struct four_row *const to[LANES], const stru
 	four_store_limb(to, p, 4);
 }
 
+/* Converts from libdecaf's layout. */
+static LANES_CODE inline void four_import(struct four_points *out, const struct fast_point a[LANES])
+{
+	const struct fast_number x[LANES] = { a[0].x.n, a[1].x.n, a[2].x.n, a[3].x.n };
+	const struct fast_number y[LANES] = { a[0].y.n, a[1].y.n, a[2].y.n, a[3].y.n };
+	const struct fast_number z[LANES] = { a[0].z.n, a[1].z.n, a[2].z.n, a[3].z.n };
+	const struct fast_number t[LANES] = { a[0].t.n, a[1].t.n, a[2].t.n, a[3].t.n };
+
+	lanes_load(&out->x, x);
+	lanes_load(&out->y, y);
+	lanes_load(&out->z, z);
+	lanes_load(&out->t, t);
+}
+
 /* Converts to libdecaf's layout. */
 static LANES_CODE inline void four_export(struct fast_point out[LANES], const struct four_points *p)
 {

@@ -13,7 +13,7 @@ static const struct fast_backend ifma = {
 	EIGHT_BACKEND,
 	.comb_make = fast_comb_make_avx2,
 	.comb_mul = fast_comb_mul_avx2,
-	.multiples = fast_multiples_avx2,
+	.secret_sums = fast_secret_sums_avx2,
 };
 
 /* __builtin_cpu_supports also checks that the operating system saves the AVX-512 registers. */

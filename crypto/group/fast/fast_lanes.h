@@ -264,6 +264,14 @@ static LANES_INLINE void lanes_pick(struct lanes *out, const struct lanes *a, co
 	out->limb[4] = _mm256_blendv_pd(a->limb[4], b->limb[4], mask);
 }
 
+/* Negates a in the lanes whose mask is all ones. */
+static LANES_INLINE void lanes_negate_if(struct lanes *out, const struct lanes *a, __m256d mask)
+{
+	mask = _mm256_and_pd(mask, _mm256_set1_pd(-0.0));
+	for (size_t i = 0; i < 5; i++)
+		out->limb[i] = _mm256_xor_pd(a->limb[i], mask);
+}
+
 /* --- integers --------------------------------------------------------------------------------- */
 
 /* Converts an integer limb below 2^55 to a centred double, and adds `times` times the carry of the

@@ -187,11 +187,11 @@ static LANES_CODE void take_bit(struct four_points *sum, struct buckets *b, size
 
 		four_load(&p, from);
 		edwards_row(&row, &p);
-		edwards_add_row(sum, &row);
+		four_add_row(sum, &row);
 		if (i == 0)
 			continue;              /* bucket 0 belongs to no bit */
 		four_load(&p, to);
-		edwards_add_row(&p, &row);
+		four_add_row(&p, &row);
 		four_store(to, &p);
 	}
 }
@@ -208,9 +208,9 @@ static LANES_CODE bool are_in_subgroup(const struct four_points *p)
 
 	edwards_row(&row, p);
 	for (size_t bit = 252; bit-- > 0;) {
-		four_double(&sum);
+		four_double(&sum, 1);
 		if ((ORDER[bit / 64] >> bit % 64 & 1) != 0)
-			edwards_add_row(&sum, &row);
+			four_add_row(&sum, &row);
 	}
 	lanes_sub(&rest, &sum.y, &sum.z);
 	return _mm256_movemask_pd(_mm256_and_pd(lanes_are_zero(&sum.x), lanes_are_zero(&rest))) ==
@@ -236,8 +236,8 @@ LANES_CODE bool fast_edwards_sum_many(struct fast_point *out,
 			if (!are_in_subgroup(&of_bit))
 				return false;
 			edwards_row(&row, &of_bit);
-			four_double(&sum);
-			edwards_add_row(&sum, &row);
+			four_double(&sum, 1);
+			four_add_row(&sum, &row);
 		}
 		four_export(part, &sum);
 		for (size_t k = LANES; k-- > 0;) {

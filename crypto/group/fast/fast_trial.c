@@ -73,6 +73,32 @@ static bool test_add(const struct trial *t, const struct group *g)
 	return true;
 }
 
+/* Tests the constant-time sums, each lane against libdecaf.  t->want has points with z other than
+ * 1, and the last lane gets one term fewer than the others. */
+static bool test_secret_sums(const struct trial *t, const struct group *g,
+                             const struct fast_backend *backend, const struct scalar k[POINTS])
+{
+	const uint64_t *scalars[POINTS];
+	const struct fast_point *points[POINTS];
+	struct element sums[4], product;
+	bool is_good = true;
+
+	if (backend->secret_sums == NULL)
+		return true;
+	for (size_t i = 0; i < POINTS; i++) {
+		scalars[i] = (const uint64_t *)(const void *)&k[i];
+		points[i] = (const struct fast_point *)(const void *)&t->want[i];
+	}
+	backend->secret_sums((struct fast_point *)(void *)sums, scalars, points, POINTS - 1);
+	for (size_t i = 0; i < POINTS - 1; i++) {
+		g->mul_var(g, &product, &t->want[i], &k[i]);
+		g->sub(g, &sums[i % 4], &sums[i % 4], &product);
+	}
+	for (size_t i = 0; i < 4; i++)
+		is_good = is_good && group_is_identity(g, &sums[i]);
+	return is_good;
+}
+
 /* Tests multi-scalar multiplication with a large workspace, which allows Straus's method, and with
  * a small one, which forces buckets. */
 static bool test_sum(const struct trial *t, const struct group *g,
@@ -100,7 +126,7 @@ static bool test_sum(const struct trial *t, const struct group *g,
 		              SIZES[i]) ||
 		    !g->is_equal(g, &ours, &theirs))
 			return false;
-	return true;
+	return test_secret_sums(t, g, backend, k);
 }
 
 /* Tests the constant-time batch operations.  t->right has points with z other than 1. */
@@ -146,7 +172,7 @@ static bool agrees(const struct fast_backend *backend)
 	return is_good;
 }
 
-/* Builds the generator's table, and tests it and `multiples` with powers of 2^64 - 1 as scalars. */
+/* Builds the generator's table, and tests it with powers of 2^64 - 1 as scalars. */
 static bool test_comb(const struct fast_backend *backend)
 {
 	const struct group *g = group_ristretto255();
@@ -165,11 +191,7 @@ static bool test_comb(const struct fast_backend *backend)
 			return false;
 		g->scalar_mul(g, &k, &k, &factor);
 	}
-	g->generator(g, &ours);
-	g->mul_base(g, &theirs, &k);
-	backend->multiples((struct fast_point *)(void *)&ours, (const uint64_t *)(const void *)&k,
-	                   0, 1);
-	return g->is_equal(g, &ours, &theirs);
+	return true;
 }
 
 /* --- choosing --------------------------------------------------------------------------------- */

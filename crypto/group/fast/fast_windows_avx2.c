@@ -198,7 +198,7 @@ static const struct fast_backend avx2 = {
 	.few_max = 90,
 	.comb_make = fast_comb_make_avx2,
 	.comb_mul = fast_comb_mul_avx2,
-	.multiples = fast_multiples_avx2,
+	.secret_sums = fast_secret_sums_avx2,
 };
 
 const struct fast_backend *fast_avx2(void)

@@ -14,15 +14,6 @@
 
 enum { BYTES = 32 };
 
-static LANES_CODE void negate_if(struct lanes *a, __m256d mask)
-{
-	const struct lanes zero = { 0 };
-	struct lanes minus;
-
-	lanes_sub(&minus, &zero, a);
-	lanes_pick(a, a, &minus, mask);
-}
-
 /* *root = 1 / sqrt(w) for a square w, and 0 for w = 0. */
 static LANES_CODE void find_root(struct lanes *root, const struct lanes *w)
 {
@@ -94,14 +85,14 @@ static LANES_CODE void encode(struct lanes *s, const struct points *p)
 	lanes_mul(&a, &t, &magic);
 	lanes_mul(&a, &a, &p->t);
 	is_negative = lanes_are_odd(&a);
-	negate_if(&t, _mm256_xor_pd(is_rotated, is_negative));
+	lanes_negate_if(&t, &t, _mm256_xor_pd(is_rotated, is_negative));
 	lanes_mul(&t, &t, &p->z);
 	lanes_splat(&one, &FAST_ONE);
 	lanes_add(&t, &t, &one);
 	lanes_mul(&t, &t, &other);
 	lanes_mul(&b, &b, &magic);
 	lanes_mul(s, &t, &b);
-	negate_if(s, lanes_are_odd(s));
+	lanes_negate_if(s, s, lanes_are_odd(s));
 }
 
 static void put_number(uint8_t out[static BYTES], const uint64_t v[5])

@@ -296,6 +296,69 @@ static void tables_give_the_same_multiples(void **state)
 	}
 }
 
+/* A scalar in which all 63 low digits are equal, so that each digit and every carry occurs. */
+static void repeated_digit(const struct group *g, struct scalar *k, size_t digit)
+{
+	uint8_t bytes[LEN];
+
+	memset(bytes, (int)(0x11 * digit), LEN);
+	bytes[LEN - 1] &= 0x0f;
+	assert_int_equal(group_scalar_decode(g, k, bytes), ST_OK);
+}
+
+/* Makes decoded points, unnormalised sums, the identity, and equal or opposite neighbours. */
+static void any_element(const struct group *g, struct element *a, size_t i)
+{
+	const size_t kind = prng_below(&prng, i < 4 ? 2 : 8);
+	uint8_t plain[LEN];
+
+	any_point(plain);
+	assert_int_equal(group_decode_var(g, &a[i], plain), ST_OK);
+	if (kind == 1)
+		group_identity(g, &a[i]);
+	else if (kind == 2)
+		a[i] = a[i - 4];
+	else if (kind == 3)
+		group_neg(g, &a[i], &a[i - 4]);
+	else if (kind > 3)
+		group_add(g, &a[i], &a[i], &a[i - 1]);
+}
+
+/* Compares separate multiples, one sum and two sums of every length with libdecaf's group_mul. */
+static void secret_multiples_are_the_same(void **state)
+{
+	enum { MANY = 2 * FAST_SECRET_MAX + 5 };
+	static struct element a[MANY], products[MANY];
+	static struct scalar k[MANY];
+	const struct group *g = group_ristretto255();
+	struct element ours[3], theirs[3];
+	struct group_multiple m[MANY];
+
+	for (size_t len = 0; len <= MANY; len++) {
+		for (size_t i = 0; i < 3; i++) {
+			any_element(g, ours, i);
+			theirs[i] = ours[i];
+		}
+		for (size_t i = 0; i < len; i++) {
+			any_element(g, a, i);
+			random_scalar(g, &k[i]);
+			if (len % 8 == 0)
+				repeated_digit(g, &k[i], (i + len / 8) % 16);
+			m[i] = (struct group_multiple){ &k[i], &a[i] };
+			group_mul(g, &products[i], &a[i], &k[i]);
+			group_add(g, &theirs[i % 2], &theirs[i % 2], &products[i]);
+			group_add(g, &theirs[2], &theirs[2], &products[i]);
+		}
+		group_add_multiples(g, ours, 2, m, len);
+		group_add_multiples(g, &ours[2], 1, m, len);
+		for (size_t i = 0; i < 3; i++)
+			assert_true(group_is_equal(g, &ours[i], &theirs[i]));
+		group_mul_many(g, a, m, len);
+		for (size_t i = 0; i < len; i++)
+			assert_true(group_is_equal(g, &a[i], &products[i]));
+	}
+}
+
 /* The library multiplies, encodes and compares a point that our backend computed. */
 static void points_pass_between_backends(void **state)
 {
@@ -322,6 +385,25 @@ static int choose(void **state)
 static int choose_eight(void **state)
 {
 	return !fast_try_backend(&eight_plain);
+}
+
+/* As on a processor with IFMA: eight lanes for public points, and AVX2 for secrets. */
+static struct fast_backend eight_with_avx2(void)
+{
+	struct fast_backend backend = eight_plain;
+
+	backend.comb_make = fast_avx2()->comb_make;
+	backend.comb_mul = fast_avx2()->comb_mul;
+	backend.secret_sums = fast_avx2()->secret_sums;
+	return backend;
+}
+
+static int choose_eight_with_avx2(void **state)
+{
+	static struct fast_backend backend;
+
+	backend = eight_with_avx2();
+	return !fast_try_backend(&backend);
 }
 
 static void the_fastest_is_chosen_and_sound(void **state)
@@ -377,6 +459,27 @@ static void a_faulty_backend_is_not_selected(void **state)
 	}
 }
 
+static size_t faulty_lane;
+
+static void sum_one_lane_wrongly(struct fast_point sums[4], const uint64_t *const k[],
+                                 const struct fast_point *const a[], size_t len)
+{
+	fast_avx2()->secret_sums(sums, k, a, len);
+	fast_point_dbl(&sums[faulty_lane], &sums[faulty_lane]);
+}
+
+static void a_fault_in_any_lane_of_secret_sums_is_found(void **state)
+{
+	struct fast_backend backend = eight_with_avx2();
+
+	assert_true(fast_try_backend(&backend));
+	backend.secret_sums = sum_one_lane_wrongly;
+	for (faulty_lane = 0; faulty_lane < 4; faulty_lane++) {
+		assert_false(fast_try_backend(&backend));
+		assert_string_equal(group_arithmetic(), "library");
+	}
+}
+
 /* Not const, because cmocka passes a test's argument as void *. */
 static char library[] = "library", portable[] = "portable", avx2[] = "avx2";
 static char ifma[] = "ifma";
@@ -399,7 +502,16 @@ int main(void)
 		{ "sums_are_the_same: eight", sums_are_the_same, choose_eight, NULL, NULL },
 		{ "points_pass_between_backends: eight", points_pass_between_backends,
 		  choose_eight, NULL, NULL },
+		{ "secret_multiples_are_the_same: library", secret_multiples_are_the_same, choose, NULL,
+		  library },
+		{ "secret_multiples_are_the_same: portable", secret_multiples_are_the_same, choose, NULL,
+		  portable },
 		cmocka_unit_test(a_faulty_backend_is_not_selected),
+		cmocka_unit_test(a_fault_in_any_lane_of_secret_sums_is_found),
+		{ "secret_multiples_are_the_same: avx2", secret_multiples_are_the_same, choose, NULL,
+		  avx2 },
+		{ "secret_multiples_are_the_same: eight", secret_multiples_are_the_same,
+		  choose_eight_with_avx2, NULL, NULL },
 		{ "tables_give_the_same_multiples: avx2", tables_give_the_same_multiples, choose, NULL,
 		  avx2 },
 		{ "sums_by_bits_are_the_same: avx2", sums_by_bits_are_the_same, choose, NULL, avx2 },
@@ -408,13 +520,15 @@ int main(void)
 		{ "sums_are_the_same: avx2", sums_are_the_same, choose, NULL, avx2 },
 		{ "points_pass_between_backends: avx2", points_pass_between_backends, choose,
 		  NULL, avx2 },
+		{ "secret_multiples_are_the_same: ifma", secret_multiples_are_the_same, choose, NULL,
+		  ifma },
 		{ "same_encodings_are_read: ifma", same_encodings_are_read, choose, NULL, ifma },
 		{ "sums_are_the_same: ifma", sums_are_the_same, choose, NULL, ifma },
 		{ "points_pass_between_backends: ifma", points_pass_between_backends, choose,
 		  NULL, ifma },
 	};
-	size_t len = sizeof(tests) / sizeof(tests[0]) - (fast_ifma() == NULL ? 3 : 0) -
-	             (fast_avx2() == NULL ? 6 : 0);
+	size_t len = sizeof(tests) / sizeof(tests[0]) - (fast_ifma() == NULL ? 4 : 0) -
+	             (fast_avx2() == NULL ? 9 : 0);
 
 	if (crypto_init() != ST_OK)
 		return 1;

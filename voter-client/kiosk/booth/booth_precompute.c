@@ -14,7 +14,7 @@
 
 /* STEPS is the number of precomputation steps per tick. They delay a key press by a few
  * milliseconds at most. */
-enum { STEPS = 8, NAME_BYTES = 64 };
+enum { STEPS = 4, NAME_BYTES = 64 };
 
 static bool is_choosing(const struct session *s)
 {
