@@ -452,7 +452,7 @@ const checks = {
     assert.equal(await second.check(code.toLowerCase(), "checked"), 3);
     assert.ok(second.requests.every((r) => r.origin === B));
     await first.checkCode(receipt);
-    await new Device(voted).check(code, "check failed");
+    await new Device(voted).check(code, "unknown check code");
   },
 
   async a_device_that_changes_the_vote_is_caught_whatever_opening_it_sends() {

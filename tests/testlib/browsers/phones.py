@@ -163,6 +163,11 @@ class ChromiumPhone(Voter, Chromium):
             for kind in ("keyDown", "keyUp"):
                 self.say("Input.dispatchKeyEvent", type=kind, key=character, text=character)
 
+    def tap(self, x, y, time):
+        for kind in ("mousePressed", "mouseReleased"):
+            self.say("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1,
+                     timestamp=time)
+
     def go_back(self):
         history = self.say("Page.getNavigationHistory")
         self.say("Page.navigateToHistoryEntry",

@@ -70,7 +70,7 @@ def open_on_second_device(club, phone, look, code, check_code, reviewed):
     look("check-code-mistyped")
     with club.rules({"/check": (404, b"not-found")}):
         phone.enter("typed", check_code)
-        phone.until("check failed")
+        phone.until("unknown check code")
     look("check-failed")
     phone.activate("back", "same number")
     phone.activate("back", "used")

@@ -23,6 +23,8 @@ export class Card {
   otherStyle: number | null = null;
   /** A gateway refused the ballot, and says that a paper ballot came first. */
   isOnPaper = false;
+  /** The reason for which every gateway refuses the ballot, if they agree on one. */
+  refusal = "";
 
   constructor(
     private readonly m: Manifest,
@@ -67,10 +69,10 @@ export class Card {
     refused: (byAll: boolean) => void,
   ): Promise<Receipt | null> {
     const { host, origins } = this.gateways;
-    const refusing = new Set<string>();
+    const refusing = new Map<string, string>();
     let started = 0;
     let isDone = false;
-    this.otherStyle = null;
+    [this.otherStyle, this.refusal] = [null, ""];
     return new Promise((resolve) => {
       const deliver = async (origin: string, fallBack: () => void): Promise<void> => {
         let [sentAt, wanted] = [-Infinity, tracker];
@@ -79,9 +81,12 @@ export class Card {
             if (host.now() - sentAt >= RESEND_MS) {
               const answer = await this.send(origin, ballot);
               [sentAt, wanted] = [host.now(), answer.other ?? tracker];
-              refusing[answer.isRefused ? "add" : "delete"](origin);
+              if (answer.refusal === null) refusing.delete(origin);
+              else refusing.set(origin, answer.refusal);
+              const [reason = "", ...others] = origins.map((one) => refusing.get(one) ?? "");
+              this.refusal = others.every((other) => other === reason) ? reason : "";
               refused(refusing.size === origins.length);
-              if (answer.isRefused || answer.other !== null) fallBack();
+              if (answer.refusal !== null || answer.other !== null) fallBack();
             }
             await host.sleep(wait);
             resolve(await this.receipt(origin, wanted));
@@ -110,20 +115,20 @@ export class Card {
   private async send(
     origin: string,
     ballot: Uint8Array,
-  ): Promise<{ isRefused: boolean; other: Uint8Array | null }> {
+  ): Promise<{ refusal: string | null; other: Uint8Array | null }> {
     try {
       await this.gateways.ask(origin, "ballot", ballot);
-      return { isRefused: false, other: null };
+      return { refusal: null, other: null };
     } catch (error) {
       if (!(error instanceof Refusal) || error.status >= 500) throw error;
       if (isRefusal(error, "roll") && this.m.day.membersClose > 0)
         this.isOnPaper = await this.voter(origin).then(() => false, isOnPaper);
       // Once the polls have closed, the refusal is "phase" even if the card has voted before.
       if (!isRefusal(error, "voted", "duplicate", "phase", "style"))
-        return { isRefused: true, other: null };
+        return { refusal: error.reason, other: null };
       const { style, tracker: other } = await this.voter(origin);
       if (isRefusal(error, "style") && other === null) this.otherStyle = style;
-      return { isRefused: other === null, other };
+      return { refusal: other === null ? error.reason : null, other };
     }
   }
 }

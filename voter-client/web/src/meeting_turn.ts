@@ -26,5 +26,6 @@ export const OUTLASTING: readonly Screen["name"][] = [
   "checked",
   "differs",
   "check failed",
+  "unknown check code",
   "not mine",
 ];

@@ -4,6 +4,7 @@ import { hex } from "verifier/bytes.ts";
 import { keep, recall } from "./card_store.ts";
 import { CHECK } from "./check_site.ts";
 import { el, named, quoted } from "./dom.ts";
+import { ignoreDoubleTaps } from "./double_tap.ts";
 import { languageMenu } from "./language_menu.ts";
 import { SHARED, TELLERS } from "./link.ts";
 import { afterPictures } from "./picture_loader.ts";
@@ -19,8 +20,7 @@ import { language, say, textOf, timeOf } from "./words.ts";
 import { startWorker } from "./worker_client.ts";
 
 const WARNING_MS = 5 * MINUTE_MS;
-/** The second tap of a double tap must not press the next screen's button, to cast or finish. */
-const DOUBLE_TAP_MS = 500;
+/** Screens that ignore taps when they have just appeared, since their buttons cast or finish. */
 const TAP_GUARDED = ["review", "voted", "earlier", "waiting", "compare", "spoil", "erase"];
 const FILLING: readonly Screen["name"][] = ["question", "review"]; // filling in the ballot
 const UNSAFE_TO_LEAVE: readonly Screen["name"][] = [...FILLING, "sending", "unconfirmed"];
@@ -46,6 +46,24 @@ const tab: Tab = new Tab({
 });
 let screen: Screen = { name: "loading" };
 let shownAt = 0;
+/** Marks the history entries of the ballot that is being filled in. */
+let ballotId = 0;
+
+const hasBallot = (): boolean => screen.name === "ready" || FILLING.includes(screen.name);
+
+/** A history entry. It never holds a choice. */
+type Entry = { readonly ballotId: number; readonly screen: Screen } | null;
+
+/** Gives each question and the review an entry, so that the browser's Back stays in the ballot. */
+function addToHistory(): void {
+  const entry: Entry = { ballotId, screen };
+  if (FILLING.includes(screen.name) && JSON.stringify(entry) !== JSON.stringify(history.state))
+    history.pushState(entry, "");
+}
+
+function followHistory(entry: Entry): void {
+  if (hasBallot()) tab.session?.go(entry?.ballotId === ballotId ? entry.screen : { name: "ready" });
+}
 
 function steps(): HTMLElement[] {
   if (!FILLING.includes(screen.name)) return [];
@@ -65,8 +83,7 @@ function whoseTurn(): HTMLElement[] {
 
 function closingNotice(): string {
   const polls = tab.session?.polls ?? null;
-  const isVoting = screen.name === "ready" || FILLING.includes(screen.name);
-  return polls !== null && isVoting && polls.msLeft <= WARNING_MS
+  return polls !== null && hasBallot() && polls.msLeft <= WARNING_MS
     ? say("Voting closes at %s. Cast your vote now.", timeOf(polls.closes * MINUTE_MS))
     : "";
 }
@@ -126,12 +143,14 @@ function draw(keepsTyped: boolean): void {
 function show(next: Screen): void {
   const keepsTyped = next.name === screen.name;
   // Start leads straight to the first question, and Back from there to the start screen.
-  const begins = next.name === "ready" && !["question", "ready"].includes(screen.name);
+  const begins = next.name === "ready" && !hasBallot();
+  if (!hasBallot()) ballotId = Math.random();
   screen = begins ? { name: "question", index: 0, isFromReview: false } : next;
+  addToHistory();
   draw(keepsTyped);
   shownAt = performance.now();
   scrollTo(0, 0);
-  main.querySelector<HTMLElement>("[aria-invalid], [data-focus]")?.focus();
+  main.querySelector<HTMLElement>("[aria-invalid=true], [data-focus]")?.focus();
   if (!main.contains(document.activeElement)) main.querySelector("h1")?.focus();
 }
 
@@ -148,6 +167,8 @@ function restart(): void {
 for (const old of document.querySelectorAll("header, main, .unseen")) old.remove();
 document.body.prepend(header, main, announcer);
 addEventListener("hashchange", restart);
+history.scrollRestoration = "manual";
+addEventListener("popstate", ({ state }) => followHistory(state as Entry));
 let canResume = false;
 addEventListener("pagehide", () => {
   canResume = (tab.meeting ?? tab.tellers ?? tab.station) !== null;
@@ -165,14 +186,7 @@ document.addEventListener("visibilitychange", () => {
 addEventListener("beforeunload", (event) => {
   if (UNSAFE_TO_LEAVE.includes(screen.name)) event.preventDefault();
 });
-main.addEventListener(
-  "click",
-  (event) => {
-    const isTooSoon = event.detail > 0 && performance.now() - shownAt < DOUBLE_TAP_MS;
-    if (isTooSoon && TAP_GUARDED.includes(screen.name)) event.stopPropagation();
-  },
-  true,
-);
+ignoreDoubleTaps(main, () => (TAP_GUARDED.includes(screen.name) ? shownAt : -Infinity));
 main.addEventListener("keydown", (event) => {
   if (event.repeat && event.key === "Enter") event.preventDefault();
 });

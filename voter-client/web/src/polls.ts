@@ -29,13 +29,16 @@ class NotOpen extends Error {
   }
 }
 
-/** What the election's own server offers to a member without a working code. It is not signed. */
+/** What the election's own server offers to a member who cannot vote here. It is not signed. */
 export interface Offers {
   readonly lostLinkPage: string | null;
+  readonly resultPage: string | null;
   readonly signIn: { readonly name: string; readonly address: string } | null;
 }
 
 interface State {
+  readonly phase?: unknown;
+  readonly announce_by?: unknown;
   readonly lost_link?: unknown;
   readonly sign_in?: { readonly name?: unknown; readonly address?: unknown } | null;
 }
@@ -91,7 +94,7 @@ export class Polls {
     return phase.polls;
   }
 
-  /** Where a member can sign in or ask for a new link, if the election's own server says so. */
+  /** Where a member can sign in, get a new link or see the result, if the server says so. */
   async offers(): Promise<Offers | null> {
     const { gateways } = this;
     const origin = this.m.remote.gateways.find((one) => gateways.origins.includes(one));
@@ -105,6 +108,7 @@ export class Polls {
     const isLink = typeof address === "string" && /^https?:\/\//.test(address);
     return {
       lostLinkPage: state?.lost_link === true ? `${origin}/lost` : null,
+      resultPage: state?.phase === "final" && !state.announce_by ? `${origin}/result/` : null,
       signIn: isLink && typeof name === "string" ? { name, address } : null,
     };
   }

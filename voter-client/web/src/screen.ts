@@ -39,7 +39,8 @@ export type Screen =
   | { readonly name: "ready" | "review" }
   | { readonly name: "question"; readonly index: number; readonly isFromReview: boolean }
   /** A ballot was sent and has no receipt; "pending" if it was sent before this page loaded. */
-  | { readonly name: "unconfirmed" | "refused" | "pending"; readonly tracker: Uint8Array }
+  | { readonly name: "unconfirmed" | "pending"; readonly tracker: Uint8Array }
+  | { readonly name: "refused"; readonly tracker: Uint8Array; readonly reason: string }
   /** As "unconfirmed", but a gateway says that the card has the questions of `style`. */
   | { readonly name: "other questions"; readonly tracker: Uint8Array; readonly style: number }
   | { readonly name: "voted"; readonly receipt: Receipt; readonly canCheck: boolean }
@@ -51,7 +52,8 @@ export type Screen =
         | "other number"
         | "checked"
         | "differs"
-        | "check failed";
+        | "check failed"
+        | "unknown check code";
       readonly receipt: Receipt;
     }
   /** `code` is null if no gateway took the opening. `until` is in milliseconds since 1970. */

@@ -49,6 +49,8 @@ export class Session {
   lostLinkPage: string | null = null;
   /** Where members sign in. Set in the same way. */
   signIn: Offers["signIn"] = null;
+  /** The URL of the result, once voting has closed and the result is public. */
+  resultPage: string | null = null;
   /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
   private prover: AsyncProver | null = null;
@@ -88,13 +90,14 @@ export class Session {
     }
   }
 
-  /** Looks up the pages for signing in and for a new link. Meetings have neither, and at a
-   * station the next member would still be signed in. */
+  /** Looks up the pages for signing in, for a new link and for the result. Meetings have none, and
+   * at a station the next member would still be signed in. */
   private async findOffers(): Promise<void> {
     if (this.turn !== null || this.isAtStation || this.lostLinkPage !== null) return;
     const offers = await this.polls?.offers();
     this.lostLinkPage = offers?.lostLinkPage ?? null;
     this.signIn = offers?.signIn ?? null;
+    this.resultPage = offers?.resultPage ?? null;
   }
 
   /** Loads the election. The card's code is not used yet, since a link scanner may be running. */
@@ -119,7 +122,7 @@ export class Session {
         status = await this.polls.status();
       }
       this.isClosed = status === "closed";
-      if (status === "open" && this.link.code === "") await this.findOffers();
+      if (this.isClosed || (status === "open" && this.link.code === "")) await this.findOffers();
       if (status === "cancelled") show({ name: "cancelled" });
       else if (this.isClosed) show({ name: "closed", card: "unchecked" });
       else show({ name: "welcome", needsCode: this.link.code === "", mistyped: null });
@@ -207,7 +210,7 @@ export class Session {
       this.wipe();
       show(
         receipt === null
-          ? { name: "refused", tracker: sent.tracker }
+          ? { name: "refused", tracker: sent.tracker, reason: voter.card.refusal }
           : { name: "earlier", receipt },
       );
     });
@@ -218,7 +221,7 @@ export class Session {
     const { ballot, tracker } = sent;
     const end = host.now() + KEEP_MS;
     const replace = (from: Screen["name"][], name: "unconfirmed" | "refused"): void => {
-      if (from.includes(this.screen.name)) show({ name, tracker });
+      if (from.includes(this.screen.name)) show({ name, tracker, reason: voter.card.refusal });
     };
     const offerOtherStyle = (): void => {
       const style = voter.card.otherStyle;
@@ -277,8 +280,8 @@ export class Session {
     if (voter === null) return Promise.resolve();
     return this.step(async (show) => {
       const outcome = await voter.check(receipt, typed);
-      if (typeof outcome !== "boolean") show({ name: "same number", receipt, mistyped: outcome });
-      else show({ name: outcome ? "checked" : "check failed", receipt });
+      if (typeof outcome === "string") show({ name: outcome, receipt });
+      else show({ name: "same number", receipt, mistyped: outcome });
     });
   }
 

@@ -120,6 +120,7 @@ function closed(s: Session, card: "unchecked" | "unused" | "not sent"): View {
       band("wait", say("Voting has closed")),
       card === "unused" ? p(say("The server has no ballot for this code.")) : null,
       card === "not sent" ? p(say("Your choices were not sent.")) : null,
+      after.resultLink(s),
       after.help(s),
     ],
     foot: card === "unchecked" ? [look] : [],
@@ -141,7 +142,7 @@ function ofElection(s: Session, screen: Screen): View | null {
   if (polls === null) return null;
   if (screen.name === "refused") {
     if (voter?.card.isOnPaper) return message(s, "on paper");
-    const view = after.refused(s, screen.tracker);
+    const view = after.refused(s, screen.tracker, screen.reason);
     return { ...view, body: [...view.body, ballot.paperNote(polls.m)] };
   }
   switch (screen.name) {
@@ -179,7 +180,8 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "differs":
       return check.differs(s, screen.receipt);
     case "check failed":
-      return check.checkFailed(s, screen.receipt);
+    case "unknown check code":
+      return check.checkFailed(s, screen.receipt, screen.name !== "check failed");
     default:
       return null;
   }

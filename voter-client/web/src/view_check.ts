@@ -7,7 +7,7 @@ import { inGroups } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { mistake, summary } from "./view_ballot.ts";
-import { finishIfLast, help, inMeeting, number, saveIfOwn } from "./view_receipt.ts";
+import { finishIfLast, help, inMeeting, number, resultLink, saveIfOwn } from "./view_receipt.ts";
 import { say, timeOf } from "./words.ts";
 
 export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
@@ -43,6 +43,9 @@ export function checkCode(s: Session, receipt: Receipt, code: string | null, unt
   };
 }
 
+/** Side by side and alike, so that nobody sees only the reassuring answer. */
+const yesOrNo = (yes: Child, no: Child): Child => el("div", { class: "pair even" }, yes, no);
+
 const askForCode = (s: Session, receipt: Receipt): void => {
   s.voter?.clear();
   s.go({ name: "same number", receipt, mistyped: null });
@@ -58,13 +61,16 @@ export function used(s: Session, receipt: Receipt): View {
       ...inMeeting(s),
       p(say("Its ballot is recorded.")),
       number(receipt.tracker),
+      resultLink(s),
       card(
         "",
         say("Check your vote (optional)"),
         p(say("Is this exactly the number that you noted when you voted?")),
-        button("same", "go", say("Yes, it is the same"), () => askForCode(s, receipt)),
-        button("other", "plain", say("No, it is another number"), () =>
-          s.go({ name: "other number", receipt }),
+        yesOrNo(
+          button("same", "plain", say("Yes, it is the same"), () => askForCode(s, receipt)),
+          button("other", "plain", say("No, it is another number"), () =>
+            s.go({ name: "other number", receipt }),
+          ),
         ),
       ),
     ],
@@ -127,12 +133,14 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
       p(say("Last step: find this number in the result, once that is published.")),
     ],
     foot: [
-      button("finish", "go", say("Yes, that is my vote"), () => {
-        s.hasChecked = true;
-        s.finish();
-      }),
-      button("differs", "plain", say("No, it is different"), () =>
-        s.go({ name: "differs", receipt }),
+      yesOrNo(
+        button("finish", "plain", say("Yes, that is my vote"), () => {
+          s.hasChecked = true;
+          s.finish();
+        }),
+        button("differs", "plain", say("No, it is different"), () =>
+          s.go({ name: "differs", receipt }),
+        ),
       ),
     ],
   };
@@ -154,10 +162,13 @@ export function differs(s: Session, receipt: Receipt): View {
   };
 }
 
-export function checkFailed(s: Session, receipt: Receipt): View {
+/** `isUnknown`: no gateway has the check code, as happens when it is old or has been replaced. */
+export function checkFailed(s: Session, receipt: Receipt, isUnknown: boolean): View {
   return {
     body: [
-      band("no", say("Your ballot may not say what you chose")),
+      isUnknown
+        ? band("wait", say("Your vote is not checked yet"), say("This check code does not work."))
+        : band("no", say("Your ballot may not say what you chose")),
       p(
         say(
           "Try a new check code, then tell the organiser. " +

@@ -22,6 +22,7 @@ const FAILURES: readonly Screen["name"][] = [
   "not mine",
   "differs",
   "check failed",
+  "unknown check code",
 ];
 
 const tellScrutineer = (): HTMLElement =>

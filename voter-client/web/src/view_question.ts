@@ -35,6 +35,8 @@ class QuestionView {
   private readonly updates: (() => void)[] = [];
   /** The options' descriptions, cached so that they stay expanded when a ranking is redrawn. */
   private readonly statements: (Child[] | undefined)[] = [];
+  /** For each option whose typed points were refused: tries them again, and says if they fit. */
+  readonly refused = new Map<number, () => boolean>();
 
   constructor(private readonly q: Question, private readonly m?: Manifest) {}
 
@@ -119,12 +121,15 @@ class QuestionView {
   private points(option: number): HTMLElement {
     const { q } = this;
     const name = this.nameOf(option);
-    const set = (value: number): void => {
-      if (q.set(option, value))
+    const set = (value: number): boolean => {
+      const fits = q.set(option, value);
+      if (fits) {
+        this.refused.delete(option);
         this.update(count("%u point for %s.", "%u points for %s.", value, name));
-      else if (value >= 0 && value <= q.eachMax)
+      } else if (value >= 0 && value <= q.eachMax)
         this.update("", say("Not enough points are left. Remove some first."));
       else this.update("", say("Each can have 0 to %u points.", q.eachMax));
+      return fits;
     };
     const less = roundButton(`less-${option}`, "minus", say("One point less for %s", name), () =>
       set(q.of(option) - 1),
@@ -139,12 +144,18 @@ class QuestionView {
       autocomplete: "off",
       "aria-label": say("Points for %s", name),
     });
-    typed.onchange = () => set(Number(typed.value));
+    // A refused number stays in its field, so that the voter cannot go on without noticing.
+    const setTyped = (): boolean => {
+      this.refused.set(option, setTyped);
+      return set(/^\s*\d*\s*$/.test(typed.value) ? Number(typed.value) : NaN);
+    };
+    typed.onchange = () => void setTyped();
     const shown = q.eachMax > TYPED_POINTS ? typed : el("b", { class: "points" });
     const controls = el("div", { class: "controls" }, less, shown, more);
     const box = this.box(option, el("div", { class: "row" }, this.label(option), controls));
     this.updates.push(() => {
-      typed.value = shown.textContent = String(q.of(option));
+      if (!this.refused.has(option)) typed.value = shown.textContent = String(q.of(option));
+      typed.setAttribute("aria-invalid", String(this.refused.has(option)));
       setDimmed(less, q.of(option) === 0);
       setDimmed(more, q.of(option) === q.eachMax || q.total === q.max);
       box.classList.toggle("on", q.of(option) > 0);
@@ -236,6 +247,7 @@ class QuestionView {
     else this.drawOptions();
     const setBlank = (isOn: boolean): void => {
       q.setBlank(isOn);
+      this.refused.clear();
       this.update();
     };
     const blank = this.tick(
@@ -285,6 +297,11 @@ export function questionView(
 ): { fieldset: HTMLElement; status: HTMLElement; accept: () => boolean } {
   const view = new QuestionView(q, m);
   const accept = (): boolean => {
+    for (const [option, tryAgain] of [...view.refused])
+      if (!tryAgain()) {
+        document.getElementById(`points-${option}`)?.focus();
+        return false;
+      }
     // Below a long motion, the voter may not have seen the options yet.
     const top = (element: Element): number => element.getBoundingClientRect().top;
     const isUnseen = top(view.list) > top(view.status);

@@ -13,6 +13,9 @@ import { count, say, textOf } from "./words.ts";
 export const help = ({ polls }: Session): Child =>
   polls === null ? null : card("", say("Need help?"), p(named(polls.m.remote.help)));
 
+export const resultLink = ({ resultPage: href }: Session): Child =>
+  href && p(el("a", { id: "result", href, rel: "noreferrer" }, say("See and check the result")));
+
 export const number = (tracker: Uint8Array): Child =>
   fact(say("Ballot number"), ballotNumber(tracker));
 
@@ -77,11 +80,26 @@ export function unconfirmed(s: Session, tracker: Uint8Array): View {
   };
 }
 
-export function refused(s: Session, tracker: Uint8Array): View {
+/** A gateway's reason is not signed, so these screens keep the ballot number. */
+function afterRefusal(reason: string): Child[] {
+  if (reason === "roll")
+    return [
+      band("no", say("Your vote was not accepted")),
+      p(say("Your voting code was replaced or cancelled while you were voting.")),
+      p(say("Vote again with your newest link or code. If you have none, ask the organiser.")),
+    ];
+  if (reason === "phase")
+    return [band("no", say("Your vote was not accepted")), p(say("Voting had already ended."))];
+  return [
+    band("no", say("Your vote is not confirmed")),
+    p(say("It may still count. Come back to this page later to find out.")),
+  ];
+}
+
+export function refused(s: Session, tracker: Uint8Array, reason: string): View {
   return {
     body: [
-      band("no", say("Your vote is not confirmed")),
-      p(say("It may still count. Come back to this page later to find out.")),
+      ...afterRefusal(reason),
       number(tracker),
       help(s),
     ],

@@ -27,6 +27,8 @@ export type Standing =
   | { readonly style: number; readonly tracker: null }
   | { readonly style: number; readonly tracker: Uint8Array; readonly receipt: Receipt | null };
 
+type Checked = "checked" | "check failed" | "unknown check code";
+
 const isOutage = (error: unknown): boolean =>
   error instanceof Refusal ? error.status >= 500 : !(error instanceof Refused);
 
@@ -105,8 +107,8 @@ export class Voter {
   }
 
   /** On the second device: fetches and decrypts the ballot's opening with the typed check code.
-   * Returns true if `questions` now hold the choices in that ballot. */
-  async check({ tracker }: Receipt, typed: string): Promise<boolean | Mistyped> {
+   * After "checked", `questions` hold the choices in that ballot. */
+  async check({ tracker }: Receipt, typed: string): Promise<Checked | Mistyped> {
     const { m, gateways } = this.polls;
     const name = await this.prover.checkName(tracker, typed);
     if ("wrongAt" in name) return name;
@@ -120,11 +122,13 @@ export class Voter {
     };
     try {
       const selections = await gateways.first(open);
-      return readSelections(this.questions, selections);
+      return readSelections(this.questions, selections) ? "checked" : "check failed";
     } catch (error) {
+      const answers = (error as Failures).errors.filter((e) => !isOutage(e));
       // If no gateway could be reached, nothing was learnt about the ballot.
-      if ((error as Failures).errors.every(isOutage)) throw error;
-      return false;
+      if (answers.length === 0) throw error;
+      const isUnknown = answers.every((e) => e instanceof Refusal && e.status === 404);
+      return isUnknown ? "unknown check code" : "check failed";
     }
   }
 }
