@@ -6,6 +6,7 @@
 #include "common/define/terms.h"
 
 #include "common/base/clock.h"
+#include "common/define/online_finish.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
 
@@ -36,6 +37,8 @@ static void say(struct terms *t, const char *what, const char *format, ...)
 static void say_hours(struct terms *t, const struct manifest *m)
 {
 	const char *l = t->language, *what = words_in(l, "Voting");
+	const uint32_t finish = manifest_is_remote(m) && m->day.closes != 0 ?
+	                        online_finish_minutes(m) : m->day.finish_minutes;
 	char opens[CLOCK_TEXT_BYTES], closes[CLOCK_TEXT_BYTES];
 
 	clock_format_here(opens, m->day.opens);
@@ -51,10 +54,9 @@ static void say_hours(struct terms *t, const struct manifest *m)
 	if (m->day.closes_automatically)
 		say(t, words_in(l, "Closing"), "%s", words_in(l, "is automatic; the trustees can extend "
 		                                                 "voting only before it closes"));
-	if (m->day.finish_minutes > 0)
+	if (finish > 0)
 		say(t, words_in(l, "After the close"), words_count(l, "voters who have started get %u "
-		    "minute to finish", "voters who have started get %u minutes to finish",
-		    m->day.finish_minutes), m->day.finish_minutes);
+		    "minute to finish", "voters who have started get %u minutes to finish", finish), finish);
 }
 
 static void say_remote(struct terms *t, const struct manifest *m)

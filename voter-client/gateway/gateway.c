@@ -9,6 +9,7 @@
 #include "common/base/file.h"
 #include "common/base/log.h"
 #include "common/rules/check.h"
+#include "voter-client/gateway/intake.h"
 #include "voter-client/gateway/report.h"
 
 #include <stdlib.h>
@@ -246,6 +247,7 @@ void gateway_tick(struct gateway *g, uint64_t now_ms)
 	/* The count waits for the close-of-poll report, so the first attempts come quickly. */
 	g->next_second_ms = now_ms + (now_ms < g->changed_ms + 1000 ? 20 : 1000);
 	openings_expire(&g->openings, now_ms);
-	if ((g->state == GATEWAY_CLOSED || g->state == GATEWAY_CANCELLED) && is_gateway_on_chain(g))
+	if ((g->state == GATEWAY_CLOSED || g->state == GATEWAY_CANCELLED) && is_gateway_on_chain(g) &&
+	    !intake_is_finishing(g))
 		report_step(g);
 }

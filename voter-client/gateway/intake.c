@@ -5,6 +5,7 @@
 #include "voter-client/gateway/intake.h"
 
 #include "common/base/alloc.h"
+#include "common/define/online_finish.h"
 #include "common/rules/check.h"
 
 #include <assert.h>
@@ -76,6 +77,20 @@ bool intake_is_closed_to_members(const struct gateway *g)
 	return day.members_close < day.closes && relay_minute(g->relay) >= day.members_close;
 }
 
+bool intake_is_finishing(const struct gateway *g)
+{
+	const struct election *e = gateway_election(g);
+	const uint32_t minutes = online_finish_minutes(g->c.manifest);
+	struct election_day day;
+
+	/* Once the report has been drawn up, a clock that is set back must not admit more ballots. */
+	if (e == NULL || minutes == 0 || g->is_cancelled || g->closing != NULL ||
+	    (election_phase(e) != PHASE_OPEN && election_phase(e) != PHASE_CLOSED))
+		return false;
+	election_day(e, &day);
+	return relay_minute(g->relay) < (uint64_t)election_members_close(&day) + minutes;
+}
+
 static enum status check_roll(const struct election *e, uint32_t *voter, const struct ballot *b)
 {
 	const struct roll *roll = election_roll(e);
@@ -94,8 +109,9 @@ static enum status check_state(const struct gateway *g)
 	switch (g->state) {
 	case GATEWAY_OPEN:
 		return g->is_cancelled ? ST_PHASE : ST_OK;
-	case GATEWAY_NOT_OPEN:
 	case GATEWAY_CLOSED:
+		return intake_is_finishing(g) ? ST_OK : ST_PHASE;
+	case GATEWAY_NOT_OPEN:
 	case GATEWAY_CANCELLED:
 		return ST_PHASE;
 	case GATEWAY_STARTING:
@@ -121,7 +137,8 @@ static enum status check_card(const struct gateway *g, uint32_t voter, const str
 		return ST_EXISTS;
 	if ((st = check_state(g)) != ST_OK)
 		return st;
-	if (!roll_is_paper(election_roll(gateway_election(g)), voter) && intake_is_closed_to_members(g))
+	if (!roll_is_paper(election_roll(gateway_election(g)), voter) &&
+	    intake_is_closed_to_members(g) && !intake_is_finishing(g))
 		return ST_PHASE;
 	if (known != NULL)
 		return has_voted ? ST_VOTED : ST_DUPLICATE;

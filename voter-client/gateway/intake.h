@@ -23,5 +23,7 @@ struct upload {
 void intake_ballots(struct gateway *g, struct upload *uploads, size_t len);
 /* Has the members' deadline passed, while tellers may still type paper ballots? */
 bool intake_is_closed_to_members(const struct gateway *g);
+/* May members who began in time still cast? The close-of-poll report waits until they may not. */
+bool intake_is_finishing(const struct gateway *g);
 
 #endif

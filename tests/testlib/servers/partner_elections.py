@@ -156,6 +156,8 @@ class SharedElection:
         closes = self.state()["closes"]
         self.skip_to(closes, STEP_MINUTES * 60)
         self.finish = closes + FINISH_S
+        while (left := self.finish - 60 - self.p.now()) > 0:   # voters may still finish
+            self.jump(min(STEP_MINUTES, (left + 1) / 60))
 
     def wait_reports(self):
         self.wait_phase("closed")

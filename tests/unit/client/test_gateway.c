@@ -451,6 +451,37 @@ static void no_ballot_is_taken_after_the_closing_time(void **state)
 	gateways_free(&g);
 }
 
+static void ballots_are_taken_until_a_minute_before_the_finish_time(void **state)
+{
+	struct town_tx ballots[3];
+
+	gateways_make_finishing(&g, "finish", GATEWAYS_ORIGIN, 5);
+	town_open(&g.town);
+	gateways_up(&g);
+	for (uint32_t i = 0; i < 3; i++)
+		ballots[i] = gateways_ballot(&g, i);
+	close_polls();
+	for (uint32_t i = 0; i < 2; i++) {
+		g.town.minutes = GATEWAYS_CLOSES + 3 * i;
+		gateways_run(&g, 20000);
+		assert_int_equal(gateways_ask(&g, API_PHASE, NULL, 0), 200);
+		assert_int_equal(g.answer[32], 2);   /* closed: no page begins a ballot */
+		assert_int_equal(post(API_BALLOT, &ballots[i]), 202);
+		gateways_run(&g, 20000);
+		assert_receipt(&ballots[i]);
+		assert_false(report_is_done(g.gateway));
+	}
+	g.town.minutes = GATEWAYS_CLOSES + 4;
+	gateways_run(&g, 20000);
+	assert_refused(API_BALLOT, &ballots[2], 409, "phase");
+	assert_true(report_is_done(g.gateway));
+	g.town.minutes = GATEWAYS_CLOSES + 3;
+	assert_refused(API_BALLOT, &ballots[2], 409, "phase");
+	for (uint32_t i = 0; i < 3; i++)
+		town_tx_free(&ballots[i]);
+	gateways_free(&g);
+}
+
 /* Runs the server until it has begun so many requests, or until `fd` (if not -1) is readable. */
 static void serve_until(struct http *h, const struct http_site *site, uint64_t requests, int fd)
 {
@@ -610,6 +641,7 @@ int main(void)
 		cmocka_unit_test(of_two_ballots_through_two_gateways_one_counts),
 		cmocka_unit_test(ballots_that_were_cut_off_count_once_trustees_sign),
 		cmocka_unit_test(no_ballot_is_taken_after_the_closing_time),
+		cmocka_unit_test(ballots_are_taken_until_a_minute_before_the_finish_time),
 		cmocka_unit_test(a_request_that_outlasts_its_election_is_told_to_retry),
 		cmocka_unit_test(a_request_waits_up_to_a_second_for_its_receipt),
 		cmocka_unit_test(the_nearest_node_is_preferred_but_cannot_withhold_a_receipt),

@@ -504,7 +504,10 @@ static void a_voter_is_told_when_voting_closes(void **state)
 	start(false);
 	voter++;
 	type_code();
-	g.town.minutes = GATEWAYS_CLOSES + 1;
+	g.town.minutes = GATEWAYS_CLOSES + 3;
+	pass(20);
+	assert_null(strstr(shown, "Your choices were not sent."));   /* she may still finish */
+	g.town.minutes = GATEWAYS_CLOSES + 4;
 	pass(20);
 	sees("Your choices were not sent.");
 }
@@ -515,7 +518,7 @@ static int setup(void **state)
 
 	if (test_start(state) != 0 || pipe(keyboard) != 0 || pipe2(display, O_NONBLOCK) != 0)
 		return -1;
-	gateways_make(&g, "remote", GATEWAYS_ORIGIN);
+	gateways_make_finishing(&g, "remote", GATEWAYS_ORIGIN, 5);
 	publish("correction", "en=It is Benn.");
 	town_open(&g.town);
 	ballot = gateways_ballot(&g, 0);

@@ -17,7 +17,7 @@ static const char DEFINITION[] =
 	"{\"format\": 4, \"title\": {\"en\": \"Club\"}, \"languages\": [\"en\"], \"threshold\": 3, "
 	"\"trustees\": [\"t1.card\", \"t2.card\", \"t3.card\", \"t4.card\"], "
 	"\"registrar\": \"registrar.card\", \"officer\": \"officer.card\", "
-	"\"closes\": 29000100, \"finish_minutes\": 0, "
+	"\"closes\": 29000100, \"finish_minutes\": %u, "
 	"\"remote\": {\"gateways\": [\"" GATEWAYS_ORIGIN "\"], \"help\": {\"en\": \"Ask.\"}}, "
 	"\"units\": [" NAMED("all") "], "
 	"\"styles\": [{\"id\": \"a\", \"unit\": \"all\", \"contests\": [\"chair\"]}], "
@@ -33,13 +33,21 @@ static uint64_t read_minute(void)
 
 void gateways_make(struct gateways *g, const char *name, const char *label)
 {
+	gateways_make_finishing(g, name, label, 0);
+}
+
+void gateways_make_finishing(struct gateways *g, const char *name, const char *label,
+                             unsigned int finish_minutes)
+{
+	char definition[sizeof(DEFINITION) + 8];
 	static const uint16_t styles[GATEWAYS_VOTERS];
 	uint32_t weights[GATEWAYS_VOTERS];
 
 	memset(g, 0, sizeof(*g));
 	for (size_t i = 0; i < GATEWAYS_VOTERS; i++)
 		weights[i] = 1;
-	town_new(&g->town, 4, DEFINITION);
+	(void)snprintf(definition, sizeof(definition), DEFINITION, finish_minutes);
+	town_new(&g->town, 4, definition);
 	town_ceremony(&g->town, town_everyone(&g->town));
 	town_block_one(&g->town, town_roll(&g->town, styles, weights, GATEWAYS_VOTERS));
 	town_block_one(&g->town, town_labelled_device(&g->town, GATEWAYS_NUMBER, label));

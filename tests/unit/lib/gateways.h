@@ -24,6 +24,8 @@ struct gateways {
 
 /* An election in enrolment, with one device of this label.  The gateway is down. */
 void gateways_make(struct gateways *g, const char *name, const char *label);   /* name: of folder */
+void gateways_make_finishing(struct gateways *g, const char *name, const char *label,
+                             unsigned int finish_minutes);
 void gateways_free(struct gateways *g);
 /* Start it, and let it read the chain. */
 void gateways_up(struct gateways *g);

@@ -4,6 +4,7 @@
 #include "voter-client/kiosk/remote/remote_booth.h"
 
 #include "common/base/clock.h"
+#include "common/define/online_finish.h"
 #include "common/rules/option_order.h"
 #include "crypto/mem.h"
 
@@ -263,10 +264,13 @@ static void handle(struct remote_booth *b, struct session_event ev)
 static void report_status(struct remote_booth *b)
 {
 	const struct polls *p = b->polls;
-	const bool is_over = p->service == SERVICE_CLOSED || p->service == SERVICE_CANCELLED;
+	const uint32_t end = p->closes == 0 ? 0 : p->closes + online_finish_minutes(p->m);
+	const bool is_finishing = p->closes <= p->now && p->now < end;
+	const bool is_over = (p->service == SERVICE_CLOSED && !is_finishing) ||
+	                     p->service == SERVICE_CANCELLED;
 	const struct session_event left = {
 		.kind = EV_LEFT, .value = is_over, .closes = p->closes,
-		.number = p->closes > p->now ? p->closes - p->now : SESSION_NO_END,
+		.number = end > p->now ? end - p->now : SESSION_NO_END,
 	};
 
 	(void)step(b, left);   /* it has no effect that needs an answer */

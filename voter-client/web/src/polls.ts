@@ -75,6 +75,13 @@ export class Polls {
     return this.closes === 0 ? Infinity : this.closes * MINUTE_MS - now;
   }
 
+  /** Whether the time to finish a ballot after the close is running: remote.md 3.7. */
+  get isFinishing(): boolean {
+    const finishMs = (this.m.day.finishMinutes - 1) * MINUTE_MS;
+    // msLeft can be up to a minute short.
+    return finishMs > 0 && this.msLeft <= 0 && -this.msLeft < finishMs + MINUTE_MS;
+  }
+
   /** The polls' status. It is "open" if any gateway says so, since a single gateway may be behind
    * or dishonest. */
   async status(): Promise<Phase["polls"]> {

@@ -143,6 +143,7 @@ export class Session {
       }
       this.credential = credential;
       show({ name: "loading" });
+      if (polls.msLeft <= 0) this.isClosed ||= (await polls.status()) === "closed";
       const voter = new Voter(polls, await polls.opened(), prover, credential);
       const standing = await voter.standing();
       if (isOver()) return;
@@ -194,7 +195,7 @@ export class Session {
       if (isOver()) return;
       const [sent, status] = await Promise.all([voter.encrypt(), asking]);
       if (isOver()) return;
-      if (status === "closed" || status === "cancelled") {
+      if ((status === "closed" && !polls.isFinishing) || status === "cancelled") {
         this.wipe();
         show(status === "closed" ? { name: status, card: "not sent" } : { name: status });
         return;
