@@ -56,7 +56,8 @@ static void say_hours(struct terms *t, const struct manifest *m)
 		                                                 "voting only before it closes"));
 	if (finish > 0)
 		say(t, words_in(l, "After the close"), words_count(l, "voters who have started get %u "
-		    "minute to finish", "voters who have started get %u minutes to finish", finish), finish);
+		    "minute to finish", "voters who have started get %u minutes to finish", finish),
+		    finish);
 }
 
 static void say_remote(struct terms *t, const struct manifest *m)

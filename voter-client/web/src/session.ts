@@ -45,12 +45,8 @@ export class Session {
   hasChecked = false;
   /** The card's public key in this election, once the code was accepted. */
   credential: Uint8Array | null = null;
-  /** The URL for requesting a new link. Set once the voter has no working code, if offered. */
-  lostLinkPage: string | null = null;
-  /** Where members sign in. Set in the same way. */
-  signIn: Offers["signIn"] = null;
-  /** The URL of the result, once voting has closed and the result is public. */
-  resultPage: string | null = null;
+  /** Set once the voter has no working code, or voting has closed. */
+  offers: Offers | null = null;
   /** Repeats the step that failed. */
   retry: () => Promise<void> = () => this.load();
   private prover: AsyncProver | null = null;
@@ -93,11 +89,8 @@ export class Session {
   /** Looks up the pages for signing in, for a new link and for the result. Meetings have none, and
    * at a station the next member would still be signed in. */
   private async findOffers(): Promise<void> {
-    if (this.turn !== null || this.isAtStation || this.lostLinkPage !== null) return;
-    const offers = await this.polls?.offers();
-    this.lostLinkPage = offers?.lostLinkPage ?? null;
-    this.signIn = offers?.signIn ?? null;
-    this.resultPage = offers?.resultPage ?? null;
+    if (this.turn === null && !this.isAtStation && !this.offers?.lostLinkPage)
+      this.offers = (await this.polls?.offers()) ?? null;
   }
 
   /** Loads the election. The card's code is not used yet, since a link scanner may be running. */

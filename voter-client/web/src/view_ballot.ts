@@ -37,13 +37,15 @@ const meetingTrust = (m: Manifest): Child[] => [
   ),
 ];
 
-export function lostLink({ lostLinkPage: href }: Session): Child {
-  if (href === null) return null;
+export function lostLink({ offers }: Session): Child {
+  const href = offers?.lostLinkPage;
+  if (!href) return null;
   return p(el("a", { id: "lost", href, rel: "noreferrer" }, say("I cannot find my link")));
 }
 
-function signInLink({ signIn }: Session): Child {
-  if (signIn === null) return null;
+function signInLink({ offers }: Session): Child {
+  const signIn = offers?.signIn;
+  if (!signIn) return null;
   const link = { id: "sign-in", href: signIn.address, rel: "noreferrer" };
   return p(el("a", link, say("Sign in with %s", signIn.name)));
 }

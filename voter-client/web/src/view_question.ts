@@ -7,6 +7,7 @@ import type { Child } from "./dom.ts";
 import { WHOLE_CONTEST } from "./election.ts";
 import { photograph } from "./pictures.ts";
 import type { Question } from "./question.ts";
+import { pointsControls } from "./view_points.ts";
 import {
   abstention,
   amount,
@@ -23,10 +24,7 @@ import {
   tooFew,
 } from "./view_rules.ts";
 import { folded, hasAddress } from "./view_text.ts";
-import { count, say, textOf } from "./words.ts";
-
-/** Above this many points for one option, the number can also be typed. */
-const TYPED_POINTS = 10;
+import { say, textOf } from "./words.ts";
 
 class QuestionView {
   readonly status = el("p", { id: "status", role: "status" });
@@ -35,7 +33,6 @@ class QuestionView {
   private readonly updates: (() => void)[] = [];
   /** The options' descriptions, cached so that they stay expanded when a ranking is redrawn. */
   private readonly statements: (Child[] | undefined)[] = [];
-  /** For each option whose typed points were refused: tries them again, and says if they fit. */
   readonly refused = new Map<number, () => boolean>();
 
   constructor(private readonly q: Question, private readonly m?: Manifest) {}
@@ -119,47 +116,9 @@ class QuestionView {
   }
 
   private points(option: number): HTMLElement {
-    const { q } = this;
-    const name = this.nameOf(option);
-    const set = (value: number): boolean => {
-      const fits = q.set(option, value);
-      if (fits) {
-        this.refused.delete(option);
-        this.update(count("%u point for %s.", "%u points for %s.", value, name));
-      } else if (value >= 0 && value <= q.eachMax)
-        this.update("", say("Not enough points are left. Remove some first."));
-      else this.update("", say("Each can have 0 to %u points.", q.eachMax));
-      return fits;
-    };
-    const less = roundButton(`less-${option}`, "minus", say("One point less for %s", name), () =>
-      set(q.of(option) - 1),
-    );
-    const more = roundButton(`more-${option}`, "plus", say("One point more for %s", name), () =>
-      set(q.of(option) + 1),
-    );
-    const typed = el("input", {
-      type: "text",
-      inputmode: "numeric",
-      id: `points-${option}`,
-      autocomplete: "off",
-      "aria-label": say("Points for %s", name),
-    });
-    // A refused number stays in its field, so that the voter cannot go on without noticing.
-    const setTyped = (): boolean => {
-      this.refused.set(option, setTyped);
-      return set(/^\s*\d*\s*$/.test(typed.value) ? Number(typed.value) : NaN);
-    };
-    typed.onchange = () => void setTyped();
-    const shown = q.eachMax > TYPED_POINTS ? typed : el("b", { class: "points" });
-    const controls = el("div", { class: "controls" }, less, shown, more);
+    const { controls, update } = pointsControls(this, this.q, option, this.nameOf(option));
     const box = this.box(option, el("div", { class: "row" }, this.label(option), controls));
-    this.updates.push(() => {
-      if (!this.refused.has(option)) typed.value = shown.textContent = String(q.of(option));
-      typed.setAttribute("aria-invalid", String(this.refused.has(option)));
-      setDimmed(less, q.of(option) === 0);
-      setDimmed(more, q.of(option) === q.eachMax || q.total === q.max);
-      box.classList.toggle("on", q.of(option) > 0);
-    });
+    this.updates.push(update, () => box.classList.toggle("on", this.q.of(option) > 0));
     return box;
   }
 

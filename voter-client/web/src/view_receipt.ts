@@ -13,8 +13,11 @@ import { count, say, textOf } from "./words.ts";
 export const help = ({ polls }: Session): Child =>
   polls === null ? null : card("", say("Need help?"), p(named(polls.m.remote.help)));
 
-export const resultLink = ({ resultPage: href }: Session): Child =>
-  href && p(el("a", { id: "result", href, rel: "noreferrer" }, say("See and check the result")));
+export function resultLink({ offers }: Session): Child {
+  const href = offers?.resultPage;
+  if (!href) return null;
+  return p(el("a", { id: "result", href, rel: "noreferrer" }, say("See and check the result")));
+}
 
 export const number = (tracker: Uint8Array): Child =>
   fact(say("Ballot number"), ballotNumber(tracker));

@@ -25,7 +25,8 @@ $(CONSOLE_OUT)/own.pot: $(CONSOLE_TS) $(CONSOLE_WEB)/texts.js | $(CONSOLE_TOOLS)
 $(WORDS_POT): $(CONSOLE_OUT)/own.pot
 
 # The preview shows the voting page's own screen of a question.
-$(CONSOLE_OUT)/words.pot: $(CONSOLE_OUT)/own.pot $(patsubst %,$(WEB)/src/view_%.ts,question rules text)
+$(CONSOLE_OUT)/words.pot: $(CONSOLE_OUT)/own.pot \
+                          $(patsubst %,$(WEB)/src/view_%.ts,points question rules text)
 	$(Q)xgettext --output=$@ $(WORDS_SCRIPT) $(filter %.ts,$^)
 	$(Q)xgettext --output=$@ --join-existing $<
 
