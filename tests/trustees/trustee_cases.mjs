@@ -59,6 +59,34 @@ await run({
     });
     assert.equal(String(Buffer.from(await chain())), `http://127.0.0.1/trustee-chain ${TOKEN}`);
   },
+  async after_a_cancellation_the_server_is_not_said_to_be_silent() {
+    const state = { trustees: [], schedule: { stage: "cancelled" } };
+    const fetch = async (url) =>
+      url.endsWith("/state") ? Response.json(state) : new Response("", { status: 503 });
+    const shown = [];
+    const host = hostOf({ fetch, show: (s) => shown.push(s.stop?.reason ?? s.work) });
+    await new page.Session(host, { server: "http://127.0.0.1", token: TOKEN }).run();
+    assert.deepEqual(shown, ["loading", "cancelled"]);
+  },
+  async a_question_is_withdrawn_once_others_have_settled_its_request() {
+    const outcome = async (task, proposal) => {
+      let [answer, polls] = [null, 0];
+      const fetch = async (url) => {
+        if (!url.endsWith("/state")) return new Response(proposal);
+        if (++polls === 3) answer("answered");
+        return Response.json({ trustees: [{ task }] });
+      };
+      const sleep = () => new Promise((resolve) => setImmediate(resolve));
+      const host = hostOf({ fetch, sleep, show: (screen) => (answer = screen.answer) });
+      const session = new page.Session(host, { server: "http://127.0.0.1", token: TOKEN });
+      session.invitation = { trustee: 1 };
+      const asking = session.askWhileDue((answer) => ({ answer }), Buffer.from("first"));
+      return asking.catch(() => "withdrawn");
+    };
+    assert.equal(await outcome("approve", "first"), "answered");
+    assert.equal(await outcome("approve", "second"), "withdrawn");
+    assert.equal(await outcome("wait", "first"), "withdrawn");
+  },
   lines_are_found_in_quoted_and_wrapped_mail() {
     const wrapped = line(2).toUpperCase().replace(" CDEF ", " CDEF\r\n> > \u200b");
     assert.equal(outcome("[12:01] hello", line(1), `> ${wrapped}`, "bye"), "same");

@@ -2,6 +2,7 @@
 import { concat, text } from "verifier/bytes.ts";
 import { unwrapLink } from "vote/unwrap.ts";
 import type { Schedule } from "./schedule.ts";
+import { Stop } from "./screen.ts";
 
 export interface Link {
   readonly server: string;
@@ -87,6 +88,9 @@ export class Server {
       } catch {
         // Treat a network error like a server error, and retry.
       }
+      // A cancelled election answers nothing but its state.
+      if (path !== "/state" && (await this.state()).schedule?.stage === "cancelled")
+        throw new Stop("cancelled");
       this.offline();
       await this.network.sleep(RETRY_MS);
     }

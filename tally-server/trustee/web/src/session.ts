@@ -1,5 +1,5 @@
 /** One visit of a trustee to an online election: unlocks the key and performs the due tasks. */
-import { hex } from "verifier/bytes.ts";
+import { hex, same } from "verifier/bytes.ts";
 import { readManifest } from "verifier/manifest.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { Phase } from "verifier/state.ts";
@@ -33,6 +33,9 @@ class Declined extends Error {
     super(kind);
   }
 }
+
+/** The other trustees settled the request while this one was being asked. */
+class Settled extends Error {}
 
 export function stopOf(error: unknown): Stop {
   if (error instanceof Stop) return error;
@@ -84,7 +87,32 @@ export class Session extends Unlocking {
     while (this.taskIn(await quiet.state()) !== "approve");
   }
 
+  /** Asks about a request, for as long as the server makes it. `proposal` tells two apart. */
+  private async askWhileDue<T>(
+    screen: (answer: (value: T) => void) => Screen,
+    proposal: Uint8Array | null = null,
+  ): Promise<T> {
+    const quiet = new Server(this.host, this.link, () => undefined);
+    const answer = this.ask(screen).then((value) => ({ value }));
+    for (;;) {
+      const given = await Promise.race([answer, this.host.sleep(POLL_MS * 5)]);
+      if (given) return given.value;
+      const isDue = await Promise.race([answer, this.isDue(quiet, proposal)]);
+      if (isDue === false) throw new Settled();
+    }
+  }
+
+  private async isDue(server: Server, proposal: Uint8Array | null): Promise<boolean> {
+    const task = this.taskIn(await server.state());
+    if (proposal === null) return task === "decrypt";
+    return task === "approve" && same((await server.get("/proposal")) ?? proposal, proposal);
+  }
+
   // --- verification ---
+
+  private checkOwner({ facts }: Election): void {
+    if (facts.trustee !== this.invitation?.trustee) throw new Stop("another trustee");
+  }
 
   /** Ties the key to this election, and stops if it is already tied to another. */
   private async bind({ facts }: Election): Promise<void> {
@@ -107,6 +135,7 @@ export class Session extends Unlocking {
       throw new Stop("invalid", "the two verifiers disagree");
     checkRules(m);
     const election = { m, facts, weightRatio };
+    this.checkOwner(election);
     await this.bind(election);
     this.election = election;
     if (facts.phase >= CONFIRMATION_STEP && facts.phase < Phase.final)
@@ -134,7 +163,7 @@ export class Session extends Unlocking {
         problem,
         answer,
       });
-      const pasted = await this.ask(screen);
+      const pasted = await (isElection ? this.ask(screen) : this.askWhileDue(screen));
       if (pasted === null) throw new Declined("count");
       problem = compare(pasted, subject, digits, required, replaced);
       if (problem.outcome === "different")
@@ -159,6 +188,7 @@ export class Session extends Unlocking {
     for (;;) {
       const state = await this.server.state();
       const task = this.taskIn(state);
+      if (state.schedule?.stage === "cancelled") throw new Stop("cancelled");
       if (task === "done") {
         const election = await this.verifyChain(module);
         this.host.show({ name: "done", election, isHeld: this.server.holdsResult });
@@ -171,8 +201,8 @@ export class Session extends Unlocking {
         try {
           await this.perform(module, invitation, state);
         } catch (error) {
-          if (!(error instanceof Declined)) throw error;
-          await this.object(error.kind);
+          if (error instanceof Declined) await this.object(error.kind);
+          else if (!(error instanceof Settled)) throw error;
           last = { step: "", at: 0 };
           continue;
         }
@@ -202,7 +232,12 @@ export class Session extends Unlocking {
     const task = this.taskIn(state);
     if (task === "card") return this.sendCard(module, invitation);
     if (task === "sign") return this.sign(module);
-    if (state.phase === "keys" || state.phase === "signing") return;
+    if (state.phase === "keys" || state.phase === "signing") {
+      // Only the key of an earlier election has seen a chain by now.
+      const bound = await this.host.store.get(`election ${this.publicKey}`);
+      if (bound !== null && bound !== state.fingerprint) throw new Stop("not your key");
+      return;
+    }
     const election = await this.verifyChain(module);
     if (election === null) return;
     try {
@@ -244,6 +279,7 @@ export class Session extends Unlocking {
     const facts = await module.readManifest(bytes);
     const election = await this.described(module, { m: readManifest(maths, bytes), facts });
     checkRules(election.m);
+    this.checkOwner(election);
     this.election = election;
     if ((await this.boundElection()) !== facts.fingerprint) {
       if ((await store.get(`election ${this.publicKey}`)) !== null)
@@ -275,7 +311,10 @@ export class Session extends Unlocking {
       throw new Stop("invalid", `this page does not approve ${proposal.kind}`);
     const isApproved =
       this.approved.has(hex(bytes)) ||
-      (await this.ask<boolean>((answer) => ({ name: "approve", election, proposal, answer })));
+      (await this.askWhileDue<boolean>(
+        (answer) => ({ name: "approve", election, proposal, answer }),
+        bytes,
+      ));
     if (!isApproved) throw new Declined("proposal");
     this.approved.add(hex(bytes));
     await this.send(await module.approve(bytes));

@@ -44,6 +44,11 @@ function explain(reason: Reason, callOthers: string): [string, string] {
       say("The server does not know this invitation"),
       say("Use the link in your newest invitation, or ask the organiser for one."),
     ],
+    cancelled: [say("Cancelled"), say("This election was cancelled. No votes will be counted.")],
+    "another trustee": [
+      say("This is another trustee's key"),
+      say("Try again with your own key file, and the link in your own invitation."),
+    ],
     "card taken": [
       say("Another key was already sent in your name"),
       say("If you made it, try again with that key file. If not, tell the other trustees."),
@@ -95,7 +100,14 @@ function explainAtMeeting(reason: Reason): [string, string] {
   return [title, say("Close other tabs and try again. You will need your five words.")];
 }
 
-const RETRIED: Reason[] = ["card taken", "not your key", "other key here", "early end", "failed"];
+const RETRIED: Reason[] = [
+  "card taken",
+  "another trustee",
+  "not your key",
+  "other key here",
+  "early end",
+  "failed",
+];
 
 function stopView({ reason, detail }: Stop, isMeeting: boolean): View {
   const [title, advice] = isMeeting
