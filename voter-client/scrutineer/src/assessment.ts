@@ -21,6 +21,8 @@ export type Answers = ReadonlyMap<string, Answer>;
 export interface Draw {
   readonly population: readonly number[];
   readonly sample: readonly number[];
+  /** The ids of the members who were to be asked. Work that was saved earlier may lack them. */
+  readonly asked?: readonly string[];
 }
 
 export type Verdict = "safe" | "could matter" | "cannot tell";
@@ -102,7 +104,12 @@ export function assess(c: Comparison, draw: Draw, answers: Answers): Assessment 
   const size = draw.sample.length;
   const population = new Set(draw.population);
   const named = c.voters.filter((v) => population.has(v.row) || answerOf(v) === "yes");
-  const saying = (answer: Answer): number => c.voters.filter((v) => answerOf(v) === answer).length;
+  // A complaint stands even if its member can no longer be found in the register.
+  const ids = new Set([...c.voters.map((v) => v.member), ...c.nonVoters].map((m) => m.id));
+  const gone = (draw.asked ?? []).filter((id) => !ids.has(id) && answers.get(id) !== "yes");
+  const saying = (answer: Answer): number =>
+    c.voters.filter((v) => answerOf(v) === answer).length +
+    gone.filter((id) => answers.get(id) === answer).length;
   const [denials, missing] = [saying("no"), saying("missing")];
   const most = Math.max(upperBound(population.size, size, size - sample.yes), denials + missing);
   // The false names are among the unconfirmed ones, and at worst they are the heaviest of those.

@@ -5,6 +5,7 @@ import { maths } from "vote/election.ts";
 import { compare } from "./comparison.ts";
 import type { Election } from "./election.ts";
 import { readRegister } from "./register.ts";
+import { withEarlierIds } from "./same_member.ts";
 import { BadInput } from "./table.ts";
 import { readVotedList } from "./voted_list.ts";
 import type { Stored, Work } from "./work.ts";
@@ -30,7 +31,9 @@ function readInputs(work: Work, election: Election | null) {
       return null;
     }
   };
-  const register = attempt("register", () => readRegister(work.register, work.roles, work.doubles));
+  const register = attempt("register", () =>
+    withEarlierIds(readRegister(work.register, work.roles, work.doubles), work),
+  );
   const list = attempt("list", () => readVotedList(work.lists)) ?? [];
   const comparison =
     election && register?.members[0] && list[0]

@@ -65,8 +65,11 @@ const PASSES = [
 ];
 
 /** Rows of removed members are matched last, because a member may have been added again. */
-function match(list: readonly Listed[], members: readonly Member[]): Map<Listed, Member> {
-  const matches = new Map<Listed, Member>();
+export function match<Row extends Person & { readonly voted?: string }>(
+  list: readonly Row[],
+  members: readonly Member[],
+): Map<Row, Member> {
+  const matches = new Map<Row, Member>();
   const free = new Set(members);
   for (const areRemoved of [false, true])
     for (const keys of PASSES) {

@@ -31,6 +31,8 @@ export interface Contest {
   readonly title: string;
   /** The options with their votes, winners first, for comparing with the announced result. */
   readonly votes: string;
+  /** Whether those are the first choices of a count that goes on to transfer votes. */
+  readonly areFirstChoices?: boolean;
   /** The input of outcomes.md §10, as yet without doubtful members. */
   readonly doubt: Doubt;
   /** Whether that rule can decide contests of this kind. */
@@ -100,7 +102,8 @@ function contestOf(state: State, result: Result, index: number): Contest[] {
   const voters = isSplit ? "some" : without.length > 0 ? "districts" : "all";
   const isWeighted = weights && (c.count !== "heads" || c.quorumWeight !== 0);
   const { title } = result;
-  return [{ title, votes: votesOf(result), doubt, hasRule, isWeighted, voters, earlier: [] }];
+  const figures = { votes: votesOf(result), areFirstChoices: result.rounds !== null };
+  return [{ title, ...figures, doubt, hasRule, isWeighted, voters, earlier: [] }];
 }
 
 /** `engine` is the verifier's whole.wasm, and `fingerprint` is in hexadecimal. */

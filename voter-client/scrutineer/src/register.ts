@@ -48,7 +48,7 @@ export const describe = ({ name, number, address }: Person): string =>
 /** Like `describe`, in the page's language. A namesake's line tells them from the first. */
 export function labelOf(p: Person | Member): string {
   const label = describe({ ...p, number: p.number && say("member number %s", p.number) });
-  return "id" in p && p.id !== describe(p) ? say("%s (line %u)", label, p.line) : label;
+  return "id" in p && / #\d+$/.test(p.id) ? say("%s (line %u)", label, p.line) : label;
 }
 
 const hasAddress = (cells: readonly string[]): boolean => cells.some(addressIn);

@@ -71,9 +71,11 @@ function outcomes({ election: { contests } }: Comparison, { verdicts }: Assessme
   const cut = (text: string, most: number): HTMLElement =>
     el("bdi", {}, text.length > most ? `${text.slice(0, most)}…` : text);
   const lines = Object.entries(words).map(([verdict, word]) => {
-    const titles = contests.flatMap(({ title, votes }, i) => {
+    const titles = contests.flatMap(({ title, votes, areFirstChoices }, i) => {
+      const kind = areFirstChoices ? `${say("First choices")}${say(": ")}` : "";
       const name = cut(title, Math.max(room - votes.length, room / 2));
-      const count = votes === "" ? [] : [" (", cut(votes, room - name.textContent.length), ")"];
+      const figures = cut(votes, room - name.textContent.length);
+      const count = votes === "" ? [] : [" (", kind, figures, ")"];
       return verdicts[i] === verdict ? [el("span", {}, ` ${i + 1}. `, name, ...count)] : [];
     });
     const label = el("b", {}, word, " –");

@@ -11,7 +11,7 @@ import type { Comparison, Voter } from "./comparison.ts";
 import { groupText, question } from "./messages.ts";
 import { bullets, copyButton, hint, labelled, mailLink, menu } from "./parts.ts";
 import { problem, textField } from "./parts.ts";
-import { labelOf } from "./register.ts";
+import { describe, labelOf } from "./register.ts";
 import type { Member } from "./register.ts";
 import { drawSample, upperBound } from "./sampling.ts";
 import { wordsOf } from "./table.ts";
@@ -38,7 +38,8 @@ function drawForm({ work, listDigest, answers }: Check, c: Comparison, change: C
   const draw = (): void => {
     const sample = drawSample(population, Number(sizeMenu.value));
     const seed = hex(crypto.getRandomValues(new Uint8Array(16)));
-    change({ draws: [...work.draws, { population, sample, seed, list: listDigest }] });
+    const asked = votersToAsk(c, { population, sample }).map((v) => v.member.id);
+    change({ draws: [...work.draws, { population, sample, asked, seed, list: listDigest }] });
   };
   const help = say(
     "The more you ask, the lower the limit on false ballots. Each member who does not answer " +
@@ -113,7 +114,8 @@ export function otherReplies(redraw: () => void) {
     const voters = new Map(c.voters.map((v) => [v.member, v]));
     const wanted = wordsOf(search.value);
     const isHit = (m: Member): boolean =>
-      wanted.length > 0 && wanted.every((word) => wordsOf(m.id).some((w) => w.startsWith(word)));
+      wanted.length > 0 &&
+      wanted.every((word) => wordsOf(describe(m)).some((w) => w.startsWith(word)));
     const others = register.members.filter((m) => !asked.has(m));
     const hits = others.filter(isHit).slice(0, HITS);
     const rows = [...new Set([...hits, ...others.filter((m) => answers.has(m.id))])].map((m) => {
