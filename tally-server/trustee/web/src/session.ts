@@ -1,5 +1,5 @@
 /** One visit of a trustee to an online election: unlocks the key and performs the due tasks. */
-import { hex, same } from "verifier/bytes.ts";
+import { hex } from "verifier/bytes.ts";
 import { readManifest } from "verifier/manifest.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { Phase } from "verifier/state.ts";
@@ -9,11 +9,11 @@ import { compare, lineOf } from "./lines.ts";
 import type { Comparison, Subject } from "./lines.ts";
 import { Refusal } from "./module.ts";
 import type { AsyncModule } from "./module.ts";
+import { Requests, Settled } from "./requests.ts";
 import { Stop } from "./screen.ts";
 import type { Election, Reason, Screen } from "./screen.ts";
-import { Server } from "./server.ts";
 import type { Invitation, Objection, State } from "./server.ts";
-import { POLL_MS, Unlocking } from "./unlocking.ts";
+import { POLL_MS } from "./unlocking.ts";
 
 /** If a task is still assigned to us after this time, assume the upload was lost and repeat it. */
 const REPEAT_MS = 60_000;
@@ -34,9 +34,6 @@ class Declined extends Error {
   }
 }
 
-/** The other trustees settled the request while this one was being asked. */
-class Settled extends Error {}
-
 export function stopOf(error: unknown): Stop {
   if (error instanceof Stop) return error;
   if (error instanceof Refusal) return new Stop(REASONS[error.status] ?? "invalid", error.message);
@@ -56,7 +53,7 @@ function lineAbout(subject: Subject, { m, facts }: Election): string {
   return lineOf(subject, facts.trustee, m.trustees[facts.trustee - 1]?.name ?? "", digits);
 }
 
-export class Session extends Unlocking {
+export class Session extends Requests {
   election: Election | null = null;
   private hasCompared = false;
   /** The public-key file is cached, because the server accepts a repeat only if it is identical. */
@@ -80,39 +77,7 @@ export class Session extends Unlocking {
     }
   }
 
-  /** After "done", returns when the trustee is asked again, as happens after a tie. */
-  async awaitRequest(): Promise<void> {
-    const quiet = new Server(this.host, this.link, () => undefined);
-    do await this.host.sleep(POLL_MS * 5);
-    while (this.taskIn(await quiet.state()) !== "approve");
-  }
-
-  /** Asks about a request, for as long as the server makes it. `proposal` tells two apart. */
-  private async askWhileDue<T>(
-    screen: (answer: (value: T) => void) => Screen,
-    proposal: Uint8Array | null = null,
-  ): Promise<T> {
-    const quiet = new Server(this.host, this.link, () => undefined);
-    const answer = this.ask(screen).then((value) => ({ value }));
-    for (;;) {
-      const given = await Promise.race([answer, this.host.sleep(POLL_MS * 5)]);
-      if (given) return given.value;
-      const isDue = await Promise.race([answer, this.isDue(quiet, proposal)]);
-      if (isDue === false) throw new Settled();
-    }
-  }
-
-  private async isDue(server: Server, proposal: Uint8Array | null): Promise<boolean> {
-    const task = this.taskIn(await server.state());
-    if (proposal === null) return task === "decrypt";
-    return task === "approve" && same((await server.get("/proposal")) ?? proposal, proposal);
-  }
-
   // --- verification ---
-
-  private checkOwner({ facts }: Election): void {
-    if (facts.trustee !== this.invitation?.trustee) throw new Stop("another trustee");
-  }
 
   /** Ties the key to this election, and stops if it is already tied to another. */
   private async bind({ facts }: Election): Promise<void> {
@@ -232,12 +197,7 @@ export class Session extends Unlocking {
     const task = this.taskIn(state);
     if (task === "card") return this.sendCard(module, invitation);
     if (task === "sign") return this.sign(module);
-    if (state.phase === "keys" || state.phase === "signing") {
-      // Only the key of an earlier election has seen a chain by now.
-      const bound = await this.host.store.get(`election ${this.publicKey}`);
-      if (bound !== null && bound !== state.fingerprint) throw new Stop("not your key");
-      return;
-    }
+    if (state.phase === "keys" || state.phase === "signing") return this.checkUnused(state);
     const election = await this.verifyChain(module);
     if (election === null) return;
     try {

@@ -144,6 +144,16 @@ export class Unlocking {
     return bound ?? (await this.signedElections()).pop() ?? null;
   }
 
+  protected checkOwner({ facts }: Election): void {
+    if (facts.trustee !== this.invitation?.trustee) throw new Stop("another trustee");
+  }
+
+  /** Before the manifest is signed, only the key of an earlier election has seen a chain. */
+  protected async checkUnused({ fingerprint }: State): Promise<void> {
+    const bound = await this.host.store.get(`election ${this.publicKey}`);
+    if (bound !== null && bound !== fingerprint) throw new Stop("not your key");
+  }
+
   private async makeKey(name: string): Promise<void> {
     this.busy("making");
     const module = await this.restart();
