@@ -1,12 +1,16 @@
 /*
  * unplugged.c: an LD_PRELOAD library that simulates a sound card with a headphone jack. The card is
- * unplugged at once, so polling its descriptor reports an error.
+ * unplugged at once, so polling its descriptor reports an error. With PLUGGED, it has three sockets
+ * instead, and a plug in the one that this variable names.
  */
 #include <alsa/asoundlib.h>
 
 #include <errno.h>
 #include <poll.h>
 #include <unistd.h>
+
+static const char *const SOCKETS[] = { "Headphone Jack", "Dock Headphone Jack",
+	                                   "Headphone Phantom Jack" };
 
 int snd_ctl_open(snd_ctl_t **control, const char *name, int mode)
 {
@@ -33,14 +37,13 @@ int snd_ctl_elem_list_alloc_space(snd_ctl_elem_list_t *list, unsigned int entrie
 unsigned int snd_ctl_elem_list_get_used(const snd_ctl_elem_list_t *list)
 {
 	(void)list;
-	return 1;
+	return getenv("PLUGGED") == NULL ? 1 : 3;
 }
 
 const char *snd_ctl_elem_list_get_name(const snd_ctl_elem_list_t *list, unsigned int i)
 {
 	(void)list;
-	(void)i;
-	return "Headphone Jack";
+	return SOCKETS[i];
 }
 
 unsigned int snd_ctl_elem_list_get_numid(const snd_ctl_elem_list_t *list, unsigned int i)
@@ -64,7 +67,8 @@ int snd_ctl_poll_descriptors(snd_ctl_t *control, struct pollfd *pfds, unsigned i
 	(void)space;
 	if (pipe(ends) != 0)
 		return 0;
-	(void)close(ends[0]);
+	if (getenv("PLUGGED") == NULL)
+		(void)close(ends[0]);
 	*pfds = (struct pollfd){ .fd = ends[1], .events = POLLIN };
 	return 1;
 }
@@ -78,9 +82,14 @@ int snd_ctl_read(snd_ctl_t *control, snd_ctl_event_t *event)
 
 int snd_ctl_elem_read(snd_ctl_t *control, snd_ctl_elem_value_t *value)
 {
+	const char *plugged = getenv("PLUGGED");
+
 	(void)control;
-	(void)value;
-	return -ENODEV;
+	if (plugged == NULL)
+		return -ENODEV;
+	snd_ctl_elem_value_set_boolean(
+		value, 0, strcmp(SOCKETS[snd_ctl_elem_value_get_numid(value)], plugged) == 0);
+	return 0;
 }
 
 int snd_ctl_close(snd_ctl_t *control)

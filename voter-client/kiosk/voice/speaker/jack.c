@@ -1,7 +1,8 @@
 /*
  * jack.c: detects whether headphones are plugged in (speaker.h).
  *
- * A sound card with jack detection has an ALSA control with a name such as "Headphone Jack".
+ * A sound card has an ALSA control for each socket, such as "Dock Headphone Jack".  Headphones may
+ * be in any of them.
  */
 #include "voter-client/kiosk/voice/speaker/speaker.h"
 
@@ -13,28 +14,32 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { SOCKETS_MAX = 16 };
+
 struct jack {
 	snd_ctl_t *control;
-	snd_ctl_elem_value_t *value;    /* identifies that control */
+	snd_ctl_elem_value_t *value;
+	unsigned int socket[SOCKETS_MAX]; /* the ids of their controls */
+	size_t sockets;
 	int fd;
 };
 
-static bool is_jack(const char *name)
+/* A "Phantom Jack" cannot detect a plug, and always reports one. */
+static bool is_socket(const char *name)
 {
-	return strstr(name, "Headphone") != NULL && strstr(name, "Jack") != NULL;
+	return (strstr(name, "Headphone") != NULL || strstr(name, "Headset Jack") != NULL) &&
+	       strstr(name, "Jack") != NULL && strstr(name, "Phantom") == NULL;
 }
 
-static bool find_switch(struct jack *j, const snd_ctl_elem_list_t *list)
+static bool find_sockets(struct jack *j, const snd_ctl_elem_list_t *list)
 {
-	for (unsigned int i = 0; i < snd_ctl_elem_list_get_used(list); i++)
-		if (is_jack(snd_ctl_elem_list_get_name(list, i))) {
-			snd_ctl_elem_value_set_numid(j->value, snd_ctl_elem_list_get_numid(list, i));
-			return true;
-		}
-	return false;
+	for (unsigned int i = 0; i < snd_ctl_elem_list_get_used(list) && j->sockets < SOCKETS_MAX; i++)
+		if (is_socket(snd_ctl_elem_list_get_name(list, i)))
+			j->socket[j->sockets++] = snd_ctl_elem_list_get_numid(list, i);
+	return j->sockets > 0;
 }
 
-static bool look_for_switch(struct jack *j)
+static bool look_for_sockets(struct jack *j)
 {
 	snd_ctl_elem_list_t *list;
 	bool is_there = false;
@@ -43,7 +48,7 @@ static bool look_for_switch(struct jack *j)
 		return false;
 	if (snd_ctl_elem_list(j->control, list) == 0 &&
 	    snd_ctl_elem_list_alloc_space(list, snd_ctl_elem_list_get_count(list)) == 0) {
-		is_there = snd_ctl_elem_list(j->control, list) == 0 && find_switch(j, list);
+		is_there = snd_ctl_elem_list(j->control, list) == 0 && find_sockets(j, list);
 		snd_ctl_elem_list_free_space(list);
 	}
 	snd_ctl_elem_list_free(list);
@@ -72,7 +77,7 @@ enum status jack_open(struct jack **out, const char *device)
 		free(j);
 		return ST_NOT_FOUND;
 	}
-	if (snd_ctl_elem_value_malloc(&j->value) != 0 || !look_for_switch(j) || !listen(j)) {
+	if (snd_ctl_elem_value_malloc(&j->value) != 0 || !look_for_sockets(j) || !listen(j)) {
 		jack_free(j);
 		return ST_NOT_FOUND;
 	}
@@ -95,8 +100,14 @@ bool jack_is_in(struct jack *j)
 			continue;
 		snd_ctl_event_free(event);
 	}
-	return snd_ctl_elem_read(j->control, j->value) == 0 &&
-	       snd_ctl_elem_value_get_boolean(j->value, 0) != 0;
+	for (size_t i = 0; i < j->sockets; i++) {
+		snd_ctl_elem_value_clear(j->value);
+		snd_ctl_elem_value_set_numid(j->value, j->socket[i]);
+		if (snd_ctl_elem_read(j->control, j->value) == 0 &&
+		    snd_ctl_elem_value_get_boolean(j->value, 0) != 0)
+			return true;
+	}
+	return false;
 }
 
 void jack_free(struct jack *j)
