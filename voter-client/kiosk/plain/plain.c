@@ -5,9 +5,8 @@
  * buffer keeps a choice.  A line is taken only when the session asks for one: a script may write
  * all its lines beforehand.
  *
- * Facts for scripts go to a file of their own.  Where there is none, and no terminal either, a
- * program of the first release may be at the other end: it reads the facts, and the lines that it
- * looks for, among the others, and its first line of numbers in a contest is the whole answer.
+ * Facts for scripts go to a file of their own.  Without one, and without a terminal, they go to the
+ * output, and a contest's first line of numbers is the whole answer.
  *
  * Invariant: on a terminal the screen and its scrollback are cleared when a voter has left.
  */
@@ -110,8 +109,6 @@ static void ask(struct plain *p, const struct session *s)
 	const struct plain_out out = { .put = put, .ctx = p,
 	                               .is_for_program = p->is_for_program };
 
-	if (p->is_for_program)
-		plain_first(&out, s);
 	plain_ask(&out, s, &p->screen, p->first);
 }
 

@@ -46,7 +46,7 @@ bool plain_has_words(const char *name, const char *words, size_t len);
 struct plain_out {
 	void (*put)(void *ctx, const char *text, size_t len);
 	void *ctx;
-	bool is_for_program;               /* which wants the lines of the first release */
+	bool is_for_program;               /* which finds how a visit ended on a line of its own */
 };
 /* What is asked, and what can be answered.  Of the names those from first on, a page of them. */
 void plain_ask(const struct plain_out *out, const struct session *s, const struct screen *screen,
@@ -69,8 +69,5 @@ void plain_found(const struct plain_out *out, const struct session *s, const cha
 void plain_spell(const struct plain_out *out, const struct session *s, struct screen *room);
 /* What a command is called in a language: "next".  NULL: it has no use in lines. */
 const char *plain_word(const char *language, enum session_command command);
-
-/* What programs look for since the first release: lines of their own, in English; or nothing. */
-void plain_first(const struct plain_out *out, const struct session *s);
 
 #endif

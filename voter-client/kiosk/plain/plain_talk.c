@@ -385,6 +385,8 @@ static void ask_paper(struct talk *t)
 static void ask_any(struct talk *t)
 {
 	say(t, t->screen->title);
+	if (t->out->is_for_program && (t->s->at == AT_END || t->s->at == AT_OUT))
+		end_line(t);
 	say(t, t->screen->ask);
 	if (!t->screen->is_waiting || t->s->at == AT_OUT)   /* AT_OUT: out of service */
 		lines(t);
