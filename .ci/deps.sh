@@ -41,6 +41,7 @@ LIBRARIES="
 	core          libqrencode-dev      libqrencode   QR codes on slips, cards and pages
 	core          libpango1.0-dev      pangocairo    lays out PDF documents in every script
 	core          libzip-dev           libzip        unpacks spreadsheets
+	core          libicu-dev           icu-i18n      sorts the register in the language's own order
 	core          libexpat1-dev        expat         reads the XML in spreadsheets
 	server        libedit-dev          libedit       line editing at meetings
 	server        libyaml-dev          yaml-0.1      reads lists of GitHub users from Elekto

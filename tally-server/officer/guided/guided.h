@@ -12,6 +12,7 @@
 #include "common/desk/talk.h"
 #include "common/prompt/answer.h"
 #include "tally-server/officer/officer.h"
+#include "tally-server/officer/papers/register_lines.h"
 
 /*
  * Ask for the ballot, and for the people involved unless they are known. *people is a text in the
@@ -41,6 +42,7 @@ MUST_USE enum status guided_enrol(struct keyring *s, struct fault *fault);
 
 struct members {
 	struct voters list; /* empty if only numbers were typed */
+	struct register_lines lines; /* of that list, if there is a register */
 	char path[TALK_LINE];
 	uint32_t count[LIMIT_STYLES];
 	bool has_bag;      /* the cards have no names */
@@ -85,7 +87,11 @@ MUST_USE enum status guided_write_private(char path[static LIMIT_PATH_BYTES],
 /* Is this document in d->home? */
 bool guided_find_paper(char path[static LIMIT_PATH_BYTES], const struct workspace *d,
                        const char *name);
-/* These two write nothing unless the election is held in a hall, under `kalpis join`. */
+/* Is the election held in a hall, under `kalpis join`?  Otherwise the next three do nothing. */
+bool guided_has_desk(const struct workspace *d);
+/* guided_register.c: sets all->lines, and shows a sample of them. */
+MUST_USE enum status guided_ask_register(struct members *all, const struct workspace *d,
+                                         struct fault *fault);
 MUST_USE enum status guided_write_register(const struct workspace *d, const struct members *all,
                                            struct fault *fault);
 MUST_USE enum status guided_write_checklist(const struct workspace *d, struct fault *fault);

@@ -71,8 +71,7 @@ static enum status ask_and_make(struct keyring *s, struct fault *fault)
 	if (st != ST_NOT_FOUND || fault->st != ST_OK)
 		return st;
 	st = guided_ask_members(&all, d->manifest, offers_bag ? CARDS_UNDECIDED : CARDS_NAMED, fault);
-
-	if (st == ST_OK) {
+	if (st == ST_OK && (st = guided_ask_register(&all, d, fault)) == ST_OK) {
 		say_members(&all, d);
 		st = keyring_consent(s, fault);
 	}

@@ -203,6 +203,7 @@ const struct voters *guided_holders(const struct members *all)
 
 void guided_free_members(struct members *all)
 {
+	register_lines_free(&all->lines);
 	voters_free(&all->list);
 	voters_free(&all->bag);
 }

@@ -61,7 +61,7 @@ bool guided_find_paper(char path[static LIMIT_PATH_BYTES], const struct workspac
 	return file_join(path, LIMIT_PATH_BYTES, d->home, name) == ST_OK && file_is_there(path);
 }
 
-static bool has_desk(const struct workspace *d)
+bool guided_has_desk(const struct workspace *d)
 {
 	return d->transport.is_network && d->manifest->hall.is_set;
 }
@@ -74,10 +74,10 @@ enum status guided_write_register(const struct workspace *d, const struct member
 	size_t len;
 	enum status st;
 
-	if (!has_desk(d) || all->list.count == 0)
+	if (!guided_has_desk(d) || all->list.count == 0)
 		return ST_OK;
-	if ((st = print_register(&bytes, &len, d->manifest, &all->list, pdf_local_size(), fault)) ==
-	    ST_OK)
+	if ((st = print_register(&bytes, &len, d->manifest, &all->list, &all->lines, pdf_local_size(),
+	                         fault)) == ST_OK)
 		st = guided_write_private(path, d, GUIDED_REGISTER, GUIDED_REGISTER, bytes, len, fault);
 	free(bytes);
 	return st;
@@ -118,7 +118,7 @@ enum status guided_write_checklist(const struct workspace *d, struct fault *faul
 	size_t len;
 	enum status st;
 
-	if (!has_desk(d) || d->params->phase >= PHASE_OPEN)
+	if (!guided_has_desk(d) || d->params->phase >= PHASE_OPEN)
 		return ST_OK;
 	if ((st = read_issued(&issued, d, fault)) == ST_OK &&
 	    (st = guided_read_reserves(&reserves, d, fault)) == ST_OK) {

@@ -238,6 +238,8 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	count_members(before, s->workspace);
 	st = guided_ask_members(&all, s->workspace->manifest,
 	                        guided_has_bag(s->workspace) ? CARDS_IN_BAG : CARDS_NAMED, fault);
+	if (st == ST_OK)
+		st = guided_ask_register(&all, s->workspace, fault);
 	if (st == ST_OK && all.has_bag && memcmp(before, all.count, sizeof(before)) == 0) {
 		talk_say(TALK_OK, "The number of members is the same, so all cards remain valid.");
 		st = renew_register(s->workspace, &all, fault);

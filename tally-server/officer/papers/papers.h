@@ -17,6 +17,7 @@
 #include "common/define/manifest.h"
 #include "common/office/brand.h"
 #include "common/paper/pdf.h"
+#include "tally-server/officer/papers/register_lines.h"
 
 enum { PRINT_NOTE_BYTES = 201 };
 
@@ -89,7 +90,8 @@ MUST_USE enum status print_bag(uint8_t **out, size_t *len, const struct manifest
 struct voters;
 /* The register that members sign, in the order of their list, with new pages for each district. */
 MUST_USE enum status print_register(uint8_t **out, size_t *len, const struct manifest *m,
-                                    const struct voters *members, enum pdf_size size,
+                                    const struct voters *members,
+                                    const struct register_lines *lines, enum pdf_size size,
                                     struct fault *fault);
 
 struct people;

@@ -1,77 +1,21 @@
 /*
- * print_register.c: the register that members sign for their cards, sorted by surname if the list
- * has such a column, and otherwise by name.  Each district ends with lines for late members, and
- * for the poll workers' count.
+ * print_register.c: the register that members sign for their cards.  Each district ends with lines
+ * for late members, and for the poll workers' count.
  */
 #include "tally-server/officer/papers/papers.h"
 
-#include "common/base/alloc.h"
 #include "common/print/piece.h"
-#include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cards/bag.h"
-#include "tally-server/officer/register/heading.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum { ROW_SPACE = 3, COUNT_HEIGHT = 50, LATE_LINES_MAX = 20 };
 
 struct book_of_members {
 	const struct manifest *m;
 	const struct voters *members;
+	const struct register_lines *lines;
 	const char *tag;
-	uint32_t surnames; /* their column, or NO_COLUMN */
-	size_t *order;     /* indexes into members->list */
 };
-
-static const uint32_t NO_COLUMN = UINT32_MAX;
-
-static uint32_t find_surnames(const struct voters *v)
-{
-	const struct columns *c = &v->columns;
-
-	if (v->table == NULL || c->heading == SIZE_MAX)
-		return NO_COLUMN;
-	for (uint32_t i = 0; i < v->table->row[c->heading].count; i++) {
-		const char *heading = table_text(v->table, c->heading, i);
-
-		if (heading_name(heading) == HEADING_NAME_FAMILY && !heading_is_short_name(heading))
-			return i;
-	}
-	return c->names > 1 ? c->name[c->names - 1] : NO_COLUMN; /* "Last", or "Nom" beside "Prénom" */
-}
-
-struct sort_key {
-	char surname[FOLD_BYTES], name[FOLD_BYTES];
-};
-
-static void make_key(struct sort_key *out, const struct book_of_members *b, size_t index)
-{
-	const struct voters *v = b->members;
-	const char *surname = b->surnames == NO_COLUMN ?
-	                          "" :
-	                          table_text(v->table, v->list[index].row, b->surnames);
-	char name[VOTERS_NAME_BYTES];
-
-	voters_name(name, v, &v->list[index]);
-	fold(out->name, name);
-	fold(out->surname, surname[0] != '\0' ? surname : name);
-}
-
-static int compare_members(const void *one, const void *other, void *book)
-{
-	const size_t i = *(const size_t *)one, k = *(const size_t *)other;
-	struct sort_key x, y;
-	int order;
-
-	make_key(&x, book, i);
-	make_key(&y, book, k);
-	if ((order = strcmp(x.surname, y.surname)) == 0)
-		order = strcmp(x.name, y.name);
-	return order != 0 ? order : (i > k) - (i < k);
-}
 
 static void write_line(struct pdf *p, const char *number, const char *name)
 {
@@ -101,8 +45,8 @@ static void write_district(struct pdf *p, const struct book_of_members *b, uint1
 		{ 0, PDF_BEGIN, words_in(b->tag, "Name") },
 		{ 66, PDF_BEGIN, words_in(b->tag, "Signature") },
 	};
-	const struct voters *v = b->members;
-	char name[VOTERS_NAME_BYTES], place[24];
+	const struct register_line *line = b->lines->line;
+	char place[REGISTER_NUMBER_BYTES];
 
 	pdf_paragraph(p, &PDF_TITLE, b->m->title.in[0]);
 	piece_rehearsal(p, b->m, b->tag);
@@ -116,16 +60,9 @@ static void write_district(struct pdf *p, const struct book_of_members *b, uint1
 	                               "is for vote number ____."));
 	pdf_space(p, 2);
 	pdf_table(p, columns, 3);
-	for (size_t line = 0; line < v->count; line++) {
-		const size_t i = b->order[line];
-		const char *note = v->list[i].note;
-
-		if (v->list[i].style != style)
-			continue;
-		voters_name(name, v, &v->list[i]);
-		(void)snprintf(place, sizeof(place), "%zu", i + 1);
-		write_line(p, note[0] != '\0' ? note : place, name);
-	}
+	for (; line < b->lines->line + b->lines->count; line++)
+		if (line->member->style == style)
+			write_line(p, register_line_number(place, b->members, line), line->text);
 	for (uint32_t i = 0; i < manifest_vacant_count(b->m) && i < LATE_LINES_MAX; i++)
 		write_line(p, words_in(b->tag, "late member"), "");
 	write_count(p, b->tag);
@@ -143,22 +80,13 @@ static void draw(struct pdf *p, void *ctx)
 }
 
 enum status print_register(uint8_t **out, size_t *len, const struct manifest *m,
-                           const struct voters *members, enum pdf_size size, struct fault *fault)
+                           const struct voters *members, const struct register_lines *lines,
+                           enum pdf_size size, struct fault *fault)
 {
-	struct book_of_members b = { .m = m, .members = members, .tag = piece_language(m) };
+	struct book_of_members b = { m, members, lines, piece_language(m) };
 	const struct pdf_about about = {
 		.size = size, .title = m->title.in[0], .language = b.tag, .foot = m->title.in[0]
 	};
-	enum status st;
 
-	*out = NULL;
-	if ((b.order = alloc_zero(members->count + 1, sizeof(*b.order))) == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	for (size_t i = 0; i < members->count; i++)
-		b.order[i] = i;
-	b.surnames = find_surnames(members);
-	qsort_r(b.order, members->count, sizeof(*b.order), compare_members, &b);
-	st = pdf_make(out, len, &about, draw, &b, fault);
-	free(b.order);
-	return st;
+	return pdf_make(out, len, &about, draw, &b, fault);
 }
