@@ -4,6 +4,7 @@ import re
 import subprocess
 
 from testlib import PROGRAMS, expect, expect_in, read, wait_for
+from testlib.polls.ballot_papers import printer_answers
 from testlib.polls.joined_election import KIOSK, MAYORS, SECOND_KIOSK
 from testlib.polls.receipts import Printer, codes
 from hall import MENU, Hall
@@ -95,9 +96,7 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
     wait_for("the serial port", lambda: b"attached to ttyUSB0" in read(laptop.path("journal.log")))
     laptop.shows("To start it")
     laptop.answer("To start it", "printer")
-    laptop.answer("Look at the slip", "")
-    expect(len(town.printer.papers), 1, "test slips")
-    laptop.shows("type: go(?!.*Look at the slip)")
+    laptop.converse(printer_answers(town.printer), "will now print slips.*type: go")
     laptop.type("go")
     laptop.uses_number_pad = True
     start_voting(town)

@@ -6,6 +6,7 @@ import os
 import time
 
 from testlib import expect, expect_in, read, read_text, wait_for, write_file
+from testlib.polls.ballot_papers import printer_answers
 from testlib.polls.joined_election import KIOSK, MAYORS, ORGANISER, SIX_DIGITS
 from testlib.polls.receipts import Printer, codes
 from as_organiser import answers, files_on
@@ -114,7 +115,7 @@ def the_organiser_pairs_with_everybody(town):
 
 def the_list_is_read_from_the_dirty_drive_and_the_cards_are_receipts(town):
     town.laptop.converse({"How many members": "list", "type printed": "printed",
-                          "type copy": "receipt", **answers(town)},
+                          "type copy": "receipt", **printer_answers(town.printer), **answers(town)},
                          "exist only on paper|Step [67] of 9")
     town.cards = [codes(paper, f"{town.root}/card.png")[0] for paper in town.printer.papers[1:]]
     expect(len(set(town.cards)) >= 14, True, f"a card for each voter, among {len(town.cards)}")

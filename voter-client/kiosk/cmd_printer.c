@@ -2,14 +2,19 @@
  * cmd_printer.c: the command `printer`, which finds a printer, tests it and saves it in the
  * configuration.  The user need not know device names.
  *
- * Invariant: a printer is saved only after it has printed a test slip.
+ * Invariant: a printer is saved only after it has printed a test slip, and its cutter counts as
+ * tested only if a person has said that two pieces came out apart.
  */
 #include "voter-client/kiosk/kiosk.h"
 
 #include "common/desk/data_home.h"
+#include "common/print/roll_width.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
+#include "common/text/fold.h"
 #include "common/words/words.h"
+#include "crypto/rng.h"
+#include "voter-client/kiosk/kiosk_conf.h"
 #include "voter-client/kiosk/printer/print_job.h"
 #include "voter-client/kiosk/printer/discover.h"
 #include "voter-client/kiosk/printer_conf.h"
@@ -21,7 +26,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { USUAL_WIDTH = 576, NARROW_WIDTH = 384, USUAL_SPEED = 115200, TRIES = 5 };
+enum { USUAL_SPEED = 115200, TRIES = 5, DIGITS = 4 };
 
 static bool begins(const char *text, const char *with)
 {
@@ -56,6 +61,14 @@ static void say_denied(const char *device)
 	talk_say(TALK_PLAIN, "Then log out, log in again, and run the same command.");
 }
 
+static void say_silent(const char *device)
+{
+	talk_say(TALK_STOP,
+	         "The printer at %s does not answer. Check its power, paper and cover. If those are "
+	         "fine, this model cannot report its status, and you need another.",
+	         device);
+}
+
 static void say_none(const struct discover *s, bool must_be_direct)
 {
 	if (s->len == 0)
@@ -69,8 +82,7 @@ static void say_none(const struct discover *s, bool must_be_direct)
 			talk_say(TALK_STOP, "The printer at %s is in use. Stop the voting machine, and run the "
 			         "same command again.", device);
 		else
-			talk_say(TALK_STOP, "A printer was found, but it does not respond: %s. Is it switched "
-			         "on?", device);
+			say_silent(device);
 	}
 	talk_say(TALK_PLAIN, "For a receipt printer: plug it in, switch it on, load paper, and run the "
 	         "same command again.");
@@ -152,19 +164,23 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 
 /* --- the test slip ---------------------------------------------------------------------------- */
 
-static void write_slip(struct sheet *s)
+static const struct sheet *test_sheet(const char *text, const char *number)
 {
-	*s = (struct sheet){ .len = 0 };
-	sheet_add(s, "language", "%s", words_locale());
-	sheet_add(s, "title", "%s", talk_word("This is a test"));
-	sheet_add(s, "text", "%s", talk_word("Voters get a slip like this one. The number below should "
-	                                     "fill the width of the paper."));
-	sheet_add(s, "number", "%s", "TEST-TEST-TEST-TEST");
-	sheet_add(s, "code", "%s", "TEST-TEST-TEST-TEST");
-	sheet_add(s, "line", "%s", "");
+	static struct sheet s;
+
+	s = (struct sheet){ .len = 0 };
+	sheet_add(&s, "language", "%s", words_locale());
+	sheet_add(&s, "title", "%s", talk_word("This is a test"));
+	sheet_add(&s, "text", "%s", text);
+	if (number != NULL) {
+		sheet_add(&s, "number", "%s", number);
+		sheet_add(&s, "code", "%s", "TEST-TEST-TEST-TEST");
+	}
+	sheet_add(&s, "line", "%s", "");
+	return &s;
 }
 
-static void say_trouble(enum printer_paper paper)
+static void say_trouble(enum printer_paper paper, const char *device)
 {
 	static const char *const trouble[PRINTER_PAPERS] = {
 		[PRINTER_GOOD] = WORDS("The printer did not finish the slip."),
@@ -172,17 +188,18 @@ static void say_trouble(enum printer_paper paper)
 		[PRINTER_EMPTY] = WORDS("The printer is out of paper. Please refill it."),
 		[PRINTER_OPEN] = WORDS("The cover of the printer is open. Close it."),
 		[PRINTER_JAM] = WORDS("Paper is stuck in the printer. Take it out."),
-		[PRINTER_OFFLINE] = WORDS("The printer does not answer. Is it switched on?"),
-		[PRINTER_STARTING] = WORDS("The printer does not answer. Is it switched on?"),
 	};
 
-	talk_say(TALK_STOP, "%s", talk_word(trouble[paper]));
+	if (trouble[paper] == NULL)
+		say_silent(device);
+	else
+		talk_say(TALK_STOP, "%s", talk_word(trouble[paper]));
 }
 
-/* Retries until the slip is printed, the user gives up, or TRIES attempts have failed. */
-static enum status print_slip(const struct printer_config *c, struct fault *fault)
+/* Retries until the sheet is printed, the user gives up, or TRIES attempts have failed. */
+static enum status print_test(const struct printer_config *c, const struct sheet *sheet,
+                              struct fault *fault)
 {
-	static struct sheet slip;
 	bool gives_up = false;
 	enum status st = ST_IO;
 
@@ -190,14 +207,11 @@ static enum status print_slip(const struct printer_config *c, struct fault *faul
 		enum printer_paper paper = print_job_status(c);
 
 		if (printer_can_print(paper)) {
-			write_slip(&slip);
-			talk_say(TALK_WAIT, "A test slip is being printed.");
-			(void)fflush(stdout);
-			if ((st = print_job_print(c, &slip, fault)) != ST_IO)
+			if ((st = print_job_print(c, sheet, fault)) != ST_IO)
 				break;
 			paper = print_job_status(c);
 		}
-		say_trouble(paper);
+		say_trouble(paper, c->device);
 		if (!talk_is_terminal() ||
 		    answer_word(&gives_up, "Then press Enter. To give up, type [stop]") != ST_OK)
 			gives_up = true;
@@ -205,21 +219,85 @@ static enum status print_slip(const struct printer_config *c, struct fault *faul
 	return st;
 }
 
-/* Prints a test slip, and switches to the width of a 58 mm roll if the user says that it is cut
- * off.  CUPS and IPP printers report their own page size. */
-static enum status fit(struct printer_config *c, struct fault *fault)
+/* ST_RANGE: the digits are cut off.  ST_AGAIN: the user gives up. */
+static enum status ask_digits(const char *digits)
 {
-	bool is_cut = false;
-	enum status st = print_slip(c, fault);
+	char line[TALK_LINE];
+	enum status st;
 
-	if (st != ST_OK || !talk_is_terminal() || begins(c->device, "cups:") ||
-	    begins(c->device, "ipp"))
-		return st;
-	if ((st = answer_word(&is_cut, "Look at the slip. If the whole number was printed, just press "
-	                      "Enter. If its right side is missing, type [cut]")) != ST_OK || !is_cut)
-		return st;
-	c->width = NARROW_WIDTH;
-	return print_slip(c, fault);
+	while ((st = talk_ask(line,
+	                      "Type the four digits at the end of the slip's large line. If any of "
+	                      "them is missing, type %s",
+	                      talk_word("cut"))) == ST_OK &&
+	       strcmp(line, digits) != 0) {
+		if (fold_is_same(line, "cut") || fold_is_same(line, talk_word("cut")))
+			return ST_RANGE;
+		if (line[0] == '\0')
+			return ST_AGAIN;
+		talk_say(TALK_WAIT, "Those are not the four digits on the last slip.");
+	}
+	return st;
+}
+
+/* Narrows the print until the user can read the end of a line.  CUPS and IPP printers report their
+ * own page size. */
+static enum status test_width(struct printer_config *c, struct fault *fault)
+{
+	const bool asks = talk_is_terminal() && !begins(c->device, "cups:") &&
+	                  !begins(c->device, "ipp");
+	char number[sizeof("TEST-TEST-TEST-1234")];
+	enum status st;
+
+	do {
+		(void)snprintf(number, sizeof(number), "TEST-TEST-TEST-%04u", rng_below(10000) % 10000);
+		talk_say(TALK_WAIT, "A test slip is being printed.");
+		(void)fflush(stdout);
+		st = print_test(c, test_sheet(talk_word("Voters get a slip like this one."), number),
+		                fault);
+		if (st == ST_OK && asks)
+			st = ask_digits(number + strlen(number) - DIGITS);
+	} while (st == ST_RANGE && (c->width = roll_width_narrower(c->width)) != 0);
+	if (st == ST_RANGE)
+		talk_say(TALK_STOP, "This printer's paper is too narrow. It must be 58 mm wide or more.");
+	return st;
+}
+
+/* Prints two pieces as a kiosk prints a ballot paper and a slip.  Clears c->cuts_fully unless the
+ * user says that they are apart. */
+static enum status test_cutter(struct printer_config *c, struct fault *fault)
+{
+	enum { APART = 1 };
+	char rest[TALK_LINE];
+	unsigned int answer = 0;
+	enum status st = ST_OK;
+
+	c->cuts_fully = talk_is_terminal() && printer_is_direct(c->device);
+	if (!c->cuts_fully)
+		return ST_OK;
+	talk_say(TALK_WAIT, "Two pieces are being printed, to test the cutter. Do not touch them yet.");
+	(void)fflush(stdout);
+	if ((st = print_test(c, test_sheet(talk_word("First piece"), NULL), fault)) == ST_OK &&
+	    (st = print_test(c, test_sheet(talk_word("Second piece"), NULL), fault)) == ST_OK)
+		st = answer_menu(&answer, rest,
+		                 "Lift the first piece, without tearing it. If it comes away alone, type "
+		                 "[apart]. If it hangs on the second, even at one point, type [joined]");
+	c->cuts_fully = answer == APART;
+	return st;
+}
+
+static bool has_paper_record(const struct printer_confs *confs)
+{
+	bool has_one = false;
+
+	for (size_t i = 0; i < confs->len; i++) {
+		struct fault ignored = { 0 }; /* the kiosk reports it when it starts */
+		struct kiosk k;
+
+		has_one |= kiosk_read(&k, confs->path[i], &ignored) == ST_OK &&
+		           k.manifest->hall.has_paper_record;
+		kiosk_unload(&k);
+	}
+	return has_one;
 }
 
 /* --- the command ----------------------------------------------------------------------------- */
@@ -231,8 +309,11 @@ static enum status remember(const struct printer_confs *confs, const struct prin
 
 	for (size_t i = 0; i < confs->len && st == ST_OK; i++)
 		st = printer_conf_write(confs->path[i], c, fault);
-	if (st != ST_OK)
-		return st;
+	return st;
+}
+
+static int say_saved(const struct printer_confs *confs, const struct printer_config *c)
+{
 	talk_say(TALK_OK, "This voting machine will now print slips.");
 	for (size_t i = 0; i < confs->len && !talk_is_terminal(); i++)
 		printf("config=%s\n", confs->path[i]);
@@ -240,49 +321,58 @@ static enum status remember(const struct printer_confs *confs, const struct prin
 		printf("printer=%s\n", c->device);
 	if (kiosk_opt.member == NULL) /* `kalpis join` offers this only before the start */
 		talk_say(TALK_NEXT, "If the voting machine is running, stop it and start it again.");
-	return ST_OK;
+	return cli_done(CLI_YES);
 }
 
-static int set_up(bool must_be_direct)
+static int refuse_paper_record(const struct printer_config *c)
+{
+	if (!printer_is_direct(c->device))
+		talk_say(TALK_STOP, "A paper record needs a receipt printer on a USB or serial cable. "
+		                    "Office and network printers could reveal votes.");
+	else if (!talk_is_terminal())
+		talk_say(TALK_STOP, "A paper record needs a test of the printer's cutter, which somebody "
+		                    "must watch. Run this command at a terminal.");
+	else
+		talk_say(TALK_STOP, "This printer cannot be used for a paper record, because a voter's "
+		                    "choices would hang on her slip. You need one that is set to make a "
+		                    "full cut.");
+	return cli_done(CLI_UNAVAILABLE);
+}
+
+int run_printer(void)
 {
 	static struct printer_confs confs;
 	char device[DISCOVER_DEVICE_BYTES] = "", home[LIMIT_PATH_BYTES], text[TALK_LINE];
-	struct printer_config c = { .device = device, .width = USUAL_WIDTH, .speed = USUAL_SPEED };
+	struct printer_config c = { .device = device, .width = ROLL_WIDTH_USUAL, .speed = USUAL_SPEED };
 	struct fault fault = { 0 };
+	bool needs_cutter = false;
 	enum status st;
 
 	talk_begin();
 	if ((st = data_home_find(home, kiosk_opt.flow.home, &fault)) == ST_OK &&
 	    (st = printer_confs_find(&confs, kiosk_opt.config, home, &fault)) == ST_OK) {
+		needs_cutter = has_paper_record(&confs);
 		if (kiosk_opt.card != NULL)   /* the printer named on the command line */
 			(void)snprintf(device, sizeof(device), "%s", kiosk_opt.card);
 		else
-			st = choose(&c, device, must_be_direct, &fault);
+			st = choose(&c, device, needs_cutter, &fault);
 	}
 	if (st == ST_OK) {
 		describe(text, device);
 		talk_say(TALK_OK, "Found: %s", text);
-		if ((st = fit(&c, &fault)) == ST_OK)
-			st = remember(&confs, &c, &fault);
+		st = test_width(&c, &fault);
 	}
-	if (st == ST_OK)
-		return cli_done(CLI_YES);
+	if (st == ST_OK && needs_cutter)
+		st = test_cutter(&c, &fault);
+	/* A printer that fails that test is saved too, so that an earlier one's test stops counting. */
+	if (st == ST_OK && (st = remember(&confs, &c, &fault)) == ST_OK)
+		return needs_cutter && !c.cuts_fully ? refuse_paper_record(&c) : say_saved(&confs, &c);
 	if (fault.what[0] != '\0')
 		talk_fault(&fault);
-	else if (must_be_direct)
+	else if (needs_cutter)
 		talk_say(TALK_PLAIN, "Nothing was changed.");
 	else
 		talk_say(TALK_PLAIN, "Nothing was changed. Voters will have to write down their ballot "
 		         "number.");
 	return fault.what[0] != '\0' ? cli_exit_code(st) : CLI_UNAVAILABLE;
-}
-
-int run_printer(void)
-{
-	return set_up(false);
-}
-
-int run_direct_printer(void)
-{
-	return set_up(true);
 }

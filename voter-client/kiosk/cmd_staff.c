@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/office.h"
+#include "common/print/roll_width.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/booth/events.h"
 #include "voter-client/kiosk/kiosk_conf.h"
@@ -54,7 +55,8 @@ int run_events(void)
 static enum status print_card(const struct passphrase *code, struct fault *fault)
 {
 	static struct sheet sheet;   /* wiped below */
-	const struct printer_config c = { .device = kiosk_opt.card, .width = 576, .speed = 115200 };
+	const struct printer_config c = { .device = kiosk_opt.card, .width = ROLL_WIDTH_USUAL,
+	                                  .speed = 115200 };
 	enum status st;
 
 	sheet_add(&sheet, "head", "Poll worker");

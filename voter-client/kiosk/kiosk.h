@@ -56,8 +56,6 @@ int run_pin(void);
 MUST_USE enum status kiosk_ask_pin(struct passphrase *pin, struct fault *fault);
 int run_unlock(void);
 int run_printer(void);
-/* The same for a paper record: it offers only printers on USB or a serial line. */
-int run_direct_printer(void);
 int run_events(void);
 
 #endif

@@ -43,9 +43,11 @@ const struct conf_key kiosk_keys[] = {
 	  "seconds from there until everything is cleared" },
 	{ "kiosk", "printer", CONF_TEXT, "", 0, LIMIT_PATH_BYTES,
 	  "the printer of slips, as voter-printer(1) names it; none when left out" },
-	{ "kiosk", "printer_width", CONF_NUMBER, "576", 320, 832,
+	{ "kiosk", "printer_width", CONF_NUMBER, "512", 320, 832,
 	  "dots that a receipt printer sets side by side" },
 	{ "kiosk", "printer_speed", CONF_NUMBER, "115200", 9600, 115200, "of a serial line" },
+	{ "kiosk", "tested_cutter", CONF_TEXT, "", 0, LIMIT_PATH_BYTES,
+	  "the same as printer, once somebody has seen it cut two pieces apart" },
 	{ "kiosk", "page", CONF_TEXT, "", 0, SLIP_PAGE_MAX,
 	  "the address of the election's public page, for the QR codes on slips" },
 	{ "kiosk", "events", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
@@ -146,6 +148,19 @@ static enum status choose_voice(struct kiosk *k, struct fault *fault)
 	return ST_OK;
 }
 
+struct printer_config kiosk_printer(const struct conf *conf)
+{
+	const char *device = conf_text(conf, "kiosk", "printer");
+
+	return (struct printer_config){
+		.device = device,
+		.width = (unsigned int)conf_number(conf, "kiosk", "printer_width"),
+		.speed = (unsigned int)conf_number(conf, "kiosk", "printer_speed"),
+		.cuts_fully = device[0] != '\0' &&
+		              strcmp(device, conf_text(conf, "kiosk", "tested_cutter")) == 0,
+	};
+}
+
 enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 {
 	enum status st;
@@ -172,11 +187,7 @@ enum status kiosk_read(struct kiosk *k, const char *path, struct fault *fault)
 		k->page = website_find(k->website, k->manifest->details.description.in[0]);
 	k->events = conf_path(&k->conf, "kiosk", "events");
 	k->staff_pin = conf_path(&k->conf, "kiosk", "staff_pin");
-	k->printer = (struct printer_config){
-		.device = conf_text(&k->conf, "kiosk", "printer"),
-		.width = (unsigned int)conf_number(&k->conf, "kiosk", "printer_width"),
-		.speed = (unsigned int)conf_number(&k->conf, "kiosk", "printer_speed"),
-	};
+	k->printer = kiosk_printer(&k->conf);
 	if ((st = choose_card(k, fault)) != ST_OK)
 		return st;
 	k->session.is_meeting = conf_number(&k->conf, "kiosk", "meeting") == 1;

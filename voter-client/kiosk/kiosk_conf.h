@@ -1,26 +1,6 @@
 /*
- * kiosk_conf.h: the kiosk's configuration file and what follows from it: manifest, key, folders.
- *
- *	[kiosk]
- *	number = 3
- *	manifest = manifest.json          compared with the fingerprint
- *	fingerprint = 1a2b 3c4d ...       from the poster
- *	key = kiosk.key
- *	passphrase_file = passphrase      optional: else it is asked for
- *	spool = spool
- *	receipts = receipts
- *	slips = slips
- *	language = en                     optional: the election's first
- *	idle_s = 180
- *	warn_s = 45
- *	printer = /dev/usb/lp0            optional: else slips are files, and nothing else
- *	printer_width = 576
- *	printer_speed = 115200
- *	page = https://vote.example.org/  optional: else the manifest's website, if any
- *	events = events.log               optional
- *	staff_pin = staff.pin             optional: else there is no staff screen
- *	[voice]                           optional, with all in it
- *	card = default
+ * kiosk_conf.h: the kiosk's configuration file, kiosk.ini(5), and what follows from it: manifest,
+ * key, folders.
  *
  * Invariant: after kiosk_load the manifest is the one with that fingerprint.
  */
@@ -57,6 +37,9 @@ struct kiosk {
 };
 
 extern const struct conf_key kiosk_keys[];
+
+/* The printer that a loaded configuration names.  Its device is borrowed from conf. */
+struct printer_config kiosk_printer(const struct conf *conf);
 
 /* Everything that a kiosk needs to start.  Free with kiosk_unload, also after a failure. */
 /* The same without the key, for what needs none. */

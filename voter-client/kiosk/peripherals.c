@@ -45,7 +45,7 @@ enum status peripherals_open(struct peripherals *a, const struct kiosk *k, struc
 		c->events = a->events;
 		events_add(a->events, EVENT_STARTED, ROLE_MACHINE, true, NULL);
 	}
-	if (k->manifest->hall.has_paper_record && !printer_is_direct(k->printer.device))
+	if (k->manifest->hall.has_paper_record && !printer_suits_paper_record(&k->printer))
 		c->session.lacks_printer = true; /* hall.md 1.4 */
 	if (k->printer.device[0] != '\0') {
 		if ((st = printer_start(&a->printer, &k->printer, fault)) != ST_OK)

@@ -69,7 +69,8 @@ static enum status write_file(const char *path, const struct printer_config *c)
 	if (n < 0 || (size_t)n >= sizeof(folder))
 		return ST_LIMIT;
 	n = snprintf(text, sizeof(text), "; Written by voter-client printer.\n[kiosk]\nprinter = %s\n"
-	             "printer_width = %u\nprinter_speed = %u\n", c->device, c->width, c->speed);
+	             "printer_width = %u\nprinter_speed = %u\ntested_cutter = %s\n", c->device,
+	             c->width, c->speed, c->cuts_fully ? c->device : "");
 	if (n < 0 || (size_t)n >= sizeof(text))
 		return ST_LIMIT;
 	if ((st = file_make_folder(folder, FILE_PUBLIC)) != ST_OK && st != ST_EXISTS)
@@ -109,19 +110,16 @@ static bool read_printer(struct printer_config *out, char device[static LIMIT_PA
 	device[0] = '\0';
 	conf_init(&conf, kiosk_keys);
 	if (conf_load(&conf, path, &fault) == ST_OK) {
-		(void)snprintf(device, LIMIT_PATH_BYTES, "%s", conf_text(&conf, "kiosk", "printer"));
-		*out = (struct printer_config){
-			.device = device,
-			.width = (unsigned int)conf_number(&conf, "kiosk", "printer_width"),
-			.speed = (unsigned int)conf_number(&conf, "kiosk", "printer_speed"),
-		};
+		*out = kiosk_printer(&conf);
+		(void)snprintf(device, LIMIT_PATH_BYTES, "%s", out->device);
+		out->device = device;
 	}
 	conf_free(&conf);
 	return device[0] != '\0';
 }
 
 bool printer_conf_known(struct printer_config *out, char device[static LIMIT_PATH_BYTES],
-                        const char *path, const char *home)
+                        const char *path, const char *home, bool is_same_meeting)
 {
 	static struct printer_confs confs;
 	bool is_known = read_printer(out, device, path);
@@ -131,5 +129,6 @@ bool printer_conf_known(struct printer_config *out, char device[static LIMIT_PAT
 		return is_known;
 	for (size_t i = confs.len; i > 0 && !is_known; i--)
 		is_known = read_printer(out, device, confs.path[i - 1]);
+	out->cuts_fully = out->cuts_fully && is_same_meeting;
 	return is_known;
 }

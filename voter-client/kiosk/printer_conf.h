@@ -35,9 +35,10 @@ MUST_USE enum status printer_conf_write(const char *path, const struct printer_c
 /*
  * Finds the printer that `path` names or, failing that, one from another configuration on this
  * machine.  `home` is as for printer_confs_find, and out->device points into `device`.  Returns
- * false if there is none.
+ * false if there is none.  Another configuration's test of the cutter holds only with
+ * is_same_meeting, because another printer may have been plugged into that port since.
  */
 bool printer_conf_known(struct printer_config *out, char device[static LIMIT_PATH_BYTES],
-                        const char *path, const char *home);
+                        const char *path, const char *home, bool is_same_meeting);
 
 #endif

@@ -88,7 +88,7 @@ static bool await(char line[static LINE_BYTES], int fd, const char *one, const c
 
 static enum status start(struct driver *printer, const struct receipt_job *job)
 {
-	char line[LINE_BYTES], *rest = line;
+	char line[LINE_BYTES], *rest = line, width[16];
 	const char *speed = "115200", *device = job->device;
 
 	if (device[0] == '\0') {
@@ -102,9 +102,10 @@ static enum status start(struct driver *printer, const struct receipt_job *job)
 			return ST_NOT_FOUND;
 		device = rest;
 	}
+	(void)snprintf(width, sizeof(width), "%u", job->width);
 	if (strncmp(device, "/dev/", 5) != 0 ||
-	    !driver_start(printer, ARGV("voter-printer", "--device", device, "--width",
-	                                job->is_narrow ? "384" : "576", "--speed", speed)))
+	    !driver_start(printer, ARGV("voter-printer", "--device", device, "--width", width,
+	                                "--speed", speed)))
 		return ST_NOT_FOUND;
 	return await(line, printer->answers, "paper good", "paper low", READY_MS) ? ST_OK :
 	                                                                            ST_NOT_FOUND;
@@ -138,30 +139,49 @@ static void compose(char out[static REQUEST_BYTES], const struct manifest *m,
 	bounded_append(out, REQUEST_BYTES, "\n", "print\t%u\n", c->number);
 }
 
-static bool print_one(const struct driver *printer, const struct manifest *m,
-                      const struct print_card *c)
+/* Wipes the request. */
+static bool print_one(const struct driver *printer, char request[static REQUEST_BYTES])
 {
-	char request[REQUEST_BYTES], line[LINE_BYTES];
-	bool is_sent;
+	const size_t len = strlen(request);
+	const bool is_sent = write(printer->requests[1], request, len) == (ssize_t)len;
+	char line[LINE_BYTES];
 
-	compose(request, m, c);
-	is_sent = write(printer->requests[1], request, strlen(request)) == (ssize_t)strlen(request);
-	mem_wipe(request, sizeof(request));
+	mem_wipe(request, REQUEST_BYTES);
 	return is_sent && await(line, printer->answers, "done", "failed", PATIENCE_MS) &&
 	       line[0] == 'd';
+}
+
+enum status receipt_cards_test(const struct receipt_job *job, const char *code)
+{
+	const char *tag = words_locale();
+	struct driver printer = NO_DRIVER;
+	char request[REQUEST_BYTES];
+	enum status st = start(&printer, job);
+
+	(void)snprintf(request, sizeof(request),
+	               "language\t%s\nhead\t%s\nnumber\t%s\ntext\t%s\nprint\t0\n", tag,
+	               words_in(tag, "TEST CARD"), code,
+	               words_in(tag, "Nobody can vote with this card. Throw it away."));
+	if (st == ST_OK && !print_one(&printer, request))
+		st = ST_IO;
+	driver_end(&printer);
+	return st;
 }
 
 enum status receipt_cards_print(struct receipt_job *job, const struct manifest *m,
                                 const struct card_files *cards)
 {
 	struct driver printer = NO_DRIVER;
+	char request[REQUEST_BYTES];
 	enum status st = start(&printer, job);
 
-	while (st == ST_OK && job->printed < cards->count)
-		if (print_one(&printer, m, &cards->list[job->printed]))
+	while (st == ST_OK && job->printed < cards->count) {
+		compose(request, m, &cards->list[job->printed]);
+		if (print_one(&printer, request))
 			job->printed++;
 		else
 			st = ST_IO;
+	}
 	driver_end(&printer);
 	return st;
 }

@@ -8,7 +8,10 @@
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/print_folder.h"
+#include "common/print/roll_width.h"
 #include "common/prompt/platform.h"
+#include "common/text/bounded.h"
+#include "common/text/fold.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/folder.h"
@@ -187,23 +190,66 @@ static void say_handling(const struct pack *k)
 	talk_say(TALK_PLAIN, "Stay with the printer. Anybody who has a card can vote with it.");
 }
 
+/* ST_RANGE: the code is cut off.  ST_AGAIN: the user goes back. */
+static enum status ask_test_code(const struct credential_code *code)
+{
+	struct credential_code typed;
+	char line[TALK_LINE];
+	size_t wrong_at;
+
+	while (talk_ask(line,
+	                "Type the code on the test card. If it has fewer than six groups of four "
+	                "characters, type %s. To go back, press Enter",
+	                talk_word("cut")) == ST_OK &&
+	       line[0] != '\0') {
+		if (fold_is_same(line, "cut") || fold_is_same(line, talk_word("cut")))
+			return ST_RANGE;
+		if (credential_code_parse(&typed, &wrong_at, line, strlen(line)) == ST_OK &&
+		    mem_is_equal(&typed, code, sizeof(typed)))
+			return ST_OK;
+		if (!answer_is_secret(line))
+			talk_say(TALK_WAIT, "That is not the whole code on the last test card.");
+	}
+	return ST_AGAIN;
+}
+
+/* Narrows the print until a test card's code has been typed back.  Says why if it returns false. */
+static bool test_printer(struct receipt_job *job)
+{
+	char text[CREDENTIAL_CODE_TEXT];
+	struct credential_code code;
+	enum status st;
+
+	do {
+		credential_code_generate(&code);
+		credential_code_format(text, &code);
+		if ((st = receipt_cards_test(job, text)) == ST_OK)
+			st = ask_test_code(&code);
+	} while (st == ST_RANGE && (job->width = roll_width_narrower(job->width)) != 0);
+	if (st == ST_RANGE)
+		talk_say(TALK_STOP, "This printer's paper is too narrow. It must be 58 mm wide or more.");
+	else if (st != ST_OK && st != ST_AGAIN)
+		talk_say(TALK_WAIT, "No receipt printer is ready. Plug one into this computer, and check "
+		                    "its power, paper and cover. A model that cannot report its status "
+		                    "will not work.");
+	return st == ST_OK;
+}
+
 /* `options` may have the paper's width, and then the printer's device. */
 static void print_receipts(struct receipt_job *job, const struct pack *k, const char *options)
 {
-	enum status st;
-
+	job->width = strncmp(options, "58", 2) == 0 ? ROLL_WIDTH_NARROW : ROLL_WIDTH_USUAL;
+	(void)bounded_printf(job->device, sizeof(job->device), "%s", /* a cut name is not found */
+	                     options + strspn(options, "0123456789 m"));
+	if (!test_printer(job))
+		return;
 	if (job->printed == k->cards.count) {
 		talk_say(TALK_WAIT, "These cards have already been printed. Destroy them, because a second "
 		                    "set is being printed.");
 		job->printed = 0;
 	}
-	job->is_narrow |= strncmp(options, "58", 2) == 0;
-	job->device = options + strspn(options, "0123456789 m");
-	if ((st = receipt_cards_print(job, k->m, &k->cards)) == ST_OK)
+	if (receipt_cards_print(job, k->m, &k->cards) == ST_OK)
 		talk_say(TALK_OK, "All cards have been printed on the receipt printer.");
-	else if (st == ST_NOT_FOUND)
-		talk_say(TALK_WAIT, "No receipt printer is ready. Plug one into this computer, switch it "
-		                    "on, and check its paper. Then try again.");
 	else
 		talk_say(TALK_WAIT,
 		         "The printer has stopped after %zu of %zu cards. Check its paper. Destroy the "
@@ -223,8 +269,7 @@ static bool print_or_copy(struct receipt_job *job, struct pack *k)
 	while (job->printed < k->cards.count) {
 		if (answer_menu(&which, rest,
 		                "To print the voting cards on a receipt printer, plug it in and type "
-		                "[receipt]. Add 58 if its paper is 58 mm wide. To print them on another "
-		                "computer, type [copy]") != ST_OK ||
+		                "[receipt]. To print them on another computer, type [copy]") != ST_OK ||
 		    (which != RECEIPT && which != COPY))
 			return false;
 		if (which == RECEIPT)
@@ -253,11 +298,10 @@ static bool is_printed(struct receipt_job *job, const struct pack *k)
 	                   job->printed == k->cards.count ?
 	                       WORDS("When all cards have printed correctly, type [printed]. They will "
 	                             "then be deleted from this computer. To print them again, type "
-	                             "[receipt], and add 58 if the paper is 58 mm wide") :
+	                             "[receipt]") :
 	                       WORDS("When all cards have printed correctly, type [printed]. They will "
 	                             "then be deleted from this computer. To use a receipt printer "
-	                             "instead of the file, type [receipt], and add 58 if its paper is "
-	                             "58 mm wide")) == ST_OK) {
+	                             "instead of the file, type [receipt]")) == ST_OK) {
 		if (which == RECEIPT) {
 			print_receipts(job, k, rest);
 		} else if (which == PRINTED && job->printed > 0 && job->printed < k->cards.count &&

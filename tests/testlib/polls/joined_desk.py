@@ -8,6 +8,7 @@ import os
 import re
 
 from testlib import read, wait_for, write_file
+from testlib.polls.ballot_papers import printer_answers
 from testlib.polls.desk import CODE, pdf_text
 from testlib.polls.joined_election import PATIENCE_S
 
@@ -38,7 +39,12 @@ class Desk:
         self.town, self.cards, self.reserves, self.folder = town, {}, {}, None
         self.keeper = town.organiser
         self.keeper.answers.update({"How many members may vote": members,
-                                    "type printed": self.print_cards})
+                                    "type printed": self.print_cards,
+                                    "on the test card": self.read_test_card,
+                                    "tell such names apart": "1"})
+
+    def read_test_card(self):
+        return printer_answers(self.town.printer)["on the test card"]()
 
     def print_cards(self):
         path = re.findall(r"^(/.*cards\.pdf)$", self.keeper.screen, re.M)[-1]

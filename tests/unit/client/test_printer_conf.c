@@ -44,7 +44,7 @@ static void assert_printer(const char *path, const char *printer, unsigned int w
 	char device[LIMIT_PATH_BYTES];
 	struct printer_config c;
 
-	assert_true(printer_conf_known(&c, device, path, home));
+	assert_true(printer_conf_known(&c, device, path, home, false));
 	assert_string_equal(c.device, printer);
 	assert_int_equal(c.width, width);
 }
@@ -62,7 +62,7 @@ static void a_machine_knows_its_printer_in_the_next_election(void **state)
 	assert_non_null(mkdtemp(home));
 	assert_int_equal(chdir(home), 0);
 	first = set_up("a1");
-	assert_false(printer_conf_known(&c, device, first, home));
+	assert_false(printer_conf_known(&c, device, first, home, false));
 	assert_int_equal(printer_conf_write(first, &narrow, &fault), ST_OK);
 	second = set_up("b2");
 	assert_printer(second, "tcp:127.0.0.1:9100", 384);
@@ -70,6 +70,23 @@ static void a_machine_knows_its_printer_in_the_next_election(void **state)
 	assert_int_equal(printer_conf_write(second, &other, &fault), ST_OK);
 	assert_printer(second, "cups:hall", 576);
 	assert_printer(first, "tcp:127.0.0.1:9100", 384);
+}
+
+static void a_tested_cutter_holds_only_for_the_same_meeting(void **state)
+{
+	const struct printer_config tested = { "/dev/usb/lp0", 512, 115200, true };
+	char device[LIMIT_PATH_BYTES];
+	struct printer_config c;
+	struct fault fault;
+
+	assert_int_equal(remove(below("b2/machine-1.d/printer.ini")), 0);
+	assert_int_equal(printer_conf_write(below("a1/machine-1.ini"), &tested, &fault), ST_OK);
+	assert_true(printer_conf_known(&c, device, below("a1/machine-1.ini"), home, false));
+	assert_true(printer_suits_paper_record(&c));
+	assert_true(printer_conf_known(&c, device, below("b2/machine-1.ini"), home, true));
+	assert_true(printer_suits_paper_record(&c));
+	assert_true(printer_conf_known(&c, device, below("b2/machine-1.ini"), home, false));
+	assert_false(printer_suits_paper_record(&c));
 }
 
 static int remove_all(void **state)
@@ -88,6 +105,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_machine_knows_its_printer_in_the_next_election),
+		cmocka_unit_test(a_tested_cutter_holds_only_for_the_same_meeting),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, remove_all);

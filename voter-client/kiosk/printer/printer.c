@@ -48,13 +48,18 @@ bool printer_is_direct(const char *device)
 	return stat(device, &file) == 0 ? S_ISCHR(file.st_mode) : strncmp(device, "/dev/", 5) == 0;
 }
 
+bool printer_suits_paper_record(const struct printer_config *c)
+{
+	return c->cuts_fully && printer_is_direct(c->device);
+}
+
 /* --- the process ------------------------------------------------------------------------------ */
 
 static enum status start_child(struct remote *r)
 {
 	char width[16], speed[16];
 	const char *const argv[] = { "voter-printer", "--device", r->c.device, "--width", width,
-	                             "--speed", speed, NULL };
+	                             "--speed", speed, r->c.cuts_fully ? "--full-cut" : NULL, NULL };
 
 	(void)snprintf(width, sizeof(width), "%u", r->c.width);
 	(void)snprintf(speed, sizeof(speed), "%u", r->c.speed);

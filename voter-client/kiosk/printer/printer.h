@@ -46,6 +46,7 @@ struct printer_config {
 	const char *device;          /* as described in voter-printer(1); borrowed */
 	unsigned int width;          /* dots across the paper */
 	unsigned int speed;          /* baud, of a serial line */
+	bool cuts_fully;             /* somebody has seen it cut two pieces apart */
 };
 
 /* Starts voter-printer, which is restarted whenever it ends. */
@@ -55,5 +56,7 @@ bool printer_can_print(enum printer_paper paper);
 /* Is this a USB or serial port?  Only such a printer may get a voter's choices, because CUPS writes
  * its jobs to disk, and a network carries them in clear. */
 bool printer_is_direct(const char *device);
+/* Without a full cut, a voter's choices and her ballot's number would be on one piece of paper. */
+bool printer_suits_paper_record(const struct printer_config *c);
 
 #endif

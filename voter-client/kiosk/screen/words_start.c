@@ -71,8 +71,8 @@ void words_out(const struct session *s, struct screen *out)   /* out of service 
 	if (s->service == SERVICE_NO_PRINTER && s->c.manifest->hall.has_paper_record)
 		screen_say(out, LINE_PLAIN,
 		           words_in(l, "This election has a paper record, so this machine needs a receipt "
-		                       "printer on a USB or serial cable. Other printers could reveal "
-		                       "votes. Poll worker: call the technician."));
+		                       "printer whose cutter has been tested. Poll worker: set up the "
+		                       "printer."));
 	else
 		screen_say(out, LINE_PLAIN, words_in(l, words[s->service].text));
 	if (s->loaded_percent > 0)

@@ -92,6 +92,7 @@ struct driver_config {
 	const char *device;        /* /dev/usb/lp0, tcp:HOST:PORT */
 	unsigned int width;        /* dots */
 	unsigned int speed;        /* baud, of a serial line */
+	bool cuts_fully;           /* asks for a full cut instead of a partial one */
 };
 
 /* receipt.c: opens a receipt printer that understands ESC/POS. */
@@ -129,5 +130,7 @@ void line_close(struct line *p);
 size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms);
 /* Returns one byte, or -1 after a time-out or if the device is gone. */
 int line_read(struct line *p, int wait_ms);
+/* Has the device been unplugged, or the connection closed? */
+bool line_is_gone(const struct line *p);
 
 #endif

@@ -143,18 +143,27 @@ size_t line_write(struct line *p, const uint8_t *bytes, size_t len, int wait_ms)
 /* This loops with pauses, because a USB printer may poll as readable without having any data. */
 int line_read(struct line *p, int wait_ms)
 {
-	uint64_t now_ms = clock_mono_ms(), until = now_ms + (uint64_t)wait_ms;
+	const uint64_t until = clock_mono_ms() + (uint64_t)wait_ms;
 	struct pollfd in = { .fd = p->fd, .events = POLLIN };
 	uint8_t byte;
 
-	for (; now_ms < until; now_ms = clock_mono_ms()) {
-		ssize_t n = poll(&in, 1, (int)(until - now_ms)) == 1 ? read(p->fd, &byte, 1) : 0;
+	for (;;) {
+		const ssize_t n = poll(&in, 1, wait_ms) == 1 ? read(p->fd, &byte, 1) : 0;
+		const bool has_failed = n < 0 && errno != EAGAIN && errno != EINTR;
+		const uint64_t now_ms = clock_mono_ms();
 
 		if (n == 1)
 			return byte;
-		if (n < 0 && errno != EAGAIN && errno != EINTR)
-			break;
+		if (has_failed || now_ms >= until)
+			return -1;
+		wait_ms = (int)(until - now_ms);
 		(void)poll(NULL, 0, PAUSE_MS);
 	}
-	return -1;
+}
+
+bool line_is_gone(const struct line *p)
+{
+	struct pollfd state = { .fd = p->fd, .events = POLLRDHUP };
+
+	return poll(&state, 1, 0) == 1;
 }

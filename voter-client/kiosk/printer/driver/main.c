@@ -21,6 +21,7 @@
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
 #include "common/define/paper_record.h"
+#include "common/print/roll_width.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/printer/driver/driver.h"
 
@@ -41,8 +42,9 @@ static struct {
 	const char *device;
 	uint64_t width;
 	uint64_t speed;
+	bool cuts_fully;
 	const char *devices;
-} opt = { .width = 576, .speed = 115200, .devices = "/dev" };
+} opt = { .width = ROLL_WIDTH_USUAL, .speed = 115200, .devices = "/dev" };
 
 static const char *const PAPERS[PAPER_COUNT] = {
 	[PAPER_GOOD] = "good", [PAPER_LOW] = "low", [PAPER_EMPTY] = "empty", [PAPER_OPEN] = "open",
@@ -167,7 +169,8 @@ static bool is_queue(const char *device)
 static int run(void)
 {
 	const struct driver_config c = { .device = opt.device, .width = (unsigned int)opt.width,
-	                                 .speed = (unsigned int)opt.speed };
+	                                 .speed = (unsigned int)opt.speed,
+	                                 .cuts_fully = opt.cuts_fully };
 	struct driver *d = alloc_zero(1, sizeof(*d));
 	enum status st;
 
@@ -204,11 +207,13 @@ int main(int argc, char **argv)
 		{ "device", 'd', CLI_TEXT, &opt.device, "DEVICE",
 		  "/dev/usb/lp0, /dev/ttyS0, tcp:HOST:PORT, cups:NAME or ipp://HOST/PATH", 0, 0, true },
 		{ "width", 'w', CLI_NUMBER, &opt.width, "DOTS",
-		  "the print width of a receipt printer, in dots (default: 576)", DRIVER_DOTS_MIN,
+		  "the print width of a receipt printer, in dots (default: 512)", DRIVER_DOTS_MIN,
 		  DRIVER_DOTS_MAX, false },
 		{ "speed", 's', CLI_NUMBER, &opt.speed, "BAUD",
 		  "the speed of a serial port (default: 115200)", 9600, 115200,
 		  false },
+		{ "full-cut", 0, CLI_FLAG, &opt.cuts_fully, NULL,
+		  "cut the paper right through, instead of leaving one point uncut", 0, 0, false },
 		{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 	};
 	static const struct cli_option FIND[] = {

@@ -1,5 +1,5 @@
 /*
- * cmd_stick.c: the guided workflow for poll workers: it sets the kiosk up from the election's USB
+ * cmd_guided.c: the guided workflow for poll workers: it sets the kiosk up from the election's USB
  * drive or under `kalpis join`, and on election day starts and closes it.
  */
 #include "voter-client/kiosk/kiosk.h"
@@ -123,8 +123,8 @@ static void say_printer(const struct workspace *d)
 
 	if (path_of(path, d, "ini") == ST_OK &&
 	    data_home_find(home, kiosk_opt.flow.home, &fault) == ST_OK &&
-	    printer_conf_known(&c, device, path, home) && print_job_status(&c) != PRINTER_OFFLINE &&
-	    printer_conf_write(path, &c, &fault) == ST_OK)
+	    printer_conf_known(&c, device, path, home, false) &&
+	    print_job_status(&c) != PRINTER_OFFLINE && printer_conf_write(path, &c, &fault) == ST_OK)
 		talk_say(TALK_OK, "A printer for the voters' slips is already set up. To test it or choose "
 		         "another, run the same command again.");
 	else
@@ -265,7 +265,7 @@ static enum status lock_image(struct keyring *s, const char *config, struct faul
 	return st == ST_OK ? image_lock(config, fault) : st;
 }
 
-/* hall.md 1.4.  A printer from an earlier election is taken over. */
+/* hall.md 1.4.  The printer of the meeting's earlier vote is taken over. */
 static bool lacks_printer(const struct workspace *d)
 {
 	char path[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES], device[LIMIT_PATH_BYTES];
@@ -275,12 +275,12 @@ static bool lacks_printer(const struct workspace *d)
 	if (!d->manifest->hall.has_paper_record ||
 	    (path_of(path, d, "ini") == ST_OK &&
 	     data_home_find(home, kiosk_opt.flow.home, &fault) == ST_OK &&
-	     printer_conf_known(&c, device, path, home) && printer_is_direct(device) &&
-	     printer_conf_write(path, &c, &fault) == ST_OK))
+	     printer_conf_known(&c, device, path, home, d->manifest->previous.number != 0) &&
+	     printer_suits_paper_record(&c) && printer_conf_write(path, &c, &fault) == ST_OK))
 		return false;
-	talk_say(TALK_STOP, "This election has a paper record. Before this machine can start, it needs "
-	                    "a receipt printer on a USB or serial cable. Office and network printers "
-	                    "could reveal votes.");
+	talk_say(TALK_STOP, "This election has a paper record, so this machine needs a receipt printer "
+	                    "with a cutter, on a USB or serial cable. Plug it in, and test it before "
+	                    "you start.");
 	return true;
 }
 
@@ -338,7 +338,6 @@ int run_stick(void)
 	static const enum person_role roles[] = { PERSON_MACHINE, 0 };
 	static char config[LIMIT_PATH_BYTES];
 	unsigned int what = 0;
-	bool has_paper_record;
 	struct fault fault = { 0 };
 	struct keyring s;
 	enum status st;
@@ -356,14 +355,13 @@ int run_stick(void)
 		st = set_pin(&s, &fault);
 	if (st == ST_OK && what == START && platform()->locks_kiosk)
 		st = lock_image(&s, config, &fault);
-	has_paper_record = what == PRINTER && s.workspace->manifest->hall.has_paper_record;
 	code = keyring_end(&s, st, &fault);
+	kiosk_opt.config = config;
 	if (what == PRINTER && code == CLI_YES)
-		code = has_paper_record ? run_direct_printer() : run_printer();
+		code = run_printer();
 	role_program_release();
 	if (what != START || code != CLI_YES)
 		return code;
-	kiosk_opt.config = config;
 	kiosk_opt.day = true;
 	kiosk_opt.speaks = true;
 	kiosk_opt.wait_s = DAY_S;
