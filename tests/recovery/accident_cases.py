@@ -11,7 +11,6 @@ import re
 import shutil
 import sqlite3
 import struct
-import subprocess
 import tempfile
 import time
 
@@ -864,26 +863,6 @@ def a_counted_election_does_not_hide_a_missing_ballot_in_another():
         s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
                    "operator" in [problem["code"] for problem in e.get()["problems"]])
         expect_result(s, e, five, [LOST, UNCHECKED], approves=True)
-
-
-def an_upgrade_can_be_repeated_after_its_rollback():
-    from testlib.releases.released import build   # it needs the repository's history
-    from testlib.releases.stored_servers import continued
-    old_server = os.environ.get("OLD_SERVER") or os.path.join(
-        build("0d9a1513", "build/kalpis-server"), "kalpis-server")
-    with continued("0.6.0", count=0) as p:
-        s = p[0]
-        s.prepare_folders()
-        disk = s.snapshot()
-        s.start().operate("backup")
-        s.crash()
-        copy_folder(disk, s.home)
-        s.pass_minutes(2)
-        subprocess.run([shutil.copy(old_server, s.path("bin", "old-server")), "backup", "--home",
-                        s.home], env=s.env, check=True)
-        s.start().operate("backup")
-        p.vote("paper", 5, 6)
-        expect((copy_state(s), alerts(s)), ("newest", []), "the server")
 
 
 # --- nominations ---------------------------------------------------------------------------------

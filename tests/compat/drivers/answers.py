@@ -8,7 +8,6 @@ answers.py: records voter-observer's output for an archive, its receipts and its
 Messages may change between releases.  What must stay: exit codes, key=value lines, the first word
 of a verdict, every count, the contents of audited ballots, and every member of a JSON object.
 """
-import glob
 import json
 import os
 import re
@@ -24,25 +23,6 @@ def ask(programs, folder, command):
     p = subprocess.run([os.path.join(os.path.abspath(programs), program), *args], cwd=folder,
                        text=True, capture_output=True, check=False)
     return f"{p.stdout}\nexit={p.returncode}\n"
-
-
-def questions(folder, fingerprint, theirs=None):
-    """Yields the commands to run. `theirs` is the fingerprint of the Belenios record, if any."""
-    of = f"--archive {ARCHIVE} --fingerprint {fingerprint}"
-    yield f"voter-observer verify {ARCHIVE} --fingerprint {fingerprint}"
-    yield f"voter-observer verify {ARCHIVE} --fingerprint {fingerprint} --json"
-    yield f"voter-observer verify {ARCHIVE}"
-    if theirs:
-        yield f"voter-observer verify {RECORD} --fingerprint {theirs}"
-        yield f"voter-observer verify {RECORD} --fingerprint {theirs} --json"
-    yield f"voter-observer verify {ARCHIVE} --fingerprint {'0' * 64}"
-    for command, ending in (("receipt", "receipt"), ("tested", "opening"),
-                            ("evidence", "evidence")):
-        for paper in sorted(glob.glob(f"*.{ending}", root_dir=folder)):
-            yield f"voter-observer {command} {paper} {of}"
-    for slip in sorted(glob.glob("*.txt", root_dir=folder)):
-        if re.fullmatch(r"(\w{4}-){3}\w{4}\.txt", slip):
-            yield f"voter-observer find {slip[:-4]} {of}"
 
 
 def parse(text):

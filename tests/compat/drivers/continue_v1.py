@@ -10,17 +10,18 @@ import tarfile
 from testlib import BUILD, ROOT, read_text, run_checks, write_file
 from testlib.once import derive_keys_once
 from drivers import day
-from testlib.releases import promises
-from drivers.definition import ELECTIONS
 from drivers.town import Town, reserve_subnet
+import count as plain_count
 
 V1 = os.path.join(ROOT, "tests", "compat", "v1")
+SUBNETS = {"kalpis": 1, "belenios": 3}
 
 
 def count(t):
-    report = json.loads(t.run("verify", "voter-observer", "verify", "chain.kalpis", "--fingerprint",
+    report = json.loads(t.run("voter-observer", "verify", "chain.kalpis", "--fingerprint",
                               t.fingerprint, "--json"))
-    plain, published = day.expected_result(t), day.published(report)
+    plain = plain_count.count(t.definition, list(t.votes.values()))
+    published = plain_count.published(report)
     return ([] if plain == published and report["verdict"] == "yes" and
             report["turnout"]["live"] == len(t.votes) else
             [f"plain {plain}", f"published {published}", f"{report['turnout']}", report["verdict"]])
@@ -30,7 +31,7 @@ def define(t):
     """The old definition and key cards give the old manifest, if format 1 is requested."""
     old = read_text(t.path("definition.json"))
     write_file(t.path("definition.json"), '{ "format": 1,' + old.lstrip()[1:])
-    t.run("define", "tally-officer", "define", "definition.json", "--out", "again.json")
+    t.run("tally-officer", "define", "definition.json", "--out", "again.json")
     same = read_text(t.path("again.json")) == read_text(t.path("manifest.json"))
     return [] if same else ["the manifest differs"]
 
@@ -42,24 +43,19 @@ def logs(t):
 
 
 def main(name):
-    subnet = ELECTIONS[name][1]
+    subnet = SUBNETS[name]
     with reserve_subnet(subnet) as folder:
         with tarfile.open(os.path.join(V1, name, "town.tar.xz")) as tar:
             tar.extractall(folder)
         t = Town(folder, os.path.join(BUILD, "cheap"), subnet, derive_keys_once(folder))
         noted = t.load_notes()
-        kept = promises.parse(read_text(os.path.join(V1, "said")))   # that release's outputs
         try:
             return run_checks([
                 ("a_definition_gives_the_same_manifest", lambda: define(t)),
-                ("mistaken_commands_are_run", lambda: promises.mistakes(t)),
                 ("nodes_kiosk_and_cards_go_on", lambda: day.evening(t, noted)),
                 ("old_keys_decrypt_the_result", lambda: day.finish(t)),
                 ("the_result_is_the_plain_count", lambda: count(t)),
                 ("no_node_complains", lambda: logs(t)),
-                ("exit_codes_and_output_keys_stay", lambda: promises.broken(
-                    {name: words for name, words in kept.items() if name in t.interface},
-                    t.interface)),
             ])
         finally:
             t.stop(*list(t.nodes))

@@ -3,10 +3,9 @@ stored_join.py: hands a stored `join` election over to today's programs. The com
 folders, and people keep their red drives, secret words and voting cards.
 """
 import contextlib
-import glob
 import json
 
-from testlib import read_text, write_file
+from testlib import read_text
 from testlib.polls.joined_election import Town
 from testlib.polls.replacing import read_poster
 from testlib.releases import stored
@@ -18,35 +17,19 @@ def archive(release, name):
     return f"{stored.COMPAT}/{release}/join-{name}.tar.xz"
 
 
-def notes_of(town):
-    return {"words": {p.name: p.words for p in town.people}, "cards": town.cards, "cast": town.cast}
-
-
-def take_notes(town, notes):
-    town.cards, town.cast = notes["cards"], notes["cast"]
-    for person in town.people:
-        person.words = notes["words"][person.name]
-
-
-def pack(town, name):
-    write_file(f"{stored.FOLDER}/notes.json", json.dumps(notes_of(town), indent=1))
-    folders = [path for pattern in ("home-*", "red-*")
-               for path in sorted(glob.glob(pattern, root_dir=stored.FOLDER))]
-    stored.pack(archive("0.8.0", name), "notes.json", *folders, without=[".cache"])
-
-
 @contextlib.contextmanager
-def continued(release, name, trustees=4):
+def continued(release, name, make_town=lambda folder: Town(folder, voters=VOTERS)):
     """Today's people at the stored computers, on which nothing runs yet. `town.lost` lists the
     computers that were replaced, which are switched off."""
     with stored.new_folder() as folder:
         stored.unpack(archive(release, name), folder)
-        town = Town(folder, trustees=trustees, voters=VOTERS)
+        town = make_town(folder)
         town.lost = []
         try:
             town.notes = json.loads(read_text(folder, "notes.json"))
-            take_notes(town, town.notes)
+            town.cards, town.cast = town.notes["cards"], town.notes["cast"]
             for person in town.people:
+                person.words = town.notes["words"][person.name]
                 if number := town.notes.get("replacements", {}).get(person.name):
                     person.lose_computer()
                     town.lost.append(person.computer)

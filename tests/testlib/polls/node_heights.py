@@ -26,7 +26,7 @@ def heights(town):
 
 
 def wait_before_exports(town_class):
-    """Wraps Town.run of test_operating, in today's version or that of an earlier release."""
+    """Wraps Town.run of test_operating."""
     run = town_class.run
 
     def run_when_synced(town, block, k):

@@ -13,7 +13,7 @@ import sys
 
 from testlib import BUILD, expect, polling, read, skip, wait_for, write_file
 from testlib.once import KEPT, current_code, once
-from testlib.releases.released import build
+from testlib.releases.released import PREVIOUS, make_previous
 
 THIS_RELEASE = platform.freedesktop_os_release()["VERSION_CODENAME"]
 RELEASE = os.environ.get("RELEASE") or THIS_RELEASE
@@ -40,18 +40,19 @@ def require_root(groups="remote try"):
     sh(f".ci/deps.sh install {groups} >&2")
 
 
-def packages(commit=None, release=RELEASE):
-    """A folder with the packages of that commit or of the current code, which are built once.
-    DEBS supplies those of the current code."""
+def packages(release=RELEASE, is_previous=False):
+    """A folder with the packages of the current code or of the previous release, which are built
+    once. DEBS supplies those of the current code."""
     def make(folder):
         words = ["deb", f"DEB={folder}", f"RELEASE={'' if release == THIS_RELEASE else release}"]
-        if commit:
-            build(commit, *words)
+        if is_previous:
+            make_previous(*words)
         else:
             subprocess.run(["env", "-u", "BUILD", "make", *words], check=True, stdout=sys.stderr)
-    if not commit and os.environ.get("DEBS"):
+    if not is_previous and os.environ.get("DEBS"):
         return os.environ["DEBS"]
-    return once(os.path.join(KEPT, f"deb-{release}-{commit or current_code()}"), make)
+    code = PREVIOUS if is_previous else current_code()
+    return once(os.path.join(KEPT, f"deb-{release}-{code}"), make)
 
 
 def install_clock(debian):

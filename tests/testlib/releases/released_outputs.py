@@ -18,7 +18,7 @@ from testlib import BUILD, ROOT, read_text
 
 STORED = f"{ROOT}/tests/compat/outputs"
 RELEASES = ["2e39e44", "62f86bd", "188d444d", "81bdd95d", "5302cdb1", "f26b7c72", "0d9a1513",
-            "c30ab140d", "67d1c7252", "5b5ede2cc"]
+            "c30ab140d", "67d1c7252", "5b5ede2cc", "fa64ddd74"]
 # JSON members that are sentences for people, a check's position in its list, or the version.
 NOT_PROMISED = {"shows", "number", "Notes", "VendorApplicationId"}
 # A standalone verifier's line for a check: its name, outcome and count, and any explanation.

@@ -1,6 +1,6 @@
 """
-stored_servers.py: runs the servers in a release's folder (see its README.md) at the time when they
-were stored.  Their manifests fix their ports, so they need a network namespace.
+stored_servers.py: runs the servers in a release's folder (tests/compat/README.md) at the time when
+they were stored.  Their manifests fix their ports, so they need a network namespace.
 """
 import base64
 import contextlib
@@ -10,7 +10,6 @@ import pathlib
 import re
 import shutil
 import subprocess
-import sys
 
 from testlib import expect
 from testlib.releases import keystream
@@ -25,7 +24,7 @@ from testlib.servers.partner_harness import Partners
 from testlib.servers.server_harness import Election, Organiser
 from testlib.servers.sign_in_harness import DOMAIN, MockProvider, sign_in, wait_open
 
-SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1, "0.8.0": 1, "0.9.0": 1}
+SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1, "0.8.0": 1, "0.9.0": 1, "0.10.0": 1}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
@@ -49,8 +48,7 @@ class StoredServers(Partners):
 
     def __init__(self, folder, release):
         super().__init__(SERVERS[release], folder, backups=[0])
-        self.notes, self.release = {}, os.path.join(stored.COMPAT, release)
-        self.archive = os.path.join(self.release, "servers.tar.xz")
+        self.notes, self.archive = {}, os.path.join(stored.COMPAT, release, "servers.tar.xz")
 
     def set_clock(self, now):
         self.pass_minutes((now - self.now()) / 60)
@@ -59,15 +57,28 @@ class StoredServers(Partners):
         for s in self[1:]:
             s.pass_minutes((self[0].shift - s.shift) / 60)
 
-    def client(self, *words):
-        return json.loads(subprocess.run(
-            [sys.executable, os.path.join(self.release, "client.py"), str(self[0].port),
-             self.notes["token"], *map(str, words)], stdout=subprocess.PIPE, check=True).stdout)
-
     def election(self, name):
         e = Election(Organiser(self[0], self.notes["token"]), self.notes[name]["id"])
         e.get()   # for the current revision
         return e
+
+    def read(self, name):
+        """What the API says about the election, in the form of `answers` in the notes."""
+        e = self.election(name)
+        found = {"election": e.get().json}
+        tables = [f"downloads/{table}" for table in ("result.csv", "voted.csv")
+                  if table in found["election"].get("downloads", [])]
+        for path in (["findings", "rows"] if found["election"]["phase"] == "draft" else
+                     ["members", *tables]):
+            answer = e.get(f"/{path}")
+            found[path] = answer.body.decode() if path in tables else answer.json
+        return found
+
+    def check_in(self, *lines):
+        """Checks in the envelopes with these names, member numbers or addresses."""
+        e = self.election("paper")
+        found = e.order("find-members", lines=lines)["found"]
+        e.order("check-in", members=[one["member"] for one in found])
 
     def play_trustees(self, until):
         """The people who hold a key do their tasks, until their election is in this phase."""
@@ -116,7 +127,7 @@ class StoredServers(Partners):
         self.vote("paper", 5, 6)
         refusals = hall.cast([(link, [[0], [0]]) for link in kept["cancelled"] + kept["links"][8:]])
         expect(list(refusals.values()), ["unknown card"] * 2 + ["on paper"], "the cancelled codes")
-        self.client("check-in", e.id, "111")
+        self.check_in("111")
         expect(outcomes(e, [7, 8, 9, 11]), ["accepted"] * 4, "the envelopes")
         self.type_papers(*untyped, 4)
         skip_to_result(self[0], e)
@@ -125,7 +136,7 @@ class StoredServers(Partners):
     def announce(self):
         e = self.election("held")
         expect(self.fetch(e.get()["origin"] + "/result/").status == 200, False, "a public result")
-        self.client("order", e.id, "announce")
+        e.order("announce")
         self.verify("held")
 
     def verify(self, name):
@@ -142,11 +153,10 @@ class StoredServers(Partners):
 
     def compare_answers(self, *names):
         for name in names:
-            kept = self.notes[name]
             if name == "held":
                 self.republish(name)
-            expect(differences(kept["answers"], self.client("read", kept["id"])), [],
-                   f"what the stored client reads of {name}")
+            expect(differences(self.notes[name]["answers"], self.read(name)), [],
+                   f"what the API says about {name}")
 
     def check_pictures(self, name):
         e = self.election(name)

@@ -6,11 +6,9 @@ import os
 import shutil
 import time
 
-from testlib import BUILD, expect, read_text, write_file
+from testlib import expect
 from testlib.releases import keystream
-from testlib.releases import promises
 from testlib.releases import stored
-from network import enter_loopback
 from testlib.releases.stored_servers import StoredServers
 from testlib.servers import coop   # a sample cooperative's draft, members and ballots
 from testlib.servers import last_steps
@@ -19,6 +17,7 @@ from testlib.servers.api_cases import wait_mail
 from testlib.servers.nominating import Nominator, decide
 from testlib.servers.operated_server import backup_times
 from testlib.servers.paper_cases import outcomes, paper_of
+from testlib.servers.server_harness import Organiser
 from testlib.meetings.server_meetings import Meeting
 from testlib.servers.web_people import TRUSTEE_LINK
 
@@ -34,14 +33,17 @@ def in_hours(p, hours):
 
 def create(p, name, hours, **changes):
     draft = coop.draft(title=f"{coop.TITLE} ({name})", closes=in_hours(p, hours), **changes)
-    p.notes[name] = {"id": p.client("create", json.dumps(draft), p.notes["members"])}
+    e = Organiser(p[0], p.notes["token"]).create()
+    e.put("/draft", draft)
+    coop.upload_members(e)
+    p.notes[name] = {"id": e.id}
 
 
 def begin(p, name, hours, voted=VOTED, edit=None, **changes):
     create(p, name, hours, **changes)
     if edit:
         edit(p.election(name))
-    p.client("order", p.notes[name]["id"], "start")
+    p.election(name).order("start")
     if name == "people":
         p.notes[name]["tokens"] = [TRUSTEE_LINK.search(p.wait_for(
             "an invitation", lambda: p[0].mailbox.texts(t["address"], "#token="))[0])[2]
@@ -71,20 +73,19 @@ def begin_paper(p, format_number):
     begin(p, "paper", 5, voted=5, format=format_number, voted_list=True,
           paper={"until": in_hours(p, 6), "address": "The office, 12 Ropers' Quay"})
     kept, e = p.notes["paper"], p.election("paper")
-    if format_number >= 6:   # from 0.6.0 on, a new code ends the history while letters wait
-        p.client("order", e.id, "letters")
-        e.get("/downloads/letters.pdf")
-        p.pass_minutes(61)
-        p.wait_for("the erasure", lambda: e.get("/downloads/letters.pdf", status=0).status == 404)
+    e.order("letters")   # a new code ends the history while letters wait
+    e.get("/downloads/letters.pdf")
+    p.pass_minutes(61)
+    p.wait_for("the erasure", lambda: e.get("/downloads/letters.pdf", status=0).status == 404)
     p[0].operate("backup")
     kept["earlier"] = backup_times(p[0], e)[-1]
     p.pass_minutes(61)
-    p.client("order", e.id, "remove", '{"member": 10, "now": true}')
-    p.client("order", e.id, "resend", '{"member": 6, "address": "kjaer@example.net", "now": true}')
+    p.election("paper").order("remove", member=10, now=True)
+    p.election("paper").order("resend", member=6, address="kjaer@example.net", now=True)
     wait_mail(p[0], "kjaer@example.net", "voting code:")
     kept["cancelled"] = [kept["links"][5], kept["links"].pop()]
     kept["links"][5] = last_steps.mailed_links(p[0], e.get()["origin"], MAILED + 1)[-1]
-    p.client("check-in", e.id, *(member.name for member in coop.MEMBERS[6:9]))
+    p.check_in(*(member.name for member in coop.MEMBERS[6:9]))
     outcomes(e, [])
     kept["tellers"] = paper_of(e)["link"]
     p.type_papers(1)
@@ -123,16 +124,8 @@ def collect_nominations(p, counting_rules):
     p.notes["nominations"].update(link=waiting.token, entries=e.get("/nominations")["nominations"])
 
 
-def store_options(release, *new_programs):
-    offered = promises.parse(read_text(stored.ROOT, "tests/compat/0.4.0/offered"))
-    programs = {name.split()[0] for name in offered}.union(new_programs)
-    write_file(os.path.join(stored.COMPAT, release, "offered"),
-               promises.lines(promises.offered(BUILD, programs)))
-
-
-def store(release, fill, *more):
-    """Packs what fill(servers) leaves, and these further files."""
-    enter_loopback("the servers are stored")
+def store(release, fill):
+    """Packs what fill(servers) leaves."""
     os.mkdir(stored.FOLDER)
     p = StoredServers(stored.FOLDER, release)
     p[0].configure({"ports": {"first": 4096, "last": 8191}})
@@ -140,8 +133,7 @@ def store(release, fill, *more):
     try:
         p.start(is_paired=len(p.servers) > 1)
         p.notes.update(token=p.organiser().token, recovery_key=p[0].recovery_key, voted=VOTED,
-                       ports=[s.port for s in p], ballots=coop.BALLOTS[:MAILED],
-                       members=coop.member_list().decode())
+                       ports=[s.port for s in p], ballots=coop.BALLOTS[:MAILED])
         fill(p)
         p[0].operate("backup")
     finally:
@@ -150,7 +142,7 @@ def store(release, fill, *more):
         json.dump({**p.notes, "time": int(p.now())}, f, indent=1)
     keystream.toggle(stored.FOLDER, p.notes["recovery_key"])
     os.environ["XZ_OPT"] = "-8"
-    stored.pack(p.archive, "notes.json", "trustees", "a/offsite", *more,
+    stored.pack(p.archive, "notes.json", "trustees", "a/offsite",
                 *(os.path.relpath(s.path(name), stored.FOLDER)
                   for s in p for name in ("home", "Caddyfile")))
     shutil.rmtree(stored.FOLDER)

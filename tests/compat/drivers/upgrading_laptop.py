@@ -1,20 +1,18 @@
 """
-join_0_9_0.py: computers that can run release 0.9.0, whose prompts today's people also answer.
-
-RELEASE_0_9_0 names that release's build folder. Without it, the release is built from the history.
+upgrading_laptop.py: computers that can run the previous release (released.py), whose prompts
+today's people also answer.
 """
 import functools
 import os
 
 from testlib import PROGRAMS
 from testlib.polls.joined_election import Computer
-from testlib.releases.released import build
+from testlib.releases.released import previous_build
 
 
 @functools.cache
 def old_programs():
-    folder = os.environ.get("RELEASE_0_9_0") or build("5b5ede2cc", "test-build")
-    return os.path.abspath(os.path.join(folder, "cheap"))
+    return os.path.join(previous_build("test-build"), "cheap")
 
 
 class Laptop(Computer):
