@@ -4,8 +4,8 @@
  */
 #include "common/desk/motion.h"
 
+#include "common/desk/absence.h"
 #include "common/ledger/amend.h"
-#include "common/transport/usb/route.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -181,7 +181,7 @@ static bool awaits(const struct workspace *d, const struct proposal *p, const st
 	case PERSON_TRUSTEE:
 		return !lacks_officer && motion_awaits_trustee(d, p, who->number);
 	case PERSON_SERVER:
-		return who->number == route_server(d) && !lacks_officer && needs.trustees &&
+		return who->number == absence_first_server(d) && !lacks_officer && needs.trustees &&
 		       motion_approvals_needed(d, p) == 0;
 	case PERSON_REGISTRAR:
 	case PERSON_MACHINE:

@@ -2,12 +2,12 @@
  * turn.c: determines whose turn it is in the guided workflow, from the chain and the files on the
  * USB drive.  The interface is in workspace.h.
  */
+#include "common/desk/absence.h"
 #include "common/desk/checks.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/remix.h"
 #include "common/desk/workspace.h"
-#include "common/transport/usb/route.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
 
@@ -359,7 +359,7 @@ static bool awaits_server(const struct workspace *d, const struct person *p)
 		return d->manifest == NULL && !has_item(d, WORKFLOW_FILE_SERVER, p);
 	if (d->chain.height == 0 && !turn_is_unconnected(d))
 		return !has_item(d, WORKFLOW_FILE_STARTED, p);
-	return p->number == route_server(d) && (has_submission(d) || d->due.is_automatic ||
+	return p->number == absence_first_server(d) && (has_submission(d) || d->due.is_automatic ||
 	                                        (d->due.act == DUE_RESULT && d->due.need == 0));
 }
 
@@ -401,7 +401,7 @@ const struct person *turn_next(const struct workspace *d)
 	/* When the next step is to open or to close the polls, pending transactions go to a server
 	 * first.  Otherwise a new voting machine would not be admitted until the polls close, and
 	 * trustees might approve opening the polls on an outdated roll. */
-	const struct person *server = people_find(all, PERSON_SERVER, route_server(d));
+	const struct person *server = people_find(all, PERSON_SERVER, absence_first_server(d));
 	struct proposal motion;
 	bool is_urgent = d->has_chain && (d->due.act == DUE_OPEN || d->due.act == DUE_CLOSE) &&
 	                 (turn_has_pending_tx(d) || motion_for(&motion, d, server));
@@ -428,7 +428,7 @@ const struct person *turn_next(const struct workspace *d)
 		for (size_t i = 0; i < all->count; i++) {
 			const struct person *p = &all->list[(from + i) % all->count];
 
-			if (round >= (route_is_absent(d, p) ? 2 : p->role == PERSON_SERVER) &&
+			if (round >= (absence_has(d, p) ? 2 : p->role == PERSON_SERVER) &&
 			    !is_skipped(d, p) && (has_declined ? turn_awaits_step(d, p) : turn_awaits(d, p)))
 				return p;
 		}

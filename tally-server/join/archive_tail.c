@@ -4,8 +4,8 @@
  */
 #include "tally-server/join/archive_tail.h"
 
+#include "common/base/file_copy.h"
 #include "common/base/part.h"
-#include "common/transport/usb/usb_copy.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -50,9 +50,9 @@ uint64_t archive_tail_offset(int fd)
 }
 
 /* On success, *out is what follows the offset, and the caller closes out->fd. */
-static enum status open_tail(struct usb_copy_source *out, uint64_t *offset, const char *path)
+static enum status open_tail(struct file_copy_source *out, uint64_t *offset, const char *path)
 {
-	const enum status st = usb_copy_open(out, path);
+	const enum status st = file_copy_open(out, path);
 
 	if (st != ST_OK)
 		return st;
@@ -67,7 +67,7 @@ static enum status open_tail(struct usb_copy_source *out, uint64_t *offset, cons
 
 enum status archive_tail_join(const char *path, const struct member *m, const char *tail)
 {
-	struct usb_copy_source front = { .fd = -1 }, rest;
+	struct file_copy_source front = { .fd = -1 }, rest;
 	struct part joined = { .file = NULL };
 	enum status st = open_tail(&rest, &front.len, tail);
 
@@ -75,8 +75,8 @@ enum status archive_tail_join(const char *path, const struct member *m, const ch
 		return st;
 	front.fd = open(member_path(m, MEMBER_ARCHIVE).text, O_RDONLY | O_CLOEXEC);
 	if ((st = part_open(&joined, path)) == ST_OK &&
-	    (st = usb_copy_write(fileno(joined.file), &front)) == ST_OK &&
-	    (st = usb_copy_write(fileno(joined.file), &rest)) == ST_OK &&
+	    (st = file_copy_write(fileno(joined.file), &front)) == ST_OK &&
+	    (st = file_copy_write(fileno(joined.file), &rest)) == ST_OK &&
 	    (st = part_sync(&joined)) == ST_OK)
 		st = part_name(&joined, true);
 	part_drop(&joined);
@@ -102,7 +102,7 @@ static bool take_lease(int fd, int patience_ms)
  * first, so that a full disk cannot leave the archive half written. */
 static enum status write_in_place(const char *archive, const char *tail, int patience_ms)
 {
-	struct usb_copy_source rest;
+	struct file_copy_source rest;
 	uint64_t offset;
 	int fd;
 	enum status st = open_tail(&rest, &offset, tail);
@@ -114,7 +114,7 @@ static enum status write_in_place(const char *archive, const char *tail, int pat
 	    fallocate(fd, FALLOC_FL_KEEP_SIZE, (off_t)offset, (off_t)rest.len) != 0 ||
 	    !take_lease(fd, patience_ms))
 		st = ST_AGAIN;
-	else if (lseek(fd, (off_t)offset, SEEK_SET) < 0 || usb_copy_write(fd, &rest) != ST_OK ||
+	else if (lseek(fd, (off_t)offset, SEEK_SET) < 0 || file_copy_write(fd, &rest) != ST_OK ||
 	         ftruncate(fd, (off_t)(offset + rest.len)) != 0 || fdatasync(fd) != 0)
 		st = ST_IO;
 	(void)close(fd);

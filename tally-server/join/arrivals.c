@@ -4,9 +4,9 @@
 #include "tally-server/join/arrivals.h"
 
 #include "common/base/derived.h"
+#include "common/base/file_copy.h"
 #include "common/base/part.h"
 #include "common/desk/kept_chain.h"
-#include "common/transport/usb/usb_copy.h"
 #include "tally-server/join/archive_tail.h"
 
 #include <fcntl.h>
@@ -29,7 +29,7 @@ static bool take_file(struct arrivals *a, const char *copy, const struct member 
 	                                    member_path(m, MEMBER_PEER_ARCHIVE, source) :
 	                                    member_path(m, MEMBER_OWN_ARCHIVE, source - SLOT_HOSTS);
 	const struct member_path taken = member_path(m, TAKEN);
-	struct usb_copy_source file;
+	struct file_copy_source file;
 	bool has_copy = false;
 
 	if (!file_is_there(from.text))
@@ -38,8 +38,8 @@ static bool take_file(struct arrivals *a, const char *copy, const struct member 
 	if (source >= SLOT_HOSTS)
 		return rename(from.text, copy) == 0;
 	if (derived_write(taken.text, "", 0, FILE_PRIVATE) == ST_OK &&
-	    rename(from.text, taken.text) == 0 && usb_copy_open(&file, taken.text) == ST_OK) {
-		has_copy = usb_copy_file(copy, &file) == ST_OK;
+	    rename(from.text, taken.text) == 0 && file_copy_open(&file, taken.text) == ST_OK) {
+		has_copy = file_copy_create(copy, &file) == ST_OK;
 		a->is_refused[source] = !has_copy;
 		(void)close(file.fd);
 	}
@@ -83,14 +83,14 @@ static enum status align(FILE *tail, int own, const struct kept_chain *k)
 static enum status drop_skipped(const char *path, int fd, uint64_t from, uint64_t offset)
 {
 	const off_t size = lseek(fd, 0, SEEK_END);
-	const struct usb_copy_source rest = { .fd = fd, .offset = from, .len = (uint64_t)size - from };
+	const struct file_copy_source rest = { .fd = fd, .offset = from, .len = (uint64_t)size - from };
 	struct part part;
 	enum status st = part_open(&part, path);
 
 	if (st != ST_OK)
 		return st;
 	archive_tail_begin(part.file, offset);
-	if ((st = fflush(part.file) == 0 ? usb_copy_write(fileno(part.file), &rest) : ST_IO) == ST_OK &&
+	if ((st = fflush(part.file) == 0 ? file_copy_write(fileno(part.file), &rest) : ST_IO) == ST_OK &&
 	    (st = part_sync(&part)) == ST_OK)
 		st = part_name(&part, true);
 	part_drop(&part);

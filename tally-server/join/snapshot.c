@@ -6,11 +6,11 @@
 
 #include "common/base/alloc.h"
 #include "common/define/vote_number.h"
+#include "common/desk/absence.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
 #include "common/transport/network/comparison.h"
 #include "common/transport/network/votes.h"
-#include "common/transport/usb/route.h"
 #include "tally-server/join/archive_tail.h"
 
 #include <stdio.h>
@@ -81,7 +81,7 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 	s->workspace.me = *me;
 	s->has_workspace = true;
 	for (unsigned int i = 1; i <= s->workspace.people.trustees; i++)
-		route_set_absent(&s->workspace, people_find(&s->workspace.people, PERSON_SERVER, i),
+		absence_set(&s->workspace, people_find(&s->workspace.people, PERSON_SERVER, i),
 		                 s->report.result[i] == REACH_NO || snapshot_has_lost_node(s, i));
 	for (size_t i = 0; i < s->workspace.files.count; i++) {
 		const struct held_file *item = &s->workspace.files.items[i];

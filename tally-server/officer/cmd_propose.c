@@ -7,7 +7,7 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/official.h"
 
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 #include "common/office/ready.h"
 #include "common/office/show.h"
 #include "common/office/trustee_list.h"

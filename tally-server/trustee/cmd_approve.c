@@ -5,7 +5,7 @@
 
 #include "common/base/crash.h"
 #include "common/desk/keyring.h"
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 #include "common/office/ready.h"
 #include "common/office/show.h"
 #include "common/rules/mixing.h"

@@ -9,7 +9,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/crash.h"
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 #include "crypto/ceremony/dkg.h"
 #include "crypto/mem.h"
 

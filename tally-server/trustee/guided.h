@@ -18,7 +18,7 @@
 #include "common/prompt/answer.h"
 #include "tally-server/trustee/step_consent.h"
 
-/* Does every step that is due, and asks for consent to each (cmd_stick.c). */
+/* Does every step that is due, and asks for consent to each (cmd_guided.c). */
 MUST_USE enum status guided_serve(struct keyring *s, struct fault *fault);
 
 /* Under `kalpis join`, takes the place of the poster (cmd_joined.c).  ST_AGAIN unless the user

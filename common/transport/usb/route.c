@@ -5,6 +5,7 @@
 #include "common/transport/usb/route.h"
 
 #include "common/base/file.h"
+#include "common/desk/absence.h"
 
 #include <string.h>
 
@@ -48,21 +49,6 @@ void route_write(const struct workspace *d, const struct person *next)
 		(void)!file_write(path, &n, sizeof(n), FILE_REPLACE, FILE_PUBLIC);
 }
 
-void route_set_absent(struct workspace *d, const struct person *p, bool is_absent)
-{
-	trustee_set *set = p->role == PERSON_TRUSTEE ? &d->absent_trustees : &d->absent_servers;
-
-	if (p->role == PERSON_TRUSTEE || p->role == PERSON_SERVER)
-		*set = (trustee_set)(is_absent ? *set | 1U << (p->number - 1) :
-		                                 *set & ~(1U << (p->number - 1)));
-}
-
-bool route_is_absent(const struct workspace *d, const struct person *p)
-{
-	return (p->role == PERSON_TRUSTEE && trustee_in(d->absent_trustees, p->number)) ||
-	       (p->role == PERSON_SERVER && trustee_in(d->absent_servers, p->number));
-}
-
 /* Until the key is made, everybody is needed, so the order of visits means nothing. */
 void route_arrive(struct workspace *d)
 {
@@ -73,14 +59,6 @@ void route_arrive(struct workspace *d)
 	    (d->me.role == PERSON_SERVER || turn_awaits(d, &d->me)))
 		for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
 			if (strcmp(p->name, recipient->name) == 0)   /* a trustee may also run a server */
-				route_set_absent(d, p, true);
-	route_set_absent(d, &d->me, false);
-}
-
-unsigned int route_server(const struct workspace *d)
-{
-	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		if (!trustee_in(d->absent_servers, i))
-			return i;
-	return 1;
+				absence_set(d, p, true);
+	absence_set(d, &d->me, false);
 }

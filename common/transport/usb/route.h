@@ -16,9 +16,4 @@ void route_arrive(struct workspace *d);
 /* next may be NULL. Failures are ignored, because the election does not depend on the note. */
 void route_write(const struct workspace *d, const struct person *next);
 
-void route_set_absent(struct workspace *d, const struct person *p, bool is_absent);
-bool route_is_absent(const struct workspace *d, const struct person *p);
-/* The number of the server that submits for everybody: the first that is not absent. */
-unsigned int route_server(const struct workspace *d);
-
 #endif

@@ -5,7 +5,7 @@
 #ifndef KALPIS_USB_IMPL_H
 #define KALPIS_USB_IMPL_H
 
-#include "common/transport/usb/usb_copy.h"
+#include "common/base/file_copy.h"
 #include "common/transport/usb/usb_drive.h"
 
 /* A file found on disk: a workflow file or an archive, possibly of another election. */
@@ -22,7 +22,7 @@ MUST_USE enum status usb_list_file(struct file_set *s, struct usb_location f, co
 /* Checks that the file's contents after the first `skip` bytes equal `from`.  ST_IO if they
  * differ. */
 MUST_USE enum status usb_read_back(const char *path, size_t skip,
-                                   const struct usb_copy_source *from);
+                                   const struct file_copy_source *from);
 
 /* --- files not yet on the drive (usb_unsynced.c) ------------------------------------------- */
 
@@ -43,7 +43,7 @@ MUST_USE enum status usb_parts_join(struct file_set *s);
 /* Writes an archive in pieces, skipping those that are already on the drive. */
 MUST_USE enum status usb_parts_write(struct file_set *s, const char *folder,
                                      const struct chain_copy *chain,
-                                     const struct usb_copy_source *archive);
+                                     const struct file_copy_source *archive);
 /* Deletes the pieces of this election's older archives. */
 void usb_parts_remove(const struct file_set *s, const struct chain_copy *chain);
 void usb_parts_free(struct file_set *s);

@@ -191,7 +191,7 @@ enum status usb_parts_join(struct file_set *s)
 
 /* Writes one piece under a temporary name, renames it when it is complete, and reads it back. */
 static enum status write_part(const char *path, const struct head *h,
-                              const struct usb_copy_source *part)
+                              const struct file_copy_source *part)
 {
 	char temp[LIMIT_PATH_BYTES + 8];
 	uint8_t head[HEAD_BYTES];
@@ -202,9 +202,9 @@ static enum status write_part(const char *path, const struct head *h,
 	if ((fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
 		return file_status(errno);
 	write_head(head, h);
-	if ((st = usb_copy_write(fd, &(struct usb_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
+	if ((st = file_copy_write(fd, &(struct file_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
 	    ST_OK)
-		st = usb_copy_write(fd, part);
+		st = file_copy_write(fd, part);
 	if (fsync(fd) != 0)
 		st = ST_IO;
 	if (close(fd) != 0 || (st == ST_OK && rename(temp, path) != 0))
@@ -215,7 +215,7 @@ static enum status write_part(const char *path, const struct head *h,
 }
 
 enum status usb_parts_write(struct file_set *s, const char *folder, const struct chain_copy *chain,
-                            const struct usb_copy_source *archive)
+                            const struct file_copy_source *archive)
 {
 	const uint64_t each = s->part_max - HEAD_BYTES, len = archive->len;
 	struct head h = { .height = chain->height, .size = len,
@@ -227,7 +227,7 @@ enum status usb_parts_write(struct file_set *s, const char *folder, const struct
 	memcpy(h.tip, chain->tip, sizeof(h.tip));
 	for (h.number = 1; h.number <= h.count && st == ST_OK; h.number++) {
 		const uint64_t from = (h.number - 1) * each, left = len - from;
-		const struct usb_copy_source part = { .fd = archive->fd, .offset = from,
+		const struct file_copy_source part = { .fd = archive->fd, .offset = from,
 		                                      .len = left < each ? left : each };
 
 		if (find(s, &h, h.number) != NULL)

@@ -19,9 +19,9 @@
 
 enum { NAME = 96, MB = 1000000 };
 
-enum status usb_read_back(const char *path, size_t skip, const struct usb_copy_source *from)
+enum status usb_read_back(const char *path, size_t skip, const struct file_copy_source *from)
 {
-	enum status st = usb_copy_check(path, skip, from);
+	enum status st = file_copy_check(path, skip, from);
 
 	return st == ST_CONFLICT ? ST_IO : st;
 }
@@ -32,7 +32,7 @@ enum status usb_read_back(const char *path, size_t skip, const struct usb_copy_s
  * roll has hundreds of files with the same base name.
  */
 static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, const char *name,
-                       unsigned int *nth, const struct usb_copy_source *from)
+                       unsigned int *nth, const struct file_copy_source *from)
 {
 	char file[NAME + 16];
 	enum status st = ST_EXISTS;
@@ -43,7 +43,7 @@ static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, c
 		else
 			(void)snprintf(file, sizeof(file), "%s-%u.kalpis", name, *nth);
 		if ((st = file_join(path, LIMIT_PATH_BYTES, folder, file)) == ST_OK)
-			st = usb_copy_file(path, from);
+			st = file_copy_create(path, from);
 	}
 	return st == ST_OK ? usb_read_back(path, 0, from) : st;
 }
@@ -84,7 +84,7 @@ static enum status write_items(struct file_set *s, const struct people *people, 
 		st = ST_OK;
 	for (size_t i = 0; i < s->count && st == ST_OK; i++) {
 		const struct held_file *item = &s->items[i];
-		const struct usb_copy_source from = { .bytes = item->bytes, .len = item->len };
+		const struct file_copy_source from = { .bytes = item->bytes, .len = item->len };
 		const struct usb_location written = { .on_drive = on_drive, .is_ours = true, .item = i };
 
 		if (item->is_gone || has_copy(s, i, on_drive))
@@ -132,14 +132,14 @@ static enum status write_chain(struct file_set *s, const char *folder, bool on_d
 {
 	struct chain_copy copy = *chain;
 	char name[NAME];
-	struct usb_copy_source from;
+	struct file_copy_source from;
 	enum status st;
 
 	for (size_t i = 0; i < s->chains_len; i++)
 		if (is_below(s->chains[i].path, folder) && is_same_copy(&s->chains[i], chain))
 			return ST_OK;
 	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
-	if ((st = usb_copy_open(&from, chain->path)) != ST_OK)
+	if ((st = file_copy_open(&from, chain->path)) != ST_OK)
 		return st;
 	if (on_drive && from.len > s->part_max)
 		st = usb_parts_write(s, folder, chain, &from);
@@ -152,7 +152,7 @@ static enum status write_chain(struct file_set *s, const char *folder, bool on_d
 enum status usb_keep(struct file_set *s, struct chain_copy *chain)
 {
 	char name[NAME];
-	struct usb_copy_source from;
+	struct file_copy_source from;
 	enum status st;
 
 	for (size_t i = 0; i < s->chains_len; i++)
@@ -163,7 +163,7 @@ enum status usb_keep(struct file_set *s, struct chain_copy *chain)
 	if ((st = file_make_folder(s->store, FILE_PUBLIC)) != ST_OK && st != ST_EXISTS)
 		return st;
 	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
-	if ((st = usb_copy_open(&from, chain->path)) != ST_OK)
+	if ((st = file_copy_open(&from, chain->path)) != ST_OK)
 		return st;
 	st = put(chain->path, s->store, name, &(unsigned int){ 1 }, &from);
 	(void)close(from.fd);

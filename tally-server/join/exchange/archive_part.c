@@ -3,7 +3,7 @@
  */
 #include "tally-server/join/exchange/archive_part.h"
 
-#include "common/transport/usb/usb_copy.h"
+#include "common/base/file_copy.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -35,7 +35,7 @@ static struct span useful_span(int fd, uint64_t own_end, uint64_t limit, bool on
 static bool borrow(int fd, struct span *have, const struct member *m, unsigned int slot,
                    const struct part_wish *wish)
 {
-	struct usb_copy_source best = { .fd = -1 };
+	struct file_copy_source best = { .fd = -1 };
 
 	for (unsigned int other = 0; other < SLOT_HOSTS && wish->borrow_end > 0; other++) {
 		const int from = other == slot ?
@@ -45,13 +45,13 @@ static bool borrow(int fd, struct span *have, const struct member *m, unsigned i
 
 		(void)close(s.end > have->end ? best.fd : from);
 		if (s.end > have->end) {
-			best = (struct usb_copy_source){ .fd = from, .len = TAIL_HEAD_BYTES + s.end - s.start };
+			best = (struct file_copy_source){ .fd = from, .len = TAIL_HEAD_BYTES + s.end - s.start };
 			*have = s;
 		}
 	}
 	if (best.fd < 0)
 		return false;
-	if (lseek(fd, 0, SEEK_SET) != 0 || usb_copy_write(fd, &best) != ST_OK ||
+	if (lseek(fd, 0, SEEK_SET) != 0 || file_copy_write(fd, &best) != ST_OK ||
 	    archive_tail_offset(fd) != have->start)
 		*have = (struct span){ 0, 0 }; /* its thread has just started again */
 	(void)close(best.fd);

@@ -5,9 +5,9 @@
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
+#include "common/desk/absence.h"
 #include "common/desk/review/pages.h"
 #include "common/prompt/answer.h"
-#include "common/transport/usb/route.h"
 #include "common/words/words.h"
 
 /* Print the current turnout. Trustees work offline, so they will see the turnout as it was when
@@ -33,7 +33,7 @@ static void pass_on(struct workflow *m)
 	if (turn_is_unconnected(&m->workspace))
 		m->next = people_find(&m->workspace.people, PERSON_OFFICER, 1);
 	else
-		route_set_absent(&m->workspace, &m->workspace.me, true);
+		absence_set(&m->workspace, &m->workspace.me, true);
 }
 
 static enum status serve(struct workflow *m, const struct node_files *h, struct fault *fault)

@@ -8,9 +8,9 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/base/file_copy.h"
 #include "common/base/subprocess.h"
 #include "common/net/ports.h"
-#include "common/transport/usb/usb_copy.h"
 #include "common/wire/message.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
@@ -108,7 +108,7 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 	char text[2 * LIMIT_PATH_BYTES];
 	const char *interface = ports_loopback(
 		h->workspace->manifest->trustees[h->workspace->me.number - 1].address.host);
-	struct usb_copy_source chain;
+	struct file_copy_source chain;
 	int len = snprintf(text, sizeof(text),
 	                   "[node]\nkey = server-%u.key\npassphrase_file = server-%u.pass\n"
 	                   "genesis = server-%u.genesis\ndata = server-%u.data\n",
@@ -120,8 +120,8 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 		len += snprintf(text + len, sizeof(text) - (size_t)len, "[net]\nbind = %s\n", interface);
 	/* A replacement begins with the whole chain so far. */
 	if (!file_is_there(h->genesis) &&
-	    (st = usb_copy_open(&chain, h->workspace->chain.path)) == ST_OK) {
-		st = usb_copy_file(h->genesis, &chain);
+	    (st = file_copy_open(&chain, h->workspace->chain.path)) == ST_OK) {
+		st = file_copy_create(h->genesis, &chain);
 		(void)close(chain.fd);
 	}
 	if (st == ST_OK && !file_is_there(h->config))   /* keep manual changes */

@@ -8,7 +8,7 @@
 
 #include "common/base/file.h"
 #include "common/define/credential.h"
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "tally-server/officer/cards/bag.h"

@@ -5,9 +5,9 @@
 #include "tally-server/officer/operations/card_change.h"
 
 #include "common/define/credential.h"
+#include "common/office/current_card.h"
 #include "common/office/draft.h"
 #include "common/office/office.h"
-#include "common/office/reissue.h"
 #include "common/text/fold.h"
 #include "tally-server/officer/cards/cards.h"
 

@@ -3,9 +3,9 @@
  * files, and those of other elections, are harmless and are left alone.
  */
 #include "common/base/file.h"
+#include "common/base/file_copy.h"
 #include "common/desk/file_set.h"
 #include "common/ledger/archive.h"
-#include "common/transport/usb/usb_copy.h"
 #include "common/transport/usb/usb_drive.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -45,13 +45,13 @@ int fstat(int fd, struct stat *out)
 static void a_drive_that_fails_while_it_is_read_back_is_an_error(void **state)
 {
 	static const uint8_t bytes[3 * 4096] = { 1 };
-	const struct usb_copy_source from = { .bytes = bytes, .len = sizeof(bytes) };
+	const struct file_copy_source from = { .bytes = bytes, .len = sizeof(bytes) };
 	const char *path = scratch_path("copy");
 
-	assert_int_equal(usb_copy_file(path, &from), ST_OK);
-	assert_int_equal(usb_copy_check(path, 0, &from), ST_OK);
+	assert_int_equal(file_copy_create(path, &from), ST_OK);
+	assert_int_equal(file_copy_check(path, 0, &from), ST_OK);
 	loses_files = true;
-	assert_int_equal(usb_copy_check(path, 0, &from), ST_IO);
+	assert_int_equal(file_copy_check(path, 0, &from), ST_IO);
 	loses_files = false;
 }
 

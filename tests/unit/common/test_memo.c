@@ -4,7 +4,7 @@
  */
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

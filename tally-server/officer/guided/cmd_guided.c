@@ -1,5 +1,5 @@
 /*
- * cmd_stick.c: `tally-officer stick` and `joined`, the guided workflow of the officer and the
+ * cmd_guided.c: `tally-officer stick` and `joined`, the guided workflow of the officer and the
  * registrar. It finds the step that is due, asks for consent, and saves the outcome (guided.h).
  */
 #include "tally-server/officer/guided/guided.h"

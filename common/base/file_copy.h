@@ -1,10 +1,10 @@
 /*
- * usb_copy.h: copies part of a file and reads the copy back, in constant memory.
+ * file_copy.h: copies part of a file and reads the copy back, in constant memory.
  *
  * Nothing is mapped into memory: a drive that fails or is pulled out gives ST_IO, not SIGBUS.
  */
-#ifndef KALPIS_USB_COPY_H
-#define KALPIS_USB_COPY_H
+#ifndef KALPIS_BASE_FILE_COPY_H
+#define KALPIS_BASE_FILE_COPY_H
 
 #include "crypto/status.h"
 
@@ -13,7 +13,7 @@
 
 /* A source of len bytes: the memory at `bytes` or, if that is NULL, the file fd from `offset`
  * on. */
-struct usb_copy_source {
+struct file_copy_source {
 	const uint8_t *bytes;
 	int fd;
 	uint64_t offset;
@@ -22,15 +22,15 @@ struct usb_copy_source {
 
 /* Opens a whole file as a source.  On success the caller closes out->fd.  Returns ST_NOT_FOUND if
  * it cannot be opened, and ST_IO if it is empty or not a regular file. */
-MUST_USE enum status usb_copy_open(struct usb_copy_source *out, const char *path);
+MUST_USE enum status file_copy_open(struct file_copy_source *out, const char *path);
 /* Appends the source to the file fd. */
-MUST_USE enum status usb_copy_write(int fd, const struct usb_copy_source *from);
+MUST_USE enum status file_copy_write(int fd, const struct file_copy_source *from);
 /* Checks that the file's contents after the first `skip` bytes equal the source.  Asks the kernel
  * to read the drive instead of its cache.  Returns ST_CONFLICT if they differ, or ST_NOT_FOUND or
  * ST_IO. */
-MUST_USE enum status usb_copy_check(const char *path, uint64_t skip,
-                                    const struct usb_copy_source *from);
+MUST_USE enum status file_copy_check(const char *path, uint64_t skip,
+                                    const struct file_copy_source *from);
 /* Creates a file with the source's contents, like file_write with FILE_SAME and FILE_PUBLIC. */
-MUST_USE enum status usb_copy_file(const char *path, const struct usb_copy_source *from);
+MUST_USE enum status file_copy_create(const char *path, const struct file_copy_source *from);
 
 #endif

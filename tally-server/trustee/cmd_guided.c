@@ -1,6 +1,6 @@
 /*
- * cmd_stick.c: the trustee's guided workflow, in which files travel on a USB drive.  It
- * finds the step that is due, asks for consent, and writes that step's output to the drive.
+ * cmd_guided.c: the trustee's guided workflow, on a USB drive or under `kalpis join`.  It finds
+ * the step that is due, asks for consent, and adds that step's output to the workflow files.
  */
 #include "tally-server/trustee/guided.h"
 

@@ -2,7 +2,7 @@
  * reissue.c: searches an archive for a transaction that is already on the chain and copies it out,
  * and follows the replacements of a voting card.
  */
-#include "common/office/reissue.h"
+#include "common/office/current_card.h"
 
 #include "common/base/alloc.h"
 #include "common/define/credential.h"

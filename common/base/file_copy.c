@@ -1,7 +1,7 @@
 /*
- * usb_copy.c: copies and compares files in fixed-size chunks, for writing to USB drives.
+ * file_copy.c: copies and compares files in fixed-size chunks.
  */
-#include "common/transport/usb/usb_copy.h"
+#include "common/base/file_copy.h"
 
 #include "common/base/file.h"
 
@@ -13,11 +13,11 @@
 
 enum { CHUNK_BYTES = 1 << 15 };
 
-enum status usb_copy_open(struct usb_copy_source *out, const char *path)
+enum status file_copy_open(struct file_copy_source *out, const char *path)
 {
 	struct stat info;
 
-	*out = (struct usb_copy_source){ .fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) };
+	*out = (struct file_copy_source){ .fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) };
 	if (out->fd < 0)
 		return ST_NOT_FOUND;
 	if (fstat(out->fd, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size <= 0) {
@@ -28,12 +28,12 @@ enum status usb_copy_open(struct usb_copy_source *out, const char *path)
 	return ST_OK;
 }
 
-static size_t chunk_len(const struct usb_copy_source *s, uint64_t at)
+static size_t chunk_len(const struct file_copy_source *s, uint64_t at)
 {
 	return s->len - at < CHUNK_BYTES ? (size_t)(s->len - at) : (size_t)CHUNK_BYTES;
 }
 
-static enum status read_chunk(uint8_t out[static CHUNK_BYTES], const struct usb_copy_source *s,
+static enum status read_chunk(uint8_t out[static CHUNK_BYTES], const struct file_copy_source *s,
                               uint64_t at)
 {
 	const size_t len = chunk_len(s, at);
@@ -53,7 +53,7 @@ static enum status read_chunk(uint8_t out[static CHUNK_BYTES], const struct usb_
 	return ST_OK;
 }
 
-enum status usb_copy_write(int fd, const struct usb_copy_source *from)
+enum status file_copy_write(int fd, const struct file_copy_source *from)
 {
 	uint8_t chunk[CHUNK_BYTES];
 
@@ -71,11 +71,11 @@ enum status usb_copy_write(int fd, const struct usb_copy_source *from)
 	return ST_OK;
 }
 
-enum status usb_copy_check(const char *path, uint64_t skip, const struct usb_copy_source *from)
+enum status file_copy_check(const char *path, uint64_t skip, const struct file_copy_source *from)
 {
 	uint8_t wanted[CHUNK_BYTES], found[CHUNK_BYTES];
-	struct usb_copy_source copy;
-	enum status st = usb_copy_open(&copy, path);
+	struct file_copy_source copy;
+	enum status st = file_copy_open(&copy, path);
 
 	if (st != ST_OK)
 		return st;
@@ -93,7 +93,7 @@ enum status usb_copy_check(const char *path, uint64_t skip, const struct usb_cop
 	return st;
 }
 
-enum status usb_copy_file(const char *path, const struct usb_copy_source *from)
+enum status file_copy_create(const char *path, const struct file_copy_source *from)
 {
 	char temp[LIMIT_PATH_BYTES];
 	struct stat info;
@@ -103,10 +103,10 @@ enum status usb_copy_file(const char *path, const struct usb_copy_source *from)
 	if (from->bytes != NULL)
 		return file_write(path, from->bytes, (size_t)from->len, FILE_SAME, FILE_PUBLIC);
 	if (lstat(path, &info) == 0)
-		return S_ISREG(info.st_mode) && usb_copy_check(path, 0, from) == ST_OK ? ST_OK : ST_EXISTS;
+		return S_ISREG(info.st_mode) && file_copy_check(path, 0, from) == ST_OK ? ST_OK : ST_EXISTS;
 	if ((st = file_temp(&fd, temp, path)) != ST_OK)
 		return st;
-	st = usb_copy_write(fd, from);
+	st = file_copy_write(fd, from);
 	(void)fchmod(fd, 0644);   /* may fail: FAT has no permissions */
 	if (st == ST_OK && fsync(fd) != 0)
 		st = file_status(errno);
