@@ -7,7 +7,6 @@
  */
 #include "common/base/cli.h"
 
-#include "common/base/abbreviation.h"
 #include "common/base/crash.h"
 #include "common/base/filetype.h"
 #include "common/base/limits.h"
@@ -170,8 +169,7 @@ struct parse {
 	const struct cli_command *command;
 	const char *called;                        /* "voter-observer verify" */
 	const char *typed;                         /* the same, or "kalpis verify" */
-	struct argp_option option[2 * OPTIONS_MAX + 2];
-	char abbreviation[OPTIONS_MAX][OPTION_NAME_BYTES];   /* see keep_abbreviations */
+	struct argp_option option[OPTIONS_MAX + 2];
 	bool seen[OPTIONS_MAX];
 	size_t operand;                            /* the next one to fill */
 	char usage[256];                           /* "FILE [OUT]" */
@@ -318,37 +316,12 @@ static bool is_meant(const struct cli_option *o, const char *word)
 	return strncmp(o->name, word + 2, strcspn(word + 2, "=")) == 0;
 }
 
-/* The option that this word abbreviated in a release.  NULL: none, or it is a full name today. */
-static const struct argp_option *released_option(const struct parse *p, const char *word)
-{
-	const struct argp_option *found = NULL;
-	char name[OPTION_NAME_BYTES];
-	size_t len = strcspn(word, "=");
-
-	if (strncmp(word, "--", 2) != 0 ||
-	    !abbreviation_expand(name, sizeof(name), p->called, word + 2, len - 2))
-		return NULL;
-	for (const struct argp_option *o = p->option; o <= p->option + option_count(p->command); o++) {
-		if (strlen(o->name) == len - 2 && strncmp(o->name, word + 2, len - 2) == 0)
-			return NULL;
-		if (strcmp(o->name, name) == 0)
-			found = o;
-	}
-	return found;
-}
-
 /* argp does not say what is wrong with an option: whether it lacks its value, or takes none. */
 static error_t misuse_option(struct parse *p, const char *word)
 {
 	const struct cli_option *meant = NULL;
-	char full[OPTION_NAME_BYTES + 2];
-	const struct argp_option *released = released_option(p, word);
 	size_t fit = 0;
 
-	if (released != NULL && released->key != KEY_HELP) {
-		(void)snprintf(full, sizeof(full), "--%s", released->name);
-		word = full;
-	}
 	for (size_t i = 0; i < option_count(p->command); i++) {
 		const struct cli_option *o = &p->command->options[i];
 
@@ -413,25 +386,6 @@ static void make_options(struct parse *p)
 	p->option[n].group = -1;
 }
 
-/* Each released abbreviation on the command line becomes a hidden option.  getopt prefers an exact
- * match, so options that were added later cannot make it ambiguous. */
-static void keep_abbreviations(struct parse *p, int argc, char **argv)
-{
-	struct argp_option *next = p->option + option_count(p->command) + 1;
-	size_t count = 0;
-
-	for (int i = 1; i < argc && count < OPTIONS_MAX && strcmp(argv[i], "--") != 0; i++) {
-		const struct argp_option *o = released_option(p, argv[i]);
-
-		if (o == NULL)
-			continue;
-		(void)snprintf(p->abbreviation[count], OPTION_NAME_BYTES, "%.*s",
-		               (int)strcspn(argv[i] + 2, "="), argv[i] + 2);
-		*next++ = (struct argp_option){ .name = p->abbreviation[count++], .key = o->key,
-		                                .arg = o->arg, .flags = OPTION_HIDDEN };
-	}
-}
-
 static void make_usage(struct parse *p)
 {
 	size_t len = 0;
@@ -487,7 +441,6 @@ static int run_command(const struct cli_command *c, const char *called, int argc
 	make_usage(&p);
 	snprintf(doc, sizeof(doc), "%s\v%s", c->summary, c->help != NULL ? c->help : "");
 	wrong = check_spelling(&p, argc, argv);
-	keep_abbreviations(&p, argc, argv);
 	if (wrong == 0)
 		wrong = argp_parse(&argp, argc, argv, ARGP_SILENT, NULL, &p);
 	if (p.code != GOES_ON)
@@ -598,40 +551,6 @@ bool cli_is_regular_file(const char *word)
 	return stat(word, &file) == 0 && S_ISREG(file.st_mode);
 }
 
-/* The option that a word names or abbreviates, or NULL.  Of short options in one word, it is the
- * first with a value, or else the last.  *has_value: the word includes that value. */
-static const struct cli_option *option_of(const struct cli_command *c, bool *has_value,
-                                          const char *word)
-{
-	const struct cli_option *found = NULL;
-
-	*has_value = strchr(word, '=') != NULL;
-	for (size_t i = 0; word[1] == '-' && word[2] != '\0' && i < option_count(c); i++)
-		if (is_meant(&c->options[i], word))
-			return &c->options[i];
-	while (*++word != '\0' && *word != '-' && (found == NULL || found->kind == CLI_FLAG)) {
-		*has_value = word[1] != '\0';
-		for (size_t i = 0; i < option_count(c); i++)
-			if (c->options[i].letter == *word)
-				found = &c->options[i];
-	}
-	return found;
-}
-
-/* Whether these words are nothing but options of the command, and their values. */
-static bool are_options(const struct cli_command *c, int argc, char **argv)
-{
-	for (int i = 0; i < argc; i++) {
-		bool has_value = false;
-		const struct cli_option *o = argv[i][0] == '-' ? option_of(c, &has_value, argv[i]) : NULL;
-
-		if (o == NULL)
-			return false;
-		i += o->kind != CLI_FLAG && !has_value;
-	}
-	return true;
-}
-
 int cli_main(const struct cli_program *program, int argc, char **argv)
 {
 	const char *first = argc > 1 ? argv[1] : NULL;
@@ -647,9 +566,6 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 		program_name = command_alias[0] != '\0' ? command_alias : program_alias;
 	if (!settle_arithmetic())
 		return CLI_MISUSE;
-	if (c != NULL && c != otherwise && for_files != NULL && cli_is_regular_file(first) &&
-	    are_options(for_files, argc - 2, argv + 2))
-		return start_command(program, for_files, argc - 1, argv + 1);
 	if (c != NULL)
 		return start_command(program, c, argc - 2, argv + 2);
 	if (first != NULL && strcmp(first, "help") == 0 && argc == 3 &&

@@ -7,7 +7,6 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/official.h"
 
-#include "common/office/current_card.h"
 #include "common/office/ready.h"
 #include "common/office/show.h"
 #include "common/office/trustee_list.h"
@@ -113,21 +112,6 @@ static enum status look(const struct audit *a, enum tx_type step, struct fault *
 	return st;
 }
 
-/* A result that nodes brought is there before anybody proposes it. */
-static enum status propose_again(struct proposal *p, uint8_t *tx, const struct audit *a,
-                                 struct fault *fault)
-{
-	uint8_t *result;
-	enum status st = office_result_tx(&result, &p->tx_len, a->election, opt.archive, fault);
-
-	if (st != ST_OK)
-		return st;
-	memcpy(tx, result, p->tx_len);
-	free(result);
-	cli_say("This step is no longer needed: the result is final and needs no approval.");
-	return ST_OK;
-}
-
 /* `mixers` with the members that --trustees names. */
 static enum status propose_mixers(struct proposal *p, uint8_t *tx, const struct audit *a,
                                   struct fault *fault)
@@ -151,8 +135,6 @@ static enum status propose_step(struct proposal *p, uint8_t *tx, enum tx_type ty
 {
 	enum status st = proposal_for_step(p, tx, a->election, type, fault);
 
-	if (st == ST_PHASE && type == TX_RESULT)
-		st = propose_again(p, tx, a, fault);
 	if (st != ST_OK) {
 		(void)proposal_refuse_step(a->election, type, st, fault);
 		fault_next(fault, "tally-trustee inspect %s shows what is missing.", opt.archive);

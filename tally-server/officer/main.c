@@ -69,17 +69,6 @@ static const struct cli_option KEYGEN[] = {
 	OPT_OUT("where to write your card (public-key file) for the definition"), OPT_END
 };
 
-static const struct cli_option HERE[] = {
-	{ "home", 'H', CLI_TEXT, &opt.flow.home, "FOLDER",
-	  "where the meeting's data is kept (default: ~/.local/share/kalpis)", 0, 0, false },
-	{ "rehearse", 'e', CLI_FLAG, &opt.rehearse, NULL,
-	  "run a complete practice election with simulated voters", 0, 0, false },
-	{ "plain", 'P', CLI_FLAG, &opt.plain, NULL, "vote with plain text prompts instead of the full "
-	  "screen", 0,
-	  0, false },
-	OPT_END
-};
-
 static const struct cli_option STICK[] = {
 	{ "stick", 'S', CLI_TEXT, &opt.flow.stick, "FOLDER",
 	  "the USB drive or shared folder of the election (default: detect it)", 0, 0, false },
@@ -422,10 +411,6 @@ static const struct cli_command COMMANDS[] = {
 	  "The other commands are meant for scripts.",
 	  STICK, NULL, run_stick },
 	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
-	{ "here", "hold the votes of a meeting on this one computer",
-	  "Guides you from the list of members to the verified result, and explains the risks of using "
-	  "a single computer.",
-	  HERE, NULL, run_here },
 	{ "keygen", "make your key file and your card (public-key file)", NULL, KEYGEN, NULL,
 	  run_keygen },
 	{ "form", "write an empty election form (a spreadsheet)", NULL, FORM, NULL, run_form },

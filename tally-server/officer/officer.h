@@ -78,7 +78,6 @@ struct officer_options {
 	bool drafts_next, prints_pack; /* under `kalpis join`: the commands `next` and `pack` */
 	bool rehearse;
 	bool for_belenios;
-	bool plain;
 	bool asks_kinds;
 	struct cli_list files;
 };
@@ -120,7 +119,6 @@ void print_readable(const struct manifest *m);
 
 int run_stick(void);
 int run_joined(void);
-int run_here(void);
 int run_keygen(void);
 int run_define(void);
 int run_check(void);

@@ -107,49 +107,9 @@ int commands_help(void)
 	return cli_done(CLI_YES);
 }
 
-/* Scripts for 0.3.0 may use these commands without arguments, so they never mean a file. Do not add
- * a new command here: its bare name meant a file before the command existed. */
-static bool is_released_without_arguments(const char *name)
+bool commands_is_forwarded(const char *name)
 {
-	static const char *const NAMES[] = { "meeting", "online", "officer", "trustee" };
-
-	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
-		if (strcmp(NAMES[i], name) == 0)
-			return true;
-	return false;
-}
-
-/* In earlier releases, these names meant a file before any option of `start`. */
-static bool was_file_with_options(int argc, char *const *argv)
-{
-	static const char *const NAMES[] = { "try", "watch", "new", "join", "status", "leave" };
-	static const char *const OPTIONS[] = { "-S", "-H", "-w", "--s", "--ho", "--w" };
-	bool is_named = false;
-
-	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
-		is_named = is_named || strcmp(NAMES[i], argv[1]) == 0;
-	if (argc < 3 || !is_named)
-		return false;
-	for (size_t i = 0; i < sizeof(OPTIONS) / sizeof(OPTIONS[0]); i++)
-		if (strncmp(argv[2], OPTIONS[i], strlen(OPTIONS[i])) == 0)
-			return true;
-	return argc == 3 && strcmp(argv[2], "--") == 0;
-}
-
-/* Is this `kalpis FILE` or `kalpis FILE --window`, with a file that exists? */
-static bool names_a_file(int argc, char *const *argv)
-{
-	const bool has_window = argc == 3 &&
-	                        (strcmp(argv[2], "--window") == 0 || strcmp(argv[2], "-w") == 0);
-
-	return (has_window || was_file_with_options(argc, argv) ||
-	        (argc == 2 && !is_released_without_arguments(argv[1]))) &&
-	       cli_is_regular_file(argv[1]);
-}
-
-bool commands_is_forwarded(int argc, char *const *argv)
-{
-	return argc > 1 && find_forwarded(argv[1]) != NULL && !names_a_file(argc, argv);
+	return find_forwarded(name) != NULL;
 }
 
 bool commands_exists(const char *name)

@@ -8,13 +8,8 @@
 
 /* Print all subcommands, grouped by who uses them. Returns the exit code. */
 int commands_help(void);
-/*
- * Does this command line name a subcommand that another program carries out? A subcommand's name
- * without arguments means the file of that name if there is one, so that adding a subcommand never
- * changes what `kalpis FILE` does. The exceptions are meeting, online, officer and trustee, which
- * release 0.3.0 already accepted without arguments.
- */
-bool commands_is_forwarded(int argc, char *const *argv);
+/* Is this a subcommand that another program carries out? */
+bool commands_is_forwarded(const char *name);
 bool commands_exists(const char *name);
 /* The subcommand that this word is a misspelling of, or NULL. */
 const char *commands_suggest(const char *word);

@@ -299,7 +299,7 @@ int main(int argc, char **argv)
 	};
 	char help[] = "--help", version[] = "--version";
 
-	if (argc == 2 && strcmp(argv[1], "version") == 0 && !cli_is_regular_file(argv[1]))
+	if (argc == 2 && strcmp(argv[1], "version") == 0)
 		argv[1] = version;
 	if (argc > 1 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
 	                 strcmp(argv[1], "help") == 0)) {
@@ -310,7 +310,7 @@ int main(int argc, char **argv)
 	}
 	if (argc > 1 && is_misspelt_command(argv[1]))
 		return suggest_command(argv[1]);
-	if (commands_is_forwarded(argc, argv))
+	if (argc > 1 && commands_is_forwarded(argv[1]))
 		return commands_forward(argv);
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;

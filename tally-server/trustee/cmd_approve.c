@@ -5,7 +5,6 @@
 
 #include "common/base/crash.h"
 #include "common/desk/keyring.h"
-#include "common/office/current_card.h"
 #include "common/office/ready.h"
 #include "common/office/show.h"
 #include "common/rules/mixing.h"
@@ -28,21 +27,6 @@ static enum status refuse(struct fault *fault, enum status st)
 	return st;
 }
 
-/* The result that nodes brought: whoever still approves it says no more than the chain does. */
-static bool is_result_again(const struct visit *s, const struct proposal *p)
-{
-	struct fault ignored = { 0 };
-	uint8_t *tx = NULL;
-	size_t len = 0;
-	bool is_same = p->tx[0] == TX_RESULT &&
-	               office_result_tx(&tx, &len, s->audit.election, opt.archive,
-	                                &ignored) == ST_OK &&
-	               len == p->tx_len && memcmp(tx, p->tx, len) == 0;
-
-	free(tx);
-	return is_same;
-}
-
 enum status approval_judge(struct visit *s, const struct proposal *p, struct fault *fault)
 {
 	const struct decrypt_view view = share_view(&s->audit, command_conditions());
@@ -55,7 +39,7 @@ enum status approval_judge(struct visit *s, const struct proposal *p, struct fau
 		return ST_ROLE;
 	}
 	st = act_judge(s->audit.election, p);
-	if (st != ST_OK && (st != ST_PHASE || !is_result_again(s, p)))
+	if (st != ST_OK)
 		return refuse(fault, st);
 	if ((st = decrypt_policy_approve(&view, (enum tx_type)p->tx[0])) != ST_OK)
 		return share_explain(st, &view, fault);

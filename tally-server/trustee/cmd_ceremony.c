@@ -9,7 +9,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/crash.h"
-#include "common/office/current_card.h"
 #include "crypto/ceremony/dkg.h"
 #include "crypto/mem.h"
 
@@ -344,27 +343,6 @@ static void print_findings(const struct visit *s, const struct ceremony_findings
 		        "ceremony.");
 }
 
-/*
- * In format 1 trustees confirm the key in a step of its own.  Who takes it where the list of
- * complaints does so gets that list, as it stands on the chain.
- */
-static enum status give_again(const struct visit *s, struct fault *fault)
-{
-	struct fault none = { 0 };
-	uint8_t *tx = NULL;
-	size_t len;
-	enum status st;
-
-	if (s->params->phase != PHASE_ENROL || !s->params->dkg.rounds ||
-	    office_find_tx(&tx, &len, opt.archive, TX_DKG_COMPLAIN, s->index, &none) != ST_OK)
-		return ST_PHASE;
-	*fault = none;
-	cli_say("This step is no longer needed: you confirmed the key in the previous step.");
-	st = office_write(opt.out, tx, len, fault);
-	free(tx);
-	return st;
-}
-
 int run_ceremony(void)
 {
 	struct ceremony_findings found;
@@ -384,8 +362,6 @@ int run_ceremony(void)
 		crash_point("step-made");
 		if (st == ST_OK && (st = ask_yes("Sign this step?", &fault)) == ST_OK)
 			st = office_write(opt.out, tx, len, &fault);
-		else if (st == ST_PHASE && fault.st == ST_PHASE)   /* and not a part that does not open */
-			st = give_again(&s, &fault);
 	}
 	free(tx);
 	visit_end(&s);

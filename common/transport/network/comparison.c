@@ -63,9 +63,7 @@ void comparison_add_digits(struct notices *to, const uint8_t election_id[static 
 	comparison_code(code, election_id, r);
 	notices_add(to, TALK_PLAIN, "The election's fingerprint:");
 	notices_digits(to, election_id);
-	notices_add(to, TALK_PLAIN,
-	            "The code to compare, as older versions show it, in 64 "
-	            "characters:");
+	notices_add(to, TALK_PLAIN, "The code to compare, in 64 characters:");
 	notices_digits(to, code);
 }
 

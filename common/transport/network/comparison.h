@@ -19,7 +19,7 @@ void comparison_words(const char *out[static COMPARISON_WORDS], const uint8_t co
 /* Adds the words, in four numbered lines. */
 void comparison_add_words(struct notices *to, const uint8_t election_id[static 32],
                           const struct roster *r);
-/* Adds the fingerprint and the code in hexadecimal, as release 0.8.0 shows them. */
+/* Adds the fingerprint and the code in hexadecimal. */
 void comparison_add_digits(struct notices *to, const uint8_t election_id[static 32],
                            const struct roster *r);
 /* Shows the words, and asks whether the others have the same.  ST_AGAIN: the user will do it later.

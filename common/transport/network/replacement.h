@@ -29,7 +29,7 @@ enum key_flag {
 	KEY_MAY_HAVE_COUNTED = 2, /* its owner cannot make the declaration of protocol.md 9.4 */
 	KEY_IS_LEAVING = 4,       /* somebody has asked to destroy the keys without the secret words */
 	KEY_HAS_LOST_LOG = 8,     /* the node has forgotten what it signed, and may cosign again */
-	KEY_TAKES_MACHINES = 16   /* its release accepts further voting machines; always sent */
+	KEY_TAKES_MACHINES = 16   /* always sent; an organiser with 0.10.0 asks for it */
 };
 
 struct replacements {

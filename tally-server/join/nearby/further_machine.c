@@ -86,27 +86,6 @@ bool further_machine_is_possible(const struct snapshot *s)
 	       people_find(&s->workspace.people, PERSON_MACHINE, PEOPLE_MACHINES) == NULL;
 }
 
-/* A host of release 0.9.0 would refuse the machine's connection.  One that does not answer is
- * named, but may never come back.  Returns false if any must upgrade first. */
-static bool name_old_computers(struct notices *messages, const struct role *r)
-{
-	const struct people *people = &r->now->workspace.people;
-	bool is_ready = true;
-
-	for (unsigned int slot = 1; slot < SLOT_HOSTS; slot++) {
-		const struct person *p = slot_person(people, slot);
-
-		if (p == NULL || (r->replacements.key_flags[slot] & KEY_TAKES_MACHINES) != 0)
-			continue;
-		notices_add(messages, TALK_WAIT,
-		            "The computer of %s needs a newer Kalpis for another voting machine. After "
-		            "the upgrade, its owner types quit, and then: kalpis join",
-		            p->name);
-		is_ready &= situation_find(&r->situation, p)->state == COMPUTER_SILENT;
-	}
-	return is_ready;
-}
-
 static bool is_taken(const struct people *people, const char *name)
 {
 	for (const struct person *p = people->list; p < people->list + people->count; p++)
@@ -165,8 +144,6 @@ enum status further_machine_ask(struct notices *messages, const struct role *org
 	struct snapshot *s;
 	enum status st;
 
-	if (!name_old_computers(messages, organiser))
-		return ST_OK;
 	if (ask_place(name, &organiser->now->workspace.people) != ST_OK)
 		return talk_interrupted(fault);
 	if (name[0] == '\0')

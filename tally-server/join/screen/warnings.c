@@ -133,8 +133,8 @@ static void add_check_number(struct notices *to, const struct snapshot *s)
 			comparison_check_number(keys).text);
 }
 
-/* Release 0.9.0 refuses a ballot of format 9, and tells nobody else. The version of the organiser's
- * bundle is the time at which she last sent anything. */
+/* The previous release refuses a newer format, and tells nobody else. The version of the
+ * organiser's bundle is the time at which she last sent anything. */
 static void add_old_releases(struct notices *to, const struct role *r)
 {
 	enum { GRACE_S = 10 };

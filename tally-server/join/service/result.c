@@ -19,38 +19,13 @@ enum {
 	NICENESS = 10 /* the screens of this computer come first */
 };
 
-/* Release 0.9.0 published the result among the organiser's documents too, where scripts may look
- * for it.  The archive there is her program's own copy.  Nothing else needs the links. */
-static void link_into_documents(const struct snapshot *s)
-{
-	const struct member_path old = member_path(s->member, MEMBER_DOCUMENTS "/" RESULT_FOLDER_NAME);
-	char folder[LIMIT_PATH_BYTES], from[LIMIT_PATH_BYTES], to[LIMIT_PATH_BYTES];
-	struct file_names names = { .count = 0 };
-
-	if (s->member->slot != SLOT_ORGANISER || !result_folder_is_current(folder, s) ||
-	    member_make_folder(old.text) != ST_OK || file_list(&names, folder, FILES_MAX) != ST_OK)
-		return;
-	for (size_t i = 0; i < names.count; i++) {
-		if (names.name[i][0] == '.' || strcmp(names.name[i], "election.kalpis") == 0 ||
-		    file_join(from, sizeof(from), folder, names.name[i]) != ST_OK ||
-		    file_join(to, sizeof(to), old.text, names.name[i]) != ST_OK)
-			continue;
-		(void)unlink(to);
-		(void)!symlink(from, to);
-	}
-	file_names_free(&names);
-}
-
 static _Noreturn void save(const struct snapshot *s)
 {
 	struct fault fault = { 0 };
 
 	closefrom(STDERR_FILENO + 1); /* the service's lock must end with the service */
 	(void)setpriority(PRIO_PROCESS, 0, NICENESS);
-	if (result_folder_save(s, &fault) != ST_OK)
-		_exit(1);
-	link_into_documents(s);
-	_exit(0);
+	_exit(result_folder_save(s, &fault) == ST_OK ? 0 : 1);
 }
 
 void service_save_result(const struct snapshot *s)
