@@ -2,13 +2,11 @@
  * office_passphrase.c: asks for the passphrase of a key file, or reads it from a file. The
  * interface is in office.h.
  *
- * Invariant: a typed passphrase protects a new key only if it is the suggested one, or is strong
- * and was typed twice. A weak passphrase in a file gets only a warning, unless it is blank, because
- * scripts written for the first release use such files.
+ * Invariant: a passphrase protects a new key only if it is the suggested one, or is strong. A typed
+ * one of the user's own must be typed twice.
  */
 #include "common/office/office.h"
 
-#include "common/base/cli.h"
 #include "crypto/mem.h"
 
 #include <stdio.h>
@@ -75,16 +73,11 @@ static enum status from_file(struct passphrase *out, const char *file, struct fa
 	enum status st = office_passphrase(&given, file, fault);
 	const char *flaw = NULL;
 
-	if (st == ST_OK && !passphrase_form(out, given, PASSPHRASE_CLEAN))
-		st = refuse_weak(fault, FAULT_TEXT("it is blank"), file);
-	else if (st == ST_OK)
-		flaw = passphrase_flaw(out);
+	if (st == ST_OK)
+		flaw = passphrase_form(out, given, PASSPHRASE_CLEAN) ? passphrase_flaw(out) :
+		                                                       FAULT_TEXT("it is blank");
 	office_forget(given);
-	if (flaw != NULL) {
-		printf("note: ");
-		cli_say("the passphrase in %s is too weak: %s", file, fault_word(flaw));
-	}
-	return st;
+	return flaw == NULL ? st : refuse_weak(fault, flaw, file);
 }
 
 /* --- on the terminal ------------------------------------------------------------------------- */

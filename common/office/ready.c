@@ -389,16 +389,14 @@ static char *list_names(struct ready *r, const struct manifest *m, trustee_set s
 }
 
 /* Warns that only t trustees (the decryption threshold) are left, so one of them can block the
- * tally without being identified. Before format 3 the warning is only a note, because a READY_RED
- * line stops `propose` and scripts written for those formats expect it to continue. */
+ * tally without being identified. */
 static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trustee_set usable)
 {
-	const enum ready_colour colour = manifest_has_late_lists(m) ? READY_RED : READY_NOTE;
 	char *names = list_names(r, m, usable);
 
 	if (names == NULL)
 		return;
-	say(r, colour, "there may be NO result: only the minimum of %u trustees is left; if one "
+	say(r, READY_RED, "there may be NO result: only the minimum of %u trustees is left; if one "
 	    "refuses or loses a key, nothing can be counted; consider cancelling. Remaining: %s",
 	    m->threshold, names);
 	in_words(r, "There may be NO result: only the minimum number of trustees (%u) is left. If one "

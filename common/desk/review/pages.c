@@ -380,18 +380,16 @@ enum status pages_groups(const struct manifest *m, const struct tally *t)
 	return st;
 }
 
-/* Existing scripts press Enter at every prompt that says "To go on, press Enter", so Enter accepts.
- * It signs nothing by itself, because the passphrase is asked for afterwards. */
 enum status pages_accept_groups(const struct notices *groups)
 {
-	bool refuses = false;
+	bool accepts = true;
 	enum status st = ST_OK;
 
 	notices_print(groups);
 	if (groups->warnings > 0 && talk_is_terminal())
-		st = answer_word(&refuses, "Do you accept that votes may be revealed? To go on, press "
-		                 "Enter. If you do not accept it, type [no]");
-	if (st != ST_OK || !refuses)
+		st = answer_word(&accepts, "Do you accept that votes may be revealed? If so, type "
+		                           "[agree]. Otherwise press Enter");
+	if (st != ST_OK || accepts)
 		return st;
 	talk_say(TALK_OK, "You have not agreed. Nothing was signed.");
 	return ST_AGAIN;

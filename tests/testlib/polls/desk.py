@@ -25,6 +25,7 @@ ANSWERS = [
     ("missing word from the poster", "poster"),
     ("For page", ""),
     ("To go on, press Enter", ""),
+    ("votes may be revealed?", "agree"),
     ("If it is lost, type lost", "lost"),
     ("To wait, press Enter", ""),
     ("To go on with it", ""),
