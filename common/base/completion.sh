@@ -8,7 +8,7 @@ function=_$(printf %s "$name" | tr - _)
 
 # "--wait=SECONDS" is offered as "--wait=", and no space follows.
 options() { sed -nE 's/^ {2,6}(-[[:alnum:]], )? *(--[[:alnum:]-]+=?).*/\2/p' | paste -sd ' '; }
-commands=$("$program" --help | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p')
+commands=$("$program" --help | sed -n -e 's/^  \([a-z][a-z-]*\) .*/\1/p' -e '/^  [a-z-]*, /s/,//gp')
 usual=$("$program" --help | sed -nE "s/^  ([a-z][a-z-]*) .*(also without a command's name|\(the default).*/\1/p")
 
 cat <<END

@@ -1,5 +1,5 @@
 /*
- * commands.c: the table of `kalpis` subcommands, and the help that is printed from it.
+ * commands.c: the table of `kalpis` subcommands, and the help.
  */
 #include "tally-server/start/commands.h"
 
@@ -16,68 +16,59 @@
 #include <unistd.h>
 
 struct command {
-	const char *heading;    /* heading of the group that starts here, or NULL */
 	const char *name;
 	const char *program;    /* NULL: kalpis itself */
 	const char *as;         /* that program's command; NULL: the user names one */
 	const char *package;    /* the Debian package that has the program */
-	const char *summary;
 };
 
 static const struct command COMMANDS[] = {
-	{ WORDS("If you are organising a vote:"), "try", "kalpis-try", "try", "kalpis-try",
-	  WORDS("rehearse an election of your own, in five minutes") },
-	{ NULL, "new", "kalpis-join", "new", "kalpis-join",
-	  WORDS("hold an election on the trustees' own computers") },
-	{ NULL, "meeting", "kalpis-host", "meeting", "kalpis-trustee",
-	  WORDS("hold the votes of a meeting on this computer") },
-	{ NULL, "online", "kalpis-host", "online", "kalpis-online",
-	  WORDS("hold an election on the internet, from this server") },
-	{ NULL, "server", "kalpis-server", NULL, "kalpis-server",
-	  WORDS("run a server on which organisers hold elections from a browser") },
-	{ NULL, "form", "tally-officer", "form", "kalpis-trustee",
-	  WORDS("create a spreadsheet in which to describe your election") },
-	{ NULL, "publish", "voter-observer", "publish", "kalpis-observer",
-	  WORDS("create the public result page of an election") },
-	{ NULL, "count", "voter-observer", "count", "kalpis-observer",
-	  WORDS("recount ranked ballots from a BLT or CSV file") },
-
-	{ WORDS("If you are an official, a trustee or a poll worker:"), "join", "kalpis-join", "join",
-	  "kalpis-join", WORDS("take part with an invitation, or continue") },
-	{ NULL, "status", "kalpis-join", "status", "kalpis-join",
-	  WORDS("see where your election stands, and who is awaited") },
-	{ NULL, "hand-count", "voter-observer", "hand-count", "kalpis-observer",
-	  WORDS("count the paper record, and compare it with the result") },
-	{ NULL, "leave", "kalpis-join", "leave", "kalpis-join",
-	  WORDS("stop taking part, and destroy your keys if you want") },
-	{ NULL, "start", NULL, NULL, NULL,
-	  WORDS("do your next step with the election's USB drive (the default)") },
-
-	{ WORDS("If you are a voter or an observer:"), "vote", "voter-client", "vote", "kalpis-kiosk",
-	  WORDS("vote in an online election") },
-	{ NULL, "verify", "voter-observer", "verify", "kalpis-observer",
-	  WORDS("check a whole election and show who won") },
-	{ NULL, "find", "voter-observer", "find", "kalpis-observer",
-	  WORDS("check that your ballot was counted") },
-	{ NULL, "chain", "voter-observer", "chain", "kalpis-observer",
-	  WORDS("list the blocks of the public record") },
-	{ NULL, "watch", "voter-watch", "watch", "kalpis-observer",
-	  WORDS("see the nodes and the chain of an election, live") },
-	{ NULL, "results", "voter-observer", "results", "kalpis-observer",
-	  WORDS("export the result as a table") },
-
-	{ WORDS("For scripts and administrators, each with commands of its own:"), "officer",
-	  "tally-officer", NULL, "kalpis-trustee", WORDS("define an election and enrol voters") },
-	{ NULL, "trustee", "tally-trustee", NULL, "kalpis-trustee",
-	  WORDS("generate keys, approve steps and decrypt the tally") },
-	{ NULL, "node", "tally-server", NULL, "kalpis-node", WORDS("run a trustee's server") },
-	{ NULL, "kiosk", "voter-client", NULL, "kalpis-kiosk", WORDS("run a voting machine") },
-	{ NULL, "observer", "voter-observer", NULL, "kalpis-observer",
-	  WORDS("check receipts, ballot audits and evidence") },
-	{ NULL, "monitor", "voter-follow", NULL, "kalpis-observer",
-	  WORDS("watch the servers during an election") },
+	{ "try", "kalpis-try", "try", "kalpis-try" },
+	{ "new", "kalpis-join", "new", "kalpis-join" },
+	{ "meeting", "kalpis-host", "meeting", "kalpis-trustee" },
+	{ "online", "kalpis-host", "online", "kalpis-online" },
+	{ "server", "kalpis-server", NULL, "kalpis-server" },
+	{ "form", "tally-officer", "form", "kalpis-trustee" },
+	{ "publish", "voter-observer", "publish", "kalpis-observer" },
+	{ "count", "voter-observer", "count", "kalpis-observer" },
+	{ "join", "kalpis-join", "join", "kalpis-join" },
+	{ "status", "kalpis-join", "status", "kalpis-join" },
+	{ "hand-count", "voter-observer", "hand-count", "kalpis-observer" },
+	{ "leave", "kalpis-join", "leave", "kalpis-join" },
+	{ "start", NULL, NULL, NULL },
+	{ "vote", "voter-client", "vote", "kalpis-kiosk" },
+	{ "verify", "voter-observer", "verify", "kalpis-observer" },
+	{ "find", "voter-observer", "find", "kalpis-observer" },
+	{ "chain", "voter-observer", "chain", "kalpis-observer" },
+	{ "watch", "voter-watch", "watch", "kalpis-observer" },
+	{ "results", "voter-observer", "results", "kalpis-observer" },
+	{ "officer", "tally-officer", NULL, "kalpis-trustee" },
+	{ "trustee", "tally-trustee", NULL, "kalpis-trustee" },
+	{ "node", "tally-server", NULL, "kalpis-node" },
+	{ "kiosk", "voter-client", NULL, "kalpis-kiosk" },
+	{ "observer", "voter-observer", NULL, "kalpis-observer" },
+	{ "monitor", "voter-follow", NULL, "kalpis-observer" },
 };
 enum { COMMANDS_LEN = sizeof(COMMANDS) / sizeof(COMMANDS[0]) };
+
+/* The help must fit on a screen of 24 lines and 80 columns, in every language. */
+static const struct {
+	const char *name; /* NULL: a heading */
+	const char *text;
+} HELP[] = {
+	{ NULL, WORDS("Hold an election:") },
+	{ "try", WORDS("rehearse one, in five minutes") },
+	{ "new", WORDS("in a hall, on the trustees' own computers") },
+	{ "meeting", WORDS("at a meeting, on this computer alone") },
+	{ "server", WORDS("online, from a server of your own") },
+	{ NULL, WORDS("Take part:") },
+	{ "join", WORDS("as a trustee or a poll worker, with your invitation") },
+	{ "status", WORDS("see where your election stands") },
+	{ "vote", WORDS("vote in an online election") },
+	{ NULL, WORDS("Check a result:") },
+	{ "verify", WORDS("check a whole election and show who won") },
+	{ "find", WORDS("check that your ballot was counted") },
+};
 
 static const struct command *find_forwarded(const char *name)
 {
@@ -92,17 +83,18 @@ int commands_help(void)
 	const char *language = words_locale();
 
 	words_use_locale();
-	printf("kalpis: %s\n\nUsage: kalpis [COMMAND] [OPTION...]\n",
+	printf("kalpis: %s\n",
 	       words_in(language, "Secret elections with a result that anybody can verify."));
-	for (size_t i = 0; i < COMMANDS_LEN; i++) {
-		if (COMMANDS[i].heading != NULL)
-			printf("\n%s\n", words_in(language, COMMANDS[i].heading));
-		printf("  %-10s %s\n", COMMANDS[i].name, words_in(language, COMMANDS[i].summary));
-	}
-	printf("\n%s\n", words_in(language, "With a trustee's invitation link, type: kalpis trustee "
-	                                    "online"));
-	printf("%s\n", words_in(language, "An election's https:// address can take the place of its "
-	                                  "archive."));
+	for (size_t i = 0; i < sizeof(HELP) / sizeof(HELP[0]); i++)
+		if (HELP[i].name == NULL)
+			printf("\n%s\n", words_in(language, HELP[i].text));
+		else
+			printf("  %-8s %s\n", HELP[i].name, words_in(language, HELP[i].text));
+	printf("\n%s\n"
+	       "  form, start, leave, hand-count, count, publish, results, chain, watch,\n"
+	       "  officer, trustee, node, kiosk, observer, monitor\n\n",
+	       words_in(language, "More commands:"));
+	printf("%s\n", words_in(language, "To continue this computer's election, type: kalpis"));
 	printf("%s\n", words_in(language, "For details, type: kalpis COMMAND --help"));
 	return cli_done(CLI_YES);
 }

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-/* Print all subcommands, grouped by who uses them. Returns the exit code. */
+/* Print the subcommands, grouped by what people want to do. Returns the exit code. */
 int commands_help(void);
 /* Is this a subcommand that another program carries out? */
 bool commands_is_forwarded(const char *name);

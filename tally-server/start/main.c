@@ -1,6 +1,7 @@
 /*
- * main.c: kalpis, the entry point to all programs (commands.h). Without a subcommand it reads the
- * election's USB drive, works out the user's role, and starts that role's guided workflow.
+ * main.c: kalpis, the entry point to all programs (commands.h). Without a subcommand it continues
+ * this computer's election. For one on a USB drive, it works out the user's role, and starts that
+ * role's guided workflow.
  *
  * Invariant: it opens no key and signs nothing.
  */
@@ -8,19 +9,24 @@
 #include "common/base/file.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
+#include "common/desk/data_home.h"
 #include "common/desk/talk.h"
 #include "common/desk/workflow.h"
 #include "common/text/fold.h"
+#include "common/transport/network/member.h"
 #include "common/transport/usb/pick_election.h"
 #include "common/transport/usb/route.h"
+#include "common/transport/usb/usb_mount.h"
 #include "crypto/mem.h"
 #include "tally-server/start/commands.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct workflow_options options = { .only_people = true, .can_be_without = true };
 static bool in_window;
+static bool is_bare; /* no argument but --window, which the desktop icon gives */
 static const char *archive;
 static char introduction[WORKFLOW_PERSON]; /* who the user has said they are */
 
@@ -241,13 +247,35 @@ static int run_workflow(void)
 	return st == ST_OK ? CLI_YES : cli_fault(&fault);
 }
 
+/* An election on a drive that is plugged in comes first, because somebody has just brought it. */
+static int continue_election(void)
+{
+	uint8_t known[WORKFLOWS_MAX][WORKFLOW_ID_BYTES];
+	char home[LIMIT_PATH_BYTES], drive[LIMIT_PATH_BYTES];
+	struct fault ignored = { 0 };
+	struct member *members;
+	size_t joined;
+
+	if (!talk_is_terminal() || data_home_find(home, NULL, &ignored) != ST_OK)
+		return commands_help();
+	if (usb_mount_look(drive, "kalpis", (const char *const[]){ NULL }) == ST_OK &&
+	    workspace_list(known, drive, home) > 0)
+		return run_workflow();
+	joined = member_list(&members, home);
+	free(members);
+	if (joined > 0)
+		return run(ARGV("kalpis", "join"));
+	/* Whoever clicks the icon has no other way to begin with a drive. */
+	return in_window || workspace_list(known, "", home) > 0 ? run_workflow() : commands_help();
+}
+
 static int run_start(void)
 {
 	char line[TALK_LINE];
 	int code;
 
 	talk_begin();
-	code = archive != NULL ? check() : run_workflow();
+	code = archive != NULL ? check() : is_bare ? continue_election() : run_workflow();
 	if (in_window && talk_ask(line, "To close this window, press Enter") != ST_OK)
 		return code;
 	return code;
@@ -314,5 +342,6 @@ int main(int argc, char **argv)
 		return commands_forward(argv);
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;
+	is_bare = argc == 1 || (argc == 2 && strcmp(argv[1], "--window") == 0);
 	return cli_main(&program, argc, argv);
 }

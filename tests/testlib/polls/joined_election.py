@@ -182,7 +182,7 @@ class Person:
 
     def start(self, *words):
         self.earlier, self.seen = self.earlier + self.screen, 0
-        self.entries.append(f"kalpis {words[0]}")
+        self.entries.append(" ".join(["kalpis", *words[:1]]))
         self.terminal = Terminal(self.computer.command(*words))
         self.thread = threading.Thread(target=self.answer_all, args=[self.terminal], daemon=True)
         self.thread.start()
