@@ -231,7 +231,7 @@ static enum status perform(const struct auto_run *run, struct fault *fault)
 	case AUTO_APPROVE:
 		return approval_write(&run->visit, &run->proposal, fault);
 	case AUTO_DECRYPT:
-		return share_write(&run->visit, &written, fault);
+		return share_write(&run->visit, &written, true, fault);
 	case AUTO_ERASE:
 	case AUTO_TASKS:
 		break;
@@ -311,7 +311,6 @@ int run_auto(void)
 
 	if (read_options(&run, &fault) != ST_OK)
 		return cli_misuse(&fault);
-	opt.yes = true;
 	code = gather(&run, &fault) == ST_OK ? decide(&run, &fault) : cli_fault(&fault);
 	visit_end(&run.visit);
 	manifest_free(run.manifest);

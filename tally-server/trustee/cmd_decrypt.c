@@ -480,16 +480,19 @@ static enum status write_next(void *ctx, const uint8_t *tx, size_t len, size_t i
 	return st;
 }
 
-enum status share_write(const struct visit *s, unsigned int *written, struct fault *fault)
+enum status share_write(const struct visit *s, unsigned int *written, bool is_confirmed,
+                        struct fault *fault)
 {
+	struct decrypt_conditions conditions = command_conditions();
 	struct output out = { .params = s->params };
 	uint8_t *tx = NULL;
 	size_t len;
 	enum status st = ST_OK;
 
+	conditions.is_confirmed = is_confirmed;
 	if (!mixing_is_done(s->params) && !share_is_due(s))
-		st = ask_yes("Mix the votes?", fault);
-	else if ((st = share_make(s, &tx, &len, command_conditions(), fault)) == ST_OK)
+		st = is_confirmed ? ST_OK : ask_yes("Mix the votes?", fault);
+	else if ((st = share_make(s, &tx, &len, conditions, fault)) == ST_OK)
 		st = write_next(&out, tx, len, 0, 0, fault);
 	free(tx);
 	if (st == ST_OK && !mixing_is_done(s->params))
@@ -520,7 +523,7 @@ int run_decrypt(void)
 		if ((st = share_due(&s, &fault)) == ST_OK &&
 		    (st = share_explain(decrypt_policy_check(&view), &view, &fault)) == ST_OK &&
 		    (st = show_and_ask(&s, &fault)) == ST_OK)
-			st = share_write(&s, &written, &fault);
+			st = share_write(&s, &written, opt.yes, &fault);
 	}
 	visit_end(&s);
 	if (st != ST_OK)

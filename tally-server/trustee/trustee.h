@@ -131,7 +131,8 @@ bool share_is_due(const struct visit *s);
 MUST_USE enum status share_make(const struct visit *s, uint8_t **tx, size_t *len,
                                 struct decrypt_conditions conditions, struct fault *fault);
 /* Writes the share and this trustee's mix steps to --out, --out.2 and so on, and counts them. */
-MUST_USE enum status share_write(const struct visit *s, unsigned int *written, struct fault *fault);
+MUST_USE enum status share_write(const struct visit *s, unsigned int *written, bool is_confirmed,
+                                 struct fault *fault);
 /* True if this key's marker names a different tally, or cannot be read. */
 bool share_has_other_tally(const struct visit *s);
 /* The trustee's part of the joint key. */

@@ -311,7 +311,6 @@ OPT_ASSIGNED = {
     "tally-server/officer/guided/cmd_guided.c": ["key"],
     "tally-server/officer/guided/guided_ask.c": ["for_belenios", "rehearse"],
     "tally-server/officer/guided/guided_roll.c": ["issued", "out", "voters"],
-    "tally-server/trustee/cmd_auto.c": ["yes"],
     "tally-server/trustee/cmd_joined.c": ["key"],
     "tally-server/trustee/cmd_guided.c": ["flow", "key"],
     "tally-server/trustee/cmd_tasks.c": ["archive", "manifest", "out"],

@@ -48,6 +48,39 @@ bool move_is_due(const struct snapshot *s)
 
 /* --- what stays the same --------------------------------------------------------------------- */
 
+_Static_assert(SLOT_HOSTS == 15, "the patterns below name the hosts' slots");
+
+/*
+ * The folders that the next vote has, with the files that survive in them.  All others belong to
+ * one vote; tests/compat/test_stored_join fails if an unknown one stays behind beside a key.
+ *
+ * The hosts' bundles give their addresses.  A kiosk's would ask for its approval, and the count
+ * would then wait for it even if it is gone.  A window's locks are the same files in both folders,
+ * so it holds them without a gap.
+ */
+static const struct {
+	const char *folder; /* in the member's folder; NULL: the home folder of `program` */
+	const char *const *patterns;
+	enum member_program program;
+} CARRIED[] = {
+	{ .folder = "",
+	  .patterns = ARGV(MEMBER_SIGNING_KEY, MEMBER_ROSTER, MEMBER_NOTICE, "invitation",
+	                   MEMBER_INVITATIONS, "paired-*", "public-off") },
+	{ .folder = MEMBER_IN,
+	  .patterns = ARGV("bundle-[0-9]", "bundle-1[0-4]", "kept-[0-9]", "kept-1[0-4]", "claim-*") },
+	{ .folder = MEMBER_LIVE_IN, .patterns = ARGV(NULL) },
+	{ .folder = MEMBER_OUT, .patterns = ARGV("transport.key", "bundle") },
+	{ .folder = MEMBER_LIVE_OUT, .patterns = ARGV("window.lock", "typed-address") },
+	{ .folder = MEMBER_WORK, .patterns = ARGV("card", "key-report", "terminal.lock") },
+	{ .folder = MEMBER_WORK "/files", .patterns = ARGV(NULL) },
+	{ .folder = MEMBER_KEYS, .patterns = ARGV("computer") },
+	{ .folder = MEMBER_NODE, .patterns = ARGV(NULL) },
+	{ .program = PROGRAM_SERVER, .patterns = ARGV("*.key", "*.pass", "*.ini") },
+	{ .program = PROGRAM_PERSON,
+	  .patterns = ARGV("*.key", "*.key.computer", "*.key.node", "*.key.node-saved",
+	                   "*.key.read-back", "*.key.from-spare", "*.pin", "answers", "register.pdf") },
+};
+
 /* Makes the folder `to`, and links the files of `from` that match one of the patterns into it. */
 static enum status link_files(const char *from, const char *to, const char *const *patterns)
 {
@@ -67,47 +100,20 @@ static enum status link_files(const char *from, const char *to, const char *cons
 	return st == ST_OK ? file_sync_folder(to) : st;
 }
 
-static enum status carry(const struct move *v, const char *folder, const char *const *patterns)
+static struct member_path carried_folder(const struct member *m, size_t row)
 {
-	return link_files(member_path(v->old, "%s", folder).text,
-	                  member_path(v->new, "%s", folder).text, patterns);
+	return CARRIED[row].folder != NULL ? member_path(m, "%s", CARRIED[row].folder) :
+	                                     member_home_file(m, CARRIED[row].program, "");
 }
 
-static enum status carry_home(const struct move *v, enum member_program program, const char *folder,
-                              const char *const *patterns)
-{
-	return link_files(member_home_file(v->old, program, folder).text,
-	                  member_home_file(v->new, program, folder).text, patterns);
-}
-
-_Static_assert(SLOT_HOSTS == 15, "the patterns below name the hosts' slots");
-
-/* The hosts' bundles give their addresses.  A kiosk's would ask for its approval, and the count
- * would then wait for it even if it is gone.  A window's locks are the same files in both folders,
- * so it holds them without a gap. */
 static enum status carry_member(const struct move *v)
 {
-	enum status st;
+	enum status st = ST_OK;
 
-	if ((st = carry(v, "",
-	                ARGV(MEMBER_SIGNING_KEY, MEMBER_ROSTER, MEMBER_NOTICE, "invitation",
-	                     MEMBER_INVITATIONS, "paired-*", "public-off"))) != ST_OK ||
-	    (st = carry(v, MEMBER_IN,
-	                ARGV("bundle-[0-9]", "bundle-1[0-4]", "kept-[0-9]", "kept-1[0-4]",
-	                     "claim-*"))) != ST_OK ||
-	    (st = carry(v, MEMBER_LIVE_IN, ARGV(NULL))) != ST_OK ||
-	    (st = carry(v, MEMBER_OUT, ARGV("transport.key", "bundle"))) != ST_OK ||
-	    (st = carry(v, MEMBER_LIVE_OUT, ARGV("window.lock", "typed-address"))) != ST_OK ||
-	    (st = carry(v, MEMBER_WORK, ARGV("card", "key-report", "terminal.lock"))) != ST_OK ||
-	    (st = carry(v, MEMBER_WORK "/files", ARGV(NULL))) != ST_OK ||
-	    (st = carry(v, MEMBER_KEYS, ARGV("computer"))) != ST_OK ||
-	    (st = carry(v, MEMBER_NODE, ARGV(NULL))) != ST_OK ||
-	    (st = carry_home(v, PROGRAM_SERVER, "", ARGV("*.key", "*.pass", "*.ini"))) != ST_OK)
-		return st;
-	return carry_home(v, PROGRAM_PERSON, "",
-	                  ARGV("*.key", "*.key.computer", "*.key.node", "*.key.node-saved",
-	                       "*.key.read-back", "*.key.from-spare", "*.pin", "answers",
-	                       "register.pdf"));
+	for (size_t i = 0; i < sizeof(CARRIED) / sizeof(CARRIED[0]) && st == ST_OK; i++)
+		st = link_files(carried_folder(v->old, i).text, carried_folder(v->new, i).text,
+		                CARRIED[i].patterns);
+	return st;
 }
 
 /* Keeps the vote that is left for members who are still in it (exchange/earlier.h). */

@@ -11,7 +11,7 @@ from network import run
 
 class PaperEvening(Evening):
     def __init__(self, root):
-        super().__init__(root, trustees=3, kiosks=1)
+        super().__init__(root, trustees=3, kiosks=1, members=20)
         ballot = {**json.loads(read(self.definition)), "paper_record": True}
         ballot["contests"][0]["order"] = "fixed"
         write_file(self.definition, json.dumps(ballot))

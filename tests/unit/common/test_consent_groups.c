@@ -99,10 +99,10 @@ static enum status ask(uint32_t publish_min, bool is_terminal, const char *answe
 	return st;
 }
 
-static void only_a_person_at_a_terminal_is_asked_and_may_refuse(void **state)
+static void only_a_person_at_a_terminal_is_asked_and_enter_refuses(void **state)
 {
-	assert_int_equal(ask(4, true, "no"), ST_AGAIN);
-	assert_int_equal(ask(4, true, ""), ST_OK);
+	assert_int_equal(ask(4, true, ""), ST_AGAIN);
+	assert_int_equal(ask(4, true, "agree"), ST_OK);
 	assert_int_equal(questions, 1);
 	assert_int_equal(ask(5, true, "no"), ST_OK);
 	assert_int_equal(ask(4, false, "no"), ST_OK);
@@ -113,7 +113,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_group_is_listed_and_fewer_than_five_get_a_warning),
 		cmocka_unit_test(empty_and_withheld_groups_are_not_decrypted),
-		cmocka_unit_test(only_a_person_at_a_terminal_is_asked_and_may_refuse),
+		cmocka_unit_test(only_a_person_at_a_terminal_is_asked_and_enter_refuses),
 	};
 
 	if (crypto_init() != ST_OK)
