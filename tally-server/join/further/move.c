@@ -268,7 +268,9 @@ static enum status move_machine(const struct move *v)
 	if ((st = rebind(v, name)) != ST_OK)
 		return st;
 	(void)snprintf(name, sizeof(name), "machine-%u.d", number);
-	if ((st = carry_home(v, PROGRAM_PERSON, name, ARGV("*.ini"))) != ST_OK)
+	if ((st = link_files(member_home_file(v->old, PROGRAM_PERSON, name).text,
+	                     member_home_file(v->new, PROGRAM_PERSON, name).text, ARGV("*.ini"))) !=
+	    ST_OK)
 		return st;
 	(void)snprintf(name, sizeof(name), "machine-%u.json", number);
 	st = member_update(member_home_file(v->new, PROGRAM_PERSON, name).text, m->bytes, m->len);
