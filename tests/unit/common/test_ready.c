@@ -189,7 +189,7 @@ static void a_silent_trustee_is_not_relied_on(void **state)
 	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "do not rely on these"), 1);
 	assert_int_equal(lines(READY_NOTE, "in time: Trustee 2"), 1);
-	assert_int_equal(lines(READY_NOTE, "Remaining: Trustee 1, Trustee 3"), 1);
+	assert_int_equal(lines(READY_RED, "Remaining: Trustee 1, Trustee 3"), 1);
 	assert_int_equal(lines(READY_GOOD, "can decrypt the totals"), 0);
 	done();
 	t = aligned_alloc(64, (sizeof(*t) + 63) / 64 * 64);
