@@ -90,7 +90,8 @@ static enum status drop_skipped(const char *path, int fd, uint64_t from, uint64_
 	if (st != ST_OK)
 		return st;
 	archive_tail_begin(part.file, offset);
-	if ((st = fflush(part.file) == 0 ? file_copy_write(fileno(part.file), &rest) : ST_IO) == ST_OK &&
+	if ((st = fflush(part.file) == 0 ? file_copy_write(fileno(part.file), &rest) : ST_IO) ==
+	        ST_OK &&
 	    (st = part_sync(&part)) == ST_OK)
 		st = part_name(&part, true);
 	part_drop(&part);

@@ -202,7 +202,8 @@ static enum status write_part(const char *path, const struct head *h,
 	if ((fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
 		return file_status(errno);
 	write_head(head, h);
-	if ((st = file_copy_write(fd, &(struct file_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
+	if ((st = file_copy_write(fd,
+	                          &(struct file_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
 	    ST_OK)
 		st = file_copy_write(fd, part);
 	if (fsync(fd) != 0)

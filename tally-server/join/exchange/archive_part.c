@@ -45,7 +45,8 @@ static bool borrow(int fd, struct span *have, const struct member *m, unsigned i
 
 		(void)close(s.end > have->end ? best.fd : from);
 		if (s.end > have->end) {
-			best = (struct file_copy_source){ .fd = from, .len = TAIL_HEAD_BYTES + s.end - s.start };
+			best = (struct file_copy_source){ .fd = from,
+				                              .len = TAIL_HEAD_BYTES + s.end - s.start };
 			*have = s;
 		}
 	}
