@@ -173,26 +173,15 @@ enum status book_refuse(const struct book *b, struct fault *fault, enum status s
 }
 
 static enum status read_text(struct book *out, const char *path, const void *bytes, size_t len,
-                             const char *encoding, struct fault *fault)
+                             struct fault *fault)
 {
 	uint32_t bad_row;
 	char *text;
 	size_t text_len;
-	enum status st = encoding_read(&text, &text_len, &out->encoding, bytes, len, encoding);
+	enum status st = plain_copy(&text, &text_len, bytes, len, PLAIN_COMPOSED);
 
-	if (st == ST_NOT_FOUND) {
-		(void)fault_set(fault, st, "there is no encoding \"%s\"", encoding);
-		fault_next(fault, "Give a name such as windows-1250.");
-		return st;
-	}
-	if (st == ST_FORMAT) {
-		(void)fault_set(fault, st, encoding == NULL ? "%s:%u: this is not plain text in UTF-8" :
-		                FAULT_TEXT("%s:%u: this is not plain text in the encoding that you gave"),
-		                path, plain_flaw_line(bytes, len));
-		fault_next(fault, "Save it as UTF-8 text.");
-		out->needs_encoding = true;
-		return st;
-	}
+	if (st == ST_FORMAT)
+		return refuse(fault, st, path, FAULT_TEXT("it is neither a spreadsheet nor text in UTF-8"));
 	if (st != ST_OK)
 		return book_refuse(out, fault, st, path);
 	out->sheets = 1;
@@ -213,7 +202,7 @@ static enum status read_text(struct book *out, const char *path, const void *byt
 }
 
 static enum status read_any(struct book *out, const char *path, const void *bytes, size_t len,
-                            const char *encoding, struct fault *fault)
+                            struct fault *fault)
 {
 	const struct filetype *type = filetype_of(bytes, len);
 	const char *why;
@@ -227,11 +216,11 @@ static enum status read_any(struct book *out, const char *path, const void *byte
 	}
 	if (type != NULL)
 		return refuse(fault, ST_FORMAT, path, is_locked(bytes, len) ? LOCKED : type->is);
-	return read_text(out, path, bytes, len, encoding, fault);
+	return read_text(out, path, bytes, len, fault);
 }
 
 enum status book_read(struct book *out, const char *path, const void *bytes, size_t len,
-                      const char *encoding, struct fault *fault)
+                      struct fault *fault)
 {
 	enum status st;
 
@@ -239,7 +228,7 @@ enum status book_read(struct book *out, const char *path, const void *bytes, siz
 	out->usage.room = table_limit_growth(len);
 	for (size_t i = 0; i < BOOK_SHEETS_MAX; i++)
 		out->sheet[i].usage = &out->usage;
-	if ((st = read_any(out, path, bytes, len, encoding, fault)) != ST_OK)
+	if ((st = read_any(out, path, bytes, len, fault)) != ST_OK)
 		book_free(out);
 	return st;
 }

@@ -9,7 +9,6 @@
 #define KALPIS_TABLE_BOOK_H
 
 #include "common/base/fault.h"
-#include "common/table/encoding.h"
 #include "common/table/table.h"
 
 enum {
@@ -24,17 +23,15 @@ struct book {
 	struct table sheet[BOOK_SHEETS_MAX];
 	size_t sheets;
 	struct table_usage usage;
-	struct encoding encoding;       /* the encoding found, for a CSV file */
-	bool needs_encoding;            /* after a failure: specifying the encoding could help */
 };
 
 /*
- * Parses a file's bytes.  path is used only in messages.  encoding is the encoding of a CSV file,
- * or NULL to detect it.  On failure (such as ST_FORMAT, ST_LIMIT or ST_NO_MEMORY) the book is
- * empty. A struct book is large, so keep it off the stack.
+ * Parses a file's bytes.  path is used only in messages.  A CSV file must be in Unicode
+ * (encoding.h).  On failure (such as ST_FORMAT, ST_LIMIT or ST_NO_MEMORY) the book is empty.  A
+ * struct book is large, so keep it off the stack.
  */
 MUST_USE enum status book_read(struct book *out, const char *path, const void *bytes, size_t len,
-                               const char *encoding, struct fault *fault);
+                               struct fault *fault);
 /* Sets the error message that book_read would give for ST_LIMIT or ST_NO_MEMORY.  For callers that
  * hit such an error while combining a book's sheets. */
 enum status book_refuse(const struct book *b, struct fault *fault, enum status st,

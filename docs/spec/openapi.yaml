@@ -1402,7 +1402,7 @@ components:
       additionalProperties: false
       properties:
         sheet: {$ref: "#/components/schemas/Text"}
-        encoding: {type: string, maxLength: 32}
+        encoding: {type: string, maxLength: 32, description: "Of a text file, such as windows-1250."}
         heading_row: {type: integer, minimum: 0, maximum: 1000, description: 0 is none.}
         columns: {$ref: "#/components/schemas/Columns"}
         name_columns:
@@ -1485,6 +1485,13 @@ components:
       required: [rows, voters, totals, doubts, decisions]
       properties:
         file: {type: string}
+        encodings:
+          type: array
+          description: The answers to a doubt about `encoding`, with how each spells some words.
+          items:
+            type: object
+            required: [name, sample]
+            properties: {name: {type: string}, sample: {type: string}}
         sheets: {type: array, items: {type: string}}
         sheet: {type: string}
         headings: {type: array, items: {type: string}, description: One for each column.}
@@ -1540,7 +1547,7 @@ components:
       properties:
         topic:
           type: string
-          enum: [sheet, column, weights, rows, no-address, shared-address, identifier, error, postal]
+          enum: [encoding, sheet, column, weights, rows, no-address, shared-address, identifier, error, postal]
         reason:
           type: string
           enum: [status, duplicate, domain, payer, expired, comment, hidden]

@@ -7,6 +7,7 @@
  * the whole file.
  */
 #include "common/table/book.h"
+#include "common/table/encoding.h"
 #include "common/table/zip.h"
 #include "common/text/text.h"
 #include "tests/unit/lib/must.h"
@@ -85,7 +86,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	static struct book book;
 	struct fault fault = { 0 };
 	uint8_t *file = NULL;
-	char *text = malloc(len + 1);
+	char *text = malloc(len + 1), *converted;
 
 	must(text != NULL);
 	memcpy(text, data, len);
@@ -94,11 +95,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 		len = make(&file, text[0], text + 1);
 		data = file;
 	}
-	if (book_read(&book, "file", data, len, NULL, &fault) != ST_OK)
+	if (encoding_convert(&converted, &len, "file", data, len, NULL, &fault) != ST_OK ||
+	    book_read(&book, "file", converted != NULL ? (uint8_t *)converted : data, len, &fault) !=
+	        ST_OK)
 		must(fault.st != ST_INTERNAL && fault.what[0] != '\0' && fault.next[0] != '\0');
 	for (size_t i = 0; i < book.sheets; i++)
 		check_contents(&book.sheet[i]);
 	book_free(&book);
+	free(converted);
 	free(file);
 	free(text);
 	return 0;

@@ -291,6 +291,22 @@ await run({
     assert.equal(page.readVotedList([{ name: "", text: page.decode(saved) }])[0].name, "Zoë");
   },
 
+  an_unknown_encoding_is_chosen_by_its_spelling() {
+    for (const [hex, sample, text] of [
+      ["4dfc6c6c65723ba375637a616b", "Łuczak", "Müller;Łuczak"],
+      ["41676ee8732c4e75f16f", "Agnès, Nuño", "Agnès,Nuño"],
+      ["4a6f738e", "José", "José"],
+      ["4e006f004101", "NoŁ", "NoŁ"],
+    ]) {
+      const bytes = Buffer.from(hex, "hex");
+      const [chosen] = Object.entries(page.spellings(bytes)).find(([, shown]) => shown === sample);
+      assert.equal(page.decode(bytes), null);
+      assert.equal(page.decode(bytes, chosen), text);
+    }
+    for (const encoding of ["utf8", "utf16le"])
+      assert.equal(page.decode(Buffer.from("\ufeffŁuczak", encoding)), "Łuczak");
+  },
+
   shared_addresses_and_members_who_were_added_again_are_no_differences() {
     const register = "Name,Email\nAnn Lee,lee@example.org\nBo Lee,lee@example.org";
     const rows = ['"Lee, Bo",,lee@example.org,removed', "Ann Lee,,lee@example.org,no"];

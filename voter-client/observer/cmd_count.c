@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/observer.h"
 
+#include "common/prompt/text_file.h"
 #include "common/text/fold.h"
 #include "voter-client/observer/count/recount.h"
 
@@ -14,7 +15,8 @@
 enum { LIST_MAX = TABLE_COLUMNS_MAX };
 
 static const char *columns[LIST_MAX], *ignored[LIST_MAX], *blanks[LIST_MAX], *aliases[LIST_MAX];
-static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id;
+static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id,
+	*encoding;
 static bool no_further_places, has_old_reopen;
 static struct ballot_options reading = {
 	.columns = { columns, 0, LIST_MAX }, .ignore = { ignored, 0, LIST_MAX },
@@ -34,6 +36,8 @@ const struct cli_option COUNT_OPTIONS[] = {
 	{ "old-reopen-rule", 0, CLI_FLAG, &has_old_reopen, NULL,
 	  "count that option under STV as elections of format 7 do", 0, 0, false },
 	{ "sheet", 0, CLI_TEXT, &reading.sheet, "NAME", "the sheet with the ballots", 0, 0, false },
+	{ "encoding", 0, CLI_TEXT, &encoding, "NAME",
+	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false },
 	{ "question", 0, CLI_TEXT, &reading.question, "TITLE",
 	  "the question to count, by its title or number", 0, 0, false },
 	{ "columns", 0, CLI_LIST, &reading.columns, "COLUMNS",
@@ -42,10 +46,10 @@ const struct cli_option COUNT_OPTIONS[] = {
 	{ "weight", 0, CLI_TEXT, &reading.weight, "COLUMN",
 	  "the column with each row's number of ballots", 0, 0, false },
 	{ "best", 0, CLI_TEXT, &best, "NUMBER", "which number is best: 1, 0 or highest", 0, 0, false },
-	{ "blank", 0, CLI_LIST, &reading.blank, "WORD", "read this word as an empty cell",
-	  0, 0, false },
-	{ "alias", 0, CLI_LIST, &reading.alias, "WORD=NAME", "read this word as that name or rank",
-	  0, 0, false },
+	{ "blank", 0, CLI_LIST, &reading.blank, "WORD", "read this word as an empty cell", 0, 0,
+	  false },
+	{ "alias", 0, CLI_LIST, &reading.alias, "WORD=NAME", "read this word as that name or rank", 0,
+	  0, false },
 	{ "candidate", 0, CLI_LIST, &reading.candidate, "NAME",
 	  "confirm that this word or heading is a candidate", 0, 0, false },
 	{ "equal", 0, CLI_TEXT, &equal, "ACTION",
@@ -118,6 +122,8 @@ static enum status read_file(struct recount *r, struct fault *fault)
 		fault_why(fault, "A file of ballots may have at most %d MiB.", BALLOT_FILE_BYTES >> 20);
 		fault_next(fault, "Put identical ballots on one line, with their number.");
 	}
+	if (st == ST_OK)
+		st = text_file_decode(&bytes, &len, opt.file, encoding, true, fault);
 	if (st == ST_OK)
 		st = ballot_file_read(&r->file, opt.file, bytes, len, &reading, fault);
 	free(bytes);

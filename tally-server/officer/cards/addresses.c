@@ -5,6 +5,7 @@
 
 #include "common/base/alloc.h"
 #include "common/office/office.h"
+#include "common/prompt/text_file.h"
 #include "tally-server/officer/register/detect.h"
 
 #include <assert.h>
@@ -211,7 +212,8 @@ static enum status read_addresses(struct addresses *out, const struct manifest *
 	if (b == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) == ST_OK &&
-	    (st = book_read(b, path, bytes, len, config->encoding, fault)) == ST_OK)
+	    (st = text_file_decode(&bytes, &len, path, config->encoding, true, fault)) == ST_OK &&
+	    (st = book_read(b, path, bytes, len, fault)) == ST_OK)
 		st = parse_layout(&r, b, m, path, config, fault);
 	for (size_t i = 0; st == ST_OK && i < lines->count; i++)
 		st = find_line(&r, lines->word[i], fault);

@@ -467,7 +467,7 @@ enum status form_read_bytes(struct form *f, const char *path, const void *bytes,
 
 	if (b == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if ((st = book_read(b, path, bytes, len, NULL, fault)) == ST_OK)
+	if ((st = book_read(b, path, bytes, len, fault)) == ST_OK)
 		st = read_sheets(f, b, path, fault);
 	book_free(b);
 	free(b);

@@ -4,7 +4,6 @@
 #include "tally-server/officer/form/form_prompts.h"
 
 #include "common/prompt/saved_answers.h"
-#include "common/table/encoding.h"
 #include "common/text/clean.h"
 #include "common/text/text.h"
 #include "tally-server/officer/form/form_impl.h"
@@ -14,27 +13,16 @@
 #include <string.h>
 #include <sys/param.h>
 
-/* Reads bytes that are not UTF-8 as a member list's would be, and shows the result. */
-static void recode(char line[static TALK_LINE])
-{
-	struct encoding found;
-	char *text = NULL;
-	size_t len;
-
-	if (encoding_read(&text, &len, &found, line, strlen(line), NULL) == ST_OK && found.is_guess &&
-	    len < TALK_LINE) {
-		memcpy(line, text, len + 1);
-		talk_say(TALK_WAIT, "Your terminal does not use UTF-8. Please check the accents: %s", line);
-	}
-	free(text);
-}
-
 bool form_clean_answer(char line[static TALK_LINE])
 {
 	char quote[CLEAN_QUOTE_BYTES], *clean;
 	enum text_flaw flaw;
 
-	recode(line);
+	if (!text_is_utf8(line, strlen(line))) {
+		talk_say(TALK_WAIT, "Your terminal does not use UTF-8, so accents cannot be read. Change "
+		                    "that in its settings, or type this without accents.");
+		return false;
+	}
 	for (char *tab = line; (tab = strchr(tab, '\t')) != NULL;)
 		*tab = ' ';
 	if ((clean = clean_copy(line)) != NULL) {

@@ -197,7 +197,7 @@ enum status outline_to_csv(char **csv, size_t *csv_len, const char *text, size_t
 		return ST_NOT_FOUND;
 	o.line = alloc_zero(lines, sizeof(*o.line));
 	if ((copy = strndup(text, len)) != NULL && o.line != NULL) {
-		for (rest = copy + (strncmp(copy, "\xef\xbb\xbf", 3) == 0 ? 3 : 0); rest != NULL;) {
+		for (rest = copy; rest != NULL;) {
 			const bool is_crlf = strncmp(rest + strcspn(rest, "\r\n"), "\r\n", 2) == 0;
 
 			take_line(&o, strsep(&rest, "\r\n"));

@@ -9,8 +9,8 @@
 
 #include <stddef.h>
 
-/* Rewrites such a text as CSV in the same encoding, in which each person stays on their first line.
- * The caller frees *csv. Returns ST_NOT_FOUND for any other text, or ST_NO_MEMORY. */
+/* Rewrites such a text as CSV, in which each person stays on their first line. The caller frees
+ * *csv. Returns ST_NOT_FOUND for any other text, or ST_NO_MEMORY. */
 MUST_USE enum status outline_to_csv(char **csv, size_t *csv_len, const char *text, size_t len);
 
 #endif

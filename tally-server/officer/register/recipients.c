@@ -120,7 +120,7 @@ enum status recipients_to_csv(char **csv, size_t *csv_len, const char *text, siz
 	if (len == 0 || len > TEXT_BYTES_MAX || memchr(text, '\0', len) != NULL)
 		return ST_NOT_FOUND;
 	if ((copy = strndup(text, len)) != NULL && (f = open_memstream(csv, csv_len)) != NULL) {
-		const char *at = copy + (strncmp(copy, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
+		const char *at = copy;
 		const bool has_semicolons = strchr(at, ';') != NULL;
 
 		while (*at != '\0' && !s.is_table)

@@ -10,9 +10,9 @@
 #include <stddef.h>
 
 /*
- * Rewrites such a text as CSV in the same encoding, with one recipient in each row. The caller
- * frees *csv. Returns ST_NOT_FOUND for any other text, including lines of two addresses each, which
- * may belong to one person; or ST_NO_MEMORY. *csv is then NULL.
+ * Rewrites such a text as CSV, with one recipient in each row. The caller frees *csv. Returns
+ * ST_NOT_FOUND for any other text, including lines of two addresses each, which may belong to one
+ * person; or ST_NO_MEMORY. *csv is then NULL.
  */
 MUST_USE enum status recipients_to_csv(char **csv, size_t *csv_len, const char *text, size_t len);
 

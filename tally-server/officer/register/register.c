@@ -564,8 +564,7 @@ static void drop_districts(struct reading *r)
 	r->columns.at[COLUMN_DISTRICT] = COLUMNS_NONE;
 }
 
-/* Adds notes on the encoding and on the columns that were used, so that the user can spot a wrong
- * choice. */
+/* Adds notes on the columns that were used, so that the user can spot a wrong choice. */
 static void say_columns(struct reading *r)
 {
 	static const struct {
@@ -578,17 +577,9 @@ static void say_columns(struct reading *r)
 		{ COLUMN_DISTRICT, FAULT_TEXT("the districts were read from the column \"%s\"") },
 		{ COLUMN_WEIGHT, FAULT_TEXT("the weights were read from the column \"%s\"") },
 	};
-	const struct encoding *encoding = &r->layout.book->encoding;
 	struct findings *found = &r->out->found;
-	char title[TABLE_PLACE_BYTES], setting[CONFIG_TEXT_BYTES];
+	char title[TABLE_PLACE_BYTES];
 
-	if (encoding->is_guess)
-		findings_note(found, "the file's character encoding is unknown, so it was read as "
-		              "Windows-1252.  Does \"%s\" look right?  If not, save it as a spreadsheet",
-		              encoding->sample);
-	if (encoding->is_guess && r->config->source != FROM_DIALOGUE)
-		findings_note(found, "to read it in another encoding, use for example %s",
-		              config_setting(setting, r->config, "encoding", "windows-1250"));
 	if (r->layout.is_belenios && !r->config->needs_emails && !r->config->has_unnamed_cards) {
 		findings_note(found, "this is a Belenios voter list; the cards show logins and addresses, "
 		              "which identify people");
@@ -735,8 +726,8 @@ static enum status open_book(struct reading *r, const char *path, const void *by
 	else if (st == ST_NOT_FOUND && r->config->has_names)
 		st = outline_to_csv(&csv, &csv_len, bytes, len);
 	if (st == ST_NOT_FOUND)
-		return book_read(r->out->book, path, bytes, len, r->config->encoding, fault);
-	st = st == ST_OK ? book_read(r->out->book, path, csv, csv_len, r->config->encoding, fault) :
+		return book_read(r->out->book, path, bytes, len, fault);
+	st = st == ST_OK ? book_read(r->out->book, path, csv, csv_len, fault) :
 	                   fault_set(fault, st, "not enough memory");
 	free(csv);
 	return st;
@@ -748,11 +739,8 @@ static enum status read_book(struct reading *r, const char *path, const void *by
 	struct voters *v = r->out;
 	enum status st = open_book(r, path, bytes, len, fault);
 
-	if (st != ST_OK) {
-		if (v->book->needs_encoding)
-			config_advise(fault, r->config, "encoding", "windows-1251");
+	if (st != ST_OK)
 		return st;
-	}
 	st = detect_make(&r->layout, v->book, path, r->config, &r->districts, false, &v->found, fault);
 	if (st != ST_OK && st != ST_AGAIN)
 		return st;

@@ -7,6 +7,7 @@
 #include "common/base/filetype.h"
 #include "common/define/paper_record.h"
 #include "common/table/book.h"
+#include "common/table/encoding.h"
 #include "common/text/clean.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
@@ -171,28 +172,6 @@ static enum status check_weights(const struct voters *v, const struct manifest *
 	return ST_FORMAT;
 }
 
-/* Reads a line-based list in the encoding that the user named, or else as UTF-8. */
-static enum status read_plain_lines(struct voters *out, const struct manifest *m, const char *path,
-                                    const struct voters_config *config, const uint8_t *bytes,
-                                    size_t len, struct fault *fault)
-{
-	struct encoding found;
-	char *text;
-	size_t text_len;
-	enum status st;
-
-	if (config->encoding == NULL ||
-	    encoding_read(&text, &text_len, &found, bytes, len, config->encoding) != ST_OK) {
-		st = voters_text_read(out, m, path, bytes, len, fault);
-		if (st == ST_FORMAT && filetype_of(bytes, len) == NULL)
-			config_advise(fault, config, "encoding", "windows-1250");
-		return st;
-	}
-	st = voters_text_read(out, m, path, (const uint8_t *)text, text_len, fault);
-	free(text);
-	return st;
-}
-
 /* Refuses styles that are too small for a paper record, and warns if comparing two results would
  * reveal how many of a few voters took part. */
 static enum status check_styles(struct voters *v, const struct manifest *m, struct fault *fault)
@@ -210,7 +189,7 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
                             const struct voters_config *config, const uint8_t *bytes, size_t len,
                             struct fault *fault)
 {
-	bool is_configured = config->sheet != NULL || config->encoding != NULL || config->needs_emails;
+	bool is_configured = config->sheet != NULL || config->needs_emails;
 	enum status st = register_read(out, m, path, config, bytes, len, fault);
 	const struct fault of_table = *fault;
 	enum status of_lines;
@@ -221,7 +200,7 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
 	    (st != ST_FORMAT || is_configured || (len > 0 && filetype_of(bytes, len) != NULL)))
 		return st;
 	voters_free(out);
-	of_lines = read_plain_lines(out, m, path, config, bytes, len, fault);
+	of_lines = voters_text_read(out, m, path, bytes, len, fault);
 	if (st != ST_FORMAT || of_lines != ST_OK || out->count > 0 || len == 0)
 		return of_lines;
 	voters_free(out);   /* not a line-based list either: report the first error */
@@ -233,10 +212,16 @@ enum status voters_parse(struct voters *out, const struct manifest *m, const cha
                          const void *bytes, size_t len, const struct voters_config *config,
                          struct fault *fault)
 {
-	enum status st;
+	char *text;
+	enum status st = encoding_convert(&text, &len, path, bytes, len, config->encoding, fault);
 
 	*out = (struct voters){ 0 };
-	if ((st = read_any(out, m, path, config, bytes, len, fault)) != ST_OK)
+	if (st == ST_FORMAT)
+		config_advise(fault, config, "encoding", "NAME");
+	if (st == ST_OK)
+		st = read_any(out, m, path, config, text != NULL ? text : bytes, len, fault);
+	free(text);
+	if (st != ST_OK)
 		return st;
 	scale(out, m);
 	if (out->table == NULL)

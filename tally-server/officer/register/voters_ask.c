@@ -9,6 +9,7 @@
 #include "common/base/progress.h"
 #include "common/office/office.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/text_file.h"
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
@@ -549,6 +550,9 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 	struct progress line;
 	enum status st, asked;
 
+	*out = (struct voters){ 0 };
+	if (config->may_ask && (st = text_file_ask(&d.config.encoding, bytes, len, fault)) != ST_OK)
+		return st;
 	do {
 		asked = ST_OK;
 		progress_announce(&line, fault_word("Reading the list of voters"), len > SLOW_BYTES);

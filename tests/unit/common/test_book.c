@@ -3,6 +3,7 @@
  * and OpenDocument. Files from real programs are in tests/vectors/tables (test_voters_files).
  */
 #include "common/table/book.h"
+#include "common/table/encoding.h"
 #include "common/table/format.h"
 #include "common/table/value.h"
 #include "common/table/zip.h"
@@ -17,8 +18,12 @@ static struct book book;
 static enum status read_bytes(const void *bytes, size_t len, const char *encoding, const char *said)
 {
 	struct fault fault = { 0 };
-	enum status st = book_read(&book, "file", bytes, len, encoding, &fault);
+	char *text;
+	enum status st = encoding_convert(&text, &len, "file", bytes, len, encoding, &fault);
 
+	if (st == ST_OK)
+		st = book_read(&book, "file", text != NULL ? text : bytes, len, &fault);
+	free(text);
 	if (said != NULL && strstr(fault.what, said) == NULL)
 		fail_msg("\"%s\" was expected: \"%s\"", said, fault.what);
 	if (st != ST_OK)
@@ -41,22 +46,36 @@ static void regional_csv_variants_are_read(void **state)
 		const char *text;
 		size_t len;
 		const char *encoding;
-		bool is_guess;
 	} SAME[] = {
 #define TEXT(t) t, sizeof(t) - 1
-		{ TEXT("Nr;Name;Bezirk\r\n1;M\xc3\xbcller;S\xc3\xbc" "d\r\n"), NULL, false },
-		{ TEXT("\xef\xbb\xbfNr,Name,Bezirk\n1,M\xc3\xbcller,S\xc3\xbc" "d"), NULL, false },
-		{ TEXT("Nr\tName\tBezirk\r1\tM\xc3\xbcller\tS\xc3\xbc" "d\r"), NULL, false },
-		{ TEXT("Nr;Name;Bezirk\r\n1;M\xfcller;S\xfc" "d\r\n"), NULL, true },
-		{ TEXT("Nr;Name;Bezirk\r\n1;M\x81ller;S\x81" "d\r\n"), "CP850", false },
-		{ TEXT("Nr;Name;Bezirk\r\n1;Mu\xcc\x88ller;Su\xcc\x88" "d\r\n"), NULL, false },
+		{ TEXT("Nr;Name;Bezirk\r\n1;M\xc3\xbcller;S\xc3\xbc"
+		       "d\r\n"),
+		  NULL },
+		{ TEXT("\xef\xbb\xbfNr,Name,Bezirk\n1,M\xc3\xbcller,S\xc3\xbc"
+		       "d"),
+		  NULL },
+		{ TEXT("Nr\tName\tBezirk\r1\tM\xc3\xbcller\tS\xc3\xbc"
+		       "d\r"),
+		  NULL },
+		{ TEXT("Nr;Name;Bezirk\r\n1;M\xfcller;S\xfc"
+		       "d\r\n"),
+		  NULL },
+		{ TEXT("Nr;Name;Bezirk\r\n1;M\x81ller;S\x81"
+		       "d\r\n"),
+		  "CP850" },
+		{ TEXT("Nr;Name;Bezirk\r\n1;Mu\xcc\x88ller;Su\xcc\x88"
+		       "d\r\n"),
+		  NULL },
 		{ TEXT("\"Nr\";\"Name\";\"Bezirk\"\n\n=\"1\"; \"M\xc3\xbcller\" ;S\xc3\xbc"
-		       "d\xc2\xa0;;\n"), NULL, false },
+		       "d\xc2\xa0;;\n"),
+		  NULL },
 		{ TEXT("\xff\xfeN\0r\0\t\0N\0a\0m\0e\0\t\0B\0e\0z\0i\0r\0k\0"
 		       "\n\0001\0\t\0M\0\xfc\0l\0l\0e\0r\0"
-		       "\t\0S\0\xfc\0d\0\n\0"), NULL, false },
+		       "\t\0S\0\xfc\0d\0\n\0"),
+		  NULL },
 		{ TEXT("N\0r\0\t\0N\0a\0m\0e\0\t\0B\0e\0z\0i\0r\0k\0\n\0001\0\t\0M\0\xfc\0l\0l\0e\0r\0"
-		       "\t\0S\0\xfc\0d\0\n\0"), NULL, false },
+		       "\t\0S\0\xfc\0d\0\n\0"),
+		  "utf-16le" },
 #undef TEXT
 	};
 
@@ -65,8 +84,6 @@ static void regional_csv_variants_are_read(void **state)
 		assert_int_equal(book.sheets, 1);
 		assert_int_equal(book.sheet[0].rows, 2);
 		assert_int_equal(book.sheet[0].row[1].count, 3);
-		assert_int_equal(book.encoding.is_guess, SAME[i].is_guess);
-		assert_string_equal(book.encoding.sample, SAME[i].is_guess ? "M\xc3\xbcller" : "");
 		assert_cell(0, 2, CELL_TEXT, "Bezirk");
 		assert_cell(1, 0, CELL_TEXT, "1");
 		assert_cell(1, 1, CELL_TEXT, "M\xc3\xbcller");
@@ -145,11 +162,10 @@ static void other_files_are_refused_with_a_reason(void **state)
 	wide[sizeof(wide) - 1] = 'x';
 	assert_int_equal(read_bytes("a;\"b\nc;d\n", 9, NULL, ":1: a quotation mark is not closed"),
 	                 ST_FORMAT);
-	assert_int_equal(read_bytes("a\xc3\xbc\nb\xfc\n", 7, NULL, ":2: this is not plain text"),
-	                 ST_FORMAT);
-	assert_int_equal(read_bytes("a;\xc4\xe0\xf2\xe8\n", 7, NULL, ":1: this is not plain text"),
-	                 ST_FORMAT);   /* Russian */
-	assert_int_equal(read_bytes("a\nb", 3, "klingon", "no encoding \"klingon\""), ST_NOT_FOUND);
+	assert_int_equal(read_bytes("a\xc3\xbc\nb\xfc\n", 7, NULL, ":2: this is not UTF-8"), ST_FORMAT);
+	assert_int_equal(read_bytes("a;\xc4\xe0\xf2\xe8\n", 7, NULL, ":1: this is not UTF-8"),
+	                 ST_FORMAT); /* Russian */
+	assert_int_equal(read_bytes("a\nb", 3, "klingon", "no encoding \"klingon\""), ST_FORMAT);
 	assert_int_equal(read_bytes("", 0, NULL, "it is empty"), ST_FORMAT);
 	assert_int_equal(read_bytes("%PDF-1.4", 8, NULL, "it is a PDF"), ST_FORMAT);
 	assert_int_equal(read_bytes("\xd0\xcf\x11\xe0", 4, NULL, "office document"), ST_FORMAT);

@@ -44,14 +44,17 @@ static void a_wrong_line_is_named(void **state)
 		const char *text;
 		const char *said;
 	} BAD[] = {
-		{ "n 1 a\nn\n", ":2: expected" }, { "n 0 a\n", ":1: expected" },
+		{ "n 1 a\nn\n", ":2: expected" },
+		{ "n 0 a\n", ":1: expected" },
 		{ "n 1 a\n\nwest 1 a\n", ":3: there is no such ballot style" },
-		{ "n 1000001 a\n", ":1: expected" }, { "n 1 a\tb\n", ":1: the note contains" },
-		{ "n 1 a\nn 1 Jos\xe9\n", ":2: this is not plain text" },
+		{ "n 1000001 a\n", ":1: expected" },
+		{ "n 1 a\tb\n", ":1: the note contains" },
+		{ "n 1 a\nn 1 Agn\xe8s\n", ":2: this is not UTF-8" },
 		{ "PK\x03\x04\xff", "it is damaged" },
 		{ "n;1;a;b\n", ":1: it has more than the three columns" },
 		{ "n 1 a\nstyle weight note\n", ":2: there is no such ballot style" },
-		{ "# nobody\n", "contains no voters" }, { "", "contains no voters" },
+		{ "# nobody\n", "contains no voters" },
+		{ "", "contains no voters" },
 		{ "No;Name;Ward\n1;\"Ann;n\n2;Bob;n\n", ":2: a quotation mark is not closed" },
 	};
 	struct voters v;
@@ -108,11 +111,11 @@ static void a_list_is_read_in_the_encoding_that_was_named(void **state)
 	struct fault fault = { 0 };
 	struct voters v;
 
-	assert_int_equal(read_list(&v, t->m, "n 1 Jos\xe9\n", 9, &fault), ST_FORMAT);
+	assert_int_equal(read_list(&v, t->m, "n 1 Agn\xe8s\n", 10, &fault), ST_FORMAT);
 	assert_non_null(strstr(fault.next, "--encoding"));
 	voters_free(&v);
 	assert_int_equal(voters_read(&v, t->m, scratch_path("voters"), &config, &fault), ST_OK);
-	assert_string_equal(v.list[0].note, "Jos\xc3\xa9");
+	assert_string_equal(v.list[0].note, "Agn\xc3\xa8s");
 	voters_free(&v);
 }
 

@@ -130,7 +130,7 @@ static enum status read_book(struct ballot_file *f, const void *bytes, size_t le
 
 	if (book == NULL)
 		return ballot_file_lacks_memory(f, fault);
-	st = book_read(book, f->path, bytes, len, NULL, fault);
+	st = book_read(book, f->path, bytes, len, fault);
 	if (st == ST_OK)
 		st = choose_sheet(f, book, fault);
 	book_free(book);
@@ -296,17 +296,14 @@ enum status ballot_file_read(struct ballot_file *out, const char *path, const vo
 {
 	const char *const extension = strrchr(path, '.');
 	const bool is_named_blt = extension != NULL && strcasecmp(extension, ".blt") == 0;
-	struct encoding encoding;
 	const char *format;
 	char *text = NULL;
 	size_t text_len;
-	enum status st = encoding_read(&text, &text_len, &encoding, bytes, len, NULL);
+	enum status st = plain_copy(&text, &text_len, bytes, len, PLAIN_COMPOSED);
 
 	memset(out, 0, sizeof(*out));
 	out->path = path;
 	out->options = options;
-	if (st == ST_OK && encoding.is_guess)
-		ballot_file_note(out, "The file is not in UTF-8, so check the accents in the names.");
 	if (st == ST_NO_MEMORY)
 		st = ballot_file_lacks_memory(out, fault);
 	else if (st == ST_OK && (is_named_blt || ballot_file_is_blt(text)))

@@ -18,7 +18,7 @@
 
 enum { THROWS_MIN = 10, THROWS_MAX = 60, PAPERS_PER_MISCOUNT = 50 };
 
-static const char *folder = "hand-count", *findings, *lot;
+static const char *folder = "hand-count", *findings, *encoding, *lot;
 static bool is_alone;
 
 const struct cli_option HAND_COUNT_OPTIONS[] = {
@@ -32,6 +32,8 @@ const struct cli_option HAND_COUNT_OPTIONS[] = {
 	  "with --alone, ten throws of a die that break ties within a ranked count", 0, 0, false },
 	{ "findings", 0, CLI_TEXT, &findings, "FILE", "also write the findings there, for programs", 0,
 	  0, false },
+	{ "encoding", 0, CLI_TEXT, &encoding, "NAME",
+	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false },
 	{ "letter", 'L', CLI_FLAG, &opt.is_letter, NULL, "use US Letter instead of A4", 0, 0, false },
 	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
 };
@@ -273,7 +275,7 @@ static enum status count_alone(int *code, struct hand_count *h, struct fault *fa
 
 static enum status count(int *code, struct hand_count *h, struct fault *fault)
 {
-	enum status st = hand_read(h, opt.file, fault);
+	enum status st = hand_read(h, opt.file, encoding, fault);
 
 	if (st != ST_OK || (st = (h->is_alone ? count_alone : compare)(code, h, fault)) != ST_OK)
 		return st;

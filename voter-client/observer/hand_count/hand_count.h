@@ -56,7 +56,8 @@ void hand_draw_tally_sheets(struct pdf *p, void *hand_count);
 /* --- read.c ---------------------------------------------------------------------------------- */
 
 /* Fills in the totals. It prints each row that is wrong, and each column that it leaves out. */
-MUST_USE enum status hand_read(struct hand_count *h, const char *path, struct fault *fault);
+MUST_USE enum status hand_read(struct hand_count *h, const char *path, const char *encoding,
+                               struct fault *fault);
 
 /* --- report.c -------------------------------------------------------------------------------- */
 

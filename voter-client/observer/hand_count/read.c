@@ -5,6 +5,7 @@
 #include "voter-client/observer/hand_count/block.h"
 
 #include "common/base/alloc.h"
+#include "common/prompt/text_file.h"
 #include "common/table/book.h"
 #include "common/words/words.h"
 #include "voter-client/observer/count/ballot_text.h"
@@ -242,7 +243,8 @@ static enum status read_book(struct hand_count *h, const struct book *book, cons
 	return ST_FORMAT;
 }
 
-enum status hand_read(struct hand_count *h, const char *path, struct fault *fault)
+enum status hand_read(struct hand_count *h, const char *path, const char *encoding,
+                      struct fault *fault)
 {
 	struct book *book = alloc_zero(1, sizeof(*book));
 	uint8_t *bytes = NULL;
@@ -252,7 +254,8 @@ enum status hand_read(struct hand_count *h, const char *path, struct fault *faul
 	if (book == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
 	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) == ST_OK &&
-	    (st = book_read(book, path, bytes, len, NULL, fault)) == ST_OK)
+	    (st = text_file_decode(&bytes, &len, path, encoding, true, fault)) == ST_OK &&
+	    (st = book_read(book, path, bytes, len, fault)) == ST_OK)
 		st = read_book(h, book, path, fault);
 	book_free(book);
 	free(book);

@@ -5,5 +5,5 @@ export { compare } from "./comparison.ts";
 export { verify } from "./election.ts";
 export { messagesAfterCount } from "./messages.ts";
 export { readRegister } from "./register.ts";
-export { decode } from "./table.ts";
+export { decode, spellings } from "./encoding.ts";
 export { readVotedList } from "./voted_list.ts";

@@ -8,8 +8,8 @@ import { language, say } from "vote/words.ts";
 import { checkOf, fingerprintOf } from "./check.ts";
 import type { Change, Check } from "./check.ts";
 import type { Election, Refusal } from "./election.ts";
-import { fileField, hint, labelled, problem, textField } from "./parts.ts";
-import { decode } from "./table.ts";
+import { decode, spellings } from "./encoding.ts";
+import { fileField, hint, labelled, menu, problem, textField } from "./parts.ts";
 import { differencesView, filesView, registerView } from "./view_inputs.ts";
 import { firstMessageView, recordsView } from "./view_messages.ts";
 import { reportView } from "./view_report.ts";
@@ -31,6 +31,8 @@ let views: [HTMLElement, View][] = [];
 let worker: Worker | undefined;
 /** It is verified again whenever the fingerprint changes. */
 let archiveFile: File | undefined;
+/** The files of the list of who voted, if their encoding is unknown. */
+let unclear: { files: File[]; spellings: Record<string, string>; chosen: string } | undefined;
 let unsaved = 0;
 const notes = { archive: "", storage: "" };
 
@@ -103,12 +105,25 @@ async function takeArchive([file]: File[]): Promise<void> {
 }
 
 /** A file that is too large to be a list or saved work is read as empty, and so refused. */
-const textOf = async (file: File): Promise<string> =>
-  file.size > TEXT_BYTES ? "" : decode(new Uint8Array(await file.arrayBuffer()));
+const bytesOf = async (file: File): Promise<Uint8Array> =>
+  new Uint8Array(file.size > TEXT_BYTES ? [] : await file.arrayBuffer());
 
-async function takeLists(files: File[]): Promise<void> {
-  const lists = files.map(async (file) => ({ name: file.name, text: await textOf(file) }));
-  change({ lists: await Promise.all(lists) });
+async function takeLists(files: File[], chosen = ""): Promise<void> {
+  const contents = await Promise.all(files.map(bytesOf));
+  const unknown = contents.find((bytes) => decode(bytes) === null);
+  const texts = contents.map((bytes) => decode(bytes, chosen));
+  const lists = files.map(({ name }, i) => ({ name, text: texts[i] ?? "" }));
+  unclear = unknown && { files, spellings: spellings(unknown), chosen };
+  change({ lists: texts.includes(null) ? [] : lists });
+}
+
+function encodingView(): Child[] {
+  if (unclear === undefined) return [];
+  const { files, spellings, chosen } = unclear;
+  const options = { "": say("Not answered"), ...spellings };
+  const choice = menu<string>("encoding", options, chosen, (name) => void takeLists(files, name));
+  const help = say("If none is right, save the file from the mail again.");
+  return [labelled(say("Which spelling is right?"), help, choice)];
 }
 
 function replaceWork(work: Stored["work"]): void {
@@ -117,7 +132,7 @@ function replaceWork(work: Stored["work"]): void {
     return;
   worker?.terminate();
   stored = { work, election: null };
-  archiveFile = undefined;
+  archiveFile = unclear = undefined;
   notes.archive = notes.storage = "";
   build();
   change({});
@@ -135,7 +150,7 @@ function storageFields(): Child[] {
     el("a", { href: URL.createObjectURL(file), download: "scrutineer.json" }).click();
   };
   const open = fileField("open", async ([file]) => {
-    const work = file && readWork(await textOf(file));
+    const work = file && readWork(decode(await bytesOf(file)) ?? "");
     if (work) replaceWork(work);
     else alert(say("That is not work that this page saved. Choose the file scrutineer.json."));
   });
@@ -219,6 +234,7 @@ function stepsAfterCount(): Child[] {
       say("After the count: add the two files"),
       labelled(say("The archive, election.kalpis"), "", fileField("archive", takeArchive)),
       labelled(say("The list of who voted, voted.csv"), "", lists),
+      show(encodingView),
       show((check) => [problem(notes.archive), ...filesView(check)], "status"),
     ),
     step("differences", say("Look into the differences"), show(differencesView)),

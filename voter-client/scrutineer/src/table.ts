@@ -8,17 +8,6 @@ export interface Row {
 /** Input that cannot be used. Its message is for the scrutineer. */
 export class BadInput extends Error {}
 
-/** Decodes a file that a spreadsheet program may have saved again. */
-export function decode(bytes: Uint8Array): string {
-  const [isLittle, isBig] = [bytes[0] === 0xff || bytes[1] === 0, bytes[0] === 0xfe || !bytes[0]];
-  const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
-}
-
 const ADDRESS = /[^\s<>()[\],;:\x22@]+@[^\s<>()[\],;:\x22@]+\.[\p{L}\p{N}-]+/u;
 export const CELL_LENGTH = 500;
 const SAMPLE_LINES = 64;

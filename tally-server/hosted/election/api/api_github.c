@@ -4,7 +4,6 @@
 #include "tally-server/hosted/election/api/api_github.h"
 
 #include "common/base/clock.h"
-#include "common/table/encoding.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/accounts/elekto.h"
 #include "tally-server/hosted/election/accounts/github_account.h"
@@ -70,13 +69,15 @@ static json_t *read_elekto(struct api *a, struct api_rows_input in, const char *
 static json_t *read_rows(struct api *a, const void *argument)
 {
 	struct api_rows_input in = *(const struct api_rows_input *)argument;
-	struct encoding found;
+	struct encoding_choices choices;
 	json_t *answer;
 	char *text;
 	size_t len;
 
 	in.rule.unknown = json_object();
-	if (encoding_read(&text, &len, &found, in.bytes, in.len, NULL) == ST_OK && elekto_is_list(text))
+	if (encoding_convert(&text, &len, in.name, in.bytes, in.len, api_rows_encoding(&choices, &in),
+	                     NULL) == ST_OK &&
+	    text != NULL && elekto_is_list(text))
 		answer = read_elekto(a, in, text, len);
 	else
 		answer = api_rows_read(a, &in);

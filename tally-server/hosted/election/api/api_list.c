@@ -188,6 +188,7 @@ static enum status take_stored(struct api *a, json_t *decisions, bool is_change,
 		st = fault_set(fault, ST_IO, "the list of members cannot be read");
 	in.bytes = bytes;
 	in.name = json_text(findings, "file");
+	in.is_western = json_object_get(findings, "encodings") == NULL;
 	if (decisions == NULL)
 		in.decisions = json_object_get(findings, "decisions");
 	if (st == ST_OK)

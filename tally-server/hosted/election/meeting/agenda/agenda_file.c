@@ -9,10 +9,11 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
 
 #include "common/base/file.h"
-#include "common/table/encoding.h"
+#include "common/prompt/text_file.h"
 #include "common/text/bounded.h"
 #include "common/text/clean.h"
 #include "common/text/fold.h"
+#include "common/text/plain.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
@@ -449,7 +450,7 @@ static unsigned int read_lines(struct meeting *h, char *text, bool may_ask, stru
 }
 
 /* The warnings come last, so that the questions do not push them off the screen. */
-static void show_added(struct meeting *h, unsigned int first, const struct encoding *encoding)
+static void show_added(struct meeting *h, unsigned int first)
 {
 	for (unsigned int i = first; i < h->questions; i++) {
 		meeting_join_office(h, &h->question[i]);
@@ -458,16 +459,12 @@ static void show_added(struct meeting *h, unsigned int first, const struct encod
 	chair_gap();
 	for (unsigned int i = first; i < h->questions; i++)
 		meeting_warn_about(h, &h->question[i]);
-	if (encoding->is_guess)
-		chair_say(TALK_WAIT, "The agenda was read as Western European text. If \"%s\" is spelled "
-		          "wrongly, type undo, and save the file as UTF-8.", encoding->sample);
 	chair_say(h->questions > first ? TALK_OK : TALK_WAIT,
 	          words_count(words_locale(), "%u question was added.", "%u questions were added.",
 	                      h->questions - first), h->questions - first);
 }
 
-static enum status add_text(struct meeting *h, char *text, const struct encoding *encoding,
-                            bool may_ask, struct fault *fault)
+static enum status add_text(struct meeting *h, char *text, bool may_ask, struct fault *fault)
 {
 	const unsigned int before = h->questions;
 	unsigned int refused;
@@ -479,29 +476,29 @@ static enum status add_text(struct meeting *h, char *text, const struct encoding
 		           refused);
 		return ST_AGAIN;
 	}
-	show_added(h, before, encoding);
+	show_added(h, before);
 	return h->questions > before ? meeting_save(h, fault) : ST_AGAIN;
 }
 
 enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault)
 {
-	return add_text(h, text, &(struct encoding){ .is_guess = false }, false, fault);
+	return add_text(h, text, false, fault);
 }
 
 enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault)
 {
-	struct encoding encoding;
 	uint8_t *bytes = NULL;
 	char *text = NULL;
-	enum status st;
 	size_t len;
+	enum status st = file_read(path, &bytes, &len, FILE_BYTES);
 
-	if (file_read(path, &bytes, &len, FILE_BYTES) != ST_OK ||
-	    encoding_read(&text, &len, &encoding, bytes, len, NULL) != ST_OK || strlen(text) != len)
+	if (st == ST_OK && text_file_decode(&bytes, &len, path, NULL, false, fault) != ST_OK)
+		st = ST_AGAIN;
+	else if (st != ST_OK || plain_copy(&text, &len, bytes, len, PLAIN_COMPOSED) != ST_OK)
 		st = chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
 		                  "(UTF-8).", path);
 	else
-		st = add_text(h, text, &encoding, talk_is_terminal(), fault);
+		st = add_text(h, text, talk_is_terminal(), fault);
 	free(bytes);
 	free(text);
 	return st;

@@ -5,7 +5,6 @@ import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { ListProps } from "./members.tsx";
 
-const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
 const MAX_NAME_PARTS = 4;
 const MAX_POSTAL_PARTS = 12;
 
@@ -54,24 +53,15 @@ export const SheetChoice = ({
 
 const Corrections = ({ decisions, decide }: ListProps) => (
   <details>
-    <summary>{say("Wrong headings or garbled letters?")}</summary>
-    <div class="two">
-      <Numeric
-        at="/heading_row"
-        label={say("Row with the headings")}
-        hint={say("(0 if there is none)")}
-        max={1000}
-        value={decisions.heading_row}
-        set={(n) => decide({ heading_row: n ?? undefined })}
-      />
-      <Select
-        at="/encoding"
-        label={say("Character set of a CSV file")}
-        value={decisions.encoding}
-        choices={[[undefined, say("Automatic")], ...ENCODINGS.map((name) => [name, name] as const)]}
-        set={(encoding) => decide({ encoding })}
-      />
-    </div>
+    <summary>{say("Wrong headings?")}</summary>
+    <Numeric
+      at="/heading_row"
+      label={say("Row with the headings")}
+      hint={say("(0 if there is none)")}
+      max={1000}
+      value={decisions.heading_row}
+      set={(n) => decide({ heading_row: n ?? undefined })}
+    />
   </details>
 );
 

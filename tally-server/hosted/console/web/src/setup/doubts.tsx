@@ -132,6 +132,19 @@ function ColumnAnswer({ doubt, at, findings, decisions, decide }: DoubtProps) {
   );
 }
 
+const EncodingAnswer = ({ at, findings: { encodings = [] }, decisions, decide }: DoubtProps) => (
+  <div class="tight">
+    <Pick
+      at={at}
+      label={say("Which spelling is right?")}
+      value={decisions.encoding}
+      choices={encodings.map(({ name, sample }) => [name, sample])}
+      set={(encoding) => decide({ encoding })}
+    />
+    <Note>{say("If none is right, save the list as an Excel workbook, and use that.")}</Note>
+  </div>
+);
+
 const PostalAnswer = ({ doubt: { rows = [] }, at, decisions, decide }: DoubtProps) => (
   <Tick
     at={at}
@@ -231,6 +244,7 @@ function OneDoubt(p: DoubtProps & { index: number; isFirst: boolean }) {
         </div>
       </div>
       {topic === "sheet" && <SheetChoice {...p} isOpen={doubt.is_open} />}
+      {topic === "encoding" && <EncodingAnswer {...p} />}
       {isAboutColumn && <ColumnAnswer {...p} />}
       {topic === "postal" && <PostalAnswer {...p} />}
       {isAboutRows && (

@@ -189,10 +189,14 @@ export function Members({ store }: { store: Store<Summary> }) {
   return (
     <div class="split">
       <div class="stack">
-        <Card title={say("Are these the right columns?")} beside={another}>
-          <ColumnChoice {...reading} />
-          <UnusedColumns {...reading} />
-        </Card>
+        {findings.doubts.some(({ topic, is_open }) => topic === "encoding" && is_open) ? (
+          <Card title={findings.file ?? ""} beside={another} />
+        ) : (
+          <Card title={say("Are these the right columns?")} beside={another}>
+            <ColumnChoice {...reading} />
+            <UnusedColumns {...reading} />
+          </Card>
+        )}
         <Doubts {...reading} />
         {findings.lookup && <Note>{say("The lookup continues while this page is open.")}</Note>}
         <Envelopes {...reading} />
