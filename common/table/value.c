@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 enum { DIGITS = 15, POINT_MAX = 30, MINUTES_OF_DAY = 1440 };
 
@@ -113,17 +114,13 @@ static void write_decimal(char out[static VALUE_BYTES], const struct decimal *d,
 
 /* --- dates and times ------------------------------------------------------------------------- */
 
-/* Formats days since 1970-01-01 as YYYY-MM-DD (proleptic Gregorian calendar). */
+/* Formats days since 1970-01-01 as YYYY-MM-DD. */
 static void write_day(char out[static VALUE_BYTES], int64_t days)
 {
-	int64_t z = days + 719468, era = z / 146097, of_era = z - era * 146097;
-	int64_t year = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
-	int64_t of_year = of_era - (365 * year + year / 4 - year / 100);
-	int64_t month = (5 * of_year + 2) / 153, day = of_year - (153 * month + 2) / 5 + 1;
+	const time_t noon = (days * 24 + 12) * 3600;
+	struct tm utc;
 
-	month += month < 10 ? 3 : -9;
-	year += era * 400 + (month <= 2);
-	(void)snprintf(out, VALUE_BYTES, "%04d-%02d-%02d", (int)year, (int)month, (int)day);
+	(void)strftime(out, VALUE_BYTES, "%Y-%m-%d", gmtime_r(&noon, &utc));
 }
 
 /* Converts the fractional part, a fraction of a day, to the nearest minute. */

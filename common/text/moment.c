@@ -1,32 +1,13 @@
 /*
- * moment.c: parses and formats timestamps with Gregorian calendar arithmetic.
+ * moment.c: parses and formats timestamps with the C library's calendar.
  */
 #include "common/text/moment.h"
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <time.h>
 
-enum { DAY = 24 * 60, YEAR_MAX = 5999 };
-
-static bool is_leap(unsigned int year)
-{
-	return (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
-}
-
-static unsigned int month_days(unsigned int year, unsigned int month)
-{
-	static const unsigned char days[] = { 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
-
-	return month == 2 && is_leap(year) ? 29 : days[month - 1];
-}
-
-/* Returns the number of days from 1970-01-01 to 1 January of year. */
-static uint32_t year_start(unsigned int year)
-{
-	unsigned int before = year - 1;
-
-	return 365 * (year - 1970) + (before / 4 - 492) - (before / 100 - 19) + (before / 400 - 4);
-}
+enum { YEAR_MAX = 5999 };
 
 /* Parses exactly len digits, followed by the character `after` unless that is '\0'.  Advances *p
  * past them. */
@@ -65,6 +46,7 @@ enum status moment_read(uint32_t *minutes, const char *text)
 {
 	unsigned int year, month, day, hour, minute;
 	const char *p = text;
+	struct tm utc;
 	int64_t total;
 	int32_t zone;
 
@@ -75,30 +57,25 @@ enum status moment_read(uint32_t *minutes, const char *text)
 	if (!read_digits(&p, &hour, 2, ':') || !read_digits(&p, &minute, 2, '\0') ||
 	    !read_zone(p, &zone))
 		return ST_FORMAT;
-	if (year < 1970 || year > YEAR_MAX || month < 1 || month > 12 || day < 1 ||
-	    day > month_days(year, month) || hour > 23 || minute > 59)
+	if (year < 1970 || year > YEAR_MAX || hour > 23 || minute > 59)
 		return ST_FORMAT;
-	total = year_start(year) + day - 1;
-	for (unsigned int m = 1; m < month; m++)
-		total += month_days(year, m);
-	total = total * DAY + (int64_t)hour * 60 + minute - zone;
-	if (total < 0)
+	utc = (struct tm){ .tm_year = (int)year - 1900,
+		               .tm_mon = (int)month - 1,
+		               .tm_mday = (int)day,
+		               .tm_hour = (int)hour,
+		               .tm_min = (int)minute };
+	total = timegm(&utc) / 60 - zone;
+	if (total < 0 || utc.tm_mon != (int)month - 1) /* timegm turns 31 April into 1 May */
 		return ST_FORMAT;
 	*minutes = (uint32_t)total;
 	return ST_OK;
 }
 
+/* The middle of the minute is the same minute in time zones that count leap seconds. */
 void moment_print(char out[static MOMENT_TEXT], uint32_t minutes)
 {
-	uint32_t days = minutes / DAY, left = minutes % DAY;
-	unsigned int year = 1970 + days / 366, month = 1;
+	const time_t seconds = (time_t)minutes * 60 + 30;
+	struct tm utc;
 
-	while (year_start(year + 1) <= days)
-		year++;
-	days -= year_start(year);
-	while (days >= month_days(year, month))
-		days -= month_days(year, month++);
-	(void)snprintf(out, MOMENT_TEXT, "%04u-%02u-%02u %02u:%02u UTC", year % 10000, month,
-	               (unsigned int)days % 100 + 1, (unsigned int)left / 60 % 100,
-	               (unsigned int)left % 60);
+	(void)strftime(out, MOMENT_TEXT, "%Y-%m-%d %H:%M UTC", gmtime_r(&seconds, &utc));
 }
