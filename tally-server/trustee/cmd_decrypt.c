@@ -77,11 +77,38 @@ static enum status refuse_others(struct fault *fault, enum status st, const char
 	return st;
 }
 
+static enum status refuse_damaged(struct fault *fault, const char *path)
+{
+	(void)fault_set(fault, ST_FORMAT, "%s is damaged", path);
+	fault_why(fault, "It is the copy of the decryption share that you made for these totals.");
+	fault_next(fault, "Delete only that file, and try again. The share will then be made anew.");
+	return ST_FORMAT;
+}
+
+/* Does KEY.opening exist, and name the sums that are due? */
+static bool has_intended(const struct visit *s)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	return opened_path(path, sizeof(path), s, "opening") == ST_OK && file_is_there(path) &&
+	       !share_has_other_tally(s);
+}
+
+static enum status check_share(const struct visit *s, const struct opened *o)
+{
+	struct verdict verdict;
+	struct tx tx;
+	const enum status st = tx_decode(&tx, o->tx, o->tx_len);
+
+	return st == ST_OK ? election_check(s->params, &tx, &verdict) : st;
+}
+
 /* ST_OK: *tx is the share made before, to be given out again.  ST_NOT_FOUND: none was made. */
 static enum status made_before(const struct visit *s, const char *path, uint8_t **tx,
                                size_t *tx_len, struct fault *fault)
 {
 	struct opened o;
+	bool is_damaged;
 	uint8_t *file;
 	size_t len;
 	enum status st = file_read(path, &file, &len, LIMIT_TX_BYTES + 256);
@@ -94,6 +121,7 @@ static enum status made_before(const struct visit *s, const char *path, uint8_t 
 	                    memcmp(o.end_block, s->params->end_block, 32) != 0 ||
 	                    memcmp(o.sums, s->params->opened, 32) != 0))
 		st = ST_ONCE;
+	is_damaged = st == ST_OK ? (st = check_share(s, &o)) != ST_OK : file != NULL && has_intended(s);
 	if (st == ST_OK) {
 		*tx = malloc(o.tx_len + 1);
 		*tx_len = o.tx_len;
@@ -102,6 +130,10 @@ static enum status made_before(const struct visit *s, const char *path, uint8_t 
 			memcpy(*tx, o.tx, o.tx_len);
 	}
 	free(file);
+	if (status_is_trouble(st))
+		return fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
+	if (is_damaged)
+		return refuse_damaged(fault, path);
 	return st == ST_OK ? ST_OK : refuse_others(fault, st, path);
 }
 
@@ -532,6 +564,7 @@ int run_decrypt(void)
 		cli_say("Next: submit all %u files on a node, in the order above:\n"
 		        "tally-server submit --config node.ini FILE...", written);
 	else
-		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s", opt.out);
+		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
+		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }
