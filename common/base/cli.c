@@ -103,23 +103,15 @@ int cli_misuse(const struct fault *fault)
 	return cli_fault(&copy);
 }
 
-const char *cli_typed(char out[static CLI_TYPED_BYTES], const char *name)
+/* Masks everything but line breaks. */
+static void mask_lines(char *text)
 {
-	size_t len = 0;
-
-	if (name[strcspn(name, " \t'\"\\$`&;|<>()*?[]#!")] == '\0') {
-		(void)snprintf(out, CLI_TYPED_BYTES, "%s", name);
-		return out;
+	for (char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
+		*end = '\0';
+		text_mask(text);
+		*end = '\n';
 	}
-	out[len++] = '"';
-	for (; *name != '\0' && len + 4 < CLI_TYPED_BYTES; name++) {
-		if (strchr("\"\\$`", *name) != NULL)
-			out[len++] = '\\';
-		out[len++] = *name;
-	}
-	out[len++] = '"';
-	out[len] = '\0';
-	return out;
+	text_mask(text);
 }
 
 void cli_words(const char *label, const char *format, ...)
@@ -132,6 +124,7 @@ void cli_words(const char *label, const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(words, sizeof(words), format, args);
 	va_end(args);
+	mask_lines(words);
 	left = strlen(words);
 	do {
 		text_wrap(at, left, COLUMNS - text_width(mark, strlen(mark)), &take, &skip);
@@ -145,11 +138,15 @@ void cli_words(const char *label, const char *format, ...)
 void cli_say(const char *format, ...)
 {
 	va_list args;
+	char *text;
 
 	va_start(args, format);
-	(void)vprintf(fault_word(format), args);
+	if (vasprintf(&text, fault_word(format), args) < 0)
+		abort(); /* the line may be one that a trustee must read before deciding */
 	va_end(args);
-	(void)putchar('\n');
+	mask_lines(text);
+	(void)puts(text);
+	free(text);
 }
 
 int cli_done(int code)

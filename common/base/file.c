@@ -7,7 +7,7 @@
 
 #include "common/base/broker.h"
 #include "common/base/crash.h"
-#include "common/base/fault.h"
+#include "common/base/fault_cause.h"
 #include "crypto/rng.h"
 
 #include <assert.h>
@@ -37,7 +37,6 @@ enum status file_status(int error)
 		return ST_EXISTS;
 	case EACCES:
 	case EPERM:
-	case EROFS:
 	case ELOOP:
 		return ST_DENIED;
 	case EISDIR:
@@ -55,6 +54,10 @@ enum status file_status(int error)
 
 const char *file_advice(const char *path, enum status st)
 {
+	const char *remedy = fault_remedy(st);
+
+	if (remedy != NULL)
+		return remedy;
 	if (st == ST_FORMAT && file_is_folder(path))
 		return fault_word("This is a folder. Give the name of a file inside it.");
 	if (st == ST_DENIED)

@@ -472,9 +472,11 @@ static enum status check_paper_length(struct manifest **m, const struct jnode *r
 		return ST_OK;
 	manifest_free(*m);
 	*m = NULL;
-	return jnode_refuse(&paper, ST_DEFINITION,
-	                    "this ballot is too long for a paper record: use "
-	                    "fewer names or languages, or vote without one");
+	return jnode_refuse(
+		&paper, ST_DEFINITION,
+		"this ballot is too long for a paper record, which has at most %d lines and "
+		"%d cm: use fewer names or languages, or vote without one",
+		PAPER_RECORD_LINES_MAX, PAPER_RECORD_LENGTH_MAX_MM / 10);
 }
 
 static enum status compile_tree(struct manifest **out, const struct jnode *root,

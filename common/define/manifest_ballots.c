@@ -398,6 +398,12 @@ static enum status load_layout(struct manifest_box *box, struct manifest_style *
 	for (size_t i = 0; i < s->contests_len; i++)
 		fill_rule(&rules[i], &box->m.contests[contests[i].contest], contests[i].contest);
 	st = ballotlayout_compile(layout, &fault, index, rules, s->contests_len);
+	if (st == ST_LIMIT)
+		return jnode_refuse(at, st,
+		                    "this ballot is too large. One ballot has room for %d options "
+		                    "and blank votes, or fewer if they are ranked or given points. Use "
+		                    "fewer names or questions",
+		                    LIMIT_BALLOT_CIPHERTEXTS);
 	if (st != ST_OK)
 		return jnode_refuse(at, st, "this ballot style cannot be used: %s",
 		                    fault_word(fault.why));

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* A cautious estimate of the paper's length, for a roll of 58 mm and a driver that prints 1.5 m. */
-enum { ROW_BYTES = 14, ROW_MM = 5, GAP_MM = 3, LENGTH_MAX_MM = 1400 };
+/* A cautious estimate of the paper's length, for a roll of 58 mm. */
+enum { ROW_BYTES = 14, ROW_MM = 5, GAP_MM = 3 };
 
 struct writing {
 	const struct manifest *m;
@@ -117,7 +117,7 @@ bool paper_record_fits(const struct manifest *m)
 		struct size size = { 0 };
 
 		if (!paper_record_write(m, style, measure, &size) || size.lines > PAPER_RECORD_LINES_MAX ||
-		    size.bytes > PAPER_RECORD_BYTES || size.length_mm > LENGTH_MAX_MM)
+		    size.bytes > PAPER_RECORD_BYTES || size.length_mm > PAPER_RECORD_LENGTH_MAX_MM)
 			return false;
 	}
 	return true;

@@ -14,6 +14,7 @@
 /* What a printer's driver must accept. */
 enum {
 	PAPER_RECORD_LINES_MAX = 160,
+	PAPER_RECORD_LENGTH_MAX_MM = 1400, /* the driver prints 1.5 m */
 	PAPER_RECORD_LINE_BYTES = 1000,
 	PAPER_RECORD_BYTES = 12000, /* with PAPER_RECORD_LINE_EXTRA for each line */
 	PAPER_RECORD_LINE_EXTRA = 16

@@ -150,11 +150,17 @@ static void show_numbers(const struct manifest *m, const struct statement_entry 
 enum status register_count_state(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
+	const struct report_party by = author_of(&d->me);
 	struct statement_entry entries[LIMIT_UNITS];
 	char path[LIMIT_PATH_BYTES];
 	uint16_t count;
 	enum status st;
 
+	if (d->has_chain && election_statements_by(d->audit.election, &by) >= STATEMENTS_MAX)
+		return fault_set(fault, ST_LIMIT,
+		                 "you have already signed %d statements, which is the "
+		                 "most that one official can",
+		                 STATEMENTS_MAX);
 	if (!register_count_is_offered(d))
 		return fault_set(fault, ST_PHASE, "you cannot state the register's count now");
 	/* A second statement would take the same number. */

@@ -438,9 +438,7 @@ static enum status read_election(struct workspace *d, struct fault *fault)
 	drop_obsolete(d);
 	return !d->has_chain || (st = d->transport.keep(d)) == ST_OK ?
 	           ST_OK :
-	           fault_set(fault, st,
-	                     "%s cannot be written: check that this laptop's disk is not full",
-	                     d->home);
+	           fault_set(fault, st, "%s cannot be written: %s", d->home, fault_reason(st));
 }
 
 static enum status set_home(struct workspace *d, const char *home, const uint8_t *workspace,

@@ -101,7 +101,7 @@ enum status sock_open(struct sock *s, void *ctx, const struct sock_config *confi
 			   .send_limit = config->send_limit };
 	s->zmq = zmq_socket(ctx, ZMQ_DEALER);
 	if (s->zmq == NULL)
-		return ST_NO_MEMORY;
+		return errno == ENOMEM ? ST_NO_MEMORY : ST_IO;
 	if (set_bounds(s->zmq, config) &&
 	    (config->domain != NULL ? set_server(s->zmq, config) : set_client(s->zmq, config)) &&
 	    zmq_getsockopt(s->zmq, ZMQ_FD, &s->fd, &size) == 0)

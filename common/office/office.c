@@ -5,6 +5,7 @@
 
 #include "common/audit/cache.h"
 #include "common/base/broker.h"
+#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/office/office_judge.h"
@@ -136,29 +137,11 @@ enum status office_archive_with(struct audit *a, const char *path, const struct 
 
 /* --- fingerprints ---------------------------------------------------------------------------- */
 
-/* As a shell takes it for one word. */
-static const char *quote(char out[static 512], const char *name)
-{
-	size_t at = 0;
-
-	out[at++] = '\'';
-	for (; *name != '\0' && at < 500; name++) {
-		if (*name == '\'') {
-			memcpy(out + at, "'\\'", 3);      /* the quotes end, and begin anew */
-			at += 3;
-		}
-		out[at++] = *name;
-	}
-	out[at++] = '\'';
-	out[at] = '\0';
-	return out;
-}
-
 /* What is wrong with what a person gave: a file's name, a digit too few, something else. */
 static void explain_print(struct fault *fault, const char *text)
 {
 	size_t digits = 0, others = 0;
-	char name[512];
+	char name[CLI_TYPED_BYTES];
 
 	for (const char *at = text; *at != '\0'; at++)
 		if (strchr("0123456789abcdefABCDEF", *at) != NULL)
@@ -172,7 +155,7 @@ static void explain_print(struct fault *fault, const char *text)
 		fault_why(fault, "A fingerprint consists of exactly 64 characters (0-9 and a-f).");
 	if (file_is_there(text))
 		fault_next(fault, "Give the contents of that file instead: \"$(cat %s)\"",
-		           quote(name, text));
+		           cli_typed(name, text));
 	else
 		fault_next(fault, "Copy it from the poster, or from the output of tally-officer define.");
 }

@@ -5,6 +5,7 @@
  */
 #include "common/office/office.h"
 
+#include "common/base/fault_cause.h"
 #include "common/base/file.h"
 #include "crypto/mem.h"
 
@@ -95,7 +96,8 @@ enum status office_new_key(struct keyfile **out, const char *path, enum keyfile_
 	keyfile_generate(k, kind, suite);
 	if ((st = keyfile_save(path, k, p)) != ST_OK) {
 		(void)fault_set(fault, st, "the key could not be written to %s", path);
-		fault_next(fault, "Check that the folder exists and that the disk is not full.");
+		fault_next(fault, "%s", st == ST_NO_MEMORY ? fault_remedy(st) :
+		           fault_word("Check that the folder exists and that the disk is not full."));
 		goto out;
 	}
 	*out = k;

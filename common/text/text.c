@@ -125,6 +125,8 @@ void text_mask(char *text)
 		if (flaw == TEXT_FINE || flaw == TEXT_NOT_NFC)
 			return;
 		text[at] = '?';
+		text += at;
+		len -= at;
 	}
 }
 

@@ -75,7 +75,9 @@ static int propose_amendment(enum tx_type type)
 		return cli_fault(&fault);
 	printf("proposal=%s\n", opt.out);
 	cli_say("Next: the trustees review and sign it: tally-trustee approve --key KEY --archive %s "
-	        "--out APPROVAL %s", opt.archive, opt.out);
+	        "--out APPROVAL %s",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.archive),
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }
 
@@ -139,6 +141,7 @@ int run_change_card(void)
 		return cli_fault(&fault);
 	printf("proposal=%s\n", opt.out);
 	cli_say("Next: the officer reviews and signs it: tally-officer propose --combine %s --key "
-	        "officer.key", opt.out);
+	        "officer.key",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }

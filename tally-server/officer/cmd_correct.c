@@ -202,7 +202,8 @@ static void say_next(const struct correcting *c)
 	printf("proposals=%zu\n", c->parts);
 	cli_say("Next: the officer reviews and signs %s/change-0000.proposal:\n"
 	        "      tally-officer propose --combine %s/change-0000.proposal --key officer.key",
-	        opt.out, opt.out);
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out),
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	if (c->parts > 1)
 		cli_say("Then do the same for each further proposal, using an archive that includes the "
 		        "previous one.");

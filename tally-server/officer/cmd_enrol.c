@@ -70,7 +70,8 @@ static void say_next(void)
 	if (opt.voters != NULL) {
 		printf("cards=%s/cards%s\n", opt.out, opt.is_one_file ? "/" FOLDER_ALL : "");
 		cli_say("Next: print and hand out the cards, and submit the roll on a node:\n"
-		        "      tally-server submit --config node.ini %s/roll-*.tx", opt.out);
+		        "      tally-server submit --config node.ini %s/roll-*.tx",
+		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	}
 }
 

@@ -154,7 +154,7 @@ static void say_next(const struct form *f)
 	print_notes(f, false);
 	print_rules(f);
 	cli_say("Next: put these card files in the same folder, then run: tally-officer check %s",
-	        opt.out);
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	for (unsigned int i = 0; i < f->trustees; i++)
 		cli_words("      ", "%s  %s", f->plan.trustee[i], f->trustee[i].name);
 	cli_words("      ", "%s  %s", f->plan.registrar, f->registrar.name);

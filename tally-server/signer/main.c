@@ -14,6 +14,7 @@
 #include "tally-server/signer/program.h"
 #include "tally-server/signer/serve.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
@@ -40,7 +41,8 @@ static enum status set_limits(void)
 {
 	static const struct rlimit files = { 32, 32 }, processes = { 0, 0 };
 
-	return setrlimit(RLIMIT_NOFILE, &files) == 0 &&
+	/* EPERM: the limit is even lower already. */
+	return (setrlimit(RLIMIT_NOFILE, &files) == 0 || errno == EPERM) &&
 	       setrlimit(RLIMIT_NPROC, &processes) == 0 ? ST_OK : ST_DENIED;
 }
 

@@ -3,6 +3,7 @@
  */
 #include "tally-server/start/saved_archive.h"
 
+#include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/define/manifest.h"
 #include "common/ledger/archive.h"
@@ -221,11 +222,12 @@ static void report_conflict(const struct contents *saved, const struct contents 
 	              fault_word("WARNING: the two copies of this election differ from block "
 	                         "%llu on."),
 	              (unsigned long long)common);
-	(void)fprintf(stderr, "\n%s\n  kalpis observer compare '%s' '%s' -f FINGERPRINT\n",
+	(void)fprintf(stderr, "\n%s\n  kalpis observer compare %s %s -f FINGERPRINT\n",
 	              saved->final_blocks > common && fresh->final_blocks > common ?
 	                  fault_word("The nodes signed both. Keep both files as evidence, and run:") :
 	                  fault_word("One of them may only be damaged. Keep both files, and run:"),
-	              kept, file);
+	              cli_typed((char[CLI_TYPED_BYTES]){ 0 }, kept),
+	              cli_typed((char[CLI_TYPED_BYTES]){ 0 }, file));
 }
 
 /* Chooses the download's name, and says why if the saved copy stays. */

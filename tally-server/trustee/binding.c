@@ -82,9 +82,11 @@ static enum status refuse_running(const struct binding *b, struct fault *fault)
 	fault_why(fault, "That election has the fingerprint %s. A key can be used for only one "
 	          "election at a time.",
 	          print);
-	fault_next(fault, "Make a new key for this election: tally-trustee keygen. If the other "
+	fault_next(fault,
+	           "Make a new key for this election: tally-trustee keygen. If the other "
 	           "election is over, prove it with its archive: tally-trustee check-key --key %s "
-	           "--archive FILE", opt.key);
+	           "--archive FILE",
+	           cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.key));
 	return ST_CONFLICT;
 }
 

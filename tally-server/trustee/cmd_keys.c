@@ -33,7 +33,8 @@ int run_keygen(void)
 	printf("key_file=%s\n", opt.key);
 	cli_say("Next: keep a copy in a safe place, and its passphrase somewhere else; then run\n"
 	        "      tally-trustee card --key %s --node node.pub --name ... --address ... --out "
-	        "my.card", opt.key);
+	        "my.card",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.key));
 	return cli_done(CLI_YES);
 }
 

@@ -40,6 +40,7 @@ int run_report(void)
 	if (st != ST_OK)
 		return cli_fault(&fault);
 	printf("transaction=%s\n", opt.out);
-	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s", opt.out);
+	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }

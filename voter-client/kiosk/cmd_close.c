@@ -105,10 +105,13 @@ static int tell_unfinished(enum closing_state state, struct fault *fault)
 	                FAULT_TEXT("some of this kiosk's data is not in the public record yet"));
 	fault_why(fault, "This kiosk's tests and closing report must reach the public record before "
 	          "the election ends.");
-	fault_next(fault, state == CLOSING_LATE ?
-	           "Tell the election officer. It will appear as an incident, but will not stop the "
-	           "election." :
-	           FAULT_TEXT("Run it again: voter-client close --config %s"), kiosk_opt.config);
+	fault_next(
+		fault,
+		state == CLOSING_LATE ?
+			"Tell the election officer. It will appear as an incident, but will not stop the "
+			"election." :
+			FAULT_TEXT("Run it again: voter-client close --config %s"),
+		cli_typed((char[CLI_TYPED_BYTES]){ 0 }, kiosk_opt.config));
 	return cli_fault(fault);
 }
 

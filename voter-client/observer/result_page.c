@@ -12,6 +12,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 /* More than `voter-observer publish` ever writes. */
 enum { PAGE_BYTES_MAX = 256 << 20 };
@@ -33,11 +34,19 @@ static char *read_page(const char *path, size_t *len)
 	return NULL;
 }
 
+static bool is_too_large(const char *path)
+{
+	struct stat info;
+
+	return stat(path, &info) == 0 && info.st_size > PAGE_BYTES_MAX &&
+	       filetype_of_file(path) == filetype_of("<html", strlen("<html"));
+}
+
 bool result_page_is(const char *path)
 {
 	size_t len;
 	char *text = read_page(path, &len);
-	const bool is_page = text != NULL;
+	const bool is_page = text != NULL || is_too_large(path);
 
 	free(text);
 	return is_page;
@@ -90,7 +99,11 @@ enum status result_page_open(FILE **out, const char *path, struct fault *fault)
 	const char *embedded = text == NULL ? NULL : memmem(text, len, EMBEDDED, strlen(EMBEDDED));
 	enum status st;
 
-	if (embedded == NULL) {
+	if (is_too_large(path)) {
+		st = fault_set(fault, ST_LIMIT, "%s is too large: a result page has at most %d MB", path,
+		               PAGE_BYTES_MAX >> 20);
+		fault_next(fault, "Download election.kalpis from the result page, and check that instead.");
+	} else if (embedded == NULL) {
 		st = open_beside(out, path, fault);
 	} else if ((st = open_embedded(out, embedded + strlen(EMBEDDED))) != ST_OK) {
 		(void)fault_set(fault, st, "%s could not be read: %s", path, fault_reason(st));

@@ -10,6 +10,7 @@
 #include "common/base/file.h"
 #include "common/transport/usb/usb_drive.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -271,17 +272,21 @@ enum status usb_write(struct file_set *s, const struct people *people,
 		return st;
 	}
 	if (s->folder[0] != '\0' && (st = write_place(s, people, s->folder, true, chain)) != ST_OK) {
-		uint64_t mb = missing_megabytes(s, chain);
+		const bool is_protected = st == ST_DENIED || errno == EROFS;
+		const uint64_t mb = missing_megabytes(s, chain);
 
+		errno = 0; /* any other drive will do, so the advice for a disk does not apply */
 		(void)fault_set(fault, st, "cannot write to the USB drive");
 		if (mb > 0)
 			(void)fault_set(fault, st, "the USB drive is full: it needs %llu MB more",
 			                (unsigned long long)mb);
 		fault_why(fault, "Nothing is lost: this laptop has a copy of everything.");
-		fault_next(fault, st == ST_DENIED ?
-		           "Turn off the write-protection switch on its side, or use any other USB "
-		           "drive." :
-		           FAULT_TEXT("Plug it in again, or use any other USB drive with enough space."));
+		fault_next(fault,
+		           is_protected ?
+		               "Turn off the write-protection switch on its side, or use any other USB "
+		               "drive." :
+		               FAULT_TEXT(
+						   "Plug it in again, or use any other USB drive with enough space."));
 	}
 	return st;
 }

@@ -401,6 +401,28 @@ static const struct table *sheet_of(const struct book *b, const char *name)
 	return NULL;
 }
 
+/* Comparing the names takes quadratic time, so their number is checked first. */
+static void check_size(struct form *f, uint64_t everywhere)
+{
+	for (uint16_t style = 0; style == 0 || style < f->plan.units; style++) {
+		const uint64_t contests = f->plan.style[style].contests | everywhere;
+		unsigned int names = 0;
+
+		for (uint16_t i = 0; i < f->plan.contests; i++) {
+			const struct plan_contest *c = &f->plan.contest[i];
+
+			if ((contests >> i & 1) == 0 || c->ranked != NULL || c->options <= c->max ||
+			    (names += c->options) <= LIMIT_BALLOT_CIPHERTEXTS)
+				continue;
+			findings_mistake(&f->found, f->contest_row[i], NULL,
+			                 "from here on, the ballot is too large. "
+			                 "One ballot has room for %d names",
+			                 LIMIT_BALLOT_CIPHERTEXTS);
+			return;
+		}
+	}
+}
+
 static void settle_unasked(struct form *f)
 {
 	if (f->found.mistakes == 0)
@@ -445,6 +467,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if (r.rules != NULL)
 		form_check_rules(f);
 	form_read_kinds(&r);
+	check_size(f, r.everywhere);
 	f->has_slate_rules = f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID ||
 	                     f->plan.counts_again;
 	if (f->workflow == FORM_SCRIPTED)

@@ -8,6 +8,7 @@
 
 #include "common/define/rule_words.h"
 #include "common/text/bounded.h"
+#include "common/text/text.h"
 #include "tally-server/officer/form/rule_terms.h"
 
 #include <stdio.h>
@@ -542,11 +543,15 @@ static void parse(struct parser *p)
 	finish_base(p);
 }
 
+enum { QUOTED_BYTES = 160 };
+
 static enum status refuse_word(const char *text, const struct rule_term *word, unsigned int allowed,
                                struct fault *fault)
 {
-	if (word->len == strlen(text))
-		(void)fault_set(fault, ST_FORMAT, "\"%s\" was not understood", text);
+	/* A long rule is not repeated, because the message would be cut before its end. */
+	if (word->len == strlen(text) || strlen(text) > QUOTED_BYTES)
+		(void)fault_set(fault, ST_FORMAT, "\"%.*s\" was not understood",
+		                (int)text_fit(word->text, word->len, QUOTED_BYTES), word->text);
 	else
 		(void)fault_set(fault, ST_FORMAT, "in \"%s\", \"%.*s\" was not understood", text,
 		                (int)word->len, word->text);

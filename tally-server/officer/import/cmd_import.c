@@ -143,7 +143,7 @@ static int run_ballotdef(void)
 		if (facts.long_texts > 0)
 			printf("note: the full text of %u questions is too long for a ballot; print it for the "
 			       "polling places\n", facts.long_texts);
-		cli_say(AFTER, opt.out);
+		cli_say(AFTER, cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	}
 	plan_free(p);
 	free(p);
@@ -183,7 +183,7 @@ static int run_template(void)
 	       p.trustees_len, p.threshold, opt.out);
 	if (facts.has_description)
 		printf("note: the description is left out; voters read the questions alone\n");
-	cli_say(AFTER, opt.out);
+	cli_say(AFTER, cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }
 

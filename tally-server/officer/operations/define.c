@@ -3,6 +3,7 @@
  */
 #include "tally-server/officer/operations/define.h"
 
+#include "common/base/cli.h"
 #include "common/base/filetype.h"
 #include "common/define/names.h"
 #include "common/office/due.h"
@@ -33,7 +34,8 @@ enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BY
 	else
 		(void)fault_set(fault, st, "%s: %s: %s", called, where, why.reason);
 	fault_why(fault, "The definition cannot be changed once the election has started.");
-	fault_next(fault, "Correct it, then run: tally-officer check %s", called);
+	fault_next(fault, "Correct it, then run: tally-officer check %s",
+	           cli_typed((char[CLI_TYPED_BYTES]){ 0 }, called));
 	return st;
 }
 

@@ -261,6 +261,9 @@ static void a_name_is_told_as_it_is_typed(void **state)
 		{ "a/election.kalpis", "a/election.kalpis" },
 		{ "\u00e9lection.kalpis", "\u00e9lection.kalpis" },
 		{ "my file", "\"my file\"" },
+		{ "Vote!now", "'Vote!now'" },
+		{ "it's on!", "'it'\\''s on!'" },
+		{ "~list", "\"~list\"" },
 		{ "d'hier", "\"d'hier\"" },
 		{ "$HOME \"x\"", "\"\\$HOME \\\"x\\\"\"" },
 	};

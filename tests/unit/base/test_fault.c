@@ -2,6 +2,7 @@
 #include "common/base/fault.h"
 #include "tests/unit/lib/test.h"
 
+#include <errno.h>
 #include <string.h>
 
 static const char *formatted(const struct fault *f)
@@ -39,6 +40,25 @@ static void the_status_speaks_when_nobody_says_why(void **state)
 	assert_string_equal(formatted(&f),
 	                    "kalpis: cannot open share.sealed\n"
 	                    "  why:  The passphrase is wrong, or the encrypted file was altered.\n");
+}
+
+static void a_full_disk_is_named_with_its_remedy(void **state)
+{
+	struct fault f;
+
+	errno = ENOSPC;
+	(void)fault_set(&f, ST_IO, "a.key cannot be written: %s", fault_reason(ST_IO));
+	fault_why(&f, "Nothing was signed.");
+	fault_next(&f, "Check the folder.");
+	assert_string_equal(f.what, "a.key cannot be written");
+	assert_string_equal(f.why, "The disk is full. Nothing was signed.");
+	assert_non_null(strstr(f.next, "Free some space"));
+	(void)fault_set(&f, ST_DENIED, "you said no");
+	assert_string_equal(f.why, "");
+	errno = 0;
+	(void)fault_set(&f, ST_IO, "a.key cannot be written");
+	fault_next(&f, "Check the folder.");
+	assert_string_equal(f.next, "Check the folder.");
 }
 
 static void a_reason_is_said_once(void **state)
@@ -121,6 +141,7 @@ int main(void)
 		cmocka_unit_test(nobody_needs_to_listen),
 		cmocka_unit_test(three_parts_on_three_lines),
 		cmocka_unit_test(the_status_speaks_when_nobody_says_why),
+		cmocka_unit_test(a_full_disk_is_named_with_its_remedy),
 		cmocka_unit_test(a_reason_is_said_once),
 		cmocka_unit_test(whoever_is_spoken_to_reads_their_own_language),
 		cmocka_unit_test(a_second_fault_forgets_the_first),

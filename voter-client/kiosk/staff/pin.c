@@ -5,6 +5,7 @@
 #include "voter-client/kiosk/staff/pin.h"
 
 #include "common/base/alloc.h"
+#include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/limits.h"
 #include "common/text/number.h"
@@ -134,7 +135,8 @@ enum status pin_open(struct pin **out, const char *path, uint64_t now_ms, struct
 	if (st != ST_OK) {
 		free(p);
 		(void)fault_set(fault, st, "%s is no PIN of poll workers: %s", path, status_text(st));
-		fault_next(fault, "Make one with: voter-client pin --out %s", path);
+		fault_next(fault, "Make one with: voter-client pin --out %s",
+		           cli_typed((char[CLI_TYPED_BYTES]){ 0 }, path));
 		return st;
 	}
 	read_tries(p);

@@ -247,7 +247,7 @@ enum status block_add_rows(struct block *b)
 	struct row sum = { .index = 0 }; /* its index counts the bundles */
 	enum status st = ST_OK;
 
-	for (size_t i = b->first; st == ST_OK && i < b->end; i++) {
+	for (size_t i = b->first; st == ST_OK && i < b->end && b->mistakes <= MISTAKES_SHOWN; i++) {
 		struct row r = { .index = i, .label = cell(b, i, HAND_LABEL) };
 
 		if (!has_figures(b, i) || !read_figures(&r, b))

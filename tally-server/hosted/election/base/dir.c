@@ -122,14 +122,9 @@ enum status dir_list(const struct dir *d, const char *name, struct file_names *o
 
 enum status dir_refuse(const struct dir *d, struct fault *fault, enum status st, const char *name)
 {
-	const int error = file_status(errno) == st ? errno : 0;
-
 	(void)fault_set(fault, st, "%s cannot be written: %s", dir_path(d, name).text,
-	                error != 0 ? strerror(error) : fault_reason(st));
-	if (error == ENOSPC || error == EDQUOT)
-		fault_next(fault, "Free some space on the disk, but delete none of the election's files.");
-	else
-		fault_next(fault, "Check the folder's owner and the disk.");
+	                fault_reason(st));
+	fault_next(fault, "Check the folder's owner and the disk.");
 	return st;
 }
 
