@@ -95,8 +95,10 @@ static enum status descriptors_check(struct fault *fault, const struct link_conf
 	limit.rlim_cur = limit.rlim_max < needed ? limit.rlim_max : needed;
 	if (limit.rlim_cur >= needed && setrlimit(RLIMIT_NOFILE, &limit) == 0)
 		return ST_OK;
-	(void)fault_set(fault, ST_LIMIT, "This process may open %ju files; its connections can "
-			"need %ju.", (uintmax_t)limit.rlim_cur, (uintmax_t)needed);
+	(void)fault_set(fault, ST_LIMIT,
+	                "The limit of open files is %ju, but the connections can "
+	                "need %ju.",
+	                (uintmax_t)limit.rlim_cur, (uintmax_t)needed);
 	fault_why(fault, "It could fail in the middle of the election.");
 	fault_next(fault, "Raise the limit (ulimit -n, or LimitNOFILE= of the service), or allow "
 		   "fewer connections.");

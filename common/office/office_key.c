@@ -96,8 +96,10 @@ enum status office_new_key(struct keyfile **out, const char *path, enum keyfile_
 	keyfile_generate(k, kind, suite);
 	if ((st = keyfile_save(path, k, p)) != ST_OK) {
 		(void)fault_set(fault, st, "the key could not be written to %s", path);
-		fault_next(fault, "%s", st == ST_NO_MEMORY ? fault_remedy(st) :
-		           fault_word("Check that the folder exists and that the disk is not full."));
+		fault_next(fault, "%s",
+		           st == ST_NO_MEMORY ?
+		               fault_remedy(st) :
+		               fault_word("Check that the folder exists and that the disk is not full."));
 		goto out;
 	}
 	*out = k;

@@ -43,7 +43,9 @@ static enum status set_limits(void)
 
 	/* EPERM: the limit is even lower already. */
 	return (setrlimit(RLIMIT_NOFILE, &files) == 0 || errno == EPERM) &&
-	       setrlimit(RLIMIT_NPROC, &processes) == 0 ? ST_OK : ST_DENIED;
+	               setrlimit(RLIMIT_NPROC, &processes) == 0 ?
+	           ST_OK :
+	           ST_DENIED;
 }
 
 /* The folder that the log of votes is in. */

@@ -89,9 +89,11 @@ static enum status refuse_damaged(struct fault *fault, const char *path)
 static bool has_intended(const struct visit *s)
 {
 	char path[LIMIT_PATH_BYTES];
+	uint8_t marked[SUMS_BYTES];
+	size_t len;
 
-	return opened_path(path, sizeof(path), s, "opening") == ST_OK && file_is_there(path) &&
-	       !share_has_other_tally(s);
+	return opened_path(path, sizeof(path), s, "opening") == ST_OK &&
+	       file_read_into(path, marked, &len, sizeof(marked)) == ST_OK && !share_has_other_tally(s);
 }
 
 static enum status check_share(const struct visit *s, const struct opened *o)

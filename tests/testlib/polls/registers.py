@@ -364,6 +364,8 @@ def check(folder: str, officer: str, manifest: str, count: int, seed: int) -> in
             p = subprocess.run([officer, "check-voters", "-m", manifest, "-o", out, *options, path],
                                stdin=subprocess.DEVNULL, capture_output=True, text=True,
                                check=False)
+            if "(windows-1252)" in p.stderr and "--encoding" not in options:
+                return run("--encoding", "windows-1252", *options)
             if p.returncode != 0:
                 return p.returncode, "", p.stdout + p.stderr
             return 0, read_text(out), p.stdout + p.stderr

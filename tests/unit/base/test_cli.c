@@ -239,6 +239,9 @@ static void no_text_of_others_makes_a_line_of_its_own(void **state)
 	foreign = "A title";
 	assert_int_equal(RUN("print"), CLI_YES);
 	assert_string_equal(out, "printed\ntitle: A title\n");
+	foreign = "\x1b[2JA\rtitle";
+	assert_int_equal(RUN("print"), CLI_YES);
+	assert_string_equal(out, "printed\ntitle: ?[2JA?title\n");
 	for (size_t pad = 1; pad < 200; pad++) {
 		(void)snprintf(text, sizeof(text), "A%*sprinted and proven", (int)pad, "");
 		for (size_t i = 1; i < pad && pad % 2 == 0; i++)
