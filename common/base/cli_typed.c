@@ -19,7 +19,7 @@ const char *cli_typed(char out[static CLI_TYPED_BYTES], const char *name)
 	out[len++] = quote;
 	for (; *name != '\0' && len + 6 < CLI_TYPED_BYTES; name++) {
 		if (quote == '\'' && *name == '\'')
-			len = (size_t)(stpcpy(out + len, "'\\'") - out);
+			len += (size_t)snprintf(out + len, CLI_TYPED_BYTES - len, "'\\'");
 		else if (quote == '"' && strchr("\"\\$`", *name) != NULL)
 			out[len++] = '\\';
 		out[len++] = *name;

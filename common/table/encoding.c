@@ -117,7 +117,8 @@ static bool needs_choice(const void *bytes, size_t len)
 	        (!text_is_utf8(bytes, len) && take_excerpt(excerpt, bytes, len) > 0));
 }
 
-/* Lists the encoding if the whole file is valid in it. */
+/* Lists the encoding if the whole file is valid in it.  Almost any bytes are valid UTF-16, so that
+ * must also give a line break. */
 static void add_choice(struct encoding_choices *out, const char *name, const void *bytes,
                        size_t len)
 {
@@ -126,8 +127,9 @@ static void add_choice(struct encoding_choices *out, const char *name, const voi
 	size_t text_len;
 
 	if (convert(&text, &text_len, bytes, len, name) == ST_OK &&
-	    (is_wide(bytes, len) ||
-	     convert(&words, &text_len, excerpt, take_excerpt(excerpt, bytes, len), name) == ST_OK)) {
+	    (is_wide(bytes, len) ? strpbrk(text, "\r\n") != NULL :
+	                           convert(&words, &text_len, excerpt,
+	                                   take_excerpt(excerpt, bytes, len), name) == ST_OK)) {
 		const char *sample = words != NULL ? words : text + strspn(text, "\r\n");
 
 		text_len = text_fit(sample, strcspn(sample, "\r\n"),

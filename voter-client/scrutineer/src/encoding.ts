@@ -6,7 +6,8 @@ const MARKS: Record<string, string> = { "255,254": "utf-16le", "254,255": "utf-1
 const WORDS_SHOWN = 3;
 const SAMPLE_BYTES = 64;
 
-const read = (bytes: Uint8Array, encoding: string): string => new TextDecoder(encoding).decode(bytes);
+const read = (bytes: Uint8Array, encoding: string): string =>
+  new TextDecoder(encoding).decode(bytes);
 
 /** Below 0xa0, Windows has mostly punctuation, but the Macintosh and DOS have accented letters. */
 function isAmbiguous(byte: number): boolean {

@@ -4,9 +4,11 @@
 #include "tally-server/hosted/election/api/api_github.h"
 
 #include "common/base/clock.h"
+#include "common/table/encoding.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/accounts/elekto.h"
 #include "tally-server/hosted/election/accounts/github_account.h"
+#include "tally-server/hosted/election/api/api_list.h"
 #include "tally-server/hosted/election/online/members/sign_in.h"
 
 #include <string.h>
@@ -56,6 +58,7 @@ static json_t *read_elekto(struct api *a, struct api_rows_input in, const char *
 	if (draft_open(&csv, &fault) != ST_OK || elekto_to_csv(csv.f, text, len, &fault) != ST_OK ||
 	    fclose(csv.f) != 0)
 		return json_pack("{so}", "refusal", api_explain(&fault));
+	in.encoding = NULL;
 	in.bytes = (const uint8_t *)csv.text;
 	in.len = csv.len;
 	in.decisions = json_pack("{si s{si sn sn sn} sO*}", "heading_row", 1, "columns", "identifier",
@@ -69,20 +72,23 @@ static json_t *read_elekto(struct api *a, struct api_rows_input in, const char *
 static json_t *read_rows(struct api *a, const void *argument)
 {
 	struct api_rows_input in = *(const struct api_rows_input *)argument;
-	struct encoding_choices choices;
 	json_t *answer;
 	char *text;
 	size_t len;
 
 	in.rule.unknown = json_object();
-	if (encoding_convert(&text, &len, in.name, in.bytes, in.len, api_rows_encoding(&choices, &in),
-	                     NULL) == ST_OK &&
+	if (encoding_convert(&text, &len, in.name, in.bytes, in.len, in.encoding, NULL) == ST_OK &&
 	    text != NULL && elekto_is_list(text))
 		answer = read_elekto(a, in, text, len);
 	else
 		answer = api_rows_read(a, &in);
 	json_put(answer, "unknown", in.rule.unknown);
 	return answer;
+}
+
+static json_t *read_upload(struct api *a, const void *argument)
+{
+	return api_list_parse(a, argument, read_rows);
 }
 
 /* --- lists ------------------------------------------------------------------------------------ */
@@ -117,7 +123,8 @@ enum status api_github_read_list(json_t **answer, struct api *a, struct api_rows
 	in->rule.accounts = json_object_get(kept, "accounts");
 	elekto_prepare();
 	if (st == ST_OK)
-		st = api_reader_run(answer, a, read_rows, in, json_text(in->decisions, "encoding"), fault);
+		st = api_reader_run(answer, a, read_upload, in, json_text(in->decisions, "encoding"),
+		                    fault);
 	json_decref(kept);
 	if (st == ST_OK && json_object_size(unknown = json_object_get(*answer, "unknown")) > 0) {
 		json_t *findings = json_object_get(*answer, "findings");

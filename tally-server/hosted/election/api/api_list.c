@@ -4,6 +4,7 @@
  */
 #include "tally-server/hosted/election/api/api_list.h"
 
+#include "common/table/encoding.h"
 #include "common/text/text.h"
 #include "tally-server/hosted/election/accounts/elekto.h"
 #include "tally-server/hosted/election/api/api_draft.h"
@@ -17,6 +18,49 @@
 enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };   /* then identifier and postal address, if any */
 
 /* --- reading ---------------------------------------------------------------------------------- */
+
+static void add_encodings(json_t *findings, const struct encoding_choices *choices, bool is_open)
+{
+	const char *what = fault_word("some letters in this file can be read in different ways, "
+	                              "because its encoding is unknown");
+	json_t *encodings = json_array();
+
+	for (unsigned int i = 0; i < choices->count; i++)
+		json_append(encodings, json_pack("{ss so}", "name", choices->of[i].name, "sample",
+		                                 api_string(choices->of[i].sample)));
+	json_put(findings, "encodings", encodings);
+	if (choices->count > 0)
+		(void)json_array_insert_new(json_object_get(findings, "doubts"), 0,
+		                            json_pack("{ss so sb s[] s[]}", "topic", "encoding", "what",
+		                                      api_sentence(what), "is_open", is_open, "rows",
+		                                      "sample"));
+}
+
+json_t *api_list_parse(struct api *a, const struct api_rows_input *list, api_reader_job *job)
+{
+	struct api_rows_input in = *list;
+	struct encoding_choices choices;
+	json_t *answer, *findings;
+	bool is_open;
+
+	encoding_list_choices(&choices, in.bytes, in.len);
+	if (!api_is(in.decisions, "encoding", ""))
+		in.encoding = json_text(in.decisions, "encoding");
+	else if (in.is_western && choices.count > 0)
+		in.encoding = choices.of[0].name;
+	is_open = in.encoding == NULL && choices.count > 0;
+	answer = !is_open ? job(a, &in) :
+	                    json_pack("{s{s[] s[] s{} si si si} ss}", "findings", "doubts", "notes",
+	                              "totals", "rows", 0, "voters", 0, "letters", 0, "rows", "");
+	if (!in.is_western && (findings = json_object_get(answer, "findings")) != NULL)
+		add_encodings(findings, &choices, is_open);
+	return answer;
+}
+
+static json_t *read_upload(struct api *a, const void *argument)
+{
+	return api_list_parse(a, argument, api_rows_read);
+}
 
 /* Has the child process parse the list. Without an uploaded form, all members get the same ballot,
  * so a manifest with a single ballot style is used, even if the questions are incomplete. */
@@ -43,8 +87,8 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 	in->manifest = b.manifest != NULL ? b.manifest : &uniform;
 	if (st == ST_OK && (st = sign_in_load_rule(&in->rule, &a->o->dir, fault)) == ST_OK)
 		st = in->rule.is_github ? api_github_read_list(answer, a, in, fault) :
-		     api_reader_run(answer, a, api_rows_read, in, json_text(in->decisions, "encoding"),
-		                    fault);
+		                          api_reader_run(answer, a, read_upload, in,
+		                                         json_text(in->decisions, "encoding"), fault);
 	identifier_rule_free(&in->rule);
 	in->manifest = NULL;
 	api_ballot_free(&b);

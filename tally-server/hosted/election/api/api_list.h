@@ -27,4 +27,8 @@ MUST_USE enum status api_list_refresh(struct api *a, struct fault *fault);
 MUST_USE enum status api_list_members(struct members *out, unsigned int *decimals,
                                       const struct dir *home, struct fault *fault);
 
+/* In the sandboxed child: runs `job`, which answers as api_rows_read does, and adds the doubt about
+ * the encoding, if any. While that doubt is open, the job does not run and there are no rows. */
+json_t *api_list_parse(struct api *a, const struct api_rows_input *list, api_reader_job *job);
+
 #endif

@@ -24,7 +24,7 @@
 
 enum { SAMPLE_ROWS = 3, DOUBT_SAMPLE_ROWS = 12, SPLIT_DOUBTS_MAX = 50, CELL_BYTES = 200 };
 enum { SPARE_ROWS = 1000, FINAL_PASSES = 3 };
-enum { TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1, TOPIC_IDENTIFIER, TOPIC_POSTAL, TOPIC_ENCODING };
+enum { TOPIC_ERROR = VOTERS_SHARED_ADDRESS + 1, TOPIC_IDENTIFIER, TOPIC_POSTAL };
 
 static const char *const FATES[FATE_COUNT] = {
 	[FATE_VOTER] = "voter", [FATE_HEADING] = "heading", [FATE_EMPTY] = "empty",
@@ -40,8 +40,7 @@ static const char *const TOPICS[] = { [VOTERS_SHEET] = "sheet",
 	                                  [VOTERS_SHARED_ADDRESS] = "shared-address",
 	                                  [TOPIC_ERROR] = "error",
 	                                  [TOPIC_IDENTIFIER] = "identifier",
-	                                  [TOPIC_POSTAL] = "postal",
-	                                  [TOPIC_ENCODING] = "encoding" };
+	                                  [TOPIC_POSTAL] = "postal" };
 static const struct {
 	const char *key, *question;
 } COLUMNS[COLUMN_COUNT] = {
@@ -67,7 +66,6 @@ struct row {
 struct sorting {
 	const struct api_rows_input *in;
 	struct voters_config config;
-	struct encoding_choices encodings;
 	char heading[16];
 	struct voters v;          /* the output of the latest pass */
 	enum status st;
@@ -521,34 +519,11 @@ static void parse_rows(struct sorting *s)
 	note_errors(s);
 }
 
-const char *api_rows_encoding(struct encoding_choices *choices, const struct api_rows_input *in)
-{
-	encoding_list_choices(choices, in->bytes, in->len);
-	if (!api_is(in->decisions, "encoding", ""))
-		return json_text(in->decisions, "encoding");
-	if (!in->is_western || choices->count == 0)
-		return NULL;
-	return in->bytes[0] == 0 ? "utf-16be" : choices->of[0].name;
-}
-
-/* Returns whether the list can be read before the organiser answers. */
-static bool ask_for_encoding(struct sorting *s)
-{
-	s->config.encoding = api_rows_encoding(&s->encodings, s->in);
-	if (s->encodings.count == 0 || s->in->is_western)
-		return true;
-	s->is_open = s->config.encoding == NULL;
-	json_put(find_doubt(s, TOPIC_ENCODING, "",
-	                    fault_word("some letters in this file can be read in "
-	                               "different ways, because its encoding is unknown")),
-	         "is_open", json_boolean(s->is_open));
-	return !s->is_open;
-}
-
 static void find_table(struct sorting *s)
 {
 	const json_t *d = s->in->decisions, *columns = json_object_get(d, "columns");
 
+	s->config.encoding = s->in->encoding;
 	if (!api_is(d, "sheet", "")) {
 		parse(s);
 		s->config.sheet = json_text(d, "sheet");
@@ -748,14 +723,8 @@ static json_t *findings_of(const struct sorting *s)
 	for (i = 0; !s->is_open && i < s->v.found.notes; i++)
 		json_append(json_object_get(findings, "notes"), api_sentence(s->v.found.note[i]));
 	/* `book` is the parsed workbook. A text file (BOOK_TEXT) has no sheets to choose from. */
-	for (i = 0; s->v.book != NULL && s->v.book->kind != BOOK_TEXT && i < s->v.book->sheets; i++)
+	for (i = 0; s->v.book->kind != BOOK_TEXT && i < s->v.book->sheets; i++)
 		json_append(json_object_get(findings, "sheets"), api_string(s->v.book->sheet[i].name));
-	if (!s->in->is_western)
-		json_put(findings, "encodings", json_array());
-	for (i = 0; !s->in->is_western && i < s->encodings.count; i++)
-		json_append(json_object_get(findings, "encodings"),
-		            json_pack("{ss so}", "name", s->encodings.of[i].name, "sample",
-		                      api_string(s->encodings.of[i].sample)));
 	if (s->v.table != NULL)
 		put_table(findings, s);
 	if (s->understood.plain != NULL)
@@ -805,8 +774,6 @@ json_t *api_rows_read(struct api *a, const void *argument)
 		                               .is_screened = api_rows_are_screened(a->draft) };
 	s.config.columns.is_selective = s.config.is_screened;
 	s.identifier_column = COLUMNS_NONE;
-	if (!ask_for_encoding(&s))
-		return answer_of(&s);
 	if (s.in->rule.provider != NULL)
 		ask_for_identifiers(&s);
 	find_table(&s);

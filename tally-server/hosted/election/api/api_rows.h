@@ -9,7 +9,6 @@
 #ifndef KALPIS_HOST_API_API_ROWS_H
 #define KALPIS_HOST_API_API_ROWS_H
 
-#include "common/table/encoding.h"
 #include "tally-server/hosted/election/accounts/identifier.h"
 #include "tally-server/hosted/election/api/api_reader.h"
 
@@ -20,11 +19,9 @@ struct api_rows_input {
 	json_t *decisions;                 /* Decisions: the organiser's answers to doubts */
 	const struct manifest *manifest;   /* for its ballot styles, districts and weights */
 	struct identifier_rule rule;       /* of the provider, if members sign in */
+	const char *encoding;              /* set by api_list_parse; may be NULL */
 	bool is_western;                   /* stored without findings.encodings: ask no question */
 };
-
-/* Returns the encoding in which to read the list, or NULL, and lists those to choose from. */
-const char *api_rows_encoding(struct encoding_choices *choices, const struct api_rows_input *in);
 
 /*
  * Parses the member list in a struct api_rows_input. Returns {refusal} if the file has no table,
