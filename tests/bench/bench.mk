@@ -1,5 +1,4 @@
-# Benchmarks (docs/develop/bench.md). They print measurements and assert nothing. tests/bench/peer
-# needs belenios-tool.
+# Benchmarks (docs/develop/bench.md). They print measurements and assert nothing.
 WAITS   := $(BUILD)/tests/bench/bench_waits
 BENCHES := $(filter-out $(WAITS),$(patsubst %.c,$(BUILD)/%,$(wildcard tests/bench/bench_*.c)))
 PROBE   := $(BUILD)/tests/bench/probe
@@ -29,31 +28,18 @@ bench-build: $(BENCHES) $(WAITS) $(PROBE) $(COUNTED) $(CHEAP) $(BUILD)/tests/e2e
              $(BUILD)/tests/e2e/lengthen $(BUILD)/tests/e2e/late.so $(BUILD)/tests/e2e/shifted.so \
              $(BUILD)/tests/e2e/drive.so
 
+# The parts of `make bench`: scripts in tests/bench/, and the programs bench_*.c.
+BENCH_PARTS := waits meeting_laptop meeting meeting_trustees meek watch joined slow_drive \
+               public_page joined_size page vote_page trustee_page nodes gateway vote_client join \
+               $(notdir $(BENCHES))
+
 # Build output goes to stderr, so that stdout has only key=value lines.
-bench:   ## print the cost of operations, in units of one point decompression
+bench:   ## measure waits and costs; PARTS="waits bench_mix" selects, and SIZES replaces a script's sizes
 	$(Q).ci/deps.sh install build test >&2
-	$(Q)+$(SUBMAKE) all bench-build >&2
-	$(Q)BUILD=$(BUILD) tests/bench/waits
-	$(Q)BUILD=$(BUILD) tests/bench/meeting_laptop 25
-	$(Q)BUILD=$(BUILD) tests/bench/meeting
-	$(Q)BUILD=$(BUILD) tests/bench/meeting_trustees
-	$(Q)$(BUILD)/tests/bench/bench_election
-	$(Q)BUILD=$(BUILD) tests/bench/meek
-	$(Q)BUILD=$(BUILD) tests/bench/watch
-	$(Q)BUILD=$(BUILD) tests/bench/joined
-	$(Q)BUILD=$(BUILD) tests/bench/slow_drive
-	$(Q)BUILD=$(BUILD) tests/bench/public_page
-	$(Q)BUILD=$(BUILD) tests/bench/joined_size
-	$(Q)BUILD=$(BUILD) tests/bench/page
-	$(Q)BUILD=$(BUILD) tests/bench/vote_page
-	$(Q)BUILD=$(BUILD) tests/bench/trustee_page
-	$(Q)BUILD=$(BUILD) tests/bench/nodes
-	$(Q)BUILD=$(BUILD) tests/bench/gateway
-	$(Q)BUILD=$(BUILD) tests/bench/vote_client
-	$(Q).ci/deps.sh install remote >&2 && BUILD=$(BUILD) tests/bench/online
-	$(Q)PATH="$$PATH:$${HOME:-/root}/go/bin"; ! command -v cometbft >/dev/null || \
-		ENGINE=cometbft BUILD=$(BUILD) tests/bench/nodes
-	$(Q)for b in $(filter-out %/bench_election,$(BENCHES)); do $$b || exit 1; done
+	$(Q)+$(SUBMAKE) all bench-build $(WEB_BUILT) >&2
+	$(Q)for part in $(or $(PARTS),$(BENCH_PARTS)); do case $$part in \
+		bench_*) $(BUILD)/tests/bench/$$part ;; *) BUILD=$(BUILD) tests/bench/$$part $(SIZES) ;; \
+	esac || exit; done
 
 .PHONY: bench-scale
 bench-scale:   ## hold an election of BALLOTS voters, by default a million, and measure each step
@@ -67,26 +53,25 @@ bench-against:   ## compare speeds with release 0.8.0, or with AGAINST=COMMIT
 	$(Q)+$(SUBMAKE) server-deps $(CHEAP) $(addprefix $(BUILD)/tests/e2e/,cast phones) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/against $(AGAINST)
 
-.PHONY: bench-gateway
-bench-gateway:   ## only the gateway's figures: receipts, ballots a second, memory
-	$(Q).ci/deps.sh install build test >&2
-	$(Q)+$(SUBMAKE) $(CHEAP) $(BUILD)/tests/e2e/cast $(BUILD)/tests/e2e/phones >&2
-	$(Q)BUILD=$(BUILD) tests/bench/gateway
-
 .PHONY: bench-online
 bench-online:   ## only the time and memory of an online election's server, for 600 and 6,000 members
 	$(Q).ci/deps.sh install build test remote >&2
 	$(Q)+$(SUBMAKE) $(CHEAP) $(addprefix $(BUILD)/tests/e2e/,cast phones shifted.so) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/online
 
-.PHONY: bench-meeting-trustees
-bench-meeting-trustees:   ## only a meeting's round with its trustees on slow phones
-	$(Q).ci/deps.sh install build test >&2
-	$(Q)+$(SUBMAKE) $(CHEAP) $(WEB_BUILT) >&2
-	$(Q)BUILD=$(BUILD) tests/bench/meeting_trustees
+PEERS := $(BUILD)/peers/target/release/libpeers.so
+$(PEERS): $(wildcard tests/bench/peers/*)
+	$(Q)mkdir -p $(BUILD)/peers && cp $^ $(BUILD)/peers
+	$(Q)cd $(BUILD)/peers && RUSTFLAGS="-C target-cpu=native" cargo build --release >&2
 
-.PHONY: bench-peer
-bench-peer:   ## verify one Belenios election with voter-observer and belenios-tool
-	$(Q).ci/deps.sh install build test >&2
+# PEER names another library to compare with (tests/bench/unit.h).
+.PHONY: bench-peer bench-peer-rust
+bench-peer: bench-peer-rust   ## compare with elastic-elgamal and curve25519-dalek, if cargo is installed, and belenios-tool
 	$(Q)+$(SUBMAKE) $(BUILD)/voter-observer $(BUILD)/tests/e2e/crowd >&2
 	$(Q)BUILD=$(BUILD) tests/bench/peer
+
+bench-peer-rust:
+	$(Q).ci/deps.sh install build test >&2
+	$(Q)if ! command -v cargo >/dev/null; then echo "peer_rust=not-measured needs=cargo"; exit; fi; \
+	$(SUBMAKE) $(PEERS) $(BENCHES) >&2 && for name in election group mix; do \
+		PEER=$(or $(PEER),$(PEERS)) $(BUILD)/tests/bench/bench_$$name || exit; done

@@ -78,13 +78,13 @@ struct ballots {
 	size_t len;                          /* how many one round checks */
 };
 
-/* Tables of all bases, as a kiosk has them (booth.c). */
-static void have_tables(struct town *t)
+/* A kiosk has tables of all bases (booth.c), and `kalpis vote` has one (polls.c). */
+static void have_tables(struct town *t, size_t tables)
 {
 	const struct element y = t->setup->y;
 
 	ballot_setup_free(t->setup);
-	must_ok(ballot_setup_new(&t->setup, t->m, &y, TABLES));
+	must_ok(ballot_setup_new(&t->setup, t->m, &y, tables));
 }
 
 /* All at once: encrypt, prove, check, sign. */
@@ -257,7 +257,10 @@ static void bench_choose(struct town *t)
 	assert_non_null(b);
 	b->t = t;
 	open_town(t, definition(text, sizeof(text), OPTIONS, 1), BALLOTS);
-	have_tables(t);
+	have_tables(t, 1);
+	unit_print("encrypt_prove_sign_one_table", unit_cost(make_some, b, MADE, 9));
+	unit_compare("make_ballot", make_some, b, MADE, 31);
+	have_tables(t, TABLES);
 	make_all(b);
 	unit_print_size("choose_1_of_5_bytes", b->wire[0].len);
 	unit_print("encrypt_prove_sign", unit_cost(make_some, b, MADE, 9));
@@ -265,6 +268,7 @@ static void bench_choose(struct town *t)
 	unit_print("verify_single", unit_cost(check_alone, b, ALONE, 15));
 	say_batch(b, "verify_batch_16", 16, 31);
 	say_batch(b, "verify_batch_256", 256, 15);
+	unit_compare("verify_ballot", check_batch, b, b->len, 15);
 	say_batch(b, "verify_batch_1024", BALLOTS, 9);
 	need_refused(b, 0);
 	/* One false response among all: a byte of one f. */
@@ -301,7 +305,7 @@ static void bench_orders(struct town *t)
 	assert_non_null(b);
 	b->t = t;
 	open_town(t, definition_of_ten(text, sizeof(text)), MADE);
-	have_tables(t);
+	have_tables(t, TABLES);
 	unit_print("encrypt_order_of_10", unit_cost(make_orders, b, MADE, 9));
 	free(b);
 }
@@ -337,7 +341,7 @@ static void bench_wide(struct town *t)
 	assert_non_null(b);
 	b->t = t;
 	open_town(t, definition_of_forty(text, sizeof(text)), ALONE);
-	have_tables(t);
+	have_tables(t, TABLES);
 	unit_print("encrypt_order_of_40", unit_cost(make_wide, b, ALONE, 1));
 	unit_print("verify_order_of_40", unit_cost(check_alone, b, ALONE, 5));
 	unit_print_size("order_of_40_bytes", b->wire[0].len);

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ROUNDS = 7 };
+enum { ROUNDS = 7, SECRET_TERMS = 32 };
 
 struct bench {
 	const struct group *g;
@@ -52,6 +52,15 @@ static void scalar_inv(struct bench *t) { group_scalar_inv(t->g, &t->k, &t->k); 
 static void msm(struct bench *t)
 {
 	group_msm_var(t->g, &t->c, t->scalars, t->points, t->len, t->work, t->work_len);
+}
+
+static void secret_sum(struct bench *t)
+{
+	struct group_multiple multiples[SECRET_TERMS];
+
+	for (size_t i = 0; i < SECRET_TERMS; i++)
+		multiples[i] = (struct group_multiple){ &t->scalars[i], &t->points[i] };
+	group_add_multiples(t->g, &t->c, 1, multiples, SECRET_TERMS);
 }
 
 static const struct {
@@ -151,6 +160,10 @@ static void run(const char *prefix, const struct group *g, const size_t *lens, s
 	prepare_sums(&t, lens[lens_len - 1]);
 	for (size_t i = 0; i < lens_len; i++)
 		sum(&t, lens[i]);
+	if (group_is_ristretto(g)) {
+		unit_print("secret_sum_32", cost(&t, secret_sum, 50));
+		unit_compare("sum_32", repeat, &t, (size_t)t.times, 31);
+	}
 	free(t.scalars);
 	free(t.points);
 	free(t.work);

@@ -90,6 +90,17 @@ static void verify_lists(void *ctx)
 		verify(NULL);
 }
 
+static void compare_10000(void)
+{
+	uint32_t lists = 3;
+
+	f.s.len = 3334;
+	unit_compare("prove_mix", make_lists, &lists, lists * f.s.len, ROUNDS);
+	make(NULL);
+	unit_compare("verify_mix", verify_lists, &lists, lists * f.s.len, ROUNDS);
+	f.s.len = LEN;
+}
+
 static void bench_wide(uint32_t ballots, const char *making, const char *verifying)
 {
 	uint32_t lists = (ballots + MIX_WIDE_LIST_MAX - 1) / MIX_WIDE_LIST_MAX;
@@ -120,6 +131,7 @@ int main(void)
 	unit_print_size("room_bytes", mix_room_bytes(f.s.g) + mix_secret_bytes());
 	unit_print("make", unit_cost(make, NULL, LEN, ROUNDS));
 	unit_print("verify", unit_cost(verify, NULL, LEN, ROUNDS));
+	compare_10000();
 	bench(TEN_CANDIDATES, "table_10_candidates", "number_10_candidates");
 	bench(RANKINGS_MAX, "table_most", "number_most");
 	bench_wide(5000, "wide_make_5000", "wide_verify_5000");

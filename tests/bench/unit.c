@@ -6,6 +6,8 @@
 #include "crypto/group/group.h"
 #include "crypto/mem.h"
 
+#include <dlfcn.h>
+#include <err.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -110,6 +112,43 @@ double unit_cost_after(unit_run *first, unit_run *run, void *ctx, size_t count, 
 double unit_cost(unit_run *run, void *ctx, size_t count, size_t rounds)
 {
 	return unit_cost_after(NULL, run, ctx, count, rounds);
+}
+
+static double peer_start_s;
+
+static void start_peer(void)
+{
+	peer_start_s = unit_seconds();
+}
+
+void unit_compare(const char *name, unit_run *run, void *ctx, size_t count, size_t rounds)
+{
+	double theirs[UNIT_ROUNDS_MAX], ours[UNIT_ROUNDS_MAX], ratios[UNIT_ROUNDS_MAX];
+	void (*peer)(size_t count, void (*start)(void));
+	const char *path = getenv("PEER");
+	void *library;
+	char key[64];
+
+	if (path == NULL)
+		return;
+	if ((library = dlopen(path, RTLD_NOW)) == NULL)
+		errx(EXIT_FAILURE, "PEER: %s", dlerror());
+	(void)snprintf(key, sizeof(key), "peer_%s", name);
+	if ((*(void **)&peer = dlsym(library, key)) == NULL)
+		return;
+	for (size_t i = 0; i < rounds; i++) {
+		double start = unit_seconds();
+
+		run(ctx);
+		ours[i] = (unit_seconds() - start) / (double)count;
+		peer(count, start_peer);
+		theirs[i] = (unit_seconds() - peer_start_s) / (double)count;
+		ratios[i] = theirs[i] / ours[i];
+	}
+	(void)fprintf(figures, "%s_ratio=%.2f\n%s_theirs_us=%.1f\n%s_ours_us=%.1f\n", key,
+	              unit_median(ratios, rounds), key, unit_median(theirs, rounds) * 1e6, key,
+	              unit_median(ours, rounds) * 1e6);
+	(void)fflush(figures);
 }
 
 void unit_prefix(const char *words)

@@ -34,6 +34,12 @@ double unit_decode_s(void);
 double unit_cost(unit_run *run, void *ctx, size_t count, size_t rounds);
 /* The same where each round needs something that is not measured. */
 double unit_cost_after(unit_run *first, unit_run *run, void *ctx, size_t count, size_t rounds);
+/*
+ * Prints peer_NAME_ratio=, a peer's CPU time over that of `run`, and the median time of each side
+ * for one of `count` things. The two take turns. Does nothing unless the environment variable PEER
+ * names a shared library that exports `void peer_NAME(size_t count, void (*start)(void))`.
+ */
+void unit_compare(const char *name, unit_run *run, void *ctx, size_t count, size_t rounds);
 /* Sorts values.  The middle one. */
 double unit_median(double *values, size_t len);
 
