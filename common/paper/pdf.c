@@ -83,7 +83,7 @@ unsigned int pdf_count_breaks(struct pdf *p, double y, void (*draw)(struct pdf *
 	draw(&trial, ctx);
 	cairo.destroy(trial.cr);
 	cairo.surface_destroy(unseen);
-	p->type = trial.type;   /* the layout is shared, and has this font now */
+	memcpy(p->recent, trial.recent, sizeof(p->recent));   /* the layouts are shared */
 	return trial.page - p->page;
 }
 
@@ -163,7 +163,8 @@ void pdf_set_language(struct pdf *p, const char *language)
 	p->is_mirrored = pdf_is_mirrored(language);
 	pango.context_set_language(context, pango.language_from_string(language));
 	pango.context_set_base_dir(context, p->is_mirrored ? PANGO_DIRECTION_RTL : PANGO_DIRECTION_LTR);
-	pango.layout_context_changed(p->layout);
+	for (size_t i = 0; i < PDF_LAYOUTS; i++)
+		pango.layout_context_changed(p->recent[i].layout);
 }
 
 /* With the first layout, newer versions of Pango start a permanent thread. It must block signals,
@@ -195,6 +196,8 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	pango.cairo_context_set_resolution(pango.layout_get_context(p->layout), 72);
 	/* Rounding glyph positions to pixels would make the letter spacing uneven. */
 	pango.context_set_round_glyph_positions(pango.layout_get_context(p->layout), FALSE);
+	for (size_t i = 0; i < PDF_LAYOUTS; i++)
+		p->recent[i].layout = i == 0 ? p->layout : pango.layout_copy(p->layout);
 	pdf_set_language(p, about->language);
 	cairo.tag_begin(p->cr, "Document", NULL);
 }
@@ -204,7 +207,8 @@ static void end(struct pdf *p, FILE *into)
 	end_page(p);
 	cairo.tag_end(p->cr, "Document");
 	cairo.show_page(p->cr);
-	glib.object_unref(p->layout);
+	for (size_t i = 0; i < PDF_LAYOUTS; i++)
+		glib.object_unref(p->recent[i].layout);
 	pdf_close_surface(p, into);
 	cairo.surface_destroy(p->logo);
 }

@@ -14,12 +14,21 @@
 
 enum { PDF_MARGIN = 18, PDF_FOOT = 9, PDF_QUOTE = 64 };   /* millimetres, millimetres, bytes */
 
+/* Enough for the texts of one voting card, most of which recur on the next. */
+enum { PDF_LAYOUTS = 32 };
+
+struct pdf_layout {
+	PangoLayout *layout;
+	bool is_bold, is_code;
+};
+
 struct pdf {
 	const struct pdf_about *about;
 	cairo_surface_t *surface;
 	cairo_surface_t *logo;               /* shared by all pages, so the file has it once */
 	cairo_t *cr;
-	PangoLayout *layout;
+	PangoLayout *layout;                 /* that of the last text laid out */
+	struct pdf_layout recent[PDF_LAYOUTS];   /* the latest first; these own the layouts */
 	double wide, high;                   /* page size in millimetres */
 	double y;                            /* where the next flowing content goes */
 	struct pdf_reserve reserve;          /* on the current page */

@@ -57,21 +57,41 @@ static void set_font(struct pdf *p, const struct pdf_type *type)
 	pango.font_description_free(font);
 }
 
-/* Lays out a text and returns its height.  Only changed properties are set, so a text that is
- * measured and then written is laid out once. */
+static bool has_text(const struct pdf_layout *l, int width, const struct pdf_type *type,
+                     const char *text)
+{
+	return l->is_bold == type->is_bold && l->is_code == type->is_code &&
+	       pango.layout_get_width(l->layout) == width &&
+	       strcmp(pango.layout_get_text(l->layout), text) == 0;
+}
+
+/* Makes p->layout the recent layout that already has this text, or else reuses the oldest.  Shaping
+ * the same texts again would take half the time of printing voting cards. */
+static void choose_layout(struct pdf *p, int width, const struct pdf_type *type, const char *text)
+{
+	struct pdf_layout found;
+	size_t i = 0;
+
+	while (i + 1 < PDF_LAYOUTS && !has_text(&p->recent[i], width, type, text))
+		i++;
+	found = p->recent[i];
+	memmove(&p->recent[1], &p->recent[0], i * sizeof(found));
+	p->recent[0] = (struct pdf_layout){ found.layout, type->is_bold, type->is_code };
+	p->layout = found.layout;
+	if (has_text(&found, width, type, text))
+		return;
+	set_font(p, type);
+	pango.layout_set_width(p->layout, width);
+	pdf_set_text(p, text, -1);
+}
+
+/* Lays out a text and returns its height. */
 static double set(struct pdf *p, double wide, const struct pdf_type *type, const char *text)
 {
-	int to, high;
+	int high;
 
-	if (p->type.points == 0 || type->is_bold != p->type.is_bold ||
-	    type->is_code != p->type.is_code)
-		set_font(p, type);
 	p->type = *type;
-	to = (int)(wide * units_per_mm(p));
-	if (to != pango.layout_get_width(p->layout))
-		pango.layout_set_width(p->layout, to);
-	if (strcmp(pango.layout_get_text(p->layout), text) != 0)
-		pdf_set_text(p, text, -1);
+	choose_layout(p, (int)(wide * units_per_mm(p)), type, text);
 	if (pango.layout_get_unknown_glyphs_count(p->layout) > 0) {
 		if (p->about->needs_all_fonts)
 			pdf_fail(p, ST_NOT_FOUND, text);
