@@ -29,7 +29,7 @@ struct secrets {
 	struct scalar witness[MIX_ANSWERS];  /* the witnesses of the head's responses */
 	struct scalar chain_g, chain_h;      /* the last link is chain_g * g + chain_h * h */
 	struct scalar r, c, chain, w_chain, u, k;
-	struct scalar w[ROWS_AT_ONCE];
+	struct scalar w[ROWS_AT_ONCE];       /* for each ciphertext k of a row: its w times z^k */
 	struct element part;
 	struct element t[MIX_ELEMENTS];
 	struct element points[2 * ROWS_AT_ONCE];
@@ -162,15 +162,20 @@ static void make_commitments(struct prover *v, size_t first, size_t len)
 
 /* --- the chain and the masks ------------------------------------------------------------------ */
 
-/* *t += the sum of w[i] * of[i * stride] over len rows. */
-static void add_masks(struct prover *v, struct element *t, const struct element *of, size_t stride,
-                      size_t len)
+/* Adds the terms of len rows to t3, t4 and t5: each w times F_i, and w z^k times the row's alpha'_k
+ * and beta'_k, which are in v->points. */
+static void add_masks(struct prover *v, size_t first, size_t len)
 {
-	struct group_multiple multiples[ROWS_AT_ONCE];
+	const size_t width = v->s->width;
+	struct group_multiple multiples[2 * ROWS_AT_ONCE];
+	struct secrets *own = v->own;
 
 	for (size_t i = 0; i < len; i++)
-		multiples[i] = (struct group_multiple){ &v->own->w[i], &of[i * stride] };
-	group_add_multiples(v->g, t, 1, multiples, len);
+		multiples[i] = (struct group_multiple){ &own->w[i * width], &v->s->bases[first + i + 1] };
+	group_add_multiples(v->g, &own->t[2], 1, multiples, len);
+	for (size_t i = 0; i < 2 * width * len; i++)
+		multiples[i] = (struct group_multiple){ &own->w[i / 2], &v->points[i] };
+	group_add_multiples(v->g, &own->t[3], 2, multiples, 2 * width * len);
 }
 
 /* *out = of_g * g + of_h * h */
@@ -209,14 +214,6 @@ static void add_link(struct prover *v, size_t i, const struct scalar *w, struct 
 	combine(v, &out[0], &own->chain_g, &own->chain_h);
 }
 
-/* *out = the sum of k_i points_i, of at most SUMMED_AT_ONCE public terms */
-static void sum_var(struct prover *v, struct element *out, const struct scalar *k,
-                    const struct element *points, size_t len)
-{
-	group_msm_var(v->g, out, k, points, len, (struct element *)(void *)(v + 1),
-	              group_msm_work(v->g, SUMMED_AT_ONCE));
-}
-
 static enum status make_chain(struct prover *v, size_t first, size_t len)
 {
 	const size_t width = v->s->width;
@@ -225,25 +222,22 @@ static enum status make_chain(struct prover *v, size_t first, size_t len)
 	struct secrets *own = v->own;
 	enum status st;
 
-	/* For each row, list its alphas and then its betas. */
 	for (size_t i = 0; i < 2 * width * len; i++) {
-		bytes[i] = mix_at(v->s, v->layer, first + i / (2 * width),
-		                  i / width % 2 == 0 ? MIX_ALPHA : MIX_BETA) +
-		           i % width * MIX_CIPHERTEXT_BYTES;
+		bytes[i] = mix_at(v->s, v->layer, first + i / (2 * width), MIX_ALPHA) +
+		           i % (2 * width) * MIX_PART_BYTES;
 		outputs[i] = &v->points[i];
 	}
 	if ((st = group_decode_many_var(v->g, outputs, bytes, 2 * width * len)) != ST_OK)
 		return st;
-	/* Fold each row's alphas into the first of them, and likewise its betas. */
-	for (size_t i = 0; width > 1 && i < 2 * len; i++)
-		sum_var(v, &v->points[i * width], v->z, &v->points[i * width], width);
 	for (size_t i = 0; i < len; i++) {
-		mix_draw(&own->w[i], &own->late, "w", first + i);
-		add_link(v, first + i, &own->w[i], &own->points[2 * i]);
+		struct scalar *w = &own->w[i * width];
+
+		mix_draw(w, &own->late, "w", first + i);
+		for (size_t k = 1; k < width; k++)
+			group_scalar_mul(v->g, &w[k], w, &v->z[k]);
+		add_link(v, first + i, w, &own->points[2 * i]);
 	}
-	add_masks(v, &own->t[2], &v->s->bases[first + 1], 1, len);
-	add_masks(v, &own->t[3], v->points, 2 * width, len);
-	add_masks(v, &own->t[4], v->points + width, 2 * width, len);
+	add_masks(v, first, len);
 	put_points(v, first, len, MIX_CHAIN, 2);
 	return ST_OK;
 }
@@ -270,7 +264,8 @@ static enum status add_alphas(struct prover *v, struct element *sum)
 		}
 		if ((st = group_decode_many_var(v->g, out, bytes, len)) != ST_OK)
 			return st;
-		sum_var(v, &part, v->factors, v->points, len);
+		group_msm_var(v->g, &part, v->factors, v->points, len, (struct element *)(void *)(v + 1),
+		              group_msm_work(v->g, SUMMED_AT_ONCE));
 		group_add_var(v->g, sum, sum, &part);
 	}
 	return ST_OK;
