@@ -69,20 +69,21 @@ static LANES_CODE void add_digits(struct four_points *sum, const struct comb *co
                                   const int8_t *digits)
 {
 	struct selection s;
-	struct lanes minus, plus;
+	struct lanes pair[2];   /* y - x and y + x, which a negative digit swaps */
 	struct four_niels q;
 
 	for (size_t j = 0; j < ROWS; j++) {
 		select_digits(&s, &digits[8 * j], 2);
-		select_coordinate(&minus, &s, comb->row[j].coordinate[0], 1);
-		select_coordinate(&plus, &s, comb->row[j].coordinate[1], 1);
+		select_coordinate(&pair[0], &s, comb->row[j].coordinate[0], 1);
+		select_coordinate(&pair[1], &s, comb->row[j].coordinate[1], 1);
 		select_coordinate(&q.t, &s, comb->row[j].coordinate[2], 0);
-		lanes_pick(&q.minus, &minus, &plus, s.is_negative);
-		lanes_pick(&q.plus, &plus, &minus, s.is_negative);
+		lanes_pick(&q.minus, &pair[0], &pair[1], s.is_negative);
+		lanes_pick(&q.plus, &pair[1], &pair[0], s.is_negative);
 		lanes_negate_if(&q.t, &q.t, s.is_negative);
 		four_add_niels(sum, &q);
 	}
 	mem_wipe(&s, sizeof(s));
+	mem_wipe(pair, sizeof(pair));
 	mem_wipe(&q, sizeof(q));
 }
 

@@ -120,11 +120,9 @@ static void the_same_ballots_are_accepted(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = { cmocka_unit_test(the_same_ballots_are_accepted) };
-	const char *more = getenv("MUTANTS"), *arithmetic = getenv("KALPIS_ARITHMETIC");
+	const char *more = getenv("MUTANTS");
 
-	if (crypto_init() != ST_OK)
-		return 1;
-	if (arithmetic != NULL && group_arithmetic_choose(arithmetic) != ST_OK)
+	if (test_start(NULL) != 0)
 		return 1;
 	prng_seed(&prng, "test_ballotproof_same");
 	if (more != NULL)

@@ -296,5 +296,5 @@ int main(void)
 		cmocka_unit_test(a_strangers_tally_counts_the_same_here),
 	};
 
-	return crypto_init() == ST_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+	return cmocka_run_group_tests(tests, test_start, NULL);
 }

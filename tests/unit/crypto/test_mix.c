@@ -385,7 +385,7 @@ int main(void)
 		cmocka_unit_test(another_trustees_share_makes_no_layer),
 	};
 
-	must_ok(crypto_init());
+	must(test_start(NULL) == 0);
 	work = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
 	secrets = mem_secret_alloc(mix_secret_bytes());
 	must(work != NULL && secrets != NULL);

@@ -154,7 +154,7 @@ int main(void)
 		cmocka_unit_test(width_and_length_are_bounded),
 	};
 
-	must_ok(crypto_init());
+	must(test_start(NULL) == 0);
 	work = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
 	secrets = mem_secret_alloc(mix_secret_bytes());
 	must(work != NULL && secrets != NULL);
