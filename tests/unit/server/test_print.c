@@ -94,6 +94,45 @@ static void write_two_pages(struct pdf *p, void *ctx)
 	pdf_paragraph(p, &PDF_TEXT, ctx);
 }
 
+/* Variant i of one text: regular, bold or code, at one of 13 widths. */
+enum { VARIANTS = 3 * 13 };
+static double heights[VARIANTS];
+static size_t variant;
+
+static double measure_variant(struct pdf *p, size_t i)
+{
+	const struct pdf_type type = { .points = 10, .is_bold = i % 3 == 1, .is_code = i % 3 == 2 };
+	const size_t step = i / 3;
+
+	return pdf_measure(p, 10 + 3 * (double)step, &type, "Anybody who has this card can vote with "
+	                   "it, so do not show it to others. It is for one vote only.");
+}
+
+static void measure_alone(struct pdf *p, void *ctx)
+{
+	heights[variant] = measure_variant(p, variant);
+}
+
+static void measure_in_turn(struct pdf *p, void *ctx)
+{
+	for (size_t i = 0; i < VARIANTS; i++)
+		for (size_t earlier = 0; earlier <= i; earlier++)
+			assert_true(measure_variant(p, earlier) == heights[earlier]);
+}
+
+static void a_recurring_text_keeps_its_own_font_and_width(void **state)
+{
+	const struct pdf_about about = { .title = "", .language = "en" };
+	struct fault fault;
+
+	for (variant = 0; variant <= VARIANTS; variant++) {
+		assert_int_equal(pdf_make(&bytes, &len, &about, variant < VARIANTS ? measure_alone :
+		                          measure_in_turn, NULL, &fault), ST_OK);
+		free(bytes);
+		bytes = NULL;
+	}
+}
+
 static void a_picture_has_one_page(void **state)
 {
 	struct pdf_about about = { .kind = PDF_PNG, .title = "A title", .language = "en" };
@@ -218,6 +257,7 @@ int main(void)
 		cmocka_unit_test(missing_glyphs_are_an_error),
 		cmocka_unit_test(a_long_text_without_a_font_continues_on_further_pages),
 		cmocka_unit_test(a_text_stays_in_its_box),
+		cmocka_unit_test(a_recurring_text_keeps_its_own_font_and_width),
 		cmocka_unit_test(a_picture_has_one_page),
 		cmocka_unit_test(there_is_no_record_before_there_is_a_key),
 		cmocka_unit_test(a_record_is_in_the_language_of_its_election),
