@@ -2,11 +2,11 @@
 import glob
 import json
 
-from testlib import PROGRAMS, read, wait_for, write_file
+from testlib import read, wait_for, write_file
 from testlib.counts.tellers import Spreadsheet
+from testlib.polls.ballot_papers import set_up_printer
 from testlib.polls.joined_evening import Evening
 from testlib.polls.receipts import Printer
-from network import run
 
 
 class PaperEvening(Evening):
@@ -21,8 +21,7 @@ class PaperEvening(Evening):
 
     def plug_in_printer(self):
         config = max(glob.glob(self.kiosk.file_pattern("keys/*/machine-1.ini")), key=len)
-        run(f"{PROGRAMS}/voter-client", "printer", "--device", self.printer.device, "--config",
-            config)
+        set_up_printer(self.printer, config)
         return "start"
 
     def cast_vote(self, kiosk, code, choice):

@@ -157,17 +157,6 @@ static enum status copy_archive(const struct dir *folder, const char *name, cons
 	return st;
 }
 
-/* Scripts look for election.kalpis (then election-2.kalpis, ...) where the command was typed.  That
- * folder may be read-only, which is no failure: the take-home folder has the same archive. */
-static void copy_to_start_folder(const struct meeting *h, const struct dir *work)
-{
-	enum status st = ST_EXISTS;
-
-	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
-		st = copy_archive(&h->start_folder,
-		                  i == 1 ? LAYOUT_ARCHIVE : FORMAT("election-%u.kalpis", i), work);
-}
-
 /* Returns the folder of a round's result page, relative to the take-home folder. The server does
  * not serve nested folders, so on a server it is a sibling of the take-home folder. */
 static const char *page_folder(char out[static FORMAT_BYTES], const struct meeting *h,
@@ -211,8 +200,6 @@ static enum status publish(const struct meeting *h, const struct dir *folder, un
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
 	                      sheet.text, "--stated", stated, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
-	if (!h->is_rehearsal && !h->is_hosted)
-		copy_to_start_folder(h, &dir.work);
 	st = copy_archive(folder, FORMAT(MEETING_VOTE_ARCHIVE, round), &dir.work);
 	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder->path);
 }
