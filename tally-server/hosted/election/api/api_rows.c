@@ -32,15 +32,12 @@ static const char *const FATES[FATE_COUNT] = {
 	[FATE_NO_PERSON] = "no-person", [FATE_EXCLUDED] = "excluded", [FATE_UNDECIDED] = "undecided",
 	[FATE_ERROR] = "error"
 };
-static const char *const TOPICS[] = { [VOTERS_SHEET] = "sheet",
-	                                  [VOTERS_COLUMN] = "column",
-	                                  [VOTERS_WEIGHTS] = "weights",
-	                                  [VOTERS_ROWS] = "rows",
-	                                  [VOTERS_NO_ADDRESS] = "no-address",
-	                                  [VOTERS_SHARED_ADDRESS] = "shared-address",
-	                                  [TOPIC_ERROR] = "error",
-	                                  [TOPIC_IDENTIFIER] = "identifier",
-	                                  [TOPIC_POSTAL] = "postal" };
+static const char *const TOPICS[] = {
+	[VOTERS_SHEET] = "sheet", [VOTERS_COLUMN] = "column", [VOTERS_WEIGHTS] = "weights",
+	[VOTERS_ROWS] = "rows", [VOTERS_NO_ADDRESS] = "no-address",
+	[VOTERS_SHARED_ADDRESS] = "shared-address", [TOPIC_ERROR] = "error",
+	[TOPIC_IDENTIFIER] = "identifier", [TOPIC_POSTAL] = "postal"
+};
 static const struct {
 	const char *key, *question;
 } COLUMNS[COLUMN_COUNT] = {
