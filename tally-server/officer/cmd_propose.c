@@ -137,7 +137,8 @@ static enum status propose_step(struct proposal *p, uint8_t *tx, enum tx_type ty
 
 	if (st != ST_OK) {
 		(void)proposal_refuse_step(a->election, type, st, fault);
-		fault_next(fault, "tally-trustee inspect %s shows what is missing.", opt.archive);
+		fault_next(fault, "tally-trustee inspect %s shows what is missing.",
+		           cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.archive));
 		return st;
 	}
 	if (act_is_automatic(a->manifest, p))
@@ -291,6 +292,7 @@ int run_propose(void)
 		cli_say("Next: the trustees review and sign it: tally-trustee approve --key KEY --archive "
 		        "%s --out APPROVAL %s", opt.archive, opt.out);
 	else
-		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s", opt.out);
+		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
+		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }

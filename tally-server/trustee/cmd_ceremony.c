@@ -368,7 +368,8 @@ int run_ceremony(void)
 	if (st != ST_OK)
 		return cli_fault(&fault);
 	printf("transaction=%s\n", opt.out);
-	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s", opt.out);
+	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
 }
 
@@ -401,7 +402,8 @@ static int tell_owner(void)
 	else
 		cli_words("owner=", "%s", name);
 	cli_say("Next: after the key ceremony, test it against the election key: tally-trustee "
-	        "check-key --key %s --archive FILE", opt.key);
+	        "check-key --key %s --archive FILE",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.key));
 	return cli_done(CLI_YES);
 }
 
