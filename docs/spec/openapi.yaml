@@ -2086,11 +2086,18 @@ components:
             allOf:
               - $ref: "#/components/schemas/DescribedItem"
               - type: object
-                required: [number, state, follows, is_run_off, amends, earlier, allows_hands,
-                           allows_hands_by_shares, changes, without, quorum_ballots, round]
+                required: [number, title, label, state, follows, is_run_off, amends, earlier,
+                           allows_hands, allows_hands_by_shares, changes, without, quorum_ballots, round]
                 properties:
                   number: {type: integer}
+                  title: {type: string, description: "`text`, with the name of an only candidate."}
+                  label: {type: string, description: "Its number in the minutes, such as 2.1."}
                   state: {type: string, enum: [waiting, open, done, dropped]}
+                  needs_attendance: {type: boolean, description: It cannot open until attendance is stated.}
+                  quorum_warning: {type: string, description: Too few are present.}
+                  is_outdated: {type: boolean, description: An amendment that needs a new wording.}
+                  may_repeat: {type: boolean}
+                  voters: {type: array, items: {type: integer}, description: Who counts in a correction.}
                   follows: {type: integer, description: The election whose seats it fills; 0 is none.}
                   is_run_off: {type: boolean}
                   consequence: {type: string, description: "In a draft: what it takes to win."}
@@ -2138,6 +2145,7 @@ components:
               shares: {type: number}
               mail: {type: string, enum: [none, waiting, sent, refused]}
         has_shares: {type: boolean}
+        has_attendance: {type: boolean, description: The chair has stated who is here.}
         decimals: {type: integer, description: The decimal places of shares.}
         proxy_limit: {type: integer, description: The most proxies for one holder; 0 is any number.}
         approval:
@@ -2171,6 +2179,7 @@ components:
             ballots: {type: integer}
             voters: {type: integer}
             is_closed: {type: boolean}
+            has_attendance_changed: {type: boolean}
         busy: {type: string, description: The order that is being carried out.}
         sees_bounces: {type: boolean, description: The server reads mail that comes back.}
         is_down: {type: boolean, description: The meeting's process is being restarted.}
@@ -2236,16 +2245,17 @@ components:
         | `drop` | `question` | takes it off the agenda |
         | `swap` | `question`, `with` | exchanges two waiting questions |
         | `start` | | fixes the member list, makes the cards, and mails the links |
-        | `begin` | | records that the meeting has begun, with the attendance as it is |
-        | `present`, `absent` | `members` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on |
+        | `begin` | | records that the meeting has begun |
+        | `present`, `absent` | `members`, `is_partial` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on. Unless `is_partial`, `absent` states that all others are here, also with no `members` |
         | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |
         | `proxy-limit` | `limit` | sets the most proxies for one holder |
         | `exclude` | `question`, `members` | stores who may not vote on a waiting question |
         | `show` | `question`, `page` | puts a question or its outcome on the projector; during a vote, turns that question's page |
         | `lost` | `member` | replaces a card with a reserve card |
-        | `member` | `text`, `shares` | gives a new member a reserve card |
+        | `member` | `text`, `shares` | gives a new member a reserve card; a name that is on the list needs `confirmed` |
         | `mail` | `member` | mails a member's link again |
         | `amend` | `question`, `text`, `description` | adds an amendment with the motion's new headline and, optionally, its new text |
+        | `repeat` | `question` | adds a copy of a question that missed its quorum |
         | `open` | `questions`, `without` | opens a secret ballot |
         | `close`, `stop` | `round` | counts or cancels it |
         | `abandon` | `round` | gives it up without nodes or trustees, also while busy or at a prompt. Without `round`, only stops the current step |
@@ -2262,13 +2272,14 @@ components:
           type: string
           enum: [add, agenda, change, drop, swap, start, begin, present, absent, proxy, lost, member,
                  mail, amend, open, close, stop, hands, accept, decline, answer, help, trustees,
-                 undo, finish, delete, proxy-limit, exclude, show, abandon]
+                 undo, finish, delete, proxy-limit, exclude, show, abandon, repeat]
         timeout_s:
           type: integer
           minimum: 1
           maximum: 90
           description: Seconds until a meeting that does not answer causes 503 `interrupted`; by default 90.
         confirmed: {type: boolean}
+        is_partial: {type: boolean}
         item: {$ref: "#/components/schemas/AgendaItem"}
         text: {type: string, maxLength: 65536}
         shares: {$ref: "#/components/schemas/Text"}

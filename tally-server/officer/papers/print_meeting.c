@@ -19,8 +19,9 @@ static void draw_people(struct pdf *p, void *ctx)
 {
 	const struct print_meeting *e = ctx;
 	const struct pdf_column columns[] = {
-		{ 12, PDF_BEGIN, words_in(e->tag, "Card") }, { 0, PDF_BEGIN, words_in(e->tag, "Name") },
-		{ 44, PDF_BEGIN, words_in(e->tag, "Proxy for") },
+		{ 12, PDF_BEGIN, words_in(e->tag, "Card") },
+		{ 0, PDF_BEGIN, words_in(e->tag, "Name") },
+		{ 44, PDF_BEGIN, words_in(e->tag, "Represented by") },
 		{ 52, PDF_BEGIN, words_in(e->tag, "Signature") },
 	};
 	char number[24];

@@ -256,13 +256,14 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	(void)snprintf(h->title, sizeof(h->title), "Spring meeting");
 	assert_true(meeting_add_member(h, "Amy Stone", 1));
 	assert_int_equal(meeting_make_cards(h, &fault), ST_OK);
-	sim.types = "member Kim Lee";
 	for (unsigned int i = 1; i <= LATE; i++) {
+		sim.types = FORMAT("member Kim %u", i);
 		assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
 		assert_int_equal(h->members, 1 + i);
 		assert_int_equal(h->reserves, i);
 	}
 	/* No card is issued unless it has been printed. */
+	sim.types = "member Kim Lee";
 	h->reserves = 3 * MEETING_RESERVES;
 	assert_int_equal(file_join(cards, sizeof(cards), h->documents.path, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
@@ -664,7 +665,7 @@ static void two_amendments_edit_one_text(void **state)
 	           "hand 2|6|1|0|yes|show 3|", 0);
 	shows("at most [84,000] euros.|at most [70,000] euros.");
 	read_projector();
-	shows("3. Amendment to the text of|obtains <mark>[three]</mark> offers.|"
+	shows("1.2. Amendment to the text of|obtains <mark>[three]</mark> offers.|"
 	      "obtains <mark>[two]</mark> offers.|more than 50% of all members are present");
 	never_shows("84,000");
 	play_again("|hand 3|6|1|0|yes|hand 3|1|6|0|yes|hand 3|6|1|0|yes|hand 1|5|1|0|yes|finish|yes|",
@@ -688,7 +689,7 @@ static void agendas_may_have_bullets_and_numbers(void **state)
 		      "2 questions were added.");
 	}
 	load_agenda("1. Approve the accounts\n2. Discharge the board\n3. Fee: 40 euros\n");
-	shows("3 questions were added.");
+	shows("were left out|Question: Approve the|Question: Fee: 40|3 questions were added.");
 }
 
 static void unclear_agenda_lines_are_refused(void **state)

@@ -24,7 +24,7 @@ export class Meeting {
   turns: readonly Turn[] = [];
   results: readonly Result[] = [];
   hasPage = false;
-  chair = "";
+  said = { chair: "", excludes: false };
   /** Whose each card is, by its code. The names come with the cards, and are never sent. */
   readonly owners = new Map<string, string>();
   readonly isShared: boolean = false;
@@ -144,7 +144,7 @@ export class Meeting {
     this.answered = number;
     this.cancelled = snapshot.meeting?.cancelled ?? this.cancelled;
     this.results = snapshot.meeting?.results ?? this.results;
-    this.chair = snapshot.meeting?.chair ?? this.chair;
+    this.said = snapshot.meeting ?? this.said;
     this.hasPage = snapshot.meeting?.hasPage ?? false;
     this.noteRestore(snapshot);
     if (snapshot.meeting?.state === "ended") this.end("ended");

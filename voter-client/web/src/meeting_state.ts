@@ -19,6 +19,8 @@ export interface MeetingState {
   /** Whether /result/ has the meeting's permanent page. */
   readonly hasPage: boolean;
   readonly chair: string;
+  /** Whether some members may not take part in the open vote. */
+  readonly excludes: boolean;
   /** The time of a recent restore that may have lost ballots, or 0. */
   readonly restored: number;
 }
@@ -54,7 +56,8 @@ export async function askMeetingState(
     const announced = Array.isArray(results) ? results.filter(isResult) : [];
     const chair = typeof said["chair"] === "string" ? said["chair"] : "";
     const restored = typeof said["restored"] === "number" ? said["restored"] : 0;
-    return { state, cancelled, chair, restored, results: announced, hasPage: page === true };
+    const [hasPage, excludes] = [page === true, said["excludes"] === true];
+    return { state, cancelled, chair, excludes, restored, results: announced, hasPage };
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }

@@ -35,7 +35,7 @@ export function cardName(index: number, cards: number, owner = ""): string {
 const nameOf = ({ codes, owners }: Meeting, code: string): string =>
   cardName(codes.indexOf(code), codes.length, owners.get(code));
 
-const whomToAsk = ({ chair }: Meeting): string =>
+const whomToAsk = ({ said: { chair } }: Meeting): string =>
   chair === ""
     ? say("Ask the chair of the meeting.")
     : say("Ask %s, who chairs the meeting.", chair);
@@ -97,13 +97,21 @@ const noVote = (meeting: Meeting): HTMLElement =>
     "warn",
     say("A card cannot take part in the open vote"),
     ...meeting.cardsWithoutVote.map((code) => p(el("strong", {}, nameOf(meeting, code)))),
+    meeting.said.excludes
+      ? p(
+          say(
+            "Some members are excluded from this question. If you are one of them, " +
+              "keep your card for the next vote.",
+          ),
+        )
+      : null,
     p(
       say(
         "If you have just arrived, ask the chair to mark you as present. " +
           "If your card was replaced, scan the new one.",
       ),
     ),
-    meeting.chair === "" ? null : p(whomToAsk(meeting)),
+    meeting.said.chair === "" ? null : p(whomToAsk(meeting)),
   );
 
 function waiting(meeting: Meeting): View {

@@ -408,6 +408,24 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 	return prng_below(&sim.r, 3) == 0 && !is_blocked_code(h, old) ? ST_DUPLICATE : ST_OK;
 }
 
+/* The ballots so far are those of the first valid cards. */
+enum status __wrap_meeting_find_missing(bool is_missing[static MEETING_MEMBERS],
+                                        const struct meeting *h, struct fault *fault);
+enum status __wrap_meeting_find_missing(bool is_missing[static MEETING_MEMBERS],
+                                        const struct meeting *h, struct fault *fault)
+{
+	const unsigned int ballots = chain(&h->dir.work).ballots;
+	unsigned int valid = 0;
+
+	(void)fault;
+	for (unsigned int i = 0; i < h->members; i++) {
+		const struct meeting_member *m = &h->member[i];
+
+		is_missing[i] = !m->is_excluded && (m->has_left || !m->is_blocked) && ++valid > ballots;
+	}
+	return ST_OK;
+}
+
 /* The other laptops are always reachable. */
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault);
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault)

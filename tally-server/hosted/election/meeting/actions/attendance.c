@@ -8,12 +8,14 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
+#include "tally-server/hosted/election/meeting/documents/documents.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/round/cards.h"
+#include "tally-server/hosted/election/meeting/round/voting.h"
 
 #include <string.h>
 
@@ -35,6 +37,15 @@ unsigned int meeting_count_proxies(const struct meeting *h, struct meeting_holde
 	for (unsigned int i = 0; i < h->members; i++)
 		count += meeting_holds(holder, &h->member[i]);
 	return count;
+}
+
+/* The sheet is signed before the first vote, and lists the proxies. */
+static void update_sign_in(struct meeting *h)
+{
+	struct fault fault;
+
+	if (h->has_cards && meeting_first_vote(h) == NULL && meeting_print_sign_in(h, &fault) != ST_OK)
+		chair_report(&fault);
 }
 
 /* --- arriving and leaving --------------------------------------------------------------------- */
@@ -61,10 +72,11 @@ static void record_presence(struct meeting *h, unsigned int card, bool is_absent
 }
 
 /* A member who leaves during a vote keeps the right to take part in that vote. */
-static void leave(struct meeting *h, unsigned int card)
+static void leave(struct meeting *h, unsigned int card, bool is_voting)
 {
 	struct meeting_member *m = &h->member[card];
 
+	m->has_left = m->has_left || (is_voting && !m->is_blocked && !m->is_excluded);
 	record_presence(h, card, true);
 	m->is_blocked = m->is_blocked || !h->is_open;
 	if (m->holder[0] == '\0')
@@ -80,11 +92,16 @@ static enum status arrive(struct meeting *h, unsigned int card, struct fault *fa
 	struct meeting_member *m = &h->member[card];
 	enum status st = m->is_revoked ? meeting_renew_card(h, card, fault) : ST_OK;
 
+	if (st == ST_OK && m->has_left && meeting_is_closed(h)) { /* too late to count as present */
+		record_presence(h, card, false);
+		return ST_OK;
+	}
 	if (st == ST_OK && h->is_open && m->is_blocked && !m->is_excluded)
 		st = meeting_unblock_card(h, card, fault);
 	if (st != ST_OK && st != ST_PHASE)
 		return st;
 	record_presence(h, card, false);
+	m->has_left = false;
 	m->is_blocked = st == ST_PHASE;   /* too late for a vote that is waiting for its count */
 	return ST_OK;
 }
@@ -103,28 +120,48 @@ static void warn_about_namesakes(const struct meeting *h,
 enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEETING_MEMBERS],
                                bool is_absent, struct fault *fault)
 {
+	const bool is_voting = is_absent && h->is_open && !meeting_is_closed(h);
+	bool ends_proxy = false, has_leavers = false;
 	enum status st = is_absent ? check_leaving(h, is_named, fault) : ST_OK;
 
 	if (st != ST_OK)
 		return st;
-	h->has_attendance = true;
 	for (unsigned int i = 0; i < h->members; i++) {
 		if (!is_named[i])
 			continue;
+		ends_proxy = ends_proxy || (is_absent && h->member[i].holder[0] != '\0');
 		if (is_absent)
-			leave(h, i);
+			leave(h, i, is_voting);
 		else if ((st = arrive(h, i, fault)) != ST_OK)
 			return st;
 		chair_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
 		          is_absent ? talk_word("absent") : talk_word("present"));
+		has_leavers = has_leavers || h->member[i].has_left;
 		if (h->member[i].holder[0] != '\0')
 			chair_say(TALK_LIST, "%s still holds this card. To revoke the proxy, type proxy %u.",
 			          h->member[i].holder, i + 1);
 	}
-	if (is_absent && h->is_open)
-		chair_say(TALK_PLAIN, "Their cards are blocked from the next vote on.");
+	if (is_voting && has_leavers)
+		chair_say(TALK_PLAIN, "They count as present in this vote only if they have voted. Their "
+		                      "cards are blocked from the next vote on.");
 	if (is_absent)
 		warn_about_namesakes(h, is_named);
+	if (ends_proxy)
+		update_sign_in(h);
+	return meeting_save(h, fault);
+}
+
+enum status meeting_state_attendance(struct meeting *h, const bool is_named[static MEETING_MEMBERS],
+                                     bool is_absent, struct fault *fault)
+{
+	bool names_all = true;
+	const enum status st = meeting_set_absent(h, is_named, is_absent, fault);
+
+	for (unsigned int i = 0; i < h->members; i++)
+		names_all = names_all && is_named[i];
+	if (st != ST_OK || h->has_attendance || !(is_absent || names_all))
+		return st;
+	h->has_attendance = true;
 	return meeting_save(h, fault);
 }
 
@@ -200,6 +237,7 @@ enum status meeting_set_proxy(struct meeting *h, unsigned int card, struct meeti
 	if (strcmp(m->holder, name) != 0) {
 		memcpy(m->holder, name, sizeof(name));
 		meeting_record_proxy(h, card);
+		update_sign_in(h);
 	}
 	meeting_check_font(name);
 	if (is_held)

@@ -23,6 +23,11 @@ unsigned int meeting_count_proxies(const struct meeting *h, struct meeting_holde
 MUST_USE enum status meeting_set_absent(struct meeting *h,
                                         const bool is_named[static MEETING_MEMBERS], bool is_absent,
                                         struct fault *fault);
+/* Like meeting_set_absent, but naming the absent members, or all members as present, also states
+ * the attendance: everybody who is not marked as absent is here. */
+MUST_USE enum status meeting_state_attendance(struct meeting *h,
+                                              const bool is_named[static MEETING_MEMBERS],
+                                              bool is_absent, struct fault *fault);
 /* Gives or passes on the proxy for this card, whose owner then counts as represented. Without a
  * holder, the owner has revoked the proxy and votes in person. */
 MUST_USE enum status meeting_set_proxy(struct meeting *h, unsigned int card,

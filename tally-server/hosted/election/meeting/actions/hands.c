@@ -13,6 +13,7 @@
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/round/results.h"
+#include "tally-server/hosted/election/meeting/round/voting.h"
 
 #include <string.h>
 
@@ -93,11 +94,14 @@ enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
 	if (meeting_check_hands_allowed(q, fault) != ST_OK)
 		return ST_AGAIN;
 	if (check_heads(h, q, heads, fault) != ST_OK) {
-		fault_next(fault, "%s", talk_word("Nothing was recorded. Count again, or correct the "
-		                                  "attendance."));
+		fault_next(fault, "%s",
+		           q->state == MEETING_DONE ?
+		               talk_word("Nothing was recorded. A correction uses the attendance at the "
+		                         "time of the vote.") :
+		               talk_word("Nothing was recorded. Count again, or correct the attendance."));
 		return ST_AGAIN;
 	}
-	if (meeting_check_shares_known(q, h->uncollected, fault) != ST_OK ||
+	if (meeting_check_attendance(h, q, fault) != ST_OK ||
 	    (q->count_by != MEETING_HEADS && check_shares(h, q, heads, shares, fault) != ST_OK))
 		return ST_AGAIN;
 	for (unsigned int i = 0; i < q->names; i++)

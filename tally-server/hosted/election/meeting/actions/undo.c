@@ -4,6 +4,7 @@
 #include "tally-server/hosted/election/meeting/actions/undo.h"
 
 #include "common/base/alloc.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
@@ -52,7 +53,7 @@ static void note_taken_back(struct meeting *h, const struct meeting_event *resul
 {
 	const struct meeting_question *q = &h->question[result->question - 1];
 
-	meeting_note(h, "The chair took back the result of this question: %s", q->text);
+	meeting_note(h, "The chair took back the result of this question: %s", meeting_title(q).text);
 	h->event[h->events - 1].n[0] = 1;
 	meeting_note(h, "This result no longer applies: %s", q->outcome);
 	h->event[h->events - 1].n[0] = 1;

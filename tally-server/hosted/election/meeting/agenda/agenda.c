@@ -25,6 +25,7 @@
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/officer/form/answer_names.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -69,6 +70,32 @@ const char *meeting_majority_text(const struct meeting_question *q)
 	if (r.needed == NEEDED_OTHER && !rule_is_over_half(s))
 		return format_into(text, talk_word("most votes, and %s"), rule);   /* half or less */
 	return format_into(text, "%s", rule);
+}
+
+static bool is_letter(char c)
+{
+	return (unsigned char)c >= 0x80 || isalnum((unsigned char)c);
+}
+
+/* Must the only candidate's name be added, because the question does not have it as whole words? */
+static bool lacks_candidate(const struct meeting_question *q)
+{
+	const size_t len = strlen(q->candidate);
+
+	for (const char *at = q->text; len > 0 && (at = strstr(at, q->candidate)) != NULL; at++)
+		if ((at == q->text || !is_letter(at[-1])) && !is_letter(at[len]))
+			return false;
+	return len > 0;
+}
+
+struct meeting_title meeting_title(const struct meeting_question *q)
+{
+	struct meeting_title t;
+
+	if (!lacks_candidate(q) ||
+	    !bounded_printf(t.text, MEETING_TEXT, "%s %s", q->text, q->candidate))
+		memcpy(t.text, q->text, MEETING_TEXT);
+	return t;
 }
 
 void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_question *q)
@@ -206,22 +233,10 @@ const char *meeting_named_method(const struct meeting_question *q)
 	       q->ranked->name;
 }
 
-/* Appends the only candidate's name to the question, if it fits. */
-static void append_candidate(struct meeting_question *q)
-{
-	char text[MEETING_TEXT];
-
-	if (strstr(q->text, q->candidate) == NULL &&
-	    bounded_printf(text, sizeof(text), "%s %s", q->text, q->candidate))
-		memcpy(q->text, text, strlen(text) + 1);
-}
-
 void meeting_make_motion(struct meeting_question *q)
 {
-	if (q->names == 1) {
+	if (q->names == 1)
 		memcpy(q->candidate, q->name[0], MEETING_NAME);
-		append_candidate(q);
-	}
 	q->is_motion = true;
 	q->ranked = NULL;
 	q->names = 2;
@@ -322,7 +337,7 @@ const char *meeting_weight_risk(const struct meeting *h, const struct meeting_qu
 void meeting_show_question(const struct meeting *h, const struct meeting_question *q)
 {
 	chair_gap();
-	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
+	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), meeting_title(q).text);
 	if (q->is_motion)
 		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"),
 		          talk_word("yes, no, or a blank vote"));
@@ -400,7 +415,7 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 		chair_say(TALK_WAIT, "%s", text);
 	if (meeting_majority_warning(q) != NULL)
 		chair_say(TALK_WAIT, "%s", meeting_majority_warning(q));
-	meeting_check_font(q->text);
+	meeting_check_font(meeting_title(q).text);
 	for (unsigned int i = 0; i < q->names; i++) {
 		meeting_check_font(q->name[i]);
 		if (meeting_is_trustee(h, meeting_person(q, i)))
@@ -445,9 +460,10 @@ enum status meeting_check_room(const struct meeting *h, struct fault *fault)
 enum status meeting_check_question(const struct meeting *h, const struct meeting_question *q,
                                    struct fault *fault)
 {
-	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), MEETING_TEXT - 1) != ST_OK)
-		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
-		                    (size_t)MEETING_TEXT - 1);
+	const size_t room = MEETING_TEXT - 1 - (lacks_candidate(q) ? 1 + strlen(q->candidate) : 0);
+
+	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), room) != ST_OK)
+		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.", room);
 	if (q->names < 2 || q->seats == 0 ||
 	    q->seats > (q->is_motion ? 1 : meeting_counts_choices(q) ? q->names : MEETING_OPTIONS))
 		return chair_refuse(fault, "\"%s\" has too few names for its number of seats.", q->text);
@@ -481,11 +497,68 @@ enum status meeting_add_question(struct meeting *h, const struct meeting_questio
 	return ST_AGAIN;
 }
 
+static bool has_missed_quorum(const struct meeting *h, const struct meeting_question *q)
+{
+	bool has_missed = false;
+
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->question == meeting_question_number(h, q) && e->kind == EVENT_RESULT)
+			has_missed = e->n[1] < q->quorum;
+		else if (e->question == meeting_question_number(h, q) && e->kind == EVENT_QUORUM)
+			has_missed = e->n[1] < e->n[0];
+	return has_missed;
+}
+
+bool meeting_is_repeated(const struct meeting *h, const struct meeting_question *q)
+{
+	for (const struct meeting_question *v = h->question; v < h->question + h->questions; v++)
+		if (v->repeats == meeting_question_number(h, q) && v->state != MEETING_DROPPED)
+			return true;
+	return false;
+}
+
+bool meeting_may_repeat(const struct meeting *h, const struct meeting_question *q)
+{
+	const struct meeting_question *office = meeting_office(h, q);
+
+	return q->state == MEETING_DONE && has_missed_quorum(h, q) && !meeting_is_repeated(h, q) &&
+	       (q->amends == 0 || h->question[q->amends - 1].state == MEETING_READY) &&
+	       (!meeting_elects(q) ||
+	        (meeting_open_seats(h, office) > 0 && meeting_pending_vote(h, office, q) == 0));
+}
+
+enum status meeting_repeat_question(struct meeting *h, const struct meeting_question *q,
+                                    struct fault *fault)
+{
+	static struct meeting_question again;
+	enum status st;
+
+	if (!meeting_may_repeat(h, q))
+		return chair_refuse(fault, "Only a question that missed its quorum, and is still "
+		                           "undecided, can be repeated.");
+	again = *q;
+	again.state = MEETING_READY;
+	again.repeats = meeting_question_number(h, q);
+	again.round = again.present = 0;
+	again.outcome[0] = '\0';
+	again.is_selected = false;
+	if ((st = meeting_add_question(h, &again, fault)) != ST_OK)
+		return st;
+	chair_say(TALK_OK, "It is on the agenda again, as question %u.", h->questions);
+	if (q->amends != 0) /* the motion may have changed since the first vote */
+		meeting_record_rewording(h, &h->question[q->amends - 1], h->question[q->amends - 1].text);
+	return meeting_save(h, fault);
+}
+
 enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
                                     const struct meeting_question *changed, struct fault *fault)
 {
 	static struct meeting_question before;
 
+	for (const struct meeting_question *a = h->question; a < h->question + h->questions; a++)
+		if (a->amends == meeting_question_number(h, q) && a->state == MEETING_OPEN)
+			return chair_refuse(fault, "Members are voting on an amendment to this motion. Change "
+			                           "it after that vote.");
 	before = *q;
 	*q = *changed;
 	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0 ||
@@ -576,7 +649,7 @@ void meeting_show_agenda(const struct meeting *h)
 
 		if (q->state == MEETING_DROPPED)
 			continue;
-		chair_say(TALK_LIST, "%u %s", i + 1, q->text);
+		chair_say(TALK_LIST, "%u %s", i + 1, meeting_title(q).text);
 		chair_say(TALK_LIST, "    %s", q->outcome[0] != '\0' ? meeting_outcome(h, q) :
 		          talk_word("not voted on yet"));
 	}

@@ -15,6 +15,11 @@ extern const char *const MEETING_BASE_WORDS[MEETING_BASES],
 
 /* The rule in words, such as "more than half of the votes cast".  Valid until the next call. */
 const char *meeting_majority_text(const struct meeting_question *q);
+struct meeting_title {
+	char text[MEETING_TEXT];
+};
+/* The question as members read it: followed by its only candidate's name, unless it has that. */
+struct meeting_title meeting_title(const struct meeting_question *q);
 /* The question's text, shortened and without the prefix of a run-off or a repeated vote. */
 void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_question *q);
 /* Guesses from its first word whether a question asks where, when or how much, so that its options
@@ -68,6 +73,12 @@ MUST_USE enum status meeting_check_question(const struct meeting *h,
 /* Appends a copy of the draft. */
 MUST_USE enum status meeting_add_question(struct meeting *h, const struct meeting_question *draft,
                                           struct fault *fault);
+/* Is q, which missed its quorum, on the agenda again? */
+bool meeting_is_repeated(const struct meeting *h, const struct meeting_question *q);
+bool meeting_may_repeat(const struct meeting *h, const struct meeting_question *q);
+/* Appends a copy of a question that missed its quorum. The minutes keep both votes. */
+MUST_USE enum status meeting_repeat_question(struct meeting *h, const struct meeting_question *q,
+                                             struct fault *fault);
 /* Replaces a waiting question.  ST_AGAIN: the change is refused. */
 MUST_USE enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
                                              const struct meeting_question *changed,

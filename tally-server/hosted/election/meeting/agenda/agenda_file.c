@@ -449,6 +449,30 @@ static unsigned int read_lines(struct meeting *h, char *text, bool may_ask, stru
 	return end_question(&p, fault) == ST_OK ? 0 : p.heading_number;
 }
 
+/* Removes the numbers of a numbered agenda, which would be shown beside the meeting's own. A number
+ * that is not part of such a sequence may be part of the question, as in "1. Mai". */
+static bool remove_numbers(struct meeting *h, unsigned int first)
+{
+	unsigned long last = 0;
+
+	for (unsigned int i = first; i < h->questions; i++) {
+		const struct marker m = read_marker(h->question[i].text, 0);
+
+		if (m.number <= last || m.rest[0] == '\0')
+			return false;
+		last = m.number;
+	}
+	if (h->questions < first + 2)
+		return false;
+	for (struct meeting_question *q = h->question + first; q < h->question + h->questions; q++) {
+		const char *rest = read_marker(q->text, 0).rest;
+
+		if (rest != NULL)
+			memmove(q->text, rest, strlen(rest) + 1);
+	}
+	return true;
+}
+
 /* The warnings come last, so that the questions do not push them off the screen. */
 static void show_added(struct meeting *h, unsigned int first)
 {
@@ -476,6 +500,9 @@ static enum status add_text(struct meeting *h, char *text, bool may_ask, struct 
 		           refused);
 		return ST_AGAIN;
 	}
+	if (remove_numbers(h, before))
+		chair_say(TALK_PLAIN, "The numbers before the questions were left out, because Kalpis "
+		                      "numbers them itself.");
 	show_added(h, before);
 	return h->questions > before ? meeting_save(h, fault) : ST_AGAIN;
 }

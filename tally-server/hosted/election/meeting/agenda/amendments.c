@@ -2,7 +2,8 @@
  * amendments.c: adds amendments, and rewords their motions.
  *
  * An amendment's description quotes the motion's present text, so that ballots show both wordings.
- * It stops following that text once the amendment is decided, and is then printed in the minutes.
+ * While it waits, an amendment takes over every change of its motion, so that it alters only the
+ * words that its mover altered. If those very words change, it is outdated and cannot be opened.
  */
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
 
@@ -77,10 +78,15 @@ static void warn_about_numbers(const struct meeting_question *motion, const char
 			          "amendment changes only one of them.", (int)len, at);
 }
 
+static const char *headline_format(void)
+{
+	return talk_word("Amendment: change the motion to \"%s\"");
+}
+
 static enum status write_headline(struct meeting_question *a, const struct meeting_question *motion,
                                   const char *wording, struct fault *fault)
 {
-	const char *format = talk_word("Amendment: change the motion to \"%s\"");
+	const char *format = headline_format();
 
 	if (strcmp(wording, motion->text) == 0) {
 		(void)snprintf(a->text, MEETING_TEXT, talk_word("Amendment to the text of \"%.*s\""),
@@ -91,6 +97,7 @@ static enum status write_headline(struct meeting_question *a, const struct meeti
 		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
 		                    MEETING_TEXT - 1 - (strlen(format) - strlen("%s")));
 	memcpy(a->wording, wording, strlen(wording) + 1);
+	memcpy(a->old_wording, motion->text, MEETING_TEXT);
 	quote(a->rules.details[0].description, motion->text);
 	return ST_OK;
 }
@@ -125,37 +132,72 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 	return ST_OK;
 }
 
+bool meeting_is_outdated(const struct meeting *h, const struct meeting_question *q)
+{
+	const struct meeting_question *motion;
+
+	if (q->amends == 0 || q->state != MEETING_READY)
+		return false;
+	motion = &h->question[q->amends - 1];
+	return (q->wording[0] != '\0' && strcmp(q->old_wording, motion->text) != 0) ||
+	       (edits_body(q) && strcmp(q->old_body, motion->rules.body) != 0);
+}
+
+static const char *outdated_advice(void)
+{
+	return talk_word("Amendment %u changes words that have been changed since it was proposed. "
+	                 "Drop it, and propose a new wording.");
+}
+
 enum status meeting_check_wording_final(const struct meeting *h, const struct meeting_question *q,
                                         struct fault *fault)
 {
-	for (const struct meeting_question *a = h->question; a < h->question + h->questions; a++)
+	if (meeting_is_outdated(h, q))
+		return fault_set(fault, ST_AGAIN, outdated_advice(), meeting_question_number(h, q));
+	for (const struct meeting_question *a = h->question; a < h->question + h->questions; a++) {
 		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN)
 			return chair_refuse(fault, "Question %u amends this motion. Vote on it first, or drop "
 			                    "it.", meeting_question_number(h, a));
+		if (a < q && a->is_selected && a->amends != 0 && a->amends == q->amends)
+			return chair_refuse(fault, "These questions amend the same motion. Vote on them one "
+			                           "after the other.");
+	}
 	return ST_OK;
 }
 
-/* Makes a waiting amendment apply to its motion's present text, so that it does not undo another
- * amendment. */
-static void follow_motion(const struct meeting *h, struct meeting_question *a,
-                          const struct meeting_question *motion)
+/* The ballot of an open amendment is signed, so only what it does to the motion may change. */
+static void follow_headline(struct meeting_question *a, const struct meeting_question *motion)
 {
-	const bool is_waiting = a->state == MEETING_READY;   /* otherwise its ballot is signed */
+	char merged[MEETING_BODY], headline[MEETING_TEXT];
+	struct fault ignored; /* an unchanged wording always fits */
+
+	if (a->wording[0] == '\0') {
+		if (a->state == MEETING_READY)
+			(void)write_headline(a, motion, motion->text, &ignored);
+		return;
+	}
+	if (a->old_wording[0] == '\0' ||
+	    !meeting_merge_changes(merged, a->old_wording, a->wording, motion->text) ||
+	    !bounded_printf(headline, MEETING_TEXT, headline_format(), merged))
+		return;
+	memcpy(a->wording, merged, strlen(merged) + 1);
+	memcpy(a->old_wording, motion->text, MEETING_TEXT);
+	if (a->state != MEETING_READY)
+		return;
+	memcpy(a->text, headline, strlen(headline) + 1);
+	quote(a->rules.details[0].description, motion->text);
+}
+
+static void follow_body(struct meeting_question *a, const struct meeting_question *motion)
+{
 	char merged[MEETING_BODY];
 
-	if (is_waiting && a->wording[0] != '\0')
-		quote(a->rules.details[0].description, motion->text);
-	else if (is_waiting)
-		(void)write_headline(a, motion, motion->text, NULL); /* same wording: cannot fail */
-	if (!edits_body(a) || strcmp(a->old_body, motion->rules.body) == 0)
+	if (!edits_body(a) ||
+	    !meeting_merge_changes(merged, a->old_body, a->new_body, motion->rules.body))
 		return;
-	if (meeting_merge_changes(merged, a->old_body, a->new_body, motion->rules.body))
-		memcpy(a->new_body, merged, strlen(merged) + 1);
-	else
-		chair_say(TALK_WAIT, "Amendment %u changes words that have just been changed. Check what "
-		          "it would now do, before members vote on it.", meeting_question_number(h, a));
+	memcpy(a->new_body, merged, strlen(merged) + 1);
 	memcpy(a->old_body, motion->rules.body, MEETING_BODY);
-	if (is_waiting)
+	if (a->state == MEETING_READY)
 		describe_changes(a);
 }
 
@@ -164,18 +206,48 @@ void meeting_record_rewording(struct meeting *h, const struct meeting_question *
 {
 	if (strcmp(before, q->text) != 0)
 		memcpy(meeting_record(h, EVENT_REWORDED, q, 0, 0, 0)->text, before, strlen(before));
-	for (struct meeting_question *a = h->question; a < h->question + h->questions; a++)
-		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN)
-			follow_motion(h, a, q);
+	for (struct meeting_question *a = h->question; a < h->question + h->questions; a++) {
+		if (a->amends != meeting_question_number(h, q) || a->state > MEETING_OPEN)
+			continue;
+		follow_headline(a, q);
+		follow_body(a, q);
+		if (meeting_is_outdated(h, a))
+			chair_say(TALK_WAIT, outdated_advice(), meeting_question_number(h, a));
+	}
 }
 
-/* Returns the motion's text before its last rewording, or NULL if it was never reworded. */
-static const char *find_earlier(const struct meeting *h, unsigned int number)
+static void take_if_quoted(struct meeting_question *a, const char *text)
 {
-	for (unsigned int i = h->events; i-- > 0;)
-		if (h->event[i].kind == EVENT_REWORDED && h->event[i].question == number)
-			return h->event[i].text;
-	return NULL;
+	char quoted[MEETING_TEXT];
+
+	quote(quoted, text);
+	if (strcmp(quoted, a->rules.details[0].description) == 0)
+		memcpy(a->old_wording, text, strlen(text) + 1);
+}
+
+/* A decided amendment quotes the headline that it replaced. An undecided one may quote a later
+ * headline than its mover saw, so after any rewording it stays outdated. */
+void meeting_recover_old_wording(const struct meeting *h, struct meeting_question *q)
+{
+	bool was_reworded = false;
+
+	if (q->amends == 0 || q->wording[0] == '\0' || q->old_wording[0] != '\0')
+		return;
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (e->kind == EVENT_REWORDED && e->question == q->amends) {
+			was_reworded = true;
+			if (q->state == MEETING_DONE)
+				take_if_quoted(q, e->text);
+		}
+	if (!was_reworded)
+		memcpy(q->old_wording, h->question[q->amends - 1].text, MEETING_TEXT);
+	else if (q->state == MEETING_DONE)
+		take_if_quoted(q, h->question[q->amends - 1].text);
+}
+
+static const char *wording_after(const struct meeting_question *a)
+{
+	return a->seat[0] == MEETING_ELECTED ? a->wording : a->old_wording;
 }
 
 /* The motion's text once this amendment has been decided. */
@@ -187,21 +259,19 @@ static const char *body_after(const struct meeting_question *a)
 /* A corrected show of hands can turn a carried amendment into a lost one. */
 void meeting_apply_amendment(struct meeting *h, const struct meeting_question *q)
 {
+	const bool is_carried = q->seat[0] == MEETING_ELECTED;
 	struct meeting_question *motion;
 	char before[MEETING_TEXT];
-	const char *text;
 
 	if (q->amends == 0)
 		return;
 	motion = &h->question[q->amends - 1];
-	text = q->seat[0] == MEETING_ELECTED ? q->wording :
-	       strcmp(motion->text, q->wording) == 0 ? find_earlier(h, q->amends) : NULL;
 	if (motion->state != MEETING_READY)
 		return;
 	memcpy(before, motion->text, MEETING_TEXT);
-	if (text != NULL && text[0] != '\0')
-		memcpy(motion->text, text, MEETING_TEXT);
-	if (edits_body(q))
+	if (wording_after(q)[0] != '\0' && (is_carried || strcmp(before, q->wording) == 0))
+		memcpy(motion->text, wording_after(q), MEETING_TEXT);
+	if (edits_body(q) && (is_carried || strcmp(motion->rules.body, q->new_body) == 0))
 		memcpy(motion->rules.body, body_after(q), MEETING_BODY);
 	meeting_record_rewording(h, motion, before);
 }
@@ -209,16 +279,13 @@ void meeting_apply_amendment(struct meeting *h, const struct meeting_question *q
 bool meeting_is_overtaken(const struct meeting *h, const struct meeting_question *q)
 {
 	const struct meeting_question *motion;
-	char quoted[MEETING_TEXT];
 
 	if (q->amends == 0)
 		return false;
 	motion = &h->question[q->amends - 1];
-	quote(quoted, motion->text);
 	if (motion->state != MEETING_READY ||
 	    (edits_body(q) && strcmp(motion->rules.body, body_after(q)) != 0))
 		return true;
 	return q->wording[0] != '\0' &&
-	       (q->seat[0] == MEETING_ELECTED ? strcmp(motion->text, q->wording) :
-	                                        strcmp(quoted, q->rules.details[0].description)) != 0;
+	       (q->old_wording[0] == '\0' || strcmp(motion->text, wording_after(q)) != 0);
 }

@@ -15,7 +15,10 @@ MUST_USE enum status meeting_check_amendable(const struct meeting_question *moti
 MUST_USE enum status meeting_add_amendment(struct meeting *h, const struct meeting_question *motion,
                                            const char *wording, const char *body,
                                            struct fault *fault);
-/* Refuses while an amendment to q is undecided. */
+/* Is q a waiting amendment that would undo a later change of its motion? */
+bool meeting_is_outdated(const struct meeting *h, const struct meeting_question *q);
+/* Refuses while an amendment to q is undecided. Also refuses an amendment that is outdated, or
+ * selected together with an earlier one to the same motion. */
 MUST_USE enum status meeting_check_wording_final(const struct meeting *h,
                                                  const struct meeting_question *q,
                                                  struct fault *fault);
@@ -23,6 +26,8 @@ MUST_USE enum status meeting_check_wording_final(const struct meeting *h,
  * Adapts q's waiting amendments to its present headline and body. */
 void meeting_record_rewording(struct meeting *h, const struct meeting_question *q,
                               const char *before);
+/* Fills in q->old_wording, as far as possible, if an earlier release stored q. */
+void meeting_recover_old_wording(const struct meeting *h, struct meeting_question *q);
 /* If q is an amendment whose motion still awaits its vote, updates the motion's text to match q's
  * outcome. Call it whenever an outcome has been recorded or corrected. */
 void meeting_apply_amendment(struct meeting *h, const struct meeting_question *q);

@@ -81,6 +81,7 @@ static bool add_contest(struct plan *p, const struct meeting *h, const struct me
 {
 	struct plan_contest *c = &p->contest[p->contests++];
 	struct storage *s = arena_alloc(&p->arena, 1, sizeof(*s));
+	const struct meeting_title title = meeting_title(q);
 	const uint64_t least = meeting_quorum_needed(h, q);
 	const bool is_checkable = q->quorum_rule.of == QUORUM_VOTED && least > 0 && least <= UINT32_MAX;
 	const char *quorum = is_checkable ? "" : meeting_quorum_text(FORMAT_BUFFER, q);
@@ -88,10 +89,10 @@ static bool add_contest(struct plan *p, const struct meeting *h, const struct me
 
 	if (s == NULL)
 		return false;
-	if (quorum[0] == '\0' || strlen(q->text) + strlen(" ()") + strlen(rules) > LIMIT_TEXT_BYTES)
+	if (quorum[0] == '\0' || strlen(title.text) + strlen(" ()") + strlen(rules) > LIMIT_TEXT_BYTES)
 		rules = meeting_majority_text(q);
 	(void)snprintf(c->id, sizeof(c->id), "r%u-%u", h->round, number);
-	(void)snprintf(s->title, sizeof(s->title), "%s (%s)", q->text, rules);
+	(void)snprintf(s->title, sizeof(s->title), "%s (%s)", title.text, rules);
 	c->title.in[0] = s->title;
 	c->details = details_of(meeting_ballot_body(s->body, q), q->rules.details[0].link);
 	fill_rules(c, q);

@@ -4,9 +4,11 @@
 #include "tally-server/hosted/election/meeting/agenda/phone_state.h"
 
 #include "tally-server/hosted/election/base/json.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 #include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
+#include "tally-server/hosted/election/meeting/logic/members.h"
 
 #include <unistd.h>
 
@@ -37,8 +39,9 @@ static void put_results(json_t *list, const struct meeting *h)
 	const unsigned int count = meeting_list_decided(q, h);
 
 	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++)
-		json_append(list, json_pack("{so so}", "question", json_of_text(q[count - i]->text),
-		                            "outcome", json_of_text(meeting_outcome(h, q[count - i]))));
+		json_append(list,
+		            json_pack("{so so}", "question", json_of_text(meeting_title(q[count - i]).text),
+		                      "outcome", json_of_text(meeting_outcome(h, q[count - i]))));
 }
 
 static enum status publish(const struct meeting *h, const char *state, struct fault *fault)
@@ -61,6 +64,8 @@ static enum status publish(const struct meeting *h, const char *state, struct fa
 		json_put_number(value, "restored", restore->n[1]);
 	if (h->chair[0] != '\0' && h->is_open)
 		json_put_text(value, "chair", h->chair);
+	if (h->is_open && meeting_entitled_count(h) < h->members)
+		json_put(value, "excludes", json_true());
 	if (h->ended_min != 0)
 		json_put(value, "page", json_true());
 	st = json_publish(&home, FORMAT("%s/" PHONES_STATE, folder), value, fault);

@@ -144,7 +144,7 @@ bool meeting_may_correct(const struct meeting *h, const struct meeting_question 
 		if (meeting_office(h, later) == office && later->state == MEETING_DONE)
 			return false;
 	return q->state == MEETING_DONE && q->round == 0 && !meeting_is_overtaken(h, q) &&
-	       count_seats(h, office, MEETING_DECLINED, NULL) == 0;
+	       !meeting_is_repeated(h, q) && count_seats(h, office, MEETING_DECLINED, NULL) == 0;
 }
 
 void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned int name,

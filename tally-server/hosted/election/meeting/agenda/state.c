@@ -9,6 +9,7 @@
 #include "common/text/number.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
 #include "tally-server/hosted/election/meeting/agenda/phone_state.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
@@ -42,6 +43,8 @@ static void put_member(FILE *f, const struct meeting_member *m)
 		(void)fputs("revoked\n", f);
 	if (m->is_absent || m->is_blocked)
 		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
+	if (m->has_left)
+		(void)fputs("left\n", f);
 }
 
 /* Writes each line of a long text after the keyword, including an empty last line. */
@@ -69,6 +72,10 @@ static void put_question(FILE *f, const struct meeting_question *q)
 		(void)fprintf(f, "office %u %u %s\n", q->office, q->is_runoff, q->candidate);
 	if (q->amends != 0)
 		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
+	if (q->old_wording[0] != '\0')
+		(void)fprintf(f, "old-wording %s\n", q->old_wording);
+	if (q->repeats != 0)
+		(void)fprintf(f, "repeats %u\n", q->repeats);
 	if (meeting_named_method(q) != NULL)
 		(void)fprintf(f, "method %s\n", q->ranked->name);
 	if (q->has_things)
@@ -107,6 +114,8 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 		(void)fprintf(f, "proxies %u\n", h->proxies_max);
 	if (h->is_open && h->progress != PROGRESS_VOTING)
 		(void)fprintf(f, "progress %u\n", h->progress);
+	if (h->is_open && h->present_at_opening > 0)
+		(void)fprintf(f, "present-at-opening %u\n", h->present_at_opening);
 	if (h->laptops > 0)
 		(void)fprintf(f, "laptops %u %s\n", h->laptops, h->address);
 	for (unsigned int i = 0; i < h->members; i++)
@@ -238,6 +247,10 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		return meeting_read_numbers(&q->amends, &(const unsigned int){ MEETING_QUESTIONS }, 1,
 		                            &text) &&
 		       copy(q->wording, MEETING_TEXT, text);
+	if (strcmp(word, "old-wording") == 0)
+		return copy(q->old_wording, MEETING_TEXT, text);
+	if (strcmp(word, "repeats") == 0)
+		return read_one(&q->repeats, MEETING_QUESTIONS, text);
 	if (strcmp(word, "seat") == 0)
 		return read_seat(q, text);
 	if (strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
@@ -275,6 +288,8 @@ static bool read_member(struct meeting *h, const char *word, const char *text)
 		return h->members > 0 && read_one(&m[-1].holder_card, MEETING_MEMBERS, text);
 	if (strcmp(word, "revoked") == 0)
 		return h->members > 0 && (m[-1].is_revoked = true);
+	if (strcmp(word, "left") == 0)
+		return h->members > 0 && (m[-1].has_left = true);
 	if (strcmp(word, "absent") == 0) {
 		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
 			return false;
@@ -301,12 +316,25 @@ static bool read_record(struct meeting *h, const char *text)
 	return copy(h->origin, sizeof(h->origin), text);
 }
 
+static bool read_cards(struct meeting *h, const char *text)
+{
+	static const unsigned int most[] = { MEETING_MEMBERS, MEETING_MEMBERS, MEETING_DECIMALS, 1 };
+	unsigned int n[4];
+
+	if (!meeting_read_numbers(n, most, 4, &text))
+		return false;
+	h->reserves = n[0];
+	h->uncollected = n[1];
+	h->decimals = n[2];
+	h->has_cards = n[3] != 0;
+	return *text == '\0';
+}
+
 static bool read_line(struct meeting *h, unsigned int *trustees, const char *word, const char *text)
 {
-	static const unsigned int cards[] = { MEETING_MEMBERS, MEETING_MEMBERS, MEETING_DECIMALS, 1 };
 	static const unsigned int laptops = MEETING_LAPTOPS;
 	static const unsigned int round[] = { MEETING_ROUNDS, 1 };
-	unsigned int n[4];
+	unsigned int n[2];
 
 	if (strcmp(word, "laptops") == 0)
 		return meeting_read_numbers(&h->laptops, &laptops, 1, &text) &&
@@ -331,8 +359,10 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 		return *trustees > 0 &&
 		       meeting_read_numbers(&h->joined_after[*trustees - 1], round, 1, &text);
 	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0 ||
-	    strcmp(word, "holder") == 0 || strcmp(word, "revoked") == 0)
+	    strcmp(word, "holder") == 0 || strcmp(word, "revoked") == 0 || strcmp(word, "left") == 0)
 		return read_member(h, word, text);
+	if (strcmp(word, "present-at-opening") == 0)
+		return read_one(&h->present_at_opening, MEETING_MEMBERS, text);
 	if (strcmp(word, "proxies") == 0)
 		return read_one(&h->proxies_max, MEETING_MEMBERS, text);
 	if (strcmp(word, "progress") == 0 && read_one(n, PROGRESS_SHOWN, text)) {
@@ -348,15 +378,8 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 		                                      UINT32_MAX) == ST_OK;
 	if (strcmp(word, "record") == 0)
 		return read_record(h, text);
-	if (strcmp(word, "cards") == 0) {
-		if (!meeting_read_numbers(n, cards, 4, &text))
-			return false;
-		h->reserves = n[0];
-		h->uncollected = n[1];
-		h->decimals = n[2];
-		h->has_cards = n[3] != 0;
-		return *text == '\0';
-	}
+	if (strcmp(word, "cards") == 0)
+		return read_cards(h, text);
 	if (strcmp(word, "round") == 0) {
 		if (!meeting_read_numbers(n, round, 2, &text))
 			return false;
@@ -387,7 +410,7 @@ void meeting_reset_state(struct meeting *h)
 	h->laptops = h->gateway_port = h->proxies_max = 0;
 	h->progress = PROGRESS_VOTING;
 	h->members = h->reserves = h->uncollected = h->decimals = 0;
-	h->questions = h->events = h->round = 0;
+	h->questions = h->events = h->round = h->present_at_opening = h->corrected.members = 0;
 	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
 	h->is_hosted = false;
 	h->begun_min = h->ended_min = 0;
@@ -416,6 +439,16 @@ static void upgrade(struct meeting *h)
 		h->event[i].minute = 0;
 }
 
+/* Earlier releases stored an only candidate's name after the question. */
+static void remove_appended_candidate(struct meeting_question *q)
+{
+	char *mark = strrchr(q->text, '?');
+
+	if (q->state == MEETING_READY && q->candidate[0] != '\0' && mark != NULL && mark[1] == ' ' &&
+	    strcmp(mark + 2, q->candidate) == 0)
+		mark[1] = '\0';
+}
+
 bool meeting_parse_state(struct meeting *h, char *text)
 {
 	const bool has_record = strstr(text, "\nrecord ") != NULL;
@@ -436,6 +469,10 @@ bool meeting_parse_state(struct meeting *h, char *text)
 		return false;
 	if (!has_record)
 		upgrade(h);
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		meeting_recover_old_wording(h, q);
+		remove_appended_candidate(q);
+	}
 	return true;
 }
 

@@ -11,10 +11,10 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/format.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 #include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
@@ -106,15 +106,6 @@ static const char *printable(char *out, size_t size, const char *text)
 	return out;
 }
 
-/* Returns the name of the first member for whom m holds a proxy, or "". */
-static const char *find_represented(const struct meeting *h, const struct meeting_member *m)
-{
-	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].holder[0] != '\0' && fold_is_same(h->member[i].holder, m->label))
-			return h->member[i].label;
-	return "";
-}
-
 enum status meeting_print_sign_in(struct meeting *h, struct fault *fault)
 {
 	struct print_person *people = alloc_zero(h->members, sizeof(*people));
@@ -134,8 +125,7 @@ enum status meeting_print_sign_in(struct meeting *h, struct fault *fault)
 	}
 	for (size_t i = 0; i < h->members; i++) {
 		people[i].name = printable(names[2 * i], MEETING_LABEL, h->member[i].label);
-		people[i].also = printable(names[2 * i + 1], MEETING_LABEL,
-		                           find_represented(h, &h->member[i]));
+		people[i].also = printable(names[2 * i + 1], MEETING_LABEL, h->member[i].holder);
 	}
 	if ((st = print_sign_in(&bytes, &len, &e, PDF_A4, fault)) == ST_OK)
 		st = meeting_write_document(h, path, MEETING_SIGN_IN, bytes, len, fault);
@@ -277,7 +267,7 @@ static void put_uncounted(FILE *f, const struct meeting *h)
 		if (is_first)
 			meeting_put_html(f, "h2", talk_word("Votes that were not counted"));
 		is_first = false;
-		meeting_put_html(f, "h3", h->question[e->question - 1].text);
+		meeting_put_html(f, "h3", meeting_title(&h->question[e->question - 1]).text);
 		meeting_put_html(f, "p", FORMAT(talk_word("Secret ballot %u has no result. %s"),
 		                                (unsigned int)e->n[0],
 		                                meeting_uncounted_text((enum meeting_uncounted)e->n[2])));
@@ -314,7 +304,7 @@ static enum status write_front_page(const struct meeting *h, const struct dir *f
 	is_whole = meeting_offices_html(d.f, h);
 	for (unsigned int i = 0; i < count; i++) {
 		(void)fputs(i == 0 ? "<hr>\n" : "", d.f);
-		meeting_put_html(d.f, "h2", q[i]->text);
+		meeting_put_html(d.f, "h2", meeting_title(q[i]).text);
 		meeting_put_html(d.f, "p", meeting_outcome(h, q[i]));
 		if (q[i]->rules.body[0] != '\0')
 			meeting_put_html(d.f, "blockquote", q[i]->rules.body);
@@ -355,8 +345,9 @@ static enum status write_take_home(const struct meeting *h, const struct dir *fo
 
 	for (unsigned int i = 0; i < decided; i++)
 		said[e.said_len++] = (struct print_answer){
-			printable(text[i], MEETING_TEXT, q[i]->text),
-			printable(answer[i], MEETING_OUTCOME_BYTES, meeting_outcome(h, q[i])) };
+			printable(text[i], MEETING_TEXT, meeting_title(q[i]).text),
+			printable(answer[i], MEETING_OUTCOME_BYTES, meeting_outcome(h, q[i]))
+		};
 	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
 		return st;
 	st = file_write(dir_path(folder, MEETING_TAKE_HOME).text, bytes, len, FILE_NEW, FILE_PUBLIC);

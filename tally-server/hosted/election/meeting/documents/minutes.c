@@ -80,21 +80,10 @@ static struct bidi_text name_of(const struct meeting *h, uint64_t card)
 	return bidi_isolate(h->member[card].label);
 }
 
-/* An amendment is numbered after its motion, as 2.1, because it was added later but comes first. */
-static const char *item_number(char out[static FORMAT_BYTES], const struct meeting *h,
-                               const struct meeting_question *q)
-{
-	unsigned int nth = 0;
-
-	for (const struct meeting_question *other = h->question; other <= q; other++)
-		nth += other->amends == q->amends;
-	return q->amends == 0 ? format_into(out, "%u", meeting_question_number(h, q)) :
-	       format_into(out, "%u.%u", q->amends, nth);
-}
-
 static void put_item(const struct outline *o, const struct meeting_question *q)
 {
-	put(o->f, HEADING, "%s. %s", item_number(FORMAT_BUFFER, o->h, q), bidi_isolate(q->text).text);
+	put(o->f, HEADING, "%s. %s", meeting_item_number(FORMAT_BUFFER, o->h, q),
+	    bidi_isolate(meeting_title(q).text).text);
 }
 
 /* Writes a question as it was voted on. */
@@ -373,9 +362,10 @@ static void put_moment(FILE *f, const struct meeting *h, const struct meeting_ev
 	if (e == h->event + h->events)
 		put(f, STRONG, WORDS("After the last result"));
 	else
-		put(f, STRONG, open_round != 0 && e->n[0] == open_round ?
-		    WORDS("During the vote on item %s") : WORDS("Before the vote on item %s"),
-		    item_number(FORMAT_BUFFER, h, &h->question[e->question - 1]));
+		put(f, STRONG,
+		    open_round != 0 && e->n[0] == open_round ? WORDS("During the vote on item %s") :
+		                                               WORDS("Before the vote on item %s"),
+		    meeting_item_number(FORMAT_BUFFER, h, &h->question[e->question - 1]));
 }
 
 static void put_changes(const struct outline *o)
@@ -564,7 +554,8 @@ static void put_undecided(FILE *f, const struct meeting *h, enum meeting_questio
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
-		put(f, TEXT, "%s. %s", item_number(FORMAT_BUFFER, h, q), bidi_isolate(q->text).text);
+		put(f, TEXT, "%s. %s", meeting_item_number(FORMAT_BUFFER, h, q),
+		    bidi_isolate(meeting_title(q).text).text);
 	}
 }
 

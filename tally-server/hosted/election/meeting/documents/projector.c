@@ -273,7 +273,8 @@ static void post_outcomes(const struct meeting *h, const struct meeting_question
 		(void)fprintf(d.f, "%s" MEETING_NEW_PAGE, first);
 	for (unsigned int i = 0; i < count; i++)
 		if (only == NULL || q[i] == only)
-			(void)fprintf(d.f, "%s\n\n%s" MEETING_NEW_PAGE, q[i]->text, meeting_outcome(h, q[i]));
+			(void)fprintf(d.f, "%s\n\n%s" MEETING_NEW_PAGE, meeting_title(q[i]).text,
+			              meeting_outcome(h, q[i]));
 	if (fclose(d.f) == 0)
 		meeting_project(h, d.len > 0 ? d.text : talk_word("Waiting for the first vote."));
 	free(d.text);
@@ -332,7 +333,7 @@ void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting
 	const char *quorum = meeting_quorum_text(FORMAT_BUFFER, q), *text = q->rules.body;
 	const unsigned int pages = meeting_count_pages(q);
 
-	(void)fprintf(f, "%u. %s", meeting_question_number(h, q), q->text);
+	(void)fprintf(f, "%s. %s", meeting_item_number(FORMAT_BUFFER, h, q), meeting_title(q).text);
 	if (q->rules.details[0].description[0] != '\0')
 		(void)fprintf(f, "\n%s", q->rules.details[0].description);
 	for (unsigned int i = 1; i < page; i++)

@@ -26,28 +26,29 @@ enum { CHAIR_NAMES = 32 - CHAIR_NAME, CHAIR_YES_OR_NO = 1 << CHAIR_YES | 1 << CH
 /* The questions for the chair. The answers are CHAIR_YES and CHAIR_NO unless a comment names
  * others. `subject`, `number` and `name` are fields of struct chair_choices. */
 enum chair_question {
-	ASK_NO_QUORUM,        /* Vote although too few members are present? */
-	ASK_CLOSE_EARLY,      /* Close the vote although some members have not voted? */
-	ASK_CANCEL_UNUSED,    /* Cancel a vote in which nobody has voted? */
-	ASK_COUNT,            /* Voting has ended: count?  NO, if it is offered, cancels. */
-	ASK_WITHOUT_DEVICE,   /* Count without a laptop or gateway that has not reported? */
-	ASK_HANDS_RIGHT,      /* Are the figures of the show of hands right? */
-	ASK_RUNOFF,           /* Put the run-off on the agenda?  LOT may be offered instead.  `number`
+	ASK_NO_QUORUM,      /* Vote although too few members are present? */
+	ASK_CLOSE_EARLY,    /* Close the vote although some members have not voted? */
+	ASK_CANCEL_UNUSED,  /* Cancel a vote in which nobody has voted? */
+	ASK_COUNT,          /* Voting has ended: count?  NO, if it is offered, cancels. */
+	ASK_WITHOUT_DEVICE, /* Count without a laptop or gateway that has not reported? */
+	ASK_HANDS_RIGHT,    /* Are the figures of the show of hands right? */
+	ASK_RUNOFF,         /* Put the run-off on the agenda?  LOT may be offered instead.  `number`
 	                       * seats are already filled. */
-	ASK_DRAWN,            /* Which name was drawn by lot? */
-	ASK_ACCEPTANCE,       /* Do `subject` accept the election in question `number`?  Also LATER
+	ASK_DRAWN,          /* Which name was drawn by lot? */
+	ASK_ACCEPTANCE,     /* Do `subject` accept the election in question `number`?  Also LATER
 	                       * and NOT_PEOPLE. */
-	ASK_WHO_DECLINES,     /* Who declines? A name, or NO for nobody. */
-	ASK_SUCCESSOR,        /* Fill `number` seats? YES: with `subject`; VOTE: by a new vote; NO:
+	ASK_WHO_DECLINES,   /* Who declines? A name, or NO for nobody. */
+	ASK_SUCCESSOR,      /* Fill `number` seats? YES: with `subject`; VOTE: by a new vote; NO:
 	                       * the declined one stays empty. */
-	ASK_REPLACE_CARD,     /* Cancel card `number`, which belongs to `subject`? */
-	ASK_CARDS_OUT,        /* Does everybody have a card?  Only YES. */
-	ASK_END_MEETING,      /* End the meeting and delete the codes? */
+	ASK_REPLACE_CARD,   /* Cancel card `number`, which belongs to `subject`? */
+	ASK_NAMESAKE,       /* Add a member although the list has a similar name? */
+	ASK_CARDS_OUT,      /* Does everybody have a card?  Only YES. */
+	ASK_END_MEETING,    /* End the meeting and delete the codes? */
 	/* With trustees on their phones: */
-	ASK_SCANNED,          /* Has the trustee name[0] scanned the link `subject`? */
-	ASK_KEEP_WAITING,     /* Go on waiting for the phones?  A name shows that trustee's link. */
-	ASK_MISSING_TRUSTEE,  /* The trustee without whom the count starts again, or NO for nobody. */
-	ASK_ABANDON           /* Give up the vote without the trustees' agreement? */
+	ASK_SCANNED,         /* Has the trustee name[0] scanned the link `subject`? */
+	ASK_KEEP_WAITING,    /* Go on waiting for the phones?  A name shows that trustee's link. */
+	ASK_MISSING_TRUSTEE, /* The trustee without whom the count starts again, or NO for nobody. */
+	ASK_ABANDON          /* Give up the vote without the trustees' agreement? */
 };
 
 struct chair_choices {

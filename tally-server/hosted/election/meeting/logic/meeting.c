@@ -31,3 +31,14 @@ bool meeting_is_trustee(const struct meeting *h, const char *name)
 			return true;
 	return false;
 }
+
+const char *meeting_item_number(char out[static FORMAT_BYTES], const struct meeting *h,
+                                const struct meeting_question *q)
+{
+	unsigned int nth = 0;
+
+	for (const struct meeting_question *other = h->question; other <= q; other++)
+		nth += other->amends == q->amends;
+	return q->amends == 0 ? format_into(out, "%u", (unsigned int)(q - h->question) + 1) :
+	                        format_into(out, "%u.%u", q->amends, nth);
+}

@@ -111,7 +111,7 @@ struct meeting_rules {
 };
 
 struct meeting_question {
-	char text[MEETING_TEXT];
+	char text[MEETING_TEXT];                     /* to show it, use meeting_title */
 	char name[MEETING_OPTIONS][MEETING_NAME];    /* the options: candidates or other choices */
 	unsigned int names;
 	bool is_motion;                              /* the names are yes and no */
@@ -121,8 +121,10 @@ struct meeting_question {
 	unsigned int office;                         /* the earlier question whose seats this one fills,
 	                                              * counted from 1; 0: it fills its own */
 	bool is_runoff;
+	unsigned int repeats;                        /* a question that missed its quorum, from 1 */
 	unsigned int amends;                         /* the motion that it amends, from 1; 0: none */
 	char wording[MEETING_TEXT];                  /* that motion's new headline; "": unchanged */
+	char old_wording[MEETING_TEXT];              /* the headline that this replaces; "": unknown */
 	char old_body[MEETING_BODY];                 /* its text without and with this amendment; */
 	char new_body[MEETING_BODY];                 /* both are "" if the text is unchanged */
 	const struct count_rule *ranked;             /* the rule, if members put the names in order */
@@ -154,7 +156,15 @@ struct meeting_member {
 	unsigned int weight;                         /* shares; 1 where the list has none */
 	bool is_excluded;                            /* barred from the current vote */
 	bool is_absent;
-	bool is_blocked;                             /* was absent when that vote opened */
+	bool is_blocked; /* does not count as present in that vote */
+	bool has_left;   /* left while it was open, and has not returned */
+};
+
+/* The attendance at one vote. */
+struct meeting_attendance {
+	unsigned int members; /* on the list, with those who were excluded */
+	unsigned int present, uncollected;
+	bool is_stated; /* the chair had said who was present */
 };
 
 /* The kinds of event that are recorded for the minutes. Each comment gives the meaning of n[0],
@@ -238,6 +248,9 @@ struct meeting {
 	unsigned int debated, debated_page;          /* the waiting question on the projector, and its
 	                                              * page, from 1; 0: none. They are not saved. */
 	bool has_attendance;                         /* the chair has said who is present */
+	unsigned int present_at_opening;             /* of the open vote; 0: not recorded */
+	struct meeting_attendance corrected;         /* of the vote that is being corrected; otherwise
+	                                              * its `members` is 0. It is not saved. */
 	bool is_committed;                           /* the running command can no longer be undone */
 	char origin[MANIFEST_ORIGIN_BYTES + 1];      /* where phones vote; "": they do not */
 	unsigned int gateway_port;
@@ -276,6 +289,9 @@ bool meeting_is_practice(const struct meeting *h);
 bool meeting_has_server_key(const struct meeting *h);
 /* Returns the host name from h->origin. */
 const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h);
+/* The number that members see. An amendment is numbered after its motion, as 2.1. */
+const char *meeting_item_number(char out[static FORMAT_BYTES], const struct meeting *h,
+                                const struct meeting_question *q);
 /* Is this the name of a trustee, ignoring case and accents? */
 bool meeting_is_trustee(const struct meeting *h, const char *name);
 

@@ -181,11 +181,21 @@ unsigned int meeting_count_unblocked(const struct meeting *h)
 	return count;
 }
 
-unsigned int meeting_present_count(const struct meeting *h)
+struct meeting_attendance meeting_attendance(const struct meeting *h)
 {
 	const unsigned int all = meeting_count_unblocked(h);
 
-	return h->uncollected > all ? 0 : all - h->uncollected;
+	if (h->corrected.members > 0)
+		return h->corrected;
+	return (struct meeting_attendance){ .members = h->members,
+		                                .present = h->uncollected > all ? 0 : all - h->uncollected,
+		                                .uncollected = h->uncollected,
+		                                .is_stated = h->has_attendance };
+}
+
+unsigned int meeting_present_count(const struct meeting *h)
+{
+	return meeting_attendance(h).present;
 }
 
 uint64_t meeting_entitled_shares(const struct meeting *h)

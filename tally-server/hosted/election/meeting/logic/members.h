@@ -41,7 +41,9 @@ bool meeting_has_shares(const struct meeting *h);
 unsigned int meeting_entitled_count(const struct meeting *h);
 /* How many of them have a card that is not blocked, and so is valid in this round. */
 unsigned int meeting_count_unblocked(const struct meeting *h);
-/* How many of those cards have been handed out: the members who are present or represented. */
+/* The attendance of this round or, while a result is being corrected, of that vote. */
+struct meeting_attendance meeting_attendance(const struct meeting *h);
+/* How many valid cards have been handed out: the members who are present or represented. */
 unsigned int meeting_present_count(const struct meeting *h);
 /* The shares of those entitled to vote and of those present, if every card is handed out. */
 uint64_t meeting_entitled_shares(const struct meeting *h);

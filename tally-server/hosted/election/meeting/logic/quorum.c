@@ -323,6 +323,41 @@ unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meetin
 	       (unsigned int)meeting_quorum_needed(h, q);
 }
 
+bool meeting_depends_on_attendance(const struct meeting_question *q)
+{
+	return q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED;
+}
+
+bool meeting_quorum_warning(char out[static MEETING_TEXT], const struct meeting *h,
+                            const struct meeting_question *q)
+{
+	const struct meeting_quorum *rule = &q->quorum_rule;
+	uint64_t entitled = 0, present = 0, needed;
+
+	for (unsigned int i = 0; i < h->members; i++) {
+		const struct meeting_member *m = &h->member[i];
+		const uint64_t weight = m->is_excluded || q->excluded[i] ? 0 :
+		                        rule->is_shares                  ? m->weight :
+		                                                           1;
+
+		entitled += weight;
+		present += m->is_blocked ? 0 : weight;
+	}
+	if (!rule->is_shares)
+		present -= h->uncollected < present ? h->uncollected : present;
+	if (!compute(&needed, h, rule, rule->of == QUORUM_VOTED_OF_PRESENT ? present : entitled))
+		needed = q->quorum;
+	(void)snprintf(
+		out, MEETING_TEXT,
+		rule->is_shares ?
+			talk_word("No quorum: question %s needs %s shares, and those present have %s.") :
+			talk_word("No quorum: question %s needs %s members, and the attendance is %s."),
+		meeting_item_number(FORMAT_BUFFER, h, q),
+		meeting_quorum_figure(FORMAT_BUFFER, h, q, needed),
+		meeting_quorum_figure(FORMAT_BUFFER, h, q, present));
+	return present < needed;
+}
+
 static bool needs_present_shares(const struct meeting_question *q)
 {
 	return (q->count_by != MEETING_HEADS && q->base == BASE_CARDS) ||

@@ -32,6 +32,12 @@ uint64_t meeting_quorum_reached(const struct meeting *h, const struct meeting_qu
                                 uint64_t ballots, uint64_t shares);
 /* How many ballots it requires; 0 if it counts something else. */
 unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meeting_question *q);
+/* Does q's majority or quorum refer to those present? */
+bool meeting_depends_on_attendance(const struct meeting_question *q);
+/* Returns true, and says why, if too few are present for q's quorum even if they all vote. q need
+ * not be selected. */
+bool meeting_quorum_warning(char out[static MEETING_TEXT], const struct meeting *h,
+                            const struct meeting_question *q);
 /* Refuses if q depends on the shares present, which are unknown while cards are counted as
  * uncollected. */
 MUST_USE enum status meeting_check_shares_known(const struct meeting_question *q,

@@ -380,6 +380,21 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 	return st == ST_OK ? record_replacement(h, card, fault) : st;
 }
 
+/* ST_AGAIN: the chair has found that the person is already a member. */
+static enum status check_namesakes(const struct meeting *h, const char *name, struct fault *fault)
+{
+	for (unsigned int i = 0; i < h->members; i++)
+		if (meeting_match_name(h->member[i].label, name) != MATCH_NONE ||
+		    meeting_match_name(name, h->member[i].label) != MATCH_NONE) {
+			chair_say(TALK_WAIT,
+			          "%s is already a member, with card %u. Adding the same person "
+			          "again gives them a second vote.",
+			          h->member[i].label, i + 1);
+			return chair_confirm(ASK_NAMESAKE, fault);
+		}
+	return ST_OK;
+}
+
 enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t shares,
                                  struct fault *fault)
 {
@@ -393,7 +408,7 @@ enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t 
 		return chair_refuse(fault, "A meeting can have at most %d members.", MEETING_MEMBERS);
 	if (name[0] == '\0')
 		return ST_AGAIN;
-	if ((st = take_reserve(h, fault)) != ST_OK)
+	if ((st = check_namesakes(h, name, fault)) != ST_OK || (st = take_reserve(h, fault)) != ST_OK)
 		return st;
 	if ((st = give_reserve(h, h->members, false, fault)) != ST_OK ||
 	    !meeting_add_member(h, name, shares))

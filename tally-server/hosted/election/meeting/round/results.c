@@ -24,6 +24,7 @@
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
+#include "tally-server/hosted/election/meeting/logic/roll.h"
 #include "tally-server/hosted/election/meeting/round/round.h"
 
 #include <stdio.h>
@@ -66,23 +67,24 @@ static void record_tie(struct meeting *h, const struct meeting_question *q, uint
  * final. */
 static void record(struct meeting *h, struct meeting_question *q, const struct counted *c)
 {
+	const struct meeting_attendance a = meeting_attendance(h);
 	struct meeting_event *result;
+	char text[MEETING_TEXT];
 
-	q->present = meeting_present_count(h) > c->ballots ? meeting_present_count(h) :
-	                                                 (unsigned int)c->ballots;
+	q->present = a.present > c->ballots ? a.present : (unsigned int)c->ballots;
 	q->state = MEETING_DONE;
 	note_seats(q, c);
 	result = meeting_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->outcome));
 	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, NULL) != ST_OK)
 		result->text[0] = '\0';
 	for (unsigned int i = 0; i < h->members; i++)
-		if (h->member[i].is_excluded)
+		if (h->member[i].is_excluded && i < a.members)
 			meeting_record(h, EVENT_EXCLUDED, q, i, 0, 0);
-	meeting_record(h, EVENT_ATTENDANCE, q, meeting_entitled_count(h),
-	               h->has_attendance ? q->present : 0, 0);
+	meeting_record(h, EVENT_ATTENDANCE, q, meeting_entitled_count(h), a.is_stated ? q->present : 0,
+	               0);
 	if (q->count_by != MEETING_HEADS || q->quorum_rule.is_shares)
 		meeting_record(h, EVENT_SHARES, q, meeting_entitled_shares(h),
-		               h->has_attendance && h->uncollected == 0 ? meeting_present_shares(h) : 0, 0);
+		               a.is_stated && a.uncollected == 0 ? meeting_present_shares(h) : 0, 0);
 	if (meeting_has_quorum_rule(q) && c->ways > 0)
 		meeting_record(h, EVENT_QUORUM, q, c->quorum, c->reached, 0);
 	for (unsigned int w = 0; w < c->ways; w++) {
@@ -94,6 +96,13 @@ static void record(struct meeting *h, struct meeting_question *q, const struct c
 		if (q->seat[i] == MEETING_ELECTED)
 			meeting_give_seat(h, q, i, SEATED_BY_VOTE);
 	record_tie(h, q, c->tied);
+	if (a.is_stated && meeting_has_attendance_changed(h)) {
+		meeting_describe_attendance(text, q->present);
+		meeting_record_detail(h, q, text);
+	}
+	if (!h->is_hosted && meeting_may_repeat(h, q))
+		chair_say(TALK_PLAIN, "To put this question on the agenda again, type new %u.",
+		          meeting_question_number(h, q));
 	meeting_apply_amendment(h, q);
 }
 
@@ -352,14 +361,14 @@ static void put_bars(FILE *projector, const struct meeting_question *q, const st
 static void show(const struct meeting_question *q, const struct counted *c)
 {
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
+	chair_say(TALK_PLAIN, "%s (%s)", meeting_title(q).text, meeting_majority_text(q));
 	put_bars(NULL, q, c);
 	chair_say(TALK_OK, "%s", q->outcome);
 }
 
 static void put_page(FILE *projector, const struct meeting_question *q, const struct counted *c)
 {
-	(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+	(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 	put_bars(projector, q, c);
 	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
 }
@@ -418,19 +427,19 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 	char text[RESULT_TEXT];
 
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
+	chair_say(TALK_PLAIN, "%s (%s)", meeting_title(q).text, meeting_majority_text(q));
 	for (uint16_t k = 0; k < c->table.columns; k++) {
 		const unsigned int s = c->table.column[k];
 
 		put_round(NULL, q, c, s);
 		if (explain_round(text, q, c, s)[0] != '\0')
 			chair_say(TALK_LIST, "%s", text);
-		(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+		(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 		put_round(projector, q, c, s);
 		(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, text);
 	}
 	if (needs_explanation(c)) {
-		(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+		(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 		result_explain_rules(&(struct result_lines){ show_line, projector }, c, locale());
 		(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
 	}
@@ -478,8 +487,8 @@ static void show_by_rules(const struct meeting_question *q, const struct result_
 	char text[RESULT_TEXT];
 
 	chair_gap();
-	chair_say(TALK_PLAIN, "%s (%s)", q->text, meeting_majority_text(q));
-	(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
+	chair_say(TALK_PLAIN, "%s (%s)", meeting_title(q).text, meeting_majority_text(q));
+	(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 	for (uint16_t i = 0; i < len; i++)
 		show_votes(projector, c, result_labelled_list(text, c, order[i], l),
 		           c->settled.list[order[i]].votes);
@@ -502,7 +511,7 @@ static enum status ask_drawn(unsigned int *drawn, const struct meeting_question 
 
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s These candidates are tied. Draw lots in front of the members.",
-	          q->text);
+	          meeting_title(q).text);
 	if ((st = chair_ask(drawn, ASK_DRAWN, &choices, fault)) == ST_OK)
 		*drawn -= CHAIR_NAME;
 	return st;

@@ -13,6 +13,8 @@
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
+#include "tally-server/hosted/election/meeting/logic/roll.h"
+#include "tally-server/hosted/election/meeting/round/card_change.h"
 #include "tally-server/hosted/election/meeting/round/phone_trustees.h"
 #include "tally-server/hosted/election/meeting/round/phones.h"
 #include "tally-server/hosted/election/meeting/round/results.h"
@@ -26,8 +28,9 @@
 
 void meeting_reset_roll(struct meeting *h)
 {
+	h->corrected.members = 0;
 	for (unsigned int i = 0; i < h->members; i++) {
-		h->member[i].is_excluded = false;
+		h->member[i].is_excluded = h->member[i].has_left = false;
 		h->member[i].is_blocked = h->member[i].is_absent;
 	}
 }
@@ -60,6 +63,9 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 		if ((h->member[i].is_excluded = s->excluded[i] || (barred != NULL && barred[i])))
 			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
 			          h->member[i].label);
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->is_selected && q->state == MEETING_DONE)
+			meeting_restore_roll(h, q);
 	if (is_by_hand || meeting_count_unblocked(h) >= MEETING_VOTES_MIN)
 		return ST_OK;
 	return chair_refuse(fault, "At least %d members must vote.", MEETING_VOTES_MIN);
@@ -70,10 +76,20 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 bool meeting_needs_attendance(const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->is_selected && (q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED ||
+		if (q->is_selected && (meeting_depends_on_attendance(q) ||
 		                       (meeting_quorum_needed(h, q) > 0 && !h->has_attendance)))
 			return true;
 	return false;
+}
+
+enum status meeting_check_attendance(const struct meeting *h, const struct meeting_question *q,
+                                     struct fault *fault)
+{
+	if (q->state == MEETING_READY && meeting_depends_on_attendance(q) && !h->has_attendance &&
+	    !h->is_rehearsal)
+		return chair_refuse(fault, "This question depends on who is present. Take attendance "
+		                           "first.");
+	return meeting_check_shares_known(q, meeting_attendance(h).uncollected, fault);
 }
 
 /* ST_AGAIN: too few are present, and the chair prefers to wait. */
@@ -83,23 +99,14 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 	const struct meeting_question *lacks_shares = NULL;
 	enum status st;
 
-	for (unsigned int i = 0; i < h->questions; i++) {
-		const struct meeting_question *q = &h->question[i];
-		const uint64_t needed = meeting_quorum_needed(h, q);
-		const uint64_t most = meeting_quorum_reached(h, q, meeting_present_count(h),
-		                                             meeting_present_shares(h));
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		char warning[MEETING_TEXT];
 
-		if (q->is_selected && meeting_check_shares_known(q, h->uncollected, fault) != ST_OK)
+		if (q->is_selected && meeting_check_attendance(h, q, fault) != ST_OK)
 			return ST_AGAIN;
-		if (!q->is_selected || needed <= most)
+		if (!q->is_selected || !meeting_quorum_warning(warning, h, q))
 			continue;
-		if (q->quorum_rule.is_shares)
-			chair_say(TALK_WAIT, "No quorum: question %u needs %s shares, but only %s are present.",
-			          i + 1, meeting_quorum_figure(FORMAT_BUFFER, h, q, needed),
-			          meeting_quorum_figure(FORMAT_BUFFER, h, q, most));
-		else
-			chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are "
-			          "in use.", i + 1, (unsigned int)needed, meeting_present_count(h));
+		chair_say(TALK_WAIT, "%s", warning);
 		has_quorum = false;
 		lacks_shares = q->quorum_rule.is_shares ? q : lacks_shares;
 	}
@@ -124,6 +131,7 @@ enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	h->is_committed = true;
+	h->present_at_opening = meeting_present_count(h);
 	h->debated = h->debated_page = 0;
 	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
 	if ((st = meeting_open_round(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
@@ -224,10 +232,54 @@ enum status meeting_check_turnout(const struct meeting *h, unsigned long count, 
 
 /* --- closing --------------------------------------------------------------------------------- */
 
-enum status meeting_may_close(const struct meeting *h, struct fault *fault)
+/* Stops counting as present those who left during the vote without voting. Their cards stay valid
+ * until the close, so only the final list of ballots settles who they are. */
+static enum status discount_leavers(struct meeting *h, struct fault *fault)
+{
+	bool is_missing[MEETING_MEMBERS] = { false }, has_leavers = false;
+	enum status st;
+
+	for (unsigned int i = 0; i < h->members; i++)
+		has_leavers = has_leavers || h->member[i].has_left;
+	if (!has_leavers)
+		return ST_OK;
+	if ((st = meeting_find_missing(is_missing, h, fault)) != ST_OK)
+		return st;
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].has_left)
+			h->member[i].is_blocked = is_missing[i];
+	return ST_OK;
+}
+
+/* Tells the chair which attendance would count if the vote closed now. *matters: an outcome
+ * depends on it. */
+static enum status explain_attendance(bool *matters, struct meeting *h, struct fault *fault)
+{
+	const enum status st = discount_leavers(h, fault);
+	char text[MEETING_TEXT];
+
+	if (st != ST_OK)
+		return st;
+	meeting_describe_attendance(text, meeting_present_count(h));
+	chair_say(TALK_PLAIN, "%s", text);
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		if (q->state != MEETING_OPEN)
+			continue;
+		*matters = *matters || meeting_depends_on_attendance(q);
+		if (meeting_quorum_warning(text, h, q))
+			chair_say(TALK_WAIT, "%s", text);
+	}
+	for (struct meeting_member *m = h->member; m < h->member + h->members; m++)
+		m->is_blocked = m->is_blocked && !m->has_left; /* they can still vote */
+	return ST_OK;
+}
+
+enum status meeting_may_close(struct meeting *h, struct fault *fault)
 {
 	const unsigned long count = meeting_ballot_count(h);
+	bool must_ask = count != meeting_present_count(h);
 	char turnout[MEETING_TEXT];
+	enum status st;
 
 	if (count < MEETING_VOTES_MIN && h->is_hosted)
 		return chair_refuse(fault, "With fewer than %d votes there is no result, because it would "
@@ -239,10 +291,14 @@ enum status meeting_may_close(const struct meeting *h, struct fault *fault)
 		                    "stop.", MEETING_VOTES_MIN);
 	if (meeting_check_turnout(h, count, fault) != ST_OK)
 		return ST_AGAIN;
-	if (count == meeting_present_count(h))
-		return ST_OK;
 	meeting_describe_turnout(turnout, h, count);
-	chair_say(TALK_WAIT, "%s", turnout);
+	if (must_ask)
+		chair_say(TALK_WAIT, "%s", turnout);
+	if (meeting_has_attendance_changed(h) && h->has_attendance &&
+	    (st = explain_attendance(&must_ask, h, fault)) != ST_OK)
+		return st;
+	if (!must_ask)
+		return ST_OK;
 	if (meeting_offers_repeat(h))
 		chair_say(TALK_WAIT, "%s", meeting_loss_remark());
 	return chair_confirm(ASK_CLOSE_EARLY, fault);
@@ -340,7 +396,8 @@ enum status meeting_end_vote(struct meeting *h, enum meeting_vote_end ending,
 	chair_wait(counting_notice());
 	if (h->progress == PROGRESS_SHOWN)
 		return meeting_announce_round(h, fault);
-	if ((st = meeting_prepare_count(h, by, fault)) != ST_OK)
+	if ((st = meeting_prepare_count(h, by, fault)) != ST_OK ||
+	    (st = discount_leavers(h, fault)) != ST_OK)
 		return st;
 	if (h->has_phone_trustees && conductor_is_in(h->conductor, PHASE_ENDED))
 		announce_count(h);

@@ -21,12 +21,16 @@ enum meeting_stage {
  * blocked. */
 void meeting_reset_roll(struct meeting *h);
 /* Marks the selected questions for the next vote, and excludes the members that s or those
- * questions name. Refuses a vote that cannot be held. */
+ * questions name. A correction gets the roll of its vote. Refuses a vote that cannot be held. */
 MUST_USE enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
                                     bool is_by_hand, struct fault *fault);
 /* Must the chair be asked about attendance? True if a selected question's majority is based on
  * those present, or if it has a quorum and no attendance has been entered yet. */
 bool meeting_needs_attendance(const struct meeting *h);
+/* Refuses a vote on q if it depends on an attendance that the chair has not stated. */
+MUST_USE enum status meeting_check_attendance(const struct meeting *h,
+                                              const struct meeting_question *q,
+                                              struct fault *fault);
 /* Opens a secret ballot on the selected questions. Trustees' keys that are kept on this computer
  * must be unlocked. ST_AGAIN: the ballot did not open, and the meeting continues. */
 MUST_USE enum status meeting_begin_vote(struct meeting *h, struct fault *fault);
@@ -44,7 +48,7 @@ void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting 
 MUST_USE enum status meeting_check_turnout(const struct meeting *h, unsigned long count,
                                            struct fault *fault);
 /* May the vote be closed now? ST_AGAIN: it must stay open, or the chair chose to keep it open. */
-MUST_USE enum status meeting_may_close(const struct meeting *h, struct fault *fault);
+MUST_USE enum status meeting_may_close(struct meeting *h, struct fault *fault);
 /* May the chair cancel the vote without asking the trustees? True if nobody has voted, enough
  * trustees' keys are unlocked on this computer, and neither further laptops nor trustees' phones
  * are in use. Sets by[i] if trustee i's key is unlocked. */

@@ -338,6 +338,8 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 		return meeting_hold_vote(h, rest, fault);
 	if (command == COMMAND_HAND)
 		return meeting_count_hands(h, rest, fault);
+	if (command == COMMAND_NEW && meeting_find_question(h, rest) != NULL)
+		return meeting_repeat_question(h, meeting_find_question(h, rest), fault);
 	if (command == COMMAND_NEW)
 		return add_question(h, fault);
 	if (command == COMMAND_AGENDA)

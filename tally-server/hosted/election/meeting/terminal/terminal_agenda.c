@@ -525,7 +525,7 @@ enum status meeting_ask_leave_out(struct meeting *h, struct meeting_question *q,
 		if (won == NULL)
 			continue;
 		talk_say(TALK_WAIT, "%s has already been elected in “%s”.", meeting_person(q, i),
-		         won->text);
+		         meeting_title(won).text);
 		if (q->is_motion || changed.names < (q->seats > 1 || q->rules.reopen > 0 ? 3 : 2))
 			continue;
 		if (meeting_confirm(&leaves, FORMAT(talk_word("Leave %s out of question %u?"), q->name[i],

@@ -181,7 +181,7 @@ static enum status set_absent(struct meeting *h, const char *typed, bool is_abse
 	for (unsigned int i = 0; i < h->members && is_absent && st == ST_OK; i++)
 		if (is_named[i])
 			st = hand_over(h, is_named, (struct meeting_holder){ i + 1, "" }, fault);
-	return st == ST_OK ? meeting_set_absent(h, is_named, is_absent, fault) : st;
+	return st == ST_OK ? meeting_state_attendance(h, is_named, is_absent, fault) : st;
 }
 
 static enum status limit_proxies(struct meeting *h, const char *typed, struct fault *fault)

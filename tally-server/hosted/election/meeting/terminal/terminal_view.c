@@ -258,6 +258,8 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 		return ask_successor(answer, c);
 	case ASK_REPLACE_CARD:
 		return ask_replace_card(answer, c);
+	case ASK_NAMESAKE:
+		return ask_yes_or_no(answer, talk_word("Is this a different person?"));
 	case ASK_CARDS_OUT:
 		return ask_opt_in(answer, WORDS("When all have a card, type [begin]"));
 	case ASK_END_MEETING:

@@ -288,7 +288,7 @@ static void list_waiting(const struct meeting *h)
 	for (unsigned int is_later = 0; is_later < 2; is_later++)
 		for (const struct meeting_question *q = h->question; q < end; q++)
 			if (q->state == MEETING_READY && (q->office == 0) == is_later) {
-				talk_say(TALK_LIST, "%u %s", meeting_question_number(h, q), q->text);
+				talk_say(TALK_LIST, "%u %s", meeting_question_number(h, q), meeting_title(q).text);
 				first = first == NULL ? q : first;
 			}
 	if (first != NULL && first->office != 0)
@@ -316,19 +316,31 @@ static enum status ask_selection(struct meeting_selection *s, struct meeting *h)
 	return ST_OK;
 }
 
+/* Enter keeps the last answer. Until there is one, it is no answer if an outcome depends on it. */
 static enum status ask_attendance(struct meeting *h, struct fault *fault)
 {
 	const unsigned int all = meeting_count_unblocked(h);   /* the cards valid in this vote */
 	const unsigned int most = all < MEETING_VOTES_MIN ? 0 : all - MEETING_VOTES_MIN;
 	const unsigned int before = h->uncollected < most ? h->uncollected : most;
 	uint64_t left = before;
+	bool has_default = true;
 	char line[TALK_LINE];
 
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->is_selected && meeting_depends_on_attendance(q))
+			has_default = h->has_attendance;
 	for (;;) {
-		if (talk_ask(line, "How many of the %u cards still lie on the table and have not been "
-		             "handed out? If it is %u, press Enter", all, before) != ST_OK)
+		if ((has_default ?
+		         talk_ask(line,
+		                  "How many of the %u cards still lie on the table and have "
+		                  "not been handed out? If it is %u, press Enter",
+		                  all, before) :
+		         talk_ask(line,
+		                  "How many of the %u cards still lie on the table and have not been "
+		                  "handed out? If all members are here, type 0",
+		                  all)) != ST_OK)
 			return talk_interrupted(fault);
-		if (line[0] == '\0' || meeting_is_yes(line) ||
+		if ((has_default && (line[0] == '\0' || meeting_is_yes(line))) ||
 		    number_decode(&left, line, strlen(line), most) == ST_OK)
 			return meeting_set_uncollected(h, (unsigned int)left, fault);
 		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", MEETING_VOTES_MIN);
@@ -426,6 +438,22 @@ static enum status ask_shares(struct meeting_figures *shares, const struct meeti
 	return st;
 }
 
+/* Asks about attendance and a missing quorum before the members raise their hands. */
+static enum status prepare_hands(struct meeting *h, const struct meeting_question *q,
+                                 struct fault *fault)
+{
+	char warning[MEETING_TEXT];
+	enum status st = ST_OK;
+
+	if (meeting_depends_on_attendance(q) && !h->has_attendance)
+		st = ask_attendance(h, fault);
+	if (st != ST_OK || (st = meeting_check_attendance(h, q, fault)) != ST_OK ||
+	    !meeting_quorum_warning(warning, h, q))
+		return st;
+	chair_say(TALK_WAIT, "%s", warning);
+	return chair_confirm(ASK_NO_QUORUM, fault);
+}
+
 enum status meeting_count_hands(struct meeting *h, const char *on, struct fault *fault)
 {
 	struct meeting_figures f = { .all = 0 }, shares = f;
@@ -449,9 +477,7 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 		return st;
 	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);
-	if (!host_opt.plain && (q->base == BASE_CARDS || q->quorum_rule.of != QUORUM_VOTED) &&
-	    !h->has_attendance &&
-	    (st = ask_attendance(h, fault)) != ST_OK)
+	else if ((st = prepare_hands(h, q, fault)) != ST_OK)
 		return st;
 	if (ask_figures(&f, q) != ST_OK || ask_shares(&shares, h, q, &f) != ST_OK)
 		return talk_interrupted(fault);

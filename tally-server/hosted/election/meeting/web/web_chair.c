@@ -12,10 +12,12 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/hosted/election/api/api.h"
+#include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
+#include "tally-server/hosted/election/meeting/logic/roll.h"
 #include "tally-server/hosted/election/meeting/round/phone_trustees.h"
 #include "tally-server/hosted/election/meeting/round/trustees.h"
 #include "tally-server/hosted/election/meeting/web/web_folder.h"
@@ -112,10 +114,12 @@ static json_t *describe_meeting(const struct web_chair *c)
 	const struct meeting *h = c->h;
 	json_t *agenda = json_array(), *trust = json_array(), *trustees = json_array();
 	json_t *projector = NULL;
-	json_t *vote = !h->is_open ? NULL :
-	               json_pack("{s:i, s:i, s:i, s:b}", "round", (int)h->round, "ballots",
-	                         (int)c->ballots, "voters", (int)meeting_present_count(h), "is_closed",
-	                         c->is_closed);
+	json_t *vote = !h->is_open ?
+	                   NULL :
+	                   json_pack("{s:i, s:i, s:i, s:b, s:b}", "round", (int)h->round, "ballots",
+	                             (int)c->ballots, "voters", (int)meeting_present_count(h),
+	                             "is_closed", c->is_closed, "has_attendance_changed",
+	                             h->has_attendance && meeting_has_attendance_changed(h));
 
 	for (unsigned int i = 0; i < h->questions; i++)
 		(void)json_array_append_new(agenda, web_item_report(h, &h->question[i]));
@@ -135,7 +139,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 	}
 	return json_pack(
 		"{s:o, s:o, s:b, s:i, s:i, s:s*, s:o, s:s, s:o, s:o*, s:b, s:s*, s:O, s:O*, s:o*, s:o*, "
-		"s:O*, s:I, s:o*}",
+		"s:O*, s:I, s:o*, s:b}",
 		"agenda", agenda, "members", describe_members(c), "has_shares", meeting_has_shares(h),
 		"decimals", (int)h->decimals, "proxy_limit", (int)h->proxies_max, "approval",
 		meeting_approval(h), "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
@@ -146,7 +150,8 @@ static json_t *describe_meeting(const struct web_chair *c)
 						   json_text(c->order, "order"),
 		"messages", c->messages, "prompt", c->prompt, "room",
 		c->prompt != NULL ? projector_lines(h) : NULL, "projector", projector, "undo", c->undo_text,
-		"finishes", (json_int_t)c->finishes_s, "restore", describe_restore(h));
+		"finishes", (json_int_t)c->finishes_s, "restore", describe_restore(h), "has_attendance",
+		h->has_attendance);
 }
 
 json_t *web_chair_describe(const struct web_chair *c)
@@ -326,7 +331,7 @@ void web_chair_offer_undo(struct web_chair *c, char *before, const struct meetin
 	free(c->undo_state);
 	json_decref(c->undo_text);
 	c->undo_state = before;
-	c->undo_text = before == NULL ? NULL : json_pack("[s]", q->text);
+	c->undo_text = before == NULL ? NULL : json_pack("[s]", meeting_title(q).text);
 	json_array_foreach(before == NULL ? NULL : c->messages, i, message)
 		if (api_is(message, "tone", "ok"))
 			(void)json_array_append(c->undo_text, json_object_get(message, "text"));
@@ -448,6 +453,7 @@ static enum status ask(unsigned int *answer, enum chair_question id,
 	switch (id) {
 	case ASK_NO_QUORUM:
 	case ASK_CLOSE_EARLY:
+	case ASK_NAMESAKE:
 		current->needs_confirmation = !json_is_true(json_object_get(current->order, "confirmed"));
 		if (current->needs_confirmation)
 			*answer = CHAIR_NO;

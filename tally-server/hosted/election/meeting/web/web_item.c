@@ -7,14 +7,17 @@
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "tally-server/hosted/election/base/format.h"
+#include "tally-server/hosted/election/base/json.h"
 #include "tally-server/hosted/election/meeting/actions/hands.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
+#include "tally-server/hosted/election/meeting/logic/roll.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
@@ -321,6 +324,38 @@ static json_t *report_result(const struct meeting *h, const struct meeting_event
 	                 report_seats(h, q));
 }
 
+/* The members who could vote in a show of hands, and so in its correction. */
+static json_t *report_voters(const struct meeting *h, const struct meeting_question *q)
+{
+	json_t *voters = json_array();
+	struct meeting_roll roll;
+
+	meeting_recall_roll(&roll, h, q);
+	for (unsigned int i = 0; i < h->members; i++)
+		if (!roll.is_excluded[i] && !roll.is_absent[i])
+			json_append(voters, json_integer(i + 1));
+	return voters;
+}
+
+/* Adds what the chair must know before a vote on q, or can do after it. */
+static void report_next_step(json_t *item, const struct meeting *h,
+                             const struct meeting_question *q)
+{
+	const bool is_next = q->state == MEETING_READY && !h->is_open;
+	char warning[MEETING_TEXT];
+
+	if (is_next && meeting_depends_on_attendance(q) && !h->has_attendance)
+		json_put(item, "needs_attendance", json_true());
+	else if (is_next && h->has_cards && meeting_quorum_warning(warning, h, q))
+		json_put_text(item, "quorum_warning", warning);
+	if (meeting_is_outdated(h, q))
+		json_put(item, "is_outdated", json_true());
+	if (meeting_may_repeat(h, q))
+		json_put(item, "may_repeat", json_true());
+	if (q->state == MEETING_DONE && meeting_may_correct(h, q))
+		json_put(item, "voters", report_voters(h, q));
+}
+
 json_t *web_item_report(const struct meeting *h, const struct meeting_question *q)
 {
 	const bool is_done = q->state == MEETING_DONE;
@@ -347,5 +382,8 @@ json_t *web_item_report(const struct meeting *h, const struct meeting_question *
 	                    q->state == MEETING_OPEN ? (int)meeting_quorum_ballots(h, q) : 0, "round",
 	                    (int)q->round, "outcome", is_done ? meeting_outcome(h, q) : NULL, "result",
 	                    is_done && result != NULL ? report_result(h, result) : NULL));
+	json_put_text(item, "title", meeting_title(q).text);
+	json_put_text(item, "label", meeting_item_number(FORMAT_BUFFER, h, q));
+	report_next_step(item, h, q);
 	return item;
 }

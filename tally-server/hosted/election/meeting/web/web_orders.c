@@ -174,6 +174,13 @@ static enum status amend(struct web_chair *c, struct fault *fault)
 	                             body == NULL ? q->rules.body : json_string_value(body), fault);
 }
 
+static enum status repeat(struct web_chair *c, struct fault *fault)
+{
+	const struct meeting_question *q = find_question(c, "question");
+
+	return q == NULL ? ST_FORMAT : meeting_repeat_question(c->h, q, fault);
+}
+
 static enum status exclude(struct web_chair *c, struct fault *fault)
 {
 	struct meeting_question *q = find_question(c, "question");
@@ -225,7 +232,9 @@ static enum status set_absent(struct web_chair *c, struct fault *fault)
 		return ST_FORMAT;
 	for (unsigned int i = 0; i < c->h->members; i++)
 		was_revoked[i] = c->h->member[i].is_revoked;
-	st = meeting_set_absent(c->h, is_named, is_absent, fault);
+	st = json_is_true(get(c, "is_partial")) ?
+	         meeting_set_absent(c->h, is_named, is_absent, fault) :
+	         meeting_state_attendance(c->h, is_named, is_absent, fault);
 	for (unsigned int i = 0; i < c->h->members && st == ST_OK; i++)
 		if (was_revoked[i] && !c->h->member[i].is_revoked)
 			st = mail_new_card(c, i, fault);
@@ -301,7 +310,7 @@ static enum status begin(struct web_chair *c, struct fault *fault)
 	c->h->begun_min = clock_unix_min();
 	for (unsigned int i = 0; i < c->h->questions && c->h->debated == 0; i++)
 		meeting_project_item(c->h, &c->h->question[i], 1);
-	return meeting_set_uncollected(c->h, 0, fault);
+	return meeting_save(c->h, fault);
 }
 
 static enum status open_vote(struct web_chair *c, struct fault *fault)
@@ -506,10 +515,11 @@ static const struct order {
 	{ "drop", " question ", DRAFT | STARTED, drop },
 	{ "swap", " question with ", DRAFT | STARTED, swap },
 	{ "amend", " question text description ", STARTED, amend },
+	{ "repeat", " question ", STARTED, repeat },
 	{ "exclude", " question members ", STARTED, exclude },
 	{ "show", " question page ", BETWEEN | VOTING, show },
-	{ "present", " members ", STARTED, set_absent },
-	{ "absent", " members ", STARTED, set_absent },
+	{ "present", " members is_partial ", STARTED, set_absent },
+	{ "absent", " members is_partial ", STARTED, set_absent },
 	{ "proxy", " member text holder ", STARTED, set_proxy },
 	{ "proxy-limit", " limit ", STARTED, limit_proxies },
 	{ "lost", " member ", STARTED, replace_card },
@@ -525,9 +535,9 @@ static const struct order {
 	{ "undo", "", STARTED, undo },
 	{ "trustees", " names ", READY | BETWEEN, name_trustees },
 	{ "finish", "", READY | BETWEEN, finish },
-	{ "answer", " prompt answer name ", 0, NULL },   /* valid only while another order runs */
+	{ "answer", " prompt answer name ", 0, NULL }, /* valid only while another order runs */
 	{ "help", "", 0, NULL },
-	{ "start", "", 0, NULL },                        /* the API process handles these */
+	{ "start", "", 0, NULL }, /* the API process handles these */
 	{ "delete", "", 0, NULL },
 	{ "abandon", " round ", 0, NULL },
 };

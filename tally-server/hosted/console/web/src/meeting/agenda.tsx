@@ -23,7 +23,7 @@ export function AgendaEditor({ store, show }: ScreenProps) {
       icon={way}
       id={`${way}-${q.number}`}
       isDimmed={!other}
-      label={way === "up" ? say("Move up: %s", q.text) : say("Move down: %s", q.text)}
+      label={way === "up" ? say("Move up: %s", q.title) : say("Move down: %s", q.title)}
       act={() =>
         run(async () => {
           await give(store, { order: "swap", question: q.number, with: other?.number });
@@ -40,7 +40,7 @@ export function AgendaEditor({ store, show }: ScreenProps) {
             <li key={q.number}>
               <span class="disc">{q.number}</span>
               <p class="grow">
-                <b class="block">{q.text}</b>{" "}
+                <b class="block">{q.title}</b>{" "}
                 <span class="note">{termsOf(q, store.election.meeting)}</span>{" "}
                 <span class="block note">{q.consequence}</span>
               </p>
@@ -50,13 +50,13 @@ export function AgendaEditor({ store, show }: ScreenProps) {
                 look="icon"
                 icon="pen"
                 id={`edit-${q.number}`}
-                label={say("Edit: %s", q.text)}
+                label={say("Edit: %s", q.title)}
                 act={() => show((p) => <ItemDialog {...p} question={q} />)}
               />
               <Button
                 look="icon"
                 icon="bin"
-                label={say("Remove: %s", q.text)}
+                label={say("Remove: %s", q.title)}
                 act={() => show((p) => <DropDialog {...p} question={q} />)}
               />
             </li>
@@ -102,10 +102,10 @@ export function AgendaList(p: { meeting: Meeting; shown: number; select: (n: num
               ref={q.number === p.shown ? current : null}
               aria-current={q.number === p.shown}>
               <span class={isDone ? "disc done" : "disc"}>
-                {isDone ? <Icon shape="tick" /> : q.number}
+                {isDone ? <Icon shape="tick" /> : q.label}
               </span>
               <span class="grow">
-                <span>{q.text}</span> <span class="note">{stateOf(q, p.meeting)}</span>
+                <span>{q.title}</span> <span class="note">{stateOf(q, p.meeting)}</span>
               </span>
             </button>
           </li>

@@ -45,13 +45,17 @@ export function PasteDialog(p: DialogOf) {
   );
 }
 
-export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number) => void }) {
+/** With `outdated`, the new amendment replaces that one. */
+export function AmendDialog(
+  p: DialogOf & { motion: Question; outdated?: Question; added: (n: number) => void },
+) {
   const [text, setText] = useState(p.motion.text);
   const [body, setBody] = useState(p.motion.description);
   const send = async (revision: number): Promise<void> => {
     const question = numberOf(p.store, p.motion);
     const description = body === p.motion.description ? body : tidyLines(body);
     await give(p.store, { order: "amend", question, text: tidy(text), description }, revision);
+    if (p.outdated) await give(p.store, { order: "drop", question: numberOf(p.store, p.outdated) });
     p.added(p.store.election.meeting.agenda.length);
   };
   return (
@@ -62,6 +66,7 @@ export function AmendDialog(p: DialogOf & { motion: Question; added: (n: number)
       send={send}
       action={say("Add the amendment")}>
       <Inset icon="info">{say("The motion now reads: %s", p.motion.text)}</Inset>
+      {p.outdated && <p>{say("This replaces: %s", p.outdated.title)}</p>}
       <Text
         at="/text"
         label={
@@ -95,6 +100,6 @@ export const DropDialog = (p: DialogOf & { question: Question }) => (
     send={(revision) =>
       give(p.store, { order: "drop", question: numberOf(p.store, p.question) }, revision)
     }>
-    <p>{p.question.text}</p>
+    <p>{p.question.title}</p>
   </ChangeDialog>
 );

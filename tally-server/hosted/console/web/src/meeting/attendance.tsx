@@ -1,19 +1,19 @@
 /** Attendance at a meeting: which members are present, their proxies, and lost voting cards. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Dialog } from "../dialog.tsx";
+import { ChangeDialog, Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
 import { Icon } from "../icons.tsx";
 import { problemOf } from "../refusal.ts";
 import type { Problem } from "../types.ts";
 import { matchesName } from "../search.ts";
-import { Button, Failure, Note } from "../ui.tsx";
-import { say } from "../words.ts";
+import { Button, Failure, Inset, Note } from "../ui.tsx";
+import { count, say } from "../words.ts";
 import { CardDialog, NewMemberDialog } from "./member_dialogs.tsx";
-import { give, sharesOf } from "./orders.ts";
+import { give, markOrder, sharesOf, TIMEOUT } from "./orders.ts";
 import type { DialogOf, ShowDialog } from "./orders.ts";
 import { heldBy, LeavingDialog, ProxyDialog, ProxyLimitDialog, RevokeDialog } from "./proxies.tsx";
-import type { Meeting, Member, Order } from "./types.ts";
+import type { Meeting, Member, Order, Question } from "./types.ts";
 
 const SHOWN_MAX = 200;
 
@@ -35,6 +35,13 @@ export function attendanceText(meeting: Meeting): string {
   const shares = say("%s of %s shares", presentShares(meeting), sharesOf(meeting, meeting.members));
   return meeting.has_shares ? `${heads} · ${shares}` : heads;
 }
+
+export const QuorumWarning = ({ question: q }: { question: Question }) =>
+  q.quorum_warning === undefined ? null : (
+    <Inset icon="warning" isWarning>
+      {q.quorum_warning}
+    </Inset>
+  );
 
 /** A search box, and a row for each matching member. `number` is the member's card number. */
 export function MemberList(p: {
@@ -114,15 +121,45 @@ function PresenceButtons(p: { member: Member; number: number; set: (to: Presence
   );
 }
 
+/** Confirms marks that end proxies or overwrite the attendance. */
+function MarkDialog(p: DialogOf & { title: string; order: Order; proxies: number }) {
+  return (
+    <ChangeDialog
+      {...p}
+      isDangerous
+      action={say("Record this")}
+      send={(revision) => p.store.order({ ...p.order, ...TIMEOUT }, revision)}>
+      <p>{say("The list now says: %s", attendanceText(p.store.election.meeting))}</p>
+      {p.proxies > 0 && (
+        <Inset icon="warning" isWarning>
+          {count(
+            "%u proxy ends, and its card stops working. This cannot be undone.",
+            "%u proxies end, and their cards stop working. This cannot be undone.",
+            p.proxies,
+          )}
+        </Inset>
+      )}
+    </ChangeDialog>
+  );
+}
+
 function ListActions(p: { meeting: Meeting; order: (order: Order) => void; show: ShowDialog }) {
   const members = p.meeting.members.map((_, i) => i + 1);
   const guests = new Set(p.meeting.members.filter((m) => m.proxy && !m.holder).map((m) => m.proxy));
-  const markAll = (order: string, label: string) =>
-    !p.meeting.vote && (
-      <Button look="word" act={() => p.order({ order, members })}>
-        {label}
-      </Button>
+  const { present, proxies } = attendanceOf(p.meeting);
+  const markAll = (to: "present" | "absent", title: string) => {
+    const order = markOrder(to, members);
+    const ended = to === "absent" ? proxies : 0;
+    const ask = () => p.show((d) => <MarkDialog {...d} {...{ title, order }} proxies={ended} />);
+    const isBlank = !p.meeting.has_attendance && present === members.length;
+    return (
+      !p.meeting.vote && (
+        <Button look="word" id={`all-${to}`} act={isBlank ? () => p.order(order) : ask}>
+          {title}
+        </Button>
+      )
     );
+  };
   return (
     <div class="ticks">
       {markAll("present", say("Mark all as here"))}
@@ -148,11 +185,20 @@ function ListActions(p: { meeting: Meeting; order: (order: Order) => void; show:
       <Note>
         {say(
           "Members who take part from home count as here. Those who arrive can vote at " +
-            "once. If somebody leaves, their card is blocked from the next vote on.",
+            "once. Those who leave during a vote count in it only if they have voted.",
         )}
       </Note>
     </div>
   );
+}
+
+/** The label of the button that states the attendance, until the chair has done so. */
+function statementOf(meeting: Meeting): string | undefined {
+  const { voters } = attendanceOf(meeting);
+  if (meeting.has_attendance) return undefined;
+  return voters === meeting.members.length
+    ? say("All %u are here", voters)
+    : say("Confirm the attendance: %u of %u", voters, meeting.members.length);
 }
 
 /** The attendance dialog. With `isForCards`, it offers only each member's voting card. */
@@ -168,11 +214,14 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
     give(store, what).catch((failure: unknown) => setError(problemOf(failure)));
   };
   const set = (m: Member, number: number, to: Presence): void => {
+    const mark = markOrder(to === "here" ? "present" : "absent", [number]);
+    const title = say("Mark %s as away?", m.name);
     const change = (): void => {
       setInner(null);
       if (to === "proxy") show((d) => <ProxyDialog {...d} number={number} />);
       else if (to === "here" && m.proxy) show((d) => <RevokeDialog {...d} number={number} />);
-      else order({ order: to === "here" ? "present" : "absent", members: [number] });
+      else if (m.proxy) show((d) => <MarkDialog {...d} title={title} order={mark} proxies={1} />);
+      else order(mark);
     };
     if (to === "here" || heldBy(meeting, number).length === 0) change();
     else show((d) => <LeavingDialog {...d} holder={number} name={m.name} done={change} />);
@@ -199,6 +248,8 @@ export function AttendanceDialog(p: DialogOf & { isForCards?: boolean }) {
       <Dialog
         close={p.close}
         look="drawer"
+        action={p.isForCards ? undefined : statementOf(meeting)}
+        submit={() => give(store, { order: "absent", members: [] })}
         title={p.isForCards ? say("Whose card is it?") : say("Attendance and proxies")}>
         <p role="status">{attendanceText(meeting)}</p>
         <Failure error={error} />

@@ -97,6 +97,7 @@ function Restored(chair: Chair) {
 
 function Totals(chair: Chair) {
   const { present, proxies, voters } = attendanceOf(chair.meeting);
+  const isTaken = chair.meeting.has_attendance === true;
   const figures = [
     [present, say("present")],
     [proxies, say("by proxy")],
@@ -104,12 +105,13 @@ function Totals(chair: Chair) {
   ] as const;
   return (
     <section class="card totals" aria-label={say("Attendance")}>
-      {figures.map(([n, label]) => (
+      {!isTaken && <p>{say("Attendance has not been taken.")}</p>}
+      {(isTaken ? figures : []).map(([n, label]) => (
         <p key={label}>
           <b class="block">{n}</b> {label}
         </p>
       ))}
-      {chair.meeting.has_shares && (
+      {isTaken && chair.meeting.has_shares && (
         <p>
           <b class="block">{presentShares(chair.meeting)}</b>{" "}
           {say("of %s shares", sharesOf(chair.meeting, chair.meeting.members))}

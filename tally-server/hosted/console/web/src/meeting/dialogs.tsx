@@ -6,8 +6,8 @@ import { useAction, useLoaded } from "../hooks.ts";
 import { mistake } from "../refusal.ts";
 import { Button, Failure, Inset, Note, Paragraphs } from "../ui.tsx";
 import { count, say } from "../words.ts";
-import { attendanceOf, attendanceText, MemberList } from "./attendance.tsx";
-import { awaitsAcceptance, give, numberOf, optionsOf, tidy } from "./orders.ts";
+import { attendanceText, MemberList, QuorumWarning } from "./attendance.tsx";
+import { awaitsAcceptance, give, numberOf, optionsOf, tidy, votersOf } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Order, Question } from "./types.ts";
 
@@ -41,9 +41,13 @@ export const UndoDialog = (p: DialogOf) => (
   </ChangeDialog>
 );
 
-/** Confirms closing a vote. The number of ballots keeps updating while the chair decides. */
-export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
-  const { ballots = 0, voters = 0 } = p.store.election.meeting.vote ?? {};
+/** Confirms closing a vote. The number of ballots keeps updating while the chair decides. If
+ * the attendance has changed, only the server knows which number counts, and `why` says it. */
+export function CloseDialog(p: DialogOf & { round: number; quorum: number; why: string }) {
+  const { vote } = p.store.election.meeting;
+  const { ballots = 0, voters = 0 } = vote ?? {};
+  const missing = voters - ballots;
+  const [hasChanged] = useState(vote?.has_attendance_changed);
   return (
     <Dialog
       {...p}
@@ -51,9 +55,11 @@ export function CloseDialog(p: DialogOf & { round: number; quorum: number }) {
       action={say("Close and count")}
       submit={() => give(p.store, { order: "close", round: p.round, confirmed: true })}>
       <p>
-        {count("%u member has not voted yet.", "%u members have not voted yet.", voters - ballots)}
+        {hasChanged
+          ? p.why
+          : count("%u member has not voted yet.", "%u members have not voted yet.", missing)}
       </p>
-      {ballots < p.quorum && (
+      {!hasChanged && ballots < p.quorum && (
         <Inset icon="warning" isWarning>
           {say("The quorum of %u is not reached, so this vote would decide nothing.", p.quorum)}
         </Inset>
@@ -78,6 +84,7 @@ export function MissingDialog(p: DialogOf) {
         {value?.members.map((n) => (
           <li key={n}>
             {members[n - 1]?.name}{" "}
+            {members[n - 1]?.is_absent && <span class="note">{say("Away")}</span>}
             {members[n - 1]?.proxy && (
               <span class="note">{say("proxy held by %s", members[n - 1]?.proxy ?? "")}</span>
             )}
@@ -97,7 +104,7 @@ export function HandsDialog(p: DialogOf & { question: Question }) {
   ];
   const [figures, setFigures] = useState<readonly (number | null)[]>(labels.map(() => null));
   const { meeting } = p.store.election;
-  const excluded = q.without.filter((n) => !meeting.members[n - 1]?.is_absent).length;
+  const entitled = votersOf(meeting, q).length;
   const send = async (revision: number): Promise<void> => {
     const options = optionsOf(q).length;
     const order = {
@@ -113,7 +120,8 @@ export function HandsDialog(p: DialogOf & { question: Question }) {
   };
   return (
     <ChangeDialog {...p} title={say("Show of hands")} action={say("Record the result")} send={send}>
-      <p class="strong">{q.text}</p>
+      <p class="strong">{q.title}</p>
+      <QuorumWarning question={q} />
       <div class="tight hands">
         {labels.map((label, i) => (
           <Numeric
@@ -128,10 +136,9 @@ export function HandsDialog(p: DialogOf & { question: Question }) {
         ))}
       </div>
       <Note>
-        {say(
-          "%u can vote. Include proxies and those who take part from home.",
-          attendanceOf(meeting).voters - excluded,
-        )}
+        {q.state === "done"
+          ? say("A correction uses the attendance at the time of the vote, which was %u.", entitled)
+          : say("%u can vote. Include proxies and those who take part from home.", entitled)}
       </Note>
     </ChangeDialog>
   );
@@ -216,7 +223,9 @@ export function BeginDialog(p: DialogOf) {
       <blockquote class="inset tight" lang={draft.language}>
         <Paragraphs texts={meeting.trust} />
       </blockquote>
-      <p class="strong">{attendanceText(meeting)}</p>
+      <p class="strong">
+        {meeting.has_attendance ? attendanceText(meeting) : say("Attendance has not been taken.")}
+      </p>
     </Dialog>
   );
 }
@@ -229,7 +238,7 @@ export function FinishDialog(p: DialogOf) {
       <Inset icon="warning" isWarning>
         <b>{heading}</b>
         {questions.map((q) => (
-          <p key={q.number}>{q.text}</p>
+          <p key={q.number}>{q.title}</p>
         ))}
       </Inset>
     );

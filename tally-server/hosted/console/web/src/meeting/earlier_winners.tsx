@@ -28,7 +28,7 @@ export function EarlierWinners({ chair: { meeting, show }, q }: { chair: Chair; 
     if (!post) return null;
     return (
       <Inset key={name} icon="people" isWarning>
-        <p>{say("%s has already been elected in “%s”.", name, post.text)}</p>
+        <p>{say("%s has already been elected in “%s”.", name, post.title)}</p>
         {all.length > 1 && (
           <Button id={`leave-out-${i}`} look="word" act={leaveOut}>
             {say("Leave %s out of this vote", name)}

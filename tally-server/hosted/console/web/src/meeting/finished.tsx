@@ -75,7 +75,7 @@ export function Finished({ store, show }: ScreenProps) {
       {listed(meeting, true).map(
         (q) =>
           q.state === "done" && (
-            <Card key={q.number} title={q.text}>
+            <Card key={q.number} title={q.title || q.text}>
               <p class="strong">{q.outcome}</p>
               <Figures question={q} />
             </Card>

@@ -1,9 +1,9 @@
 /** The chair's dialogs that manage a voting card and add a member. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
-import { Text } from "../fields.tsx";
+import { Text, Tick } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
-import { problemOf } from "../refusal.ts";
+import { problemOf, Refusal } from "../refusal.ts";
 import type { MeetingCard, Problem } from "../types.ts";
 import { Button, Failure, Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -98,18 +98,36 @@ export function CardDialog(p: MemberProps) {
 export function NewMemberDialog(p: DialogOf) {
   const [name, setName] = useState("");
   const [shares, setShares] = useState("");
+  const [hasNamesake, setHasNamesake] = useState(false);
+  const [isOther, setIsOther] = useState(false);
+  const submit = async (): Promise<void> => {
+    const order = { order: "member", text: tidy(name), shares: tidy(shares), confirmed: isOther };
+    await give(p.store, order).catch((failure: unknown) => {
+      if (failure instanceof Refusal && failure.problem.code === "confirm") setHasNamesake(true);
+      throw failure;
+    });
+  };
+  const rename = (typed: string): void => {
+    setName(typed);
+    setHasNamesake(false);
+    setIsOther(false);
+  };
   return (
-    <Dialog
-      {...p}
-      title={say("New member")}
-      action={say("Add this member")}
-      submit={() => give(p.store, { order: "member", text: tidy(name), shares: tidy(shares) })}>
+    <Dialog {...p} title={say("New member")} action={say("Add this member")} submit={submit}>
       <Note>
         {say("Only for somebody who is not on the list. Mark a late arrival as here instead.")}
       </Note>
-      <Text at="/text" label={say("Name")} value={name} set={setName} />
+      <Text at="/text" label={say("Name")} value={name} set={rename} />
       {p.store.election.meeting.has_shares && (
         <Text at="/shares" label={say("Shares")} value={shares} set={setShares} />
+      )}
+      {hasNamesake && (
+        <Tick
+          at="/other"
+          label={say("This is a different person")}
+          isOn={isOther}
+          set={setIsOther}
+        />
       )}
     </Dialog>
   );

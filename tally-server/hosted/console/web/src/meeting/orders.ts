@@ -38,11 +38,18 @@ export async function give(store: MeetingStore, order: Order, revision?: number)
   });
 }
 
+/** Marks some members, without stating that the marks of all others are right. */
+export const markOrder = (order: "present" | "absent", members: readonly number[]): Order => ({
+  order,
+  members,
+  is_partial: true,
+});
+
 /** The number of a question that a dialog has shown since it was opened. Throws a Refusal if the
  * number now belongs to another question or wording. */
 export function numberOf(store: MeetingStore, q: Question): number {
   const now = store.election.meeting.agenda[q.number - 1];
-  if (now?.text === q.text && now.description === q.description) return q.number;
+  if (now?.title === q.title && now.description === q.description) return q.number;
   throw mistake(
     "",
     say("Somebody has moved or changed this question. Go back, and choose it again."),
@@ -85,14 +92,21 @@ export function listed({ agenda }: Meeting, isAsHeld = false): Question[] {
 export const amendmentOf = ({ agenda }: Meeting, motion: Question): Question | undefined =>
   agenda.find((q) => q.amends === motion.number && (q.state === "waiting" || q.state === "open"));
 
-/** The next question to vote on. Questions related to `after` (run-offs, amendments, its parent)
- * come first, and an amendment comes before its motion. */
+/** The next question to vote on. Questions related to `after` (its repetition, run-offs,
+ * amendments, its parent) come first, and an amendment comes before its motion. */
 export function nextQuestion(meeting: Meeting, after?: Question): Question | undefined {
   const waiting = listed(meeting).filter((q) => q.state === "waiting");
   const family = after && (parentOf(after) || after.number);
-  const next = waiting.find((q) => (parentOf(q) || q.number) === family) ?? waiting[0];
+  const next =
+    waiting.find((q) => q.title === after?.title) ??
+    waiting.find((q) => (parentOf(q) || q.number) === family) ??
+    waiting[0];
   return next && (amendmentOf(meeting, next) ?? next);
 }
+
+/** The members who can vote in a show of hands or, for a correction, who could at the time. */
+export const votersOf = ({ members }: Meeting, q: Question): readonly number[] =>
+  q.voters ?? members.flatMap((m, i) => (m.is_absent || q.without.includes(i + 1) ? [] : [i + 1]));
 
 export const optionsOf = (q: Item): readonly string[] =>
   q.is_motion ? [say("Yes"), say("No")] : q.names;

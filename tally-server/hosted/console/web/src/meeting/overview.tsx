@@ -71,8 +71,11 @@ function Preparations(chair: Chair) {
       <li>
         <h2>{say("Take attendance")}</h2>
         <p>
-          {attendanceText(meeting)}. {say("Everybody counts as here until you mark them as away.")}
+          {meeting.has_attendance
+            ? attendanceText(meeting)
+            : say("Mark who is away, and then confirm the attendance.")}
         </p>
+        <Note>{say("Record proxies here too. They are not read from the member list.")}</Note>
         <div class="ticks">
           <Button look="word" icon="people" act={() => show((p) => <AttendanceDialog {...p} />)}>
             {say("Attendance and proxies")}

@@ -10,7 +10,7 @@ import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
 import { memberOf, ShownCard } from "./member_dialogs.tsx";
 import type { MemberProps } from "./member_dialogs.tsx";
-import { give, tidy } from "./orders.ts";
+import { give, markOrder, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Meeting } from "./types.ts";
 
@@ -154,7 +154,7 @@ export function LeavingDialog(p: DialogOf & { holder: Holder; name: string; done
                 look="btn small"
                 id={`end-${number}`}
                 label={say("End the proxy: %s", name)}
-                act={() => run(() => give(p.store, { order: "absent", members: [number] }))}>
+                act={() => run(() => give(p.store, markOrder("absent", [number])))}>
                 {say("End the proxy")}
               </Button>
             </li>

@@ -5,8 +5,8 @@ import { Select } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
 import { Button, Note } from "../ui.tsx";
 import { count, say } from "../words.ts";
-import { MemberList } from "./attendance.tsx";
-import { give, numberOf, optionsOf, sharesOf, sumOf } from "./orders.ts";
+import { MemberList, QuorumWarning } from "./attendance.tsx";
+import { give, numberOf, optionsOf, sharesOf, sumOf, votersOf } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import { numbered } from "./proxies.tsx";
 import type { Member, Question } from "./types.ts";
@@ -17,8 +17,8 @@ export function RollCallDialog(p: DialogOf & { question: Question }) {
   const [marks, setMarks] = useState<Record<number, number>>({});
   const labels = [...optionsOf(q), say("Abstentions")];
   const choices = [...labels, say("Did not vote")].map((label, i) => [i, label] as const);
-  const mayVote = (m: Member, n: number): boolean => !m.is_absent && !q.without.includes(n);
-  const voters = numbered(meeting).filter((m) => mayVote(m, m.number));
+  const cards = new Set(votersOf(meeting, q));
+  const voters = numbered(meeting).filter((m) => cards.has(m.number));
   const marked = (choice?: number) => voters.filter((m) => marks[m.number] === choice);
   const groups = labels.map((_, i) => marked(i));
   const markRest = (choice: number) =>
@@ -37,7 +37,7 @@ export function RollCallDialog(p: DialogOf & { question: Question }) {
     store.tell("");
   };
   const row = (m: Member, n: number) =>
-    mayVote(m, n) ? (
+    cards.has(n) ? (
       <Select
         at={`/mark/${n}`}
         look="inline grow call"
@@ -57,7 +57,8 @@ export function RollCallDialog(p: DialogOf & { question: Question }) {
       title={say("Show of hands")}
       action={say("Record the result")}
       send={send}>
-      <p class="strong">{q.text}</p>
+      <p class="strong">{q.title}</p>
+      <QuorumWarning question={q} />
       <Note>{say("Mark the smaller groups by name, and then everybody else at once.")}</Note>
       <MemberList meeting={meeting} row={row} />
       <div class="ticks">

@@ -4,6 +4,7 @@ import { clockOf, listOf, say } from "../words.ts";
 import { CloseDialog, ConfirmDialog, ExcludeDialog, MissingDialog } from "./dialogs.tsx";
 import { actionButtons, finishAction, handsAction, projectorAction } from "./actions.tsx";
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
+import { AttendanceDialog, QuorumWarning } from "./attendance.tsx";
 import { Body, Changes } from "./body.tsx";
 import { EarlierWinners } from "./earlier_winners.tsx";
 import { ItemDialog } from "./item_form.tsx";
@@ -49,7 +50,7 @@ function withdrawals({ show }: Chair, q: Question): Action[] {
           isDangerous
           title={say("%s withdraws", name)}
           action={say("Record this")}
-          text={q.text}
+          text={q.title}
           order={{ order: "decline", question: q.number, name: i }}
         />
       )),
@@ -59,6 +60,7 @@ function withdrawals({ show }: Chair, q: Question): Action[] {
 function openAction(chair: Chair, q: Question): Action {
   const { meeting, store, show } = chair;
   const other = meeting.agenda.find((a) => a.state === "open") ?? amendmentOf(meeting, q);
+  const motion = meeting.agenda[q.amends - 1];
   const order = () => ({ order: "open", questions: [numberOf(store, q)] });
   const confirm = (text: string) =>
     show((p) => (
@@ -71,6 +73,13 @@ function openAction(chair: Chair, q: Question): Action {
       />
     ));
   if (store.election.phase !== "open") return [say("Back to the beginning"), () => chair.select(0)];
+  if (motion && q.is_outdated)
+    return [
+      say("Reword the amendment"),
+      () => show((p) => <AmendDialog {...p} motion={motion} outdated={q} added={chair.select} />),
+    ];
+  if (other === undefined && q.needs_attendance)
+    return [say("Take attendance"), () => show((p) => <AttendanceDialog {...p} />)];
   if (other === undefined)
     return [say("Open the secret ballot"), () => chair.order(order(), confirm)];
   return [
@@ -83,6 +92,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
   const { meeting, store, show, select } = chair;
   const hasAmendment = amendmentOf(meeting, q) !== undefined;
   const canVote = store.election.phase === "open" && !meeting.vote && !hasAmendment;
+  const isReady = canVote && !q.needs_attendance && !q.is_outdated;
   const excluded = q.without.map((n) => meeting.members[n - 1]?.name ?? "");
   const tools: (Action | false)[] = [
     [say("Edit"), () => show((p) => <ItemDialog {...p} question={q} />)],
@@ -97,9 +107,9 @@ export function waitingScene(chair: Chair, q: Question): Scene {
     [say("Remove"), () => show((p) => <DropDialog {...p} question={q} />)],
   ];
   return {
-    key: `waiting ${q.number} ${canVote} ${q.text}`,
+    key: `waiting ${q.number} ${isReady} ${q.title}`,
     sign: ["", "circle", say("Not voted on yet")],
-    title: q.text,
+    title: q.title,
     body: (
       <>
         <p class="lead">{termsOf(q, meeting)}</p>
@@ -108,6 +118,17 @@ export function waitingScene(chair: Chair, q: Question): Scene {
         {meeting.has_shares && (q.count === "shares" || q.count === "both") && (
           <Inset icon="warning" isWarning>
             {say("Votes have different weights, so the totals can reveal how somebody voted.")}
+          </Inset>
+        )}
+        <QuorumWarning question={q} />
+        {q.needs_attendance && (
+          <Inset icon="people">
+            {say("This question depends on who is present. Take attendance first.")}
+          </Inset>
+        )}
+        {q.is_outdated && (
+          <Inset icon="warning" isWarning>
+            {say("The words that this amendment changes have been changed since it was proposed.")}
           </Inset>
         )}
         {hasAmendment && (
@@ -121,7 +142,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
       </>
     ),
     others: [
-      canVote && handsAction(chair, q, say("Count a show of hands instead")),
+      isReady && handsAction(chair, q, say("Count a show of hands instead")),
       projectorAction(chair, q),
     ],
     main: openAction(chair, q),
@@ -168,14 +189,15 @@ export function votingScene(chair: Chair, q: Question, vote: Vote): Scene {
         order={{ order: "stop", round }}
       />
     ));
-  const confirm = (): void => show((p) => <CloseDialog {...p} round={round} quorum={quorum} />);
+  const confirm = (why: string): void =>
+    show((p) => <CloseDialog {...p} round={round} quorum={quorum} why={why} />);
   return {
     key: `voting ${round} ${vote.is_closed}`,
     sign: vote.is_closed
       ? ["wait", "lock", say("Closed, not counted yet")]
       : ["open", "dot", say("Voting open")],
     line: say("Secret ballot"),
-    title: q.text,
+    title: q.title,
     body: (
       <>
         <p class="lead">{termsOf(q, meeting)}</p>
@@ -233,7 +255,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
       say("%u took part", ballots),
       clockOf(minute * 60, store.election.zone),
     ].join(" · "),
-    title: q.text,
+    title: q.title,
     body: (
       <>
         <p class="outcome">{q.outcome}</p>
@@ -246,7 +268,13 @@ export function resultScene(chair: Chair, q: Question): Scene {
         )}
       </>
     ),
-    others: [!meeting.vote && handsAction(chair, q, say("Correct the figures"))],
+    others: [
+      !meeting.vote && handsAction(chair, q, say("Correct the figures")),
+      q.may_repeat === true && [
+        say("Put it on the agenda again"),
+        () => chair.order({ order: "repeat", question: q.number }),
+      ],
+    ],
     main:
       next === undefined
         ? finishAction(chair)

@@ -152,7 +152,8 @@ function StartDialog(p: DialogOf) {
           <b>{say("The members have different shares. Check how these questions count.")}</b>
           {unweighted.map((q) => (
             <p key={q.number}>
-              {q.text} · {switched.includes(q) ? say("By shares") : say("One vote for each member")}
+              {q.title} ·{" "}
+              {switched.includes(q) ? say("By shares") : say("One vote for each member")}
             </p>
           ))}
           {unweighted.some(suitsShares) && (
