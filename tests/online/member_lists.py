@@ -1,17 +1,14 @@
 """
-member_lists.py: generates member lists, and plays an organiser who imports each with online.ini.
-The organiser knows who the members are, and adds only settings that the program's output names.
+member_lists.py: generates member lists, and plays an organiser who imports each into a draft.
+The organiser knows who the members are, and decides only what the server asks about.
 """
 import csv
 import io
-import os
 import random
-import re
-import shutil
 from typing import NamedTuple
 
 from testlib import expect, read
-from testlib.servers.online_cases import Server
+from testlib.servers.online_cases import Hosted
 from testlib.polls.registers import Sheet, excel, libreoffice
 
 FIRST = ["Alma", "Bodo", "Cora", "Dino", "Édda", "Finn", "Gus", "Hana", "Ivo", "Sum", "Ward"]
@@ -27,30 +24,19 @@ TITLES = ["Members for group garden", "Email list", "Member list 2027", "Exporte
 ROUNDS_MAX = 6
 
 
-class Importer(Server):
+class Importer(Hosted):
     def __init__(self, folder):
-        super().__init__(folder, 3)
-        self.question = self.ballot
+        super().__init__(folder, leases=1)
+        self.start().create(3)
 
-    def load(self, name, *settings):
-        """Returns whether the list was accepted, and the output on one line."""
-        self.stop()
-        self.process = None
-        shutil.rmtree(self.home, ignore_errors=True)
-        self.ballot = self.question + "".join(f"{line}\n" for line in (
-            ["[members]", *settings] if settings else []))
-        p = self.set_up(ok=(0, 2, 65, 78), members=name, minimum=1)
-        return p.returncode == 0, " ".join((p.stdout + p.stderr).replace("\n    | ", " ").split())
+    def load(self, content, **how):
+        """Returns the findings."""
+        return self.e.put("/files/members", content, **how)
 
     def stored(self):
         """The address of each member, as the service will use it."""
         return [line.split("\t")[0] for line in
-                read(os.path.join(self.home, "private", "members")).decode().split("\n")[:-1]]
-
-    def foreign_addresses(self):
-        """The stored lines with an address from an unused column."""
-        return [(path, line) for path in self.files_with(b"@example.net")
-                for line in read(path).split(b"\n") if b"@example.net" in line]
+                read(f"{self.home}/private/members").decode().split("\n")[:-1]]
 
 
 class Member(NamedTuple):
@@ -113,50 +99,38 @@ class MemberList:
         else:
             (excel if kind == "xlsx" else libreoffice)(s.path(f"list.{kind}"),
                                                        [Sheet("Members", self.rows)])
-        return f"list.{kind}"
+        return read(s.path(f"list.{kind}"))
 
-    def react(self, output, keys):
-        """Adds the settings that the output calls for."""
-        if "email_column = " in output:
-            keys["email_column"] = {self.own}
-        if "without_address = letter" in output:
-            keys["without_address"] = {"letter"}
-        if "shared_address = allow" in output:
-            keys["shared_address"] = {"allow"}
-        for row in re.findall(r"use keep = (\d+)", output):
-            member = self.row_of.get(int(row))
-            keys.setdefault("keep" if member and member.status in CURRENT else "leave_out",
-                            set()).add(row)
-        for value in re.findall(r'keep = Status=([\w ]+) \(|"([\w ]+)" \(\d+\)', output):
-            if "".join(value) in FORMER:
-                keys.setdefault("leave_out", set()).add("Status=" + "".join(value))
+    def decide(self, findings, decisions):
+        """Answers the open doubts, and leaves out the former members that raised none."""
+        for doubt in findings["doubts"]:
+            if doubt["is_open"] and doubt["topic"] == "column":
+                decisions["columns"] = {"email": self.columns.index(self.own)}
+                return
+        asked = {row for doubt in findings["doubts"] for row in doubt["rows"]}
+        current = {row for row, member in self.row_of.items() if member.status in CURRENT}
+        rows = {"keep": asked & current, "leave-out": (asked | set(self.row_of)) - current}
+        for earlier in decisions.get("rows", []):
+            rows[earlier["choice"]] |= set(earlier["rows"])
+        decisions["rows"] = [{"rows": sorted(rows[c]), "choice": c} for c in rows if rows[c]]
 
 
 def import_random_list(s, seed):
-    """Returns the list, and whether it was accepted without any setting."""
-    members, keys = MemberList(random.Random(seed)), {}
-    name = members.save(s)
+    """Returns the list, and whether it was accepted without a question."""
+    members, decisions = MemberList(random.Random(seed)), {}
+    findings = s.load(members.save(s))
+    is_plain = not any(doubt["is_open"] for doubt in findings["doubts"])
     for _ in range(ROUNDS_MAX):
-        before = {key: set(values) for key, values in keys.items()}
-        is_accepted, output = s.load(name, *(f"{k} = {' | '.join(sorted(v))}"
-                                             for k, v in keys.items()))
-        context = f"SEED={seed} {keys} {output} {members.rows}"
-        if is_accepted:
-            expect([a for a in s.stored() if "example.net" in a], [], f"foreign: {context}")
-        members.react(output, keys)
-        if keys == before:
+        members.decide(findings, decisions)
+        findings = s.e.put("/findings", decisions)
+        context = f"SEED={seed} {decisions} {findings.json} {members.rows}"
+        if "rows" in decisions and not any(doubt["is_open"] for doubt in findings["doubts"]):
             break
-    expect(is_accepted, True, f"accepted: {context}")
     expect(s.stored(), members.voters(), f"addresses: {context}")
-    expect(f'addresses in the column "{members.own}"' in output, True, f"column: {context}")
-    total, *parts = map(int, re.search(
-        r"(\d+) rows in all: (\d+) voters?, (\d+) headings?, (\d+) empty rows?, (\d+) rows? left",
-        output).groups())
-    expect((total, sum(parts), parts[0], parts[1], parts[2]),
-           (len(members.rows), total, len(members.voters()), members.rows.count(members.columns),
-            members.rows.count([])), f"totals: {context}")
-    named = {int(row) for row in re.findall(r"row (\d+) (?!continues)[a-z ]*left out", output)}
-    for rows in re.findall(r"for the same reason: ([\d, ]+)", output):
-        named |= {int(row) for row in re.findall(r"\d+", rows)}
-    expect(len(named), parts[3], f"rows that were named as left out: {context}")
-    return members, not keys
+    expect(b"example.net" in read(f"{s.home}/private/members"), False, f"unused columns: {context}")
+    totals = findings["totals"]
+    expect((findings["rows"], sum(totals.values()), totals["voter"], totals["heading"],
+            totals["empty"]),
+           (len(members.rows), len(members.rows), len(members.voters()),
+            members.rows.count(members.columns), members.rows.count([])), f"totals: {context}")
+    return members, is_plain

@@ -14,7 +14,7 @@ struct host_options {
 	bool rehearse;       /* a practice run with made-up people */
 	bool plain;      /* a meeting's simpler line-by-line dialogue, for scripts and screen readers */
 	bool yes, json, now; /* ask nothing; print JSON; change a member's code at once */
-	const char *config;  /* a file that answers the setup questions, or NULL */
+	const char *config;  /* unless NULL, somebody wants `online` to set up an election */
 	const char *hosted;  /* the folder of the operator's settings (hosted.h), or NULL */
 	const char *words[4];   /* the action of `online` and its arguments, then NULL */
 };

@@ -37,18 +37,16 @@ static const struct cli_option MEETING[] = {
 };
 
 static const struct cli_option ONLINE[] = {
-	{ "config", 'c', CLI_TEXT, &host_opt.config, "FILE",
-	  "set up the election from this file instead of asking; needs --yes", 0, 0, false },
-	{ "yes", 'y', CLI_FLAG, &host_opt.yes, NULL,
-	  "ask nothing, and accept that the server's operator must be trusted", 0, 0, false },
-	{ "rehearse", 'e', CLI_FLAG, &host_opt.rehearse, NULL,
-	  "run a practice election on this computer, with made-up people", 0, 0, false },
+	{ "config", 'c', CLI_TEXT, &host_opt.config, "FILE", "refused: use kalpis server", 0, 0,
+	  false },
+	{ "rehearse", 'e', CLI_FLAG, &host_opt.rehearse, NULL, "refused: use kalpis try", 0, 0, false },
+	{ "yes", 'y', CLI_FLAG, &host_opt.yes, NULL, "ask nothing", 0, 0, false },
 	{ "json", 'j', CLI_FLAG, &host_opt.json, NULL, "with status or members: print JSON", 0, 0,
 	  false },
 	{ "now", 0, CLI_FLAG, &host_opt.now, NULL,
-	  "with resend, replace or remove: change the code at once", 0, 0, false },
+	  "with resend or remove: change the code at once", 0, 0, false },
 	{ "home", 'H', CLI_TEXT, &host_opt.home, "FOLDER",
-	  "keep the election in this folder, and leave systemd and Caddy alone", 0, 0, false },
+	  "use the election in this folder, and leave systemd and Caddy alone", 0, 0, false },
 	{ "hosted", 0, CLI_TEXT, &host_opt.hosted, "FOLDER",
 	  "take the operator's settings from this folder; kalpis server does that", 0, 0, false },
 	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
@@ -72,12 +70,11 @@ static const struct cli_command COMMANDS[] = {
 	{ "meeting", "hold the votes of a meeting on this computer",
 	  "Guides you from the list of members to the verified results and the minutes.", MEETING,
 	  NULL, run_meeting },
-	{ "online", "hold an election on the internet, from this server",
-	  "Without an action it sets up an election, or shows its state and a menu.  The actions are "
-	  "status, change, members [STATE], add ADDRESS, resend MEMBER [ADDRESS], replace FILE, "
-	  "remove MEMBER, letters FILE [MEMBER], invite TRUSTEE, remind, extend TIME, "
-	  "withdraw NAME, lot NAME, approve ID, cancel REASON, delete, mail [KEY VALUE], password, "
-	  "restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
+	{ "online", "finish an election that this command has stored",
+	  "New elections are held with kalpis server.  The actions are status, members [STATE], "
+	  "add ADDRESS, resend MEMBER [ADDRESS], remove MEMBER, letters FILE [MEMBER], invite TRUSTEE, "
+	  "remind, extend TIME, withdraw NAME, lot NAME, approve ID, cancel REASON, delete, "
+	  "mail [KEY VALUE], password, restore FILE and serve.", ONLINE, ONLINE_WORDS, run_online },
 	{ "api", "answer one request of kalpis server",
 	  "The server runs this itself, for each request that concerns an election.", API, NULL,
 	  run_api },

@@ -43,20 +43,6 @@ MUST_USE enum status form_confirm(struct form *f, bool *is_right);
 /* Adds a note for each contest in which voters choose several names, but nobody is elected. */
 void form_note_seats(struct form *f);
 
-/*
- * Sets one rule of a contest.  key is "majority", "majority_of" (after "majority"), "quorum",
- * "seats", "min_votes" or "tie".  An empty value changes nothing.  Returns ST_USAGE for another
- * key, and ST_FORMAT for an invalid value or for any rule but "seats" in a ranked contest. form_try
- * checks whether the rules are valid together.
- */
-MUST_USE enum status form_set_rule(struct form *f, uint16_t contest, const char *key,
-                                   const char *value, struct fault *fault);
-/* Lets the user choose a contest and set those rules listed for form_set_rule that apply to it.
- * Call form_complete first. Returns ST_DENIED if the user aborts. */
-MUST_USE enum status form_ask_rules(struct form *f);
-/* Prints all rules of a contest, after form_complete. */
-void form_say_rules(const struct form *f, uint16_t contest);
-
 /* Parses a number such as "5", "4.5" or "4,50 %" into tenths (50, 45, 45). Returns false if it is
  * malformed or the result is outside min..max. */
 bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max);

@@ -9,7 +9,7 @@
 #include "tally-server/officer/register/columns.h"
 
 /* Where the organiser can give settings.  Advice names only settings that exist there. */
-enum config_source { FROM_OPTIONS, FROM_INI_KEYS, FROM_DIALOGUE };
+enum config_source { FROM_OPTIONS, FROM_DIALOGUE };
 
 enum row_decision { ROW_UNDECIDED, ROW_KEEP, ROW_LEAVE_OUT, ROW_CORRECT };
 

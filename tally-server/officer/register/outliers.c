@@ -495,8 +495,7 @@ static struct word parse_selector(const struct search *o, const char *text)
 /*
  * True if this argument of --keep or --leave-out selects the row.  "struck" and "unlike" select all
  * rows of their kind.  A single number selects that row, unless it is a heading.  A range selects
- * only the doubtful rows in it, except in online.ini (FROM_INI_KEYS), where it also selects the
- * ordinary voters' rows.
+ * only the doubtful rows in it.
  */
 static bool is_selected(const struct search *o, const struct word *w, size_t row)
 {
@@ -510,9 +509,7 @@ static bool is_selected(const struct search *o, const struct word *w, size_t row
 	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
 	                  (g->why <= UNUSED && strcmp(w->text, "unlike") == 0)))
 		return true;
-	return o->row[row] != FATE_HEADING &&
-	       is_row(o->t, row, w->text,
-	              g != NULL || (o->config->source == FROM_INI_KEYS && !is_skipped));
+	return o->row[row] != FATE_HEADING && is_row(o->t, row, w->text, g != NULL);
 }
 
 /* A script's row number may point at somebody else once the list has changed. */
@@ -541,17 +538,13 @@ static void apply_selectors(struct search *o, uint8_t *decided, const struct cli
 			if (!is_selected(o, &w, row))
 				continue;
 			selected++;
-			if (what == ROW_LEAVE_OUT && o->config->source != FROM_INI_KEYS &&
-			    w.column == COLUMNS_NONE && decided[row] == ROW_UNDECIDED && o->of[row] == 0 &&
-			    o->row[row] == FATE_VOTER)
+			if (what == ROW_LEAVE_OUT && w.column == COLUMNS_NONE &&
+			    decided[row] == ROW_UNDECIDED && o->of[row] == 0 && o->row[row] == FATE_VOTER)
 				note_ordinary_voter(o, row);
 			decided[row] = decided[row] == ROW_UNDECIDED ? (uint8_t)what : decided[row];
 		}
 		(void)config_setting(setting, o->config, what == ROW_KEEP ? "keep" : "leave-out", w.text);
-		if (selected == 0 && o->config->source == FROM_INI_KEYS && w.column == COLUMNS_NONE &&
-		    w.value != NULL)
-			findings_mistake(&o->v->found, 1, NULL, "%s names no column of this list", setting);
-		else if (selected == 0)
+		if (selected == 0)
 			findings_note(&o->v->found, "%s applies to no row", setting);
 	}
 }

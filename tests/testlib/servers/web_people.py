@@ -49,7 +49,7 @@ class Connection(http.client.HTTPConnection):
             self.host = name
 
 
-class Election(online_cases.Server):
+class Election(online_cases.Site):
     """One election, as seen at its public address.  Its trustees use tally-trustee."""
 
     def __init__(self, origin, folder, env):

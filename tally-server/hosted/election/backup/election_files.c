@@ -99,7 +99,7 @@ static bool is_unfinished(const struct dir *home)
 static bool is_due(const struct dir *home, const struct files_row *row, unsigned int i)
 {
 	return dir_has(home, FORMAT(row->needed_after, i)) &&
-	       ((row->flags & KEPT_BY_CHANGE) != 0 || dir_has(home, IN_WORK(LAYOUT_KEYS_MADE)) ||
+	       ((row->flags & NEEDED_EARLY) != 0 || dir_has(home, IN_WORK(LAYOUT_KEYS_MADE)) ||
 	        dir_has(home, IN_WORK(LAYOUT_MANIFEST)) || dir_has(home, IN_WORK(LAYOUT_ARCHIVE)));
 }
 

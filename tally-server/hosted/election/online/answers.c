@@ -1,13 +1,11 @@
 /*
- * answers.c: validates, saves and loads the settings of an online election. Each setting is the
- * organiser's answer to one question of the setup.
+ * answers.c: validates, saves and loads the settings of an online election.
  */
 #include "tally-server/hosted/election/online/online.h"
 
 #include "common/base/clock.h"
 #include "common/office/key_holders.h"
 #include "common/text/fold.h"
-#include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -24,7 +22,6 @@
 enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100 };
 enum { MAILS_MAX = 1000000, SERVER_MINIMUM = 5 };
 
-#define DEFAULT_SUFFIX ".default"   /* of a saved answer whose question is asked again */
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
 
@@ -69,26 +66,6 @@ static void make_lower_case(char *text)
 			*text = (char)(*text - 'A' + 'a');
 }
 
-static enum status check_address(struct online *o, enum answer which, struct fault *fault)
-{
-	char *origin = o->answer[which], host[TALK_LINE];
-	const char *scheme = strncmp(origin, LOOPBACK, strlen(LOOPBACK)) == 0 ? "http://" : "https://";
-	size_t len;
-
-	make_lower_case(origin);
-	(void)snprintf(host, sizeof(host), "%s",
-	               origin + (strncmp(origin, scheme, strlen(scheme)) == 0 ? strlen(scheme) : 0));
-	if ((len = strlen(host)) > 0 && host[len - 1] == '/')
-		host[--len] = '\0';
-	if (!is_host(host) || strlen(scheme) + len > ORIGIN_BYTES_MAX) {
-		(void)fault_set(fault, ST_FORMAT, "\"%s\" is not a valid server address", origin);
-		fault_next(fault, "Give this server's name, such as vote.example.org.");
-		return ST_FORMAT;
-	}
-	(void)snprintf(origin, TALK_LINE, "%s%.*s", scheme, (int)len, host);
-	return ST_OK;
-}
-
 static enum status check_email(struct online *o, enum answer which, struct fault *fault)
 {
 	char address[MAIL_ADDRESS_BYTES];
@@ -110,7 +87,7 @@ static enum status check_mail_server(struct online *o, enum answer which, struct
 
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
 {
-	const bool is_automatic = o->hosted != NULL && !online_has_people(o);
+	const bool is_automatic = !online_has_people(o);
 	const uint64_t listed = dir_number(&o->dir.work, STATE_LISTED);
 	enum status st = check_number(o, which, fault);
 
@@ -138,23 +115,19 @@ static const char *zone_meant(const char *zone)
 	       strcmp(zone, "GMT") == 0 || strcmp(zone, "Greenwich") == 0 ? "Europe/London" : NULL;
 }
 
-static enum status refuse_fixed_zone(const char *zone, struct fault *fault)
-{
-	(void)fault_set(fault, ST_FORMAT, "%s has no daylight saving time, so voting could close an "
-	                "hour late", zone);
-	fault_next(fault, "Give the zone of your city, such as %s.", zone_meant(zone));
-	return ST_FORMAT;
-}
-
-/* A configuration file may name a zone such as EST, but only if its UTC offset at the given time
- * equals that of the zone which is probably meant (zone_meant). */
+/* A zone such as EST is accepted only if its UTC offset at the given time equals that of the zone
+ * which is probably meant (zone_meant). */
 static enum status check_daylight_saving(const struct online *o, uint32_t minutes,
                                          struct fault *fault)
 {
-	const char *zone = o->answer[ANSWER_ZONE];
+	const char *zone = o->answer[ANSWER_ZONE], *meant = zone_meant(zone);
 
-	return zone_meant(zone) == NULL || zone_ahead(zone_meant(zone), minutes) ==
-	       zone_ahead(zone, minutes) ? ST_OK : refuse_fixed_zone(zone, fault);
+	if (meant == NULL || zone_ahead(meant, minutes) == zone_ahead(zone, minutes))
+		return ST_OK;
+	(void)fault_set(fault, ST_FORMAT, "%s has no daylight saving time, so voting could close an "
+	                "hour late", zone);
+	fault_next(fault, "Give the zone of your city, such as %s.", meant);
+	return ST_FORMAT;
 }
 
 static enum status check_zone(struct online *o, enum answer which, struct fault *fault)
@@ -166,7 +139,7 @@ static enum status check_zone(struct online *o, enum answer which, struct fault 
 		fault_next(fault, "Give a name such as Europe/Berlin or America/New_York.");
 		return ST_FORMAT;
 	}
-	return o->is_asking && zone_meant(zone) != NULL ? refuse_fixed_zone(zone, fault) : ST_OK;
+	return ST_OK;
 }
 
 enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
@@ -255,7 +228,7 @@ static enum status check_key_holders(struct online *o, enum answer which, struct
 {
 	make_lower_case(o->answer[which]);
 	if (strcmp(o->answer[which], "people") == 0 || strcmp(o->answer[which], "server") == 0 ||
-	    (o->hosted != NULL && online_has_partners(o)))
+	    online_has_partners(o))
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "\"%s\" does not say who holds the key", o->answer[which]);
 	fault_next(fault, "Use one of these: %s", "people, server");
@@ -269,9 +242,8 @@ static enum status check_partners(struct online *o, enum answer which, struct fa
 	struct offer offer;
 	enum status st;
 
-	if (o->hosted == NULL || !online_has_partners(o))
-		return o->hosted != NULL || o->answer[which][0] == '\0' ? ST_OK :
-		       fault_set(fault, ST_FORMAT, "only kalpis server can have partners");
+	if (!online_has_partners(o))
+		return ST_OK;
 	partner_list_read(&list, &o->hosted->folder);
 	st = offer_name_servers(&offer, o->answer[ANSWER_ADDRESS], o->answer[which], fault);
 	for (unsigned int i = 1; st == ST_OK && i < offer.count; i++)
@@ -297,8 +269,7 @@ static enum status check_trustee(struct online *o, enum answer which, struct fau
 	if (trustee >= online_trustees(o))
 		return fault_set(fault, ST_FORMAT, "the trustee before this one is missing");
 	if (!answer_trustee(o, trustee, name[0], address[0]) ||
-	    strncmp(name[0], KEY_HOLDERS_PREFIX, strlen(KEY_HOLDERS_PREFIX)) == 0 ||
-	    (o->is_asking && !mail_address(address[0], o->answer[which])))
+	    strncmp(name[0], KEY_HOLDERS_PREFIX, strlen(KEY_HOLDERS_PREFIX)) == 0)
 		return fault_set(fault, ST_FORMAT, "give a name and an address, like Ruth Okafor "
 		                 "<ruth@example.org>");
 	for (unsigned int i = 0; i < online_trustees(o); i++)
@@ -310,102 +281,51 @@ static enum status check_trustee(struct online *o, enum answer which, struct fau
 	return ST_OK;
 }
 
-static enum status check_page(struct online *o, enum answer which, struct fault *fault)
-{
-	const char *page = o->answer[which];
-
-	if (page[0] == '\0' || (strncmp(page, "https://", 8) == 0 && strpbrk(page, " #") == NULL))
-		return ST_OK;
-	return fault_set(fault, ST_FORMAT, "the page's address must begin with https://");
-}
-
-static enum status check_recovery_key(struct online *o, enum answer which, struct fault *fault)
-{
-	uint8_t key[SEALED_FILE_KEY_BYTES];
-	const enum status st = hex_decode_typed(key, sizeof(key), o->answer[which],
-	                                        strlen(o->answer[which]));
-
-	mem_wipe(key, sizeof(key));
-	return st == ST_OK ? ST_OK :
-	       fault_set(fault, ST_FORMAT, "a recovery key has 64 hexadecimal digits");
-}
-
-static enum status check_backup(struct online *o, enum answer which, struct fault *fault)
-{
-	const char *place = o->answer[which];
-
-	if (strcmp(place, "none") == 0 || offsite_is_place(place))
-		return ST_OK;
-	return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, or the "
-	                 "word none");
-}
-
-static enum status check_yes_or_no(struct online *o, enum answer which, struct fault *fault)
-{
-	make_lower_case(o->answer[which]);
-	if (strcmp(o->answer[which], "yes") == 0 || strcmp(o->answer[which], "no") == 0)
-		return ST_OK;
-	return fault_set(fault, ST_FORMAT, "\"%s\" is neither yes nor no", o->answer[which]);
-}
-
 const struct question QUESTIONS[ANSWERS] = {
-	[ANSWER_PORT] = { "port", "8440", .check = check_number },
-	[ANSWER_ADDRESS] = { "address", NULL, WORDS("At which address will people vote?"),
-	                     .check = check_address },
-	[ANSWER_FROM] = { "from", NULL, WORDS("From which address is mail sent?"),
-	                  .check = check_email },
+	[ANSWER_PORT] = { "port", .check = check_number },
+	[ANSWER_ADDRESS] = { .key = "address" },
+	[ANSWER_FROM] = { "from", NULL, WORDS("From which address is mail sent?"), check_email },
 	[ANSWER_SENDMAIL] = { "sendmail", .usual = "/usr/sbin/sendmail" },
-	[ANSWER_MAIL_SERVER] = { "mail_server", "", WORDS("Mail server"), WORDS("this computer's own"),
-	                         .check = check_mail_server },
+	[ANSWER_MAIL_SERVER] = { "mail_server", "", WORDS("Mail server"), check_mail_server },
 	[ANSWER_MAIL_USER] = { "mail_user", "", .text = WORDS("User name at the mail server") },
 	[ANSWER_MAIL_PASSWORD] = { "mail_password", "", .text = WORDS("Password at the mail server") },
 	[ANSWER_PER_MINUTE] = { "mails_per_minute", "60", .check = check_number },
-	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour"), WORDS("no limit"),
-	                      .check = check_limit },
-	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), WORDS("no limit"),
-	                     .check = check_limit },
-	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"),
-	                       .check = check_email },
-	[ANSWER_ORGANISATION] = { "organisation", "", WORDS("Name of the organisation"),
-	                          WORDS("not named"), .check = check_organisation },
-	[ANSWER_MEMBERS] = { "members", .text = WORDS("Which file lists the members?") },
-	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result"),
-	                     .check = check_minimum },
-	[ANSWER_ZONE] = { "zone", "UTC", WORDS("Time zone"), .check = check_zone },
-	[ANSWER_OPENS] = { "opens", "", WORDS("Voting opens"), WORDS("when the trustees are ready"),
-	                   .check = check_time },
-	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), .check = check_time },
-	[ANSWER_KEY_HOLDERS] = { "key_holders", "people", WORDS("Who holds the key, people or server?"),
-	                         .check = check_key_holders },
+	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour"), check_limit },
+	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), check_limit },
+	[ANSWER_ORGANISER] = { "organiser", .check = check_email },
+	[ANSWER_ORGANISATION] = { "organisation", "", .check = check_organisation },
+	[ANSWER_MINIMUM] = { "minimum", "10", .check = check_minimum },
+	[ANSWER_ZONE] = { "zone", "UTC", .check = check_zone },
+	[ANSWER_OPENS] = { "opens", "", .check = check_time },
+	[ANSWER_CLOSES] = { "closes", .check = check_time },
+	[ANSWER_KEY_HOLDERS] = { "key_holders", "people", .check = check_key_holders },
 	[ANSWER_PARTNERS] = { "partners", "", .check = check_partners },
-	[ANSWER_TRUSTEE_1] = { "trustee1", NULL, WORDS("First trustee"), .check = check_trustee },
-	[ANSWER_TRUSTEE_2] = { "trustee2", NULL, WORDS("Second trustee"), .check = check_trustee },
-	[ANSWER_TRUSTEE_3] = { "trustee3", NULL, WORDS("Third trustee"), .check = check_trustee },
-	[ANSWER_TRUSTEE_4] = { "trustee4", "", WORDS("Another trustee"), WORDS("no more"),
-	                       .check = check_trustee },
-	[ANSWER_TRUSTEE_5] = { "trustee5", "", WORDS("Another trustee"), WORDS("no more"),
-	                       .check = check_trustee },
-	[ANSWER_TRUSTEE_6] = { "trustee6", "", WORDS("Another trustee"), WORDS("no more"),
-	                       .check = check_trustee },
-	[ANSWER_TRUSTEE_7] = { "trustee7", "", WORDS("Another trustee"), WORDS("no more"),
-	                       .check = check_trustee },
-	[ANSWER_PAGE] = { "trustee_page", "", WORDS("Address of the trustees' page"),
-	                  WORDS("this server"), .check = check_page },
-	[ANSWER_RECOVERY_KEY] = { "recovery_key", NULL,
-	                          WORDS("Paste the recovery key from where you keep it"),
-	                          .check = check_recovery_key },
-	[ANSWER_BACKUP_PORT] = { "backup_port", "22", WORDS("SSH port of the backup server"),
-	                         .check = check_number },
-	[ANSWER_BACKUP] = { "backup", NULL, WORDS("Where do backups go?"), .check = check_backup },
-	[ANSWER_BACKUP_PASSWORD] = { "backup_mail_password", "yes", .check = check_yes_or_no },
+	[ANSWER_TRUSTEE_1] = { "trustee1", .check = check_trustee },
+	[ANSWER_TRUSTEE_2] = { "trustee2", .check = check_trustee },
+	[ANSWER_TRUSTEE_3] = { "trustee3", .check = check_trustee },
+	[ANSWER_TRUSTEE_4] = { "trustee4", "", .check = check_trustee },
+	[ANSWER_TRUSTEE_5] = { "trustee5", "", .check = check_trustee },
+	[ANSWER_TRUSTEE_6] = { "trustee6", "", .check = check_trustee },
+	[ANSWER_TRUSTEE_7] = { "trustee7", "", .check = check_trustee },
+	[ANSWER_PAGE] = { .key = "trustee_page" },
+	[ANSWER_RECOVERY_KEY] = { .key = "recovery_key" },
+	[ANSWER_BACKUP_PORT] = { "backup_port", .check = check_number },
+	[ANSWER_BACKUP] = { .key = "backup" },
 };
 
 /* --- saved answers ---------------------------------------------------------------------------- */
 
-static struct path file_of(const struct online *o, enum answer which, bool is_default)
+static struct path file_of(const struct online *o, enum answer which)
 {
-	return dir_path(&o->dir.work, FORMAT(STATE_ANSWERS "/%s%s", QUESTIONS[which].key,
-	                                     is_default ? DEFAULT_SUFFIX : ""));
+	return dir_path(&o->dir.work, FORMAT(STATE_ANSWERS "/%s", QUESTIONS[which].key));
+}
+
+static bool is_origin(const char *text)
+{
+	const char *scheme = strncmp(text, LOOPBACK, strlen(LOOPBACK)) == 0 ? "http://" : "https://";
+
+	return strncmp(text, scheme, strlen(scheme)) == 0 && is_host(text + strlen(scheme)) &&
+	       strlen(text) <= ORIGIN_BYTES_MAX;
 }
 
 static bool is_printable(const char *text)
@@ -420,38 +340,41 @@ static bool is_printable(const char *text)
  * older elections were stored. */
 static bool is_safe(struct online *o, enum answer which)
 {
-	const bool needs_check = which == ANSWER_PORT || which == ANSWER_ADDRESS ||
-	                         which == ANSWER_MAIL_SERVER || which == ANSWER_PAGE ||
-	                         which == ANSWER_BACKUP_PORT || which == ANSWER_BACKUP;
+	const char *text = o->answer[which];
 
-	return is_printable(o->answer[which]) &&
-	       (which != ANSWER_ZONE || (o->answer[which][0] != '/' &&
-	                                 strpbrk(o->answer[which], ".:") == NULL)) &&
-	       (!needs_check || QUESTIONS[which].check(o, which, NULL) == ST_OK);
+	if (!is_printable(text))
+		return false;
+	if (which == ANSWER_ADDRESS)
+		return is_origin(text);
+	if (which == ANSWER_ZONE)
+		return text[0] != '/' && strpbrk(text, ".:") == NULL;
+	if (which == ANSWER_PAGE)
+		return text[0] == '\0' || (strncmp(text, "https://", 8) == 0 && !strpbrk(text, " #"));
+	if (which == ANSWER_BACKUP)
+		return strcmp(text, "none") == 0 || offsite_is_place(text);
+	return (which != ANSWER_PORT && which != ANSWER_MAIL_SERVER && which != ANSWER_BACKUP_PORT) ||
+	       QUESTIONS[which].check(o, which, NULL) == ST_OK;
 }
 
 static void load_answer(struct online *o, enum answer which)
 {
-	const struct dir *work = &o->dir.work;
 	char *text = o->answer[which];
 	size_t len;
 
-	o->is_saved[which] = dir_get(work, text, TALK_LINE, file_of(o, which, false).text);
-	if (!o->is_saved[which] && !dir_get(work, text, TALK_LINE, file_of(o, which, true).text))
+	if (!(o->is_saved[which] = dir_get(&o->dir.work, text, TALK_LINE, file_of(o, which).text)))
 		return;
 	if ((len = strlen(text)) > 0 && text[len - 1] == '\n')   /* added by an editor */
 		text[len - 1] = '\0';
 	if (is_safe(o, which))
 		return;
-	if (o->is_saved[which])
-		o->damaged = QUESTIONS[which].key;
+	o->damaged = QUESTIONS[which].key;
 	o->is_saved[which] = false;
 	text[0] = '\0';
 }
 
 static bool is_set_by_operator(enum answer which)
 {
-	return which < ANSWER_ORGANISER || which == ANSWER_MEMBERS || which >= ANSWER_PAGE;
+	return which < ANSWER_ORGANISER || which >= ANSWER_PAGE;
 }
 
 static void load_operators_answer(struct online *o, enum answer which)
@@ -528,41 +451,11 @@ enum status step_answers(struct online *o, struct fault *fault)
 
 enum status answer_save(struct online *o, enum answer which, struct fault *fault)
 {
-	const struct dir *work = &o->dir.work;
-	const enum status st = dir_put(work, fault, file_of(o, which, false).text, "%s",
-	                               o->answer[which]);
+	const enum status st =
+		dir_put(&o->dir.work, fault, file_of(o, which).text, "%s", o->answer[which]);
 
-	if (st != ST_OK)
-		return st;
-	(void)dir_remove(work, file_of(o, which, true).text);
-	o->is_saved[which] = true;
-	return ST_OK;
-}
-
-/* A write error is ignored: at worst, the organiser has to type the answer again after an
- * interruption. */
-void answer_reopen(struct online *o, enum answer which)
-{
-	const struct dir *work = &o->dir.work;
-	const enum status st = dir_put(work, NULL, file_of(o, which, true).text, "%s",
-	                               o->answer[which]);
-
-	(void)st;
-	(void)dir_remove(work, file_of(o, which, false).text);
-	o->is_saved[which] = false;
-}
-
-bool answer_is_reopened(const struct online *o, enum answer which)
-{
-	return dir_has(&o->dir.work, file_of(o, which, true).text);
-}
-
-void answer_forget(struct online *o, enum answer which)
-{
-	(void)dir_remove(&o->dir.work, file_of(o, which, false).text);
-	(void)dir_remove(&o->dir.work, file_of(o, which, true).text);
-	mem_wipe(o->answer[which], TALK_LINE);
-	o->is_saved[which] = false;
+	o->is_saved[which] = o->is_saved[which] || st == ST_OK;
+	return st;
 }
 
 enum status answer_try(struct online *o, enum answer which, const char *value, struct fault *fault)

@@ -1,5 +1,5 @@
 /*
- * backup.c: backs up an online election: packs its work folder, encrypts it and uploads it.
+ * backup.c: backs up an election of `kalpis online`: packs its folder, encrypts and uploads it.
  *
  * The nodes are paused during packing, so the backup has their files as a power failure would leave
  * them.
@@ -63,26 +63,16 @@ static struct offsite destination(const struct online *o)
 	};
 }
 
-static enum status upload(const struct online *o, struct fault *fault)
+static enum status upload(const struct online *o, const char *name, struct fault *fault)
 {
 	const struct offsite to = destination(o);
 
-	return offsite_upload(&to, BACKUP_FILE, ARGV("--ignore-times"), fault);
+	return offsite_upload(&to, name, ARGV("--ignore-times"), fault);
 }
 
 static bool has_destination(const struct online *o)
 {
 	return o->answer[ANSWER_BACKUP][0] != '\0' && strcmp(o->answer[ANSWER_BACKUP], "none") != 0;
-}
-
-enum status backup_test(const struct online *o, struct fault *fault)
-{
-	const struct offsite to = destination(o);
-	const enum status st = offsite_test(&to, fault);
-
-	if (st == ST_OK)
-		talk_say(TALK_OK, "A test file was written there and read back.");
-	return st;
 }
 
 enum status backup_erase(const struct online *o, struct fault *fault)
@@ -92,17 +82,15 @@ enum status backup_erase(const struct online *o, struct fault *fault)
 	if (!has_destination(o))
 		return ST_OK;
 	st = dir_put(&o->dir.work, fault, BACKUP_FILE, "%s", "");
-	return st == ST_OK ? upload(o, fault) : st;
+	return st == ST_OK ? upload(o, BACKUP_FILE, fault) : st;
 }
 
 /* --- backup and restore ----------------------------------------------------------------------- */
 
-/* Packs the work folder into BACKUP_TAR, without the files that a restored server does not need.
- * The mail password is left out if the organiser chose that. */
+/* Packs the work folder into BACKUP_TAR, without the files that a restored server does not need,
+ * and without the mail password. */
 static enum status run_tar(const struct online *o, struct fault *fault)
 {
-	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&
-	                            strcmp(o->answer[ANSWER_BACKUP_PASSWORD], "no") != 0;
 	const char *argv[TAR_ARGS] = { "tar", "-cf", BACKUP_TAR, "--no-wildcards-match-slash" };
 	char option[TAR_ARGS][FORMAT_BYTES];
 	size_t n = 4;
@@ -114,7 +102,7 @@ static enum status run_tar(const struct online *o, struct fault *fault)
 			                      files_pattern(FORMAT_BUFFER, row->path + strlen(LAYOUT_WORK)));
 			n++;
 		}
-	argv[n] = keeps_password ? "--" : "--exclude=./" STATE_ANSWERS "/mail_password";
+	argv[n] = "--exclude=./" STATE_ANSWERS "/mail_password";
 	argv[n + 1] = ".";
 	return tool_run(&o->dir.work, fault, argv);
 }
@@ -136,6 +124,26 @@ static enum status pack(const struct online *o, struct fault *fault)
 	return st;
 }
 
+/* The destination also has the time of its backup. If that is later than the last backup that this
+ * folder knows of, the folder has gone back in time, and that is announced like a restore. Without
+ * an answer from the destination, nothing is known. */
+static enum status detect_rollback(const struct online *o, struct fault *fault)
+{
+	const struct dir *work = &o->dir.work;
+	const struct offsite from = destination(o);
+	const unsigned long long known = dir_number(work, STATE_BACKED_UP);
+	struct fault ignored;
+	enum status st = dir_put(work, fault, BACKUP_TIME, "%s", "");
+
+	if (st != ST_OK || known == 0 ||
+	    offsite_download(&from, BACKUP_TIME, ARGV("--ignore-times", "--inplace", "--max-size=64"),
+	                     &ignored) != ST_OK ||
+	    dir_number(work, BACKUP_TIME) <= known)
+		return st;
+	st = count_guard_note_restore(work, fault);
+	return st == ST_OK ? dir_put(work, fault, STATE_RESTORED, "%llu", known) : st;
+}
+
 /* There is only one backup, so a damaged folder must not replace it. */
 static enum status back_up(const struct online *o, struct fault *fault)
 {
@@ -146,13 +154,15 @@ static enum status back_up(const struct online *o, struct fault *fault)
 		dir_put(work, fault, BACKUP_ORDERS, "%llu",
 		        (unsigned long long)election_files_orders_stamp(&o->dir.home));
 
-	if (st == ST_OK)
+	if (st == ST_OK && (st = detect_rollback(o, fault)) == ST_OK)
 		st = pack(o, fault);
 	if (st == ST_OK)
 		st = encrypt(o, fault);
 	(void)dir_remove(work, BACKUP_TAR);
-	if (st != ST_OK || (st = upload(o, fault)) != ST_OK ||
-	    (st = dir_mark(work, fault, STATE_BACKED_UP)) != ST_OK)
+	if (st != ST_OK || (st = upload(o, BACKUP_FILE, fault)) != ST_OK ||
+	    (st = dir_mark(work, fault, STATE_BACKED_UP)) != ST_OK ||
+	    (st = dir_publish(work, fault, BACKUP_TIME, work, STATE_BACKED_UP)) != ST_OK ||
+	    (st = upload(o, BACKUP_TIME, fault)) != ST_OK)
 		return st;
 	return facts_is(work, FACT_OPENED) ? dir_mark(work, fault, STATE_OPENING_BACKED_UP) : ST_OK;
 }
@@ -204,6 +214,7 @@ enum status backup_unpack(const struct online *o, struct fault *fault)
 
 	(void)dir_remove(work, BACKUP_TAR);
 	(void)dir_remove(work, STATE_RESULT_CURRENT);
+	(void)dir_remove(work, STATE_BACKED_UP); /* the one before this backup */
 	if (st == ST_OK)
 		st = count_guard_note_restore(work, fault);
 	sync();

@@ -1,5 +1,5 @@
 /*
- * backup.h: encrypted backups of an online election, sent with rsync (docs/spec/online.md 6.3).
+ * backup.h: encrypted backups of `kalpis online`, sent with rsync (docs/spec/online.md 6.3).
  *
  * Invariant: the server keeps only the public half of the recovery key, so it cannot read its own
  * backups.
@@ -21,8 +21,6 @@ bool backup_delays_codes(const struct online *o);
 /* Saves the public half of ANSWER_RECOVERY_KEY, and erases that answer from memory and disk.  Does
  * nothing if the answer is empty. */
 MUST_USE enum status backup_take_recovery_key(struct online *o, struct fault *fault);
-/* Writes a file to the destination and reads it back.  ST_TIMEOUT: nothing answers at the port. */
-MUST_USE enum status backup_test(const struct online *o, struct fault *fault);
 /* Replaces the backup at its destination by an empty file. Does nothing if there is no
  * destination. */
 MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);

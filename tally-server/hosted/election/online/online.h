@@ -1,5 +1,6 @@
 /*
- * online.h: `kalpis online`, an election that one server conducts by itself (docs/spec/online.md).
+ * online.h: an election that one server conducts by itself (docs/spec/online.md). `kalpis server`
+ * starts it. One without `hosted` was stored by `kalpis online`, which can only finish it.
  *
  * The service keeps no essential state in memory: each step looks at the files, the chain and the
  * clock, does what is due, and may be repeated. The organiser's commands only write files for the
@@ -42,19 +43,18 @@ enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };   /* data retention; not
 enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };   /* bytes; entries in a listing */
 enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 
-/* The election's settings, in the order in which the setup asks for them. */
-enum answer {   /* QUESTIONS has the prompts. MINIMUM: votes for a result; PAGE: the trustees' */
+/* The election's settings. MINIMUM: votes for a result; PAGE: the trustees' page. */
+enum answer {
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
-	ANSWER_ORGANISATION, ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
+	ANSWER_ORGANISATION, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
 	ANSWER_KEY_HOLDERS, ANSWER_PARTNERS,
 	ANSWER_TRUSTEE_1, ANSWER_TRUSTEE_2, ANSWER_TRUSTEE_3, ANSWER_TRUSTEE_4,
 	ANSWER_TRUSTEE_5, ANSWER_TRUSTEE_6, ANSWER_TRUSTEE_7, ANSWER_PAGE,
-	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP, ANSWER_BACKUP_PASSWORD,
+	ANSWER_RECOVERY_KEY, ANSWER_BACKUP_PORT, ANSWER_BACKUP,
 	ANSWERS
 };
 
-struct conf;
 struct partners;
 
 struct online {
@@ -65,7 +65,7 @@ struct online {
 	bool is_test;                        /* dir.work is that of a test ballot (test_ballot.h) */
 	struct hosted *hosted;               /* NULL unless `kalpis server` runs the election */
 	char answer[ANSWERS][TALK_LINE];
-	bool is_saved[ANSWERS];              /* otherwise the answer is only a default, or "" */
+	bool is_saved[ANSWERS];              /* otherwise the answer is "" */
 	const char *damaged;                 /* the name of an invalid saved answer, or NULL */
 	char title[TALK_LINE];
 	char language[16];
@@ -77,11 +77,8 @@ struct online {
 	struct partners *partners;           /* the service's state (partners.h), or NULL */
 	bool are_keys_lost;                  /* awaited_are_keys_lost, as of step_awaited */
 
-	/* Only during the setup. */
+	/* Only for a draft. */
 	struct form *form;
-	bool has_ballot;
-	bool reviews_members;                /* the next import asks how the list is to be read */
-	const struct conf *settings;         /* online.ini, or NULL */
 	struct {
 		uint32_t until;                  /* the end of typing; 0: there are no paper ballots */
 		uint32_t limit;                  /* 0: as many as there can be members */
@@ -91,11 +88,6 @@ struct online {
 	pid_t gateway;                       /* 0: not running */
 	struct conductor conductor;
 	enum status (*order_steps)(struct online *o, struct fault *fault);   /* see orders/order.h */
-
-	/* Only in a rehearsal. */
-	bool plays_everybody;                /* the user's own part is simulated too */
-	/* Unless NULL: admits a kiosk together with the gateway. */
-	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
 
 	bool has_page;                       /* this process has published trustee.html */
 	uint64_t turnout_height;             /* chain height when the turnout was last written */
@@ -161,8 +153,7 @@ typedef enum status answer_check(struct online *o, enum answer which, struct fau
 struct question {
 	const char *key;                     /* the setting's name */
 	const char *usual;                   /* the default; NULL: an answer is required */
-	const char *text;                    /* NULL: only a configuration file sets it */
-	const char *enter;                   /* describes the default in the prompt, if it is "" */
+	const char *text;                    /* the prompt of `kalpis online mail`, or NULL */
 	answer_check *check;                 /* may normalise o->answer, and has no other effect */
 };
 extern const struct question QUESTIONS[ANSWERS];
@@ -178,10 +169,6 @@ MUST_USE enum status answer_try(struct online *o, enum answer which, const char 
                                 struct fault *fault);
 /* Saves o->answer[which] as it is. */
 MUST_USE enum status answer_save(struct online *o, enum answer which, struct fault *fault);
-/* Turns an answer into the default of its question, which will be asked again. */
-void answer_reopen(struct online *o, enum answer which);
-bool answer_is_reopened(const struct online *o, enum answer which);
-void answer_forget(struct online *o, enum answer which);
 /* Checks the organiser's personal message, which may be empty and may have several lines. */
 MUST_USE enum status answer_check_message(const char *text, struct fault *fault);
 MUST_USE enum status answer_give_message(struct online *o, const char *text, struct fault *fault);
@@ -196,11 +183,9 @@ uint32_t answer_time(const struct online *o, enum answer which);
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
                     char address[static MAIL_ADDRESS_BYTES]);
 
-/* --- web.c: the gateway and Caddy ------------------------------------------------------------- */
+/* --- web.c: the gateway ----------------------------------------------------------------------- */
 
 MUST_USE enum status web_configure(struct online *o, struct fault *fault);
-/* Sets up Caddy and the services, and checks that the address leads here.  Needs root. */
-MUST_USE enum status web_install(struct online *o, struct fault *fault);
 
 /* --- schedule.c ------------------------------------------------------------------------------- */
 

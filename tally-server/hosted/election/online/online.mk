@@ -2,12 +2,11 @@
 $(call obj,tally-server/hosted/election/conductor/invitations.c): tally-server/trustee/web/built/trustee.html
 
 .PHONY: install-online install-online-files
-install-online:   ## everything that a server needs for `kalpis online`
+install-online:   ## only to finish an election of `kalpis online`
 	$(Q)YES=1 .ci/deps.sh install build online
 	$(Q)+$(SUBMAKE) install install-online-files
 	$(Q)[ -n "$(DESTDIR)" ] || { systemd-sysusers && systemd-tmpfiles --create kalpis-online.conf && \
 		systemctl daemon-reload; }
-	@echo "Next: sudo kalpis online"
 
 install-online-files:
 	$(call machine,tally-server/hosted/election/online/machine)

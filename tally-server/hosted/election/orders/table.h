@@ -86,8 +86,6 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	ORDER("delete", order_delete, &DELETE, BY_BOTH, IN(PUBLISHED) | IN(CANCELLED), \
 	      .waits = PENDING_DELETION) \
 	ORDER("members", order_in_terminal, &MEMBERS, BY_TERMINAL, AFTER_START) \
-	ORDER("replace", order_in_terminal, &REPLACE, BY_TERMINAL, IN(VOTING), \
-	      .access = ORDER_MEMBERS) \
 	ORDER("approve", order_in_terminal, &APPROVE, BY_TERMINAL, AFTER_START) \
 	ORDER("mail", order_in_terminal, &MAIL, BY_TERMINAL, AFTER_START) \
 	ORDER("password", order_in_terminal, &PASSWORD, BY_TERMINAL, AFTER_START)

@@ -169,21 +169,6 @@ void delivery_free(struct delivery *d)
 	*d = (struct delivery){ .state = NULL };
 }
 
-enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
-{
-	const char *kept = NAMES[DELIVERY_REMOVED];
-	struct file_names files;
-	const enum status st = dir_list_all(&dir->work, STATE_CHANGES, &files, FILES_MAX);
-
-	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", STATE_CHANGES, fault_reason(st));
-	for (size_t i = 0; i < files.count; i++)
-		if (strncmp(files.name[i], kept, strlen(kept)) != 0)
-			(void)dir_remove(&dir->work, FORMAT(STATE_CHANGES "/%s", files.name[i]));
-	file_names_free(&files);
-	return ST_OK;
-}
-
 size_t delivery_unreached(struct delivery *d, const struct election_dir *dir)
 {
 	size_t count = d->total[DELIVERY_WAITING] + d->total[DELIVERY_REFUSED];

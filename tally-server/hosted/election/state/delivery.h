@@ -49,9 +49,6 @@ MUST_USE enum status delivery_mark(const struct election_dir *dir, size_t member
                                    enum delivery_state state, struct fault *fault);
 bool delivery_is_removed(const struct election_dir *dir, size_t member);
 bool delivery_is_printed(const struct election_dir *dir, size_t member);
-/* Deletes all requests for card changes and all recorded states, except that removed members stay
- * removed. Call it only before voting has opened. */
-MUST_USE enum status delivery_reset(const struct election_dir *dir, struct fault *fault);
 /* Counts the members who got no code and sent no paper ballot. Afterwards, they are the only ones
  * whom *d has as waiting or refused. */
 size_t delivery_unreached(struct delivery *d, const struct election_dir *dir);

@@ -2,7 +2,7 @@
  * files.h: the table of an election's files, from which backups, restores, merges, erasure and
  * resets take what they do, and which decides what the API process may use. Without flags, a file
  * is backed up and goes back with a restore. In the working folder, it is also erased with the
- * personal data, and when the setup is changed.
+ * personal data.
  */
 #ifndef KALPIS_HOST_STATE_FILES_H
 #define KALPIS_HOST_STATE_FILES_H
@@ -21,6 +21,7 @@ enum files_flag {
 	CARRIED_PRESENCE = 1 << 23, /* for drafts and meetings too (presence.h) */
 	ORDER_RECORD = 1 << 6,      /* only erasure removes it, and a change is backed up at once */
 	MADE_ONCE = 1 << 7,         /* a restore avoids states from before it existed */
+	NEEDED_EARLY = 1 << 13,     /* essential even before the keys are made */
 
 	API_DENIED = 1 << 28,    /* gives access to a key or code; implied by BACKUP_SECRET */
 	API_ALLOWED = 1 << 29,   /* in spite of BACKUP_SECRET, because organisers need it */
@@ -32,11 +33,8 @@ enum files_flag {
 	BACKUP_UNSTAMPED = 1 << 11,  /* its change alone is not worth another backup */
 	BACKUP_SECRET = 1 << 12,     /* it must leave the backups once it has left the server */
 
-	KEPT_BY_CHANGE = 1 << 13,  /* when the election goes back to its setup */
-	KEPT_BY_DISCARD = 1 << 14, /* when an unfinished setup is deleted */
 	KEPT_BY_UNPACK = 1 << 15,  /* when `kalpis online` restores a backup */
 	KEPT_BY_MEETING = 1 << 16, /* when a meeting's personal data is erased */
-	RESET_MANIFEST = 1 << 17,  /* removed with a manifest that no node has used */
 	RESET_OFFER = 1 << 18,     /* removed when a partner is replaced */
 	ERASED = 1 << 19,          /* outside the working folder, but emptied or removed with it */
 	ERASED_LAST = 1 << 20,     /* so that the service resumes an interrupted erasure */

@@ -89,28 +89,20 @@
 #define ONLINE_GATEWAY_KEYS "gateway/gateway.pub"   /* the gateway's public keys */
 #define STATE_GATEWAY_TX "gateway.tx"   /* its admission */
 
-/* Written by the setup, at the terminal or in the console. */
+/* Written by the setup. */
 #define STATE_ANSWERS     "answers"        /* a folder: one file for each setting */
 #define STATE_PORT_ANSWER "answers/port"   /* the first setting that is saved */
-#define STATE_AGREED      "agreed"         /* time: the organiser agreed to trust the operator */
 #define STATE_TITLE       "title"          /* the election's title */
 #define STATE_LANGUAGE    "language"       /* its first language */
 #define STATE_MEMBERS     "members"        /* the member list; later commands change it */
 #define STATE_LISTED      "listed"         /* the number of members on that list */
 #define STATE_VACANT      "vacant"         /* the number of places for members added later */
 #define STATE_STARTED     "started"        /* time: the service took over the election */
-#define STATE_REOPENED    "reopened"       /* time: the election went back to the setup */
 #define API_LIST "console/list"   /* the member list as it was uploaded */
 #define API_LETTERS "console/letters.pdf"   /* codes to print; erased after the download */
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 #define SETUP_TOUCHED "setup-touched"   /* time: an unfinished setup was last changed */
-#define SETUP_INVITED "invited-%u"   /* a trustee's settings from before setup_reopen */
-#define SETUP_UNFINISHED "ballot-answers"   /* a ballot that is partly typed */
-#define SETUP_BALLOT "ballot"   /* the typed ballot */
-#define SETUP_FORM "ballot-form"   /* or else the election form */
-#define SETUP_FORM_NAME "ballot-form-name"
-#define SETUP_PROBE "probe"   /* what curl fetched from the election's own address */
-#define SETUP_SUMMARY "listed-summary"   /* how the list was read, for the setup's review */
+#define SETUP_INVITED "invited-%u"   /* a trustee's settings from before a replacement */
 #define STATE_MSMTPRC "msmtprc"   /* earlier releases wrote the mail account here */
 #define LETTERS_HELP "letter-help"   /* a phone number or postal address for questions */
 #define LETTERS_PAPER_ONLY "paper-only"   /* a JSON array: members whose first letter has no code */
@@ -138,7 +130,6 @@
 #define STATE_REMIND_DIRECT "remind-direct"   /* 1: reminders repeat the voting link */
 #define STATE_REMINDER_CODES "reminder-codes"   /* folder: the mailed codes, kept for that */
 #define STATE_REMIND_MESSAGE "remind-message"   /* the organiser's text for that reminder */
-#define STATE_CLOSE_NOW "close-now"   /* time: a rehearsal was told to close */
 #define STATE_DELETE_NOW "delete-now"   /* time: early deletion was requested */
 #define STATE_AMENDMENTS "amendments"   /* withdrawals and lots not yet on the chain */
 #define STATE_NOTES_DUE "notes-due"   /* time: a note for the report is not on the chain yet */
@@ -218,6 +209,7 @@
 #define STATE_RESTORES "restores"   /* one line for each restore */
 #define BACKUP_FILE "kalpis-backup"   /* the encrypted backup of `kalpis online` */
 #define BACKUP_TAR "backup.tar"   /* its contents */
+#define BACKUP_TIME "kalpis-backup-time"   /* at its destination: STATE_BACKED_UP of that backup */
 #define BACKUP_ORDERS "packed-orders"   /* election_files_orders_stamp at the last backup */
 #define OFFSITE_KEY "ssh-key"   /* from ssh-keygen: logs in to the backup server */
 #define OFFSITE_PUBLIC_KEY "ssh-key.pub"   /* its public half */

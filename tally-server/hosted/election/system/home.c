@@ -4,9 +4,7 @@
  */
 #include "tally-server/hosted/election/system/home.h"
 
-#include "common/base/subprocess.h"
 #include "common/office/office.h"
-#include "common/text/text.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -65,32 +63,6 @@ enum status home_read_input(uint8_t **out, size_t *len, const char *path, size_t
 	st = office_read(out, len, path, max, fault);
 	home_as_root(false);
 	return st;
-}
-
-/* The child may have been compromised by the file that it parsed, so its report is sanitised. */
-enum status home_run_unprivileged(home_job *job, void *context, struct fault *fault)
-{
-	char *const texts[] = { fault->what, fault->why, fault->next };
-	struct fault *shared;
-	int code;
-
-	*fault = (struct fault){ 0 };
-	(void)fflush(NULL);
-	if ((shared = subprocess_fork(&code, fault, sizeof(*fault))) != NULL) {
-		home_drop_root();
-		shared->st = job(context, shared);
-		(void)fflush(NULL);
-		_exit(0);
-	}
-	if (code != 0)
-		return fault_set(fault, ST_IO, "the process that reads the file ended unexpectedly");
-	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		texts[i][FAULT_TEXT_BYTES - 1] = '\0';
-		text_mask(texts[i]);
-	}
-	if ((unsigned int)fault->st >= ST_COUNT)
-		fault->st = ST_INTERNAL;
-	return fault->st;
 }
 
 /* --- the folder ------------------------------------------------------------------------------- */

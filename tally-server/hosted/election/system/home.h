@@ -2,11 +2,7 @@
  * home.h: the home folder of an online election: its owner, its lock, and the use of root.
  *
  * A process that root started runs as the folder's owner. It keeps root as its saved user id only
- * while it may have to open the organiser's files or configure Caddy and systemd: in the setup, and
- * in the commands `replace` and `letters`.
- *
- * Invariant: no spreadsheet is parsed by a process that can become root again, unless root itself
- * owns the folder.
+ * while it may have to open the organiser's files or configure Caddy and systemd.
  */
 #ifndef KALPIS_HOST_SYSTEM_HOME_H
 #define KALPIS_HOST_SYSTEM_HOME_H
@@ -30,10 +26,5 @@ void home_drop_root(void);
  * never from the home folder.  The caller frees *out. */
 MUST_USE enum status home_read_input(uint8_t **out, size_t *len, const char *path, size_t max,
                                      struct fault *fault);
-
-typedef enum status home_job(void *context, struct fault *fault);
-/* Runs a job in a child that has given up root permanently.  The job may use the terminal and write
- * files; its changes to memory are lost. */
-MUST_USE enum status home_run_unprivileged(home_job *job, void *context, struct fault *fault);
 
 #endif

@@ -19,17 +19,9 @@ void mail_status_json(json_t *to, const struct online *o);
 void mail_status_totals(FILE *f, const struct delivery *d, const char *language);
 /* Returns the number of members in each state as a JSON object. */
 json_t *mail_status_totals_json(const struct delivery *d);
-/* Writes a sentence that says how long sending `count` mails takes, and adds a warning if that is
- * more than minutes_left. */
-void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
-                          const char *language, size_t count, uint64_t minutes_left);
 
 /* --- mail_settings.c -------------------------------------------------------------------------- */
 
-/* Prints advice before the setup question `which`, if that question concerns mail. */
-void mail_settings_introduce(const struct online *o, enum answer which);
-/* Says how long it will take to mail the codes. */
-void mail_settings_estimate(const struct online *o);
 /* The subject, an empty line and the body of the mail that members will get, with a code that
  * cannot vote; or only the body of its HTML part.  The caller frees *out. */
 MUST_USE enum status mail_sample(char **out, const struct online *o, const struct manifest *m,
@@ -43,9 +35,6 @@ struct mail_roll mail_roll_of(const struct election *e);
  * the address for questions, or with `organiser`, which may be "". */
 bool mail_trustee_is_alias(struct fault *warning, const struct online *o, unsigned int trustee,
                            const char *organiser);
-/* Prints the sample mail, and the warnings of mail_trustee_is_alias. */
-MUST_USE enum status mail_preview(const struct online *o, const struct manifest *m,
-                                  struct fault *fault);
 
 /*
  * Changes one setting or, if key is "", those that are typed at the terminal or given as lines of

@@ -1,16 +1,13 @@
 /*
- * mail_settings.c: explains the mail settings, and changes them during an election.
+ * mail_settings.c: checks a draft's mail, and changes the settings of `kalpis online`.
  *
  * New values are only in o->answer until the test has passed.
  */
 #include "tally-server/hosted/election/online/mail/mail.h"
 
 #include "common/base/alloc.h"
-#include "common/base/clock.h"
-#include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/hosted/election/mail/mail_provider.h"
 #include "tally-server/hosted/election/system/prompts.h"
 #include "tally-server/hosted/election/pictures/election_pictures.h"
 
@@ -20,41 +17,7 @@
 
 enum { LINES_MAX = 100 };
 
-/* --- during the setup ------------------------------------------------------------------------- */
-
-static const struct mail_provider *provider_of(const struct online *o)
-{
-	return mail_provider_of(o->answer[ANSWER_MAIL_SERVER], o->answer[ANSWER_FROM]);
-}
-
-void mail_settings_introduce(const struct online *o, enum answer which)
-{
-	if (which == ANSWER_FROM)
-		prompts_advise_sender();
-	if (which == ANSWER_MAIL_USER)
-		prompts_advise_user();
-	if (which == ANSWER_MAIL_PASSWORD)
-		prompts_advise_password();
-	if (which == ANSWER_PER_HOUR)
-		mail_provider_advise(provider_of(o));
-}
-
-void mail_settings_estimate(const struct online *o)
-{
-	const struct throttle_limits limits = outbox_limits(o);
-	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
-	const uint64_t from = opens != 0 ? opens : clock_unix_min();
-	const size_t count = dir_number(&o->dir.work, STATE_LISTED);
-	char text[ONLINE_TEXT];
-
-	mail_status_estimate(text, o, words_locale(), count,
-	                     closes > from ? closes - from : UINT64_MAX);
-	talk_say(TALK_PLAIN, "The codes are mailed when voting opens. %s", text);
-	if (limits.per_hour == 0 && limits.per_day == 0)
-		talk_say(TALK_PLAIN, "No hourly or daily limit is set. If your provider has one, set it "
-		         "with: kalpis online mail");
-	mail_provider_check(provider_of(o), &limits, 1, "man kalpis-host");
-}
+/* --- samples and checks ----------------------------------------------------------------------- */
 
 enum status mail_sample(char **out, const struct online *o, const struct manifest *m, bool is_html,
                         struct fault *fault)
@@ -149,38 +112,7 @@ bool mail_trustee_is_alias(struct fault *warning, const struct online *o, unsign
 	return true;
 }
 
-enum status mail_preview(const struct online *o, const struct manifest *m, struct fault *fault)
-{
-	char *text;
-	const enum status st = mail_sample(&text, o, m, false, fault);
-	char *rest = text;
-	struct fault warning;
-
-	if (st != ST_OK)
-		return st;
-	talk_say(TALK_PLAIN, "Each member will get this mail from %s:", o->answer[ANSWER_FROM]);
-	while (rest != NULL && rest[0] != '\0')
-		talk_say(TALK_LIST, "| %s", strsep(&rest, "\n"));
-	free(text);
-	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (mail_trustee_is_alias(&warning, o, i, ""))
-			talk_fault(&warning);
-	return ST_OK;
-}
-
-/* --- during the election ---------------------------------------------------------------------- */
-
-static enum status set(struct online *o, enum answer which, const char *value, struct fault *fault)
-{
-	const struct question *q = &QUESTIONS[which];
-	const enum text_flaw flaw = text_flaw(value, strlen(value), NULL);
-
-	if (flaw != TEXT_FINE && flaw != TEXT_NOT_NFC)
-		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
-	(void)snprintf(o->answer[which], TALK_LINE, "%s",
-	               value[0] == '\0' && q->usual != NULL ? q->usual : value);
-	return q->check == NULL ? ST_OK : q->check(o, which, fault);
-}
+/* --- kalpis online ---------------------------------------------------------------------------- */
 
 /* Looks up a mail setting by its key. The error message does not quote the key, because it could be
  * a password that was typed in the wrong place. */
@@ -216,7 +148,7 @@ static enum status read_lines(struct online *o, struct fault *fault)
 		if (value == NULL && key[0] == '\0')
 			continue;
 		if ((st = find_key(&which, value == NULL ? "" : key, fault)) == ST_OK && value != NULL)
-			st = set(o, which, trim(value), fault);
+			st = answer_try(o, which, trim(value), fault);
 	}
 	mem_wipe(line, sizeof(line));
 	return st;
@@ -229,13 +161,12 @@ static enum status ask_one(struct online *o, enum answer which, struct fault *fa
 	enum status st;
 
 	memcpy(old, o->answer[which], sizeof(old));
-	mail_settings_introduce(o, which);
 	for (;;) {
 		st = which == ANSWER_MAIL_PASSWORD ? prompts_ask_hidden(line, question) :
 		                                     talk_ask(line, "%s [%s]", question, old);
-		if (st != ST_OK ||
-		    set(o, which, line[0] == '\0' ? old : strcmp(line, "-") == 0 ? "" : line, fault) ==
-		    ST_OK)
+		const char *value = line[0] == '\0' ? old : strcmp(line, "-") == 0 ? "" : line;
+
+		if (st != ST_OK || answer_try(o, which, value, fault) == ST_OK)
 			break;
 		talk_fault(fault);
 	}
@@ -303,7 +234,7 @@ enum status mail_settings_change(struct online *o, const char *key, const char *
 		fault_next(fault, "Run kalpis online password instead.");
 		return ST_USAGE;
 	}
-	if (st != ST_OK || (key[0] != '\0' && (st = set(o, which, value, fault)) != ST_OK))
+	if (st != ST_OK || (key[0] != '\0' && (st = answer_try(o, which, value, fault)) != ST_OK))
 		return st;
 	if (which < ANSWER_PER_MINUTE)
 		return test_and_save(o, talk_word("The mail settings work. Mail that was refused is sent "
@@ -325,7 +256,7 @@ enum status mail_settings_password(struct online *o, struct fault *fault)
 	                   fgets(line, sizeof(line), stdin) == NULL)
 		return talk_interrupted(fault);
 	line[strcspn(line, "\r\n")] = '\0';
-	st = set(o, ANSWER_MAIL_PASSWORD, line, fault);
+	st = answer_try(o, ANSWER_MAIL_PASSWORD, line, fault);
 	mem_wipe(line, sizeof(line));
 	return st == ST_OK ? test_and_save(o, talk_word("The new password works."), fault) : st;
 }

@@ -32,8 +32,9 @@ json_t *mail_status_totals_json(const struct delivery *d)
 	return totals;
 }
 
-void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
-                          const char *language, size_t count, uint64_t minutes_left)
+/* Says how long sending `count` mails takes, with a warning if that exceeds minutes_left. */
+static void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
+                                 const char *language, size_t count, uint64_t minutes_left)
 {
 	const unsigned long minutes = outbox_estimate(o, count);
 	const unsigned long hours = (minutes + HOUR_MIN / 2) / HOUR_MIN;

@@ -22,15 +22,15 @@ static const char *advice_on(const struct online *o, enum objection_kind kind)
 {
 	if (kind == OBJECTION_BALLOT)
 		return online_advice(o, WORDS("All trustees must agree. Please get in touch. To correct "
-		                     "the ballot, run: kalpis online change"), WORDS("All trustees must "
-		                     "agree. Please get in touch. To correct the ballot, cancel this "
-		                     "election and start a copy of it."));
+		                     "the ballot, run kalpis online cancel, and hold a new election."),
+		                     WORDS("All trustees must agree. Please get in touch. To correct the "
+		                     "ballot, cancel this election and start a copy of it."));
 	if (kind != OBJECTION_LOST_KEY)
 		return words_in(o->language, "Please get in touch. Any %u trustees are enough for this "
 		                "step.");
 	if (online_phase(o) < ONLINE_OPEN)
-		return online_advice(o, WORDS("A key cannot be replaced. Run kalpis online cancel, then "
-		                     "kalpis online delete, and set the election up again."), WORDS("A key "
+		return online_advice(o, WORDS("A key cannot be replaced. Run kalpis online cancel, and "
+		                     "hold a new election."), WORDS("A key "
 		                     "cannot be replaced. Cancel this election and start a copy of it."));
 	return words_in(o->language, "Counting the votes needs the keys of %u trustees. Ask the others "
 	                "to keep theirs safe: with fewer keys there can be no result.");

@@ -234,7 +234,7 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 
 /* --- sending ---------------------------------------------------------------------------------- */
 
-struct throttle_limits outbox_limits(const struct online *o)
+static struct throttle_limits outbox_limits(const struct online *o)
 {
 	return (struct throttle_limits){ .per_minute = strtoull(o->answer[ANSWER_PER_MINUTE], NULL, 10),
 	                                 .per_hour = strtoull(o->answer[ANSWER_PER_HOUR], NULL, 10),

@@ -63,7 +63,6 @@ MUST_USE enum status outbox_test(const struct online *o, const char *text, struc
 /* Ends a pause and tries every failed message again, after the settings have changed. */
 MUST_USE enum status outbox_resume(const struct online *o, struct fault *fault);
 
-struct throttle_limits outbox_limits(const struct online *o);
 /* Estimates the minutes needed to mail `count` members, allowing for other elections' mail. */
 uint64_t outbox_estimate(const struct online *o, uint64_t count);
 /* For a hosted election: is mail waiting because the server's hourly or daily limit is reached? */

@@ -172,8 +172,7 @@ enum status step_codes(struct online *o, struct fault *fault)
 	if (online_has_lapsed(o)) {
 		(void)fault_set(fault, ST_PHASE, "the closing time passed before voting could open");
 		if (o->hosted == NULL)
-			fault_next(fault, "Run kalpis online cancel, then kalpis online delete, and set the "
-			           "election up again with later dates.");
+			fault_next(fault, "Run kalpis online cancel, and hold a new election.");
 		else
 			fault_next(fault, "Cancel this election, and start a copy of it with later dates.");
 		return ST_PHASE;

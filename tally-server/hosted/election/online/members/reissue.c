@@ -177,12 +177,6 @@ static enum reissue_way way_of(const struct reissue *r, size_t index)
 	return queue_code_is_unseen(dir, index + 1) ? REISSUE_UNSEEN : REISSUE_NEW_CARD;
 }
 
-bool reissue_needs_change(const struct reissue *r, size_t index)
-{
-	return way_of(r, index) == REISSUE_NEW_CARD &&
-	       changes_find(&r->delivery.changes, index + 1) == NULL;
-}
-
 bool reissue_is_removed(const struct reissue *r, size_t index)
 {
 	const struct change *pending = changes_find(&r->delivery.changes, index + 1);

@@ -55,8 +55,6 @@ MUST_USE enum status reissue_add_member(struct reissue *r, struct reissue_outcom
                                         struct fault *fault);
 /* Returns true if the member has been removed, or if the removal is pending. */
 bool reissue_is_removed(const struct reissue *r, size_t index);
-/* Whether reissue_resend would use up one of the replacements that are left. */
-bool reissue_needs_change(const struct reissue *r, size_t index);
 /* Sends the member's code again, or requests a new one. address is the new email address, or "" to
  * keep the old one; a replaced address gets a notice. Returns ST_VOTED if the member has voted, and
  * ST_QUOTA if no more codes may be replaced. */

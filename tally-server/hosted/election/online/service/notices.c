@@ -86,8 +86,8 @@ static const char *advice_on_silence(const struct online *o)
 	if (!facts_is(&o->dir.work, FACT_OPENED))
 		return online_advice(
 			o,
-			WORDS("Voting cannot open before all trustees are ready. To "
-		          "replace a trustee, run: kalpis online change"),
+			WORDS("Voting cannot open before all trustees are ready. If one "
+		          "cannot take part, run kalpis online cancel, and hold a new election."),
 			WORDS("Voting cannot "
 		          "open before all trustees are ready. In the console, you can replace "
 		          "one who has not made a key. Otherwise, cancel this election and "

@@ -71,7 +71,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	}
 	if (st == ST_OK && count > 0)
 		st = nodes_submit_all(&o->dir.work, needed, count, fault);
-	return st == ST_OK && o->admit_kiosk != NULL ? o->admit_kiosk(o, fault) : st;
+	return st;
 }
 
 static void note_change(void *ctx, enum conductor_change what)
@@ -118,10 +118,9 @@ static void configure(struct online *o)
 		(void)answer_trustee(o, i, t->name, email);
 		if (!online_has_people(o))
 			(void)snprintf(t->key, sizeof(t->key), LAYOUT_AUTOMATIC "/%u.key", i + 1);
-		else if (o->admit_kiosk == NULL)
+		else
 			t->key[0] = '\0';
-		if (o->admit_kiosk == NULL)
-			t->is_paused = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED;
+		t->is_paused = phase == ONLINE_CANCELLED || phase == ONLINE_FAILED;
 	}
 	c->automatic = online_has_people(o) || o->is_test ? NULL : LAYOUT_AUTOMATIC;
 	c->first_port = o->hosted == NULL ? 0 : o->hosted->first_port;

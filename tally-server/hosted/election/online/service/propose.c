@@ -121,8 +121,6 @@ static enum tx_type due_proposal(const struct online *o)
 	struct due due;
 
 	due_of(&due, e);
-	if (due.act == DUE_CLOSE && !due.is_automatic && facts_is(&o->dir.work, FACT_CLOSE_NOW))
-		return TX_CLOSE;
 	/* A gateway whose close-of-poll report or ballots are missing gets another hour. */
 	if (due.act == DUE_END && !due.is_automatic && now >= due.not_before &&
 	    (!election_is_owing(e, ONLINE_GATEWAY) || now >= election_time(e) + HOUR_MIN))

@@ -27,7 +27,6 @@
 #include "tally-server/hosted/election/online/service/server_keys.h"
 #include "tally-server/hosted/election/online/service/test_ballot.h"
 #include "tally-server/hosted/election/online/service/watch.h"
-#include "tally-server/hosted/election/online/setup/setup.h"
 
 #include <signal.h>
 #include <string.h>
@@ -37,7 +36,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { BUSY_MS = 20, REHEARSAL_MS = 150, USUAL_MS = 1000, IDLE_MS = 10000, POLL_MS = 250 };
+enum { BUSY_MS = 20, USUAL_MS = 1000, IDLE_MS = 10000, POLL_MS = 250 };
 enum { WARN_AFTER_MIN = 10, MAILING_MS = 5000, MINUTE_MS = 60000 };
 enum { FREE_BYTES_MIN = 200 << 20, CLOCK_WAIT_MS = 180000 };
 
@@ -193,7 +192,7 @@ static void take_steps(struct online *o)
 			first.st = st;
 		}
 	}
-	if (first.st != ST_OK && strcmp(first.what, o->problem.what) != 0 && o->admit_kiosk == NULL)
+	if (first.st != ST_OK && strcmp(first.what, o->problem.what) != 0)
 		log_problem(first);
 	o->problem = first;
 	if (first.st == ST_OK)
@@ -214,8 +213,30 @@ static bool must_wait_for_clock(const struct online *o)
 	       clock_mono_ms() < CLOCK_WAIT_MS && adjtimex(&state) == TIME_ERROR;
 }
 
-/* Runs one round of the service. Before the election starts, the interactive setup may hold the
- * lock for hours, so the round is then skipped if the lock is taken. */
+bool service_has_unfinished_setup(const struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+
+	return !facts_is(work, FACT_STARTED) &&
+	       (facts_is(work, FACT_PORT_ANSWER) || facts_is(work, FACT_MEMBERS));
+}
+
+/* The remote backup is not erased, because it may belong to another election. */
+static enum status expire_setup(const struct online *o, struct fault *fault)
+{
+	const uint64_t touched = dir_number(&o->dir.work, SETUP_TOUCHED);
+
+	if (!service_has_unfinished_setup(o))
+		return ST_OK;
+	if (touched == 0)
+		return dir_mark(&o->dir.work, fault, SETUP_TOUCHED);
+	return clock_unix_min() < touched + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN ?
+	           ST_OK :
+	           files_erase(&o->dir.home, fault);
+}
+
+/* Runs one round of the service. A restore holds the lock while it waits for the recovery key, so
+ * the round is then skipped. */
 static void tick(struct online *o)
 {
 	const struct dir *work = &o->dir.work;
@@ -232,12 +253,8 @@ static void tick(struct online *o)
 		st = test_ballot_follow(o, &fault);
 	}
 	answers_load(o);
-	if (dir_remove(work, STATE_REOPENED)) {
-		online_stop_nodes(o);
-		outbox_stop(o);
-	}
 	if (!facts_is(work, FACT_STARTED) && o->hosted == NULL)
-		st = setup_expire(o, &fault);
+		st = expire_setup(o, &fault);
 	else if (facts_is(work, FACT_STARTED) && facts_is(work, FACT_DELETING))
 		st = delete_personal_data(o, &fault);
 	else if (facts_is(work, FACT_STARTED) && st == ST_OK && !outbox_continue(o))
@@ -255,7 +272,7 @@ static uint64_t pause_ms(const struct online *o)
 	const bool has_new_problem = o->problem_since != 0 && !online_problem_lasts(o);
 
 	if (o->hosted == NULL)
-		return online_is_rehearsal(o) ? REHEARSAL_MS : USUAL_MS;
+		return USUAL_MS;
 	if (c->has_advanced && conductor_is_hurried(c))
 		return 1;
 	if ((c->has_advanced && c->fingerprint[0] != '\0') ||
@@ -338,11 +355,11 @@ static bool has_finished(const struct online *o)
 	return o->hosted != NULL && hosted_need(&own) != HOSTED_ALWAYS && !is_mailing(o);
 }
 
-enum status service_run(struct online *o, online_step *between, struct fault *fault)
+enum status service_run(struct online *o, struct fault *fault)
 {
 	const struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART };
 	int lock;
-	enum status st = file_lock(&lock, dir_path(&o->dir.home, STATE_SERVICE_LOCK).text);
+	const enum status st = file_lock(&lock, dir_path(&o->dir.home, STATE_SERVICE_LOCK).text);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the service is already running");
@@ -351,15 +368,13 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	(void)sigaction(SIGINT, &action, NULL);
 	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
 	o->needs_backup = true;
-	while (st == ST_OK && must_stop == 0) {
+	while (must_stop == 0) {
 		const struct events before = read_events(o);
 
 		(void)futimens(lock, NULL);   /* the monitor reports a service whose rounds stop */
 		tick(o);
 		if (has_finished(o))
 			break;
-		if (between != NULL && must_stop == 0)
-			st = between(o, fault);
 		const uint64_t length = must_stop != 0 ? 0 : pause_ms(o);
 
 		if (o->hosted == NULL || length <= BUSY_MS)
@@ -373,5 +388,5 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	partners_free(o);
 	outbox_stop(o);
 	file_unlock(lock);
-	return st;
+	return ST_OK;
 }

@@ -13,9 +13,11 @@ online_step step_disk;                 /* service.c: fails if the disk is almost
 /* Writes the link that invites a trustee. Returns false if there is none yet. */
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
 
-/* Runs the service until SIGTERM or SIGINT, or until a hosted election has nothing left to do.
- * `between`, unless NULL, is called after each round of steps, and ends the loop if it returns
- * anything but ST_OK. */
-MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
+/* Does the folder have the answers or members of a setup that `kalpis online` never started, or of
+ * an interrupted restore? The service erases them after ONLINE_KEEP_DAYS. */
+bool service_has_unfinished_setup(const struct online *o);
+
+/* Runs the service until SIGTERM or SIGINT, or until a hosted election has nothing left to do. */
+MUST_USE enum status service_run(struct online *o, struct fault *fault);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * orders.c: the terminal's dialogues for the orders of orders/table.h. No lock is held while
+ * orders.c: the commands of `kalpis online` for the orders of orders/table.h. No lock is held while
  * waiting for a person or a mail server.
  */
 #include "tally-server/hosted/election/online/terminal/orders.h"
@@ -14,9 +14,8 @@
 
 struct dialogue {
 	order_handler *run;   /* completes the keys, gives the order and prints the outcome */
-	struct {
-		const char *key, *question;
-	} argument[2];        /* the first is required if it has a question */
+	const char *key[2];   /* of the arguments */
+	const char *usage;    /* the arguments, if the first is required */
 	const char *command;  /* NULL: the order's name */
 };
 
@@ -56,12 +55,8 @@ static enum status invite(struct order_call *c, struct fault *fault)
 
 	while (trustee < online_trustees(o) && !is_trustee(o, trustee, json_text(c->keys, "who")))
 		trustee++;
-	if (trustee == online_trustees(o) || !api_is(c->keys, "address", "")) {
-		(void)fault_set(fault, ST_NOT_FOUND, "name one trustee, by number, name or address");
-		fault_next(fault, "To correct a trustee's address before voting opens, run: kalpis online "
-		           "change");
-		return ST_NOT_FOUND;
-	}
+	if (trustee == online_trustees(o) || !api_is(c->keys, "address", ""))
+		return fault_set(fault, ST_NOT_FOUND, "name one trustee, by number, name or address");
 	json_put(c->keys, "trustee", api_integer(trustee));
 	if ((st = order_give(c, fault)) == ST_OK)
 		talk_say(TALK_OK, "The invitation is being sent to %s.",
@@ -155,45 +150,24 @@ static enum status password(struct order_call *c, struct fault *fault)
 }
 
 static const struct dialogue
-	MEMBERS = { terminal_list, .argument = { { "filter", NULL } } },
-	ADD = { terminal_add, .argument = { { "address", WORDS("Email address of the new member") },
-		{ "like", WORDS("If ballots differ, name a member who has the same one") } } },
-	RESEND = { terminal_resend, .argument = {
-		{ "who", WORDS("Whose code is lost? Number or email address") },
-		{ "address", WORDS("New email address (Enter: the same)") } } },
-	REPLACE = { terminal_replace, .argument = {
-		{ "file", WORDS("Name a file with one member on each line, or type all") } } },
-	REMOVE = { terminal_remove, .argument = {
-		{ "who", WORDS("Who is to be removed? Number or email address") } } },
-	LETTERS = { terminal_letters, .argument = {
-		{ "file", WORDS("Name of the new PDF file") }, { "who", NULL } } },
-	INVITE = { invite, .command = "invite", .argument = {
-		{ "who", WORDS("Which trustee? Number, name or email address") }, { "address", NULL } } },
-	REMIND = { give, .argument = { { "message", NULL } } },
-	EXTEND = { give, .argument = { { "closes", WORDS("New closing time") } } },
-	CANCEL = { give, .argument = {
-		{ "reason", WORDS("Reason for cancelling (Enter: do not cancel)") } } },
-	WITHDRAW = { amend, .argument = { { "who", WORDS("Which candidate withdraws?") },
-		{ "reason", WORDS("Your public statement (Enter: a standard one)") } } },
-	LOT = { amend, .argument = { { "who", WORDS("Who has won the tie?") },
-		{ "reason", WORDS("How was it settled? (Enter: by lot)") } } },
-	APPROVE = { approve, .argument = {
-		{ "id", WORDS("Type the letters and digits that identify the question") } } },
+	MEMBERS = { terminal_list, .key = { "filter" } },
+	ADD = { terminal_add, { "address", "like" }, .usage = "ADDRESS [MEMBER]" },
+	RESEND = { terminal_resend, { "who", "address" }, .usage = "MEMBER [ADDRESS]" },
+	REMOVE = { terminal_remove, { "who" }, .usage = "MEMBER" },
+	LETTERS = { terminal_letters, { "file", "who" }, .usage = "FILE [MEMBER]" },
+	INVITE = { invite, { "who", "address" }, "TRUSTEE", .command = "invite" },
+	REMIND = { give, .key = { "message" } },
+	EXTEND = { give, { "closes" }, .usage = "\"YYYY-MM-DD HH:MM\"" },
+	CANCEL = { give, { "reason" }, .usage = "REASON" },
+	WITHDRAW = { amend, { "who", "reason" }, .usage = "CANDIDATE [STATEMENT]" },
+	LOT = { amend, { "who", "reason" }, .usage = "CANDIDATE [STATEMENT]" },
+	APPROVE = { approve, { "id" }, .usage = "ID" },
 	DELETE = { .run = delete },
-	MAIL = { mail, .argument = { { "key", NULL }, { "value", NULL } } },
+	MAIL = { mail, .key = { "key", "value" } },
 	PASSWORD = { .run = password };
 
 #define DIALOGUE(name, handler, dialogue, ...) dialogue,
 static const struct dialogue *const DIALOGUES[] = { ORDER_TABLE(DIALOGUE) };
-
-const char *terminal_order_names(const struct online *o)
-{
-	if (facts_is(&o->dir.work, FACT_OVER))
-		return facts_is(&o->dir.work, FACT_TIED) ? "lot, members, mail, delete" :
-		                                           "members, mail, delete";
-	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "
-	       "cancel, mail";
-}
 
 static const struct order *find_order(const char *name, struct fault *fault)
 {
@@ -207,35 +181,28 @@ static const struct order *find_order(const char *name, struct fault *fault)
 	return NULL;
 }
 
-enum status terminal_order_check(const char *name, struct fault *fault)
-{
-	return find_order(name, fault) != NULL ? ST_OK : ST_USAGE;
-}
-
 enum status terminal_order_give(struct online *o, const char *const *words, struct fault *fault)
 {
 	const struct order *order = find_order(words[0], fault);
 	const struct dialogue *d = order == NULL ? NULL : DIALOGUES[order - ORDERS];
 	struct api a = { .o = o, .language = words_locale() };
-	char typed[2][TALK_LINE] = { "", "" };
+	const char *first = words[1] != NULL ? words[1] : "";
+	const char *const typed[] = { first, words[2] != NULL ? words[2] : "" };
 	struct order_call c;
 	enum status st;
 
 	if (d == NULL)
 		return ST_USAGE;
-	for (unsigned int i = 0; i < 2 && (i == 0 || typed[0][0] != '\0'); i++)
-		if (words[1] != NULL && words[i + 1] != NULL)
-			(void)snprintf(typed[i], TALK_LINE, "%s", words[i + 1]);
-		else if (words[1] == NULL && o->is_asking && d->argument[i].question != NULL &&
-		         talk_ask(typed[i], "%s", talk_word(d->argument[i].question)) != ST_OK)
-			return talk_interrupted(fault);
-	if (d->argument[0].question != NULL && typed[0][0] == '\0')
-		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
-	if (text_flaw(typed[0], strlen(typed[0]), NULL) != TEXT_FINE)
+	if (d->usage != NULL && first[0] == '\0') {
+		(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+		fault_next(fault, "Run: kalpis online %s %s", words[0], d->usage);
+		return ST_USAGE;
+	}
+	if (text_flaw(first, strlen(first), NULL) != TEXT_FINE)
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
 	a.body = json_object();
-	for (unsigned int i = 0; i < 2 && d->argument[i].key != NULL; i++)
-		json_put(a.body, d->argument[i].key, json_string_nocheck(typed[i]));
+	for (unsigned int i = 0; i < 2 && d->key[i] != NULL; i++)
+		json_put(a.body, d->key[i], json_string_nocheck(typed[i]));
 	if ((st = order_begin(&c, order, BY_TERMINAL, &a, fault)) == ST_OK &&
 	    (st = d->run(&c, fault)) == ST_OK && c.conflict != NULL)
 		talk_say(TALK_PLAIN, "%s", talk_word(c.conflict->what));

@@ -6,20 +6,14 @@
 
 #include "tally-server/hosted/election/orders/order.h"
 
-/* ST_USAGE if there is no such command. */
-MUST_USE enum status terminal_order_check(const char *name, struct fault *fault);
-/* The commands that a menu should offer, separated by commas. */
-const char *terminal_order_names(const struct online *o);
 /* Runs one of the organiser's commands. `words` is the command and its arguments, ending with NULL.
- * If no argument is given and somebody is at the terminal, the arguments are asked for. The caller
- * must not hold the election's lock. */
+ * The caller must not hold the election's lock. */
 MUST_USE enum status terminal_order_give(struct online *o, const char *const *words,
                                          struct fault *fault);
 
 /* --- between orders.c and orders_members.c ---------------------------------------------------- */
 
-order_handler terminal_list, terminal_add, terminal_resend, terminal_replace, terminal_remove,
-              terminal_letters;
+order_handler terminal_list, terminal_add, terminal_resend, terminal_remove, terminal_letters;
 /* Asks the organiser to confirm by typing the order's name, if somebody is at the terminal. */
 order_handler terminal_order_confirm;
 

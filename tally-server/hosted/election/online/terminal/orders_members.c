@@ -1,14 +1,11 @@
 /*
  * orders_members.c: the organiser's terminal commands that concern members: members, add, resend,
- * remove, replace and letters.
+ * remove and letters.
  *
- * This file prompts and prints; the logic is in reissue.h and delivery.h. A command that asks for
- * confirmation reads the member list twice: without the lock for the prompt, and with the lock for
- * the change.
+ * This file prompts and prints; the logic is in reissue.h and delivery.h.
  */
 #include "tally-server/hosted/election/online/terminal/orders.h"
 
-#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -20,8 +17,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-enum { LIST_BYTES_MAX = 16 << 20 };
 
 /* --- members ---------------------------------------------------------------------------------- */
 
@@ -213,143 +208,6 @@ enum status terminal_remove(struct order_call *c, struct fault *fault)
 		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
 		         "this member.");
 	return ST_OK;
-}
-
-/* --- replace ---------------------------------------------------------------------------------- */
-
-struct choice {
-	bool *is_chosen;
-	size_t count;   /* the number of members when the choice was made */
-};
-
-static enum status choose_listed(struct choice *c, const struct members *m, char *text,
-                                 struct fault *fault)
-{
-	size_t index;
-	enum status st = ST_OK;
-
-	if (strncmp(text, "\xef\xbb\xbf", 3) == 0)   /* a byte order mark */
-		text += 3;
-	while (st == ST_OK && text != NULL) {
-		char *line = strsep(&text, "\r\n");
-		size_t len = strlen(line += strspn(line, " \t"));
-
-		while (len > 0 && (line[len - 1] == ' ' || line[len - 1] == '\t'))
-			line[--len] = '\0';
-		if (len > 0 && (st = members_identify(&index, m, line, fault)) == ST_OK)
-			c->is_chosen[index] = true;
-	}
-	return st;
-}
-
-/* Selects the members who get a new code. If list is NULL, these are all who were mailed a code or
- * await a new one, and have not voted. */
-static enum status choose(struct choice *c, const struct reissue *r, char *list,
-                          struct fault *fault)
-{
-	const struct delivery *d = &r->delivery;
-
-	c->count = d->members.count;
-	if ((c->is_chosen = alloc_zero(c->count + 1, sizeof(bool))) == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (list != NULL)
-		return choose_listed(c, &d->members, list, fault);
-	for (size_t i = 0; i < c->count; i++) {
-		const struct change *pending = changes_find(&d->changes, i + 1);
-
-		c->is_chosen[i] = !r->has_voted[i] && (pending != NULL ? !pending->is_removal :
-		                  d->state[i] == DELIVERY_SENT || d->state[i] == DELIVERY_REPLACED);
-	}
-	return ST_OK;
-}
-
-static bool is_skipped(const struct reissue *r, size_t index)
-{
-	return r->has_voted[index] || reissue_is_removed(r, index);
-}
-
-/* Either all requests fit into the manifest's limit, or none is made. */
-static enum status check_choice(size_t *chosen, const struct choice *c, const struct reissue *r,
-                                struct fault *fault)
-{
-	size_t needed = 0;
-
-	*chosen = 0;
-	for (size_t i = 0; i < c->count; i++)
-		if (c->is_chosen[i] && !is_skipped(r, i)) {
-			++*chosen;
-			needed += reissue_needs_change(r, i);
-		}
-	if (*chosen == 0)
-		return fault_set(fault, ST_NOT_FOUND, "none of these members has an unused code");
-	if (needed <= r->left)
-		return ST_OK;
-	(void)fault_set(fault, ST_QUOTA, "the election's rules do not allow so many replacements "
-	                "(needed: %zu, left: %u)", needed, r->left);
-	fault_next(fault, "Nothing was changed. Name fewer members, or cancel the election and set it "
-	           "up again.");
-	return ST_QUOTA;
-}
-
-static enum status replace_chosen(struct reissue *r, const struct choice *c, struct fault *fault)
-{
-	char name[MEMBERS_DESCRIPTION_BYTES];
-	struct reissue_outcome outcome;
-	uint64_t due = 0;
-	size_t chosen;
-	enum status st = check_choice(&chosen, c, r, fault);
-
-	for (size_t i = 0; st == ST_OK && i < c->count; i++)
-		if (c->is_chosen[i] && is_skipped(r, i))
-			talk_say(TALK_WAIT, "%s has voted or was removed, and gets no new code.",
-			         members_describe(name, &r->delivery.members.at[i]));
-		else if (c->is_chosen[i] &&
-		         (st = reissue_resend(r, &outcome, i, "", host_opt.now, fault)) == ST_OK)
-			due = outcome.due > due ? outcome.due : due;
-	if (st == ST_OK)
-		say_change(r, due);
-	return st;
-}
-
-static enum status read_list(char **out, const struct online *o, const char *typed,
-                             struct fault *fault)
-{
-	uint8_t *bytes = NULL;
-	size_t len;
-	enum status st = ST_OK;
-
-	if (strcmp(typed, "all") != 0)
-		st = home_read_input(&bytes, &len, dir_path(&o->from, typed).text, LIST_BYTES_MAX, fault);
-	home_drop_root();
-	*out = (char *)bytes;
-	return st;
-}
-
-enum status terminal_replace(struct order_call *call, struct fault *fault)
-{
-	const struct online *o = call->o;
-	struct reissue *r = &call->members;
-	struct choice c = { .is_chosen = NULL };
-	char text[ONLINE_TEXT], *list = NULL;
-	size_t chosen;
-	enum status st;
-
-	if ((st = read_list(&list, o, json_text(call->keys, "file"), fault)) == ST_OK &&
-	    (st = reissue_begin(r, o, fault)) == ST_OK &&
-	    (st = choose(&c, r, list, fault)) == ST_OK &&
-	    (st = check_choice(&chosen, &c, r, fault)) == ST_OK) {
-		mail_status_estimate(text, o, words_locale(), chosen, r->closes > clock_unix_min() ?
-		                     r->closes - clock_unix_min() : UINT64_MAX);
-		talk_say(TALK_PLAIN, words_count(words_locale(), "%zu member who has not voted gets a new "
-		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
-		         text);
-		if ((st = terminal_order_confirm(call, fault)) == ST_OK &&
-		    (st = order_lock(call, fault)) == ST_OK)
-			st = replace_chosen(r, &c, fault);
-	}
-	free(c.is_chosen);
-	free(list);
-	return st;
 }
 
 /* --- letters ---------------------------------------------------------------------------------- */
