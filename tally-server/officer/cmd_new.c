@@ -38,8 +38,8 @@ int run_form(void)
 	if (st != ST_OK)
 		return cli_fault(&fault);
 	printf("form=%s\n", opt.out);
-	cli_say("Next: fill it in with Excel or LibreOffice. For an online election, enter its file "
-	        "name when kalpis online asks what the election is called. Otherwise run: "
+	cli_say("Next: fill it in with Excel or LibreOffice. For an online election, upload it in "
+	        "the server's console. Otherwise run: "
 	        "tally-officer new --form %s --out election.json", cli_typed(typed, opt.out));
 	return cli_done(CLI_YES);
 }

@@ -307,21 +307,6 @@ void voters_note_row(struct voters *v, const char *format, size_t row)
 	findings_note(&v->found, format, place, text);
 }
 
-void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index)
-{
-	char name[VOTERS_NAME_BYTES], place[TABLE_PLACE_BYTES];
-	const size_t row = v->quoted[index].row;
-
-	memcpy(out, v->found.note[index], FINDING_BYTES);
-	if (v->quoted[index].format == NULL)
-		return;
-	table_row_place(place, v->table, row);
-	voters_name(name, v, &(struct voter){ .row = (uint32_t)row });
-	(void)snprintf(out, FINDING_BYTES, fault_word(v->quoted[index].format), place,
-	               name[0] == '\0' ? "-" : name);
-	text_mask(out);
-}
-
 /* --- notes ----------------------------------------------------------------------------------- */
 
 /* Writes a voter's row or line number as the user sees it. */

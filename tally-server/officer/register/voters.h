@@ -84,13 +84,10 @@ struct voters {
 MUST_USE enum status voters_parse(struct voters *out, const struct manifest *m, const char *path,
                                   const void *bytes, size_t len, const struct voters_config *config,
                                   struct fault *fault);
-/*
- * Like voters_parse, but asks the questions at the terminal. With is_review, the organiser can then
- * change the columns and include or exclude any row. Returns ST_DENIED if the user aborts.
- */
+/* Like voters_parse, but asks the questions at the terminal. ST_DENIED: the user aborts. */
 MUST_USE enum status voters_ask(struct voters *out, const struct manifest *m, const char *path,
                                 const void *bytes, size_t len, const struct voters_config *config,
-                                bool is_review, struct fault *fault);
+                                struct fault *fault);
 /* Reads the file at path and passes it to voters_ask. config may be NULL. */
 MUST_USE enum status voters_read(struct voters *out, const struct manifest *m, const char *path,
                                  const struct voters_config *config, struct fault *fault);
@@ -120,8 +117,6 @@ void voters_note_forbidden(struct voters *v);
 void voters_note_row(struct voters *v, const char *format, size_t row);
 /* Prints a row's number and its text. */
 void voters_say_row(const struct voters *v, size_t row);
-/* Writes note number `index` for storage, with any quoted row reduced to the person's name. */
-void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index);
 /* Appends a question. There must be fewer than VOTERS_QUESTIONS_MAX so far. */
 struct voters_question *voters_new_question(struct voters *v, enum voters_topic topic);
 void voters_ask_about(struct voters *v, size_t row, struct voters_question *q);  /* adds row to q */

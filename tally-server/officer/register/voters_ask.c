@@ -1,7 +1,6 @@
 /*
- * voters_ask.c: asks the organiser the questions from voters_parse at the terminal, and offers a
- * menu that changes how a list is read. Each answer is stored in the settings (struct
- * voters_config), and the list is parsed again.
+ * voters_ask.c: asks the organiser the questions from voters_parse at the terminal. Each answer is
+ * stored in the settings (struct voters_config), and the list is parsed again.
  */
 #include "tally-server/officer/register/voters.h"
 
@@ -15,7 +14,6 @@
 #include "common/words/words.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/remarks.h"
-#include "tally-server/officer/register/values.h"
 #include "tally-server/officer/screening/namesakes.h"
 #include "tally-server/officer/screening/screening.h"
 
@@ -30,7 +28,6 @@ struct dialogue {
 	struct voters *v;
 	struct voters_config config;    /* points to the members below */
 	char sheet[TABLE_NAME_BYTES];
-	char heading[TABLE_PLACE_BYTES];
 	uint8_t *row;                   /* owned */
 	bool has_compared;              /* has asked about rows that repeat a member */
 };
@@ -64,13 +61,6 @@ static enum status decide_row(struct dialogue *d, size_t row, enum row_decision 
 	d->config.rows = d->v->rows;
 	d->row[row] = (uint8_t)what;
 	return ST_OK;
-}
-
-/* Discards the decisions about rows, which do not apply once the heading row changes. */
-static void forget_rows(struct dialogue *d)
-{
-	free(d->row);
-	d->config.row = d->row = NULL;
 }
 
 void voters_say_row(const struct voters *v, size_t row)
@@ -190,7 +180,6 @@ static const enum row_decision DECISIONS[] = { ROW_KEEP, ROW_LEAVE_OUT, ROW_CORR
 static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
 {
 	const char *const answers[] = {
-		d->config.needs_emails ? talk_word("They are voters and get a code") :
 		talk_word("They are voters and get a card"), talk_word("They are not voters"),
 		talk_word("Only some of them are voters: I will correct the list")
 	};
@@ -206,41 +195,6 @@ static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
 	for (size_t row = 0; st == ST_OK && row < d->v->rows; row++)
 		if (is_asked_about(d->v, q, row))
 			st = decide_row(d, row, DECISIONS[chosen]);
-	return st;
-}
-
-static enum status ask_no_address(struct dialogue *d, const struct voters_question *q)
-{
-	const char *const answers[] = {
-		talk_word("They are voters: I will print letters with their codes"),
-		talk_word("They are not voters"), talk_word("I will correct the list")
-	};
-	unsigned int chosen;
-	enum status st;
-
-	talk_say(TALK_WAIT, words_count(words_locale(), "%zu row has no email address. Please decide:",
-	                                "%zu rows have no email address. Please decide:", q->rows),
-	         q->rows);
-	show_rows(d->v, q);
-	if ((st = choose_answer(&chosen, answers, 3)) == ST_OK)
-		d->config.without_address = DECISIONS[chosen];
-	return st;
-}
-
-static enum status ask_shared_address(struct dialogue *d, const struct voters_question *q)
-{
-	const char *const answers[] = {
-		talk_word("They are different people: send each one's code to that address"),
-		talk_word("I will correct the list")
-	};
-	unsigned int chosen;
-	enum status st;
-
-	talk_say(TALK_WAIT, "%zu rows share an email address with another row. Whoever reads that "
-	         "mailbox could vote for all of them. Please decide:", q->rows);
-	show_rows(d->v, q);
-	if ((st = choose_answer(&chosen, answers, 2)) == ST_OK)
-		d->config.shared_address = chosen == 0 ? ROW_KEEP : ROW_CORRECT;
 	return st;
 }
 
@@ -260,9 +214,8 @@ static enum status ask(struct dialogue *d, const struct voters_question *q)
 	case VOTERS_ROWS:
 		return ask_rows(d, q);
 	case VOTERS_NO_ADDRESS:
-		return ask_no_address(d, q);
 	case VOTERS_SHARED_ADDRESS:
-		return ask_shared_address(d, q);
+		return ST_INTERNAL; /* only the console mails codes to a list (needs_emails) */
 	}
 	return ST_OK;
 }
@@ -383,154 +336,6 @@ static enum status ask_eligibility(struct dialogue *d)
 	return d->has_compared ? ST_OK : ask_repetitions(d);
 }
 
-/* --- the review ------------------------------------------------------------------------------ */
-
-/* Discards the answers about missing and shared addresses, which covered only the rows shown at the
- * time. */
-static void forget_addresses(struct dialogue *d)
-{
-	d->config.without_address = d->config.shared_address = ROW_UNDECIDED;
-}
-
-static enum status change_column(struct dialogue *d)
-{
-	static const enum column COLUMNS[] = {
-		COLUMN_EMAIL, COLUMN_NAME, COLUMN_NUMBER, COLUMN_DISTRICT, COLUMN_WEIGHT
-	};
-	enum { COUNT = sizeof(COLUMNS) / sizeof(COLUMNS[0]) };
-	char title[TABLE_PLACE_BYTES];
-	unsigned int chosen;
-	enum status st;
-
-	for (unsigned int i = 0; i < COUNT; i++) {
-		const uint32_t at = d->v->columns.at[COLUMNS[i]];
-
-		(void)snprintf(title, sizeof(title), "-");
-		if (at != COLUMNS_NONE)
-			columns_title(title, d->v->table, &d->v->columns, at);
-		talk_say(TALK_LIST, "%u  %s: %s", i + 1, talk_word(columns_word(COLUMNS[i])), title);
-	}
-	if ((st = talk_choose(&chosen, COUNT, "Which one do you want to change?")) != ST_OK ||
-	    chosen == 0)
-		return st;
-	if (COLUMNS[chosen - 1] == COLUMN_EMAIL)
-		forget_addresses(d);
-	show_columns(d->v);
-	return ask_column(d, COLUMNS[chosen - 1]);
-}
-
-static enum status change_by_value(struct dialogue *d)
-{
-	const struct voters *v = d->v;
-	char text[FINDING_BYTES];
-	unsigned int column, chosen;
-	struct values all;
-	bool is_kept;
-	enum status st;
-
-	show_columns(v);
-	if ((st = talk_choose(&column, columns_width(v->table), "Which column?")) != ST_OK ||
-	    column-- == 0)
-		return st;
-	values_count(&all, v, column);
-	for (unsigned int i = 0; i < all.count; i++)
-		talk_say(TALK_LIST, "%u  %s", i + 1, values_text(text, &all, i));
-	if (all.rest > 0)
-		talk_say(TALK_LIST, "and %zu more", all.rest);
-	st = talk_choose(&chosen, all.count, "Type a value's number to leave those members out, or to "
-	                 "put them back");
-	if (st != ST_OK || chosen-- == 0)
-		return st;
-	if ((is_kept = all.of[chosen].voters == 0))
-		forget_addresses(d);
-	for (size_t row = 0; st == ST_OK && row < v->rows; row++)
-		if (!fates_is_skipped(v->fate[row]) &&
-		    fold_is_same(table_text(v->table, row, column), all.of[chosen].text))
-			st = decide_row(d, row, is_kept ? ROW_KEEP : ROW_LEAVE_OUT);
-	return st;
-}
-
-/* Asks for a row number and sets *row to its index, or to SIZE_MAX if none is given. */
-static enum status ask_row_number(size_t *row, const struct voters *v, const char *question)
-{
-	char line[TALK_LINE], place[TABLE_PLACE_BYTES];
-	enum status st;
-
-	while ((st = talk_ask(line, "%s", question)) == ST_OK && line[0] != '\0') {
-		for (*row = 0; *row < v->rows; (*row)++) {
-			table_row_place(place, v->table, *row);
-			if (fold_is_same(place, line))
-				return ST_OK;
-		}
-		talk_say(TALK_PLAIN, "That row is empty or does not exist. The last row is:");
-		voters_say_row(v, v->rows - 1);
-	}
-	*row = SIZE_MAX;
-	return st;
-}
-
-static enum status change_row(struct dialogue *d)
-{
-	size_t row;
-	enum status st = ask_row_number(&row, d->v, talk_word("Type a row's number to leave it out, or "
-	                                                      "to make it a voter"));
-
-	if (row == SIZE_MAX)
-		return st;
-	voters_say_row(d->v, row);
-	if (d->v->fate[row] == FATE_VOTER || d->v->fate[row] == FATE_ERROR)
-		return decide_row(d, row, ROW_LEAVE_OUT);
-	forget_addresses(d);
-	return decide_row(d, row, ROW_KEEP);
-}
-
-static enum status change_heading(struct dialogue *d)
-{
-	size_t row;
-	enum status st = ask_row_number(&row, d->v, talk_word("Which row has the headings? If there is "
-	                                                      "none, press Enter"));
-
-	if (row == SIZE_MAX)
-		(void)snprintf(d->heading, sizeof(d->heading), "none");
-	else
-		(void)snprintf(d->heading, sizeof(d->heading), "%u", d->v->table->row[row].number);
-	d->config.columns.heading = d->heading;
-	forget_rows(d);
-	forget_addresses(d);
-	return st;
-}
-
-/* Shows the review menu once. Returns ST_AGAIN if the list must be parsed again, and ST_OK if the
- * organiser has finished. */
-static enum status review(struct dialogue *d, const char *path, const struct fault *refusal)
-{
-	static const struct {
-		const char *text;
-		enum status (*change)(struct dialogue *d);
-	} MENU[] = {
-		{ WORDS("Use another column"), change_column },
-		{ WORDS("Leave out or put back members by their status or another column"),
-		  change_by_value },
-		{ WORDS("Leave out or put back one row"), change_row },
-		{ WORDS("Use another row as the heading"), change_heading },
-	};
-	enum { COUNT = sizeof(MENU) / sizeof(MENU[0]) };
-	unsigned int chosen;
-	enum status st;
-
-	talk_gap();
-	findings_print(&d->v->found, path);
-	if (refusal != NULL)
-		talk_fault(refusal);
-	for (unsigned int i = 0; i < COUNT; i++)
-		talk_say(TALK_LIST, "%u  %s", i + 1, talk_word(MENU[i].text));
-	st = talk_choose(&chosen, COUNT, "To change how the list is read, type a number. To finish, "
-	                 "press Enter");
-	if (st != ST_OK || chosen == 0)
-		return st;
-	return (st = MENU[chosen - 1].change(d)) == ST_OK ? ST_AGAIN : st;
-}
-
 /* --- reading --------------------------------------------------------------------------------- */
 
 static enum status ask_all(struct dialogue *d)
@@ -544,7 +349,7 @@ static enum status ask_all(struct dialogue *d)
 
 enum status voters_ask(struct voters *out, const struct manifest *m, const char *path,
                        const void *bytes, size_t len, const struct voters_config *config,
-                       bool is_review, struct fault *fault)
+                       struct fault *fault)
 {
 	struct dialogue d = { .v = out, .config = *config };
 	struct progress line;
@@ -562,8 +367,6 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 			asked = ask_all(&d);
 		else if (st == ST_OK && config->asks_eligibility && out->table != NULL)
 			asked = ask_eligibility(&d);
-		else if (is_review && out->table != NULL && out->rows > 0)
-			asked = review(&d, path, st == ST_OK ? NULL : fault);
 		if (asked != ST_OK)
 			voters_free(out);
 	} while (asked == ST_AGAIN);
@@ -585,7 +388,7 @@ enum status voters_read(struct voters *out, const struct manifest *m, const char
 	*out = (struct voters){ 0 };
 	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) != ST_OK)
 		return st;
-	st = voters_ask(out, m, path, bytes, len, config == NULL ? &NOTHING : config, false, fault);
+	st = voters_ask(out, m, path, bytes, len, config == NULL ? &NOTHING : config, fault);
 	free(bytes);
 	return st;
 }

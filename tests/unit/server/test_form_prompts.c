@@ -134,7 +134,7 @@ static size_t count_voters(const char *answers)
 	size_t count;
 
 	play(answers);
-	assert_int_equal(voters_ask(&v, &m, "members.csv", LIST, strlen(LIST), &config, false, &fault),
+	assert_int_equal(voters_ask(&v, &m, "members.csv", LIST, strlen(LIST), &config, &fault),
 	                 ST_OK);
 	assert_string_equal(script, "");
 	for (size_t i = 0; i < v.found.notes; i++)

@@ -1,6 +1,6 @@
 /*
  * api_draft.c: handles the web console's requests for a draft election. It validates the draft with
- * the checks of `kalpis online`, collects the problems, and starts the election.
+ * the settings' checks, collects the problems, and starts the election.
  */
 #include "tally-server/hosted/election/api/api_draft.h"
 

@@ -103,6 +103,7 @@
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 #define SETUP_TOUCHED "setup-touched"   /* time: an unfinished setup was last changed */
 #define SETUP_INVITED "invited-%u"   /* a trustee's settings from before a replacement */
+#define SETUP_PROBE "probe"   /* what curl fetched from the election's own address */
 #define STATE_MSMTPRC "msmtprc"   /* earlier releases wrote the mail account here */
 #define LETTERS_HELP "letter-help"   /* a phone number or postal address for questions */
 #define LETTERS_PAPER_ONLY "paper-only"   /* a JSON array: members whose first letter has no code */

@@ -10,8 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PROBE_FILE "probe" /* what curl fetched from the election's own address */
-
 static enum status start_services(const struct online *o, struct fault *fault)
 {
 	const char *origin = o->answer[ANSWER_ADDRESS], *colon = strrchr(origin, ':');
@@ -47,11 +45,11 @@ static enum status probe(const struct online *o, struct fault *fault)
 	talk_say(TALK_WAIT, "Testing HTTPS. This can take a minute.");
 	st = tool_run(work, fault, ARGV("curl", "-fsS", "--max-time", "10", "--retry", "12",
 	                                "--retry-delay", "4", "--retry-max-time", "60",
-	                                "--retry-all-errors", "-o", PROBE_FILE, url));
+	                                "--retry-all-errors", "-o", SETUP_PROBE, url));
 	(void)dir_remove(&o->dir.status, name);
-	if (st == ST_OK && (!dir_get(work, got, sizeof(got), PROBE_FILE) || strcmp(got, name) != 0))
+	if (st == ST_OK && (!dir_get(work, got, sizeof(got), SETUP_PROBE) || strcmp(got, name) != 0))
 		st = fault_set(fault, ST_CONFIG, "another server answers at this address");
-	(void)dir_remove(work, PROBE_FILE);
+	(void)dir_remove(work, SETUP_PROBE);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "HTTPS works.");
 	else
