@@ -14,7 +14,7 @@
 # for each optional program. The others are short (make test), test (also make test-all and make
 # lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, image,
 # bare (packages for another Debian), qemu, try (tests of packages), emulate and cross (tests on
-# other processors), remote (full_remote and full_online), online (make install-online), full (the
+# other processors), remote (full_remote and backups), online (make install-online), full (the
 # rest of make test-full), site, and all.
 # tests/binaries/test_dependencies compares them with what the targets use.
 set -eu
@@ -128,8 +128,8 @@ packages() {
 	short caddy              gives the console and its elections their host names (test_console)
 	full  python3-venv       installs Schemathesis, which fuzzes the server's API
 	short tzdata             times that daylight saving skips (test_online)
-	remote rsync             copies the backups of full_online
-	remote openssh-server    receives the backups of full_online
+	remote rsync             copies the backups of full_online_upgrade
+	remote openssh-server    receives the backups of full_online_upgrade
 	remote pebble            a certificate authority that refuses (full_server_outages)
 	remote caddy             TLS in front of a gateway (full_remote)
 	remote msmtp             sends voting codes to a mail server
@@ -141,7 +141,7 @@ packages() {
 	deb   debhelper          builds Debian packages
 	try   lintian            knows what is wrong with packages (full_packages)
 	bare  debootstrap        makes a minimal Debian, in which packages are built or tested
-	try   systemd-container  boots a minimal Debian (full_online_packages)
+	try   systemd-container  boots a minimal Debian (full_online_upgrade)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
 	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
 	full  buildah            builds and runs the container image (full_container)

@@ -152,7 +152,7 @@ class Lint:
                 self.say(rule, path, line_of(code, at), message)
         if permits(rules.NAMED_STATE, path):
             self.check_file_names(path, text, code)
-            if not path.startswith((rules.STATE, *rules.STATE_EXEMPT)):
+            if not path.startswith(rules.STATE):
                 self.check_state_names(path, text, code)
         if fnmatch.fnmatch(path, "tests/unit/*/test_*.c") and not re.search(r"\bassert_\w+\s*\(",
                                                                             code):

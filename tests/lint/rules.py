@@ -342,7 +342,6 @@ STATE = HOST + "state/"
 FACT_FILES = (r"\b(dir_(has|number|get|read|changed_ns)|json_read)\([^;)]*\b"
               r"(?<!json \? )STATE_(STARTED|OPENED|ABANDONED|OVER|DELETING|STATUS_JSON)\b"
               r"|\bdir_has\([^;,]*, (IN_WORK\()?STATE_")
-STATE_EXEMPT = [HOST + "online/service/rehearse.c"]   # it adds files to a throwaway election
 
 # Folders whose memory may hold group elements, which ask for more than calloc's alignment.
 ALIGNED = ["common/belenios/", "common/define/", "common/ballot/", "common/rules/", "common/audit/",
