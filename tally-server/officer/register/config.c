@@ -1,25 +1,16 @@
 /*
- * config.c: formats a setting for advice in messages, as a command-line option or a key of
- * online.ini.
+ * config.c: formats a command-line option for advice in messages.
  */
 #include "tally-server/officer/register/config.h"
 
 #include <stdio.h>
 #include <string.h>
 
-const char *config_setting(char out[static CONFIG_TEXT_BYTES], const struct voters_config *config,
-                           const char *name, const char *value)
+const char *config_setting(char out[static CONFIG_TEXT_BYTES], const char *name, const char *value)
 {
 	char typed[CLI_TYPED_BYTES];
 
-	if (config->source == FROM_OPTIONS) {
-		(void)snprintf(out, CONFIG_TEXT_BYTES, "--%s %.200s", name, cli_typed(typed, value));
-		return out;
-	}
-	(void)snprintf(out, CONFIG_TEXT_BYTES, fault_word("%s = %.160s (in the section [members])"),
-	               name, value);
-	for (char *at = out; *at != '='; at++)
-		*at = *at == '-' ? '_' : *at;
+	(void)snprintf(out, CONFIG_TEXT_BYTES, "--%s %.200s", name, cli_typed(typed, value));
 	return out;
 }
 
@@ -31,5 +22,5 @@ void config_advise(struct fault *fault, const struct voters_config *config, cons
 	if (fault == NULL || config->source == FROM_DIALOGUE)
 		return;
 	memcpy(before, fault->next, sizeof(before));
-	fault_next(fault, "%s Or use %s", before, config_setting(setting, config, name, value));
+	fault_next(fault, "%s Or use %s", before, config_setting(setting, name, value));
 }

@@ -1,6 +1,6 @@
 /*
  * config.h: the organiser's settings for reading a list of voters, which come from
- * options, keys of online.ini or answers to prompts. A zeroed struct selects the defaults.
+ * options or answers to prompts. A zeroed struct selects the defaults.
  */
 #ifndef KALPIS_OFFICER_CONFIG_H
 #define KALPIS_OFFICER_CONFIG_H
@@ -49,12 +49,9 @@ static inline bool config_signs_in(const struct voters_config *config, const str
 
 enum { CONFIG_TEXT_BYTES = 256 };
 
-/*
- * Formats a setting as the organiser would type it: `--leave-out "A b"`, or `leave_out = A b` and
- * its section. name is the option's name without the leading dashes. Returns out.
- */
-const char *config_setting(char out[static CONFIG_TEXT_BYTES], const struct voters_config *config,
-                           const char *name, const char *value);
+/* Formats an option as the organiser would type it: `--leave-out "A b"`. name has no leading
+ * dashes. Returns out. */
+const char *config_setting(char out[static CONFIG_TEXT_BYTES], const char *name, const char *value);
 /* Appends "Or use SETTING" to the fault's advice, unless the settings come from a dialogue. */
 void config_advise(struct fault *fault, const struct voters_config *config, const char *name,
                    const char *value);

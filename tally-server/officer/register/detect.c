@@ -240,7 +240,7 @@ static void note_other_sheets(const struct choosing *c)
 		else
 			findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"; to read that "
 			              "one, use %s", c->s->t->name, b->sheet[i].name,
-			              config_setting(setting, &c->config, "sheet", b->sheet[i].name));
+			              config_setting(setting, "sheet", b->sheet[i].name));
 	}
 }
 
@@ -491,7 +491,7 @@ static enum status refuse_column(const struct choosing *c, enum column column)
 			fault_why(c->fault,
 			          "Votes in this election are weighted. To give every voter the "
 			          "weight 1, use %s",
-			          config_setting(setting, &c->config, "weight-column", "none"));
+			          config_setting(setting, "weight-column", "none"));
 		return ST_STYLE;
 	}
 	if (c->s->columns.rival != COLUMNS_NONE) {

@@ -193,10 +193,7 @@ static bool ask(struct voters *v, size_t row, enum voters_topic topic, bool may_
 static void check_missing(struct voters *v, const struct voters_config *config, bool may_ask)
 {
 	char address[MAIL_ADDRESS_BYTES], text[REMARKS_BYTES];
-	char letter[CONFIG_TEXT_BYTES], leave_out[CONFIG_TEXT_BYTES];
 
-	(void)config_setting(letter, config, "without-address", "letter");
-	(void)config_setting(leave_out, config, "without-address", "leave-out");
 	for (size_t row = 0; row < v->rows; row++) {
 		if (v->fate[row] != FATE_VOTER || emails_get(address, v, row) ||
 		    config_signs_in(config, v->table, row))
@@ -208,15 +205,9 @@ static void check_missing(struct voters *v, const struct voters_config *config, 
 			if (v->letters++ < NOTES_MAX)
 				voters_note_row(v, FAULT_TEXT("row %s has no email address and gets a printed "
 				                              "letter: %s"), row);
-		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask)) {
-			continue;
-		} else if (config->source == FROM_DIALOGUE) {
+		} else if (!ask(v, row, VOTERS_NO_ADDRESS, may_ask)) {
 			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address",
 			                 text);
-		} else {
-			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address. To "
-			                 "print a letter, use %s; if this is not a voter, use %s", text, letter,
-			                 leave_out);
 		}
 	}
 	if (v->letters > NOTES_MAX)
@@ -227,7 +218,6 @@ static void report_shared(struct voters *v, const struct voters_config *config, 
                           size_t row, bool may_ask)
 {
 	char address[MAIL_ADDRESS_BYTES], one[TABLE_PLACE_BYTES], other[TABLE_PLACE_BYTES];
-	char setting[CONFIG_TEXT_BYTES];
 	const uint32_t number = v->table->row[row].number;
 
 	(void)emails_get(address, v, first);
@@ -240,12 +230,8 @@ static void report_shared(struct voters *v, const struct voters_config *config, 
 	} else if (ask(v, row, VOTERS_SHARED_ADDRESS,
 	               may_ask && config->shared_address == ROW_UNDECIDED)) {
 		(void)ask(v, first, VOTERS_SHARED_ADDRESS, true);
-	} else if (config->source == FROM_DIALOGUE) {
-		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s", address, one);
 	} else {
-		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s. If these are "
-		                 "two people, use %s", address, one,
-		                 config_setting(setting, config, "shared-address", "allow"));
+		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s", address, one);
 	}
 }
 

@@ -543,7 +543,7 @@ static void apply_selectors(struct search *o, uint8_t *decided, const struct cli
 				note_ordinary_voter(o, row);
 			decided[row] = decided[row] == ROW_UNDECIDED ? (uint8_t)what : decided[row];
 		}
-		(void)config_setting(setting, o->config, what == ROW_KEEP ? "keep" : "leave-out", w.text);
+		(void)config_setting(setting, what == ROW_KEEP ? "keep" : "leave-out", w.text);
 		if (selected == 0)
 			findings_note(&o->v->found, "%s applies to no row", setting);
 	}
@@ -600,7 +600,7 @@ static void refuse(struct search *o, unsigned int group)
 	if (g->why == UNLIKE && o->config->source != FROM_DIALOGUE)
 		(void)snprintf(found->advice, sizeof(found->advice), fault_word("Correct the list. If none "
 		               "of the unusual rows is a voter, use %s"),
-		               config_setting(leave_out, o->config, "leave-out", "unlike"));
+		               config_setting(leave_out, "leave-out", "unlike"));
 	for (size_t i = g->first; i < o->t->rows; i++) {
 		if (o->of[i] != group + 1 || (g->why == BY_STATUS && i > g->first))
 			continue;
@@ -613,8 +613,8 @@ static void refuse(struct search *o, unsigned int group)
 		else
 			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s. If this is a voter, use "
 			                 "%s; if not, use %s", text, why,
-			                 config_setting(keep, o->config, "keep", name),
-			                 config_setting(leave_out, o->config, "leave-out", name));
+			                 config_setting(keep, "keep", name),
+			                 config_setting(leave_out, "leave-out", name));
 	}
 }
 

@@ -130,5 +130,5 @@ void values_note(struct voters *v, const struct voters_config *config)
 	}
 	if (example[0] != '\0' && config->source != FROM_DIALOGUE)
 		findings_note(&v->found, "to leave out everybody with one of these values, use %s",
-		              config_setting(setting, config, "leave-out", example));
+		              config_setting(setting, "leave-out", example));
 }
