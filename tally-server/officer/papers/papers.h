@@ -125,7 +125,7 @@ MUST_USE enum status print_addresses(uint8_t **out, size_t *len, const struct ma
 /* The data for a meeting's documents, which use the chair's language. All texts are borrowed. */
 struct print_person {
 	const char *name;
-	const char *also;            /* whose proxy they hold, or "" */
+	const char *also;            /* who holds their proxy, or "" */
 };
 struct print_answer {
 	const char *question;
