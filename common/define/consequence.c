@@ -52,6 +52,16 @@ static uint16_t find_assent(const struct manifest_contest *c, uint16_t names)
 	return find_answer(c, "yes", names);
 }
 
+bool consequence_is_motion(const struct manifest_contest *c)
+{
+	return c->type == CONTEST_CHOOSE && c->max == 1 && find_assent(c, 0) != MANIFEST_NONE;
+}
+
+bool consequence_blank_abstains(const struct manifest_contest *c)
+{
+	return c->blank && c->options_len == 2 && consequence_is_motion(c);
+}
+
 /* "at least two thirds of the votes cast" */
 static const char *share_of(char out[static SHARE_BYTES], const struct outcome_rule *rule,
                             const char *tag)

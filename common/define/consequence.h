@@ -9,6 +9,11 @@
 
 enum { CONSEQUENCE_TEXT = 2048 };
 
+/* Are the contest's answers yes, no and perhaps abstain? */
+bool consequence_is_motion(const struct manifest_contest *c);
+/* Is it a motion on which a voter abstains by leaving it blank? */
+bool consequence_blank_abstains(const struct manifest_contest *c);
+
 /*
  * Writes a few sentences for any contest or uncontested post, such as "The motion is carried if
  * “Agree” gets at least two thirds of the votes cast. Abstentions (blank votes) do not count."

@@ -11,7 +11,7 @@ from hall import MENU, Hall
 from laptop import KEYS, PATIENCE_S, WIFI, WIFI_PASSWORD
 
 PIN = "275093"
-START = "Have your voting card ready"
+START = "Type the code"
 LOCKED = "This voting machine is locked.*>\\Z"
 OTHER_KEYS = [*(f"f{n}" for n in range(1, 13)), *"""esc tab ret spc backspace delete insert home end
               pgup pgdn up down left right print sysrq scroll_lock pause menu kp_decimal power
@@ -105,11 +105,9 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
 def vote(town, mayor, meanwhile=lambda: None):
     """Returns the ballot number, if the machine has a printer."""
     laptop = town.laptop
-    laptop.keys(["ret"], "Type the code")
     laptop.write(town.cards[len(town.cast)])
-    laptop.keys(["ret"], "Is this your ballot")
-    laptop.keys(["ret"], "Choose 1")
-    laptop.keys(["down"] * mayor + ["ret"], "You chose 1")
+    laptop.shows("Choose 1")
+    laptop.keys(["down"] * mayor + ["ret"], "You chose")
     meanwhile()
     laptop.keys(["right"], "Is this what you want")
     number = laptop.keys(["ret"], r"(?:must show this number: (\S+)|Write this).*Cast my ballot")[1]
@@ -131,7 +129,7 @@ def listen(laptop, recording, start):
 
 
 def a_voter_hears_the_ballot_and_gets_a_slip(town):
-    listen(town.laptop, "sound.wav", lambda: town.laptop.press("m"))
+    listen(town.laptop, "sound.wav", lambda: [town.laptop.press("m") for _ in range(3)])
     town.numbers = [vote(town, 2)]
     wait_for("the slip", lambda: len(town.printer.papers) == 2, PATIENCE_S)
     expect_in(str(codes(town.printer.papers[1], f"{town.root}/slip.png")), town.numbers[0])
@@ -179,11 +177,11 @@ def no_key_combination_leaves_the_kiosk(town):
     for modifiers in MODIFIERS:
         for key in KEYS + OTHER_KEYS:
             laptop.press(*modifiers.split(), key)
-        laptop.shows(r"\A Start.*Cast")
+        laptop.shows(r"\A Town election")
     for _ in range(10):
         laptop.press("ctrl", "alt", "delete")
     laptop.order("system_powerdown")
-    laptop.keys(["f1"], r"\A Start.*Cast")
+    laptop.keys(["f1"], r"\A Town election")
     expect({"RESET", "SHUTDOWN", "SUSPEND"} & set(laptop.events), set(), "what happened")
     journal = read(laptop.path("journal.log")).decode()
     expect((journal.count("Started kalpis-menu"), "sysrq: " in journal.replace(

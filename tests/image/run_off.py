@@ -13,16 +13,13 @@ class Meeting(WithLaptop, Evening):
     def cast_vote(self, _kiosk, code, choice):
         laptop, pieces = self.laptop, len(self.printer.papers)
         laptop.shows(START)
-        laptop.keys(["ret"], "Type the code")
         laptop.write(code)
-        laptop.keys(["ret"], "Is this your ballot")
-        laptop.keys(["ret"], "Choose 1")
-        laptop.keys(["down"] * choice + ["ret"], "You chose 1")
+        laptop.shows("Choose 1")
+        laptop.keys(["down"] * choice + ["ret"], "You chose")
         laptop.keys(["right"], "Is this what you want")
         laptop.keys(["ret"], "Is your ballot paper right")
         expect(marks(self.printer.papers[pieces]), [["X" * (choice == n) for n in (1, 2)]],
                "the marks on the paper")
-        laptop.keys(["ret"], "Cast my ballot")
         laptop.keys(["ret"], "You have voted")
         wait_for("the slip", lambda: len(self.printer.papers) == pieces + 2, PATIENCE_S)
         laptop.keys(["ret"], START)

@@ -129,8 +129,8 @@ class Voter:
         mayor, ranking = self.town.votes[turn % len(self.town.votes)]
         replies = {
             "code from your voting card": self.town.cards[turn] if is_waiting else None,
-            "If yes, type yes": "yes", "Contest 1 of|Mayor. Choose 1": mayor,
-            "Contest 2 of": ranking, "(Added|You chose) [^>]*type next": "next",
+            "If yes, type yes": "yes", "Question 1 of|Mayor. Choose 1": mayor,
+            "Question 2 of": ranking, "(Added|You chose) [^>]*type next": "next",
             "type lock": "lock", "type cast": "cast" if may_go_on else None, "type done": "done",
             "To continue voting, type yes": "yes", "type mine": "mine",
             "Press any key|Please wait. Do not press a key": None}

@@ -47,19 +47,19 @@ class Camera:
 
 def contests(c):
     c.press("Enter")
-    c.k.until("Contest 1 of 5")
+    c.k.until("Question 1 of 5")
     c.choose("[ ] Grace", "Next")
-    c.k.until("Contest 2 of 5")
+    c.k.until("Question 2 of 5")
     c.choose("[ ] Ada", "[ ] Emmy")
     c.shoot("contest", "You chose 2")
     c.choose("Next")
-    c.k.until("Contest 3 of 5")
+    c.k.until("Question 3 of 5")
     c.choose("More")
     c.k.until("Names 6 to 10")
     c.choose("[ ] Nadia")
-    c.k.until("You chose 1")
+    c.k.until("You chose")
     c.choose("Next")
-    c.k.until("Contest 4 of 5")
+    c.k.until("Question 4 of 5")
     c.press("Down")
     for keys in (["Enter"] * 5, ["Down"] * 3, ["Enter"] * 2, ["Up"]):
         for key in keys:
@@ -96,7 +96,7 @@ def main():
         c.k.press("Enter")
         c.k.until("Is this your ballot?")
         contests(c)
-        c.k.until("Contest 5 of 5")
+        c.k.until("Question 5 of 5")
         c.choose("Next")
         c.shoot("check", "Is this what you want?")
         c.press("Enter")

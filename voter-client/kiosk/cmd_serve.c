@@ -6,6 +6,7 @@
 #include "common/base/file.h"
 #include "common/base/log.h"
 #include "common/desk/image.h"
+#include "common/desk/talk.h"
 #include "voter-client/kiosk/peripherals.h"
 #include "voter-client/kiosk/cleaner.h"
 #include "voter-client/kiosk/full/face_full.h"
@@ -138,6 +139,29 @@ static void slow_down(struct session_config *c)
 	c->call_ms = is_person ? c->idle_ms : UINT32_MAX;
 }
 
+/* The link to the election's website is on the slip anyway. */
+static bool has_introduction(const struct manifest *m)
+{
+	const char *text = m->details.description.in[0];
+	char link[WEBSITE_BYTES];
+
+	return m->posts_len > m->contests_len ||
+	       (text != NULL && (website_find(link, text)[0] == '\0' || strchr(text, '\n') != NULL));
+}
+
+/* In a hall there is a queue, so people get no screen that has nothing to read or decide.  A card's
+ * fingerprint follows from its code, and comparing it would show nothing that finding the code on
+ * the roll has not. */
+static void shorten(struct session_config *c)
+{
+	const struct manifest *m = c->manifest;
+
+	c->shows_ballot = !c->has_no_print && (m->styles_len > 1 || has_introduction(m));
+	c->has_no_print = true;
+	c->starts_with_code = c->has_start && m->languages_len == 1 && !c->may_leave;
+	c->has_start = c->has_start && !c->starts_with_code;
+}
+
 static enum status begin_practice(char code[static PRACTICE_BYTES], const struct kiosk *k,
                                   struct fault *fault)
 {
@@ -177,6 +201,8 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	c.session.can = face.can;
 	c.session.has_start = !kiosk_opt.plain;
 	c.session.may_leave = kiosk_opt.once && kiosk_opt.patience_s > 0;
+	if (k->manifest->hall.is_set && !face.has_script)
+		shorten(&c.session);
 	if (kiosk_opt.plain)   /* slips are files for whoever types */
 		slow_down(&c.session);
 	else
@@ -196,6 +222,17 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	return st;
 }
 
+/* The voting screen is gone, and closing waits for the nodes. */
+static int close_day(const struct kiosk *k, const struct port *port, struct fault *fault)
+{
+	if (kiosk_opt.speaks || !kiosk_opt.plain) {
+		talk_say(TALK_WAIT, "The polls have closed. This machine is sending its closing report. "
+		                    "Leave it switched on and connected.");
+		(void)fflush(stdout);
+	}
+	return close_with(k, port, fault);
+}
+
 static int serve_voters(void)
 {
 	struct fault fault = { 0 };
@@ -210,7 +247,7 @@ static int serve_voters(void)
 	    (st = port_kiosk(&port, k.manifest, k.key->curve_secret, &fault)) == ST_OK) {
 		st = serve(&k, &port, &end, &fault);
 		if (st == ST_OK && end == RUN_CLOSED && kiosk_opt.day)
-			closed = close_with(&k, &port, &fault);
+			closed = close_day(&k, &port, &fault);
 		port.close(port.ctx);
 	}
 	kiosk_unload(&k);

@@ -77,7 +77,7 @@ class Desk:
         def is_accepted():
             kiosk.sees("your voting card")
             kiosk.terminal.type(code)
-            return "your ballot" in kiosk.sees("Is this your ballot|not for this election")[0]
+            return "not for" not in kiosk.sees("Is this your ballot|Question 1|not for this")[0]
         town, kiosk = self.town, self.town.kiosk
         wait_for("a kiosk that knows the card", is_accepted, PATIENCE_S, 0.3)
         town.cast.append(town.votes[len(town.cast)])

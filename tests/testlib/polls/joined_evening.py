@@ -112,7 +112,10 @@ class Evening(Town):
 
     def cast_vote(self, kiosk, code, choice):
         kiosk.sees("your voting card")
-        for line in code, "yes", choice, "next", "lock", "cast":
+        kiosk.terminal.type(code)
+        if kiosk.sees("(Is this your ballot)|Question 1")[1]:   # it names a district
+            kiosk.terminal.type("yes")
+        for line in choice, "next", "lock", "cast":
             kiosk.terminal.type(line)
         self.slips.append(kiosk.sees(r"is ((?:\w{4}-){3}\w{4}).*?You have voted")[1])
         kiosk.terminal.type("done")

@@ -223,7 +223,7 @@ def contest(kiosk, device, tr):
     kiosk.until("[x] " + names[1])
     kiosk.press("l")
     tr.next()
-    kiosk.until(tr.with_ones("Contest %u of %u"))
+    kiosk.until(tr.with_ones("Question %u of %u"))
     kiosk.until("[x] ")
     device.choose(tr("Next: check your ballot"))
 
@@ -236,7 +236,7 @@ def vote(kiosk, name, language, code):
     device.code(code)
     kiosk.until(tr("Is this your ballot?"))
     device.choose(tr("Yes, start voting"))
-    kiosk.until(tr.with_ones("Contest %u of %u"))
+    kiosk.until(tr.with_ones("Question %u of %u"))
     contest(kiosk, device, tr)
     kiosk.until(tr("Is this what you want?"))
     device.choose(tr("Yes, lock my ballot"))

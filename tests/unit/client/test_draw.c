@@ -137,7 +137,7 @@ static void nobody_is_told_that_they_have_not_voted_who_may_have(void **state)
 	for (size_t i = 0; i < sizeof(scene) / sizeof(scene[0]); i++) {
 		scenes_play(scene[i]);
 		sheet_of(80, 24);
-		assert_non_null(strstr(sheet, i == 0 ? "contest" : "You have not voted yet"));
+		assert_non_null(strstr(sheet, i == 0 ? "question" : "You have not voted yet"));
 		s->has_live = true;
 		ballot_tracker_format(s->live_tracker, live);
 		sheet_of(80, 24);

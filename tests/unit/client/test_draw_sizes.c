@@ -94,9 +94,9 @@ static void random_screen(struct prng *r, size_t most)
 	s->language = "en";
 	s->election = "Town council 2026";
 	s->at = is_contest ? AT_CONTEST : AT_REVIEW;
-	s->step = is_contest ? STEP_CONTESTS : STEP_CHECK;
-	for (size_t i = 0; i < STEP_COUNT; i++)
-		s->steps[i] = "Contest 10 of 64";
+	s->step = 10;
+	s->steps = 67;
+	s->progress = is_contest ? "Question 10 of 64" : NULL;
 	s->title = text(r, longest_of(r));
 	s->ask = "Choose 1.";
 	s->banner = prng_below(r, 2) == 0 ? "REHEARSAL - not an election" : NULL;
@@ -336,7 +336,7 @@ static unsigned int count_blocks(void)
 /* A referendum: yes, no or nothing. */
 static void ask_long(const char *question)
 {
-	static const char *const answers[] = { "Yes", "No", "Leave this contest blank" };
+	static const char *const answers[] = { "Yes", "No", "Leave blank" };
 	struct prng r;
 
 	prng_seed(&r, "question");

@@ -98,11 +98,11 @@ static void the_lock_button_counts_empty_contests(void **state)
 	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	go(CMD_REVIEW);
-	assert_string_equal(lock_button(), "Lock with 4 empty contests");
+	assert_string_equal(lock_button(), "Lock with 4 empty questions");
 	ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_MAYOR });
 	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	go(CMD_REVIEW);
-	assert_string_equal(lock_button(), "Lock with 3 empty contests");
+	assert_string_equal(lock_button(), "Lock with 3 empty questions");
 }
 
 static void lock_a_ballot(void)

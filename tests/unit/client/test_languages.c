@@ -120,15 +120,13 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 
 static void read_screen(struct texts *t)
 {
-	const char *const once[] = { screen->banner, screen->where, screen->progress, screen->title,
-	                             screen->ask, screen->ask_brief, screen->status,
+	const char *const once[] = { screen->banner,      screen->progress,  screen->title,
+	                             screen->ask,         screen->ask_brief, screen->status,
 	                             screen->status_brief };
 
 	t->len = t->said_len = 0;
 	for (size_t i = 0; i < sizeof(once) / sizeof(once[0]); i++)
 		add(t, once[i]);
-	for (size_t i = 0; i < STEP_COUNT; i++)
-		add(t, screen->steps[i]);
 	for (uint16_t i = 0; i < screen->lines_len; i++) {
 		add(t, screen->line[i].text);
 		add(t, screen->line[i].value);

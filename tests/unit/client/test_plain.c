@@ -381,10 +381,10 @@ static const char SOUTH[] =
 	"Town council 2026.\n"
 	"Type the code from your voting card. It has 24 letters and numbers. To hear a question again, "
 	"press Enter.\n"
-	"Is this your ballot? District South, 1 contest. Card fingerprint PRINT. "
+	"Is this your ballot? District South, 1 question. Card fingerprint PRINT. "
 	"If yes, type yes. If no, "
 	"type no.\n"
-	"Contest 1 of 1. Mayor. Choose 1.\n"
+	"Question 1 of 1. Mayor. Choose 1.\n"
 	"1 Ada Lovelace.\n"
 	"2 Alan Turing.\n"
 	"3 Grace Hopper.\n"
@@ -487,7 +487,7 @@ static void a_programs_first_line_is_whole_and_the_next_ones_add(void **state)
 	                               "2\n2 4\nreview\n"
 	                               "stop\ncast\nyes\n"), &end, true);
 	assert_says(strstr(text, "Stop without voting?"), "\n! That is not possible here.\n");
-	assert_says(text, "\n! 2 Council. This contest is not complete: 2 are needed.");
+	assert_says(text, "\n! 2 Council. This question is not complete: 2 are needed.");
 	assert_says(text, "\n2 Council: Emmy Noether, Sofia Kovalevskaya (1 more possible).\n");
 	assert_says(text, "\n2 Council: Kurt G\xc3\xb6" "del, \xc3\x89variste Galois (1 more ");
 	assert_int_equal(end, RUN_STOPPED);
@@ -598,7 +598,7 @@ static void a_line_without_an_end_and_one_without_measure(void **state)
 	text = run_script(script, &end, false);
 	assert_says(text, "! That is not possible here.\n");
 	/* The last line counts, though its newline is missing. */
-	assert_says(text, "\nContest 1 of 1. Mayor. Choose 1.\n");
+	assert_says(text, "\nQuestion 1 of 1. Mayor. Choose 1.\n");
 	assert_int_equal(end, RUN_LEFT);
 	free(text);
 	booths_free(&b);

@@ -285,9 +285,9 @@ static void a_first_choice_is_changed_with_audio(void **state)
 	step_aloud((struct session_event){ .kind = EV_OPTION, .number = EMMY });
 	assert_string_equal(said, "Choice 2: Emmy Noether.\nYou can choose 1 more.\n");
 	step_aloud((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	assert_string_equal(said, "Contest 2 of 3\nChair\nIs this your order?\n"
+	assert_string_equal(said, "Question 2 of 3\nChair\nIs this your order?\n"
 	                    "You chose 1 Kurt G\xc3\xb6" "del, 2 Emmy Noether.\n"
-	                    "For the next contest, press the right arrow.\n"
+	                    "For the next question, press the right arrow.\n"
 	                    "To change it, press the up arrow.\n");
 	step_aloud((struct session_event){ .kind = EV_FOCUS, .number = 1 });
 	assert_string_equal(said, "Choice 2: Emmy Noether.\nTo move it up, press Enter.\n");
@@ -409,7 +409,7 @@ static void audio_does_not_offer_to_lock_an_incomplete_ballot(void **state)
 	begin();
 	while (p.s->at == AT_CONTEST)
 		step_aloud((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
+	assert_non_null(strstr(said, "To go to the question that is not complete, press Enter."));
 	assert_null(strstr(said, "To lock"));
 	for (int i = 0; i < 12; i++) {       /* at every focus position, and on repeat */
 		step_aloud((struct session_event){ .kind = EV_FOCUS_NEXT });
@@ -421,7 +421,7 @@ static void audio_does_not_offer_to_lock_an_incomplete_ballot(void **state)
 	}
 	for (int i = 0; i < 20 && ui_sim_focus(&p).command != CMD_LOCK; i++)
 		step_aloud((struct session_event){ .kind = EV_FOCUS_NEXT });
-	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
+	assert_non_null(strstr(said, "To go to the question that is not complete, press Enter."));
 	step_aloud((struct session_event){ .kind = EV_SELECT });
 	assert_non_null(strstr(said, "Council:"));
 }

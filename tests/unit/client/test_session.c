@@ -299,10 +299,8 @@ static void a_voter_who_says_no_fails_the_test(void **state)
 	assert_string_equal(screen->line[0].value, "Ada Lovelace");
 	assert_non_null(strstr(screen->line[1].text, "as evidence"));
 	(void)command(CMD_YES);
-	(void)command(CMD_AGAIN);
 	assert_string_equal(screen->title, "Test failed: the choices differ");
-	(void)command(CMD_STOP);
-	(void)command(CMD_LEAVE);
+	(void)command(CMD_ELSEWHERE);
 	assert_string_equal(screen->title, "This machine failed a test");
 	assert_string_equal(screen->line[0].text, s->tracker);
 	assert_int_equal(focused(), CMD_DONE);

@@ -72,9 +72,9 @@ static void each_language_is_offered_by_its_own_name(void **state)
 
 static void a_language_changes_in_the_middle_and_choices_stay(void **state)
 {
-	static const char *const said[] = { "Vous en avez choisi 1\u00a0: Grace Hopper.",
-	                                    "Sie haben 1 gewählt: Grace Hopper.",
-	                                    "Eligió 1: Grace Hopper.", "You chose 1: Grace Hopper." };
+	static const char *const said[] = { "Vous avez choisi Grace Hopper.",
+	                                    "Sie haben gewählt: Grace Hopper.", "Eligió Grace Hopper.",
+	                                    "You chose Grace Hopper." };
 	uint32_t before[LIMIT_BALLOT_CIPHERTEXTS];
 	uint16_t focus;
 

@@ -209,13 +209,13 @@ static void a_choice_is_announced_before_the_remaining_count(void **state)
 	begin(false);
 	assert_said("Type the code from your voting card");
 	found(0, NULL);
-	assert_string_equal(said, "Is this your ballot?\nDistrict North, 5 contests.\n"
+	assert_string_equal(said, "Is this your ballot?\nDistrict North, 5 questions.\n"
 	                    "If yes, press Enter.\nIf no, press the up arrow.\n");
 	(void)command(CMD_YES);
 	(void)command(CMD_NEXT);
-	assert_string_equal(said, "Contest 2 of 5\nCouncil\nChoose 2 to 3.\nThere are 5 names.\n"
+	assert_string_equal(said, "Question 2 of 5\nCouncil\nChoose 2 to 3.\nThere are 5 names.\n"
 	                    "For the first name, press the down arrow.\n"
-	                    "For the next contest, press the right arrow.\n");
+	                    "For the next question, press the right arrow.\n");
 	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "Emmy Noether. 1 of 5. Not chosen.\nTo choose, press Enter.\n");
 	(void)send_event(EV_FOCUS_NEXT, 0);
@@ -226,13 +226,15 @@ static void a_choice_is_announced_before_the_remaining_count(void **state)
 	(void)send_event(EV_FOCUS_BEFORE, 0);
 	(void)send_event(EV_SELECT, 0);
 	assert_string_equal(said, "Chosen: Emmy Noether.\nYou can choose 2 more.\n");
+	(void)send_event(EV_FOCUS_BEFORE, 0); /* a second press in a row would keep the choice */
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	(void)send_event(EV_SELECT, 0);
 	assert_string_equal(said, "Removed: Emmy Noether.\nYou can choose 3 more.\n");
 	/* Nothing is said twice. */
 	(void)send_event(EV_TICK, 0);
 	assert_string_equal(said, "");
 	(void)command(CMD_REPEAT);
-	assert_said("Contest 2 of 5\nCouncil\n");
+	assert_said("Question 2 of 5\nCouncil\n");
 }
 
 /* The last name of a long contest, and then a contest that has fewer. */
@@ -347,7 +349,7 @@ static void from_every_button_of_a_contest_the_names_are_found(void **state)
 	(void)command(CMD_REPEAT);
 	assert_said("To choose this, press Enter.\nThere are 3 names.\n"
 	            "For the first name, press the down arrow 2 times.\n"
-	            "For the next contest, press the right arrow.\n");
+	            "For the next question, press the right arrow.\n");
 	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_said("Mayor\n");
 	assert_said("For the first name, press the down arrow.\n");
@@ -363,7 +365,7 @@ static void an_earlier_vote_is_announced_without_its_number(void **state)
 	found(1, live);
 	m->revote = REVOTE_NEVER;
 	assert_string_equal(said, "Is this your ballot?\n"
-	                          "District South, 1 contest.\n"
+	                          "District South, 1 question.\n"
 	                          "You have already voted. A new ballot will replace that vote. You "
 	                          "need your earlier slip.\n"
 	                          "If yes, press Enter.\n"
@@ -381,13 +383,13 @@ static void a_contest_that_is_changed_says_where_its_names_are(void **state)
 	while (s->at == AT_CONTEST)
 		(void)command(CMD_NEXT);
 	(void)send_event(EV_EDIT, 0);
-	assert_string_equal(said, "Contest 1 of 5\nMayor\nChoose 1.\nYou chose 1: Ada Lovelace.\n"
+	assert_string_equal(said, "Question 1 of 5\nMayor\nChoose 1.\nYou chose Ada Lovelace.\n"
 	                    "To go back to the review, press Enter.\n"
 	                    "To change it, press the up arrow.\n");
 	(void)send_event(EV_OPTION, 0);
 	(void)send_event(EV_FOCUS, 3);
 	(void)send_event(EV_SELECT, 0);
-	assert_said("You are leaving this contest blank.\n");
+	assert_said("You are leaving this question blank.\n");
 	(void)send_event(EV_FOCUS, 0);
 	(void)command(CMD_SPELL);
 	assert_said("A, as in alfa.\nD, as in delta.\nA, as in alfa.\nBlank.\nL, as in lima.\n");
@@ -522,8 +524,8 @@ static void vote_by_audio(void)
 	choose("Grace Hopper");
 	assert_said("Chosen: Grace Hopper.");
 	(void)command(CMD_REPEAT);
-	assert_said("For the next contest, ");
-	leave_contest("For the next contest");
+	assert_said("For the next question, ");
+	leave_contest("For the next question");
 	press_named_key("For the first name");
 	choose("Kurt");
 	choose("Sofia");
@@ -536,7 +538,7 @@ static void vote_by_audio(void)
 	(void)command(CMD_NEXT);
 	press_named_key("For the answers");
 	choose("No");
-	leave_contest("For the next contest");
+	leave_contest("For the next question");
 	leave_contest("To check your ballot");
 	assert_said("Mayor:\nGrace Hopper\nCouncil:\nKurt G\xc3\xb6" "del, Sofia Kovalevskaya");
 	press_named_key("To lock your ballot");
@@ -615,20 +617,17 @@ static void a_blind_voter_is_asked_about_the_ballot_paper(void **state)
 	m->hall.has_paper_record = false;
 	lock_it();
 	assert_said("a helper of your choice can read it");
-	assert_said("Is your ballot paper right?\nIf yes, press Enter.\n");
-	assert_said("If no, press the up arrow 2 times.");
-	assert_int_equal(command(CMD_CAST), 0);
+	assert_said("Is your ballot paper right?\nIf yes, press Enter to cast your ballot.\n");
+	assert_said("If no, press the down arrow 2 times.");
 	assert_int_equal(command(CMD_NO), EFFECT_CALL);
 	assert_said("do not show it");
-	(void)command(CMD_CLOSE);
-	assert_int_equal(command(CMD_CHANGE), EFFECT_VOID);
+	assert_said("To vote again here, press Enter.");
+	assert_int_equal(send_event(EV_SELECT, 0), EFFECT_VOID);
 	assert_said("Tear up the ballot paper");
 	m->hall.has_paper_record = true;
 	(void)command(CMD_LOCK);
 	m->hall.has_paper_record = false;
 	lock_it();
-	assert_int_equal(send_event(EV_SELECT, 0), 0);
-	assert_said("To cast your ballot, press Enter.");
 	assert_int_equal(send_event(EV_SELECT, 0), EFFECT_CAST);
 	(void)send_event(EV_CAST, 0);
 	assert_said("take it to the ballot box");

@@ -610,10 +610,16 @@ static void paper_left(void)
 static void paper_voted(void)
 {
 	paper_asked();
-	command(CMD_YES);
 	command(CMD_CAST);
 	scenes_send(EV_CAST, 0);
 	assert_int_equal(s->end, END_VOTED);
+}
+
+static void paper_elsewhere(void)
+{
+	paper_wrong();
+	command(CMD_ELSEWHERE);
+	assert_int_equal(s->end, END_ELSEWHERE);
 }
 
 static void paper_no_printer(void)
@@ -682,6 +688,7 @@ const struct scene SCENES[] = {
 	{ "slip-stuck", slip_stuck },
 	{ "paper-asked", paper_asked },
 	{ "paper-wrong", paper_wrong },
+	{ "paper-elsewhere", paper_elsewhere },
 	{ "paper-change", paper_change },
 	{ "paper-left", paper_left },
 	{ "paper-voted", paper_voted },

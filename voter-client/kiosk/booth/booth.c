@@ -403,7 +403,7 @@ static void show_loading(struct booth *b)
 
 	if (b->first_tick_ms == 0)
 		b->first_tick_ms = b->now_ms;
-	if (!b->c.session.has_start)
+	if (!b->c.session.has_start && !b->c.session.starts_with_code)
 		progress_share(&b->loading, percent);
 	else if (percent / 5 > b->session->loaded_percent / 5 && percent < 100 &&
 	         b->now_ms >= b->first_tick_ms + LOADING_QUIET_MS)

@@ -16,7 +16,9 @@
  *   ms. After an automatic move, they are ignored for 250 ms.
  * - A held key selects, turns a page or opens help only once; only speech rate and volume repeat. A
  *   second press counts as held if a third follows within 120 ms.
- * - After a selection, the focus stays on that candidate. Only automatic focus moves on.
+ * - After a selection, the focus stays on that candidate, and selecting again never removes them.
+ *   Only automatic focus moves on.
+ * - In a hall, a valid code needs no Enter.  One that follows out of habit is ignored.
  * - The review's button reads More until the last page has been shown, except with audio.
  * - Characters that arrive faster than a person types are a scan, even with switches. It replaces
  *   earlier input, and is decoded for German, French or US layouts. Screens that ask for no code
@@ -29,6 +31,7 @@
 enum {
 	SCANNER_MS = 40,      /* longest gap between a barcode scanner's characters */
 	SCANNER_BUSY_MS = 250,   /* the same once a scan has begun, allowing for load */
+	HABIT_MS = 3000,      /* after a code's last character, Enter is meant for the code */
 	SAME_MAX = 4,         /* identical characters at the start of a code, at most */
 	ROUNDS = 3            /* passes of single-switch scanning over a row of letters */
 };
@@ -42,7 +45,8 @@ void controller_init(struct controller *h)
 	h->holds = false;
 	h->run_len = h->typed = 0;
 	h->focus = (struct menu_item){ .kind = MENU_ASK };
-	h->has_pressed = false;
+	h->has_pressed = h->has_typed = false;
+	h->enter_until_ms = 0;
 	h->moved_ms = h->pressed_ms = 0;
 	h->at = (struct draw_place){ .is_too_small = true };
 }
@@ -170,6 +174,7 @@ static enum controller_result handle_key(struct controller *h, const struct sess
 	if (chooses_row(h, s, key, event))
 		return CONTROLLER_EVENT;
 	result = press_meaning(&h->fingers, event, &h->reading, key, s, &h->at);
+	h->has_typed = result == PRESS_EVENT && event->kind == EV_TYPE;
 	if (result == PRESS_READ || (result == PRESS_EVENT && event->kind == EV_PAGE))
 		pace_new_page(&h->pace, now_ms);
 	if (result == PRESS_READ)
@@ -355,7 +360,10 @@ enum controller_result controller_press(struct controller *h, const struct sessi
                                         const struct press *key,
                                         uint64_t now_ms, struct session_event *event)
 {
-	if (is_of_stray_scan(h, s, key, now_ms))
+	const bool is_habit = key->kind == PRESS_ENTER && now_ms < h->enter_until_ms;
+
+	h->enter_until_ms = 0;
+	if (is_habit || is_of_stray_scan(h, s, key, now_ms))
 		return CONTROLLER_NOTHING;
 	if (key->kind == PRESS_CHAR && has_shortcuts(s))
 		return press_letter(h, s, key, now_ms, event);
@@ -401,6 +409,12 @@ enum controller_result controller_wait(struct controller *h, const struct sessio
 {
 	struct press key;
 
+	if (h->has_typed && s->c.manifest->hall.is_set && session_has_whole_code(s)) {
+		h->has_typed = false;
+		h->enter_until_ms = now_ms + HABIT_MS;
+		*event = (struct session_event){ .kind = EV_COMMAND, .number = CMD_SUBMIT };
+		return CONTROLLER_EVENT;
+	}
 	if (!h->holds && pace_due(&h->pace, &key, now_ms))
 		return handle_key(h, s, &key, now_ms, event);
 	if (h->holds && now_ms - h->letter_ms >= SCANNER_MS)

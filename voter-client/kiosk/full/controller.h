@@ -33,6 +33,8 @@ struct controller {
 	char run[CONTROLLER_RUN];
 	uint8_t typed;               /* characters of the run that were replayed as a code */
 	size_t typed_before;         /* length of the typed code when the run began */
+	bool has_typed;              /* the last key was a character of a code */
+	uint64_t enter_until_ms;     /* a code was accepted without Enter: one is ignored until then */
 	bool has_next;               /* a key arrived while another one was deferred */
 	struct press next;
 	struct draw_place at;

@@ -13,6 +13,8 @@
 
 /* --- where am I ------------------------------------------------------------------------------ */
 
+enum { HELP_COLUMNS = 10 }; /* "F1 Help" and its focus marks */
+
 static const struct screen_item *find(const struct screen *s, enum menu_place place, uint16_t *item)
 {
 	for (uint16_t i = 0; i < s->items_len; i++)
@@ -32,8 +34,7 @@ static void draw_help(struct drawing *d)
 
 	if (help == NULL)
 		return;
-	(void)snprintf(text, sizeof(text), "F1 %s",
-	               d->l.kind == LAYOUT_SMALL ? help->brief : help->text);
+	(void)snprintf(text, sizeof(text), "F1 %s", help->brief);
 	width = (uint16_t)text_width(text, strlen(text));
 	column = (uint16_t)(d->g->columns - d->l.left - width - (d->l.gap == 0 ? 1 : 0));
 	has_focus = draw_target(d, (struct draw_target){ .item = item, .row = d->l.strip, .rows = 1,
@@ -47,41 +48,27 @@ static void draw_help(struct drawing *d)
 	d->at->column = (uint16_t)(column - 1);
 }
 
-/* The same columns for each step on all screens, so that none moves. */
-static void draw_steps(struct drawing *d)
+static void draw_progress(struct drawing *d)
 {
-	static const uint16_t room[STEP_COUNT] = { 9, 19, 9, 9 };
-	uint16_t column = d->l.text;
+	const uint16_t wide = (uint16_t)(d->l.right - d->l.left + 1);
 
-	for (enum screen_step i = 0; i < STEP_COUNT; i++) {
-		bool is_here = i == d->s->step;
-		size_t width = text_width(d->s->steps[i], strlen(d->s->steps[i]));
-
-		draw_text(d, d->l.strip, column, is_here ? GRID_STRIP_HERE : GRID_STRIP, d->s->steps[i]);
-		for (uint16_t c = 0; is_here && c < width + 2; c++)
-			draw_text(d, d->l.mark, (uint16_t)(column - 1 + c), GRID_EDGE, "▀");
-		width = width + 2 > room[i] ? width + 2 : room[i];
-		column = (uint16_t)(column + width + (d->l.kind == LAYOUT_BIG ? 4 : 0));
-	}
-	if (d->l.kind == LAYOUT_BIG)
-		(void)draw_cut(d, d->l.strip, (uint16_t)(column + 4), (uint16_t)(d->l.right - column - 4),
-		               GRID_STRIP, d->s->election);
+	if (d->l.kind == LAYOUT_SMALL || d->s->steps == 0)
+		return;
+	for (uint16_t c = 0; c < wide * d->s->step / d->s->steps; c++)
+		draw_text(d, d->l.mark, (uint16_t)(d->l.left + c), GRID_EDGE, "▀");
 }
 
 static void draw_strip(struct drawing *d)
 {
-	const char *here = d->s->step == STEP_NONE ? d->s->where : d->s->steps[d->s->step];
+	const char *here = d->s->progress != NULL ? d->s->progress : d->s->election;
 
 	for (uint16_t r = 0; r <= 2 * d->l.strip; r++)
 		grid_fill(d->g, r, 0, 1, d->g->columns, GRID_STRIP);
-	if (d->s->banner != NULL)
-		(void)draw_cut(d, d->l.strip, d->l.text, (uint16_t)(d->l.width - 24), GRID_STRIP_HERE,
-		               d->s->banner);
-	else if (d->l.kind == LAYOUT_SMALL || d->s->step == STEP_NONE)
-		(void)draw_cut(d, d->l.strip, d->l.text, (uint16_t)(d->l.width - 10), GRID_STRIP_HERE,
-		               here);
-	else
-		draw_steps(d);
+	if (d->s->at == AT_START && d->s->banner == NULL) /* its title is the election's */
+		return;
+	(void)draw_cut(d, d->l.strip, d->l.text, (uint16_t)(d->l.width - HELP_COLUMNS), GRID_STRIP_HERE,
+	               d->s->banner != NULL ? d->s->banner : here);
+	draw_progress(d);
 }
 
 /* --- what is asked --------------------------------------------------------------------------- */
@@ -308,13 +295,14 @@ static void draw_body(struct drawing *d, uint16_t reading)
 static void draw_status(struct drawing *d)
 {
 	const char *text = d->s->status;
+	const uint16_t row = d->s->is_message && d->message_row != 0 ? d->message_row : d->l.status;
 	uint16_t columns = (uint16_t)(d->l.right - d->l.text + 1);
 
 	if (text == NULL)
 		return;
 	if (d->s->asks_below)     /* room for the mark of the focus */
 		columns = (uint16_t)(columns - 1 - d->l.gap);
-	(void)draw_cut(d, d->l.status, d->l.text, columns,
+	(void)draw_cut(d, row, d->l.text, columns,
 	               d->s->is_message || text[0] == '!' ? GRID_WARN : GRID_STRONG,
 	               draw_pick(text, d->s->status_brief, columns));
 }

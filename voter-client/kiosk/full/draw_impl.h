@@ -47,6 +47,7 @@ struct drawing {
 	struct draw_place *at;
 	struct layout l;
 	uint16_t ask_rows;        /* that say what is asked, from l.title on */
+	uint16_t message_row;     /* directly below a code's field; 0: in the status row */
 	uint16_t top;             /* rows of the body that are free: top <= row <= bottom */
 	uint16_t bottom;
 	uint16_t width;           /* of texts in the body: less beside a sign */

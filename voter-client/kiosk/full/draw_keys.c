@@ -86,8 +86,6 @@ static void mark_typo(struct drawing *d, uint16_t row, bool has_focus)
 
 	if (d->l.kind == LAYOUT_SMALL) {
 		draw_place(d, row, at, GRID_HOLE);   /* stands out from the focus highlight */
-		if (keyboard_offset(d) > 1)
-			draw_text(d, (uint16_t)(row + 1), column, GRID_WARN, "^");
 		return;
 	}
 	draw_text(d, row, (uint16_t)(column - 1), GRID_HOLE, " ");
@@ -190,5 +188,7 @@ void draw_keypad(struct drawing *d)
 		return;
 	}
 	draw_code(d, d->top);
+	if (keyboard_offset(d) > 1)
+		d->message_row = (uint16_t)(d->top + keyboard_offset(d) - 1);
 	d->top = draw_letters(d, (uint16_t)(d->top + keyboard_offset(d)));
 }

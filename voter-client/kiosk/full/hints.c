@@ -14,10 +14,9 @@
 
 static size_t code_keys(struct hint out[static HINTS_MAX], const char *l)
 {
-	out[0] = (struct hint){ words_in(l, "A to Z"), words_in(l, "type the letter") };
-	out[1] = (struct hint){ words_in(l, "Backspace"), words_in(l, "delete") };
-	out[2] = (struct hint){ words_in(l, "Enter"), words_in(l, "check") };
-	return 3;
+	out[0] = (struct hint){ words_in(l, "Backspace"), words_in(l, "delete") };
+	out[1] = (struct hint){ words_in(l, "Enter"), words_in(l, "check") };
+	return 2;
 }
 
 /* Whoever listens goes from contest to contest. */
@@ -33,7 +32,9 @@ static size_t move_keys(struct hint out[static HINTS_MAX], const struct drawing 
 	out[0] = (struct hint){ "↑ ↓", words_in(l, "move") };
 	out[1] = (struct hint){ words_in(l, "Enter"),
 	                        has_points ? words_in(l, "press + or -") : words_in(l, "choose") };
-	if (d->s->over != OVER_NONE || d->s->at != AT_CONTEST)
+	/* On a single page, the arrows do no more than the buttons. */
+	if (d->s->over != OVER_NONE || d->s->at != AT_CONTEST ||
+	    (!has_points && !has_page(d, d->at->page_before) && !has_page(d, d->at->page_after)))
 		return 2;
 	out[2] = (struct hint){ "←", has_page(d, d->at->page_before) ? words_in(l, "previous") :
 	                                                               words_in(l, "back") };
@@ -71,6 +72,8 @@ const char *hints_deed(const struct screen *s, const struct screen_item *item)
 		return s->on_minus ? words_in(l, "Enter: move down") : words_in(l, "Enter: move up");
 	if (item->has_points && s->on_minus)
 		return words_in(l, "Enter: take 1 point back");
+	if (s->has_just_chosen)
+		return s->select_goes_on ? words_in(l, "Enter: next") : NULL;
 	if (item->is_shut && (item->has_points || !item->is_marked))
 		return NULL;   /* whoever presses it all the same hears why not */
 	if (item->has_points)
@@ -113,7 +116,7 @@ void hints_range(char out[static DRAW_LABEL_BYTES], const struct screen *s,
 	const char *l = s->language;
 
 	if (s->over == OVER_NONE && s->at == AT_REVIEW)
-		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Contests %u to %u of %u"), r->from,
+		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Questions %u to %u of %u"), r->from,
 		               r->to, r->all);
 	else if (s->over == OVER_HELP || s->at == AT_START)
 		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Lines %u to %u of %u"), r->from, r->to,

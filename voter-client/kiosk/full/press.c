@@ -343,7 +343,7 @@ static enum press_wish character(struct press_hand *hand, struct session_event *
 	if (wanted == CMD_HELP && s->at == AT_START)
 		hand->help_key = c;
 	if (has_drawn_letters(s) && !(has_switches(hand, s) && (is_switch || c == ' '))) {
-		hand->has_switches = false;
+		hand->has_switches = session_is_shortcut(s, SESSION_SWITCH_KEYS, c);
 		return event_of(event, EV_TYPE, (unsigned char)c, 0);
 	}
 	hand->has_switches = is_switch;

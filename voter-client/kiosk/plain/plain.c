@@ -395,6 +395,7 @@ enum status plain_open(struct face *out, int in, int to, int facts)
 	p->is_for_program = !p->is_terminal && facts < 0;
 	*out = (struct face){ .ctx = p,
 		                  .fd = in,
+		                  .can.confirms_test = p->is_terminal && facts < 0,
 		                  .show = plain_show,
 		                  .next = plain_next,
 		                  .tell = plain_tell,

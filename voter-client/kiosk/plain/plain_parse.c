@@ -344,6 +344,7 @@ static bool parse_command(const struct reading *r, const struct word *w)
 	static const enum session_command known[] = {
 		CMD_NEXT, CMD_BACK, CMD_REVIEW, CMD_LOCK, CMD_CAST, CMD_TEST, CMD_CHANGE, CMD_AGAIN,
 		CMD_STOP, CMD_OK, CMD_DONE, CMD_ALL, CMD_CALL, CMD_MINE, CMD_DETAILS, CMD_CHECK,
+		CMD_ELSEWHERE,
 	};
 
 	for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
@@ -351,7 +352,8 @@ static bool parse_command(const struct reading *r, const struct word *w)
 
 		if (!is_text(w, plain_word("en", c)) && !is_text(w, plain_word(r->language, c)))
 			continue;
-		if (c == CMD_CHECK && r->s->at != AT_END)   /* in a contest, it may be a name */
+		/* In a contest, these may be names. */
+		if ((c == CMD_CHECK && r->s->at != AT_END) || (c == CMD_ELSEWHERE && r->s->at < AT_DECIDE))
 			continue;
 		if (c == CMD_AGAIN && r->s->at == AT_END)
 			c = CMD_VOTE_NOW;

@@ -5,6 +5,8 @@
  */
 #include "voter-client/kiosk/plain/plain.h"
 
+#include "common/define/consequence.h"
+#include "common/define/rule_words.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/screen/district.h"
@@ -267,8 +269,12 @@ static void ask_contest(struct talk *t, uint16_t first)
 	                            words_in(t->language, "Type the number of a name."));
 	if (votes_in_order(c))
 		say(t, words_in(t->language, "Or type several in your order, such as 2 1."));
-	if (c->blank)
+	if (consequence_blank_abstains(c))
+		say(t, words_in(t->language, "To abstain, type blank."));
+	else if (c->blank)
 		say(t, words_in(t->language, "To leave it blank, type blank."));
+	if (consequence_blank_abstains(c))
+		say(t, rule_abstention(c, t->language));
 	for (uint16_t i = 0; i < t->screen->items_len; i++)
 		if (t->screen->item[i].command == CMD_DETAILS)
 			say_hint(t, CMD_DETAILS);
@@ -338,15 +344,16 @@ static void ask_ballot(struct talk *t)
 	say(t, t->screen->title);
 	if (district_is_shown(m))
 		print(t,
-		      words_count(t->language, "District %s, %u contest.", "District %s, %u contests.",
+		      words_count(t->language, "District %s, %u question.", "District %s, %u questions.",
 		                  style->contests_len),
 		      m->units[style->unit].name.in[t->s->set.language], style->contests_len);
 	else
 		print(t,
-		      words_count(t->language, "It has %u contest.", "It has %u contests.",
+		      words_count(t->language, "It has %u question.", "It has %u questions.",
 		                  style->contests_len),
 		      style->contests_len);
-	print(t, words_in(t->language, "Card fingerprint %s."), t->s->fingerprint);
+	if (!t->s->c.has_no_print)
+		print(t, words_in(t->language, "Card fingerprint %s."), t->s->fingerprint);
 	for (uint16_t i = 0; i < t->screen->lines_len; i++)
 		if (t->screen->line[i].role == LINE_WARN)
 			say(t, t->screen->line[i].text);
@@ -358,8 +365,12 @@ static void ask_ballot(struct talk *t)
 
 static void ask_decide(struct talk *t)
 {
-	say(t, t->screen->title);
+	const bool asks_paper = session_asks_paper(t->s);
+
+	say(t, asks_paper ? spoken_paper_help(t->language) : t->screen->title);
 	say(t, t->screen->status);
+	if (asks_paper)
+		say(t, t->screen->title);
 	say_hints(t);
 	if (!t->s->is_over && t->s->c.remote == NULL)   /* is_over: too late for another ballot */
 		say(t, words_in(t->language, "A test makes the choices on this ballot public."));
@@ -369,16 +380,6 @@ static void ask_decide(struct talk *t)
 	      words_in(t->language, "The number of your ballot is %s. Write it down.") :
 	      words_in(t->language, "Take your paper slip. Its number is %s."), t->s->tracker);
 	say(t, words_in(t->language, "To hear it letter by letter, type spell."));
-	end_line(t);
-}
-
-static void ask_paper(struct talk *t)
-{
-	say(t, t->screen->ask);
-	say(t, spoken_paper_help(t->language));
-	say(t, t->screen->status);
-	say(t, t->screen->title);
-	say_hints(t);
 	end_line(t);
 }
 
@@ -421,10 +422,7 @@ static void ask_main_screen(struct talk *t, uint16_t first)
 		ask_review(t);
 		break;
 	case AT_DECIDE:
-		if (session_asks_paper(t->s))
-			ask_paper(t);
-		else
-			ask_decide(t);
+		ask_decide(t);
 		break;
 	case AT_OUT:
 	case AT_START:
@@ -573,6 +571,7 @@ const char *plain_word(const char *language, enum session_command command)
 		[CMD_STILL] = WORDS("yes"), [CMD_OK] = WORDS("ok"), [CMD_DONE] = WORDS("done"),
 		[CMD_ALL] = WORDS("all"), [CMD_CALL] = WORDS("call"), [CMD_MINE] = WORDS("mine"),
 		[CMD_DETAILS] = WORDS("details"), [CMD_CHECK] = WORDS("check"),
+		[CMD_ELSEWHERE] = WORDS("leave"),
 	};
 
 	return word[command] == NULL ? NULL : words_in(language, word[command]);

@@ -173,7 +173,7 @@ static const char *list_choices(struct screen *out, const struct session *s, uin
 	if (manifest_is_mixed(c) && text[0] == '\0' && !mem_is_zero(value, c->width * sizeof(*value)))
 		screen_append(out, "", words_in(screen_language(s), "Not a valid ranking"));
 	else if (manifest_is_mixed(c) ? text[0] == '\0' : c->blank && value[0] != 0)
-		screen_append(out, "", words_in(screen_language(s), "Left blank"));
+		screen_append(out, "", words_left_blank(s, c));
 	return text[0] == '\0' ? NULL : text;
 }
 
@@ -249,7 +249,7 @@ static void one_item(const struct session *s, struct screen *out, const struct m
 		option_item(s, out, item, (uint16_t)m->slot);
 		break;
 	case MENU_BLANK:
-		item->text = words_in(screen_language(s), "Leave this contest blank");
+		words_blank(s, item);
 		item->word = "blank";
 		item->is_marked = votes_is_blank(s, s->place);
 		break;
@@ -285,6 +285,8 @@ static void write_items(const struct session *s, struct screen *out)
 		one_item(s, out, &m.item[i]);
 	out->focus = session_focus(s);
 	out->on_minus = s->on_minus;
+	out->has_just_chosen = s->has_just_chosen && s->over == OVER_NONE;
+	out->select_goes_on = session_select_goes_on(s);
 	out->top = session_top(s);
 	assert(m.len == 0 || out->focus < m.len);
 }
@@ -302,53 +304,21 @@ static void write_field(const struct session *s, struct screen *out)
 
 /* --- where am I ------------------------------------------------------------------------------ */
 
-static enum screen_step step_of(const struct session *s)
-{
-	switch (s->at) {
-	case AT_OUT:
-	case AT_COUNT:
-		return STEP_NONE;
-	case AT_START:
-	case AT_CREDENTIAL:
-	case AT_LOOKUP:
-	case AT_BALLOT:
-	case AT_OLD_SLIP:
-	case AT_OLD_CHECK:
-		return STEP_START;
-	case AT_CONTEST:
-		return STEP_CONTESTS;
-	case AT_REVIEW:
-	case AT_LOCKING:
-		return STEP_CHECK;
-	case AT_DECIDE:
-	case AT_CASTING:
-	case AT_TESTING:
-	case AT_OPENED:
-		return STEP_CAST;
-	case AT_END:
-		break;
-	}
-	return s->end == END_VOTED || s->end == END_RECORDED || s->end == END_KEPT ||
-	       s->end == END_LATE ||
-	       s->has_voted_before ? STEP_CAST : STEP_NONE;
-}
-
+/* The steps are the code, each contest, the review, casting, and the last screen. */
 static void write_steps(const struct session *s, struct screen *out)
 {
-	const char *l = screen_language(s);
+	const bool is_done = s->at == AT_END && (s->end == END_VOTED || s->end == END_RECORDED);
 
-	out->step = step_of(s);
-	out->where = s->at == AT_END ? words_in(l, "Stopped") : out->election;
-	out->steps[STEP_START] = words_in(l, "Start");
-	out->steps[STEP_CONTESTS] = words_in(l, "Contests");
-	out->steps[STEP_CHECK] = words_in(l, "Check");
-	out->steps[STEP_CAST] = s->at == AT_OPENED || s->at == AT_TESTING ? words_in(l, "Test") :
-	                        s->at == AT_END ? words_in(l, "Done") : words_in(l, "Cast");
-	if (s->at != AT_CONTEST)
+	if (is_done)
+		out->step = out->steps = 1;
+	if (s->at < AT_CONTEST || s->at == AT_END)
 		return;
-	out->progress = screen_print(out, words_in(l, "Contest %u of %u"), s->place + 1u,
-	                             votes_places(s));
-	out->steps[STEP_CONTESTS] = out->progress;
+	out->steps = (uint16_t)(votes_places(s) + 3);
+	out->step = (uint16_t)(s->at == AT_CONTEST ? s->place + 1 :
+	                                             out->steps - (s->at < AT_DECIDE ? 2 : 1));
+	if (s->at == AT_CONTEST)
+		out->progress = screen_print(out, words_in(screen_language(s), "Question %u of %u"),
+		                             s->place + 1u, votes_places(s));
 }
 
 /* --- the screen ------------------------------------------------------------------------------ */

@@ -2,7 +2,7 @@
  * screen.h: what a person sees or hears, as a list of texts and items: what every face of the
  * kiosk shows (kiosk.md).
  *
- * Every screen answers the same questions in the same order: where am I (step, progress), what is
+ * Every screen answers the same questions in the same order: where am I (election, progress), what is
  * asked (title, ask), what is there (lines, items), how do I stand (status), and what comes next
  * (the item of PLACE_NEXT).
  *
@@ -68,9 +68,6 @@ struct screen_item {
 	const char *word;         /* what --plain calls it: "next"; NULL: it has no use there */
 };
 
-/* The four parts of a voter's way, as a row on every screen. */
-enum screen_step { STEP_START, STEP_CONTESTS, STEP_CHECK, STEP_CAST, STEP_COUNT, STEP_NONE };
-
 /* A large sign, seen from afar.  It says nothing that the title does not say. */
 enum screen_sign { SIGN_NONE, SIGN_VOTED, SIGN_NOT_VOTED, SIGN_LOOK };
 
@@ -80,10 +77,8 @@ struct screen {
 	const char *language;     /* for words_in: what a face adds speaks it, too */
 	const char *banner;       /* "REHEARSAL", or NULL */
 	const char *election;     /* its title */
-	enum screen_step step;
-	const char *steps[STEP_COUNT];   /* the four names; that of `step` says where exactly */
-	const char *where;        /* STEP_NONE: instead of them */
-	const char *progress;     /* "Contest 1 of 2", or NULL */
+	uint16_t step, steps;     /* how far the voter has come; steps is 0 without a voter */
+	const char *progress;     /* "Question 1 of 2", or NULL */
 	const char *title;        /* never NULL */
 	const char *ask;          /* what is asked, or NULL */
 	const char *ask_brief;
@@ -99,6 +94,8 @@ struct screen {
 	struct screen_item item[MENU_MAX];
 	uint16_t focus;           /* < items_len, or 0 */
 	bool on_minus;            /* of the focused option */
+	bool has_just_chosen;     /* that option, so selecting it again does not remove it */
+	bool select_goes_on;      /* it leads to the next screen instead */
 	uint16_t top;             /* an item on the page that is shown of a long list */
 	const char *status;       /* how the person stands, or a message; NULL for none */
 	const char *status_brief;

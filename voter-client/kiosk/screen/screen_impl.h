@@ -81,6 +81,9 @@ void words_notice(const struct session *s, struct screen *out);
 /* What stands below an option of the contest at hand: notices, its cost, list and categories, and
  * on request its description.  NULL: nothing. */
 const char *words_option(const struct session *s, struct screen *out, uint16_t option);
+/* The choice of leaving the contest at hand blank, and what a contest that was left blank says. */
+void words_blank(const struct session *s, struct screen_item *item);
+const char *words_left_blank(const struct session *s, const struct manifest_contest *c);
 /* As the status: nothing is cast yet.  Who had begun when the polls closed must not dawdle. */
 const char *words_not_yet(const struct session *s);
 void words_uncast(const struct session *s, struct screen *out);

@@ -88,6 +88,7 @@ static const struct button BUTTON[CMD_COUNT] = {
 	[CMD_CHANGE] = { .text = WORDS("Change my ballot"),
 	                 .detail = WORDS("This locked ballot is cancelled. Your choices are kept."),
 	                 .detail_brief = WORDS("Cancels this locked ballot.") },
+	[CMD_ELSEWHERE] = { .text = WORDS("Vote at another machine") },
 	[CMD_OPEN] = { .text = WORDS("Yes, test this machine") },
 	[CMD_CHECK] = { .text = WORDS("Get a check code") },
 	[CMD_AGAIN] = { .text = WORDS("Vote now") },
@@ -95,7 +96,7 @@ static const struct button BUTTON[CMD_COUNT] = {
 	[CMD_DONE] = { .text = WORDS("Done") },
 	[CMD_OK] = { .text = WORDS("Keep waiting") },
 	[CMD_STILL] = { .text = WORDS("Yes, I am still voting"), .brief = WORDS("Yes, I am here") },
-	[CMD_ALL] = { .text = WORDS("See all contests") },
+	[CMD_ALL] = { .text = WORDS("See all questions") },
 	[CMD_CALL] = { .text = WORDS("Call a poll worker"), .brief = WORDS("Call a helper") },
 	[CMD_STAFF] = { .text = WORDS("I am a poll worker"),
 	                .detail = WORDS("Use your card or your PIN.") },
@@ -125,10 +126,11 @@ static const struct button BUTTON[CMD_COUNT] = {
 static const struct button
 	VOTE_AGAIN = { .text = WORDS("Yes, cast a new ballot"), .brief = WORDS("Yes, vote again") },
 	MY_CHOICES = { .text = WORDS("Yes, I chose this") }, OTHER_CHOICES = { .text = WORDS("No") },
-	RIGHT_PAPER = { .text = WORDS("Yes, the paper is right"), .brief = WORDS("Yes, it is right") },
-	WRONG_PAPER = { .text = WORDS("The paper is wrong"),
-	                .detail = WORDS("We will call a poll worker. Your choices stay hidden."),
-	                .detail_brief = WORDS("We will call a poll worker.") },
+	RIGHT_PAPER = { .text = WORDS("Yes, cast my ballot") },
+	WRONG_PAPER = { .text = WORDS("No, it is wrong") },
+	PAPER_TEST = { .text = WORDS("Test this machine") },
+	PAPER_CHANGE = { .text = WORDS("Change my ballot") },
+	AGAIN_HERE = { .text = WORDS("Vote again here") },
 	NO_TEST = { .text = WORDS("No, go back") },
 	TYPE_AGAIN = { .text = WORDS("Start again"), .brief = WORDS("Again") },
 	STOP_ALL = { .text = WORDS("Stop without voting") },
@@ -152,6 +154,14 @@ static const struct button *stop(const struct session *s)
 	return &BUTTON[s->at == AT_CREDENTIAL ? CMD_BACK : CMD_STOP];
 }
 
+/* Four buttons with explanations would hide the question.  A test is explained before it starts. */
+static const struct button *const ABOUT_PAPER[CMD_COUNT] = {
+	[CMD_CAST] = &RIGHT_PAPER,
+	[CMD_NO] = &WRONG_PAPER,
+	[CMD_TEST] = &PAPER_TEST,
+	[CMD_CHANGE] = &PAPER_CHANGE,
+};
+
 static const struct button *button_of(const struct session *s, const struct screen *out,
                                       const struct screen_item *item)
 {
@@ -165,8 +175,10 @@ static const struct button *button_of(const struct session *s, const struct scre
 		return &HIDE_DETAILS;
 	if ((c == CMD_YES || c == CMD_NO) && s->at == AT_OPENED)
 		return c == CMD_YES ? &MY_CHOICES : &OTHER_CHOICES;
-	if ((c == CMD_YES || c == CMD_NO) && s->at == AT_DECIDE)
-		return c == CMD_YES ? &RIGHT_PAPER : &WRONG_PAPER;
+	if ((c == CMD_CHANGE && s->over == OVER_CALLED) || (c == CMD_AGAIN && s->test == TEST_FAILED))
+		return &AGAIN_HERE;
+	if (session_asks_paper(s) && ABOUT_PAPER[c] != NULL)
+		return ABOUT_PAPER[c];
 	if (c == CMD_YES && s->has_live)   /* has_live: an earlier ballot counts */
 		return &VOTE_AGAIN;
 	if (c == CMD_STAY && s->over == OVER_TEST)
@@ -182,7 +194,7 @@ static const struct button *button_of(const struct session *s, const struct scre
 		return &NEW_BALLOT;
 	if (c == CMD_DONE && session_is_sending(s))
 		return &GIVE_UP;
-	if (c == CMD_DONE && out->sign == SIGN_NOT_VOTED)
+	if (c == CMD_DONE && out->sign == SIGN_NOT_VOTED && s->end != END_ELSEWHERE)
 		return &NO_VOTE;
 	return &BUTTON[c];
 }
@@ -222,8 +234,8 @@ static void lock(const struct session *s, struct screen *out, struct screen_item
 	}
 	if (empty == 0)
 		return;
-	item->text = screen_print(out, words_count(l, "Lock with %u empty contest",
-	                                           "Lock with %u empty contests", empty), empty);
+	item->text = screen_print(out, words_count(l, "Lock with %u empty question",
+	                                           "Lock with %u empty questions", empty), empty);
 	/* Translators: the same on a small button, at most 24 letters. */
 	item->brief = screen_print(out, words_in(l, "Lock (empty: %u)"), empty);
 }
@@ -259,7 +271,7 @@ const char *words_command_plain(enum session_command command)
 		[CMD_CHANGE] = "change", [CMD_AGAIN] = "vote", [CMD_STOP] = "stop", [CMD_STAY] = "no",
 		[CMD_OPEN] = "yes", [CMD_LEAVE] = "yes", [CMD_STILL] = "yes", [CMD_OK] = "ok",
 		[CMD_DONE] = "done", [CMD_ALL] = "all", [CMD_CALL] = "call", [CMD_DETAILS] = "details",
-		[CMD_CHECK] = "check",
+		[CMD_CHECK] = "check", [CMD_ELSEWHERE] = "leave",
 	};
 
 	return word[command];

@@ -231,26 +231,24 @@ static void say_failure(const struct session *s, struct screen *out)
 	} else {
 		out->ask = screen_print(out,
 		                        words_count(l,
-		                                    "%u of %u contests is different from what you "
+		                                    "%u of %u questions is different from what you "
 		                                    "chose.",
-		                                    "%u of %u contests are different from "
+		                                    "%u of %u questions are different from "
 		                                    "what you chose.",
 		                                    differences),
 		                        differences, all);
 		out->ask_brief = screen_print(out,
-		                              words_count(l, "%u of %u contests is different.",
-		                                          "%u of %u contests are different.", differences),
+		                              words_count(l, "%u of %u questions is different.",
+		                                          "%u of %u questions are different.", differences),
 		                              differences, all);
 		say_differences(s, out);
 	}
 	if (s->c.prints_nothing)
 		say_number(s, out, s->tracker);
 	screen_say(out, LINE_STRONG, s->c.prints_nothing ?
-	           words_in(l, "Keep the number as evidence. Do not vote on this machine.") :
-	           words_in(l, "Keep your slip as evidence. Do not vote on this machine."));
-	out->status = s->has_live ? words_in(l, "You can cast your new ballot on another machine.") :
-	              words_in(l, "You have not voted yet. You can vote on another machine.");
-	out->status_brief = words_not_yet(s);
+	           words_in(l, "Keep the number as evidence. Your card still works.") :
+	           words_in(l, "Keep your slip as evidence. Your card still works."));
+	out->status = words_not_yet(s);
 }
 
 void words_opened(const struct session *s, struct screen *out)
@@ -327,6 +325,10 @@ static const struct ending ENDING[END_COUNT] = {
 		SIGN_NOT_VOTED, WORDS("You have not voted"),
 		WORDS("Your choices were deleted."), NULL,
 		WORDS("Do you want to vote now?") },
+	[END_ELSEWHERE] = {
+		SIGN_NOT_VOTED, WORDS("You have not voted"),
+		WORDS("Take your card to another machine, and vote there."), NULL,
+		WORDS("Your card still works.") },
 	[END_NOT_MINE] = {
 		SIGN_LOOK, WORDS("Please wait for a poll worker"),
 		WORDS("Tell them that this machine showed you the wrong ballot."), NULL,
@@ -341,7 +343,7 @@ static const struct ending ENDING[END_COUNT] = {
 		WORDS("Do you want to vote now?") },
 	[END_TEST_FAILED] = {
 		SIGN_LOOK, WORDS("This machine failed a test"),
-		WORDS("The ballot that you tested does not count."),
+		WORDS("Take your card to another machine, and vote there."),
 		WORDS("Keep your slip as evidence. Do not vote on this machine."),
 		WORDS("Please call a poll worker.") },
 	[END_BROKEN] = {
@@ -437,6 +439,8 @@ void words_end(const struct session *s, struct screen *out)
 		text = NULL;   /* the card does not work any more */
 		out->status = words_in(l, "The polls have closed.");
 	}
+	if (s->end == END_VOTED && s->paper != BALLOT_PAPER_NONE && s->slip != SLIP_STUCK)
+		out->ask = text = NULL; /* the ballot box comes next, and the slip says the rest */
 	words_paper_advice(s, out);
 	say_numbers(s, out);
 	if (text != NULL)

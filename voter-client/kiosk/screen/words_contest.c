@@ -3,6 +3,7 @@
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
+#include "common/define/consequence.h"
 #include "common/define/rule_words.h"
 #include "common/explain/reopen_words.h"
 #include "common/ledger/amend.h"
@@ -29,6 +30,8 @@ static const char *rule(const struct session *s, const struct manifest_contest *
 
 	switch (c->type) {
 	case CONTEST_CHOOSE:
+		if (consequence_is_motion(c))
+			return words_in(l, "Vote on this motion.");
 		if (c->min == max || (max == 1 && c->min == 0))
 			return screen_print(out, words_in(l, "Choose %u."), max);
 		if (c->min > 0)
@@ -57,6 +60,24 @@ static const char *rule(const struct session *s, const struct manifest_contest *
 		                    max);
 	}
 	return "";
+}
+
+void words_blank(const struct session *s, struct screen_item *item)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+	const char *l = screen_language(s);
+
+	item->text = consequence_blank_abstains(c) ? words_in(l, "Abstain") :
+	                                             words_in(l, "Leave blank");
+	if (consequence_blank_abstains(c) && rule_abstention(c, l)[0] != '\0')
+		item->detail = c->outcome.base == BASE_VOTES ? words_in(l, "Neither for nor against") :
+		                                               words_in(l, "Same effect as voting against");
+}
+
+const char *words_left_blank(const struct session *s, const struct manifest_contest *c)
+{
+	return consequence_blank_abstains(c) ? words_in(screen_language(s), "Abstain") :
+	                                       words_in(screen_language(s), "Left blank");
 }
 
 /* --- the status line -------------------------------------------------------------------------- */
@@ -106,13 +127,15 @@ static void choices_status(const struct session *s, struct screen *out, uint32_t
 	                                                 "You can choose %u more.", left), left);
 	const char *chose;
 
+	if (total == 0 && left == 1) /* the instruction says as much */
+		return;
 	if (total == 0) {
 		out->status_brief = words_in(l, "You have not chosen yet.");
 		out->status = both(out, out->status_brief,
 		                   screen_print(out, words_in(l, "You can choose %u."), left));
 		return;
 	}
-	chose = manifest_is_ranked(votes_contest(s, s->place)) ?
+	chose = manifest_is_ranked(votes_contest(s, s->place)) || total + left == 1 ?
 	        screen_print(out, words_in(l, "You chose %s."), names) :
 	        screen_print(out, words_in(l, "You chose %u: %s."), total, names);
 	out->status_brief = screen_print(out, words_in(l, "You chose %u."), total);
@@ -128,8 +151,10 @@ static void status(const struct session *s, struct screen *out)
 	const struct manifest_contest *c = votes_contest(s, s->place);
 	uint32_t total = votes_total(s, s->place);
 
-	if (votes_is_blank(s, s->place))
-		out->status = words_in(screen_language(s), "You are leaving this contest blank.");
+	if (votes_is_blank(s, s->place) && consequence_blank_abstains(c))
+		out->status = words_in(screen_language(s), "You are abstaining.");
+	else if (votes_is_blank(s, s->place))
+		out->status = words_in(screen_language(s), "You are leaving this question blank.");
 	else if (manifest_has_points(c))
 		points_status(s, out, total, votes_max(c) - total);
 	else if (c->may_be_equal)
@@ -148,7 +173,7 @@ static const char *so_far(const struct session *s, struct screen *out, uint16_t 
 	if (place == s->place)
 		return words_in(l, "You are here");
 	if (votes_is_blank(s, place))
-		return words_in(l, "Left blank");
+		return words_left_blank(s, c);
 	if (total == 0)
 		return (s->seen >> place & 1) == 0 ? words_in(l, "Not yet") :
 		                                     words_in(l, "Nothing chosen");
@@ -179,7 +204,7 @@ static const char *notice_kind(const char *l, uint8_t kind)
 	case NOTICE_WITHDRAWAL:
 		return words_in(l, "Withdrawn");
 	case NOTICE_CALLED_OFF:
-		return words_in(l, "This contest is cancelled and will NOT count");
+		return words_in(l, "This question is cancelled and will NOT count");
 	case NOTICE_NAMED:   /* a late name is simply shown as an option */
 		break;
 	}
@@ -355,7 +380,8 @@ static void say_effect(const struct session *s, struct screen *out)
 
 	if (s->in_order)
 		return;
-	text = add_line(out, weight_text(s, out), rule_abstention(c, l));
+	text = add_line(out, weight_text(s, out),
+	                consequence_blank_abstains(c) ? NULL : rule_abstention(c, l));
 	for (unsigned int i = 0; has_rules && rule_sentence(sentence, c, i, s->set.language, l); i++)
 		text = add_line(out, text, sentence);
 	if (reopen_ticks(ticks, c, s->set.language, l)[0] != '\0')
@@ -460,16 +486,16 @@ static void review_status(const struct session *s, struct screen *out)
 		return;
 	}
 	if (votes_first_bad(s) < votes_places(s)) {
-		out->status = words_in(l, "! A contest is not complete. Choose it to complete it.");
-		out->status_brief = words_in(l, "! A contest is not complete.");
+		out->status = words_in(l, "! A question is not complete. Choose it to complete it.");
+		out->status_brief = words_in(l, "! A question is not complete.");
 		return;
 	}
 	if (empty == 0 || s->service == SERVICE_CLOSED) {
 		words_uncast(s, out);
 		return;
 	}
-	out->status_brief = screen_print(out, words_count(l, "! %u contest is empty.",
-	                                                  "! %u contests are empty.", empty), empty);
+	out->status_brief = screen_print(out, words_count(l, "! %u question is empty.",
+	                                                  "! %u questions are empty.", empty), empty);
 	out->status = both(out, out->status_brief,
 	                   words_count(l, "You can fill it in or leave it empty.",
 	                               "You can fill them in or leave them empty.", empty));
@@ -480,8 +506,7 @@ void words_review(const struct session *s, struct screen *out)
 	const char *l = screen_language(s);
 
 	out->title = words_in(l, "Is this what you want?");
-	out->ask = words_in(l, "Check your choices. To change a line, choose it.");
-	out->ask_brief = words_in(l, "To change a line, choose it.");
+	out->ask = words_in(l, "To change a line, choose it.");
 	if (session_is_belenios(s))
 		screen_say(out, LINE_PLAIN, words_in(l, "Planning to test this machine? A test makes your "
 		                                        "choices public, together with your card."));

@@ -145,8 +145,8 @@ static struct message too_few(const struct session *s, struct screen *out)
 	unsigned int n = s->notice_number;
 
 	return (struct message){
-		screen_print(out, words_count(l, "This contest is not complete: %u is needed.",
-		                              "This contest is not complete: %u are needed.", n), n),
+		screen_print(out, words_count(l, "This question is not complete: %u is needed.",
+		                              "This question is not complete: %u are needed.", n), n),
 		screen_print(out, words_count(l, "%u is needed here.", "%u are needed here.", n), n) };
 }
 
@@ -207,16 +207,19 @@ static const struct message FIXED[NOTICE_COUNT] = {
 	[NOTICE_NO_POINTS] = {
 		WORDS("There is no point to take back."), NULL },
 	[NOTICE_BLANK_FIRST] = {
-		WORDS("You chose to leave this contest blank. To vote in it, undo that first."),
+		WORDS("You chose to leave this question blank. To vote in it, undo that first."),
 		WORDS("Undo your blank vote first.") },
 	[NOTICE_CHOICES_FIRST] = {
-		WORDS("To leave this contest blank, remove your choices first."),
+		WORDS("To leave this question blank, remove your choices first."),
 		WORDS("Remove your choices first.") },
 	[NOTICE_SEE_ALL] = {
-		WORDS("First go through every contest once."), NULL },
+		WORDS("First go through every question once."), NULL },
 	[NOTICE_NEWS] = {
 		WORDS("There is a new notice here. Read it, and check your choices."),
 		WORDS("Read the new notice first.") },
+	[NOTICE_CHOSEN] = {
+		WORDS("This is chosen. To remove it, move away, and then choose it again."),
+		WORDS("This is already chosen.") },
 	[NOTICE_FIRST] = {
 		WORDS("This is already your first choice."), NULL },
 	[NOTICE_LAST] = {
@@ -268,6 +271,7 @@ static struct message message_of(const struct session *s, struct screen *out)
 	case NOTICE_CHOICES_FIRST:
 	case NOTICE_SEE_ALL:
 	case NOTICE_NEWS:
+	case NOTICE_CHOSEN:
 	case NOTICE_FIRST:
 	case NOTICE_LAST:
 	case NOTICE_NOT_UNDERSTOOD:

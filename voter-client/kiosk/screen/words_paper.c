@@ -8,9 +8,9 @@ void words_ask_paper(const struct session *s, struct screen *out)
 	const char *l = screen_language(s);
 
 	out->title = words_in(l, "Is your ballot paper right?");
-	out->ask = words_in(l, "Take the paper headed BALLOT PAPER from the printer. Read it, and "
-	                       "check every mark.");
-	out->ask_brief = words_in(l, "Read your printed ballot paper.");
+	out->ask = words_in(l, "Take it and check every mark. Your slip must show:");
+	out->ask_brief = words_in(l, "Read it. Your slip must show:");
+	screen_say(out, LINE_NUMBER, s->tracker);
 	words_uncast(s, out);
 }
 
@@ -18,17 +18,17 @@ void words_wrong_paper(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
-	screen_say(out, LINE_PLAIN,
-	           words_in(l, "Fold your ballot paper. Say that it is wrong, but do not show it."));
+	out->ask = words_in(l, "Tell the poll worker that your paper is wrong, but do not show it.");
+	out->ask_brief = words_in(l, "Say that it is wrong. Do not show it.");
 	if (!s->is_over)
-		screen_say(out, LINE_PLAIN, words_in(l, "Then go back, and change your ballot."));
+		screen_say(out, LINE_PLAIN, words_in(l, "Then vote again, here or at another machine."));
+	out->status = words_not_yet(s);
 }
 
 static const char *at_the_end(enum session_end end)
 {
 	if (end == END_VOTED || end == END_RECORDED)
-		return WORDS("Fold your ballot paper, and take it to the ballot box with your slip. If you "
-		             "keep the paper, the count could reveal your vote.");
+		return WORDS("Fold your ballot paper, and take it to the ballot box with your slip.");
 	if (end == END_LATE || end == END_REJECTED || end == END_UNSURE)
 		return WORDS("Fold your ballot paper, and hold on to it until the poll worker comes.");
 	if (end == END_VOIDED)
@@ -62,6 +62,6 @@ void words_to_the_box(const struct session *s, struct screen *out)
 	if (s->paper == BALLOT_PAPER_NONE || s->slip != SLIP_OUT ||
 	    (s->end != END_VOTED && s->end != END_RECORDED))
 		return;
-	out->status = words_in(screen_language(s), "Take your slip. Then go to the ballot box.");
-	out->status_brief = words_in(screen_language(s), "Now go to the ballot box.");
+	out->status = words_in(screen_language(s), "No slip? Call a poll worker.");
+	out->status_brief = NULL;
 }

@@ -215,8 +215,7 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 	}
 	if (out->title[0] == '\0')
 		return false;
-	out->step = STEP_NONE;
-	out->where = out->election;
+	out->steps = 0;
 	return true;
 }
 

@@ -94,27 +94,33 @@ static const char *in_all_languages(const struct session *s, struct screen *out)
 	return text;
 }
 
-void words_start_screen(const struct session *s, struct screen *out)
+/* What the screen says on which the machine waits for voters. */
+static void say_welcome(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 	char words[WORDLIST_TEXT];
 
-	out->title = out->election;
 	if (s->c.manifest->previous.number != 0) {
 		wordlist_text(words, s->c.manifest->previous.first);
 		screen_say(out, LINE_PLAIN,
 		           screen_print(out, words_in(l, "Words on the poster: %s"), words));
 	}
+	if (s->c.can.voice && !(s->c.starts_with_code && s->set.speaks))
+		out->status = words_in(l, "For audio, plug in headphones.");
+}
+
+void words_start_screen(const struct session *s, struct screen *out)
+{
+	const char *l = screen_language(s);
+
+	out->title = out->election;
 	if (s->c.manifest->languages_len > 1) {
 		out->ask = in_all_languages(s, out);
 		out->ask_brief = words_in(l, "Choose your language.");
 	} else {
 		out->ask = words_in(l, "Have your voting card ready.");
 	}
-	if (s->c.can.voice) {
-		out->status = words_in(l, "To hear this ballot, plug in headphones.");
-		out->status_brief = words_in(l, "For audio, plug in headphones.");
-	}
+	say_welcome(s, out);
 }
 
 /* --- codes ----------------------------------------------------------------------------------- */
@@ -140,6 +146,12 @@ void words_code(const struct session *s, struct screen *out)
 		return;
 	}
 	out->title = words_in(l, "Type the code from your voting card");
+	if (s->c.starts_with_code) {
+		say_welcome(s, out);
+		if (session_shortcut_presses(s, SESSION_SWITCH_KEYS) > 0)
+			out->status = words_in(l, "Using switches? Keep pressing.");
+		return;
+	}
 	if (!session_is_belenios(s)) {
 		out->ask = words_in(l, "It has 24 letters and numbers.");
 		return;
@@ -207,14 +219,15 @@ void words_ballot(const struct session *s, struct screen *out)
 	out->ask = words_in(l, "Check that these details match your voting card.");
 	out->ask_brief = words_in(l, "Check this against your card.");
 	/* A card that was printed ahead has neither this vote's title nor a fingerprint. */
-	if (m->previous.number != 0) {
+	if (m->previous.number != 0 && !s->c.has_no_print) {
 		out->ask = words_in(l, "If your card has a fingerprint, check that it matches.");
 		out->ask_brief = words_in(l, "Compare any fingerprint on your card.");
 	}
 	screen_fact(out, words_in(l, "Election"), out->election);
 	if (district_is_shown(m))
 		screen_fact(out, words_in(l, "District"), screen_text(s, &m->units[style->unit].name));
-	screen_fact(out, words_in(l, "Card fingerprint"), s->fingerprint);
+	if (!s->c.has_no_print)
+		screen_fact(out, words_in(l, "Card fingerprint"), s->fingerprint);
 	if (!s->has_live) {   /* has_live: an earlier ballot counts */
 		out->status = words_in(l, "You have not voted yet.");
 		words_introduction(s, out);

@@ -84,6 +84,7 @@ void session_enter(struct session *s, enum session_at at)
 	s->deed_option = 0;   /* the next contest may have fewer */
 	s->top = 0;
 	s->on_minus = false;
+	s->has_just_chosen = false;
 	s->in_order = false;
 	s->focus = session_first_focus(s);
 }
@@ -143,6 +144,7 @@ void session_begin_anew(struct session *s)
 	mem_wipe(s->live_tracker, sizeof(s->live_tracker));
 	session_forget_number(s);
 	s->no_tests_left = false;
+	s->has_keyboard = false;
 	s->paper = BALLOT_PAPER_NONE;
 	s->has_voted_before = false;
 	s->minutes_left = s->hurried = SESSION_NO_END;
@@ -288,7 +290,7 @@ static unsigned int found(struct session *s, const struct session_found *f)
 		ballot_tracker_format(s->live_tracker, f->live_tracker);
 	if (s->has_live && s->c.manifest->revote == REVOTE_NEVER)
 		return session_finish(s, END_USED);
-	if (s->c.has_no_print && !s->has_live)
+	if (s->c.has_no_print && !s->c.shows_ballot && !s->has_live)
 		session_show_contest(s, 0);
 	else
 		session_enter(s, AT_BALLOT);
@@ -513,6 +515,9 @@ static uint64_t end_ms(const struct session *s)
 		return SESSION_SLIP_MS;
 	if (s->end == END_REMOTE && s->outcome == OUTCOME_UNCONFIRMED && s->c.remote->is_station)
 		return SESSION_UNCONFIRMED_MS;
+	/* The slip has all that this voter must keep, so she can leave without pressing a key. */
+	if (s->end == END_VOTED && s->c.starts_with_code && !s->c.prints_nothing && !s->set.speaks)
+		return s->c.end_ms / 3;
 	return (uint64_t)s->c.end_ms *
 	       (s->set.speaks || s->end == END_REMOTE || session_offers_check(s) ? 3 : 1);
 }

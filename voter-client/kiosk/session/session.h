@@ -5,17 +5,17 @@
  * answers with further events.  session_screen (screen.h) says what the person sees.  No files, no
  * network, no clock: time comes with the events.
  *
- *	[START ->] CREDENTIAL -> BALLOT [-> OLD_SLIP] -> CONTEST 1..n -> REVIEW -> lock -> DECIDE
+ *	[START ->] CREDENTIAL [-> BALLOT] [-> OLD_SLIP] -> CONTEST 1..n -> REVIEW -> lock -> DECIDE
  *	    DECIDE -> cast -> END            DECIDE -> test -> OPENED -> yes -> CONTEST 1 ...
  *	    DECIDE -> change (this one is void) -> REVIEW, with the same choices
  *
- * With a paper record, DECIDE first asks whether the ballot paper is right.
+ * With a paper record, DECIDE also asks whether the ballot paper is right.
  *
  * Help and settings, the letters of a long list, and the questions "stop?" and "still there?" lie
  * over all this (enum session_over) and lead back to where the voter was, with every choice.
  *
- * A test makes the ballot public, so the full screen asks for confirmation first.  The line mode
- * asks only in a Belenios election, where a ballot also names its credential (belenios.md).
+ * A test makes the ballot public, so a person is asked to confirm it.  A script is asked only in a
+ * Belenios election, where a ballot also names its credential (belenios.md).
  *
  * Invariants: nothing that was chosen is ever unchosen but by the voter's own act; no contest holds
  * more than its rule allows; every LOCK effect is followed by exactly one of CAST, TEST and VOID;
@@ -64,6 +64,9 @@ enum {
 _Static_assert((int)LIMIT_STYLE_CONTESTS + 4 <= (int)MENU_MAX, "a review is a menu");
 _Static_assert((int)LIMIT_STYLE_CONTESTS <= 64, "contests that were seen are bits");
 
+#define SESSION_SWITCH_KEYS "12"
+#define SESSION_VOICE_KEYS "Mm"
+
 struct screen;
 
 /* The poll worker's own screens, which lie over all others (OVER_STAFF): written elsewhere. */
@@ -90,8 +93,10 @@ struct session_config {
 	const char *page;                  /* of the election, borrowed; NULL: none */
 	const char *hall_page;             /* on the hall's network, borrowed; NULL or "": none */
 	bool has_start;                    /* AT_START comes first; else AT_CREDENTIAL */
+	bool starts_with_code;             /* a full screen that waits for voters at AT_CREDENTIAL */
 	bool may_leave;                    /* between voters CMD_STOP gives the window back (run.h) */
-	bool has_no_print;                 /* cards have a code and no fingerprint: no AT_BALLOT */
+	bool has_no_print;                 /* no card fingerprint is compared: no AT_BALLOT */
+	bool shows_ballot;                 /* AT_BALLOT all the same, for its district or its text */
 	bool is_meeting;                   /* there is a chair, and no poll worker */
 	uint16_t kiosk;                    /* number, as registered */
 	uint32_t idle_ms;
@@ -146,6 +151,7 @@ enum session_end {
 	END_CLEARED,     /* idle before the lock */
 	END_MISSED,      /* the polls closed before the lock */
 	END_STOPPED,     /* the voter left without voting */
+	END_ELSEWHERE,   /* the ballot paper was wrong, and the voter goes to another machine */
 	END_NOT_MINE,    /* "no, this is not my ballot" */
 	END_USED,        /* this credential has voted, and may not again */
 	END_TEST_LEFT,   /* left after a test, without voting */
@@ -170,7 +176,7 @@ enum session_paper {
 	BALLOT_PAPER_NONE = 0, /* none was printed in this visit */
 	BALLOT_PAPER_UNREAD,
 	BALLOT_PAPER_WRONG, /* the voter has just said so */
-	BALLOT_PAPER_RIGHT
+	BALLOT_PAPER_RIGHT  /* in line mode, the voter has said so without casting yet */
 };
 
 /* The end of the voter's paper slip. */
@@ -204,6 +210,7 @@ enum session_notice {
 	NOTICE_QUESTION,        /* the focus is on the question, where nothing is chosen */
 	NOTICE_CLOSED,          /* the polls have closed, and the voter may finish */
 	NOTICE_HURRY,           /* number: minutes that are left to vote */
+	NOTICE_CHOSEN,          /* the option was chosen twice in a row, and stays chosen */
 	NOTICE_FIRST,           /* in a ranked contest: it is the first choice already */
 	NOTICE_LAST,            /* or the last choice */
 	NOTICE_NEWS,            /* officials published a notice while the voter was choosing */
@@ -265,6 +272,8 @@ struct session {
 	uint16_t top;                     /* an item on the page of the list that is shown */
 	uint16_t over_top;
 	bool on_minus;                    /* of the option that has the focus */
+	bool has_just_chosen;             /* that option, and the focus has not moved since */
+	bool has_keyboard;                /* a character was typed that no switch or shortcut sends */
 	uint32_t letter;                  /* OVER_FIND: the letter looked at, a code point */
 
 	/* The voter: secret, wiped at the end. */
@@ -316,10 +325,20 @@ unsigned int session_step(struct session *s, const struct session_event *event);
 bool session_is_belenios(const struct session *s);
 /* Does it wait for the shell?  Then it takes nothing from the person. */
 bool session_is_waiting(const struct session *s);
-/* Must the voter still confirm the ballot paper?  Until then nothing is cast or tested. */
+/* Is the voter being asked whether the ballot paper is right? */
 bool session_asks_paper(const struct session *s);
 /* Do characters go into a code? */
 bool session_is_typing(const struct session *s);
+/* Has a card's code been typed completely, and without a mistake? */
+bool session_has_whole_code(const struct session *s);
+/* With starts_with_code, the keys of the switches ("1" and "2") and of the voice ("M") could also
+ * begin a code.  So they are typed twice, and act at the third press.  Returns how often one of
+ * `keys` has been pressed so far, or 0 if anything else was typed. */
+size_t session_shortcut_presses(const struct session *s, const char *keys);
+/* Is `c` the third press of one of these keys? */
+bool session_is_shortcut(const struct session *s, const char *keys, char c);
+/* Has the voter just completed a contest, so that selecting again leads on? */
+bool session_select_goes_on(const struct session *s);
 /* The characters that the code asked for can have, and how many it has. */
 const char *session_alphabet(const struct session *s);
 size_t session_code_len(const struct session *s);

@@ -8,6 +8,8 @@
 
 #include "voter-client/kiosk/session/votes.h"
 
+#include <string.h>
+
 /* --- choosing -------------------------------------------------------------------------------- */
 
 static void focus_on_next(struct session *s)
@@ -106,6 +108,7 @@ static unsigned int mark(struct session *s, const struct session_event *ev)
 		return 0;
 	if (s->at != AT_CONTEST)
 		return session_say(s, NOTICE_NOT_UNDERSTOOD, 0);
+	s->has_just_chosen = false;
 	if (ev->kind == EV_STATEMENT)
 		return session_open_statement(s, ev->number);
 	if (ev->kind == EV_ANSWER)
@@ -145,6 +148,30 @@ static void press_key(struct session *s, const struct menu_item *key)
 			session_set_focus(s, i, false);
 }
 
+bool session_select_goes_on(const struct session *s)
+{
+	return s->has_just_chosen && s->over == OVER_NONE &&
+	       (votes_state(s, s->place) == VOTES_FULL || votes_is_blank(s, s->place));
+}
+
+/* Selecting twice in a row never removes a choice, because people press again to confirm. */
+static unsigned int select_answer(struct session *s, const struct menu_item *item)
+{
+	const uint16_t focus = s->focus;
+	unsigned int effects;
+
+	if (session_select_goes_on(s))
+		return session_run_command(s, s->from_review ? CMD_REVIEW : CMD_NEXT);
+	if (s->has_just_chosen)
+		return session_say(s, NOTICE_CHOSEN, 0);
+	effects = item->kind == MENU_BLANK ? choose_blank(s) :
+	                                     choose_option(s, (uint16_t)item->slot, s->on_minus);
+	s->has_just_chosen = s->focus == focus &&
+	                     (item->kind == MENU_BLANK ? votes_is_blank(s, s->place) :
+	                                                 s->deed == DEED_CHOSEN);
+	return effects;
+}
+
 static unsigned int select_item(struct session *s)
 {
 	struct menu m;
@@ -156,9 +183,8 @@ static unsigned int select_item(struct session *s)
 	item = &m.item[session_focus(s)];
 	switch (item->kind) {
 	case MENU_OPTION:
-		return choose_option(s, (uint16_t)item->slot, s->on_minus);
 	case MENU_BLANK:
-		return choose_blank(s);
+		return select_answer(s, item);
 	case MENU_COMMAND:
 	case MENU_FIELD:
 		return session_run_command(s, item->command);
@@ -244,12 +270,21 @@ static void begin_code(struct session *s, uint32_t before)
 /* A character from a real keyboard moves the focus from the on-screen keyboard to the field. */
 static void type(struct session *s, uint32_t c)
 {
+	const bool is_switch = session_is_shortcut(s, SESSION_SWITCH_KEYS, (char)c);
+	const bool is_voice = session_is_shortcut(s, SESSION_VOICE_KEYS, (char)c) && s->c.can.voice &&
+	                      !s->set.speaks;
+
 	if (s->over == OVER_FIND)
 		session_look_for_letter(s, c);
 	if (!session_is_typing(s))
 		return;
 	session_type_char(s, c);
-	session_set_focus(s, 0, false);
+	s->has_keyboard |= strchr(SESSION_SWITCH_KEYS SESSION_VOICE_KEYS, (char)c) == NULL;
+	if (is_switch || is_voice)
+		session_drop_shortcut(s);
+	if (is_voice)
+		(void)session_change_setting(s, CMD_VOICE); /* it is available */
+	session_set_focus(s, is_switch ? 1 : 0, false);
 }
 
 /* Navigation events, which also work on the staff screen. */

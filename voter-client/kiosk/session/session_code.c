@@ -121,6 +121,37 @@ void session_erase_char(struct session *s)
 	s->wrong_at = 0;
 }
 
+size_t session_shortcut_presses(const struct session *s, const char *keys)
+{
+	return s->c.starts_with_code && s->at == AT_CREDENTIAL && s->over == OVER_NONE &&
+	               !s->has_keyboard && strspn(s->typed, keys) == s->typed_len ?
+	           s->typed_len :
+	           0;
+}
+
+bool session_is_shortcut(const struct session *s, const char *keys, char c)
+{
+	return c != '\0' && strchr(keys, c) != NULL && session_shortcut_presses(s, keys) == 2;
+}
+
+void session_drop_shortcut(struct session *s)
+{
+	mem_wipe(s->typed, sizeof(s->typed));
+	s->typed_len = s->caret = 0;
+}
+
+bool session_has_whole_code(const struct session *s)
+{
+	struct credential_code code;
+	size_t wrong_at;
+	const bool is_whole = s->at == AT_CREDENTIAL && s->over == OVER_NONE &&
+	                      s->typed_len == CREDENTIAL_CODE_CHARS &&
+	                      credential_code_parse(&code, &wrong_at, s->typed, s->typed_len) == ST_OK;
+
+	mem_wipe(&code, sizeof(code));
+	return is_whole;
+}
+
 /* The position, from 1, of the first character outside the alphabet; 0 if there is none. */
 static size_t bad_character_at(const struct session *s)
 {

@@ -34,6 +34,7 @@ enum session_command {
 	CMD_DONE,      /* leaves the last screen */
 	CMD_START,     /* starts in the chosen language */
 	CMD_CHANGE,    /* voids the locked ballot, and keeps the choices */
+	CMD_ELSEWHERE, /* after a complaint: leaves to vote at another machine */
 	CMD_VOTE_NOW,  /* from the last screen: start again, in the same language */
 	CMD_ALL,       /* in an audit: also show the contests that match */
 	CMD_CALL,      /* calls a poll worker */

@@ -81,6 +81,8 @@ void session_forget_typed(struct session *s);   /* wipes the typed characters */
 void session_type_char(struct session *s, uint32_t c);
 /* The length of a whole code, even on the screen that asks only for its last characters. */
 size_t session_whole_len(const struct session *s);
+/* Empties the field, but remembers the keys, so that a code that did begin with them is found. */
+void session_drop_shortcut(struct session *s);
 void session_erase_char(struct session *s);
 /* A character's canonical form: upper case, with digits for the letters that resemble them. */
 char session_normal_char(const struct session *s, char c);

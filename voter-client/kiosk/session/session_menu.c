@@ -123,13 +123,8 @@ static void ballot_menu(const struct session *s, struct menu *m)
 /* Whoever gives up a ballot that was locked in time can lock no other after the close. */
 static void decide_menu(const struct session *s, struct menu *m)
 {
-	if (session_asks_paper(s)) {
+	if (session_asks_paper(s))
 		add_command(m, PLACE_BODY, CMD_NO);
-		if (!s->is_over)
-			add_command(m, PLACE_BODY, CMD_CHANGE);
-		add_command(m, PLACE_NEXT, CMD_YES);
-		return;
-	}
 	if (!s->is_over) {
 		if (s->c.remote == NULL)
 			add_command(m, PLACE_BODY, CMD_TEST);
@@ -158,8 +153,10 @@ static void opened_menu(const struct session *s, struct menu *m)
 	case TEST_FAILED:
 		if (differences > 0 && differences < votes_places(s) && !s->sees_all)
 			add_command(m, PLACE_BODY, CMD_ALL);
+		if (differences == 0 && !s->no_tests_left) /* there may be no other machine */
+			add_command(m, PLACE_BODY, CMD_AGAIN);
+		add_command(m, PLACE_BODY, CMD_ELSEWHERE);
 		add_command(m, PLACE_NEXT, CMD_CALL);
-		add_command(m, PLACE_BACK, CMD_STOP);
 		break;
 	}
 }
@@ -213,7 +210,8 @@ static void base_menu(const struct session *s, struct menu *m)
 	case AT_CREDENTIAL:
 	case AT_OLD_SLIP:
 		add_keypad(s, m);
-		add_command(m, PLACE_BACK, CMD_STOP);
+		if (!s->c.starts_with_code || session_has_voter(s))
+			add_command(m, PLACE_BACK, CMD_STOP);
 		break;
 	case AT_BALLOT:
 		ballot_menu(s, m);
@@ -318,6 +316,18 @@ static void found_menu(const struct session *s, struct menu *m)
 		add_command(m, PLACE_BACK, CMD_FIND);
 }
 
+/* After a wrong ballot paper, the voter can vote again, unless it is too late to lock a ballot. */
+static void called_menu(const struct session *s, struct menu *m)
+{
+	const bool votes_again = session_asks_paper(s) && s->paper == BALLOT_PAPER_WRONG && !s->is_over;
+
+	if (votes_again) {
+		add_command(m, PLACE_BODY, CMD_ELSEWHERE);
+		add_command(m, PLACE_NEXT, CMD_CHANGE);
+	}
+	add_command(m, votes_again ? PLACE_BACK : PLACE_NEXT, CMD_CLOSE);
+}
+
 void session_menu(const struct session *s, struct menu *out)
 {
 	out->len = 0;
@@ -360,7 +370,7 @@ void session_menu(const struct session *s, struct menu *out)
 		add_command(out, PLACE_BACK, CMD_CLOSE);
 		break;
 	case OVER_CALLED:
-		add_command(out, PLACE_NEXT, CMD_CLOSE);
+		called_menu(s, out);
 		break;
 	case OVER_STAFF:
 		s->c.staff->menu(s->c.staff->ctx, out);
@@ -435,6 +445,7 @@ void session_set_focus(struct session *s, uint32_t item, bool on_minus)
 	if (item >= m.len)
 		return;
 	*focus = (uint16_t)item;
+	s->has_just_chosen &= s->over != OVER_NONE;
 	s->on_minus = on_minus && has_minus(s, &m.item[item]);
 	if (m.item[item].place == PLACE_BODY)
 		*(s->over == OVER_NONE ? &s->top : &s->over_top) = (uint16_t)item;

@@ -202,7 +202,7 @@ void staff_screen(void *ctx, struct screen *out)
 {
 	const struct staff *d = ctx;
 
-	out->step = STEP_NONE;
+	out->steps = 0;
 	out->is_calm = true;   /* calm: shows no choices */
 	switch (d->at) {
 	case STAFF_PIN:

@@ -105,7 +105,7 @@ static void option(struct spoken *t, const struct screen_item *item)
 		spoken_print(t, item->is_marked ? words_in(l, "%s. %u of %u. Chosen.") :
 		                                  words_in(l, "%s. %u of %u. Not chosen."),
 		             item->text, t->screen->focus + 1u, all);
-		if (t->screen->focus == 0 || t->is_new)
+		if ((t->screen->focus == 0 || t->is_new) && !t->screen->has_just_chosen)
 			spoken_print(t, item->is_marked ? words_in(l, "To remove it, %s.") :
 			                                  words_in(l, "To choose, %s."), key);
 	}
@@ -165,9 +165,11 @@ void spoken_focus(struct spoken *t)
 		break;
 	case MENU_BLANK:
 		spoken_text(t, item->text);
-		spoken_print(t, item->is_marked ? words_in(t->language, "To remove it, %s.") :
-		                                  words_in(t->language, "To choose, %s."),
-		             spoken_enter(t));
+		spoken_text(t, item->detail);
+		if (!t->screen->has_just_chosen)
+			spoken_print(t, item->is_marked ? words_in(t->language, "To remove it, %s.") :
+			                                  words_in(t->language, "To choose, %s."),
+			             spoken_enter(t));
 		break;
 	case MENU_COMMAND:
 		command(t, item);
@@ -276,7 +278,10 @@ static void typed(struct spoken *t, const struct session *before)
 	const struct session *s = t->s;
 	char letter[SPOKEN_LETTER_BYTES];
 
-	if (s->typed_len < before->typed_len) {
+	if (s->typed_len + 1 < before->typed_len) { /* the switches have been recognised */
+		spoken_screen(t);
+		spoken_focus(t);
+	} else if (s->typed_len < before->typed_len) {
 		spoken_letter(letter, t->language, before->typed + s->caret, 1);
 		spoken_print(t, words_in(t->language, "Deleted: %s."), letter);
 	} else if (s->typed_len > 0) {
@@ -287,6 +292,8 @@ static void typed(struct spoken *t, const struct session *before)
 		spoken_letter(letter, t->language, s->typed + at, 1);
 		spoken_text(t, letter);
 	}
+	if (session_shortcut_presses(s, SESSION_SWITCH_KEYS) > 0)
+		spoken_text(t, t->screen->status);
 	if (s->typed_len == session_code_len(s))
 		spoken_print(t, spoken_purpose(s, CMD_SUBMIT), spoken_enter(t));
 }

@@ -22,6 +22,7 @@ static const char *const PURPOSE[CMD_COUNT] = {
 	[CMD_CAST] = WORDS("To cast your ballot, %s."),
 	[CMD_TEST] = WORDS("To test this machine, %s."),
 	[CMD_CHANGE] = WORDS("To change your ballot, %s."),
+	[CMD_ELSEWHERE] = WORDS("To vote at another machine, %s."),
 	[CMD_OPEN] = WORDS("To make it public and test this machine, %s."),
 	[CMD_CHECK] = WORDS("To check your vote with a second device, %s."),
 	[CMD_AGAIN] = WORDS("To vote now, %s."),
@@ -31,7 +32,7 @@ static const char *const PURPOSE[CMD_COUNT] = {
 	[CMD_DONE] = WORDS("When you are done, %s."),
 	[CMD_OK] = WORDS("To keep waiting, %s."),
 	[CMD_START] = WORDS("To start, %s."),
-	[CMD_ALL] = WORDS("To hear all contests, %s."),
+	[CMD_ALL] = WORDS("To hear all questions, %s."),
 	[CMD_CALL] = WORDS("To call a poll worker, %s."),
 	[CMD_MINE] = WORDS("If this is your ballot, %s."),
 	[CMD_FIND] = WORDS("To find a name by letter, %s."),
@@ -54,12 +55,21 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 		if (session_leads_to_order(s))
 			text = WORDS("To hear your order, %s.");
 		else if (command == CMD_NEXT)
-			text = s->place + 1 < votes_places(s) ? WORDS("For the next contest, %s.") :
+			text = s->place + 1 < votes_places(s) ? WORDS("For the next question, %s.") :
 			                                        WORDS("To check your ballot, %s.");
+		break;
+	case CMD_CAST:
+		text = session_asks_paper(s) ? WORDS("If yes, %s to cast your ballot.") : text;
+		break;
+	case CMD_CHANGE:
+		text = s->over == OVER_CALLED ? WORDS("To vote again here, %s.") : text;
+		break;
+	case CMD_AGAIN:
+		text = s->test == TEST_FAILED ? WORDS("To vote again here, %s.") : text;
 		break;
 	case CMD_LOCK:
 		if (votes_first_bad(s) < votes_places(s))
-			text = WORDS("To go to the contest that is not complete, %s.");
+			text = WORDS("To go to the question that is not complete, %s.");
 		break;
 	case CMD_STAY:
 		/* s->over is the overlay; OVER_TEST confirms a ballot audit. */
@@ -71,13 +81,13 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 		break;
 	case CMD_BEFORE:   /* the wording depends on what the pages list */
 		text = s->over == OVER_HELP ? WORDS("For the previous settings, %s.") :
-		       s->over == OVER_NONE && s->at == AT_REVIEW ? WORDS("For the previous contests, "
+		       s->over == OVER_NONE && s->at == AT_REVIEW ? WORDS("For the previous questions, "
 		           "%s.") :
 		       text;
 		break;
 	case CMD_MORE:
 		text = s->over == OVER_HELP ? WORDS("For more settings, %s.") :
-		       s->over == OVER_NONE && s->at == AT_REVIEW ? WORDS("For more contests, %s.") : text;
+		       s->over == OVER_NONE && s->at == AT_REVIEW ? WORDS("For more questions, %s.") : text;
 		break;
 	case CMD_DETAILS:
 		text = s->shows_details && !session_opens_statements(s) ?

@@ -92,12 +92,12 @@ static void ballot(struct spoken *t)
 	spoken_text(t, t->screen->title);
 	if (district_is_shown(m))
 		spoken_print(t,
-		             words_count(t->language, "District %s, %u contest.",
-		                         "District %s, %u contests.", places),
+		             words_count(t->language, "District %s, %u question.",
+		                         "District %s, %u questions.", places),
 		             m->units[style->unit].name.in[t->s->set.language], places);
 	else
 		spoken_print(t,
-		             words_count(t->language, "It has %u contest.", "It has %u contests.", places),
+		             words_count(t->language, "It has %u question.", "It has %u questions.", places),
 		             places);
 	/* The earlier ballot's number is omitted here.  It can be compared with the slip later. */
 	if (t->s->has_live)
@@ -154,6 +154,8 @@ void spoken_next_step(struct spoken *t)
 	if (t->input == INPUT_KEYS)
 		spoken_print(t, spoken_purpose(t->s, t->screen->item[next].command),
 		             words_in(t->language, "press the right arrow"));
+	else if (t->screen->select_goes_on)
+		spoken_print(t, spoken_purpose(t->s, t->screen->item[next].command), spoken_enter(t));
 	else
 		spoken_hint(t, next);
 }
@@ -223,13 +225,12 @@ static void review(struct spoken *t)
 const char *spoken_paper_help(const char *language)
 {
 	return words_in(language,
-	                "It is the loose paper that came out last. Your phone or a helper "
-	                "of your choice can read it to you. To go on without that, answer yes.");
+	                "Take your ballot paper, which is the loose one. Your phone or a helper of "
+	                "your choice can read it to you. You can also cast without that.");
 }
 
 static void ask_paper(struct spoken *t)
 {
-	spoken_text(t, t->screen->ask);
 	spoken_text(t, spoken_paper_help(t->language));
 	spoken_text(t, t->screen->status);
 	spoken_text(t, t->screen->title);
@@ -331,6 +332,17 @@ static void say_generic(struct spoken *t)
 		letters(t);
 }
 
+static void ask_code(struct spoken *t)
+{
+	const bool is_first = t->s->c.starts_with_code && t->s->typed_len == 0;
+
+	if (is_first)
+		spoken_text(t, t->screen->election);
+	say_generic(t);
+	if (is_first)
+		spoken_help(t);
+}
+
 static void say_main_screen(struct spoken *t)
 {
 	switch (t->s->at) {
@@ -355,8 +367,10 @@ static void say_main_screen(struct spoken *t)
 		else
 			say_cast_or_audit(t);
 		break;
-	case AT_OUT:   /* AT_OUT: out of service */
 	case AT_CREDENTIAL:
+		ask_code(t);
+		break;
+	case AT_OUT:   /* AT_OUT: out of service */
 	case AT_LOOKUP:
 	case AT_OLD_SLIP:
 	case AT_OLD_CHECK:

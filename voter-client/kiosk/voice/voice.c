@@ -351,7 +351,8 @@ static void speak(struct voice *v, const struct session *s)
 	bool is_heard = s->set.speaks && !s->set.is_muted && is_private(v);
 
 	/* The next voter may use the headphones that the last one left plugged in. */
-	if (s->at == AT_START && (!v->has_before || v->before.since_ms != s->since_ms))
+	if (s->at == (s->c.starts_with_code ? AT_CREDENTIAL : AT_START) &&
+	    (!v->has_before || v->before.since_ms != s->since_ms))
 		v->was_plugged = false;
 	if (!is_heard) {
 		if (v->was_heard)
