@@ -6,6 +6,7 @@
  */
 #include "common/audit/audit_report.h"
 
+#include "common/audit/complaints.h"
 #include "common/ledger/amend.h"
 #include "common/rules/accuse.h"
 
@@ -120,11 +121,18 @@ void audit_report_text(char out[static AUDIT_REPORT_TEXT], const struct audit_re
 	const char *what = r->type == TX_INCIDENT ? fault_word(incident_name(r->category)) :
 	                   evidence_kind_name(r->kind);
 	char by[PARTY_TEXT], about[PARTY_TEXT] = "";
+	uint32_t voters;
 	int len = 0;
 
 	party_text(by, &r->by);
 	if (r->has_about)
 		party_text(about, &r->about);
+	if (complaints_decode(&voters, r)) {
+		(void)snprintf(out, AUDIT_REPORT_TEXT,
+		               fault_word("claim: %s reports voters' complaints about %s: %u"), by, about,
+		               voters);
+		return;
+	}
 	if (r->type == TX_EVIDENCE || (r->type == TX_REPORT && r->is_proven))
 		len = snprintf(out, AUDIT_REPORT_TEXT, fault_word("proven: %s, %s (brought by %s)"), about,
 		               what, by);

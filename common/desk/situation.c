@@ -529,7 +529,8 @@ static void survey_network(const struct survey *v)
 		has_request |= p->has_request;
 		settle_task(v, p);
 	}
-	if (s->is_over && !has_request && !motion_waits(v->d, TX_STATEMENT))
+	if (s->is_over && !has_request && !motion_waits(v->d, TX_STATEMENT) &&
+	    !motion_waits(v->d, TX_REPORT))
 		return; /* people may have switched their computers off */
 	if (is_isolated(v))
 		(void)add(v, OBSTACLE_ISOLATED, NULL, true);

@@ -21,6 +21,7 @@ enum role_request {
 	ROLE_REQUEST_STEP = 's',      /* the step that is due */
 	ROLE_REQUEST_MORE = 'm',      /* whatever else the user can do now */
 	ROLE_REQUEST_REGISTER = 'r',  /* state the register's count */
+	ROLE_REQUEST_COMPLAINT = 'c', /* the organiser's: report the voters' complaints */
 	ROLE_REQUEST_NEXT = 'n',      /* the organiser's: draft a further vote */
 	ROLE_REQUEST_PACK = 'p',      /* the registrar's: print cards for a later vote */
 	ROLE_REQUEST_UNATTENDED = 'u' /* only what the user has already agreed to; ask nothing */

@@ -3,6 +3,7 @@
  */
 #include "common/office/report_make.h"
 
+#include "common/audit/complaints.h"
 #include "common/base/cli.h"
 #include "common/ledger/evidence.h"
 #include "common/office/act.h"
@@ -234,6 +235,44 @@ static enum status attach_file(struct report_made *r, const struct report_wish *
 	return len > 0 ? ST_OK : fault_set(fault, ST_FORMAT, "%s is empty", wish->attach);
 }
 
+static enum status write_report(struct writer *w, struct amend_report *report,
+                                const struct audit *a, struct fault *fault)
+{
+	const enum status st = election_report_number(
+		a->election, &report->by, report->is_about ? &report->about : NULL, &report->number);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "you have already made %d reports on this subject, which is "
+		                 "the limit", AMEND_REPORTS);
+	tx_begin(w, TX_REPORT);
+	amend_report_body(w, report);
+	return ST_OK;
+}
+
+static enum status draft_complaints(struct writer *w, const struct report_party *by,
+                                    const struct report_wish *wish, const struct audit *a,
+                                    struct fault *fault)
+{
+	uint8_t text[32], attachment[32] = { 0 };
+	struct amend_report report = { .by = *by, .is_about = true, .text = text,
+	                               .attachment = attachment };
+	uint64_t voters, kiosk;
+
+	if (!tx_is_of_format(TX_REPORT, a->manifest->format))
+		return fault_set(fault, ST_USAGE, "this election is too old for --complaints: use --about");
+	if (wish->kiosk == NULL || wish->text != NULL || wish->attach != NULL ||
+	    number_decode(&kiosk, wish->kiosk, strlen(wish->kiosk), LIMIT_KIOSKS - 1) != ST_OK ||
+	    number_decode(&voters, wish->complaints, strlen(wish->complaints), LIMIT_VOTERS) != ST_OK)
+		return fault_set(fault, ST_USAGE, "give --complaints and --kiosk a number each, and no "
+		                 "text or attachment");
+	if (election_phase(a->election) <= PHASE_OPEN)
+		return fault_set(fault, ST_PHASE, "report complaints after the polls have closed, because "
+		                 "the time of a report could identify a voter");
+	report.about = (struct report_party){ .role = PARTY_KIOSK, .index = (uint16_t)kiosk };
+	complaints_encode(text, (uint32_t)voters);
+	return write_report(w, &report, a, fault);
+}
+
 static enum status draft_report(struct writer *w, struct report_made *r,
                                 const struct report_party *by, const struct report_wish *wish,
                                 const struct audit *a, struct fault *fault)
@@ -252,32 +291,29 @@ static enum status draft_report(struct writer *w, struct report_made *r,
 		st = attach_file(r, wish, fault);
 	if (st != ST_OK || (st = check_text(r->words.text, fault)) != ST_OK)
 		return st;
-	if ((st = election_report_number(a->election, by, report.is_about ? &report.about : NULL,
-	                                 &report.number)) != ST_OK)
-		return fault_set(fault, st, "you have already made %d reports on this subject, which is "
-		                 "the limit", AMEND_REPORTS);
 	report_words_hash(text, &r->words);
 	report.attachment_len = (uint32_t)r->words.attachment_len;
 	if (report.attachment_len > 0)
 		hash256(attachment, r->words.attachment, r->words.attachment_len);
-	tx_begin(w, TX_REPORT);
-	amend_report_body(w, &report);
-	return ST_OK;
+	return write_report(w, &report, a, fault);
 }
 
 /* --- drafts ---------------------------------------------------------------------------------- */
 
 static enum status check_wish(const struct report_wish *w, bool has_words, struct fault *fault)
 {
-	int kinds = (w->evidence != NULL) + (w->about != NULL) + (w->category != NULL);
+	int kinds = (w->evidence != NULL) + (w->about != NULL) + (w->category != NULL) +
+	            (w->complaints != NULL);
 
 	if (kinds != 1)
-		return fault_set(fault, ST_USAGE, "give one of --evidence, --about and --category");
+		return fault_set(fault, ST_USAGE, "give one of --evidence, --about, --category and "
+		                 "--complaints");
 	if (w->evidence != NULL && w->attach != NULL)
 		return fault_set(fault, ST_USAGE, "--attach cannot be used with --evidence");
 	if (w->evidence != NULL && w->text != NULL && !has_words)
 		return fault_set(fault, ST_USAGE, "--text cannot be used with --evidence");
-	if ((w->tx != NULL && w->about == NULL) || (w->kiosk != NULL && w->category == NULL))
+	if ((w->tx != NULL && w->about == NULL) ||
+	    (w->kiosk != NULL && w->category == NULL && w->complaints == NULL))
 		return fault_set(fault, ST_USAGE, "--transaction needs --about, and --kiosk needs "
 		                 "--category");
 	return ST_OK;
@@ -297,8 +333,11 @@ enum status report_draft(struct report_made *r, const struct report_party *by,
 	if ((r->wire = malloc(LIMIT_TX_BYTES)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	writer_init(&w, r->wire, LIMIT_TX_BYTES - TX_SIG_BYTES);
-	if ((st = has_words ? draft_report(&w, r, by, wish, a, fault)
-	                    : draft_first(&w, r, by, wish, a, fault)) != ST_OK)
+	if (wish->complaints != NULL)
+		st = draft_complaints(&w, by, wish, a, fault);
+	else
+		st = (has_words ? draft_report : draft_first)(&w, r, by, wish, a, fault);
+	if (st != ST_OK)
 		return st;
 	return writer_end(&w, &r->len) == ST_OK ? ST_OK :
 	       fault_set(fault, ST_LIMIT, "the evidence is too large for a transaction");
@@ -377,8 +416,8 @@ static enum status write_words(struct report_made *r, const struct tx *tx, const
 	return st;
 }
 
-enum status report_finish(struct report_made *r, const struct sign_secret *secret, struct audit *a,
-                          const char *out, struct fault *fault)
+enum status report_sign(struct report_made *r, const struct sign_secret *secret, struct audit *a,
+                        struct fault *fault)
 {
 	const struct election_params *p = election_params(a->election);
 	struct verdict v;
@@ -390,8 +429,17 @@ enum status report_finish(struct report_made *r, const struct sign_secret *secre
 	    (st = election_check(p, &tx, &v)) == ST_OK)
 		st = election_would_apply(a->election, 0, &tx, &v);
 	params_unref(p);
-	if (st != ST_OK)
-		return refuse(fault, st);
+	return st == ST_OK ? ST_OK : refuse(fault, st);
+}
+
+enum status report_finish(struct report_made *r, const struct sign_secret *secret, struct audit *a,
+                          const char *out, struct fault *fault)
+{
+	struct tx tx;
+	enum status st = report_sign(r, secret, a, fault);
+
+	if (st != ST_OK || (st = tx_decode(&tx, r->wire, r->len)) != ST_OK)
+		return st;
 	if (r->has_words && (st = write_words(r, &tx, out, fault)) != ST_OK)
 		return st;
 	return office_write(out, r->wire, r->len, fault);

@@ -16,12 +16,13 @@
 #include "common/office/report_words.h"
 #include "crypto/sign.h"
 
-/* As given; NULL where it is not.  One of evidence, about, category says which report it is. */
+/* As given; NULL where it is not.  One of the first four says which report it is. */
 struct report_wish {
 	const char *evidence;     /* a file NAME.evidence */
 	const char *about;        /* "trustee:3", "node:2", "kiosk:17", "officer", "registrar" */
 	const char *category;     /* "equipment", ... */
-	const char *kiosk;        /* of an incident: its number */
+	const char *complaints;   /* how many voters complained about the kiosk */
+	const char *kiosk;        /* of an incident or of complaints: its number */
 	const char *tx;           /* of a complaint: 64 digits */
 	const char *text;
 	const char *attach;       /* a file; format 2 */
@@ -37,9 +38,10 @@ struct report_wish {
 	{ "category", 'C', CLI_TEXT, &(wish).category, "CATEGORY", \
 	  "report an incident: equipment, power, network, access, papers, security, other", 0, 0, \
 	  false }, \
-	{ "kiosk", 'n', CLI_TEXT, &(wish).kiosk, "NUMBER", "for an incident: the kiosk where it " \
-	  "happened", 0, 0, \
-	  false }, \
+	{ "complaints", 0, CLI_TEXT, &(wish).complaints, "NUMBER", \
+	  "after the close: how many voters said that a kiosk had the wrong choices", 0, 0, false }, \
+	{ "kiosk", 'n', CLI_TEXT, &(wish).kiosk, "NUMBER", \
+	  "the kiosk of an incident or of complaints", 0, 0, false }, \
 	{ "text", 't', CLI_TEXT, &(wish).text, "TEXT", \
 	  "what happened; this text is public and permanent", 0, 0, false }, \
 	{ "attach", 0, CLI_TEXT, &(wish).attach, "FILE", \
@@ -61,6 +63,9 @@ MUST_USE enum status report_party_parse(struct report_party *out, const char *te
 MUST_USE enum status report_draft(struct report_made *r, const struct report_party *by,
                                   const struct report_wish *wish, const struct audit *a,
                                   struct fault *fault);
+/* Signs the draft, and tries it on the chain.  r->wire is then the whole transaction. */
+MUST_USE enum status report_sign(struct report_made *r, const struct sign_secret *secret,
+                                 struct audit *a, struct fault *fault);
 /* Say on stdout what is about to be signed, and that it stays. */
 void report_show(const struct report_made *r, const struct audit *a);
 /* Sign it, try it on the chain, and write the file; and OUT.words with what it says. */

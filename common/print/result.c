@@ -8,6 +8,8 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/audit/complaints.h"
+#include "common/explain/result_complaints.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
@@ -207,8 +209,10 @@ static void say_reports(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type NOTE = { .points = 9 };
 	unsigned int proofs = 0, claims = 0;
+	uint32_t voters;
 
 	say_corrections(p, s);
+	result_complaints_lines(&(struct result_lines){ say_text, p }, s->a, s->tag);
 	for (size_t i = 0; i < s->a->reports_len; i++) {
 		const struct audit_report *r = &s->a->reports[i];
 
@@ -219,7 +223,7 @@ static void say_reports(struct pdf *p, const struct result_sheet *s)
 			           result_events_note(s->m, r));
 		else if (s->risk.is_remote && r->by.role == PARTY_OFFICER && r->text[0] != '\0')
 			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note in the public record: %s"), r->text);
-		else
+		else if (!complaints_decode(&voters, r))
 			claims++;
 	}
 	if (proofs + claims > 0)

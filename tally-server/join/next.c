@@ -95,7 +95,8 @@ static bool lacks_result_files(const struct snapshot *s)
 		return false;
 	election_day(s->workspace.audit.election, &day);
 	return stat(path.text, &copy) != 0 ||
-	       (day.decisions + hall_statements(s->workspace.audit.election) > 0 &&
+	       (day.decisions + hall_statements(s->workspace.audit.election) +
+	                s->workspace.audit.reports_len > 0 &&
 	        (uint64_t)copy.st_size < s->workspace.chain.size);
 }
 

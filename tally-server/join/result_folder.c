@@ -108,14 +108,15 @@ bool result_folder_is_due(const struct snapshot *s)
 	       s->workspace.due.act == DUE_NOTHING;
 }
 
-/* Grows with each decision or statement, and with the archive's signatures.  It is never 0. */
+/* Grows with each decision, statement, report or signature of the archive.  It is never 0. */
 static unsigned int version_of(const struct snapshot *s)
 {
 	const struct audit *a = &s->workspace.audit;
 	struct election_day day;
 
 	election_day(a->election, &day);
-	return (1 + 2U * (day.decisions + hall_statements(a->election)) + (a->verdict == AUDIT_GOOD)) *
+	return (1 + 2U * (day.decisions + hall_statements(a->election) + (unsigned int)a->reports_len) +
+	        (a->verdict == AUDIT_GOOD)) *
 	           (2 * LIMIT_TRUSTEES + 1) +
 	       audit_cosigners(a, COSIGNED_END) + audit_cosigners(a, COSIGNED_RESULT);
 }

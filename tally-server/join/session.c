@@ -111,7 +111,7 @@ static struct occasion occasion_of(const struct snapshot *s, enum person_role ro
 	memcpy(o.ballot, s->ballot, sizeof(o.ballot));
 	o.draft = next_step_awaited_draft(d);
 	if (o.role == PERSON_OFFICER && o.act == DUE_NOTHING) /* each one outdates the sheet */
-		o.statements = hall_statements(d->audit.election);
+		o.statements = hall_statements(d->audit.election) + (unsigned int)d->audit.reports_len;
 	for (size_t i = 0; d->has_chain && o.role == PERSON_OFFICER && i < d->files.count; i++)
 		o.machines += turn_is_new_machine(d, &d->files.items[i]);
 	if (o.role == PERSON_MACHINE || o.role == PERSON_REGISTRAR || o.machines > 0)

@@ -214,6 +214,8 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		return next_step_run(s, fault);
 	if (is_offered(v, line, "papers"))
 		return hand_count_step_run(s, fault);
+	if (is_offered(v, line, "complaints"))
+		return session_visit(s, 0, PERSON_OFFICER, ROLE_REQUEST_COMPLAINT, fault);
 	if (is_offered(v, line, "pack"))
 		return session_visit(s, 0, PERSON_REGISTRAR, ROLE_REQUEST_PACK, fault);
 	if (is_offered(v, line, "stop"))

@@ -68,6 +68,7 @@ static enum status start(struct visitor *v, const struct member *m, enum person_
 		*more++ = first_key.text;
 	}
 	*more = request == ROLE_REQUEST_REGISTER                       ? "--signatures" :
+	        request == ROLE_REQUEST_COMPLAINT                      ? "--complaints" :
 	        request == ROLE_REQUEST_NEXT                           ? "--next" :
 	        request == ROLE_REQUEST_PACK                           ? "--pack" :
 	        role == PERSON_MACHINE && o->is_plain                  ? "--plain" :

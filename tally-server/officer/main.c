@@ -89,6 +89,8 @@ static const struct cli_option STICK[] = {
 static const struct cli_option JOINED[] = {
 	ROLE_OPTION_MEMBER(&opt.member),
 	ROLE_OPTION_SIGNATURES(&opt.flow.states_register),
+	{ "complaints", 0, CLI_FLAG, &opt.reports_complaints, NULL, "report the voters' complaints", 0,
+	  0, false },
 	{ "next", 0, CLI_FLAG, &opt.drafts_next, NULL, "draft a further vote", 0, 0, false },
 	{ "pack", 0, CLI_FLAG, &opt.prints_pack, NULL, "print the cards for a later vote", 0, 0,
 	  false },

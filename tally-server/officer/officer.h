@@ -75,6 +75,7 @@ struct officer_options {
 	struct workflow_options flow;
 	const char *member;
 	bool is_registrar;
+	bool reports_complaints;       /* under `kalpis join`: the command `complaints` */
 	bool drafts_next, prints_pack; /* under `kalpis join`: the commands `next` and `pack` */
 	bool rehearse;
 	bool for_belenios;

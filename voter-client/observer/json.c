@@ -2,6 +2,7 @@
  * json.c: what was found, as JSON for programs.
  */
 #include "voter-client/observer/json_result.h"
+#include "common/audit/complaints.h"
 #include "voter-client/observer/observer.h"
 
 #include "common/text/hex.h"
@@ -54,6 +55,7 @@ static json_t *json_figures(const struct audit *a)
 static json_t *json_report(const struct audit_report *r)
 {
 	char by[PARTY_TEXT], about[PARTY_TEXT] = "", hex[2 * TX_ID_BYTES + 1];
+	uint32_t voters;
 	json_t *out;
 
 	party_text(by, &r->by);
@@ -69,6 +71,8 @@ static json_t *json_report(const struct audit_report *r)
 		json_object_set_new(out, "kind", json_string(evidence_kind_name(r->kind)));
 	if (r->type != TX_EVIDENCE && r->text[0] != '\0')
 		json_object_set_new(out, "text", json_string(r->text));
+	if (complaints_decode(&voters, r))
+		json_object_set_new(out, "complaints", json_integer(voters));
 	if (r->type == TX_INCIDENT)
 		json_object_set_new(out, "category", json_string(incident_name(r->category)));
 	if (r->has_tx)

@@ -126,7 +126,7 @@ void print_verdict(const struct audit *a, const struct result *r);
 /* The two halves of print_verdict: notes and outcomes, and the verdict itself. */
 void print_findings(const struct audit *a, const struct result *r);
 void print_conclusion(const struct audit *a, const struct result *r);
-void print_outcomes(const struct result *r);
+void print_outcomes(const struct result *r, const struct audit *a);
 /* Which election it is, and its last block here. */
 void print_title(const struct audit *a);
 /* One line of an archive among several: its exit code as a word, file and title. */

@@ -265,7 +265,7 @@ void print_findings(const struct audit *a, const struct result *r)
 	if (r != NULL && a->verdict == AUDIT_GOOD)
 		print_notes(a, r);
 	if (r != NULL)
-		print_outcomes(r);
+		print_outcomes(r, a);
 	if (r != NULL && r->contests_len > 0)
 		printf("\n");
 }

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/explain/result_complaints.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
@@ -281,7 +282,7 @@ void print_result(const struct audit *a, const struct result *r)
 		print_contest(result_post(r, c), locale_of(r->manifest));
 }
 
-void print_outcomes(const struct result *r)
+void print_outcomes(const struct result *r, const struct audit *a)
 {
 	const struct result_locale l = locale_of(r->manifest);
 	const struct result_lines notes = labelled(words_in(tongue, "note: "));
@@ -297,6 +298,7 @@ void print_outcomes(const struct result *r)
 	if (result_register_warning(text, r, l.tag)[0] != '\0')
 		cli_words(words_in(tongue, "WARNING: "), "%s", text);
 	result_register_lines(&signatures, r, l, false);
+	result_complaints_lines(&notes, a, l.tag);
 	result_remarks(&notes, r, l);
 	result_election_decisions(&decisions, r, l);
 	for (uint16_t i = 0; i < r->posts_len; i++) {

@@ -113,6 +113,7 @@ bool slot_is_foreign_tx(const struct workflow_file *file)
 		{ TX_ROLL, PERSON_REGISTRAR },       { TX_DEVICE, PERSON_OFFICER },
 		{ TX_ROLL_CHANGE, PERSON_OFFICER },  { TX_CARD_CHANGE, PERSON_OFFICER },
 		{ TX_STATEMENT, PERSON_OFFICER },    { TX_STATEMENT, PERSON_TRUSTEE },
+		{ TX_REPORT, PERSON_OFFICER },
 	};
 
 	for (size_t i = 0; i < sizeof(MADE_BY) / sizeof(MADE_BY[0]) && file->len > 0; i++)

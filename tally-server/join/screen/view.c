@@ -9,6 +9,7 @@
 #include "common/define/vote_number.h"
 #include "common/desk/network.h"
 #include "common/desk/review/pages.h"
+#include "common/explain/result_complaints.h"
 #include "common/explain/result_words.h"
 #include "common/net/ports.h"
 #include "common/prompt/platform.h"
@@ -91,6 +92,7 @@ void view_add_result(struct notices *to, const struct workspace *d)
 		return;
 	}
 	register_step_add_result(to, d, r);
+	result_complaints_lines(&(struct result_lines){ add_remark, to }, &d->audit, l.tag);
 	notices_add(to, TALK_OK, "This computer has checked the election and counted this result:");
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
@@ -412,6 +414,10 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	      WORDS("see the votes for each answer"));
 	offer(v, register_step_command(all) != NULL, "register", register_step_command(all));
 	offer(v, hand_count_step_command(all) != NULL, "papers", hand_count_step_command(all));
+	offer(v,
+	      first->member.slot == SLOT_ORGANISER && is_sound && d->has_chain &&
+	          d->params->phase > PHASE_OPEN && d->manifest->hall.is_set && !workflow_is_abandoned(d),
+	      "complaints", WORDS("report how many voters complained about a machine"));
 	offer(v, more != NULL, "more", more);
 	offer(v, next_step_is_offered(all), "next", WORDS("hold another vote on these computers"));
 	offer(v, next_step_offers_pack(all), "pack", WORDS("print the cards for a later vote now"));

@@ -11,7 +11,7 @@
 #include "tally-server/join/invitation.h"
 #include "tally-server/join/next.h"
 
-enum { VIEW_TEXT = LIMIT_TEXT_BYTES + 128, VIEW_COMMANDS = 17 };
+enum { VIEW_TEXT = LIMIT_TEXT_BYTES + 128, VIEW_COMMANDS = 18 };
 
 struct view_row {
 	const struct participant *of;

@@ -115,17 +115,19 @@ static bool lacks_statement(const struct workspace *d)
 	char path[LIMIT_PATH_BYTES];
 	struct stat copy;
 
-	return hall_statements(d->audit.election) > 0 &&
+	return hall_statements(d->audit.election) + d->audit.reports_len > 0 &&
 	       file_join(path, sizeof(path), d->files.folder, RESULT_FOLDER_NAME "/election.kalpis") ==
 	           ST_OK &&
 	       stat(path, &copy) == 0 && (uint64_t)copy.st_size < d->chain.size;
 }
 
-static enum status state_register(struct keyring *s, struct fault *fault)
+static enum status state_count(struct keyring *s, struct fault *fault)
 {
 	const enum status st = keyring_has_key(s) ? ST_OK : spare_take(s, fault);
 
-	return st == ST_OK ? register_count_state(s, fault) : st;
+	if (st != ST_OK)
+		return st;
+	return opt.reports_complaints ? guided_complaints(s, fault) : register_count_state(s, fault);
 }
 
 static enum status prepare_further_vote(struct keyring *s, struct fault *fault)
@@ -276,7 +278,8 @@ static enum status run(struct keyring *s, struct fault *fault)
 		return st;
 	if (opt.drafts_next || opt.prints_pack)
 		return prepare_further_vote(s, fault);
-	return opt.flow.states_register ? state_register(s, fault) : serve(s, fault);
+	return opt.flow.states_register || opt.reports_complaints ? state_count(s, fault) :
+	                                                            serve(s, fault);
 }
 
 int run_stick(void)

@@ -38,6 +38,9 @@ MUST_USE enum status guided_reprint(const struct workspace *d, struct fault *fau
 /* Make the roll and the voting cards from the registrar's list. */
 MUST_USE enum status guided_enrol(struct keyring *s, struct fault *fault);
 
+/* Asks how many voters complained about each machine, and signs a report for each number. */
+MUST_USE enum status guided_complaints(struct keyring *s, struct fault *fault);
+
 /* --- guided_members.c ------------------------------------------------------------------------- */
 
 struct members {

@@ -225,6 +225,9 @@ static void write_during(struct page *g)
 	           "Note it in the register, and call the trustees, because somebody may have copied "
 	           "the codes."));
 	line(g, LINE_CASE,
+	     WORDS("A voter says that a machine showed or printed the wrong choices: let them vote "
+	           "again. Keep a count for each machine, without names or times."));
+	line(g, LINE_CASE,
 	     WORDS("Invite some voters to test a machine with their own card. They make up choices "
 	           "that a real voter might make, lock the ballot, and choose \"Test this machine\". A "
 	           "test is published, so it must not show their real vote. Afterwards they vote as "
@@ -257,6 +260,10 @@ static void write_after(struct page *g)
 		line(g, LINE_STEP,
 		     WORDS("The organiser types \"papers\", and tellers count the ballot papers in public. "
 		           "Torn and unstamped papers do not count."));
+	if (g->e->m->hall.is_set)
+		line(g, LINE_STEP,
+		     WORDS("If voters complained about a machine, the organiser types \"complaints\", and "
+		           "enters the poll workers' count."));
 	line(g, LINE_STEP, WORDS("Seal the register and all leftover cards in a box."));
 	line(g, LINE_STEP,
 	     WORDS("Only then print the result sheet, from the folder that the screen names. Read it, "

@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/explain/result_complaints.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_register.h"
 #include "common/words/words.h"
@@ -87,6 +88,7 @@ static void one(const struct site *s, const struct audit_report *r)
 {
 	char by[NAME_BYTES], about[NAME_BYTES];
 	const char *who = party(by, s, &r->by);
+	uint32_t voters;
 
 	if (is_proof(r)) {
 		html_say(s, words_in(s->tag, "%s %s. Reported by: %s."), party(about, s, &r->about),
@@ -103,7 +105,7 @@ static void one(const struct site *s, const struct audit_report *r)
 		html(s, " ");
 		html_say(s, words_in(s->tag, "About: %s."), party(about, s, &r->about));
 	}
-	if (r->type == TX_REPORT && r->text[0] == '\0') {
+	if (r->type == TX_REPORT && r->text[0] == '\0' && !complaints_decode(&voters, r)) {
 		html(s, " ");
 		html_say(s, words_in(s->tag, "The text of this report is not in this archive."));
 	}
@@ -114,6 +116,7 @@ static void one(const struct site *s, const struct audit_report *r)
 static void block(const struct site *s, bool proofs, size_t count)
 {
 	const char *id = proofs ? "proofs" : "claims";
+	char complaints[RESULT_TEXT];
 
 	html(s, "<div class=\"block\"><h3>");
 	html_text(s, proofs ? words_in(s->tag, "Reports with proof") : words_in(s->tag, "Reports "
@@ -137,6 +140,11 @@ static void block(const struct site *s, bool proofs, size_t count)
 		if (r->text[0] != '\0') {
 			html(s, "<blockquote data-fact=\"report-text\">");
 			html_text(s, r->text);
+			html(s, "</blockquote>");
+		}
+		if (result_complaints_text(complaints, r, s->tag)[0] != '\0') {
+			html(s, "<blockquote data-fact=\"complaints\">");
+			html_text(s, complaints);
 			html(s, "</blockquote>");
 		}
 		html(s, "</li>\n");

@@ -2,7 +2,7 @@
  * the verdict but do not affect it (protocol.md 10.3, 7.15). */
 import type { Audit } from "./audit.ts";
 import { Batches } from "./batch.ts";
-import { hex } from "./bytes.ts";
+import { hex, Reader, same, text as utf8 } from "./bytes.ts";
 import { Refused } from "./fault.ts";
 import { judge, KINDS } from "./judge.ts";
 import type { Maths } from "./maths.ts";
@@ -24,6 +24,7 @@ export interface Accusation {
   readonly kind?: string;
   readonly category?: string;
   readonly transaction?: string;
+  readonly complaints?: number;
 }
 
 const CATEGORIES = ["", "equipment", "power", "network", "access", "papers", "security", "other"];
@@ -34,6 +35,15 @@ function name({ role, index }: Party): string {
   if (role === Role.registrar) return "the registrar";
   if (role === Role.node) return `node ${index + 1}`;
   return `${role === Role.kiosk ? "kiosk" : "trustee"} ${index}`;
+}
+
+const COMPLAINTS_TAG = utf8("kalpis-voter-complaints-v1\0\0");
+
+/** How many voters complained about a kiosk, if the report states that (hall.md 8.1). */
+function complaintsOf({ about, attachmentLen, text }: Report): { complaints?: number } {
+  const r = new Reader(text);
+  const isStated = same(r.take(COMPLAINTS_TAG.length), COMPLAINTS_TAG);
+  return isStated && about.role === Role.kiosk && attachmentLen === 0 ? { complaints: r.u32() } : {};
 }
 
 function fromFormat1(t: FiledReport): Accusation {
@@ -81,6 +91,7 @@ export function accusationsOf(maths: Maths, audit: Audit): Accusation[] {
       ...(r.about.index === 0 && r.about.role === Role.trustee ? {} : { about: name(r.about) }),
       ...(text === undefined || text === "" ? {} : { text }),
       ...(kind === null ? {} : { kind }),
+      ...complaintsOf(r),
     };
   });
   return [...s.oldReports.map(fromFormat1), ...fromLaterFormats];

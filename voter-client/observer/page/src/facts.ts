@@ -148,6 +148,9 @@ function reportFacts({ accusations }: Report, hasNotes: boolean): Fact[] {
     exactly("claims", claims.length),
     ...proofs.map((s) => parties(s.about, s.by)),
     ...claims.map((s) => parties(s.by, s.about)),
+    ...claims.flatMap(({ complaints, about = "" }) =>
+      complaints === undefined ? [] : [inSentence("complaints", complaints, about.split(" ")[1])],
+    ),
     ...[...proofs, ...claims].flatMap(({ text }) => (text ? [exactly("report-text", text)] : [])),
   ].map((fact) => ofCopy(required(fact)));
 }
