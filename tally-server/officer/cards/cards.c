@@ -76,7 +76,9 @@ static char *make_advice(const struct manifest *m)
 	                                 "card.");
 	static const char REMOTE[] = WORDS("Anybody who has this card can vote with it, so do not show "
 	                                   "it to others. To vote, open the link in private.");
-	const char *text = manifest_is_remote(m) ? REMOTE : TEXT;
+	static const char HALL[] = WORDS("Anybody who has this card can vote with it, so do not show "
+	                                 "it to others. Type the code at the voting machine.");
+	const char *text = manifest_is_remote(m) ? REMOTE : m->hall.is_set ? HALL : TEXT;
 	char *out = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&out, &len);

@@ -44,8 +44,8 @@ static const char FOR_MEETING[] = WORDS("Anybody who has this card can vote with
                                         "show it to others. Use it for every vote at this "
                                         "meeting. Type the code, or scan the QR code.");
 
-/* Nor has a card that was printed ahead for a further vote in a hall. */
-static const char FOR_PACK[] = WORDS("Anybody who has this card can vote with it, so do not show "
+/* The machines in a hall show no fingerprint. */
+static const char FOR_HALL[] = WORDS("Anybody who has this card can vote with it, so do not show "
                                      "it to others. It is for one vote only. Type the code, or "
                                      "scan the QR code.");
 
@@ -149,7 +149,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	static const struct pdf_type SMALL = { .points = 8 };
 	const double side = 40, quiet = 4;
 	const struct manifest *m = pile->m;
-	const char *without_fingerprint = m->hall.is_set ? FOR_PACK : FOR_MEETING;
+	const char *advice = m->hall.is_set ? FOR_HALL : c->print[0] == '\0' ? FOR_MEETING : FOR_ONE;
 
 	pdf_qr(p, x - quiet, y - quiet + 1, side, c->code);
 	write_about(p, m, c, !pile->has_backs, x + side - quiet, y, wide - side + quiet);
@@ -157,8 +157,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	y += pdf_write(p, x, y, wide, &SMALL, words_in(m->languages[0], "Your voting code"));
 	y = write_code(p, x, y, wide, c->code) + 3;
 	y = write_website(p, m, x, y, wide);
-	write_with_testing(p, m, c->print[0] == '\0' ? without_fingerprint : FOR_ONE, x, y, wide,
-	                   bottom);
+	write_with_testing(p, m, advice, x, y, wide, bottom);
 }
 
 /* Print a QR code with a label above it. side includes the quiet zone. */

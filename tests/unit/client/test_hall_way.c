@@ -1,6 +1,7 @@
 /*
  * test_hall_way.c: the short way through the booth in a hall (kiosk.md).
  */
+#include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h" /* a sample election */
 #include "tests/unit/lib/ui_case.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -77,7 +78,7 @@ static void switches_and_the_voice_start_at_the_third_press(void **state)
 
 static int setup(void **state)
 {
-	if ((m = precinct_manifest("never")) == NULL)
+	if (crypto_init() != ST_OK || (m = precinct_manifest("never")) == NULL)
 		return -1;
 	m->hall.is_set = true;
 	return ui_sim_make(&p) ? 0 : -1;
