@@ -7,6 +7,8 @@
 #include "common/audit/audit_report.h"
 
 #include "common/audit/complaints.h"
+#include "common/base/reader.h"
+#include "common/base/writer.h"
 #include "common/ledger/amend.h"
 #include "common/rules/accuse.h"
 
@@ -152,4 +154,42 @@ void audit_report_text(char out[static AUDIT_REPORT_TEXT], const struct audit_re
 	if (r->type == TX_REPORT && !r->is_proven && r->text[0] == '\0' && len < AUDIT_REPORT_TEXT)
 		(void)snprintf(out + len, (size_t)(AUDIT_REPORT_TEXT - len), "%s",
 		               fault_word("; its text is not in this archive"));
+}
+
+/* --- complaints (complaints.h) ---------------------------------------------------------------- */
+
+enum { TAG_BYTES = 28 };
+
+static const char TAG[TAG_BYTES] = "kalpis-voter-complaints-v1";
+
+void complaints_encode(uint8_t text[static 32], uint32_t voters)
+{
+	struct writer w;
+
+	writer_init(&w, text, 32);
+	writer_bytes(&w, TAG, sizeof(TAG));
+	writer_u32(&w, voters);
+}
+
+bool complaints_decode(uint32_t *voters, const struct audit_report *r)
+{
+	struct reader in;
+
+	reader_init(&in, r->text_hash + TAG_BYTES, sizeof(r->text_hash) - TAG_BYTES);
+	return r->type == TX_REPORT && r->has_about && r->about.role == PARTY_KIOSK &&
+	       r->attachment_len == 0 && memcmp(r->text_hash, TAG, sizeof(TAG)) == 0 &&
+	       reader_u32(&in, voters) == ST_OK;
+}
+
+bool complaints_is_current(uint32_t *voters, const struct audit *a, const struct audit_report *r)
+{
+	uint32_t newer;
+
+	if (!complaints_decode(voters, r))
+		return false;
+	for (const struct audit_report *later = r + 1; later < a->reports + a->reports_len; later++)
+		if (later->about.index == r->about.index && later->by.role == r->by.role &&
+		    later->by.index == r->by.index && complaints_decode(&newer, later))
+			return false;
+	return true;
 }

@@ -54,7 +54,8 @@ static uint16_t find_assent(const struct manifest_contest *c, uint16_t names)
 
 bool consequence_is_motion(const struct manifest_contest *c)
 {
-	return c->type == CONTEST_CHOOSE && c->max == 1 && find_assent(c, 0) != MANIFEST_NONE;
+	return !manifest_has_points(c) && !manifest_is_ranked(c) && c->max == 1 &&
+	       find_assent(c, 0) != MANIFEST_NONE;
 }
 
 bool consequence_blank_abstains(const struct manifest_contest *c)

@@ -16,8 +16,8 @@ const char *result_complaints_text(char out[static RESULT_TEXT], const struct au
 	if (complaints_decode(&voters, r))
 		(void)snprintf(out, RESULT_TEXT,
 		               words_count(tag,
-		                           "%u voter is reported to have said that voting machine %u showed "
-		                           "or printed the wrong choices.",
+		                           "%u voter is reported to have said that voting machine %u "
+		                           "showed or printed the wrong choices.",
 		                           "%u voters are reported to have said that voting machine %u "
 		                           "showed or printed the wrong choices.",
 		                           voters),

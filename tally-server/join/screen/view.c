@@ -416,7 +416,8 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	offer(v, hand_count_step_command(all) != NULL, "papers", hand_count_step_command(all));
 	offer(v,
 	      first->member.slot == SLOT_ORGANISER && is_sound && d->has_chain &&
-	          d->params->phase > PHASE_OPEN && d->manifest->hall.is_set && !workflow_is_abandoned(d),
+	          d->params->phase > PHASE_OPEN && d->manifest->hall.is_set &&
+	          !workflow_is_abandoned(d),
 	      "complaints", WORDS("report how many voters complained about a machine"));
 	offer(v, more != NULL, "more", more);
 	offer(v, next_step_is_offered(all), "next", WORDS("hold another vote on these computers"));

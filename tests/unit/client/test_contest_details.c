@@ -274,7 +274,8 @@ static void a_motion_shows_its_text_and_majority_above_the_answers(void **state)
 	           EN("description", "We resolve:\\n1. to buy the mill.") ","
 	           "\"min\":1,\"blank\":true,\"needed\":\"two-thirds\","
 	           "\"options\":[" NAMED("yes", "Yes") "}," NAMED("no", "No") "}]", 80, 24);
-	assert_string_equal(screen()->ask, "Vote on this motion. The rule: two thirds of the votes cast.");
+	assert_string_equal(screen()->ask,
+	                    "Vote on this motion. The rule: two thirds of the votes cast.");
 	compare("motion", 80, 24);
 	go(CMD_DETAILS);   /* as scripts did to get the text */
 	assert_false(screen()->is_message);

@@ -2,8 +2,8 @@
  * screen.h: what a person sees or hears, as a list of texts and items: what every face of the
  * kiosk shows (kiosk.md).
  *
- * Every screen answers the same questions in the same order: where am I (election, progress), what is
- * asked (title, ask), what is there (lines, items), how do I stand (status), and what comes next
+ * Every screen answers the same questions in the same order: where am I (election, progress), what
+ * is asked (title, ask), what is there (lines, items), how do I stand (status), and what comes next
  * (the item of PLACE_NEXT).
  *
  * Invariant: a function of the session alone.  items are those of session_menu, in its order.  All

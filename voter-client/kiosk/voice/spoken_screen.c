@@ -96,9 +96,9 @@ static void ballot(struct spoken *t)
 		                         "District %s, %u questions.", places),
 		             m->units[style->unit].name.in[t->s->set.language], places);
 	else
-		spoken_print(t,
-		             words_count(t->language, "It has %u question.", "It has %u questions.", places),
-		             places);
+		spoken_print(
+			t, words_count(t->language, "It has %u question.", "It has %u questions.", places),
+			places);
 	/* The earlier ballot's number is omitted here.  It can be compared with the slip later. */
 	if (t->s->has_live)
 		spoken_text(t, words_in(t->language, "You have already voted. A new ballot will replace "

@@ -43,7 +43,8 @@ const COMPLAINTS_TAG = utf8("kalpis-voter-complaints-v1\0\0");
 function complaintsOf({ about, attachmentLen, text }: Report): { complaints?: number } {
   const r = new Reader(text);
   const isStated = same(r.take(COMPLAINTS_TAG.length), COMPLAINTS_TAG);
-  return isStated && about.role === Role.kiosk && attachmentLen === 0 ? { complaints: r.u32() } : {};
+  if (!isStated || about.role !== Role.kiosk || attachmentLen !== 0) return {};
+  return { complaints: r.u32() };
 }
 
 function fromFormat1(t: FiledReport): Accusation {
