@@ -5,6 +5,7 @@
 
 #include "common/base/derived.h"
 #include "common/base/file.h"
+#include "common/base/scratch.h"
 #include "common/base/subprocess.h"
 #include "common/define/vote_number.h"
 #include "common/text/bounded.h"
@@ -91,6 +92,14 @@ enum status public_page_record(const char *folder, const struct manifest *m,
 	if (st == ST_OK)
 		st = update(folder, manifest_name(name, m), m->bytes, m->len);
 	return st == ST_OK ? update(folder, PUBLIC_PAGE_NODES, nodes, strlen(nodes)) : st;
+}
+
+void public_page_remove_site(const char *folder)
+{
+	char site[LIMIT_PATH_BYTES];
+
+	if (file_join(site, sizeof(site), folder, SITE) == ST_OK)
+		scratch_remove(site);
 }
 
 /* --- the programs ---------------------------------------------------------------------------- */

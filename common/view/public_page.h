@@ -53,4 +53,7 @@ MUST_USE enum status public_page_start(struct public_page *p, const struct manif
 bool public_page_is_running(struct public_page *p);
 void public_page_stop(struct public_page *p);
 
+/* Deletes the generated pages of a page that has stopped. Its record and its copy stay. */
+void public_page_remove_site(const char *folder);
+
 #endif

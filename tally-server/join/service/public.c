@@ -253,6 +253,12 @@ static enum status start(struct public_service *p, const struct snapshot *s)
 	const struct member *m = s->member;
 	const struct member_path folder = member_path(m, FOLDER);
 
+	/* Each vote's site has all earlier ones, so keeping theirs would take quadratic space. */
+	for (unsigned int n = 1; n < votes_number(m); n++) {
+		const struct member earlier = votes_member(m, n);
+
+		public_page_remove_site(member_path(&earlier, FOLDER).text);
+	}
 	return public_page_start(&p->page, s->workspace.manifest,
 	                         &(struct public_page_settings){
 								 .folder = folder.text,
