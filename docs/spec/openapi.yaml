@@ -705,6 +705,12 @@ components:
         domain: {type: string, description: What follows the name in an election's address.}
         from: {type: string, description: The sender of all mail.}
         is_rehearsal: {type: boolean, description: "On localhost, every election is a rehearsal."}
+        backup:
+          type: string
+          enum: [missing, waived]
+          description: >-
+            Present if no backup goes to another host. With `missing`, nothing can start. With
+            `waived`, the order `start` needs `without_backup`.
         assigns_names:
           type: boolean
           description: >-
@@ -1847,7 +1853,7 @@ components:
         | order | other keys | effect |
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
-        | `start` | `started_before` | freezes the draft, and starts the election |
+        | `start` | `started_before`, `without_backup` | freezes the draft, and starts the election |
         | `call-nominations` | `closes`, `words`, `supporters`, `message` | mails a new or changed call for the questions that have a `post` |
         | `resend-call` | `address` | mails the call to this member again, or to those who were added since |
         | `close-nominations` | | closes the call early, and tells the members |
@@ -1905,8 +1911,9 @@ components:
         started_before:
           type: boolean
           description: >-
-            Answers the problem `started-before`. Unless it is false, such an election gets a new
+            Required by the problem `started-before`. If it is true, the election gets a new
             `origin`, and its invitation and result say that earlier votes are void.
+        without_backup: {type: boolean, description: Accepts that the server's `backup` is `waived`.}
         packs: {type: boolean}
         postal: {type: string, maxLength: 254}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
@@ -2244,7 +2251,7 @@ components:
         | `change` | `question`, `item` | changes a waiting question |
         | `drop` | `question` | takes it off the agenda |
         | `swap` | `question`, `with` | exchanges two waiting questions |
-        | `start` | | fixes the member list, makes the cards, and mails the links |
+        | `start` | `started_before`, `without_backup` | fixes the member list, makes the cards, and mails the links |
         | `begin` | | records that the meeting has begun |
         | `present`, `absent` | `members`, `is_partial` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on. Unless `is_partial`, `absent` states that all others are here, also with no `members` |
         | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |
@@ -2278,6 +2285,8 @@ components:
           minimum: 1
           maximum: 90
           description: Seconds until a meeting that does not answer causes 503 `interrupted`; by default 90.
+        started_before: {type: boolean}
+        without_backup: {type: boolean}
         confirmed: {type: boolean}
         is_partial: {type: boolean}
         item: {$ref: "#/components/schemas/AgendaItem"}

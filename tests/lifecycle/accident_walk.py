@@ -4,7 +4,7 @@ voters' receipts (docs/spec/server-copies.md §3).
 
 Snapshots and copies of the backups are taken at any moment from the draft on. Backups go nowhere,
 to a second disk or to a host that may be off, new or restored. People answer truly or not at all.
-The walk also knows the questions of release 0.9.0, for a BUILD of it.
+Nobody lies and no clock goes back, so the only excuse is a short rollback to a draft.
 """
 import calendar
 import dataclasses
@@ -20,6 +20,7 @@ from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, in_days, member_list, people
 from testlib.servers.last_steps import skip_to_count
 from testlib.servers.mock_ssh import PLACE, MockSsh
+from testlib.servers.operated_server import remove
 from testlib.servers.server_harness import Organiser
 from testlib.servers.stale_cases import copy_folder, send_backups_to
 from testlib.servers.web_people import VOTING_LINK
@@ -44,8 +45,9 @@ def draw(seed, number):
 
     steps = []
     for _ in range(chance.randint(1, ACCIDENTS_MAX)):
-        steps += some(["start"], ["vote"], host(), ["reboot", chance.choice([2, 30])])
-        kind = chance.choice(["roll_back", "roll_back", "restore", "move", "call_off"])
+        steps += some(["start"], ["vote"], host(), ["reboot", chance.choice([0, 2, 30])],
+                      ["restart"])
+        kind = chance.choice(["roll_back", "roll_back", "restore", "replace", "move", "call_off"])
         if kind == "move":
             steps.append(["move", chance.choice([2, 30]), chance.random() < 0.5])
         elif kind == "call_off":
@@ -53,7 +55,7 @@ def draw(seed, number):
         else:
             steps += [["copy"]] * (chance.random() < 0.7) + some(host())
             steps += [["vote"]] * (chance.random() < 0.7) + some(host())
-            steps.append([kind, chance.random() < 0.6])
+            steps.append([kind, chance.random() < 0.6, chance.choice([0, 1, 8, 30, 120])])
     return {"options": ["accidents", chance.choice(["no backups", "second disk", "host", "host"]),
                         chance.choice(["answers", "answers", "silent"])],
             "steps": steps + some(host())}
@@ -66,9 +68,7 @@ class Copy:
     backups: str | None
     place: str
     time: float
-    run: int | None    # of healthy uploads to the host; None: they were failing, or went elsewhere
-    is_unannounced: bool
-    restores: int = 0  # how often it has been restored, if it is a move's
+    is_draft: bool
 
 
 class Walk:
@@ -76,10 +76,7 @@ class Walk:
         self.site, self.browsers, self.answers = site, browsers, "answers" in options
         self.receipts, self.excused = {}, set()   # {link: the time of its ballot}; links
         self.copy, self.api, self.starts, self.has_said_yes = None, None, 0, False
-        self.is_unannounced = False   # members were not yet told of a restore at the last backup
-        self.may_warn = False   # such a backup was restored (server-copies.md 3.6)
         self.voters, self.folders = iter(range(1, MEMBERS + 1)), itertools.count()
-        self.run, self.host_time = 0, 0   # the host's run of uploads, and the time of the last
         os.mkdir(site.path("host"))
         self.ssh = MockSsh(site, site.path("host"))
         site.env["PATH"] = self.ssh.path
@@ -87,7 +84,6 @@ class Walk:
         site.set_up()
         if "no backups" in options:
             send_backups_to(site, '""')
-        self.is_old = "ballots-taken" not in site.attempt("approve", "--help")[1]
 
     # --- what people can see ---------------------------------------------------------------------
 
@@ -127,11 +123,10 @@ class Walk:
             site.path("home", "hosted", "monitored"))) >= site.now() // 60)
 
     def back_up(self):
-        self.is_unannounced = os.path.exists(os.path.join(self.api.folder, "private", "restored"))
-        if self.place() and self.site.attempt("backup")[0] == 0 and self.place() == PLACE:
-            self.host_time = self.site.now()
+        if self.place():
+            self.site.attempt("backup")
 
-    def at_terminal(self, *command, has_run=False):
+    def at_terminal(self, *command):
         """Gives the true reply to whatever is asked."""
         site = self.site
         env = {**site.env, "LC_ALL": "C", "KALPIS_IN_CONTAINER": "1"}
@@ -142,7 +137,6 @@ class Walk:
                 asked, t.read_to = " ".join(prompt.string.split()), len(t.screen)
                 t.type(site.recovery_key if "Paste the recovery key" in asked[-80:] else
                        "" if "press Enter" in asked[-80:] else
-                       1 + has_run if "first time" in asked else
                        1 if "do not know" not in asked else
                        1 + self.took_ballots(asked) if self.answers else 3)
             return t.wait(), " ".join(t.screen.split())
@@ -155,12 +149,9 @@ class Walk:
         asked = re.findall(r"Question (\w{12}), (.*?)To answer", site.operate("approve"))
         asked += [(question, text) for text, question in re.findall(
             r"(Did any machine .*?)approve (\w{12}) --ballots", site.attempt("status")[1])]
-        for question, text in asked:
+        for question, text in dict(asked).items():
             reply = "yes" if self.took_ballots(text, lost) else "no"
-            if not self.is_old:
-                site.operate("approve", question, f"--ballots-taken={reply}")
-            elif reply == "no":
-                site.operate("approve", question, "--yes")
+            site.operate("approve", question, f"--ballots-taken={reply}")
 
     def settle(self):
         """After a start or a change of the host: recovers if the server has stopped."""
@@ -187,25 +178,16 @@ class Walk:
         backups = place and site.path(f"backups-{next(self.folders)}")
         if backups:
             copy_folder(self.folder_of(place), backups)
-        self.copy = Copy(site.snapshot(), backups, place, site.now(),
-                         self.run if place == PLACE and not self.ssh.prefixes else None,
-                         self.is_unannounced)
+        is_draft = not os.path.exists(os.path.join(self.api.folder, "private", "started"))
+        self.copy = Copy(site.snapshot(), backups, place, site.now(), is_draft)
 
     def replace_destination(self, place, source):
         folder = self.folder_of(place)
         shutil.rmtree(folder)
         if source:
             copy_folder(source, folder)
-            if place == PLACE and self.copy.run is not None:   # the host of that time is back
-                self.run = self.copy.run
         else:
             os.mkdir(folder)
-
-    def excuse(self):
-        """The threat model excuses a host that was healthy at the copy's time, and has nothing
-        later: it has missed the lost ballots too, or has been rolled back too."""
-        if self.copy.run == self.run and self.host_time <= self.copy.time:
-            self.excused |= {link for link, at in self.receipts.items() if at > self.copy.time}
 
     # --- steps -----------------------------------------------------------------------------------
 
@@ -227,8 +209,8 @@ class Walk:
         if (seen := self.api.get())["phase"] != "draft":
             return
         reply = {}
-        if self.answers and "started-before" in [problem["code"] for problem in seen["problems"]]:
-            reply = {"started_before": self.starts > 0}
+        if "started-before" in [problem["code"] for problem in seen["problems"]]:
+            reply = {"started_before": self.starts > 0 or not self.answers}
             self.has_said_yes |= self.starts > 0
         self.api.order("start", **reply)
         self.origin, self.starts = self.api.get()["origin"], self.starts + 1
@@ -259,13 +241,11 @@ class Walk:
         if fate == "new":
             self.site.crash()
             self.replace_destination(PLACE, None)
-            self.run, self.host_time = next(self.folders) + 1, 0
             send_backups_to(self.site, PLACE)
             self.site.start()
         elif fate == "restored" and self.copy.place == PLACE:
             self.site.crash()
             self.replace_destination(PLACE, self.copy.backups)
-            self.host_time = self.copy.time
             self.site.start()
         self.settle()
 
@@ -275,44 +255,64 @@ class Walk:
         self.site.start()
         self.settle()
 
-    def roll_back(self, with_backups):
-        site = self.site
-        site.crash()
-        site.pass_minutes(30)
-        if with_backups and self.copy.backups:
-            self.replace_destination(self.copy.place, self.copy.backups)
-            self.host_time = self.copy.time if self.copy.place == PLACE else self.host_time
-        self.excuse()
-        site.roll_back(self.copy.disk)
+    def restart(self):
+        asked = self.site.questions()
+        self.site.halt()
+        self.site.start()
+        require("a restart asks nothing", set(self.site.questions()) - set(asked))
         self.settle()
 
-    def restore_from(self, place, has_run=False):
+    def roll_back(self, with_backups, minutes=30):
+        site, copy = self.site, self.copy
+        site.crash()
+        site.pass_minutes(minutes)
+        if with_backups and copy.backups:
+            self.replace_destination(copy.place, copy.backups)
+        if copy.is_draft and site.now() // 60 <= copy.time // 60 + 10:
+            self.excused |= {link for link, at in self.receipts.items() if at > copy.time}
+        site.roll_back(copy.disk)
+        self.settle()
+
+    def restore_from(self, place):
         self.ssh.prefixes.clear()
-        code, output = self.at_terminal("restore", place, has_run=has_run)
+        code, output = self.at_terminal("restore", place)
         require("a backup can be restored", code != 0 and output)
 
-    def restore(self, from_copy):
+    def restore(self, from_copy, minutes=30):
         site, place, copy = self.site, self.place(), self.copy
         from_copy = from_copy or not place or not os.listdir(self.folder_of(place))
         if from_copy and not (copy.backups and os.listdir(copy.backups)):
-            return self.roll_back(False)
-        self.may_warn |= copy.is_unannounced if from_copy else self.is_unannounced
+            return self.roll_back(False, minutes)
         site.lose()
-        site.pass_minutes(30)
+        site.pass_minutes(minutes)
         if from_copy:
             self.replace_destination(place := copy.place, copy.backups)
-            self.host_time = copy.time if place == PLACE else self.host_time
-            self.excuse()
-        self.restore_from(place, has_run=from_copy and copy.restores > 0)
-        copy.restores += from_copy
+        self.restore_from(place)
         site.start()
+        return self.settle()
+
+    def replace(self, is_stopped, minutes):
+        """The election's folder is lost, and restored from the server's own copy of the backup."""
+        site = self.site
+        if not self.place():
+            return self.roll_back(False, minutes)
+        if is_stopped:
+            site.halt()
+            site.pass_minutes(minutes)
+        else:
+            site.operate("election", "stop", str(self.api.id), "--yes")
+        remove(site, self.api.folder)
+        site.operate("restore", "--election", str(self.api.id), "--yes", typed=site.recovery_key)
+        if is_stopped:
+            site.start()
+        else:
+            site.operate("election", "resume", str(self.api.id))
         return self.settle()
 
     def stop_for_move(self):
         """A move needs backups that work."""
         self.host("on" if self.place() else "new")
         self.site.operate("move")
-        self.host_time = self.site.now() if self.place() == PLACE else self.host_time
 
     def move(self, minutes, is_copied):
         """The copy is taken before the new machine's first start."""
@@ -324,7 +324,6 @@ class Walk:
         self.restore_from(place)
         if is_copied:
             self.take_copy()
-            self.copy.restores = 1
         site.start()
         self.settle()
 
@@ -367,11 +366,13 @@ class Walk:
                     for text in told]
         require(PROMISE, lost - self.excused and not all(warnings) and
                 f"{len(lost)} of {len(self.receipts)} ballots are lost in silence")
-        must_be_clean = not lost and self.answers and not self.has_said_yes and not self.may_warn
+        must_be_clean = not lost and self.answers and not self.has_said_yes
         require(PROMISE, must_be_clean and any(warnings) and f"a right result warns: {told[1]}")
         return ("lost, and warned" if lost and all(warnings) else "lost, and excused" if lost else
                 "complete, with every answer no" if must_be_clean else
-                "complete, and warned" if any(warnings) else "complete, and clean")
+                "complete, and clean" if not any(warnings) else
+                "complete, and warned after a true yes" if self.answers else
+                "complete, and warned for lack of an answer")
 
 
 def follow(life, plan):

@@ -15,7 +15,7 @@
  * - If the finish time passes in a gap, or a recovery keeps a held `end`, the trustees ask whether
  *   the votes have been counted (server-backup.md, "One count only"), and get a true answer.
  * - A restored server leaves its mark at the destination before it takes a ballot.
- * - A lost server returns after more than ten minutes, and only if its count had not been released.
+ * - A lost server returns only if its count had not been released.
  * - The clock is right. For a snapshot with its memory, setting the clock takes the boot's place.
  *
  * promise.pml has moves and orders. Nominations, meetings and partners are left out. RULE selects
@@ -53,8 +53,6 @@ typedef Disk {
 	bit place;             /* the destination that this disk reaches */
 	bool is_restarted, is_stated, is_guarded, is_blocked;
 	bool has_gap;          /* an open one */
-	bool is_unconfirmed;   /* the run of uploads has ended since the gap */
-	bool is_confirmed;     /* the destination has cleared a gap */
 	bool is_allowed;       /* the operator has let the count go ahead without an answer */
 	bool has_waited;
 	byte answer
@@ -73,7 +71,7 @@ Disk disk[3];              /* of the two machines, and the snapshot */
 Place place[3];            /* the first destination, another, and the first as in the snapshot */
 mtype kind, accident;
 mtype power[2] = OFF;
-bool has_reached[2], has_snapshot, is_closed, is_long, has_returned, was_settled;
+bool has_reached[2], has_snapshot, is_closed, has_returned, was_settled;
 byte receipts, saved;      /* the ballots cast, and those that reached a separate destination */
 byte marks;
 byte tally;                /* 1 + the ballots that were counted */
@@ -116,12 +114,12 @@ inline guard(i)
 	disk[i].is_guarded = disk[i].is_guarded || is_closed && disk[i].stage == M_OPEN
 }
 
-inline boot(i, after_long_gap)
+inline boot(i, has_break)
 {
 	power[i] = RUNNING;
 	has_reached[i] = false;
 	disk[i].is_restarted = true;
-	disk[i].has_gap = after_long_gap && disk[i].stage <= M_HELD;
+	disk[i].has_gap = has_break && disk[i].stage <= M_HELD;
 	guard(i)
 }
 
@@ -169,7 +167,6 @@ inline ask_destination(link)
 	if
 	:: kind == ABSENT || link == SILENT || !KNOWS(THERE.mark) -> skip
 	:: else ->
-		OWN.is_unconfirmed = OWN.has_gap && (OWN.is_unconfirmed || THERE.mark < OWN.mark);
 		if
 		:: link == WORKS && (OWN.is_restarted || THERE.mark != OWN.mark ||
 		                     THERE.ballots != OWN.ballots || THERE.stage != OWN.stage) ->
@@ -177,13 +174,7 @@ inline ask_destination(link)
 			THERE.ballots = OWN.ballots;
 			THERE.stage = OWN.stage;
 			THERE.is_stated = OWN.is_stated;
-			saved = saved | (kind == SAME_DISK -> 0 : OWN.ballots);
-			if
-			:: OWN.has_gap && !OWN.is_unconfirmed && kind != SAME_DISK && OWN.answer != M_REFUSED ->
-				OWN.has_gap = false;
-				OWN.is_confirmed = true
-			:: else
-			fi
+			saved = saved | (kind == SAME_DISK -> 0 : OWN.ballots)
 		:: else
 		fi
 	fi;
@@ -208,7 +199,7 @@ inline check(link, meets_rival)
 	/* A healthy server never stops. It waits only after a gap, and then for a day if it reaches its
 	 * backups. */
 	CHECK(4, IS_STALE(self) || accident == LOSS || was_settled || !M_MUST_STOP(e) &&
-	         (is_long && (!e.has_waited || link == SILENT) || M_MAY_COUNT(e)));
+	         (accident != 0 && (!e.has_waited || link == SILENT) || M_MAY_COUNT(e)));
 	if
 	:: M_MUST_STOP(e) ->
 		printf("machine %d stops\n", self);
@@ -217,9 +208,7 @@ inline check(link, meets_rival)
 		printf("machine %d releases the count\n", self);
 		OWN.stage = M_RELEASED;
 		OWN.is_stated = OWN.is_stated || OWN.has_gap;
-		/* After a gap, a ballot is missing in silence only if another host has confirmed it. */
-		CHECK(4, OWN.is_stated || !is_long || receipts == OWN.ballots ||
-		         OWN.is_confirmed && kind != SAME_DISK)
+		CHECK(4, OWN.is_stated || receipts == OWN.ballots || was_settled)
 	:: else
 	fi;
 	end_evidence()
@@ -228,8 +217,6 @@ inline check(link, meets_rival)
 inline settle(states_loss)
 {
 	OWN.has_gap = false;
-	OWN.is_unconfirmed = false;
-	OWN.is_confirmed = false;
 	OWN.is_allowed = false;
 	OWN.has_waited = false;
 	OWN.answer = M_NO_ANSWER;
@@ -305,10 +292,7 @@ end:	do
 	            (!OWN.is_guarded || tally == 0 || tally == 1 + OWN.ballots) ->
 		printf("machine %d counts\n", self);
 		CHECK(1, tally == 0 || tally == 1 + OWN.ballots);
-		/* A ballot is missing in silence only if it never reached a separate destination, or if a
-		 * rollback that left no gap was not noticed. */
-		CHECK(3, OWN.is_stated || (saved & ~OWN.ballots) == 0 ||
-		         accident == ROLLBACK && !is_long && !was_settled);
+		CHECK(3, OWN.is_stated || (saved & ~OWN.ballots) == 0);
 		tally = 1 + OWN.ballots;
 		OWN.stage = M_COUNTED }
 	:: d_step { MAY_CHECK -> check(WORKS, false) }
@@ -339,18 +323,17 @@ end:	do
 	od
 }
 
-inline roll_back(after_long_gap)
+inline roll_back()
 {
 	printf("machine 0 is rolled back\n");
 	accident = ROLLBACK;
-	is_long = after_long_gap;
 	copy_disk(0, SNAPSHOT);
 	if
 	:: kind == SAME_DISK -> copy_place(0, SNAPSHOT)
 	:: kind == EMPTY -> disk[0].place = 1
 	:: else
 	fi;
-	boot(0, after_long_gap)
+	boot(0, true)
 }
 
 #define IS_WELL (accident == 0)
@@ -381,10 +364,9 @@ end:	do
 		disk[0].place = 1;
 		copy_place(1, 0) }
 	:: d_step { accident == ROLLBACK && kind == EMPTY && disk[0].place == 1 -> disk[0].place = 0 }
-	:: d_step { IS_WELL && has_snapshot -> roll_back(false) }
-	:: d_step { IS_WELL && has_snapshot -> roll_back(true) }
+	:: d_step { IS_WELL && has_snapshot -> roll_back() }
 	:: d_step { IS_WELL && !has_snapshot -> accident = REBOOT; boot(0, false) }
-	:: d_step { IS_WELL && !has_snapshot -> accident = REBOOT; is_long = true; boot(0, true) }
+	:: d_step { IS_WELL && !has_snapshot -> accident = REBOOT; boot(0, true) }
 	:: d_step { IS_WELL && !has_snapshot && kind == SEPARATE ->
 		printf("machine 0 is lost, and restored as machine 1\n");
 		accident = LOSS;
@@ -398,7 +380,6 @@ end:	do
 	:: d_step { accident == LOSS && !has_returned && disk[0].stage <= M_HELD ->
 		printf("machine 0 returns\n");
 		has_returned = true;
-		is_long = true;
 		boot(0, true) }
 	od
 }

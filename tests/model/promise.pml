@@ -9,11 +9,10 @@
  * server may be down. A clock may be past the close at boot. An old disk may carry out an order, and
  * the organiser may draw a lot after the count.
  *
- * `excused` holds the ballots whose loss the threat model excuses. The operator may stay silent, but
- * answers truly. A clock that hides a gap makes it a short one.
+ * The operator may stay silent, but answers truly. restart.pml has the break that is no gap.
  *
- * Drafts are left out. RULE selects one assertion. OLD selects release 0.8.0's merges, moves, mail,
- * clock and witnesses. MOVES=1 allows only the accidents of a move, and MOVES=0
+ * Drafts are left out. RULE selects one assertion. OLD selects release 0.8.0's merges, moves, mail
+ * and clock. MOVES=1 allows only the accidents of a move, and MOVES=0
  * only the others.
  */
 #define M_IF(condition, a, b) ((condition) -> (a) : (b))
@@ -55,8 +54,6 @@ typedef Copy {
 	byte lot;              /* 0: none */
 	byte mark;             /* the last one that the destination accepted */
 	bool has_gap;          /* an open one */
-	bool has_witness;      /* every open gap names the present run of uploads */
-	bool is_failing;       /* the last upload failed */
 	bool is_stated
 }
 typedef Side { byte stage, ballots, at_risk }
@@ -75,10 +72,9 @@ Copy at[4];
 mtype kind, power;
 bool has_snapshot, has_moved, is_closed, is_clock_ahead, has_reached, has_order;
 bool is_asked, is_told, is_allowed, has_waited;
-bool is_snapshot_old;        /* there has been a gap since, so no rollback to it is short */
 byte answer, accidents;
 bool is_forked;              /* the destination has a mark that this disk does not know */
-byte receipts, excused;
+byte receipts;
 bool has_hidden_loss;        /* the operator knows of an accident that the server does not */
 byte announced;              /* the last lot that members were told of */
 
@@ -88,8 +84,6 @@ bool takes_other;
 #define OWN at[DISK]
 #define THERE at[BACKUP]
 #define SIZE(set) (((set) & 1) + ((set) >> 1))
-#define IS_WITNESS (kind == HOST || kind == SECOND_DISK && !IS_NEW)
-#define MISSED_BY_HOST (kind == HOST && !at[SAVED].is_failing -> 3 - THERE.ballots : 0)
 
 inline copy(to, from)
 {
@@ -98,8 +92,6 @@ inline copy(to, from)
 	at[to].lot = at[from].lot;
 	at[to].mark = at[from].mark;
 	at[to].has_gap = at[from].has_gap;
-	at[to].has_witness = at[from].has_witness;
-	at[to].is_failing = at[from].is_failing;
 	at[to].is_stated = at[from].is_stated
 }
 
@@ -125,20 +117,16 @@ inline boot(after_gap)
 {
 	power = RUNNING;
 	has_reached = false;
-	is_snapshot_old = has_snapshot && (is_snapshot_old || after_gap);
-	OWN.has_witness = (!after_gap -> OWN.has_witness :
-	                   IS_WITNESS && !OWN.is_failing && (!OWN.has_gap || OWN.has_witness));
 	OWN.has_gap = OWN.has_gap || after_gap && OWN.stage <= M_HELD;
 	withdraw_question()
 }
 
 /* The disk is replaced by SAVED. Only the destination's latest mark is told from the others. */
-inline go_back(is_excused)
+inline go_back()
 {
 	accidents++;
 	has_hidden_loss = true;
 	has_order = false;
-	excused = excused | receipts & ~at[SAVED].ballots & (is_excused);
 	copy(DISK, SAVED);
 	is_forked = kind != ABSENT && THERE.mark != OWN.mark
 }
@@ -146,9 +134,6 @@ inline go_back(is_excused)
 inline upload()
 {
 	OWN.mark = (OWN.mark == at[SAVED].mark -> at[SAVED].mark + 1 : OWN.mark);
-	OWN.is_failing = false;
-	OWN.has_gap = OWN.has_gap && (!OWN.has_witness || answer == M_REFUSED);
-	OWN.has_witness = OWN.has_witness && OWN.has_gap;
 	copy(BACKUP, DISK)
 }
 
@@ -157,7 +142,6 @@ inline state_loss()
 {
 	OWN.is_stated = OWN.is_stated || OWN.stage <= M_HELD;
 	OWN.has_gap = false;
-	OWN.has_witness = false;
 	has_hidden_loss = false;
 	power = RUNNING;
 	withdraw_question()
@@ -168,7 +152,7 @@ inline check(reaches_backups, reaches_mail)
 	has_reached = has_reached || reaches_backups;
 	if
 	:: kind != ABSENT && reaches_backups && !is_forked -> upload()
-	:: else -> OWN.is_failing = kind == HOST
+	:: else
 	fi;
 	e.destination =
 		(kind == ABSENT -> M_NOTHING_NEWER :
@@ -190,9 +174,9 @@ inline check(reaches_backups, reaches_mail)
 			printf("machine 0 counts\n");
 			OWN.is_stated = OWN.is_stated || OWN.has_gap;
 			OWN.stage = M_COUNTED;
-			CHECK(PROMISE, OWN.is_stated || (receipts & ~OWN.ballots & ~excused) == 0);
+			CHECK(PROMISE, OWN.is_stated || (receipts & ~OWN.ballots) == 0);
 			/* What follows depends on none of this. */
-			receipts = 0; excused = 0; OWN.has_gap = false; has_snapshot = false; has_moved = false;
+			receipts = 0; OWN.has_gap = false; has_snapshot = false; has_moved = false;
 			withdraw_question()
 		:: else
 		fi
@@ -245,15 +229,15 @@ inline call_off(consents)
 	end_evidence()
 }
 
-inline roll_back(is_long, has_both_disks)
+inline roll_back(has_both_disks)
 {
 	printf("machine 0 is rolled back\n");
 	if
 	:: has_both_disks -> copy(BACKUP, SAVED_TO)
 	:: else
 	fi;
-	go_back((!is_long -> 3 : MISSED_BY_HOST));
-	boot(is_long)
+	go_back();
+	boot(true)
 }
 
 #define IS_UP (power == RUNNING)
@@ -303,7 +287,6 @@ end:	do
 	:: d_step { IS_UP && is_told -> answer = M_NO_ANSWER; is_allowed = true }
 	:: d_step { IS_UP && is_told && !has_hidden_loss ->
 		OWN.has_gap = false;
-		OWN.has_witness = false;
 		withdraw_question() }
 	:: d_step { power != STOPPED && has_hidden_loss && OWN.stage <= M_HELD ->
 		printf("machine 0 is declared to be rolled back\n");
@@ -315,7 +298,6 @@ end:	do
 	:: d_step { power == MOVED_AWAY && !is_forked -> call_off(true) }
 	:: d_step { IS_UP && MAY_FAIL && !has_snapshot && !has_moved && !is_forked && MOVES != 1 ->
 		has_snapshot = true;
-		is_snapshot_old = false;
 		copy(SAVED, DISK);
 		copy(SAVED_TO, BACKUP) }
 	:: d_step { IS_UP && kind != ABSENT && !has_moved && !is_forked && OWN.stage == M_OPEN &&
@@ -325,11 +307,10 @@ end:	do
 		has_snapshot = false;
 		has_moved = true;
 		OWN.has_gap = OWN.has_gap && IS_NEW;
-		OWN.has_witness = false;   /* the new machine begins another run */
 		copy(SAVED, DISK);
 		copy(BACKUP, DISK);
 		copy(SAVED_TO, DISK);
-		boot(false) }
+		boot(IS_NEW) }
 
 	/* Accidents. */
 	:: d_step { IS_UP && MAY_FAIL && MOVES != 1 -> accidents++; boot(true) }
@@ -338,17 +319,15 @@ end:	do
 		accidents++;
 		is_clock_ahead = true;
 		boot(true) }
-	:: d_step { MAY_ROLL_BACK && !is_snapshot_old -> roll_back(false, false) }
-	:: d_step { MAY_ROLL_BACK -> roll_back(true, false) }
-	:: d_step { MAY_ROLL_BACK && !is_snapshot_old && kind == SECOND_DISK -> roll_back(false, true) }
-	:: d_step { MAY_ROLL_BACK && kind == SECOND_DISK -> roll_back(true, true) }
+	:: d_step { MAY_ROLL_BACK -> roll_back(false) }
+	:: d_step { MAY_ROLL_BACK && kind == SECOND_DISK -> roll_back(true) }
 	:: d_step { MAY_FAIL && has_moved ->
 		printf("machine 0 is restored from the move's backup again\n");
 		if
 		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
 		:: else
 		fi;
-		go_back(MISSED_BY_HOST);
+		go_back();
 		boot(IS_NEW) }
 	:: d_step { MAY_FAIL && has_moved ->
 		printf("machine 0 is the old one again\n");
@@ -356,7 +335,7 @@ end:	do
 		:: kind == SECOND_DISK -> copy(BACKUP, SAVED_TO)
 		:: else
 		fi;
-		go_back(MISSED_BY_HOST);
+		go_back();
 		power = MOVED_AWAY }
 	od
 }

@@ -470,7 +470,7 @@ def declare_a_rollback(s, has_backups):
 
 def the_operator_declares_a_rollback_without_backups():
     with OperatedServer() as s:
-        has(s.operate("setup", "--config", s.path("home", "server.ini")), "cannot notice")
+        has(s.operate("setup", "--config", s.path("home", "server.ini")), "Without backups")
         declare_a_rollback(s, has_backups=False)
 
 
@@ -644,32 +644,19 @@ def a_former_destination_says_where_the_newer_backup_is():
         expect_result(s, e, ALL, [LOST])
 
 
-def a_healthy_server_waits_for_nobody():
-    """A short reboot leaves no gap, and the backup host confirms a long one."""
+def a_healthy_server_is_the_newest_copy_after_each_answer():
     with server_with_backup_host() as s:
         e = opened(s)
-        for minutes in 8, 45:
-            expect((s.questions(), s.operator_mail(RESTORED)), ([], []), "the questions")
+        for minutes in 15, 45:
             s.crash()
             s.pass_minutes(minutes)
-            s.start()
-            wait_open(s, e)
+            wait_open(s.start(), e)
             s.operate("backup")
+            has(s.operate("recover"), "cannot confirm")
+            expect(s.deny_ballots(), 1, "the answers")
             has(s.operate("recover"), "This is the newest copy")
         vote(s, e, LATE)
         expect_result(s, e, ALL)
-        expect(s.operator_mail("server approve"), [], "the questions")
-
-
-def a_short_reboot_needs_no_separate_backups():
-    for make in OperatedServer, backed_up_server:
-        with make() as s:
-            e = opened(s)
-            s.crash()
-            s.pass_minutes(8)
-            vote(s.start(), e, LATE)
-            expect_result(s, e, ALL)
-            expect(s.operator_mail("server approve"), [], "the questions")
 
 
 def restore_at_terminal(s, answer, *words, is_real=True, question="switched off.*change nothing"):
@@ -690,7 +677,8 @@ def a_restore_asks_about_the_old_machine_and_each_gap_is_in_the_details():
         e, begun = opened(s), time.monotonic()
         s.crash()
         s.pass_minutes(2)
-        vote(s.start(), e, {6: BEN})
+        s.start().deny_ballots()
+        vote(s, e, {6: BEN})
         s.wait_for_monitor()
         s.pass_minutes(20)
         vote(s, e, {7: BEN, 8: BEN})
@@ -854,6 +842,7 @@ def a_counted_election_does_not_hide_a_missing_ballot_in_another():
         for spool in glob.glob(f"{disk}/elections/*/gateway-data/*/spool/*.group"):
             os.unlink(spool)
         s.roll_back(early)
+        s.deny_ballots()   # falsely, so that only the other copy is a reason to warn
         expect_result(s, counted, EARLY)
         with second_machine(s, disk) as old, address_leads_to(old):
             old.start()

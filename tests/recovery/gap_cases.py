@@ -9,18 +9,21 @@ import glob
 import os
 import re
 import shutil
+import signal
 import struct
 import subprocess
+import tempfile
 import time
 
 from testlib import expect
+from testlib.meetings.server_meetings import Meeting
 from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
-from testlib.servers.last_steps import skip_to_count
+from testlib.servers.last_steps import skip_to_count, verify_result
 from testlib.servers.mock_ssh import PLACE, MockSsh
 from testlib.servers.operated_server import remove, restore
 from testlib.servers.outages import set_clock_wrong
-from testlib.servers.partner_harness import OperatedServer
+from testlib.servers.partner_harness import OperatedServer, send
 from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, replace, start_election,
                                            vote, wait_open, withhold_newer)
 from testlib.servers.stale_cases import copy_folder, copy_state, recover, wait_stale
@@ -112,6 +115,14 @@ def expect_peace(s, e):
     expect(s.operator_mail("server approve"), [], "the questions")
 
 
+def expect_peace_after_a_no(s, e):
+    """The mail has the exact command, and one answer is enough."""
+    mail = words(wait_mail(s, "operator@", RESTORED))
+    s.operate(*re.search(r"kalpis server (approve \w{12} --ballots-taken=no)", mail)[1].split())
+    expect(s.questions(), [], "further questions")
+    expect_result(s, e, ALL)
+
+
 # --- drafts --------------------------------------------------------------------------------------
 
 def new_draft(s):
@@ -141,11 +152,11 @@ def start_and_take_ballots(s, e):
     s.mailbox.messages.clear()
 
 
-def start_again(s, e, first_origin, **answer):
+def start_again(s, e, first_origin):
     """The three members with a receipt ignore the second invitation."""
     s.wait_for("the console", lambda: e.get(status=0).status == 200)
     expect(is_asked(e), True, "the question to the organiser")
-    has(start(e, **answer), "earlier start")
+    has(start(e, started_before=True), "earlier start")
     expect(e.origin == first_origin, False, "the same address")
     has(words(wait_mail(s, "member6@", e.origin)), VOID)
     vote(s, e, EARLY)
@@ -183,7 +194,7 @@ def restore_of_the_draft():
         s.lose()
         withhold_newer(s, "earlier")
         s.restore()
-        start_again(s, e, e.origin, started_before=True)
+        start_again(s, e, e.origin)
 
 
 def restore_of_the_drafts_folder():
@@ -242,11 +253,14 @@ def healthy_outage_of_a_draft():
 
 
 def healthy_outage_of_a_draft_that_a_script_starts():
-    """The operator answers later, as `status` advises."""
+    """It must answer. If it does not know, the operator can answer later, as `status` advises."""
     with OperatedServer() as s:
         e = new_draft(s)
+        origin = e.get()["origin"]
         reboot(s, 30)
-        has(start(e), "tell the server's operator")
+        refusal = e.order("start", status=422).body.decode()
+        expect(("started_before" in refusal, e.get()["origin"]), (True, origin), refusal)
+        has(start(e, started_before=True), "tell the server's operator")
         vote(s, e, ALL)
         say_none_did(s, re.search(r"approve (\w+) --ballots-taken=no", s.attempt("status")[1])[1])
         expect_peace(s, e)
@@ -378,7 +392,7 @@ def healthy_scripted_move_with_second_disk():
 
 def healthy_scripted_move_with_backup_host():
     with server_with_backup_host() as s:
-        expect_peace(s, move_by_script(s, PLACE)[0])
+        expect_peace_after_a_no(s, move_by_script(s, PLACE)[0])
 
 
 def healthy_scripted_move_that_is_answered_later():
@@ -635,23 +649,23 @@ def healthy_half_hour_with_backup_host():
         e = opened(s)
         reboot(s, 30)
         vote(s, e, LATE)
-        expect_peace(s, e)
+        expect_peace_after_a_no(s, e)
 
 
 def healthy_half_hour_across_the_close(minutes=30):
-    """The machine goes down two minutes before the close. The backup host clears the gap, but
-    cannot rule out an earlier count, so the trustees ask."""
+    """The machine goes down two minutes before the close. An answer about ballots does not rule
+    out an earlier count, so the trustees ask too."""
     with server_with_backup_host() as s:
         e = opened(s)
         vote(s, e, LATE)
         s.pass_minutes((e.get()["closes"] - s.now()) / 60 - 2)
         s.operate("backup")
         reboot(s, minutes)
+        expect(s.deny_ballots(), 1, "the answers")
         wait_for_trustees_question(s)
         question, = s.questions()
         s.operate("approve", question, "--yes")
         expect_result(s, e, ALL)
-        expect(s.operator_mail(RESTORED), [], "the questions about a gap")
 
 
 def healthy_nine_minutes_across_the_close():
@@ -665,7 +679,7 @@ def healthy_night_without_the_backup_host(minutes=None):
         if minutes:
             reboot(s, minutes)
         vote(s, e, LATE)
-        expect_peace(s, e)
+        (expect_peace_after_a_no if minutes else expect_peace)(s, e)
 
 
 def healthy_short_reboot_in_that_night():
@@ -695,7 +709,7 @@ def healthy_clock_ahead_at_boot():
         expect(os.path.exists(f"{s.home}/running/{e.id}"), False, "a service that dates blocks")
         set_clock_wrong(s, 0)
         vote(s, e, LATE)
-        expect_peace(s, e)
+        expect_peace_after_a_no(s, e)
 
 
 def a_block_from_a_wrong_clock_is_named_as_the_obstacle():
@@ -724,8 +738,157 @@ def healthy_clock_step():
         s.now = lambda: time.time() + s.shift + 900
         s.halt()
         vote(s.start(), e, LATE)
+        expect_peace_after_a_no(s, e)
+
+
+def healthy_restart_of_the_service():
+    with OperatedServer() as s:
+        e = opened(s)
+        s.halt()
+        s.pass_minutes(1)
+        vote(s.start(), e, LATE)
+        expect_peace(s, e)
+
+
+def every_other_break_asks_once_for_all_elections():
+    """Each differs in one respect from the restart that asks nothing."""
+    def restart(change, stop=None):
+        (stop or s.halt)()
+        change()
+        s.start()
+
+    def copy_the_volume():
+        copy_folder(s.home, s.path("volume"))
+        copy_folder(s.path("volume"), s.home)
+
+    def kill():
+        send(s.freeze(), signal.SIGKILL)
+        s.process.wait()
+
+    def step_the_clock():
+        set_clock_wrong(s, 20)
+
+    def use_a_disk():
+        s.give(disk)
+        s.env["KALPIS_HANDOVER"] = disk
+        s.start().deny_ballots()
+        s.halt()
+
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as disk, OperatedServer() as s:
+        for e in start_election(s), start_election(s):
+            wait_open(s, e)
+        restart(lambda: None)
+        expect(s.questions(), [], "the questions after a restart")
+        for what, accident in (("a long stop", lambda: restart(lambda: s.pass_minutes(2))),
+                               ("a reboot", lambda: restart(s.crash)),
+                               ("a killed service", lambda: restart(lambda: None, kill)),
+                               ("a copied volume", lambda: restart(copy_the_volume)),
+                               ("a clock that was set", lambda: restart(step_the_clock)),
+                               ("a snapshot with memory", lambda: set_clock_wrong(s, 40)),
+                               ("no tmpfs", lambda: restart(use_a_disk))):
+            s.mailbox.messages.clear()
+            s.wait_for_monitor()
+            accident()
+            s.wait_for(f"the mail after {what}", lambda: s.operator_mail(RESTORED))
+            expect((s.deny_ballots(), s.questions()), (1, []), f"the answers after {what}")
+
+
+def a_short_rollback(minutes=0):
+    with server_with_backup_host() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        s.ssh.prefixes += HOST_IS_OFF
+        vote(s, e, LATE)
+        s.crash()
+        s.pass_minutes(minutes)
+        s.ssh.prefixes.clear()
+        s.roll_back(disk)
+        s.operate("backup")
+        expect_warning(s, e)
+
+
+def a_rollback_that_the_backup_host_has_missed():
+    a_short_rollback(120)
+
+
+def an_answer_about_a_backup_does_not_cover_the_time_before_it(is_whole=False):
+    """The election, or the whole disk, goes back while the server is stopped. The operator makes a
+    backup, the machine is lost, and truly no machine has taken ballots since that backup."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        disk = snapshot_with_backups(s)
+        vote(s, e, LATE)
+        s.crash()
+        withhold_newer(s, "earlier")
+        copy_folder(disk, s.home)
+        s.pass_minutes(1)
+        if not is_whole:
+            remove(s, e.folder)
+            replace(s, e)
+        s.operate("backup")
+        s.lose()
+        restore(s, s.path("offsite"), "--ballots-taken=no")
+        wait_open(s.start(), e)
+        count(s, e)
+        expect(is_warned(s, e), True, "the warning")
+
+
+def nor_a_rollback_of_the_whole_disk():
+    an_answer_about_a_backup_does_not_cover_the_time_before_it(is_whole=True)
+
+
+def a_late_answer_takes_the_warning_off():
+    with OperatedServer() as s:
+        e = opened(s)
+        reboot(s, 1)
+        vote(s, e, LATE)
+        count(s, e)
+        expect(is_warned(s, e), True, "the warning")
+        s.wait_for("the service's end", lambda: not os.path.exists(f"{s.home}/running/{e.id}"))
+        say_none_did(s, re.search(r"approve (\w+) --ballots-taken=no", s.attempt("status")[1])[1])
+        wait_mail(s, "member6@", "has confirmed")
+        s.wait_for("the service's end", lambda: not os.path.exists(f"{s.home}/running/{e.id}"))
+        s.wait_for("the page", lambda: "has confirmed" in result_text(s, e))
+        expect(is_warned(s, e), False, "the warning after the answer")
+        verify_result(e, list(ALL.values()))
+
+
+def a_meeting_that_went_back_to_before_its_vote_warns_until_the_answer():
+    """It also comes back with another folder of sockets."""
+    with OperatedServer() as s:
+        m = Meeting(s.login(), "AGM", [f"Member {name}" for name in "ABCDEF"])
+        m.api.order("agenda", text="Buy a boat?\n")
+        m.order("start")
+        m.order("begin")
+        disk = s.snapshot()
+        s.crash()
+        s.run = s.path("run-2")
+        s.roll_back(disk)
+        m.settle()
+        m.hold(1, dict.fromkeys(range(1, 7), [0]))
+        has(m.question(1)["outcome"], LOST)
         say_none_did(s, gap_question(s)[0])
-        expect_result(s, e, ALL)
+        s.wait_for("the outcome", lambda: LOST not in m.question(1)["outcome"])
+        minutes = words(m.finish())
+        expect((LOST in minutes, "has confirmed" in minutes), (False, True), minutes)
+
+
+def no_election_starts_without_a_backup_host_unless_both_have_said_so():
+    s = OperatedServer(settings={"server": {"domain": "vote.localhost", "check_address": 0}})
+    s.console = f"https://console.vote.localhost:{s.port}"
+    setup = ("setup", "--config", s.path("home", "server.ini"))
+    has(s.operate(*setup, codes=[78]), "target = none")
+    s.use_backups()
+    has(s.operate(*setup, codes=[78]), "same_host = yes")
+    s.configure({"backup": {"target": '""'}})
+    with s:
+        e = new_draft(s)
+        has(e.order("start", status=403, without_backup=True).body.decode(), "no-backup")
+        s.wait_for("/health", lambda: b"no-backup" in s.fetch(s.console + "/health").body)
+        s.configure({"backup": {"target": "none"}})
+        s.wait_for("/health", lambda: s.fetch(s.console + "/health").status == 200)
+        has(e.order("start", status=422).body.decode(), "without_backup")
+        e.order("start", without_backup=True)
 
 
 def the_setup_explains_a_backup_host_that_is_off():

@@ -12,30 +12,31 @@
 
 /* The most urgent comes first. */
 enum problem_kind {
-	PROBLEM_KEYS_LOST,      /* too many servers have lost their key shares */
-	PROBLEM_CLOCK,          /* the clock has jumped ahead */
-	PROBLEM_DATABASE,       /* the database or the settings cannot be read */
-	PROBLEM_STOPPED,        /* the election's service keeps stopping */
-	PROBLEM_CHAIN,          /* the bulletin board has halted */
-	PROBLEM_DOMAIN,         /* the settings no longer give the election's signed address */
-	PROBLEM_ADDRESS,        /* the voting page is unreachable at its public address */
-	PROBLEM_HUNG,           /* the election's service does not respond */
-	PROBLEM_CLOCK_BEHIND,   /* the clock has gone back */
-	PROBLEM_MAIL,           /* the election's mailing is paused */
-	PROBLEM_MAIL_SERVER,    /* the server cannot use its mail account */
-	PROBLEM_LAPSED,         /* the closing time passed before voting could open */
-	PROBLEM_STEP,           /* a step of the election's service keeps failing */
-	PROBLEM_CODES_HELD,     /* voting codes wait for a backup before they are sent */
-	PROBLEM_DISK,           /* the disk is almost full */
-	PROBLEM_BACKUP,         /* backups are failing */
-	PROBLEM_BOUNCES,        /* the mailbox for bounces cannot be read */
-	PROBLEM_CERTIFICATE,    /* a TLS certificate expires soon; only the operator is told */
-	PROBLEM_NAMES,          /* the list of host names is almost used up; likewise */
-	PROBLEM_MAIL_DOMAIN,    /* mail to some domains is paused, but most members get theirs */
-	PROBLEM_MAIL_LIMIT,     /* the sending limit has been reached */
-	PROBLEM_PARTNER,        /* one of the election's servers needs attention */
-	PROBLEM_QUESTION,       /* the operator must approve the next step */
-	PROBLEM_TIME_LOST,      /* an outage has shortened the voting time */
+	PROBLEM_KEYS_LOST,    /* too many servers have lost their key shares */
+	PROBLEM_CLOCK,        /* the clock has jumped ahead */
+	PROBLEM_DATABASE,     /* the database or the settings cannot be read */
+	PROBLEM_STOPPED,      /* the election's service keeps stopping */
+	PROBLEM_CHAIN,        /* the bulletin board has halted */
+	PROBLEM_DOMAIN,       /* the settings no longer give the election's signed address */
+	PROBLEM_ADDRESS,      /* the voting page is unreachable at its public address */
+	PROBLEM_HUNG,         /* the election's service does not respond */
+	PROBLEM_CLOCK_BEHIND, /* the clock has gone back */
+	PROBLEM_MAIL,         /* the election's mailing is paused */
+	PROBLEM_MAIL_SERVER,  /* the server cannot use its mail account */
+	PROBLEM_LAPSED,       /* the closing time passed before voting could open */
+	PROBLEM_STEP,         /* a step of the election's service keeps failing */
+	PROBLEM_CODES_HELD,   /* voting codes wait for a backup before they are sent */
+	PROBLEM_DISK,         /* the disk is almost full */
+	PROBLEM_BACKUP,       /* backups are failing */
+	PROBLEM_NO_BACKUP,    /* there is none on another host, and the operator has not said so */
+	PROBLEM_BOUNCES,      /* the mailbox for bounces cannot be read */
+	PROBLEM_CERTIFICATE,  /* a TLS certificate expires soon; only the operator is told */
+	PROBLEM_NAMES,        /* the list of host names is almost used up; likewise */
+	PROBLEM_MAIL_DOMAIN,  /* mail to some domains is paused, but most members get theirs */
+	PROBLEM_MAIL_LIMIT,   /* the sending limit has been reached */
+	PROBLEM_PARTNER,      /* one of the election's servers needs attention */
+	PROBLEM_QUESTION,     /* the operator must approve the next step */
+	PROBLEM_TIME_LOST,    /* an outage has shortened the voting time */
 	PROBLEM_KINDS
 };
 

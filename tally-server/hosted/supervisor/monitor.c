@@ -15,6 +15,7 @@
 #include "tally-server/hosted/supervisor/bounces/mailbox.h"
 #include "tally-server/hosted/supervisor/clients/confined_smtp.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
+#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/names.h"
@@ -119,6 +120,8 @@ void monitor_check_server(struct problems *found, const struct settings *s, uint
 
 	if (monitor_free_mb(&s->home) < FREE_MB_MIN)
 		problems_add(found, PROBLEM_DISK, NULL);
+	if (destination_is_missing(s) && !s->waives_backup_host)
+		problems_add(found, PROBLEM_NO_BACKUP, NULL);
 	if (s->backup[0] == '\0' || (!dir_get(&work, text, sizeof(text), PARTS_PROBLEM) &&
 	                             !is_backup_late(s, &work, now)))
 		return;
@@ -439,6 +442,7 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 	char failing[SERVICES_FAILING_BYTES];
 
 	found.of[PROBLEM_CERTIFICATE].since = found.of[PROBLEM_NAMES].since = 0;
+	found.of[PROBLEM_NO_BACKUP].since = 0;
 	if (dir_get(&m->s->home, failing, sizeof(failing), FOLDERS_FAILING) &&
 	    strstr(failing, FORMAT(" %llu,", (unsigned long long)w->id)) != NULL)
 		problems_add(&found, PROBLEM_STOPPED, NULL);

@@ -12,6 +12,7 @@
 #include "tally-server/hosted/supervisor/api/instance.h"
 #include "tally-server/hosted/supervisor/api/routes.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
+#include "tally-server/hosted/supervisor/copies/continuity.h"
 #include "tally-server/hosted/supervisor/copies/copy_check.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
@@ -229,13 +230,13 @@ static enum status update_services(struct supervisor *s, struct fault *fault)
 		log_begin(&line, LOG_LEVEL_ERROR, "copy-stopped");
 		log_end(&line);
 	}
-	if (s->state == COPY_CHECK_STOPPED) {
-		presence_keeper_pause();
+	if (s->state == COPY_CHECK_STOPPED)
 		return halt(s, fault);
-	}
-	presence_keeper_begin(s->services.home);
-	if (before == COPY_CHECK_STOPPED)
+	if (before == COPY_CHECK_STOPPED) {
+		continuity_forget();
+		presence_keeper_tick(s->services.home);
 		(void)dir_remove(s->services.home, STALE_IDLE);
+	}
 	return s->state == COPY_CHECK_STARTING || clock_guard_check() != 0 ? ST_OK :
 	       services_update(&s->services, fault);
 }
@@ -301,6 +302,7 @@ static void loop(struct supervisor *s)
 		pid_t pid;
 		int how;
 
+		(void)continuity_watch();
 		while ((pid = child_reap(&how)) != 0)
 			take_exit(s, pid, how);
 		if (is_update_due(s))
@@ -349,14 +351,14 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	if ((st = file_lock(&lock, dir_path(home, FOLDERS_LOCK).text)) != ST_OK)
 		return fault_set(fault, st, "a server is already running in %s", home->path);
 	if ((st = instance_create(home, fault)) != ST_OK || (st = copy_check_open(fault)) != ST_OK ||
-	    (st = services_open(&s.services, fault)) != ST_OK)
+	    (st = continuity_open(fault)) != ST_OK || (st = services_open(&s.services, fault)) != ST_OK)
 		return st;
 	if ((s.watch = child_watch()) < 0 ||
 	    (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
 		return fault_set(fault, ST_IO, "cannot listen on %s: %s", socket.text, fault_reason(st));
 	clock_guard_resume(home);
 	if (!stale_is_set(home))
-		presence_keeper_begin(home);
+		presence_keeper_tick(home);
 	notify_open();
 	notify_ready();
 	loop(&s);
@@ -372,5 +374,7 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	child_await(&s.backup, deadline);
 	child_await(&s.web, deadline);
 	services_stop(&s.services, deadline);
+	if (s.state != COPY_CHECK_STOPPED && copy_check_state(home) != COPY_CHECK_STOPPED)
+		presence_keeper_leave(home);
 	return ST_OK;
 }

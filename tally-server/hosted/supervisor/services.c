@@ -9,6 +9,7 @@
 #include "common/base/log.h"
 #include "tally-server/hosted/supervisor/api/elections.h"
 #include "tally-server/hosted/supervisor/api/tokens.h"
+#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/delegate.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -146,7 +147,8 @@ static void update_one(struct services *s, const struct settings *settings, cons
 		return;
 	if (child_is_due(&e->settler) && (r->is_stale || r->has_expired || was_interrupted(s, r)))
 		start_settler(s, e);
-	else if (needs_service && child_is_due(&e->service))
+	else if (needs_service && child_is_due(&e->service) &&
+	         presence_keeper_update(s->home, r->id) != ST_AGAIN)
 		start_service(s, e, settings, r);
 }
 
@@ -251,6 +253,7 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 			e->has_ended = true;
 			e->revision = how == 0 ? e->revision : 0;
 			s->restarts += how != 0;
+			(void)!presence_keeper_update(s->home, e->id); /* it notes the last ballot */
 			(void)unlink(folders_of(s->home, FOLDERS_RUNNING, e->id).path);
 			log_event(how == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN, "service-ended", e->id, how);
 			return true;

@@ -42,7 +42,8 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "mail", "per_hour", CONF_NUMBER, "0", 0, MAILS_MAX, "the most in an hour; 0: no limit" },
 	{ "mail", "per_day", CONF_NUMBER, "0", 0, MAILS_MAX, "the most in a day; 0: no limit" },
 	{ "mail", "connections", CONF_NUMBER, "0", 0, 100, "the most at once; 0: no limit" },
-	{ "backup", "target", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "USER@HOST:FOLDER, for rsync" },
+	{ "backup", "target", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "USER@HOST:FOLDER, or none" },
+	{ "backup", "same_host", CONF_TEXT, "no", 2, 3, "yes: the target may be on this machine" },
 	{ "backup", "port", CONF_NUMBER, "22", 1, 65535, "the SSH port of that host" },
 	{ "backup", "key", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "the key that encrypts backups" },
 	{ "limits", "running", CONF_NUMBER, "30", 0, 250,
@@ -160,6 +161,7 @@ static enum status check_domain(struct settings *s, struct fault *fault)
 static enum status check(struct settings *s, struct fault *fault)
 {
 	const char *key = conf_text(&s->conf, "backup", "key"), *server = s->mail.server;
+	const char *same_host = conf_text(&s->conf, "backup", "same_host");
 	char address[MAIL_ADDRESS_BYTES];
 
 	if (!mail_any_address(address, s->contact) || strcasecmp(address, s->contact) != 0)
@@ -181,6 +183,8 @@ static enum status check(struct settings *s, struct fault *fault)
 	if (s->backup[0] != '\0' && !offsite_is_place(s->backup))
 		return refuse(s, "backup", "target", FAULT_TEXT("give a folder like "
 		              "backup@other.example.org:kalpis"), fault);
+	if (strcmp(same_host, "yes") != 0 && strcmp(same_host, "no") != 0)
+		return refuse(s, "backup", "same_host", FAULT_TEXT("give yes or no"), fault);
 	s->has_backup_key = key[0] != '\0';
 	if (s->has_backup_key && hex_decode(s->backup_key, BOX_KEY_BYTES, key, strlen(key)) != ST_OK)
 		return refuse(s, "backup", "key", FAULT_TEXT("this is not the key that the setup wrote"),
@@ -247,7 +251,11 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->mail_limits = (struct throttle_limits){ conf_number(c, "mail", "per_minute"),
 	                                           conf_number(c, "mail", "per_hour"),
 	                                           conf_number(c, "mail", "per_day") };
-	s->backup = conf_text(c, "backup", "target");
+	const bool has_none = strcmp(conf_text(c, "backup", "target"), "none") == 0;
+
+	s->backup = has_none ? "" : conf_text(c, "backup", "target");
+	s->waives_backup_host = has_none || (s->backup[0] != '\0' &&
+	                                     strcmp(conf_text(c, "backup", "same_host"), "yes") == 0);
 	s->running_max = conf_number(c, "limits", "running");
 	s->running_each_max = conf_number(c, "limits", "running_each");
 	s->elections_each_max = conf_number(c, "limits", "elections_each");

@@ -53,6 +53,7 @@ struct settings {
 	bool has_mailbox;                 /* it is neither of those */
 	bool checks_address;              /* false: the server cannot reach its public addresses */
 	const char *backup;               /* where backups go; "": there are none */
+	bool waives_backup_host;          /* the operator wrote target = none or same_host = yes */
 	bool has_backup_key;
 	uint8_t backup_key[BOX_KEY_BYTES];   /* public; backups are encrypted to it */
 	char console[SETTINGS_ORIGIN_BYTES];   /* the origin of the organisers' console */

@@ -192,6 +192,7 @@ class StoredServers(Partners):
         for s, port in zip(self, self.notes["ports"]):
             s.port, s.host = port, f"localhost:{port}"
             s.console = f"http://console.{s.host}"
+            s.confirms_short_breaks = True   # the upgrade asks once
             ini = pathlib.Path(s.home, "server.ini")
             ini.write_text(re.sub(r"127\.0\.0\.1:\d+", s.settings["mail"]["server"],
                                   ini.read_text()))

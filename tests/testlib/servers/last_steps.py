@@ -63,8 +63,8 @@ def verify_result(election, ballots):
 def hold_election(election, ballots):
     """Takes a complete draft, whose key the server holds, to its verified result."""
     server = election.organiser.server
-    election.get()   # for the current revision
-    election.order("start")
+    is_asked = "started-before" in [problem["code"] for problem in election.get()["problems"]]
+    election.order("start", **({"started_before": False} if is_asked else {}))
     election.wait_phase("open")
     links = mailed_links(server, election.get()["origin"], len(ballots))
     vote_on_page(links[:len(ballots)], ballots, RUN=server.run)

@@ -11,9 +11,11 @@ Each server is set up and paired by the operator's commands, and stands behind i
 default all are on localhost, with plain HTTP.  With is_network=True each has a network namespace,
 a domain and certificates from a local authority; call network.enter first.
 """
+import calendar
 import concurrent.futures
 import contextlib
 import glob
+import math
 import os
 import re
 import shutil
@@ -21,6 +23,7 @@ import signal
 import socket
 import subprocess
 import tempfile
+import time
 import urllib.parse
 
 from testlib import expect
@@ -32,6 +35,8 @@ from testlib.servers.server_harness import PATIENCE_S, Organiser, Server
 OPERATORS = ["Alder Reach Club", "Birch Hill Cooperative", "Cedar Guild", "Dale Teachers' Union",
              "Elm Society"]
 LOCAL_AUTHORITY = "{\n\tlocal_certs\n\tskip_install_trust\n"
+GAP_QUESTION = re.compile(r"Question (\w{12}), [^:]*:\W*Did any machine take ballots "
+                          r"between (\S+ \S+) \S+ and (\S+ \S+)")
 ROOT = "caddy/caddy/pki/authorities/local/root.crt"
 
 
@@ -57,8 +62,11 @@ def state_of(pid):   # T: stopped, Z: exited, D: waiting for the disk
 
 
 class OperatedServer(Server):
-    """A server with its operator's commands and its accidents."""
-    recovery_key = None
+    """A server with its operator's commands and its accidents.
+
+    A test of another subject than gaps sets `confirms_short_breaks`. The operator then answers no
+    about each break of up to ten minutes, after a start, a restore or a recovery."""
+    recovery_key, confirms_short_breaks = None, False
 
     def inside(self):
         return contextlib.nullcontext()
@@ -69,7 +77,15 @@ class OperatedServer(Server):
             p = subprocess.run(self.command(name, *words), input=typed, capture_output=True,
                                text=True, timeout=PATIENCE_S, env={**self.env, "LC_ALL": "C"},
                                check=False)
+        if self.confirms_short_breaks and name in ("restore", "recover") and p.returncode == 0:
+            self.deny_ballots(minutes=10)
         return p.returncode, " ".join((p.stdout + p.stderr).split())
+
+    def start(self):
+        super().start()
+        if self.confirms_short_breaks:
+            self.deny_ballots(minutes=10)
+        return self
 
     def operate(self, name, *words, codes=(0,), typed=""):
         code, output = self.attempt(name, *words, typed=typed)
@@ -116,6 +132,8 @@ class OperatedServer(Server):
             self.caddy.kill()
             self.caddy.wait()
         self.process.wait()
+        for name in glob.glob(self.memory + "/*"):
+            os.unlink(name)
         self.wait_for("the processes to end", lambda: all(state_of(pid) == b"Z" for pid in pids))
 
     def lose(self):
@@ -149,8 +167,21 @@ class OperatedServer(Server):
         return self.mailbox.texts(self.settings["server"]["contact"], containing)
 
     def questions(self):
-        """The ids of the trustees' open questions."""
-        return re.findall(r"server approve (\w{12})", self.operate("approve"))
+        """The ids of the open questions."""
+        return list(dict.fromkeys(re.findall(r"server approve (\w{12})", self.operate("approve"))))
+
+    def deny_ballots(self, minutes=math.inf):
+        """Answers no about every gap of at most this length that a count would wait for. Returns
+        the number of answers."""
+        def length(*times):
+            first, last = (calendar.timegm(time.strptime(t, "%Y-%m-%d %H:%M")) for t in times)
+            return (last - first) / 60
+
+        ids = {question for question, *times in GAP_QUESTION.findall(self.attempt("approve")[1])
+               if length(*times) <= minutes}
+        for question in ids:
+            self.operate("approve", question, "--ballots-taken=no")
+        return len(ids)
 
     def election_folder(self, origin):
         """The folder of the election at this origin of this server."""
@@ -177,6 +208,7 @@ class Partner(OperatedServer):
             self.env["SSL_CERT_FILE"] = group.authorities
             self.configure({"server": {"domain": self.host, "port": 0},
                             "partners": {"exceptions": PREFIX + "0/24"}})
+            self.waive_backup_host()
         if has_backup:
             self.use_backups()
         self.configure(settings)

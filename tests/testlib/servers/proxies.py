@@ -152,6 +152,7 @@ class Proxied(Server):
         self.configure({"server": {"domain": DOMAIN, "port": self.suffix[1:] or 0},
                         "proxy": {"kind": kind, "upstream": f"127.0.0.1:{self.router_port}",
                                   "certificate": self.certificate, "key": self.key}})
+        self.waive_backup_host()
 
     def attempt(self, words):
         p = subprocess.run(self.command(*words.split()), env=self.env, input=self.recovery_key,

@@ -12,6 +12,7 @@ that tests can move.
 Requests go straight to the Unix sockets.  A browser needs Server(has_caddy=True).  As root, the
 server has the users and permissions of an installed one (server_users.py).
 """
+import atexit
 import contextlib
 import http.client
 import json
@@ -143,6 +144,8 @@ class Election(Client):
             time.sleep(0.1)
 
     def order(self, order, status=None, **more):
+        if order == "start" and getattr(self.organiser.server, "is_backup_waived", False):
+            more = {"without_backup": True, **more}
         return self.post("/orders", {"order": order, **more}, status=status)
 
     def wait_phase(self, phase):
@@ -178,6 +181,7 @@ def install_programs(folder):
 class Server:
     """settings: {"limits": {"running": 1}} adds to server.ini.  All of example.org may organise."""
     has_own_users = server_users.ARE_SEPARATE
+    is_backup_waived = False
 
     def __init__(self, folder=None, settings=None, has_caddy=False, leases=3):
         self.owns_folder = folder is None
@@ -200,6 +204,20 @@ class Server:
         self.install()
         self.env = {**os.environ, "LD_PRELOAD": self.path("bin", "shifted.so"),
                     "SHIFTED_CLOCK": self.path("bin", "clock")}
+        self.make_memory()
+
+    def make_memory(self):
+        """Gives this machine the tmpfs through which a restart keeps its records of presence."""
+        self.memory = tempfile.mkdtemp(prefix="kalpis-handover-", dir="/dev/shm")
+        atexit.register(shutil.rmtree, self.memory, ignore_errors=True)
+        self.give(self.memory)
+        self.env = {**self.env, "KALPIS_HANDOVER": self.memory}
+
+    def waive_backup_host(self):
+        """For a real domain. The operator and the organisers accept the backups as they are."""
+        self.configure({"backup": {"target": "none", **self.settings.get("backup", {}),
+                                   "same_host": "yes"}})
+        self.is_backup_waived = True
 
     def path(self, *names):
         return os.path.join(self.folder, *names)
@@ -287,6 +305,8 @@ class Server:
 
     def __exit__(self, error, *_):
         self.stop()
+        for server in getattr(self, "servers", [self]):
+            shutil.rmtree(server.memory, ignore_errors=True)
         if error is not None:
             print(f"folder {self.folder} is kept")
         elif self.owns_folder and not os.environ.get("KEEP"):

@@ -60,6 +60,7 @@ def second_machine(s, disk=None):
     other.folder = tempfile.mkdtemp(prefix="", dir=s.folder)
     other.home, other.run = other.path("home"), other.path("run")
     other.process = None
+    other.make_memory()
     for name in "bin", "offsite":
         os.symlink(s.path(name), other.path(name))
     if disk:

@@ -399,7 +399,7 @@ static void clear_gap(void)
 	static struct gaps g;
 
 	gaps_read(&g, work);
-	OK(gaps_clear(work, &g.at[0], GAP_PERSON_SAID_NO, &fault));
+	OK(gaps_clear(work, &g.at[0], &fault));
 }
 
 static void leave_old_gap(void)

@@ -107,7 +107,7 @@ static bool still_warns(void)
 	gaps_read(&g, &work);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
 		if (gap->is_open)
-			assert_int_equal(gaps_clear(&work, gap, GAP_PERSON_SAID_NO, NULL), ST_OK);
+			assert_int_equal(gaps_clear(&work, gap, NULL), ST_OK);
 	gaps_read(&g, &work);
 	return gaps_warn(&g);
 }
@@ -136,7 +136,7 @@ static void no_answer_clears_a_lost_ballot_whose_span_was_dropped(void **state)
 /* Ballots may have been lost between two gaps, for example in a history that a merge dropped. */
 static void only_adjoining_gaps_clear_an_entry_for_two_restores(void **state)
 {
-	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_restore = true };
+	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_gap = true };
 	const struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 300,
 		                                     .backup_min = 100,
 		                                     .loss = RESTORE_LOG_UNKNOWN };
@@ -149,10 +149,10 @@ static void only_adjoining_gaps_clear_an_entry_for_two_restores(void **state)
 		assert_int_equal(gaps_leave_unknown(&g, &entry), g.at[1].from > 130);
 }
 
-/* `restore --election` leaves no open gap if it follows the backup within ten minutes. */
+/* In stored records, a `restore --election` soon after its backup may have left no gap. */
 static void a_later_no_does_not_clear_a_restore_without_a_gap(void **state)
 {
-	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_restore = true };
+	const struct presence_absence restore = { .stage = PRESENCE_VOTING, .is_gap = true };
 	struct restore_log_entry entry = { .unix_s = UINT64_C(60) * 133, .loss = RESTORE_LOG_UNKNOWN };
 
 	(void)state;

@@ -403,8 +403,8 @@ static void ask_about_gap(struct api *a)
 	                "the server lacks records from between %s and %s, so it "
 	                "cannot tell whether this election was started in that time",
 	                from, to);
-	fault_next(&question, "Unless you say that it was not, it gets a new web address, and the "
-	                      "invitation and the result say that any earlier votes are void.");
+	fault_next(&question, "If it was, it gets a new web address, and the invitation and the "
+	                      "result say that any earlier votes are void.");
 	api_add_problem(a, "started-before", "", false, &question);
 }
 

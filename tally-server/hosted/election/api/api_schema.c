@@ -185,6 +185,7 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ "/decision", JSON_STRING, .max = 64, .words = "|accept|waive|refuse|keep|" },
 	{ "/new_code", JSON_TRUE, .max = 0 },
 	{ "/started_before", JSON_TRUE, .max = 0 },
+	{ "/without_backup", JSON_TRUE, .max = 0 },
 	{ "/packs", JSON_TRUE, .max = 0 },
 	{ "/postal", JSON_STRING, .max = 254 },
 	{ "/like", JSON_INTEGER, .max = 4294967295 },

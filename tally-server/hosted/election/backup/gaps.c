@@ -1,5 +1,5 @@
 /*
- * gaps.c: judges the absences between the spans of a record of presence. Each clearance, answer and
+ * gaps.c: judges the absences between the spans of a record of presence. Each answer and each
  * order is a file of its own, named after the absence.
  */
 #include "tally-server/hosted/election/backup/gaps.h"
@@ -11,6 +11,8 @@
 #include <string.h>
 
 #define ADMITTED "yes"
+
+enum { SHORT_MIN = 10 }; /* a longer absence is a gap even without is_gap */
 
 static const char *name_of(char out[static FORMAT_BYTES], const struct gap *gap, const char *kind)
 {
@@ -30,12 +32,9 @@ static bool says(const struct dir *work, const struct gap *gap, const char *kind
 	       strcmp(stored, text) == 0;
 }
 
-enum status gaps_clear(const struct dir *work, const struct gap *gap, enum gap_ground ground,
-                       struct fault *fault)
+enum status gaps_clear(const struct dir *work, const struct gap *gap, struct fault *fault)
 {
-	const char *kind = ground == GAP_HOST_CONFIRMED ? GAPS_CONFIRMED : GAPS_ANSWER;
-
-	return dir_put(work, fault, name_of(FORMAT_BUFFER, gap, kind), "%s",
+	return dir_put(work, fault, name_of(FORMAT_BUFFER, gap, GAPS_ANSWER), "%s",
 	               times_of(FORMAT_BUFFER, gap));
 }
 
@@ -52,21 +51,20 @@ enum status gaps_give_order(const struct dir *work, const struct gap *gap, enum 
 
 /* --- deriving --------------------------------------------------------------------------------- */
 
-/* A person who refuses the count or admits ballots outranks the other host. */
+/* What a backup host confirmed under an earlier release is no gap. */
 static void judge(struct gap *gap, const struct dir *work, bool is_gap)
 {
 	const uint64_t order = dir_number(work, name_of(FORMAT_BUFFER, gap, GAPS_ORDER));
 	const char *times = times_of(FORMAT_BUFFER, gap);
 
 	gap->order = order <= GAP_ALLOW_COUNT ? (enum gap_order)order : GAP_HOLD_COUNT;
-	gap->is_confirmed = says(work, gap, GAPS_CONFIRMED, times);
 	if (gap->answer == GAP_UNKNOWN)
 		gap->answer = says(work, gap, GAPS_ANSWER, ADMITTED) ? GAP_YES :
 		              says(work, gap, GAPS_ANSWER, times)    ? GAP_NO :
 		                                                       GAP_UNKNOWN;
 	gap->is_open = gap->absence.stage != PRESENCE_IDLE &&
 	               (gap->answer == GAP_YES || gap->order == GAP_HOLD_COUNT ||
-	                (is_gap && !gap->is_confirmed && gap->answer != GAP_NO));
+	                (is_gap && gap->answer != GAP_NO && !says(work, gap, GAPS_CONFIRMED, times)));
 }
 
 /* A span counts only if the chain has its last ballot. */
@@ -81,7 +79,7 @@ static void add_absence(struct gaps *g, const struct dir *work, const struct pre
 		gap->absence.stage = PRESENCE_VOTING;
 		gap->answer = GAP_YES;
 	}
-	judge(gap, work, gap->to > gap->from + GAPS_LONG_MIN || gap->absence.is_restore);
+	judge(gap, work, gap->absence.is_gap || gap->to > gap->from + SHORT_MIN);
 }
 
 /* The id of that release's question may follow the times. */
@@ -102,21 +100,26 @@ static void add_gap_of_earlier_release(struct gaps *g, const struct dir *work)
 	g->count++;
 }
 
-/* If a restored server is restored again before it has run, the entry covers adjoining gaps. */
+/* Under an earlier release, two restores in a row left adjoining gaps for one entry. An earlier
+ * gap of the same minute must not stand in for the restore's own. */
 bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *entry)
 {
+	const uint64_t restored_min = entry->unix_s / 60;
 	uint64_t from = 0, to = 0;
+	bool is_cleared = false;
 
 	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
-		if (gap->answer != GAP_NO || !gap->absence.is_restore ||
-		    gap->absence.stage != PRESENCE_VOTING)
+		if (!gap->absence.is_gap || gap->absence.stage != PRESENCE_VOTING)
+			continue;
+		if (gap->is_open && gap->from <= entry->backup_min && gap->to >= restored_min)
+			return entry->loss == RESTORE_LOG_UNKNOWN;
+		if (gap->answer != GAP_NO)
 			continue;
 		from = gap->from == to ? from : gap->from;
 		to = gap->to;
-		if (entry->dropped == 0 && from <= entry->backup_min && to >= entry->unix_s / 60)
-			return false;
+		is_cleared |= entry->dropped == 0 && from <= entry->backup_min && to >= restored_min;
 	}
-	return entry->loss == RESTORE_LOG_UNKNOWN;
+	return !is_cleared && entry->loss == RESTORE_LOG_UNKNOWN;
 }
 
 /* The next span begins a little later than the restore. */
@@ -126,7 +129,7 @@ static void mark_announced(struct gaps *g, const struct restore_log_entry *entry
 		return;
 	for (struct gap *gap = g->at; gap < g->at + g->count; gap++)
 		if (gap->absence.stage == PRESENCE_VOTING && entry->backup_min <= gap->to &&
-		    gap->to <= entry->unix_s / 60 + GAPS_LONG_MIN)
+		    gap->to <= entry->unix_s / 60 + SHORT_MIN)
 			gap->is_announced = true;
 }
 

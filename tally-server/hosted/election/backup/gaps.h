@@ -2,7 +2,7 @@
  * gaps.h: derives an election's open gaps from its record of presence and its clearances
  * (docs/spec/server-copies.md §3).
  *
- * Invariant: only gaps_clear closes a gap, and only the one with exactly that id and those times.
+ * Invariant: only a person's answer closes a gap, and only the one with that id and those times.
  * Results, mails and the wait before the count render gaps_read, and keep no doubts of their own.
  */
 #ifndef KALPIS_HOST_BACKUP_GAPS_H
@@ -11,21 +11,17 @@
 #include "tally-server/hosted/election/backup/presence.h"
 #include "tally-server/hosted/election/backup/restore_log.h"
 
-enum { GAPS_LONG_MIN = 10 }; /* a longer absence is a gap */
-
 /* Did any machine take ballots between these times? */
 enum gap_answer { GAP_UNKNOWN, GAP_NO, GAP_YES };
 /* What the operator has said about the count. Neither order answers the question. */
 enum gap_order { GAP_NO_ORDER, GAP_HOLD_COUNT, GAP_ALLOW_COUNT };
-enum gap_ground { GAP_HOST_CONFIRMED, GAP_PERSON_SAID_NO };
 
-/* Any absence, even a short or a cleared one. */
+/* Any absence, even one that is no gap or has been cleared. */
 struct gap {
 	struct presence_absence absence;
 	uint64_t from, to;
 	enum gap_answer answer; /* GAP_YES also if the chain lacks a ballot that the record names */
 	enum gap_order order;
-	bool is_confirmed; /* by another host */
 	bool is_open;
 	bool is_announced; /* members are told of a restore that may have lost its ballots */
 	bool holds_count;  /* the operator is asked, and the count waits */
@@ -52,9 +48,8 @@ bool gaps_leave_unknown(const struct gaps *g, const struct restore_log_entry *en
 /* Returns what an invitation must say after an open gap of the draft, or "". */
 const char *gaps_advise_invited(const struct dir *work, const char *language);
 
-MUST_USE enum status gaps_clear(const struct dir *work, const struct gap *gap,
-                                enum gap_ground ground, struct fault *fault);
-/* Stores the answer GAP_YES, in place of any earlier one. */
+/* These store a person's answer, GAP_NO and GAP_YES, in place of any earlier one. */
+MUST_USE enum status gaps_clear(const struct dir *work, const struct gap *gap, struct fault *fault);
 MUST_USE enum status gaps_admit(const struct dir *work, const struct gap *gap, struct fault *fault);
 MUST_USE enum status gaps_give_order(const struct dir *work, const struct gap *gap,
                                      enum gap_order order, struct fault *fault);

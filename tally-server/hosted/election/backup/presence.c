@@ -10,6 +10,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#define IS_GAP "is_restore" /* the key of is_gap in stored records */
+
 enum { LOCK_TRIES = 100, LOCK_PAUSE_US = 20000 };
 
 /* An election's service can write the record, and these texts reach file names and the terminal. */
@@ -31,10 +33,9 @@ static bool decode(struct presence_span *out, const json_t *object)
 	out->from = (uint32_t)json_uint(object, "from");
 	out->to = (uint32_t)json_uint(object, "to");
 	out->has_ballot = json_is_true(json_object_get(object, "has_ballot"));
-	out->before.is_restore = json_is_true(json_object_get(object, "is_restore"));
+	out->before.is_gap = json_is_true(json_object_get(object, IS_GAP));
 	out->before.stage = stage <= PRESENCE_IDLE ? (enum presence_stage)stage : PRESENCE_VOTING;
 	return get_hex(out->before.id, sizeof(out->before.id), object, "id") &&
-	       get_hex(out->before.witness, sizeof(out->before.witness), object, "witness") &&
 	       get_hex(out->ballot, sizeof(out->ballot), object, "ballot") &&
 	       out->before.id[0] != '\0' && out->from != 0 && out->to != 0;
 }
@@ -58,11 +59,10 @@ enum status presence_save(const struct presence *p, const struct dir *work, stru
 	enum status st;
 
 	for (const struct presence_span *s = p->span; s < p->span + p->count; s++)
-		json_append(spans,
-		            json_pack("{ss ss si sb sI sI ss sb}", "id", s->before.id, "witness",
-		                      s->before.witness, "stage", (int)s->before.stage, "is_restore",
-		                      s->before.is_restore, "from", (json_int_t)s->from, "to",
-		                      (json_int_t)s->to, "ballot", s->ballot, "has_ballot", s->has_ballot));
+		json_append(spans, json_pack("{ss si sb sI sI ss sb}", "id", s->before.id, "stage",
+		                             (int)s->before.stage, IS_GAP, s->before.is_gap, "from",
+		                             (json_int_t)s->from, "to", (json_int_t)s->to, "ballot",
+		                             s->ballot, "has_ballot", s->has_ballot));
 	st = json_save(work, PRESENCE_FILE, json_array_size(spans) == p->count ? spans : NULL, fault);
 	json_decref(spans);
 	return st;
@@ -80,8 +80,8 @@ static void drop_second_span(struct presence *p)
 	}
 	if (first->stage != joined->stage)
 		joined->stage = PRESENCE_VOTING;
-	joined->witness[0] = '\0';
-	joined->is_restore = true;
+	joined->is_gap = true;
+	format_random_hex(joined->id, PRESENCE_ID_TEXT / 2);
 	p->count--;
 	memmove(&p->span[1], &p->span[2], (p->count - 1) * sizeof(*p->span));
 }
@@ -91,7 +91,8 @@ struct presence_span *presence_append(struct presence *p, uint64_t minute,
 {
 	if (p->count == PRESENCE_SPANS_MAX)
 		drop_second_span(p);
-	format_random_hex(before.id, PRESENCE_ID_TEXT / 2);
+	if (before.id[0] == '\0')
+		format_random_hex(before.id, PRESENCE_ID_TEXT / 2);
 	p->span[p->count] = (struct presence_span){ .before = before, .from = minute, .to = minute };
 	return &p->span[p->count++];
 }

@@ -21,10 +21,9 @@ enum presence_stage {
 
 /* The time between two spans. */
 struct presence_absence {
-	char id[PRESENCE_ID_TEXT];      /* random, in hexadecimal */
-	char witness[PRESENCE_ID_TEXT]; /* names the run of uploads that can confirm it, or "" */
+	char id[PRESENCE_ID_TEXT]; /* random, in hexadecimal; in other records, it has the same times */
 	enum presence_stage stage;
-	bool is_restore; /* a state came from an incomplete backup */
+	bool is_gap; /* however short it is */
 };
 
 struct presence_span {
@@ -43,7 +42,7 @@ struct presence {
 MUST_USE enum status presence_read(struct presence *out, const struct dir *work);
 MUST_USE enum status presence_save(const struct presence *p, const struct dir *work,
                                    struct fault *fault);
-/* Appends a span of no length, and returns it. The absence before it gets a new id. A full record
+/* Appends a span of no length, and returns it. An absence without an id gets one. A full record
  * first loses its second span, which joins two absences into one gap. */
 struct presence_span *presence_append(struct presence *p, uint64_t minute,
                                       struct presence_absence before);

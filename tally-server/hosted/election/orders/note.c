@@ -91,7 +91,7 @@ enum status order_note_step(struct online *o, struct fault *fault)
 	enum status st;
 
 	if (!facts_is(work, FACT_NOTES_DUE) || o->conductor.chain.election == NULL ||
-	    facts_is(work, FACT_RESTORED))
+	    facts_is(work, FACT_RESTORED) || dir_has(work, HISTORIES_ANSWERED))
 		return ST_OK;
 	for (unsigned int n = 1; dir_get(work, note, sizeof(note), FORMAT(NOTE_FILE, n)); n++)
 		if (!is_on_chain(o, n) && (st = submit(o, n, note, fault)) != ST_OK)

@@ -226,12 +226,13 @@
 #define HISTORIES_ORDERS "history-orders"
 #define HISTORIES_MERGED "history-merged"   /* the numbers of saved and of invalid ballots */
 #define HISTORIES_OVERRULED "history-overruled"   /* time: a stale copy was told to continue */
+#define HISTORIES_ANSWERED "history-answered"     /* time: a later answer has changed the warning */
 #define HISTORIES_UNCHECKED "history-unchecked"   /* time: the count went ahead without a check */
 /* See backup/presence.h and backup/gaps.h. */
 #define PRESENCE_FILE "presence"
 #define PRESENCE_ENDED "presence-ended"  /* time: only makes the next backup take the record */
 #define GAPS_PREFIX "gap-"               /* then the gap's id, a hyphen and one of the next three */
-#define GAPS_CONFIRMED "confirmed"       /* the times that another host has confirmed */
+#define GAPS_CONFIRMED "confirmed"       /* the times that a host confirmed; no longer written */
 #define GAPS_ANSWER "answer"             /* the times in which no machine took ballots, or "yes" */
 #define GAPS_ORDER "order"               /* an enum gap_order */
 #define DOUBTS_MISSING "doubt-missing"   /* time: another copy had a ballot that this one lacks */

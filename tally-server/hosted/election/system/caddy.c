@@ -11,6 +11,7 @@
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/system/tools.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <pwd.h>
 #include <stdlib.h>
@@ -212,6 +213,30 @@ static void add_option(char **text, const char *name, const char *lines)
 		splice_text(text, options + 1, 0, lines);
 }
 
+/* Keeps voters' addresses out of Caddy's log. A log that the operator has configured in the global
+ * options is not changed, so it must already exclude them. */
+static enum status add_log_option(char **text, struct fault *fault)
+{
+	const char *at = *text == NULL ? NULL : find_line(*text, "{");
+	const char *end = at == NULL ? NULL : find_line(at, "}");
+	unsigned int logs = 0, exclusions = 0;
+
+	for (const char *line = at; line != NULL && line < end; line = strchr(line, '\n')) {
+		line += strspn(line, " \t\r\n");
+		logs += strncmp(line, "log", 3) == 0 && isspace((unsigned char)line[3]);
+		exclusions += strncmp(line, CADDY_EXCLUDE, strlen(CADDY_EXCLUDE)) == 0;
+	}
+	if (at != NULL && logs == 0)
+		splice_text(text, at + 1, 0, "\n" CADDY_LOG);
+	if (exclusions >= logs)
+		return ST_OK;
+	(void)fault_set(fault, ST_CONFIG,
+	                "a log in /etc/caddy/Caddyfile would record voters' IP "
+	                "addresses, so nothing was changed");
+	fault_next(fault, "Add this line to each log in its global options: %s", CADDY_EXCLUDE);
+	return ST_CONFIG;
+}
+
 /* Adds the server's global options. Caddy allows on_demand_tls only once, so this fails if the
  * Caddyfile already sets it with a URL other than `ask`. */
 static enum status add_server_options(char **text, const char *ask, struct fault *fault)
@@ -228,7 +253,7 @@ static enum status add_server_options(char **text, const char *ask, struct fault
 		add_option(text, "on_demand_tls", FORMAT("\n\ton_demand_tls {\n\t\task %s\n\t}", ask));
 		add_option(text, "storage_clean_interval", "\n" CADDY_KEEP_EXPIRED);
 	}
-	return ST_OK;
+	return add_log_option(text, fault);
 }
 
 enum status caddy_configure_server(struct rollback *r, const char *sites, const char *ask,
@@ -250,9 +275,8 @@ enum status caddy_configure_server(struct rollback *r, const char *sites, const 
 		if ((st = try_sites(text, online, sites, fault)) == ST_OK &&
 		    (st = keep_files(r, fault)) == ST_OK &&
 		    (st = write_text(SERVER_SITE, sites, FILE_PUBLIC, fault)) == ST_OK &&
-		    (online == NULL || (st = write_text(SITE, online, FILE_PUBLIC, fault)) == ST_OK) &&
-		    (st = write_caddyfile(text, fault)) == ST_OK)
-			warn_of_options(text, "tls.on_demand");
+		    (online == NULL || (st = write_text(SITE, online, FILE_PUBLIC, fault)) == ST_OK))
+			st = write_caddyfile(text, fault);
 	}
 	free(text);
 	free(online);

@@ -21,10 +21,11 @@
 /* Global options. Caddy would wait for a request without limit, so it gets the gateway's time-outs.
  * The loggers would record a voter's IP address: when a request fails, or when it is the first to
  * need a certificate. */
+#define CADDY_EXCLUDE "exclude http.log.error http.handlers.reverse_proxy tls.on_demand"
+#define CADDY_LOG "\tlog {\n\t\t" CADDY_EXCLUDE "\n\t}"
 #define CADDY_OPTIONS \
 	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n" \
-	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n" \
-	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy tls.on_demand\n\t}\n"
+	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n" CADDY_LOG "\n"
 /* A global option. Caddy 2.6 hangs on a name whose expired on-demand certificate it has cached and
  * has since deleted from its storage. With this, it deletes certificates only when it starts. */
 #define CADDY_KEEP_EXPIRED "\tstorage_clean_interval 36500d"

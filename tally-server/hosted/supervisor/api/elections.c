@@ -13,6 +13,7 @@
 #include "tally-server/hosted/election/route_table.h"
 #include "tally-server/hosted/supervisor/api/roles.h"
 #include "tally-server/hosted/supervisor/api/tokens.h"
+#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/delegate.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -318,20 +319,50 @@ static unsigned int refuse_unlisted(struct call *c)
 	                   WORDS("Ask the operator to list you."), NULL);
 }
 
-/* Clears the draft's open gaps if the organiser says that she had not started the election before.
- * Returns true if one stays open. */
-static bool may_have_started_before(const struct call *c)
+static unsigned int check_backup(struct call *c)
+{
+	if (!destination_is_missing(&c->settings))
+		return 0;
+	if (!c->settings.waives_backup_host)
+		return call_refuse(c, HTTP_FORBIDDEN, "no-backup",
+		                   WORDS("Nothing can start on this server, because it has no backup on "
+		                         "another computer."),
+		                   WORDS("Ask the server's operator to set one up. Your draft is saved."),
+		                   NULL);
+	if (json_is_true(json_object_get(c->json, "without_backup")))
+		return 0;
+	return call_refuse(c, HTTP_INVALID, "without-backup",
+	                   WORDS("This server has no backup on another computer. If it fails, all "
+	                         "votes are lost."),
+	                   WORDS("To accept that, repeat the order with \"without_backup\": true."),
+	                   "/without_backup");
+}
+
+/* A draft's open gaps need the organiser's answer, and a no clears them. Sets *is_open if one stays
+ * open. */
+static unsigned int check_gaps(struct call *c, bool *is_open)
 {
 	const struct dir work = folders_work(&c->settings.home, c->election.id);
-	const bool says_no = json_is_false(json_object_get(c->json, "started_before"));
+	const json_t *answer = json_object_get(c->json, "started_before");
+	enum status st = presence_keeper_update(&c->settings.home, c->election.id);
 	struct gaps g;
 
 	gaps_read(&g, &work);
-	for (const struct gap *gap = g.at; says_no && gap < g.at + g.count; gap++)
-		if (gap->is_open && gap->absence.stage == PRESENCE_DRAFT)
-			(void)!gaps_clear(&work, gap, GAP_PERSON_SAID_NO, NULL); /* or it stays open */
+	for (const struct gap *gap = g.at; st == ST_OK && gap < g.at + g.count; gap++)
+		if (json_is_false(answer) && gap->is_open && gap->absence.stage == PRESENCE_DRAFT)
+			st = gaps_clear(&work, gap, NULL);
+	if (st != ST_OK)
+		return st == ST_AGAIN ? call_refuse_busy(c) : call_fail(c, "folder-failed", st);
 	gaps_read(&g, &work);
-	return c->election.kind == records_kind("election") && gaps_extent(&g, PRESENCE_DRAFT).is_open;
+	*is_open = gaps_extent(&g, PRESENCE_DRAFT).is_open;
+	if (!*is_open || json_is_boolean(answer))
+		return 0;
+	return call_refuse(c, HTTP_INVALID, "started-before",
+	                   WORDS("The server was interrupted, so it cannot tell whether this election "
+	                         "was started before."),
+	                   WORDS("Repeat the order with \"started_before\": false if it was not, and "
+	                         "otherwise with true."),
+	                   "/started_before");
 }
 
 /* Passes on "start" or "test" under a name that the server's certificate has, and with needs_fresh
@@ -368,6 +399,7 @@ static unsigned int give_order(struct call *c)
 {
 	const char *order;
 	unsigned int status = call_parse(c, "{ss}", "order", &order);
+	bool needs_fresh = false;
 	enum status st;
 
 	if (status != 0)
@@ -385,6 +417,9 @@ static unsigned int give_order(struct call *c)
 		return look_up(c);
 	if (!is_listed(c))
 		return refuse_unlisted(c);
+	if (strcmp(order, "start") == 0 &&
+	    ((status = check_backup(c)) != 0 || (status = check_gaps(c, &needs_fresh)) != 0))
+		return status;
 	if (strcmp(order, "test") == 0 && !tokens_allow(&c->store, "test", c->caller, TESTS_MAX))
 		return call_refuse_limit(c, HTTP_TOO_MANY, WORDS("You can ask for at most %u test ballots "
 		                         "in 15 minutes."), TESTS_MAX, NULL, NULL);
@@ -400,8 +435,6 @@ static unsigned int give_order(struct call *c)
 		return call_refuse(c, HTTP_FORBIDDEN, "server-full",
 		                   WORDS("The server is running as many elections as it can."),
 		                   WORDS("Wait until one has ended, or ask the server's operator."), NULL);
-	const bool needs_fresh = strcmp(order, "start") == 0 && may_have_started_before(c);
-
 	return !c->settings.has_names && !needs_fresh ?
 	           pass_on(c) :
 	           pass_on_under_other_name(c, strcmp(order, "test") == 0, needs_fresh);
@@ -574,7 +607,8 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 	st = file_is_there(folder.path) ? ST_EXISTS :
 	                                  folders_make_election(&c->settings.home, id, NULL);
 	if (st == ST_OK) {
-		(void)!presence_keeper_create(&c->settings.home, id); /* or the monitor does */
+		(void)!presence_keeper_update(&c->settings.home, 0);
+		(void)!presence_keeper_update(&c->settings.home, id); /* or the monitor does */
 		return 0;
 	}
 	store_run(&c->store, "DELETE FROM elections WHERE id = ?", "n", id);

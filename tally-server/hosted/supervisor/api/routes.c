@@ -16,6 +16,7 @@
 #include "tally-server/hosted/supervisor/api/login.h"
 #include "tally-server/hosted/supervisor/api/nominating.h"
 #include "tally-server/hosted/supervisor/copies/copy_check.h"
+#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
 #include "tally-server/hosted/supervisor/partners/offers.h"
@@ -53,17 +54,22 @@ static unsigned int describe_server(struct call *c)
 {
 	const struct settings *s = &c->settings;
 
-	return envelope_reply(&c->response, HTTP_OK, json_pack(
-		"{ss sb ss ss ss ss sb so* so so s{sI sI sI si si si sI} so}", "address", c->caller,
-		"may_create", settings_lists(s, c->caller), "operator", s->operator_name,
-		"contact", s->contact, "domain", s->domain, "from", s->from, "is_rehearsal", s->is_local,
-		"assigns_names", s->has_names ? json_true() : NULL,
-		"partners", partners_describe(s), "providers", providers_offered(s, c->caller),
-		"limits", "elections", (json_int_t)s->elections_each_max,
-		"running", (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,
-		"organisers", ELECTIONS_ORGANISERS_MAX, "upload_bytes", ENVELOPE_UPLOAD_BYTES,
-		"json_bytes", ENVELOPE_JSON_BYTES, "name_bytes", (json_int_t)s->name_max,
-		"methods", describe_methods()));
+	return envelope_reply(
+		&c->response, HTTP_OK,
+		json_pack("{ss sb ss ss ss ss sb ss* so* so so s{sI sI sI si si si sI} so}", "address",
+	              c->caller, "may_create", settings_lists(s, c->caller), "operator",
+	              s->operator_name, "contact", s->contact, "domain", s->domain, "from", s->from,
+	              "is_rehearsal", s->is_local, "backup",
+	              !destination_is_missing(s) ? NULL :
+	              s->waives_backup_host      ? "waived" :
+	                                           "missing",
+	              "assigns_names", s->has_names ? json_true() : NULL, "partners",
+	              partners_describe(s), "providers", providers_offered(s, c->caller), "limits",
+	              "elections", (json_int_t)s->elections_each_max, "running",
+	              (json_int_t)s->running_each_max, "members", (json_int_t)s->members_max,
+	              "organisers", ELECTIONS_ORGANISERS_MAX, "upload_bytes", ENVELOPE_UPLOAD_BYTES,
+	              "json_bytes", ENVELOPE_JSON_BYTES, "name_bytes", (json_int_t)s->name_max,
+	              "methods", describe_methods()));
 }
 
 /* Reaching this handler shows that the HTTP front end, supervisor, settings and database work. */

@@ -20,6 +20,8 @@ services:
       - data:/var/lib/kalpis-server
       - certificates:/var/lib/caddy
       - /etc/kalpis:/etc/kalpis:ro
+      # The host's memory outlives a restart, which then needs no answer from the operator.
+      - /run/kalpis-handover:/run/kalpis-handover
 volumes:
   data:
   certificates:

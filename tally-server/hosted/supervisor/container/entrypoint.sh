@@ -17,6 +17,7 @@ fi
 
 install -d -m 0750 -o kalpis-server -g kalpis-web $home
 install -d -m 0750 -o kalpis-web -g caddy $run
+install -d -m 0700 -o kalpis-server -g kalpis-server /run/kalpis-handover
 install -d -m 0700 -o caddy -g caddy /var/lib/caddy
 umask 0077
 cd /

@@ -21,17 +21,17 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-/* In the folder of settings, for each question: when the mail server last accepted it, or 0. The
- * operator is mailed again when the count begins to wait. */
+/* For each question: when the mail server last accepted it, or 0. The operator is mailed again when
+ * the count begins to wait. */
 #define TOLD "told-%s%s"
-/* Release 0.8.0 wrote these there, instead of DOUBTS_GAP and DOUBTS_MISSING. */
+/* Release 0.8.0 wrote these in the folder of settings, instead of DOUBTS_GAP and DOUBTS_MISSING. */
 #define OLD_GAP_FROM "gap-from"
 #define OLD_GAP_TO "gap-to"
 #define OLD_MISSING "missing-ballots"
 
 #define UNBROKEN "1"   /* COUNT_GUARD_HELD is empty if the count may once have been released */
 
-enum { CONFIRMING_MIN = 3, REMIND_MIN = 8 * 60, EXPIRED_MIN = 24 * 60 };
+enum { REMIND_MIN = 8 * 60, EXPIRED_MIN = 24 * 60 };
 
 static bool is_held(const struct dir *home, uint64_t id)
 {
@@ -140,7 +140,7 @@ enum status count_hold_upgrade(const struct dir *home, uint64_t id)
 	else if (answer == DECISION_REFUSED)
 		st = gaps_give_order(&work, g.at, GAP_HOLD_COUNT, NULL);
 	else if (answer == DECISION_APPROVED)
-		st = gaps_clear(&work, g.at, GAP_PERSON_SAID_NO, NULL);
+		st = gaps_clear(&work, g.at, NULL);
 	return st == ST_OK && dir_has(&hosted, ".") ? withdraw_question(&hosted) : st;
 }
 
@@ -279,19 +279,26 @@ static void ask_about_copy(const struct dir *hosted, unsigned long long id, bool
 	(void)!auto_record_ask(hosted->path, &q, &ignored);
 }
 
-static const char *told_name(char out[static FORMAT_BYTES], const char *id, bool is_waiting)
+/* Until their counts wait, elections share the mail about a gap that they have in common. */
+static struct path told_path(const struct dir *home, uint64_t id, const char *question,
+                             bool is_waiting)
 {
-	return format_into(out, TOLD, id, is_waiting ? "-waiting" : "");
+	const struct dir folder = is_waiting || !is_held(home, id) ?
+	                              folders_of(home, FOLDERS_HOSTED, id) :
+	                              dir_child(home, FOLDERS_HOSTED);
+	const char *name = FORMAT(TOLD, question, is_waiting ? "-waiting" : "");
+
+	return dir_path(&folder, name);
 }
 
 /* Mails a question at each check until the mail server accepts it, and then reminds the
  * operator. */
-static void mail_question(const struct settings *s, const struct dir *hosted,
-                          const struct auto_question *q, bool is_waiting)
+static void mail_question(const struct settings *s, uint64_t id, const struct auto_question *q,
+                          bool is_waiting)
 {
-	const char *told = told_name(FORMAT_BUFFER, q->id, is_waiting);
+	const struct path told = told_path(&s->home, id, q->id, is_waiting);
 	char text[AUTO_QUESTION_TEXT + DIR_TEXT];
-	unsigned long long told_min = dir_number(hosted, told);
+	unsigned long long told_min = dir_number(&s->home, told.text);
 
 	if (clock_unix_min() < told_min + REMIND_MIN)
 		return;
@@ -301,29 +308,24 @@ static void mail_question(const struct settings *s, const struct dir *hosted,
 	                   .text);
 	if (notice_send_to(s, s->contact, talk_word("Your approval is needed"), text, NULL) == ST_OK)
 		told_min = clock_unix_min();
-	(void)!dir_put(hosted, NULL, told, "%llu", told_min);
+	(void)!dir_put(&s->home, NULL, told.text, "%llu", told_min);
 }
 
-/* Nobody is mailed about a gap that the backup host may be about to confirm. */
-static bool is_mailed(const struct dir *home, const struct gap *gap)
+static bool is_mailed(const struct gap *gap)
 {
-	return gap->holds_count && gap->order != GAP_HOLD_COUNT &&
-	       (gap->absence.witness[0] == '\0' || clock_unix_min() >= gap->to + CONFIRMING_MIN ||
-	        dir_has(home, PARTS_WORK "/" PARTS_PROBLEM));
+	return gap->holds_count && gap->order != GAP_HOLD_COUNT;
 }
 
-static void mail_questions(const struct settings *s, uint64_t id, const struct gaps *g,
-                           bool is_waiting)
+static void mail_gaps(const struct settings *s, uint64_t id, bool is_waiting)
 {
-	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, id);
 	struct auto_question q;
+	struct gaps g;
 
-	if (auto_record_pending(&q, hosted.path))
-		mail_question(s, &hosted, &q, is_waiting);
-	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++)
-		if (is_mailed(&s->home, gap)) {
-			gap_question_describe(&q, id, gap);
-			mail_question(s, &hosted, &q, is_waiting);
+	gap_question_read(&g, &s->home, id);
+	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
+		if (is_mailed(gap)) {
+			gap_question_describe(&q, &s->home, id, gap);
+			mail_question(s, id, &q, is_waiting);
 		}
 }
 
@@ -348,18 +350,15 @@ static void add_evidence(struct decision_evidence *e, const struct dir *hosted,
 
 bool count_hold_is_due(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
 	const bool is_waiting = count_hold_is_waiting(home, id);
 	struct decision_evidence e = { .destination = DECISION_SILENT };
 	struct auto_question q;
 	struct gaps g;
 
-	if (!is_held(home, id))
-		return false;
-	gaps_read(&g, &work);
+	gap_question_read(&g, home, id);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (is_mailed(home, gap) &&
-		    !dir_has(&hosted, told_name(FORMAT_BUFFER, gap->absence.id, is_waiting)))
+		if (is_mailed(gap) && !file_is_there(told_path(home, id, gap->absence.id, is_waiting).text))
 			return true;
 	add_evidence(&e, &hosted, &g);
 	return is_waiting && (!dir_has(&hosted, COUNT_GUARD_WAITING) ||
@@ -389,11 +388,16 @@ void count_hold_update(const struct settings *s, uint64_t id, bool is_waiting,
 	const struct dir work = folders_work(&s->home, id);
 	const bool lacks_ballots = dir_has(&work, DOUBTS_MISSING) &&
 	                           !count_hold_may_have_been_released(&s->home, id);
+	struct auto_question q;
 	struct gaps g;
 
 	if (is_held(&s->home, id) && facts_is(&work, FACT_OVER)) /* it was cancelled */
 		release(&s->home, id);
-	if (!is_held(&s->home, id) || (is_waiting && !presence_keeper_is_complete(&s->home, id)))
+	if (!is_held(&s->home, id)) { /* a meeting does not wait */
+		mail_gaps(s, id, false);
+		return;
+	}
+	if (is_waiting && presence_keeper_update(&s->home, id) != ST_OK)
 		return;
 	gaps_read(&g, &work);
 	add_evidence(&e, &hosted, &g);
@@ -410,5 +414,7 @@ void count_hold_update(const struct settings *s, uint64_t id, bool is_waiting,
 		ask_about_copy(&hosted, id, lacks_ballots);
 	if (is_waiting && !dir_has(&hosted, COUNT_GUARD_WAITING))
 		(void)!dir_mark(&hosted, NULL, COUNT_GUARD_WAITING);
-	mail_questions(s, id, &g, is_waiting);
+	if (auto_record_pending(&q, hosted.path))
+		mail_question(s, id, &q, is_waiting);
+	mail_gaps(s, id, is_waiting);
 }

@@ -5,7 +5,6 @@
 
 #include "common/base/crash.h"
 #include "tally-server/hosted/election/base/program.h"
-#include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/operator/backups.h"
 
@@ -170,7 +169,7 @@ static bool is_own_address(const char *host)
 }
 
 /* The place is [USER@]HOST:FOLDER, with an IPv6 address in brackets. */
-bool destination_is_witness(const struct settings *s)
+bool destination_is_remote(const struct settings *s)
 {
 	char machine[LINEAGE_MACHINE_BYTES], host[FORMAT_BYTES];
 	const char *at = s->backup + strcspn(s->backup, "@:[");
@@ -192,36 +191,17 @@ bool destination_is_witness(const struct settings *s)
 	return !is_own_address(host);
 }
 
-void destination_note_backup(const struct settings *s)
-{
-	const struct dir work = dir_child(&s->home, PARTS_WORK);
-	char name[PRESENCE_ID_TEXT];
-
-	format_random_hex(name, PRESENCE_ID_TEXT / 2);
-	if (destination_is_witness(s) && !dir_has(&work, DESTINATION_WITNESS))
-		(void)!dir_put(&work, NULL, DESTINATION_WITNESS, "%s", name); /* or after the next one */
-}
-
-void destination_name_witness(char out[static PRESENCE_ID_TEXT], const struct dir *home,
-                              uint64_t last_min)
-{
-	const struct dir work = dir_child(home, PARTS_WORK);
-	const uint64_t saved = dir_number(&work, PARTS_SAVED);
-
-	if (!dir_get(&work, out, PRESENCE_ID_TEXT, DESTINATION_WITNESS) ||
-	    strspn(out, "0123456789abcdef") != PRESENCE_ID_TEXT - 1 || dir_has(&work, PARTS_PROBLEM) ||
-	    saved + GAPS_LONG_MIN < last_min || saved > last_min + GAPS_LONG_MIN)
-		out[0] = '\0';
-}
-
-bool destination_is_separate(const struct settings *s)
+bool destination_is_on_own_disk(const struct settings *s)
 {
 	struct stat home, place;
 
-	if (s->backup[0] != '/')
-		return destination_is_witness(s);
-	return stat(s->home.path, &home) == 0 && stat(s->backup, &place) == 0 &&
-	       home.st_dev != place.st_dev;
+	return s->backup[0] == '/' && stat(s->home.path, &home) == 0 && stat(s->backup, &place) == 0 &&
+	       home.st_dev == place.st_dev;
+}
+
+bool destination_is_missing(const struct settings *s)
+{
+	return !s->is_local && !(s->has_backup_key && destination_is_remote(s));
 }
 
 /* No mark can be expected before the first upload with one, or directly after a restore. */
@@ -310,16 +290,6 @@ static enum status leave(const struct offsite *former, const struct settings *s,
 	return ST_OK;
 }
 
-/* A restored server has made no upload yet, so it expects the last mark of its lineage. */
-static bool continues_run(const struct settings *s, const struct lineage_mark *there,
-                          const char *former)
-{
-	return destination_is_witness(s) && there->serial != 0 &&
-	       (former[0] == '\0' ? there->serial >= lineage_last(s).serial :
-	                            strcmp(former, s->backup) == 0 && destination_is_current(s, there));
-}
-
-/* The run ends before the new mark is uploaded, which would later pass for evidence. */
 enum status destination_claim(const struct settings *s, const char *part, struct fault *fault)
 {
 	const struct dir work = dir_child(&s->home, PARTS_WORK);
@@ -327,16 +297,12 @@ enum status destination_claim(const struct settings *s, const char *part, struct
 	const struct offsite former = { &work, json_text(accepted, "place"),
 	                                (unsigned int)json_uint(accepted, "port"), true, NULL, 0 };
 	const bool is_same = strcmp(former.place, s->backup) == 0;
-	char witness[PRESENCE_ID_TEXT];
 	struct lineage_mark there;
 	struct lineage l;
 	enum status st = destination_check(&there, s, fault);
 
 	if (st == ST_OK || st == ST_NOT_FOUND)   /* the upload creates a missing folder */
 		st = is_same || former.place[0] == '\0' ? ST_OK : leave(&former, s, fault);
-	if (st == ST_OK && !continues_run(s, &there, former.place) &&
-	    dir_has(&work, DESTINATION_WITNESS) && !dir_remove(&work, DESTINATION_WITNESS))
-		st = dir_refuse(&work, fault, ST_IO, DESTINATION_WITNESS);
 	json_decref(accepted);
 	if (st == ST_OK && is_same && !destination_is_current(s, &there))
 		st = dir_mark(&work, fault, DESTINATION_LACKED);
@@ -348,9 +314,7 @@ enum status destination_claim(const struct settings *s, const char *part, struct
 	    l.restored.text[0] != '\0') {
 		lineage_adopt(&l, &there);
 		lineage_advance(&l, part);
-		if ((st = destination_write(s, &l, fault)) == ST_OK &&
-		    dir_get(&work, witness, sizeof(witness), DESTINATION_WITNESS))
-			presence_keeper_confirm(&s->home, witness);
+		st = destination_write(s, &l, fault);
 	}
 	lineage_wipe(&l);
 	return st;

@@ -106,10 +106,9 @@ enum status moving_leave(const struct settings *s, struct fault *fault)
 	enum status st = stale_each_election(&s->home, MAY_SIGN, check_partners, fault);
 
 	if (st == ST_OK && stale_read(&s->home).cause != STALE_MOVED &&
-	    (st = stale_each_election(&s->home, STALE_RUNNING, check_closing, fault)) == ST_OK &&
-	    (st = backups_make(s, fault)) == ST_OK)
-		st = stale_set(s, STALE_MOVED, NULL, fault);
-	if (st != ST_OK)
+	    (st = stale_each_election(&s->home, STALE_RUNNING, check_closing, fault)) == ST_OK)
+		st = backups_make(s, fault);
+	if (st != ST_OK || (st = stale_set(s, STALE_MOVED, NULL, fault)) != ST_OK)
 		return st;
 	crash_point("move-stopped");
 	if ((st = stale_await(&s->home, fault)) == ST_OK &&

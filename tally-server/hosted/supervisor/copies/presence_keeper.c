@@ -4,40 +4,37 @@
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 
 #include "common/base/clock.h"
+#include "crypto/rng.h"
 #include "tally-server/hosted/election/base/json.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
 #include "tally-server/hosted/supervisor/copies/challenge.h"
+#include "tally-server/hosted/supervisor/copies/continuity.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
-#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/folders.h"
+#include "tally-server/hosted/supervisor/operator/parts.h"
 
+#include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* Where releases up to 0.9.0 noted the server's last minute, and the end of its last recovery. */
 #define OLD_MONITORED FOLDERS_HOSTED "/monitored"
 #define OLD_RESUMED FOLDERS_HOSTED "/resumed"
 
-enum { RESTART_MIN = 3 }; /* a longer break ends a span */
-enum { INHERITED_MIN = 14 * 24 * 60, CLOCK_STEP_S = 60 };
-
-/* What this process has seen. It is not on the disk, so no copy of the disk has it. */
-static struct {
-	uint64_t minute;  /* of the last tick; 0: there has been none */
-	uint64_t settled; /* the last tick that reached every record; 0: none since a break */
-	uint64_t alive_ms;
-	int64_t boot_s;
-} seen;
+enum { INHERITED_MIN = 14 * 24 * 60 };
 
 struct pass {
 	const struct dir *home;
 	uint64_t now;
-	uint64_t settled;                  /* a record that reaches this minute simply goes on */
+	uint64_t period;                   /* of continuity.h */
+	uint64_t nonce;                    /* for the ids of absences */
 	uint64_t seed_min;                 /* unless 0, a missing record is of an earlier release */
-	const struct presence_return *how; /* NULL in a tick */
-	const char *witness;               /* for `confirm` */
+	const struct presence_return *how; /* NULL in the supervisor */
+	bool hands_over;
 };
 
 /* An id of 0 stands for the server. */
@@ -69,19 +66,15 @@ static bool is_unfinished(const struct dir *home, uint64_t id)
 static enum presence_stage stage_of(const struct pass *pass, uint64_t id, uint64_t from_min)
 {
 	const struct election_dir dir = folders_of_election(pass->home, id);
-	json_t *view = json_read(&dir.home, STATE_MEETING_VIEW);
-	const bool is_meeting = view != NULL;
-	const bool has_vote = json_is_object(json_object_get(json_object_get(view, "meeting"), "vote"));
 
-	json_decref(view);
-	if (is_meeting)
-		return has_vote ? PRESENCE_VOTING : PRESENCE_IDLE;
+	if (facts_is(&dir.home, FACT_MEETING_VIEW))
+		return PRESENCE_VOTING;
 	if (id == 0 || !facts_is(&dir.work, FACT_STARTED))
 		return PRESENCE_DRAFT;
 	if (count_hold_may_have_been_released(pass->home, id) || dir_has(&dir.home, API_RESULT))
 		return PRESENCE_IDLE;
 	return !facts_is(&dir.work, FACT_OPENED) && facts_load_public(&dir).opens > pass->now &&
-	               facts_since(&dir.work, FACT_STARTED) <= from_min + GAPS_LONG_MIN ?
+	               facts_since(&dir.work, FACT_STARTED) <= from_min ?
 	           PRESENCE_IDLE :
 	           PRESENCE_VOTING;
 }
@@ -123,7 +116,7 @@ static void inherit(struct presence *p, const struct dir *home, uint64_t now)
 			continue;
 		p->span[0].from = MIN(p->span[0].from, gap->from);
 		p->span[p->count - 1].to = gap->from;
-		gap->absence.is_restore = true;
+		gap->absence.is_gap = true;
 		presence_append(p, gap->to, gap->absence)->to = MAX(now, gap->to);
 	}
 }
@@ -133,8 +126,7 @@ static enum status begin_record(struct presence *p, const struct pass *pass, uin
                                 const struct dir *work, bool is_damaged)
 {
 	const uint64_t started = facts_since(work, FACT_STARTED);
-	const struct presence_absence all = { .stage = stage_of(pass, id, started),
-		                                  .is_restore = true };
+	const struct presence_absence all = { .stage = stage_of(pass, id, started), .is_gap = true };
 
 	if (pass->seed_min != 0 && !is_damaged) {
 		(void)presence_append(p, pass->seed_min, all);
@@ -149,15 +141,6 @@ static enum status begin_record(struct presence *p, const struct pass *pass, uin
 	return ST_OK;
 }
 
-enum status presence_keeper_create(const struct dir *home, uint64_t id)
-{
-	const struct dir work = work_of(home, id);
-	struct presence p = { .count = 0 };
-
-	inherit(&p, home, clock_unix_min());
-	return presence_save(&p, &work, NULL);
-}
-
 enum status presence_keeper_seed(const struct dir *work, uint64_t minute, struct fault *fault)
 {
 	struct presence p = { .count = 0 };
@@ -168,106 +151,121 @@ enum status presence_keeper_seed(const struct dir *work, uint64_t minute, struct
 	return presence_save(&p, work, fault);
 }
 
-uint64_t presence_keeper_last_min(const struct dir *home)
-{
-	const struct dir server = work_of(home, 0);
-	struct presence p;
-
-	return presence_read(&p, &server) == ST_OK ?
-	           p.span[p.count - 1].to :
-	           MAX(dir_number(home, OLD_MONITORED), dir_number(home, OLD_RESUMED));
-}
-
-bool presence_keeper_has_gap_before(const struct dir *home, uint64_t minute)
-{
-	const uint64_t last_min = presence_keeper_last_min(home);
-
-	return last_min != 0 && last_min + GAPS_LONG_MIN < minute;
-}
-
 /* --- later spans ------------------------------------------------------------------------------ */
 
-/* A started election's log says what a restore may have lost. */
-static bool is_restored(const struct pass *pass, const struct dir *work, enum presence_stage stage)
+/* Records that have the same break get the same id for it, so that one answer covers them all. */
+static void begin_span(struct presence *p, const struct pass *pass, uint64_t id)
 {
-	const struct restore_log_entry entry = restore_log_get(work, 0);
+	const uint64_t from = p->span[p->count - 1].to;
+	struct presence_absence absence = { .stage = stage_of(pass, id, from) };
 
-	if (pass->how == NULL || stage == PRESENCE_DRAFT)
-		return pass->how != NULL && pass->how->is_restore;
-	return entry.loss == RESTORE_LOG_UNKNOWN && entry.unix_s / 60 + GAPS_LONG_MIN >= pass->now;
+	absence.is_gap = absence.stage == PRESENCE_VOTING ||
+	                 (pass->how != NULL && pass->how->is_restore);
+	(void)snprintf(absence.id, sizeof(absence.id), "%012llx",
+	               (unsigned long long)((pass->nonce + from) & 0xffffffffffff));
+	(void)presence_append(p, MAX(pass->now, from), absence);
 }
 
 /* A clock that is behind must not shorten the record, unless it is known to be right. */
-static void extend(struct presence *p, const struct pass *pass, uint64_t id, const struct dir *work)
+static enum status keep(struct presence *p, const struct pass *pass, uint64_t id,
+                        const struct dir *work, bool is_new)
 {
 	struct presence_span *last = &p->span[p->count - 1];
-	struct presence_absence absence = { .stage = PRESENCE_VOTING };
-	const uint64_t now = clock_guard_is_synchronised() ? pass->now : MAX(pass->now, last->to);
 
-	if (pass->how == NULL &&
-	    (now <= last->to + RESTART_MIN || (pass->settled != 0 && last->to >= pass->settled))) {
-		last->to = now;
-		return;
+	if (!is_new && !continuity_holds(id, work, pass->period)) {
+		begin_span(p, pass, id);
+	} else {
+		continuity_remember(id, work, pass->period); /* in case it cannot be saved */
+		last->to = clock_guard_is_synchronised() ? pass->now : MAX(pass->now, last->to);
 	}
-	absence.stage = stage_of(pass, id, last->to);
-	absence.is_restore = is_restored(pass, work, absence.stage);
-	if (pass->how != NULL && pass->how->witness != NULL)
-		(void)snprintf(absence.witness, sizeof(absence.witness), "%s", pass->how->witness);
-	else if (!absence.is_restore)
-		destination_name_witness(absence.witness, pass->home, last->to);
-	if (absence.witness[0] != '\0') /* only a new mark confirms it */
-		(void)!dir_mark(pass->home, NULL, PARTS_WORK "/" DESTINATION_RESTARTED);
-	(void)presence_append(p, MAX(now, last->to), absence);
+	return !facts_is(work, FACT_OPENED) || examine_chain(p, work) ? ST_OK : ST_INCOMPLETE;
 }
 
-static enum status store_answer(const struct dir *work, enum gap_answer answer, struct fault *fault)
+/* The gap covers all the time from which a restore has yet to announce that ballots may be lost. */
+static void resume(struct presence *p, const struct pass *pass, uint64_t id, const struct dir *work)
 {
+	struct presence_span *last = &p->span[p->count - 1];
+	const uint64_t backup_min = dir_number(work, STATE_RESTORED);
+
+	if (backup_min != 0 && restore_log_get(work, 0).loss == RESTORE_LOG_UNKNOWN)
+		last->to = MIN(last->to, backup_min);
+	begin_span(p, pass, id);
+}
+
+static enum status store_answer(const struct presence *p, const struct dir *work,
+                                const struct presence_return *how, struct fault *fault)
+{
+	const struct gap *gap;
 	struct gaps g;
 
 	gaps_read(&g, work);
-	if (answer == GAP_UNKNOWN || g.count == 0)
+	if ((gap = gaps_find(&g, p->span[p->count - 1].before.id)) == NULL)
 		return ST_OK;
-	return answer == GAP_YES ? gaps_admit(work, &g.at[g.count - 1], fault) :
-	                           gaps_clear(work, &g.at[g.count - 1], GAP_PERSON_SAID_NO, fault);
+	if (how->answer == GAP_NO && gap->from >= how->since_min)
+		return gaps_clear(work, gap, fault);
+	return how->answer == GAP_YES ? gaps_admit(work, gap, fault) : ST_OK;
 }
 
-/* A span that only grows is not worth a backup, but a new one is. An older record would join its
- * absence to that of a restore, and the answer about the restore would clear both. */
+/* A span that only grows is not worth a backup, but a new one is. The file is touched even if it is
+ * unchanged, so that it differs from that in any earlier snapshot. */
 static enum status save(const struct presence *p, const char *last_id, uint64_t id,
                         const struct dir *work, struct fault *fault)
 {
-	const enum status st = presence_save(p, work, fault);
+	enum status st = ST_OK;
 
-	return st != ST_OK || id == 0 || strcmp(p->span[p->count - 1].before.id, last_id) == 0 ?
-	           st :
-	           dir_mark(work, fault, PRESENCE_ENDED);
+	if (id != 0 && strcmp(p->span[p->count - 1].before.id, last_id) != 0)
+		st = dir_mark(work, fault, PRESENCE_ENDED);
+	if (st != ST_OK || (st = presence_save(p, work, fault)) != ST_OK)
+		return st;
+	return utimensat(AT_FDCWD, dir_path(work, PRESENCE_FILE).text, NULL, AT_SYMLINK_NOFOLLOW) == 0 ?
+	           ST_OK :
+	           dir_refuse(work, fault, ST_IO, PRESENCE_FILE);
 }
 
+static enum status update_locked(const struct pass *pass, uint64_t id, const struct dir *work,
+                                 struct fault *fault)
+{
+	struct presence p;
+	enum status st = presence_read(&p, work), examined = ST_OK;
+	const bool is_new = st == ST_FORMAT || (st != ST_OK && pass->seed_min == 0);
+
+	if (st != ST_OK && (st = begin_record(&p, pass, id, work, st == ST_FORMAT)) != ST_OK)
+		return dir_refuse(work, fault, st, PRESENCE_FILE);
+	const struct presence_absence last = p.span[p.count - 1].before;
+
+	if (pass->how == NULL)
+		examined = keep(&p, pass, id, work, is_new);
+	else
+		resume(&p, pass, id, work);
+	if ((st = save(&p, last.id, id, work, fault)) != ST_OK)
+		return st;
+	if (pass->how == NULL)
+		continuity_remember(id, work, pass->period);
+	if (pass->hands_over && examined == ST_OK)
+		continuity_hand_over(id, work);
+	return pass->how == NULL ? examined : store_answer(&p, work, pass->how, fault);
+}
+
+/* A process that was stopped between saving and remembering would leave a needless gap. */
 static enum status update(const struct pass *pass, uint64_t id, const struct dir *work,
                           struct fault *fault)
 {
 	const int lock = presence_lock(work);
-	struct presence p;
+	sigset_t stop, before;
 	enum status st;
 
 	if (lock < 0)
 		return fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
-	if ((st = presence_read(&p, work)) != ST_OK &&
-	    (st = begin_record(&p, pass, id, work, st == ST_FORMAT)) != ST_OK)
-		(void)dir_refuse(work, fault, st, PRESENCE_FILE);
-	if (st == ST_OK) {
-		const struct presence_absence last = p.span[p.count - 1].before;
-
-		extend(&p, pass, id, work);
-		if (pass->how == NULL && facts_is(work, FACT_OPENED))
-			(void)examine_chain(&p, work); /* the count waits until that succeeds */
-		st = save(&p, last.id, id, work, fault);
-	}
-	if (st == ST_OK && pass->how != NULL)
-		st = store_answer(work, pass->how->answer, fault);
+	(void)sigemptyset(&stop);
+	(void)sigaddset(&stop, SIGTERM);
+	(void)sigprocmask(SIG_BLOCK, &stop, &before);
+	st = update_locked(pass, id, work, fault);
 	(void)close(lock);
+	(void)sigprocmask(SIG_SETMASK, &before, NULL);
 	return st;
 }
+
+/* --- passes over the records ------------------------------------------------------------------ */
 
 /* The server comes last, and only if nothing has failed, because its record ends an upgrade. */
 static enum status visit_all(const struct pass *pass, visitor *visit, struct fault *fault)
@@ -283,7 +281,7 @@ static enum status visit_all(const struct pass *pass, visitor *visit, struct fau
 		const struct dir work = work_of(pass->home, id);
 
 		if (id != 0 && is_unfinished(pass->home, id) &&
-		    (st = visit(pass, id, &work, fault)) != ST_OK)
+		    (st = visit(pass, id, &work, fault)) != ST_OK && st != ST_INCOMPLETE)
 			first = st;
 	}
 	file_names_free(&names);
@@ -292,87 +290,77 @@ static enum status visit_all(const struct pass *pass, visitor *visit, struct fau
 	return (st = visit(pass, 0, &server, fault)) != ST_OK ? st : first;
 }
 
-static struct pass begin_pass(const struct dir *home, uint64_t backup_min)
+static struct pass begin_pass(const struct dir *home, const struct presence_return *how)
 {
 	const struct dir server = work_of(home, 0);
-	struct pass pass = { .home = home, .now = clock_unix_min() };
+	struct pass pass = { .home = home, .now = clock_unix_min(), .how = how };
 
-	if (!dir_has(&server, PRESENCE_FILE) && (pass.seed_min = presence_keeper_last_min(home)) == 0)
-		pass.seed_min = backup_min != 0 ? backup_min : pass.now;
+	rng_bytes(&pass.nonce, sizeof(pass.nonce));
+	if (how == NULL) /* after the time was read, in case it has been set */
+		pass.period = continuity_watch();
+	pass.hands_over = how != NULL;
+	if (!dir_has(&server, PRESENCE_FILE) &&
+	    (pass.seed_min = MAX(dir_number(home, OLD_MONITORED), dir_number(home, OLD_RESUMED))) == 0)
+		pass.seed_min = how != NULL && how->since_min != 0 ? how->since_min : pass.now;
 	return pass;
 }
 
-/* A process that has stood still, or whose clock has been set ahead, may be a snapshot that was
- * resumed with its memory. */
+/* The minute and the period of this process's last pass over all records. */
+static uint64_t passed_min, passed_period;
+
 void presence_keeper_tick(const struct dir *home)
 {
-	const int64_t boot_s = clock_boot_time_s();
-	const uint64_t now_ms = clock_mono_ms();
+	struct fault ignored; /* the next minute tries again */
+
+	if ((continuity_watch() == passed_period && clock_unix_min() == passed_min) ||
+	    clock_guard_check() != 0)
+		return;
+	const struct pass pass = begin_pass(home, NULL);
+
+	passed_min = pass.now;
+	passed_period = pass.period;
+	(void)visit_all(&pass, update, &ignored);
+}
+
+enum status presence_keeper_update(const struct dir *home, uint64_t id)
+{
+	const struct dir work = work_of(home, id);
 	struct fault ignored;
-	struct pass pass;
 
-	if (now_ms > seen.alive_ms + UINT64_C(60000) * GAPS_LONG_MIN)
-		seen.settled = 0;
-	seen.alive_ms = now_ms;
-	if (clock_guard_check() != 0 || clock_unix_min() == seen.minute)
-		return;
-	pass = begin_pass(home, 0);
-	if (clock_boot_time_s() > boot_s + CLOCK_STEP_S) /* it was set just now */
-		return;
-	if (boot_s > seen.boot_s + CLOCK_STEP_S)
-		seen.settled = 0;
-	if (seen.settled == 0 || clock_guard_is_synchronised())
-		seen.boot_s = boot_s;
-	pass.settled = seen.settled;
-	seen.minute = pass.now;
-	if (visit_all(&pass, update, &ignored) == ST_OK)
-		seen.settled = pass.now;
-}
-
-void presence_keeper_begin(const struct dir *home)
-{
-	if (seen.minute == 0)
+	if (clock_guard_check() != 0)
+		return ST_AGAIN;
+	if (continuity_watch() != passed_period)
 		presence_keeper_tick(home);
+	const struct pass pass = begin_pass(home, NULL);
+
+	return id == 0 || is_unfinished(home, id) ? update(&pass, id, &work, &ignored) : ST_OK;
 }
 
-void presence_keeper_pause(void)
+void presence_keeper_leave(const struct dir *home)
 {
-	seen.minute = seen.settled = 0;
+	struct pass pass = begin_pass(home, NULL);
+	struct fault ignored;
+
+	pass.hands_over = true;
+	if (clock_guard_check() == 0)
+		(void)visit_all(&pass, update, &ignored);
 }
 
 enum status presence_keeper_resume(const struct dir *home, struct presence_return how,
                                    struct fault *fault)
 {
-	struct pass pass = begin_pass(home, how.backup_min);
+	const struct pass pass = begin_pass(home, &how);
 
-	pass.how = &how;
 	return visit_all(&pass, update, fault);
 }
 
-void presence_keeper_catch_up(const struct dir *home, uint64_t id)
+enum status presence_keeper_resume_one(const struct dir *home, uint64_t id,
+                                       struct presence_return how, struct fault *fault)
 {
-	const struct pass pass = begin_pass(home, 0);
+	const struct pass pass = begin_pass(home, &how);
 	const struct dir work = work_of(home, id);
-	struct fault ignored; /* the monitor tries again */
 
-	if (presence_keeper_last_min(home) + 1 >= pass.now && is_unfinished(home, id))
-		(void)update(&pass, id, &work, &ignored);
-}
-
-bool presence_keeper_is_complete(const struct dir *home, uint64_t id)
-{
-	const struct dir work = work_of(home, id);
-	const int lock = presence_lock(&work);
-	struct fault ignored;
-	struct presence p;
-	const bool is_complete = lock >= 0 && presence_read(&p, &work) == ST_OK &&
-	                         p.span[p.count - 1].to + 1 >= clock_unix_min() &&
-	                         examine_chain(&p, &work) &&
-	                         presence_save(&p, &work, &ignored) == ST_OK;
-
-	if (lock >= 0)
-		(void)close(lock);
-	return is_complete;
+	return is_unfinished(home, id) ? update(&pass, id, &work, fault) : ST_OK;
 }
 
 static enum status mark_end(const struct pass *pass, uint64_t id, const struct dir *work,
@@ -386,26 +374,4 @@ static enum status mark_end(const struct pass *pass, uint64_t id, const struct d
 enum status presence_keeper_end(const struct dir *home, struct fault *fault)
 {
 	return visit_all(&(struct pass){ .home = home }, mark_end, fault);
-}
-
-static enum status confirm(const struct pass *pass, uint64_t id, const struct dir *work,
-                           struct fault *fault)
-{
-	enum status st = ST_OK;
-	struct gaps g;
-
-	(void)id;
-	gaps_read(&g, work);
-	for (const struct gap *gap = g.at; st == ST_OK && gap < g.at + g.count; gap++)
-		if (!gap->is_confirmed && strcmp(gap->absence.witness, pass->witness) == 0)
-			st = gaps_clear(work, gap, GAP_HOST_CONFIRMED, fault);
-	return st;
-}
-
-void presence_keeper_confirm(const struct dir *home, const char *witness)
-{
-	struct fault ignored; /* the next upload tries again */
-
-	if (witness[0] != '\0')
-		(void)visit_all(&(struct pass){ .home = home, .witness = witness }, confirm, &ignored);
 }

@@ -186,12 +186,10 @@ static enum status call_off_move(const struct settings *s, struct recovery_reque
 	const struct decision_evidence e = {
 		.has_moved = true, .has_consent = request.is_confirmed || request.answer == GAP_NO
 	};
-	struct presence_return how = { .answer = request.answer };
+	struct presence_return how = { .answer = request.answer,
+		                           .since_min = stale_read(&s->home).since_min };
 	enum status st = ST_OK;
 
-	if (how.answer == GAP_NO &&
-	    presence_keeper_has_gap_before(&s->home, stale_read(&s->home).since_min))
-		how.answer = GAP_UNKNOWN;
 	if (!decision_take(&e).may_recover) {
 		talk_say(TALK_WAIT, "The backups cannot show whether the new machine has run.");
 		talk_say(TALK_PLAIN,
@@ -200,7 +198,7 @@ static enum status call_off_move(const struct settings *s, struct recovery_reque
 		         container_advice("sudo kalpis server recover FOLDER").text);
 		offer_overruling();
 		if (talk_is_terminal() && how.answer == GAP_UNKNOWN)
-			st = gap_question_ask_since(&how.answer, presence_keeper_last_min(&s->home), fault);
+			st = gap_question_ask_since(&how.answer, how.since_min, fault);
 		if (st == ST_OK && (how.answer == GAP_YES || !talk_is_terminal()))
 			st = recovery_ask(fault);
 	}
@@ -289,7 +287,7 @@ static enum status note_losses(const struct settings *s, struct fault *fault)
 
 static enum status give_up(const struct settings *s, struct fault *fault)
 {
-	return resume_after(s, note_losses, (struct presence_return){ true, GAP_YES, "", 0 }, fault);
+	return resume_after(s, note_losses, (struct presence_return){ true, GAP_YES, 0 }, fault);
 }
 
 static void advise_declaring(void)
@@ -386,7 +384,7 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge,
 		return refuse_unread(s, true, st, fault);
 	if (stale_is_set(&s->home))
 		return call_off_move(s, request, fault);
-	if (is_marked && destination_is_witness(s))
+	if (is_marked && destination_is_remote(s))
 		talk_say(TALK_OK, "This is the newest copy of the server, so nothing was changed.");
 	else
 		talk_say(TALK_WAIT, "The backups cannot confirm that this is the newest copy of the "
@@ -415,7 +413,6 @@ static enum status fetch(struct merging *m, const struct offsite *from, struct f
 	if ((st = parts_unpack(&m->other, m->server.text, &m->home, m->recovery_key, fault)) == ST_SEAL)
 		fault_next(fault, "Move that file out of the backup, and repeat this command.");
 	m->is_complete = dir_has(&m->home, STALE_FINAL);
-	m->lacks_earlier_time = presence_keeper_has_gap_before(&m->home, parts_minutes(m->server.text));
 	return st;
 }
 
@@ -493,7 +490,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
                          const struct restore_request *request, struct fault *fault)
 {
 	const struct settings *s = m->s;
-	struct presence_return how = { .answer = request->answer, .witness = "" };
+	struct presence_return how = { .answer = request->answer };
 	bool is_complete;
 	enum status st;
 
@@ -518,6 +515,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 		return st;
 	crash_point("recover-merged");
 	how.is_restore = m->is_newer && !m->is_complete;
+	how.since_min = parts_minutes(m->server.text);
 	if (how.answer == GAP_NO && m->lacks_earlier_time)
 		how.answer = GAP_UNKNOWN;
 	return resume(s, how, fault);

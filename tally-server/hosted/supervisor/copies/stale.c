@@ -52,8 +52,8 @@ enum status stale_set(const struct settings *s, enum stale_cause cause,
 		(void)dir_remove(&s->home, STALE_TOLD);
 		(void)dir_remove(&s->home, STALE_IDLE);
 	}
-	if (cause != STALE_MOVED) /* the destination can no longer vouch for this disk's past */
-		(void)dir_remove(&s->home, PARTS_WORK "/" DESTINATION_WITNESS);
+	if (cause == STALE_MOVED) /* a repeated move cannot vouch for the time since the first */
+		stale.since_min = clock_unix_min();
 	file = json_pack("{si sI so so}", "cause", (int)cause, "since", (json_int_t)stale.since_min,
 	                 "own", lineage_mark_encode(&stale.own),
 	                 "other", lineage_mark_encode(other != NULL ? other : &stale.other));

@@ -222,7 +222,6 @@ static enum status back_up(struct backup *b, struct fault *fault)
 	if (st != ST_OK || (b->is_checking && (st = dir_mark(work, fault, CHECKED)) != ST_OK))
 		return st;
 	b->is_sent = true;
-	destination_note_backup(b->s);
 	tell_elections(b, begun);
 	if (b->packed.skipped.st == ST_OK)
 		return dir_put(work, fault, PARTS_SAVED, "%llu", begun);

@@ -290,8 +290,9 @@ int commands_restore(void)
 		return misuse(FAULT_TEXT("give the time in UTC, like 2027-03-01T18:00Z"));
 	if (is_answer_malformed())
 		return misuse(NO_ANSWER);
-	if (opt->ballots_taken != NULL && (is_in_place || opt->list || opt->at != NULL))
-		return misuse(FAULT_TEXT("--ballots-taken is only for a whole server's newest backup"));
+	if (opt->ballots_taken != NULL && (opt->database || opt->undo || opt->list || opt->at != NULL))
+		return misuse(FAULT_TEXT("--ballots-taken does not go with --database, --undo, --list or "
+		                         "--at"));
 	if (is_in_place)
 		return with_settings(restore_in_place);
 	return open_home(&home, true, &fault) != ST_OK ? cli_fault(&fault) :

@@ -64,16 +64,6 @@ static bool find_question(struct auto_question *q, struct dir *folder, const str
 	return auto_record_pending(q, folder->path);
 }
 
-/* Reads the gaps that the operator can still answer for. A meeting only states its own. */
-static void read_gaps(struct gaps *out, const struct settings *s, const json_t *row)
-{
-	const struct dir work = folders_work(&s->home, json_uint(row, "id"));
-
-	out->count = 0;
-	if (strcmp(json_text(row, "kind"), "election") == 0 && !facts_is(&work, FACT_OVER))
-		gaps_read(out, &work);
-}
-
 static void say_lines(enum talk_sign sign, char *text)
 {
 	for (char *line; (line = strsep(&text, "\n")) != NULL; sign = TALK_PLAIN) {
@@ -147,7 +137,7 @@ bool overview_warn_of_destination(const struct settings *s)
 	enum { SHOWN_MIN = 7 * 24 * 60 };
 	const uint64_t lacked = dir_number(&s->home, PARTS_WORK "/" DESTINATION_LACKED);
 	const bool has_lacked = lacked != 0 && clock_unix_min() < lacked + SHOWN_MIN;
-	const bool is_here = file_is_folder(s->backup) && !destination_is_separate(s);
+	const bool is_here = destination_is_on_own_disk(s);
 	char when[CLOCK_TEXT_BYTES];
 
 	clock_format_here(when, lacked);
@@ -183,6 +173,7 @@ static bool show_server(const struct settings *s)
 	char when[CLOCK_TEXT_BYTES];
 
 	found.of[PROBLEM_DISK].since = found.of[PROBLEM_BACKUP].since = 0;
+	found.of[PROBLEM_NO_BACKUP].since = 0;
 	monitor_check_server(&found, s, clock_unix_min());
 	problems_update(&list, &found, clock_unix_min());
 	clock_format_here(when, saved);
@@ -277,11 +268,11 @@ static bool show_questions(const struct settings *s, const json_t *row)
 	                  show_question(q.id, is_waiting || strcmp(folder.path,
 	                                                           trustee_folder(s, row).path) == 0);
 
-	read_gaps(&g, s, row);
+	gap_question_read(&g, &s->home, json_uint(row, "id"));
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (gap->holds_count)
-			is_healthy = show_question(gap->absence.id, is_waiting) && is_healthy;
-	gap_question_advise_on(&s->home, json_uint(row, "id"), true);
+		if (gap->holds_count && is_waiting)
+			is_healthy = show_question(gap->absence.id, true) && is_healthy;
+	gap_question_advise_on(&s->home, json_uint(row, "id"));
 	return is_healthy;
 }
 
@@ -377,21 +368,20 @@ static void put_question(struct answering *a, struct auto_question *q, const jso
 static enum status approve_gaps(struct answering *a, const struct settings *s, const json_t *row,
                                 struct fault *fault)
 {
-	const struct dir work = folders_work(&s->home, json_uint(row, "id"));
 	const enum gap_order order = a->reply == OVERVIEW_YES ? GAP_ALLOW_COUNT :
 	                             a->reply == OVERVIEW_NO  ? GAP_HOLD_COUNT :
 	                                                        GAP_NO_ORDER;
 	struct auto_question q;
 	struct gaps g;
 
-	read_gaps(&g, s, row);
+	gap_question_read(&g, &s->home, json_uint(row, "id"));
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++) {
 		if (a->id == NULL ? !gap->holds_count : strcmp(gap->absence.id, a->id) != 0)
 			continue;
-		gap_question_describe(&q, json_uint(row, "id"), gap);
+		gap_question_describe(&q, &s->home, json_uint(row, "id"), gap);
 		put_question(a, &q, row);
 		if (a->id != NULL)
-			return gap_question_reply(&work, gap, a->answer, order, fault);
+			return gap_question_reply(&s->home, gap, a->answer, order, fault);
 	}
 	return ST_OK;
 }

@@ -265,15 +265,40 @@ static enum status refuse_destination(const char *place, enum status st, struct 
 	return st;
 }
 
-static enum status test_backup(const struct setup *u, struct fault *fault)
+/* A server for real elections needs a backup on another host, or the operator's word. */
+static enum status require_backup_host(struct setup *u, struct fault *fault)
 {
-	const struct offsite to = backups_destination(&u->s, &u->work);
-	enum status st;
+	unsigned int choice = 0;
 
+	if (u->s.is_local || u->s.waives_backup_host || destination_is_remote(&u->s))
+		return ST_OK;
+	if (u->is_asking && u->s.backup[0] != '\0') {
+		talk_say(TALK_WAIT, "That place is on this machine, so the backups could be lost with it. "
+		                    "Each organiser will have to accept that.");
+		if (talk_choose(&choice, 1,
+		                "Type 1 to use it anyway. To give another place, press "
+		                "Enter") != ST_OK)
+			return ST_DENIED;
+	}
+	if (choice == 1)
+		return set(u, index_of("backup", "same_host"), "yes", fault);
+	(void)fault_set(fault, ST_CONFIG, "there is no backup on another host");
+	fault_why(fault, "If this machine is lost, so is every ballot.");
+	if (!u->is_asking)
+		fault_next(fault, "Under [backup], set target = USER@HOST:FOLDER. To do without, write "
+		                  "target = none, or add same_host = yes to a target on this machine.");
+	return ST_CONFIG;
+}
+
+static enum status test_backup(struct setup *u, struct fault *fault)
+{
+	enum status st = require_backup_host(u, fault);
+	const struct offsite to = backups_destination(&u->s, &u->work);
+
+	if (st != ST_OK)
+		return st;
 	if (u->s.backup[0] == '\0') {
 		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
-		talk_say(TALK_PLAIN, "The server also cannot notice if its disk is rolled back to a "
-		         "snapshot.");
 		backups_warn_if_off(&u->s);
 		return ST_OK;
 	}
@@ -282,9 +307,9 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 	if ((st = offsite_test(&to, fault)) != ST_OK)
 		return refuse_destination(to.place, st, fault);
 	talk_say(TALK_OK, "A test file was written there and read back.");
-	if (!destination_is_separate(&u->s))
+	if (destination_is_on_own_disk(&u->s))
 		talk_say(TALK_WAIT, "That folder is on this server's own disk, so it would be lost or "
-		         "rolled back with it. The server then cannot notice a rollback to a snapshot.");
+		                    "rolled back with it.");
 	return st;
 }
 
@@ -433,7 +458,6 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 		st = set(u, index_of("proxy", "key"), "", fault);
 	if (st == ST_OK && line[0] != '\0')
 		st = set(u, index_of(ASKED[step].section, ASKED[step].key),
-		         step == BACKUP && strcmp(line, "none") == 0 ? "" :
 		         empty != NULL && strcmp(line, "-") == 0 ? empty : line, fault);
 	if (st == ST_OK && provider_of(u) != provider)
 		st = follow_provider(u, fault);

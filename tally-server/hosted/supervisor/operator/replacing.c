@@ -9,6 +9,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
+#include "tally-server/hosted/supervisor/copies/gap_question.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
@@ -32,6 +33,7 @@ struct replacing {
 	struct dir folder;
 	char options[FORMAT_BYTES];   /* "": the restore goes back no further than necessary */
 	struct part_name aside;
+	struct presence_return how;
 };
 
 static struct container_advice resume_command(unsigned long long id)
@@ -230,13 +232,14 @@ static enum status finish(struct replacing *j, bool has_record, struct fault *fa
 	struct fault ignored;
 	enum status st = record_exchange(j->store, home, id, fault);
 
-	if (st != ST_OK)
+	j->how.since_min = entry.backup_min;
+	if (st != ST_OK || (st = presence_keeper_resume_one(home, id, j->how, fault)) != ST_OK)
 		return st;
 	crash_point("restore-finished");
 	staging_report(id, &entry);
 	(void)!monitor_note_outage(home, id, (struct lost_time_span){ entry.unix_s / 60,
 	                           clock_unix_min() }, false);
-	presence_keeper_catch_up(home, id);
+	gap_question_advise_on(home, id);
 	if (!has_record && replacing_asks_chair(home, id))
 		(void)dir_remove(home, FORMAT(STOPPED, id));
 	if ((st = resume(j, fault)) != ST_OK)
@@ -254,7 +257,8 @@ static enum status finish(struct replacing *j, bool has_record, struct fault *fa
 
 /* A trial comes first, so that most refusals do not interrupt voting. */
 enum status replacing_run(struct store *store, const struct settings *s, const struct record *r,
-                          struct staging_request request, bool is_confirmed, struct fault *fault)
+                          struct staging_request request, bool is_confirmed, enum gap_answer answer,
+                          struct fault *fault)
 {
 	struct replacing j = { .store = store, .s = s, .r = r, .request = request,
 	                       .folder = folders_of(&s->home, FOLDERS_ELECTIONS, r->id) };
@@ -264,6 +268,8 @@ enum status replacing_run(struct store *store, const struct settings *s, const s
 	struct fault ignored;
 	enum status st;
 
+	j.how = (struct presence_return){ .is_restore = !dir_has(&j.folder, IN_WORK(PRESENCE_FILE)),
+		                              .answer = answer };
 	(void)format_into(j.options, "%s%s", request.time != NULL ? request.time : "",
 	                  request.is_undo ? " undo" : "");
 	if (dir_get(&j.folder, begun, sizeof(begun), PARTS_UNFINISHED "/" OPTIONS) &&

@@ -8,11 +8,11 @@
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/base/program.h"
-#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/copies/gap_question.h"
 #include "tally-server/hosted/supervisor/copies/moving.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/copies/recovery.h"
+#include "tally-server/hosted/supervisor/copies/stale.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/monitor.h"
@@ -40,7 +40,7 @@ struct job {
 	struct part_name server;
 	struct store store;
 	struct fault left_out;     /* why the first election could not be restored */
-	enum gap_answer answer;    /* from the request or the terminal */
+	struct presence_return how;
 };
 
 enum status restore_check_empty(const struct dir *home, struct fault *fault)
@@ -120,7 +120,7 @@ static enum status with_backup(const struct restore_request *request,
 {
 	struct job j = { .request = request,
 		             .home = request->home,
-		             .answer = request->answer,
+		             .how.answer = request->answer,
 		             .stage = dir_child(request->home, STAGE) };
 	uint8_t key[SEALED_FILE_KEY_BYTES];
 	enum status st;
@@ -208,8 +208,8 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 		folders_remove(&request.folder);
 		return ST_OK;
 	}
-	if (st == ST_OK && !outcome.has_newest && j->answer == GAP_NO)
-		j->answer = GAP_UNKNOWN; /* it was about the time since the newest backup */
+	if (st == ST_OK && !outcome.has_newest && j->how.answer == GAP_NO)
+		j->how.answer = GAP_UNKNOWN; /* it was about the time since the newest backup */
 	if (st == ST_OK && (request.time != NULL || outcome.entry.backup_min != parts_minutes(newest)))
 		staging_report(id, &outcome.entry);
 	if (st == ST_OK && !request.is_move)   /* the monitor records a move */
@@ -270,14 +270,10 @@ static enum status move_in(const struct dir *home, const struct dir *stage, stru
 	       dir_rename(home, fault, dir_path(stage, SETTINGS_FILE).text, SETTINGS_FILE);
 }
 
-static bool has_gap_before_backup(const struct job *j)
-{
-	return presence_keeper_has_gap_before(&j->stage, parts_minutes(j->server.text));
-}
-
 /* A machine that ran from a copy of a move's folder, or could not upload, has left no mark in it.
  * If one has taken ballots, the backup is like that of a lost server. */
-static enum status ask_about_other_machines(struct job *j, struct fault *fault)
+static enum status ask_about_other_machines(struct job *j, uint64_t stopped_min,
+                                            struct fault *fault)
 {
 	const bool may_ask = j->request->may_ask &&
 	                     store_number(&j->store,
@@ -287,15 +283,14 @@ static enum status ask_about_other_machines(struct job *j, struct fault *fault)
 	bool *is_move = j->request->is_move;
 	enum status st;
 
-	if (j->answer == GAP_NO && has_gap_before_backup(j))
-		j->answer = GAP_UNKNOWN;
-	if (may_ask && *is_move && j->answer == GAP_UNKNOWN) {
+	j->how.since_min = *is_move ? stopped_min : parts_minutes(j->server.text);
+	if (may_ask && *is_move && j->how.answer == GAP_UNKNOWN) {
 		talk_say(TALK_PLAIN, "This is the last backup of a move.");
-		if ((st = gap_question_ask_since(&j->answer, presence_keeper_last_min(&j->stage), fault)) !=
-		    ST_OK)
+		if ((st = gap_question_ask_since(&j->how.answer, j->how.since_min, fault)) != ST_OK)
 			return st;
 	}
-	*is_move = *is_move && j->answer != GAP_YES;
+	*is_move = *is_move && j->how.answer != GAP_YES;
+	j->how.is_restore = !*is_move || j->request->time != NULL;
 	if (!may_ask || *is_move)
 		return ST_OK;
 	talk_say(TALK_WAIT, "Is the old machine switched off for good? This backup has an unfinished "
@@ -304,39 +299,24 @@ static enum status ask_about_other_machines(struct job *j, struct fault *fault)
 	return recovery_ask(fault);
 }
 
-/* A move continues the old server's run of uploads, so another host can confirm its gap. */
-static enum status resume_presence(const struct job *j, struct fault *fault)
-{
-	const bool is_move = *j->request->is_move && j->request->time == NULL;
-	const bool has_witness = is_move && !has_gap_before_backup(j);
-	char witness[PRESENCE_ID_TEXT] = "";
-	const struct presence_return how = { !is_move, j->answer, witness,
-		                                 parts_minutes(j->server.text) };
-	enum status st;
-
-	if (has_witness)
-		format_random_hex(witness, PRESENCE_ID_TEXT / 2);
-	if ((st = presence_keeper_resume(&j->stage, how, fault)) != ST_OK)
-		return st;
-	(void)dir_remove(&j->parts.work, DESTINATION_WITNESS);
-	return has_witness ? dir_put(&j->parts.work, fault, DESTINATION_WITNESS, "%s", witness) : ST_OK;
-}
-
 static enum status replace_server(struct job *j, struct fault *fault)
 {
 	char when[CLOCK_TEXT_BYTES];
 	enum status st;
 
-	if ((st = download(j, fault)) != ST_OK || (st = unpack_server(j, fault)) != ST_OK ||
-	    (st = moving_arrive(j->request->is_move, &j->stage, j->server.text, &j->request->from,
+	if ((st = download(j, fault)) != ST_OK || (st = unpack_server(j, fault)) != ST_OK)
+		return st;
+	const uint64_t stopped_min = stale_read(&j->stage).since_min;
+
+	if ((st = moving_arrive(j->request->is_move, &j->stage, j->server.text, &j->request->from,
 	                        fault)) != ST_OK ||
 	    (st = dir_make(&j->stage, fault, FOLDERS_ELECTIONS, FILE_PUBLIC)) != ST_OK ||
 	    (st = store_connect(&j->store, &j->stage, fault)) != ST_OK ||
-	    (st = ask_about_other_machines(j, fault)) != ST_OK)
+	    (st = ask_about_other_machines(j, stopped_min, fault)) != ST_OK)
 		return st;
 	st = j->request->time == NULL ? stage_newest(j, fault) : stage_generation(j, fault);
 	store_disconnect(&j->store);
-	if (st != ST_OK || (st = resume_presence(j, fault)) != ST_OK ||
+	if (st != ST_OK || (st = presence_keeper_resume(&j->stage, j->how, fault)) != ST_OK ||
 	    (st = dir_put(&j->parts.work, fault, PARTS_SAVED, "%llu",
 	                  (unsigned long long)parts_minutes(j->server.text))) != ST_OK ||
 	    (st = move_in(j->home, &j->stage, fault)) != ST_OK)
@@ -390,7 +370,7 @@ static enum status replace_election(struct job *j, struct fault *fault)
 	parts_clean(&j->parts, j->home);
 	repair_parts(j, r.id);
 	return replacing_run(&j->store, j->request->settings, &r, staging_of(j, r.id),
-	                     j->request->is_confirmed, fault);
+	                     j->request->is_confirmed, j->how.answer, fault);
 }
 
 enum status restore_one(const struct restore_request *request, struct fault *fault)

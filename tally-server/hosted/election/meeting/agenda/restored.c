@@ -12,8 +12,9 @@
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 
-/* Indexes of a note's numbers: the restore's time, and the round that may lack ballots or 0. */
-enum { RESTORED_S = 1, ROUND = 2 };
+/* Indexes of a note's numbers: 1 for a gap, the time of the restore or of the gap's end, and the
+ * round that was open or 0. */
+enum { IS_GAP = 0, RESTORED_S = 1, ROUND = 2 };
 
 bool meeting_is_restore(const struct meeting_event *e)
 {
@@ -39,13 +40,18 @@ static void mark_last_note(struct meeting *h, uint64_t unix_s)
 	h->event[h->events - 1].n[ROUND] = is_voting(h) ? h->round : 0;
 }
 
-/* A meeting cannot wait for the operator to explain a gap. */
-static void note_gap(struct meeting *h, const struct gap *gap)
+static bool is_gap(const struct meeting_event *e)
+{
+	return meeting_is_restore(e) && e->n[IS_GAP] != 0;
+}
+
+/* A restore's own note covers the gap that it announces. */
+static bool note_gap(struct meeting *h, const struct gap *gap)
 {
 	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES];
 
-	if (!gap->holds_count || !is_voting(h) || has_note(h, RESTORED_S, 60 * gap->to))
-		return;
+	if (!gap->is_open || gap->is_announced || has_note(h, RESTORED_S, 60 * gap->to))
+		return false;
 	clock_format_here(from, gap->from);
 	clock_format_here(to, gap->to);
 	meeting_note(h,
@@ -53,6 +59,41 @@ static void note_gap(struct meeting *h, const struct gap *gap)
 	             "have been lost.",
 	             from, to);
 	mark_last_note(h, 60 * gap->to);
+	h->event[h->events - 1].n[IS_GAP] = 1;
+	return true;
+}
+
+/* Turns a gap's note into an ordinary one, once every gap that ends then has been cleared. */
+static bool withdraw_note(struct meeting_event *e, const struct gaps *g)
+{
+	bool is_cleared = false;
+
+	for (const struct gap *gap = g->at; gap < g->at + g->count; gap++) {
+		if (60 * gap->to == e->n[RESTORED_S] && gap->is_open)
+			return false;
+		is_cleared |= 60 * gap->to == e->n[RESTORED_S] && gap->answer == GAP_NO;
+	}
+	if (!is_cleared)
+		return false;
+	(void)snprintf(e->text, sizeof(e->text), "%s",
+	               talk_word("The server was interrupted. Its operator has confirmed that no votes "
+	                         "were cast in that time."));
+	e->n[RESTORED_S] = e->n[ROUND] = 0;
+	return true;
+}
+
+bool meeting_follow_gaps(struct meeting *h)
+{
+	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
+	bool has_changed = false;
+	struct gaps g;
+
+	gaps_read(&g, &work);
+	for (struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		has_changed |= is_gap(e) && withdraw_note(e, &g);
+	for (size_t i = 0; i < g.count; i++)
+		has_changed |= note_gap(h, &g.at[i]);
+	return has_changed;
 }
 
 static void note(struct meeting *h, const struct restore_log_entry *entry)
@@ -73,12 +114,9 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 {
 	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
 	const unsigned int events = h->events;
+	const bool has_changed = meeting_follow_gaps(h);
 	size_t index = 0;
-	struct gaps g;
 
-	gaps_read(&g, &work);
-	for (size_t i = 0; i < g.count; i++)
-		note_gap(h, &g.at[i]);
 	while (restore_log_get(&work, index).unix_s != 0)
 		index++;
 	while (index-- > 0) {
@@ -87,23 +125,7 @@ enum status meeting_record_restores(struct meeting *h, struct fault *fault)
 		if (entry.loss != RESTORE_LOG_NOTHING && !has_note(h, RESTORED_S, entry.unix_s))
 			note(h, &entry);
 	}
-	return h->events == events ? ST_OK : meeting_save(h, fault);
-}
-
-bool meeting_note_new_gap(struct meeting *h)
-{
-	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
-	const unsigned int events = h->events;
-	uint64_t opened_min = 0;
-	struct gaps g;
-
-	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
-		opened_min = e->kind == EVENT_OPENED ? e->minute : opened_min;
-	gaps_read(&g, &work);
-	for (size_t i = 0; i < g.count; i++)
-		if (g.at[i].to > opened_min)
-			note_gap(h, &g.at[i]);
-	return h->events != events;
+	return !has_changed && h->events == events ? ST_OK : meeting_save(h, fault);
 }
 
 const struct meeting_event *meeting_recent_restore(const struct meeting *h)
@@ -119,14 +141,22 @@ const struct meeting_event *meeting_recent_restore(const struct meeting *h)
 	return NULL;
 }
 
+/* A vote that is opened after a gap may already have been held in it. */
 bool meeting_may_lack_ballots(const struct meeting *h, unsigned int round)
 {
+	bool follows_gap = false;
+
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
+		follows_gap |= is_gap(e);
+		if (follows_gap && e->kind == EVENT_OPENED && e->n[0] == round)
+			return true;
+	}
 	return round != 0 && has_note(h, ROUND, round);
 }
 
 bool meeting_offers_repeat(const struct meeting *h)
 {
-	return is_voting(h) && meeting_may_lack_ballots(h, h->round);
+	return is_voting(h) && has_note(h, ROUND, h->round);
 }
 
 const char *meeting_loss_remark(void)

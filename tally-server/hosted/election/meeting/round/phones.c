@@ -94,6 +94,25 @@ static enum status configure_gateway(const struct meeting *h, const char *print,
 	return draft_save(&d, to, LAYOUT_GATEWAY_SETTINGS, FILE_PUBLIC, fault);
 }
 
+enum status meeting_update_socket(const struct meeting *h, struct fault *fault)
+{
+	static const char KEY[] = "\nsocket = ";
+	char text[2 * DIR_TEXT], *line, *end;
+	struct draft d;
+	enum status st;
+
+	if (!dir_get(&h->dir.gateway, text, sizeof(text), LAYOUT_GATEWAY_SETTINGS) ||
+	    (line = strstr(text, KEY)) == NULL || (end = strchr(line + 1, '\n')) == NULL)
+		return ST_OK;
+	*line = *end = '\0';
+	if (strcmp(line + strlen(KEY), h->hosted->socket) == 0)
+		return ST_OK;
+	if ((st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	(void)fprintf(d.f, "%s%s%s\n%s\n", text, KEY, h->hosted->socket, end + 1);
+	return draft_save(&d, &h->dir.gateway, LAYOUT_GATEWAY_SETTINGS, FILE_PUBLIC, fault);
+}
+
 static enum status start_gateway(struct meeting *h, struct fault *fault)
 {
 	char print[65], text[512];

@@ -27,5 +27,7 @@ MUST_USE enum status meeting_serve_placeholder(struct meeting *h, struct fault *
  * none. */
 MUST_USE enum status meeting_use_phones(struct meeting *h, const char *address,
                                         struct fault *fault);
+/* On a server: corrects the gateway's socket, which a restore may have brought from elsewhere. */
+MUST_USE enum status meeting_update_socket(const struct meeting *h, struct fault *fault);
 
 #endif

@@ -87,12 +87,20 @@ static json_t *describe_draft(const struct call *c)
 	return view;
 }
 
-static json_t *list_downloads(const json_t *view)
+/* They outlast the member list, unless the organiser deletes them. */
+static bool has_minutes(const struct dir *home, const json_t *view)
+{
+	return json_object_get(view, "is_deleted") == NULL ||
+	       dir_has(home, WEB_DOCUMENTS "/" LAYOUT_MINUTES);
+}
+
+static json_t *list_downloads(const struct dir *home, const json_t *view)
 {
 	if (api_is(view, "phase", "ready") || api_is(view, "phase", "open"))
 		return json_pack("[s, s, s]", "cards.pdf", MEETING_SIGN_IN, "minutes.pdf");
-	return api_is(view, "phase", "final") && json_object_get(view, "is_deleted") == NULL ?
-	       json_pack("[s, s]", "minutes.pdf", LAYOUT_MINUTES) : json_array();
+	return api_is(view, "phase", "final") && has_minutes(home, view) ?
+	           json_pack("[s, s]", "minutes.pdf", LAYOUT_MINUTES) :
+	           json_array();
 }
 
 static void add_server_problems(json_t *view, const struct call *c)
@@ -133,7 +141,7 @@ static json_t *describe(const struct call *c)
 		json_object_get(view, "deletes") != NULL ? "daily" : "never"));
 	(void)json_object_update_missing_new(view, json_pack("{s:O, s:[], s:o}", "draft", c->settings,
 	                                                     "problems", "downloads",
-	                                                     list_downloads(view)));
+	                                                     list_downloads(c->home, view)));
 	if (is_active)
 		(void)json_object_set(json_object_get(view, "meeting"), "sees_bounces",
 		                      json_object_get(c->request->head, "sees_bounces"));
@@ -313,9 +321,9 @@ static void give_order(struct call *c)
 		order_in_draft(c, c->body);
 	else if (!api_is(c->view, "phase", "final"))
 		ask_service(c, c->body, (uint64_t)timeout_s);
-	else if (strcmp(name, "delete") != 0 || json_object_get(c->view, "is_deleted") != NULL)
+	else if (strcmp(name, "delete") != 0 || !has_minutes(c->home, c->view))
 		refuse_phase(c);
-	else if (web_folder_delete(c->home, &fault) == ST_OK)
+	else if (web_folder_delete(c->home, false, &fault) == ST_OK)
 		(void)envelope_reply(c->response, 202, json_pack("{s:s}", "what", ""));
 	else
 		web_folder_fail(c->response, &fault);
@@ -366,7 +374,7 @@ static void get_card(struct call *c)
 static void get_file(struct call *c)
 {
 	const char *name = strrchr(envelope_text(c->request, "path"), '/') + 1;
-	json_t *names = list_downloads(c->view), *listed;
+	json_t *names = list_downloads(c->home, c->view), *listed;
 	struct envelope *r = c->response;
 	struct fault fault = { 0 };
 	enum status st = ST_NOT_FOUND;

@@ -24,6 +24,7 @@ struct web_chair {
 	char *undo_state;                  /* the meeting before the last change; NULL: that is final */
 	json_t *undo_text;                 /* describes that change */
 	uint64_t finishes_s;               /* when the meeting ends if no order comes; 0: a draft */
+	uint64_t gaps_ns;                  /* the working folder's time when its gaps were read */
 	unsigned long ballots;             /* the number of ballots in the open vote */
 	bool is_closed;                    /* that vote accepts no more ballots */
 	char mailed[MEETING_MEMBERS + 1];  /* each card's mail status; see web_mail.h */

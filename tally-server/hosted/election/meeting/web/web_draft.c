@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/api/api_list.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
@@ -138,6 +139,20 @@ static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 	}
 }
 
+/* The supervisor takes the answer from the order `start`. */
+static void ask_about_gap(struct web_draft *d, const struct meeting *h)
+{
+	const struct dir work = dir_child(&h->folder, LAYOUT_WORK);
+	struct gaps g;
+
+	gaps_read(&g, &work);
+	if (gaps_extent(&g, PRESENCE_DRAFT).is_open)
+		json_append(d->problems,
+		            json_pack("{ss ss}", "code", "started-before", "what",
+		                      talk_word("The server was interrupted, so it cannot tell whether "
+		                                "this election was started before.")));
+}
+
 enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *settings,
                            struct fault *fault)
 {
@@ -160,6 +175,7 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	take_members(d, h);
 	review_agenda(d, h);
 	warn_of_agenda(d, h);
+	ask_about_gap(d, h);
 	return ST_OK;
 }
 
@@ -206,6 +222,10 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
+	if (api_is(order, "order", "start")) { /* the supervisor has taken these answers */
+		(void)json_object_del(order, "started_before");
+		(void)json_object_del(order, "without_backup");
+	}
 	if (!api_is(order, "order", "start") || json_object_size(order) > 1) {
 		if (web_orders_run(&d->chair, response, order) == ST_OK) {
 			forget_history(d->chair.h);

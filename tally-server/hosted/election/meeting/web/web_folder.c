@@ -10,6 +10,7 @@
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { ENTRIES_MAX = 4 * MEETING_ROUNDS };
 
@@ -65,8 +66,22 @@ void web_folder_fail(struct envelope *response, const struct fault *fault)
 	                      talk_word("Try again. If this lasts, tell the server's operator."), NULL);
 }
 
+static void delete_documents(const struct dir *home, bool keeps_minutes)
+{
+	const struct dir documents = dir_child(home, WEB_DOCUMENTS);
+	struct file_names names;
+
+	if (dir_list_all(&documents, ".", &names, ENTRIES_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < names.count; i++)
+		if (!(keeps_minutes && strncmp(names.name[i], "minutes.", strlen("minutes.")) == 0) &&
+		    !dir_remove(&documents, names.name[i]))
+			dir_empty(&documents, names.name[i]);
+	file_names_free(&names);
+}
+
 /* WEB_VIEW is updated last, because it records that the deletion is complete. */
-enum status web_folder_delete(const struct dir *home, struct fault *fault)
+enum status web_folder_delete(const struct dir *home, bool keeps_minutes, struct fault *fault)
 {
 	json_t *view = json_read(home, WEB_VIEW), *draft = json_read(home, WEB_DRAFT);
 	struct file_names names;
@@ -80,6 +95,7 @@ enum status web_folder_delete(const struct dir *home, struct fault *fault)
 			dir_empty(home, names.name[i]);
 	if (st == ST_OK) {
 		file_names_free(&names);
+		delete_documents(home, keeps_minutes);
 		(void)dir_remove(home, WEB_ADDRESSES);
 		(void)json_object_del(draft, "chair");
 		(void)json_object_set_new(json_object_get(view, "meeting"), "members", json_array());

@@ -36,7 +36,9 @@ MUST_USE enum status web_folder_forget_upload(const struct meeting *h, struct fa
 /* Logs the fault, whose text may name files, and makes the response a failure. */
 void web_folder_fail(struct envelope *response, const struct fault *fault);
 /* Deletes the meeting's files and member list. The public pages remain, and so does WEB_FOLDER,
- * without the email addresses. Call it again after an interruption. */
-MUST_USE enum status web_folder_delete(const struct dir *home, struct fault *fault);
+ * without the email addresses, and with keeps_minutes the minutes.
+ * Call it again after an interruption. */
+MUST_USE enum status web_folder_delete(const struct dir *home, bool keeps_minutes,
+                                       struct fault *fault);
 
 #endif

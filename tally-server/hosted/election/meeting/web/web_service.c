@@ -108,7 +108,8 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 
 	(void)snprintf(h->origin, sizeof(h->origin), "%s", h->hosted->origin);
 	if (st != ST_OK || (st = web_folder_forget_upload(h, fault)) != ST_OK ||
-	    (st = unlock_keys(h, fault)) != ST_OK || h->is_open)
+	    (st = unlock_keys(h, fault)) != ST_OK || (st = meeting_update_socket(h, fault)) != ST_OK ||
+	    h->is_open)
 		return st;
 	if ((!dir_has(&h->dir.gateway, LAYOUT_GATEWAY_SETTINGS) &&
 	     (st = meeting_serve_placeholder(h, fault)) != ST_OK) ||
@@ -121,16 +122,29 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 
 /* --- the open vote --------------------------------------------------------------------------- */
 
+/* The record of presence and the answers are replaced by renaming, which dates their folder. */
+static void follow_gaps(struct web_chair *c)
+{
+	const uint64_t changed_ns = dir_changed_ns(&c->h->folder, LAYOUT_WORK);
+	const bool has_changed = changed_ns != c->gaps_ns && meeting_follow_gaps(c->h);
+	struct fault ignored;
+
+	c->gaps_ns = changed_ns;
+	if (!has_changed)
+		return;
+	(void)!meeting_save(c->h, &ignored); /* or with the next order */
+	if (c->h->is_open)
+		meeting_project_turnout(c->h, c->ballots);
+	else
+		meeting_project_outcomes(c->h, NULL);
+}
+
 static void follow_vote(struct web_chair *c)
 {
 	struct fault ignored;   /* the next tick tries again */
 	unsigned long count;
 
-	/* After a jump of the clock, this service may start before the monitor records the gap. */
-	if (c->h->is_open && meeting_note_new_gap(c->h)) {
-		(void)!meeting_save(c->h, &ignored);   /* or with the next order */
-		meeting_project_turnout(c->h, c->ballots);
-	}
+	follow_gaps(c);
 	if (!c->h->is_open || meeting_restart_stopped_nodes(c->h, &ignored) != ST_OK)
 		return;
 	count = meeting_ballot_count(c->h);
@@ -271,8 +285,10 @@ static enum status serve(struct web_chair *c, struct fault *fault)
 		}
 		order = has_expired(c) ? give_up(c) :
 		        web_chair_receive(c, web_mail_step(&mail, c) ? MAIL_MS : TICK_MS);
-		if (order != NULL)
+		if (order != NULL) {
+			follow_gaps(c);
 			st = carry_out(c, order, fault);
+		}
 	}
 	web_mail_stop(&mail);
 	return st;
@@ -302,7 +318,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 			now + (json_int_t)WEB_KEEP_DAYS * WEB_DAY_S));
 		st = json_save(home, WEB_VIEW, view, fault);
 	} else if (deletes != 0 && now >= deletes) {
-		st = web_folder_delete(home, fault);
+		st = web_folder_delete(home, true, fault);
 	}
 	json_decref(view);
 	return st;

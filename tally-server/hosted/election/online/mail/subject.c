@@ -45,6 +45,7 @@ static const struct {
 	{ "a-opened", WORDS("Voting is open") },
 	{ "a-over", WORDS("The result") },
 	{ "a-own-restored-", WORDS("The election server was restored") },
+	{ "a-own-result-", WORDS("The result") },
 	{ "a-printed-", WORDS("Your code was printed for a letter") },
 	{ "a-problem-", WORDS("The election server needs you") },
 	{ "a-question-", WORDS("Your approval is needed") },

@@ -1,12 +1,13 @@
 /*
  * history_notices.c: tells members which of two ballots counts, lists abandoned orders for the
- * organiser, and reports merged, overruled and unchecked copies of the server.
+ * organiser, and reports merged, overruled and unchecked copies of the server, and late answers.
  */
 #include "tally-server/hosted/election/online/service/history_notices.h"
 
 #include "common/base/alloc.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
+#include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/backup/replay.h"
 #include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/hosted/election/online/service/notices.h"
@@ -223,6 +224,33 @@ static enum status announce_unchecked(struct online *o, const char *key, char *t
 	return report(o, key, fact, fault);
 }
 
+/* Members who already have the result get it again. Partners' nodes have stopped by then. */
+static enum status announce_answer(struct online *o, const char *key, char *text,
+                                   struct fault *fault)
+{
+	char fact[ONLINE_TEXT], mail[ONLINE_TEXT + PERSONAL_RESULT_BYTES];
+	enum status st;
+	struct gaps g;
+
+	(void)text;
+	gaps_read(&g, &o->dir.work);
+	(void)snprintf(fact, sizeof(fact), "%s",
+	               gaps_warn(&g) ?
+	                   words_in(o->language, "The server's operator now says that votes were cast "
+	                                         "while the server's records were interrupted.") :
+	                   words_in(o->language,
+	                            "The server's operator has confirmed that no votes were cast while "
+	                            "the server's records were interrupted, so that is no longer a "
+	                            "reason to doubt the result."));
+	st = online_has_partners(o) ? ST_OK : report(o, key, fact, fault);
+	if (st != ST_OK || online_phase(o) != ONLINE_FINAL || !facts_is(&o->dir.work, FACT_OVER))
+		return st;
+	(void)snprintf(mail, sizeof(mail), "%.*s\n\n", ONLINE_TEXT - 3, fact);
+	personal_describe_result(mail + strlen(mail), o,
+	                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+	return notices_tell_members(o, key, mail, fault);
+}
+
 enum status history_notices_announce(struct online *o, struct fault *fault)
 {
 	static const struct {
@@ -237,6 +265,7 @@ enum status history_notices_announce(struct online *o, struct fault *fault)
 		  WORDS("The server had stopped, because a newer copy of it may exist. Its operator made "
 		        "it continue. Votes and changes on the other copy do not count.") },
 		{ HISTORIES_UNCHECKED, "unchecked", announce_unchecked, NULL },
+		{ HISTORIES_ANSWERED, "result-answered", announce_answer, NULL },
 	};
 	const struct dir *work = &o->dir.work;
 	enum status st = ST_OK;

@@ -20,6 +20,8 @@ services:
       - data:/var/lib/kalpis-server
       - certificates:/var/lib/caddy
       - /etc/kalpis:/etc/kalpis:ro
+      # The host's memory outlives a restart, which then needs no answer from the operator.
+      - /run/kalpis-handover:/run/kalpis-handover
 # The subnet is fixed, so that server.ini can name the proxy: the host is 10.84.38.1.
 networks:
   default:

@@ -9,7 +9,7 @@ import type { ScreenProps } from "./orders.ts";
 import { Figures } from "./result.tsx";
 
 function Minutes({ store, show }: ScreenProps) {
-  const { deletes, zone } = store.election;
+  const { deletes, downloads, zone } = store.election;
   const { run, error } = useAction();
   const erase = (): void =>
     show((p) => (
@@ -22,7 +22,8 @@ function Minutes({ store, show }: ScreenProps) {
         order={{ order: "delete" }}
       />
     ));
-  if (!deletes) return <Note>{say("The minutes and the member list have been deleted.")}</Note>;
+  if (!downloads?.includes("minutes.txt"))
+    return <Note>{say("The minutes and the member list have been deleted.")}</Note>;
   return (
     <>
       <div class="line wrap">
@@ -38,12 +39,15 @@ function Minutes({ store, show }: ScreenProps) {
         </Button>
       </div>
       <Failure error={error} />
-      <Note>
-        {say(
-          "Save them now. They name members, so the server deletes them and the member list on %s.",
-          dateOf(deletes, zone),
-        )}
-      </Note>
+      {deletes && (
+        <Note>
+          {say(
+            "The member list is deleted on %s. The minutes name members too, and " +
+              "stay until you delete them.",
+            dateOf(deletes, zone),
+          )}
+        </Note>
+      )}
       <Button look="word" id="delete" act={erase}>
         {say("Delete them now")}
       </Button>

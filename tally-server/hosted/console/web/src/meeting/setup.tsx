@@ -6,6 +6,7 @@ import { Choice, focusField, Group, Problems, Select, Text, Tick, useField } fro
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
+import { useStartQuestions } from "../start_questions.tsx";
 import { Button, Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
@@ -128,11 +129,12 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
 function StartDialog(p: DialogOf) {
   const { draft, members = 0, origin, meeting } = p.store.election;
   const [usesShares, setUsesShares] = useState(false);
+  const [questions, start] = useStartQuestions(p.store.election.problems);
   const unweighted = meeting.agenda.filter((q) => meeting.has_shares && q.count === "heads");
   const switched = unweighted.filter((q) => usesShares && suitsShares(q));
   const send = async (revision: number): Promise<void> => {
     const edits = switched.map((q) => ({ order: "change", question: q.number, item: byShares(q) }));
-    for (const [i, order] of [...edits, { order: "start" }].entries())
+    for (const [i, order] of [...edits, start].entries())
       await give(p.store, order, i === 0 ? revision : undefined);
   };
   return (
@@ -169,6 +171,7 @@ function StartDialog(p: DialogOf) {
           )}
         </p>
       )}
+      {questions}
       <p>{say("Members will vote at %s", origin)}</p>
       <p>{say("The public result pages will name the chair.")}</p>
       <p>

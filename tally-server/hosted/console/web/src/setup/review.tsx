@@ -2,8 +2,8 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
-import { Pick } from "../fields.tsx";
 import { go, linkTo, useServer } from "../frame.tsx";
+import { useStartQuestions } from "../start_questions.tsx";
 import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
@@ -227,14 +227,13 @@ export function StartDialog({
 }) {
   const [[when, what] = []] = timeline(draft, store.election);
   const warnings = store.election.problems.filter(({ code }) => WARNINGS.includes(code));
-  const gap = store.election.problems.find(({ code }) => code === "started-before");
-  const [before, setBefore] = useState<"no" | "yes" | null>(null);
+  const [questions, order] = useStartQuestions(store.election.problems);
   return (
     <OrderDialog
       store={store}
       title={say("Start the election?")}
       action={say("Start the election")}
-      order={() => ({ order: "start", ...(before && { started_before: before === "yes" }) })}
+      order={() => order}
       close={close}>
       <p>
         <b class="block">{when}</b> {what}
@@ -248,23 +247,7 @@ export function StartDialog({
           {what} {next}
         </Inset>
       ))}
-      {gap && (
-        <div class="stack" tabIndex={-1} data-refused={before ? undefined : ""}>
-          <Inset icon="warning">
-            {gap.what} {gap.next}
-          </Inset>
-          <Pick
-            at="/started_before"
-            label={say("Had you already started this election?")}
-            value={before}
-            set={setBefore}
-            choices={[
-              ["no", say("No, this is the first time")],
-              ["yes", say("Yes, or I do not know")],
-            ]}
-          />
-        </div>
-      )}
+      {questions}
       <p>{say("After this, the ballot can no longer be changed.")}</p>
     </OrderDialog>
   );
