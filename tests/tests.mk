@@ -54,7 +54,8 @@ SERVER_PARTS := $(call obj,$(filter-out %/main.c $(SUPERVISOR_SRC) $(CONSOLE_SRC
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
-$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c %/verify_once.c %/truncation.c, \
+$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c %/verify_once.c %/truncation.c \
+           %/old_formats.c, \
            $(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
 	| $(BUILD)/.has-server+unit
 $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
@@ -168,7 +169,7 @@ $(LINKAGE):
 
 define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(TRUNCATION) \
-                     $(PARTS_$(1)) $(LINKAGE)
+                     $(call obj,tests/testlib/old_formats.c) $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(call step,link,$$@)
 	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(LINKED) $(call static,$(LIBS_$(1)))

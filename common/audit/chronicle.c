@@ -28,6 +28,8 @@ const char *chronicle_decision_name(const char *language, uint8_t kind)
 		return words_in(language, "Declined");
 	case DECISION_ANNULLED:
 		return words_in(language, "Annulled");
+	case DECISION_RUN_OFF:
+		return words_in(language, "Run-off won");
 	case DECISION_OTHER:
 		break;
 	}

@@ -1,6 +1,6 @@
 /*
  * complaints.h: how many voters said that a kiosk showed or printed other choices than theirs
- * (hall.md §8).  An official states the number in a `report`.  It is a claim, and no doubt about
+ * (hall.md §9).  An official states the number in a `report`.  It is a claim, and no doubt about
  * the result.
  */
 #ifndef KALPIS_AUDIT_COMPLAINTS_H

@@ -7,65 +7,130 @@
 
 /* --- comparing ------------------------------------------------------------------------------- */
 
-unsigned int hall_statements(const struct election *e)
-{
-	struct statement s;
-	unsigned int count = 0;
-
-	for (size_t at = 0; election_next_statement(e, &at, &s);)
-		count++;
-	return count;
-}
-
 static unsigned int author_slot(const struct report_party *by)
 {
 	return by->role == PARTY_OFFICER ? 0 : by->role == PARTY_REGISTRAR ? 1 : 1u + by->index;
+}
+
+static bool is_witness(const struct manifest *m, const struct report_party *by)
+{
+	return by->role == PARTY_TRUSTEE && manifest_is_witness(m, by->index);
+}
+
+/* Finds the statement's entry with this subject and index. */
+static bool find_entry(struct statement_entry *out, const struct statement *s,
+                       enum statement_subject subject, uint16_t index)
+{
+	for (size_t i = 0; s->subject == subject && i < s->count; i++)
+		if ((*out = statement_entry_at(s, i)).index == index)
+			return true;
+	return false;
+}
+
+static bool is_trustee_with(const struct hall_entry *entry, const struct hall_entry *same)
+{
+	return entry->by.role == PARTY_TRUSTEE && entry->value == same->value &&
+	       entry->without_card == same->without_card && entry->decisions == same->decisions;
+}
+
+/* 3.8: settles the newest entry if t trustees have it. `slots` has one entry for each author. */
+static void settle(struct hall_entries *out, struct hall_entry slots[static HALL_AUTHORS],
+                   const struct hall_entry *newest, const struct manifest *m)
+{
+	unsigned int trustees = 0;
+
+	for (unsigned int i = 0; i < HALL_AUTHORS; i++)
+		trustees += is_trustee_with(&slots[i], newest);
+	if (m->format < MANIFEST_FORMAT_10 || newest->by.role != PARTY_TRUSTEE ||
+	    trustees < m->threshold)
+		return;
+	for (unsigned int i = 0; i < HALL_AUTHORS; i++)
+		slots[i].has_settled = is_trustee_with(&slots[i], newest);
+	out->is_settled = true;
+	out->settled = *newest;
 }
 
 /* 3.6 */
 static void collect(struct hall_entries *out, const struct election *e,
                     enum statement_subject subject, uint16_t index)
 {
-	struct hall_entry found[HALL_AUTHORS];
-	bool has[HALL_AUTHORS] = { false };
+	struct hall_entry slots[HALL_AUTHORS] = { 0 }; /* no role is 0 */
+	struct statement_entry entry;
 	struct statement s;
 
-	for (size_t at = 0; election_next_statement(e, &at, &s);)
-		for (size_t i = 0; s.subject == subject && i < s.count; i++) {
-			const struct statement_entry entry = statement_entry_at(&s, i);
-			const uint32_t value = subject == STATEMENT_REGISTER ? entry.count : entry.finding;
-			const unsigned int slot = author_slot(&s.by);
-
-			if (entry.index != index)
-				continue;
-			found[slot] = (struct hall_entry){
-				.by = s.by,
-				.value = value,
-				.first = has[slot] ? found[slot].first : value,
-				.papers = subject == STATEMENT_REGISTER ? 0 : entry.count,
-			};
-			has[slot] = true;
-		}
 	*out = (struct hall_entries){ .count = 0 };
-	for (unsigned int slot = 0; slot < HALL_AUTHORS; slot++)
-		if (has[slot])
-			out->at[out->count++] = found[slot];
+	for (size_t at = 0; election_next_statement(e, &at, &s);) {
+		struct hall_entry *own = &slots[author_slot(&s.by)];
+
+		if (!find_entry(&entry, &s, subject, index))
+			continue;
+		own->value = subject == STATEMENT_REGISTER ? entry.count : entry.finding;
+		own->first = own->by.role == 0 ? own->value : own->first;
+		own->by = s.by;
+		own->papers = subject == STATEMENT_REGISTER ? 0 : entry.count;
+		own->without_card = entry.without_card;
+		own->decisions = entry.decisions;
+		if (subject == STATEMENT_HAND_COUNT || !out->is_settled)
+			settle(out, slots, own, election_manifest(e));
+	}
+	for (unsigned int i = 0; i < HALL_AUTHORS; i++)
+		if (slots[i].by.role != 0)
+			out->at[out->count++] = slots[i];
 }
 
-/* 4.3, 4.4: the least value leads if it is below `expected`, and otherwise the greatest. */
+/* 4.4 */
+static bool is_stated_by(const struct hall_entries *x, const struct hall_entry *entry)
+{
+	return entry->value == x->leading || (entry->has_settled && x->settled.value == x->leading);
+}
+
+/* 4.3, 4.4: the least value leads if it is below `expected`, and otherwise the greatest. An entry
+ * of the register has no decisions, so a final count overrides them all. */
 static void find_leading(struct hall_entries *x, const struct manifest *m, uint32_t expected)
 {
-	uint32_t least = UINT32_MAX, greatest = 0;
+	uint32_t least = x->is_settled ? x->settled.value : UINT32_MAX;
+	uint32_t greatest = x->is_settled ? x->settled.value : 0;
 
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
+		if (x->is_settled &&
+		    (entry->decisions <= x->settled.decisions || x->settled.value == FINDING_IDENTICAL))
+			continue;
 		least = entry->value < least ? entry->value : least;
 		greatest = entry->value > greatest ? entry->value : greatest;
 	}
 	x->leading = least < expected ? least : greatest;
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
-		if (entry->value == x->leading && entry->by.role == PARTY_TRUSTEE &&
-		    manifest_is_witness(m, entry->by.index))
-			x->is_witnessed = true;
+		x->is_witnessed |= is_stated_by(x, entry) && is_witness(m, &entry->by);
+}
+
+struct hall_attendance hall_attendance(const struct election *e, uint16_t unit,
+                                       unsigned int statements)
+{
+	struct hall_attendance stated = { UINT32_MAX, 0, false };
+	struct statement_entry entry;
+	struct hall_entries x;
+	struct statement s;
+	unsigned int authors = 0;
+	bool has_witness = false;
+
+	collect(&x, e, STATEMENT_REGISTER, unit);
+	if (x.is_settled)
+		return (struct hall_attendance){ x.settled.value + x.settled.without_card,
+			                             x.settled.value + x.settled.without_card, true };
+	for (size_t at = 0; statements > 0 && election_next_statement(e, &at, &s); statements--) {
+		uint32_t present;
+
+		if (!find_entry(&entry, &s, STATEMENT_REGISTER, unit))
+			continue;
+		present = entry.count + entry.without_card;
+		stated.least = present < stated.least ? present : stated.least;
+		stated.most = present > stated.most ? present : stated.most;
+		authors |= 1U << author_slot(&s.by);
+		has_witness |= is_witness(election_manifest(e), &s.by);
+	}
+	return has_witness && __builtin_popcount(authors) >= 2 ?
+	           stated :
+	           (struct hall_attendance){ 0, UINT32_MAX, false };
 }
 
 void hall_register(struct hall_entries *out, const struct hall_count *count, uint16_t unit)
@@ -152,6 +217,8 @@ const char *hall_finding_name(enum statement_finding finding)
 		return "agree-not-certain";
 	case FINDING_AGREE:
 		return "agree";
+	case FINDING_IDENTICAL:
+		return "identical";
 	}
 	return "none";
 }
@@ -191,9 +258,13 @@ static void print_statements(FILE *out, const struct election *e)
 
 	for (uint16_t unit = 0; unit < m->units_len; unit++) {
 		collect(&x, e, STATEMENT_REGISTER, unit);
-		for (const struct hall_entry *n = x.at; n < x.at + x.count; n++)
-			(void)fprintf(out, "statement subject=register unit=%s by=%s signatures=%u first=%u\n",
+		for (const struct hall_entry *n = x.at; n < x.at + x.count; n++) {
+			(void)fprintf(out, "statement subject=register unit=%s by=%s signatures=%u first=%u",
 			              m->units[unit].id, hall_author_name(name, &n->by), n->value, n->first);
+			if (manifest_counts_present(m))
+				(void)fprintf(out, " without-card=%u", n->without_card);
+			(void)fputc('\n', out);
+		}
 	}
 	for (uint16_t contest = 0; contest < m->contests_len; contest++) {
 		collect(&x, e, STATEMENT_HAND_COUNT, contest);
@@ -214,7 +285,7 @@ static void print_authors(FILE *out, const struct hall_entries *x)
 	char name[PARTY_TEXT];
 
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
-		if (entry->value == x->leading) {
+		if (is_stated_by(x, entry)) {
 			(void)fprintf(out, "%s%s", separator, hall_author_name(name, &entry->by));
 			separator = ",";
 		}
@@ -222,6 +293,22 @@ static void print_authors(FILE *out, const struct hall_entries *x)
 	            x->is_witnessed ? " witnessed=yes\n" :
 	                              " witnessed=no\n",
 	            out);
+}
+
+static void print_present(FILE *out, const struct election *e)
+{
+	const struct manifest *m = election_manifest(e);
+
+	for (uint16_t unit = 0; manifest_counts_present(m) && unit < m->units_len; unit++) {
+		struct present p;
+
+		if (!manifest_is_district(m, unit))
+			continue;
+		p = present_in_district(e, unit, election_statements_seen(e));
+		(void)fprintf(out, "present unit=%s least=%llu most=%llu final=%s\n", m->units[unit].id,
+		              (unsigned long long)p.least, (unsigned long long)p.most,
+		              p.is_final ? "yes" : "no");
+	}
 }
 
 static void print_comparisons(FILE *out, const struct election *e)
@@ -242,6 +329,7 @@ static void print_comparisons(FILE *out, const struct election *e)
 			(void)fprintf(out, "signatures=%u surplus=%u", x.leading, count.surplus[unit]);
 		print_authors(out, &x);
 	}
+	print_present(out, e);
 	for (uint16_t contest = 0; m->hall.has_paper_record && contest < m->contests_len; contest++) {
 		hall_findings(&x, e, contest);
 		(void)fprintf(out, "hand-count contest=%s finding=%s", m->contests[contest].id,

@@ -108,6 +108,7 @@ void result_read_terms(struct result_contest *c, bool with_removed)
 			c->option[i].status = i < named ? RESULT_WITHDRAWN : RESULT_UNUSED;
 	for (unsigned int i = 0; needs_roll && i < 4; i++)
 		c->roll[i / 2][i % 2] = count_roll(c, i / 2, with_removed || i % 2);
+	c->present = present_in_contest(r->election, c->index, r->statements, with_removed);
 }
 
 static enum status read_contest(struct result *r, struct result_contest *c, bool with_removed)
@@ -138,7 +139,7 @@ static enum status count_contests(struct result *r, bool with_removed)
 static bool comes_first(const struct result *r, const struct election_notice *d)
 {
 	return d->kind == DECISION_LOT && d->contest < r->contests_len && d->option != AMEND_WHOLE &&
-	       !r->contests[d->contest].contest->is_post &&
+	       !result_decides_in_order(&r->contests[d->contest]) &&
 	       result_rules_apply_lots(&r->contests[d->contest]);
 }
 
@@ -150,9 +151,16 @@ static enum status apply_decisions(struct result *r)
 	for (size_t i = 0; election_decision_at(r->election, i, 0, &d); i++)
 		if (comes_first(r, &d))
 			result_apply_lot(&r->contests[d.contest], d.option);
-	for (size_t i = 0; st == ST_OK && election_decision_at(r->election, i, 0, &d); i++)
-		st = result_decide(r, comes_first(r, &d) ? DECISION_OTHER : (enum decision_kind)d.kind,
-		                   d.contest, d.option);
+	for (size_t i = 0; st == ST_OK && election_decision_at(r->election, i, 0, &d); i++) {
+		struct result_run_off source = { (uint32_t)i + 1, .has_election = d.run_off != NULL };
+
+		if (d.run_off != NULL)
+			memcpy(source.election, d.run_off, ELECTION_ID_BYTES);
+		st = d.kind == DECISION_RUN_OFF ?
+		         result_decide_run_off(r, d.contest, d.option, &source) :
+		         result_decide(r, comes_first(r, &d) ? DECISION_OTHER : (enum decision_kind)d.kind,
+		                       d.contest, d.option);
+	}
 	return st;
 }
 
@@ -167,7 +175,9 @@ static enum status compare_removals(struct result *r)
 		is_needed |= c->roll[0][0] != c->roll[0][1] || c->roll[1][0] != c->roll[1][1];
 	if (!is_needed || (other = malloc(sizeof(*other))) == NULL)
 		return is_needed ? ST_NO_MEMORY : ST_OK;
-	*other = (struct result){ .election = r->election, .manifest = r->manifest };
+	*other = (struct result){ .election = r->election,
+		                      .manifest = r->manifest,
+		                      .statements = r->statements };
 	if ((st = count_contests(other, true)) == ST_OK)
 		st = apply_decisions(other);
 	if (st == ST_OK)
@@ -178,6 +188,15 @@ static enum status compare_removals(struct result *r)
 
 enum status result_new(struct result **out, const struct election *e, bool is_provisional)
 {
+	const enum status st = result_new_with(out, e, election_statements_seen(e));
+
+	if (st == ST_OK)
+		(*out)->is_provisional = is_provisional;
+	return st;
+}
+
+enum status result_new_with(struct result **out, const struct election *e, unsigned int statements)
+{
 	struct result *r = alloc_zero(1, sizeof(*r));
 	struct election_day day;
 
@@ -186,7 +205,7 @@ enum status result_new(struct result **out, const struct election *e, bool is_pr
 		return ST_NO_MEMORY;
 	r->election = e;
 	r->manifest = election_manifest(e);
-	r->is_provisional = is_provisional;
+	r->statements = statements;
 	r->end_time = (uint32_t)election_end_time(e);
 	election_summary(e, &r->sum);
 	r->is_weighted = r->sum.voters_weight != r->sum.voters;

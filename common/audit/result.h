@@ -5,12 +5,14 @@
  * Every output renders this model and decides nothing by itself.  result_words.h turns it into
  * sentences; voter-client/observer/page/src/results.ts computes the same in the browser.
  *
- * Invariant: an option is RESULT_ELECTED only if the signed rule or a signed lot gives it a seat,
- * all ballots of the contest are published, and no withdrawal, refusal or annulment applies to it.
+ * Invariant: an option is RESULT_ELECTED only if the signed rule, a signed lot or a run-off gives
+ * it a seat, all ballots of the contest are published, and no withdrawal, refusal or annulment
+ * applies to it.
  */
 #ifndef KALPIS_AUDIT_RESULT_H
 #define KALPIS_AUDIT_RESULT_H
 
+#include "common/audit/hall.h"
 #include "common/audit/result_table.h"
 #include "common/audit/stated.h"
 #include "common/audit/view.h"
@@ -41,22 +43,23 @@ enum result_status {
 enum result_reason {
 	RESULT_NO_REASON,
 	RESULT_BY_VOTES,
-	RESULT_BY_PLACE,             /* Schulze, Borda; STV: in place of a capped winner */
-	RESULT_BY_QUOTA,             /* STV */
-	RESULT_AS_LAST_LEFT,         /* STV: no more candidates were left than seats */
-	RESULT_AS_PROTECTED,         /* a seat from an earlier count (ranked.md 9.2, slate.md 3.3) */
-	RESULT_BY_ELIMINATION,       /* STV */
-	RESULT_BY_LOT,               /* a decision settled a tie */
-	RESULT_BY_QUORUM,            /* too few people voted */
-	RESULT_BY_TOO_FEW_VOTES,     /* for this and the following reasons, see outcomes.md §6 */
-	RESULT_BY_CAP,               /* one of its categories is full */
+	RESULT_BY_PLACE,         /* Schulze, Borda; STV: in place of a capped winner */
+	RESULT_BY_QUOTA,         /* STV */
+	RESULT_AS_LAST_LEFT,     /* STV: no more candidates were left than seats */
+	RESULT_AS_PROTECTED,     /* a seat from an earlier count (ranked.md 9.2, slate.md 3.3) */
+	RESULT_BY_ELIMINATION,   /* STV */
+	RESULT_BY_LOT,           /* a decision settled a tie */
+	RESULT_BY_RUN_OFF,       /* see result_contest.run_off */
+	RESULT_BY_QUORUM,        /* too few people voted */
+	RESULT_BY_TOO_FEW_VOTES, /* for this and the following reasons, see outcomes.md §6 */
+	RESULT_BY_CAP,           /* one of its categories is full */
 	RESULT_BY_RESERVED_SEAT,
 	RESULT_BY_BUDGET,
-	RESULT_BY_STOP,              /* a project with more votes overran the budget */
+	RESULT_BY_STOP, /* a project with more votes overran the budget */
 	RESULT_BY_THRESHOLD,
-	RESULT_AS_REOPEN,            /* it is the option "re-open nominations" */
-	RESULT_BY_REOPEN,            /* it did not finish ahead of that option */
-	RESULT_BY_OTHER_POST,        /* withdrawn, because the person won an earlier post */
+	RESULT_AS_REOPEN,     /* it is the option "re-open nominations" */
+	RESULT_BY_REOPEN,     /* it did not finish ahead of that option */
+	RESULT_BY_OTHER_POST, /* withdrawn, because the person won an earlier post */
 	RESULT_AS_UNOPPOSED
 };
 
@@ -81,6 +84,14 @@ struct result_quorum {
 	uint64_t reached;
 };
 
+/* The run-off that gave an option its seat (run-off.md). */
+struct result_run_off {
+	uint32_t decision; /* the one on this chain that says so, from 1; or 0 */
+	uint32_t vote;     /* otherwise the vote of the evening that was verified, from 2 */
+	bool has_election; /* false: it was held without Kalpis */
+	uint8_t election[ELECTION_ID_BYTES];
+};
+
 struct result;
 
 struct result_contest {
@@ -103,20 +114,21 @@ struct result_contest {
 	bool is_passed_over[LIMIT_OPTIONS];   /* left out of the count (slate.md 2.2) */
 	struct outcome_rule rule;    /* the manifest's, with the protected options */
 	uint64_t roll[2][2];         /* [by weight][with removed members], if the rule needs it */
+	struct present present;      /* bounds the base "cards" of the unweighted count */
 	bool has_outcome;            /* the definition has a rule, and the total is published */
 	struct outcome outcome;      /* what the count alone gives, before decisions */
 	struct result_quorum quorum, quorum_weight;
 	bool is_changed_by_removals; /* outcomes.md 1.6 */
-	struct outcome settled;      /* the outcome after lots are applied, if result_has_rules */
+	struct outcome settled;      /* the same after lots and run-offs, if result_has_rules */
 	struct result_option option[LIMIT_OPTIONS];
-	uint8_t lots;                /* how many lots took effect */
+	uint8_t lots;                        /* how many lots and run-offs took effect */
 	uint8_t drawn[LIMIT_OPTIONS];        /* which of them drew the option, from 1; 0 if none */
 	bool is_tied_later[LIMIT_OPTIONS];   /* it became tied when an earlier tie was settled */
+	struct result_run_off run_off[LIMIT_OPTIONS]; /* see result_is_by_run_off */
 
 	bool has_rounds, has_pairs;  /* it is ranked, and its rankings or its pairs were counted */
 	struct count count;
-	uint64_t changed_in_format7; /* format 6: the set that would gain or lose a seat */
-	uint64_t changed_in_format8; /* formats 6 and 7: the same, by ranked.md 8.5 to 8.7 */
+	uint64_t changed_by_new_rules; /* the set that would gain or lose a seat in format 10 */
 	struct count_pile *piles;    /* STV: each distinct ranking, even the blank one, in order */
 	size_t piles_len;
 	struct count_pairs pairs;
@@ -157,21 +169,32 @@ struct result {
 	struct result_contest *contests;   /* in the manifest's order */
 	uint16_t contests_len;             /* 0 unless the election is in PHASE_FINAL */
 	uint16_t posts_len;                /* with the uncontested posts, which have no counts */
-	uint32_t decisions;                /* how many have been applied */
+	uint32_t decisions;                /* how many have been applied, with a hall's run-offs */
+	unsigned int statements;           /* those that bound the number present (hall.md 8.3) */
+	uint64_t refused_posts;            /* of a run-off whose seats were not open (run-off.md 3.2) */
 	struct count_lot lot;
 	struct result_group *groups;       /* in the tally's order */
 };
 
 /* e is borrowed and must not change until result_free.  After ST_NO_MEMORY *out is NULL. */
 MUST_USE enum status result_new(struct result **out, const struct election *e, bool is_provisional);
+/* The same, as if `next-vote` had this number of statements (hall.md 8.3). */
+MUST_USE enum status result_new_with(struct result **out, const struct election *e,
+                                     unsigned int statements);
 void result_free(struct result *r);
-/* Updates the statuses as a decision would that settles a tie in favour of the option. Does nothing
- * unless the option is tied. */
+/* Updates the statuses as a lot for this option would. Does nothing unless it can be drawn. */
 void result_apply_lot(struct result_contest *c, uint16_t option);
 /* Applies one more decision, which need not be on the chain, and counts again where slate.md 3.2
  * says so. Its contest and option must exist. After ST_NO_MEMORY, only result_free may follow. */
 MUST_USE enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
                                    uint16_t option);
+/* The same for the kind run-off, and notes which one it was. */
+MUST_USE enum status result_decide_run_off(struct result *r, uint16_t contest, uint16_t option,
+                                           const struct result_run_off *source);
+/* Does the option hold its seat by a run-off, even if it has been counted again since? */
+bool result_is_by_run_off(const struct result_contest *c, uint16_t option);
+/* Does the outcome depend on a number present that the register's counts can still settle? */
+bool result_awaits_register(const struct result_contest *c);
 /* Steps to the next winner whom the last decision moved up from a later post, in counting order.
  * Start with *post = MANIFEST_NONE. Returns false after the last. */
 bool result_next_mover(const struct result *r, uint16_t *post, uint16_t *option);

@@ -5,24 +5,38 @@
 
 #include "common/audit/result_ranked.h"
 #include "common/audit/result_rules.h"
+#include "common/audit/succession/result_run_off.h"
+
+struct outcome_count result_totals(const struct result_contest *c, unsigned int way)
+{
+	const struct view *v = &c->view[way];
+	struct outcome_count n = {
+		/* view_first: the first option's index in counts */
+		.votes = v->counts + view_first(c->contest),
+		.ballots = v->power,
+		.decimals = v->decimals,
+		.valid = v->power - (c->contest->blank ? v->counts[0] : 0),
+		.roll = c->roll[v->is_weighted][0],
+	};
+
+	if (c->present.is_bounded && !v->is_weighted && n.ballots < n.roll) {
+		const uint64_t least = c->present.least < n.roll ? c->present.least : n.roll;
+		const uint64_t most = c->present.most > n.ballots ? c->present.most : n.ballots;
+
+		n.not_voting = least > n.ballots ? least - n.ballots : 0;
+		n.absent = most < n.roll ? n.roll - most : 0;
+	}
+	return n;
+}
 
 static void allocate_by_votes(struct result_contest *c)
 {
-	const struct manifest_contest *def = c->contest;
 	struct outcome_count counts[2];
 
-	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct view *v = &c->view[w];
-
-		counts[w] = (struct outcome_count){
-			/* view_first: the first option's index in counts */
-			.votes = v->counts + view_first(def), .ballots = v->power, .decimals = v->decimals,
-			.valid = v->power - (def->blank ? v->counts[0] : 0),
-			.roll = c->roll[v->is_weighted][0],
-		};
-	}
-	outcome_compute(&c->outcome, &c->rule, counts, c->ways, c->view[0].ballots,
-	                c->is_passed_over, def->options_len);
+	for (unsigned int w = 0; w < c->ways; w++)
+		counts[w] = result_totals(c, w);
+	outcome_compute(&c->outcome, &c->rule, counts, c->ways, c->view[0].ballots, c->is_passed_over,
+	                c->contest->options_len);
 }
 
 /* What the contest's quorum requires and what was reached, in ballots or by weight (outcomes.md
@@ -93,7 +107,7 @@ static enum result_reason reason_of(const struct result_contest *c, uint16_t opt
 
 static struct result_option status_by_count(const struct result_contest *c, uint16_t option)
 {
-	if (!c->has_outcome || c->outcome.kind == OUTCOME_DEPENDS)
+	if (!c->has_outcome || (c->outcome.kind == OUTCOME_DEPENDS && !c->outcome.is_elected[option]))
 		return (struct result_option){ .status = RESULT_UNDECIDED };
 	if (c->outcome.is_tied[option])
 		return (struct result_option){ .status = RESULT_TIED };
@@ -127,28 +141,50 @@ enum status result_count(struct result_contest *c, uint16_t waits_for)
 	return ST_OK;
 }
 
-/* In a post, a lot can also draw an option that has declined or is annulled (slate.md 3.1). */
-void result_apply_lot(struct result_contest *c, uint16_t option)
+bool result_decides_in_order(const struct result_contest *c)
 {
-	const uint32_t left = c->contest->outcome.seats - c->outcome.elected - c->lots;
+	return c->contest->is_post || (c->rule.is_format10 && manifest_fills_seats(c->contest));
+}
 
-	if (c->option[option].status != RESULT_TIED &&
-	    !(c->contest->is_post && c->settled.is_tied[option] && c->drawn[option] == 0 && left > 0))
-		return;
+static uint32_t seats_left(const struct result_contest *c)
+{
+	return c->contest->outcome.seats - c->outcome.elected - c->lots;
+}
+
+/* slate.md 3.1: a lot can also draw an option that has declined or is annulled. */
+bool result_can_draw(const struct result_contest *c, uint16_t option)
+{
+	return c->option[option].status == RESULT_TIED ||
+	       (result_decides_in_order(c) && c->settled.is_tied[option] && c->drawn[option] == 0 &&
+	        seats_left(c) > 0);
+}
+
+void result_give_seat(struct result_contest *c, uint16_t option, enum result_reason reason)
+{
+	bool has_undrawn = false;
+
 	c->drawn[option] = ++c->lots;
 	if (result_rules_apply_lots(c)) {
 		result_rules_draw(c, option);
 		return;
 	}
-	/* With `both`, the tied options can be fewer than the seats left (outcomes.md 11.1). */
-	if (c->lots == c->outcome.tied) {
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		has_undrawn |= c->outcome.is_tied[i] && c->drawn[i] == 0;
+	/* Seats can be left after a missed majority, and with `both` (outcomes.md 11.1). */
+	if (!has_undrawn) {
 		c->settled.elected = (uint16_t)(c->outcome.elected + c->lots);
 		c->settled.tied = 0;
 		outcome_find_vacant(&c->settled, &c->contest->outcome, c->contest->options_len, NULL);
 	}
 	if (!result_is_out(c, option))
-		c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
-	for (uint16_t i = 0; left <= 1 && i < c->contest->options_len; i++)
+		c->option[option] = (struct result_option){ RESULT_ELECTED, reason };
+	for (uint16_t i = 0; seats_left(c) == 0 && i < c->contest->options_len; i++)
 		if (c->option[i].status == RESULT_TIED)
-			c->option[i] = (struct result_option){ RESULT_NOT_ELECTED, RESULT_BY_LOT };
+			c->option[i] = (struct result_option){ RESULT_NOT_ELECTED, reason };
+}
+
+void result_apply_lot(struct result_contest *c, uint16_t option)
+{
+	if (result_can_draw(c, option) || result_is_equal_leader(c, option))
+		result_give_seat(c, option, RESULT_BY_LOT);
 }

@@ -16,6 +16,16 @@ MUST_USE enum status result_count_all(struct result *r);
 /* Counts one contest afresh. Options that are out keep their status. `waits_for` is an earlier post
  * that leaves it undecided, or MANIFEST_NONE. */
 MUST_USE enum status result_count(struct result_contest *c, uint16_t waits_for);
+/* Returns the totals of one count, with the bounds of its base. */
+struct outcome_count result_totals(const struct result_contest *c, unsigned int way);
+/* Does slate.md 3.1 apply to the contest's decisions? */
+bool result_decides_in_order(const struct result_contest *c);
+/* Can a lot draw this option from a tie? */
+bool result_can_draw(const struct result_contest *c, uint16_t option);
+/* Gives the option an open seat, as a lot or a run-off does. */
+void result_give_seat(struct result_contest *c, uint16_t option, enum result_reason reason);
+/* Has the option's person won an earlier post? */
+bool result_has_won_earlier(const struct result_contest *c, uint16_t option);
 /* Sets is_changed_by_removals in r, given the same election with raised bases (slate.md 3.7). */
 void result_compare(struct result *r, const struct result *raised);
 /* Has the last decision moved this option up from a later post, or tied it for that? */

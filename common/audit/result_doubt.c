@@ -140,10 +140,11 @@ static struct doubt_contest describe(const struct result_contest *c, uint64_t le
 	};
 
 	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct view *v = &c->view[w];
+		const struct outcome_count n = result_totals(c, w);
 
-		d.counts[w] = (struct doubt_count){ v->is_weighted, v->counts + view_first(def),
-		                                    def->blank ? v->counts[0] : 0, v->decimals };
+		d.counts[w] = (struct doubt_count){ c->view[w].is_weighted, n.votes,
+			                                n.ballots - n.valid,    n.decimals,
+			                                n.not_voting,           n.absent };
 	}
 	return d;
 }

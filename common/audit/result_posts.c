@@ -8,6 +8,7 @@
 #include "common/audit/result_count.h"
 
 #include "common/audit/result_rules.h"
+#include "common/audit/succession/result_run_off.h"
 #include "common/base/alloc.h"
 
 #include <stdlib.h>
@@ -75,9 +76,22 @@ static uint16_t find_earlier(const struct result_contest *c, uint16_t option,
 	return MANIFEST_NONE;
 }
 
+bool result_has_won_earlier(const struct result_contest *c, uint16_t option)
+{
+	return find_earlier(c, option, has_won) != MANIFEST_NONE;
+}
+
+bool result_is_by_run_off(const struct result_contest *c, uint16_t option)
+{
+	return (c->run_off[option].decision > 0 || c->run_off[option].vote > 0) &&
+	       (c->drawn[option] > 0 || c->rule.is_protected[option]);
+}
+
 /* 2.2 and 3.3: decides which options the next count leaves out, and which it protects. */
 static void prepare_count(struct result *r, struct result_contest *c)
 {
+	const bool drops_annulled = c->rule.is_format10 && c->previous != NULL;
+
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const enum result_status status = c->option[i].status;
 		const uint16_t other = find_earlier(c, i, has_won);
@@ -93,8 +107,13 @@ static void prepare_count(struct result *r, struct result_contest *c)
 			c->other_post[i] = other;
 		}
 		c->is_passed_over[i] |= other != MANIFEST_NONE ||
-		                        (r->manifest->counts_again && status == RESULT_DECLINED);
+		                        (r->manifest->counts_again &&
+		                         (status == RESULT_DECLINED ||
+		                          (drops_annulled && status == RESULT_ANNULLED &&
+		                           !holds_seat(c, i))));
 		c->rule.is_protected[i] = other == MANIFEST_NONE && holds_seat(c, i);
+		if (!c->rule.is_protected[i])
+			c->run_off[i] = (struct result_run_off){ .decision = 0 };
 	}
 }
 
@@ -127,8 +146,7 @@ static enum status count_again(struct result *r, struct result_contest *c)
 static bool has_lost_candidate(const struct result_contest *c)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		if ((holds_seat(c, i) || is_unsettled(c, i)) &&
-		    find_earlier(c, i, has_won) != MANIFEST_NONE)
+		if ((holds_seat(c, i) || is_unsettled(c, i)) && result_has_won_earlier(c, i))
 			return true;
 	return false;
 }
@@ -167,7 +185,8 @@ void result_compare(struct result *r, const struct result *raised)
 /* --- decisions ------------------------------------------------------------------------------- */
 
 /* protocol.md 8.10; slate.md 3.1. Returns whether this is a decline that needs a new count. */
-static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t option)
+static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t option,
+                  const struct result_run_off *source)
 {
 	bool is_due;
 
@@ -178,8 +197,13 @@ static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t op
 				c->option[i] = (struct result_option){ .status = RESULT_ANNULLED };
 		return false;
 	}
-	if (kind == DECISION_OTHER || c->is_annulled || c->is_passed_over[option] ||
-	    (is_counted_post(c) && kind != DECISION_LOT &&
+	if (kind == DECISION_RUN_OFF && result_may_win_run_off(c, option)) {
+		c->run_off[option] = *source;
+		result_give_seat(c, option, RESULT_BY_RUN_OFF);
+	}
+	if (kind == DECISION_OTHER || kind == DECISION_RUN_OFF || c->is_annulled ||
+	    c->is_passed_over[option] ||
+	    (result_decides_in_order(c) && c->has_outcome && kind != DECISION_LOT &&
 	     (result_is_out(c, option) || outcome_is_reopen(&c->rule, option))))
 		return false;
 	is_due = kind == DECISION_DECLINED && c->result->manifest->counts_again &&
@@ -208,8 +232,8 @@ static void note_held_posts(struct result *r, struct result_contest *c)
 	}
 }
 
-enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
-                          uint16_t option)
+static enum status decide(struct result *r, enum decision_kind kind, uint16_t contest,
+                          uint16_t option, const struct result_run_off *source)
 {
 	enum status st = ST_OK;
 
@@ -218,20 +242,33 @@ enum status result_decide(struct result *r, enum decision_kind kind, uint16_t co
 	for (uint16_t i = 0; st == ST_OK && i < r->posts_len; i++) {
 		struct result_contest *c = &r->contests[r->manifest->counting_order[i]];
 		const bool is_due = (contest == c->index || contest == AMEND_WHOLE) &&
-		                    apply(c, kind, option);
+		                    apply(c, kind, option, source);
 
 		result_vacate_lists(c);
-		if (!is_counted_post(c) || c->is_annulled)
+		if (c->is_annulled)
 			continue;
 		if (c->waits_for != MANIFEST_NONE)
 			st = count_first(r, c);
-		else if (is_due || has_lost_candidate(c))
+		else if (is_counted_post(c) && (is_due || has_lost_candidate(c)))
 			st = count_again(r, c);
 		note_winners(c);
 	}
 	for (uint16_t i = 0; r->manifest->counts_again && i < r->posts_len; i++)
 		note_held_posts(r, &r->contests[i]);
 	return st;
+}
+
+enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
+                          uint16_t option)
+{
+	return decide(r, kind, contest, option,
+	              &(struct result_run_off){ .decision = r->decisions + 1 });
+}
+
+enum status result_decide_run_off(struct result *r, uint16_t contest, uint16_t option,
+                                  const struct result_run_off *source)
+{
+	return decide(r, DECISION_RUN_OFF, contest, option, source);
 }
 
 bool result_may_move_up(const struct result_contest *c, uint16_t option)

@@ -101,6 +101,13 @@ bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, u
 	return true;
 }
 
+bool result_awaits_register(const struct result_contest *c)
+{
+	return c->has_outcome && c->outcome.kind == OUTCOME_DEPENDS && c->waits_for == MANIFEST_NONE &&
+	       !c->is_annulled && c->present.is_bounded && !c->present.is_final &&
+	       !c->view[0].is_weighted;
+}
+
 uint64_t result_depends_on(const struct result_contest *c)
 {
 	const struct manifest_contest *posts = c->result->manifest->contests;
@@ -198,15 +205,26 @@ const char *result_status_name(enum result_status status)
 const char *result_reason_name(enum result_reason reason)
 {
 	static const char *const NAME[] = {
-		[RESULT_NO_REASON] = "", [RESULT_BY_VOTES] = "votes", [RESULT_BY_PLACE] = "place",
-		[RESULT_BY_QUOTA] = "quota", [RESULT_AS_LAST_LEFT] = "last-left",
-		[RESULT_BY_ELIMINATION] = "eliminated", [RESULT_BY_LOT] = "lot",
-		[RESULT_BY_QUORUM] = "no-quorum", [RESULT_BY_TOO_FEW_VOTES] = "too-few-votes",
-		[RESULT_BY_CAP] = "cap", [RESULT_BY_RESERVED_SEAT] = "reserved",
-		[RESULT_BY_BUDGET] = "over-budget", [RESULT_BY_STOP] = "stopped",
-		[RESULT_BY_THRESHOLD] = "below-threshold", [RESULT_AS_REOPEN] = "reopen",
-		[RESULT_BY_REOPEN] = "below-reopen", [RESULT_AS_PROTECTED] = "protected",
-		[RESULT_BY_OTHER_POST] = "other-post", [RESULT_AS_UNOPPOSED] = "unopposed",
+		[RESULT_NO_REASON] = "",
+		[RESULT_BY_VOTES] = "votes",
+		[RESULT_BY_PLACE] = "place",
+		[RESULT_BY_QUOTA] = "quota",
+		[RESULT_AS_LAST_LEFT] = "last-left",
+		[RESULT_BY_ELIMINATION] = "eliminated",
+		[RESULT_BY_LOT] = "lot",
+		[RESULT_BY_QUORUM] = "no-quorum",
+		[RESULT_BY_TOO_FEW_VOTES] = "too-few-votes",
+		[RESULT_BY_CAP] = "cap",
+		[RESULT_BY_RESERVED_SEAT] = "reserved",
+		[RESULT_BY_BUDGET] = "over-budget",
+		[RESULT_BY_STOP] = "stopped",
+		[RESULT_BY_THRESHOLD] = "below-threshold",
+		[RESULT_AS_REOPEN] = "reopen",
+		[RESULT_BY_REOPEN] = "below-reopen",
+		[RESULT_AS_PROTECTED] = "protected",
+		[RESULT_BY_OTHER_POST] = "other-post",
+		[RESULT_AS_UNOPPOSED] = "unopposed",
+		[RESULT_BY_RUN_OFF] = "run-off",
 	};
 
 	return NAME[reason];

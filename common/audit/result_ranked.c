@@ -97,16 +97,15 @@ static void make_option_view(struct result_contest *c)
 	}
 }
 
-/* Finds the options that would gain or lose a seat by the rules of format 7 or 8. */
+/* Finds the options that would gain or lose a seat by today's rules. */
 static enum status compare_with(uint64_t *changed, const struct result_contest *c,
-                                struct count_input in, bool is_format8)
+                                struct count_input in)
 {
 	struct outcome_rule rule = *in.outcome;
 	struct count other;
 	enum status st;
 
-	rule.is_format7 = true;
-	rule.is_format8 = is_format8;
+	rule.is_format7 = rule.is_format8 = rule.is_format10 = true;
 	in.outcome = &rule;
 	st = count_run(&other, c->contest->rule, &in);
 	for (unsigned int i = 0; i < in.options; i++)
@@ -149,9 +148,7 @@ enum status result_count_ranked(struct result_contest *c)
 	count_free(&c->count);
 	st = count_run(&c->count, def->rule, &in);
 	if (st == ST_OK && count_is_outdated(def->rule, &c->rule))
-		st = compare_with(&c->changed_in_format7, c, in, false);
-	if (st == ST_OK && c->has_rounds && c->rule.has_reopen && !c->rule.is_format8)
-		st = compare_with(&c->changed_in_format8, c, in, true);
+		st = compare_with(&c->changed_by_new_rules, c, in);
 	if (st != ST_OK)
 		return st;
 	c->outcome = c->count.outcome;

@@ -20,8 +20,10 @@ bool result_is_out(const struct result_contest *c, uint16_t option)
 
 enum result_reason result_usual_reason(const struct result_contest *c, uint16_t option)
 {
-	return c->rule.is_protected[option] ? RESULT_AS_PROTECTED :
-	       c->has_pairs ? RESULT_BY_PLACE : RESULT_BY_VOTES;
+	return result_is_by_run_off(c, option) ? RESULT_BY_RUN_OFF :
+	       c->rule.is_protected[option]    ? RESULT_AS_PROTECTED :
+	       c->has_pairs                    ? RESULT_BY_PLACE :
+	                                         RESULT_BY_VOTES;
 }
 
 /* --- lots ------------------------------------------------------------------------------------ */
@@ -31,6 +33,12 @@ bool result_rules_apply_lots(const struct result_contest *c)
 	return result_has_rules(c) && c->ways < 2;   /* way: unweighted or weighted */
 }
 
+/* Did the option get a seat without having been tied for it (run-off.md 2.4, 2.5)? */
+static bool is_seated_ahead(const struct result_contest *c, uint16_t option)
+{
+	return c->drawn[option] > 0 && !c->outcome.is_tied[option] && !c->is_tied_later[option];
+}
+
 /* Runs the allocation again, breaking ties in favour of the options drawn by lot.  drawn[i] is the
  * position, from 1, at which option i was drawn, or 0 if it was not. */
 static void allocate_again(struct result_contest *c, const uint8_t *drawn)
@@ -38,9 +46,11 @@ static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 	const uint16_t options = c->contest->options_len;
 	const enum outcome_reason *reason = c->outcome.reason;
 	uint8_t place[LIMIT_OPTIONS] = { 0 };
+	struct outcome_rule rule = c->rule;
 
 	for (uint16_t i = 0; i < options; i++) {
-		if (!outcome_is_eligible(reason[i]))
+		rule.is_protected[i] |= is_seated_ahead(c, i);
+		if (!outcome_is_eligible(reason[i]) && !rule.is_protected[i])
 			continue;
 		place[i] = 1;
 		for (uint16_t k = 0; k < options; k++) {
@@ -50,7 +60,7 @@ static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 			place[i] = (uint8_t)(place[i] + (other > own || (other == own && is_earlier)));
 		}
 	}
-	outcome_from_places(&c->settled, &c->rule, place, options);
+	outcome_from_places(&c->settled, &rule, place, options);
 	for (uint16_t i = 0; i < options; i++)
 		if (place[i] == 0)
 			c->settled.reason[i] = reason[i];
@@ -116,7 +126,7 @@ void result_set_statuses(struct result_contest *c)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		if (!result_is_out(c, i))
-			c->option[i] = status_of(c, i, c->drawn[i] > 0);
+			c->option[i] = status_of(c, i, c->drawn[i] > 0 && !result_is_by_run_off(c, i));
 		c->is_tied_later[i] |= c->settled.reason[i] == REASON_TIED && !c->outcome.is_tied[i];
 	}
 }

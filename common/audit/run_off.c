@@ -3,6 +3,7 @@
  */
 #include "common/audit/run_off.h"
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/audit/ties.h"
 
 #include <string.h>
@@ -30,6 +31,8 @@ static bool may_stand(const struct result_contest *c, unsigned int way, uint16_t
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
 
+	if (c->rule.is_format10 && !c->contest->is_motion)
+		return result_is_contender(c, option);
 	return c->option[option].status == RESULT_NOT_ELECTED && !outcome_is_reopen(rule, option) &&
 	       (!rule->has_reopen || result_votes(c, way, option) > result_votes(c, way, rule->reopen));
 }

@@ -70,8 +70,8 @@ struct count {
 	unsigned int rounds_len;
 	unsigned int elected_in[RANKING_OPTIONS_MAX], eliminated_in[RANKING_OPTIONS_MAX];   /* from 1 */
 	uint64_t placed_by_lot;      /* the set that only the lot put behind the preceding place */
-	/* Re-open nominations in format 8 (ranked.md 8.5, 8.7). */
-	uint64_t beats_reopen, rejected;   /* rejected: eliminated at the end, for lack of approval */
+	/* Re-open nominations since format 8 (ranked.md 8.5). */
+	uint64_t beats_reopen, rejected; /* rejected: eliminated for lack of approval */
 	/* Caps in format 7 (ranked.md §9). The fields above describe the last count. */
 	uint64_t protected, passed_over;   /* the sets with which this count began */
 	uint64_t kept, over_cap;     /* its winning candidates who fit the caps, and the others */
@@ -86,7 +86,7 @@ struct count_rule {
 	unsigned int properties;     /* of enum count_property */
 	enum count_encoding encoding;   /* only ENCODING_PAIRS permits equal ranks and minimums */
 	unsigned int first_format, caps_format;   /* from which it exists, and permits categories */
-	bool reopens_one_seat;       /* with more seats, re-opening needs "No further places" */
+	bool reopens_one_seat;                    /* it cannot re-open several seats (ranked.md 4.3) */
 	bool has_keep_factors;
 	unsigned int decimals;       /* of the figures in its rounds */
 	const char *nist;            /* its VoteVariation in NIST SP 1500-100; NULL for "other" */
@@ -112,7 +112,7 @@ MUST_USE enum status count_run(struct count *out, const struct count_rule *rule,
                                const struct count_input *in);
 void count_free(struct count *c);
 
-/* Does the contest use a rule that format 7 corrects? `rule` is NULL if it is unranked. */
+/* Does format 10 correct the contest's count in rounds? `rule` is NULL if it is unranked. */
 bool count_is_outdated(const struct count_rule *rule, const struct outcome_rule *outcome);
 
 /* Returns one of the counts, from 0 to c->earlier_len. The last is c itself. */

@@ -29,14 +29,26 @@ static enum reach quorum_reach(const struct doubt_members *m, uint32_t number,
 	return ballots_reach(m, outcome_quorum(number, share, m->roll + m->removed));
 }
 
+static uint64_t less(uint64_t n, uint64_t by)
+{
+	return n > by ? n - by : 0;
+}
+
 /* 10.4: an option's best and worst cases both have every doubtful member on the roll and voting. */
 static void stand_by_votes(struct standing *s)
 {
 	const struct doubt_contest *c = s->c;
 	const struct doubt_members *m = s->m;
 	const uint64_t ballots = m->ballots + m->doubtful - m->counted;
-	const struct outcome_count full = { s->count->votes, ballots - s->count->blank, ballots,
-	                                    m->roll + m->removed, s->count->decimals };
+	const struct outcome_count full = {
+		s->count->votes,
+		ballots - s->count->blank,
+		ballots,
+		m->roll + m->removed,
+		s->count->decimals,
+		.not_voting = less(s->count->not_voting, ballots - m->ballots),
+		.absent = less(s->count->absent + m->removed, m->missing),
+	};
 	const struct outcome *o = &s->outcome;
 
 	outcome_compute(&s->outcome, &c->rule, &full, 1, UINT64_MAX, c->withdrawn, c->options);

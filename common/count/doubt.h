@@ -33,6 +33,7 @@ struct doubt_contest {
 		const uint64_t *votes;   /* one per option; not used in a ranked contest */
 		uint64_t blank;
 		unsigned int decimals;
+		uint64_t not_voting, absent; /* as in struct outcome_count */
 	} counts[2];
 	const struct count_pairs *pairs;
 	uint64_t first_round_lead; /* of a single STV winner over all others together, or 0 (10.8) */

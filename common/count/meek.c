@@ -103,7 +103,7 @@ static uint64_t find_losers(const struct transfer *t, uint64_t above)
 {
 	const uint64_t *votes = t->now.votes, unprotected = t->continuing & ~t->out->protected;
 	const int seats = (int)transfer_free_seats(t);
-	const uint64_t counted = t->needs_approval ? ~t->reopen : UINT64_MAX;   /* 8.6 */
+	const uint64_t counted = t->needs_approval ? ~t->reopen : UINT64_MAX; /* protocol.md E4 */
 	uint64_t losers = 0;
 
 	for (unsigned int next = 0; next < t->in->options; next++) {
@@ -142,7 +142,7 @@ static enum status begin_round(struct meek *m)
 {
 	struct transfer *t = &m->t;
 	const uint64_t above = transfer_reaching(t, m->elected, t->now.quota + 1);
-	const uint64_t losers = transfer_is_ending(t) ? 0 : find_losers(t, above);
+	const uint64_t losers = transfer_eliminates_singly(t) ? 0 : find_losers(t, above);
 
 	if (losers != 0 || above == 0 || m->updates_left == 0) {
 		transfer_eliminate(t, losers != 0 ? losers : transfer_pick_loser(t));

@@ -11,8 +11,7 @@
 /* --- options --------------------------------------------------------------------------------- */
 
 /* Returns the number that a required majority is a fraction of.  The number of voting cards issued
- * is not public: is_most selects its upper bound (the roll) rather than its lower bound (the
- * ballots). */
+ * is not public: is_most selects its upper bound rather than its lower bound. */
 static uint64_t base_of(enum outcome_base base, const struct outcome_count *c, bool is_most)
 {
 	switch (base) {
@@ -21,7 +20,7 @@ static uint64_t base_of(enum outcome_base base, const struct outcome_count *c, b
 	case BASE_BALLOTS:
 		return c->ballots;
 	case BASE_CARDS:
-		return is_most ? c->roll : c->ballots;
+		return is_most ? c->roll - c->absent : c->ballots + c->not_voting;
 	case BASE_ROLL:
 		return c->roll;
 	}
@@ -331,6 +330,9 @@ void outcome_compute(struct outcome *out, const struct outcome_rule *rule,
 		seat_by_counts(&by_roll, rule, counts, counts_len, out->most, withdrawn, options);
 		if (!are_winners_same(out, &by_roll, options))
 			elect_nobody(out, OUTCOME_DEPENDS);
+		for (uint16_t i = 0; i < options; i++)
+			if (rule->is_protected[i]) /* slate.md 3.3 */
+				out->reason[i] = REASON_ELECTED;
 	}
 	if (ballots < rule->quorum)
 		elect_nobody(out, OUTCOME_NO_QUORUM);

@@ -22,6 +22,9 @@ struct outcome_count {
 	uint64_t roll;                /* eligible voters or their weight, if the rule needs it */
 	unsigned int decimals;        /* decimal places of weights: with 2, a count of 100 is one
 	                               * vote */
+	/* What a register adds to the bounds of BASE_CARDS, which are `ballots` and `roll`: members who
+	 * were surely present without voting, and those who were surely absent (hall.md 8.4). */
+	uint64_t not_voting, absent;
 };
 
 enum outcome_kind {
@@ -65,10 +68,7 @@ struct outcome {
 	bool is_tied[LIMIT_OPTIONS];      /* tied for a seat, which therefore was not awarded */
 	uint16_t elected;                 /* the number of elected options */
 	uint16_t tied;
-	uint64_t least[2];            /* votes needed in each count, if only those who voted had
-	                               * cards */
-	uint64_t most[2];             /* votes needed in each count, if everybody on the roll had a
-	                               * card */
+	uint64_t least[2], most[2]; /* votes needed in each count, at the bounds of BASE_CARDS */
 	enum outcome_reason reason[LIMIT_OPTIONS];
 	uint8_t category[LIMIT_OPTIONS];  /* with REASON_CAP: the category that was full */
 	uint32_t vacant[VACANT_CAUSES];   /* seats, by cause, as the election's format defines them */

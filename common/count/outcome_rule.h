@@ -87,7 +87,8 @@ struct outcome_rule {
 	bool has_reopen;
 	uint16_t reopen;              /* the option "re-open nominations"; 0 without one */
 	bool is_format7;              /* ranked.md §7 to §9 apply, and not format 6's rules */
-	bool is_format8;              /* so do ranked.md 8.5 to 8.7; needs is_format7 */
+	bool is_format8;              /* candidates need approval (ranked.md 8.5); needs is_format7 */
+	bool is_format10;             /* protocol.md E does not apply; needs is_format8 */
 	bool no_further_places;       /* ranked.md 8.4; needs is_format7, STV and has_reopen */
 	bool is_protected[LIMIT_OPTIONS];   /* keep their seats (slate.md 3.3); none in a manifest */
 };

@@ -78,6 +78,31 @@ static enum status seat_after_rounds(struct count *c, const struct count_rule *r
 	return ST_OK;
 }
 
+/* outcomes.md 1.8: those who beat re-open nominations keep their order. The others share the last
+ * place with it, which makes them ineligible. */
+static void seat_by_pairs(struct count *c, const struct count_input *in)
+{
+	const struct outcome_rule *rule = in->outcome;
+	uint8_t place[RANKING_OPTIONS_MAX];
+
+	memcpy(place, c->place, sizeof(place));
+	if (rule->has_reopen && rule->is_format10) {
+		for (unsigned int i = 0; i < in->options; i++)
+			if (in->pairs->before[i][rule->reopen] > in->pairs->before[rule->reopen][i] &&
+			    !in->withdrawn[i])
+				c->beats_reopen |= UINT64_C(1) << i;
+		for (unsigned int i = 0; i < in->options; i++) {
+			place[i] = in->withdrawn[i]              ? 0 :
+			           count_has(c->beats_reopen, i) ? 1 :
+			                                           (uint8_t)in->options;
+			for (unsigned int k = 0; count_has(c->beats_reopen, i) && k < in->options; k++)
+				if (count_has(c->beats_reopen, k) && c->place[k] < c->place[i])
+					place[i]++;
+		}
+	}
+	outcome_from_places(&c->outcome, rule, place, in->options);
+}
+
 static void seat_nobody(struct outcome *out, const struct count_input *in)
 {
 	for (uint16_t i = 0; i < in->options; i++)
@@ -100,7 +125,7 @@ enum status count_run(struct count *out, const struct count_rule *rule,
 	if (out->rounds_len > 0)
 		return seat_after_rounds(out, rule, in);
 	if (has_preference(rule, in))
-		outcome_from_places(&out->outcome, in->outcome, out->place, in->options);
+		seat_by_pairs(out, in);
 	else
 		seat_nobody(&out->outcome, in);
 	return ST_OK;
@@ -118,8 +143,9 @@ void count_free(struct count *c)
 
 bool count_is_outdated(const struct count_rule *rule, const struct outcome_rule *outcome)
 {
-	return rule != NULL && rule->encoding == ENCODING_RANKINGS && !outcome->is_format7 &&
-	       (outcome->has_reopen || outcome->categories_len > 0);
+	return rule != NULL && rule->encoding == ENCODING_RANKINGS &&
+	       ((outcome->has_reopen && !outcome->is_format10) ||
+	        (outcome->categories_len > 0 && !outcome->is_format7));
 }
 
 const struct count *count_at(const struct count *c, unsigned int index)

@@ -140,20 +140,36 @@ static uint64_t find_unapproved(const struct transfer *t)
 	return t->needs_approval ? t->continuing & ~t->reopen & ~approved : 0;
 }
 
-bool transfer_is_ending(const struct transfer *t)
+/* Do the rules of formats 8 and 9 apply (protocol.md E4, E5)? */
+static bool approves_last(const struct transfer *t)
 {
-	return t->needs_approval && __builtin_popcountll(t->continuing & ~t->reopen) <= (int)t->seats;
+	return t->needs_approval && !t->in->outcome->is_format10;
+}
+
+/* protocol.md E5: are there seats for all continuing candidates, who now need only approval? */
+static bool is_ending(const struct transfer *t)
+{
+	return approves_last(t) && __builtin_popcountll(t->continuing & ~t->reopen) <= (int)t->seats;
+}
+
+bool transfer_eliminates_singly(const struct transfer *t)
+{
+	return t->in->outcome->is_format10 ? (t->continuing & t->reopen) != 0 : is_ending(t);
 }
 
 uint64_t transfer_pick_loser(struct transfer *t)
 {
-	const bool is_ending = transfer_is_ending(t);
-	const uint64_t set = is_ending ? find_unapproved(t) : t->continuing & ~t->out->protected;
-	const uint64_t lowest = narrow(set, t->now.votes, false);
-	const uint64_t loser = transfer_pick(t, lowest == t->reopen ? lowest : lowest & ~t->reopen,
-	                                     false);
+	const uint64_t unprotected = t->continuing & ~t->out->protected;
+	uint64_t lowest, loser;
 
-	t->out->rejected |= is_ending ? loser : 0;
+	if (!transfer_eliminates_singly(t)) {
+		lowest = narrow(unprotected, t->now.votes, false);
+		return transfer_pick(t, lowest == t->reopen ? lowest : lowest & ~t->reopen, false);
+	}
+	if (find_unapproved(t) == 0)
+		return t->reopen;
+	loser = transfer_pick(t, find_unapproved(t), false);
+	t->out->rejected |= loser;
 	return loser;
 }
 
@@ -200,8 +216,8 @@ static void elect_by_quota(struct transfer *t)
 {
 	uint64_t set = transfer_reaching(t, t->continuing, t->now.quota), equals = 0;
 
-	if (t->in->outcome->seats == 1)
-		set &= ~find_unapproved(t);   /* 8.6 */
+	if (approves_last(t) && t->in->outcome->seats == 1)
+		set &= ~find_unapproved(t); /* protocol.md E4 */
 	if (__builtin_popcountll(set) > (int)t->seats)
 		return;
 	transfer_elect(t, set & t->out->protected);
@@ -242,9 +258,9 @@ void transfer_elect_round(struct transfer *t, bool may_transfer)
 
 	elect_by_quota(t);
 	has_surplus = may_transfer && transfer_reaching(t, ~t->continuing, t->now.quota + 1) != 0;
-	if (t->needs_approval) {
+	if (approves_last(t)) {
 		if (!has_surplus && (t->now.elected & t->reopen) == 0 && find_unapproved(t) == 0)
-			transfer_elect(t, t->continuing & ~t->reopen);   /* 8.7 */
+			transfer_elect(t, t->continuing & ~t->reopen); /* protocol.md E5 */
 	} else if ((t->continuing & t->reopen) == 0 && !(has_surplus && would_exceed_cap(t))) {
 		transfer_elect(t, t->continuing);
 	}

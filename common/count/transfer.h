@@ -16,7 +16,7 @@ struct transfer {
 	uint64_t continuing;         /* the set that is not withdrawn, elected or eliminated */
 	unsigned int seats;          /* still open, including the reserved ones */
 	uint64_t reopen;             /* in format 7, the set of the option to re-open nominations */
-	bool needs_approval;         /* ranked.md 8.5 to 8.7 apply */
+	bool needs_approval;         /* ranked.md 8.5 applies */
 };
 
 /* Gives each pile to its first continuing option, with no value yet. `one` is one vote. */
@@ -28,10 +28,10 @@ void transfer_advance(struct count_pile *p, uint64_t set);
 uint64_t transfer_reaching(const struct transfer *t, uint64_t set, uint64_t votes);
 /* Narrows a non-empty set to the one option with the most or the fewest votes (ranked.md 2.7). */
 uint64_t transfer_pick(struct transfer *t, uint64_t set, bool is_most);
-/* Returns the set of the one option to eliminate next (ranked.md 2.6, 8.2, 8.7, 9.3). */
+/* Returns the set of the one option to eliminate next (ranked.md 2.6, 8.2, 9.3). */
 uint64_t transfer_pick_loser(struct transfer *t);
-/* Are there seats for all continuing candidates, who now need only approval (ranked.md 8.7)? */
-bool transfer_is_ending(const struct transfer *t);
+/* Must options be eliminated one at a time (ranked.md 8.2; protocol.md E5)? */
+bool transfer_eliminates_singly(const struct transfer *t);
 /* Returns the open seats that are not reserved for protected options (ranked.md 9.3). */
 unsigned int transfer_free_seats(const struct transfer *t);
 void transfer_eliminate(struct transfer *t, uint64_t set);

@@ -520,6 +520,20 @@ static enum status compile_as(struct manifest **out, const struct jnode *root, u
 	return st;
 }
 
+/* Would format 3 let voters rank fewer candidates than there are, without being asked to? */
+static bool cuts_rankings(const struct jnode *root)
+{
+	const json_t *contest;
+	size_t i;
+
+	json_array_foreach(json_object_get(root->json, "contests"), i, contest)
+		if (count_find(json_string_value(json_object_get(contest, "rule"))) == count_find("stv") &&
+		    json_object_get(contest, "ranks") == NULL &&
+		    json_array_size(json_object_get(contest, "options")) > USUAL_RANKS + 1)
+			return true;
+	return false;
+}
+
 /* What only format 1 takes is of format 1: its definitions had no member "format". */
 static enum status compile_unsaid(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
                                   const struct jnode *root, const struct card_source *cards)
@@ -528,9 +542,12 @@ static enum status compile_unsaid(struct manifest **out, char by[static REFUSAL_
 	struct refusal first;
 	enum status st;
 
+	if (format == 0)
+		memcpy(by, "format", sizeof("format"));
+	if (format == MANIFEST_FORMAT_9 || (format < MANIFEST_FORMAT_4 && cuts_rankings(root)))
+		format = MANIFEST_FORMAT_10;
 	if (format != 0)
 		return compile_as(out, root, format, cards);
-	memcpy(by, "format", sizeof("format"));
 	st = compile_as(out, root, USUAL_FORMAT, cards);
 	if (st == ST_OK || st == ST_NO_MEMORY)
 		return st;
@@ -590,6 +607,32 @@ enum status definition_compile_by(struct manifest **out, char by[static REFUSAL_
 	free(plain);
 	return st == ST_NO_MEMORY ?
 	       jnode_refuse(&(struct jnode){ .why = why }, st, "there is not enough memory") : st;
+}
+
+bool definition_is_outdated(const struct manifest *m)
+{
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		if (count_is_outdated(c->rule, &c->outcome) ||
+		    (manifest_is_ranked(c) && c->outcome.has_reopen && !c->outcome.is_format10))
+			return true;
+	return false;
+}
+
+enum status definition_renew(struct manifest **m, struct refusal *why)
+{
+	struct jnode root = { .json = NULL };
+	enum status st = jnode_parse(&root, why, (*m)->bytes, (*m)->len);
+
+	manifest_free(*m);
+	*m = NULL;
+	if (st == ST_OK &&
+	    json_object_set_new(root.json, "format",
+	                        json_sprintf("kalpis/v%u/manifest", MANIFEST_FORMAT_NEWEST)) != 0)
+		st = ST_NO_MEMORY;
+	if (st == ST_OK)
+		st = load_tree(m, &root);
+	json_decref(root.json);
+	return st;
 }
 
 void definition_glance(struct definition_glance *out, const void *text, size_t len)

@@ -55,4 +55,10 @@ struct definition_glance {
 /* What is not there, or cannot be read, is as usual: definition_compile judges it. */
 void definition_glance(struct definition_glance *out, const void *text, size_t len);
 
+/* Does the manifest's format count a ranking by a rule that can elect the wrong people? */
+bool definition_is_outdated(const struct manifest *m);
+/* Replaces such a manifest, which nobody has signed, by one of the newest format. *m is NULL after
+ * a failure. */
+MUST_USE enum status definition_renew(struct manifest **m, struct refusal *why);
+
 #endif

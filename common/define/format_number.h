@@ -32,14 +32,4 @@ static inline bool format_number_includes_9(long long format)
 	return format >= MANIFEST_FORMAT_9;
 }
 
-/* Does a contest use a counting rule that a later format corrects? */
-static inline bool manifest_has_outdated_count(const struct manifest *m)
-{
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-		if (count_is_outdated(c->rule, &c->outcome) ||
-		    (manifest_is_stv(c) && c->outcome.has_reopen && !c->outcome.is_format8))
-			return true;
-	return false;
-}
-
 #endif

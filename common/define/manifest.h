@@ -127,6 +127,7 @@ struct manifest_contest {
 	const struct manifest_subset *lists;        /* with panachage; else NULL */
 	struct manifest_text budget_unit;           /* "EUR" */
 	bool is_post;                   /* slate.md 1.5 */
+	bool is_motion;                 /* by its options' ids, as there */
 	bool is_uncontested;            /* then it has only id, title, details, options and seats */
 };
 
@@ -173,7 +174,8 @@ enum manifest_format {
 	MANIFEST_FORMAT_7 = 7,
 	MANIFEST_FORMAT_8 = 8,
 	MANIFEST_FORMAT_9 = 9,
-	MANIFEST_FORMAT_NEWEST = MANIFEST_FORMAT_9
+	MANIFEST_FORMAT_10 = 10,
+	MANIFEST_FORMAT_NEWEST = MANIFEST_FORMAT_10
 };
 
 enum manifest_readers { READERS_ANYBODY = 0, READERS_VOTERS = 1, READERS_OFFICIALS = 2 };
@@ -236,6 +238,28 @@ struct manifest_previous {
 	uint64_t run_off_posts; /* bit i: contests[i] of this manifest */
 };
 
+/* How a run-off differs from the usual one, and who decided that (run-off.md 1.2). */
+enum { MANIFEST_CHANGES_MAX = 256 };
+enum manifest_change_kind { CHANGE_DROPPED, CHANGE_ADDED, CHANGE_MAJORITY, CHANGE_MEMBERS };
+struct manifest_change {
+	enum manifest_change_kind kind;
+	const char *by;
+	struct manifest_text reason; /* in[0] is NULL if none is given */
+	uint16_t post;               /* index into contests; not for CHANGE_MEMBERS */
+	const char *option;          /* the id of the candidate who was dropped or added */
+	struct manifest_text name;   /* that candidate's */
+	uint32_t added, removed;     /* members */
+};
+
+/* What a run-off claims (run-off.md §1); all zero in any other vote. */
+struct manifest_run_off {
+	uint64_t posts; /* bit i: contests[i]; in a hall, those of `previous` */
+	const uint8_t
+		*election; /* the earlier vote's fingerprint; NULL if `previous` names that vote */
+	const struct manifest_change *changes;
+	uint16_t changes_len;
+};
+
 struct arena;
 
 struct manifest {
@@ -286,6 +310,7 @@ struct manifest {
 	struct manifest_claims claims;
 	struct manifest_hall hall;
 	struct manifest_previous previous;
+	struct manifest_run_off run_off;
 	const uint8_t *logo;            /* the SHA-256 of the organisation's logo, or NULL */
 	const uint8_t *vacant_keys;     /* manifest_vacant_count credentials, encoded and sorted */
 };
@@ -499,6 +524,12 @@ uint16_t manifest_pair(const struct manifest_contest *c, uint16_t i, uint16_t j)
 void manifest_pair_of(const struct manifest_contest *c, uint16_t choice, uint16_t *i, uint16_t *j);
 /* Is this unit that of some ballot style (hall.md 3.4)? */
 bool manifest_is_district(const struct manifest *m, uint16_t unit);
+/* Does the register bound some contest's majority of those present (hall.md §8)? */
+bool manifest_counts_present(const struct manifest *m);
+/* Has the contest an outcome, and neither a budget nor lists? A motion is such a one. */
+bool manifest_fills_seats(const struct manifest_contest *c);
+/* Can a decision of the kind run-off name it, in a format that has them (run-off.md 2.1)? */
+bool manifest_allows_run_off(const struct manifest_contest *c);
 /* The entry of a contest in a style; NULL when the style does not carry it. */
 const struct manifest_style_contest *manifest_style_contest(const struct manifest *m,
                                                             uint16_t style, uint16_t contest);

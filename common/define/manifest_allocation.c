@@ -328,13 +328,14 @@ enum status load_allocation(struct manifest_box *box, struct manifest_contest *c
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
 		if ((st = check_rule_fits(c, at, rules[i])) != ST_OK)
 			return st;
+	c->outcome.is_format7 = box->m.format >= MANIFEST_FORMAT_7;
+	c->outcome.is_format8 = box->m.format >= MANIFEST_FORMAT_8;
+	c->outcome.is_format10 = box->m.format >= MANIFEST_FORMAT_10;
 	if ((st = load_optional(&c->outcome.min_votes, at, "min_votes", 1, LIMIT_VOTERS, 0)) != ST_OK ||
 	    (apportion.json != NULL && (st = load_apportion(box, c, &apportion, &options)) != ST_OK) ||
 	    (budget.json != NULL && (st = load_budget(box, c, &budget, &options)) != ST_OK) ||
 	    (categories.json != NULL && (st = load_categories(box, c, &categories)) != ST_OK) ||
 	    (st = load_reopen(c, at)) != ST_OK)
 		return st;
-	c->outcome.is_format7 = box->m.format >= MANIFEST_FORMAT_7;
-	c->outcome.is_format8 = box->m.format >= MANIFEST_FORMAT_8;
 	return check_option_keys(c, &options);
 }

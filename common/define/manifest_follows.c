@@ -9,8 +9,8 @@
 static bool may_differ(const char *key)
 {
 	static const char *const KEYS[] = {
-		"announce_by", "closes", "contests", "if_declined", "opens",
-		"previous",    "styles", "title",    "uncontested",
+		"announce_by", "closes",          "contests", "if_declined", "opens",       "previous",
+		"run_off",     "run_off_changes", "styles",   "title",       "uncontested",
 	};
 
 	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++)

@@ -6,6 +6,14 @@
 
 #include <string.h>
 
+bool manifest_counts_present(const struct manifest *m)
+{
+	for (uint16_t i = 0; m->hall.is_set && i < m->contests_len; i++)
+		if (m->contests[i].outcome.base == BASE_CARDS && m->contests[i].outcome.is_format10)
+			return true;
+	return false;
+}
+
 static bool has_name(const struct card *official, const char *name)
 {
 	return official != NULL && strcmp(official->name, name) == 0;
@@ -62,33 +70,17 @@ static enum status load_paper_record(struct manifest *m, const struct jnode *at)
 }
 
 /* hall.md 1.6 */
-static enum status load_run_off(struct manifest *m, const struct jnode *at)
+static enum status load_earlier_vote(struct manifest *m, const struct jnode *at)
 {
 	static const char *const keys[] = { "posts", "vote", NULL };
 	const struct jnode vote = jnode_child(at, "vote"), posts = jnode_child(at, "posts");
 	struct manifest_previous *p = &m->previous;
-	size_t len;
 	enum status st;
 
 	if ((st = jnode_keys(at, keys, JNODE_NO_KEYS)) != ST_OK ||
-	    (st = jnode_uint(&vote, &p->run_off_vote, 1, p->number - 1)) != ST_OK ||
-	    (st = jnode_list(&posts, &len, LIMIT_CONTESTS)) != ST_OK)
+	    (st = jnode_uint(&vote, &p->run_off_vote, 1, p->number - 1)) != ST_OK)
 		return st;
-	for (size_t i = 0; i < len; i++) {
-		const struct jnode item = jnode_item(&posts, i);
-		const char *id;
-		uint16_t post;
-
-		if ((st = jnode_string(&item, &id, LIMIT_ID_BYTES)) != ST_OK)
-			return st;
-		post = manifest_find_post(m, id);
-		if (post == MANIFEST_NONE || p->run_off_posts >> post != 0)
-			return jnode_refuse(&item, ST_DEFINITION,
-			                    "list this ballot's contests and then its "
-			                    "uncontested posts by id, in order and once each");
-		p->run_off_posts |= UINT64_C(1) << post;
-	}
-	return ST_OK;
+	return load_run_off_posts(&p->run_off_posts, m, &posts);
 }
 
 /* hall.md 1.5 */
@@ -112,7 +104,7 @@ static enum status load_previous(struct manifest *m, const struct jnode *at)
 		return jnode_refuse(&before, ST_DEFINITION,
 		                    "this must equal \"first\" in the second vote, "
 		                    "and in no other");
-	return run_off.json == NULL ? ST_OK : load_run_off(m, &run_off);
+	return run_off.json == NULL ? ST_OK : load_earlier_vote(m, &run_off);
 }
 
 enum status load_hall(struct manifest *m, const struct jnode *root)

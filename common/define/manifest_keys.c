@@ -38,6 +38,7 @@ static const struct row {
 	{ IN_ELECTION, 7, OPTIONAL, { "logo" } },
 	{ IN_ELECTION, 8, OPTIONAL, { "if_declined", "uncontested" } },
 	{ IN_ELECTION, 9, OPTIONAL, { "hall", "paper_record", "previous" } },
+	{ IN_ELECTION, 10, OPTIONAL, { "run_off", "run_off_changes" } },
 	/* These are in the order of enum card_reason (protocol.md 7.24). */
 	{ IN_CARD_CHANGES, 2, REQUIRED, { "lost", "proxy_given", "proxy_withdrawn" } },
 	{ IN_CARD_CHANGES, 4, OPTIONAL, { "added" } },

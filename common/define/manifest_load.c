@@ -255,9 +255,9 @@ static enum status load_root(struct manifest_box *box, const struct jnode *root)
 	    (st = load_day(box, root)) != ST_OK ||
 	    (st = load_details(box, &box->m.details, root)) != ST_OK ||
 	    (st = load_claims(box, root)) != ST_OK || (st = load_paper(&box->m, root)) != ST_OK ||
-	    (st = load_remote(box, root)) != ST_OK)
+	    (st = load_remote(box, root)) != ST_OK || (st = load_hall(&box->m, root)) != ST_OK)
 		return st;
-	return load_hall(&box->m, root);
+	return load_run_off(box, root);
 }
 
 static enum status load_bytes(struct manifest_box *box, const void *bytes, size_t len)

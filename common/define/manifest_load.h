@@ -61,6 +61,11 @@ MUST_USE enum status load_paper(struct manifest *m, const struct jnode *root);
 MUST_USE enum status load_remote(struct manifest_box *box, const struct jnode *root);
 /* manifest_hall.c: loads the keys of hall.md §1, after all others. */
 MUST_USE enum status load_hall(struct manifest *m, const struct jnode *root);
+/* Call this after load_hall. */
+MUST_USE enum status load_run_off(struct manifest_box *box, const struct jnode *root);
+/* Adds the posts of a run-off's list to the set. */
+MUST_USE enum status load_run_off_posts(uint64_t *set, const struct manifest *m,
+                                        const struct jnode *list);
 
 /* manifest_quorum.c.  A fraction is {"at_least": [n, d]} or {"more_than": [n, d]}. */
 MUST_USE enum status load_fraction(struct quorum_share *share, const struct jnode *at);

@@ -17,10 +17,16 @@ static enum status check_reopen(const struct manifest_contest *c, const struct j
 	if (o->budget.amount > 0 || o->apportion.method != METHOD_NONE)
 		return jnode_refuse(at, ST_DEFINITION, "nominations cannot be re-opened in a vote on a "
 		                    "budget or on party lists");
-	if (c->rule != NULL && c->rule->reopens_one_seat && o->seats > 1 && !o->no_further_places)
-		return jnode_refuse(at, ST_DEFINITION, "this counting method can re-open nominations only "
-		                    "for a single seat: choose another method, or the rule \"No further "
-		                    "places\" if your bylaws have it");
+	if (c->rule != NULL && c->rule->reopens_one_seat && o->seats > 1 &&
+	    (o->is_format10 || !o->no_further_places))
+		return jnode_refuse(at, ST_DEFINITION,
+		                    "this counting method can re-open nominations only "
+		                    "for a single seat: choose the Scottish single transferable vote");
+	if (o->is_format10 && c->rule == NULL && (manifest_has_points(c) || c->max > 1))
+		return jnode_refuse(at, ST_DEFINITION,
+		                    "with several votes or points, nobody can tell whom "
+		                    "a voter rejects: remove the option to re-open nominations, and "
+		                    "require more than half of all ballots instead");
 	if (c->options_len < 2)
 		return jnode_refuse(at, ST_DEFINITION, "add a candidate besides the option to re-open "
 		                    "nominations");

@@ -17,6 +17,11 @@ static bool elects_people(const struct manifest_contest *c)
 	       ((c->has_outcome || manifest_is_ranked(c)) && c->outcome.budget.amount == 0);
 }
 
+bool manifest_fills_seats(const struct manifest_contest *c)
+{
+	return elects_people(c) && c->outcome.apportion.method == METHOD_NONE;
+}
+
 /* 1.5: if a motion were counted again, a decline by "No" could carry it. */
 static bool is_motion(const struct manifest_contest *c)
 {
@@ -27,13 +32,20 @@ static bool is_motion(const struct manifest_contest *c)
 	return answers == 2;
 }
 
-/* Lists have their own successors, and with the base "cards" nobody may know who is elected. */
+/* Lists have their own successors. For the base "cards", see protocol.md E1. */
 static enum status check_countable(const struct manifest_contest *c, const struct jnode *at)
 {
-	if (c->outcome.apportion.method == METHOD_NONE && c->outcome.base != BASE_CARDS)
-		return ST_OK;
-	return jnode_refuse(at, ST_DEFINITION, "this cannot be combined with party lists or a majority "
-	                    "of the voting cards, which \"%s\" has: remove one of them", c->id);
+	if (c->outcome.apportion.method != METHOD_NONE)
+		return jnode_refuse(at, ST_DEFINITION,
+		                    "this cannot be combined with party lists, which "
+		                    "\"%s\" has: remove one of them",
+		                    c->id);
+	if (c->outcome.base == BASE_CARDS && !c->outcome.is_format10)
+		return jnode_refuse(at, ST_DEFINITION,
+		                    "in this vote's format, this cannot be combined with "
+		                    "a majority of those present, which \"%s\" has",
+		                    c->id);
+	return ST_OK;
 }
 
 static enum status load_person(struct manifest_box *box, struct manifest_contest *c,
@@ -60,7 +72,8 @@ static enum status load_people(struct manifest_box *box, struct manifest_contest
 	const struct jnode options = jnode_child(at, "options");
 	enum status st = ST_OK;
 
-	c->is_post = c->is_uncontested || (box->m.counts_again && elects_people(c) && !is_motion(c));
+	c->is_motion = is_motion(c);
+	c->is_post = c->is_uncontested || (box->m.counts_again && elects_people(c) && !c->is_motion);
 	for (uint16_t i = 0; st == ST_OK && i < c->options_len; i++) {
 		const struct jnode option = jnode_item(&options, i);
 		const struct jnode person = jnode_child(&option, "person");
@@ -99,6 +112,7 @@ static enum status load_post(struct manifest_box *box, struct manifest_contest *
 	enum status st;
 
 	c->is_uncontested = c->outcome.is_format7 = c->outcome.is_format8 = true;
+	c->outcome.is_format10 = box->m.format >= MANIFEST_FORMAT_10;
 	*position = box->m.contests_len;
 	if ((st = jnode_keys(at, POST_KEYS, POST_MORE_KEYS)) != ST_OK ||
 	    (st = load_id(box, &c->id, &id)) != ST_OK)

@@ -242,28 +242,13 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "remote", remote_of(p));
 }
 
-static bool is_corrected_in_format7(const struct plan_contest *c)
-{
-	return count_is_outdated(c->ranked, &(struct outcome_rule){
-		.has_reopen = c->rules.reopen > 0, .categories_len = c->rules.categories.len });
-}
-
-/* Under any rule, format 7 also corrects the causes of vacancies with both caps and re-opening. */
+/* Format 7 corrects the causes of vacancies with both caps and re-opening. */
 static bool needs_format7(const struct plan *p)
 {
 	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->rules.no_further_places || (p->counting_rules >= MANIFEST_FORMAT_7 &&
-		    (is_corrected_in_format7(c) || (c->rules.reopen > 0 && c->rules.categories.len > 0))))
+		if (c->rules.reopen > 0 && c->rules.categories.len > 0)
 			return true;
 	return p->format_min >= MANIFEST_FORMAT_7;
-}
-
-bool plan_is_outdated(const struct plan *p)
-{
-	for (uint16_t i = 0; i < p->contests; i++)
-		if (is_corrected_in_format7(&p->contest[i]))
-			return !needs_format7(p);
-	return false;
 }
 
 /* Chooses format 3, which earlier releases can verify, unless a rule needs a later one. */
@@ -273,12 +258,12 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 	char path[REFUSAL_PATH_BYTES];
 	const unsigned int by_keys = load_find_format(path, &root);
 
-	if (by_keys == MANIFEST_FORMAT_9)
-		return MANIFEST_FORMAT_9;
+	if (by_keys >= MANIFEST_FORMAT_9 || p->format_min >= MANIFEST_FORMAT_9)
+		return MANIFEST_FORMAT_10;
 	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (p->counting_rules >= MANIFEST_FORMAT_8 && c->rules.reopen > 0 && c->ranked != NULL &&
-		    !plan_is_compared(c))
-			return MANIFEST_FORMAT_8;
+		if (c->ranked != NULL &&
+		    (c->rules.reopen > 0 || (!plan_is_compared(c) && c->rules.categories.len > 0)))
+			return MANIFEST_FORMAT_10;
 	if (by_keys == MANIFEST_FORMAT_8 || p->format_min == MANIFEST_FORMAT_8)
 		return MANIFEST_FORMAT_8;
 	if (needs_format7(p))

@@ -127,8 +127,7 @@ struct plan {
 	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
 	enum manifest_format format_min;       /* a later one is chosen only if the plan needs it */
-	uint32_t counting_rules;               /* 7 or 8: choose up to this format if it changes a
-	                                        * count */
+	uint32_t counting_rules;               /* as a form gives it; no count depends on it */
 	bool counts_again;                     /* if a winner declines */
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
@@ -140,7 +139,7 @@ struct plan {
 	uint32_t papers, removals;             /* most paper ballots, and most removed members */
 	const char *members_close;             /* with papers, written like closes; NULL: closes */
 	const char *logo;                      /* like a picture; both need format 7 */
-	/* These make it an election of format 9 (docs/spec/hall.md). */
+	/* These make it an election in a hall (docs/spec/hall.md). */
 	bool is_hall;
 	bool has_paper_record;             /* with is_hall */
 	struct manifest_previous previous; /* with is_hall; run_off_posts has bit i for contest i */
@@ -156,8 +155,6 @@ MUST_USE enum status plan_write(char **out, size_t *len, const struct plan *p);
 void plan_free(struct plan *p);
 /* Whether the contest has a rule that says who is elected. */
 bool plan_declares_winners(const struct plan_contest *c);
-/* Whether it gets format 6, and a rule that format 7 corrects. */
-bool plan_is_outdated(const struct plan *p);
 /* Whether the contest has fewer candidates than seats. */
 bool plan_lacks_candidates(const struct plan_contest *c);
 /* Whether its ballots compare the options in pairs. */

@@ -66,11 +66,13 @@ static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_ru
 		[BASE_CARDS] = WORDS("of the voting cards handed out"),
 		[BASE_ROLL] = WORDS("of all eligible voters"),
 	};
+	const char *of = rule->base == BASE_CARDS && rule->is_format10 ? WORDS("of those present") :
+	                                                                 OF[rule->base];
 	bool is_most = rule->needed == NEEDED_MOST;
 	char share[RULE_WORDS_TEXT];
 
 	say(out, words_in(l, "The rule: %s%s%s."), rule_majority(share, rule, l), is_most ? "" : " ",
-	    is_most ? "" : words_in(l, OF[rule->base]));
+	    is_most ? "" : words_in(l, of));
 }
 
 const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,

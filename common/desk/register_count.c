@@ -13,6 +13,22 @@
 
 /* --- what is due ----------------------------------------------------------------------------- */
 
+bool register_count_is_awaited(const struct workspace *d)
+{
+	return d->has_chain &&
+	       present_is_awaited(d->audit.election, election_statements_seen(d->audit.election));
+}
+
+/* A district without ballots matters only if its members may have been present all the same. */
+static bool may_have_attended(const struct workspace *d, uint16_t unit)
+{
+	const struct election *e = d->audit.election;
+
+	return manifest_is_district(d->manifest, unit) &&
+	       present_in_district(e, unit, election_statements_seen(e)).most > 0 &&
+	       register_count_is_awaited(d);
+}
+
 struct register_lacks register_count_lacks(const struct workspace *d)
 {
 	struct register_lacks lacks = { false, false };
@@ -28,7 +44,7 @@ struct register_lacks register_count_lacks(const struct workspace *d)
 	for (uint16_t unit = 0; unit < d->manifest->units_len; unit++) {
 		bool has_organiser = false, has_witness = false;
 
-		if (count.ballots[unit] == 0)
+		if (count.ballots[unit] == 0 && !may_have_attended(d, unit))
 			continue;
 		hall_register(&x, &count, unit);
 		for (const struct hall_entry *entry = x.at; entry < x.at + x.count; entry++) {
@@ -48,7 +64,8 @@ bool register_count_is_offered(const struct workspace *d)
 
 	return d->has_chain && check_is_of_phase(d->manifest, TX_STATEMENT, d->params->phase) &&
 	       (d->me.role == PERSON_OFFICER ||
-	        (d->me.role == PERSON_TRUSTEE && manifest_is_witness(d->manifest, d->me.number))) &&
+	        (d->me.role == PERSON_TRUSTEE &&
+	         (manifest_is_witness(d->manifest, d->me.number) || register_count_is_awaited(d)))) &&
 	       election_statements_by(d->audit.election, &by) < STATEMENTS_MAX;
 }
 
@@ -74,25 +91,37 @@ static void introduce(const struct workspace *d)
 	else
 		talk_say(TALK_PLAIN, "Type the number that the poll workers counted. Do not take it from "
 		                     "a screen.");
+	if (manifest_counts_present(d->manifest))
+		talk_say(TALK_PLAIN, "A question needs a majority of those present, so you are also asked "
+		                     "about members who were present but took no card.");
 	talk_gap();
 }
 
-/* ST_AGAIN: the user only pressed Enter. district is NULL if there is only one. */
-static enum status ask_number(uint32_t *out, const char *district)
+static enum status ask_signatures(char line[static TALK_LINE], const char *district)
+{
+	return district == NULL ?
+	           talk_ask(line, "How many members signed the register? To stop, press Enter") :
+	           talk_ask(line,
+	                    "How many members of \"%s\" signed the register? To leave this "
+	                    "district out, press Enter",
+	                    district);
+}
+
+/* ST_AGAIN: the user only pressed Enter, which never answers the second question. district is NULL
+ * if there is only one. */
+static enum status ask_number(uint32_t *out, const char *district, bool is_without_card)
 {
 	char line[TALK_LINE];
 	unsigned long number;
 
 	for (;;) {
 		const enum status st =
-			district == NULL ?
-				talk_ask(line, "How many members signed the register? To stop, press Enter") :
-				talk_ask(line,
-		                 "How many members of \"%s\" signed the register? To leave this "
-		                 "district out, press Enter",
-		                 district);
+			is_without_card ?
+				talk_ask(line, "How many other members were present, but took no card? If "
+		                       "there were none, type 0") :
+				ask_signatures(line, district);
 
-		if (st != ST_OK || line[0] == '\0')
+		if (st != ST_OK || (line[0] == '\0' && !is_without_card))
 			return st != ST_OK ? st : ST_AGAIN;
 		if (answer_is_secret(line))
 			continue;
@@ -123,7 +152,10 @@ static enum status ask_numbers(struct statement_entry entries[static LIMIT_UNITS
 		if (!manifest_is_district(m, unit))
 			continue;
 		*entry = (struct statement_entry){ .index = unit };
-		if ((st = ask_number(&entry->count, district_name(m, unit))) != ST_OK && st != ST_AGAIN)
+		st = ask_number(&entry->count, district_name(m, unit), false);
+		if (st == ST_OK && manifest_counts_present(m))
+			st = ask_number(&entry->without_card, NULL, true);
+		if (st != ST_OK && st != ST_AGAIN)
 			return st;
 		if (st == ST_OK)
 			++*count;
@@ -144,6 +176,12 @@ static void show_numbers(const struct manifest *m, const struct statement_entry 
 		         words_count(words_locale(), "The register has %u signature.",
 		                     "The register has %u signatures.", entry->count),
 		         entry->count);
+		if (manifest_counts_present(m))
+			talk_say(TALK_LIST,
+			         words_count(words_locale(), "%u other member was present without a card.",
+			                     "%u other members were present without a card.",
+			                     entry->without_card),
+			         entry->without_card);
 	}
 }
 

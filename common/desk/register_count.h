@@ -17,7 +17,10 @@ struct register_lacks {
 };
 
 struct register_lacks register_count_lacks(const struct workspace *d);
-/* Can the current user state the count now? A trustee who is also an official cannot. */
+/* Does an outcome wait for the register's count (hall.md §8)? */
+bool register_count_is_awaited(const struct workspace *d);
+/* Can the current user state the count now? A trustee who is also an official can only while it is
+ * awaited. */
 bool register_count_is_offered(const struct workspace *d);
 /* Does the chain hold a count by the current user? */
 bool register_count_is_recorded(const struct workspace *d);

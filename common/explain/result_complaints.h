@@ -1,5 +1,5 @@
 /*
- * result_complaints.h: says how many voters complained about each voting machine (hall.md §8).
+ * result_complaints.h: says how many voters complained about each voting machine (hall.md §9).
  */
 #ifndef KALPIS_EXPLAIN_RESULT_COMPLAINTS_H
 #define KALPIS_EXPLAIN_RESULT_COMPLAINTS_H

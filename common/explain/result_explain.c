@@ -87,7 +87,7 @@ static void explain_stage_tie(const struct result_sentences *to, const struct re
 	end_paragraph(to);
 }
 
-/* ranked.md 8.2 and 7.3: names those who lost a tie with re-open nominations. */
+/* ranked.md 7.3 and protocol.md E3: names those who lost a tie with re-open nominations. */
 static void explain_reopen_ties(const struct result_sentences *to, const struct result_contest *c,
                                 struct result_locale l)
 {
@@ -274,7 +274,11 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 	case OUTCOME_NO_QUORUM:
 		break;
 	case OUTCOME_DEPENDS:
-		if (c->waits_for == MANIFEST_NONE)
+		if (c->waits_for == MANIFEST_NONE && c->present.is_bounded)
+			say(to, NULL, "%s",
+			    words_in(l.tag, "The outcome depends on how many members were "
+			                    "present, which the public record does not settle."));
+		else if (c->waits_for == MANIFEST_NONE)
 			say(to, NULL, "%s", words_in(l.tag, "The outcome depends on how many voting cards were "
 			                             "handed out, which the public record does not show."));
 		break;

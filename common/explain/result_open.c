@@ -161,6 +161,9 @@ static const char *next_step(const struct result_contest *c)
 		return NEW_VOTE;
 	if (!c->has_outcome || c->waits_for != MANIFEST_NONE)
 		return NULL;
+	if (result_awaits_register(c))
+		return WORDS("The next step is for the trustees to count the register, and to state the "
+		             "same numbers.");
 	if (c->outcome.kind == OUTCOME_DEPENDS)
 		return WORDS("The next step is for the election office to compare the votes with the "
 		             "number of voting cards that it handed out.");

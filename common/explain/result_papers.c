@@ -61,6 +61,8 @@ const char *result_papers_finding(enum statement_finding finding, const char *ta
 		return words_in(tag, "too close to compare, because papers may be missing or extra");
 	case FINDING_AGREE_NOT_CERTAIN:
 		return words_in(tag, "the papers give the same outcome, but not for certain");
+	case FINDING_IDENTICAL:
+		return words_in(tag, "the papers have exactly the same totals");
 	case FINDING_AGREE:
 		break;
 	}
@@ -70,7 +72,7 @@ const char *result_papers_finding(enum statement_finding finding, const char *ta
 static bool simply_agrees(const struct hall_entries *x)
 {
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
-		if (entry->value != FINDING_AGREE || entry->first != FINDING_AGREE)
+		if (entry->value < FINDING_AGREE || entry->first < FINDING_AGREE)
 			return false;
 	return x->count > 0;
 }

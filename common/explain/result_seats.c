@@ -127,8 +127,7 @@ static void explain_losers(const struct result_sentences *to, const struct resul
 static void explain_new_rules(const struct result_sentences *to, const struct result_contest *c,
                               struct result_locale l)
 {
-	const uint64_t changed = c->contest->outcome.has_reopen && c->has_rounds ?
-	                         c->changed_in_format8 : c->changed_in_format7;
+	const uint64_t changed = c->changed_by_new_rules;
 	uint64_t gain = changed, loss;
 	char names[RESULT_TEXT];
 

@@ -64,9 +64,29 @@ static void explain_recount(const struct result_sentences *to, const struct resu
 	end_paragraph(to);
 }
 
+/* run-off.md 2.6, 3.1 */
+static void explain_run_offs(const struct result_sentences *to, const struct result_contest *c,
+                             struct result_locale l)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if (c->option[i].status != RESULT_ELECTED || !result_is_by_run_off(c, i))
+			continue;
+		if (c->run_off[i].vote > 0)
+			say(to, "run-offs", words_in(l.tag, "%s won the run-off in vote %u."),
+			    result_name(c, i, l).text, c->run_off[i].vote);
+		else
+			say(to, "run-offs",
+			    words_in(l.tag, "The officials state that %s won a run-off. That vote was not "
+			                    "checked here."),
+			    result_name(c, i, l).text);
+		end_paragraph(to);
+	}
+}
+
 void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
+	explain_run_offs(to, c, l);
 	explain_other_posts(to, c, l);
 	for (; c->previous != NULL && !c->contest->is_uncontested; c = c->previous)
 		explain_recount(to, c, l);

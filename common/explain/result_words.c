@@ -238,8 +238,8 @@ const char *result_label(const struct result_contest *c, uint16_t option, struct
 		return by_rules;
 	switch (c->option[option].status) {
 	case RESULT_ELECTED:
-		if (is_motion(c, l))
-			return "";
+		if (is_motion(c, l) || c->option[option].reason == RESULT_BY_RUN_OFF)
+			return is_motion(c, l) ? "" : words_in(l.tag, "won a run-off");
 		if (c->option[option].reason == RESULT_BY_LOT)
 			return result_has_things(c) ? words_in(l.tag, "chosen after a tie") :
 			       words_in(l.tag, "elected after a tie");
@@ -515,7 +515,8 @@ static bool find_cutoff(const struct result_contest *c, uint16_t *last, uint16_t
 	const uint16_t seats = c->has_outcome ? c->outcome.elected : 1;
 
 	if (c->ways != 1 || seats == 0 || c->is_annulled || manifest_is_ranked(c->contest) ||
-	    result_has_rules(c) || result_order(c, 0, order) <= seats)
+	    result_has_rules(c) || (c->rule.is_format10 && (c->lots > 0 || c->previous != NULL)) ||
+	    result_order(c, 0, order) <= seats)
 		return false;
 	*last = order[seats - 1];
 	*next = order[seats];

@@ -176,16 +176,36 @@ static void write_texts(struct writer *w, const struct amend_texts *t)
 		writer_vec16(w, t->text[i], t->len[i]);
 }
 
+/* Another election's optional fingerprint follows a flag. */
+static enum status read_fingerprint(struct reader *r, const uint8_t **out)
+{
+	uint8_t is_there;
+	const enum status st = reader_u8(r, &is_there);
+
+	*out = NULL;
+	if (st != ST_OK || is_there == 0)
+		return st;
+	return is_there == 1 ? reader_view(r, out, TX_HASH_BYTES) : ST_FORMAT;
+}
+
+static void write_fingerprint(struct writer *w, const uint8_t *fingerprint)
+{
+	writer_u8(w, fingerprint != NULL);
+	if (fingerprint != NULL)
+		writer_bytes(w, fingerprint, TX_HASH_BYTES);
+}
+
 enum status amend_notice_decode(struct amend_notice *out, const struct tx *tx,
                                 unsigned int languages)
 {
 	struct reader r = tx_payload(tx);
 	enum status st;
 
-	if ((st = reader_u16(&r, &out->number)) != ST_OK ||
-	    (st = reader_u8(&r, &out->kind)) != ST_OK ||
+	out->run_off = NULL;
+	if ((st = reader_u16(&r, &out->number)) != ST_OK || (st = reader_u8(&r, &out->kind)) != ST_OK ||
 	    (st = reader_u16(&r, &out->contest)) != ST_OK ||
 	    (st = reader_u16(&r, &out->option)) != ST_OK ||
+	    (out->kind == DECISION_RUN_OFF && (st = read_fingerprint(&r, &out->run_off)) != ST_OK) ||
 	    (st = read_texts(&r, &out->texts, languages)) != ST_OK)
 		return st;
 	out->body = r.buf;
@@ -204,6 +224,8 @@ void amend_notice_body(struct writer *w, const struct amend_notice *n)
 	writer_u8(w, n->kind);
 	writer_u16(w, n->contest);
 	writer_u16(w, n->option);
+	if (n->kind == DECISION_RUN_OFF)
+		write_fingerprint(w, n->run_off);
 	write_texts(w, &n->texts);
 }
 
@@ -211,17 +233,10 @@ enum status amend_cancel_decode(struct amend_cancel *out, const struct tx *tx,
                                 unsigned int languages)
 {
 	struct reader r = tx_payload(tx);
-	uint8_t has_successor;
 	enum status st;
 
-	out->successor = NULL;
 	if ((st = reader_view(&r, &out->anchor, TX_HASH_BYTES)) != ST_OK ||
-	    (st = reader_u8(&r, &has_successor)) != ST_OK)
-		return st;
-	if (has_successor > 1)
-		return ST_FORMAT;
-	if ((has_successor == 1 &&
-	     (st = reader_view(&r, &out->successor, TX_HASH_BYTES)) != ST_OK) ||
+	    (st = read_fingerprint(&r, &out->successor)) != ST_OK ||
 	    (st = read_texts(&r, &out->texts, languages)) != ST_OK)
 		return st;
 	return tx_read_cosigned(&r, &out->by);
@@ -230,21 +245,22 @@ enum status amend_cancel_decode(struct amend_cancel *out, const struct tx *tx,
 void amend_cancel_body(struct writer *w, const struct amend_cancel *c)
 {
 	writer_bytes(w, c->anchor, TX_HASH_BYTES);
-	writer_u8(w, c->successor != NULL ? 1 : 0);
-	if (c->successor != NULL)
-		writer_bytes(w, c->successor, TX_HASH_BYTES);
+	write_fingerprint(w, c->successor);
 	write_texts(w, &c->texts);
 }
 
 /* --- the next vote --------------------------------------------------------------------------- */
 
-enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx)
+enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx,
+                                   unsigned int format)
 {
 	struct reader r = tx_payload(tx);
 	enum status st;
 
+	out->statements = 0;
 	if ((st = reader_view(&r, &out->anchor, TX_HASH_BYTES)) != ST_OK ||
 	    (st = reader_view(&r, &out->successor, TX_HASH_BYTES)) != ST_OK ||
+	    (format >= 10 && (st = reader_u8(&r, &out->statements)) != ST_OK) ||
 	    (st = read_official(&r, &out->officer)) != ST_OK ||
 	    (st = tx_read_cosigned(&r, &out->by)) != ST_OK)
 		return st;
@@ -252,10 +268,12 @@ enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx 
 	return ST_OK;
 }
 
-void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n)
+void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n, unsigned int format)
 {
 	writer_bytes(w, n->anchor, TX_HASH_BYTES);
 	writer_bytes(w, n->successor, TX_HASH_BYTES);
+	if (format >= 10)
+		writer_u8(w, n->statements);
 }
 
 /* --- reports --------------------------------------------------------------------------------- */

@@ -74,8 +74,13 @@ enum notice_kind {
 	NOTICE_CALLED_OFF = 3,
 	NOTICE_NAMED = 4                  /* the text names a placeholder candidate */
 };
-enum decision_kind { DECISION_LOT = 1, DECISION_DECLINED = 2, DECISION_ANNULLED = 3,
-                     DECISION_OTHER = 4 };
+enum decision_kind {
+	DECISION_LOT = 1,
+	DECISION_DECLINED = 2,
+	DECISION_ANNULLED = 3,
+	DECISION_OTHER = 4,
+	DECISION_RUN_OFF = 5
+};
 
 /* The payload of a notice or of a decision, which have the same fields. */
 struct amend_notice {
@@ -83,6 +88,7 @@ struct amend_notice {
 	uint8_t kind;                     /* enum notice_kind or enum decision_kind */
 	uint16_t contest;                 /* AMEND_WHOLE: the whole election (decisions only) */
 	uint16_t option;                  /* AMEND_WHOLE: the whole contest */
+	const uint8_t *run_off;           /* with DECISION_RUN_OFF: its fingerprint, or NULL */
 	struct amend_texts texts;
 	const uint8_t *body;              /* the bytes that the officer and trustees sign */
 	size_t body_len;
@@ -100,6 +106,7 @@ struct amend_cancel {
 struct amend_next_vote {
 	const uint8_t *anchor;    /* id of the block with `result` or `cancel` */
 	const uint8_t *successor; /* the next vote's fingerprint */
+	uint8_t statements;       /* since format 10: how many its signers had seen */
 	struct amend_official officer;
 	struct tx_cosigned by; /* its body is what the officer signs too */
 };
@@ -124,7 +131,8 @@ MUST_USE enum status amend_notice_decode(struct amend_notice *out, const struct 
                                       unsigned int languages);
 MUST_USE enum status amend_cancel_decode(struct amend_cancel *out, const struct tx *tx,
                                       unsigned int languages);
-MUST_USE enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx);
+MUST_USE enum status amend_next_vote_decode(struct amend_next_vote *out, const struct tx *tx,
+                                            unsigned int format);
 MUST_USE enum status amend_report_decode(struct amend_report *out, const struct tx *tx);
 
 /* Returns a decoded `card-change` with its change number `index`, which is below c->count. */
@@ -137,7 +145,7 @@ void amend_card_body(struct writer *w, const struct amend_card *c);   /* once fo
 void amend_extend_body(struct writer *w, const struct amend_extend *x);
 void amend_notice_body(struct writer *w, const struct amend_notice *n);
 void amend_cancel_body(struct writer *w, const struct amend_cancel *c);
-void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n);
+void amend_next_vote_body(struct writer *w, const struct amend_next_vote *n, unsigned int format);
 void amend_report_body(struct writer *w, const struct amend_report *r);
 void amend_official_write(struct writer *w, bool is_deputy, const uint8_t sig[static 64]);
 

@@ -7,43 +7,64 @@
 
 #include <assert.h>
 
-static size_t entry_len(enum statement_subject subject)
+static size_t entry_len(const struct statement *s)
 {
-	return sizeof(uint16_t) + sizeof(uint32_t) + (subject == STATEMENT_HAND_COUNT ? 1 : 0);
+	const size_t common = sizeof(uint16_t) + sizeof(uint32_t);
+
+	if (s->subject == STATEMENT_HAND_COUNT)
+		return common + sizeof(uint8_t) + (s->format >= 10 ? sizeof(uint16_t) : 0);
+	return common + (s->format >= 10 ? sizeof(uint32_t) : 0);
+}
+
+static uint32_t big_endian(const uint8_t *p, size_t len)
+{
+	uint32_t n = 0;
+
+	for (size_t i = 0; i < len; i++)
+		n = n << 8 | p[i];
+	return n;
 }
 
 struct statement_entry statement_entry_at(const struct statement *s, size_t index)
 {
-	const uint8_t *p = s->entries + index * entry_len(s->subject);
+	const size_t len = entry_len(s);
+	const uint8_t *p = s->entries + index * len;
+	struct statement_entry entry;
 
 	assert(index < s->count);
-	return (struct statement_entry){
-		.index = (uint16_t)(p[0] << 8 | p[1]),
-		.count = (uint32_t)p[2] << 24 | (uint32_t)p[3] << 16 | (uint32_t)p[4] << 8 | p[5],
-		.finding = (enum statement_finding)(s->subject == STATEMENT_HAND_COUNT ? p[6] : 0),
-	};
+	entry = (struct statement_entry){ .index = (uint16_t)big_endian(p, 2),
+		                              .count = big_endian(p + 2, 4) };
+	if (s->subject == STATEMENT_REGISTER) {
+		entry.without_card = big_endian(p + 6, len - 6);
+	} else {
+		entry.finding = (enum statement_finding)p[6];
+		entry.decisions = (uint16_t)big_endian(p + 7, len - 7);
+	}
+	return entry;
 }
 
 /* hall.md 3.3 */
 static enum status check_entries(const struct statement *s)
 {
+	const enum statement_finding last = s->format >= 10 ? FINDING_IDENTICAL : FINDING_AGREE;
+
 	for (size_t i = 0; i < s->count; i++) {
 		const struct statement_entry entry = statement_entry_at(s, i);
 
 		if (i > 0 && entry.index <= statement_entry_at(s, i - 1).index)
 			return ST_ORDER;
-		if (entry.count > LIMIT_VOTERS)
+		if (entry.count > LIMIT_VOTERS || entry.without_card > LIMIT_VOTERS)
 			return ST_LIMIT;
 		if (s->subject == STATEMENT_HAND_COUNT &&
-		    (entry.finding < FINDING_DIFFER || entry.finding > FINDING_AGREE))
+		    (entry.finding < FINDING_DIFFER || entry.finding > last))
 			return ST_FORMAT;
 	}
 	return ST_OK;
 }
 
-enum status statement_read(struct reader *r, struct statement *out)
+enum status statement_read(struct reader *r, struct statement *out, unsigned int format)
 {
-	struct statement s = { 0 };
+	struct statement s = { .format = format };
 	uint8_t subject;
 	enum status st;
 
@@ -58,20 +79,21 @@ enum status statement_read(struct reader *r, struct statement *out)
 	if (s.number > STATEMENTS_MAX || s.count > LIMIT_UNITS)
 		return ST_LIMIT;
 	s.subject = (enum statement_subject)subject;
-	if ((st = reader_view(r, &s.entries, s.count * entry_len(s.subject))) != ST_OK ||
+	if ((st = reader_view(r, &s.entries, s.count * entry_len(&s))) != ST_OK ||
 	    (st = check_entries(&s)) != ST_OK)
 		return st;
 	*out = s;
 	return ST_OK;
 }
 
-enum status statement_decode(struct statement *out, const struct tx *tx)
+enum status statement_decode(struct statement *out, const struct tx *tx, unsigned int format)
 {
 	struct reader r = tx_payload(tx);
 	struct statement s;
 	enum status st;
 
-	if ((st = statement_read(&r, &s)) == ST_OK && (st = tx_read_signed(&r, &s.sig)) == ST_OK)
+	if ((st = statement_read(&r, &s, format)) == ST_OK &&
+	    (st = tx_read_signed(&r, &s.sig)) == ST_OK)
 		*out = s;
 	return st;
 }
@@ -88,5 +110,9 @@ void statement_body(struct writer *w, const struct statement *s,
 		writer_u32(w, entries[i].count);
 		if (s->subject == STATEMENT_HAND_COUNT)
 			writer_u8(w, (uint8_t)entries[i].finding);
+		if (s->format >= 10 && s->subject == STATEMENT_HAND_COUNT)
+			writer_u16(w, entries[i].decisions);
+		else if (s->format >= 10)
+			writer_u32(w, entries[i].without_card);
 	}
 }

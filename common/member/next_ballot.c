@@ -19,7 +19,8 @@
 /* Keys that belong to one vote (hall.md 5.4), and keys of a contest or an option that a run-off
  * keeps. */
 static const char *const TIMES[] = { "opens", "closes", "announce_by", NULL };
-static const char *const POSTS[] = { "uncontested", "if_declined", NULL };
+static const char *const POSTS[] = { "uncontested", "if_declined", "run_off", "run_off_changes",
+	                                 NULL };
 static const char *const CONTEST_KEYS[] = {
 	"id",    "description", "link",   "count",         "too_small",       "weight_name",
 	"order", "tie",         "quorum", "quorum_weight", "weight_decimals", NULL
@@ -311,6 +312,17 @@ static enum status write_all(char **out, size_t *len, const struct people *peopl
 	return fclose(f) == 0 && is_written ? ST_OK : ST_NO_MEMORY;
 }
 
+/* run-off.md 1.1 */
+static enum status link_run_off(json_t *root, const struct manifest *earlier)
+{
+	struct edit e = { .manifest = earlier };
+
+	put(&e, root, "run_off",
+	    json_pack("{s:o, s:o}", "election", jnode_make_hex(earlier->election_id, ELECTION_ID_BYTES),
+	              "posts", ids_of(&e, json_object_get(root, "contests"))));
+	return e.has_failed ? ST_NO_MEMORY : ST_OK;
+}
+
 enum status next_ballot_write_people(char **out, size_t *len, const struct people *people,
                                      const struct result *r)
 {
@@ -323,6 +335,8 @@ enum status next_ballot_write_people(char **out, size_t *len, const struct peopl
 
 	*out = NULL;
 	drop_keys(root, HOURS);
+	if (st == ST_OK && r->manifest->format >= MANIFEST_FORMAT_10)
+		st = link_run_off(root, r->manifest);
 	if (st == ST_OK)
 		st = write_all(out, len, people, root, r->manifest->languages[0]);
 	json_decref(root);

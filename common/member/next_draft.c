@@ -3,6 +3,7 @@
  */
 #include "common/member/next_draft.h"
 
+#include "common/audit/hall.h"
 #include "common/base/clock.h"
 #include "common/desk/motion.h"
 #include "common/ledger/amend.h"
@@ -134,15 +135,24 @@ enum status next_draft_add_successor(struct workspace *d, const struct next_draf
 	return st;
 }
 
-/* The body of `next-vote` is the anchor and then the successor. */
+/* The body of `next-vote` is the anchor, the successor and, since format 10, a number of statements
+ * that must settle as much as the chain's do (hall.md 8.3). */
+static bool is_request_for(const struct proposal *p, const struct manifest *next,
+                           const struct workspace *d)
+{
+	const size_t len = 1 + 2 * ELECTION_ID_BYTES;
+	const bool has_number = d->manifest->format >= MANIFEST_FORMAT_10;
+
+	return p->tx[0] == TX_NEXT_VOTE && p->by_len > 0 && p->tx_len == len + has_number &&
+	       memcmp(p->tx + 1 + ELECTION_ID_BYTES, next->election_id, ELECTION_ID_BYTES) == 0 &&
+	       !(has_number && present_is_awaited(d->audit.election, p->tx[len]));
+}
+
 bool next_draft_find_request(struct proposal *out, const struct next_draft *draft,
                              const struct workspace *d)
 {
 	for (size_t i = 0; i < d->files.count; i++)
-		if (motion_read(out, d, &d->files.items[i]) && out->tx[0] == TX_NEXT_VOTE &&
-		    out->by_len > 0 && out->tx_len == 1 + 2 * ELECTION_ID_BYTES &&
-		    memcmp(out->tx + 1 + ELECTION_ID_BYTES, draft->manifest->election_id,
-		           ELECTION_ID_BYTES) == 0)
+		if (motion_read(out, d, &d->files.items[i]) && is_request_for(out, draft->manifest, d))
 			return true;
 	return false;
 }

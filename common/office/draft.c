@@ -16,11 +16,11 @@
 /* --- arguments -------------------------------------------------------------------------------- */
 
 static const char *const NOTICES[] = { "correction", "withdrawal", "called-off", "named", NULL };
-static const char *const DECISIONS[] = { "lot", "declined", "annulled", "other", NULL };
+static const char *const DECISIONS[] = { "lot", "declined", "annulled", "other", "run-off", NULL };
 
 const char *draft_kind_name(enum tx_type type, unsigned int kind)
 {
-	if (kind < 1 || kind > 4)
+	if (kind < 1 || kind > (type == TX_DECISION ? DECISION_RUN_OFF : (unsigned int)NOTICE_NAMED))
 		return "?";
 	return (type == TX_DECISION ? DECISIONS : NOTICES)[kind - 1];
 }
@@ -35,9 +35,9 @@ static enum status find_kind(uint8_t *out, enum tx_type type, const char *name, 
 			return ST_OK;
 		}
 	}
-	return fault_set(fault, ST_USAGE, "--kind must be %s", type == TX_DECISION ?
-	                 "lot, declined, annulled or other" :
-	                 "correction, withdrawal, called-off or named");
+	return fault_set(fault, ST_USAGE, "--kind must be %s",
+	                 type == TX_DECISION ? "lot, run-off, declined, annulled or other" :
+	                                       "correction, withdrawal, called-off or named");
 }
 
 /* The text after "LANGUAGE=".  NULL if no argument, or more than one, has that prefix. */
@@ -186,6 +186,7 @@ static enum status draft_notice(struct writer *w, enum tx_type type,
 	    outcome_is_reopen(&m->contests[n.contest].outcome, n.option))
 		return fault_set(fault, ST_USAGE, "the option to re-open nominations is part of the signed "
 		                 "rules, and cannot be withdrawn");
+	n.run_off = request->run_off;
 	amend_notice_body(w, &n);
 	return ST_OK;
 }

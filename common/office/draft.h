@@ -19,6 +19,7 @@ struct draft_request {
 	const char *closes;          /* "2026-11-03T21:00+01:00" */
 	const char *members_close;   /* only with paper ballots; a NULL time is not changed */
 	const char *successor;       /* fingerprint of the replacement election: 64 hex digits */
+	const uint8_t *run_off;      /* for that kind of decision: its fingerprint, or NULL */
 	const char *const *texts;    /* "en=...", one for each language */
 	size_t texts_len;
 };

@@ -262,6 +262,12 @@ static enum status show_notice(const struct election *e, const struct tx *tx)
 		show_text(fault_word("option       "), m, &m->contests[n.contest].options[n.option].name);
 	if (tx->type == TX_NOTICE && n.kind == NOTICE_CALLED_OFF)
 		show_indented("this contest will NEVER be counted");
+	if (n.run_off != NULL) {
+		char fingerprint[80];
+
+		hex_groups(fingerprint, n.run_off, ELECTION_ID_BYTES);
+		show_indented("the run-off has the fingerprint %s", fingerprint);
+	}
 	cli_say("public text");
 	show_words(m, &n.texts);
 	return tx->type == TX_DECISION ? show_succession(e, &n) : ST_OK;
@@ -287,11 +293,11 @@ static enum status show_cancel(const struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-static enum status show_next_vote(const struct tx *tx)
+static enum status show_next_vote(const struct election *e, const struct tx *tx)
 {
 	char fingerprint[80];
 	struct amend_next_vote n;
-	enum status st = amend_next_vote_decode(&n, tx);
+	enum status st = amend_next_vote_decode(&n, tx, election_manifest(e)->format);
 
 	if (st != ST_OK)
 		return st;
@@ -436,7 +442,7 @@ static enum status show(const struct election *e, const struct tx *tx)
 	case TX_CANCEL:
 		return show_cancel(e, tx);
 	case TX_NEXT_VOTE:
-		return show_next_vote(tx);
+		return show_next_vote(e, tx);
 	case TX_GENESIS:
 	case TX_DKG_COMMIT:
 	case TX_DKG_DEAL:

@@ -180,6 +180,22 @@ static int max_notice_kind(const struct manifest *m)
 	return manifest_has_late_names(m) ? NOTICE_NAMED : NOTICE_CALLED_OFF;
 }
 
+static int max_decision_kind(const struct manifest *m)
+{
+	return m->format >= MANIFEST_FORMAT_10 ? DECISION_RUN_OFF : DECISION_OTHER;
+}
+
+/* run-off.md 2.1 */
+static enum status check_run_off(const struct manifest *m, const struct amend_notice *n)
+{
+	if (n->option == AMEND_WHOLE || !manifest_allows_run_off(&m->contests[n->contest]) ||
+	    outcome_is_reopen(&m->contests[n->contest].outcome, n->option))
+		return ST_RANGE;
+	return n->run_off != NULL && mem_is_equal(n->run_off, m->election_id, sizeof(m->election_id)) ?
+	           ST_ELECTION :
+	           ST_OK;
+}
+
 /* A notice or decision has a kind that fits its contest and option, and is signed by the officer
  * and enough trustees (protocol.md 7.16). */
 static enum status check_notice(const struct amendment *l)
@@ -193,8 +209,10 @@ static enum status check_notice(const struct amendment *l)
 	    (st = check_subject(m, &msg, is_decision)) != ST_OK ||
 	    (st = check_texts(&msg.texts)) != ST_OK)
 		return st;
-	if (msg.kind < 1 || msg.kind > (is_decision ? (int)DECISION_OTHER : max_notice_kind(m)))
+	if (msg.kind < 1 || msg.kind > (is_decision ? max_decision_kind(m) : max_notice_kind(m)))
 		return ST_FORMAT;
+	if (msg.kind == DECISION_RUN_OFF && (st = check_run_off(m, &msg)) != ST_OK)
+		return st;
 	if (!is_decision && (msg.contest == AMEND_WHOLE ||
 	                     ((msg.kind == NOTICE_WITHDRAWAL || msg.kind == NOTICE_NAMED) &&
 	                      msg.option == AMEND_WHOLE) ||
@@ -254,10 +272,12 @@ static enum status check_entries(const struct election_params *p, const struct s
 	if (s->subject == STATEMENT_HAND_COUNT && p->phase != PHASE_FINAL)
 		return ST_PHASE;
 	for (size_t i = 0; i < s->count; i++) {
-		const uint16_t index = statement_entry_at(s, i).index;
+		const struct statement_entry entry = statement_entry_at(s, i);
 
-		if (s->subject == STATEMENT_HAND_COUNT ? index >= m->contests_len :
-		                                         !manifest_is_district(m, index))
+		if (s->subject == STATEMENT_HAND_COUNT ? entry.index >= m->contests_len :
+		                                         !manifest_is_district(m, entry.index))
+			return ST_RANGE;
+		if (entry.without_card > 0 && !manifest_counts_present(m))
 			return ST_RANGE;
 	}
 	return ST_OK;
@@ -271,7 +291,8 @@ static enum status check_statement(const struct election_params *p, const struct
 	struct signable m;
 	enum status st;
 
-	if ((st = statement_decode(&msg, tx)) != ST_OK || (st = check_entries(p, &msg)) != ST_OK)
+	if ((st = statement_decode(&msg, tx, p->manifest->format)) != ST_OK ||
+	    (st = check_entries(p, &msg)) != ST_OK)
 		return st;
 	if ((key = check_reporter(p->manifest, &msg.by)) == NULL)
 		return ST_ROLE;
@@ -285,7 +306,7 @@ static enum status check_next_vote(const struct amendment *l)
 {
 	const struct manifest *m = l->p->manifest;
 	struct amend_next_vote msg;
-	enum status st = amend_next_vote_decode(&msg, l->tx);
+	enum status st = amend_next_vote_decode(&msg, l->tx, m->format);
 
 	if (st != ST_OK)
 		return st;

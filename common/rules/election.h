@@ -230,6 +230,7 @@ struct election_notice {
 	uint16_t contest;
 	uint16_t option;                    /* AMEND_WHOLE: the contest */
 	const char *text;
+	const uint8_t *run_off; /* with DECISION_RUN_OFF: its fingerprint, or NULL */
 };
 /* Of the first LIMIT_NOTICES of the chain what voters are told, in its order.  Returns how many. */
 size_t election_notices(const struct election *e, uint16_t language,
@@ -279,6 +280,10 @@ MUST_USE enum status election_report_number(const struct election *e,
  * after the last. *out has no signature, and is valid until the state changes. */
 struct statement;
 bool election_next_statement(const struct election *e, size_t *at, struct statement *out);
+/* How many statements the chain has. Each one outdates the result's documents. */
+unsigned int election_statements(const struct election *e);
+/* The same, but after `next-vote` only those that its signers had seen (hall.md 8.3). */
+unsigned int election_statements_seen(const struct election *e);
 /* How many statements this author has made, which is the number of the last one. */
 unsigned int election_statements_by(const struct election *e, const struct report_party *by);
 /* The fingerprint that `next-vote` names (hall.md §5), or NULL. */

@@ -130,8 +130,11 @@ static void read_notice(struct election_notice *out, const struct state_notice *
 
 	for (uint16_t k = 0; k < language; k++)
 		text += strlen(text) + 1;
-	*out = (struct election_notice){ .kind = n->kind, .contest = n->contest, .option = n->option,
-	                                 .text = text };
+	*out = (struct election_notice){ .kind = n->kind,
+		                             .contest = n->contest,
+		                             .option = n->option,
+		                             .text = text,
+		                             .run_off = n->has_run_off ? n->run_off : NULL };
 }
 
 bool election_notice_at(const struct election *e, size_t index, uint16_t language,

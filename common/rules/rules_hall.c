@@ -22,10 +22,25 @@ bool election_next_statement(const struct election *e, size_t *at, struct statem
 	if (*at >= all->len)
 		return false;
 	reader_init(&r, all->bytes + *at, all->len - *at);
-	st = statement_read(&r, out);
+	st = statement_read(&r, out, e->m->format);
 	assert(st == ST_OK);
 	*at += r.pos;
 	return true;
+}
+
+unsigned int election_statements(const struct election *e)
+{
+	struct statement s;
+	unsigned int count = 0;
+
+	for (size_t at = 0; election_next_statement(e, &at, &s);)
+		count++;
+	return count;
+}
+
+unsigned int election_statements_seen(const struct election *e)
+{
+	return e->now.successor.is_recorded ? e->now.successor.statements : election_statements(e);
 }
 
 unsigned int election_statements_by(const struct election *e, const struct report_party *by)
@@ -53,16 +68,19 @@ static enum status keep_statement(struct election *e, const struct tx_signed *si
 	return old.len > 0 ? state_spend(e, old.bytes) : ST_OK;
 }
 
-/* hall.md 3.2 */
+/* hall.md 3.2, 3.5 */
 enum status rule_statement(struct election *e, const struct tx *tx)
 {
 	struct statement s;
-	enum status st = statement_decode(&s, tx);
+	enum status st = statement_decode(&s, tx, e->m->format);
 
 	if (st != ST_OK)
 		return st;
 	if (s.number != election_statements_by(e, &s.by) + 1)
 		return ST_ORDER;
+	for (size_t i = 0; i < s.count; i++)
+		if (statement_entry_at(&s, i).decisions > e->now.decisions)
+			return ST_RANGE;
 	return keep_statement(e, &s.sig);
 }
 
@@ -71,7 +89,7 @@ enum status rule_next_vote(struct election *e, const struct tx *tx)
 {
 	struct state_successor *next = &e->now.successor;
 	struct amend_next_vote msg;
-	enum status st = amend_next_vote_decode(&msg, tx);
+	enum status st = amend_next_vote_decode(&msg, tx, e->m->format);
 
 	if (st != ST_OK)
 		return st;
@@ -79,6 +97,9 @@ enum status rule_next_vote(struct election *e, const struct tx *tx)
 		return ST_DUPLICATE;
 	if (next->is_in_cancel && memcmp(next->id, msg.successor, sizeof(next->id)) != 0)
 		return ST_ELECTION;
+	if (msg.statements > election_statements(e))
+		return ST_RANGE;
+	next->statements = msg.statements;
 	memcpy(next->id, msg.successor, sizeof(next->id));
 	next->is_recorded = true;
 	return ST_OK;

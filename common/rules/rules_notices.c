@@ -23,6 +23,8 @@ static enum status keep_notice(struct election *e, struct state_notice **list, s
 	size_t texts_len = 0;
 	enum status st;
 
+	if ((kept.has_run_off = msg->run_off != NULL))
+		memcpy(kept.run_off, msg->run_off, sizeof(kept.run_off));
 	for (unsigned int i = 0; i < msg->texts.count; i++) {
 		memcpy(texts + texts_len, msg->texts.text[i], msg->texts.len[i]);
 		texts_len += msg->texts.len[i];

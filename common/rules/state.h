@@ -76,6 +76,8 @@ struct state_notice {
 	uint8_t kind;
 	uint16_t contest;
 	uint16_t option;
+	bool has_run_off;
+	uint8_t run_off[32];
 	struct params_blob texts;
 };
 
@@ -100,6 +102,7 @@ struct state_mixing {
 struct state_successor {
 	bool is_in_cancel; /* `cancel` named it */
 	bool is_recorded;  /* `next-vote` did */
+	uint8_t statements; /* that its signers had seen */
 	uint8_t id[32];
 };
 

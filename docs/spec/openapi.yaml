@@ -1053,17 +1053,15 @@ components:
           minimum: 0
           maximum: 8
           description: >-
-            From 5 on, the organisation and the operator are signed, removed members leave the base
-            of turnout and quorum, and `quorum` applies to ranked questions. Otherwise the election
-            gets the oldest format that can describe it. `meek`, STV with groups, `is_reopen` and
-            more seats than options give format 6. See also the problems `old-partner` and `vacant`.
+            From 5 on, the organisation and the operator are signed, and removed members leave the base
+            of turnout and quorum. Otherwise the election gets the oldest format that can describe it.
+            `meek`, `is_reopen` and more seats than options give format 6; STV with groups, and a
+            ranking with `is_reopen`, give 10. See also the problems `old-partner` and `vacant`.
         counting_rules:
           type: integer
           minimum: 0
           maximum: 8
-          description: >-
-            Set it to 8, which gives format 7 or 8 where that corrects a count with groups or `is_reopen`.
-            Otherwise it keeps an older format, and for STV its `plan.format_note` has a warning.
+          description: Accepted for stored drafts. Every draft gets the corrected rules.
         ballot_checks:
           type: integer
           minimum: 0
@@ -2015,7 +2013,7 @@ components:
           description: Of ballots, minutes, and all sentences about the meeting.
         zone: {type: string, maxLength: 64}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
-        counting_rules: {type: integer, minimum: 0, maximum: 8, description: 8 corrects STV with `reopen`.}
+        counting_rules: {type: integer, minimum: 0, maximum: 8, description: It has no effect.}
         sends_links: {type: boolean, description: Members with an address get their card by email.}
         holder: {type: string, enum: [server, phones], default: server}
     AgendaItem:

@@ -35,6 +35,24 @@ static bool is_my_turn(const struct workspace *d, struct register_lacks lacks)
 	       register_count_is_offered(d) && !author_is_waiting(d, STATEMENT_REGISTER);
 }
 
+/* Is the usual count on record, and an outcome still open? Only the trustees can then settle it. */
+static bool needs_settling(const struct workspace *d)
+{
+	const struct register_lacks lacks = outstanding(d);
+
+	return d != NULL && d->me.role != PERSON_MACHINE && !lacks.organiser && !lacks.witness &&
+	       register_count_is_awaited(d);
+}
+
+/* The role in which this user states the count: to settle it, an official does so as a trustee. */
+static size_t stating_role(const struct roles *all)
+{
+	for (size_t i = 1; i < all->count && needs_settling(own_desk(all)); i++)
+		if (role_is_sound(&all->role[i]) && slot_role(all->role[i].member.slot) == PERSON_TRUSTEE)
+			return i;
+	return 0;
+}
+
 const char *register_step_command(const struct roles *all)
 {
 	const struct workspace *d = own_desk(all);
@@ -65,7 +83,7 @@ void register_step_add_result(struct notices *to, const struct workspace *d, con
 	}
 	if (has_surplus)
 		notices_add(to, TALK_WAIT, "%s", text);
-	if (hall_statements(r->election) > 0)
+	if (election_statements(r->election) > 0)
 		result_register_lines(&(struct result_lines){ add_line, to }, r, l, true);
 }
 
@@ -79,7 +97,7 @@ static bool counts_differ(const struct workspace *d)
 	hall_count(&count, d->audit.election);
 	for (uint16_t unit = 0; count.is_due && unit < d->manifest->units_len; unit++) {
 		hall_register(&x, &count, unit);
-		for (unsigned int i = 1; i < x.count; i++)
+		for (unsigned int i = 1; !x.is_settled && i < x.count; i++)
 			if (x.at[i].value != x.at[0].value)
 				return true;
 	}
@@ -114,11 +132,17 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 		            "Show the register to a trustee who is not an official, and ask "
 		            "them to confirm its count. Wait for that before you print the "
 		            "sheet.");
+	else if (needs_settling(d))
+		notices_add(to, TALK_NEXT,
+		            "The outcome stays open until %u trustees have stated the same numbers. They "
+		            "count the register together, and each of them types: register",
+		            d->manifest->threshold);
 	else if (counts_differ(d))
 		notices_add(to, TALK_NEXT,
 		            "The counts of the register differ. Before the sheet is printed, count it "
 		            "again together. Whoever was wrong types: register");
-	return lacks.organiser || lacks.witness || author_is_waiting(d, STATEMENT_REGISTER);
+	return lacks.organiser || lacks.witness || author_is_waiting(d, STATEMENT_REGISTER) ||
+	       needs_settling(d);
 }
 
 void register_step_add_next(struct notices *to, const struct roles *all)
@@ -135,13 +159,14 @@ void register_step_add_next(struct notices *to, const struct roles *all)
 
 enum status register_step_run(struct session *s, struct fault *fault)
 {
+	const size_t i = stating_role(&s->roles);
+	const struct member *me = &s->roles.role[i].member;
 	char path[LIMIT_PATH_BYTES];
 
 	/* An interrupted hand count may have left its findings. */
-	(void)unlink(findings_path(path, member_path(&s->roles.role[0].member, MEMBER_KEYS).text,
-	                           own_desk(&s->roles)->manifest));
-	return session_visit(s, 0, slot_role(s->roles.role[0].member.slot), ROLE_REQUEST_REGISTER,
-	                     fault);
+	(void)unlink(
+		findings_path(path, member_path(me, MEMBER_KEYS).text, own_desk(&s->roles)->manifest));
+	return session_visit(s, i, slot_role(me->slot), ROLE_REQUEST_REGISTER, fault);
 }
 
 static enum status may_skip_register(bool *goes_on, struct session *s, struct fault *fault)
@@ -154,6 +179,9 @@ static enum status may_skip_register(bool *goes_on, struct session *s, struct fa
 		return ST_OK;
 	screen_lend(&s->screen);
 	talk_gap();
+	if (register_count_is_awaited(own_desk(&s->roles)))
+		talk_say(TALK_STOP, "An outcome of the last vote still depends on how many members were "
+		                    "present.");
 	talk_say(TALK_WAIT, "The register's count has not been both stated and confirmed, and the "
 	                    "sheet says so. It can be recorded only while enough trustees' computers "
 	                    "are running.");

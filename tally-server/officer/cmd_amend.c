@@ -5,7 +5,9 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/official.h"
 
-#include "common/audit/result.h"
+#include "common/audit/succession/result_run_off.h"
+#include "common/audit/succession/succession.h"
+#include "common/explain/result_words.h"
 #include "common/office/show.h"
 
 #include <stdio.h>
@@ -52,19 +54,94 @@ static enum status finish(struct proposal *p, const struct election_params *para
 
 /* --- notices and decisions ------------------------------------------------------------------- */
 
+/* Verifies the archive of --run-off, and gives its fingerprint if it elects this option. */
+static enum status confirm_run_off(uint8_t fingerprint[static ELECTION_ID_BYTES],
+                                   const struct result_contest *c, uint16_t option,
+                                   struct fault *fault)
+{
+	struct manifest *m = succession_peek(opt.run_off);
+	struct result *later = NULL;
+	struct audit a;
+	enum status st;
+
+	if (m == NULL)
+		return fault_set(fault, ST_FORMAT, "%s is not an election's archive", opt.run_off);
+	memcpy(fingerprint, m->election_id, ELECTION_ID_BYTES);
+	manifest_free(m);
+	if ((st = office_archive(&a, opt.run_off, fingerprint, fault)) == ST_OK &&
+	    (st = result_new(&later, a.election, false)) != ST_OK)
+		(void)fault_set(fault, st, "not enough memory");
+	if (st == ST_OK && !result_confirms_run_off(later, c, option)) {
+		st = fault_set(fault, ST_CONFLICT, "%s is not a run-off of this post that elected \"%s\"",
+		               opt.run_off, opt.wish.option);
+		fault_next(fault, "Check --option, and export the run-off's archive after its count.");
+	}
+	result_free(later);
+	audit_free(&a);
+	return st;
+}
+
+/* Refuses a run-off that would have no effect (run-off.md 2.4). */
+static enum status check_run_off(uint8_t fingerprint[static ELECTION_ID_BYTES],
+                                 const struct result *r, struct fault *fault)
+{
+	const uint16_t post = opt.wish.contest == NULL ?
+	                          MANIFEST_NONE :
+	                          manifest_find_post(r->manifest, opt.wish.contest);
+	const struct result_contest *c = post < r->posts_len ? &r->contests[post] : NULL;
+	const uint16_t option = c == NULL || opt.wish.option == NULL ?
+	                            MANIFEST_NONE :
+	                            manifest_find_option(c->contest, opt.wish.option);
+
+	if (r->manifest->format < MANIFEST_FORMAT_10)
+		return fault_set(fault, ST_USAGE,
+		                 "this election's rules have no such decision: use --kind "
+		                 "lot after a tie, and otherwise --kind other");
+	if (option == MANIFEST_NONE)
+		return fault_set(fault, ST_USAGE,
+		                 "a run-off needs a counted election, the id of a contest "
+		                 "in --contest, and that of its winner in --option");
+	if (result_is_motion(c) || result_open_seats(c) == 0)
+		return fault_set(fault, ST_CONFLICT, "\"%s\" has no seat that a run-off can fill",
+		                 opt.wish.contest);
+	if (!result_may_win_run_off(c, option))
+		return fault_set(fault, ST_CONFLICT, "\"%s\" cannot take the open seat", opt.wish.option);
+	return opt.run_off == NULL ? ST_OK : confirm_run_off(fingerprint, c, option, fault);
+}
+
+/* Completes opt.wish for a decision of the kind run-off, and leaves any other as it is. */
+static enum status prepare_run_off(uint8_t fingerprint[static ELECTION_ID_BYTES],
+                                   const struct election *e, struct fault *fault)
+{
+	struct result *r;
+	enum status st;
+
+	if (strcmp(opt.wish.kind, draft_kind_name(TX_DECISION, DECISION_RUN_OFF)) != 0)
+		return opt.run_off == NULL ? ST_OK :
+		                             fault_set(fault, ST_USAGE, "--run-off needs --kind run-off");
+	if ((st = result_new(&r, e, false)) != ST_OK)
+		return fault_set(fault, st, "not enough memory");
+	st = check_run_off(fingerprint, r, fault);
+	result_free(r);
+	opt.wish.run_off = opt.run_off == NULL ? NULL : fingerprint;
+	return st;
+}
+
 static int propose_amendment(enum tx_type type)
 {
 	const struct election_params *params;
 	struct proposal p;
 	struct fault fault = { 0 };
 	struct audit a;
-	uint8_t *tx = malloc(LIMIT_TX_BYTES);
+	uint8_t *tx = malloc(LIMIT_TX_BYTES), run_off[ELECTION_ID_BYTES];
 	enum status st = open_election(&a, &params, &fault);
 
 	if (st == ST_OK && tx == NULL)
 		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 	opt.wish.texts = opt.files.word;   /* wish: the requested notice or decision */
 	opt.wish.texts_len = opt.files.count;
+	if (st == ST_OK && type == TX_DECISION)
+		st = prepare_run_off(run_off, a.election, &fault);
 	if (st == ST_OK)
 		st = draft_make(&p, tx, LIMIT_TX_BYTES, type, &opt.wish, a.election, &fault);
 	if (st == ST_OK)

@@ -42,9 +42,6 @@ static void tell_format(const struct manifest *m, const char *by)
 	else if (by[0] != '\0')
 		cli_say("note: the definition does not specify a format; because of \"%s\", format %u is "
 		        "used", by, m->format);
-	if (manifest_has_outdated_count(m))
-		(void)fprintf(stderr, "%s\n", fault_word(FAULT_TEXT("warning: this format's counting rules "
-		              "can elect a candidate whom most voters rejected: set \"format\" to 8")));
 }
 
 static enum status compile(struct manifest **out, struct fault *fault)

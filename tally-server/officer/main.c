@@ -219,10 +219,17 @@ static const struct cli_option NOTICE[] = {
 };
 
 static const struct cli_option DECIDE[] = {
-	OPT_KEY, OPT_PASS, OPT_ARCHIVE, OPT_PRINT,
+	OPT_KEY,
+	OPT_PASS,
+	OPT_ARCHIVE,
+	OPT_PRINT,
 	{ "move-up", 0, CLI_FLAG, &opt.may_move_up, NULL,
 	  "the successors have agreed to give up their other posts", 0, 0, false },
-	OPT_WORDS("lot, declined, annulled or other"), OPT_OUT("the proposal"), OPT_END
+	{ "run-off", 0, CLI_TEXT, &opt.run_off, "FILE",
+	  "for run-off: that vote's archive, unless it was held without Kalpis", 0, 0, false },
+	OPT_WORDS("lot, run-off, declined, annulled or other"),
+	OPT_OUT("the proposal"),
+	OPT_END
 };
 
 static const struct cli_option DEVICE[] = {

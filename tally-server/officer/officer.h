@@ -71,6 +71,7 @@ struct officer_options {
 	bool is_letter;          /* paper as in North America */
 	struct draft_request wish;
 	bool may_move_up;
+	const char *run_off;
 	struct report_wish report;
 	struct workflow_options flow;
 	const char *member;

@@ -162,6 +162,8 @@ static bool announcement(FILE *out, const struct auto_run *run)
 		[DECISION_DECLINED] = WORDS("The organiser wants to record that a winner has declined."),
 		[DECISION_ANNULLED] = WORDS("The organiser wants to annul a result."),
 		[DECISION_OTHER] = WORDS("The organiser wants to add a ruling to the result."),
+		[DECISION_RUN_OFF] = WORDS("The organiser wants to record who won a run-off. This server "
+		                           "has not checked it."),
 	};
 	/* NOLINTEND(bugprone-suspicious-missing-comma) */
 	const struct manifest *m = run->facts.m;

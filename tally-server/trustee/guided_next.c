@@ -6,6 +6,7 @@
 #include "common/base/file.h"
 #include "common/define/vote_number.h"
 #include "common/desk/motion.h"
+#include "common/desk/register_count.h"
 #include "common/desk/review/pages.h"
 #include "common/rules/genesis.h"
 #include "common/member/next_ballot.h"
@@ -158,6 +159,10 @@ static enum status judge(const struct keyring *s, const struct manifest *m, cons
 		              fault);
 	if (has_signed(r, m))
 		return ST_OK;
+	if (register_count_is_awaited(d))
+		return refuse(WORDS("An outcome of the last vote still depends on how many members were "
+		                    "present."),
+		              fault);
 	if (r->is_approved != 0)
 		return refuse(WORDS("You have already approved another ballot as the next vote."), fault);
 	if (m->previous.draft <= r->draft)

@@ -57,6 +57,9 @@ def in_python(case):
     gone = {o for o in options if case["withdrawn"][o]}
     if rule.ENCODING == "pairs":
         place = rule.count(case["before"], set(options) - gone)
+        if case.get("format", 6) >= 10 and "reopen" in case:
+            d, reopen = case["before"], case["reopen"]
+            case = {**case, "beating": [o for o in options if d[o][reopen] > d[reopen][o]]}
         answer = outcome.from_places(case, [place.get(o, 0) for o in options]) \
             if any(map(any, case["before"])) else outcome.without_ballots(case, case["withdrawn"])
     else:
@@ -106,7 +109,7 @@ def check_vectors():
                [case["name"] for case, a, b in zip(cases, answers, results, strict=True) if a != b])
 
 
-def check_rules(r, count, formats=(6, 7, 8)):
+def check_rules(r, count, formats=(6, 7, 8, 10, 10)):
     names = [name for name in RULES for _ in range(1 if RULES[name].ENCODING == "pairs" else 4)]
     cases = [draw(r, names[i % len(names)], r.choice(formats)) for i in range(count)]
     answers = count_all(cases, in_python)

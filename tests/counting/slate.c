@@ -160,9 +160,11 @@ static enum decision_kind kind_of(const json_t *decision)
 {
 	const char *name = json_string_value(json_array_get(decision, 0));
 
-	return strcmp(name, "lot") == 0 ? DECISION_LOT :
+	return strcmp(name, "lot") == 0      ? DECISION_LOT :
+	       strcmp(name, "run-off") == 0  ? DECISION_RUN_OFF :
 	       strcmp(name, "declined") == 0 ? DECISION_DECLINED :
-	       strcmp(name, "annulled") == 0 ? DECISION_ANNULLED : DECISION_OTHER;
+	       strcmp(name, "annulled") == 0 ? DECISION_ANNULLED :
+	                                       DECISION_OTHER;
 }
 
 static struct result *count_all(const struct manifest *m, const json_t *of, uint32_t more_members)

@@ -147,10 +147,9 @@ static json_t *answer(const json_t *of)
 
 		for (size_t i = 0; i < options; i++)
 			votes[w][i] = item(json_object_get(way, "votes"), i);
-		counts[w] = (struct outcome_count){
-			votes[w], number(way, "valid"), number(way, "ballots"), number(way, "roll"),
-			(unsigned int)number(way, "decimals")
-		};
+		counts[w] = (struct outcome_count){ votes[w], number(way, "valid"), number(way, "ballots"),
+			                                number(way, "roll"),
+			                                .decimals = (unsigned int)number(way, "decimals") };
 	}
 	for (size_t i = 0; i < options; i++) {
 		withdrawn[i] = json_is_true(json_array_get(gone, i));

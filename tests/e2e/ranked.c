@@ -97,13 +97,16 @@ static size_t run(struct count *out, const char *rule, const json_t *of)
 	struct count_pile *piles = calloc(len + 1, sizeof(*piles));
 	bool withdrawn[RANKING_OPTIONS_MAX];
 	struct count_pairs pairs;
-	const struct outcome_rule limits = {
-		.seats = papers != NULL ? number(of, "seats") : 1, .reopen = (uint16_t)number(of, "reopen"),
-		.has_reopen = json_object_get(of, "reopen") != NULL,
-		.is_format7 = number(of, "format") >= 7, .is_format8 = number(of, "format") >= 8,
-		.no_further_places = json_is_true(json_object_get(of, "no_further_places")),
-		.categories = categories, .categories_len = (uint16_t)json_array_size(caps)
-	};
+	const struct outcome_rule limits = { .seats = papers != NULL ? number(of, "seats") : 1,
+		                                 .reopen = (uint16_t)number(of, "reopen"),
+		                                 .has_reopen = json_object_get(of, "reopen") != NULL,
+		                                 .is_format7 = number(of, "format") >= 7,
+		                                 .is_format8 = number(of, "format") >= 8,
+		                                 .is_format10 = number(of, "format") >= 10,
+		                                 .no_further_places = json_is_true(
+											 json_object_get(of, "no_further_places")),
+		                                 .categories = categories,
+		                                 .categories_len = (uint16_t)json_array_size(caps) };
 	const struct count_input in = { (uint16_t)options, withdrawn, &limits, piles, len, &pairs,
 	                                { { 0 }, SEED, 32, number(of, "contest") } };
 

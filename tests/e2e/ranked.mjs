@@ -24,7 +24,7 @@ const ZEROS = frame(Buffer.alloc(32));
 function byRule(given, rankings) {
   const { rule, before, seats, reopen = -1, categories, withdrawn, format } = given;
   const noFurtherPlaces = given.no_further_places;
-  const since = { isFormat7: format >= 7, isFormat8: format >= 8 };
+  const since = { isFormat7: format >= 7, isFormat8: format >= 8, isFormat10: format >= 10 };
   const limits = { seats, reopen, categories, noFurtherPlaces, ...since };
   const counter = core.COUNTERS[rule];
   const last = counter.rounds && core.countWithCaps(counter.rounds, { ...rankings, ...limits });

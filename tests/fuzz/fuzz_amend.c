@@ -102,7 +102,7 @@ static bool put_statement(struct writer *w, const struct tx *tx)
 	struct statement_entry entries[LIMIT_UNITS];
 	struct statement s;
 
-	if (statement_decode(&s, tx) != ST_OK)
+	if (statement_decode(&s, tx, 9) != ST_OK && statement_decode(&s, tx, 10) != ST_OK)
 		return false;
 	must(tx->wire_len <= STATEMENT_BYTES_MAX);
 	for (size_t i = 0; i < s.count; i++)
@@ -116,9 +116,11 @@ static bool put_next_vote(struct writer *w, const struct tx *tx)
 {
 	struct amend_next_vote n;
 
-	if (amend_next_vote_decode(&n, tx) != ST_OK)
+	const unsigned int format = amend_next_vote_decode(&n, tx, 9) == ST_OK ? 9 : 10;
+
+	if (amend_next_vote_decode(&n, tx, format) != ST_OK)
 		return false;
-	amend_next_vote_body(w, &n);
+	amend_next_vote_body(w, &n, format);
 	amend_official_write(w, n.officer.is_deputy, n.officer.sig);
 	put_cosigned(w, &n.by);
 	return true;

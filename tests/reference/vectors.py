@@ -21,7 +21,8 @@ FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "vectors
 ELECTIONS = {make.__name__: make for make in corpus.SCENARIOS
              if make.__name__ in ("hamlet", "borough", "hall", "choir", "chamber", "online",
                                   "outage", "postal", "owners", "foundation", "guild",
-                                  "union", "club", "society")} | {"lodge": slate.lodge}
+                                  "union", "club", "society", "assembly")} | \
+    {"lodge": slate.lodge}
 SEED = "vectors"
 HEADER = 5 + 207                               # bytes in a record's header and a block's header
 NEAR = 16                                      # this many equal bytes separate two changes

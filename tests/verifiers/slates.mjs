@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 
 const core = await import(resolve(process.argv[2]));
 const [PUBLISHED, WITHHELD, WITHDRAWAL] = [0, 1, 2];
-const DECISIONS = ["", "lot", "declined", "annulled", "other"];
+const DECISIONS = ["", "lot", "declined", "annulled", "other", "run-off"];
 const maths = new core.Maths(core.noble);
 const u32 = (value) => Buffer.from(Uint32Array.of(value).buffer).reverse();
 const lot = (...place) => maths.h("lot", Buffer.alloc(32), Buffer.alloc(32), ...place.map(u32));
@@ -22,10 +22,11 @@ function sumsOf(c, { votes, blank, before }) {
 
 /** The parts of a final state that the result is computed from. */
 function stateOf({ definition, counts, decisions, weights, removed = 0 }) {
+  const { format = 8 } = definition;
   const f = core.Fields.of(core.parse(Buffer.from(JSON.stringify(definition))), "manifest");
   const contests = f
     .each("contests", 1, 64)
-    .map((c) => core.readContest(c, 8, true, ["en"]))
+    .map((c) => core.readContest(c, format, true, ["en"]))
     .map((c) => (c.isRanked && !c.isCompared ? { ...c, rankings: 1 } : c));
   const sums = counts.map((count, i) => (count ? sumsOf(contests[i], count) : []));
   const groups = counts.map((count, contest) => {
@@ -36,8 +37,8 @@ function stateOf({ definition, counts, decisions, weights, removed = 0 }) {
   const entries = [...weights, ...Array(removed).fill(1)].map((weight) => ({ style: 0, weight }));
   return {
     m: {
-      ...core.readSlate(f, 8, ["en"], contests),
-      ...{ contests, languages: ["en"], styles: [{ contests: [...contests.keys()] }] },
+      ...core.readSlate(f, format, ["en"], contests),
+      ...{ hall: null, contests, languages: ["en"], styles: [{ contests: [...contests.keys()] }] },
     },
     tally: { groups, aggregates: sums.flatMap((own, group) => own.map(() => ({ group }))) },
     counts: sums.flat(),

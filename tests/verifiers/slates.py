@@ -18,7 +18,7 @@ METHODS = ("plurality", "approval", "points", "stv", "meek", "schulze", "borda")
 CAUSES = ("too-few-candidates", "reopen", "cap", "too-few-votes")
 FEATURES = (*METHODS, "uncontested", "weight", "both", "categories", "reopen", "no_further_places",
             "withheld", "no-quorum", "waits", "level", "lot", "won", "declined", "annulled",
-            "second count", "third count", "motion", "changed by removals")
+            "second count", "third count", "motion", "changed by removals", "run-off", "depends")
 RARE = ("changed through another post", "margin through another post")   # need 2,000 slates
 
 
@@ -31,7 +31,7 @@ def draw_options(r, count):
             for name in r.sample(PEOPLE, count)]
 
 
-def draw_contest(r, ident, method):
+def draw_contest(r, ident, method, number):
     options, seats = draw_options(r, r.randint(2, 5)), r.choice((1, 1, 2, 2, 3, 4))
     if r.random() < 0.03:
         options = [named("yes"), named("no")]
@@ -40,7 +40,9 @@ def draw_contest(r, ident, method):
     if r.random() < 0.12:
         c["quorum"] = r.choice((6, {"more_than": [1, 2]}))
     candidates, is_stv = [o["id"] for o in options], method in ("stv", "meek")
-    if r.random() < 0.45:
+    may_reopen = number < 10 or not (method in ("approval", "points") or
+                                     (method == "meek" and seats > 1))
+    if r.random() < 0.45 and may_reopen:
         options.insert(r.randint(0, len(options)), named("reopening"))
         c["reopen"] = "reopening"
         if is_stv and (r.random() < 0.15 or (method == "meek" and seats > 1)):
@@ -52,8 +54,9 @@ def draw_contest(r, ident, method):
             c["weight_decimals"] = 0
         if method == "points":
             c.update(type="score", each_max=2)
-        elif r.random() < 0.2:
-            c.update(needed="half", needed_of=r.choice(("votes", "ballots", "roll")))
+        elif r.random() < (0.2 if number < 10 else 0.7):
+            bases = ("votes", "ballots", "roll") + ("cards",) * (number >= 10)
+            c.update(needed="half", needed_of=r.choice(bases))
     else:
         c.update(type="ranked", rule=method, ranks=len(options) - 1)
     if r.random() < 0.35 and c["count"] != "both" and "no_further_places" not in c:
@@ -86,7 +89,7 @@ def draw_counts(r, c, weights, ballots):
                       for way in ways[c["count"]]]}
 
 
-def draw_decision(r, posts):
+def draw_decision(r, posts, contests):
     """Mostly one that takes effect."""
     def having(*statuses):
         return [(p, i) for p, post in posts.items() for i, s in enumerate(post["status"])
@@ -99,6 +102,10 @@ def draw_decision(r, posts):
     if tied:
         choices += [(12, "lot", tied), (8, "lot", having("declined", "annulled") or tied),
                     (4, "declined", tied), (6, "annulled", tied)]
+    losers = [(p, i) for p, i in having("not elected") if p in contests]
+    if contests:
+        choices += [(14, "run-off", losers), (6, "lot", losers),
+                    (8, "run-off", [(p, i) for p, i in tied if p in contests])]
     _, kind, targets = r.choices(choices, [weight for weight, *_ in choices])[0]
     return [kind, *r.choice(targets)] if targets else ["other", ALL, ALL]
 
@@ -107,7 +114,12 @@ def draw(r, method):
     """Returns a case, in which most contests use this method, and the Python verifier's answers
     after the count and after each decision."""
     methods = [method if r.random() < 0.7 else r.choice(METHODS) for _ in range(r.randint(2, 3))]
-    definition = {"contests": [draw_contest(r, *x) for x in zip(CONTESTS, methods)]}
+    number = r.choice((8, 10))
+    definition = {"format": number,
+                  "contests": [draw_contest(r, *x, number) for x in zip(CONTESTS, methods)]}
+    # Those that a run-off can name, but for their option to re-open, which it ignores.
+    contests = [i for i, c in enumerate(definition["contests"])
+                if number >= 10 and all(o["id"] != "yes" for o in c["options"])]
     if r.random() < 0.75:
         definition["if_declined"] = "count-again"
     for ident in ("treasurer", "auditors")[:r.choice((0, 0, 1, 2))]:
@@ -123,7 +135,7 @@ def draw(r, method):
     audit = Totals(case)
     steps = [in_python(audit)]
     for _ in range(r.randint(0, 4)):
-        case["decisions"].append(draw_decision(r, steps[-1]))
+        case["decisions"].append(draw_decision(r, steps[-1], contests))
         audit.decide(*case["decisions"][-1])
         steps.append(in_python(audit))
     return case, steps
@@ -134,7 +146,8 @@ class Totals:
 
     def __init__(self, case):
         self.counts, self.traces, self.slate = case["counts"], {}, None
-        m = self.m = SimpleNamespace(format=8, id=ZEROS, languages=["en"], weights_accepted=True,
+        m = self.m = SimpleNamespace(format=case["definition"].get("format", 8), id=ZEROS,
+                                     languages=["en"], weights_accepted=True, has_hall=False,
                                      _every_language=dict)
         m.contests = [contests.read(m, c) for c in case["definition"]["contests"]]
         manifest_slate.read(m, case["definition"])
@@ -310,8 +323,8 @@ def features_of(case, steps):
         if post["margin"] and any(s.startswith("won") for s in post["status"]):
             yield "margin through another post"
         yield from (status.split()[0] for status in post["status"])
-        yield from ("lot" for i, status in enumerate(post["status"])
-                    if status == "elected" and ["lot", index, i] in case["decisions"])
+        yield from (kind for i, status in enumerate(post["status"]) for kind in ("lot", "run-off")
+                    if status == "elected" and [kind, index, i] in case["decisions"])
 
 
 def check_slates(r, count):

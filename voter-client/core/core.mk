@@ -11,8 +11,8 @@ CORE_SRC += $(patsubst %,common/wire/%.c, \
             address promise)
 CORE_SRC += $(patsubst %,common/audit/%.c, \
             audit audit_attachments audit_report certificate_batch certified hall \
-            result result_count result_posts result_query result_ranked result_rules \
-            result_table view)
+            present result result_count result_posts result_query result_ranked result_rules \
+            succession/result_run_off result_table view)
 CORE_SRC += $(patsubst %,common/base/%.c, \
             alloc fault reader writer)
 CORE_SRC += $(patsubst %,common/ledger/%.c, \
@@ -23,7 +23,7 @@ CORE_SRC += $(patsubst %,common/define/%.c, \
             manifest_ballots manifest_belenios manifest_card_changes manifest_cards \
             manifest_claims manifest_day manifest_deadlines manifest_gateways manifest_hall \
             manifest_keys manifest_load manifest_outcome manifest_paper_ballots manifest_quorum \
-            manifest_ranked manifest_reopen manifest_slate roll roll_change)
+            manifest_ranked manifest_reopen manifest_run_off manifest_slate roll roll_change)
 CORE_SRC += $(patsubst %,common/ballot/%.c, \
             ballot ballotsetup facts slip)
 CORE_SRC += $(patsubst %,crypto/proof/%.c, \

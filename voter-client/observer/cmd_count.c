@@ -5,7 +5,6 @@
 #include "voter-client/observer/observer.h"
 
 #include "common/prompt/text_file.h"
-#include "common/text/fold.h"
 #include "voter-client/observer/count/recount.h"
 
 #include <stdio.h>
@@ -18,6 +17,7 @@ static const char *columns[LIST_MAX], *ignored[LIST_MAX], *blanks[LIST_MAX], *al
 static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id,
 	*encoding;
 static bool no_further_places, has_old_reopen;
+static uint64_t old_format;
 static struct ballot_options reading = {
 	.columns = { columns, 0, LIST_MAX }, .ignore = { ignored, 0, LIST_MAX },
 	.blank = { blanks, 0, LIST_MAX }, .alias = { aliases, 0, LIST_MAX },
@@ -34,7 +34,9 @@ const struct cli_option COUNT_OPTIONS[] = {
 	{ "no-further-places", 0, CLI_FLAG, &no_further_places, NULL,
 	  "end an STV count as soon as that option is elected", 0, 0, false },
 	{ "old-reopen-rule", 0, CLI_FLAG, &has_old_reopen, NULL,
-	  "count that option under STV as elections of format 7 do", 0, 0, false },
+	  "count that option as earlier releases did", 0, 0, false },
+	{ "format", 0, CLI_NUMBER, &old_format, "NUMBER",
+	  "with --old-reopen-rule: that election's format (default: 7)", 7, 9, false },
 	{ "sheet", 0, CLI_TEXT, &reading.sheet, "NAME", "the sheet with the ballots", 0, 0, false },
 	{ "encoding", 0, CLI_TEXT, &encoding, "NAME",
 	  "the encoding of a text file that is not UTF-8, such as windows-1250", 0, 0, false },
@@ -130,22 +132,6 @@ static enum status read_file(struct recount *r, struct fault *fault)
 	return st;
 }
 
-static void note_unmarked_option(struct ballot_file *f)
-{
-	char words[FOLD_BYTES];
-
-	for (unsigned int i = 0; i < f->candidates; i++) {
-		fold_words(words, f->name[i]);
-		if (!f->withdrawn[i] && (strstr(words, "open nomination") != NULL ||
-		                         strstr(words, "none of the") != NULL ||
-		                         strstr(words, "no further place") != NULL)) {
-			ballot_file_note(f, "\"%.60s\" was counted as a candidate. To let it keep seats "
-			                 "vacant, name it with --reopen.", f->name[i]);
-			return;
-		}
-	}
-}
-
 /* outcomes.md 1.7, ranked.md 4.3 */
 static enum status choose_limits(struct recount *r, struct fault *fault)
 {
@@ -156,17 +142,20 @@ static enum status choose_limits(struct recount *r, struct fault *fault)
 		return fault_set(fault, ST_FORMAT, "%s does not say how many seats there are, so add "
 		                 "--seats", f->path);
 	r->limits.is_format7 = true;
-	r->limits.is_format8 = !has_old_reopen;
+	r->limits.is_format8 = !has_old_reopen || old_format >= 8;
+	r->limits.is_format10 = !has_old_reopen;
+	if (old_format != 0 && !has_old_reopen)
+		return fault_set(fault, ST_FORMAT, "--format needs --old-reopen-rule");
 	r->limits.no_further_places = no_further_places;
 	if (no_further_places && (opt.reopen == NULL || r->rule->encoding != ENCODING_RANKINGS))
 		return fault_set(fault, ST_FORMAT, "--no-further-places needs --reopen and an STV rule");
-	if (opt.reopen == NULL) {
-		note_unmarked_option(&r->file);
+	if (opt.reopen == NULL)
 		return ST_OK;
-	}
-	if (r->rule->reopens_one_seat && r->limits.seats > 1 && !no_further_places)
-		return fault_set(fault, ST_FORMAT, "with this rule, --reopen works only for one seat, or "
-		                 "with --no-further-places");
+	if (r->rule->reopens_one_seat && r->limits.seats > 1 && !(no_further_places && has_old_reopen))
+		return fault_set(fault, ST_FORMAT,
+		                 "with this rule, --reopen works only for one seat: use "
+		                 "--rule stv, or for an earlier election --no-further-places with "
+		                 "--old-reopen-rule");
 	for (unsigned int i = 0; i < f->candidates; i++)
 		if (!f->withdrawn[i] && (strcmp(f->name[i], opt.reopen) == 0 ||
 		                         strcmp(f->full_name[i], opt.reopen) == 0)) {

@@ -163,7 +163,8 @@ static void on_notice_or_decision(const struct history *h, const struct tx *tx)
 		[DECISION_LOT] = WORDS("A lot was drawn."),
 		[DECISION_DECLINED] = WORDS("Somebody declined a seat."),
 		[DECISION_ANNULLED] = WORDS("The result was annulled."),
-		[DECISION_OTHER] = WORDS("A decision about the result was put on record.")
+		[DECISION_OTHER] = WORDS("A decision about the result was put on record."),
+		[DECISION_RUN_OFF] = WORDS("The winner of a run-off was put on record.")
 	};
 	struct amend_notice n;
 
@@ -192,7 +193,7 @@ static void on_statement(const struct history *h, const struct tx *tx)
 	unsigned long long sum = 0;
 	struct statement s;
 
-	if (statement_decode(&s, tx) != ST_OK)
+	if (statement_decode(&s, tx, h->a->manifest->format) != ST_OK)
 		return;
 	party_text(by, &s.by);
 	for (size_t i = 0; i < s.count; i++)
@@ -211,7 +212,7 @@ static void on_next_vote(const struct history *h, const struct tx *tx)
 	char fingerprint[80];
 	struct amend_next_vote n;
 
-	if (amend_next_vote_decode(&n, tx) != ST_OK)
+	if (amend_next_vote_decode(&n, tx, h->a->manifest->format) != ST_OK)
 		return;
 	hex_groups(fingerprint, n.successor, ELECTION_ID_BYTES);
 	(void)fprintf(h->lines, words_in(tongue, "The next vote has the fingerprint %s."), fingerprint);

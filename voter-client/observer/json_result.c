@@ -301,8 +301,7 @@ static json_t *contest_with_history(const struct result_contest *c, bool compare
 	}
 	put_unless_empty(out, "previous", previous);
 	if (compares_rules)
-		put(out, "changed_by_newest_rules",
-		    ids_in(c, c->rule.has_reopen ? c->changed_in_format8 : c->changed_in_format7));
+		put(out, "changed_by_newest_rules", ids_in(c, c->changed_by_new_rules));
 	return out;
 }
 

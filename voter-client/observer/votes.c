@@ -3,11 +3,14 @@
  */
 #include "voter-client/observer/votes.h" /* tongue: the user's language */
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/explain/result_warnings.h"
+#include "common/explain/result_words.h"
 #include "common/text/bidi.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 bool votes_begin(struct succession *s, const char *archive)
@@ -52,30 +55,52 @@ void votes_tell_unseen(const struct manifest *m)
 
 /* --- verify ---------------------------------------------------------------------------------- */
 
-/* For each vote, by its number, what the final list must repeat. */
-static char warnings[MANIFEST_VOTES_MAX + 1][RESULT_WARNINGS_TEXT];
+/* The votes are kept to the end, because a run-off changes an earlier one's result. */
+static struct audit audits[MANIFEST_VOTES_MAX + 1];
+static struct result *results[MANIFEST_VOTES_MAX + 1];
+static char *paths[MANIFEST_VOTES_MAX + 1];
+
+/* Audits the next vote into element i, and applies it if it is a run-off. */
+static enum status read_vote(struct succession *s, size_t i, struct fault *fault)
+{
+	enum status st = votes_next(s, &audits[i], &(struct observe_hook){ 0 }, fault);
+
+	if (st != ST_OK || (st = observe_result(&results[i], &audits[i], fault)) != ST_OK)
+		return st;
+	if ((paths[i] = strdup(s->path)) == NULL || (s->passed == i + 1 && results[i] != NULL &&
+	                                             result_follow_run_off(results, i + 1) != ST_OK))
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	return ST_OK;
+}
 
 /* A vote that passes gets no verdict of its own, so that the only one is that of the whole. */
-static enum status print_vote(const struct succession *s, const struct audit *a, bool is_first,
-                              struct fault *fault)
+static enum status print_vote(size_t i)
 {
-	struct result *r;
-	enum status st = observe_result(&r, a, fault);
-
-	if (st == ST_OK && opt.json) {
-		printf("%s", is_first ? "" : ",");
-		if (print_json(a, r) != ST_OK)
-			st = fault_set(fault, ST_IO, "%s", fault_reason(ST_IO));
-	} else if (st == ST_OK) {
-		printf("=== %s ===\n\n", s->path);
-		print_checks(a);
-		print_result(a, r);
-		print_findings(a, r);
-		if (r != NULL && a->verdict == AUDIT_GOOD)
-			(void)result_warnings(warnings[manifest_vote_number(r->manifest)], r, tongue);
+	if (opt.json) {
+		printf("%s", i == 0 ? "" : ",");
+		return print_json(&audits[i], results[i]);
 	}
-	result_free(r);
-	return st;
+	printf("=== %s ===\n\n", paths[i]);
+	print_checks(&audits[i]);
+	print_result(&audits[i], results[i]);
+	print_findings(&audits[i], results[i]);
+	return ST_OK;
+}
+
+static void print_warnings(const struct result *r)
+{
+	const struct result_locale l = { observer_names(r->manifest), tongue };
+	char text[RESULT_WARNINGS_TEXT] = "";
+
+	(void)result_warnings(text, r, tongue);
+	if (text[0] != '\0')
+		cli_words(words_in(tongue, "WARNING: "), "%s", text);
+	for (uint16_t i = 0; i < r->posts_len; i++)
+		if (count_has(r->refused_posts, i))
+			cli_words(words_in(tongue, "WARNING: "),
+			          words_in(tongue, "This run-off does not count for “%s”, because the earlier "
+			                           "vote had no such open seat."),
+			          result_title(&r->contests[i], l).text);
 }
 
 static void print_list(const struct succession *s)
@@ -84,11 +109,9 @@ static void print_list(const struct succession *s)
 		tell("%s", words_in(tongue, "These votes follow from the fingerprint that you gave, and "
 		                            "passed all checks:"));
 	for (unsigned int i = 0; i < s->passed; i++) {
-		const char *warning = warnings[manifest_vote_number(s->manifest[i])];
-
 		votes_print_heading(s->manifest[i]);
-		if (warning[0] != '\0')
-			cli_words(words_in(tongue, "WARNING: "), "%s", warning);
+		if (results[i] != NULL)
+			print_warnings(results[i]);
 	}
 	printf("\n");
 }
@@ -128,25 +151,32 @@ static void print_json_end(const struct succession *s, int code, const struct fa
 
 int votes_verify(struct succession *s)
 {
-	struct audit a = { .verdict = AUDIT_UNDECIDED };
+	const struct audit *last;
 	struct fault fault = { 0 };
+	size_t count = 0;
 	enum status st;
 	int code;
 
+	while ((st = read_vote(s, count, &fault)) == ST_OK)
+		count++;
+	last = &audits[count > 0 ? count - 1 : 0];
 	if (opt.json)
 		printf("{\"votes\": [\n");
-	for (bool is_first = true;
-	     (st = votes_next(s, &a, &(struct observe_hook){ 0 }, &fault)) == ST_OK &&
-	     (st = print_vote(s, &a, is_first, &fault)) == ST_OK;)
-		is_first = false;
-	code = st == ST_NOT_FOUND ? observed(&a) : st == ST_ELECTION ? CLI_NO : CLI_UNSURE;
+	for (size_t i = 0; st != ST_NO_MEMORY && i < count; i++)
+		if (print_vote(i) != ST_OK)
+			st = fault_set(&fault, ST_IO, "%s", fault_reason(ST_IO));
+	code = st == ST_NOT_FOUND ? observed(last) : st == ST_ELECTION ? CLI_NO : CLI_UNSURE;
 	if (st != ST_NOT_FOUND && st != ST_ELECTION && st != ST_INCOMPLETE)
 		code = cli_fault(&fault);
 	else if (opt.json)
 		print_json_end(s, code, st == ST_NOT_FOUND ? NULL : &fault);
 	else
-		print_end(s, &a, st == ST_NOT_FOUND ? NULL : &fault);
-	audit_free(&a);
+		print_end(s, last, st == ST_NOT_FOUND ? NULL : &fault);
+	for (size_t i = 0; i <= count; i++) {
+		result_free(results[i]);
+		audit_free(&audits[i]);
+		free(paths[i]);
+	}
 	succession_free(s);
 	return cli_done(code);
 }

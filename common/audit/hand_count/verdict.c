@@ -28,6 +28,7 @@ enum status hand_recount(struct result_contest **out, const struct result_contes
 	c->index = like->index;
 	c->rule = like->rule;
 	c->previous = like->previous;
+	c->present = like->present;
 	memcpy(c->roll, like->roll, sizeof(c->roll));
 	for (uint16_t i = 0; i < LIMIT_OPTIONS; i++) {
 		c->other_post[i] = like->other_post[i];

@@ -43,6 +43,7 @@ static void say_decision(unsigned int kind, const char *contest, const char *opt
 		[DECISION_DECLINED] = WORDS("An elected candidate declined"),
 		[DECISION_ANNULLED] = WORDS("The result was annulled"),
 		[DECISION_OTHER] = WORDS("A decision"),
+		[DECISION_RUN_OFF] = WORDS("Run-off won"),
 	};
 
 	talk_say(TALK_PLAIN, "%s: %s%s%s.", talk_word(what[kind]), contest, option == NULL ? "" : ", ",

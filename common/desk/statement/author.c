@@ -27,7 +27,9 @@ static enum status sign(struct keyring *s, enum statement_subject subject,
                         const struct statement_entry *entries, uint16_t count, struct fault *fault)
 {
 	struct workspace *d = s->workspace;
-	struct statement body = { .by = author_of(&d->me), .subject = subject, .count = count };
+	struct statement body = {
+		.format = d->manifest->format, .by = author_of(&d->me), .subject = subject, .count = count
+	};
 	uint8_t tx[STATEMENT_BYTES_MAX], key[SIGN_KEY_BYTES];
 	struct sign_secret secret;
 	struct writer w;

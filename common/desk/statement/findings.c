@@ -39,11 +39,14 @@ static bool skip(const char **text, const char *start, const char *middle, const
 }
 
 /* The lines are in the manifest's order. Returns how many, or 0 if any is malformed. */
-static uint16_t parse(struct statement_entry out[static LIMIT_CONTESTS], const struct manifest *m,
+static uint16_t parse(struct statement_entry out[static LIMIT_CONTESTS], const struct election *e,
                       const char *text)
 {
+	const struct manifest *m = election_manifest(e);
+	struct election_day day;
 	uint16_t count = 0;
 
+	election_day(e, &day);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
 		enum statement_finding finding = FINDING_DIFFER;
 		unsigned long papers;
@@ -58,7 +61,8 @@ static uint16_t parse(struct statement_entry out[static LIMIT_CONTESTS], const s
 			finding++;
 		if (finding > FINDING_AGREE || papers > LIMIT_VOTERS)
 			return 0;
-		out[count++] = (struct statement_entry){ i, (uint32_t)papers, finding };
+		out[count++] = (struct statement_entry){ i, (uint32_t)papers, finding,
+			                                     .decisions = (uint16_t)day.decisions };
 	}
 	return *text == '\0' ? count : 0;
 }
@@ -75,7 +79,7 @@ enum status findings_state(struct keyring *s, struct fault *fault)
 	enum status st;
 
 	if (file_read(path, &bytes, &len, FINDINGS_BYTES) == ST_OK)
-		count = parse(entries, m, (const char *)bytes);
+		count = parse(entries, s->workspace->audit.election, (const char *)bytes);
 	free(bytes);
 	(void)unlink(path);
 	if (count == 0)

@@ -4,6 +4,7 @@
 #include "tally-server/join/further/next_step.h"
 
 #include "common/desk/motion.h"
+#include "common/desk/register_count.h"
 #include "common/member/next_draft.h"
 #include "common/words/words.h"
 #include "tally-server/join/next.h"
@@ -125,6 +126,12 @@ enum status next_step_run(struct session *s, struct fault *fault)
 	}
 	if (!has_draft && add_absent_trustees(&s->messages, r)) {
 		add_new_election(&s->messages, d);
+		return ST_OK;
+	}
+	if (!has_draft && register_count_is_awaited(d)) {
+		notices_add(&s->messages, TALK_STOP,
+		            "No vote can follow while an outcome depends on how many members were present. "
+		            "Have the register counted, or type more to annul the vote.");
 		return ST_OK;
 	}
 	if (motion_waits(d, TX_DECISION)) {

@@ -438,7 +438,6 @@ static void settle_unasked(struct form *f)
 static enum status read_sheets(struct form *f, const struct book *b, const char *path,
                                struct fault *fault)
 {
-	const uint32_t asked = f->plan.counting_rules;
 	struct form_hours hours = { .day = "" };
 	const struct table *ballot = sheet_of(b, "ballot"), *people = sheet_of(b, "people");
 	struct form_reading r = { .f = f, .t = sheet_of(b, "election"), .hours = &hours,
@@ -454,11 +453,6 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	if ((r.stated = arena_alloc(&f->plan.arena, LIMIT_CONTESTS, sizeof(*r.stated))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	read_election(&r);
-	if (f->is_new_file) /* it counts as format 8 does */
-		f->plan.counting_rules = MANIFEST_FORMAT_8;
-	/* The preset 7 of older forms gives way to later rules that the caller has asked for. */
-	if (format_number_includes_7(f->plan.counting_rules) && format_number_includes_8(asked))
-		f->plan.counting_rules = asked;
 	r.t = ballot;
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)

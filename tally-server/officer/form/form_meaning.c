@@ -78,7 +78,7 @@ static bool follow_given_role(struct form *f, struct plan_contest *c, uint16_t o
 	if (role == RULE_ROLE_ABSTAINS)
 		form_make_blank(f, c, option);
 	else if (role == RULE_ROLE_REOPENS && can_reopen(f, c))
-		form_make_reopen(&f->plan, c, option);
+		form_make_reopen(c, option);
 	else
 		return role == RULE_ROLE_CANDIDATE;
 	return true;
@@ -154,7 +154,7 @@ static enum status ask_answer(struct form *f, struct plan_contest *c, uint16_t o
 	if (st != ST_OK)
 		return st;
 	if (chosen == REOPENS)
-		form_make_reopen(&f->plan, c, option);
+		form_make_reopen(c, option);
 	else if (chosen == WINS || !form_drop_abstention(c, option))
 		form_confirm_text(f, name);
 	return ST_OK;

@@ -605,16 +605,6 @@ void form_check_rules(struct form *f)
 
 void form_note_vacancies(struct form *f)
 {
-	const struct plan *p = &f->plan;
-	bool can_reopen = false;   /* under STV */
-
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		can_reopen |= c->rules.reopen > 0 && c->ranked != NULL && !plan_is_compared(c);
-	if (plan_is_outdated(p) || (can_reopen && !format_number_includes_8(p->format_min) &&
-	                            !format_number_includes_8(p->counting_rules)))
-		findings_note(&f->found, "this form uses old counting rules, which can elect a candidate "
-		              "whom most voters rejected. Set \"Version of the counting rules\" to 8, in a "
-		              "new form if yours lacks that row");
 	for (uint16_t i = 0; i < f->plan.contests; i++) {
 		const struct plan_contest *c = &f->plan.contest[i];
 

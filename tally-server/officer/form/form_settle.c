@@ -243,8 +243,6 @@ void form_settle(struct form *f)
 	const uint64_t posts = form_posts(f);
 	struct plan *p = &f->plan;
 
-	if (f->has_slate_rules)
-		p->counting_rules = MANIFEST_FORMAT_8;
 	if (f->one_post == FORM_YES)
 		form_find_persons(p, posts);
 	for (uint16_t i = 0; i < p->contests; i++) {

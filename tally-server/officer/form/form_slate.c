@@ -124,11 +124,9 @@ bool form_drop_abstention(struct plan_contest *c, uint16_t option)
 	return true;
 }
 
-void form_make_reopen(struct plan *p, struct plan_contest *c, uint16_t option)
+void form_make_reopen(struct plan_contest *c, uint16_t option)
 {
 	c->rules.reopen = option + 1U;
-	if (!format_number_includes_8(p->counting_rules))
-		p->counting_rules = MANIFEST_FORMAT_8;
 }
 
 /* --- written rules ---------------------------------------------------------------------------- */
@@ -252,7 +250,6 @@ void form_settle_unopposed(struct plan *p, struct plan_contest *c, bool needs_vo
 	if (c->ranked == NULL && c->rules.each_max <= 1 && c->max > c->options)
 		c->max = c->options;
 	c->rules.reopen = ++c->options;
-	p->counting_rules = MANIFEST_FORMAT_8;
 }
 
 const struct plan_contest *form_elected_in(const struct plan *p, const struct plan_contest *c,

@@ -28,7 +28,7 @@ enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t o
  * option, or is a motion's third answer that counts like a vote against. */
 bool form_drop_abstention(struct plan_contest *c, uint16_t option);
 /* Lets this option leave seats vacant. */
-void form_make_reopen(struct plan *p, struct plan_contest *c, uint16_t option);
+void form_make_reopen(struct plan_contest *c, uint16_t option);
 
 /* Sets what the rule states, unless it is in doubt or does not suit the contest.  Then it returns
  * ST_FORMAT, and changes nothing. */

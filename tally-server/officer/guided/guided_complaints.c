@@ -1,6 +1,6 @@
 /*
  * guided_complaints.c: after the close, the organiser reports how many voters complained about
- * each voting machine (hall.md §8).
+ * each voting machine (hall.md §9).
  */
 #include "tally-server/officer/guided/guided.h"
 

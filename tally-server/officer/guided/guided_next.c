@@ -186,7 +186,12 @@ static void say_what_follows(const struct workspace *d, const struct manifest *m
 static enum status send(struct keyring *s, const struct manifest *m, struct fault *fault)
 {
 	struct workspace *d = s->workspace;
-	uint8_t tx[1 + 2 * TX_HASH_BYTES];
+	const struct amend_next_vote next = {
+		.anchor = d->params->anchor,
+		.successor = m->election_id,
+		.statements = (uint8_t)election_statements(d->audit.election),
+	};
+	uint8_t tx[1 + 2 * TX_HASH_BYTES + 1];
 	struct proposal p = { .tx = tx };
 	struct official o = { .signer = 0 };
 	struct writer w;
@@ -195,8 +200,7 @@ static enum status send(struct keyring *s, const struct manifest *m, struct faul
 	memcpy(p.election_id, d->manifest->election_id, sizeof(p.election_id));
 	writer_init(&w, tx, sizeof(tx));
 	tx_begin(&w, TX_NEXT_VOTE);
-	amend_next_vote_body(&w, &(struct amend_next_vote){ .anchor = d->params->anchor,
-	                                                    .successor = m->election_id });
+	amend_next_vote_body(&w, &next, d->manifest->format);
 	if ((st = writer_end(&w, &p.tx_len)) != ST_OK ||
 	    (st = act_judge(d->audit.election, &p)) != ST_OK)
 		return fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));

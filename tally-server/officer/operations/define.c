@@ -22,6 +22,8 @@ enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BY
 	const char *where;
 	enum status st = definition_compile_by(out, by, &why, text, len, cards);
 
+	if (st == ST_OK && definition_is_outdated(*out))
+		st = definition_renew(out, &why);
 	if (st == ST_OK && (st = names_check(&why, text, len)) != ST_OK) {
 		manifest_free(*out);
 		*out = NULL;

@@ -9,7 +9,7 @@ import os
 from . import memo, mutants, scenarios
 from .editing import copy_of
 from .elections import (cancellation, ceremonies, gateways, groups, halls, paper_and_quorums,
-                        polling_day, rankings, seats, slate)
+                        polling_day, rankings, run_offs, seats, slate)
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
              scenarios.quarrel, polling_day.borough, ceremonies.parish, cancellation.moot,
@@ -17,7 +17,7 @@ SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.une
              rankings.chamber, cancellation.annex, cancellation.unmade, gateways.online,
              gateways.outage, gateways.unfilled, paper_and_quorums.postal,
              paper_and_quorums.owners, seats.foundation, seats.guild, slate.union, halls.club,
-             halls.society)
+             halls.society, run_offs.assembly)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

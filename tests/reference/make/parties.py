@@ -215,10 +215,10 @@ class Parties(Election):
         return self.by_officer_and(NOTICE, u16(number) + u8(kind) + u16(contest) + u16(option) +
                                    self.words(*texts), by, deputy)
 
-    def decision(self, kind, contest, option, texts, by, number=None, deputy=False):
+    def decision(self, kind, contest, option, texts, by, number=None, deputy=False, run_off=b""):
         number = len(self.state.decisions) + 1 if number is None else number
         return self.by_officer_and(DECISION, u16(number) + u8(kind) + u16(contest) + u16(option) +
-                                   self.words(*texts), by, deputy)
+                                   run_off + self.words(*texts), by, deputy)
 
     def cancel(self, texts, by, successor=None, anchor=None):
         return self.cosigned(CANCEL, (anchor or self.state.anchor.id) +
@@ -242,13 +242,20 @@ class Parties(Election):
     # --- votes in a hall ------------------------------------------------------------------------
 
     def statement(self, by, subject, *entries, number=None, signer=None):
-        """Each entry is (unit, signatures) or (contest, papers, finding)."""
+        """Each entry is (unit, signatures) or (contest, papers, finding). Since format 10, they end
+        with the members without a card, or the number of decisions."""
+        def more(rest):
+            if self.m.format < 10:
+                return bytes(rest)
+            return u32(*rest) if len(rest) == 1 else u8(rest[0]) + u16(rest[1])
+
         if number is None:
             number = 1 + sum(s.by == by for s in self.state.statements)
         body = u8(by[0]) + u16(by[1]) + u8(number) + u8(subject) + u16(len(entries)) + \
-            b"".join(u16(index) + u32(count) + bytes(rest) for index, count, *rest in entries)
+            b"".join(u16(index) + u32(count) + more(rest) for index, count, *rest in entries)
         return self.signed(STATEMENT, body, signer or self.reporter(by))
 
-    def next_vote(self, successor, by, anchor=None, deputy=False):
-        return self.by_officer_and(NEXT_VOTE, (anchor or self.state.anchor.id) + successor, by,
-                                   deputy)
+    def next_vote(self, successor, by, anchor=None, deputy=False, seen=None):
+        seen = u8(len(self.state.statements) if seen is None else seen) * (self.m.format >= 10)
+        return self.by_officer_and(NEXT_VOTE, (anchor or self.state.anchor.id) + successor + seen,
+                                   by, deputy)

@@ -16,6 +16,7 @@ from .command import GET_ARCHIVE, read_archive
 from .errors import Missing, Refused
 from .figures import figures, words
 from .format1 import show_format1
+from .run_offs import Evening
 from .succession import find_archives, follow
 from .summary import show_result
 
@@ -92,20 +93,25 @@ def conclude(audit):
 
 def verify_votes(paths, fingerprint, gamma):
     """One verdict for all votes of a meeting (hall.md 5.7)."""
+    votes, problem = [], None
     try:
-        for path, audit in follow(paths, fingerprint, gamma):
-            print(f"=== {path} ===\n")
-            show(audit)
-            if audit.verdict != "yes":
-                return conclude(audit)
-            incomplete = ", ".join(audit.incomplete())
-            print(f"incomplete: {incomplete}\n" if incomplete else "")
-    except Refused as e:
-        print(f"NO: {e}")
-        return 1
-    except Missing as e:
-        print(f"CANNOT TELL: {e}")
-        return 3
+        for vote in follow(paths, fingerprint, gamma):
+            votes.append(vote)
+    except (Refused, Missing) as e:
+        problem = e
+    evening = Evening([audit for _, audit in votes if audit.verdict == "yes"])
+    for path, audit in votes:
+        print(f"=== {path} ===\n")
+        show(audit)
+        if audit.verdict != "yes":
+            return conclude(audit)
+        incomplete = ", ".join(audit.incomplete())
+        print(f"incomplete: {incomplete}\n" if incomplete else "")
+    for line in evening.lines():
+        print(line)
+    if problem:
+        print(f"NO: {problem}" if isinstance(problem, Refused) else f"CANNOT TELL: {problem}")
+        return 1 if isinstance(problem, Refused) else 3
     unseen = f"; vote {len(paths) + 1} followed, and its archive is not here"
     print(f"YES: votes 1 to {len(paths)}" + (unseen if audit.state.next_vote else ""))
     return 0

@@ -4,7 +4,7 @@ Detects an election's format, and parses its manifest (formats-files.md 2.13, 3.
 import re
 
 from . import (card_changes, claims, contests, deadlines, details, gateways, limits, manifest_hall,
-               manifest_slate, paper_ballots)
+               manifest_run_off, manifest_slate, paper_ballots)
 from .count import RULES
 from .errors import Missing, Refused, require
 from .manifest import MARKED, TYPES, Manifest, canonical, number, one_of, parse
@@ -44,6 +44,7 @@ class LaterManifest(Manifest):
         paper_ballots.read(self, value)
         manifest_slate.read(self, value)
         manifest_hall.read(self, value)
+        manifest_run_off.check(self, value)
 
     def root(self, unit):   # the last unit along `merge_into`
         while self.units[unit][2] is not None:

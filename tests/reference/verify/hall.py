@@ -8,9 +8,11 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from .reports import OFFICER, REGISTRAR, TRUSTEE
+from . import present
+from .reports import OFFICER, REGISTRAR
 from .rules import P_FINAL
-from .statements import FINDINGS, HAND_COUNT, REGISTER, Entry, Party, districts
+from .statements import (FINDINGS, HAND_COUNT, IDENTICAL, REGISTER, Entry, Party, counts_present,
+                         districts)
 
 OFFICIALS = {OFFICER: "officer", REGISTRAR: "registrar"}
 
@@ -30,10 +32,10 @@ def _entries(state: Any, subject: int, about: int) -> dict[Party, list[Entry]]:
     return found
 
 
-def _stated_by(m: Any, current: dict[Party, int], leading: int) -> str:
-    """3.7, 4.4."""
-    authors = [by for by, value in current.items() if value == leading]
-    is_witnessed = any(role == TRUSTEE and i not in m.officials for role, i in authors)
+def _stated_by(m: Any, current: dict[Party, int], leading: int, settlers: list[Party]) -> str:
+    """4.4."""
+    authors = [by for by, value in current.items() if value == leading or by in settlers]
+    is_witnessed = any(present.is_witness(m, by) for by in authors)
     return f"by={','.join(map(_name, authors))} witnessed={'yes' if is_witnessed else 'no'}"
 
 
@@ -48,7 +50,8 @@ def _statements(m: Any, state: Any) -> Iterator[str]:
     for unit in districts(m):
         for by, entries in _entries(state, REGISTER, unit).items():
             yield f"statement subject=register unit={m.units[unit][0]} by={_name(by)} " \
-                  f"signatures={entries[-1].amount} first={entries[0].amount}"
+                  f"signatures={entries[-1].amount} first={entries[0].amount}" + \
+                  f" without-card={entries[-1].without_card}" * counts_present(m)
     for number, contest in enumerate(m.contests):
         for by, entries in _entries(state, HAND_COUNT, number).items():
             yield f"statement subject=hand-count contest={contest.id} by={_name(by)} " \
@@ -67,21 +70,36 @@ def _registers(m: Any, state: Any) -> Iterator[str]:
             yield f"{start} signatures=none"
             continue
         least = min(current.values())
-        leading = least if least < ballots[unit] else max(current.values())
+        final = present.settled(state, REGISTER, unit)
+        leading = final.entry.amount if final else \
+            least if least < ballots[unit] else max(current.values())
         yield f"{start} signatures={leading} surplus={max(0, ballots[unit] - leading)} " + \
-            _stated_by(m, current, leading)
+            _stated_by(m, current, leading, final.by if final else [])
+    for unit in districts(m) if counts_present(m) else ():
+        roll = sum(m.styles[v.style].unit == unit and key not in m.vacant_keys and
+                   v.index not in state.removed for key, v in state.voters.items())
+        least, most = present.bounds(state, unit, ballots[unit], roll)
+        yield f"present unit={m.units[unit][0]} least={least} most={most} " \
+              f"final={'yes' if present.settled(state, REGISTER, unit) else 'no'}"
 
 
 def _hand_counts(m: Any, state: Any) -> Iterator[str]:
     """4.4."""
     for number, contest in enumerate(m.contests):
-        current = {by: e[-1].finding for by, e in _entries(state, HAND_COUNT, number).items()}
+        entries = {by: e[-1] for by, e in _entries(state, HAND_COUNT, number).items()}
+        current = {by: entry.finding for by, entry in entries.items()}
         if not current:
             yield f"hand-count contest={contest.id} finding=none"
             continue
-        leading = min(current.values())
+        leading, settlers = min(current.values()), []
+        if found := present.settled(state, HAND_COUNT, number):
+            own = found.entry
+            leading = min([own.finding, *(e.finding for e in entries.values()
+                                          if e.decisions > own.decisions and
+                                          own.finding != IDENTICAL)])
+            settlers = found.by if leading == own.finding else []
         yield f"hand-count contest={contest.id} finding={FINDINGS[leading]} " + \
-            _stated_by(m, current, leading)
+            _stated_by(m, current, leading, settlers)
 
 
 def lines(audit: Any) -> list[str]:

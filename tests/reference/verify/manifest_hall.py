@@ -39,14 +39,19 @@ def _officials(m: Any, value: Any) -> list[int]:
     return officials
 
 
-def _run_off(m: Any, value: Any, own_number: int) -> RunOff:
+def run_off_posts(m: Any, value: Any) -> list[str]:
     """1.6."""
-    members(value, *keys_of(m.format, "run_off"))
     ids = [post.id for post in m.posts]
-    posts = listed(value["posts"], 1, len(ids), "posts of a run-off")
+    posts: list[str] = listed(value, 1, len(ids), "posts of a run-off")
     require(_ascends([ids.index(one_of(post, ids, "a post of a run-off")) for post in posts]),
             "the posts of a run-off are not in order")
-    return RunOff(number(value["vote"], 1, own_number - 1, "the vote of a run-off"), posts)
+    return posts
+
+
+def _run_off(m: Any, value: Any, own_number: int) -> RunOff:
+    members(value, *keys_of(m.format, "run_off"))
+    return RunOff(number(value["vote"], 1, own_number - 1, "the vote of a run-off"),
+                  run_off_posts(m, value["posts"]))
 
 
 def _previous(m: Any, value: Any) -> Previous:

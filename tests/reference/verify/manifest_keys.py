@@ -17,6 +17,7 @@ KEYS = (
     ("election", 7, (), ("logo",)),
     ("election", 8, (), ("uncontested", "if_declined")),
     ("election", 9, (), ("hall", "paper_record", "previous")),
+    ("election", 10, (), ("run_off", "run_off_changes")),
     # These are in the order of the reasons' codes (protocol.md 7.24).
     ("card_changes", 2, ("lost", "proxy_given", "proxy_withdrawn"), ()),
     ("card_changes", 4, (), ("added",)),

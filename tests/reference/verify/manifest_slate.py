@@ -40,9 +40,19 @@ def is_motion(c: Any) -> bool:
     return {"yes", "no"} <= {ident for ident, _ in c.options}
 
 
+def decides_in_order(c: Any) -> bool:
+    """3.1."""
+    return fills_seats(c) and "apportion" not in c.rules
+
+
+def allows_run_off(c: Any) -> bool:
+    """run-off.md 2.1."""
+    return decides_in_order(c) and not c.is_uncontested and not is_motion(c)
+
+
 def read(m: Any, value: Any) -> None:
-    """Sets m.posts (the contests, then the uncontested posts), m.counts_again, and m.slate: the
-    indices of the posts of 1.5, in counting order."""
+    """Sets m.posts (the contests, then the uncontested posts), m.counts_again, m.counting_order,
+    and m.slate: the indices of the posts of 1.5, in that order."""
     ids = [c.id for c in m.contests]
     more = listed(value["uncontested"], 1, limits.CONTESTS - len(ids), "uncontested posts") \
         if "uncontested" in value else []
@@ -52,7 +62,8 @@ def read(m: Any, value: Any) -> None:
     if m.counts_again:
         one_of(value["if_declined"], ("count-again",), "if_declined")
     for c in m.contests:
-        can_count_again = "apportion" not in c.rules and getattr(c, "needed_of", None) != "cards"
+        can_count_again = "apportion" not in c.rules and \
+            (m.format >= 10 or getattr(c, "needed_of", None) != "cards")
         require(can_count_again or not m.counts_again, "a contest cannot be counted again")
         for i in c.persons:
             require(can_count_again and fills_seats(c), "this kind of contest has no persons")
@@ -60,6 +71,7 @@ def read(m: Any, value: Any) -> None:
     positions = [(i, 1) for i in range(len(ids))] + [
         (ids.index(one_of(post["before"], ids, "before")) if "before" in post else len(ids), 0)
         for post in more]
+    m.counting_order = sorted(range(len(m.posts)), key=lambda i: positions[i])
     m.slate = sorted((i for i, c in enumerate(m.posts)
                       if c.is_uncontested or c.persons or
                       (m.counts_again and fills_seats(c) and not is_motion(c))),

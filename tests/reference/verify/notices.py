@@ -3,11 +3,13 @@ from collections import namedtuple
 
 from . import limits
 from .errors import require
+from .manifest_slate import allows_run_off
 from .reports import read_flag, read_text
 from .rules import CANCEL, DECISION, NOTICE, P_ENROLMENT, State
 
 P_CANCELLED = 11
 CORRECTION, WITHDRAWAL, CALLED_OFF, NAMED = 1, 2, 3, 4   # kinds of notices
+RUN_OFF = 5                                    # a kind of decision
 ALL = 65_535                                   # stands for all options, or all contests
 
 Announcement = namedtuple("Announcement", "kind contest option texts")  # a notice or a decision
@@ -24,6 +26,8 @@ class Notices(State):
     def _announce(self, r, announced, kinds, is_decision):
         """7.16: reads and records what notices and decisions have in common."""
         number, kind, contest, option = r.u16(), r.u8(), r.u16(), r.u16()
+        if kind == RUN_OFF and read_flag(r):
+            require(r.hash() != self.m.id, "an election is its own run-off")
         texts = self._texts(r)
         require(number == len(announced) + 1, "a number is left out or comes twice")
         require(kind in kinds, "a notice or decision of an unknown kind")
@@ -62,7 +66,11 @@ class Notices(State):
         return {n.contest for n in self.notices if n.kind == CALLED_OFF}
 
     def _decision(self, r):
-        self._announce(r, self.decisions, range(1, 5), True)
+        d = self._announce(r, self.decisions, range(1, RUN_OFF + (self.m.format >= 10)), True)
+        if d.kind == RUN_OFF:                  # run-off.md 2.1
+            require(d.option != ALL and allows_run_off(self.m.posts[d.contest]) and
+                    d.option != self.m.posts[d.contest].rules.get("reopen"),
+                    "no run-off can elect this option")
         self._by_officer_and_trustees(r, DECISION)
 
     def _cancel(self, r):

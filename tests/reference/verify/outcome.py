@@ -74,8 +74,11 @@ def allocate(case: Case, sizes: Sequence[int],
 def seat_options(case: Case, votes: Sequence[int], enough: int,
                  winners: Sequence[int] = ()) -> list[str]:
     """§3, §4 and §6: the reason of each option.  Without new keys this is protocol.md 8.8."""
+    case = {**case, "protected": [*case.get("protected", ()), *case.get("ahead", ())]}
     bar = votes[case["reopen"]] if "reopen" in case else -1    # outcomes.md 1.8; protocol.md D2
     protected = case.get("protected", ())      # slate.md 3.3
+    if "beating" in case:                      # since format 10, under Schulze and Borda
+        bar, winners = len(votes), case["beating"]
     barred = ["" if i in protected else
               "withdrawn" if case["withdrawn"][i] else "reopen" if i == case.get("reopen") else
               "too-few-votes" if n < enough else
@@ -105,7 +108,7 @@ def seat_by_counts(case: Case, enough: Sequence[int]) -> list[str]:
     """1.3: with two counts an option has the worse of its two results."""
     if len(enough) == 1:
         return seat_options(case, case["ways"][0]["votes"], enough[0])
-    found = [seat_options({**case, "drawn": ()}, way["votes"], n)
+    found = [seat_options({**case, "drawn": (), "ahead": ()}, way["votes"], n)
              for way, n in zip(case["ways"], enough)]
     worse = ["elected" if i in case.get("drawn", ()) else      # 2.3
              min(reasons, key=lambda r: {"elected": 2, "tied": 1}.get(r, 0))
@@ -155,7 +158,8 @@ def seat_lists(case: Case) -> tuple[list[str], list[Case]]:
 
 def _answer(case: Case, kind: str, reasons: list[str], lists: list[Case]) -> Case:
     if kind != "decided":
-        reasons = ["undecided"] * len(reasons)
+        kept = case.get("protected", ()) if kind == "depends" else ()   # slate.md 3.3
+        reasons = ["elected" if i in kept else "undecided" for i in range(len(reasons))]
         lists = [{**x, "seats": 0, "vacant": 0, "reason": "undecided"} for x in lists]
     won = [x["seats"] for x in lists] if lists and "lists" not in case["apportion"] else \
         [int(r == "elected") for r in reasons]
@@ -167,10 +171,11 @@ def _answer(case: Case, kind: str, reasons: list[str], lists: list[Case]) -> Cas
 def from_votes(case: Case) -> Case:
     """The outcome of a contest that counts votes; "least" and "most" are the votes needed."""
     bases = {"votes": ("valid", "valid"), "ballots": ("ballots", "ballots"),
-             "cards": ("ballots", "roll"), "roll": ("roll", "roll")}[case["of"]]
+             "cards": ("fewest", "most"), "roll": ("roll", "roll")}[case["of"]]
+    ways = [{"fewest": way["ballots"], "most": way["roll"], **way} for way in case["ways"]]
     least, most = ([max(needed(case["needed"], way[base]),
                         case.get("min_votes", 0) * 10 ** way.get("decimals", 0))
-                    for way in case["ways"]] for base in bases)
+                    for way in ways] for base in bases)
     kind = "decided"
     lists: list[Case] = []
     if "apportion" in case:

@@ -12,9 +12,11 @@ def read_reopen(c: Any, value: Any) -> int:
     require(len(c.options) > 1, "a contest has no candidate")
     require((c.is_ranked or c.needed) and not c.rules.keys() & {"budget", "apportion"},
             "this kind of contest cannot re-open nominations")
-    require(c.seats == 1 or "no_further_places" in value or
+    require(c.seats == 1 or ("no_further_places" in value and c.format < 10) or
             not (c.is_ranked and getattr(c.rule, "REOPENS_ONE_SEAT", False)),
             "this rule can re-open nominations only for one seat")
+    require(c.format < 10 or c.is_ranked or (value["type"], value["max"]) == ("choose", 1),
+            "several votes or points cannot re-open nominations")
     require(all(index not in x["options"] for x in c.rules.get("categories", ())),
             "the option that re-opens nominations is in a category")
     return index

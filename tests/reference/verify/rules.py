@@ -23,7 +23,7 @@ NAMES = ("", "genesis", "dkg-commit", "dkg-deal", "dkg-complain", "dkg-confirm",
          "cancel", "report", "decision", "mixers", "mix", "statement", "next-vote")
 # By format.
 _WITHOUT_EVIDENCE = (*range(GENESIS, RESULT + 1), *range(ROLL_CHANGE, DECISION + 1))
-FORMATS = range(1, 10)                         # all that this verifier knows
+FORMATS = range(1, 11)                         # all that this verifier knows
 TYPES = {**dict.fromkeys(FORMATS, _WITHOUT_EVIDENCE), 1: range(GENESIS, INCIDENT + 1),
          "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX),
          "hall": (*_WITHOUT_EVIDENCE, STATEMENT, NEXT_VOTE),

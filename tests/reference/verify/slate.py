@@ -4,6 +4,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from typing import Any
 
+from .manifest_slate import allows_run_off
 from .notices import ALL
 
 Json = dict[str, Any]
@@ -13,18 +14,22 @@ STATUS = {"elected": "elected", "tied": "level", "undecided": "undecided"}   # b
 
 
 class Post:
-    """count(left_out, terms) returns an outcome, or None if the ballots are not all published."""
+    """count(left_out, terms) returns an outcome, or None if the ballots are not all published.
+    votes() returns the options' votes in each count of an unranked contest."""
 
     def __init__(self, index: int, c: Any, withdrawn: Collection[int],
-                 count: Callable[[set[int], Json], Any]) -> None:
+                 count: Callable[[set[int], Json], Any], votes: Callable[[], list[list[int]]],
+                 is_in_slate: bool) -> None:
         self.index, self.c, self.withdrawn, self.count = index, c, withdrawn, count
+        self.votes, self.is_in_slate = votes, is_in_slate
         self.won: set[int] = set()             # 2.1: even those who no longer hold their seats
         self.removed: dict[int, str] = {}      # "declined" or "annulled", by option
         self.other_post: dict[int, Post] = {}  # the earlier post that an option is left out for
         self.left_out = set(withdrawn)
-        self.terms: Json = {}                  # "protected", "drawn" (by lot) and "waits"
+        self.terms: Json = {}                  # "protected", "drawn", "ahead" and "waits"
         self.waits_for: Post | None = None
         self.is_annulled, self.counts = False, 1
+        self.earlier: list[Post] = []
         self.outcome = count(self.left_out, self.terms)
 
     def status(self, option: int) -> str:
@@ -40,8 +45,6 @@ class Post:
 
     def counted_as(self, reason: str) -> set[int]:
         """By the last count and its lots, even if the options have declined or are annulled."""
-        if self.outcome["kind"] != "decided":
-            return set()
         return {i for i, found in enumerate(self.outcome["reasons"]) if found == reason}
 
     def holders(self) -> set[int]:
@@ -60,6 +63,37 @@ class Post:
         """The options whose persons have won an earlier post, each with the first such post."""
         return {i: post for post in reversed(earlier) for i in self.shared(post, post.won)}
 
+    def open_seats(self) -> int:
+        """run-off.md 2.2."""
+        if self.is_annulled or self.outcome["kind"] != "decided":
+            return 0
+        return int(self.c.seats) - len(self.counted_as("elected"))
+
+    def contenders(self) -> set[int]:
+        """run-off.md 2.3."""
+        c, reopen = self.c, self.c.rules.get("reopen")
+        if c.format < 10 or not allows_run_off(c) or not self.open_seats() or \
+                "categories" in c.rules:
+            return set()
+        found = self.having("not elected") - self.winners_of(self.earlier).keys()
+        if c.is_ranked:
+            return found & self.counted_as("outvoted") if self.counted_as("tied") else set()
+        return {i for i in found if reopen is None or all(v[i] > v[reopen] for v in self.votes())}
+
+    def equal_leaders(self) -> set[int]:
+        """run-off.md 2.5."""
+        those = set() if self.counted_as("tied") else self.contenders()
+        leaders = {i for i in those if all(v[i] >= v[k] for v in self.votes() for k in those)}
+        return leaders if len(leaders) > self.open_seats() else set()
+
+    def may_win_run_off(self, option: int) -> bool:
+        """run-off.md 2.4."""
+        return option in self.counted_as("tied") | self.contenders()
+
+    def draw(self, option: int) -> None:
+        keys = ("drawn",) if option in self.counted_as("tied") else ("drawn", "ahead")
+        self.update(**{**self.terms, **{k: [*self.terms.get(k, ()), option] for k in keys}})
+
     def update(self, **terms: Any) -> None:
         self.terms = terms
         self.outcome = self.count(self.left_out, terms)
@@ -73,6 +107,8 @@ class Post:
                            if i not in self.withdrawn and i not in self.removed}
         self.left_out = {*self.withdrawn, *moved,
                          *(self.having("declined") if counts_again else ())}
+        if counts_again and self.counts > 1 and self.c.format >= 10:
+            self.left_out |= self.having("annulled") - holding
         return sorted(holding)
 
     def count_first(self, earlier: list[Post], counts_again: bool) -> None:
@@ -87,8 +123,10 @@ class Post:
         if option == ALL:
             self.is_annulled |= kind == "annulled"
             return False
-        if kind == "lot" and not self.is_annulled and option in self.counted_as("tied"):
-            self.update(**{**self.terms, "drawn": [*self.terms.get("drawn", ()), option]})
+        if not self.is_annulled and (
+                (kind == "lot" and option in self.counted_as("tied") | self.equal_leaders()) or
+                (kind == "run-off" and self.may_win_run_off(option))):
+            self.draw(option)
         status = self.status(option)
         if status not in (*RUNNING, "not elected") or option == self.c.rules.get("reopen"):
             return False
@@ -98,7 +136,7 @@ class Post:
 
     def follow(self, earlier: list[Post], counts_again: bool, has_declined: bool) -> None:
         """3.2 and 3.3."""
-        if self.is_annulled:
+        if self.is_annulled or not self.is_in_slate:
             return
         if self.waits_for:
             self.count_first(earlier, counts_again)
@@ -114,7 +152,8 @@ def settle(posts: list[Post], counts_again: bool,
     the posts that have an outcome, by index."""
     posts = [post for post in posts if post.outcome]
     for at, post in enumerate(posts):
-        post.count_first(posts[:at], counts_again)
+        post.earlier = posts[:at]
+        post.count_first(post.earlier, counts_again)
     for kind, contest, option in decisions:
         for at, post in enumerate(posts):
             has_declined = contest in (post.index, ALL) and post.apply(kind, option)

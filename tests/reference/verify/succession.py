@@ -13,7 +13,7 @@ from .errors import Missing, Refused, require
 
 VOTES_MAX = 99
 MAY_DIFFER = ("title", "opens", "closes", "announce_by", "previous", "contests", "uncontested",
-              "if_declined", "styles")
+              "if_declined", "styles", "run_off", "run_off_changes")
 
 
 def _settings(m: Any) -> dict[str, Any]:

@@ -33,7 +33,8 @@ def _notes(audit):
         yield "cancelled" + (f"; followed by {state.successor.hex()}" if state.successor else "")
     for line in _announcements(audit, state.notices, NOTICES):
         yield f"notice {line}"
-    for line in _announcements(audit, state.decisions, winners.DECISIONS):
+    recorded = [d for d in state.decisions if d.texts]   # without a hall's run-offs
+    for line in _announcements(audit, recorded, winners.DECISIONS):
         yield f"decision {line}"
     for unit, changes in sorted(state.by_unit().items()):
         yield f"roll, {audit.m.units[unit][0]}: " + \

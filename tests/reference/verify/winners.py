@@ -5,14 +5,15 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Any
 
-from . import outcome, quorum, slate
+from . import outcome, present, quorum, slate
 from .count import caps
 from .groups import for_each_set
+from .manifest_slate import decides_in_order
 from .names import option as name_of
 from .notices import ALL
 
 Json = dict[str, Any]
-DECISIONS = ("", "lot", "declined", "annulled", "other")
+DECISIONS = ("", "lot", "declined", "annulled", "other", "run-off")
 
 
 def _ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Iterator[Json]:
@@ -22,9 +23,12 @@ def _ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> It
         counts = [sum(g["counts"][i * len(c.slots) + slot]["count"] for g in groups)
                   for slot in range(len(c.slots))]
         ballots = sum(g["weight" if is_weighted else "ballots"] for g in groups)
+        roll = quorum.base(audit.state, number, is_weighted, with_removed)
+        bounds = c.needed_of == "cards" and not is_weighted and \
+            present.of_contest(audit.state, number, with_removed)
         yield {"votes": counts[c.blank:], "ballots": ballots,
-               "valid": ballots - (counts[0] if c.blank else 0),
-               "roll": quorum.base(audit.state, number, is_weighted, with_removed),
+               "valid": ballots - (counts[0] if c.blank else 0), "roll": roll,
+               **{key: min(n, roll) for key, n in zip(("fewest", "most"), bounds or ())},
                "decimals": c.weight_decimals if is_weighted else 0}
 
 
@@ -41,6 +45,21 @@ def _of_stage(s: Json, names: list[str], is_detailed: bool) -> Json:
         if "keep" in s:
             one["keep"] = dict(zip(names, s["keep"]))
     return one
+
+
+def _votes(audit: Any, number: int) -> list[list[int]]:
+    groups = [g for g in audit.result() if g["contest"] == audit.m.posts[number].id]
+    return [way["votes"] for way in _ways(audit, number, groups, False)]
+
+
+def _beating(audit: Any, number: int) -> Json:
+    """outcomes.md 1.8: who beats the option to re-open nominations, if that decides."""
+    c, pairs = audit.m.contests[number], audit.ballots_of(number)
+    if c.format < 10 or "reopen" not in c.rules:
+        return {}
+    reopen = c.rules["reopen"]
+    return {"beating": [i for i in range(len(c.options))
+                        if pairs.get((i, reopen), 0) > pairs.get((reopen, i), 0)]}
 
 
 def _places(audit: Any, number: int, gone: set[int]) -> dict[int, int]:
@@ -103,7 +122,7 @@ def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: b
         answer = outcome.without_ballots({}, withdrawn, "elected")
     elif c.is_ranked and c.is_compared and any(audit.ballots_of(number).values()):
         places = _places(audit, number, gone)
-        answer = outcome.from_places({**limits_of(c), **terms},
+        answer = outcome.from_places({**limits_of(c), **terms, **_beating(audit, number)},
                                      [places.get(i, 0) for i in range(len(c.options))])
     elif c.is_ranked and audit.m.format >= 6:
         answer = outcome.without_ballots(c.rules, withdrawn) if c.is_compared else \
@@ -123,25 +142,37 @@ def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: b
 
 
 def _count_slate(audit: Any, with_removed: bool) -> dict[int, slate.Post]:
-    posts = [slate.Post(i, audit.m.posts[i], audit.passed_over(i),
-                        partial(_count, audit, i, with_removed=with_removed))
-             for i in (audit.m.slate if audit.state.counts is not None else ())]
+    m = audit.m
+    has_all = m.format >= 9 and (m.has_hall or audit.state.decisions)
+    posts = [slate.Post(i, m.posts[i], audit.passed_over(i),
+                        partial(_count, audit, i, with_removed=with_removed),
+                        partial(_votes, audit, i), i in m.slate)
+             for i in (m.counting_order if audit.state.counts is not None else ())
+             if i in m.slate or (has_all and decides_in_order(m.posts[i]))]
     return slate.settle(posts, audit.m.counts_again, (
         (DECISIONS[d.kind], d.contest, d.option) for d in audit.state.decisions))
 
 
-def posts_of(audit: Any) -> dict[int, slate.Post]:
-    """The posts of slate.md after all decisions, by index."""
+def decided(audit: Any) -> dict[int, slate.Post]:
+    """The posts after all decisions, by index, and the other contests that a decision or a hall's
+    run-off may concern (slate.md 3.1)."""
     if audit.slate is None:
         audit.slate = _count_slate(audit, False)
-    return audit.slate
+    posts: dict[int, slate.Post] = audit.slate
+    return posts
+
+
+def posts_of(audit: Any) -> dict[int, slate.Post]:
+    """The posts of slate.md after all decisions, by index."""
+    return {i: post for i, post in decided(audit).items() if post.is_in_slate}
 
 
 def _last_count(audit: Any, number: int,
                 posts: dict[int, slate.Post] | None = None) -> tuple[set[int], Json]:
     """Whom a contest's last count leaves out, and its terms before any lot."""
     post = (posts or posts_of(audit)).get(number)
-    return (post.left_out, {**post.terms, "drawn": []}) if post else (audit.passed_over(number), {})
+    return (post.left_out, {**post.terms, "drawn": [], "ahead": []}) if post else \
+        (audit.passed_over(number), {})
 
 
 def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
@@ -188,13 +219,16 @@ def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
     c, gone = audit.m.contests[number], audit.passed_over(number)
     decisions = [(DECISIONS[d.kind], None if d.option == ALL else c.options[d.option][0])
                  for d in audit.state.decisions if d.contest in (number, ALL)]
-    if not decisions or c.rules:
+    post = decided(audit).get(number) if decisions and c.format >= 10 else None
+    if not post and (not decisions or c.rules):
         return
     status = {ident: "withdrawn" if i in gone else
               {"elected": "elected", "tied": "level"}.get(reasons[i], "not elected")
               for i, (ident, _) in enumerate(c.options)}
     yield f"outcome of {c.id} after the decisions:"
-    for ident, settled in settle(status, c.seats, decisions).items():
+    status = {ident: post.status(i) for i, (ident, _) in enumerate(c.options)} if post else \
+        settle(status, c.seats, decisions)
+    for ident, settled in status.items():
         yield f"    {ident}: {settled:<14} {name_of(audit, c, ident)}"
 
 

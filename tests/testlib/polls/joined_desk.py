@@ -25,7 +25,7 @@ def cards_of(path):
 def in_a_hall(town, late_places=3, **changes):
     """Gives the town's definition what `kalpis new` gives a typed ballot."""
     ballot = json.loads(read(town.definition))
-    ballot.update(format=9, hall={}, card_changes={"added": late_places}, **changes)
+    ballot.update(format=10, hall={}, card_changes={"added": late_places}, **changes)
     write_file(town.definition, json.dumps(ballot))
     return town
 

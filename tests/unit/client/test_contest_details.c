@@ -385,7 +385,7 @@ static void a_weighted_contest_shows_the_voters_weight(void **state)
 
 static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 {
-	static const struct election_notice NOTICE = { NOTICE_WITHDRAWAL, 0, 1, "Moved away" };
+	static const struct election_notice NOTICE = { NOTICE_WITHDRAWAL, 0, 1, "Moved away", NULL };
 	static struct session before;
 
 	begin(CAPPED, 80, 24);

@@ -40,7 +40,7 @@ static enum status define(struct manifest **m, const char *members, const char *
 	return definition_compile(m, &why, text, (size_t)len, &cards);
 }
 
-static void only_the_key_hall_makes_a_definition_format_9(void **state)
+static void only_the_key_hall_makes_a_definition_format_10(void **state)
 {
 	struct manifest *m;
 
@@ -55,7 +55,7 @@ static void only_the_key_hall_makes_a_definition_format_9(void **state)
 	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	manifest_free(m);
 	assert_int_equal(define(&m, "\"hall\": {\"officials\": [2]},", BOTH("c"), "c"), ST_OK);
-	assert_int_equal(m->format, MANIFEST_FORMAT_9);
+	assert_int_equal(m->format, MANIFEST_FORMAT_10);
 	assert_true(manifest_is_witness(m, 1));
 	assert_false(manifest_is_witness(m, 2));
 	manifest_free(m);
@@ -152,7 +152,7 @@ static int make_people(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_the_key_hall_makes_a_definition_format_9),
+		cmocka_unit_test(only_the_key_hall_makes_a_definition_format_10),
 		cmocka_unit_test(a_vote_follows_only_with_the_same_rules),
 	};
 

@@ -128,7 +128,7 @@ static void useless_or_undecidable_rules_are_refused(void **state)
 		  ST_DEFINITION },
 		{ "\"format\": 2,", "\"type\": \"choose\", \"order\": \"fixed\",", SCORE,
 		  "contests[0].order", "unknown key \"order\"", ST_DEFINITION },
-		{ "\"format\": 10,", CHOOSE, SCORE, "format", "at most 9", ST_LIMIT },
+		{ "\"format\": 11,", CHOOSE, SCORE, "format", "at most 10", ST_LIMIT },
 	};
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {

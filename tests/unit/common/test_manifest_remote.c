@@ -91,7 +91,7 @@ static void each_mistake_is_refused_with_its_path_and_reason(void **state)
 	static const struct {
 		const char *members, *path, *reason;
 	} cases[] = {
-		{ "\"format\": 10,", "format", "" },
+		{ "\"format\": 11,", "format", "" },
 		{ "\"format\": 3," REMOTE(ORIGIN), "remote", "needs format 4" },
 		{ "\"format\": 2," CLOSES AUTOMATIC, "closing", "needs format 4" },
 		{ "\"format\": 3, \"card_changes\": {\"added\": 1},", "card_changes.added", "format 4" },

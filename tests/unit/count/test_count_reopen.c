@@ -1,6 +1,6 @@
 /*
- * test_count_reopen.c: the guarantees for re-open nominations (R) under STV hold in format 8
- * (outcomes.md 12.3.6 and 12.4), and the same search finds counterexamples in format 7.
+ * test_count_reopen.c: the guarantees for re-open nominations (R) hold in format 10 (outcomes.md
+ * 12.3.6 and 12.4), and the same searches find counterexamples in earlier formats.
  */
 #include "tests/unit/lib/count_trial.h"
 
@@ -12,7 +12,7 @@ static const char *const NAMES[PROPERTIES] = {
 	"proportionality", "all who beat R win", "nobody who loses to R wins without a quota"
 };
 
-static bool is_format8;
+static bool is_format8, is_format10_searched;
 static unsigned int broken[PROPERTIES];
 
 /* Meek's quota falls, so with one seat only a majority of all ballots counts as a quota. */
@@ -36,6 +36,7 @@ static void check(struct trial e)
 	e.limits.has_reopen = true;
 	e.limits.reopen = reopen;
 	e.limits.is_format8 = is_format8;
+	e.limits.is_format10 = is_format10_searched;
 	won = trial_count(&c, e);
 	for (unsigned int s = 0; s < c.rounds_len; s++)
 		taken += count_has(c.round[s].elected, reopen);
@@ -78,6 +79,70 @@ static void format_7_defeats_approved_candidates_and_elects_rejected_ones(void *
 	assert_true(broken[APPROVED_WIN] > 0 && broken[REJECTED_LOSE] > 0);
 	search("meek");
 	assert_true(broken[REJECTED_LOSE] > 0);
+}
+
+/* outcomes.md 12.4, from the ballots alone. Returns whether both guarantees hold. */
+static bool keeps_promises(struct trial e)
+{
+	const uint16_t reopen = e.limits.reopen;
+	const bool is_stv = e.rule->encoding == ENCODING_RANKINGS;
+	unsigned int filled;
+	bool holds = true;
+	struct count c;
+	const uint64_t won = trial_count(&c, e);
+
+	filled = (unsigned int)__builtin_popcountll(won);
+	for (unsigned int s = 0; s < c.rounds_len; s++)
+		filled += count_has(c.round[s].elected, reopen);
+	for (unsigned int i = 0; i < reopen; i++) {
+		const bool beats = preferring(&e, i, reopen) > preferring(&e, reopen, i);
+		uint64_t quota = UINT64_MAX;
+
+		for (unsigned int k = 0; is_stv && e.limits.seats > 1 && k <= c.earlier_len; k++)
+			if (quota == UINT64_MAX && count_at(&c, k)->elected_in[i] > 0)
+				quota = count_at(&c, k)->papers / (e.limits.seats + 1) + 1;
+		if (count_has(won, i))
+			holds &= beats || preferring(&e, i, reopen) >= quota;
+		else if (beats && filled < e.limits.seats && c.outcome.tied == 0)
+			holds &= e.withdrawn[i] || c.outcome.reason[i] == REASON_CAP;
+	}
+	count_free(&c);
+	return holds;
+}
+
+static unsigned int count_broken_promises(const struct count_rule *rule, bool is_format10)
+{
+	unsigned int count = 0;
+
+	for (unsigned int n = effort(10000, 300000); n > 0; n--) {
+		struct trial e = trial_draw(rule);
+
+		e.limits.seats = rule->reopens_one_seat ? 1 : e.limits.seats;
+		e.limits.has_reopen = e.limits.is_format8 = true;
+		e.limits.is_format10 = is_format10;
+		e.limits.reopen = (uint16_t)(e.options - 1);
+		e.limits.categories_len = below(3) == 0;
+		e.category[0].max = below(3);
+		for (unsigned int i = 0; i < e.limits.reopen; i++) {
+			e.category[0].has[i] = below(2) == 0;
+			e.withdrawn[i] = below(12) == 0;
+		}
+		if (!keeps_promises(e) && count++ == 0 && is_format10)
+			trial_print(&e);
+	}
+	return count;
+}
+
+static void format_10_keeps_its_promises_under_every_rule(void **state)
+{
+	for (size_t i = 0; COUNT_RULES[i] != NULL; i++) {
+		assert_int_equal(count_broken_promises(COUNT_RULES[i], true), 0);
+		assert_true(count_broken_promises(COUNT_RULES[i], false) > 0);
+	}
+	is_format8 = is_format10_searched = true;
+	search("stv");
+	is_format10_searched = false;
+	assert_int_equal(broken[DROOP] + broken[APPROVED_WIN] + broken[REJECTED_LOSE], 0);
 }
 
 /* Reads piles such as "12r 1c", in which r is R and comes after the other options. */
@@ -140,6 +205,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(format_8_has_every_guarantee),
+		cmocka_unit_test(format_10_keeps_its_promises_under_every_rule),
 		cmocka_unit_test(format_7_defeats_approved_candidates_and_elects_rejected_ones),
 		cmocka_unit_test(known_cases_are_corrected),
 		cmocka_unit_test(a_quota_can_lose_to_a_protected_winner),

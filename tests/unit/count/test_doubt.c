@@ -82,7 +82,7 @@ static void count(struct outcome *o, const struct trial *e, const struct totals 
 		const bool w = e->c.counts[i].is_weighted;
 
 		counts[i] = (struct outcome_count){ t->votes[w], t->ballots[w] - t->blank[w], t->ballots[w],
-		                                    t->roll[w], 0 };
+			                                t->roll[w], .decimals = 0 };
 	}
 	outcome_compute(o, &e->c.rule, counts, e->ways, t->ballots[0], e->withdrawn, OPTIONS);
 }

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
+static const char THIRD[] = "\"format\": 3,";
 static struct parties people;
 
 /* Compiles an election with one contest, whose options are named from "a" onwards. */
@@ -65,6 +66,9 @@ static void a_ballot_holds_one_ranking_or_is_blank(void **state)
 	struct refusal why;
 	struct manifest *m;
 
+	assert_int_equal(define(&m, &why, "", "\"rule\": \"stv\",", 6), ST_OK);
+	assert_int_equal(m->contests[0].max, 5);
+	manifest_free(m);
 	assert_int_equal(define(&m, &why, "", "\"rule\": \"stv\",", 4), ST_OK);
 	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	assert_non_null(strstr((const char *)m->bytes, "\"ranks\":3,\"rule\":\"stv\",\"seats\":1,"));
@@ -103,7 +107,7 @@ static void a_mixed_ballot_holds_a_ranking_number(void **state)
 	struct manifest *m;
 
 	for (size_t i = 0; i < 2; i++) {
-		assert_int_equal(define(&m, &why, "", rules[i], 14), ST_OK);
+		assert_int_equal(define(&m, &why, THIRD, rules[i], 14), ST_OK);
 		assert_int_equal(m->contests[0].rankings, rankings[i]);
 		assert_int_equal(m->styles[0].ciphertexts_len, 1);
 		assert_int_equal(m->styles[0].layout->groups[0].rule.each_max, rankings[i] - 1);
@@ -148,7 +152,7 @@ static void unsupported_rules_are_refused(void **state)
 		  ST_DEFINITION },
 		{ "", "\"rule\": \"stv\", \"ranks\": 0,", 4, "contests[0].ranks", "at least 1",
 		  ST_DEFINITION },
-		{ "", "\"rule\": \"stv\", \"ranks\": 10,", 14, "contests[0].ranks", "fewer ranks",
+		{ THIRD, "\"rule\": \"stv\", \"ranks\": 10,", 14, "contests[0].ranks", "fewer ranks",
 		  ST_LIMIT },
 		{ "", "\"rule\": \"stv\", \"seats\": 41,", 4, "contests[0].seats", "at most 40", ST_LIMIT },
 		{ "", "\"rule\": \"stv\",", 1, "contests[0].options", "at least two", ST_DEFINITION },

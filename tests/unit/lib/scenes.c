@@ -185,10 +185,11 @@ static void school(void)
 static void mayor_notices(void)
 {
 	static const struct election_notice notices[] = {
-		{ NOTICE_CORRECTION, PRECINCT_MAYOR, AMEND_WHOLE, "The term is five years, not four." },
-		{ NOTICE_CORRECTION, PRECINCT_MAYOR, 0, "Her list is the Engine Party." },
-		{ NOTICE_WITHDRAWAL, PRECINCT_MAYOR, 1, "Mr Turing no longer stands." },
-		{ NOTICE_CALLED_OFF, PRECINCT_PARKS, AMEND_WHOLE, "The budget was not voted." },
+		{ NOTICE_CORRECTION, PRECINCT_MAYOR, AMEND_WHOLE, "The term is five years, not four.",
+		  NULL },
+		{ NOTICE_CORRECTION, PRECINCT_MAYOR, 0, "Her list is the Engine Party.", NULL },
+		{ NOTICE_WITHDRAWAL, PRECINCT_MAYOR, 1, "Mr Turing no longer stands.", NULL },
+		{ NOTICE_CALLED_OFF, PRECINCT_PARKS, AMEND_WHOLE, "The budget was not voted.", NULL },
 	};
 
 	mayor();

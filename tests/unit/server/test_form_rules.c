@@ -263,7 +263,7 @@ static void only_its_additions_need_format_6(void **state)
 	assert_int_equal(m->format, MANIFEST_FORMAT_4);
 	c = accepted(NONE, RULES "Re-open nominations|none of the above\n");
 	assert_int_equal(c->outcome.reopen, 1);
-	assert_int_equal(m->format, MANIFEST_FORMAT_6);
+	assert_int_equal(m->format, MANIFEST_FORMAT_10);
 	c = accepted(BALLOT "Board|in order, 4, Meek|A|||Acme\n||B|||Acme\n||C\n", RULES "At most|1\n");
 	assert_string_equal(c->rule->name, "meek");
 	assert_int_equal(c->outcome.seats, 4);
@@ -271,13 +271,13 @@ static void only_its_additions_need_format_6(void **state)
 	assert_int_equal(accepted(LISTS, RULES "Seats|3\n")->outcome.seats, 3);
 }
 
-static void a_new_form_gets_format_7_where_the_rules_differ(void **state)
+static void a_form_gets_format_10_where_the_rules_differ(void **state)
 {
 	static const char NONE[] = BALLOT "Board|in order, 2|Ada\n||Ben\n||None\n";
 
 	election = ELECTION "Version of the counting rules|7\n";
 	assert_false(accepted(NONE, RULES)->outcome.is_format7);
-	assert_true(accepted(NONE, RULES "Re-open nominations|None\n")->outcome.is_format7);
+	assert_true(accepted(NONE, RULES "Re-open nominations|None\n")->outcome.is_format10);
 	election = ELECTION;
 	assert_true(accepted(NONE, RULES "Re-open nominations|None\nNo further places|yes\n")->
 	            outcome.no_further_places);
@@ -359,7 +359,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_its_additions_need_format_5),
 		cmocka_unit_test(only_its_additions_need_format_6),
-		cmocka_unit_test(a_new_form_gets_format_7_where_the_rules_differ),
+		cmocka_unit_test(a_form_gets_format_10_where_the_rules_differ),
 		cmocka_unit_test(categories_are_capped_and_reserved),
 		cmocka_unit_test(one_row_caps_every_category),
 		cmocka_unit_test(a_motion_has_a_majority_a_quorum_and_a_tie_rule),

@@ -196,7 +196,7 @@ size_t open_state_notices(const struct open_state *o, uint16_t language,
 
 		if (n->kind != NOTICE_NAMED)
 			out[count++] = (struct election_notice){ n->kind, n->contest, n->option,
-			                                         n->text[language] };
+				                                     n->text[language], NULL };
 	}
 	return count;
 }

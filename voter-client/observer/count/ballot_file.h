@@ -44,6 +44,7 @@ struct ballot_row {
 	uint64_t no_opinion;                 /* the set of candidates who are compared with nobody */
 	uint8_t rank[RANKING_OPTIONS_MAX];   /* from 1 (best), without gaps; 0 is unranked */
 	bool has_earlier, has_later;         /* another row has the same voter or ballot id */
+	uint8_t marks;                       /* bit i: it stands out in ballot_file.marked[i] */
 };
 
 /* How many ballots have some property, and the line of the first. */
@@ -74,6 +75,11 @@ struct ballot_file {
 	uint32_t duplicate_line;             /* the first row with has_earlier, or 0 */
 	char duplicate_id[BALLOT_FILE_NAME_BYTES];
 	bool may_have_boxes; /* the duplicates may be the papers of another box */
+	struct ballot_marked { /* an ignored column in which some rows stand out */
+		uint32_t line;     /* the first such row */
+		char heading[BALLOT_FILE_NAME_BYTES], letter[8];
+	} marked[8];
+	unsigned int marked_len;
 	char note[BALLOT_FILE_NOTES][FAULT_TEXT_BYTES];
 	unsigned int notes;
 };

@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 
 #include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 enum { PREAMBLE_ROWS = 20, BOXES_MAX = 2000 };
@@ -249,6 +250,53 @@ static enum status check_identities(const struct ballot_sheet *s)
 	return st;
 }
 
+/* Does the cell suggest that its row is no valid ballot? `filled` is how many rows have a text in
+ * its column. A remark stands out, and so does a missing time of submission. */
+static bool stands_out(const char *text, size_t filled, size_t rows)
+{
+	static const char NO_BALLOT[] =
+		"|spoilt|spoiled|invalid|void|rejected|cancelled|canceled|deleted|duplicate|test|preview|"
+		"survey preview|spam|draft|partial|incomplete|unfinished|in progress|not submitted|false|"
+		"ungultig|nul|nulo|";
+	char words[FOLD_BYTES];
+
+	fold_words(words, text);
+	return (text[0] != '\0') != (2 * filled > rows) || ballot_text_is_listed(NO_BALLOT, words);
+}
+
+/* Marks the rows that stand out in a column which was ignored without the user's word. Further
+ * columns than there are marks share the last. */
+static void mark_rows(const struct ballot_sheet *s, unsigned int column)
+{
+	struct ballot_file *f = s->file;
+	const unsigned int last = sizeof(f->marked) / sizeof(f->marked[0]) - 1;
+	const unsigned int mark = f->marked_len < last ? f->marked_len : last;
+	char letter[TABLE_PLACE_BYTES];
+	size_t filled = 0, marked = 0;
+
+	for (size_t at = s->first; at < s->end; at++)
+		filled += table_text(s->table, at, column)[0] != '\0';
+	for (size_t at = s->first; at < s->end; at++)
+		marked += stands_out(table_text(s->table, at, column), filled, s->end - s->first);
+	table_letter(letter, column);
+	for (size_t at = s->first, row = 0; marked < f->rows && at < s->end && row < f->rows; at++) {
+		if (s->table->row[at].number != f->row[row].line)
+			continue;
+		if (stands_out(table_text(s->table, at, column), filled, s->end - s->first)) {
+			f->row[row].marks |= (uint8_t)(1U << mark);
+			if (f->marked_len == mark) {
+				struct ballot_marked *first = &f->marked[f->marked_len++];
+
+				first->line = f->row[row].line;
+				(void)snprintf(first->heading, sizeof(first->heading), "%.60s",
+				               s->column[column].heading);
+				(void)snprintf(first->letter, sizeof(first->letter), "%.7s", letter);
+			}
+		}
+		row++;
+	}
+}
+
 static void note_columns(const struct ballot_sheet *s)
 {
 	char from[TABLE_PLACE_BYTES], to[TABLE_PLACE_BYTES];
@@ -343,6 +391,10 @@ static enum status read_sheet(struct ballot_sheet *s)
 		return refuse_more_headings(s);
 	if (st != ST_OK || s->file->rows == 0)
 		return st;
+	for (unsigned int i = 0; i < s->width; i++)
+		if (s->column[i].role == COLUMN_IGNORED && !s->column[i].is_explicit &&
+		    s->column[i].kind != HEADING_IDENTITY && s->column[i].kind != HEADING_PERSON)
+			mark_rows(s, i);
 	st = s->layout == COLUMN_CANDIDATE ? ballot_grid_end(s) : ballot_names_end(s);
 	return st == ST_OK ? check_identities(s) : st;
 }

@@ -388,7 +388,7 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 	doubts = hints[HINT_POINTS] + hints[HINT_AMBIGUOUS];
 	may_be_points = doubts >= 5 && 4 * doubts >= g.rows &&
 	                doubts > 5 * (hints[HINT_RANKS] + hints[HINT_TIED_LAST]);
-	if (may_be_points && hints[HINT_POINTS] > 2 * hints[HINT_AMBIGUOUS]) {
+	if (may_be_points) {
 		(void)ballot_file_refuse(s->file, s->fault, s->line,
 		                         "the numbers look like points, where the highest is best");
 		fault_why(s->fault, "Many ballots give the lowest number to several candidates, or give "
@@ -397,11 +397,7 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 		           "ranks.");
 		return ST_FORMAT;
 	}
-	if (may_be_points)
-		ballot_file_note(s->file, "The result may be reversed: this count assumes that 1 is the "
-		                 "best rank, but the numbers look like points. If the highest number is "
-		                 "best, add --best highest.");
-	else if (5 * single < g.rows || single <= doubts)   /* a lone 1 shows the direction */
+	if (5 * single < g.rows || single <= doubts) /* a lone 1 shows the direction */
 		ballot_file_note(s->file, "This count assumes that 1 is the best rank. If the highest "
 		                 "number is best, add --best highest.");
 	return ST_OK;

@@ -4,6 +4,7 @@
 #include "voter-client/observer/count/recount.h"
 
 #include "common/base/alloc.h"
+#include "common/text/fold.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -83,7 +84,8 @@ static enum status count_rows(struct recount *r, enum ballot_duplicates kept, st
 	r->has_lot = false;
 	for (size_t i = 0; st == ST_OK && i < f->rows; i++) {
 		if ((kept == DUPLICATES_FIRST && f->row[i].has_earlier) ||
-		    (kept == DUPLICATES_LAST && f->row[i].has_later))
+		    (kept == DUPLICATES_LAST && f->row[i].has_later) ||
+		    (f->row[i].marks & r->left_out) != 0)
 			continue;
 		r->ballots += f->row[i].ballots;
 		r->blank += is_blank(f, &f->row[i]) ? f->row[i].ballots : 0;
@@ -170,18 +172,92 @@ static enum status check_similar(struct recount *r, struct fault *fault)
 	return count_rows(r, f->options->duplicates, fault);
 }
 
+/* Rows that stand out in an ignored column count, provided that the winners do not depend on it.
+ * Each column is tried alone, and then all together. */
+static enum status check_marked_rows(struct recount *r, struct fault *fault)
+{
+	const struct ballot_file *f = &r->file;
+	const uint64_t winners = r->winners, tied = r->tied;
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < f->marked_len + (f->marked_len > 1); i++) {
+		const struct ballot_marked *first = &f->marked[i % f->marked_len];
+
+		r->left_out = (uint8_t)(i < f->marked_len ? 1U << i : UINT8_MAX);
+		st = count_rows(r, f->options->duplicates, fault);
+		if (st != ST_OK || (r->winners == winners && r->tied == tied))
+			continue;
+		st = ballot_file_refuse(f, fault, first->line,
+		                        "the column \"%.60s\" may say that this "
+		                        "row is not a valid ballot",
+		                        first->heading);
+		fault_why(fault, "The winners depend on whether such rows are counted.");
+		fault_next(fault,
+		           "Delete the rows that are not valid ballots. To count all others, add "
+		           "--ignore %s.",
+		           first->letter);
+	}
+	r->left_out = 0;
+	return st == ST_OK ? count_rows(r, f->options->duplicates, fault) : st;
+}
+
+static bool may_mean_reopen(const struct ballot_file *f, unsigned int option)
+{
+	const struct cli_list *confirmed = &f->options->candidate;
+	char words[FOLD_BYTES];
+
+	for (size_t i = 0; i < confirmed->count; i++)
+		if (fold_is_same(confirmed->word[i], f->name[option]))
+			return false;
+	fold_words(words, f->name[option]);
+	return !f->withdrawn[option] &&
+	       (strstr(words, "open nomination") != NULL || strstr(words, "none of the") != NULL ||
+	        strstr(words, "no further place") != NULL);
+}
+
+/* "None of the above" counts as a candidate, provided that the winners do not depend on it. */
+static enum status check_unmarked_option(struct recount *r, struct fault *fault)
+{
+	struct ballot_file *f = &r->file;
+	const uint64_t winners = r->winners;
+	uint16_t option = 0;
+	enum status st;
+
+	while (option < f->candidates && !may_mean_reopen(f, option))
+		option++;
+	if (r->limits.has_reopen || option == f->candidates)
+		return ST_OK;
+	r->limits.has_reopen = true;
+	r->limits.reopen = option;
+	st = count_rows(r, f->options->duplicates, fault);
+	r->limits.has_reopen = false;
+	r->limits.reopen = 0;
+	if (st == ST_OK && r->winners != winners) {
+		(void)fault_set(fault, ST_FORMAT, "the winners depend on whether \"%.60s\" is a candidate",
+		                f->name[option]);
+		fault_next(fault, "Name it with --reopen if it keeps seats vacant, or with --candidate if "
+		                  "it can be elected.");
+		return ST_FORMAT;
+	}
+	ballot_file_note(f,
+	                 "\"%.60s\" was counted as a candidate. To let it keep seats "
+	                 "vacant, name it with --reopen.",
+	                 f->name[option]);
+	return st == ST_OK ? count_rows(r, f->options->duplicates, fault) : st;
+}
+
 static enum status compare_old_rule(struct recount *r, struct fault *fault)
 {
 	const enum ballot_duplicates kept = r->file.options->duplicates;
 	enum status st;
 
 	r->old_winners = r->winners;
-	if (!r->limits.has_reopen || !r->limits.is_format8 || r->rule->encoding != ENCODING_RANKINGS)
+	if (!r->limits.has_reopen || !r->limits.is_format10 || r->rule->encoding != ENCODING_RANKINGS)
 		return ST_OK;
-	r->limits.is_format8 = false;
+	r->limits.is_format8 = r->limits.is_format10 = false;
 	st = count_rows(r, kept, fault);
 	r->old_winners = r->winners;
-	r->limits.is_format8 = true;
+	r->limits.is_format8 = r->limits.is_format10 = true;
 	return st == ST_OK ? count_rows(r, kept, fault) : st;
 }
 
@@ -207,6 +283,10 @@ enum status recount_run(struct recount *r, struct fault *fault)
 	st = f->duplicate_line != 0 ? count_duplicates(r, fault) : count_rows(r, DUPLICATES_ALL, fault);
 	if (st == ST_OK && f->similar.line != 0)
 		st = check_similar(r, fault);
+	if (st == ST_OK && f->marked_len > 0)
+		st = check_marked_rows(r, fault);
+	if (st == ST_OK && (r->winners & f->doubtful) == 0)
+		st = check_unmarked_option(r, fault);
 	if (st == ST_OK)
 		st = compare_old_rule(r, fault);
 	if (st != ST_OK || (r->winners & f->doubtful) == 0)

@@ -320,12 +320,6 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 		if (rules[i].is_set)
 			api_add_problem(a, "ignored", FORMAT("/questions/%zu/%s", index, rules[i].key),
 			                false, &fault);
-	if (api_number(a->draft, "quorum") == 0 || api_format_asks_for_5(a))
-		return;
-	(void)fault_set(&fault, ST_FORMAT, "the quorum does not apply to question %zu, which is ranked",
-	                index + 1);
-	fault_next(&fault, "Compare the turnout with your quorum yourself, after the count.");
-	api_add_problem(a, "ignored", "/quorum", false, &fault);
 }
 
 /* --- errors from compiling the definition ----------------------------------------------------- */

@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-bool api_format_asks_for_5(const struct api *a)
+static bool asks_for_5(const struct api *a)
 {
 	return format_number_includes_5(api_number(a->draft, "format"));
 }
@@ -28,9 +28,8 @@ static const char *format_note(const struct api *a, const struct manifest *m)
 {
 	const bool is_asked = api_number(a->draft, "format") == m->format;
 
-	if (manifest_has_outdated_count(m))
-		return WORDS("This draft gets old counting rules, which can elect a candidate whom most "
-		             "voters rejected. Set \"counting_rules\" to 8.");
+	if (m->format >= MANIFEST_FORMAT_10)
+		return NULL;
 	if (format_number_includes_8(m->format) && !is_asked)
 		return WORDS("The counting rules of this draft need format 8. Kalpis 0.7.0 cannot verify "
 		             "it.");
@@ -43,7 +42,7 @@ static const char *format_note(const struct api *a, const struct manifest *m)
 	if (format_number_includes_6(m->format) && !is_format6_asked(a))
 		return WORDS("The counting rules of this draft need format 6. Kalpis 0.5.0 cannot verify "
 		             "it.");
-	if (format_number_includes_5(m->format) && !api_format_asks_for_5(a))
+	if (format_number_includes_5(m->format) && !asks_for_5(a))
 		return WORDS("This draft needs format 5, for example because a text has a line break. "
 		             "Kalpis 0.4.0 cannot verify it.");
 	return NULL;
@@ -100,7 +99,9 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 
 	if (lacks(a, host, needed)) {
 		(void)refuse_partner(host, &fault);
-		if (format_number_includes_8(needed))
+		if (needed >= MANIFEST_FORMAT_10)
+			fault_next(&fault, "Ask its operator to upgrade, or choose another partner.");
+		else if (format_number_includes_8(needed))
 			fault_next(&fault, "Ask its operator to upgrade, or do without one post each, posts "
 			           "without a vote, and re-opened nominations with transferable votes.");
 		else if (api_pictures_are_used(a))
@@ -118,7 +119,7 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 		fault_next(&fault, "If that version is too old, you will have to replace this partner.");
 		api_add_problem(a, "old-partner", "/key/partners", false, &fault);
 	}
-	if (!lacks(a, host, MANIFEST_FORMAT_5) || (!needs_format5 && !api_format_asks_for_5(a)))
+	if (!lacks(a, host, MANIFEST_FORMAT_5) || (!needs_format5 && !asks_for_5(a)))
 		return;
 	(void)fault_set(&fault, ST_FORMAT, "with the older version at %s, the ballot does not name "
 	                "your organisation, and removed members still count towards the quorum",
@@ -154,7 +155,7 @@ static bool uses_format5(const struct api *a)
 	json_array_foreach(partners_of(a), i, partner)
 		if (lacks(a, json_string_value(partner), MANIFEST_FORMAT_5))
 			return false;
-	return api_format_asks_for_5(a);
+	return asks_for_5(a);
 }
 
 /* --- signed names ----------------------------------------------------------------------------- */
@@ -177,8 +178,6 @@ void api_format_request(const struct api *a)
 	if ((p->logo != NULL || !api_is(a->draft, "colour", "")) &&
 	    !format_number_includes_7(p->format_min))
 		p->format_min = MANIFEST_FORMAT_7;
-	if (p->counting_rules == 0)   /* a form may have its own */
-		p->counting_rules = api_number(a->draft, "counting_rules");
 }
 
 void api_format_complete(const struct api *a)

@@ -8,8 +8,6 @@
 
 #include "tally-server/hosted/election/api/api.h"
 
-/* True if the draft has "format": 5 or later. */
-bool api_format_asks_for_5(const struct api *a);
 /* If the draft asks for format 5 and no partner is too old, adds the organisation's and operator's
  * names and the limit on removed members to the plan in a->o. If it asks for format 6, the plan
  * gets that in any case. */
@@ -22,7 +20,7 @@ MUST_USE enum status api_format_check_replacement(const struct api *a, const cha
 /* Adds the format to Election.plan, and what follows from it. */
 void api_format_describe(json_t *plan, const struct api *a, const struct manifest *m);
 
-/* The part of api_format_complete that passes on the draft's format and counting rules. */
+/* The part of api_format_complete that passes on the draft's format. */
 void api_format_request(const struct api *a);
 
 #endif

@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/api/api_quorum.h"
 
-#include "tally-server/hosted/election/api/api_format.h"
 
 /* A missing or impossible fraction gives the denominator 0. */
 static struct quorum_share share_of(const struct api *a, const char *key)
@@ -19,8 +18,7 @@ static struct quorum_share share_of(const struct api *a, const char *key)
 
 void api_quorum_fill(struct plan_contest *c, const struct api *a)
 {
-	if (c->ranked == NULL || api_format_asks_for_5(a))
-		c->rules.quorum = api_number(a->draft, "quorum");
+	c->rules.quorum = api_number(a->draft, "quorum");
 	c->rules.quorum_share = share_of(a, "quorum_share");
 	if (a->o->form->plan.has_weights)
 		c->rules.quorum_weight_share = share_of(a, "quorum_weight_share");

@@ -72,7 +72,7 @@ void partner_formats_follow_draft(const struct call *c)
 			continue;
 		if (known == NULL)
 			(void)json_object_set_new(formats, host, json_integer(0));
-		else if (format == 0 || format_number_includes_7(format))
+		else if (format == 0 || format >= MANIFEST_FORMAT_NEWEST)
 			continue;
 		ask(formats, &c->settings, host);
 	}
@@ -86,7 +86,7 @@ void partner_formats_refresh(const struct call *c)
 	const char *host;
 
 	json_object_foreach(formats, host, format)
-		if (!format_number_includes_7(json_integer_value(format)))
+		if (json_integer_value(format) < MANIFEST_FORMAT_NEWEST)
 			ask(formats, &c->settings, host);
 	save(c, formats);
 }

@@ -9,5 +9,5 @@ from . import manifest_contests, late_messages, mixing    # noqa: F401 (and of f
 from . import placeholders, rankings                      # noqa: F401
 from . import automatic_closing, card_changes, details, gateways   # noqa: F401
 from . import manifest_keys, paper_ballots, quorums, reopen, seats # noqa: F401
-from . import halls, slate                                         # noqa: F401
+from . import halls, run_offs, slate                               # noqa: F401
 from .registry import MUTANTS, WEIGHED                             # noqa: F401

@@ -20,7 +20,7 @@ def _format(name, **changes):
 def _bytes(make):
     """Gives the manifest a non-canonical encoding."""
     def change(c):
-        c.manifest = make(canonical({**c.e.value, "format": "kalpis/v10/manifest"}))
+        c.manifest = make(canonical({**c.e.value, "format": "kalpis/v11/manifest"}))
     return change
 
 
@@ -84,7 +84,7 @@ mutants("borough", "manifest", {
     "a_manifest_of_format_2_that_says_3": _format("kalpis/v3/manifest"),
 })
 mutants("hall", "manifest", {
-    "format_10": _format("kalpis/v10/manifest"),
+    "format_11": _format("kalpis/v11/manifest"),
     "a_line_feed_in_a_format_of_the_future": _bytes(
         lambda data: data.replace(b'"Hall"', b'"Ha\\nll"')),
     "an_upper_case_escape_in_an_unknown_format": _future_title(rb'"\u001B\\u001b"'),

@@ -86,10 +86,10 @@ mutants("borough", "manifest", {   # "no word about": the key is missing
 
 # Unknown values make the verdict "cannot tell", not "no".
 mutants("borough", "manifest", {
-    "a_format_of_the_future": _manifest(format="kalpis/v10/manifest", colour="red"),
+    "a_format_of_the_future": _manifest(format="kalpis/v11/manifest", colour="red"),
     "an_engine_of_the_future": _manifest(engine="tower", publish_min=0),
     "a_contest_of_the_future": _contest(1, type="ranked", depth=3),
-    "a_format_of_the_future_and_nothing_else": _manifest(format="kalpis/v10/manifest"),
+    "a_format_of_the_future_and_nothing_else": _manifest(format="kalpis/v11/manifest"),
 }, verdict="cannot tell")
 
 # Valid manifests at the limit. The blocks then fail, because they belong to another election.

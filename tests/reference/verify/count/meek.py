@@ -65,9 +65,10 @@ class Count(Rounds):
         votes, over = self.votes, self.above_quota()
         s = sum(votes[o] - self.quota for o in over)
         lowest = sorted(self.unprotected(), key=lambda o: votes[o])
-        for j in () if self.have_room() else range(len(lowest) - self.free_seats(), 0, -1):
-            if self.has_approval and len(set(lowest[j:]) - {self.reopen}) < self.free_seats():
-                continue                       # 8.6
+        is_skipped = self.have_room() or (self.approves_first and self.reopen in self.continuing)
+        for j in () if is_skipped else range(len(lowest) - self.free_seats(), 0, -1):
+            if self.approves_last and len(set(lowest[j:]) - {self.reopen}) < self.free_seats():
+                continue                       # protocol.md E4
             if sum(votes[o] for o in lowest[:j]) + s < votes[lowest[j]]:
                 return self.eliminate(lowest[:j], False)
         if s == 0 or self.is_settled():

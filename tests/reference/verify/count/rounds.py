@@ -24,6 +24,8 @@ class Rounds:
         papers = {order: n for order, n in papers.items() if self.continuing & set(order)}
         self.papers = sum(papers.values())
         self.has_approval = reopen is not None and (limits or {}).get("format", 0) >= 8
+        self.approves_first = self.has_approval and limits["format"] >= 10   # ranked.md 8.2
+        self.approves_last = self.has_approval and not self.approves_first    # protocol.md E4, E5
         self.beat_reopen = {o for o in self.standing
                             if self.has_approval and self.lead(o, papers) > 0}
         if self.papers > 0 or earlier or self.protected:
@@ -42,8 +44,8 @@ class Rounds:
                 if self.has_approval and self.votes[o] + allowance < self.stages[0]["quota"]}
 
     def have_room(self):
-        """Whether ranked.md 8.7 applies."""
-        return self.has_approval and len(self.continuing - {self.reopen}) <= self.open_seats()
+        """Whether protocol.md E5 applies."""
+        return self.approves_last and len(self.continuing - {self.reopen}) <= self.open_seats()
 
     def open_seats(self):
         return self.seats - len(self.elected)
@@ -72,8 +74,10 @@ class Rounds:
         return min(those, key=lambda o: self.drawn(len(self.stages) + 1, o)), len(those) > 1
 
     def pick_loser(self):
-        """The same for the fewest votes, with ranked.md 8.2, 8.7 and 9.3."""
+        """The same for the fewest votes, with ranked.md 8.2 and 9.3, or protocol.md E3."""
         those = self.unapproved() if self.have_room() else self.unprotected()
+        if self.approves_first:
+            those = self.unapproved() or those & {self.reopen} or those
         fewest = min(self.votes[o] for o in those)
         tied = {o for o in those if self.votes[o] == fewest}
         return self.pick(tied - {self.reopen} if self.limits and len(tied) > 1 else tied, min)
@@ -90,8 +94,8 @@ class Rounds:
         reached = {o for o in self.continuing if self.votes[o] >= self.quota}
         if len(reached) > self.open_seats():
             reached = set()
-        if self.seats == 1:
-            reached -= self.unapproved()       # 8.6
+        if self.approves_last and self.seats == 1:
+            reached -= self.unapproved()       # protocol.md E4
         self.seat(reached.intersection(self.protected))
         for o in sorted(reached & self.continuing, key=self.by_votes)[:self.free_seats()]:
             self.seat([o])

@@ -39,7 +39,7 @@ function name({ role, index }: Party): string {
 
 const COMPLAINTS_TAG = utf8("kalpis-voter-complaints-v1\0\0");
 
-/** How many voters complained about a kiosk, if the report states that (hall.md 8.1). */
+/** How many voters complained about a kiosk, if the report states that (hall.md 9.1). */
 function complaintsOf({ about, attachmentLen, text }: Report): { complaints?: number } {
   const r = new Reader(text);
   const isStated = same(r.take(COMPLAINTS_TAG.length), COMPLAINTS_TAG);

@@ -18,8 +18,10 @@ export interface Limits {
   readonly reopen?: number;
   /** Whether ranked.md §7 to §9 and outcomes.md §11 apply. */
   readonly isFormat7?: boolean;
-  /** Whether ranked.md 8.5 to 8.7 apply. */
+  /** Whether candidates need approval (ranked.md 8.5). */
   readonly isFormat8?: boolean;
+  /** Whether today's rules apply, and not those of protocol.md E. */
+  readonly isFormat10?: boolean;
   /** Only in a recount: the protected options (ranked.md 9.2; slate.md 3.3). */
   readonly kept?: readonly number[] | undefined;
   readonly noFurtherPlaces?: boolean;

@@ -251,6 +251,7 @@ function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
     ...namesOf(r, all.filter((i) => previous?.outcome?.elected.includes(i))),
   ]);
   return [
+    inSentence("run-offs", ...namesOf(r, r.byRunOff.filter((i) => r.status[i] === "elected"))),
     inSentence("other-posts", ...others),
     inSentence("earlier-counts", ...recounts),
     inSentence("either-way", ...r.winsEitherWay.map((i) => r.options[i])),

@@ -20,7 +20,7 @@ import { readReopen } from "./reopen.ts";
 import { rootOf } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
+export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
 
 /** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([
@@ -221,8 +221,8 @@ export function readContest(
   const allocation = readRules(f, context);
   const hasMinimum = allocation.categories.some((category) => category.min > 0);
   demand(!isRanked || ranked.isCompared || !hasMinimum, `${f.where} reserves too many seats`);
-  const since = { isFormat7: format >= 7, isFormat8: format >= 8 };
-  const rules = { ...readReopen(f, contest, allocation), ...since };
+  const since = { isFormat7: format >= 7, isFormat8: format >= 8, isFormat10: format >= 10 };
+  const rules = readReopen(f, contest, { ...allocation, ...since });
   const details = readDetails(f, languages, format);
   f.end();
   const rule = outcome && { ...outcome, ...rules };

@@ -1,6 +1,6 @@
 /** Computes each option's status after the officials' signed decisions on the result, such as lots,
  * declined seats and annulments (protocol.md 8.10). */
-import { WHOLE } from "./notices.ts";
+import { RUN_OFF, WHOLE } from "./notices.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Notice } from "./state.ts";
 
@@ -17,7 +17,7 @@ export type Status =
 
 export interface Settled {
   readonly status: readonly Status[];
-  /** The options that won a tie by lot. */
+  /** The options that got their seats by a lot or a run-off. */
   readonly byLot: readonly number[];
   readonly isAnnulled: boolean;
 }
@@ -42,13 +42,18 @@ export const ANNULLED = 3;
 export const annulsAll = ({ kind, contest }: Notice): boolean =>
   kind === ANNULLED && contest === WHOLE;
 
-/** The options that were drawn by lot in this contest, in the order of the decisions. */
-export const lotsOf = (contest: number, decisions: readonly Notice[]): number[] =>
-  decisions.filter((d) => d.contest === contest && d.kind === LOT).map((d) => d.option);
+/** Whether the decision is a lot or a run-off. */
+export const givesSeat = ({ kind }: Pick<Notice, "kind">): boolean =>
+  kind === LOT || kind === RUN_OFF;
+
+/** The lots and run-offs of this contest, in the order of the decisions. */
+export const lotsOf = (contest: number, decisions: readonly Notice[]): Notice[] =>
+  decisions.filter((d) => d.contest === contest && givesSeat(d));
 
 function statusOf({ outcome, isWithdrawn, named, byRules }: Counted, option: number): Status {
   if (isWithdrawn[option]) return option < named ? "withdrawn" : "unused";
-  if (outcome === null || outcome.kind === "depends") return "undecided";
+  if (outcome === null) return "undecided";
+  if (outcome.kind === "depends") return outcome.elected.includes(option) ? "elected" : "undecided";
   const reason = outcome.kind === "decided" ? byRules?.settled.reasons[option] : undefined;
   if (reason === "undecided" || reason === "elected") return reason;
   if (reason !== undefined) return reason === "tied" ? "level" : "not elected";
@@ -62,10 +67,10 @@ export function settle(counted: Counted, contest: number, decisions: readonly No
   let status = isWithdrawn.map((_, i) => statusOf(counted, i));
   let isAnnulled = decisions.some(annulsAll);
   const byLot = [...(byRules?.drawn ?? [])];
-  for (const { kind, option } of decisions.filter((d) => d.contest === contest)) {
+  for (const { kind, option, isAhead } of decisions.filter((d) => d.contest === contest)) {
     if (option === WHOLE) {
       isAnnulled ||= kind === ANNULLED;
-    } else if (kind === LOT && byRules === null && status[option] === "level") {
+    } else if (givesSeat({ kind }) && byRules === null && (isAhead || status[option] === "level")) {
       status[option] = "elected";
       if (byLot.push(option) + (outcome?.elected.length ?? 0) >= seats)
         status = status.map((s) => (s === "level" ? "not elected" : s));

@@ -26,6 +26,7 @@ interface Doubt {
   readonly counts: readonly Votes[];
   readonly before: Pairs;
   readonly firstRoundLead?: number;
+  readonly present?: Result["present"];
 }
 
 type Reach = "never" | "perhaps" | "always";
@@ -44,10 +45,16 @@ function ballotsReach(m: Members, quorum: Quorum): Reach {
   return reach(m.ballots + m.missing < needed, needed === 0 || m.ballots - m.counted >= needed);
 }
 
-function byVotes(d: Doubt, m: Members, { votes, blank, decimals }: Votes): Standing {
+function byVotes(d: Doubt, m: Members, count: Votes): Standing {
+  const { votes, blank, decimals, isWeighted } = count;
   const ballots = BigInt(m.ballots + m.doubtful - m.counted);
   const [valid, roll] = [ballots - BigInt(blank), BigInt(m.roll + m.removed)];
-  const full = { votes: votes.map(BigInt), valid, ballots, roll, decimals };
+  const [fewest, highest] = (isWeighted ? null : d.present) ?? [0, m.roll + m.removed];
+  const present = [
+    BigInt(Math.max(fewest, Number(ballots))),
+    BigInt(Math.min(highest + m.missing, Number(roll))),
+  ] as const;
+  const full = { votes: votes.map(BigInt), valid, ballots, roll, decimals, present };
   const { elected, least, most } = computeOutcome(d.rule, [full], d.rule.quorum, d.withdrawn);
   const [gain, loss] = [m.doubtful * d.eachMax, m.counted * d.eachMax];
   return {
@@ -175,6 +182,7 @@ export function doubtOf(state: State, r: Result, index: number, members = member
     counts: r.counts,
     before: r.compared?.before ?? [],
     firstRoundLead: firstRoundLeadOf(r),
+    present: r.present,
   };
 }
 

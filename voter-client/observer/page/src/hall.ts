@@ -1,6 +1,8 @@
 /** Compares the statements from a hall with the chain (hall.md §4, 6.1). */
 import { hex } from "./bytes.ts";
-import { Subject } from "./hall_rules.ts";
+import { countsPresent, IDENTICAL, Subject } from "./hall_rules.ts";
+import type { HallStatement } from "./hall_rules.ts";
+import type { Entry } from "./roll.ts";
 import { Role } from "./signers.ts";
 import type { Party } from "./signers.ts";
 import { Phase } from "./state.ts";
@@ -12,13 +14,18 @@ export interface HallEntry {
   readonly value: number;
   readonly first: number;
   readonly count: number;
+  readonly withoutCard: number;
+  readonly decisions: number;
 }
 
 export interface Compared {
   readonly entries: readonly HallEntry[];
-  /** The least favourable value, if there are entries. */
+  /** The settled or least favourable value, if there are entries. */
   readonly leading: number;
+  readonly statedBy: readonly Party[];
   readonly isWitnessed: boolean;
+  /** The final count, or the settled finding. */
+  readonly settled: HallEntry | null;
 }
 
 export interface District extends Compared {
@@ -27,26 +34,87 @@ export interface District extends Compared {
   readonly surplus: number;
 }
 
-const FINDINGS = ["none", "differ", "too-close", "agree-not-certain", "agree"];
+const FINDINGS = ["none", "differ", "too-close", "agree-not-certain", "agree", "identical"];
 
 const rankOf = ({ role, index }: Party): number => (role === Role.trustee ? index : role - 5);
 
-/** The least value leads if it is below `expected`, and otherwise the greatest. */
+const isWitness = ({ m }: State, by: Party): boolean =>
+  by.role === Role.trustee && !m.hall?.officials.includes(by.index);
+
+/** Every entry about one district or contest, in chain order. */
+const statedIn = (statements: readonly HallStatement[], subject: number, index: number) =>
+  statements
+    .filter((one) => one.subject === subject)
+    .flatMap(({ by, entries }) =>
+      entries
+        .filter((entry) => entry.index === index)
+        .map((e) => ({ ...e, by, value: subject === Subject.register ? e.count : e.finding })),
+    );
+
+/** The least value leads if it is below `expected`, and otherwise the greatest, unless a settled
+ * entry overrides it (3.8, 4.3, 4.4). */
 function compare(s: State, subject: number, index: number, expected = Infinity): Compared {
   const current = new Map<number, HallEntry>();
-  for (const { by, entries } of s.statements.filter((one) => one.subject === subject))
-    for (const { count, finding } of entries.filter((entry) => entry.index === index)) {
-      const value = subject === Subject.register ? count : finding;
-      current.set(rankOf(by), { by, value, count, first: current.get(rankOf(by))?.first ?? value });
-    }
+  let [settled, settlers]: [HallEntry | null, Party[]] = [null, []];
+  for (const stated of statedIn(s.statements, subject, index)) {
+    const own = { ...stated, first: current.get(rankOf(stated.by))?.first ?? stated.value };
+    current.set(rankOf(own.by), own);
+    const same = [...current.values()].filter(
+      (e) =>
+        e.by.role === Role.trustee &&
+        e.value === own.value &&
+        e.withoutCard === own.withoutCard &&
+        e.decisions === own.decisions,
+    );
+    const isOpen = s.m.format >= 10 && (settled === null || subject === Subject.handCount);
+    if (isOpen && same.includes(own) && same.length >= s.m.threshold)
+      [settled, settlers] = [own, same.map(({ by }) => by)];
+  }
   const entries = [...current.values()].sort((a, b) => rankOf(a.by) - rankOf(b.by));
-  const values = entries.map(({ value }) => value);
+  const isCounted = (e: HallEntry): boolean =>
+    settled === null || (e.decisions > settled.decisions && settled.value !== IDENTICAL);
+  const values = [...entries.filter(isCounted), ...(settled ? [settled] : [])].map((e) => e.value);
   const leading = Math.min(...values) < expected ? Math.min(...values) : Math.max(0, ...values);
-  const isWitnessed = entries.some(
-    ({ by, value }) =>
-      value === leading && by.role === Role.trustee && !s.m.hall?.officials.includes(by.index),
+  const hasSettled = (by: Party): boolean =>
+    settled?.value === leading && settlers.some((other) => rankOf(other) === rankOf(by));
+  const statedBy = entries.filter((e) => e.value === leading || hasSettled(e.by)).map((e) => e.by);
+  const isWitnessed = statedBy.some((by) => isWitness(s, by));
+  return { entries, leading, statedBy, isWitnessed, settled };
+}
+
+/** 8.2, 8.3: the fewest and the most members who were present in a district. */
+function presentIn(s: State, unit: number, ballots: number, roll: number): [number, number] {
+  const { settled } = compare(s, Subject.register, unit);
+  const stated = statedIn(s.statements.slice(0, s.statementsSeen), Subject.register, unit);
+  const authors = new Set(stated.map(({ by }) => rankOf(by)));
+  if (!settled && (authors.size < 2 || !stated.some(({ by }) => isWitness(s, by))))
+    return [ballots, roll];
+  const all = (settled ? [settled] : stated).map((e) =>
+    Math.min(Math.max(e.count + e.withoutCard, ballots), roll),
   );
-  return { entries, leading, isWitnessed };
+  return [Math.min(...all), Math.max(...all)];
+}
+
+/** 8.4, 8.5: the same for a contest's unweighted count, with each district's roll taken from the
+ * largest of `rolls`. Null if no register narrows them. */
+export function presentOf(
+  s: State,
+  contest: number,
+  rolls: readonly (readonly Entry[])[],
+): [number, number] | null {
+  if (!countsPresent(s.m)) return null;
+  const sum: [number, number] = [0, 0];
+  for (const unit of new Set(s.m.styles.map((style) => style.unit))) {
+    const isIn = ({ style }: Entry): boolean =>
+      s.m.styles[style]?.unit === unit && s.m.styles[style].contests.includes(contest);
+    const ballots = s.roll.entries.filter((e, place) => isIn(e) && s.votes?.hasVoted(place)).length;
+    const roll = Math.max(...rolls.map((voters) => voters.filter(isIn).length));
+    const isWhole = s.m.styles.every((x) => x.unit !== unit || x.contests.includes(contest));
+    const [least, most] = isWhole ? presentIn(s, unit, ballots, roll) : [ballots, roll];
+    sum[0] += least;
+    sum[1] += most;
+  }
+  return sum;
 }
 
 /** Each district's register beside its ballots; empty unless these are final, in a hall. */
@@ -86,16 +154,17 @@ export function extraBallots(s: State, contest: number): number {
 const authorName = ({ role, index }: Party): string =>
   role === Role.trustee ? `trustee-${index}` : role === Role.officer ? "officer" : "registrar";
 
-function authors({ entries, leading, isWitnessed }: Compared): string {
-  const names = entries.filter(({ value }) => value === leading).map(({ by }) => authorName(by));
+function authors({ statedBy, isWitnessed }: Compared): string {
+  const names = statedBy.map(authorName);
   return names.length === 0 ? "" : ` by=${names.join(",")} witnessed=${isWitnessed ? "yes" : "no"}`;
 }
 
 function statementLines(s: State): string[] {
   const registers = s.m.units.flatMap(({ id }, i) =>
     compare(s, Subject.register, i).entries.map(
-      ({ by, value, first }) =>
-        `register unit=${id} by=${authorName(by)} signatures=${value} first=${first}`,
+      ({ by, value, first, withoutCard }) =>
+        `register unit=${id} by=${authorName(by)} signatures=${value} first=${first}` +
+        (countsPresent(s.m) ? ` without-card=${withoutCard}` : ""),
     ),
   );
   const handCounts = s.m.contests.flatMap(({ id }, i) =>
@@ -114,11 +183,17 @@ function comparisonLines(s: State): string[] {
     const unit = s.m.units[d.unit]?.id ?? "";
     return `register unit=${unit} ballots=${d.ballots} signatures=${signatures}${authors(d)}`;
   });
+  const present = (countsPresent(s.m) ? districtsOf(s) : []).map(({ unit, ballots, settled }) => {
+    const roll = s.voters.filter(({ style }) => s.m.styles[style]?.unit === unit).length;
+    const [least, most] = presentIn(s, unit, ballots, roll);
+    const id = s.m.units[unit]?.id ?? "";
+    return `present unit=${id} least=${least} most=${most} final=${settled ? "yes" : "no"}`;
+  });
   const handCounts = s.m.contests.map(({ id }, i) => {
     const x = compare(s, Subject.handCount, i);
     return `hand-count contest=${id} finding=${FINDINGS[x.leading] ?? ""}${authors(x)}`;
   });
-  return [...registers, ...(s.m.hall?.hasPaperRecord ? handCounts : [])];
+  return [...registers, ...present, ...(s.m.hall?.hasPaperRecord ? handCounts : [])];
 }
 
 /** The lines of 6.1, with which tests compare the verifiers. */

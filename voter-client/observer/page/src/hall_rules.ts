@@ -13,16 +13,24 @@ import type { Tx } from "./tx.ts";
 
 export const Subject = { register: 1, handCount: 2 } as const;
 const MAX_STATEMENTS = 16;
-const FINDINGS = 4;
+export const IDENTICAL = 5;
+
+/** Whether the register bounds some contest's majority of those present (hall.md §8). */
+export const countsPresent = ({ hall, format, contests }: State["m"]): boolean =>
+  hall !== null && format >= 10 && contests.some((c) => c.outcome?.of === "cards");
 
 export interface HallStatement {
   readonly by: Party;
   readonly subject: number;
   /** `index` is a unit or a contest, and `count` the signatures or the papers. */
-  readonly entries: readonly { index: number; count: number; finding: number }[];
+  readonly entries: readonly Readonly<
+    Record<"index" | "count" | "finding" | "withoutCard" | "decisions", number>
+  >[];
 }
 
-function demandEntries({ m, phase }: State, { subject, entries }: HallStatement): void {
+function demandEntries(s: State, { subject, entries }: HallStatement): void {
+  const { m, phase } = s;
+  const findings = m.format >= 10 ? IDENTICAL : IDENTICAL - 1;
   const isHandCount = subject === Subject.handCount;
   demand(
     subject === Subject.register ||
@@ -30,12 +38,16 @@ function demandEntries({ m, phase }: State, { subject, entries }: HallStatement)
     "the statement's subject is not allowed",
   );
   demand(entries.length > 0, "the statement is empty");
-  entries.forEach(({ index, count, finding }, i) => {
+  entries.forEach(({ index, count, finding, withoutCard, decisions }, i) => {
     const isKnown = isHandCount
-      ? index < m.contests.length && finding >= 1 && finding <= FINDINGS
+      ? index < m.contests.length && finding >= 1 && finding <= findings
       : m.styles.some((style) => style.unit === index);
     demand(
       isKnown && index > (entries[i - 1]?.index ?? -1) && count <= limits.VOTERS,
+      "an entry of the statement is invalid",
+    );
+    demand(
+      withoutCard <= (countsPresent(m) ? limits.VOTERS : 0) && decisions <= s.decisions.length,
       "an entry of the statement is invalid",
     );
   });
@@ -47,6 +59,8 @@ export function statement(s: State, tx: Tx, r: Reader): void {
     index: r.u16(),
     count: r.u32(),
     finding: subject === Subject.handCount ? r.u8() : 0,
+    withoutCard: s.m.format >= 10 && subject === Subject.register ? r.u32() : 0,
+    decisions: s.m.format >= 10 && subject === Subject.handCount ? r.u16() : 0,
   }));
   const body = tx.payload.subarray(0, r.at);
   const key =
@@ -66,6 +80,8 @@ export function statement(s: State, tx: Tx, r: Reader): void {
 export function nextVote(s: State, tx: Tx, r: Reader): void {
   demandAnchor(s, r.hash());
   const successor = r.hash().slice();
+  const seen = s.m.format >= 10 ? r.u8() : 0;
+  demand(seen <= s.statements.length, "the signers cannot have seen so many statements");
   const body = tx.payload.subarray(0, r.at);
   s.signers.official(r, "officer", purposeOf(tx.kind), body, NOTHING);
   const by = readCosigned(r);
@@ -77,5 +93,6 @@ export function nextVote(s: State, tx: Tx, r: Reader): void {
     "this election cannot be the next vote",
   );
   s.successor = successor;
+  s.statementsSeen = seen;
   s.run("notices", tx.id);
 }

@@ -17,6 +17,7 @@ import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
 import { readHall } from "./manifest_hall.ts";
 import type { Hall } from "./manifest_hall.ts";
+import { checkRunOff } from "./manifest_run_off.ts";
 import { demandKeys } from "./manifest_keys.ts";
 import { readSlate } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
@@ -70,7 +71,7 @@ export interface Manifest extends Slate {
 }
 
 const MINUTES = 2 ** 32 - 1;
-const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
 /** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
  * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
@@ -230,6 +231,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     ),
   };
   const hall = readHall(f, manifest);
+  checkRunOff(f, { ...manifest, hall });
   f.end();
   return { ...manifest, hall };
 }

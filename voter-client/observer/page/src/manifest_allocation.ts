@@ -37,6 +37,7 @@ export interface ContestRules {
   readonly reopen: number;
   readonly isFormat7: boolean;
   readonly isFormat8: boolean;
+  readonly isFormat10: boolean;
   readonly noFurtherPlaces: boolean;
   readonly categories: readonly (Subset & Category)[];
   readonly budget: (Budget & { readonly unit: Names }) | null;
@@ -63,6 +64,7 @@ export const NO_RULES: ContestRules = {
   reopen: -1,
   isFormat7: false,
   isFormat8: false,
+  isFormat10: false,
   noFurtherPlaces: false,
   categories: [],
   budget: null,

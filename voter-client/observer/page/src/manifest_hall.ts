@@ -41,13 +41,17 @@ function readOfficials(f: Fields, m: Rest): number[] {
   return list;
 }
 
-function readRunOff(f: Fields, m: Rest, number: number): Previous["runOff"] {
-  const vote = f.int("vote", 1, number - 1);
+export function readRunOffPosts(f: Fields, m: Rest): string[] {
   const ids = f.list("posts", 1, m.posts.length);
   const places = ids.map((id) => m.posts.findIndex((post) => post.id === id));
-  f.end();
   demand(isAscending(places, -1), `${f.where}.posts does not list posts in order`);
-  return { vote, posts: places.map((i) => m.posts[i]?.id ?? "") };
+  return places.map((i) => m.posts[i]?.id ?? "");
+}
+
+function readRunOff(f: Fields, m: Rest, number: number): Previous["runOff"] {
+  const runOff = { vote: f.int("vote", 1, number - 1), posts: readRunOffPosts(f, m) };
+  f.end();
+  return runOff;
 }
 
 function readPrevious(f: Fields, m: Rest): Previous {

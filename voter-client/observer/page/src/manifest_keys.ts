@@ -16,6 +16,7 @@ const KEYS = [
   ["election", 7, "logo"],
   ["election", 8, "if_declined uncontested"],
   ["election", 9, "hall paper_record previous"],
+  ["election", 10, "run_off run_off_changes"],
   ["card_changes", 2, "lost proxy_given proxy_withdrawn"],
   ["card_changes", 4, "added"],
   ["card_changes", 5, "paper removed"],

@@ -40,7 +40,7 @@ function readUncontested(f: Fields, format: Format, languages: readonly string[]
   const post = { id: f.id(), title: f.names("title", languages), seats, options };
   const details = readDetails(f, languages, format);
   f.end();
-  return { ...NO_BALLOT, ...post, ...details, sure: options.length };
+  return { ...NO_BALLOT, ...post, ...details, sure: options.length, isFormat10: format >= 10 };
 }
 
 export const personsOf = (c: Contest): string[] => c.options.flatMap((o) => o.person ?? []);
@@ -51,6 +51,14 @@ const fillsSeats = (c: Contest): boolean =>
 
 const isMotion = ({ options }: Contest): boolean =>
   ["yes", "no"].every((id) => options.some((o) => o.id === id));
+
+/** Whether 3.1 applies even if it is no post. */
+export const decidesInOrder = (c: Contest): boolean =>
+  c.isFormat10 && fillsSeats(c) && c.apportion === null;
+
+/** run-off.md 2.1. */
+export const allowsRunOff = (c: Contest): boolean =>
+  decidesInOrder(c) && !c.isUncontested && !isMotion(c);
 
 /** Whether slate.md §2 and §3 apply (1.5). */
 export const isPost = ({ countsAgain }: Slate, c: Contest): boolean =>
@@ -72,7 +80,7 @@ export function readSlate(
   demandDifferent(posts.map((c) => c.id), "contests");
   const countsAgain = f.has("if_declined") && Boolean(f.word("if_declined", "count-again"));
   for (const c of posts) {
-    const canCountAgain = c.apportion === null && c.outcome?.of !== "cards";
+    const canCountAgain = c.apportion === null && (format >= 10 || c.outcome?.of !== "cards");
     demand(!countsAgain || canCountAgain, `${c.id} cannot be counted again`);
     demandDifferent(personsOf(c), `persons of ${c.id}`);
     c.options.forEach(({ id, person }, i) => {

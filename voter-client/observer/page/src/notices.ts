@@ -1,8 +1,9 @@
 /** Applies notices, decisions on the result, and cancellations (protocol.md 7.16, 7.17). */
-import { NOTHING } from "./bytes.ts";
+import { NOTHING, same } from "./bytes.ts";
 import type { Reader } from "./bytes.ts";
 import { demand, refuse } from "./fault.ts";
 import * as limits from "./limits.ts";
+import { allowsRunOff } from "./manifest_slate.ts";
 import { demandAnchor } from "./rules.ts";
 import type { Place } from "./rules.ts";
 import { Phase } from "./state.ts";
@@ -16,6 +17,7 @@ export const WHOLE = 65535;
 export const WITHDRAWAL = 2;
 export const CalledOff = 3;
 const NAMED = 4;
+export const RUN_OFF = 5;
 
 /** Naming a placeholder candidate is allowed only while there are fewer notices than this. */
 export const NOTICES = 64;
@@ -29,7 +31,13 @@ const readTexts = (s: State, r: Reader): string[] =>
 
 function readNotice(s: State, tx: Tx, r: Reader, kinds: number, before: readonly Notice[]): Notice {
   const number = r.u16();
-  const notice = { kind: r.u8(), contest: r.u16(), option: r.u16(), texts: readTexts(s, r) };
+  const subject = { kind: r.u8(), contest: r.u16(), option: r.u16() };
+  const hasElection = subject.kind === RUN_OFF ? r.u8() : 0;
+  demand(
+    hasElection === 0 || (hasElection === 1 && !same(r.hash(), s.m.id)),
+    "the run-off's fingerprint is invalid",
+  );
+  const notice = { ...subject, texts: readTexts(s, r) };
   const body = tx.payload.subarray(0, r.at);
   s.signers.official(r, "officer", purposeOf(tx.kind), body, NOTHING);
   const by = readCosigned(r);
@@ -72,11 +80,17 @@ export function notice(s: State, tx: Tx, r: Reader): void {
 }
 
 export function decision(s: State, tx: Tx, r: Reader): void {
-  const said = readNotice(s, tx, r, 4, s.decisions);
+  const said = readNotice(s, tx, r, s.m.format >= 10 ? RUN_OFF : 4, s.decisions);
   if (said.contest === WHOLE) demand(said.option === WHOLE,
     "a decision names an option but no contest",
   );
   else demandOption(s.m.posts, said);
+  const post = s.m.posts[said.contest];
+  demand(
+    said.kind !== RUN_OFF ||
+      (post !== undefined && allowsRunOff(post) && ![WHOLE, post.reopen].includes(said.option)),
+    "no run-off can elect this option",
+  );
   s.decisions.push(said);
   s.run("notices", tx.id);
 }

@@ -16,6 +16,8 @@ export interface Totals {
   readonly roll: bigint;
   /** The decimal places of the weights. If it is 2, a count of 100 is one vote. */
   readonly decimals?: number;
+  /** The bounds of the base `cards`, if a register narrows them (hall.md 8.4). */
+  readonly present?: readonly [bigint, bigint] | undefined;
 }
 
 export interface Apportion {
@@ -92,7 +94,7 @@ const leastOf = (needed: Rule["needed"], base: bigint): bigint =>
 const BASES: Record<Base, (way: Totals) => readonly [bigint, bigint]> = {
   votes: (way) => [way.valid, way.valid],
   ballots: (way) => [way.ballots, way.ballots],
-  cards: (way) => [way.ballots, way.roll],
+  cards: (way) => way.present ?? [way.ballots, way.roll],
   roll: (way) => [way.roll, way.roll],
 };
 
@@ -225,7 +227,10 @@ export function computeOutcome(
   const depends = !how && seatBy(most).some((r, i) => standing(r) !== standing(reasons[i]));
   const outcome = { ...outcomeWith(rule, reasons), least, most, lists };
   if (ballots < rule.quorum) return undecided(outcome, "no-quorum");
-  if (depends) return undecided(outcome, "depends");
+  if (depends) {
+    const kept = reasons.map((_, i): Reason => (rule.kept?.includes(i) ? "elected" : "undecided"));
+    return { ...outcomeWith(rule, kept), kind: "depends", least, most }; // slate.md 3.3
+  }
   if (how?.lists !== null) return outcome;
   return { ...outcome, elected: lists.flatMap((list, i) => (list.seats > 0 ? [i] : [])) };
 }

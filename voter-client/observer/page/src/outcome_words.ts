@@ -82,7 +82,8 @@ export function labelOf(r: Result, option: number): string {
   const [outright, afterTie] = r.hasThings
     ? [say("chosen"), say("chosen after a tie")]
     : [say("elected"), say("elected after a tie")];
-  const elected = r.byLot.includes(option) ? afterTie : outright;
+  const byCount = r.byLot.includes(option) ? afterTie : outright;
+  const elected = r.byRunOff.includes(option) ? say("won a run-off") : byCount;
   return {
     elected: approvalOf(r) >= 0 ? "" : elected,
     level: say("tied"),
@@ -275,7 +276,8 @@ export function noticesOf(r: Result): string[] {
 
 /** A decision as it stands below its contest's headline. */
 export function decisionText(r: Result | undefined, d: NoticeText): string {
-  const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];
+  const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision"),
+    say("Run-off won")];
   return announcement(kinds[d.kind] ?? "", r, d);
 }
 

@@ -13,6 +13,7 @@ function finding(value: number): string {
   if (value === DIFFER) return say("the papers differ, and give another outcome");
   if (value === 2) return say("too close to compare, because papers may be missing or extra");
   if (value === 3) return say("the papers give the same outcome, but not for certain");
+  if (value === 5) return say("the papers have exactly the same totals");
   return say("the papers give the same outcome");
 }
 

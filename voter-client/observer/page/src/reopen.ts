@@ -8,15 +8,19 @@ import type { Fields } from "./members.ts";
 
 export function readReopen(
   f: Fields,
-  c: Pick<Contest, "options" | "sure" | "isRanked" | "isCompared" | "method" | "seats">,
+  c: Pick<
+    Contest,
+    "options" | "sure" | "isRanked" | "isCompared" | "method" | "seats" | "max" | "arePoints"
+  >,
   rules: ContestRules,
 ): ContestRules {
-  const { categories, budget, apportion } = rules;
+  const { categories, budget, apportion, isFormat10 } = rules;
+  const hasOneVote = !isFormat10 || (c.max === 1 && !c.arePoints);
   const isAllowed = c.isRanked
     ? c.seats === 1 ||
-      f.has("no_further_places") ||
+      (f.has("no_further_places") && !isFormat10) ||
       !RULES.some((rule) => rule.name === c.method && "reopensOneSeat" in rule)
-    : f.has("needed") && !budget && !apportion && c.options.length > 1;
+    : f.has("needed") && !budget && !apportion && c.options.length > 1 && hasOneVote;
   if (!isAllowed || !f.has("reopen")) return rules;
   const ids = c.options.slice(0, c.sure).map((o) => o.id);
   const free = ids.filter((_, i) => !categories.some(({ options }) => options.includes(i)));

@@ -1,5 +1,6 @@
 /** The parts of an outcome that depend on who may vote: majorities, quorums and removals. */
 import type { Contest } from "./contests.ts";
+import { presentOf } from "./hall.ts";
 import { requiredBy } from "./quorum.ts";
 import { computeOutcome, undecided } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
@@ -18,6 +19,8 @@ export interface ContestOutcome {
   readonly outcome: Outcome | null;
   /** The total of which the first count's majority is a fraction, or 0 if that is not public. */
   readonly base: number;
+  /** The bounds of the unweighted base `cards`, if a register narrows them. */
+  readonly present: readonly [number, number] | null;
   readonly quorum: QuorumResult;
   readonly quorumWeight: QuorumResult;
   /** Whether the outcome would differ with as many eligible voters as at the opening. */
@@ -38,7 +41,8 @@ interface Counted {
 }
 
 /** The outcome if each base is taken from the largest of these rolls (outcomes.md 1.5). */
-function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted: Counted) {
+function outcomeAmong(rolls: (readonly Entry[])[], state: State, counted: Counted) {
+  const { m, tally } = state;
   const { contest, c, counts, isWithdrawn, isWaiting, ranked } = counted;
   const sizeOf = (voters: readonly Entry[], isWeighted: boolean): number => {
     let sum = 0;
@@ -48,7 +52,14 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
   };
   const rollOf = (isWeighted: boolean): bigint =>
     BigInt(Math.max(...rolls.map((voters) => sizeOf(voters, isWeighted))));
+  const bounds = c.outcome?.of === "cards" ? presentOf(state, contest, rolls) : null;
+  const within = (n: number): number => Math.min(n, Number(rollOf(false)));
+  const present = bounds && ([within(bounds[0]), within(bounds[1])] as const);
   const wayOf = (count: Count) => ({
+    present:
+      present && !count.isWeighted
+        ? ([BigInt(present[0]), BigInt(present[1])] as const)
+        : undefined,
     votes: count.votes.map(BigInt),
     valid: BigInt(count.power - count.blank),
     ballots: BigInt(count.power),
@@ -63,7 +74,7 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
   const none = { needed: 0, reached: 0 };
   const { valid = 0n, ballots: cast = 0n, roll = 0n } = counts[0] ? wayOf(counts[0]) : {};
   const base = Number({ votes: valid, ballots: cast, cards: 0n, roll }[c.outcome?.of ?? "cards"]);
-  if (outcome === null) return { outcome, base, quorum: none, quorumWeight: none };
+  if (outcome === null) return { outcome, base, present, quorum: none, quorumWeight: none };
   const groups = tally?.groups.filter((g) => g.contest === contest) ?? [];
   const quorum = { needed: requiredBy(c.quorum, () => rollOf(false)), reached: ballots };
   const quorumWeight = {
@@ -72,7 +83,8 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
   };
   const isMissed = [quorum, quorumWeight].some((q) => q.reached < q.needed);
   const kind = isMissed ? "no-quorum" : isWaiting && "depends";
-  return { outcome: kind ? undecided(outcome, kind) : outcome, base, quorum, quorumWeight };
+  const final = kind ? undecided(outcome, kind) : outcome;
+  return { outcome: final, base, present, quorum, quorumWeight };
 }
 
 export const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>

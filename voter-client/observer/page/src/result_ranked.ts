@@ -29,8 +29,8 @@ export function roundsOf(
       .filter(({ ranking }) => ranking.some((o) => !isWithdrawn[o]) === hasNext)
       .reduce((sum, p) => sum + Number(p.papers), 0);
   const input = { ...c, piles, withdrawn: isWithdrawn, lot: lot.bind(null, contest) };
-  const winnersUnder = (isFormat8: boolean): number[] => {
-    const newer = { ...input, isFormat7: true, isFormat8 };
+  const newestWinners = (): number[] => {
+    const newer = { ...input, isFormat7: true, isFormat8: true, isFormat10: true };
     const again = countWithCaps(count, newer);
     const { elected } = fromStages(newer, again, isWithdrawn);
     return again.order.filter((o) => elected.includes(o));
@@ -39,12 +39,12 @@ export function roundsOf(
     piles
       .filter(({ ranking }) => ranking.find((o) => o === a || o === b) === a)
       .reduce((sum, p) => sum + Number(p.papers), 0);
+  const isOutdated = (!c.isFormat7 && hasRules(c)) || (!c.isFormat10 && c.reopen >= 0);
   const compared = c.isFormat8 && isWithdrawn[c.reopen] === false ? c.options : [];
   return {
     ...countWithCaps(count, input),
     againstReopen: compared.map((_, i) => [preferring(i, c.reopen), preferring(c.reopen, i)]),
-    format7Winners: !c.isFormat7 && hasRules(c) ? winnersUnder(false) : null,
-    format8Winners: !c.isFormat8 && c.reopen >= 0 ? winnersUnder(true) : null,
+    newestWinners: isOutdated ? newestWinners() : null,
     redirected: ballots(true),
     onlyWithdrawn: ballots(false),
   };

@@ -5,6 +5,7 @@ import type { Limits } from "./allocation.ts";
 import type { ContestRules } from "./manifest_allocation.ts";
 import { fromPlaces } from "./outcome.ts";
 import type { ListResult, Outcome, Reason } from "./outcome.ts";
+import type { Notice } from "./state.ts";
 
 /** The rules of a contest, with their names in the language of the page. */
 export interface Rules extends ContestRules {
@@ -32,7 +33,7 @@ function allocateAgain(
   const lotOf = (i: number): number => (drawn.includes(i) ? drawn.indexOf(i) : Infinity);
   const places = votes.map((own, i) => {
     const ahead = votes.filter((n, k) => n > own || (n === own && lotOf(k) < lotOf(i)));
-    return isEligible(before.reasons[i]) ? 1 + ahead.length : 0;
+    return isEligible(before.reasons[i]) || rules.kept?.includes(i) ? 1 + ahead.length : 0;
   });
   const again = fromPlaces({ ...rules, reopen: -1 }, places);
   const reasons = again.reasons.map((r, i) => (places[i] === 0 ? (before.reasons[i] ?? r) : r));
@@ -61,17 +62,19 @@ export function drawLots(
   rules: Rules,
   outcome: Outcome,
   votes: readonly number[],
-  lots: readonly number[],
+  lots: readonly Pick<Notice, "option" | "isAhead">[],
 ): { settled: Outcome; drawn: number[]; tiedLater: number[] } {
   const tiedLater: number[] = [];
   const drawn: number[] = [];
   let settled = outcome;
-  for (const option of lots) {
-    if (settled.reasons[option] !== "tied") continue;
+  const kept = [...(rules.kept ?? [])];
+  for (const { option, isAhead } of lots) {
+    if (!isAhead && settled.reasons[option] !== "tied") continue;
     drawn.push(option);
+    if (isAhead) kept.push(option);
     settled = rules.apportion
       ? giveSeat(rules, settled, option)
-      : allocateAgain(rules, outcome, votes, drawn);
+      : allocateAgain({ ...rules, kept }, outcome, votes, drawn);
     tiedLater.push(...settled.level.filter((i) => !outcome.level.includes(i)));
   }
   return { settled, drawn, tiedLater };

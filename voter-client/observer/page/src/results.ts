@@ -49,10 +49,8 @@ export interface NoticeText {
 }
 
 export interface Rounds extends LastCount {
-  /** In format 6 with caps or re-open nominations: whom format 7 would elect, in its order. */
-  readonly format7Winners: readonly number[] | null;
-  /** In formats 6 and 7 with re-open nominations: the same for format 8. */
-  readonly format8Winners: readonly number[] | null;
+  /** If format 10 corrects this count's rule: whom it would elect, in its order. */
+  readonly newestWinners: readonly number[] | null;
   /** The ballots whose first choice withdrew: `redirected` ones went to a later choice, and
    * `onlyWithdrawn` ones had none. */
   readonly redirected: number;
@@ -153,7 +151,7 @@ function rulesOf(c: Contest & Limits, language: string): Rules | null {
   if (!hasRules(c)) return null;
   return {
     ...{ minVotes, reopen, categories, budget, apportion, lists, isFormat7, noFurtherPlaces },
-    ...{ isFormat8: c.isFormat8, kept: c.kept },
+    ...{ isFormat8: c.isFormat8, isFormat10: c.isFormat10, kept: c.kept },
     seats: c.outcome?.seats ?? c.seats,
     unit: budget === null ? "" : nameIn(language, budget.unit),
     categoryNames: names(categories),

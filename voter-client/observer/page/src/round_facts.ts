@@ -122,7 +122,7 @@ const recountValues = (r: Result, { earlier, decimals }: Rounds): Value[] =>
     return [k + 1, ...winners, ...inBallotOrder(r, overTheCap)];
   });
 
-/** The candidates who lost a tie with re-open nominations (ranked.md 7.3, 8.2). */
+/** The candidates who lost a tie with re-open nominations (ranked.md 7.3; protocol.md E3). */
 function reopenTieValues(r: Result, { stages, rejected }: Rounds): Value[] {
   const reopen = r.rules?.reopen ?? -1;
   const outIn = (o: number): number => stages.findIndex((s) => eliminates(s, o));
@@ -137,9 +137,9 @@ function reopenTieValues(r: Result, { stages, rejected }: Rounds): Value[] {
 }
 
 /** Who would lose a seat under the newest rules, and who would gain one. */
-function newRuleValues(r: Result, { format7Winners, format8Winners }: Rounds): Value[] {
+function newRuleValues(r: Result, { newestWinners }: Rounds): Value[] {
   const now = r.outcome?.elected ?? [];
-  const then = format8Winners ?? format7Winners ?? now;
+  const then = newestWinners ?? now;
   const changes = [now.filter((o) => !then.includes(o)), then.filter((o) => !now.includes(o))];
   return changes.flatMap((options) => inBallotOrder(r, options));
 }

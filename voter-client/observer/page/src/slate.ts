@@ -1,12 +1,13 @@
 /** Counts the posts of a slate in order, and again as the decisions require (slate.md §2, §3). */
 import type { Contest } from "./contests.ts";
-import { ANNULLED, annulsAll, DECLINED, LOT } from "./decisions.ts";
+import { ANNULLED, annulsAll, DECLINED, givesSeat, LOT } from "./decisions.ts";
 import type { Status } from "./decisions.ts";
-import { isPost, personsOf } from "./manifest_slate.ts";
+import { decidesInOrder, isPost, personsOf } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
-import { WHOLE } from "./notices.ts";
+import { RUN_OFF, WHOLE } from "./notices.ts";
 import { hasSeat } from "./result_query.ts";
 import type { Result } from "./results.ts";
+import { contendersOf, equalLeadersOf, tiedOf } from "./run_off.ts";
 import type { Notice } from "./state.ts";
 
 /** What the slate determines about one count. Posts are indices into Slate.posts, or -1. */
@@ -23,6 +24,8 @@ export interface Terms {
   readonly previous: Result | null;
   /** The number of the decision that caused this count, from 1; otherwise 0. */
   readonly afterDecision: number;
+  /** The options that hold their seats by a run-off, even from an earlier count. */
+  readonly byRunOff: readonly number[];
   /** The decisions that take effect on this count. */
   readonly decisions: readonly Notice[];
 }
@@ -58,26 +61,27 @@ function update(p: Post, count: Count, changes: Partial<Terms>): void {
 }
 
 /** Whom a new count leaves out (2.2) and protects (3.3), and which decisions outlast it. */
-function termsOf(slate: Slate, p: Post, earlier: readonly Post[]) {
+function termsOf(slate: Slate, p: Post, earlier: readonly Post[], isAgain: boolean) {
   const { status, otherPost: before } = p.result;
   const won = otherPostsOf(p, earlier);
   const all = [...status.keys()];
   const kept = all.filter((i) => holdsSeat(p.result, i) && won[i] === -1);
   const isRemoved = (i: number): boolean => status[i] === "declined" || status[i] === "annulled";
   const isWithdrawn = (i: number): boolean => status[i] === "withdrawn" && before[i] === -1;
+  const isGone = (i: number): boolean =>
+    status[i] === "declined" || (isAgain && p.c.isFormat10 && !holdsSeat(p.result, i));
   return {
     kept,
-    removed: all.filter(
-      (i) => isRemoved(i) && (won[i] !== -1 || (slate.countsAgain && status[i] === "declined")),
-    ),
+    byRunOff: p.result.byRunOff.filter((i) => kept.includes(i)),
+    removed: all.filter((i) => isRemoved(i) && (won[i] !== -1 || (slate.countsAgain && isGone(i)))),
     otherPost: won.map((post, i) => (isWithdrawn(i) || isRemoved(i) ? -1 : post)),
-    decisions: p.result.decisions.filter((d) => d.kind !== LOT),
+    decisions: p.result.decisions.filter((d) => !givesSeat(d)),
   };
 }
 
 /** A post's first count, which may have to wait (2.3). */
 function countFirst(slate: Slate, p: Post, earlier: readonly Post[], count: Count): void {
-  const { removed, otherPost, decisions } = termsOf(slate, p, earlier);
+  const { removed, otherPost, decisions } = termsOf(slate, p, earlier, false);
   const isLeftOut = (i: number): boolean =>
     p.result.status[i] === "withdrawn" || removed.includes(i) || otherPost[i] !== -1;
   const isAwaited = (e: Post): boolean =>
@@ -115,32 +119,45 @@ function winnersEitherWay(p: Post, earlier: readonly Post[], count: Count): numb
 }
 
 /** 3.1. */
-function takesEffect(d: Notice, { index, c, result }: Post): boolean {
+function takesEffect(d: Notice, p: Post, earlier: readonly Post[]): boolean {
+  const { index, c, result } = p;
   if (result.isAnnulled || (d.contest !== index && !annulsAll(d))) return false;
   if (d.option === WHOLE) return d.kind === ANNULLED;
   const status = result.status[d.option];
-  if (d.kind === LOT) return (result.settled ?? result.outcome)?.level.includes(d.option) ?? false;
+  if (givesSeat(d)) {
+    const others = d.kind === LOT ? equalLeadersOf : contendersOf;
+    const tied = d.kind === LOT ? (result.settled ?? result.outcome)?.level : tiedOf(c, result);
+    return [...(tied ?? []), ...others(c, result, otherPostsOf(p, earlier))].includes(d.option);
+  }
   const isCounted = d.option !== c.reopen && (isRunning(status) || status === "not elected");
   return isCounted && (d.kind === DECLINED || d.kind === ANNULLED);
 }
 
 /** Applies the nth decision to the posts, in order (3.2). */
 function decide(slate: Slate, posts: readonly Post[], count: Count, d: Notice, n: number): void {
-  if (!posts.some((p) => takesEffect(d, p))) return;
+  if (!posts.some((p, at) => takesEffect(d, p, posts.slice(0, at)))) return;
   posts.forEach((p, at) => {
-    const [earlier, applies] = [posts.slice(0, at), takesEffect(d, p)];
+    const earlier = posts.slice(0, at);
+    const applies = takesEffect(d, p, earlier);
     const isVacated = applies && d.kind === DECLINED && isRunning(p.result.status[d.option]);
     // Lots are sorted first, because they can draw an option that has declined or is annulled.
-    const decisions = [...p.result.decisions, d].sort((a, b) => a.kind - b.kind);
-    if (applies) update(p, count, { decisions });
+    const isAhead = !(p.result.settled ?? p.result.outcome)?.level.includes(d.option);
+    const orderOf = (x: Notice): number => (givesSeat(x) ? LOT : x.kind);
+    const decisions = [...p.result.decisions, { ...d, isAhead }].sort(
+      (a, b) => orderOf(a) - orderOf(b),
+    );
+    const byRunOff = [...p.result.byRunOff, ...(d.kind === RUN_OFF ? [d.option] : [])];
+    if (applies) update(p, count, { decisions, byRunOff });
     const { status, isAnnulled, waitsFor } = p.result;
     const hasMover = otherPostsOf(p, earlier).some(
       (post, i) => post >= 0 && (holdsSeat(p.result, i) || isOpen(status[i])),
     );
-    if (isAnnulled) return;
+    if (isAnnulled || !isPost(slate, p.c)) return;
     if (waitsFor >= 0) countFirst(slate, p, earlier, count);
-    else if (hasMover || (isVacated && slate.countsAgain))
-      update(p, count, { ...termsOf(slate, p, earlier), previous: p.result, afterDecision: n });
+    else if (hasMover || (isVacated && slate.countsAgain)) {
+      const terms = termsOf(slate, p, earlier, true);
+      update(p, count, { ...terms, previous: p.result, afterDecision: n });
+    }
   });
 }
 
@@ -157,12 +174,13 @@ function dependenciesOf({ posts, countingOrder }: Slate, post: number): number[]
 export function countSlate(slate: Slate, decisions: readonly Notice[], count: Count): Result[] {
   const all = slate.posts.map((c, index): Post => {
     const alone = { removed: [], waitsFor: -1, previous: null, afterDecision: 0, decisions };
-    const terms = { ...alone, otherPost: c.options.map(() => -1) };
+    const terms = { ...alone, byRunOff: [], otherPost: c.options.map(() => -1) };
     return { index, c, won: new Set(), result: count(index, terms) };
   });
   const posts = slate.countingOrder
     .flatMap((i) => all[i] ?? [])
-    .filter(({ c, result }) => isPost(slate, c) && result.outcome !== null);
+    .filter(({ c }) => isPost(slate, c) || (decisions.length > 0 && decidesInOrder(c)))
+    .filter(({ result }) => result.outcome !== null);
   posts.forEach((p, at) => {
     p.result = count(p.index, { ...p.result, decisions: [] });
     countFirst(slate, p, posts.slice(0, at), count);

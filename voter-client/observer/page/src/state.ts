@@ -47,6 +47,8 @@ export interface Notice {
   readonly contest: number;
   readonly option: number;
   readonly texts: readonly string[];
+  /** Set by the slate on a lot or run-off whose option was not tied (run-off.md 2.4, 2.5). */
+  readonly isAhead?: boolean;
 }
 
 /** For one district: how many roll entries were removed and added, and the roll indices of the
@@ -103,6 +105,8 @@ export class State {
   /** The fingerprints that `next-vote` and `cancel` name (hall.md 5.2). */
   successor: Uint8Array | null = null;
   successorInCancel: Uint8Array | null = null;
+  /** How many statements the signers of `next-vote` had seen (hall.md 8.3). */
+  statementsSeen = Infinity;
   readonly oldReports: FiledReport[] = []; // those of format 1
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();

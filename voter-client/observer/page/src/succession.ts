@@ -19,14 +19,14 @@ interface Vote {
   readonly value: Members;
 }
 
-const MAY_DIFFER =
-  /^(title|opens|closes|announce_by|previous|contests|uncontested|if_declined|styles)$/;
+const MAY_DIFFER = `title opens closes announce_by previous contests uncontested if_declined styles
+  run_off run_off_changes`.split(/\s+/);
 
 const numberOf = (m: Manifest): number => m.hall?.previous?.number ?? 1;
 const firstOf = (m: Manifest): Uint8Array => m.hall?.previous?.first ?? m.id;
 
 const settingsOf = ({ value }: Vote): Uint8Array =>
-  canonical(new Map([...value].filter(([key]) => !MAY_DIFFER.test(key))));
+  canonical(new Map([...value].filter(([key]) => !MAY_DIFFER.includes(key))));
 
 const stylesOf = ({ value }: Vote): string[] =>
   (value.get("styles") as Map<string, Json>[]).map((style) =>

@@ -117,7 +117,6 @@ static void fill_election(struct plan *p, const struct meeting *h)
 	p->officer = LAYOUT_OFFICER_CARD;
 	p->publish_min = MEETING_VOTES_MIN;
 	p->has_finish = true;
-	p->counting_rules = h->has_old_reopen_rule ? MANIFEST_FORMAT_7 : MANIFEST_FORMAT_8;
 	p->rehearsal = meeting_is_practice(h);
 	p->has_weights = meeting_has_shares(h) || h->members == 0;
 	p->weight_decimals = h->decimals;

@@ -270,7 +270,6 @@ struct meeting {
 	bool is_hosted;                              /* the meeting runs in `kalpis server` */
 	struct hosted *hosted;                       /* the server's settings; set only in its
 	                                              * service */
-	bool has_old_reopen_rule;                    /* its draft in the API lacks counting_rules 8 */
 	bool is_rehearsal;                           /* made-up members vote automatically */
 };
 

@@ -115,7 +115,7 @@ static void review_agenda(struct web_draft *d, struct meeting *h)
 static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
-		const char *warning = web_item_warning(h, q);
+		const char *warning = web_item_warning(q);
 		const unsigned int rejection = meeting_unmarked_rejection(q);
 		char text[MEETING_WARNING];
 

@@ -40,7 +40,6 @@ enum status web_folder_load(struct meeting *h, struct fault *fault)
 	const enum status st = meeting_load(h);
 	json_t *draft = json_read(&h->folder, WEB_DRAFT);
 
-	h->has_old_reopen_rule = !format_number_includes_8(api_number(draft, "counting_rules"));
 	json_decref(draft);
 	meeting_locate(&h->dir, h, h->round);
 	h->documents = dir_child(&h->folder, WEB_DOCUMENTS);

@@ -186,21 +186,14 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	return ST_OK;
 }
 
-const char *web_item_warning(const struct meeting *h, const struct meeting_question *q)
+const char *web_item_warning(const struct meeting_question *q)
 {
 	static struct plan_contest c;
 
 	c.ranked = q->ranked;
 	c.max = q->seats;
 	c.rules.reopen = q->rules.reopen;
-	if (form_unsound(&c) != NULL)
-		return talk_word(form_unsound(&c));
-	return !h->has_old_reopen_rule || q->ranked == NULL || q->rules.reopen == 0 ?
-	           NULL :
-	           talk_word(
-				   "This meeting counts re-opened nominations by an old rule, which can elect a "
-				   "candidate whom most voters rejected. Set \"counting_rules\" to 8 before the "
-				   "meeting starts.");
+	return form_unsound(&c) == NULL ? NULL : talk_word(form_unsound(&c));
 }
 
 /* --- writing --------------------------------------------------------------------------------- */

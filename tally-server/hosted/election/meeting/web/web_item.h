@@ -21,6 +21,6 @@ json_t *web_item_report(const struct meeting *h, const struct meeting_question *
 /* Returns n / 10^decimals as a JSON number. */
 json_t *web_item_figure(uint64_t n, uint64_t decimals);
 /* Returns a translated warning if the question's rules are known to go wrong, or else NULL. */
-const char *web_item_warning(const struct meeting *h, const struct meeting_question *q);
+const char *web_item_warning(const struct meeting_question *q);
 
 #endif

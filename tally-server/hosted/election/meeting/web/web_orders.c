@@ -98,9 +98,9 @@ static enum status check_name(const char *name, struct fault *fault)
 
 /* --- the agenda ------------------------------------------------------------------------------ */
 
-static void warn_of_rules(const struct meeting *h, const struct meeting_question *q)
+static void warn_of_rules(const struct meeting_question *q)
 {
-	const char *warning = web_item_warning(h, q);
+	const char *warning = web_item_warning(q);
 
 	if (warning != NULL)
 		chair_say(TALK_WAIT, "%s", warning);
@@ -115,7 +115,7 @@ static enum status add(struct web_chair *c, struct fault *fault)
 	if ((st = web_item_read(&q, json_object_get(c->order, "item"), fault)) == ST_OK &&
 	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK) {
 		meeting_warn_about(c->h, &q);
-		warn_of_rules(c->h, &q);
+		warn_of_rules(&q);
 	}
 	return st;
 }
@@ -128,7 +128,7 @@ static enum status paste(struct web_chair *c, struct fault *fault)
 	const enum status st = text == NULL ? ST_FORMAT : meeting_paste_agenda(c->h, text, fault);
 
 	for (unsigned int i = before; st == ST_OK && i < c->h->questions; i++)
-		warn_of_rules(c->h, &c->h->question[i]);
+		warn_of_rules(&c->h->question[i]);
 	free(text);
 	return st;
 }
@@ -144,7 +144,7 @@ static enum status change(struct web_chair *c, struct fault *fault)
 	changed = *q;
 	if ((st = web_item_read(&changed, json_object_get(c->order, "item"), fault)) == ST_OK &&
 	    (st = meeting_change_question(c->h, q, &changed, fault)) == ST_OK)
-		warn_of_rules(c->h, q);
+		warn_of_rules(q);
 	return st;
 }
 

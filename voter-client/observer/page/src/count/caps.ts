@@ -15,7 +15,7 @@ export interface EarlierCount {
 }
 
 export interface LastCount extends Trace {
-  /** The options that it protects, and those that it eliminates under ranked.md 8.7. */
+  /** The options that it protects, and those that it eliminates for lack of approval. */
   readonly protected: readonly number[];
   readonly rejected: readonly number[];
   readonly order: readonly number[];

@@ -31,9 +31,15 @@ function unapproved(input: Rankings, stages: readonly Stage[], options: number[]
     .filter((o) => (votes[o] ?? 0n) < least);
 }
 
-/** Whether 8.7 applies: the open seats suffice for the continuing candidates. */
-export const haveRoom = ({ beatsReopen, reopen }: Rankings, continuing: number[], open: number) =>
-  beatsReopen !== undefined && continuing.filter((o) => o !== reopen).length <= open;
+/** Whether protocol.md E5 applies: the open seats suffice for the continuing candidates. */
+export const haveRoom = (input: Rankings, continuing: number[], open: number): boolean =>
+  input.beatsReopen !== undefined &&
+  !input.isFormat10 &&
+  continuing.filter((o) => o !== input.reopen).length <= open;
+
+/** Whether only unapproved candidates and re-open nominations can be eliminated, singly (8.2). */
+export const needsApproval = (input: Rankings, continuing: number[], open: number): boolean =>
+  input.isFormat10 ? continuing.includes(input.reopen) : haveRoom(input, continuing, open);
 
 /** 7.2. The last of `stages` is this round, with nobody elected yet. `isSettled` says that Meek's
  * updates have stopped. */
@@ -47,7 +53,8 @@ export function elect(
   const { votes, quota } = stages.at(-1) as Stage;
   const earlier = stages.flatMap((s) => s.elected);
   const open = seats - earlier.length;
-  const barred = seats === 1 ? unapproved(input, stages, before) : []; // 8.6
+  // protocol.md E4
+  const barred = seats === 1 && !input.isFormat10 ? unapproved(input, stages, before) : [];
   const reached = before.filter((o) => (votes[o] ?? 0n) >= quota && !barred.includes(o));
   const withQuota = reached.length > open ? [] : reached;
   const reserved = before.filter((o) => kept.includes(o));
@@ -75,12 +82,13 @@ export function elect(
   return { elected, continuing };
 }
 
-/** Picks the option with the fewest votes, apart from those that 8.2, 8.7 and 9.3 exempt. */
+/** Picks the option with the fewest votes, apart from those that 8.2 and 9.3 exempt. */
 export function pickLoser(input: Rankings, stages: Stage[], continuing: number[]): Transfer {
   const { reopen, isFormat7 } = input;
   const { votes } = stages.at(-1) as Stage;
-  if (haveRoom(input, continuing, input.seats - stages.flatMap((s) => s.elected).length)) {
+  if (needsApproval(input, continuing, input.seats - stages.flatMap((s) => s.elected).length)) {
     const rejected = unapproved(input, stages, continuing);
+    if (rejected.length === 0) return pick(input, stages, [reopen], false);
     return { ...pick(input, stages, rejected, false), isRejection: true };
   }
   const options = unprotected(input, continuing);

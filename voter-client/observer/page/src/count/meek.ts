@@ -1,5 +1,6 @@
 /** Meek STV (ranked.md 2.10 to 2.13). */
-import { elect, haveRoom, pickLoser, unprotected, type Election } from "./electing.ts";
+import { elect, haveRoom, needsApproval, pickLoser, unprotected } from "./electing.ts";
+import type { Election } from "./electing.ts";
 import type { Pile, Rankings, Rounds, Stage, Transfer } from "./rule.ts";
 import { NO_TRANSFER, standing, total } from "./stages.ts";
 
@@ -63,10 +64,10 @@ function nextStep(input: Rankings, stages: Stage[], continuing: number[], open: 
   const over = [...votes.keys()].filter((o) => !continuing.includes(o) && of(o) > quota);
   const surplus = total(over.map((o) => of(o) - quota));
   const lowest = unprotected(input, continuing).sort((a, b) => Number(of(a) - of(b)));
-  for (let j = haveRoom(input, continuing, open) ? 0 : continuing.length - open; j > 0; j--) {
+  for (let j = needsApproval(input, continuing, open) ? 0 : continuing.length - open; j > 0; j--) {
     const sources = lowest.slice(0, j).sort((a, b) => a - b);
     const left = continuing.filter((o) => !sources.includes(o));
-    if (haveRoom(input, left, open - 1)) continue; // 8.6: too few candidates would remain
+    if (haveRoom(input, left, open - 1)) continue; // protocol.md E4
     if (total(sources.map(of)) + surplus < of(lowest[j])) return { ...NO_TRANSFER, sources };
   }
   return surplus === 0n || isSettled(stages)

@@ -10,7 +10,7 @@ export interface Transfer {
   readonly tied: readonly number[];
   /** The stage, from 1, whose votes broke that tie; 0 if the lot did. */
   readonly tieStage: number;
-  /** Whether the source was eliminated for not being approved (ranked.md 8.7). */
+  /** Whether the source was eliminated for not being approved (ranked.md 8.2). */
   readonly isRejection?: boolean;
 }
 

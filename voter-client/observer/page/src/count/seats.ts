@@ -3,7 +3,7 @@ import type { Limits } from "../allocation.ts";
 import { fromPlaces, outcomeWith } from "../outcome.ts";
 import type { Outcome, Reason } from "../outcome.ts";
 import { fullCategory, type LastCount } from "./caps.ts";
-import type { Pairs } from "./rule.ts";
+import { margin, type Pairs } from "./rule.ts";
 
 function withoutBallots(limits: Limits, withdrawn: readonly boolean[]): Outcome {
   const reasonOf = (isOut: boolean, i: number): Reason =>
@@ -11,10 +11,15 @@ function withoutBallots(limits: Limits, withdrawn: readonly boolean[]): Outcome 
   return outcomeWith(limits, withdrawn.map(reasonOf));
 }
 
-export const fromPairs = (limits: Limits, before: Pairs, places: readonly number[]): Outcome =>
-  before.flat().some((n) => n > 0)
-    ? fromPlaces(limits, places)
-    : withoutBallots(limits, places.map((place) => place === 0));
+export function fromPairs(limits: Limits, before: Pairs, places: readonly number[]): Outcome {
+  const { reopen = -1, isFormat10 } = limits;
+  if (!before.flat().some((n) => n > 0))
+    return withoutBallots(limits, places.map((place) => place === 0));
+  if (reopen < 0 || !isFormat10) return fromPlaces(limits, places);
+  // outcomes.md 1.8: with the first place, it bars all but those who beat it.
+  const beating = [...places.keys()].filter((i) => margin(before, i, reopen) > 0);
+  return fromPlaces(limits, places.map((place, i) => (i === reopen ? 1 : place)), beating);
+}
 
 /** ranked.md 9.5; protocol.md D1. */
 export function fromStages(
