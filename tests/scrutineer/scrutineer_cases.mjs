@@ -313,6 +313,27 @@ await run({
     assert.deepEqual(differences(register, [...rows, "B. Lee,,lee@example.org,online"], [{}]), []);
   },
 
+  answers_survive_a_corrected_register() {
+    const lines = ["Ann Lea,7,ann@example.org", "Bo Ray,8,bo@example.org", "Cy Fox,9,"];
+    const read = (rows) => page.readRegister(["Name,Member number,Email", ...rows].join("\n"));
+    const asked = read(lines).members.map((m) => m.id);
+    const list = listOf(...lines.map((line) => `${line},online`));
+    const ballots = lines.map(() => ({ district: 0, weight: 1, isPaper: false }));
+    const election = { roll: 3, districts: [["All"]], decimals: null, ballots, contests: [] };
+    const draw = { population: range(3), sample: range(3), asked };
+    const answers = [[asked[0], "no"], [asked[1], "yes"], [asked[2], "yes"]];
+    const after = (...rows) => {
+      const register = page.withEarlierIds(read(rows), { draws: [draw], answers });
+      const a = page.assess(page.compare(election, list, register), draw, new Map(answers));
+      return [a.denials, a.sample.yes, register.members.filter((m) => asked.includes(m.id)).length];
+    };
+    assert.deepEqual(after(...lines), [1, 2, 3]);
+    assert.deepEqual(after("Ann Lee,7,ann@example.org", "Bo Rey,8,bo@example.org", "Cy Fax,9,"), [1, 2, 3]);
+    // A confirmation from the wrong address is void, but a denial stands.
+    assert.deepEqual(after("Ann Lea,7,a@example.org", "Bo Ray,8,b@example.org", lines[2]), [1, 1, 2]);
+    assert.deepEqual(after(...lines.slice(1)), [1, 2, 2]);
+  },
+
   a_spoiled_paper_gives_no_room_for_an_online_ballot() {
     const found = differences("a@example.org", [",,a@example.org,paper"], [{}], null, 1);
     assert.deepEqual(found, ["extra!", "short"]);

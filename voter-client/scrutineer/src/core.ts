@@ -6,4 +6,5 @@ export { verify } from "./election.ts";
 export { messagesAfterCount } from "./messages.ts";
 export { readRegister } from "./register.ts";
 export { decode, spellings } from "./encoding.ts";
+export { withEarlierIds } from "./same_member.ts";
 export { readVotedList } from "./voted_list.ts";
