@@ -6,7 +6,7 @@
 #include "tally-server/join/register_step.h"
 
 #include "common/audit/hall.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/desk/statement/author.h"
 #include "common/desk/statement/findings.h"
 #include "common/explain/result_register.h"

@@ -13,7 +13,7 @@
 #include "common/base/clock.h"
 #include "common/desk/checks.h"
 #include "common/desk/motion.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/member/next_draft.h"
 #include "common/member/role_program.h"
 #include "common/transport/network/comparison.h"

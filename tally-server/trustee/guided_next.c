@@ -6,7 +6,7 @@
 #include "common/base/file.h"
 #include "common/define/vote_number.h"
 #include "common/desk/motion.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/desk/review/pages.h"
 #include "common/rules/genesis.h"
 #include "common/member/next_ballot.h"

@@ -194,6 +194,7 @@ DOORS = [
       "common/text/clean.c", "tests/unit/base/test_unicode*.c"]),
     ("qrencode", r"/qrencode\.h$", ["common/paper/qr.c"]),
     ("zip", r"/zip(conf)?\.h$", ["common/table/zip.c"]),
+    ("ICU", r"/unicode/", ["tally-server/officer/papers/collation.c"]),
     ("jpeg", r"/jpeglib\.h$", [HOST + "pictures/codec_jpeg.c"]),
     ("exif", r"/libexif/", [HOST + "pictures/exif.c"]),
     ("yaml", r"/yaml\.h$", [HOST + "accounts/elekto.c"]),

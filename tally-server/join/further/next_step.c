@@ -4,7 +4,7 @@
 #include "tally-server/join/further/next_step.h"
 
 #include "common/desk/motion.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/member/next_draft.h"
 #include "common/words/words.h"
 #include "tally-server/join/next.h"

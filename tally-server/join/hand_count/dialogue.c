@@ -6,7 +6,7 @@
 
 #include "common/base/cli.h"
 #include "common/desk/print_folder.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/desk/statement/author.h"
 #include "common/desk/statement/findings.h"
 #include "common/paper/pdf.h"

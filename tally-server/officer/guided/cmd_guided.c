@@ -6,7 +6,7 @@
 
 #include "common/audit/hall.h"
 #include "common/base/file.h"
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 #include "common/member/role_program.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/guided/guided_next.h"

@@ -1,7 +1,7 @@
 /*
  * register_count.c: asks for the register's count, and signs it (register_count.h).
  */
-#include "common/desk/register_count.h"
+#include "common/desk/statement/register_count.h"
 
 #include "common/audit/hall.h"
 #include "common/base/file.h"
