@@ -537,7 +537,8 @@ static const struct order {
 	{ "finish", "", READY | BETWEEN, finish },
 	{ "answer", " prompt answer name ", 0, NULL }, /* valid only while another order runs */
 	{ "help", "", 0, NULL },
-	{ "start", "", 0, NULL }, /* the API process handles these */
+	/* The API process handles these. */
+	{ "start", " started_before without_backup ", 0, NULL },
 	{ "delete", "", 0, NULL },
 	{ "abandon", " round ", 0, NULL },
 };
