@@ -103,13 +103,29 @@ int cli_misuse(const struct fault *fault)
 	return cli_fault(&copy);
 }
 
-/* Masks everything but line breaks. */
+/* Returns the length of a line break, or of an isolate that bidi.h adds, at this place; else 0. */
+static size_t layout_len(const char *text)
+{
+	if (*text == '\n')
+		return 1;
+	if (text[0] != '\xe2' || text[1] != '\x81')
+		return 0;
+	return text[2] == '\xa8' || text[2] == '\xa9' ? 3 : 0;
+}
+
+/* Masks everything but line breaks and isolates. */
 static void mask_lines(char *text)
 {
-	for (char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
-		*end = '\0';
+	for (char *at = text; *at != '\0'; at++) {
+		const size_t len = layout_len(at);
+		const char first = *at;
+
+		if (len == 0)
+			continue;
+		*at = '\0';
 		text_mask(text);
-		*end = '\n';
+		*at = first;
+		text = at + len;
 	}
 	text_mask(text);
 }
