@@ -223,8 +223,8 @@ static void notices_appear_on_their_screens(void **state)
 	booths_command(&b, CMD_NEXT);
 	render();
 	assert_string_equal(screen.title, "Council");
-	assert_string_equal(screen.line[0].text, "This contest is cancelled and will NOT count: A list "
-	                                         "is missing.");
+	assert_string_equal(screen.line[0].text,
+	                    "This question is cancelled and will NOT count: A list is missing.");
 	/* The contest is still put to the voter. */
 	booth_event(b.booth, &(struct session_event){ .kind = EV_ANSWER, .values = council,
 	                                              .values_len = 5, .now_ms = b.now });

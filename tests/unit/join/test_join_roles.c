@@ -15,7 +15,7 @@ static void each_role_makes_only_its_own_transactions(void **state)
 {
 	static const uint32_t MADE[PERSON_LAST + 1] = {
 		[PERSON_OFFICER] = 1U << TX_DEVICE | 1U << TX_ROLL_CHANGE | 1U << TX_CARD_CHANGE |
-		                   1U << TX_STATEMENT,
+		                   1U << TX_STATEMENT | 1U << TX_REPORT,
 		[PERSON_REGISTRAR] = 1U << TX_ROLL,
 		[PERSON_TRUSTEE] = 1U << TX_DKG_COMMIT | 1U << TX_DKG_DEAL | 1U << TX_DKG_COMPLAIN |
 		                   1U << TX_DKG_CONFIRM | 1U << TX_SHARE | 1U << TX_MIX |
