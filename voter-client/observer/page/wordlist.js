@@ -6,7 +6,7 @@ export function wordlist() {
   const words = [...readFileSync(path, "utf8").matchAll(/"([a-z]+)"/g)].map(([, word]) => word);
   const shorten = (word, i) => {
     const shared = [...word].findIndex((letter, k) => letter !== words[i - 1]?.[k]);
-    return shared + word.slice(shared);
+    return shared === 3 ? word[3].toUpperCase() + word.slice(4) : shared + word.slice(shared);
   };
   return words.map(shorten).join("");
 }

@@ -2,7 +2,7 @@
 
 /**
  * The word list, which build.js substitutes. A digit stands for that many letters of the previous
- * word: "0able2out" is "able" and "about".
+ * word, and a capital implies 3: "0able2outVe" is "able", "about" and "above".
  */
 declare const WORDLIST: string;
 
@@ -12,8 +12,8 @@ const BITS = 11n;
 /** Encodes the first 66 bits of a fingerprint as six words. */
 export function posterWords(fingerprint: Uint8Array): string {
   const list: string[] = [];
-  for (const [, shared, rest = ""] of WORDLIST.toUpperCase().matchAll(/(\d)(\D+)/g))
-    list.push((list.at(-1) ?? "").slice(0, Number(shared)) + rest);
+  for (const [, shared, rest = ""] of WORDLIST.matchAll(/(\d)?(\D[a-z]*)/g))
+    list.push((list.at(-1) ?? "").slice(0, Number(shared ?? 3)) + rest.toUpperCase());
   const bits = fingerprint.subarray(0, 9).reduce((all, byte) => (all << 8n) | BigInt(byte), 0n);
   return Array.from({ length: WORDS }, (_, i) => {
     const from = 72n - BITS * BigInt(i + 1);
