@@ -109,6 +109,46 @@ static void put_hall(const struct consent *c)
 		put_previous(c);
 }
 
+/* run-off.md 1.2 */
+static void put_change(const struct consent *c, const struct manifest_change *change)
+{
+	const char *l = c->language, *label = words_in(l, "Changed for this run-off");
+	const struct bidi_text post = bidi_isolate(
+		change->kind == CHANGE_MEMBERS ? "" : c->m->contests[change->post].title.in[c->names]);
+
+	if (change->kind == CHANGE_MEMBERS)
+		put(c, CONSENT_TERM, label, words_in(l, "members added: %u; members removed: %u"),
+		    change->added, change->removed);
+	else if (change->kind == CHANGE_MAJORITY)
+		put(c, CONSENT_TERM, label, words_in(l, "“%s” needs a different majority"), post.text);
+	else
+		put(c, CONSENT_TERM, label,
+		    change->kind == CHANGE_ADDED ? words_in(l, "%s (%s) also stands for “%s”") :
+		                                   words_in(l, "%s (%s) does not stand for “%s”"),
+		    bidi_isolate(change->name.in[c->names]).text, change->option, post.text);
+	c->put(CONSENT_TERM, words_in(l, "Changed by"), change->by);
+	if (change->reason.in[0] != NULL)
+		c->put(CONSENT_TERM, words_in(l, "Reason for the change"), change->reason.in[c->names]);
+}
+
+/* run-off.md §1.  Verifiers cannot check these claims, so the trustees who sign must read them. */
+static void put_run_off(const struct consent *c)
+{
+	const struct manifest_run_off *r = &c->m->run_off;
+	const char *l = c->language;
+	char digits[2 * ELECTION_ID_BYTES + 1];
+
+	if (r->election != NULL) {
+		hex_encode(digits, r->election, ELECTION_ID_BYTES);
+		c->put(CONSENT_TERM, words_in(l, "Vote before"), digits);
+		for (uint16_t i = 0; i < c->m->posts_len; i++)
+			if ((r->posts >> i & 1) != 0)
+				c->put(CONSENT_TERM, words_in(l, "Run-off"), c->m->contests[i].title.in[c->names]);
+	}
+	for (uint16_t i = 0; i < r->changes_len; i++)
+		put_change(c, &r->changes[i]);
+}
+
 void consent_terms(const struct consent *c)
 {
 	const char *l = c->language;
@@ -311,6 +351,7 @@ void consent_ballot(const struct consent *c)
 
 	put_details(c, CONSENT_NOTE, &m->details);
 	put_picture(c, CONSENT_NOTE, m->logo);
+	put_run_off(c);
 	for (const uint8_t *i = m->counting_order; i < m->counting_order + m->posts_len; i++)
 		if (m->contests[*i].is_uncontested)
 			put_uncontested(c, &m->contests[*i]);
