@@ -654,7 +654,9 @@ static void load_agenda(const char *text)
 	reset_folder();
 	assert_int_equal(file_write(scratch_path("a.list"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
 	                 ST_OK);
-	play_again(SHORT_START("12") "a.list|", 0);
+	/* A file in Windows-1252 raises the question about its spelling. */
+	play_again(strchr(text, '\xe9') ? SHORT_START("12") "a.list|1|" : SHORT_START("12") "a.list|",
+	           0);
 }
 
 static void two_amendments_edit_one_text(void **state)
@@ -688,6 +690,7 @@ static void agendas_may_have_bullets_and_numbers(void **state)
 		shows("2 Names: Ida Moss Jon Nagy 3 Seats: 1|bylaws|two thirds of the votes cast|"
 		      "2 questions were added.");
 	}
+	shows("Which spelling is right?|Question: Motion: café bylaws");
 	load_agenda("1. Approve the accounts\n2. Discharge the board\n3. Fee: 40 euros\n");
 	shows("were left out|Question: Approve the|Question: Fee: 40|3 questions were added.");
 }
