@@ -3,6 +3,7 @@
  */
 #include "common/define/paper_record.h"
 
+#include "common/define/consequence.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
 
@@ -76,8 +77,9 @@ static void put_contest(struct writing *w, const struct manifest_contest *c, uin
 	for (; line.option < manifest_named(c); line.option++)
 		put_text(w, line, &c->options[line.option].name);
 	line.kind = PAPER_RECORD_BLANK;
-	if (c->blank)
-		put_words(w, line, WORDS("Left blank"));
+	if (c->blank) /* the tellers' sheets always say "Left blank" */
+		put_words(w, line, consequence_blank_abstains(c) ? WORDS("Abstain (left blank)") :
+		                                                   WORDS("Left blank"));
 }
 
 bool paper_record_write(const struct manifest *m, uint16_t style, paper_record_fn *put, void *ctx)

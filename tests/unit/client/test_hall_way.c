@@ -76,6 +76,34 @@ static void switches_and_the_voice_start_at_the_third_press(void **state)
 	assert_int_equal(p.s->typed_len, 0);
 }
 
+static void the_next_voter_does_not_inherit_the_switches(void **state)
+{
+	begin();
+	type_code();
+	type_slowly("1");
+	go(CMD_STOP);
+	go(CMD_LEAVE);
+	go(CMD_DONE);
+	type_slowly("12A1");
+	assert_string_equal(p.s->typed, "12A1");
+
+	begin();
+	type_slowly("111");
+	ui_sim_wait(&p, SESSION_IDLE_MS);
+	type_slowly("12A1");
+	assert_string_equal(p.s->typed, "12A1");
+}
+
+static void one_press_does_not_erase_a_code(void **state)
+{
+	begin();
+	type_slowly("ABCD");
+	for (size_t left = 4, i = 0; i < 2; i++, left = 0) {
+		ui_sim_touch(&p, ui_sim_find(&p, CMD_STOP), false);
+		assert_int_equal(p.s->typed_len, left);
+	}
+}
+
 static int setup(void **state)
 {
 	if (crypto_init() != ST_OK || (m = precinct_manifest("never")) == NULL)
@@ -97,6 +125,8 @@ int main(void)
 		cmocka_unit_test(a_valid_code_leads_to_the_first_question),
 		cmocka_unit_test(a_second_enter_keeps_the_choice),
 		cmocka_unit_test(switches_and_the_voice_start_at_the_third_press),
+		cmocka_unit_test(the_next_voter_does_not_inherit_the_switches),
+		cmocka_unit_test(one_press_does_not_erase_a_code),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

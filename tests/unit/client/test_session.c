@@ -334,7 +334,7 @@ static void nothing_is_ever_unchosen_silently(void **state)
 	(void)does(EV_SELECT, 0);
 	(void)does(EV_FOCUS, 1);
 	(void)does(EV_SELECT, 0);
-	assert_string_equal(said(), "You already chose 1. To choose Alan Turing, remove one first.");
+	assert_string_equal(said(), "To choose Alan Turing, first remove Ada Lovelace.");
 	assert_int_equal(votes_of(s, 0, 0), 1);
 	assert_int_equal(votes_of(s, 0, 1), 0);
 	assert_int_equal(screen->focus, 1);
@@ -507,7 +507,8 @@ static void a_mistyped_code_is_told_where(void **state)
 	text[6] = text[6] == '7' ? '8' : '7';   /* the second group's second character */
 	assert_int_equal(step((struct session_event){ .kind = EV_LINE, .text = text,
 	                                              .text_len = strlen(text) }), 0);
-	assert_string_equal(said(), "Compare the whole code with your card. Is letter 6 right?");
+	assert_string_equal(said(),
+	                    "Compare the code with your card. If letter 6 is wrong, type it again.");
 	assert_int_equal(screen->wrong_at, 6);
 	/* The next letter takes the place of the wrong one, and all is well. */
 	credential_code_format(text, &code);

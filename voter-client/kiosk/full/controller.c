@@ -51,6 +51,13 @@ void controller_init(struct controller *h)
 	h->at = (struct draw_place){ .is_too_small = true };
 }
 
+/* The next voter may type a code that begins with the keys of the switches. */
+static void forget_switches(struct controller *h, const struct session *s)
+{
+	if (s->c.starts_with_code && s->over == OVER_NONE && !session_has_voter(s))
+		h->fingers.has_switches = false;
+}
+
 static void draw(struct controller *h, const struct session *s)
 {
 	session_screen(s, &h->screen);
@@ -93,8 +100,11 @@ bool controller_show(struct controller *h, const struct session *s, uint64_t now
 	const bool is_back = s->at == AT_CONTEST && s->over == OVER_NONE &&
 	                     (h->pace.over == OVER_STATEMENT || h->pace.over == OVER_READ ||
 	                      h->pace.over == OVER_FIND || h->pace.over == OVER_FOUND);
+	const bool had_voter = h->pace.at != AT_CREDENTIAL;
 	bool is_new = pace_show(&h->pace, s, now_ms);
 
+	if (had_voter)
+		forget_switches(h, s);
 	if (is_new || h->listens != s->set.speaks) {
 		h->listens = s->set.speaks;
 		h->reading = h->listens || is_back ? UINT16_MAX : 0;
@@ -409,6 +419,8 @@ enum controller_result controller_wait(struct controller *h, const struct sessio
 {
 	struct press key;
 
+	if (now_ms >= s->touched_ms + s->c.idle_ms / 2)
+		forget_switches(h, s);
 	if (h->has_typed && s->c.manifest->hall.is_set && session_has_whole_code(s)) {
 		h->has_typed = false;
 		h->enter_until_ms = now_ms + HABIT_MS;

@@ -6,6 +6,7 @@
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
+#include "common/define/consequence.h"
 #include "common/text/bidi.h"
 #include "voter-client/kiosk/session/votes.h"
 
@@ -64,8 +65,8 @@ static struct message code_wrong(const struct session *s, struct screen *out)
 
 	if (at != 0)
 		return (struct message){
-			screen_print(out, words_in(l, "Compare the whole code with your card. Is letter %u "
-			                              "right?"), at),
+			screen_print(out, words_in(l, "Compare the code with your card. If letter %u is "
+			                              "wrong, type it again."), at),
 			screen_print(out, words_in(l, "Check the code. Is letter %u right?"), at) };
 	if (session_is_belenios(s) && s->at == AT_CREDENTIAL)
 		return (struct message){
@@ -120,6 +121,23 @@ static const char *name_at_focus(const struct session *s)
 	       screen_text(s, &c->options[votes_option_at(s, s->place, s->focus)].name);
 }
 
+/* The name of the first option that is chosen, or else of the abstention. */
+static const char *name_chosen(const struct session *s)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+
+	for (uint16_t option = 0; option < manifest_named(c); option++)
+		if (votes_of(s, s->place, option) != 0)
+			return screen_text(s, &c->options[option].name);
+	return words_left_blank(s, c);
+}
+
+static const char *remove_first(const struct session *s, struct screen *out)
+{
+	return screen_print(out, words_in(screen_language(s), "You chose “%s”. Remove that first."),
+	                    bidi_isolate(name_chosen(s)).text);
+}
+
 static struct message full(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s), *name = name_at_focus(s);
@@ -134,6 +152,11 @@ static struct message full(const struct session *s, struct screen *out)
 			screen_print(out, "%s %s", words_in(l, "Your ranking is complete."), last), last };
 	if (name == NULL)
 		return (struct message){ brief, NULL };
+	if (n == 1)
+		return (struct message){ screen_print(out, words_in(l, "To choose %s, first remove %s."),
+		                                      bidi_isolate(name).text,
+		                                      bidi_isolate(name_chosen(s)).text),
+		                         brief };
 	return (struct message){
 		screen_print(out, words_in(l, "You already chose %u. To choose %s, remove one first."),
 		             n, name), brief };
@@ -220,6 +243,9 @@ static const struct message FIXED[NOTICE_COUNT] = {
 	[NOTICE_CHOSEN] = {
 		WORDS("This is chosen. To remove it, move away, and then choose it again."),
 		WORDS("This is already chosen.") },
+	[NOTICE_ERASE] = {
+		WORDS("To erase the whole code, choose this button again."),
+		WORDS("Choose again to erase all.") },
 	[NOTICE_FIRST] = {
 		WORDS("This is already your first choice."), NULL },
 	[NOTICE_LAST] = {
@@ -234,6 +260,9 @@ static struct message message_of(const struct session *s, struct screen *out)
 	const struct message *fixed = &FIXED[s->notice];
 	const char *l = screen_language(s);
 
+	if ((s->notice == NOTICE_BLANK_FIRST || s->notice == NOTICE_CHOICES_FIRST) &&
+	    consequence_blank_abstains(votes_contest(s, s->place)))
+		return (struct message){ remove_first(s, out), words_in(l, "Remove your choices first.") };
 	switch (s->notice) {
 	case NOTICE_CODE_SHORT:
 		return code_short(s, out);
@@ -272,6 +301,7 @@ static struct message message_of(const struct session *s, struct screen *out)
 	case NOTICE_SEE_ALL:
 	case NOTICE_NEWS:
 	case NOTICE_CHOSEN:
+	case NOTICE_ERASE:
 	case NOTICE_FIRST:
 	case NOTICE_LAST:
 	case NOTICE_NOT_UNDERSTOOD:

@@ -211,6 +211,7 @@ enum session_notice {
 	NOTICE_CLOSED,          /* the polls have closed, and the voter may finish */
 	NOTICE_HURRY,           /* number: minutes that are left to vote */
 	NOTICE_CHOSEN,          /* the option was chosen twice in a row, and stays chosen */
+	NOTICE_ERASE,           /* the button that erases the code was selected once */
 	NOTICE_FIRST,           /* in a ranked contest: it is the first choice already */
 	NOTICE_LAST,            /* or the last choice */
 	NOTICE_NEWS,            /* officials published a notice while the voter was choosing */
@@ -273,6 +274,7 @@ struct session {
 	uint16_t over_top;
 	bool on_minus;                    /* of the option that has the focus */
 	bool has_just_chosen;             /* that option, and the focus has not moved since */
+	bool may_erase;                   /* NOTICE_ERASE was shown, and nothing was typed since */
 	bool has_keyboard;                /* a character was typed that no switch or shortcut sends */
 	uint32_t letter;                  /* OVER_FIND: the letter looked at, a code point */
 

@@ -172,6 +172,16 @@ static unsigned int select_answer(struct session *s, const struct menu_item *ite
 	return effects;
 }
 
+/* With switches, a code takes hundreds of presses, so a single one must not erase it. */
+static unsigned int select_command(struct session *s, enum session_command command)
+{
+	if (command != CMD_STOP || s->at != AT_CREDENTIAL || s->over != OVER_NONE ||
+	    s->typed_len == 0 || s->may_erase)
+		return session_run_command(s, command);
+	s->may_erase = true;
+	return session_say(s, NOTICE_ERASE, 0);
+}
+
 static unsigned int select_item(struct session *s)
 {
 	struct menu m;
@@ -187,7 +197,7 @@ static unsigned int select_item(struct session *s)
 		return select_answer(s, item);
 	case MENU_COMMAND:
 	case MENU_FIELD:
-		return session_run_command(s, item->command);
+		return select_command(s, item->command);
 	case MENU_CONTEST:
 		edit(s, item->slot);
 		return 0;

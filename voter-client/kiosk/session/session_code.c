@@ -53,6 +53,7 @@ static void forget_keys(struct session *s)
 {
 	mem_wipe(s->keys, sizeof(s->keys));
 	s->keys_len = 0;
+	s->may_erase = false;
 }
 
 void session_forget_typed(struct session *s)
@@ -90,6 +91,7 @@ void session_type_char(struct session *s, uint32_t c)
 	if (!session_is_typing(s))
 		return;
 	keep_key(s, c);
+	s->may_erase = false;
 	if (c <= ' ' || c > '~' || c == '-' || s->caret >= SESSION_TYPED_MAX)
 		return;
 	if (s->has_gap && s->caret < s->typed_len && s->typed_len < session_code_len(s)) {

@@ -92,8 +92,9 @@ static void place(struct spoken *t, const struct screen_item *item)
 static void option(struct spoken *t, const struct screen_item *item)
 {
 	const char *l = t->language, *key = spoken_enter(t);
-	/* manifest_named counts the options, without placeholder candidates. */
-	unsigned int all = manifest_named(votes_contest(t->s, t->s->place));
+	const struct manifest_contest *c = votes_contest(t->s, t->s->place);
+	/* Leaving it blank is counted, or a listener would stop before reaching that. */
+	unsigned int all = manifest_named(c) + (c->blank ? 1u : 0u);
 
 	if (t->s->in_order) {
 		place(t, item);
