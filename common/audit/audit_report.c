@@ -6,7 +6,7 @@
  */
 #include "common/audit/audit_report.h"
 
-#include "common/audit/complaints.h"
+#include "common/audit/ballot_audit/complaints.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 #include "common/ledger/amend.h"

@@ -4,7 +4,7 @@
 #ifndef KALPIS_EXPLAIN_RESULT_COMPLAINTS_H
 #define KALPIS_EXPLAIN_RESULT_COMPLAINTS_H
 
-#include "common/audit/complaints.h"
+#include "common/audit/ballot_audit/complaints.h"
 #include "common/explain/result_explain.h"
 
 /* The sentence for one report, or "" if it does not state complaints.  Returns out. */

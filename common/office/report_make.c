@@ -3,7 +3,7 @@
  */
 #include "common/office/report_make.h"
 
-#include "common/audit/complaints.h"
+#include "common/audit/ballot_audit/complaints.h"
 #include "common/base/cli.h"
 #include "common/ledger/evidence.h"
 #include "common/office/act.h"

@@ -8,7 +8,7 @@
  */
 #include "common/print/result_impl.h"
 
-#include "common/audit/complaints.h"
+#include "common/audit/ballot_audit/complaints.h"
 #include "common/explain/result_complaints.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"

@@ -1,7 +1,7 @@
 /*
  * register_step.h: what the officials' screen says and asks about the register's count
- * (common/desk/statement/register_count.h). The result, the advice and the question before `stop` include the
- * hand count (hand_count/step.h).
+ * (common/desk/statement/register_count.h). The result, the advice and the question before `stop`
+ * include the hand count (hand_count/step.h).
  */
 #ifndef KALPIS_JOIN_REGISTER_STEP_H
 #define KALPIS_JOIN_REGISTER_STEP_H

@@ -2,7 +2,7 @@
  * json.c: what was found, as JSON for programs.
  */
 #include "voter-client/observer/json_result.h"
-#include "common/audit/complaints.h"
+#include "common/audit/ballot_audit/complaints.h"
 #include "voter-client/observer/observer.h"
 
 #include "common/text/hex.h"

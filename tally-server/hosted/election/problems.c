@@ -25,134 +25,119 @@ static const struct {
 	const char *what, *operator_advice, *organiser_advice;
 } KINDS[PROBLEM_KINDS] = {
 	[PROBLEM_KEYS_LOST] = { "keys-lost", "organiser", MAILED,
-	                        WORDS(
-								"This election can never be counted, because too many servers have lost their "
-								"data or their part of the key."),
-	                        NULL,
-	                        WORDS(
-								"Cancel the election, which tells the members, and start a copy of it.") },
+		WORDS("This election can never be counted, because too many servers have lost their "
+		      "data or their part of the key."),
+		NULL,
+		WORDS("Cancel the election, which tells the members, and start a copy of it.") },
 	[PROBLEM_CLOCK] = { "clock", "operator", OUTAGE | WIDE,
-	                    WORDS(
-							"The server's clock has jumped ahead. Voting is paused, so that it does not close"
-							" early."),
-	                    WORDS(
-							"Correct the clock. If it is right, run: systemctl restart kalpis-server "
-							"kalpis-web"),
-	                    NULL },
+		WORDS("The server's clock has jumped ahead. Voting is paused, so that it does not close"
+		      " early."),
+		WORDS("Correct the clock. If it is right, run: systemctl restart kalpis-server "
+		      "kalpis-web"),
+		NULL },
 	[PROBLEM_DATABASE] = { "database", "operator", FAILURE | WIDE | TRANSIENT | MAILED,
-	                       WORDS(
-							   "The server cannot read its database or its settings, so the console does not "
-							   "work."),
-	                       WORDS("Check server.ini and the disk, or restore a backup."), NULL },
+		WORDS("The server cannot read its database or its settings, so the console does not "
+		      "work."),
+		WORDS("Check server.ini and the disk, or restore a backup."),
+		NULL },
 	[PROBLEM_STOPPED] = { "stopped", "operator", OUTAGE,
-	                      WORDS("The program that runs this election keeps stopping."),
-	                      WORDS("Read the election's log."), NULL },
+		WORDS("The program that runs this election keeps stopping."),
+		WORDS("Read the election's log."),
+		NULL },
 	[PROBLEM_CHAIN] = { "chain-halted", "operator", OUTAGE | TRANSIENT,
-	                    WORDS(
-							"Nobody can vote and nothing can be counted, because the server cannot record "
-							"ballots."),
-	                    WORDS(
-							"Too few nodes are connected. Check that no other program uses their ports. With "
-							"partners, run: sudo kalpis server partner check"),
-	                    NULL },
+		WORDS("Nobody can vote and nothing can be counted, because the server cannot record "
+		      "ballots."),
+		WORDS("Too few nodes are connected. Check that no other program uses their ports. With "
+		      "partners, run: sudo kalpis server partner check"),
+		NULL },
 	[PROBLEM_ADDRESS] = { "unreachable", "operator", OUTAGE | TRANSIENT,
-	                      WORDS(
-							  "The voting page cannot be opened at its public address. No voting links are sent"
-							  " until it can."),
-	                      WORDS(
-							  "Check the DNS and the certificate, and read the web server's log. If the page opens "
-							  "elsewhere, set check_address = 0 in server.ini."),
-	                      NULL },
+		WORDS("The voting page cannot be opened at its public address. No voting links are sent"
+		      " until it can."),
+		WORDS("Check the DNS and the certificate, and read the web server's log. If the page opens "
+		      "elsewhere, set check_address = 0 in server.ini."),
+		NULL },
 	[PROBLEM_DOMAIN] = { "domain", "operator", FAILURE | MAILED,
-	                     WORDS(
-							 "The server's address has changed, but this election works only at the earlier one. "
-							 "No voting links are sent."),
-	                     NULL, NULL },
+		WORDS("The server's address has changed, but this election works only at the earlier one. "
+		      "No voting links are sent."),
+		NULL,
+		NULL },
 	[PROBLEM_HUNG] = { "hung", "operator", FAILURE | TRANSIENT | MAILED,
-	                   WORDS(
-						   "The program that runs this election does not respond, so nothing is mailed or "
-						   "counted."),
-	                   WORDS("Run: sudo systemctl restart kalpis-server"), NULL },
+		WORDS("The program that runs this election does not respond, so nothing is mailed or "
+		      "counted."),
+		WORDS("Run: sudo systemctl restart kalpis-server"),
+		NULL },
 	[PROBLEM_CLOCK_BEHIND] = { "clock-behind", "operator", FAILURE | WIDE | MAILED,
-	                           WORDS(
-								   "The server's clock has gone back, so voting may not open or close on time."),
-	                           WORDS(
-								   "Correct the clock. If it is right, run: systemctl restart kalpis-server "
-								   "kalpis-web"),
-	                           NULL },
+		WORDS("The server's clock has gone back, so voting may not open or close on time."),
+		WORDS("Correct the clock. If it is right, run: systemctl restart kalpis-server "
+		      "kalpis-web"),
+		NULL },
 	[PROBLEM_MAIL_SERVER] = { "mail-server", "operator", FAILURE | WIDE | TRANSIENT,
-	                          WORDS(
-								  "The server cannot use its mail account, so nobody gets a login link or a warning."),
-	                          WORDS(
-								  "Check the mail account. To change it, run: sudo kalpis server setup"),
-	                          WORDS("If this lasts, tell the server's operator.") },
+		WORDS("The server cannot use its mail account, so nobody gets a login link or a warning."),
+		WORDS("Check the mail account. To change it, run: sudo kalpis server setup"),
+		WORDS("If this lasts, tell the server's operator.") },
 	[PROBLEM_MAIL] = { "mail-paused", "operator", FAILURE,
-	                   WORDS("Emails cannot be sent at the moment."),
-	                   WORDS("Check the mail account. To change it, run: sudo kalpis server setup"),
-	                   WORDS("They are tried again. If this lasts, tell the server's operator.") },
+		WORDS("Emails cannot be sent at the moment."),
+		WORDS("Check the mail account. To change it, run: sudo kalpis server setup"),
+		WORDS("They are tried again. If this lasts, tell the server's operator.") },
 	[PROBLEM_LAPSED] = { "lapsed", "organiser", TRANSIENT | MAILED,
-	                     WORDS("The closing time passed before voting could open."), NULL,
-	                     WORDS("Cancel this election, and start a copy of it with later dates.") },
+		WORDS("The closing time passed before voting could open."),
+		NULL,
+		WORDS("Cancel this election, and start a copy of it with later dates.") },
 	[PROBLEM_STEP] = { "service", "operator", FAILURE | TRANSIENT | MAILED,
-	                   WORDS("Part of the server's work on this election keeps failing."),
-	                   WORDS("Read the election's log."), NULL },
+		WORDS("Part of the server's work on this election keeps failing."),
+		WORDS("Read the election's log."),
+		NULL },
 	[PROBLEM_CODES_HELD] = { "codes-held", "operator", FAILURE | TRANSIENT | MAILED,
-	                         WORDS(
-								 "No voting links have been sent yet. They wait for a backup, for an hour at most."),
-	                         WORDS("Run: sudo kalpis server backup"), NULL },
+		WORDS("No voting links have been sent yet. They wait for a backup, for an hour at most."),
+		WORDS("Run: sudo kalpis server backup"),
+		NULL },
 	[PROBLEM_DISK] = { "disk", "operator", FAILURE | WIDE | MAILED,
-	                   WORDS("The server's disk is almost full."),
-	                   WORDS("Free at least 1 GB, but delete none of the elections' files."),
-	                   NULL },
+		WORDS("The server's disk is almost full."),
+		WORDS("Free at least 1 GB, but delete none of the elections' files."),
+		NULL },
 	[PROBLEM_BACKUP] = { "backup", "operator", FAILURE | WIDE | TRANSIENT,
-	                     WORDS("The server's backups are failing."),
-	                     WORDS("Run: sudo kalpis server backup"), NULL },
+		WORDS("The server's backups are failing."),
+		WORDS("Run: sudo kalpis server backup"),
+		NULL },
 	[PROBLEM_NO_BACKUP] = { "no-backup", "operator", FAILURE | WIDE,
-	                        WORDS(
-								"The server has no backup on another computer, so no new election can start."),
-	                        WORDS("Run: sudo kalpis server setup"), NULL },
+		WORDS("The server has no backup on another computer, so no new election can start."),
+		WORDS("Run: sudo kalpis server setup"),
+		NULL },
 	[PROBLEM_BOUNCES] = { "bounces", "operator", FAILURE | WIDE | TRANSIENT,
-	                      WORDS("The server cannot check for emails that came back undelivered."),
-	                      WORDS(
-							  "Check the mailbox. To change it, run: sudo kalpis server setup --bounces"),
-	                      NULL },
+		WORDS("The server cannot check for emails that came back undelivered."),
+		WORDS("Check the mailbox. To change it, run: sudo kalpis server setup --bounces"),
+		NULL },
 	[PROBLEM_CERTIFICATE] = { "certificate", "operator", WIDE | TRANSIENT,
-	                          WORDS(
-								  "A certificate of this server expires soon. After that, nobody can vote."),
-	                          WORDS(
-								  "Renew it, and reload the web server. If Caddy should have renewed it, read its "
-								  "log."),
-	                          NULL },
+		WORDS("A certificate of this server expires soon. After that, nobody can vote."),
+		WORDS("Renew it, and reload the web server. If Caddy should have renewed it, read its "
+		      "log."),
+		NULL },
 	[PROBLEM_NAMES] = { "names", "operator", WIDE,
-	                    WORDS(
-							"This server has few or no host names left. Each new election needs one."),
-	                    WORDS(
-							"Add names to the DNS and to the certificate. Then give the longer list to: sudo "
-							"kalpis server setup --names LIST"),
-	                    NULL },
+		WORDS("This server has few or no host names left. Each new election needs one."),
+		WORDS("Add names to the DNS and to the certificate. Then give the longer list to: sudo "
+		      "kalpis server setup --names LIST"),
+		NULL },
 	[PROBLEM_MAIL_DOMAIN] = { "mail-domain", "operator", MAILED,
-	                          WORDS(
-								  "Emails to some members are paused, because their mail provider refuses them."),
-	                          WORDS("Check the sender's SPF, DKIM and DMARC records."),
-	                          WORDS(
-								  "They are tried again. If this lasts, tell the server's operator.") },
+		WORDS("Emails to some members are paused, because their mail provider refuses them."),
+		WORDS("Check the sender's SPF, DKIM and DMARC records."),
+		WORDS("They are tried again. If this lasts, tell the server's operator.") },
 	[PROBLEM_MAIL_LIMIT] = { "mail-limit", "operator", 0,
-	                         WORDS(
-								 "Emails are waiting, because this server has reached its limit."),
-	                         WORDS(
-								 "If your mail provider allows more, raise the limit in server.ini."),
-	                         WORDS(
-								 "They are sent as soon as the limit allows. If that is too late, ask the server's"
-								 " operator to raise it.") },
+		WORDS("Emails are waiting, because this server has reached its limit."),
+		WORDS("If your mail provider allows more, raise the limit in server.ini."),
+		WORDS("They are sent as soon as the limit allows. If that is too late, ask the server's"
+		      " operator to raise it.") },
 	[PROBLEM_PARTNER] = { "partner", "partner", 0,
-	                      WORDS("One of the election's servers needs attention."), NULL,
-	                      WORDS("Please get in touch with that server's operator.") },
+		WORDS("One of the election's servers needs attention."),
+		NULL,
+		WORDS("Please get in touch with that server's operator.") },
 	[PROBLEM_QUESTION] = { "operator", "operator", 0,
-	                       WORDS("The server's operator must approve the next step."),
-	                       WORDS("Run: sudo kalpis server approve"),
-	                       WORDS("If this lasts, tell the server's operator.") },
-	[PROBLEM_TIME_LOST] = { "time-lost", "organiser", MAILED, NULL, NULL,
-	                        WORDS("While voting is open, you can extend it to make up for that.") },
+		WORDS("The server's operator must approve the next step."),
+		WORDS("Run: sudo kalpis server approve"),
+		WORDS("If this lasts, tell the server's operator.") },
+	[PROBLEM_TIME_LOST] = { "time-lost", "organiser", MAILED,
+		NULL,
+		NULL,
+		WORDS("While voting is open, you can extend it to make up for that.") },
 };
 
 const char *problem_name(enum problem_kind kind)
