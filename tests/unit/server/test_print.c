@@ -126,10 +126,9 @@ static void a_recurring_text_keeps_its_own_font_and_width(void **state)
 	struct fault fault;
 
 	for (variant = 0; variant <= VARIANTS; variant++) {
+		free(bytes);
 		assert_int_equal(pdf_make(&bytes, &len, &about, variant < VARIANTS ? measure_alone :
 		                          measure_in_turn, NULL, &fault), ST_OK);
-		free(bytes);
-		bytes = NULL;
 	}
 }
 
