@@ -98,7 +98,10 @@ class Site:
             words = [task, "--yes", "--archive", self.write("chain", chain)]
         if task == "approve":
             words.append(self.write("proposal", self.fetch("/proposal")))
-        self.run("tally-trustee", *words, *own, "--out", out)
+        p = self.run("tally-trustee", *words, *own, "--out", out, ok=(0, 65))
+        if task == "ceremony" and "the key ceremony is over" in p.stderr:
+            return None   # the chain was newer than the state that named the task
+        expect(p.returncode, 0, f"tally-trustee {words}: {p.stderr}")
         return read(out)
 
     def act(self, trustee, task):
@@ -277,7 +280,8 @@ class Hosted(Site):
                 s["phase"] != "signing" or any(t["task"] != "wait" for t in s["trustees"])) and s)
             if (task := state["trustees"][trustee]["task"]) in ("wait", "done"):
                 return step
-            answer = self.make_answer(trustee, task)
+            if (answer := self.make_answer(trustee, task)) is None:
+                continue
             self.fetch("/card" if task == "card" else "/paper", self.token(trustee) + answer)
             for mix_step in sorted(glob.glob(self.path("answer.[0-9]*")), key=len):
                 self.fetch("/paper", self.token(trustee) + read(mix_step))

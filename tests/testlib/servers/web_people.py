@@ -87,7 +87,8 @@ class Election(online_cases.Site):
             task = state["trustees"][trustee]["task"]
             step = task, state.get("height"), state.get("proposal")
             if task not in ("wait", "done") and self.done.get(trustee) != step:
-                first = self.make_answer(trustee, task)
+                if (first := self.make_answer(trustee, task)) is None:
+                    continue
                 self.fetch("/card" if task == "card" else "/paper", token + first)
                 for more in sorted(n for n in os.listdir(self.folder) if n.startswith("answer.")):
                     self.fetch("/paper", token + online_cases.read(self.path(more)))
