@@ -149,12 +149,35 @@ static struct doubt_contest describe(const struct result_contest *c, uint64_t le
 	return d;
 }
 
+/* hall.md 4.5: after a missed majority, do the same options stand in the run-off? */
+static bool keeps_run_off(const struct result_contest *c, const struct doubt_contest *d)
+{
+	uint32_t places = 2 * c->rule.seats;
+	uint16_t order[LIMIT_OPTIONS];
+
+	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || manifest_is_ranked(c->contest) ||
+	    c->rule.categories_len > 0 || c->rule.budget.amount > 0)
+		return true;
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		places -= c->outcome.is_elected[i];
+	for (unsigned int w = 0; d->heads.doubtful > 0 && places > c->rule.seats && w < c->ways; w++) {
+		const struct doubt_members *m = c->view[w].is_weighted ? &d->weight : &d->heads;
+
+		if (result_order(c, w, order) > places &&
+		    result_votes(c, w, order[places - 1]) - result_votes(c, w, order[places]) <=
+		        (m->counted + m->doubtful) * d->each_max)
+			return false;
+	}
+	return true;
+}
+
 static bool is_unaffected(const struct result_contest *c, enum result_doubt which, uint64_t lead)
 {
 	struct doubt_contest d = describe(c, lead);
 
 	count_members(&d, c, which);
-	return c->state == RESULT_CALLED_OFF || doubt_is_harmless(&d);
+	return c->state == RESULT_CALLED_OFF ||
+	       (doubt_is_harmless(&d) && (which != RESULT_DOUBT_SURPLUS || keeps_run_off(c, &d)));
 }
 
 bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer)
@@ -165,7 +188,7 @@ bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t f
 	d.heads = (struct doubt_members){ c->roll[0][0], c->total[0].ballots,
 		                              more + fewer,  fewer,
 		                              more,          0 };
-	return doubt_is_harmless(&d);
+	return doubt_is_harmless(&d) && keeps_run_off(c, &d);
 }
 
 bool result_doubt_is_unbounded(const struct result *r)

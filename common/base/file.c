@@ -22,7 +22,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { FIRST_BYTES = 4096, TEMP_TRIES = 100, TEMP_DIGITS = 16 };
+enum { FIRST_BYTES = 4096, TEMP_TRIES = 100, SWEPT_TRIES = 3, TEMP_DIGITS = 16 };
 
 static const char TEMP_END[] = ".tmp";   /* after a point and TEMP_DIGITS hex digits */
 
@@ -335,14 +335,18 @@ enum status file_write(const char *path, const void *p, size_t len, enum file_mo
 		return st;
 	if (done)
 		return file_sync_folder(folder);   /* who wrote it may have been killed before that */
-	if ((st = file_temp(&fd, temp, path)) != ST_OK)
-		return st;
-	st = fill(fd, p, len, access);
-	if (close(fd) != 0 && st == ST_OK)
-		st = file_status(errno);
-	crash_point("file-written");
-	if (st == ST_OK)
-		st = take_name(temp, path, mode);
+	/* Another process may sweep the folder meanwhile, and remove the temporary file. */
+	st = ST_NOT_FOUND;
+	for (int i = 0; st == ST_NOT_FOUND && i < SWEPT_TRIES; i++) {
+		if ((st = file_temp(&fd, temp, path)) != ST_OK)
+			return st;
+		st = fill(fd, p, len, access);
+		if (close(fd) != 0 && st == ST_OK)
+			st = file_status(errno);
+		crash_point("file-written");
+		if (st == ST_OK)
+			st = take_name(temp, path, mode);
+	}
 	if (st != ST_OK) {
 		(void)unlink(temp);
 		return st;

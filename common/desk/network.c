@@ -96,7 +96,7 @@ static bool describe(struct network_interface *out, const struct ifaddrs *at)
 	return true;
 }
 
-size_t network_list(struct network_interface out[static NETWORK_INTERFACES])
+static size_t list(struct network_interface out[static NETWORK_INTERFACES], bool has_both)
 {
 	struct ifaddrs *all = NULL;
 	size_t count = 0;
@@ -109,11 +109,22 @@ size_t network_list(struct network_interface out[static NETWORK_INTERFACES])
 			bool is_next = describe(&out[count], at) && out[count].rank == rank;
 
 			for (size_t i = 0; i < count && rank == RANK_IPV6; i++)
-				is_next &= out[i].index != out[count].index;
+				is_next &= out[i].index != out[count].index ||
+				           (has_both && out[i].rank != RANK_IPV6);
 			count += is_next;
 		}
 	freeifaddrs(all);
 	return count;
+}
+
+size_t network_list(struct network_interface out[static NETWORK_INTERFACES])
+{
+	return list(out, false);
+}
+
+size_t network_list_both(struct network_interface out[static NETWORK_INTERFACES])
+{
+	return list(out, true);
 }
 
 void network_own(char out[static NETWORK_ADDRESS])
@@ -143,7 +154,7 @@ bool network_has(const char *host)
 int network_nearness(const char *host)
 {
 	struct network_interface all[NETWORK_INTERFACES];
-	const size_t count = network_list(all);
+	const size_t count = network_list_both(all);
 	struct in_addr number;
 	const bool is_ipv4 = inet_pton(AF_INET, host, &number) == 1;
 

@@ -26,12 +26,14 @@ struct network_interface {
  * those of the default route, and one routable IPv6 address of each interface that has no other.
  * Addresses in 169.254/16 come last. */
 size_t network_list(struct network_interface out[static NETWORK_INTERFACES]);
+/* The same, with an IPv6 address also of the interfaces that have IPv4. */
+size_t network_list_both(struct network_interface out[static NETWORK_INTERFACES]);
 /* Writes the first IPv4 address of that list, or "" if there is none. */
 void network_own(char out[static NETWORK_ADDRESS]);
 /* Does an active interface have this address? */
 bool network_has(const char *host);
 /* For choosing among another computer's numeric addresses: the greater, the better.  0 means that
- * this computer has no address on that IPv4 network, or none of IPv6 in its list. */
+ * this computer has no address on that IPv4 network, or no routable one of IPv6. */
 int network_nearness(const char *host);
 /* Is this an IPv4 address, or an IPv6 address in brackets? */
 bool network_is_numeric(const char *host);

@@ -97,6 +97,10 @@ static void write_escaped(FILE *out, const char *text)
 		case '"':
 			(void)fputs("&quot;", out);
 			break;
+		case '_': /* readers take _x000D_ for the character with that code */
+			(void)fputs(text[1] == 'x' && strspn(text + 2, "0123456789abcdefABCDEF") == 4 &&
+			            text[6] == '_' ? "_x005F_" : "_", out);
+			break;
 		default:
 			if (strncmp(text, HYPHEN, strlen(HYPHEN)) == 0)
 				text += strlen(HYPHEN) - 1;

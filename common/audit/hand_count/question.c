@@ -8,6 +8,8 @@
 #include "common/ledger/amend.h"
 #include "common/rules/tally.h"
 
+enum { FEW_PAPERS = 5 };
+
 static bool is_called_off(const struct election *e, uint16_t contest)
 {
 	struct election_notice n;
@@ -54,12 +56,45 @@ static bool has_district(const struct manifest *m, uint16_t contest, uint16_t un
 	return false;
 }
 
+static bool all_have(const struct manifest *m, uint16_t contest, uint16_t unit)
+{
+	for (uint16_t i = 0; i < m->styles_len; i++)
+		if (m->styles[i].unit == unit && manifest_style_contest(m, i, contest) == NULL)
+			return false;
+	return true;
+}
+
+/* Returns a witness's first count of a district, if no witness has ever stated more, or else 0. */
+static uint32_t read_witnesses(const struct election *e, uint16_t unit)
+{
+	uint32_t first = 0, most = 0, seen = 0;
+	struct statement s;
+
+	for (size_t at = 0; election_next_statement(e, &at, &s);) {
+		if (s.subject != STATEMENT_REGISTER || s.by.role != PARTY_TRUSTEE ||
+		    !manifest_is_witness(election_manifest(e), s.by.index))
+			continue;
+		for (size_t i = 0; i < s.count; i++) {
+			const struct statement_entry entry = statement_entry_at(&s, i);
+
+			if (entry.index != unit)
+				continue;
+			if ((seen >> s.by.index & 1) == 0 && entry.count > first)
+				first = entry.count;
+			most = entry.count > most ? entry.count : most;
+			seen |= 1U << s.by.index;
+		}
+	}
+	return first == most ? first : 0;
+}
+
 /* Every current count of the register widens the range. So does a lost ballot, which has a paper
  * and a signature, and can hide an extra ballot that has neither. */
 static void read_register(struct hand_question *q, const uint32_t ballots[static LIMIT_UNITS],
                           const struct election *e, uint16_t contest)
 {
-	uint32_t surplus = 0, shortfall = 0, hidden;
+	uint32_t surplus = 0, shortfall = 0, hidden, signatures;
+	bool is_witnessed = true;
 	struct hall_count count;
 	struct hall_entries x;
 
@@ -79,7 +114,13 @@ static void read_register(struct hand_question *q, const uint32_t ballots[static
 		}
 		surplus += count.ballots[unit] - least;
 		shortfall += most - count.ballots[unit];
+		/* Where only some members get the contest, the register cannot say whose papers lack. */
+		signatures = read_witnesses(e, unit);
+		is_witnessed &= signatures == count.ballots[unit] ||
+		                (signatures > 0 && all_have(election_manifest(e), contest, unit));
+		q->witnessed += signatures == count.ballots[unit] ? ballots[unit] : signatures;
 	}
+	q->witnessed = is_witnessed ? q->witnessed : 0;
 	hidden = count.lost > shortfall ? count.lost - shortfall : 0;
 	q->most = q->ballots + shortfall + hidden;
 	q->least = q->ballots > surplus + hidden ? q->ballots - surplus - hidden : 0;
@@ -93,6 +134,7 @@ void hand_question_read(struct hand_question *out, const struct election *e, uin
 
 	*out = (struct hand_question){ .named = election_named(e, contest),
 		                           .minimum = c->publish_small ? 0 : m->publish_min };
+	out->few = m->publish_min > FEW_PAPERS ? m->publish_min : FEW_PAPERS;
 	read_roll(out, ballots, e, contest);
 	if (is_withheld(e, contest))
 		out->obstacle = HAND_WITHHELD;
@@ -101,9 +143,21 @@ void hand_question_read(struct hand_question *out, const struct election *e, uin
 	read_register(out, ballots, e, contest);
 }
 
-bool hand_hides_totals(const struct hand_question *q, uint32_t papers)
+static uint32_t gap_of(const struct hand_question *q, uint32_t papers)
 {
-	const uint32_t gap = papers > q->ballots ? papers - q->ballots : q->ballots - papers;
+	return papers > q->ballots ? papers - q->ballots : q->ballots - papers;
+}
 
-	return gap == 1 || (gap > 0 && gap < q->minimum);
+/* With a gap of one, a finding that depends on the papers would show what that paper says. */
+bool hand_is_complete(const struct hand_question *q, uint32_t papers)
+{
+	return papers == q->witnessed && gap_of(q, papers) != 1;
+}
+
+bool hand_hides_totals(const struct hand_question *q, uint32_t papers, bool is_alone)
+{
+	if (gap_of(q, papers) > 0 && gap_of(q, papers) < q->few)
+		return true;
+	return !is_alone && ((hand_missing(q, papers) > 0 && q->least < papers + q->few) ||
+	                     (hand_extra(q, papers) > 0 && papers < q->most + q->few));
 }

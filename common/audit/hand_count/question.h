@@ -16,6 +16,8 @@ struct hand_question {
 	uint32_t voters;      /* on the roll */
 	uint32_t ballots;     /* in this copy, which may end before the close */
 	uint32_t least, most; /* the box should have had from `least` to `most` papers */
+	uint32_t witnessed;   /* the signatures by the witnesses' first counts, or 0 (7.2) */
+	uint32_t few;         /* totals could show what fewer papers than this say */
 	bool has_register;    /* its count is recorded for every district with a ballot */
 };
 
@@ -32,7 +34,10 @@ static inline uint32_t hand_extra(const struct hand_question *q, uint32_t papers
 	return papers > q->least ? papers - q->least : 0;
 }
 
-/* Would the papers' totals, subtracted from the ballots', show how a few members voted? */
-bool hand_hides_totals(const struct hand_question *q, uint32_t papers);
+/* Does a witness's count of the register show that these are all the papers, and no others? */
+bool hand_is_complete(const struct hand_question *q, uint32_t papers);
+/* 7.6: could the papers' totals, subtracted from the ballots', show how a few members voted?
+ * Without an electronic result, only a known difference between their numbers counts. */
+bool hand_hides_totals(const struct hand_question *q, uint32_t papers, bool is_alone);
 
 #endif

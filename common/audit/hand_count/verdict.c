@@ -1,10 +1,11 @@
 /*
- * verdict.c: decides whether the papers differ, agree, or are too close to compare (verdict.h).
+ * verdict.c: decides whether the papers are identical, agree, differ, or are too close to compare.
  */
 #include "common/audit/hand_count/verdict.h"
 
 #include "common/audit/result_count.h"
 #include "common/audit/result_doubt.h"
+#include "common/audit/run_off.h"
 #include "common/base/alloc.h"
 
 #include <stdlib.h>
@@ -61,6 +62,17 @@ static unsigned int count_ahead(const struct result_contest *c, uint16_t option)
 	return c->contest->max == 1 ? ahead > 0 : ahead;
 }
 
+static bool has_same_run_off(const struct result_contest *a, const struct result_contest *b)
+{
+	struct run_off x, y;
+
+	if (run_off_missed_seats(a) + run_off_missed_seats(b) == 0)
+		return true;
+	run_off_find(&x, a);
+	run_off_find(&y, b);
+	return x.len == y.len && memcmp(x.options, y.options, x.len * sizeof(x.options[0])) == 0;
+}
+
 /* Without a rule, the outcome is the order, or the leader if voters have one vote (outcomes.md
  * 10.6). */
 static bool has_same_outcome(const struct result_contest *a, const struct result_contest *b)
@@ -75,7 +87,7 @@ static bool has_same_outcome(const struct result_contest *a, const struct result
 		if (x->list[i].seats != y->list[i].seats ||
 		    (x->list[i].reason == REASON_TIED) != (y->list[i].reason == REASON_TIED))
 			return false;
-	return x->kind == y->kind;
+	return x->kind == y->kind && has_same_run_off(a, b);
 }
 
 /* Does the outcome wait for a lot, an earlier post or the number of cards? The same wait can then
@@ -180,12 +192,15 @@ struct comparison {
 	bool is_same;   /* the outcomes */
 	bool may_match; /* the totals */
 	bool is_open;   /* the outcome depends on more than this count */
+	bool is_identical, is_complete;
 };
 
 /* 7.4 */
 static enum statement_finding finding_of(const struct comparison *x)
 {
-	if (!x->is_same && !x->may_match)
+	if (x->is_same && x->is_identical)
+		return FINDING_IDENTICAL;
+	if (!x->is_same && (!x->may_match || x->is_complete))
 		return FINDING_DIFFER;
 	if (!x->is_same || x->electronic == MARGIN_CLOSE)
 		return FINDING_TOO_CLOSE;
@@ -209,6 +224,9 @@ static enum status compare(struct comparison *x, const struct result_contest *te
 		x->is_same = has_same_outcome(a, b);
 		x->may_match = hand_totals_may_match(papers, ballots, a->contest, q->named, missing,
 		                                     extra);
+		x->is_identical = papers->papers == ballots->papers &&
+		                  hand_totals_may_match(papers, ballots, a->contest, q->named, 0, 0);
+		x->is_complete = hand_is_complete(q, papers->papers);
 		x->is_open = (is_waiting(terms) || is_waiting(a)) && (missing + extra > 0 || !x->may_match);
 	}
 	hand_recount_free(a);
@@ -224,7 +242,7 @@ enum status hand_verdict(enum statement_finding *out, const struct result_contes
 	struct comparison x;
 	enum status st = hand_totals_read(&ballots, electronic);
 
-	*out = FINDING_AGREE;
+	*out = FINDING_IDENTICAL;
 	for (const struct result_contest *c = electronic; st == ST_OK && c != NULL; c = c->previous)
 		if ((st = compare(&x, c, &ballots, papers, q)) == ST_OK && finding_of(&x) < *out)
 			*out = finding_of(&x);

@@ -2,8 +2,9 @@
  * verdict.h: compares the outcome of a contest's papers with the electronic one (docs/spec/hall.md
  * 7.3 to 7.5). It reads no election.
  *
- * Invariant: papers that are the ballots, but for the missing and extra ones, never "differ". They
- * "agree" only if the complete papers would have the electronic outcome too.
+ * Invariant: papers that are the ballots, but for the missing and extra ones, "differ" only if a
+ * witness's count shows them to be complete. They "agree" only if the complete papers would have
+ * the electronic outcome too.
  */
 #ifndef KALPIS_AUDIT_HAND_COUNT_VERDICT_H
 #define KALPIS_AUDIT_HAND_COUNT_VERDICT_H
@@ -18,7 +19,7 @@ MUST_USE enum status hand_recount(struct result_contest **out, const struct resu
                                   const struct hand_totals *t);
 void hand_recount_free(struct result_contest *c);
 
-/* `electronic` must have its totals. */
+/* `electronic` must have its totals. The finding may be "identical" in any format. */
 MUST_USE enum status hand_verdict(enum statement_finding *out,
                                   const struct result_contest *electronic,
                                   const struct hand_totals *papers, const struct hand_question *q);

@@ -43,26 +43,29 @@ static uint16_t parse(struct statement_entry out[static LIMIT_CONTESTS], const s
                       const char *text)
 {
 	const struct manifest *m = election_manifest(e);
-	struct election_day day;
 	uint16_t count = 0;
 
-	election_day(e, &day);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
 		enum statement_finding finding = FINDING_DIFFER;
-		unsigned long papers;
+		unsigned long papers, decisions = 0;
 		char *end;
 
 		if (!skip(&text, "contest=", m->contests[i].id, " papers="))
 			continue;
 		papers = strtoul(text, &end, 10);
 		text = end;
-		while (finding <= FINDING_AGREE &&
-		       !skip(&text, " finding=", hall_finding_name(finding), "\n"))
+		while (finding <= FINDING_IDENTICAL &&
+		       !skip(&text, " finding=", hall_finding_name(finding), ""))
 			finding++;
-		if (finding > FINDING_AGREE || papers > LIMIT_VOTERS)
+		if (skip(&text, " decisions=", "", "")) {
+			decisions = strtoul(text, &end, 10);
+			text = end;
+		}
+		if (finding > FINDING_IDENTICAL || papers > LIMIT_VOTERS || decisions > UINT16_MAX ||
+		    !skip(&text, "\n", "", ""))
 			return 0;
 		out[count++] = (struct statement_entry){ i, (uint32_t)papers, finding,
-			                                     .decisions = (uint16_t)day.decisions };
+			                                     .decisions = (uint16_t)decisions };
 	}
 	return *text == '\0' ? count : 0;
 }

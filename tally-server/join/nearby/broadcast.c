@@ -77,7 +77,7 @@ static void send_on(const struct network_interface *on, const uint8_t *bytes, si
 void broadcast_send(struct datagram d, const uint8_t workflow_id[static WORKFLOW_ID_BYTES])
 {
 	struct network_interface all[NETWORK_INTERFACES];
-	const size_t count = network_list(all);
+	const size_t count = network_list_both(all);
 	uint8_t bytes[DATAGRAM_BYTES];
 
 	for (const struct network_interface *on = all; on < all + count; on++) {

@@ -25,7 +25,7 @@ class Spreadsheet:
     def __init__(self, path):
         with zipfile.ZipFile(path) as book:
             xml = book.read("xl/worksheets/sheet1.xml").decode()
-        rows = {int(number): [html.unescape(re.sub("<[^>]*>", "", cell))
+        rows = {int(number): [html.unescape(re.sub("<[^>]*>", "", cell)).replace("_x005F_", "_")
                               for cell in re.findall("<c .*?</c>", cells)]
                 for number, cells in re.findall(r'<row r="(\d+)"[^>]*>(.*?)</row>', xml)}
         self.rows = [rows.get(number + 1, []) for number in range(max(rows))]

@@ -13,6 +13,20 @@
 #include <signal.h>
 #include <unistd.h>
 
+static const char *swept_folder;
+
+int __real_fsync(int fd);
+int __wrap_fsync(int fd);
+
+/* Another process sweeps the folder once, while a file is being written. */
+int __wrap_fsync(int fd)
+{
+	if (swept_folder != NULL)
+		assert_int_equal(file_sweep(swept_folder), ST_OK);
+	swept_folder = NULL;
+	return __real_fsync(fd);
+}
+
 static void put(const char *path, const char *text)
 {
 	assert_int_equal(file_write(path, text, strlen(text), FILE_REPLACE, FILE_PUBLIC), ST_OK);
@@ -248,6 +262,16 @@ static void a_kill_leaves_the_old_or_the_new_file_and_what_is_swept(void **state
 	assert_int_equal(file_sweep(path), ST_NOT_FOUND);
 }
 
+static void a_write_survives_a_sweep(void **state)
+{
+	assert_int_equal(file_make_folder(scratch_path("busy"), FILE_PRIVATE), ST_OK);
+	swept_folder = scratch_path("busy");
+	put(scratch_path("busy/file"), "whole");
+	assert_null(swept_folder);
+	assert_holds(scratch_path("busy/file"), "whole");
+	assert_int_equal(entries(scratch_path("busy")), 1);
+}
+
 static void a_link_to_nowhere_is_not_followed_either(void **state)
 {
 	const char *path = scratch_path("dangling"), *aim = scratch_path("aim");
@@ -377,6 +401,7 @@ int main(void)
 		cmocka_unit_test(the_same_once_more_is_as_good_as_done),
 		cmocka_unit_test(a_folder_takes_a_name_that_is_free),
 		cmocka_unit_test(a_kill_leaves_the_old_or_the_new_file_and_what_is_swept),
+		cmocka_unit_test(a_write_survives_a_sweep),
 		cmocka_unit_test(a_link_to_nowhere_is_not_followed_either),
 		cmocka_unit_test(secrets_are_private_whatever_the_umask),
 		cmocka_unit_test(a_write_that_fails_leaves_the_old_file),

@@ -5,6 +5,7 @@
  */
 #include "common/audit/hand_count/verdict.h"
 #include "common/audit/result_count.h"
+#include "common/audit/run_off.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>
@@ -62,6 +63,7 @@ static const struct outcome_category FIRST_TWO = { .has = { true, true }, .max =
 static const struct rule RULES[] = {
 	{ "most votes", NULL, SINGLE, { .seats = 1 }, 1, 1 },
 	{ "half", NULL, WITH_BLANK, { .seats = 1, .needed = NEEDED_HALF }, 1, 1 },
+	{ "half, of three", NULL, SINGLE, { .seats = 1, .needed = NEEDED_HALF }, 1, 1 },
 	{ "two thirds of the ballots",
 	  NULL,
 	  WITH_BLANK,
@@ -97,7 +99,7 @@ static struct manifest_contest contest;
 static struct manifest manifest = { .contests = &contest, .contests_len = 1, .posts_len = 1 };
 static struct result *terms;
 static unsigned int outcome[SIDE][SIDE][SIDE];
-static unsigned long found[FINDING_AGREE + 1];
+static unsigned long found[FINDING_IDENTICAL + 1];
 
 static struct hand_totals add_up(const int v[static KINDS])
 {
@@ -129,6 +131,17 @@ static struct result_contest *count(const int v[static KINDS])
 	return c;
 }
 
+static bool is_in_run_off(const struct result_contest *c, int option)
+{
+	struct run_off next;
+
+	run_off_find(&next, c);
+	for (uint16_t i = 0; i < next.len; i++)
+		if (next.options[i] == option)
+			return true;
+	return false;
+}
+
 static unsigned int outcome_of(const int v[static KINDS])
 {
 	struct result_contest *c = count(v);
@@ -137,6 +150,8 @@ static unsigned int outcome_of(const int v[static KINDS])
 	for (uint16_t i = 0; i < OPTIONS; i++)
 		bits = bits << 6 | c->outcome.list[i].seats << 4 | (unsigned int)c->option[i].status << 1 |
 		       (!c->has_outcome && v[i] >= v[0] && v[i] >= v[1] && v[i] >= v[2]);
+	for (int i = 0; i < OPTIONS; i++)
+		bits = bits << 1 | (run_off_missed_seats(c) > 0 && is_in_run_off(c, i));
 	hand_recount_free(c);
 	return bits;
 }
@@ -201,7 +216,8 @@ static void check_box(const struct result_contest *electronic, const int e[stati
 
 	found[f]++;
 	if ((missing + extra == 0 && (is_same ? f < FINDING_AGREE_NOT_CERTAIN : f != FINDING_DIFFER)) ||
-	    (missing + extra == 0 && may_become(e, p, 0, 0) && f != FINDING_AGREE) ||
+	    (may_become(e, p, 0, 0) && f != FINDING_IDENTICAL) ||
+	    (f == FINDING_IDENTICAL && (size != BALLOTS || !is_same)) ||
 	    (f == FINDING_DIFFER && (is_same || may_become(e, p, missing, extra))) ||
 	    (rule == &RULES[0] && f != FINDING_DIFFER && !is_same && p[0] > e[0] + extra) ||
 	    (f == FINDING_AGREE_NOT_CERTAIN && !is_same))
@@ -235,7 +251,7 @@ static void missing_or_extra_papers_never_make_a_finding_false(void **state)
 		}
 		result_free(terms);
 	}
-	for (int f = FINDING_DIFFER; f <= FINDING_AGREE; f++) {
+	for (int f = FINDING_DIFFER; f <= FINDING_IDENTICAL; f++) {
 		print_message("finding %d: %lu times\n", f, found[f]);
 		assert_true(found[f] > 0);
 	}

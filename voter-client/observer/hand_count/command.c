@@ -144,10 +144,20 @@ static enum status save_findings(const struct hand_count *h, struct fault *fault
 
 	if (out == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
-	for (uint16_t i = 0; i < h->m->contests_len; i++)
-		if (h->contest[i].totals.papers > 0)
-			(void)fprintf(out, "contest=%s papers=%u finding=%s\n", h->m->contests[i].id,
-			              h->contest[i].totals.papers, hall_finding_name(h->contest[i].finding));
+	for (uint16_t i = 0; i < h->m->contests_len; i++) {
+		const struct hand_contest *c = &h->contest[i];
+		const bool is_new = h->m->format >= MANIFEST_FORMAT_10;
+
+		if (c->totals.papers == 0)
+			continue;
+		(void)fprintf(out, "contest=%s papers=%u finding=%s", h->m->contests[i].id,
+		              c->totals.papers,
+		              hall_finding_name(is_new || c->finding != FINDING_IDENTICAL ? c->finding :
+		                                                                            FINDING_AGREE));
+		if (is_new && h->result->decisions > 0)
+			(void)fprintf(out, " decisions=%u", h->result->decisions);
+		(void)fputc('\n', out);
+	}
 	st = fclose(out) == 0 ? file_write(findings, text, len, FILE_REPLACE, FILE_PUBLIC) :
 	                        ST_NO_MEMORY;
 	free(text);

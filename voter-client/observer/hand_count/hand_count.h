@@ -13,11 +13,13 @@
 #include "common/explain/result_words.h"
 #include "common/paper/pdf.h"
 
+enum { HAND_BUNDLES = 1024 }; /* those with higher numbers are not checked for gaps */
 enum { HAND_BUNDLE = 25, HAND_MARK_BYTES = 32, HAND_TITLE_BYTES = LIMIT_TEXT_BYTES + 8 };
 
 struct hand_contest {
 	struct hand_question question;
 	struct hand_totals totals;        /* without papers, it was not counted */
+	bool has_bundle[HAND_BUNDLES];    /* by its number */
 	enum statement_finding finding;   /* unless the papers are counted alone */
 	struct result_contest *by_papers; /* the same; owned */
 	bool has_other_totals;            /* the same: they differ by more than a slight miscount */

@@ -14,6 +14,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Compares one of our texts with a cell, whose spaces were tidied when it was read. */
+static bool is_in_cell(const char *own, const char *cell, bool is_exact)
+{
+	struct table t = { .rows = 0 };
+	bool is_same;
+
+	if (table_begin_row(&t, 1, false) == ST_OK &&
+	    table_put(&t, 0, CELL_TEXT, own, strlen(own)) == ST_OK)
+		own = table_text(&t, 0, 0);
+	is_same = is_exact ? strcmp(own, cell) == 0 : fold_is_same(own, cell);
+	table_free(&t);
+	return is_same;
+}
+
 /* Exact matches go first, since two names may differ only by an accent. */
 static bool is_heading(const struct block *b, uint16_t column, const char *text, bool is_exact)
 {
@@ -23,9 +37,8 @@ static bool is_heading(const struct block *b, uint16_t column, const char *text,
 		const struct result_locale l = i < m->languages_len ?
 		                                   (struct result_locale){ i, m->languages[i] } :
 		                                   (struct result_locale){ 0, "en" };
-		const char *heading = hand_heading(&m->contests[b->contest], column, l);
 
-		if (is_exact ? strcmp(heading, text) == 0 : fold_is_same(heading, text))
+		if (is_in_cell(hand_heading(&m->contests[b->contest], column, l), text, is_exact))
 			return true;
 	}
 	return false;
@@ -54,7 +67,7 @@ static uint16_t find_title(const struct manifest *m, const struct table *t, size
 	    number > m->contests_len)
 		return MANIFEST_NONE;
 	for (uint16_t i = 0; i < m->languages_len; i++)
-		if (fold_is_same(hand_title(title, m, (uint16_t)(number - 1), i), text))
+		if (is_in_cell(hand_title(title, m, (uint16_t)(number - 1), i), text, false))
 			return (uint16_t)(number - 1);
 	return MANIFEST_NONE;
 }
@@ -149,12 +162,14 @@ static enum status read_block(struct block *b, size_t title, uint64_t *seen)
 	while (headings < b->end && !has_heading(b, headings, HAND_LABEL))
 		headings++;
 	check_stray_rows(b, title + 1, headings);
+	if (headings == b->end) /* the election's title can be the same as a question's */
+		return ST_OK;
 	b->first = headings + 1;
 	if (count_has(*seen, b->contest))
 		block_mistake(b, title, "%s",
 		              words_in(tongue, "this question is in the file twice. Put "
 		                               "all its rows under one title."));
-	else if (headings < b->end && place_columns(b, headings))
+	else if (place_columns(b, headings))
 		st = block_add_rows(b);
 	*seen |= UINT64_C(1) << b->contest;
 	if (c->totals.papers == 0 || b->mistakes > before)
@@ -186,6 +201,40 @@ static enum status read_sheet(struct block *b, uint64_t *seen)
 			st = read_block(b, row, seen);
 	}
 	return st;
+}
+
+/* Returns a bundle that the contest lacks, although the next one or another contest's is there, or
+ * 0. Tellers may number their bundles as they like, as long as no papers are missing. */
+static unsigned int find_skipped(const struct hand_count *h, const struct hand_contest *c)
+{
+	if (c->totals.papers == 0 || c->totals.papers >= c->question.ballots)
+		return 0;
+	for (unsigned int n = 1; n + 1 < HAND_BUNDLES; n++) {
+		bool is_expected = (n == 1 || c->has_bundle[n - 1]) && c->has_bundle[n + 1];
+
+		for (const struct hand_contest *x = h->contest; x < h->contest + h->m->contests_len; x++)
+			is_expected |= x->has_bundle[n] && x->totals.papers > c->totals.papers;
+		if (is_expected && !c->has_bundle[n])
+			return n;
+	}
+	return 0;
+}
+
+static unsigned int report_skipped(const struct hand_count *h)
+{
+	unsigned int count = 0, bundle;
+
+	for (uint16_t i = 0; i < h->m->contests_len; i++) {
+		if (manifest_is_ranked(&h->m->contests[i]) ||
+		    (bundle = find_skipped(h, &h->contest[i])) == 0)
+			continue;
+		cli_words("",
+		          words_in(tongue, "“%s” has no count for bundle %u. Enter it. If that bundle has "
+		                           "no paper with this question, put 0 under “Papers”."),
+		          bidi_isolate(h->m->contests[i].title.in[h->locale.names]).text, bundle);
+		count++;
+	}
+	return count;
 }
 
 /* --- the file -------------------------------------------------------------------------------- */
@@ -228,6 +277,8 @@ static enum status read_book(struct hand_count *h, const struct book *book, cons
 		if (book->sheets > 1 && b.mistakes > before)
 			cli_words("", words_in(tongue, "That is in the sheet “%s”."), b.table->name);
 	}
+	if (b.mistakes == 0)
+		b.mistakes = report_skipped(h);
 	for (uint16_t i = 0; b.mistakes == 0 && i < h->m->contests_len; i++)
 		if (h->contest[i].totals.papers > 0)
 			return ST_OK;

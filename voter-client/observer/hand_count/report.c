@@ -8,6 +8,7 @@
 
 #include "common/audit/result_count.h"
 #include "common/audit/result_doubt.h"
+#include "common/audit/run_off.h"
 #include "common/define/vote_number.h"
 #include "common/explain/result_papers.h"
 #include "common/print/piece.h"
@@ -83,6 +84,7 @@ static void say_papers(const struct report *r, const struct hand_contest *c)
 	const struct hand_question *q = &c->question;
 	const uint32_t papers = c->totals.papers;
 	const uint32_t missing = hand_missing(q, papers), extra = hand_extra(q, papers);
+	const bool is_complete = c->finding == FINDING_DIFFER && hand_is_complete(q, papers);
 	const char *tag = r->l.tag;
 	char text[RESULT_TEXT] = "";
 
@@ -93,17 +95,27 @@ static void say_papers(const struct report *r, const struct hand_contest *c)
 	               words_count(tag, "The record has %u ballot.", "The record has %u ballots.",
 	                           q->ballots),
 	               q->ballots);
-	if (missing > 0)
+	if (is_complete)
+		bounded_append(text, sizeof(text), " ", "%s",
+		               words_in(tag, "An independent trustee counted as many signatures as there "
+		                             "are papers."));
+	if (missing > 0 && !is_complete && c->finding != FINDING_IDENTICAL)
 		bounded_append(text, sizeof(text), " ",
 		               words_count(tag, "%u paper may be missing.",
 		                           "Up to %u papers may be missing.", missing),
 		               missing);
-	if (extra > 0)
+	if (extra > 0 && !is_complete)
 		bounded_append(text, sizeof(text), " ",
 		               words_count(tag, "%u paper may be extra.", "Up to %u papers may be extra.",
 		                           extra),
 		               extra);
 	remark(r, &PDF_TEXT, text);
+}
+
+static bool hides_totals(const struct hand_count *h, const struct hand_contest *x)
+{
+	return x->finding != FINDING_IDENTICAL &&
+	       hand_hides_totals(&x->question, x->totals.papers, h->is_alone);
 }
 
 static void say_totals(const struct report *r, const struct hand_contest *x,
@@ -113,7 +125,7 @@ static void say_totals(const struct report *r, const struct hand_contest *x,
 	char text[RESULT_TEXT];
 	const uint16_t count = result_rows(c, 0, order);
 
-	if (hand_hides_totals(&x->question, x->totals.papers)) {
+	if (hides_totals(r->h, x)) {
 		remark(r, &PDF_SOFT,
 		       words_in(r->l.tag, "The totals are left out, because they could "
 		                          "show what the few missing or extra papers say."));
@@ -138,7 +150,7 @@ static const char *outcome_of(char out[static RESULT_TEXT], const struct report 
 	uint16_t order[LIMIT_OPTIONS], count = 0;
 	char names[RESULT_TEXT];
 
-	if (!hand_hides_totals(&x->question, x->totals.papers))
+	if (!hides_totals(r->h, x))
 		return result_headline(out, c, r->l);
 	if (result_is_motion(c) && c->has_outcome && c->outcome.kind == OUTCOME_DECIDED)
 		return result_is_carried(c, r->l) ? words_in(r->l.tag, "Carried") :
@@ -153,18 +165,34 @@ static const char *outcome_of(char out[static RESULT_TEXT], const struct report 
 	return out;
 }
 
+static void say_run_off(const struct report *r, const struct result_contest *c)
+{
+	char names[RESULT_TEXT];
+	struct run_off next;
+
+	run_off_find(&next, c);
+	if (next.len > 0 && !next.is_for_tie && !result_is_motion(c))
+		say(r, &PDF_TEXT, words_in(r->l.tag, "A run-off would be between %s."),
+		    result_names(names, c, next.options, next.len, r->l));
+}
+
 static void say_comparison(const struct report *r, const struct result_contest *c)
 {
 	const struct hand_contest *x = &r->h->contest[c->index];
 	char text[RESULT_TEXT];
 
 	say(r, &PDF_STRONG, words_in(r->l.tag, "Finding: %s."),
-	    result_papers_finding(x->finding, r->l.tag));
+	    x->finding == FINDING_IDENTICAL ?
+	        words_in(r->l.tag, "identical; the papers have exactly the same totals") :
+	        result_papers_finding(x->finding, r->l.tag));
 	if (x->finding == FINDING_DIFFER) {
 		say(r, &PDF_TEXT, words_in(r->l.tag, "Electronic count: %s"),
 		    result_headline(text, c, r->l));
+		say_run_off(r, c);
 		say(r, &PDF_TEXT, words_in(r->l.tag, "Papers: %s"), outcome_of(text, r, x->by_papers));
-		if (!result_withstands(x->by_papers, hand_missing(&x->question, x->totals.papers),
+		say_run_off(r, x->by_papers);
+		if (!hand_is_complete(&x->question, x->totals.papers) &&
+		    !result_withstands(x->by_papers, hand_missing(&x->question, x->totals.papers),
 		                       hand_extra(&x->question, x->totals.papers)))
 			remark(r, &PDF_TEXT,
 			       words_in(r->l.tag,

@@ -2,6 +2,7 @@
  * rows.c: checks each bundle or ranked paper of a block, and adds it to the totals.
  *
  * Invariant: a row with figures is added, or is a correct row of totals, or is reported.
+ * A remark is left out with a note.
  */
 #include "voter-client/observer/hand_count/block.h"
 
@@ -11,9 +12,10 @@
 #include "voter-client/observer/count/ballot_text.h"
 #include "voter-client/observer/observer.h"
 
+#include <ctype.h>
 #include <string.h>
 
-enum { MISTAKES_SHOWN = 20 };
+enum { MISTAKES_SHOWN = 20, FIGURE_BYTES = 3 };
 
 struct row {
 	size_t index;
@@ -53,6 +55,26 @@ static bool has_figures(const struct block *b, size_t row)
 	return false;
 }
 
+/* A numbered row may have mistyped figures, so its remark must be one word or more in one cell. */
+static bool is_remark(const struct block *b, const struct row *r)
+{
+	const bool is_numbered = isdigit((unsigned char)r->label[0]) || r->label[0] == '\0';
+	unsigned int texts = 0;
+	uint32_t number;
+
+	for (unsigned int i = 0; i < HAND_COLUMNS; i++) {
+		const char *text = i == HAND_LABEL ? "" : cell(b, r->index, i);
+
+		if (text[0] == '\0')
+			continue;
+		if (ballot_text_whole(&number, text) || fold_is_same(text, "x") ||
+		    (is_numbered && strlen(text) <= FIGURE_BYTES))
+			return false;
+		texts++;
+	}
+	return texts == 1 || !isdigit((unsigned char)r->label[0]);
+}
+
 static bool read_figures(struct row *r, struct block *b)
 {
 	for (unsigned int i = 0; i < HAND_COLUMNS; i++) {
@@ -83,11 +105,36 @@ static bool is_zero(const struct row *r)
 
 /* --- labels ---------------------------------------------------------------------------------- */
 
-static bool is_same_label(const char *a, const char *b)
-{
-	uint32_t x, y;
+/* "North 2b" has 6 bytes before the number 2, and some after it. No digits give 0. */
+struct label {
+	size_t before;
+	uint32_t number;
+	bool has_rest;
+};
 
-	return ballot_text_whole(&x, a) && ballot_text_whole(&y, b) ? x == y : fold_is_same(a, b);
+static struct label read_label(const char *text)
+{
+	struct label l = { .before = strcspn(text, "0123456789") };
+	const char *rest = text + l.before;
+
+	l.has_rest = !ballot_text_whole(&l.number, rest) && ballot_text_digits(&l.number, &rest);
+	return l;
+}
+
+/* "2 recount" repeats "2". "2a" and "2b" are its parts, unless they have too many papers. */
+static bool is_same_bundle(const struct block *b, size_t earlier, const struct row *r)
+{
+	const char *text = cell(b, earlier, HAND_LABEL);
+	const struct label x = read_label(text), y = read_label(r->label);
+	uint32_t papers;
+
+	if (!ballot_text_whole(&papers, cell(b, earlier, HAND_PAPERS)) || papers == 0)
+		return false;
+	if (x.number != y.number || x.number == 0 || fold_is_same(text, r->label))
+		return fold_is_same(text, r->label);
+	if (x.before != y.before || strncasecmp(text, r->label, x.before) != 0)
+		return (x.before == 0 && !x.has_rest) || (y.before == 0 && !y.has_rest);
+	return !x.has_rest || !y.has_rest || papers + r->value[HAND_PAPERS] > HAND_BUNDLE;
 }
 
 /* The papers of a ranked question may be numbered afresh in each bundle, or not at all. */
@@ -100,10 +147,10 @@ static bool has_own_label(struct block *b, const struct row *r)
 		return false;
 	}
 	for (size_t i = b->first; i < r->index; i++)
-		if (is_same_label(cell(b, i, HAND_LABEL), r->label) && has_figures(b, i)) {
+		if (is_same_bundle(b, i, r)) {
 			block_mistake(b, r->index,
 			              words_in(tongue, "bundle %s is also in row %u. Keep one row for each "
-			                               "bundle."),
+			                               "bundle, and give each bundle its own number."),
 			              r->label, b->table->row[i].number);
 			return false;
 		}
@@ -250,8 +297,18 @@ enum status block_add_rows(struct block *b)
 	for (size_t i = b->first; st == ST_OK && i < b->end && b->mistakes <= MISTAKES_SHOWN; i++) {
 		struct row r = { .index = i, .label = cell(b, i, HAND_LABEL) };
 
-		if (!has_figures(b, i) || !read_figures(&r, b))
+		if (!has_figures(b, i))
 			continue;
+		if (is_remark(b, &r)) {
+			cli_words(words_in(tongue, "note: "),
+			          words_in(tongue, "Row %u has no figures, and is not part of the count."),
+			          b->table->row[i].number);
+			continue;
+		}
+		if (!read_figures(&r, b))
+			continue;
+		if (read_label(r.label).number < HAND_BUNDLES)
+			b->count->contest[b->contest].has_bundle[read_label(r.label).number] = true;
 		if (b->table->row[i].is_hidden || b->table->row[i].is_struck)
 			block_mistake(b, i, "%s",
 			              words_in(tongue, "this row is hidden or struck through. "

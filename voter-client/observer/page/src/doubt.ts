@@ -186,9 +186,25 @@ export function doubtOf(state: State, r: Result, index: number, members = member
   };
 }
 
-function areHarmless(state: State, results: readonly Result[], members = membersOf): boolean[] {
-  const doubts = results.map((r, i) => doubtOf(state, r, i, members));
-  const harmless = doubts.map((d) => !d || isHarmless(d));
+/** hall.md 4.5: whether, after a missed majority, the same options stand in the run-off. */
+function keepsRunOff(d: Doubt, { outcome }: Result): boolean {
+  const { seats, categories, budget } = d.rule;
+  if (outcome?.kind !== "decided" || d.method !== "votes") return true;
+  const places = 2 * seats - outcome.elected.length;
+  if (categories?.length || budget || places === seats || d.heads.doubtful === 0) return true;
+  return d.counts.every(({ votes, isWeighted }) => {
+    const m = isWeighted ? d.weight : d.heads;
+    const order = votes.filter((_, i) => !d.withdrawn[i]).sort((a, b) => b - a);
+    const [last = 0, next] = order.slice(places - 1);
+    return next === undefined || last - next > (m.counted + m.doubtful) * d.eachMax;
+  });
+}
+
+function areHarmless(state: State, results: readonly Result[], isSurplusOnly = false): boolean[] {
+  const harmless = results.map((r, i) => {
+    const d = doubtOf(state, r, i, (s, k, way) => membersOf(s, k, way, isSurplusOnly));
+    return !d || (isHarmless(d) && (!isSurplusOnly || keepsRunOff(d, r)));
+  });
   return results.map((r) => r.dependsOn.every((i) => harmless[i]));
 }
 
@@ -201,6 +217,4 @@ export function areDoubtsHarmless(state: State, results: readonly Result[]): boo
 
 /** The same for a hall's extra ballots alone. */
 export const isSurplusHarmless = (state: State, results: readonly Result[]): boolean[] =>
-  state.statements.length === 0
-    ? results.map(() => true)
-    : areHarmless(state, results, (s, i, isWeighted) => membersOf(s, i, isWeighted, true));
+  state.statements.length === 0 ? results.map(() => true) : areHarmless(state, results, true);
