@@ -602,7 +602,8 @@ static void after_the_lock_one_key_casts(void **state)
 	                    "To cast your ballot, press Enter.\n"
 	                    "To change your ballot, press the up arrow.\n"
 	                    "To test this machine, press the up arrow 2 times.\n"
-	                    "Take your paper slip.\n");
+	                    "Leave your slip in the printer for now.\n"
+	                    "To hear the number of your ballot, press S, as in sierra.\n");
 }
 
 static void a_blind_voter_is_asked_about_the_ballot_paper(void **state)
@@ -619,11 +620,12 @@ static void a_blind_voter_is_asked_about_the_ballot_paper(void **state)
 	assert_said("a helper of your choice can read it");
 	assert_said("Is your ballot paper right?\nIf yes, press Enter to cast your ballot.\n");
 	assert_said("If no, press the down arrow 2 times.");
+	assert_said("Leave your slip in the printer for now.\nTo hear the number of your ballot");
 	assert_int_equal(command(CMD_NO), EFFECT_CALL);
 	assert_said("do not show it");
 	assert_said("To vote again here, press Enter.");
 	assert_int_equal(send_event(EV_SELECT, 0), EFFECT_VOID);
-	assert_said("Tear up the ballot paper");
+	assert_said("Tear up the ballot paper: it does not count. Keep the VOID slip.");
 	m->hall.has_paper_record = true;
 	(void)command(CMD_LOCK);
 	m->hall.has_paper_record = false;

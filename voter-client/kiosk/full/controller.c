@@ -26,6 +26,7 @@
  */
 #include "voter-client/kiosk/full/controller.h"
 
+#include "common/words/words.h"
 #include "crypto/mem.h"
 
 enum {
@@ -60,7 +61,14 @@ static void forget_switches(struct controller *h, const struct session *s)
 
 static void draw(struct controller *h, const struct session *s)
 {
+	const bool has_two = h->fingers.has_switches &&
+	                     h->fingers.switch_presses == PRESS_SWITCHES_SURE;
+
 	session_screen(s, &h->screen);
+	h->screen.switches = s->set.scan != 0 ? 1 : has_two ? 2 : 0;
+	if (h->screen.switches != 0 && h->screen.is_message && s->notice == NOTICE_QUESTION)
+		h->screen.status = h->screen.status_brief = words_in(h->screen.language,
+		                                                     "First go to what you want.");
 	draw_screen(&h->grid, &h->at, &h->screen, h->columns, h->rows, h->reading);
 	h->seconds_left = session_seconds_left(s);
 	if (s->set.is_hidden)

@@ -34,7 +34,7 @@ static void draw_help(struct drawing *d)
 
 	if (help == NULL)
 		return;
-	(void)snprintf(text, sizeof(text), "F1 %s", help->brief);
+	(void)snprintf(text, sizeof(text), "%s%s", d->s->switches == 0 ? "F1 " : "", help->brief);
 	width = (uint16_t)text_width(text, strlen(text));
 	column = (uint16_t)(d->g->columns - d->l.left - width - (d->l.gap == 0 ? 1 : 0));
 	has_focus = draw_target(d, (struct draw_target){ .item = item, .row = d->l.strip, .rows = 1,
@@ -147,7 +147,8 @@ static void point_down(struct drawing *d)
 	uint16_t width = (uint16_t)text_width(text, strlen(text));
 	uint16_t column = (uint16_t)(d->l.right - 3 - width);
 
-	if (d->l.gap != 0 && draw_is_free(d, d->l.title, (uint16_t)(column - 1)))
+	if (d->s->switches == 0 && d->l.gap != 0 &&
+	    draw_is_free(d, d->l.title, (uint16_t)(column - 1)))
 		draw_text(d, d->l.title, column, GRID_FOCUS, text);
 }
 

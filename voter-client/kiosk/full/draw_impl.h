@@ -167,8 +167,9 @@ void hints_place(char out[static DRAW_LABEL_BYTES], const struct screen *s);
 /* "Read on: page 2 of 3" */
 void hints_read_on(char out[static DRAW_LABEL_BYTES], const struct drawing *d, uint16_t page,
                    uint16_t pages);
-/* What Enter does to the focused item, said beside it; or NULL. */
-const char *hints_deed(const struct screen *s, const struct screen_item *item);
+/* What Enter or the switch does to the focused item, said beside it.  Returns out, or NULL. */
+const char *hints_deed(char out[static DRAW_LABEL_BYTES], const struct screen *s,
+                       const struct screen_item *item);
 /* "↓ first name", or "↓ first answer" where there are no names. */
 const char *hints_first(const struct screen *s);
 /* "38 seconds left" */

@@ -207,7 +207,8 @@ static void mark(struct drawing *d, const struct item_box *box, uint16_t item, e
 /* What Enter does here, said beside the thing itself, where there is room. */
 static void deed(struct drawing *d, const struct item_box *box, const struct screen_item *item)
 {
-	const char *text = hints_deed(d->s, item);
+	char label[DRAW_LABEL_BYTES];
+	const char *text = hints_deed(label, d->s, item);
 	size_t width = text == NULL ? 0 : text_width(text, strlen(text));
 	uint16_t column = (uint16_t)(d->l.right - 3 - width);
 

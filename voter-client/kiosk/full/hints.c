@@ -12,6 +12,29 @@
 
 /* --- keys ------------------------------------------------------------------------------------ */
 
+static const char *select_key(const struct screen *s)
+{
+	return words_in(s->language, s->switches == 0 ? WORDS("Enter") :
+	                             s->switches == 1 ? WORDS("Switch") : WORDS("Switch 2"));
+}
+
+/* Switches reach everything in the same way, also a code's letters and the next page. */
+static size_t switch_keys(struct hint out[static HINTS_MAX], const struct screen *s)
+{
+	size_t len = 0;
+
+	if (s->over == OVER_STILL) {
+		out[0] = (struct hint){ words_in(s->language, "Switch"),
+		                        words_in(s->language, "continue") };
+		return 1;
+	}
+	if (s->switches == 2)
+		out[len++] = (struct hint){ words_in(s->language, "Switch 1"),
+		                            words_in(s->language, "move") };
+	out[len++] = (struct hint){ select_key(s), words_in(s->language, "choose") };
+	return len;
+}
+
 static size_t code_keys(struct hint out[static HINTS_MAX], const char *l)
 {
 	out[0] = (struct hint){ words_in(l, "Backspace"), words_in(l, "delete") };
@@ -52,6 +75,8 @@ size_t hints_keys(struct hint out[static HINTS_MAX], const struct drawing *d)
 
 	if (d->s->items_len == 0)
 		return 0;
+	if (d->s->switches != 0)
+		return switch_keys(out, d->s);
 	if (d->s->over == OVER_STILL) {
 		out[0] = (struct hint){ words_in(l, "Any key"), words_in(l, "continue") };
 		return 1;
@@ -64,29 +89,38 @@ size_t hints_keys(struct hint out[static HINTS_MAX], const struct drawing *d)
 	return d->s->field != NULL ? code_keys(out, l) : move_keys(out, d, l);
 }
 
-const char *hints_deed(const struct screen *s, const struct screen_item *item)
+static const char *deed_of(const struct screen *s, const struct screen_item *item)
 {
-	const char *l = s->language;
-
 	if (item->has_points && item->rank > 0)
-		return s->on_minus ? words_in(l, "Enter: move down") : words_in(l, "Enter: move up");
+		return s->on_minus ? WORDS("%s: move down") : WORDS("%s: move up");
 	if (item->has_points && s->on_minus)
-		return words_in(l, "Enter: take 1 point back");
+		return WORDS("%s: take 1 point back");
 	if (s->has_just_chosen)
-		return s->select_goes_on ? words_in(l, "Enter: next") : NULL;
+		return s->select_goes_on ? WORDS("%s: next") : NULL;
 	if (item->is_shut && (item->has_points || !item->is_marked))
 		return NULL;   /* whoever presses it all the same hears why not */
 	if (item->has_points)
-		return words_in(l, "Enter: give 1 point");
+		return WORDS("%s: give 1 point");
 	if (item->kind == MENU_CONTEST || (item->kind == MENU_COMMAND && item->detail != NULL &&
 	                                   (s->over == OVER_HELP ||
 	                                    (s->over == OVER_NONE && s->at == AT_START))))
-		return words_in(l, "Enter: change");
+		return WORDS("%s: change");
 	if (item->kind != MENU_OPTION && item->kind != MENU_BLANK && item->kind != MENU_LANGUAGE)
 		return NULL;
 	if (item->kind == MENU_LANGUAGE)
-		return item->is_marked ? NULL : words_in(l, "Enter: choose");
-	return item->is_marked ? words_in(l, "Enter: remove") : words_in(l, "Enter: choose");
+		return item->is_marked ? NULL : WORDS("%s: choose");
+	return item->is_marked ? WORDS("%s: remove") : WORDS("%s: choose");
+}
+
+const char *hints_deed(char out[static DRAW_LABEL_BYTES], const struct screen *s,
+                       const struct screen_item *item)
+{
+	const char *deed = deed_of(s, item);
+
+	if (deed == NULL)
+		return NULL;
+	(void)snprintf(out, DRAW_LABEL_BYTES, words_in(s->language, deed), select_key(s));
+	return out;
 }
 
 /* With two there is a question, with more there are names, with points there are things. */

@@ -336,6 +336,10 @@ static enum press_wish character(struct press_hand *hand, struct session_event *
 	const char before = hand->help_key;
 
 	hand->help_key = '\0';
+	if (!is_switch)
+		hand->switch_presses = 0;
+	else if (hand->switch_presses < PRESS_SWITCHES_SURE)
+		hand->switch_presses++;
 	if (begins_code(c, s)) {
 		hand->has_switches = false;
 		return event_of(event, EV_TYPE, (unsigned char)c, (unsigned char)before);
@@ -377,6 +381,7 @@ enum press_wish press_meaning(struct press_hand *hand, struct session_event *eve
 		return command(event, CMD_STILL);
 	if (p->kind != PRESS_CHAR && p->kind != PRESS_OTHER) {
 		hand->has_switches = false;
+		hand->switch_presses = 0;
 		hand->help_key = '\0';
 	}
 	switch (p->kind) {

@@ -40,11 +40,15 @@ struct press {
 	uint16_t column;
 };
 
+/* At a keyboard, people also try "1" or "2" once or twice, to choose a name by its number. */
+enum { PRESS_SWITCHES_SURE = 3 };
+
 /* What is remembered of the person from one key to the next. */
 struct press_hand {
 	char
 		help_key; /* the last key, if it opened the help on the start screen: it may begin a code */
 	bool has_switches;          /* the last keys were "1" and "2" */
+	uint8_t switch_presses;     /* how many of them in a row, up to PRESS_SWITCHES_SURE */
 	bool is_scanner;            /* letters come faster than from any finger */
 	bool is_down;
 	struct draw_target under;   /* where the finger came down */

@@ -378,7 +378,8 @@ static void ask_decide(struct talk *t)
 		end_line(t);   /* so that the terminal does not wrap the number that must be copied */
 	print(t, t->s->c.prints_nothing ?
 	      words_in(t->language, "The number of your ballot is %s. Write it down.") :
-	      words_in(t->language, "Take your paper slip. Its number is %s."), t->s->tracker);
+	      words_in(t->language, "Leave your slip in the printer for now. Its number is %s."),
+	      t->s->tracker);
 	say(t, words_in(t->language, "To hear it letter by letter, type spell."));
 	end_line(t);
 }

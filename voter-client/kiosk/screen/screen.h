@@ -108,6 +108,7 @@ struct screen {
 	uint16_t wrong_at;        /* the place that was found wrong, from 1; 0: none */
 	uint32_t seconds_left;    /* "are you still there?"; 0: no time runs */
 	uint32_t seconds;         /* that there were */
+	uint8_t switches;         /* 1 or 2 in place of a keyboard, or 0; the full screen sets it */
 	bool is_heard;            /* all of it is read aloud */
 	bool is_waiting;          /* nothing can be done but wait */
 	const char *code;         /* for a telephone that photographs the screen; NULL: none */

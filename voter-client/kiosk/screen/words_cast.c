@@ -95,7 +95,7 @@ void words_decide(const struct session *s, struct screen *out)
 	if (s->c.prints_nothing) {
 		out->ask = words_in(l, "Write this number down, or photograph it:");
 	} else {
-		out->ask = words_in(l, "Take your paper slip. It must show this number:");
+		out->ask = words_in(l, "The slip in the printer must show this number:");
 		out->ask_brief = words_in(l, "Your paper slip shows this number:");
 	}
 	say_number(s, out, s->tracker);

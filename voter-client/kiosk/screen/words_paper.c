@@ -8,8 +8,8 @@ void words_ask_paper(const struct session *s, struct screen *out)
 	const char *l = screen_language(s);
 
 	out->title = words_in(l, "Is your ballot paper right?");
-	out->ask = words_in(l, "Take it and check every mark. Your slip must show:");
-	out->ask_brief = words_in(l, "Read it. Your slip must show:");
+	out->ask = words_in(l, "Take it and check every mark. The slip in the printer must show:");
+	out->ask_brief = words_in(l, "Read it. Slip in the printer:");
 	screen_say(out, LINE_NUMBER, s->tracker);
 	words_uncast(s, out);
 }
@@ -45,7 +45,9 @@ const char *screen_paper_advice(const struct session *s)
 		return NULL;
 	if (text == NULL &&
 	    (s->at == AT_END || s->at == AT_REVIEW || (s->at == AT_OPENED && s->test != TEST_ASKED)))
-		text = WORDS("Tear up the ballot paper that was printed. It does not count.");
+		text = s->paper == BALLOT_PAPER_VOID ?
+		       WORDS("Tear up the ballot paper: it does not count. Keep the VOID slip.") :
+		       WORDS("Tear up the ballot paper that was printed. It does not count.");
 	return text == NULL ? NULL : words_in(screen_language(s), text);
 }
 

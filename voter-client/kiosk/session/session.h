@@ -170,13 +170,14 @@ enum session_test {
 	TEST_FAILED     /* no, or the machine itself found a difference */
 };
 
-/* The ballot paper of a paper record.  The last three apply only at AT_DECIDE and, once the ballot
- * is cast, at AT_END; anywhere else they mean that the voter holds a paper that does not count. */
+/* The ballot paper of a paper record.  UNREAD, WRONG and RIGHT apply only at AT_DECIDE and, once
+ * the ballot is cast, at AT_END; anywhere else the voter holds a paper that does not count. */
 enum session_paper {
 	BALLOT_PAPER_NONE = 0, /* none was printed in this visit */
 	BALLOT_PAPER_UNREAD,
 	BALLOT_PAPER_WRONG, /* the voter has just said so */
-	BALLOT_PAPER_RIGHT  /* in line mode, the voter has said so without casting yet */
+	BALLOT_PAPER_RIGHT, /* in line mode, the voter has said so without casting yet */
+	BALLOT_PAPER_VOID   /* the voter has cancelled its ballot, and gets a slip that says so */
 };
 
 /* The end of the voter's paper slip. */

@@ -10,14 +10,21 @@
 
 #include <stddef.h>
 
-/* Without a printed slip the voter must note the ballot number, so this says how to hear it. */
-static void say_number(struct spoken *t)
+static void offer_number(struct spoken *t)
 {
-	if (t->s->c.prints_nothing && t->input == INPUT_KEYS && !session_is_waiting(t->s))
+	if (t->input == INPUT_KEYS && !session_is_waiting(t->s))
 		spoken_print(t, t->s->check_code[0] != '\0' ?
 		             words_in(t->language, "To hear the check code, press %s.") :
 		             words_in(t->language, "To hear the number of your ballot, press %s."),
 		             words_in(t->language, WORDS("S, as in sierra")));
+}
+
+/* The slip is cut off only once it says what became of the ballot. */
+static void say_slip(struct spoken *t)
+{
+	if (!t->s->c.prints_nothing)
+		spoken_text(t, words_in(t->language, "Leave your slip in the printer for now."));
+	offer_number(t);
 }
 
 static void lines(struct spoken *t)
@@ -36,8 +43,9 @@ static void lines(struct spoken *t)
 			spoken_label(t, line->text);
 			spoken_text(t, line->value);
 			break;
-		case LINE_NUMBER:   /* spelt out on request */
-			say_number(t);
+		case LINE_NUMBER:   /* without a slip, the voter must note it */
+			if (t->s->c.prints_nothing)
+				offer_number(t);
 			break;
 		}
 	}
@@ -235,6 +243,7 @@ static void ask_paper(struct spoken *t)
 	spoken_text(t, t->screen->status);
 	spoken_text(t, t->screen->title);
 	spoken_hints(t);
+	say_slip(t);
 }
 
 static void say_cast_or_audit(struct spoken *t)
@@ -242,10 +251,7 @@ static void say_cast_or_audit(struct spoken *t)
 	spoken_text(t, t->screen->title);
 	spoken_text(t, t->screen->status);
 	spoken_hints(t);
-	if (t->s->c.prints_nothing)
-		say_number(t);
-	else
-		spoken_text(t, words_in(t->language, "Take your paper slip."));
+	say_slip(t);
 }
 
 /* The time-out warning, reduced to its essential instruction. */
