@@ -130,7 +130,7 @@ static enum status gather_chain(struct auto_run *run, struct fault *fault)
 	f->is_early = decrypt_policy_check(&view) == ST_EARLY;
 	if (election_tally(view.election) != NULL)
 		f->fewest_online = tally_fewest_beside_papers(election_tally(view.election));
-	f->has_other_tally = v->params->phase == PHASE_ENDED && share_has_other_tally(v);
+	f->has_other_tally = v->params->phase == PHASE_ENDED && share_check_marker(v, NULL) != ST_OK;
 	if (!f->is_meeting) {
 		if ((st = auto_record_tick(run->folder, view.election, view.minutes, fault)) != ST_OK)
 			return st;
@@ -261,7 +261,8 @@ static int decide(const struct auto_run *run, struct fault *fault)
 			return cli_fault(fault);
 		printf("question=%s\n", q.id);
 	}
-	auto_explain(fault, run, verdict);
+	if (verdict.clause != AUTO_ONE_TALLY || share_check_marker(&run->visit, fault) == ST_ONCE)
+		auto_explain(fault, run, verdict);   /* otherwise the marker is damaged or unreadable */
 	(void)cli_fault(fault);   /* the answer decides the exit code */
 	return verdict.answer == AUTO_WAIT ? CLI_TEMPORARY :
 	       verdict.answer == AUTO_ASK ? CLI_UNSURE : CLI_NO;

@@ -27,7 +27,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SUMS_BYTES = 16 + 3 * 32 };
+enum { END_BLOCK_AT = 16 + 32, SUMS_BYTES = 16 + 3 * 32 };
 
 static const char OPENING[16] NONSTRING = "kalpis-opening1\n";
 static const char MAGIC[16] NONSTRING = "kalpis-opened-1\n";
@@ -85,15 +85,78 @@ static enum status refuse_damaged(struct fault *fault, const char *path)
 	return ST_FORMAT;
 }
 
-/* Does KEY.opening exist, and name the sums that are due? */
-static bool has_intended(const struct visit *s)
+static void write_sums(struct writer *w, const struct visit *s, const char magic[static 16])
+{
+	writer_bytes(w, magic, 16);
+	writer_bytes(w, s->audit.manifest->election_id, 32);
+	writer_bytes(w, s->params->end_block, 32);
+	writer_bytes(w, s->params->opened, 32);
+}
+
+/* Two different hashes never agree in three quarters of their bytes, even if an attacker tries. */
+static bool is_same_hash(const uint8_t a[static 32], const uint8_t b[static 32])
+{
+	unsigned int equal = 0;
+
+	for (size_t i = 0; i < 32; i++)
+		equal += a[i] == b[i];
+	return equal >= 24;
+}
+
+/* Judges a KEY.opening that is not `due`.  It has no checksum, so the marker of another tally is
+ * told by its form: it is whole, and each hash is the one that is due, or quite unlike it. */
+static enum status refuse_marker(struct fault *fault, const char *path,
+                                 const uint8_t marked[static SUMS_BYTES], bool is_whole,
+                                 const uint8_t due[static SUMS_BYTES])
+{
+	bool is_damaged = !is_whole || memcmp(marked, due, END_BLOCK_AT) != 0, names_due = true;
+
+	for (size_t at = END_BLOCK_AT; at < SUMS_BYTES; at += 32) {
+		const bool is_same = is_same_hash(marked + at, due + at);
+
+		is_damaged = is_damaged || (is_same && memcmp(marked + at, due + at, 32) != 0);
+		names_due = names_due && is_same;
+	}
+	if (!is_damaged)
+		return refuse_others(fault, ST_ONCE, path);
+	(void)fault_set(fault, ST_FORMAT, "%s is damaged", path);
+	fault_why(fault, "It keeps your key from decrypting two different sets of totals.");
+	fault_next(fault, names_due ?
+	           "What is left of it names these totals. Delete only that file, and try again at "
+	           "once." :
+	           FAULT_TEXT("Do not delete it. Restore it from a backup, or let the other trustees "
+	                      "decrypt the totals."));
+	return ST_FORMAT;
+}
+
+/* ST_OK: KEY.opening names the sums that are due.  ST_NOT_FOUND, without a fault: there is none. */
+static enum status read_marker(const struct visit *s, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	uint8_t marked[SUMS_BYTES];
-	size_t len;
+	uint8_t due[SUMS_BYTES], marked[SUMS_BYTES] = { 0 };
+	struct writer w;
+	size_t len = 0;
+	enum status st = opened_path(path, sizeof(path), s, "opening");
+	bool is_whole;
 
-	return opened_path(path, sizeof(path), s, "opening") == ST_OK &&
-	       file_read_into(path, marked, &len, sizeof(marked)) == ST_OK && !share_has_other_tally(s);
+	if (st != ST_OK)
+		return fault_set(fault, st, "the key file's name is too long");
+	writer_init(&w, due, sizeof(due));
+	write_sums(&w, s, OPENING);
+	if ((st = file_read_into(path, marked, &len, sizeof(marked))) == ST_NOT_FOUND)
+		return st;
+	if (st != ST_OK && st != ST_LIMIT)
+		return fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
+	is_whole = st == ST_OK && len == sizeof(due);
+	return is_whole && memcmp(marked, due, len) == 0 ? ST_OK :
+	       refuse_marker(fault, path, marked, is_whole, due);
+}
+
+enum status share_check_marker(const struct visit *s, struct fault *fault)
+{
+	const enum status st = read_marker(s, fault);
+
+	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
 static enum status check_share(const struct visit *s, const struct opened *o)
@@ -123,7 +186,8 @@ static enum status made_before(const struct visit *s, const char *path, uint8_t 
 	                    memcmp(o.end_block, s->params->end_block, 32) != 0 ||
 	                    memcmp(o.sums, s->params->opened, 32) != 0))
 		st = ST_ONCE;
-	is_damaged = st == ST_OK ? (st = check_share(s, &o)) != ST_OK : file != NULL && has_intended(s);
+	is_damaged = st == ST_OK ? (st = check_share(s, &o)) != ST_OK :
+	                           file != NULL && read_marker(s, NULL) == ST_OK;
 	if (st == ST_OK) {
 		*tx = malloc(o.tx_len + 1);
 		*tx_len = o.tx_len;
@@ -139,14 +203,6 @@ static enum status made_before(const struct visit *s, const char *path, uint8_t 
 	return st == ST_OK ? ST_OK : refuse_others(fault, st, path);
 }
 
-static void write_sums(struct writer *w, const struct visit *s, const char magic[static 16])
-{
-	writer_bytes(w, magic, 16);
-	writer_bytes(w, s->audit.manifest->election_id, 32);
-	writer_bytes(w, s->params->end_block, 32);
-	writer_bytes(w, s->params->opened, 32);
-}
-
 /* From now on a share is made for these sums, and for no others. */
 enum status share_intend(const struct visit *s, struct fault *fault)
 {
@@ -154,8 +210,10 @@ enum status share_intend(const struct visit *s, struct fault *fault)
 	uint8_t bytes[SUMS_BYTES];
 	struct writer w;
 	size_t len;
-	enum status st;
+	enum status st = share_check_marker(s, fault);
 
+	if (st != ST_OK)
+		return st;
 	writer_init(&w, bytes, sizeof(bytes));
 	write_sums(&w, s, OPENING);
 	if ((st = writer_end(&w, &len)) == ST_OK &&
@@ -165,21 +223,6 @@ enum status share_intend(const struct visit *s, struct fault *fault)
 		return refuse_others(fault, ST_ONCE, path);
 	return st == ST_OK ? ST_OK :
 	       fault_set(fault, st, "%s cannot be written, so no decryption share was made", path);
-}
-
-bool share_has_other_tally(const struct visit *s)
-{
-	char path[LIMIT_PATH_BYTES];
-	uint8_t mine[SUMS_BYTES], marked[SUMS_BYTES];
-	struct writer w;
-	size_t len = 0;
-	enum status st = opened_path(path, sizeof(path), s, "opening");
-
-	writer_init(&w, mine, sizeof(mine));
-	write_sums(&w, s, OPENING);
-	if (st == ST_OK && (st = file_read_into(path, marked, &len, sizeof(marked))) == ST_NOT_FOUND)
-		return false;
-	return st != ST_OK || len != sizeof(mine) || memcmp(marked, mine, len) != 0;
 }
 
 static enum status remember(const struct visit *s, const char *path, const uint8_t *tx,

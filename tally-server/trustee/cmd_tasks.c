@@ -397,9 +397,11 @@ static enum status decrypt(struct tasks *t, struct fault *fault)
 	if ((st = share_due(v, fault)) != ST_OK ||
 	    (st = share_explain(decrypt_policy_check(&view), &view, fault)) != ST_OK)
 		return st;
-	if (share_has_other_tally(v))
+	if ((st = share_check_marker(v, fault)) == ST_ONCE)
 		return chat_stop(fault, fault_word("You have already decrypted different ballots. A second "
 		                                   "count could reveal a vote."));
+	if (st != ST_OK)
+		return st;
 	if (!t->has_compared_totals) {
 		t->objection = "count";
 		print_weights(election_roll(v->audit.election));

@@ -133,8 +133,8 @@ MUST_USE enum status share_make(const struct visit *s, uint8_t **tx, size_t *len
 /* Writes the share and this trustee's mix steps to --out, --out.2 and so on, and counts them. */
 MUST_USE enum status share_write(const struct visit *s, unsigned int *written, bool is_confirmed,
                                  struct fault *fault);
-/* True if this key's marker names a different tally, or cannot be read. */
-bool share_has_other_tally(const struct visit *s);
+/* Fails if this key's marker names a different tally (ST_ONCE), is damaged, or cannot be read. */
+MUST_USE enum status share_check_marker(const struct visit *s, struct fault *fault);
 /* The trustee's part of the joint key. */
 MUST_USE enum status visit_share(const struct visit *s, struct scalar *x);
 /* From now on this key opens these sums and lists, and no others (ST_ONCE). */
