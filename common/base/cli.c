@@ -11,6 +11,7 @@
 #include "common/base/filetype.h"
 #include "common/base/limits.h"
 #include "common/base/version.h"
+#include "common/text/bidi.h"
 #include "common/text/nearest.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -103,33 +104,6 @@ int cli_misuse(const struct fault *fault)
 	return cli_fault(&copy);
 }
 
-/* Returns the length of a line break, or of an isolate that bidi.h adds, at this place; else 0. */
-static size_t layout_len(const char *text)
-{
-	if (*text == '\n')
-		return 1;
-	if (text[0] != '\xe2' || text[1] != '\x81')
-		return 0;
-	return text[2] == '\xa8' || text[2] == '\xa9' ? 3 : 0;
-}
-
-/* Masks everything but line breaks and isolates. */
-static void mask_lines(char *text)
-{
-	for (char *at = text; *at != '\0'; at++) {
-		const size_t len = layout_len(at);
-		const char first = *at;
-
-		if (len == 0)
-			continue;
-		*at = '\0';
-		text_mask(text);
-		*at = first;
-		text = at + len;
-	}
-	text_mask(text);
-}
-
 void cli_words(const char *label, const char *format, ...)
 {
 	char words[WORDS_MAX];
@@ -140,7 +114,7 @@ void cli_words(const char *label, const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(words, sizeof(words), format, args);
 	va_end(args);
-	mask_lines(words);
+	bidi_mask_lines(words);
 	left = strlen(words);
 	do {
 		text_wrap(at, left, COLUMNS - text_width(mark, strlen(mark)), &take, &skip);
@@ -160,7 +134,7 @@ void cli_say(const char *format, ...)
 	if (vasprintf(&text, fault_word(format), args) < 0)
 		abort(); /* the line may be one that a trustee must read before deciding */
 	va_end(args);
-	mask_lines(text);
+	bidi_mask_lines(text);
 	(void)puts(text);
 	free(text);
 }

@@ -21,6 +21,10 @@ static const char *const RIGHT_TO_LEFT[][2] = {
 	{ "\xf0\x9e\xa0\x80", "\xf0\x9f\x80\x80" },     /* U+1E800 to U+1EFFF */
 };
 
+/* These are bytes because compilers reject string literals with unpaired direction controls. */
+static const unsigned char BEGIN[] = { 0xe2, 0x80, 0x8e, 0xe2, 0x81, 0xa8, 0 };
+static const unsigned char END[] = { 0xe2, 0x81, 0xa9, 0 };
+
 static bool has_right_to_left(const char *text)
 {
 	for (; *text != '\0'; text++)
@@ -32,9 +36,6 @@ static bool has_right_to_left(const char *text)
 
 struct bidi_text bidi_isolate(const char *text)
 {
-	/* These are bytes because compilers reject string literals with unpaired direction controls. */
-	static const unsigned char BEGIN[] = { 0xe2, 0x80, 0x8e, 0xe2, 0x81, 0xa8, 0 };
-	static const unsigned char END[] = { 0xe2, 0x81, 0xa9, 0 };
 	const bool is_needed = has_right_to_left(text);
 	struct bidi_text out;
 
@@ -42,4 +43,51 @@ struct bidi_text bidi_isolate(const char *text)
 	               (int)text_fit(text, strlen(text), BIDI_TEXT_BYTES), text,
 	               is_needed ? (const char *)END : "");
 	return out;
+}
+
+/* Masks the text before `end`, and returns what follows the `kept` bytes there. */
+static char *mask_until(char *text, char *end, size_t kept)
+{
+	const char first = *end;
+
+	*end = '\0';
+	text_mask(text);
+	*end = first;
+	return end + kept;
+}
+
+static bool begins_with(const char *text, const unsigned char *mark)
+{
+	return strncmp(text, (const char *)mark, strlen((const char *)mark)) == 0;
+}
+
+/* True if the isolate that begins here ends on the same line.  Isolates may be nested. */
+static bool is_closed(const char *text)
+{
+	size_t depth = 0;
+
+	for (; *text != '\0' && *text != '\n'; text++)
+		if (begins_with(text, BEGIN))
+			depth++;
+		else if (begins_with(text, END) && --depth == 0)
+			return true;
+	return false;
+}
+
+void bidi_mask_lines(char *text)
+{
+	size_t depth = 0;
+
+	for (char *at = text; *at != '\0'; at++) {
+		if (*at == '\n') {
+			text = mask_until(text, at, 1);
+		} else if (begins_with(at, BEGIN) && is_closed(at)) {
+			text = mask_until(text, at, sizeof(BEGIN) - 1);
+			depth++;
+		} else if (depth > 0 && begins_with(at, END)) {
+			text = mask_until(text, at, sizeof(END) - 1);
+			depth--;
+		}
+	}
+	text_mask(text);
 }

@@ -20,5 +20,8 @@ struct bidi_text {
  * enclosing statement, so it can be passed to printf.
  */
 struct bidi_text bidi_isolate(const char *text);
+/* Like text_mask, but keeps line feeds, and the marks of bidi_isolate where they are paired within
+ * a line.  An unpaired one would reorder the words that follow it. */
+void bidi_mask_lines(char *text);
 
 #endif

@@ -1,5 +1,6 @@
 /* test_cli.c: command lines: all of it is understood before anything is done. */
 #include "common/base/cli.h"
+#include "common/text/bidi.h"
 #include "common/base/version.h"
 #include "tests/unit/lib/test.h"
 
@@ -258,6 +259,24 @@ static void no_text_of_others_makes_a_line_of_its_own(void **state)
 	foreign = NULL;
 }
 
+static void only_paired_isolates_reach_the_terminal(void **state)
+{
+	const struct bidi_text name = bidi_isolate("\u05d0\x1b");
+	const int begin = 6;   /* the bytes before the name */
+	char text[4 * BIDI_TEXT_BYTES], wanted[4 * BIDI_TEXT_BYTES];
+
+	foreign = text;
+	(void)snprintf(text, sizeof(text), "%s won", name.text);
+	(void)snprintf(wanted, sizeof(wanted), "printed\ntitle: %s won\n",
+	               bidi_isolate("\u05d0?").text);
+	assert_int_equal(RUN("print"), CLI_YES);
+	assert_string_equal(out, wanted);
+	(void)snprintf(text, sizeof(text), "%.*sA\nB%s", begin, name.text, name.text + begin + 3);
+	assert_int_equal(RUN("print"), CLI_YES);
+	assert_string_equal(out, "printed\ntitle: \xe2\x80\x8e???A\n" CLI_MARK "B???\n");
+	foreign = NULL;
+}
+
 static void a_name_is_told_as_it_is_typed(void **state)
 {
 	static const char *const cases[][2] = {
@@ -319,6 +338,7 @@ int main(void)
 		cmocka_unit_test(without_a_command_there_is_help_or_the_usual_one),
 		cmocka_unit_test(a_file_in_the_place_of_a_command_is_understood),
 		cmocka_unit_test(no_text_of_others_makes_a_line_of_its_own),
+		cmocka_unit_test(only_paired_isolates_reach_the_terminal),
 		cmocka_unit_test(a_name_is_told_as_it_is_typed),
 		cmocka_unit_test(output_that_is_lost_is_no_success),
 		cmocka_unit_test(every_status_has_its_exit_code),
