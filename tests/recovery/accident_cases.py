@@ -632,15 +632,15 @@ def a_former_destination_says_where_the_newer_backup_is():
     with backed_up_server() as s:
         e = opened(s)
         disk = s.snapshot()
-        os.mkdir(s.path("other"))
-        s.give(s.path("other"))
-        s.configure({"backup": {"target": s.path("other")}})
+        os.mkdir(other := s.path("other place"))
+        s.give(other)
+        s.configure({"backup": {"target": other}})
         vote(s, e, LATE)
         s.operate("backup")
         s.roll_back(disk)
         wait_stale(s)
-        has(recover(s, codes=[73]), f"recover {s.path('other')}")
-        recover(s, s.path("other"))
+        has(recover(s, codes=[73]), f'recover "{other}"')
+        recover(s, other)
         expect_result(s, e, ALL, [LOST])
 
 

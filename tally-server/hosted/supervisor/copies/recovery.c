@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/supervisor/copies/recovery.h"
 
+#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "tally-server/hosted/election/backup/draft_restore.h"
@@ -355,7 +356,8 @@ static enum status declare(const struct settings *s, struct recovery_request req
 static enum status refuse_former_place(const char *place, struct fault *fault)
 {
 	(void)fault_set(fault, ST_EXISTS, "the newer copy has sent its later backups to %s", place);
-	fault_next(fault, "Run: %s", FORMAT("sudo kalpis server recover %s", place));
+	fault_next(fault, "Run: %s", FORMAT("sudo kalpis server recover %s",
+	                                    cli_typed((char[CLI_TYPED_BYTES]){ 0 }, place)));
 	return ST_EXISTS;
 }
 

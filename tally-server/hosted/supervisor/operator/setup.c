@@ -4,6 +4,7 @@
  */
 #include "tally-server/hosted/supervisor/operator/setup.h"
 
+#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/base/container.h"
@@ -127,9 +128,10 @@ static void explain_start(const struct settings *s)
 		talk_say(TALK_PLAIN, "Start the container, or restart it if it is running.");
 		talk_say(TALK_PLAIN, "Then test it with: %s", CONTAINER_COMMAND " status");
 	} else {
+		const char *home = cli_typed((char[CLI_TYPED_BYTES]){ 0 }, s->home.path);
+
 		talk_say(TALK_PLAIN, "Start these two programs:");
-		printf("kalpis-server serve --home %s\ncaddy run --config %s/Caddyfile\n", s->home.path,
-		       s->home.path);
+		printf("kalpis-server serve --home %s\ncaddy run --config %s/Caddyfile\n", home, home);
 	}
 }
 
