@@ -637,6 +637,33 @@ static void keys_that_are_still_to_be_made_are_not_damage(void **state)
 	assert_string_equal(election_files_find_damage(FORMAT_BUFFER, &home), IN_WORK(STATE_MEMBERS));
 }
 
+/* A crash left half of member 1's code, and member 2's letter from before she had an address. */
+static void a_repeated_opening_replaces_what_the_first_left(void **state)
+{
+	enum { MEMBERS = 100 };
+	const struct queue_code code = { .card = { .code = "WHOLE" } };
+	const struct election_dir dir = { .work = dir_child(&top, "opening") };
+	static struct queue_message mail;
+	struct queue q;
+
+	for (const char *const *name = ARGV(".", STATE_OUTBOX, STATE_CHANGES); *name != NULL; name++)
+		OK(dir_make(&dir.work, &fault, *name, FILE_PRIVATE));
+	OK(dir_put(&dir.work, &fault, STATE_OUTBOX "/code-1", "a@example.org\nWH"));
+	OK(queue_code_put(&dir, 2, "", &code, &fault));
+	queue_begin_opening(MEMBERS);
+	for (size_t member = 1; member <= MEMBERS; member++)
+		OK(queue_code_put(&dir, member, "a@example.org", &code, &fault));
+	OK(queue_end_mailing(&dir, ST_OK, &fault));
+	OK(queue_list(&q, &dir, &fault));
+	assert_int_equal(q.count, MEMBERS);
+	for (size_t i = 0; i < q.count; i++) {
+		assert_true(queue_read(&mail, &dir, &q.at[i]));
+		assert_string_equal(mail.code.card.code, "WHOLE");
+	}
+	assert_false(dir_has(&dir.work, FORMAT(STATE_MEMBER_LETTER, (size_t)2)));
+	queue_free(&q);
+}
+
 static int set_up(void **state)
 {
 	const char *tmp = getenv("TMPDIR");
@@ -668,8 +695,9 @@ static int tear_down(void **state)
 int main(void)
 {
 	enum { COUNT = sizeof(SCENARIOS) / sizeof(SCENARIOS[0]) };
-	struct CMUnitTest tests[COUNT + 1] = {
+	struct CMUnitTest tests[COUNT + 2] = {
 		[COUNT] = cmocka_unit_test(keys_that_are_still_to_be_made_are_not_damage),
+		cmocka_unit_test(a_repeated_opening_replaces_what_the_first_left),
 	};
 
 	for (size_t i = 0; i < COUNT; i++)

@@ -35,26 +35,29 @@ static const char *file_of(char out[static FORMAT_BYTES], const struct queue_ent
 
 static struct {
 	bool is_open;
+	bool is_large_opening;
 	size_t count;
 } mailing;
 
 void queue_begin_mailing(void)
 {
 	mailing.is_open = true;
+	mailing.is_large_opening = false;
 	mailing.count = 0;
 }
 
-void queue_expect(size_t count)
+void queue_begin_opening(size_t count)
 {
-	if (count > SYNCED_SINGLY)
-		mailing.count += SYNCED_SINGLY;
+	queue_begin_mailing();
+	mailing.is_large_opening = count > SYNCED_SINGLY;
+	mailing.count = mailing.is_large_opening ? SYNCED_SINGLY : 0;
 }
 
 enum status queue_end_mailing(const struct election_dir *dir, enum status st, struct fault *fault)
 {
 	const enum status synced = mailing.count > SYNCED_SINGLY ? bulk_sync(dir->work.path) : ST_OK;
 
-	mailing.is_open = false;
+	mailing.is_open = mailing.is_large_opening = false;
 	return st != ST_OK || synced == ST_OK ? st :
 	                                        dir_refuse(&dir->work, fault, synced, STATE_OUTBOX);
 }
@@ -68,6 +71,10 @@ static enum status put_file(const struct dir *work, const char *file, const char
 
 	if (!mailing.is_open || ++mailing.count <= SYNCED_SINGLY)
 		return dir_write(work, fault, file, bytes, len, FILE_PRIVATE);
+	/* An opening that is cut short is repeated, and then replaces a partial file below. */
+	if (mailing.is_large_opening &&
+	    bulk_write(dir_path(work, file).text, bytes, len, FILE_PRIVATE) == ST_OK)
+		return ST_OK;
 	(void)dir_remove(work, temp);   /* a crash may have left it */
 	st = bulk_write(dir_path(work, temp).text, bytes, len, FILE_PRIVATE);
 	return st == ST_OK ? dir_rename(work, fault, temp, file) : dir_refuse(work, fault, st, file);
@@ -170,6 +177,11 @@ enum status queue_code_put(const struct election_dir *dir, size_t member, const 
 	mem_wipe(text, sizeof(text));
 	if (st != ST_OK)
 		return st;
+	if (mailing.is_large_opening) {   /* no code was tried yet, so none has failed or was seen */
+		(void)dir_remove(&dir->work,
+		                 code_file(FORMAT_BUFFER, member, kept == STAGES ? QUEUE_FRESH : STAGES));
+		return ST_OK;
+	}
 	for (unsigned int i = 0; i <= STAGES; i++)
 		if (i != kept)
 			(void)dir_remove(&dir->work, code_file(FORMAT_BUFFER, member, i));

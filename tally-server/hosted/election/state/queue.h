@@ -81,8 +81,8 @@ MUST_USE enum status queue_draft(const struct election_dir *dir, const char *key
  * The second takes and returns the status so far. Only if it returns ST_OK have all reached the
  * disk; until that is recorded, the caller must queue them again after a crash. */
 void queue_begin_mailing(void);
-/* Saves the single syncs with which a mailing begins, if it will have this many messages. */
-void queue_expect(size_t count);
+/* Begins the mailing of this many members' first codes.  None may be sent before it has ended. */
+void queue_begin_opening(size_t count);
 MUST_USE enum status queue_end_mailing(const struct election_dir *dir, enum status st,
                                        struct fault *fault);
 /* Returns when the mail identified by `key` was queued, in minutes since 1970, or 0 if it was

@@ -93,8 +93,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 		                     dir_path(&o->dir.work, LAYOUT_ROLL).text, fault);
 	if (st == ST_OK)
 		st = sign_in_store_all(o, &m, &cards, fault);
-	queue_begin_mailing();
-	queue_expect(cards.count);
+	queue_begin_opening(cards.count);
 	for (size_t i = 0; st == ST_OK && i < cards.count; i++) {
 		const size_t member = strtoul(cards.list[i].note, NULL, 10);
 
