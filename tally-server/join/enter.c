@@ -224,6 +224,24 @@ struct choice {
 	char label[2 * TALK_LINE];
 };
 
+/* The organiser's files decide, because those of her role as a trustee may not have arrived. */
+static bool opens_with_organiser(const struct member *m, const struct member *all, size_t count)
+{
+	static struct role r;
+	bool is_hers = false;
+
+	for (size_t i = 0; i < count && slot_is_trustee(m->slot) && !is_hers; i++) {
+		if (all[i].slot != SLOT_ORGANISER || member_is_locked(&all[i], MEMBER_TERMINAL_LOCK) ||
+		    memcmp(all[i].workflow_id, m->workflow_id, sizeof(m->workflow_id)) != 0)
+			continue;
+		r.member = all[i];
+		is_hers = roles_load(&r, "terminal", NULL) == ST_OK && roles_belong_together(&r, m);
+		snapshot_free(r.now);
+		r.now = NULL;
+	}
+	return is_hers;
+}
+
 /* Returns whether the member needs a window of its own.  Unless `lists_all`, its election must also
  * be going on. */
 static bool describe(struct choice *out, const struct member *all, size_t count, bool lists_all)
@@ -240,13 +258,10 @@ static bool describe(struct choice *out, const struct member *all, size_t count,
 		(void)snprintf(out->label, sizeof(out->label), "%s: %s (%s)", d->people.title, d->me.name,
 		               people_role_name(d->me.role));
 		is_choice = lists_all || !next_is_over(r.now);
-		for (size_t i = 0; i < count && slot_is_trustee(m->slot); i++)
-			is_choice &= !roles_belong_together(&r, &all[i]) ||
-			             member_is_locked(&all[i], MEMBER_TERMINAL_LOCK);
 	}
 	snapshot_free(r.now);
 	r.now = NULL;
-	return is_choice;
+	return is_choice && !opens_with_organiser(m, all, count);
 }
 
 /* Chooses among the roles that no other window has open, or else the newest finished one.

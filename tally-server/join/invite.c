@@ -132,6 +132,11 @@ bool invite_is_used(const struct member *organiser, unsigned int slot)
 	       mem_is_equal(claim.digest, digest, sizeof(digest));
 }
 
+bool invite_is_claimed(const struct member *organiser, const struct member *m)
+{
+	return invite_is_used(organiser, m->slot) && !invite_is_replaced(organiser, m);
+}
+
 bool invite_is_replaced(const struct member *organiser, const struct member *m)
 {
 	struct claim own, stored;

@@ -32,6 +32,8 @@ void invite_format(char out[static INVITATION_TEXT], const struct invitations *a
 MUST_USE enum status invite_claim(const struct member *organiser, const struct member *m,
                                   struct fault *fault);
 bool invite_is_used(const struct member *organiser, unsigned int slot);
+/* Has this member used its slot's current invitation?  The roster shows that only later. */
+bool invite_is_claimed(const struct member *organiser, const struct member *m);
 /* Has the organiser made a new invitation for this member's slot since it joined? */
 bool invite_is_replaced(const struct member *organiser, const struct member *m);
 /* Fills in the plan's invitations, and the keys of those who have used them.  Slots without an

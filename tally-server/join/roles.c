@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "crypto/mem.h"
+#include "tally-server/join/invite.h"
 
 #include <string.h>
 
@@ -186,5 +187,6 @@ bool roles_belong_together(const struct role *r, const struct member *other)
 	       memcmp(m->workflow_id, other->workflow_id, sizeof(m->workflow_id)) == 0 &&
 	       ((m->slot == SLOT_ORGANISER && other->slot == trustee) ||
 	        (m->slot == trustee && other->slot == SLOT_ORGANISER)) &&
-	       mem_is_equal(&r->now->held.roster.slot[other->slot], &other->own, sizeof(other->own));
+	       (mem_is_equal(&r->now->held.roster.slot[other->slot], &other->own, sizeof(other->own)) ||
+	        (m->slot == SLOT_ORGANISER && invite_is_claimed(m, other)));
 }

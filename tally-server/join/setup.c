@@ -73,11 +73,14 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 {
 	const char *const *inside = ARGV(MEMBER_KEYS, MEMBER_NODE, MEMBER_WORK, MEMBER_OUT, MEMBER_IN);
 	char parent[LIMIT_PATH_BYTES];
+	static bool is_later; /* an organiser's second role must sort after her first */
 	uint16_t random;
 	enum status st = file_join(parent, sizeof(parent), home, MEMBER_FOLDER);
 
 	*m = (struct member){ .slot = SLOT_ORGANISER };
 	rng_bytes(&random, sizeof(random));
+	random = (uint16_t)(random >> 1 | is_later << 15);
+	is_later = true;
 	if (st != ST_OK || snprintf(m->dir, sizeof(m->dir), "%s/%" PRIu64 "-%04x", parent,
 	                            clock_unix_s(), random) >= (int)sizeof(m->dir))
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
