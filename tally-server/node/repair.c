@@ -17,6 +17,7 @@
 
 #define DAMAGED  "damaged"
 #define HALTED   "halted"
+#define REVERTED "rolled-back"
 #define IMPORTED "imported.db"   /* the archive as a store, during a repair */
 
 enum { VIEWS_SKIPPED = 64 * CONSENSUS_VIEWS };
@@ -39,6 +40,18 @@ void repair_note_damage(const struct node *n)
 	/* Without this node, the others cannot reach a view in which it may sign again. */
 	if (info.is_closed && n->committee.q == n->committee.n)
 		mark(n, HALTED);
+}
+
+void repair_note_rollback(const struct node *n)
+{
+	char path[LIMIT_PATH_BYTES];
+	uint8_t id[BLOCK_ID_BYTES];
+	struct block_header tip;
+	const enum status st = store_tip(n->store, &tip, id);
+
+	if ((st == ST_OK ? tip.height < branch_tip(n->branch)->height : st != ST_AGAIN) &&
+	    settings_data(n->set, path, REVERTED) == ST_OK)
+		(void)!file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE);
 }
 
 static void remove_data(const struct node *n, const char *name)

@@ -25,5 +25,8 @@ MUST_USE enum status repair_run(const struct repair *r, struct fault *fault);
 /* Creates the file `damaged` in the node's data folder if it has lost data, and `halted` if the
  * chain cannot continue because of that. repair_run removes them. */
 void repair_note_damage(const struct node *n);
+/* Writes the file `rolled-back` afresh, unless the store still has the node's last block. Call it
+ * when the node stops, because only its memory shows that the disk went back. */
+void repair_note_rollback(const struct node *n);
 
 #endif

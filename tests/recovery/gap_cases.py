@@ -7,6 +7,7 @@ operator answers truly or not at all, but adds --yes to whatever the server wait
 """
 import glob
 import os
+import pathlib
 import re
 import shutil
 import signal
@@ -805,6 +806,24 @@ def a_short_rollback(minutes=0):
         s.roll_back(disk)
         s.operate("backup")
         expect_warning(s, e)
+
+
+def a_volume_goes_back_under_running_nodes():
+    """The snapshot is younger than the record, so only the nodes' files change."""
+    with OperatedServer() as s:
+        e = opened(s)
+        stopped = s.freeze()
+        data = pathlib.Path(e.folder, "private").glob("*/data/*")
+        files = {file: file.read_bytes() for file in data if file.is_file()}
+        send(stopped, signal.SIGCONT)
+        vote(s, e, LATE)
+        stopped = s.freeze()
+        for file, content in files.items():
+            file.write_bytes(content)
+        send(stopped, signal.SIGCONT)
+        s.halt()
+        s.start()
+        s.wait_for("the question", s.questions)
 
 
 def a_rollback_that_the_backup_host_has_missed():

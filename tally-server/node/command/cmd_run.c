@@ -6,7 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/crash.h"
 #include "tally-server/node/command/own.h"
-#include "tally-server/node/node.h"
+#include "tally-server/node/repair.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -65,6 +65,7 @@ static enum status open_and_run(struct node *n, const struct settings *set,
 	to_wake = n->link;
 	st = node_run(n);
 	to_wake = NULL;
+	repair_note_rollback(n);
 	log_begin(&line, LOG_LEVEL_INFO, "stopped");
 	log_number(&line, "height", branch_tip(n->branch)->height);
 	log_status(&line, st);

@@ -5,6 +5,7 @@
 #include "tally-server/hosted/supervisor/copies/continuity.h"
 
 #include "common/base/clock.h"
+#include "tally-server/hosted/election/backup/chains.h"
 
 #include <linux/magic.h>
 #include <stdatomic.h>
@@ -28,14 +29,40 @@ static struct {
 } * shared;
 
 /* The kernel sets both numbers, so not even an exact copy of the file has the same version. */
-static uint64_t version_of(const struct dir *work)
+static uint64_t version_of_file(const struct dir *d, const char *name)
 {
 	struct stat file;
 
-	if (stat(dir_path(work, PRESENCE_FILE).text, &file) != 0)
+	if (lstat(dir_path(d, name).text, &file) != 0)
 		return 0;
 	return file.st_ino + (uint64_t)file.st_ctim.tv_sec * 1000000000 +
 	       (uint64_t)file.st_ctim.tv_nsec;
+}
+
+static uint64_t version_of_nodes(const struct dir *d)
+{
+	uint64_t sum = 0;
+
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
+		sum += version_of_file(d, FORMAT(NODE_DATA "/rolled-back",
+		                                 layout_name(NODE_FOLDER, i).text));
+	return sum;
+}
+
+/* A snapshot that is younger than the record does not change it, but the nodes notice. */
+static uint64_t version_of(const struct dir *work)
+{
+	const struct dir home = dir_child(work, "..");
+	uint64_t sum = version_of_file(work, PRESENCE_FILE);
+
+	if (sum == 0)
+		return 0;
+	for (unsigned int i = 1; dir_has(&home, FORMAT(MEETING_ROUND, i)); i++) {
+		const struct dir round = dir_child(&home, FORMAT(MEETING_ROUND, i));
+
+		sum += version_of_nodes(&round);
+	}
+	return sum + version_of_nodes(work);
 }
 
 /* --- within one run of the supervisor --------------------------------------------------------- */
