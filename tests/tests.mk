@@ -78,7 +78,7 @@ TEST_LDFLAGS := $(if $(SAN)$(filter-out file,$(origin OPT)),,-Xlinker --strip-de
 TRUNCATION := $(call obj,tests/testlib/truncation.c)
 
 # Helpers shared by the unit tests.
-TEST_LIB := $(call obj,$(wildcard tests/unit/lib/*.c))
+TEST_LIB := $(call obj,$(wildcard tests/unit/lib/*.c) tests/testlib/old_formats.c)
 
 # The objects go into static libraries, so that a test links only what it uses.
 LIBSERVER := $(BUILD)/lib/libkserver.a
@@ -169,12 +169,13 @@ $(LINKAGE):
 
 define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(TRUNCATION) \
-                     $(call obj,tests/testlib/old_formats.c) $(PARTS_$(1)) $(LINKAGE)
+                     $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(call step,link,$$@)
 	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(LINKED) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
+$(BUILD)/cheap/tally-officer: $(call obj,tests/testlib/old_formats.c)
 
 # The helper programs are linked in the same way.
 $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) \

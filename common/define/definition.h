@@ -33,18 +33,19 @@ struct card_source card_source_folder(const char *folder);
  * Otherwise *out is NULL and *why, if not NULL, tells path, line and reason.  Statuses are those
  * of manifest_load and of cards->read.
  *
- * A definition that does not say its format is of the one that takes it (formats-files.md 2.13).
+ * The manifest has the newest format (formats-files.md 2.13).
  */
 MUST_USE enum status definition_compile(struct manifest **out, struct refusal *why,
                                         const void *text, size_t len,
                                         const struct card_source *cards);
 
-/* The same.  by: the path of the member that decided the format; "format": none did; "": the
- * definition says it. */
-MUST_USE enum status definition_compile_by(struct manifest **out,
-                                           char by[static REFUSAL_PATH_BYTES],
-                                           struct refusal *why, const void *text, size_t len,
-                                           const struct card_source *cards);
+struct jnode;
+typedef enum status definition_defaults(const struct jnode *root);
+/* The same, with one of the functions of defaults.h. */
+MUST_USE enum status definition_compile_with(struct manifest **out, struct refusal *why,
+                                             const void *text, size_t len,
+                                             const struct card_source *cards,
+                                             definition_defaults *complete);
 
 /* What must be known before there are cards. */
 struct definition_glance {
@@ -54,11 +55,5 @@ struct definition_glance {
 };
 /* What is not there, or cannot be read, is as usual: definition_compile judges it. */
 void definition_glance(struct definition_glance *out, const void *text, size_t len);
-
-/* Does the manifest's format count a ranking by a rule that can elect the wrong people? */
-bool definition_is_outdated(const struct manifest *m);
-/* Replaces such a manifest, which nobody has signed, by one of the newest format. *m is NULL after
- * a failure. */
-MUST_USE enum status definition_renew(struct manifest **m, struct refusal *why);
 
 #endif

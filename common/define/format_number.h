@@ -22,14 +22,4 @@ static inline bool format_number_includes_7(long long format)
 	return format >= MANIFEST_FORMAT_7;
 }
 
-static inline bool format_number_includes_8(long long format)
-{
-	return format >= MANIFEST_FORMAT_8;
-}
-
-static inline bool format_number_includes_9(long long format)
-{
-	return format >= MANIFEST_FORMAT_9;
-}
-
 #endif

@@ -2,8 +2,7 @@
  * manifest_keys.c: every key of the manifest's election, contests and options, and the format that
  * introduced it (formats-files.md §2, 2.13; protocol.md C1).
  *
- * To add a key, put it in KEYS. It is then refused in earlier formats and with Belenios suites, and
- * a definition that uses it and names no format gets the key's format.
+ * To add a key, put it in KEYS. It is then refused in earlier formats and with Belenios suites.
  */
 #include "common/define/manifest_load.h"
 
@@ -101,7 +100,6 @@ const char *load_key_at(unsigned int object, size_t index)
 struct search {
 	enum manifest_format format;
 	bool is_belenios;
-	bool is_thorough;   /* it also finds the values that their own loaders refuse */
 };
 
 /* The alphabetically first key of this format that the object has, or NULL. */
@@ -124,41 +122,18 @@ static bool has_word(const json_t *object, const char *key, const char *word)
 	return value != NULL && strcmp(value, word) == 0;
 }
 
-static bool has_long_text(json_t *texts)
-{
-	for (void *i = json_object_iter(texts); i != NULL; i = json_object_iter_next(texts, i)) {
-		const char *text = json_string_value(json_object_iter_value(i));
-
-		if (text != NULL && manifest_is_long_text(text))
-			return true;
-	}
-	return false;
-}
-
 /* An older key of a contest whose value needs the format that is searched for, or NULL. */
 static const char *find_value(const json_t *contest, const struct search *s)
 {
-	const struct count_rule *rule = count_find(json_string_value(json_object_get(contest, "rule")));
-	const size_t options = json_array_size(json_object_get(contest, "options"));
 	const json_t *quorum = json_object_get(contest, "quorum");
 
-	if (s->format == MANIFEST_FORMAT_5) {
-		if (json_is_object(json_object_get(contest, "needed")))
-			return "needed";
-		if (json_is_object(quorum) || (quorum != NULL && has_word(contest, "type", "ranked")))
-			return "quorum";
-		return has_word(contest, "order", "shuffled") ? "order" : NULL;
-	}
-	if (!s->is_thorough || s->format < MANIFEST_FORMAT_6)
+	if (s->format != MANIFEST_FORMAT_5)
 		return NULL;
-	if (rule != NULL && rule->first_format == s->format)
-		return "rule";
-	if (rule != NULL && rule->caps_format == s->format &&
-	    json_object_get(contest, "categories") != NULL)
-		return "categories";
-	return s->format == MANIFEST_FORMAT_6 && json_object_get(contest, "apportion") == NULL &&
-	       json_integer_value(json_object_get(contest, "seats")) > (json_int_t)options ? "seats" :
-	       NULL;
+	if (json_is_object(json_object_get(contest, "needed")))
+		return "needed";
+	if (json_is_object(quorum) || (quorum != NULL && has_word(contest, "type", "ranked")))
+		return "quorum";
+	return has_word(contest, "order", "shuffled") ? "order" : NULL;
 }
 
 static enum status refuse_in(const struct jnode *at, unsigned int object, const struct search *s)
@@ -168,9 +143,6 @@ static enum status refuse_in(const struct jnode *at, unsigned int object, const 
 
 	if (key == NULL)
 		key = find_key(at->json, object, s->format);
-	if (key == NULL && s->is_thorough && s->format == MANIFEST_FORMAT_5 &&
-	    has_long_text(json_object_get(at->json, "description")))
-		key = "description";
 	if (key == NULL)
 		return ST_OK;
 	node = jnode_child(at, key);
@@ -206,7 +178,7 @@ static enum status refuse_addition(const struct jnode *root, const struct search
 
 enum status load_refuse_additions(const struct manifest *m, const struct jnode *root)
 {
-	struct search s = { MANIFEST_FORMAT_NEWEST, m->suite != group_ristretto255(), false };
+	struct search s = { MANIFEST_FORMAT_NEWEST, m->suite != group_ristretto255() };
 	enum status st = ST_OK;
 
 	for (; st == ST_OK && s.format >= MANIFEST_FORMAT_4; s.format--)
@@ -218,23 +190,10 @@ enum status load_refuse_additions(const struct manifest *m, const struct jnode *
 enum status load_without_group(const struct manifest *m, const struct jnode *root)
 {
 	const bool is_first = m->format == MANIFEST_FORMAT_1;
-	struct search s = { is_first ? MANIFEST_FORMAT_5 : MANIFEST_FORMAT_8, true, false };
+	struct search s = { is_first ? MANIFEST_FORMAT_5 : MANIFEST_FORMAT_8, true };
 
 	for (; s.format <= MANIFEST_FORMAT_NEWEST; s.format++)
 		if (s.format > m->format && refuse_in(root, IN_ELECTION, &s) != ST_OK)
 			return ST_DEFINITION;
 	return ST_VERSION;
-}
-
-unsigned int load_find_format(char path[static REFUSAL_PATH_BYTES], const struct jnode *root)
-{
-	struct refusal found;
-	const struct jnode probe = { .json = root->json, .why = &found };
-
-	for (struct search s = { MANIFEST_FORMAT_NEWEST, false, true }; s.format > 1; s.format--)
-		if (refuse_addition(&probe, &s) != ST_OK) {
-			memcpy(path, found.path, REFUSAL_PATH_BYTES);
-			return s.format;
-		}
-	return 0;
 }

@@ -50,8 +50,6 @@ MUST_USE enum status load_refuse_additions(const struct manifest *m, const struc
 /* The answer of a program that lacks the suite's group: ST_VERSION, or a refusal of an election key
  * that is too new, where release 0.7.0 refused that key too. */
 MUST_USE enum status load_without_group(const struct manifest *m, const struct jnode *root);
-/* The newest format whose additions a definition uses, and the path of one; 0 if it uses none. */
-unsigned int load_find_format(char path[static REFUSAL_PATH_BYTES], const struct jnode *root);
 
 /* These two are a part of load_day, and the other three come after it. */
 MUST_USE enum status load_deadlines(struct manifest_day *d, const struct jnode *root);

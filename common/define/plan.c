@@ -3,7 +3,7 @@
  */
 #include "common/define/plan.h"
 
-#include "common/define/manifest_load.h"
+#include "common/define/jnode.h"
 #include "common/define/names.h"
 #include "common/define/plan_rules.h"
 #include "common/text/text.h"
@@ -242,41 +242,6 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "remote", remote_of(p));
 }
 
-/* Format 7 corrects the causes of vacancies with both caps and re-opening. */
-static bool needs_format7(const struct plan *p)
-{
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->rules.reopen > 0 && c->rules.categories.len > 0)
-			return true;
-	return p->format_min >= MANIFEST_FORMAT_7;
-}
-
-/* Chooses format 3, which earlier releases can verify, unless a rule needs a later one. */
-static enum manifest_format format_for(const struct plan *p, json_t *definition)
-{
-	const struct jnode root = { .json = definition };
-	char path[REFUSAL_PATH_BYTES];
-	const unsigned int by_keys = load_find_format(path, &root);
-
-	if (by_keys >= MANIFEST_FORMAT_9 || p->format_min >= MANIFEST_FORMAT_9)
-		return MANIFEST_FORMAT_10;
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->ranked != NULL &&
-		    (c->rules.reopen > 0 || (!plan_is_compared(c) && c->rules.categories.len > 0)))
-			return MANIFEST_FORMAT_10;
-	if (by_keys == MANIFEST_FORMAT_8 || p->format_min == MANIFEST_FORMAT_8)
-		return MANIFEST_FORMAT_8;
-	if (needs_format7(p))
-		return MANIFEST_FORMAT_7;
-	if (by_keys >= MANIFEST_FORMAT_5 || p->format_min >= MANIFEST_FORMAT_5)
-		return by_keys > p->format_min ? (enum manifest_format)by_keys : p->format_min;
-	/* STV needs format 4's tie-breaking and mixing (protocol.md C2, C4). */
-	for (uint16_t i = 0; i < p->contests; i++)
-		if (p->contest[i].ranked != NULL && !plan_is_compared(&p->contest[i]))
-			return MANIFEST_FORMAT_4;
-	return by_keys == MANIFEST_FORMAT_4 ? MANIFEST_FORMAT_4 : MANIFEST_FORMAT_3;
-}
-
 /* hall.md 1.5, 1.6. A run-off lists its contests before its uncontested posts. */
 static json_t *previous_of(const struct plan *p)
 {
@@ -321,7 +286,7 @@ static json_t *write_all(const struct plan *p)
 		plan_rules_add(contest, p, &p->contest[i]);
 		(void)json_array_append_new(contests, contest);
 	}
-	out = json_pack("{s:i, s:o, s:o, s:i, s:o, s:s, s:s}", "format", MANIFEST_FORMAT_3,
+	out = json_pack("{s:i, s:o, s:o, s:i, s:o, s:s, s:s}", "format", MANIFEST_FORMAT_NEWEST,
 	                "title", text_of(p, &p->title), "languages", languages, "threshold",
 	                (int)p->threshold, "trustees", trustees, "registrar", p->registrar, "officer",
 	                p->officer);
@@ -338,7 +303,6 @@ static json_t *write_all(const struct plan *p)
 	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */
 	(void)json_object_set_new(out, "styles", styles);
 	(void)json_object_set_new(out, "contests", contests);
-	(void)json_object_set_new(out, "format", json_integer(format_for(p, out)));
 	return out;
 }
 

@@ -126,19 +126,16 @@ struct plan {
 	bool has_finish;                       /* false: finish_minutes has its default */
 	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
-	enum manifest_format format_min;       /* a later one is chosen only if the plan needs it */
-	uint32_t counting_rules;               /* as a form gives it; no count depends on it */
 	bool counts_again;                     /* if a winner declines */
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */
 	struct manifest_remote remote;         /* settings for online voting */
-	/* Any of the following makes it an election of format 5. */
 	struct manifest_text description;
 	struct manifest_claims claims;
 	uint32_t papers, removals;             /* most paper ballots, and most removed members */
 	const char *members_close;             /* with papers, written like closes; NULL: closes */
-	const char *logo;                      /* like a picture; both need format 7 */
+	const char *logo;                      /* like a picture */
 	/* These make it an election in a hall (docs/spec/hall.md). */
 	bool is_hall;
 	bool has_paper_record;             /* with is_hall */

@@ -78,7 +78,7 @@ static bool respell(char out[static FOLD_BYTES], const char *text, enum search_f
 	return is_ascii;
 }
 
-void search_key(char out[static FOLD_BYTES], const char *text, enum search_form form)
+static void search_key(char out[static FOLD_BYTES], const char *text, enum search_form form)
 {
 	char folded[FOLD_BYTES];
 

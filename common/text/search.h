@@ -16,9 +16,7 @@ enum search_form {
 	SEARCH_FORMS
 };
 
-/* Like fold, but also transliterates, and drops Arabic and Hebrew vowel marks. */
-void search_key(char out[static FOLD_BYTES], const char *text, enum search_form form);
-/* search_key, followed by fold_words. */
+/* Like fold_words, but also transliterates, and drops Arabic and Hebrew vowel marks. */
 void search_words(char out[static FOLD_BYTES], const char *text, enum search_form form);
 bool search_contains(const char *text, const char *typed);
 bool search_is_same(const char *text, const char *typed);   /* equal keys in either form */

@@ -484,9 +484,6 @@ paths:
     get:
       operationId: searchMembers
       summary: Search the members
-      description: >-
-        Whether somebody has voted is given only for a search of at least three characters that
-        finds at most three members.
       parameters:
         - name: q
           in: query
@@ -1048,20 +1045,8 @@ components:
       additionalProperties: false
       properties:
         title: {$ref: "#/components/schemas/Text"}
-        format:
-          type: integer
-          minimum: 0
-          maximum: 8
-          description: >-
-            From 5 on, the organisation and the operator are signed, and removed members leave the base
-            of turnout and quorum. Otherwise the election gets the oldest format that can describe it.
-            `meek`, `is_reopen` and more seats than options give format 6; STV with groups, and a
-            ranking with `is_reopen`, give 10. See also the problems `old-partner` and `vacant`.
-        counting_rules:
-          type: integer
-          minimum: 0
-          maximum: 8
-          description: Accepted for stored drafts. Every draft gets the corrected rules.
+        format: {type: integer, minimum: 0, maximum: 10, description: It has no effect.}
+        counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
         ballot_checks:
           type: integer
           minimum: 0
@@ -1084,7 +1069,7 @@ components:
             words: {type: integer, minimum: 0, maximum: 1000000}
             supporters: {type: integer, minimum: 0, maximum: 1000000}
         logo: {$ref: "#/components/schemas/PictureHash"}
-        colour: {type: string, maxLength: 64, description: 'Like "#1a6b4f", or "". It gives format 7.'}
+        colour: {type: string, maxLength: 64, description: 'Like "#1a6b4f", or "".'}
         remind_non_voters: {type: boolean, description: Automatic reminders skip members who have voted.}
         remind_with_link:
           type: boolean
@@ -1100,7 +1085,9 @@ components:
           type: integer
           minimum: 0
           maximum: 1000000
-          description: With fewer ballots, no result is published. 0 is the default.
+          description: >-
+            With fewer ballots, no result is published. 0 is ten, lowered to the quorum or a third of the
+            list, but not below five. With a smaller quorum or list, the problem `minimum` asks for it.
         late_members:
           type: integer
           minimum: 0
@@ -1128,9 +1115,7 @@ components:
         opens: {$ref: "#/components/schemas/LocalTime"}   # null: as soon as possible
         closes: {$ref: "#/components/schemas/LocalTime"}
         announce_by: {$ref: "#/components/schemas/LocalTime"}   # null: the result is not held
-        strict_minimum:
-          type: boolean
-          description: The operator must approve a count that reaches `minimum` only with papers.
+        strict_minimum: {type: boolean, deprecated: true}
         voted_list:
           type: boolean
           description: The organisers get `voted.csv` after the close, and voters are told so.
@@ -1145,7 +1130,7 @@ components:
       type: object
       additionalProperties: false
       description: >-
-        Rules for the questions of kind `people`. Using one gives format 8. If the candidates need
+        Rules for the questions of kind `people`. If the candidates need
         a rule that is absent, the problem `missing` asks for it. A form has its own rules.
       properties:
         one_post: {type: boolean, description: A winner is not counted in later questions.}
@@ -1192,7 +1177,7 @@ components:
           description: >-
             `drawn` reorders the draft's options once, at the start. `rotated` and `shuffled` differ
             for each voter.
-        no_further_places: {type: boolean, description: "STV ends when `is_reopen` wins. Format 7."}
+        no_further_places: {type: boolean, description: "STV ends when `is_reopen` wins."}
         allows_equal: {type: boolean, description: Equal ranks; only for pairwise methods.}
         options: {type: array, maxItems: 128, items: {$ref: "#/components/schemas/Option"}}
         seats: {type: integer, minimum: 0, maximum: 128, default: 1}
@@ -1241,7 +1226,7 @@ components:
         picture: {$ref: "#/components/schemas/PictureHash"}
         nomination: {type: integer, minimum: 0, description: Set by the server. Keep it.}
         is_reopen: {type: boolean, description: It re-opens nominations. At most one option does.}
-    PictureHash: {type: string, maxLength: 64, description: 'Of an upload, or "". It gives format 7.'}
+    PictureHash: {type: string, maxLength: 64, description: 'Of an upload, or "".'}
     Picture:
       type: object
       required: [sha256]
@@ -1358,7 +1343,6 @@ components:
         mail_minutes: {type: integer, description: About how long it takes to mail all members.}
         reminders: {type: array, items: {type: integer}}
         counts_removed: {type: boolean, description: Removed members stay in the quorum's base.}
-        format_note: {type: string, description: Present if a feature has selected the format.}
         keep_days: {type: integer, description: The member list is kept so long after the result.}
     Preview:
       type: object
@@ -1585,7 +1569,6 @@ components:
               reason: {type: string, description: Why the mail was refused.}
               has_bounced: {type: boolean, description: "It was accepted, and came back later."}
               postal: {type: string, description: "The postal address, with | between its lines."}
-              has_voted: {type: boolean}
     NamedMembers:
       type: array
       items:
@@ -1783,7 +1766,7 @@ components:
         needed: {type: integer, description: The votes that the majority required.}
         decimals: {type: integer, description: "Implied in weighted `votes`, `blank` and `needed`."}
         has_quorum: {type: boolean}
-        vacant_seats: {type: integer, description: "Format 6: several seats, or `is_reopen`."}
+        vacant_seats: {type: integer, description: "With several seats, or `is_reopen`."}
         tied_seats: {type: integer, description: All seats that are open while there is a tie.}
         tie:
           type: object
@@ -2013,9 +1996,9 @@ components:
           description: Of ballots, minutes, and all sentences about the meeting.
         zone: {type: string, maxLength: 64}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
-        counting_rules: {type: integer, minimum: 0, maximum: 8, description: It has no effect.}
+        counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
         sends_links: {type: boolean, description: Members with an address get their card by email.}
-        holder: {type: string, enum: [server, phones], default: server}
+        holder: {type: string, enum: [server, phones], description: Required for the start.}
     AgendaItem:
       type: object
       description: With fewer than two names, members vote yes or no.

@@ -1,7 +1,6 @@
 /*
  * cmd_define.c: keygen, check, define, genesis.
  */
-#include "common/define/format_number.h"
 #include "tally-server/officer/differencing.h"
 #include "tally-server/officer/form/answer_names.h"
 #include "tally-server/officer/form/form.h"
@@ -34,23 +33,11 @@ int run_keygen(void)
 
 /* --- definition ------------------------------------------------------------------------------ */
 
-/* A definition must not mean something else than its writer thought without a word. */
-static void tell_format(const struct manifest *m, const char *by)
-{
-	if (strcmp(by, "format") == 0)
-		cli_say("note: the definition does not specify a format, so format %u is used", m->format);
-	else if (by[0] != '\0')
-		cli_say("note: the definition does not specify a format; because of \"%s\", format %u is "
-		        "used", by, m->format);
-}
-
 static enum status compile(struct manifest **out, struct fault *fault)
 {
-	char by[REFUSAL_PATH_BYTES];
-	enum status st = define_read(out, by, opt.definition, fault);
+	enum status st = define_read(out, opt.definition, defaults_for_new, fault);
 
 	if (st == ST_OK) {
-		tell_format(*out, by);
 		lookalikes_report(*out, form_print_warning);
 		answer_names_report(*out, form_print_warning);
 	}

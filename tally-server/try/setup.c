@@ -70,15 +70,13 @@ static enum status adapt(json_t *definition, struct manifest **m, struct fault *
 	static const char *const DROPPED[] = {
 		"opens", "closes", "closing", "members_close", "announce_by", "remote", "card_changes",
 		"officer_deputy", "registrar_deputy", "engine", "suite", "belenios", "revote", "operator",
-		"voted_list", "batch_min", "tests_per_kiosk",
+		"voted_list", "batch_min", "tests_per_kiosk", "format",
 	};
 	char *text = NULL;
 	enum status st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
 
 	for (size_t i = 0; i < sizeof(DROPPED) / sizeof(DROPPED[0]); i++)
 		(void)json_object_del(definition, DROPPED[i]);
-	if (json_integer_value(json_object_get(definition, "format")) == 1)
-		(void)json_object_del(definition, "format");   /* it has no finish_minutes */
 	manifest_free(*m);
 	*m = NULL;
 	if (json_object_update_new(definition, json_pack(

@@ -11,8 +11,8 @@
  * The answer has "steps": all posts after the count and after each decision. Or it has "refused".
  */
 #include "common/audit/result_count.h"
-#include "common/define/definition.h"
 #include "tests/unit/lib/must.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include <jansson.h>
@@ -53,8 +53,8 @@ static struct manifest *compile(struct refusal *why, json_t *part)
 	must(json_object_set_new(json_array_get(json_object_get(all, "styles"), 0), "contests",
 	                         ids) == 0);
 	must(json_object_update(all, part) == 0 && (text = json_dumps(all, 0)) != NULL);
-	if (definition_compile(&m, why, text, strlen(text), &(struct card_source){ read_card, NULL }) !=
-	    ST_OK)
+	if (old_formats_compile(&m, why, text, strlen(text),
+	                        &(struct card_source){ read_card, NULL }) != ST_OK)
 		m = NULL;
 	free(text);
 	json_decref(all);

@@ -6,6 +6,7 @@
  */
 #include "crypto/mem.h"
 #include "tests/fuzz/printable.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 
 #include <string.h>
@@ -40,7 +41,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	cards = parties_source(&people);
 	/* Text that was never parsed, too. */
 	must(refusal_line((const char *)data, len, "contests[1].options[0].name.fr") >= 1);
-	if (definition_compile(&m, &why, data, len, &cards) != ST_OK) {
+	if (old_formats_compile(&m, &why, data, len, &cards) != ST_OK) {
 		must(m == NULL);
 		check_refusal(&why, data, len);
 		return 0;

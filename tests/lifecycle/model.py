@@ -13,6 +13,7 @@ The model allows the losses that no design can prevent (docs/check/threat-model.
 import dataclasses
 import itertools
 import math
+import os
 
 from testlib.servers import coop   # the sample election of a housing co-operative
 
@@ -179,8 +180,9 @@ class Model:
         return len(self.counted())
 
     def base(self):
-        """Of turnout and quorum.  Drafts of older clients keep counting removed members."""
-        has_removals = not {"format_5", "format_6", "format_7", "paper"}.isdisjoint(self.options)
+        """Of turnout and quorum.  Earlier releases' drafts may keep counting removed members."""
+        has_removals = not os.environ.get("OLD") or not {
+            "format_5", "format_6", "format_7", "paper"}.isdisjoint(self.options)
         return len(self.members) - has_removals * len(self.having("removed"))
 
     def quorum(self):

@@ -139,7 +139,7 @@ def one_domain_that_blocks_holds_up_no_other(s):
 def a_meeting_reports_the_pause_of_one_domain(s):
     addresses = [f"hall{i}@{A_THIRD[i % 3]}" for i in range(15)]
     e = s.kim.create("meeting")
-    e.put("/draft", {"title": "hall", "chair": "Kim Roe", "zone": "UTC"})
+    e.put("/draft", {"title": "hall", "chair": "Kim Roe", "zone": "UTC", "holder": "server"})
     e.put("/files/members", "\n".join(["Email", *addresses]).encode())
     e.order("agenda", text="Buy a boat?\n")
     e.order("start")

@@ -7,7 +7,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
-#include "common/define/format_number.h"
 #include "common/office/office.h"
 #include "common/prompt/platform.h"
 #include "common/table/book.h"
@@ -166,7 +165,7 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 	else if (form_asks(question, "trustees who can count"))
 		form_keep_number(r, &p->threshold, answer, LIMIT_TRUSTEES);
 	else if (form_asks(question, "version of the counting rules"))
-		form_keep_number(r, &p->counting_rules, answer, MANIFEST_FORMAT_NEWEST);
+		return true;   /* stored forms have this row */
 	else if (form_asks(question, "one post each"))
 		read_yes(r, &r->f->one_post, answer);
 	else if (form_asks(question, "count again if a winner declines"))
@@ -302,7 +301,6 @@ static void read_election(struct form_reading *r)
 		form_read_website(r);
 	go_to(r, "website for voting");
 	form_check_remote(r);
-	r->f->is_new_file = format_number_includes_9(r->f->plan.counting_rules);
 	go_to(r, "paper record");
 	form_check_paper_record(r);
 	r->f->plan.opens = moment(r, "polls open at", r->hours->opens);

@@ -9,6 +9,7 @@
 #include "common/base/clock.h"
 #include "common/count/outcome.h"
 #include "common/define/consequence.h"
+#include "common/define/minimum.h"
 #include "common/desk/website.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/saved_answers.h"
@@ -23,7 +24,6 @@
 #include <string.h>
 
 enum { INDENT = 5 };           /* of the rules below a question */
-enum { USUAL_MINIMUM = 10 };   /* the default of publish_min (formats-files.md 2.1) */
 
 /* Maps each numbered line of the summary to the setting that it shows. */
 struct lines {
@@ -218,7 +218,7 @@ static void warn_of_low_quorum(const struct plan *p, uint32_t minimum)
 
 static void say_minimum(struct lines *l, const struct plan *p)
 {
-	const uint32_t votes = p->publish_min > 0 ? p->publish_min : USUAL_MINIMUM;
+	const uint32_t votes = p->publish_min > 0 ? p->publish_min : minimum_for_plan(p, 0);
 	char text[TALK_LINE];
 
 	(void)snprintf(text, sizeof(text),
@@ -512,8 +512,8 @@ static enum status ask_change(struct form *f, const struct lines *l, const struc
 /* Only `kalpis new` has the screens that ask for the register's count (docs/spec/hall.md 1.2). */
 static bool is_hall(const struct form *f)
 {
-	return f->workflow == FORM_NETWORK && (!f->is_file || f->is_new_file) && !f->keeps_old_format &&
-	       !f->for_belenios && f->plan.remote.gateways_len == 0 && f->plan.papers == 0;
+	return f->workflow == FORM_NETWORK && !f->keeps_old_format && !f->for_belenios &&
+	       f->plan.remote.gateways_len == 0 && f->plan.papers == 0;
 }
 
 enum status form_confirm(struct form *f, bool *is_right)
@@ -524,8 +524,6 @@ enum status form_confirm(struct form *f, bool *is_right)
 	bool is_wrong = false, is_future, is_valid;
 	enum status st = entered == NULL ? ST_NO_MEMORY : f->is_settled ? ST_OK : form_ask_unsaid(f);
 
-	if (f->workflow == FORM_NETWORK && !f->is_file)
-		f->plan.format_min = MANIFEST_FORMAT_5; /* there, a replaced card delays no count */
 	f->plan.is_hall = is_hall(f);
 	if (f->plan.is_hall)
 		f->plan.late_voters = FORM_USUAL_LATE_PLACES;

@@ -27,9 +27,6 @@ void form_check_paper_record(const struct form_reading *r)
 	else if (f->workflow != FORM_NETWORK || f->keeps_old_format)
 		form_mistake(r, "a paper record needs an election that is set up with kalpis new, in a "
 		                "hall. Answer no here, or start a new election with that command");
-	else if (!f->is_new_file)
-		form_mistake(r, "a paper record needs version 9 of the counting rules. Copy your answers "
-		                "into a new form");
 }
 
 enum status form_ask_paper_record(struct form *f)

@@ -212,14 +212,9 @@ static void note_contest(struct form *f, const struct plan_contest *c)
 		              form_declare(text, &f->plan, c, words_locale()));
 	for (const struct plan_option *o = c->option; o < c->option + c->options; o++)
 		note_person(f, c, o);
-	if (unsound == NULL)
-		return;
-	/* Older forms keep what they could do. */
-	if (c->ranked != NULL && (c->kind == PLAN_POST || !c->rules.no_further_places))
+	if (unsound != NULL)
 		findings_mistake(&f->found, f->contest_row[c - f->plan.contest], NULL, "%s: %s",
 		                 c->title.in[0], fault_word(unsound));
-	else
-		findings_note(&f->found, "%s: %s", c->title.in[0], fault_word(unsound));
 }
 
 /* Notes are not shown together with an error, so the advice says who is elected, if that fits. */

@@ -247,8 +247,10 @@ void form_settle_unopposed(struct plan *p, struct plan_contest *c, bool needs_vo
 		return;
 	for (uint16_t i = 0; i == 0 || i < p->languages; i++)
 		name->in[i] = words_in(p->languages == 0 ? "en" : p->language[i], "Re-open nominations");
-	if (c->ranked == NULL && c->rules.each_max <= 1 && c->max > c->options)
-		c->max = c->options;
+	if (c->ranked == NULL) {   /* one tick, for the candidate or against */
+		c->max = 1;
+		c->rules.each_max = 0;
+	}
 	c->rules.reopen = ++c->options;
 }
 

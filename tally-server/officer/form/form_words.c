@@ -49,9 +49,6 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	            "to be pressured") },
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
 	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
-	{ WORDS("Version of the counting rules"), "9",
-	  "~" WORDS("Leave this as it is. With 7, a ranked question that can re-open nominations may "
-	            "elect a candidate whom most voters rejected") },
 	{ WORDS("One post each"), "",
 	  "~" WORDS("yes: whoever wins a post is not counted for those further down the ballot") },
 	{ WORDS("Count again if a winner declines"), "",
@@ -215,6 +212,7 @@ static void add_terms(void)
 	add_term(WORDS("equal"));
 	add_term(WORDS("free place"));
 	add_term(WORDS("nobody"));
+	add_term(WORDS("Version of the counting rules"));   /* only in stored forms */
 	for (unsigned int s = 0; s < FORM_SHEETS; s++) {
 		add_term(FORM_SHEET[s].name);
 		for (size_t r = 0; r < FORM_SHEET[s].rows; r++)

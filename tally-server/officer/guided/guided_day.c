@@ -144,8 +144,7 @@ enum status guided_define(struct keyring *s, struct fault *fault)
 	const struct card_source cards = { .read = read_card, .ctx = d };
 	struct manifest *m;
 	bool changes = false;
-	char format_by[REFUSAL_PATH_BYTES];
-	enum status st = define_compile(&m, format_by, (const uint8_t *)d->people.definition,
+	enum status st = define_compile(&m, (const uint8_t *)d->people.definition,
 	                                d->people.definition_len, &cards, "the election", fault);
 
 	if (st != ST_OK)

@@ -209,7 +209,7 @@ static enum status import_about(const struct import *im, const struct jnode *roo
 	if (!json_is_string(description.json))
 		return jnode_refuse(&description, ST_FORMAT, "this must be a string, \"...\"");
 	im->facts->has_description = json_string_length(description.json) > 0;
-	if ((st = put(im->definition, "format", json_integer(MANIFEST_FORMAT_3))) != ST_OK ||
+	if ((st = put(im->definition, "format", json_integer(MANIFEST_FORMAT_NEWEST))) != ST_OK ||
 	    (st = put_text(im, im->definition, "title", title)) != ST_OK ||
 	    (st = put(im->definition, "languages", json_pack("[s]", im->parties->language))) != ST_OK ||
 	    (st = put(im->definition, "suite", json_string(im->parties->suite))) != ST_OK)

@@ -14,16 +14,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
-                           const uint8_t *text, size_t len, const struct card_source *cards,
+static enum status compile(struct manifest **out, const uint8_t *text, size_t len,
+                           const struct card_source *cards, definition_defaults *complete,
                            const char *called, struct fault *fault)
 {
 	struct refusal why = { "", "", 0 };
 	const char *where;
-	enum status st = definition_compile_by(out, by, &why, text, len, cards);
+	enum status st = definition_compile_with(out, &why, text, len, cards, complete);
 
-	if (st == ST_OK && definition_is_outdated(*out))
-		st = definition_renew(out, &why);
 	if (st == ST_OK && (st = names_check(&why, text, len)) != ST_OK) {
 		manifest_free(*out);
 		*out = NULL;
@@ -39,6 +37,12 @@ enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BY
 	fault_next(fault, "Correct it, then run: tally-officer check %s",
 	           cli_typed((char[CLI_TYPED_BYTES]){ 0 }, called));
 	return st;
+}
+
+enum status define_compile(struct manifest **out, const uint8_t *text, size_t len,
+                           const struct card_source *cards, const char *called, struct fault *fault)
+{
+	return compile(out, text, len, cards, defaults_for_new, called, fault);
 }
 
 /* Reads a public-key file (card) through the card_source in ctx. If the file NAME holds two cards,
@@ -63,7 +67,7 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES], const char *path,
+enum status define_read(struct manifest **out, const char *path, definition_defaults *complete,
                         struct fault *fault)
 {
 	char folder[LIMIT_PATH_BYTES] = ".";
@@ -89,7 +93,7 @@ enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES
 		fault_next(fault, "%s", type->next);
 		return ST_FORMAT;
 	}
-	st = define_compile(out, by, text, len, &cards, path, fault);
+	st = compile(out, text, len, &cards, complete, path, fault);
 	free(text);
 	return st;
 }

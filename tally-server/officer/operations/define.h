@@ -7,20 +7,17 @@
 #define KALPIS_OFFICER_OPERATIONS_DEFINE_H
 
 #include "common/base/fault.h"
+#include "common/define/defaults.h"
 #include "common/define/definition.h"
 
-/*
- * Checks and compiles a definition; `called` is its name in messages.  The caller frees *out with
- * manifest_free.  If the definition names no format version, `by` receives the JSON field that
- * determined the version, or "format" if the default applied; otherwise "".
- */
-MUST_USE enum status define_compile(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
-                                    const uint8_t *text, size_t len,
+/* Checks and compiles a definition; `called` is its name in messages.  The caller frees *out with
+ * manifest_free. */
+MUST_USE enum status define_compile(struct manifest **out, const uint8_t *text, size_t len,
                                     const struct card_source *cards, const char *called,
                                     struct fault *fault);
 /* Like define_compile, for a file.  The public-key files that it names are read from its folder. */
-MUST_USE enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES],
-                                 const char *path, struct fault *fault);
+MUST_USE enum status define_read(struct manifest **out, const char *path,
+                                 definition_defaults *complete, struct fault *fault);
 /* Loads a compiled manifest.  *out is NULL on failure. */
 MUST_USE enum status define_read_manifest(struct manifest **out, const char *path,
                                           struct fault *fault);

@@ -25,7 +25,7 @@ def member_list(names):
 class Meeting:
     def __init__(self, organiser, title, members, **settings):
         self.server, self.api = organiser.server, organiser.create("meeting")
-        self.api.put("/draft", {"title": title, **settings})
+        self.api.put("/draft", {"title": title, "holder": "server", **settings})
         self.api.put("/files/members", member_list(members))
         self.api.put("/findings", {"rows": [{"rows": [len(members) + 1], "choice": "keep"}]})
         self.members = members

@@ -119,7 +119,7 @@ def font_config(families):
 
 
 def questions(has_long_texts=False):
-    """The long texts need format 5.  Without them, each text is cut to its first sentence."""
+    """Without long texts, each text is cut to its first sentence."""
     def text(whole):
         return whole if has_long_texts else whole.split(". ")[0] + "."
     return [{"kind": "people", "text": "Who shall join the board?", "seats": 3,

@@ -1,10 +1,10 @@
 /* test_definition.c: a good definition compiles to one manifest; every bad one is refused with
  * the place and the reason. */
 #include "common/base/file.h"
-#include "common/define/definition.h"
 #include "common/define/names.h"
 #include "common/define/plan.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -269,7 +269,7 @@ static enum status compile(struct manifest **m, struct refusal *why, const char 
 {
 	struct card_source cards = parties_source(&people);
 
-	return definition_compile(m, why, text, strlen(text), &cards);
+	return old_formats_compile(m, why, text, strlen(text), &cards);
 }
 
 static void refuse_all(const struct mutation *list, size_t len)
@@ -652,11 +652,11 @@ static void cards_are_read_from_a_folder(void **state)
 	write_card("3.card", &people.party[2]);
 	write_card("4.card", &people.party[3]);
 	write_card("registrar.card", &people.party[PARTIES_REGISTRAR]);
-	assert_int_equal(definition_compile(&m, &why, PARTIES_DEFINITION,
+	assert_int_equal(old_formats_compile(&m, &why, PARTIES_DEFINITION,
 	                                    strlen(PARTIES_DEFINITION), &cards), ST_NOT_FOUND);
 	assert_string_equal(why.path, "officer");
 	write_card("officer.card", &people.party[PARTIES_OFFICER]);
-	assert_int_equal(definition_compile(&m, &why, PARTIES_DEFINITION,
+	assert_int_equal(old_formats_compile(&m, &why, PARTIES_DEFINITION,
 	                                    strlen(PARTIES_DEFINITION), &cards), ST_OK);
 	manifest_free(m);
 	scratch_remove();

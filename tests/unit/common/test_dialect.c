@@ -3,6 +3,7 @@
 #include "common/define/dialect.h"
 #include "common/define/roll.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -69,7 +70,7 @@ static enum status compile(struct manifest **m, struct refusal *why, const char 
 {
 	struct card_source cards = parties_source(&people);
 
-	return definition_compile(m, why, text, strlen(text), &cards);
+	return old_formats_compile(m, why, text, strlen(text), &cards);
 }
 
 static void what_belenios_cannot_do_is_refused_by_name(void **state)

@@ -3,6 +3,7 @@
 #include "common/rules/genesis.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/effort.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -123,7 +124,7 @@ static enum status build(struct manifest **m, struct refusal *why, const struct 
 		add_contest(&t, s, c);
 	add(&t, "]}");
 	without_spaces(&t);
-	st = definition_compile(m, why, t.s, t.len, &cards);
+	st = old_formats_compile(m, why, t.s, t.len, &cards);
 	free(t.s);
 	return st;
 }
@@ -221,9 +222,9 @@ static void a_manifest_has_at_most_a_mebibyte(void **state)
 	assert_int_equal(manifest_load(&m, &why, spaces, LIMIT_MANIFEST_BYTES + 1), ST_LIMIT);
 	assert_string_equal(why.reason, "a manifest has at most 1048575 bytes");
 	assert_int_equal(manifest_load(&m, &why, spaces, LIMIT_MANIFEST_BYTES), ST_FORMAT);
-	assert_int_equal(definition_compile(&m, &why, spaces, LIMIT_MANIFEST_BYTES + 1, &cards),
+	assert_int_equal(old_formats_compile(&m, &why, spaces, LIMIT_MANIFEST_BYTES + 1, &cards),
 	                 ST_LIMIT);
-	assert_int_equal(definition_compile(&m, &why, spaces, LIMIT_MANIFEST_BYTES, &cards),
+	assert_int_equal(old_formats_compile(&m, &why, spaces, LIMIT_MANIFEST_BYTES, &cards),
 	                 ST_DEFINITION);
 	free(spaces);
 }
@@ -428,7 +429,7 @@ static void a_reason_is_printable_whatever_the_key(void **state)
 	struct manifest *m;
 
 	assert_int_equal(manifest_load(&m, &why, bad, sizeof(bad) - 1), ST_FORMAT);
-	assert_int_equal(definition_compile(&m, &why, bad, sizeof(bad) - 1, &cards), ST_DEFINITION);
+	assert_int_equal(old_formats_compile(&m, &why, bad, sizeof(bad) - 1, &cards), ST_DEFINITION);
 	assert_string_equal(why.path, "?]0;owned????");
 	assert_string_equal(why.reason, "unknown key \"?]0;owned????\"");
 }

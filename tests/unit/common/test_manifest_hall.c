@@ -2,9 +2,9 @@
  * test_manifest_hall.c: definitions of format 9, and when one vote follows another
  * (docs/spec/hall.md §1, 5.4). tests/vectors/verify/club.json has the invalid manifests.
  */
-#include "common/define/definition.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -37,10 +37,10 @@ static enum status define(struct manifest **m, const char *members, const char *
 	const int len = snprintf(text, sizeof(text), frame, members, contest, styles, contest);
 
 	assert_in_range(len, 1, sizeof(text) - 1);
-	return definition_compile(m, &why, text, (size_t)len, &cards);
+	return old_formats_compile(m, &why, text, (size_t)len, &cards);
 }
 
-static void only_the_key_hall_makes_a_definition_format_10(void **state)
+static void a_paper_record_needs_a_hall_and_that_needs_format_9(void **state)
 {
 	struct manifest *m;
 
@@ -50,9 +50,6 @@ static void only_the_key_hall_makes_a_definition_format_10(void **state)
 	assert_string_equal(why.path, "paper_record");
 	assert_int_equal(define(&m, HALL "\"paper_record\": true,", BOTH("c"), "c"), ST_OK);
 	assert_true(m->hall.has_paper_record);
-	manifest_free(m);
-	assert_int_equal(define(&m, "", BOTH("c"), "c"), ST_OK);
-	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	manifest_free(m);
 	assert_int_equal(define(&m, "\"hall\": {\"officials\": [2]},", BOTH("c"), "c"), ST_OK);
 	assert_int_equal(m->format, MANIFEST_FORMAT_10);
@@ -152,7 +149,7 @@ static int make_people(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_the_key_hall_makes_a_definition_format_10),
+		cmocka_unit_test(a_paper_record_needs_a_hall_and_that_needs_format_9),
 		cmocka_unit_test(a_vote_follows_only_with_the_same_rules),
 	};
 

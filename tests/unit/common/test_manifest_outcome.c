@@ -3,9 +3,9 @@
  * where they have no effect. A definition without a format gets one that supports it. Officials'
  * public keys must differ (formats-files.md 2.11 to 2.13, 3.1).
  */
-#include "common/define/definition.h"
 #include "common/ledger/transaction.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -45,15 +45,11 @@ static enum status define(struct manifest **m, struct refusal *why, const char *
 		"{\"id\": \"a\", \"name\": {\"en\": \"A\"}},"
 		"{\"id\": \"b\", \"name\": {\"en\": \"B\"}}]}]}";
 	struct card_source cards = { .read = read_card, .ctx = &people };
-	char text[4096], by[REFUSAL_PATH_BYTES];
+	char text[4096];
 	int len = snprintf(text, sizeof(text), frame, members, choose, score);
-	enum status st;
 
 	assert_in_range(len, 1, sizeof(text) - 1);
-	st = definition_compile_by(m, by, why, text, (size_t)len, &cards);
-	if (st == ST_OK)
-		memcpy(why->path, by, sizeof(by));
-	return st;
+	return old_formats_compile(m, why, text, (size_t)len, &cards);
 }
 
 static const char THIRD[] = "\"format\": 3,", CHOOSE[] = "\"type\": \"choose\",",
@@ -188,37 +184,6 @@ static void the_loader_accepts_more_than_the_compiler(void **state)
 	manifest_free(m);
 }
 
-static void the_format_is_inferred_from_keys_and_values(void **state)
-{
-	static const struct {
-		const char *members, *choose, *score, *by;
-		unsigned int format;
-	} cases[] = {
-		{ "", CHOOSE, SCORE, "format", 3 },
-		{ THIRD, CHOOSE, SCORE, "", 3 },
-		{ "\"dkg_min_minutes\": 0,", CHOOSE, SCORE, "dkg_min_minutes", 1 },
-		{ "", CHOOSE, "\"each_max\": 101,", "contests[1].each_max", 1 },
-		{ "\"rehearsal\": true, \"dkg_min_minutes\": 0,", CHOOSE, SCORE, "format", 3 },
-		{ "\"finish_minutes\": 0,", CHOOSE, SCORE, "finish_minutes", 2 },
-		{ "", "\"type\": \"choose\", \"too_small\": \"publish\",", SCORE, "contests[0].too_small",
-		  2 },
-		{ "\"finish_minutes\": 0,", "\"type\": \"choose\", \"order\": \"fixed\",", SCORE,
-		  "contests[0].order", 3 },
-	};
-
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		struct refusal why = { .line = 0 };
-		struct manifest *m;
-
-		if (define(&m, &why, cases[i].members, cases[i].choose, cases[i].score) != ST_OK)
-			fail_msg("case %zu: %s: %s", i, why.path, why.reason);
-		if (m->format != cases[i].format || strcmp(why.path, cases[i].by) != 0)
-			fail_msg("case %zu: format %u by \"%s\"", i, m->format, why.path);
-		manifest_free(m);
-	}
-}
-
-/* A definition that fits no format is refused with the newest format's reason. */
 static void an_error_does_not_select_an_older_format(void **state)
 {
 	struct refusal why;
@@ -226,8 +191,7 @@ static void an_error_does_not_select_an_older_format(void **state)
 
 	assert_int_equal(define(&m, &why, "\"dkg_min_minutes\": 43201,", CHOOSE, SCORE), ST_LIMIT);
 	assert_string_equal(why.path, "dkg_min_minutes");
-	assert_int_equal(define(&m, &why, "\"dkg_min_minutes\": 0, \"finish_minutes\": 0,", CHOOSE,
-	                        SCORE), ST_DEFINITION);
+	assert_int_equal(define(&m, &why, "\"dkg_min_minutes\": 0,", CHOOSE, SCORE), ST_DEFINITION);
 	assert_string_equal(why.path, "dkg_min_minutes");
 }
 
@@ -288,7 +252,6 @@ int main(void)
 		cmocka_unit_test(explicit_outcome_rules_are_kept),
 		cmocka_unit_test(useless_or_undecidable_rules_are_refused),
 		cmocka_unit_test(the_loader_accepts_more_than_the_compiler),
-		cmocka_unit_test(the_format_is_inferred_from_keys_and_values),
 		cmocka_unit_test(an_error_does_not_select_an_older_format),
 		cmocka_unit_test(a_deputy_needs_a_distinct_key),
 		cmocka_unit_test(transaction_types_27_and_28_need_a_mixed_contest),

@@ -2,10 +2,10 @@
  * test_manifest_remote.c: which definitions become format 4, and what its election-level keys
  * accept (docs/spec/protocol.md C1, 7.18, 7.20, 7.22).
  */
-#include "common/define/definition.h"
 #include "common/define/terms.h"
 #include "common/ledger/transaction.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -23,7 +23,6 @@ static const char STV[] = "\"type\": \"ranked\", \"rule\": \"stv\",";
 
 static struct parties people;
 static struct refusal why;
-static char decided_by[REFUSAL_PATH_BYTES];
 
 static enum status define(struct manifest **m, const char *members, const char *contest)
 {
@@ -41,7 +40,7 @@ static enum status define(struct manifest **m, const char *members, const char *
 	int len = snprintf(text, sizeof(text), frame, members, contest);
 
 	assert_in_range(len, 1, sizeof(text) - 1);
-	return definition_compile_by(m, decided_by, &why, text, (size_t)len, &cards);
+	return old_formats_compile(m, &why, text, (size_t)len, &cards);
 }
 
 static struct manifest *must_define(const char *members, const char *contest)
@@ -61,29 +60,6 @@ static bool warns(const struct manifest *m, enum manifest_warning w)
 	while (len > 0 && all[len - 1] != w)
 		len--;
 	return len > 0;
-}
-
-static void only_a_new_key_makes_a_definition_format_4(void **state)
-{
-	static const struct {
-		const char *members, *by;
-		unsigned int format;
-	} cases[] = {
-		{ "", "format", 3 },
-		{ "\"format\": 4,", "", 4 },
-		{ REMOTE(ORIGIN), "remote", 4 },
-		{ CLOSES AUTOMATIC, "closing", 4 },
-		{ "\"card_changes\": {\"added\": 0},", "card_changes.added", 4 },
-	};
-
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		struct manifest *m = must_define(cases[i].members, CHOOSE);
-
-		assert_int_equal(m->format, cases[i].format);
-		assert_string_equal(decided_by, cases[i].by);
-		assert_false(tx_is_of_format(TX_MIX, manifest_tx_format(m)));   /* nothing is mixed */
-		manifest_free(m);
-	}
 }
 
 static void each_mistake_is_refused_with_its_path_and_reason(void **state)
@@ -161,9 +137,9 @@ static void voters_are_warned_of_weights_that_count(void **state)
 
 static void stv_brings_a_warning_in_format_3_only(void **state)
 {
-	struct manifest *third = must_define("", STV), *fourth = must_define("\"format\": 4,", STV);
+	struct manifest *third = must_define("\"format\": 3,", STV);
+	struct manifest *fourth = must_define("\"format\": 4,", STV);
 
-	assert_int_equal(third->format, MANIFEST_FORMAT_3);   /* its fingerprint stays what it was */
 	assert_true(warns(third, WARNING_STV_FORMAT));
 	assert_false(warns(fourth, WARNING_STV_FORMAT));
 	manifest_free(third);
@@ -181,7 +157,6 @@ static int make_people(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_a_new_key_makes_a_definition_format_4),
 		cmocka_unit_test(each_mistake_is_refused_with_its_path_and_reason),
 		cmocka_unit_test(those_who_sign_are_shown_every_origin),
 		cmocka_unit_test(vacant_places_leave_the_other_limits_at_their_defaults),

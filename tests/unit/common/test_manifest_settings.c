@@ -2,8 +2,8 @@
  * test_manifest_settings.c: the keys that format 2 adds get their defaults, and invalid values are
  * refused with their path (formats-files.md §2).
  */
-#include "common/define/definition.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -44,7 +44,7 @@ static enum status compile(struct manifest **m, struct refusal *why, const char 
 	(void)snprintf(text, cap, "{ \"format\": 2, %s%.*s%s%s", members,
 	               (int)(at - base - 1), base + 1, new,
 	               at + strlen(old));
-	st = definition_compile(m, why, text, strlen(text), &cards);
+	st = old_formats_compile(m, why, text, strlen(text), &cards);
 	free(text);
 	free(base);
 	free(first);
@@ -84,9 +84,9 @@ static void format_3_includes_format_2(void **state)
 
 	assert_memory_equal(text, "{ \"format\": 1, ", sizeof(FORMAT) - 1);
 	text[sizeof(FORMAT) - 4] = '2';
-	assert_int_equal(definition_compile(&second, &why, text, strlen(text), &cards), ST_OK);
+	assert_int_equal(old_formats_compile(&second, &why, text, strlen(text), &cards), ST_OK);
 	text[sizeof(FORMAT) - 4] = '3';
-	assert_int_equal(definition_compile(&third, &why, text, strlen(text), &cards), ST_OK);
+	assert_int_equal(old_formats_compile(&third, &why, text, strlen(text), &cards), ST_OK);
 	assert_int_equal(third->format, MANIFEST_FORMAT_3);
 	assert_non_null(strstr((const char *)third->bytes, "\"format\":\"kalpis/v3/manifest\""));
 	assert_true(manifest_has_finish(second) && !manifest_keeps_hours(second));

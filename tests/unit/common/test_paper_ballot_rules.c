@@ -52,39 +52,6 @@ static void define(void)
 	free(text);
 }
 
-static void assert_format(enum manifest_format format)
-{
-	define();
-	assert_int_equal(t->m->format, format);
-	town_free(t);
-	begin_plan();
-}
-
-static void a_plan_has_format_5_only_if_it_needs_it(void **state)
-{
-	struct plan_contest *c = &plan.contest[0];
-
-	begin_plan();
-	c->rules.quorum = 5;
-	c->order = ORDER_ROTATED;
-	assert_format(MANIFEST_FORMAT_3);
-	c->details.description.in[0] = "One line";
-	assert_format(MANIFEST_FORMAT_4);
-	c->option[1].details.description.in[0] = "Two\nlines";
-	assert_format(MANIFEST_FORMAT_5);
-	c->rules.quorum_share = (struct quorum_share){ 1, 2, true };
-	assert_format(MANIFEST_FORMAT_5);
-	c->ranked = count_find("stv");
-	c->rules.quorum = 5;
-	assert_format(MANIFEST_FORMAT_5);
-	c->order = ORDER_SHUFFLED;
-	assert_format(MANIFEST_FORMAT_5);
-	plan.claims = (struct manifest_claims){ "Co-op", "Kim", true, DEADLINE + 2000 };
-	assert_format(MANIFEST_FORMAT_5);
-	plan.papers = 1;
-	assert_format(MANIFEST_FORMAT_5);
-}
-
 /* Joins the lines of a description, without their prefixes. */
 static void keep_note(enum consent_kind kind, const char *label, const char *text)
 {
@@ -218,7 +185,6 @@ static void a_waiting_ballot_beats_a_check_in_until_the_members_deadline(void **
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_plan_has_format_5_only_if_it_needs_it),
 		cmocka_unit_test(trustees_see_all_of_the_longest_text),
 		cmocka_unit_test(quorums_round_as_specified),
 		cmocka_unit_test(a_card_change_has_at_most_4096_changes),

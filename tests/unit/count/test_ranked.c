@@ -3,8 +3,8 @@
  * in a ballot (docs/spec/ranked.md).
  */
 #include "common/count/ranking.h"
-#include "common/define/definition.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -36,7 +36,7 @@ static enum status define(struct manifest **m, struct refusal *why, const char *
 		                        ",", i < 26 ? "" : "z", 'a' + (int)i % 26, 'A' + (int)i % 26);
 	len += (size_t)snprintf(text + len, sizeof(text) - len, "]}]}");
 	assert_in_range(len, 1, sizeof(text) - 1);
-	return definition_compile(m, why, text, len, &cards);
+	return old_formats_compile(m, why, text, len, &cards);
 }
 
 static void every_ranking_has_a_number_of_its_own(void **state)
@@ -70,7 +70,6 @@ static void a_ballot_holds_one_ranking_or_is_blank(void **state)
 	assert_int_equal(m->contests[0].max, 5);
 	manifest_free(m);
 	assert_int_equal(define(&m, &why, "", "\"rule\": \"stv\",", 4), ST_OK);
-	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	assert_non_null(strstr((const char *)m->bytes, "\"ranks\":3,\"rule\":\"stv\",\"seats\":1,"));
 	c = &m->contests[0];
 	assert_int_equal(c->max, 3);

@@ -1,5 +1,6 @@
 /* parties.c: see parties.h. */
 #include "tests/unit/lib/parties.h"
+#include "tests/unit/lib/old_formats.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -185,7 +186,7 @@ struct manifest *parties_manifest(struct parties *p, const char *definition)
 	struct manifest *m;
 	struct refusal why;
 
-	if (definition_compile(&m, &why, definition, strlen(definition), &cards) != ST_OK) {
+	if (old_formats_compile(&m, &why, definition, strlen(definition), &cards) != ST_OK) {
 		fprintf(stderr, "line %u, %s: %s\n", why.line, why.path, why.reason);
 		abort();
 	}

@@ -5,11 +5,11 @@
 
 #include "common/audit/audit.h"
 #include "common/base/alloc.h"
-#include "common/define/definition.h"
 #include "common/ledger/archive.h"
 #include "common/rules/genesis.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tests/unit/lib/old_formats.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>
@@ -97,7 +97,7 @@ void town_new(struct town *t, unsigned int n, const char *definition)
 	make_official(t, n + 2, CARD_REGISTRAR, &t->registrar_deputy);
 	make_official(t, n + 3, CARD_OFFICER, &t->officer_deputy);
 	sign_keygen(&t->kiosk, t->kiosk_key);
-	if (definition_compile(&t->m, &why, definition, strlen(definition), &cards) != ST_OK)
+	if (old_formats_compile(&t->m, &why, definition, strlen(definition), &cards) != ST_OK)
 		fail_msg("definition: line %u, %s: %s", why.line, why.path, why.reason);
 	assert_int_equal(t->m->trustees_len, n);
 	assert_int_equal(election_new(&t->e, t->m), ST_OK);

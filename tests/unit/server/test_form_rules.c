@@ -109,7 +109,6 @@ static void categories_are_capped_and_reserved(void **state)
 	const struct manifest_contest *c = accepted(
 		BOARD, RULES "At most|1|acme, inc.\nAt most|0|Staff\nAt least|1|Students|Board\nBudget|\n");
 
-	assert_int_equal(m->format, MANIFEST_FORMAT_4);
 	assert_int_equal(c->outcome.seats, 2);
 	assert_true(c->outcome.categories[0].has[1] && !c->outcome.categories[1].has[1]);
 	assert_sentences(c, "At most 1 from the category \"Acme, Inc.\" can win.\n"
@@ -135,7 +134,6 @@ static void a_motion_has_a_majority_a_quorum_and_a_tie_rule(void **state)
 	assert_int_equal(c->outcome.needed, NEEDED_TWO_THIRDS);
 	assert_int_equal(c->outcome.base, BASE_ROLL);
 	assert_int_equal(c->outcome.quorum, 40);
-	assert_int_equal(m->format, MANIFEST_FORMAT_3);
 	c = accepted(MOTION, RULES "Majority needed|3/4\n");
 	assert_true(c->outcome.needed == NEEDED_THREE_QUARTERS && c->outcome.base == BASE_VOTES);
 	assert_int_equal(accepted(MOTION, RULES "Majority needed|zwei Drittel\n")->outcome.needed,
@@ -186,7 +184,7 @@ static void all_names_are_ranked_unless_the_form_says_fewer(void **state)
 static void a_form_without_the_sheet_means_what_it_always_did(void **state)
 {
 	assert_null(accepted(PROJECTS, NULL)->options[0].details.link);
-	assert_int_equal(m->format, MANIFEST_FORMAT_3);
+	assert_int_equal(m->format, MANIFEST_FORMAT_10);
 }
 
 static void a_refusal_names_the_cell_and_the_reason(void **state)
@@ -233,13 +231,11 @@ static void a_refusal_names_the_cell_and_the_reason(void **state)
 	}
 }
 
-static void only_its_additions_need_format_5(void **state)
+static void long_texts_fractions_and_shuffling_are_read(void **state)
 {
 	static char rules[MANIFEST_LONG_TEXT_BYTES + 100];
 	const struct manifest_contest *c;
 
-	(void)accepted(MOTION, RULES "Description|One line^\nQuorum|9\nShuffle the names|no\n");
-	assert_true(m->format < MANIFEST_FORMAT_5);
 	c = accepted(MOTION, RULES "Description|Aims:^^- roof^- lift\n");
 	assert_string_equal(c->details.description.in[0], "Aims:\n\n- roof\n- lift");
 	c = accepted(RANKED, RULES "Quorum|> 50%\nShuffle the names|yes\n");
@@ -254,16 +250,14 @@ static void only_its_additions_need_format_5(void **state)
 	assert_non_null(strstr(refusal, "too long"));
 }
 
-static void only_its_additions_need_format_6(void **state)
+static void reopening_meek_and_caps_are_read(void **state)
 {
 	static const char NONE[] = BALLOT "Chair|in order|Ada\n||None of the above\n";
 	const struct manifest_contest *c;
 
 	assert_false(accepted(NONE, RULES)->outcome.has_reopen);
-	assert_int_equal(m->format, MANIFEST_FORMAT_4);
 	c = accepted(NONE, RULES "Re-open nominations|none of the above\n");
 	assert_int_equal(c->outcome.reopen, 1);
-	assert_int_equal(m->format, MANIFEST_FORMAT_10);
 	c = accepted(BALLOT "Board|in order, 4, Meek|A|||Acme\n||B|||Acme\n||C\n", RULES "At most|1\n");
 	assert_string_equal(c->rule->name, "meek");
 	assert_int_equal(c->outcome.seats, 4);
@@ -271,12 +265,13 @@ static void only_its_additions_need_format_6(void **state)
 	assert_int_equal(accepted(LISTS, RULES "Seats|3\n")->outcome.seats, 3);
 }
 
-static void a_form_gets_format_10_where_the_rules_differ(void **state)
+static void a_stored_form_gets_format_10_whatever_its_version(void **state)
 {
 	static const char NONE[] = BALLOT "Board|in order, 2|Ada\n||Ben\n||None\n";
 
 	election = ELECTION "Version of the counting rules|7\n";
-	assert_false(accepted(NONE, RULES)->outcome.is_format7);
+	assert_true(accepted(NONE, RULES)->outcome.is_format10);
+	election = ELECTION "Version der Auszählregeln|7\n";
 	assert_true(accepted(NONE, RULES "Re-open nominations|None\n")->outcome.is_format10);
 	election = ELECTION;
 	assert_true(accepted(NONE, RULES "Re-open nominations|None\nNo further places|yes\n")->
@@ -306,7 +301,7 @@ static void the_website_for_the_result_ends_the_introduction(void **state)
 	election = ELECTION;
 }
 
-#define PAPER ELECTION "Paper record|yes\nVersion of the counting rules|9\n"
+#define PAPER ELECTION "Paper record|yes\n"
 
 static void a_paper_record_is_refused_with_the_reason(void **state)
 {
@@ -315,7 +310,6 @@ static void a_paper_record_is_refused_with_the_reason(void **state)
 		{ PAPER "Voters may change their vote|yes\n", "could not be found in the box" },
 		{ PAPER "Website for voting|vote.example.org\nHelp for voters|Kim\n", "from home" },
 		{ PAPER "Checked with Belenios|yes\n", "cannot be checked with Belenios" },
-		{ ELECTION "Paper record|yes\n", "needs version 9" },
 		{ PAPER, "set up with kalpis new" },
 	};
 
@@ -357,9 +351,9 @@ static void only_a_public_link_to_the_look_up_names_a_website(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_its_additions_need_format_5),
-		cmocka_unit_test(only_its_additions_need_format_6),
-		cmocka_unit_test(a_form_gets_format_10_where_the_rules_differ),
+		cmocka_unit_test(long_texts_fractions_and_shuffling_are_read),
+		cmocka_unit_test(reopening_meek_and_caps_are_read),
+		cmocka_unit_test(a_stored_form_gets_format_10_whatever_its_version),
 		cmocka_unit_test(categories_are_capped_and_reserved),
 		cmocka_unit_test(one_row_caps_every_category),
 		cmocka_unit_test(a_motion_has_a_majority_a_quorum_and_a_tie_rule),

@@ -8,10 +8,10 @@
 #include "common/define/consequence.h"
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
+#include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
 #include "tally-server/hosted/election/api/api_disclosure.h"
-#include "tally-server/hosted/election/api/api_format.h"
 #include "tally-server/hosted/election/api/api_pictures.h"
 #include "tally-server/hosted/election/api/api_quorum.h"
 #include "tally-server/hosted/election/api/api_reader.h"
@@ -48,17 +48,30 @@ bool api_ballot_is_checked(const struct api *a)
 	return api_number(a->draft, "ballot_checks") > 0;
 }
 
+/* An invalid name is left out here, and reported where it was entered. */
+static const char *keep_name(struct plan *p, const json_t *object, const char *key)
+{
+	const char *name = api_text_line(p, object, key);
+
+	return name != NULL && text_check(name, strlen(name), LIMIT_TEXT_BYTES) == ST_OK ? name : NULL;
+}
+
 /* Adds the election's settings to the plan, which is the editable form of a definition. */
 static enum status complete(struct api *a, bool is_test, size_t members, struct fault *fault)
 {
+	struct plan *p = &a->o->form->plan;
 	enum status st = api_scrutineer_announce(a, fault);
 
 	if (st == ST_OK)
 		st = is_test ? test_ballot_complete(a->o, fault) : setup_complete(a->o, members, fault);
 	api_disclosure_claim(a, is_test);
-	if (st == ST_OK)
-		api_format_complete(a);
-	return st;
+	if (st != ST_OK)
+		return st;
+	p->logo = api_pictures_hash(a->draft, "logo");
+	p->claims.organisation = keep_name(p, a->draft, "organisation");
+	p->claims.operator = keep_name(p, a->request.head, "operator");
+	p->removals = p->lost_codes;   /* the same limit as for replaced codes */
+	return ST_OK;
 }
 
 /* --- missing values --------------------------------------------------------------------------- */
@@ -379,21 +392,6 @@ static void add_refusal(struct filling *f, size_t question, const char *key, str
 	f->left_out |= 1ULL << question;
 }
 
-/* Adds the problem `unsound` if the contest has it. Returns whether that blocks the start. */
-static bool check_soundness(const struct filling *f, size_t contest)
-{
-	const struct plan_contest *c = &f->a->o->form->plan.contest[contest];
-	const bool blocks = api_ballot_is_checked(f->a) && c->ranked != NULL;
-	struct fault fault;
-
-	if (form_unsound(c) == NULL)
-		return false;
-	(void)fault_set(&fault, ST_FORMAT, "%s", words_in(f->a->language, form_unsound(c)));
-	api_add_problem(f->a, "unsound", FORMAT("/questions/%u/method", f->question_of[contest]),
-	                blocks, &fault);
-	return blocks;
-}
-
 /* Reports a compilation error as a problem of the title or of one question, and omits that from the
  * next attempt. Returns false if the error cannot be attributed to either. */
 static bool locate_refusal(struct filling *f, const struct fault *refusal)
@@ -402,6 +400,7 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 	struct refusal why;
 	struct fault fault;
 	unsigned long contest;
+	const char *unsound;
 	char *key;
 
 	if (form_try_key(&why, f->a->o->form) == ST_OK) {
@@ -428,11 +427,15 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 	}
 	contest = strtoul(why.path + strlen(CONTESTS), &key, 10) % LIMIT_CONTESTS;
 	key += strspn(key, "].");
-	/* The compiler's advice for Meek would lead to an unsound combination. */
-	if (strcmp(key, "reopen") == 0 && api_ballot_is_checked(f->a) && check_soundness(f, contest))
-		f->left_out |= 1ULL << f->question_of[contest];
-	else
+	unsound = form_unsound(&f->a->o->form->plan.contest[contest]);
+	if (strcmp(key, "reopen") != 0 || unsound == NULL) {
 		add_refusal(f, f->question_of[contest], key, &fault);
+		return true;
+	}
+	(void)fault_set(&fault, ST_FORMAT, "%s", words_in(f->a->language, unsound));
+	api_add_problem(f->a, "unsound", FORMAT("/questions/%u/method", f->question_of[contest]), true,
+	                &fault);
+	f->left_out |= 1ULL << f->question_of[contest];
 	return true;
 }
 
@@ -492,8 +495,6 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 			return st;
 		if (complete(a, is_test, dir_number(&a->o->dir.work, STATE_LISTED), &problem) == ST_OK) {
 			refuse_weighted_rankings(&f);
-			for (size_t k = 0; k < a->o->form->plan.contests; k++)
-				(void)check_soundness(&f, k); /* its problem stops the start */
 			warn_of_vacancies(&f);
 			api_quorum_check(a);
 			b->is_whole = f.has_title && !f.has_bad_description && f.left_out == 0 &&
@@ -529,7 +530,6 @@ static json_t *read_form(struct api *a, const void *argument)
 
 	if (setup_new_ballot(a->o, &fault) != ST_OK)
 		return json_pack("{so}", "refusal", api_explain(&fault));
-	api_format_request(a);   /* the form's notes depend on it */
 	if (form_read_bytes(a->o->form, u->name, u->bytes, u->len, &fault) != ST_OK)
 		return json_pack("{so}", "refusal", api_explain(&fault));
 	form_note_seats(a->o->form);

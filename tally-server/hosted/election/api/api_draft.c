@@ -4,15 +4,16 @@
  */
 #include "tally-server/hosted/election/api/api_draft.h"
 
+#include "common/define/minimum.h"
 #include "common/define/names.h"
 #include "common/define/roll.h"
 #include "common/text/clean.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "tally-server/hosted/election/api/api_disclosure.h"
-#include "tally-server/hosted/election/api/api_format.h"
 #include "tally-server/hosted/election/api/api_list.h"
 #include "tally-server/hosted/election/api/api_paper.h"
+#include "tally-server/hosted/election/api/api_partners.h"
 #include "tally-server/hosted/election/api/api_pictures.h"
 #include "tally-server/hosted/election/api/api_scrutineer.h"
 #include "tally-server/hosted/election/api/api_sign_in.h"
@@ -33,6 +34,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200, PARTNER_DAYS = 60 };
 
@@ -186,15 +188,18 @@ static void answer_members(struct api *a)
 {
 	const uint32_t minimum = api_number(a->draft, "minimum");
 	const struct dir *work = &a->o->dir.work;
+	const uint32_t least = (uint32_t)MIN(dir_number(work, STATE_LISTED), MINIMUM_LEAST);
 
 	if (facts_is(work, FACT_LISTED))
-		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : FORMAT("%u", minimum),
+		try_answer(a, ANSWER_MINIMUM, "/minimum", FORMAT("%u", minimum != 0 ? minimum : least),
 		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))
 		api_add_blocker(a, "undecided", "/members",
 		                FAULT_TEXT("answer the open questions about the list of members"));
 	else
 		api_add_blocker(a, "missing", "/members", FAULT_TEXT("add the list of members"));
+	if (minimum == 0)   /* setup_complete derives it from the ballot */
+		a->o->answer[ANSWER_MINIMUM][0] = '\0';
 }
 
 void api_draft_answer(struct api *a)
@@ -263,6 +268,12 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 	fault_next(&fault, "Choose a higher minimum.");
 	if (api_number(a->draft, "minimum") == 1 || api_number(a->draft, "minimum") == 2)
 		api_add_problem(a, "minimum", "/minimum", false, &fault);
+	(void)fault_set(&fault, ST_FORMAT, "the quorum or the list of members is below %d, and a "
+	                "result of so few ballots can reveal votes", MINIMUM_LEAST);
+	fault_next(&fault, "State the fewest votes to publish (in the API, \"minimum\"). With fewer "
+	           "votes there is no result, even if the quorum is met.");
+	if (api_number(a->draft, "minimum") == 0 && m->publish_min < MINIMUM_LEAST)
+		api_add_problem(a, "minimum", "/minimum", true, &fault);
 	if (unprintable_in_ballot(&fault, a->o, m))
 		api_add_problem(a, "font", "/questions", false, &fault);
 	if (members > 0 && unprintable_in_letters(&fault, a->o))
@@ -365,7 +376,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		warn_of_ballot(a, b->manifest);
 		warn_of_approval(a, b->manifest);
 		api_paper_warn_of_blanks(a, b);
-		api_format_check_partners(a, b->manifest);
+		api_partners_check(a);
 	}
 	overview_describe(a, out);
 	json_put(out, "plan", plan_of(a));
@@ -373,7 +384,9 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		check_weights(a, b->manifest, json_object_get(out, "plan"));
 	if (b->is_whole) {
 		json_put(out, "ballot", api_ballot_questions(b));
-		api_format_describe(json_object_get(out, "plan"), a, b->manifest);
+		json_put(json_object_get(out, "plan"), "format", api_integer(b->manifest->format));
+		json_put(json_object_get(out, "plan"), "counts_removed",
+		         json_boolean(b->manifest->day.card_changes[CARD_REMOVED - 1] == 0));
 	}
 	if (b->is_whole && !has_form)
 		json_put(json_object_get(out, "plan"), "consequences", api_ballot_consequences(b, a));
@@ -628,8 +641,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 		st = dir_put(&a->o->dir.work, fault, LETTERS_HELP, "%s", help);
 	free(help);
 	if (st == ST_OK)
-		st = dir_put(&a->o->dir.work, fault, LOCAL_TRUSTEES_STRICT, "%d",
-		             json_is_true(json_object_get(a->draft, "strict_minimum")));
+		st = dir_put(&a->o->dir.work, fault, LOCAL_TRUSTEES_STRICT, "%d", 1);
 	if (st == ST_OK)
 		st = dir_put(&a->o->dir.work, fault, STATE_REMIND_SOME, "%d",
 		             json_is_true(json_object_get(a->draft, "remind_non_voters")));

@@ -133,11 +133,6 @@ static bool has_brand(const struct api *a)
 	return !api_is(a->draft, "logo", "") || !api_is(a->draft, "colour", "");
 }
 
-bool api_pictures_are_used(const struct api *a)
-{
-	return has_brand(a) || count_photographs(a) > 0;
-}
-
 static bool check_picture(struct api *a, const char *field, const char *hash,
                           enum picture_kind kind)
 {

@@ -16,8 +16,6 @@ MUST_USE enum status api_pictures_reply(struct api *a, const struct picture *p,
                                         struct fault *fault);
 /* Returns the hash under this key, or NULL if there is none. */
 const char *api_pictures_hash(const json_t *object, const char *key);
-/* Whether the draft has a picture or a colour, and so needs format 7. */
-bool api_pictures_are_used(const struct api *a);
 /* Adds the draft's problems. Returns false if any of them blocks the start. */
 bool api_pictures_check(struct api *a);
 /* Writes the files that a test ballot or the election serves. For the election, it also keeps the

@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/election/api/api_schema.h"
 
+#include "common/define/manifest.h"
 #include "common/table/limit.h"
 #include "tally-server/officer/register/postal.h"
 
@@ -22,8 +23,8 @@ const struct api_key API_NOMINATION_KEYS[] = {
 const struct api_key API_DRAFT_KEYS[] = {
 	{ "", JSON_OBJECT, .max = 0 },
 	{ "/title", JSON_STRING, .max = 512 },
-	{ "/format", JSON_INTEGER, .max = 8 },
-	{ "/counting_rules", JSON_INTEGER, .max = 8 },
+	{ "/format", JSON_INTEGER, .max = MANIFEST_FORMAT_NEWEST },           /* switches nothing */
+	{ "/counting_rules", JSON_INTEGER, .max = MANIFEST_FORMAT_NEWEST },   /* likewise */
 	{ "/ballot_checks", JSON_INTEGER, .max = 1 },
 	{ "/slate", JSON_OBJECT, .max = 0 },
 	{ "/slate/one_post", JSON_TRUE, .max = 0 },

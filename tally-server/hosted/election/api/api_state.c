@@ -22,7 +22,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3, VOTED_SHOWN = 3 };
+enum { MEMBERS_SHOWN = 50 };
 
 bool api_state_is_deleted(const struct api *a)
 {
@@ -392,30 +392,12 @@ static json_t *member_of(const struct api *a, const struct delivery *d, size_t i
 	                 who->postal[0] != '\0' ? api_string(who->postal) : NULL);
 }
 
-static void add_votes(json_t *members, const struct api *a)
-{
-	uint8_t *voted;
-	size_t len, i;
-	json_t *member;
-
-	if (dir_read(&a->o->dir.work, STATE_VOTED, &voted, &len, API_FILE_BYTES) != ST_OK)
-		return;
-	json_array_foreach(members, i, member) {
-		const size_t number = api_number(member, "member");
-
-		json_put(member, "has_voted", json_boolean(number <= len && voted[number - 1] == '1'));
-	}
-	free(voted);
-}
-
-/* Returns one page of the matching members. Whether each has voted is included only for a search
- * with at least SEARCH_MIN bytes and at most VOTED_SHOWN matches, so that nobody can simply list
- * who has voted. */
+/* Returns one page of the matching members. It never says who has voted. */
 static json_t *search(const struct api *a, const struct delivery *d, size_t offset)
 {
 	const char *state = api_query(a, "delivery"), *typed = api_query(a, "q");
 	json_t *members = json_array();
-	char q[FOLD_BYTES], key[FOLD_BYTES];
+	char q[FOLD_BYTES];
 	size_t total = 0, len;
 
 	(void)snprintf(q, sizeof(q), "%s", typed + strspn(typed, " "));
@@ -430,9 +412,6 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 		if (total++ >= offset && json_array_size(members) < MEMBERS_SHOWN)
 			json_append(members, member_of(a, d, i));
 	}
-	search_key(key, q, SEARCH_SHORT);
-	if (strlen(key) >= SEARCH_MIN && total <= VOTED_SHOWN)
-		add_votes(members, a);
 	return json_pack("{so so}", "total", api_integer(total), "members", members);
 }
 

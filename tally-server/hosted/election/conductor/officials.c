@@ -56,9 +56,8 @@ enum status officials_make_keys(const struct conductor *c, struct fault *fault)
 
 enum status officials_define(const struct conductor *c, struct fault *fault)
 {
-	char format_by[REFUSAL_PATH_BYTES];
 	struct manifest *m;
-	enum status st = define_read(&m, format_by, PATH_OF(c, LAYOUT_DEFINITION), fault);
+	enum status st = define_read(&m, PATH_OF(c, LAYOUT_DEFINITION), defaults_for_started, fault);
 
 	if (st != ST_OK)
 		return st;

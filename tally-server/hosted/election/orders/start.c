@@ -4,7 +4,7 @@
 #include "tally-server/hosted/election/orders/order.h"
 
 #include "tally-server/hosted/election/api/api_draft.h"
-#include "tally-server/hosted/election/api/api_format.h"
+#include "tally-server/hosted/election/api/api_partners.h"
 #include "tally-server/hosted/election/backup/gaps.h"
 
 #include <string.h>
@@ -83,7 +83,7 @@ static enum status replace_partner(struct online *o, const char *old, const char
 enum status order_replace_partner_check(struct order_call *c, struct fault *fault)
 {
 	return api_blame(c->api, "/with",
-	                 api_format_check_replacement(c->api, json_text(c->keys, "with"), fault));
+	                 api_partners_check_replacement(c->api, json_text(c->keys, "with"), fault));
 }
 
 /* The new host may be the old one. All servers then make new keys (partners.md 5.1). */

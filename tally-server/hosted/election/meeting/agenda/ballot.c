@@ -99,8 +99,6 @@ static bool add_contest(struct plan *p, const struct meeting *h, const struct me
 	fill_options(c, s, q);
 	if (is_checkable)
 		*(q->quorum_rule.is_shares ? &c->rules.quorum_weight : &c->rules.quorum) = (uint32_t)least;
-	if (meeting_has_long_text(q) || q->needed == NEEDED_OTHER)
-		p->format_min = MANIFEST_FORMAT_5;
 	return true;
 }
 

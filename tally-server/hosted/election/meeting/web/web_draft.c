@@ -24,7 +24,7 @@
 
 json_t *web_draft_settings(json_t *given, const char *language)
 {
-	const char *title = "", *place = "", *chair = "", *zone = "UTC", *holder = "server";
+	const char *title = "", *place = "", *chair = "", *zone = "UTC", *holder = NULL;
 	int sends_links = 1, checks = 0, rules = 0;
 
 	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b, s?i, s?i !}", "title", &title,
@@ -33,15 +33,14 @@ json_t *web_draft_settings(json_t *given, const char *language)
 	                "counting_rules", &rules) != 0 ||
 	    checks < 0 || checks > 2 || rules < 0 || rules > MANIFEST_FORMAT_NEWEST ||
 	    strlen(language) != 2 || !words_has(language) || !zone_is_known(zone) ||
-	    (strcmp(holder, "server") != 0 && strcmp(holder, "phones") != 0) ||
+	    (holder != NULL && strcmp(holder, "server") != 0 && strcmp(holder, "phones") != 0) ||
 	    strlen(title) > LIMIT_TEXT_BYTES || strlen(place) > LIMIT_TEXT_BYTES ||
 	    strlen(chair) > LIMIT_TEXT_BYTES)
 		return NULL;
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:O*, s:O*}", "title", title, "place",
+	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s*, s:b, s:O*}", "title", title, "place",
 	                 place, "chair", chair, "language", language, "zone", zone, "holder", holder,
 	                 "sends_links", sends_links, "list_checks",
-	                 json_object_get(given, "list_checks"), "counting_rules",
-	                 json_object_get(given, "counting_rules"));
+	                 json_object_get(given, "list_checks"));
 }
 
 /* --- loading --------------------------------------------------------------------------------- */
@@ -174,6 +173,8 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 		(void)snprintf(h->title, MEETING_NAME, "?");
 	take_members(d, h);
 	review_agenda(d, h);
+	if (api_is(settings, "holder", ""))
+		add_problem(d, "missing", "/holder", talk_word("Choose who holds the key."));
 	warn_of_agenda(d, h);
 	ask_about_gap(d, h);
 	return ST_OK;

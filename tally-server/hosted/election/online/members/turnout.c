@@ -1,6 +1,6 @@
 /*
- * turnout.c: writes files for the web console of a hosted election: the turnout over time, and
- * which members have voted.
+ * turnout.c: writes files for the web console of a hosted election: the turnout over time, and,
+ * if the ballot announces it, the list of who voted.
  */
 #include "tally-server/hosted/election/online/members/turnout.h"
 
@@ -65,9 +65,6 @@ static enum status write_list(const struct online *o, const struct reissue *r, s
 	struct draft d;
 	enum status st;
 
-	if (!o->conductor.chain.manifest->claims.has_voted_list ||
-	    (online_phase(o) != ONLINE_COUNTING && online_phase(o) != ONLINE_FINAL))
-		return ST_OK;
 	if ((st = envelopes_read(&papers, &o->dir, 0, fault)) == ST_OK &&
 	    (st = draft_open(&d, fault)) == ST_OK) {
 		(void)fputs("\xef\xbb\xbf" "name,number,email,voted\r\n", d.f);   /* Excel needs the BOM */
@@ -82,15 +79,12 @@ static enum status write_list(const struct online *o, const struct reissue *r, s
 static enum status list_voters(const struct online *o, struct fault *fault)
 {
 	struct reissue r;
-	struct draft d;
-	enum status st = reissue_borrow(&r, o, fault);
+	enum status st;
 
-	if (st == ST_OK && (st = draft_open(&d, fault)) == ST_OK) {
-		for (size_t i = 0; i < r.delivery.members.count; i++)
-			(void)fputc(r.has_voted[i] ? '1' : '0', d.f);
-		st = draft_save(&d, &o->dir.work, STATE_VOTED, FILE_PRIVATE, fault);
-	}
-	if (st == ST_OK)
+	if (!o->conductor.chain.manifest->claims.has_voted_list ||
+	    (online_phase(o) != ONLINE_COUNTING && online_phase(o) != ONLINE_FINAL))
+		return ST_OK;
+	if ((st = reissue_borrow(&r, o, fault)) == ST_OK)
 		st = write_list(o, &r, fault);
 	reissue_close(&r);
 	return st;

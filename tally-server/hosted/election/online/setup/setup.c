@@ -4,6 +4,7 @@
 #include "tally-server/hosted/election/online/setup/setup.h"
 
 #include "common/base/clock.h"
+#include "common/define/minimum.h"
 #include "tally-server/hosted/election/conductor/invitations.h"
 #include "tally-server/hosted/election/state/members.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -69,17 +70,23 @@ uint32_t setup_vacant(const struct online *o, size_t members)
 enum status setup_complete(struct online *o, size_t members, struct fault *fault)
 {
 	struct plan *p = &o->form->plan;
+	char *minimum = o->answer[ANSWER_MINIMUM];
+	enum status st;
 
 	p->opens = time_of(o, answer_time(o, ANSWER_OPENS));
 	p->closes = time_of(o, answer_time(o, ANSWER_CLOSES));
 	p->closes_automatically = p->closes != NULL;
-	p->publish_min = (uint32_t)strtoul(o->answer[ANSWER_MINIMUM], NULL, 10);
+	p->publish_min = minimum[0] == '\0' ? MINIMUM_USUAL : (uint32_t)strtoul(minimum, NULL, 10);
 	p->late_voters = setup_vacant(o, members);
 	p->lost_codes = members < LOST_CODES_MIN ? LOST_CODES_MIN :
 	                members > LOST_CODES_MAX ? LOST_CODES_MAX : (uint32_t)members;
 	if (o->paper.until != 0)
 		allow_papers(o, members + p->late_voters);
-	return complete(o, fault);
+	if ((st = complete(o, fault)) == ST_OK && minimum[0] == '\0' && !o->is_test) {
+		p->publish_min = minimum_for_plan(p, members);
+		(void)snprintf(minimum, TALK_LINE, "%u", p->publish_min);
+	}
+	return st;
 }
 
 enum status setup_new_ballot(struct online *o, struct fault *fault)

@@ -20,13 +20,13 @@ type MeetingEditor = Editor<MeetingDraft, MeetingElection>;
 function fillDefaults(editor: MeetingEditor): void {
   if (editor.draft.zone === "UTC" && OWN_ZONE !== "UTC") editor.edit({ zone: OWN_ZONE });
   if (!editor.draft.list_checks) editor.edit({ list_checks: 2 });
-  if (!editor.draft.counting_rules) editor.edit({ counting_rules: 8 });
 }
 
 const STEPS = ["agenda", "members", "key"] as const;
 type Step = (typeof STEPS)[number];
 
-const stepOf = (field = ""): Step => (field === "/members" ? "members" : "agenda");
+const stepOf = (field = ""): Step =>
+  field === "/members" ? "members" : field === "/holder" ? "key" : "agenda";
 
 const wordsOf = (step: Step) =>
   ({

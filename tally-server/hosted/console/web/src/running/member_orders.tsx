@@ -1,17 +1,14 @@
 /** The dialogs for commands ("orders" in the API) that concern one member. */
 import { useState } from "preact/hooks";
-import { Dialog, OrderDialog } from "../dialog.tsx";
+import { OrderDialog } from "../dialog.tsx";
 import { Text, Tick } from "../fields.tsx";
-import { useLoaded } from "../hooks.ts";
 import { PostalField } from "../setup/understood.tsx";
 import type { Store } from "../store.ts";
-import type { Election, Member, Members } from "../types.ts";
+import type { Election, Member } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { count, momentOf, say } from "../words.ts";
 import { LettersDialog } from "./orders.tsx";
 import type { OrderProps } from "./orders.tsx";
-
-const MAX_SEARCH = 200;
 
 export const nameOf = (member: Member): string =>
   member.name || member.address || member.identifier || `#${member.member}`;
@@ -223,25 +220,6 @@ export type MemberAction =
   | { kind: "add"; member?: Member }
   | { kind: "resend" | "rename" | "readdress" | "remove" | "letter"; member: Member };
 
-/** The dialog that changes a member's voting link. It asks the server whether this member has
- * voted, because a long member list omits that. */
-function LinkDialog({
-  task: { kind, member },
-  ...p
-}: OrderProps & { task: MemberAction & { member: Member } }) {
-  const words = member.identifier ?? `${member.address} ${member.name}`;
-  const query = encodeURIComponent(Array.from(words).slice(0, MAX_SEARCH).join(""));
-  const { value } = useLoaded(() => p.store.get<Members>(`/members?q=${query}`), []);
-  if (value?.members.some((found) => found.member === member.member && found.has_voted))
-    return (
-      <Dialog title={say("%s has voted", nameOf(member))} close={p.close}>
-        <p>{say("A used link cannot be replaced or blocked, and the vote counts.")}</p>
-      </Dialog>
-    );
-  const Confirm = kind === "resend" ? ResendDialog : RemoveDialog;
-  return <Confirm {...p} member={member} />;
-}
-
 export function MemberDialog({ task, ...p }: OrderProps & { task: MemberAction }) {
   if (task.kind === "add") return <AddDialog {...p} like={task.member} />;
   if (task.kind === "rename") return <RenameDialog {...p} member={task.member} />;
@@ -249,5 +227,6 @@ export function MemberDialog({ task, ...p }: OrderProps & { task: MemberAction }
   if (task.kind === "letter" && task.member.has_bounced)
     return <NewLetterDialog {...p} member={task.member} />;
   if (task.kind === "letter") return <LettersDialog {...p} member={task.member.member} />;
-  return <LinkDialog {...p} task={task} />;
+  const Confirm = task.kind === "resend" ? ResendDialog : RemoveDialog;
+  return <Confirm {...p} member={task.member} />;
 }

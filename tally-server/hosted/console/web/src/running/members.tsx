@@ -45,7 +45,7 @@ function MemberRow({
   );
   const isDetail = (text?: string) => text && text !== nameOf(m);
   const resend = m.identifier ? say("Change the sign-in") : say("Resend");
-  const canChange = ask !== null && !m.has_voted && m.delivery !== "removed";
+  const canChange = ask !== null && m.delivery !== "removed";
   return (
     <li class="member">
       <div>
@@ -56,13 +56,6 @@ function MemberRow({
       </div>
       <div class="tight">
         <Chip sign={deliverySigns()[m.delivery]} />
-        {m.has_voted !== undefined && (
-          <Chip
-            sign={
-              m.has_voted ? ["yes", "tick", say("Has voted")] : ["", "circle", say("Not voted yet")]
-            }
-          />
-        )}
       </div>
       <div class="ticks">
         {canChange &&
@@ -77,7 +70,6 @@ function MemberRow({
           action("readdress", say("Correct the postal address"))}
         {canChange && action("remove", say("Remove"))}
         {ask && hasStyles && action("add", say("Add a member with this ballot"))}
-        {ask && m.has_voted && <Note>{say("A used link cannot be replaced.")}</Note>}
       </div>
     </li>
   );
@@ -112,12 +104,7 @@ function useSearch(store: Store, text: string, filter: Filter) {
 function Found({ value }: { value: ReturnType<typeof useSearch>["value"] }) {
   return (
     <p class="note" role="status">
-      {value && count("%u member found.", "%u members found.", value.total)}{" "}
-      {value?.members[0]?.has_voted === undefined &&
-        say(
-          "Whether somebody has voted is shown only if a search finds at most three members. " +
-            "Use it to help a member, and not to put anybody under pressure.",
-        )}
+      {value && count("%u member found.", "%u members found.", value.total)}
     </p>
   );
 }

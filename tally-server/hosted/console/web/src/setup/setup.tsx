@@ -134,17 +134,17 @@ function useDefaults(editor: Editor): void {
     const { draft } = editor;
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
-      ...(draft.format ? {} : { format: 5 }),
-      ...(draft.counting_rules ? {} : { remind_non_voters: draft.remind_non_voters ?? true }),
-      ...(draft.slate ? {} : { counting_rules: 8, slate: {} }),
+      ...(draft.slate ? {} : { slate: {} }),
       ...(draft.ballot_checks
         ? {}
         : { ballot_checks: 1, questions: draft.questions?.map(withMajority) ?? [] }),
-      ...(draft.list_checks ? {} : { list_checks: 2, strict_minimum: true }),
+      ...(draft.list_checks ? {} : { list_checks: 2 }),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
-      ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),
+      ...(draft.questions?.length
+        ? {}
+        : { questions: [newQuestion()], remind_non_voters: draft.remind_non_voters ?? true }),
     };
     if (Object.keys(missing).length > 0) editor.edit(missing);
   }, []);
