@@ -22,7 +22,7 @@ static const struct cli_option MEETING[] = {
 	{ "rehearse", 'e', CLI_FLAG, &host_opt.rehearse, NULL,
 	  "run a practice meeting with made-up members", 0, 0, false },
 	{ "plain", 'P', CLI_FLAG, &host_opt.plain, NULL,
-	  "for scripts and screen readers: no line editing, and no full screen", 0, 0, false },
+	  "for screen readers: no line editing, and no full screen", 0, 0, false },
 	{ "agenda", 'a', CLI_TEXT, &meeting_opt.agenda, "FILE",
 	  "take the first questions from this text file", 0, 0, false },
 	{ "address", 0, CLI_TEXT, &meeting_opt.phones, "URL",

@@ -32,9 +32,8 @@
 enum { MEETINGS = 4, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
 enum { LONG_WALK = 500 };
 
-#define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
 #define SHORT_START(members) "Spring|" members "|yes|Lea Winter|Paul Novak|Amy Stone|"
-#define BOARD "Board|P, Q, R, S||2||"
+#define BOARD "Board|P; Q; R; S||2||"
 
 struct host_options host_opt;
 
@@ -189,15 +188,15 @@ static void note_coverage(void)
 /* Chance alone seldom gets as far as a filled seat and a waiting run-off. */
 static void begin_with_a_tie(void)
 {
-	host_opt.plain = sim.is_calm = true;
-	sim.script = PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||";
+	sim.is_calm = true;
+	sim.script = SHORT_START("12") BOARD "hand 1|5|3|3|1|0|6|yes|||";
 	(void)run_once(1);
 	sim.script = NULL;
 	sim.is_calm = false;
 	assert_int_equal(unlink(scratch_path("screen")), 0);
 }
 
-/* The number selects the dialogue, and whether the meeting begins with a tie. */
+/* The number selects whether the meeting begins with a tie. */
 static void hold_random_meeting(struct prng *r, unsigned long number)
 {
 	const uint64_t seed = r->state;
@@ -205,18 +204,10 @@ static void hold_random_meeting(struct prng *r, unsigned long number)
 	reset_folder();
 	if (number % 4 >= 2)
 		begin_with_a_tie();
-	host_opt.plain = number % 2 == 0;
 	for (size_t starts = 1 + prng_below(r, STARTS_MAX); starts > 0; starts--)
 		(void)run_once(prng_u64(r));
-	host_opt.plain = true;
 	printf("meeting %lu: SEED=%llu\n", number, (unsigned long long)seed);
 	assert_finishes(prng_u64(r));
-}
-
-/* With this seed, the program is restarted between a count and the drawing of lots. */
-static void a_lot_after_a_restart_is_published(void **state)
-{
-	hold_random_meeting(&(struct prng){ .state = 17710350855895897541u }, 2);
 }
 
 static void random_input_and_crashes_lose_no_vote(void **state)
@@ -257,22 +248,20 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	assert_true(meeting_add_member(h, "Amy Stone", 1));
 	assert_int_equal(meeting_make_cards(h, &fault), ST_OK);
 	for (unsigned int i = 1; i <= LATE; i++) {
-		sim.types = FORMAT("member Kim %u", i);
-		assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
+		assert_int_equal(meeting_card_command(h, COMMAND_MEMBER, FORMAT("Kim %u", i), &fault),
+		                 ST_OK);
 		assert_int_equal(h->members, 1 + i);
 		assert_int_equal(h->reserves, i);
 	}
 	/* No card is issued unless it has been printed. */
-	sim.types = "member Kim Lee";
 	h->reserves = 3 * MEETING_RESERVES;
 	assert_int_equal(file_join(cards, sizeof(cards), h->documents.path, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
 	assert_int_equal(file_make_folder(cards, FILE_PRIVATE), ST_OK);
-	assert_int_not_equal(meeting_change_cards(h, &fault), ST_OK);
+	assert_int_not_equal(meeting_card_command(h, COMMAND_MEMBER, "Kim Lee", &fault), ST_OK);
 	assert_int_equal(rmdir(cards), 0);
-	assert_int_equal(meeting_change_cards(h, &fault), ST_OK);
+	assert_int_equal(meeting_card_command(h, COMMAND_MEMBER, "Kim Lee", &fault), ST_OK);
 	assert_true(file_is_there(cards));
-	sim.types = NULL;
 	free(h);
 }
 
@@ -312,14 +301,12 @@ static void play_again(const char *script, unsigned int voters)
 {
 	glob_t found;
 
-	host_opt.plain = strncmp(script, "agreed", 6) == 0;
 	sim.is_calm = true;
 	host_opt.home = scratch_path("home");
 	sim.script = script;
 	sim.voters = voters;
 	(void)run_once(1);
 	sim.script = NULL;
-	host_opt.plain = true;
 	assert_no_jargon();
 	shown[0] = '\0';
 	append(read_all("screen"));
@@ -365,75 +352,77 @@ static void members_who_arrive_during_a_vote_do_not_stop_it(void **state)
 
 static void a_refusal_during_a_runoff_leaves_one_question(void **state)
 {
-	play(PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||declined 1|1|vote|hand 2|hand 3|4|3|1|0|4|"
-	     "finish|over|", 0);
+	play(SHORT_START("12") BOARD "hand 1|5|3|3|1|0|6|yes|||declined 1|1|vote|hand 2|"
+	     "hand 3|4|3|1|0|4|yes|||finish|yes|", 0);
 	shows("Question 2 was taken off|Another vote: Board 2 Names: Q R S 3 Seats: 2|"
 	      "No question with the number \"2\"|"
 	      "Elected at the end of the meeting Board Q acceptance not recorded R acceptance");
-	play(PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||declined 1|1||finish|over|", 0);
+	play(SHORT_START("12") BOARD "hand 1|5|3|3|1|0|6|yes|||declined 1|1||||finish|yes|", 0);
 	shows("Next by the votes: Q, R.|Question 2 was taken off|P declined|Q took a seat|R took a");
 }
 
 static void successors_are_next_by_votes_and_hold_no_seat(void **state)
 {
-	play(PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||hand 2|4|2|0|declined 1|1||declined 2|1|"
-	     "|finish|over|", 0);
+	play(SHORT_START("12") BOARD "hand 1|5|3|3|1|0|6|yes|||hand 2|4|2|0|yes||declined 1|1|||"
+	     "declined 2|1||finish|yes|", 0);
 	shows("The seat goes to R.|Q. There is another vote.|Another vote: Board S");
 	/* Nobody moves up without votes, or where a majority is needed. */
-	play(PLAIN_START("12") BOARD "hand 1|5|3|0|0|0|5|declined 1|1|empty|finish|over|", 0);
+	play(SHORT_START("12") BOARD "hand 1|5|3|0|0|0|5|yes|||declined 1|1|empty|finish|yes|", 0);
 	shows("For another vote, press Enter|1 seat remains open.");
-	play(PLAIN_START("12") "Chair|P, Q, R||||hand 1|7|3|1|0|declined 1|1||", 0);
+	play(SHORT_START("12") "Chair|P; Q; R||||hand 1|7|3|1|0|yes||declined 1|1||", 0);
 	shows("For another vote, press Enter|Names: Q R 3 Seats: 1 4 Needed: more than half");
-	play(PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||change 2|2|P, Q|||", 0);
+	play(SHORT_START("12") BOARD "hand 1|5|3|3|1|0|6|yes|||change 2|2|P; Q||||", 0);
 	shows("P already holds one of these seats.|The agenda was not changed.");
 }
 
 static void a_runoff_is_among_the_tied_and_keeps_the_terms(void **state)
 {
-	play(PLAIN_START("12") "Board|A, B, C, D, E||2|5|7||hand 1|9|6|6|1|0|0|12||hand 2|4|4|0|lot|2|"
-	     "finish|over|", 0);
+	play(SHORT_START("12") "Board|A; B; C; D; E||2|5|7||hand 1|9|6|6|1|0|0|12|yes|||"
+	     "hand 2|4|4|0|yes|lot|2||finish|yes|", 0);
 	shows("Run-off: Board 2 Names: B C 3 Seats: 1|Quorum: 7|draw lots instead|C (4, by lot)");
-	play(PLAIN_START("12") "Chair|A, B, C|||4|3|1||hand 1|5|4|1|0||", 0);
+	play(SHORT_START("12") "Chair|A; B; C|||4|3|1||hand 1|5|4|1|0|yes||", 0);
 	shows("Run-off: Chair 2 Names: A B 3 Seats: 1 4 Needed:|two thirds");
 }
 
 static void impossible_hands_are_refused_and_wrong_ones_corrected(void **state)
 {
-	play(PLAIN_START("12") "Sell?|||hand 1|55|3|0|hand 1|3|5|0|hand 1|5|3|0|finish|over|", 0);
+	play(SHORT_START("12") "Sell?|||hand 1|55|3|0|hand 1|3|5|0|yes|hand 1|5|3|0|yes|finish|yes|",
+	     0);
 	shows("need 58 voters, but only 12|Not carried|You are correcting|Carried: 5 yes|"
 	      "Yes 3 No 5|These figures were wrong|Yes 5 No 3|Carried: 5 yes");
 	never_shows("55 yes");
-	play(PLAIN_START("12") BOARD "hand 1|7|1|1|1|0|6|hand 1|6|6|6|6|0|6|", 0);
+	play(SHORT_START("12") BOARD "hand 1|7|1|1|1|0|6|hand 1|6|6|6|6|0|6|", 0);
 	shows("do not add up|do not add up");
 }
 
 static void yes_no_abstain_is_a_motion_and_a_sole_candidate_can_decline(void **state)
 {
-	play(PLAIN_START("12") "Sell?|Yes, No, Abstain||||hand 1|4|2|4|", 0);
+	play(SHORT_START("12") "Sell?|Yes, No, Abstain|||hand 1|4|2|4|yes|", 0);
 	shows("Carried: 4 yes, 2 no, 4 blank. 4 votes were needed.");
-	play(PLAIN_START("12") "Chair?|Nora Bell||hand 1|9|1|0|declined 1|1|empty|finish|over|", 0);
+	play(SHORT_START("12") "Chair?|Nora Bell|||hand 1|9|1|0|yes||declined 1|1|empty|finish|yes|",
+	     0);
 	shows("Nora Bell declined the election|1 seat remains open.");
 }
 
 static void the_minutes_tell_each_vote_as_it_was(void **state)
 {
-	play(PLAIN_START("members.csv") "Fee?||5|3||cards|proxy 4 Amy Stone|vote 1 without 5|||end|||"
-	     "cards|proxy 4||cards|proxy 1 Ben|finish|over|", 3);
+	play(SHORT_START("members.csv") "Fee?||5|3||proxy 4 Amy Stone|vote 1 without 5|||end|yes|||"
+	     "proxy 4||proxy 1 Ben|finish|yes|", 3);
 	shows("Minutes of the votes|Amy Stone held the card of Ben as a proxy.|Paul Novak was not "
 	      "allowed|entitled to vote 4 Present or represented 4 Took part in the vote 3 Quorum "
 	      "(reached) 3 Votes Yes 1 No 1 Blank (abstentions) 1 Votes needed 2 Not carried");
 	shows("After the last result|The proxy for Ben ended.|From now on, Ben held|1. Fee?");
 	shows("stored in vote-1.kalpis.|Fingerprint: ");
-	play(PLAIN_START("12") "Fee?|||finish|over|", 0);
+	play(SHORT_START("12") "Fee?|||finish|yes|", 0);
 	shows("1 question has not been voted on.|On the agenda, but not voted on 1. Fee?");
 }
 
 static void a_proxys_card_counts_as_handed_out(void **state)
 {
-	play(PLAIN_START("9") "Fee?|||vote|1|cards|proxy 9 Kim||end|||", 9);
+	play(SHORT_START("9") "Fee?|||table 1|vote|proxy 9 Kim||end|||", 9);
 	shows("0 of 8 have voted|9 of 9 have voted|The count was verified");
 	never_shows("more votes than");
-	play(PLAIN_START("9") "Fee?|||vote|1||end|", 9);
+	play(SHORT_START("9") "Fee?|||table 1|vote||end|", 9);
 	shows("9 of 8 have voted|> end|more votes than");
 	never_shows("please come to the laptop, and");
 }
@@ -526,7 +515,7 @@ static void winners_are_asked_after_a_restart(void **state)
 /* P declines after a restart, and the first `absent` trustees give no words. */
 static void decline_after_a_restart(unsigned int absent)
 {
-	play(PLAIN_START("5") "Chair|P, Q||||vote|||end|||", 5);
+	play(SHORT_START("5") "Chair|P; Q||||vote||end|||", 5);
 	sim.refusals = absent;
 	play_again("|no|empty||||", 5);
 	sim.refusals = 0;
@@ -540,6 +529,14 @@ static void two_trustees_can_publish_a_decision_after_a_restart(void **state)
 	decline_after_a_restart(2);
 	shows("Amy Stone, please come|type three");
 	never_shows("Declined: P.");
+}
+
+static void a_lot_after_a_restart_is_published(void **state)
+{
+	play(SHORT_START("6") "Chair|P; Q|||4|1|6|2||vote||end|||", 6);
+	shows("Who was drawn?|You stopped the program");
+	play_again("|2||||||||", 6);
+	shows("is not over|Who was drawn?|Lea Winter, please come|Please wait a moment|by lot");
 }
 
 static void a_venue_is_not_asked_to_accept(void **state)
@@ -599,24 +596,24 @@ static void the_minutes_are_complete_and_in_order(void **state)
 
 static void the_minutes_give_every_round_of_a_ranking(void **state)
 {
-	play(PLAIN_START("12") "Chair|P, Q, R|order|||vote|||end|||finish|over|", 10);
+	play(SHORT_START("12") "Chair|P; Q; R|||8|5|order||vote||end|yes||||finish|yes|", 10);
 	shows("Minutes of the votes|First choices|is eliminated|Round 2 Q 2 R 3 Exhausted 2|"
 	      "is eliminated. Round 3 R 3|is the last candidate left");
-	play(PLAIN_START("12") "Where?|P, Q, R|order|||vote|||end|||finish|over|", 10);
+	play(SHORT_START("12") "Where?|P; Q; R|||8|5|order||vote||end|yes|||finish|yes|", 10);
 	shows("Minutes of the votes|is eliminated. Round 3 R 3|is chosen");
 	never_shows("is the last candidate left");
 }
 
 static void more_rules_offer_meek_reopening_and_more_seats(void **state)
 {
-	play(PLAIN_START("12") "Chair|P, Q, RON|||8|8|2|8|9|3|8|10|4|8|8|1||", 0);
+	play(SHORT_START("12") "Chair|P; Q; RON|||8|8|2|8|9|3|8|10|4|8|8|1||", 0);
 	shows("can be elected like any candidate|Needed: Fair shares (Meek STV)|wins stays vacant|"
 	      "only for a single seat|Seats: 4|fewer candidates than seats");
 }
 
 static void a_successor_is_told_apart_from_the_count(void **state)
 {
-	play(PLAIN_START("12") "Board|P, Q, R||2||vote|||end||||declined 1|3||finish|over|", 10);
+	play(SHORT_START("12") "Board|P; Q; R||2||vote||end|yes|||||declined 1|3||||finish|yes|", 10);
 	shows("The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
 	      "does not list those who moved up|Minutes of the votes|Before the refusal|"
 	      "Elected: P, Q. Declined: R.|does not list those who moved up|took a seat as the next");
@@ -791,7 +788,7 @@ int main(void)
 
 	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	chair_use(&MEETING_TERMINAL);
-	host_opt.plain = true;
+	host_opt.plain = true;   /* without the line editor */
 	failed = crypto_init() != ST_OK ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
 	scratch_remove();
 	return failed;

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ANSWERS = 24, ASKED_MAX = 600, TEXT = 4096 };
+enum { ANSWERS = 32, ASKED_MAX = 600, TEXT = 4096 };
 
 struct meeting_sim sim;
 static bool has_begun;
@@ -73,19 +73,11 @@ void sim_crash_point(const char *where)
 static const struct {
 	const char *part, *answer[ANSWERS];
 } ANSWER[] = {
-	{ "If somebody objects", { NULL, "agreed", "agreed", "agreed", "agreed" } },
 	{ "To go on with it", { "", "", "", "", "new" } },
-	{ "What is this meeting called", { "Spring meeting", "Mai / 2026: \"wir\"" } },
+	{ "What is this meeting called", { NULL, "Spring meeting", "Mai / 2026: \"wir\"" } },
 	{ "list of members", { "12", "members.csv", "5", "no list", "2" } },
-	{ "Next page", { "", "out 1" } },
-	{ "If all are right", { "", "", "", "out 2", "out 99", "add Kim Lee", "add" } },
-	{ "First of the three", { "Lea Winter" } },
-	{ "Second", { "Paul Novak", "Lea Winter" } },
-	{ "Third", { "Amy Stone", "lea winter", "Paul Novak" } },
 	{ "voting has ended. To count", { "", "", "stop" } },
 	{ "What do you vote on", { "Shall the fee be 40 euros?", "Who chairs?", "", "Who is on it?" } },
-	{ "Who or what can be chosen", { "", "Nora Bell, Ivan Costa", "A, B, C, D", "Nora", "A, a",
-	                                 ";;", "x; y, z" } },
 	{ "put them in order", { "", "order", "order", "choose" } },
 	{ "How many of them", { "", "2", "3", "0", "9" } },
 	{ "To change a line", { "", "", "", "", "1", "2", "3", "4", "5", "6", "7" } },
@@ -108,39 +100,30 @@ static const struct {
 	{ "If this person is absent", { "", "", "", "absent" } },
 	{ "To wait for more members", { "anyway", "" } },
 	{ "To use the shares", { "", "one" } },
-	{ "A card is lost", { "table 0", "", "lost 2", "lost 99", "lost", "member", "member Kim Lee",
-	                      "proxy 3", "proxy 2 Zo\xc3\xab", "table 1",
-	                      "table", "table 99" } },
 	{ "How many shares does", { "12.5", "3", "0", "1.234", "many" } },
 	{ "name of the new member", { "Kim Lee", "" } },
 	{ "Who votes for them", { "Amy", "" } },
 	{ "Which trustee is leaving", { "", "1", "2", "4" } },
 	{ "from the next vote on?", { "Ben Novak", "Lea Winter", "Kim" } },
 	{ "put it on the agenda", { "no", "", "", "", "lot" } },
-	{ "If it is over", { "over", "", "", "" } },
-	{ "To vote on all that is ready", { NULL, "vote", "vote", "vote", "new", "change 1", "drop 1",
-	                                    "drop 2", "cards", "finish", "three", "hand 1", "hand 1",
-	                                    "hand 2", "hand 2", "hand 3", "laptops",
-	                                    "vote 1 without 2", "vote 2, 3", "declined 1",
-	                                    "declined 2", "declined" } },
 	{ "Who declines", { "1", "1", "1", "", "2", "3" } },
 	{ "Next by the votes", { "", "", "", "vote", "empty" } },
 	{ "For another vote, press", { "", "empty" } },
-	{ "Next member", { NULL, "", "", "", "", "", "", "end", "stop", "cards", "new" } },
-	/* Without --plain. */
 	{ "If the list is right", { "yes", "y", "ja", "out 2", "add Kim Lee", "phones http://x" } },
 	{ "First trustee", { "Lea Winter" } },
 	{ "Second trustee", { "Paul Novak", "Lea Winter" } },
 	{ "Third trustee", { "Amy Stone" } },
-	{ "Type the question", { "Who is on it?", "Who chairs?", "Shall the fee be 40 euros?" } },
-	{ "type the first name", { "A; B; C; D", "A; B; C", "Lee, Kim", "", "Yes, No, Abstain" } },
+	{ "Type the question", { "Shall the fee be 40 euros?", "Who is on it?", "Who chairs?", "" } },
+	{ "type the first name", { "", "A; B; C; D", "A; B; C", "Lee, Kim", "A; a", ";;",
+	                           "Yes, No, Abstain" } },
 	{ "if there are no more", { "", "", "", "E", "a" } },
 	{ "To vote on this now", { "", "", "vote", "4", "5", "6" } },
-	{ "What next?", { "vote", "vote", "new", "hand 1", "hand 1", "hand 2", "hand 2", "hand 3",
+	{ "What next?", { NULL, "vote", "vote", "new", "hand 1", "hand 1", "hand 2", "hand 2", "hand 3",
 	                  "hand 1 without 2", "declined 1", "declined 2", "accepted 1", "undo",
 	                  "proxy 2 Kim", "proxy 2", "absent 1", "present 1-2", "change 2", "drop 2",
-	                  "lost 3", "finish" } },
-	{ "To let members vote on this", { "", "", "", "", "end", "end", "stop", "proxy 1 Amy",
+	                  "lost 3", "finish", "three", "laptops", "vote 1 without 2", "vote 2, 3",
+	                  "member", "member Kim Lee", "lost 99", "table 1", "table 99", "cards" } },
+	{ "To let members vote on this", { NULL, "", "", "", "", "end", "end", "stop", "proxy 1 Amy",
 	                                   "present 1", "absent 1", "table 0", "new" } },
 	{ "Which shall be voted on now", { "", "", "1", "2 3", "all", "1 without Amy" } },
 	{ "so no trustee is needed", { "", "no" } },
@@ -234,13 +217,13 @@ static const char *calm_answer(char number[static FORMAT_BYTES], const char *par
 {
 	const char *last = NULL;
 
-	if (strcmp(part, "If somebody objects") == 0)
-		return sim.begins ? "agreed" : "";
+	if (strcmp(part, "What is this meeting called") == 0)
+		return "Spring meeting";
 	if (strcmp(part, "Who was drawn") == 0)
 		return format_into(number, "%u", sim.asked % MEETING_OPTIONS + 1);
-	if (strcmp(part, "Next member") == 0) {
+	if (strcmp(part, "To let members vote on this") == 0) {
 		if (strstr(screen + seen, "more votes than") != NULL)
-			return strstr(screen + seen, "cards are in use") == NULL ? "cards" : "stop";
+			return strstr(screen + seen, "cards are in use") == NULL ? "table 0" : "stop";
 		for (const char *at = strstr(screen, " have voted."); at != NULL;
 		     at = strstr(at + 1, " have voted."))
 			last = at;
@@ -248,7 +231,7 @@ static const char *calm_answer(char number[static FORMAT_BYTES], const char *par
 			last--;
 		return last != NULL && strtoul(last, NULL, 10) >= MEETING_VOTES_MIN ? "end" : "";
 	}
-	return strstr(screen + seen, "not voted on yet\n") != NULL ? "vote" : "finish";
+	return strstr(screen + seen, "Type vote, new") != NULL ? "vote" : "finish";
 }
 
 /* The last occurrence of `part` in the new output, ignoring line breaks, or NULL. */
@@ -271,7 +254,8 @@ static const char *asks(const char *part)
 	return last;
 }
 
-static void choose(char out[static TEXT])
+/* Returns false if a calm user closes the window instead of starting a new meeting. */
+static bool choose(char out[static TEXT])
 {
 	const size_t all = sizeof(ANSWER) / sizeof(ANSWER[0]);
 	size_t i = all, answers;
@@ -289,6 +273,8 @@ static void choose(char out[static TEXT])
 		sim_wrong("no answer matches this prompt", screen + seen);
 		sim_end(SIM_LOST);
 	}
+	if (sim.is_calm && !sim.begins && strstr(screen, "You can type back or help") != NULL)
+		return false;
 	for (answers = 1; answers < ANSWERS && ANSWER[i].answer[answers] != NULL;)
 		answers++;
 	text = ANSWER[i].answer[sim.is_calm ? 0 : prng_below(&sim.r, answers)];
@@ -298,6 +284,7 @@ static void choose(char out[static TEXT])
 		(void)snprintf(out, TEXT, "%s", text);
 	else
 		(void)snprintf(out, TEXT, "%s", calm_answer(FORMAT_BUFFER, ANSWER[i].part));
+	return true;
 }
 
 /* Counts a prompt, and gives up if there have been too many. */
@@ -331,7 +318,8 @@ char *__wrap_fgets(char *line, int size, FILE *f)
 		(void)snprintf(typed, sizeof(typed), "%.*s", (int)strcspn(sim.script, "|"), sim.script);
 		sim.script += strlen(typed) + 1;
 	} else if (sim.types == NULL) {
-		choose(typed);
+		if (!choose(typed))
+			return NULL;
 	} else {
 		(void)snprintf(typed, sizeof(typed), "%s", sim.types);
 	}

@@ -82,24 +82,6 @@ static enum status ask_title(struct meeting *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
-/* Shows the warning about whom members must trust, and asks for consent. ST_DENIED: somebody
- * objects. */
-static enum status warn(const struct meeting *h, struct fault *fault)
-{
-	bool is_agreed;
-	enum status st;
-
-	meeting_show_warning(h);
-	meeting_yes_means("agreed", "");
-	st = answer_word(&is_agreed, "If somebody objects, press Enter. If all agree, type [agreed]");
-	meeting_yes_means(NULL, NULL);
-	if (st == ST_OK && is_agreed)
-		return ST_OK;
-	(void)fault_set(fault, ST_DENIED, "the meeting was not started");
-	fault_next(fault, "To avoid trusting one person, use several computers: run kalpis officer.");
-	return ST_DENIED;
-}
-
 static enum status begin(struct meeting *h, const char *home, struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -108,17 +90,9 @@ static enum status begin(struct meeting *h, const char *home, struct fault *faul
 		talk_say(TALK_PLAIN, "REHEARSAL. Made-up members hold a meeting on this computer.");
 		meeting_fill_rehearsal(h);
 	} else {
-		if (!host_opt.plain)
-			talk_say(TALK_PLAIN, "You can type back or help at any question.");
-		else if (meeting_opt.phones != NULL)   /* the warning names the address */
-			(void)snprintf(h->origin, sizeof(h->origin), "%s", meeting_opt.phones);
-		h->has_phone_trustees = meeting_opt.phone_trustees;
-		(void)snprintf(h->trustee_page, sizeof(h->trustee_page), "%s", meeting_opt.trustee_page);
-		if ((host_opt.plain && (st = warn(h, fault)) != ST_OK) ||
-		    (st = ask_title(h, fault)) != ST_OK)
+		talk_say(TALK_PLAIN, "You can type back or help at any question.");
+		if ((st = ask_title(h, fault)) != ST_OK)
 			return st;
-		h->origin[0] = '\0';
-		h->has_phone_trustees = false;
 	}
 	if ((st = make_folder(h, home, fault)) != ST_OK || (st = meeting_lock(h)) != ST_OK)
 		return st;
@@ -152,9 +126,8 @@ static enum status ask_people(struct meeting *h, struct fault *fault)
 				return st;
 		} else if (h->has_phone_trustees) {
 			return h->is_open ? ST_OK : meeting_register_phones(h, false, fault);
-		} else if (host_opt.plain || h->is_rehearsal) {
-			return (st = meeting_ask_trustees(h, fault)) == ST_OK ? meeting_give_words(h, fault) :
-			                                                        st;
+		} else if (h->is_rehearsal) {
+			return meeting_give_words(h, fault);
 		} else if ((st = meeting_register_trustees(h, fault)) == ST_OK ||
 		           meeting_went_back() == BACK_NOT) {
 			return st;
@@ -204,33 +177,14 @@ static enum status ask_resume(struct meeting *h, const char *home, bool *resumes
 static enum status ask_command(enum meeting_command *out, char rest[static TALK_LINE],
                                const struct meeting *h)
 {
-	static const enum meeting_command MENU[] = {
-		COMMAND_NONE, COMMAND_VOTE, COMMAND_NEW, COMMAND_CHANGE, COMMAND_DROP, COMMAND_HAND,
-		COMMAND_CARDS, COMMAND_TRUSTEE, COMMAND_LAPTOPS, COMMAND_DECLINED, COMMAND_FINISH
-	};
 	const struct meeting_prompt prompt = { .may_go_back = true,
 	                                    .commands = ~(1u << COMMAND_END | 1u << COMMAND_STOP) };
-	unsigned int which;
-	enum status st;
+	const char *question = meeting_ready_count(h) > 0 ?
+		talk_word("What next? Type vote, new or help. Enter shows the agenda") :
+		talk_word("What next? Type new, finish or help. Enter shows the agenda");
 
-	if (!host_opt.plain) {
-		const char *question = meeting_ready_count(h) > 0 ?
-			talk_word("What next? Type vote, new or help. Enter shows the agenda") :
-			talk_word("What next? Type new, finish or help. Enter shows the agenda");
-
-		talk_gap();
-		return meeting_ask_command(out, rest, prompt, question);
-	}
-	meeting_show_agenda(h);
-	st = answer_menu(&which, rest, "To vote on all that is ready: [vote]. To add a question: "
-	                               "[new]. To edit or remove one: [change] 1, [drop] 1. To enter a "
-	                               "show of hands: [hand] 1. Lost cards, new members, proxies: "
-	                               "[cards]. To replace a trustee: [three]. To vote on several "
-	                               "laptops: [laptops]. If somebody who was elected declines: "
-	                               "[declined] 1. To write the minutes and end the meeting: "
-	                               "[finish]");
-	*out = MENU[which];
-	return st;
+	talk_gap();
+	return meeting_ask_command(out, rest, prompt, question);
 }
 
 static enum status ask_laptops(struct meeting *h, struct fault *fault)
@@ -332,7 +286,7 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 	if (meeting_record_is_full(h))
 		return chair_refuse(fault, "The record of this meeting is full. Type finish, then start "
 		                    "another meeting.");
-	if (command == COMMAND_NONE && !host_opt.plain)
+	if (command == COMMAND_NONE)
 		meeting_show_agenda(h);
 	if (command == COMMAND_VOTE)
 		return meeting_hold_vote(h, rest, fault);
@@ -420,8 +374,8 @@ static enum status start(struct meeting *h, const char *home, bool resumes, stru
 	meeting_locate(&h->dir, h, h->round);
 	if (st == ST_OK && (st = prepare(h, fault)) == ST_OK && h->is_open) {
 		chair_say(TALK_PLAIN, "Please wait a moment.");
-		if ((st = meeting_start_nodes(h, fault)) == ST_OK || !host_opt.plain)
-			st = meeting_continue_vote(h, fault);
+		(void)!meeting_start_nodes(h, fault);   /* the vote tries again, and reports a failure */
+		st = meeting_continue_vote(h, fault);
 	} else if (st == ST_OK && h->questions == 0) {
 		st = meeting_opt.agenda == NULL ? run_command(h, COMMAND_NEW, "", &is_over, fault) :
 		     run_command(h, COMMAND_AGENDA, meeting_opt.agenda, &is_over, fault);

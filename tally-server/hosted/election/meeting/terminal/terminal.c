@@ -1,7 +1,6 @@
 /*
  * terminal.c: line editing and history (libedit), and the words that work at every prompt.
- *
- * With --plain lines are read as they come, and only "yes" and "no" are interpreted.
+ * With --plain, lines are read as they come.
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
@@ -138,8 +137,6 @@ static enum status interpret(char line[static TALK_LINE])
 		(void)snprintf(line, TALK_LINE, "%s", yes_answer);
 	else if (no_answer != NULL && meeting_is_no(line))
 		(void)snprintf(line, TALK_LINE, "%s", no_answer);
-	if (host_opt.plain)
-		return ST_OK;
 	/* Translators: "back", "undo" and "help" are typed at any prompt: one word each. */
 	if (meeting_is_word(line, WORDS("undo")))
 		return go_back(BACK_UNDO);
@@ -161,8 +158,6 @@ static bool is_hidden_word(const struct passphrase *typed, const char *word)
 
 enum status meeting_interpret_hidden(const struct passphrase *typed)
 {
-	if (host_opt.plain)
-		return ST_OK;
 	if (is_hidden_word(typed, "back"))
 		return go_back(BACK_STEP);
 	if (!is_hidden_word(typed, "help") && !is_hidden_word(typed, "?"))

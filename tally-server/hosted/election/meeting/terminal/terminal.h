@@ -25,7 +25,7 @@ struct meeting_prompt meeting_set_prompt(struct meeting_prompt now);
 /* Did the last prompt end because the chair typed `back` or `undo`? The call resets this state. */
 enum meeting_back meeting_went_back(void);
 /* Handles `help` (ST_AGAIN) and `back` (ST_DENIED, or ST_AGAIN where going back is not allowed) at
- * a prompt with hidden input. ST_OK: the text is neither word, or --plain is in use. */
+ * a prompt with hidden input. ST_OK: the text is neither word. */
 MUST_USE enum status meeting_interpret_hidden(const struct passphrase *typed);
 /* Asks for printable text.  is_optional: an empty answer is accepted too. */
 MUST_USE enum status meeting_ask_name(char *out, size_t size, bool is_optional,

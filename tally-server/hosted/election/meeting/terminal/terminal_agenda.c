@@ -25,7 +25,6 @@
 #include <string.h>
 
 enum { RULES_LINE = 8, LINES = 9 };
-enum { RANK_OFFERED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
 
 /* Adds the names in a line, all or none. */
 static bool read_names(struct meeting_question *q, char *line, const char *separator)
@@ -73,19 +72,6 @@ static enum status ask_name_lines(struct meeting_question *q)
 	return st;
 }
 
-static enum status ask_name_list(struct meeting_question *q)
-{
-	char line[TALK_LINE];
-	enum status st;
-
-	do
-		st = talk_ask(line, "Who or what can be chosen? Names with commas between them, or with "
-		              "semicolons if a name has a comma. For yes or no press only Enter");
-	while (st == ST_OK && line[0] != '\0' &&
-	       !read_names(q, line, strchr(line, ';') != NULL ? ";" : ","));
-	return st;
-}
-
 static enum status ask_names(struct meeting_question *q)
 {
 	static struct meeting_rules kept;
@@ -95,7 +81,7 @@ static enum status ask_names(struct meeting_question *q)
 	q->is_motion = false;
 	q->ranked = NULL;
 	q->candidate[0] = '\0';
-	if ((st = host_opt.plain ? ask_name_list(q) : ask_name_lines(q)) != ST_OK)
+	if ((st = ask_name_lines(q)) != ST_OK)
 		return st;
 	q->seats = 1;
 	q->needed = NEEDED_HALF;
@@ -104,14 +90,8 @@ static enum status ask_names(struct meeting_question *q)
 	kept.details[0] = q->rules.details[0];
 	memcpy(kept.body, q->rules.body, MEETING_BODY);
 	q->rules = kept;
-	if (q->names < 2 || !host_opt.plain)   /* --plain detects a motion after asking for seats */
-		meeting_detect_motion(q);
-	if (q->is_motion || !host_opt.plain)
-		return ST_OK;
-	if (q->names > RANK_OFFERED_MAX)
-		talk_say(TALK_PLAIN, "Members choose names. To let them put the names in order, change "
-		         "line 8 afterwards.");
-	return meeting_ask_order(q, RANK_OFFERED_MAX);
+	meeting_detect_motion(q);
+	return ST_OK;
 }
 
 static enum status ask_seats(struct meeting_question *q)
@@ -155,7 +135,7 @@ static enum status choose(unsigned int *out, const char *const *names, unsigned 
 static enum status ask_rule(struct meeting_question *q)
 {
 	unsigned int needed = q->needed, base = q->base;
-	enum status st = choose(&needed, RULE_NEEDED_WORDS, MEETING_MAJORITIES + !host_opt.plain,
+	enum status st = choose(&needed, RULE_NEEDED_WORDS, MEETING_MAJORITIES + 1,
 	                        WORDS("Which majority is needed?"));
 	char line[TALK_LINE];
 	struct fault fault;
@@ -223,20 +203,13 @@ static enum status ask_count_by(const struct meeting *h, struct meeting_question
 	return st;
 }
 
-/* Resets the settings that a change has made meaningless. Returns true if "of those present" became
- * "of all ballots": --plain knows how many members are absent, but not their shares. */
-static bool reset_unused(struct meeting_question *q)
+/* Resets the settings that a change has made meaningless. */
+static void reset_unused(struct meeting_question *q)
 {
-	if (q->ranked != NULL) {
+	if (q->ranked != NULL)
 		q->count_by = MEETING_HEADS;
-		q->quorum = host_opt.plain ? 0 : q->quorum;
-	}
 	if (q->needed == NEEDED_MOST)
 		q->base = BASE_VOTES;
-	if (q->count_by == MEETING_HEADS || q->base != BASE_CARDS || !host_opt.plain)
-		return false;
-	q->base = BASE_BALLOTS;
-	return true;
 }
 
 static enum status ask_line(const struct meeting *h, struct meeting_question *q, unsigned int line)
@@ -247,7 +220,7 @@ static enum status ask_line(const struct meeting *h, struct meeting_question *q,
 		return meeting_ask_rules(q);
 	if (line == LINES)
 		return ask_kind(q);
-	if (q->ranked != NULL && line > (host_opt.plain ? 4 : 5))   /* it lacks the later lines */
+	if (q->ranked != NULL && line > 5)   /* it lacks the later lines */
 		return ST_OK;
 	switch (line) {
 	case 1:
@@ -257,7 +230,7 @@ static enum status ask_line(const struct meeting *h, struct meeting_question *q,
 	case 3:
 		return ask_seats(q);
 	case 4:
-		return q->ranked != NULL ? meeting_ask_order(q, MEETING_OPTIONS) : ask_rule(q);
+		return q->ranked != NULL ? meeting_ask_order(q) : ask_rule(q);
 	case 5:
 		return ask_quorum(q);
 	case 6:
@@ -270,7 +243,7 @@ static enum status ask_line(const struct meeting *h, struct meeting_question *q,
 /* *line is the number of the line to change, or 0 if the chair accepts the question. */
 static enum status ask_change(unsigned int *line, bool *votes_now)
 {
-	const bool may_vote = votes_now != NULL && !host_opt.plain;
+	const bool may_vote = votes_now != NULL;
 	char typed[TALK_LINE];
 	unsigned long number = 0;
 	enum status st;
@@ -319,7 +292,7 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 {
 	static struct meeting_question before;
 	unsigned int line = 0;
-	bool is_consistent, is_in_doubt, has_lost_base = false;
+	bool is_consistent, is_in_doubt;
 	enum status st;
 	struct fault fault;
 
@@ -329,13 +302,10 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		         meeting_rules_are_set(&q->rules) ? ":" : "");
 		is_consistent = meeting_show_rules(h, q) &&
 		                chair_explain(meeting_check_quorum(h, q, &fault), &fault) == ST_OK;
-		if (q->has_things || (meeting_elects(q) && !host_opt.plain))
+		if (q->has_things || meeting_elects(q))
 			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
 			         talk_word(KINDS[q->has_things]));
 		meeting_warn_about(h, q);
-		if (has_lost_base)
-			talk_say(TALK_WAIT, "The shares of those present are not known, so the majority is "
-			                    "calculated from all ballots instead.");
 		if (!is_consistent)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
@@ -347,7 +317,7 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 			*q = before;
 			st = ST_OK;
 		}
-		has_lost_base = reset_unused(q);
+		reset_unused(q);
 	} while (st == ST_OK && (line > 0 || !is_consistent || is_in_doubt));
 	return st;
 }
@@ -358,8 +328,7 @@ static bool is_agenda_file(const struct meeting *h, const char *typed)
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
 	answer_file(path, h->start_folder.path);   /* turns a typed or dragged name into a path */
-	return !host_opt.plain && strchr(typed, '.') != NULL && file_is_there(path) &&
-	       !file_is_folder(path);
+	return strchr(typed, '.') != NULL && file_is_there(path) && !file_is_folder(path);
 }
 
 /* Each step can go back to the one before it.  ST_AGAIN: no question was typed. */
@@ -370,11 +339,9 @@ static enum status ask_question(struct meeting *h, struct meeting_question *q, b
 
 	while (st == ST_OK && step != DONE) {
 		if (step == TEXT)
-			st = meeting_ask_name(
-				q->text, sizeof(q->text), true,
-				host_opt.plain ?
-					WORDS("What do you vote on?") :
-					WORDS("Type the question, or drag an agenda file into this window"));
+			st = meeting_ask_name(q->text, sizeof(q->text), true,
+			                      WORDS("Type the question, or drag an agenda file into this "
+			                            "window"));
 		else
 			st = step == NAMES ? ask_names(q) : step == SEATS ? ask_seats(q) :
 			     confirm(h, q, votes_now);
@@ -516,7 +483,7 @@ enum status meeting_ask_leave_out(struct meeting *h, struct meeting_question *q,
 	static struct meeting_question changed;
 	bool leaves;
 
-	if (host_opt.plain || q->state != MEETING_READY || !meeting_elects(q))
+	if (q->state != MEETING_READY || !meeting_elects(q))
 		return ST_OK;
 	changed = *q;
 	for (unsigned int i = 0; i < q->names; i++) {

@@ -247,25 +247,7 @@ enum status meeting_card_command(struct meeting *h, enum meeting_command command
 		return set_uncollected(h, rest, fault);
 	if (command == COMMAND_PRINT)
 		return meeting_print_cards(h, fault);
-	if (command == COMMAND_CARDS && host_opt.plain)
-		return meeting_change_cards(h, fault);
 	if (command == COMMAND_CARDS)
 		meeting_list_members(h);
 	return ST_OK;
-}
-
-enum status meeting_change_cards(struct meeting *h, struct fault *fault)
-{
-	static const enum meeting_command MENU[] = { COMMAND_NONE, COMMAND_LOST, COMMAND_MEMBER,
-	                                          COMMAND_PROXY, COMMAND_UNISSUED, COMMAND_PRINT };
-	unsigned int which;
-	char rest[TALK_LINE];
-	enum status st = answer_menu(&which, rest, "A card is lost: type [lost] and its number. To add "
-	                             "a member: [member] NAME. To record a proxy: [proxy], the number "
-	                             "of the card, and who holds it. To correct how many cards have "
-	                             "not been handed out: [table] and that number. To make the file "
-	                             "with the cards again: [print]. Otherwise press Enter");
-
-	return st == ST_OK ? meeting_card_command(h, MENU[which], rest, fault) :
-	                     talk_interrupted(fault);
 }

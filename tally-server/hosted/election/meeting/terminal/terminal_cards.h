@@ -15,7 +15,5 @@ bool meeting_read_cards(bool is_named[static MEETING_MEMBERS], const struct meet
 /* Runs one of the commands in CARD_COMMANDS; `rest` is the text after the command's name. */
 MUST_USE enum status meeting_card_command(struct meeting *h, enum meeting_command command,
                                           const char *rest, struct fault *fault);
-/* Runs the menu that the command `cards` opens with --plain. */
-MUST_USE enum status meeting_change_cards(struct meeting *h, struct fault *fault);
 
 #endif

@@ -24,7 +24,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MEMBERS_MIN = MEETING_VOTES_MIN, PAGE = 45, LABEL_MIN = 12 };
+enum { MEMBERS_MIN = MEETING_VOTES_MIN, LABEL_MIN = 12 };
 
 enum status meeting_ask_shares(const struct meeting *h, const char *name, uint32_t *shares)
 {
@@ -118,15 +118,15 @@ static const char *describe(char out[static LABEL_BYTES], const struct meeting *
 }
 
 /* Lists members in as many columns as the longest name allows, filling each column downwards. */
-static void show_page(const struct meeting *h, unsigned int from, unsigned int most)
+void meeting_list_members(const struct meeting *h)
 {
-	const unsigned int count = h->members - from < most ? h->members - from : most;
+	const unsigned int count = h->members;
 	const size_t screen = meeting_screen_columns() - 1;
 	const bool has_shares = meeting_has_shares(h);
 	char label[LABEL_BYTES];
 	size_t wide = LABEL_MIN, columns, rows;
 
-	for (unsigned int i = from; i < from + count; i++) {
+	for (unsigned int i = 0; i < count; i++) {
 		const char *text = describe(label, h, has_shares, &h->member[i]);
 		const size_t width = text_width(text, strlen(text));
 
@@ -136,7 +136,7 @@ static void show_page(const struct meeting *h, unsigned int from, unsigned int m
 	columns = screen / (wide + 6);
 	rows = (count + columns - 1) / columns;
 	for (size_t row = 0; row < rows; row++) {
-		for (size_t at = from + row; at < from + count; at += rows) {
+		for (size_t at = row; at < count; at += rows) {
 			printf("%5zu ", at + 1);
 			meeting_put_label(stdout, describe(label, h, has_shares, &h->member[at]), wide);
 		}
@@ -144,16 +144,11 @@ static void show_page(const struct meeting *h, unsigned int from, unsigned int m
 	}
 }
 
-void meeting_list_members(const struct meeting *h)
-{
-	show_page(h, 0, h->members);
-}
-
 /* Waits if the next `lines` would push the lines shown so far off the screen. */
 static enum status paginate(size_t *shown, size_t lines)
 {
 	char line[TALK_LINE];
-	const bool is_full = *shown > 0 && *shown + lines > meeting_screen_rows() && !host_opt.plain;
+	const bool is_full = *shown > 0 && *shown + lines > meeting_screen_rows();
 
 	*shown = is_full ? lines : *shown + lines;
 	return is_full ? talk_ask(line, "When you have read this, press Enter") : ST_OK;
@@ -196,42 +191,6 @@ static enum status add(struct meeting *h, const char *name)
 
 	if (st == ST_OK && !meeting_add_member(h, name, shares))
 		talk_say(TALK_PLAIN, "Add the name, for example: add Kim Lee");
-	else if (st == ST_OK && host_opt.plain)
-		meeting_check_font(name);
-	return st;
-}
-
-/* Lets the chair confirm or edit the member list with --plain. Each change is saved at once. */
-static enum status confirm(struct meeting *h, struct fault *fault)
-{
-	enum status st = meeting_save(h, fault);
-
-	for (unsigned int from = 0; st == ST_OK;) {
-		unsigned int which;
-		char rest[TALK_LINE];
-
-		talk_gap();
-		talk_say(TALK_PLAIN, "Each of these %u gets a voting card:", h->members);
-		show_page(h, from, PAGE);
-		meeting_yes_means("", NULL);
-		from += PAGE;
-		if (from < h->members)
-			st = answer_menu(&which, rest, "Next page: press Enter. To take somebody out: [out] 7. "
-			                               "To add somebody: [add] and the name");
-		else
-			st = answer_menu(&which, rest, "If all are right, press Enter. To take somebody out: "
-			                 "[out] 7. To add somebody: [add] and the name");
-		meeting_yes_means(NULL, NULL);
-		if (st != ST_OK || (which == 0 && from >= h->members))
-			break;
-		if (which == 1)
-			remove_member(h, rest);
-		else if (which == 2)
-			st = add(h, rest);
-		from = which == 0 ? from : 0;
-		if (st == ST_OK)
-			st = meeting_save(h, fault);
-	}
 	return st;
 }
 
@@ -247,7 +206,7 @@ static bool try_setting(struct meeting *h, setting *set, const char *address)
 	return false;
 }
 
-/* Without --plain, one prompt lets the chair edit the members, set up phones and record consent. */
+/* One prompt lets the chair edit the members, set up phones and record consent. */
 static enum status review(struct meeting *h, const struct findings *notes, struct fault *fault)
 {
 	enum { NOTHING, AGREED, OUT, ADD, PHONES, TRUSTEES };
@@ -296,10 +255,7 @@ enum status meeting_ask_members(struct meeting *h, struct fault *fault)
 			if ((st = ask_list(h, &notes)) != ST_OK)
 				break;
 		}
-		if (host_opt.plain)
-			st = (st = show_notes(h, &notes)) == ST_OK ? confirm(h, fault) : st;
-		else
-			st = review(h, &notes, fault);
+		st = review(h, &notes, fault);
 		if (st == ST_OK && h->members < MEMBERS_MIN)
 			talk_say(TALK_WAIT, "This list has fewer than %d members.", MEMBERS_MIN);
 		if (st != ST_OK && meeting_went_back() != BACK_NOT) {

@@ -202,10 +202,10 @@ static enum status ask_details(struct meeting_question *q)
 	return st;
 }
 
-enum status meeting_ask_order(struct meeting_question *q, unsigned int names_max)
+enum status meeting_ask_order(struct meeting_question *q)
 {
 	bool is_ranked;
-	const enum status st = answer_order(&is_ranked, q->names, names_max);
+	const enum status st = answer_order(&is_ranked, q->names, MEETING_OPTIONS);
 
 	if (!is_ranked || q->ranked == NULL)
 		q->ranked = plan_default_rule(is_ranked, false);
@@ -253,7 +253,7 @@ static enum status ask_choice(struct meeting_question *q, enum choice choice)
 		                            "press Enter"));
 	case ORDER:
 		if (q->names > 2 && q->seats < q->names)
-			return meeting_ask_order(q, MEETING_OPTIONS);
+			return meeting_ask_order(q);
 		talk_say(TALK_WAIT, "An order needs at least three names, and more names than seats.");
 		break;
 	case DETAILS:

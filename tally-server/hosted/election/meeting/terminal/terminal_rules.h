@@ -10,7 +10,7 @@
 /* Asks the chair to add one rule to q or to remove all its rules. For a motion, it asks only for a
  * description and a link. */
 MUST_USE enum status meeting_ask_rules(struct meeting_question *q);
-/* Asks whether members choose names or rank them. With more than names_max, they choose. */
-MUST_USE enum status meeting_ask_order(struct meeting_question *q, unsigned int names_max);
+/* Asks whether members choose names or rank them. */
+MUST_USE enum status meeting_ask_order(struct meeting_question *q);
 
 #endif

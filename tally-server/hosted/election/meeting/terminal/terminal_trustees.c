@@ -36,14 +36,14 @@ static enum status ask_trustee(struct meeting *h, unsigned int i, const char *qu
 	return st;
 }
 
-enum status meeting_ask_trustees(struct meeting *h, struct fault *fault)
+static enum status ask_trustees(struct meeting *h, struct fault *fault)
 {
 	static const char *const number[] = {
 		WORDS("First of the three trustees"), WORDS("Second"), WORDS("Third")
 	};
 	enum status st = ST_OK;
 
-	if (h->is_rehearsal || h->trustee[MEETING_TRUSTEES - 1][0] != '\0')
+	if (h->trustee[MEETING_TRUSTEES - 1][0] != '\0')
 		return ST_OK;
 	talk_say(TALK_PLAIN, "Three members act as trustees. Any two of them can count the votes. "
 	         "They should not be candidates.");
@@ -167,10 +167,10 @@ enum status meeting_register_phones(struct meeting *h, bool is_redo, struct faul
 
 	(void)meeting_set_prompt((struct meeting_prompt){ .may_go_back = false });
 	while (st == ST_OK && h->has_phone_trustees && !meeting_has_phone_keys(h))
-		if ((st = meeting_ask_trustees(h, fault)) == ST_OK &&
+		if ((st = ask_trustees(h, fault)) == ST_OK &&
 		    (st = meeting_enrol_phones(h, fault)) == ST_AGAIN)
 			st = start_over(h, fault);
-	if (st == ST_OK && !h->has_phone_trustees && (st = meeting_ask_trustees(h, fault)) == ST_OK)
+	if (st == ST_OK && !h->has_phone_trustees && (st = ask_trustees(h, fault)) == ST_OK)
 		st = meeting_give_words(h, fault);
 	(void)meeting_set_prompt(before);
 	return st;

@@ -7,12 +7,10 @@
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
 
-MUST_USE enum status meeting_ask_trustees(struct meeting *h, struct fault *fault);
 /* Gives five secret words to each trustee who has none yet. A rehearsal only generates the
  * trustees' meeting keys. */
 MUST_USE enum status meeting_give_words(struct meeting *h, struct fault *fault);
-/* The dialogue without --plain: each trustee in turn types their name and gets their secret
- * words. */
+/* Each trustee in turn types their name and gets their secret words. */
 MUST_USE enum status meeting_register_trustees(struct meeting *h, struct fault *fault);
 /* Registers the trustees' phones unless that is done; is_redo starts again with new trustees.
  * The chair may choose keys on this computer instead. */

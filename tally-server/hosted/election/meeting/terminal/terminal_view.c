@@ -1,9 +1,6 @@
 /*
  * terminal_view.c: the chair's user interface at a terminal (struct chair_view). It prints the
  * meeting's messages, and words each question for the chair.
- *
- * For the sake of scripts, --plain asks exactly the questions of earlier releases. Newer questions
- * are answered automatically, in the way that those releases behaved.
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
 
@@ -57,13 +54,6 @@ static enum status ask_yes_or_no(unsigned int *answer, const char *question)
 
 	*answer = is_yes ? CHAIR_YES : CHAIR_NO;
 	return st;
-}
-
-/* Asks for confirmation. With --plain, the answer is yes without asking. */
-static enum status double_check(unsigned int *answer, const char *question)
-{
-	*answer = CHAIR_YES;
-	return host_opt.plain ? ST_OK : ask_yes_or_no(answer, question);
 }
 
 /* Asks a question whose keywords are in [brackets]. meaning[0] is the answer for Enter, and
@@ -147,8 +137,6 @@ static enum status ask_acceptance(unsigned int *answer, const struct chair_choic
 	enum status st;
 
 	*answer = CHAIR_LATER;
-	if (host_opt.plain)
-		return ST_OK;
 	/* Translators: typed by the chair if the options are places, dates or the like: one word. */
 	talk_say(TALK_PLAIN, "If the options are not people, type %s.", talk_word("things"));
 	while ((st = talk_ask(line, "Elected in question %u: %s. Do they accept? Type yes or no, or "
@@ -180,15 +168,7 @@ static enum status ask_replace_card(unsigned int *answer, const struct chair_cho
 
 	(void)snprintf(question, sizeof(question), talk_word("Card %u belongs to %s. Cancel it and "
 	               "hand out a reserve card?"), c->number, c->subject);
-	return double_check(answer, question);
-}
-
-static enum status ask_end_meeting(unsigned int *answer)
-{
-	if (host_opt.plain)
-		return ask_opt_in(answer, WORDS("To continue the meeting, press Enter. If it is over, type "
-		                                "[over], and the cards will stop working"));
-	return ask_yes_or_no(answer, talk_word("End the meeting and delete the codes of all cards?"));
+	return ask_yes_or_no(answer, question);
 }
 
 /* The link is a secret, so the screen is cleared afterwards. */
@@ -234,7 +214,7 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 		return ask_opt_in(answer, WORDS("To wait for more members, press Enter. To vote all the "
 		                                "same, type [anyway]"));
 	case ASK_CLOSE_EARLY:
-		return double_check(answer, talk_word("Close the vote now?"));
+		return ask_yes_or_no(answer, talk_word("Close the vote now?"));
 	case ASK_CANCEL_UNUSED:
 		return ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO },
 		                WORDS("Nobody has voted yet, so no trustee is needed. To cancel the vote, "
@@ -245,7 +225,7 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 		return ask_opt_in(answer, WORDS("To wait for it, press Enter. To count without it, type "
 		                                "[without]: votes that it still holds are lost"));
 	case ASK_HANDS_RIGHT:
-		return double_check(answer, talk_word("Are these figures right?"));
+		return ask_yes_or_no(answer, talk_word("Are these figures right?"));
 	case ASK_RUNOFF:
 		return ask_runoff(answer, c);
 	case ASK_DRAWN:
@@ -263,7 +243,8 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 	case ASK_CARDS_OUT:
 		return ask_opt_in(answer, WORDS("When all have a card, type [begin]"));
 	case ASK_END_MEETING:
-		return ask_end_meeting(answer);
+		return ask_yes_or_no(answer,
+		                     talk_word("End the meeting and delete the codes of all cards?"));
 	case ASK_SCANNED:
 		return ask_scanned(answer, c);
 	case ASK_KEEP_WAITING:

@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_voting.h"
 
-#include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/actions/attendance.h"
 #include "tally-server/hosted/election/meeting/actions/hands.h"
@@ -45,7 +44,7 @@ static void follow_turnout(void *meeting)
 }
 
 /* Runs the kiosk for one voter after another, until somebody leaves the code screen or nobody
- * comes. With --plain it returns whenever a session casts no ballot, as scripts expect. */
+ * comes. */
 static enum status serve(struct meeting *h, struct fault *fault)
 {
 	unsigned long before, now = meeting_ballot_count(h);
@@ -64,41 +63,30 @@ static enum status serve(struct meeting *h, struct fault *fault)
 		                               follow_turnout, h) == CLI_TEMPORARY;
 		now = meeting_ballot_count(h);
 		meeting_project_turnout(h, now);
-	} while (had_voter && (now > before || !host_opt.plain) &&
-	         (h->is_single || now < meeting_entitled_count(h) || now == before));
+	} while (had_voter && (h->is_single || now < meeting_entitled_count(h) || now == before));
 	return ST_OK;
 }
 
 static enum status ask_command(enum meeting_command *out, char rest[static TALK_LINE],
                                const struct meeting *h)
 {
-	static const enum meeting_command MENU[] = { COMMAND_NONE, COMMAND_END, COMMAND_STOP,
-	                                          COMMAND_CARDS, COMMAND_NEW };
 	const struct meeting_prompt prompt = {
 		.commands = CARD_COMMANDS | 1 << COMMAND_END | 1 << COMMAND_STOP | 1 << COMMAND_NEW,
 		.shows_turnout = true };
 	const unsigned long count = meeting_ballot_count(h);
 	char turnout[MEETING_TEXT];
-	unsigned int which;
-	enum status st;
 	struct fault fault;
 
 	meeting_project_turnout(h, count);
 	meeting_describe_turnout(turnout, h, count);
 	talk_gap();
-	if (host_opt.plain || !meeting_edits_lines())
+	if (!meeting_edits_lines())
 		talk_say(TALK_PLAIN, "%s", turnout);
 	if (meeting_check_turnout(h, count, &fault) != ST_OK)
 		chair_report(&fault);
-	if (!host_opt.plain)
-		return meeting_ask_command(out, rest, prompt,
-		                           talk_word("To let members vote on this computer, press Enter. "
-		                                     "To count, type end. More: help"));
-	st = answer_menu(&which, rest, "Next member: press Enter. To close the vote and count it, type "
-	                 "[end]. To cancel it, type [stop]. Lost cards, late members: [cards]. To add "
-	                 "a question for later: [new]");
-	*out = MENU[which];
-	return st;
+	return meeting_ask_command(out, rest, prompt,
+	                           talk_word("To let members vote on this computer, press Enter. "
+	                                     "To count, type end. More: help"));
 }
 
 /* Runs one command.  ST_AGAIN: the vote stays open. */
@@ -161,7 +149,7 @@ static enum status obtain_consent(struct meeting *h, bool by[static MEETING_TRUS
 {
 	enum status st;
 
-	if (ending == MEETING_CANCEL && !host_opt.plain && meeting_may_cancel_alone(by, h) &&
+	if (ending == MEETING_CANCEL && meeting_may_cancel_alone(by, h) &&
 	    ((st = chair_confirm(ASK_CANCEL_UNUSED, fault)) != ST_OK ||
 	     meeting_may_cancel_alone(by, h)))
 		return st;
@@ -194,15 +182,15 @@ static enum status run_vote(struct meeting *h, struct fault *fault)
 	return st == ST_OK ? meeting_end_vote(h, ending, by, fault) : st;
 }
 
-/* Offers to abandon the vote if the chair typed `abandon`, or after the failure st. With --plain a
- * failure ends the program, as scripts expect.  ST_AGAIN: the vote goes on. */
+/* Offers to abandon the vote if the chair typed `abandon`, or after the failure st.
+ * ST_AGAIN: the vote goes on. */
 static enum status offer_to_abandon(struct meeting *h, enum status st, struct fault *fault)
 {
 	const bool was_typed = meeting_allow_abandon(false);
 
 	if (!h->is_open || h->is_single || h->is_rehearsal)
 		return st;
-	if (!was_typed && (st == ST_OK || st == ST_AGAIN || st == ST_DENIED || host_opt.plain ||
+	if (!was_typed && (st == ST_OK || st == ST_AGAIN || st == ST_DENIED ||
 	                   h->progress == PROGRESS_SHOWN))
 		return st;
 	if (!was_typed)
@@ -302,7 +290,7 @@ static enum status ask_selection(struct meeting_selection *s, struct meeting *h)
 	char line[TALK_LINE] = "";
 	unsigned int last;
 
-	if (meeting_ready_count(h) > 1 && !host_opt.plain && !h->is_rehearsal) {
+	if (meeting_ready_count(h) > 1 && !h->is_rehearsal) {
 		list_waiting(h);
 		do {
 			memset(s->question, 0, sizeof(s->question));
@@ -375,7 +363,7 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 		st = s.question[i] ? meeting_ask_leave_out(h, &h->question[i], fault) : ST_OK;
 	if (st == ST_OK)
 		st = meeting_unlock_all(h, fault);
-	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
+	if (st == ST_OK && !h->is_rehearsal && meeting_needs_attendance(h))
 		st = ask_attendance(h, fault);
 	if (st == ST_OK && (st = begin_vote(h, fault)) == ST_OK)
 		return meeting_continue_vote(h, fault);
@@ -470,9 +458,6 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	}
 	if ((st = meeting_check_hands_allowed(q = &h->question[index], fault)) != ST_OK)
 		return st;
-	if (host_opt.plain && q->count_by != MEETING_HEADS)
-		return chair_refuse(fault, "Counting by shares needs a secret ballot. For a show of hands, "
-		                    "change line 7 of the question.");
 	if ((st = meeting_ask_leave_out(h, q, fault)) != ST_OK)
 		return st;
 	if (q->state == MEETING_DONE)
