@@ -43,6 +43,7 @@ LIBRARIES="
 	core          libzip-dev           libzip        unpacks spreadsheets
 	core          libicu-dev           icu-i18n      sorts the register in the language's own order
 	core          libexpat1-dev        expat         reads the XML in spreadsheets
+	core          libgmime-3.0-dev     gmime-3.0     composes mail, and parses bounces
 	server        libedit-dev          libedit       line editing at meetings
 	server        libyaml-dev          yaml-0.1      reads lists of GitHub users from Elekto
 	server        libjpeg-dev          libjpeg       reads and writes photographs (libjpeg-turbo)
@@ -51,7 +52,6 @@ LIBRARIES="
 	server        libmicrohttpd-dev    libmicrohttpd serves the web pages
 	kalpis-signin libcjose-dev         cjose         verifies the ID tokens of members who sign in
 	kalpis-signin libssl-dev           libcrypto     reads the server's private key for signing in
-	kalpis-bounce libgmime-3.0-dev     gmime-3.0     parses bounced mail
 	voter-voice   libespeak-ng-dev     espeak-ng     the kiosk's voice
 	voter-voice   libasound2-dev       alsa          sound cards, and whether headphones are plugged in
 	voter-voice   libsndfile1-dev      sndfile       recordings of names that the kiosk speaks
@@ -59,7 +59,7 @@ LIBRARIES="
 	voter-printer libcups2-dev         cups/cups.h   slips on the printers of CUPS
 	unit          libcmocka-dev        cmocka        the unit test framework
 "
-OPTIONAL="kalpis-bounce kalpis-signin voter-voice voter-printer"
+OPTIONAL="kalpis-signin voter-voice voter-printer"
 : "${CC:=gcc}" "${PKG_CONFIG:=pkg-config}" "${CPPFLAGS:=}"
 
 # group, package, reason

@@ -17,9 +17,9 @@ enum { INPUT_MAX = 8192, LINE_COLUMNS = 78 };
 
 static void must_be_short_and_ascii(const char *line)
 {
-	must(strlen(line) <= LINE_COLUMNS && strcmp(line, ".") != 0);
+	must(strlen(line) <= LINE_COLUMNS);
 	for (; *line != '\0'; line++)
-		must(*line >= ' ' && *line <= '~');
+		must((*line >= ' ' && *line <= '~') || *line == '\t');
 }
 
 static void check_mail(char *rest, const char *to)
@@ -64,8 +64,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	message.to = to;
 	message.subject = input + strlen(input) + 1;
 	message.text = message.subject + strlen(message.subject) + 1;
-	if (!text_is_utf8(message.subject, strlen(message.subject)))
-		return 0;   /* a title is checked when it is typed */
+	if (!text_is_utf8(message.subject, strlen(message.subject)) ||
+	    strchr(message.text, '\r') != NULL)
+		return 0;   /* titles and texts are checked when they are typed */
 	writer_init(&w, (uint8_t *)bytes, sizeof(bytes) - 1);
 	mail_message_write(&w, &message);
 	must_ok(writer_end(&w, &len));

@@ -5,12 +5,15 @@
 #include "tally-server/officer/mail/mail_html.h"
 
 #include "common/design/design.h"
+#include "common/text/hex.h"
 #include "common/words/words.h"
-#include "tally-server/officer/mail/mail_logo.h"
+#include "crypto/base64.h"
+#include "crypto/hash.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define LINE(style)  "<div dir=\"auto\" style=\"white-space:pre-wrap;" style "\">"
 #define SOFT(style)  "<div dir=\"auto\" class=\"soft\" style=\"color:[soft];" style "\">"
@@ -20,7 +23,7 @@
 #define TITLE        "<h1 dir=\"auto\" style=\"margin:0 0 [s2];font-size:[text-xl];" \
                      "line-height:1.15\">"
 
-enum { REM_PX = 16, CODE_MIN = 14, VOTING_CODE_MIN = 29 };
+enum { REM_PX = 16, CODE_MIN = 14, VOTING_CODE_MIN = 29, LOGO_HEIGHT = 48, LOGO_WIDTH = 200 };
 
 struct layout {
 	struct writer *w;
@@ -197,6 +200,43 @@ void mail_html_head(struct writer *w, const char *language)
 	    "</head><body style=\"margin:0\">\n");
 }
 
+const char *mail_html_logo_id(char out[static MAIL_LOGO_ID], const struct brand *brand)
+{
+	uint8_t digest[HASH256_BYTES];
+	uint32_t width, height;
+	char hex[17];
+
+	if (!brand_logo_size(brand, &width, &height))
+		return NULL;
+	hash256(digest, brand->logo, brand->logo_len);
+	hex_encode(hex, digest, sizeof(hex) / 2);
+	(void)snprintf(out, MAIL_LOGO_ID, "%s@logo.invalid", hex);
+	return out;
+}
+
+/* Begins the <img> element, up to the value of `alt`, or returns false without a logo. A preview
+ * has no parts, so it gets a data URL. Outlook ignores sizes in styles, so they are attributes. */
+static bool put_logo(struct writer *w, const struct brand *brand, bool is_preview)
+{
+	char start[256], id[MAIL_LOGO_ID], *data;
+	uint32_t width, height, shown;
+
+	if (!brand_logo_size(brand, &width, &height))
+		return false;
+	shown = MAX(1, MIN(LOGO_HEIGHT, LOGO_WIDTH * height / width));
+	(void)snprintf(start, sizeof(start), "<img width=\"%u\" height=\"%u\" "
+	               "style=\"vertical-align:middle;margin-right:12px;border-radius:4px\" src=\"%s%s",
+	               shown * width / height, shown, is_preview ? "data:image/png;base64," : "cid:",
+	               is_preview ? "" : mail_html_logo_id(id, brand));
+	writer_bytes(w, start, strlen(start));
+	if (is_preview && (data = (char *)writer_room(w, BASE64_CHARS(brand->logo_len))) != NULL) {
+		base64_encode(data, brand->logo, brand->logo_len);
+		w->pos--;   /* without the NUL */
+	}
+	writer_bytes(w, "\" alt=\"", strlen("\" alt=\""));
+	return true;
+}
+
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button)
 {
@@ -214,7 +254,7 @@ void mail_html_write(struct writer *w, const struct mail_message *message, const
 	            "<div dir=\"auto\" class=\"masthead\" style=\"margin-bottom:[s5];padding:[s4] 0;"
 	            "border-bottom:1px solid [hair];font-size:[text-s];font-weight:bold\">");
 	put(&l, "<div style=\"display:table-cell;vertical-align:middle\">");
-	if (mail_logo_image(w, message->brand, message->to == NULL))
+	if (put_logo(w, message->brand, message->to == NULL))
 		put_between(&l, "", name, in_logo, "\">");
 	put_between(&l, "</div><div style=\"display:table-cell;vertical-align:middle\">", name,
 	            strlen(name) - in_logo, "</div></div>\n");

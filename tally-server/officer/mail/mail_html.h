@@ -16,4 +16,9 @@ void mail_html_head(struct writer *w, const char *language);
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button);
 
+enum { MAIL_LOGO_ID = 32 };
+/* The logo is a part of the mail, so that reading it causes no request. Returns the part's id, or
+ * NULL without a logo. Some mail programs cache parts by their id, so it differs for each logo. */
+const char *mail_html_logo_id(char out[static MAIL_LOGO_ID], const struct brand *brand);
+
 #endif

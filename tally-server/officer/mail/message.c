@@ -1,5 +1,5 @@
 /*
- * message.c: validates email addresses, and encodes a mail's headers and parts.
+ * message.c: validates email addresses, and composes a mail's headers and texts.
  */
 #include "tally-server/officer/mail/message.h"
 
@@ -12,9 +12,9 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/officer/mail/mail_html.h"
-#include "tally-server/officer/mail/mail_logo.h"
 #include "tally-server/officer/mail/voter_text.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,14 +24,8 @@
 enum {
 	LINE_BYTES = 8 * LIMIT_TEXT_BYTES,
 	CELL_BYTES = LIMIT_TEXT_BYTES + 64,
-	BODY_COLUMNS = 72,         /* an encoded line gets a soft break after this column */
 	SUBJECT_COLUMNS = 42       /* an encoded word ends at the next character after this column */
 };
-
-/* Quoted-printable text never contains "=_", so no text can end a part. */
-#define BOUNDARY "=_kalpis"
-#define PART_HEADERS(type) \
-	"Content-Type: text/" type "; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\n"
 
 /* --- addresses ------------------------------------------------------------------------------- */
 
@@ -122,62 +116,23 @@ static void wire_address(char out[static MAIL_ADDRESS_BYTES], const char *cell)
 		(void)punycode_address(out, MAIL_ADDRESS_BYTES, address);   /* validated above */
 }
 
-/* --- encodings ------------------------------------------------------------------------------- */
+/* --- headers --------------------------------------------------------------------------------- */
 
 static void put(struct writer *w, const char *text)
 {
 	writer_bytes(w, text, strlen(text));
 }
 
-/* Writes a byte as it is or as "=XX".  Returns the number of characters written. */
-static size_t put_byte(struct writer *w, unsigned char c, bool is_literal)
-{
-	char escape[4];
-
-	if (is_literal) {
-		writer_u8(w, c);
-		return 1;
-	}
-	(void)snprintf(escape, sizeof(escape), "=%02X", c);
-	put(w, escape);
-	return 3;
-}
-
-/* Writes text in the quoted-printable encoding (RFC 2045 6.7). */
-static void put_quoted_printable(struct writer *w, const char *text)
-{
-	size_t column = 0;
-
-	for (const char *p = text; *p != '\0'; p++) {
-		unsigned char c = (unsigned char)*p;
-
-		if (c == '\n') {
-			put(w, "\n");
-			column = 0;
-			continue;
-		}
-		if (column >= BODY_COLUMNS) {
-			put(w, "=\n");
-			column = 0;
-		}
-		column += put_byte(w, c, (c > ' ' && c <= '~' && c != '=' && (c != '.' || column > 0)) ||
-		                         (c == ' ' && p[1] != '\0' && p[1] != '\n'));
-	}
-}
-
-struct body {
-	struct writer *w;
-	void (*encode)(struct writer *w, const char *text);
-};
-
-/* Writes header text as encoded words (RFC 2047), never splitting a UTF-8 character. */
+/* Writes header text as encoded words (RFC 2047), never splitting a UTF-8 character. GMime 3.2
+ * exceeds their maximum length in Chinese, and would let a title's own "=?" begin one. */
 static void put_encoded_words(struct writer *w, const char *text, size_t len)
 {
 	size_t column = 0;
 
 	put(w, "=?UTF-8?Q?");
 	for (const char *p = text; p < text + len; p++) {
-		unsigned char c = (unsigned char)*p;
+		const unsigned char c = (unsigned char)*p;
+		char piece[4] = { c == ' ' ? '_' : *p };
 
 		/* Some mail clients add a space between encoded words, so split at a real space. */
 		if ((column >= SUBJECT_COLUMNS && (c & 0xc0) != 0x80) ||
@@ -185,8 +140,10 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 			put(w, "?=\n =?UTF-8?Q?");
 			column = 0;
 		}
-		column += put_byte(w, c == ' ' ? '_' : c, c == ' ' || (c >= '0' && c <= '9') ||
-		                   (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'));
+		if (c != ' ' && (c > '~' || isalnum(c) == 0))
+			(void)snprintf(piece, sizeof(piece), "=%02X", c);
+		put(w, piece);
+		column += strlen(piece);
 	}
 	put(w, "?=\n");
 }
@@ -284,21 +241,15 @@ static void put_notice(struct writer *w, const struct mail_message *message)
 	}
 }
 
-static void put_body(const struct body *b, const struct mail_message *message)
+static void put_text(struct writer *w, const struct mail_message *message)
 {
-	char text[MAIL_MESSAGE_BYTES + LINE_BYTES + MAIL_TRUST_TEXT] = "";   /* b->w overflows first */
-	struct writer part;
-
-	writer_init(&part, (uint8_t *)text, sizeof(text) - 1);
 	if (message->kind == MAIL_NOTICE)
-		put_notice(&part, message);
+		put_notice(w, message);
 	for (uint16_t i = 0; message->kind != MAIL_NOTICE && i < message->m->languages_len; i++) {
 		if (i > 0)
-			put(&part, "\n----------------------------------------\n\n");
-		voter_text_write(&part, message, i, false);
+			put(w, "\n----------------------------------------\n\n");
+		voter_text_write(w, message, i, false);
 	}
-	b->encode(b->w, text);
-	mem_wipe(text, strlen(text));
 }
 
 static const char *language_tag(const struct mail_message *message, uint16_t language)
@@ -306,54 +257,47 @@ static const char *language_tag(const struct mail_message *message, uint16_t lan
 	return message->kind == MAIL_NOTICE ? message->language : message->m->languages[language];
 }
 
-static void put_html_head(struct writer *w, const struct mail_message *message)
-{
-	char html[LINE_BYTES] = "";
-	struct writer part;
-
-	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
-	mail_html_head(&part, language_tag(message, 0));
-	put_quoted_printable(w, html);
-}
-
-static void put_html(const struct body *b, const struct mail_message *message, uint16_t language)
+static void put_html(struct writer *w, const struct mail_message *message, uint16_t language)
 {
 	const bool is_notice = message->kind == MAIL_NOTICE;
 	const char *tag = language_tag(message, language);
-	/* Overflow needs no check here: a full buffer also overflows b->w, which is checked. */
-	char text[MAIL_MESSAGE_BYTES] = "", html[MAIL_MESSAGE_BYTES] = "";
+	char text[MAIL_MESSAGE_BYTES] = "";
 	struct writer part;
 
-	writer_init(&part, (uint8_t *)text, sizeof(text) - 1);
+	writer_init(&part, text, sizeof(text) - 1);
 	if (!is_notice)
 		voter_text_write(&part, message, language, true);
-	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
-	mail_html_write(&part, message, is_notice ? message->text : text, tag,
+	mail_html_write(w, message, is_notice ? message->text : text, tag,
 	                is_notice ? message->button : words_in(tag, "Vote now"));
-	b->encode(b->w, html);
-	mem_wipe(text, strlen(text));
-	mem_wipe(html, strlen(html));
+	w->failed |= part.failed;
+	mem_wipe(text, part.pos);
 }
 
 void mail_message_write(struct writer *w, const struct mail_message *message)
 {
+	char text[MAIL_MESSAGE_BYTES] = "", html[MAIL_MESSAGE_BYTES] = "", id[MAIL_LOGO_ID];
+	struct mime_body body = { .text = text, .csv = message->csv };
+	struct writer plain, page;
+
+	writer_init(&plain, text, sizeof(text) - 1);
+	writer_init(&page, html, sizeof(html) - 1);
+	put_text(&plain, message);
+	if (message->origin != NULL) {
+		const uint16_t languages = message->kind == MAIL_NOTICE ? 1 : message->m->languages_len;
+
+		mail_html_head(&page, language_tag(message, 0));
+		for (uint16_t i = 0; i < languages; i++)
+			put_html(&page, message, i);
+		put(&page, "</body></html>\n");
+		body.html = html;
+		if (mail_html_logo_id(id, message->brand) != NULL)
+			body.logo = (struct mime_file){ id, message->brand->logo, message->brand->logo_len };
+	}
 	put_headers(w, message);
-	if (message->origin != NULL)
-		put(w, "Content-Type: multipart/alternative; boundary=\"" BOUNDARY "\"\n\n"
-		    "--" BOUNDARY "\n");
-	put(w, PART_HEADERS("plain"));
-	put_body(&(struct body){ w, put_quoted_printable }, message);
-	if (message->origin == NULL)
-		return;
-	put(w, "\n--" BOUNDARY "\n");
-	mail_logo_open(w, message->brand);
-	put(w, PART_HEADERS("html"));
-	put_html_head(w, message);
-	for (uint16_t i = 0; i < (message->kind == MAIL_NOTICE ? 1 : message->m->languages_len); i++)
-		put_html(&(struct body){ w, put_quoted_printable }, message, i);
-	put(w, "</body></html>\n");
-	mail_logo_close(w, message->brand);
-	put(w, "\n--" BOUNDARY "--\n");
+	mime_write(w, &body);
+	w->failed |= plain.failed || page.failed;
+	mem_wipe(text, plain.pos);
+	mem_wipe(html, page.pos);
 }
 
 void mail_message_preview(struct writer *w, const struct mail_message *message)
@@ -365,13 +309,13 @@ void mail_message_preview(struct writer *w, const struct mail_message *message)
 
 		/* A preview has room for only one copy of the logo. */
 		for (uint16_t i = 0; i < message->m->languages_len; i++, shown.brand = NULL)
-			put_html(&(struct body){ w, put }, &shown, i);
+			put_html(w, &shown, i);
 		return;
 	}
 	make_subject(subject, message);
 	put(w, subject);
 	put(w, "\n\n");
-	put_body(&(struct body){ w, put }, message);
+	put_text(w, message);
 }
 
 enum status mail_envelope_new(struct mail_envelope **out, const struct mail_message *message,

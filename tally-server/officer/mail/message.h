@@ -11,6 +11,7 @@
 #include "common/office/brand.h"
 #include "common/office/key_holders.h"
 #include "common/text/wordlist.h"
+#include "tally-server/officer/mail/mime.h"
 #include "tally-server/officer/papers/papers.h"
 
 enum { MAIL_ADDRESS_BYTES = 255, MAIL_MESSAGE_BYTES = 128 << 10 };
@@ -48,6 +49,7 @@ struct mail_message {
 	const char *organisation;           /* NULL or "": omitted */
 	const struct brand *brand;          /* its logo and colour, or NULL */
 	const char *note;                   /* the greeting, with is_online; NULL or "": none */
+	struct mime_file csv;               /* an attachment */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_test;                       /* the code is for the organiser's test ballot */
 	bool is_online;                     /* the election has no voting cards on paper */

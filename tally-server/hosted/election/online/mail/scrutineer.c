@@ -8,7 +8,6 @@
 
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
-#include "crypto/base64.h"
 #include "tally-server/hosted/election/base/json.h"
 
 #include <stdlib.h>
@@ -16,10 +15,8 @@
 #include <sys/param.h>
 
 #define LIST_KEY "scrutineer-list-"
-#define MIME_VERSION "MIME-Version: 1.0\n"
-#define BOUNDARY "=_mixed"
 
-enum { PART_BYTES = 80000, LIST_BYTES_MAX = 256 << 20, BASE64_LINE_BYTES = 57 };
+enum { PART_BYTES = 80000, LIST_BYTES_MAX = 256 << 20 };
 
 static size_t count_parts(size_t len)
 {
@@ -148,39 +145,6 @@ static size_t cut_part(uint8_t *list, size_t len, size_t part)
 	return heading + to - from;
 }
 
-/* Makes the envelope's text the first part of a multipart/mixed body, and the file the second. */
-static enum status attach_csv(struct mail_envelope *e, const char *name, const uint8_t *file,
-                              size_t len, struct fault *fault)
-{
-	const uint8_t *version = memmem(e->bytes, e->len, MIME_VERSION, strlen(MIME_VERSION));
-	const size_t headers = version == NULL ? 0 :
-	                       (size_t)(version - e->bytes) + strlen(MIME_VERSION);
-	char line[BASE64_CHARS(BASE64_LINE_BYTES)], *text = NULL;
-	size_t text_len = 0;
-	FILE *f = open_memstream(&text, &text_len);
-	bool fits;
-
-	if (f == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	(void)fprintf(f, "Content-Type: multipart/mixed; boundary=\"" BOUNDARY "\"\n\n--" BOUNDARY "\n"
-	              "%.*s\n--" BOUNDARY "\nContent-Type: text/csv; charset=utf-8\n"
-	              "Content-Transfer-Encoding: base64\n"
-	              "Content-Disposition: attachment; filename=\"%s\"\n\n",
-	              (int)(e->len - headers), (const char *)e->bytes + headers, name);
-	for (size_t at = 0; at < len; at += BASE64_LINE_BYTES) {
-		base64_encode(line, file + at, MIN(len - at, BASE64_LINE_BYTES));
-		(void)fprintf(f, "%s\n", line);
-	}
-	(void)fputs("\n--" BOUNDARY "--\n", f);
-	fits = fclose(f) == 0 && headers > 0 && text_len <= sizeof(e->bytes) - headers;
-	if (fits) {
-		memcpy(e->bytes + headers, text, text_len);
-		e->len = headers + text_len;
-	}
-	free(text);
-	return fits ? ST_OK : fault_set(fault, ST_LIMIT, "the message is too long");
-}
-
 enum status scrutineer_envelope_new(struct mail_envelope **out, const struct online *o,
                                     const char *name, const struct mail_message *message,
                                     struct fault *fault)
@@ -194,16 +158,18 @@ enum status scrutineer_envelope_new(struct mail_envelope **out, const struct onl
 		return mail_envelope_new(out, message, fault);
 	part = strtoul(name + strlen("a-" LIST_KEY), NULL, 10);
 	plain.origin = NULL;   /* an HTML part with a logo would leave too little room */
-	if ((st = mail_envelope_new(out, &plain, fault)) != ST_OK)
-		return st;
+	*out = NULL;
 	/* ST_FORMAT fails only this mail. Another status would pause all of the election's mail. */
 	if (dir_read(&o->dir.work, TURNOUT_LIST, &list, &len, LIST_BYTES_MAX) != ST_OK || part == 0 ||
-	    part > count_parts(len))
-		st = fault_set(fault, ST_FORMAT, "the list of who voted could not be attached");
-	else
-		st = attach_csv(*out, count_parts(len) == 1 ? TURNOUT_LIST :
-		                FORMAT("voted-%zu-of-%zu.csv", part, count_parts(len)), list,
-		                cut_part(list, len, part), fault);
+	    part > count_parts(len)) {
+		free(list);
+		return fault_set(fault, ST_FORMAT, "the list of who voted could not be attached");
+	}
+	const char *numbered = FORMAT("voted-%zu-of-%zu.csv", part, count_parts(len));
+
+	plain.csv = (struct mime_file){ count_parts(len) == 1 ? TURNOUT_LIST : numbered, list,
+	                                cut_part(list, len, part) };
+	st = mail_envelope_new(out, &plain, fault);
 	free(list);
 	return st;
 }
