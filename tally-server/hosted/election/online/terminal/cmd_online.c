@@ -9,6 +9,7 @@
 #include "tally-server/hosted/election/online/service/service.h"
 #include "tally-server/hosted/election/online/terminal/orders.h"
 #include "tally-server/hosted/election/online/terminal/restore.h"
+#include "tally-server/hosted/election/online/terminal/unfinished.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -71,12 +72,7 @@ static enum status explain_empty_folder(const struct online *o, struct fault *fa
 		fault_next(fault, "Run kalpis online restore again, or kalpis online delete.");
 		return ST_EXISTS;
 	}
-	(void)refuse_setup(fault);
-	if (service_has_unfinished_setup(o))
-		fault_why(fault, "The setup in %s was never started. Its answers, ballot and members stay "
-		          "there for up to 30 days, or until you run kalpis online delete.",
-		          o->dir.work.path);
-	return ST_USAGE;
+	return refuse_setup(fault);
 }
 
 static enum status restore(struct online *o, const char *file, struct fault *fault)
@@ -101,8 +97,15 @@ static enum status restore_or_discard(struct online *o, const char *const *words
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	if (is_action(words, "restore"))
 		return restore(o, words[1], fault);
-	if (!is_action(words, "delete") || !service_has_unfinished_setup(o))
+	if (!service_has_unfinished_setup(o) ||
+	    (facts_is(&o->dir.work, FACT_RESTORED) && !is_action(words, "delete")))
 		return explain_empty_folder(o, fault);
+	if (is_action(words, "members"))
+		return unfinished_print_members(o, fault);
+	if (!is_action(words, "delete")) {
+		unfinished_show(o);
+		return fault_set(fault, ST_USAGE, "the election has not started yet");
+	}
 	if ((st = files_erase(&o->dir.home, fault)) == ST_OK)
 		talk_say(TALK_OK, "The unfinished setup was deleted, with its member list and mail "
 		         "password.");
