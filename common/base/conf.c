@@ -115,7 +115,6 @@ static const char *value_flaw(const struct conf_key *key, const char *value, uin
 	switch (key->kind) {
 	case CONF_TEXT:
 	case CONF_FREE_TEXT:
-	case CONF_EXACT_TEXT:
 		if (len >= key->min && len <= key->max)
 			return NULL;
 		snprintf(phrase, sizeof(phrase), "must have %llu to %llu bytes",
@@ -142,7 +141,7 @@ static char *resolve(const struct conf_key *key, const char *path, const char *v
 	int len;
 
 	/* macOS writes accents apart from their letters.  A file's name must stay as it is. */
-	if (conf_clean_is_free_text(key->kind))
+	if (key->kind == CONF_FREE_TEXT)
 		return plain_copy(&composed, &composed_len, value, strlen(value), PLAIN_COMPOSED) == ST_OK ?
 		       composed : NULL;
 	if (key->kind != CONF_PATH || value[0] == '/' || value[0] == '\0' || slash == NULL)
@@ -550,7 +549,7 @@ static const struct conf_value *value_of(const struct conf *c, const char *secti
 	assert(value != NULL);
 	assert(value->text != NULL);
 	assert(c->keys[value - c->value].kind == kind ||
-	       (conf_clean_is_free_text(c->keys[value - c->value].kind) && kind == CONF_TEXT));
+	       (c->keys[value - c->value].kind == CONF_FREE_TEXT && kind == CONF_TEXT));
 	return value;
 }
 

@@ -30,8 +30,7 @@ enum conf_kind {
 	CONF_TEXT,     /* one line of text, min..max bytes */
 	CONF_PATH,     /* a file's name; relative to the folder of the file that names it */
 	CONF_NUMBER,   /* plain decimal, min..max */
-	CONF_FREE_TEXT,  /* as CONF_TEXT, for names and passwords, which may contain " #" */
-	CONF_EXACT_TEXT  /* as CONF_FREE_TEXT, for the ballot and the roll: "a ; b" needs quotes */
+	CONF_FREE_TEXT /* as CONF_TEXT, for names and passwords, which may contain " #" */
 };
 
 struct conf_key {

@@ -78,21 +78,6 @@ static char *find_comment(char *value)
 	return NULL;
 }
 
-bool conf_clean_is_free_text(enum conf_kind kind)
-{
-	return kind == CONF_FREE_TEXT || kind == CONF_EXACT_TEXT;
-}
-
-/* Does this apparent comment follow the text after a single space, as a French semicolon does, or
- * the sign in "Motion # 2"? */
-static bool is_punctuation(const char *first, const char *comment)
-{
-	const char next = comment[1 + blanks_before(comment + 1)];
-
-	return comment > first + 1 && comment[-1] == ' ' && !is_blank(comment[-2]) &&
-	       (comment[0] == ';' ? next != '\0' : next >= '0' && next <= '9');
-}
-
 /* Could this apparent comment be part of the value, as in the path "data #old" or the free text
  * "Draft #2"? */
 static bool is_ambiguous(const char *comment, enum conf_kind kind)
@@ -100,7 +85,7 @@ static bool is_ambiguous(const char *comment, enum conf_kind kind)
 	if (comment[0] != '#' || comment[1] == '\0' || is_blank(comment[1]))
 		return false;
 	return kind == CONF_PATH ||
-	       (conf_clean_is_free_text(kind) && comment[1] >= '0' && comment[1] <= '9');
+	       (kind == CONF_FREE_TEXT && comment[1] >= '0' && comment[1] <= '9');
 }
 
 const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind)
@@ -118,12 +103,9 @@ const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind)
 	if (comment != NULL && is_ambiguous(comment, kind))
 		return "contains a # that could begin a comment; put the value in quotation marks, or the "
 		       "comment on a line of its own";
-	if (comment != NULL && kind == CONF_EXACT_TEXT && is_punctuation(first, comment))
-		return "contains a ; or # that could begin a comment; put the value in quotation marks, or "
-		       "the comment on a line of its own";
 	if (comment != NULL) {
 		*comment = '\0';
-		*may_be_cut = conf_clean_is_free_text(kind);
+		*may_be_cut = kind == CONF_FREE_TEXT;
 	}
 	trim(value);
 	return NULL;

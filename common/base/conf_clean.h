@@ -14,6 +14,5 @@
 /* Cleans `value`, which is everything after the "=", in place. Returns NULL on success. Otherwise
  * returns an error phrase, to be printed after the name of the setting. */
 const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind);
-bool conf_clean_is_free_text(enum conf_kind kind);
 
 #endif

@@ -157,21 +157,6 @@ void index_write(uint8_t out[static INDEX_BYTES], const struct object_index *ind
 	}
 }
 
-enum status index_read(struct object_index *out, const uint8_t *bytes, size_t len)
-{
-	struct reader r;
-	enum status st;
-
-	if (len != INDEX_BYTES)
-		return ST_FORMAT;
-	reader_init(&r, bytes, len);
-	st = reader_u64(&r, &out->generation);
-	for (size_t i = 0; i < OBJECTS && st == ST_OK; i++)
-		if ((st = reader_u64(&r, &out->object[i].version)) == ST_OK)
-			st = reader_u64(&r, &out->object[i].size);
-	return st;
-}
-
 size_t index_changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
                            const bool has_changed[static OBJECTS])
 {

@@ -22,12 +22,10 @@ enum {
 
 enum request_kind {
 	REQUEST_JOIN = 1,  /* answered by an admission */
-	REQUEST_INDEX = 2, /* answered by an index, once it differs from `seen` */
+	REQUEST_INDEX = 2, /* answered by an index, once it differs from `seen`; 0.10.0 sends it */
 	REQUEST_CHUNK = 3, /* answered by up to OBJECT_CHUNK_BYTES of an object */
-	/* Release 0.8.0 answers none of the rest. */
 	REQUEST_HEALTH = 4,  /* answered by the other's health */
 	REQUEST_CHANGES = 5, /* like REQUEST_INDEX, but answered by what has changed since `seen` */
-	/* Nor does release 0.9.0 answer this. */
 	REQUEST_DRIVE = 6 /* answered by one byte: 1 if the other's drive is slow, or else 0 */
 };
 
@@ -89,7 +87,6 @@ bool health_is_valid(const struct health_flags *f);
 void health_write(uint8_t out[static HEALTH_BYTES], const struct health *h);
 MUST_USE enum status health_read(struct health *out, const uint8_t *bytes, size_t len);
 void index_write(uint8_t out[static INDEX_BYTES], const struct object_index *index);
-MUST_USE enum status index_read(struct object_index *out, const uint8_t *bytes, size_t len);
 /* Lists the objects for which has_changed is set, and returns the length. */
 size_t index_changes_write(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
                            const bool has_changed[static OBJECTS]);

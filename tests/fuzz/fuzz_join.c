@@ -15,7 +15,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 static void read_messages(const uint8_t *data, size_t len)
 {
 	static uint8_t again[REQUEST_BYTES];
-	struct object_index index;
 	struct admission a;
 	struct request q;
 	struct health h;
@@ -23,10 +22,6 @@ static void read_messages(const uint8_t *data, size_t len)
 	if (request_read(&q, data, len) == ST_OK)
 		must(request_write(again, &q) == len && memcmp(again, data, len) == 0);
 	(void)!index_changes_read(&(struct object_index){ .generation = 0 }, data, len);
-	if (index_read(&index, data, len) == ST_OK) {
-		index_write(again, &index);
-		must(memcmp(again, data, len) == 0);
-	}
 	if (health_read(&h, data, len) == ST_OK) {
 		health_write(again, &h);
 		must(len == HEALTH_BYTES && memcmp(again, data, len) == 0);

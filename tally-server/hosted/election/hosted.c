@@ -182,13 +182,8 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
 	(void)inet_ntop(AF_INET, &address, out->node_host, sizeof(out->node_host));
 	if (needs_password)
 		read_bounce_key(&out->bounce_key, folder);
-	if (!needs_password || hosted_follow_account(out))
-		return ST_OK;
-	/* After an upgrade, the earlier release's supervisor runs until it is restarted. */
-	if (!dir_get(folder, out->storage + SETTINGS_BYTES, SETTINGS_BYTES, OLD_PASSWORD))
-		return cannot_read(folder, HOSTED_ACCOUNT, fault);
-	out->mail.password = out->storage + SETTINGS_BYTES;
-	return ST_OK;
+	return !needs_password || hosted_follow_account(out) ? ST_OK :
+	       cannot_read(folder, HOSTED_ACCOUNT, fault);
 }
 
 void hosted_free(struct hosted *h)

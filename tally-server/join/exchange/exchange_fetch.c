@@ -40,7 +40,6 @@ struct peer {
 	bool has_no_answer;             /* at that address */
 	uint8_t key[LINK_KEY_BYTES];
 	struct object_index index; /* its last answer */
-	bool is_current;           /* it has answered what release 0.8.0 does not */
 	bool is_urgent;            /* something waits for its turn, so no request is held */
 	bool has_open_ports;
 	uint64_t health_due_ms, drive_due_ms;
@@ -135,8 +134,7 @@ static enum status ask(const struct peer *p, const uint8_t **answer, size_t *len
 	return st;
 }
 
-/* Release 0.8.0 never answers this, and waiting for it delays the fetching, so it is then asked
- * less often. */
+/* Waiting for an answer delays the fetching, so a host that gave none is asked less often. */
 static void ask_for_health(struct peer *p)
 {
 	const struct request q = { .kind = REQUEST_HEALTH, .health = health_own(p->x) };
@@ -149,16 +147,11 @@ static void ask_for_health(struct peer *p)
 		return;
 	has_answer = ask(p, &answer, &len, &q, HEALTH_ANSWER_MS) == ST_OK &&
 	             health_read(&h, answer, len) == ST_OK;
-	if (has_answer && !p->is_current) {
-		p->is_current = true;
-		p->index.generation = 0; /* an index lacks the tip, so ask for everything again */
-	}
 	if (has_answer)
 		health_note(p->x, p->slot, &h);
 	p->health_due_ms = clock_mono_ms() + (has_answer ? HEALTH_EVERY_MS : HEALTH_RETRY_MS);
 }
 
-/* The same holds for this and release 0.9.0. */
 static void ask_for_drive(struct peer *p)
 {
 	const struct request q = { .kind = REQUEST_DRIVE, .is_drive_slow = health_is_drive_slow(p->x) };
@@ -166,7 +159,7 @@ static void ask_for_drive(struct peer *p)
 	size_t len;
 	bool has_answer;
 
-	if (!p->is_current || clock_mono_ms() < p->drive_due_ms)
+	if (clock_mono_ms() < p->drive_due_ms)
 		return;
 	has_answer = ask(p, &answer, &len, &q, DRIVE_ANSWER_MS) == ST_OK && len == 1 && answer[0] <= 1;
 	if (has_answer)
@@ -178,7 +171,7 @@ static void ask_for_drive(struct peer *p)
 static enum status ask_for_index(struct peer *p)
 {
 	struct exchange *x = p->x;
-	struct request q = { .kind = p->is_current ? REQUEST_CHANGES : REQUEST_INDEX,
+	struct request q = { .kind = REQUEST_CHANGES,
 		                 .seen = p->index.generation,
 		                 .address = x->member.address,
 		                 .is_urgent = p->is_urgent };
@@ -200,10 +193,7 @@ static enum status ask_for_index(struct peer *p)
 	         health_has_slow_drive_with(x, p->slot) ? ANSWER_SLOW_MS : ANSWER_MS);
 	free(own);
 	p->is_urgent = false;
-	if (st != ST_OK)
-		return st;
-	return p->is_current ? index_changes_read(&p->index, answer, len) :
-	                       index_read(&p->index, answer, len);
+	return st == ST_OK ? index_changes_read(&p->index, answer, len) : st;
 }
 
 /* Appends an object from `offset` on, and closes the file.  ST_AGAIN: the object has changed. */
@@ -445,7 +435,6 @@ static enum status download_archive(const struct peer *p)
 	return download(p, part.file, OBJECT_ARCHIVE, part.offset);
 }
 
-/* Release 0.8.0 names no last block, so only its tail shows a fork.  It waits for no turn. */
 static enum status fetch_archive(struct peer *p)
 {
 	const struct object_version offered = p->index.object[OBJECT_ARCHIVE];
@@ -456,7 +445,7 @@ static enum status fetch_archive(struct peer *p)
 	enum status st;
 
 	compare_chains(p, &own);
-	is_queued = p->is_current && !s->is_under_way && !s->needs_whole;
+	is_queued = !s->is_under_way && !s->needs_whole;
 	if (!await_turn(p, OBJECT_ARCHIVE, is_queued ? MAX(offered.size, own.end + 1) - own.end : 0))
 		return ST_OK;
 	st = download_archive(p);
@@ -511,7 +500,7 @@ static void *follow(void *argument)
 		p->has_no_answer = ask_for_index(p) != ST_OK;
 		if (p->has_no_answer) {
 			p->index = (struct object_index){ .generation = 0 };
-			p->has_open_ports = p->is_current = sources[p->slot].is_under_way = false;
+			p->has_open_ports = sources[p->slot].is_under_way = false;
 			p->health_due_ms = p->drive_due_ms = 0;
 			end_turn(p, OBJECT_ARCHIVE);
 			report(p, is_starting ? REACH_UNKNOWN : REACH_NO);

@@ -19,8 +19,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-/* In earlier releases `stop` often asked nothing, so a script may wait without answering. */
-enum { ANSWER_S = 60, TRIES = 3 };
+enum { TRIES = 3 };
 
 /* --- the keys of an election that may be running --------------------------------------------- */
 
@@ -93,28 +92,16 @@ enum status leave_ask(enum leave_choice *out, const struct roles *all, struct fa
 
 /* --- leaving --------------------------------------------------------------------------------- */
 
-static void interrupt(int number)
-{
-	(void)number;
-}
-
 static bool wants_to_destroy(const struct roles *all, enum stake stake)
 {
-	struct sigaction before;
 	bool is_typed = false;
-	enum status st;
 
 	talk_gap();
 	talk_say(TALK_PLAIN, "You can now destroy this election's keys and logs on this computer, "
-	                     "which helps to keep the votes secret. Without an answer in a minute, the "
-	                     "keys are kept.");
+	                     "which helps to keep the votes secret.");
 	stake_say_loss(all, stake);
-	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = interrupt }, &before);
-	(void)alarm(ANSWER_S);
-	st = answer_word(&is_typed, "To keep them, press Enter. To destroy them, type [destroy]");
-	(void)alarm(0);
-	(void)sigaction(SIGALRM, &before, NULL);
-	return st == ST_OK && is_typed;
+	return answer_word(&is_typed, "To keep them, press Enter. To destroy them, type [destroy]") ==
+	       ST_OK && is_typed;
 }
 
 /* A failure to save does not undo the stop, so it is only shown.  Returns whether all is saved. */

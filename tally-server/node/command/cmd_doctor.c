@@ -169,7 +169,7 @@ static void check_node(const struct node_status *s, const struct committee *c)
 		    s->pending);
 }
 
-/* Ask the node for the clock differences. A node of an earlier release does not answer this. */
+/* Ask the node for the clock differences. */
 static void check_clocks(struct own *o)
 {
 	const struct message_request req = { .kind = MESSAGE_CLOCKS };

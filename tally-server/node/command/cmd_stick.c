@@ -75,7 +75,6 @@ static enum status serve(struct workflow *m, const struct node_files *h, struct 
 	return ST_OK;
 }
 
-/* Enter starts it, because existing scripts press that at "To go on". */
 static bool stays_stopped(void)
 {
 	bool stays = false;

@@ -170,7 +170,7 @@ static bool host_answers(const char *host, uint16_t port)
 	return answers;
 }
 
-/* Enter goes on, because existing scripts press it at "To go on". */
+/* Enter goes on, because the other computer may just be switched off. */
 enum status server_test_others(const struct person **back_to, const struct workspace *d)
 {
 	const struct person *first = NULL;

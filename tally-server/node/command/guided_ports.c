@@ -202,7 +202,6 @@ bool server_stop(const struct node_files *h)
 		h->config, h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
 }
 
-/* Enter leaves the server running, because existing scripts press it at "To go on". */
 void server_offer_stop(const struct node_files *h)
 {
 	bool stops = false;

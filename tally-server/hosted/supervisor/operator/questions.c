@@ -28,7 +28,7 @@
 enum step {
 	DOMAIN, PROXY, UPSTREAM, TRUSTED, PROXY_CERTIFICATE, PROXY_KEY, CERTIFICATE, OPERATOR,
 	ORGANISERS, FROM, SERVER,
-	/* Scripts answer the other questions in order, so these three are asked only on request. */
+	/* Few servers need these three, so they are asked only on request. */
 	OAUTH_TENANT, OAUTH_CLIENT, OAUTH_SECRET,
 	USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT,
 	/* So are these five. */
@@ -124,7 +124,7 @@ static void put_file(FILE *f, const struct settings *s, size_t changed, const ch
 		const char *quote = k->kind == CONF_NUMBER ? "" : strchr(value, '"') == NULL ? "\"" :
 		                    strchr(value, '\'') == NULL ? "'" : "";
 
-		/* Earlier releases refuse these sections, so they are written only if used. */
+		/* These sections are written only if they are used. */
 		if (strcmp(k->section, "bounces") == 0 && s->bounces.server[0] == '\0' &&
 		    changed != index_of("bounces", "server"))
 			continue;
