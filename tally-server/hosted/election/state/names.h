@@ -91,7 +91,6 @@
 
 /* Written by the setup. */
 #define STATE_ANSWERS     "answers"        /* a folder: one file for each setting */
-#define STATE_PORT_ANSWER "answers/port"   /* the first setting that is saved */
 #define STATE_TITLE       "title"          /* the election's title */
 #define STATE_LANGUAGE    "language"       /* its first language */
 #define STATE_MEMBERS     "members"        /* the member list; later commands change it */
@@ -102,6 +101,8 @@
 #define API_LETTERS "console/letters.pdf"   /* codes to print; erased after the download */
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 #define SETUP_TOUCHED "setup-touched"   /* time: an unfinished setup was last changed */
+#define SETUP_BALLOT "ballot"   /* what was typed into that setup */
+#define SETUP_FORM "ballot-form"   /* or else its election form */
 #define SETUP_INVITED "invited-%u"   /* a trustee's settings from before a replacement */
 #define SETUP_PROBE "probe"   /* what curl fetched from the election's own address */
 #define STATE_MSMTPRC "msmtprc"   /* earlier releases wrote the mail account here */

@@ -14,17 +14,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TYPED_BALLOT "ballot"
-#define UPLOADED_FORM "ballot-form"
-
 enum { BALLOT_BYTES_MAX = 8 << 20 };
 enum { NAMES, SPARES, MAX, IS_RANKED, IS_COMPARED, HAS_NO_BLANK, SEATS, MIN_VOTES, HAS_NEEDED,
        NEEDED, NEEDED_OF, QUORUM, IS_TIE_BY_LOT, FIELDS };
 
 static void show_rules(const unsigned long n[static FIELDS])
 {
-	static const char *const BASES[] = { WORDS("of the votes cast"),
-		WORDS("of all ballots, blank ones too"), WORDS("of those present"), WORDS("of all members") };
+	static const char *const BASES[] = {
+		WORDS("of the votes cast"), WORDS("of all ballots, blank ones too"),
+		WORDS("of those present"), WORDS("of all members") };
 	static const char *const NUMBERS[FIELDS] = {
 		[SPARES] = WORDS("Places for further names"), [MAX] = WORDS("Choices for each member"),
 		[SEATS] = WORDS("Seats"), [MIN_VOTES] = WORDS("Votes needed to win"),
@@ -73,21 +71,20 @@ static void show_ballot(char *rest)
 
 void unfinished_show(const struct online *o)
 {
-	const char *work = o->dir.work.path;
 	uint8_t *ballot;
 	size_t len;
 
 	talk_say(TALK_WAIT, "This setup was never started, and kalpis online no longer sets up "
-	         "elections. To hold it, install kalpis-server, run sudo kalpis server setup, and create "
-	         "an election in its console.");
+	         "elections. To hold it, install kalpis-server, run sudo kalpis server setup, and "
+	         "create an election in its console.");
 	talk_say(TALK_PLAIN, "For the step Members, save the list with: kalpis online members > "
 	         "members.csv");
-	talk_say(TALK_PLAIN, "The dates, trustees and other answers are in %s/answers, one in each file.",
-	         work);
-	if (dir_has(&o->dir.work, UPLOADED_FORM)) {
+	talk_say(TALK_PLAIN, "The dates, trustees and other answers are in %s/answers, one in each "
+	         "file.", o->dir.work.path);
+	if (dir_has(&o->dir.work, SETUP_FORM)) {
 		talk_say(TALK_PLAIN, "In the step Ballot, upload your form again. Its copy is %s.",
-		         dir_path(&o->dir.work, UPLOADED_FORM).text);
-	} else if (dir_read(&o->dir.work, TYPED_BALLOT, &ballot, &len, BALLOT_BYTES_MAX) == ST_OK) {
+		         dir_path(&o->dir.work, SETUP_FORM).text);
+	} else if (dir_read(&o->dir.work, SETUP_BALLOT, &ballot, &len, BALLOT_BYTES_MAX) == ST_OK) {
 		talk_say(TALK_PLAIN, "In the step Ballot, enter this:");
 		show_ballot((char *)ballot);
 		free(ballot);
