@@ -91,6 +91,7 @@
 
 /* Written by the setup. */
 #define STATE_ANSWERS     "answers"        /* a folder: one file for each setting */
+#define STATE_PORT_ANSWER "answers/port"   /* the first setting that is saved */
 #define STATE_TITLE       "title"          /* the election's title */
 #define STATE_LANGUAGE    "language"       /* its first language */
 #define STATE_MEMBERS     "members"        /* the member list; later commands change it */
