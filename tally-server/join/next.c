@@ -7,7 +7,6 @@
 #include "common/audit/result.h"
 #include "common/desk/workflow.h"
 #include "common/transport/network/votes.h"
-#include "common/words/words.h"
 #include "tally-server/join/further/next_step.h"
 
 #include <stdio.h>

@@ -57,14 +57,6 @@ static bool has_open_polls(const struct snapshot *s)
 	return s->has_workspace && s->workspace.has_chain && s->workspace.params->phase == PHASE_OPEN;
 }
 
-static bool has_error(const struct notices *messages)
-{
-	for (size_t i = 0; i < messages->count; i++)
-		if (messages->list[i].sign == TALK_STOP)
-			return true;
-	return false;
-}
-
 enum status session_visit(struct session *s, size_t i, enum person_role role,
                           enum role_request request, struct fault *fault)
 {
@@ -89,7 +81,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	if (!is_unattended)
 		s->messages_need_open_polls = (role == PERSON_OFFICER || role == PERSON_REGISTRAR) &&
 		                              has_open_polls(r->now);
-	s->messages_need_open_polls &= !has_error(&s->messages);
+	s->messages_need_open_polls &= !notices_have_stop(&s->messages);
 	s->of[i].is_current = false;
 	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
 	s->is_done |= image_is_locked() &&

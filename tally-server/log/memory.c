@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 /* A mark is two numbers and their CRC-32C, in one sector: it is there whole, or the one before. */
@@ -103,11 +104,6 @@ enum status memory_read(const char *path, const uint8_t election_id[static 32], 
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-static uint64_t larger(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 static enum status write_lines(FILE *f, const char *text, const uint8_t *election_id,
                                const struct memory *m)
 {
@@ -120,8 +116,8 @@ static enum status write_lines(FILE *f, const char *text, const uint8_t *electio
 		if (memcmp(line.election_id, election_id, sizeof(line.election_id)) != 0) {
 			(void)fprintf(f, "%.*s\n", (int)line.len, line.text);
 		} else {
-			most.votes = larger(most.votes, line.memory.votes);
-			most.node = larger(most.node, line.memory.node);
+			most.votes = MAX(most.votes, line.memory.votes);
+			most.node = MAX(most.node, line.memory.node);
 		}
 	if (st != ST_NOT_FOUND)
 		return st;

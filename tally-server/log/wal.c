@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 enum { ASIDE_MAX = 1000, FLAGS = O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NOCTTY };
@@ -210,11 +211,6 @@ static enum status cut(struct wal *w, const struct wal_scan *scan)
 	return ST_OK;
 }
 
-static uint64_t larger(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 /* Bring file and report to a state in which the log is sound; scan is then of what is there. */
 static enum status make_sound(struct wal *w, struct wal_scan *scan, struct wal_report *report)
 {
@@ -277,7 +273,7 @@ static enum status open_steps(struct wal *w, struct wal_report *report, const ch
 	is_new = report->found == WAL_MISSING || report->found == WAL_DAMAGED;
 	if (is_new || is_older(&scan, past)) {
 		report->found = is_new ? report->found : WAL_OLDER;
-		w->instance = larger(scan.instance, past->instance) + WAL_OPENINGS_APART + 1;
+		w->instance = MAX(scan.instance, past->instance) + WAL_OPENINGS_APART + 1;
 		if ((st = wal_set_amnesia(w)) != ST_OK)
 			return st;
 	}

@@ -20,7 +20,6 @@
 #include "crypto/mem.h"
 #include "tally-server/start/commands.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -9,7 +9,6 @@
 #include "common/ledger/archive.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
-#include "common/words/words.h"
 #include "crypto/hash.h"
 
 #include <stdlib.h>

@@ -16,7 +16,6 @@
 #include "common/office/trustee_tasks.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 

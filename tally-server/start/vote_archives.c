@@ -8,7 +8,6 @@
 #include "common/http/fetch.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
-#include "common/words/words.h"
 #include "tally-server/start/saved_archive.h"
 
 #include <string.h>

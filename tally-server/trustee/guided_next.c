@@ -15,7 +15,6 @@
 #include "common/office/office.h"
 #include "common/prompt/pager.h"
 #include "common/transport/network/votes.h"
-#include "common/words/words.h"
 #include "tally-server/trustee/guided.h"
 
 #include <string.h>

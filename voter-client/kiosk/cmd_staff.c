@@ -13,7 +13,6 @@
 #include "voter-client/kiosk/staff/pin.h"
 
 #include <stdio.h>
-#include <string.h>
 
 /* --- the event log ---------------------------------------------------------------------------- */
 

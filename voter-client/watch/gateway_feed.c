@@ -7,7 +7,6 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/desk/talk.h"
 #include "common/http/fetch.h"
 #include "voter-client/watch/archive_merge.h"
 

@@ -18,6 +18,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum {
 	POLL_MS = 1000,
@@ -65,11 +66,6 @@ static bool has_address_changed(const struct comet *c)
 	return false;
 }
 
-static uint64_t later(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 /* Whether work has waited too long without a block, although our links have a quorum. */
 static bool is_stuck(struct comet *c, uint64_t now_ms)
 {
@@ -85,8 +81,8 @@ static bool is_stuck(struct comet *c, uint64_t now_ms)
 		r->quorum_ms = now_ms;
 	if (c->held.is_open || (c->work_ms == 0 && !comet_needs_block(c, now_ms)))
 		return false;
-	since = later(later(r->quorum_ms, r->moved_ms), later(c->child.started_ms, c->work_ms));
-	return now_ms >= since + later(r->patience_ms, PATIENCE_MS);
+	since = MAX(MAX(r->quorum_ms, r->moved_ms), MAX(c->child.started_ms, c->work_ms));
+	return now_ms >= since + MAX(r->patience_ms, PATIENCE_MS);
 }
 
 void reach_poll(struct comet *c, uint64_t now_ms)
@@ -95,7 +91,7 @@ void reach_poll(struct comet *c, uint64_t now_ms)
 		return;
 	c->reach.check_ms = now_ms + POLL_MS;
 	if (is_stuck(c, now_ms)) {
-		c->reach.patience_ms = later(c->reach.patience_ms, PATIENCE_MS) * 2;
+		c->reach.patience_ms = MAX(c->reach.patience_ms, PATIENCE_MS) * 2;
 		if (c->reach.patience_ms > STALL_MAX_MS)
 			c->reach.patience_ms = STALL_MAX_MS;
 		child_replace(c, "nothing-moves");

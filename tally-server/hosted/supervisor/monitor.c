@@ -26,7 +26,6 @@
 #include "tally-server/hosted/supervisor/takedown.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
 #include <unistd.h>

@@ -5,8 +5,6 @@
 
 #include "common/transport/network/votes.h"
 
-#include <string.h>
-
 size_t earlier_write_index(uint8_t out[static CHANGES_BYTES_MAX], const struct member *m,
                            const struct request *q)
 {

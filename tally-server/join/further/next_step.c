@@ -6,7 +6,6 @@
 #include "common/desk/motion.h"
 #include "common/desk/statement/register_count.h"
 #include "common/member/next_draft.h"
-#include "common/words/words.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/register_step.h"
 

@@ -12,8 +12,6 @@
 #include "tally-server/join/screen/view.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 static enum status print_roles(const struct roles *all, bool is_json)

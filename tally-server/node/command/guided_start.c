@@ -17,8 +17,6 @@
 #include "tally-server/log/memory.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 enum { START_MS = 30000, SYNC_MS = 10000, POLL_EVERY_MS = 20 };

@@ -14,7 +14,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* each mix step needs its own round */

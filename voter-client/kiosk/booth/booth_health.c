@@ -10,8 +10,6 @@
 #include "crypto/rng.h"
 #include "voter-client/kiosk/session/votes.h"
 
-#include <string.h>
-
 static void read_chain(const struct booth *b, struct booth_health *out)
 {
 	const struct election *e = chainview_election(chainlink_view(b->link));

@@ -5,8 +5,6 @@
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
-#include "voter-client/kiosk/session/votes.h"
-
 #include <string.h>
 
 bool session_is_checking(const struct session *s)

@@ -6,7 +6,6 @@
 #include "crypto/mem.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 enum { POLL_MS = 1000 };
 

@@ -102,15 +102,11 @@ static bool continues(const struct chains_copy *later, const struct chains_copy 
 static enum status verify(struct chains_copy *copy)
 {
 	struct fault ignored;
-	struct election_day day;
 	struct audit audit;
 	const enum status st = office_archive(&audit, copy->archive.text, NULL, &ignored);
 
-	if (st == ST_OK) {
-		election_day(audit.election, &day);
-		copy->closes_min = election_members_close(&day);
+	if (st == ST_OK)
 		copy->nodes = audit.manifest->trustees_len;
-	}
 	audit_free(&audit);
 	return st;
 }

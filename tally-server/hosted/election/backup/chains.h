@@ -18,7 +18,6 @@ struct chains_copy {
 	uint8_t (*digests)[32];               /* owned: one for each transaction, in order */
 	size_t count;
 	uint64_t height, ballots;
-	uint64_t closes_min;                  /* the members' closing time; 0 if there is none */
 	uint8_t end_block[BLOCK_ID_BYTES];    /* zeros before `end` */
 	bool has_roll, has_end, is_cancelled;
 	unsigned int nodes;                   /* how many the election has */

@@ -5,7 +5,6 @@
 #include "tally-server/hosted/election/orders/order.h"
 
 #include "common/explain/result_explain.h"
-#include "tally-server/hosted/election/online/service/statements.h"
 
 static struct amendment amendment_of(uint32_t post, uint32_t option, enum amendment_kind kind)
 {

@@ -5,7 +5,6 @@
 
 #include "common/base/clock.h"
 #include "tally-server/hosted/election/base/container.h"
-#include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/operator/site_check.h"
 #include "tally-server/hosted/supervisor/sites.h"

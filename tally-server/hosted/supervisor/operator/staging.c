@@ -14,7 +14,6 @@
 #include "tally-server/hosted/election/base/confinement.h"
 #include "tally-server/hosted/election/conductor/count_guard.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
-#include "tally-server/hosted/election/hosted.h"
 #include "tally-server/hosted/election/system/home.h"
 #include "tally-server/hosted/supervisor/child.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"

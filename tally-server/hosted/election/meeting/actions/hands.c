@@ -11,7 +11,6 @@
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
-#include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/round/results.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
 

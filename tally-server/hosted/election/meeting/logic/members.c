@@ -8,7 +8,6 @@
 #include "common/text/text.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters_line.h"
 

@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/meeting/logic/roll.h"
 
-#include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 
 /* Returns the attendance event of q's first result, or NULL: the earliest releases recorded none.

@@ -29,7 +29,6 @@
 #include "tally-server/hosted/election/meeting/round/phone_trustees.h"
 #include "tally-server/hosted/election/meeting/round/phones.h"
 #include "tally-server/hosted/election/meeting/round/recovery.h"
-#include "tally-server/hosted/election/meeting/round/trustees.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_agenda.h"
@@ -43,7 +42,6 @@
 #include "tally-server/officer/officer.h"
 
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
 
-#include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/actions/attendance.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"

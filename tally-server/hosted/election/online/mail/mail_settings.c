@@ -6,12 +6,10 @@
 #include "tally-server/hosted/election/online/mail/mail.h"
 
 #include "common/base/alloc.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/system/prompts.h"
 #include "tally-server/hosted/election/pictures/election_pictures.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
