@@ -171,10 +171,14 @@ static bool has_no_rival(const struct result_contest *c)
 	       c->quorum.needed + c->quorum_weight.needed == 0 && standing == c->outcome.elected;
 }
 
+bool result_events_is_close(const struct result_contest *c)
+{
+	return result_has_doubt(c->result) && c->ways > 0 && !result_has_no_bound(c) &&
+	       !has_no_rival(c) && !result_own_count_is_safe(c);
+}
+
 enum result_effect result_events_effect_of(const struct result_contest *c)
 {
-	const struct outcome_rule *rule = &c->contest->outcome;
-
 	if (!result_has_doubt(c->result) || c->state == RESULT_CALLED_OFF ||
 	    !result_contest_may_depend(c))
 		return EFFECT_NONE;
@@ -184,17 +188,10 @@ enum result_effect result_events_effect_of(const struct result_contest *c)
 		return EFFECT_NO_RIVAL;
 	if (result_own_count_is_safe(c))
 		return EFFECT_INDIRECT;
-	if (result_is_two_way_ranking(c))
-		return EFFECT_CLOSE;
-	/* outcomes.md 10.3, step 4. */
-	return c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE ||
-	               c->previous != NULL || c->waits_for != MANIFEST_NONE ?
-	           EFFECT_UNTESTED :
-	           EFFECT_CLOSE;
+	return result_has_no_bound(c) ? EFFECT_UNTESTED : EFFECT_CLOSE;
 }
 
-/* Names the kinds of doubtful members (outcomes.md 10.1) that this election has. */
-static void name_cases(char out[static STATED_TEXT], const struct result *r, const char *tag)
+void result_events_cases(char out[static STATED_TEXT], const struct result *r, const char *tag)
 {
 	const uint32_t *n = r->stated.count;
 	const struct {
@@ -227,10 +224,10 @@ const char *result_events_effect(char out[static RESULT_TEXT], const struct resu
 	char cases[STATED_TEXT];
 
 	out[0] = '\0';
-	if (!result_doubt_is_unbounded(c->result) || c->state == RESULT_CALLED_OFF ||
-	    c->contest->is_uncontested)
+	if (!result_doubt_is_unbounded(c->result) || stated_has_losses(&c->result->stated) ||
+	    c->state == RESULT_CALLED_OFF || c->contest->is_uncontested)
 		return out;
-	name_cases(cases, c->result, tag);
+	result_events_cases(cases, c->result, tag);
 	(void)snprintf(out, RESULT_TEXT,
 	               words_in(tag, "The special cases (%s) may have mattered to this outcome."),
 	               cases);
@@ -271,7 +268,7 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 		return;
 	for (uint16_t i = 0; i < r->posts_len; i++)
 		with[result_events_effect_of(&r->contests[i])] |= UINT64_C(1) << i;
-	name_cases(cases, r, l.tag);
+	result_events_cases(cases, r, l.tag);
 	say(to, "effect", words_in(l.tag, "This election had special cases (%s)."), cases);
 	name_contests(to, r, with[EFFECT_CLOSE],
 	              words_count(l.tag, "This outcome is close enough for them to matter:",
@@ -302,7 +299,7 @@ void result_events_brief(const struct result_sentences *to, const struct result 
 	}
 	if (r->contests_len == 0 || !result_has_doubt(r))
 		return;
-	name_cases(cases, r, l.tag);
+	result_events_cases(cases, r, l.tag);
 	if (strcmp(cases, words_in(l.tag, "paper ballots")) == 0 && r->papers_received > 0)
 		say(to, NULL,
 		    words_count(l.tag, "%u member voted on paper, as the result page explains.",

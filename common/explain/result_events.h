@@ -31,6 +31,10 @@ enum result_effect {
 	EFFECT_INDIRECT   /* only by changing who wins an earlier post */
 };
 enum result_effect result_events_effect_of(const struct result_contest *c);
+/* Is the contest's own count shown to be close enough for doubtful members to decide it? */
+bool result_events_is_close(const struct result_contest *c);
+/* Names the kinds of doubtful members (outcomes.md 10.1) that this election has. */
+void result_events_cases(char out[static STATED_TEXT], const struct result *r, const char *tag);
 /* The one statement on all outcomes. It is empty unless something raises the question. */
 void result_events_conclusion(const struct result_sentences *to, const struct result *r,
                               struct result_locale l);
@@ -38,7 +42,7 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
  * no bound on the effect, it is the whole statement. */
 void result_events_brief(const struct result_sentences *to, const struct result *r,
                          struct result_locale l);
-/* The warning beside a contest's winners. It is "" unless the effect is EFFECT_UNBOUNDED. */
+/* The remark beside a contest's winners if voting was interrupted, or else "". */
 const char *result_events_effect(char out[static RESULT_TEXT], const struct result_contest *c,
                                  const char *tag);
 /* The table and the statement, as plain paragraphs. */
@@ -52,7 +56,7 @@ const char *result_events_corrections(char out[static RESULT_TEXT], const struct
                                       uint16_t unit, struct result_locale l);
 /* Returns the text of a report that is a note from an online election's organiser, or else NULL. */
 const char *result_events_note(const struct manifest *m, const struct audit_report *report);
-/* The sentence that must come before the winners if ballots may be missing, or else "". */
+/* The sentence of declared_alarm if ballots may be missing, or else "". */
 const char *result_events_warning(const struct result *r, const char *tag);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "common/audit/run_off.h"
 #include "common/define/rule_words.h"
+#include "common/explain/declaration.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
@@ -139,52 +140,33 @@ void result_explain_majority(const struct result_sentences *to, const struct res
 
 /* --- the next step --------------------------------------------------------------------------- */
 
-static bool has_open_seat(const struct result_contest *c)
+static const char *next_step(enum declared_step step)
 {
-	uint16_t those[LIMIT_OPTIONS];
-	const uint16_t elected = result_with_status(c, RESULT_ELECTED, those);
-
-	if (result_has_things(c))
-		return elected == 0 || run_off_missed_seats(c) > 0;
-	return result_elects_people(c) && elected < c->contest->outcome.seats;
-}
-
-static const char *next_step(const struct result_contest *c)
-{
-	static const char *const NEW_VOTE = WORDS(
-		"The next step is a new vote, unless the organisation’s rules say otherwise.");
-	struct run_off next;
-
-	if (c->state != RESULT_COMPLETE && !c->contest->is_uncontested)
-		return c->state == RESULT_INCOMPLETE ? NULL : NEW_VOTE;
-	if (c->is_annulled || (c->has_outcome && c->outcome.kind == OUTCOME_NO_QUORUM))
-		return NEW_VOTE;
-	if (!c->has_outcome || c->waits_for != MANIFEST_NONE)
-		return NULL;
-	if (result_awaits_register(c))
+	switch (step) {
+	case STEP_NEW_VOTE:
+		return WORDS("The next step is a new vote, unless the organisation’s rules say otherwise.");
+	case STEP_REGISTER:
 		return WORDS("The next step is for the trustees to count the register, and to state the "
 		             "same numbers.");
-	if (c->outcome.kind == OUTCOME_DEPENDS)
+	case STEP_CARDS:
 		return WORDS("The next step is for the election office to compare the votes with the "
 		             "number of voting cards that it handed out.");
-	if (result_is_motion(c))
-		return NULL;
-	run_off_find(&next, c);
-	if (next.is_for_tie)
-		return c->contest->is_tie_by_lot || next.len == 1 ? NULL : /* result_explain_ties says it */
-		           WORDS("The next step is a run-off or a lot, as the organisation’s rules say.");
-	if (next.len > 0)
+	case STEP_RUN_OFF_OR_LOT:
+		return WORDS("The next step is a run-off or a lot, as the organisation’s rules say.");
+	case STEP_RUN_OFF:
 		return WORDS("The next step is a run-off, unless the organisation’s rules say otherwise.");
-	return has_open_seat(c) ? NEW_VOTE : NULL;
+	case STEP_EARLIER_POST: /* the headline says it */
+	case STEP_LOT:          /* result_explain_ties says it */
+	case STEP_NONE:
+		break;
+	}
+	return NULL;
 }
 
 void result_explain_next(const struct result_sentences *to, const struct result_contest *c,
                          struct result_locale l)
 {
-	/* A meeting decides on the spot, and its minutes say what it did. */
-	const bool is_open = result_is_current(c) && !c->result->stated.is_meeting &&
-	                     !run_off_has_ruling(c);
-	const char *step = is_open ? next_step(c) : NULL;
+	const char *step = next_step(declare_next(c));
 
 	if (step != NULL)
 		say(to, NULL, "%s", words_in(l.tag, step));

@@ -36,9 +36,15 @@ static struct findings read_findings(const struct result *r)
 	return f;
 }
 
-bool result_papers_differ(const struct result *r)
+bool result_papers_are_outdated(const struct result_contest *c)
 {
-	return read_findings(r).differ;
+	struct hall_entries x;
+
+	hall_findings(&x, c->result->election, c->index);
+	for (const struct hall_entry *entry = x.at; entry < x.at + x.count; entry++)
+		if (entry->decisions >= c->after_decision)
+			return false;
+	return x.count > 0 && x.leading != FINDING_DIFFER && x.leading != FINDING_IDENTICAL;
 }
 
 const char *result_papers_warning(const struct result *r, const char *tag)
@@ -101,6 +107,9 @@ static void say_contest(const struct result_sentences *to, const struct result_c
 	say(to, FACT, words_in(l.tag, "Hand count of “%s”: %s."), result_title(c, l).text,
 	    x->count == 0 ? words_in(l.tag, "none is recorded") :
 	                    result_papers_finding((enum statement_finding)x->leading, l.tag));
+	if (result_papers_are_outdated(c))
+		say(to, FACT, "%s",
+		    words_in(l.tag, "That may not hold for the new count after a later decision."));
 	for (size_t pass = 0, len = 0; pass < 2; pass++) /* "this" is the leading finding */
 		for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
 			if ((entry->value == x->leading) != (pass == 0))
@@ -126,7 +135,8 @@ void result_papers_findings(const struct result_sentences *to, const struct resu
 		return;
 	for (uint16_t i = 0; i < r->contests_len; i++) {
 		hall_findings(&x, r->election, i);
-		if (is_brief && r->contests_len > FEW_CONTESTS && simply_agrees(&x))
+		if (is_brief && r->contests_len > FEW_CONTESTS && simply_agrees(&x) &&
+		    !result_papers_are_outdated(&r->contests[i]))
 			omitted++;
 		else if (x.count > 0 || r->contests[i].ways > 0)
 			say_contest(to, &r->contests[i], &x, l);

@@ -10,10 +10,10 @@
 #include "common/explain/result_explain.h"
 #include "common/ledger/statement.h"
 
-/* Has anybody stated that the papers differ? */
-bool result_papers_differ(const struct result *r);
-/* The sentence that must come before everything else, if the papers differ or no hand count is
- * recorded. Otherwise "". */
+/* Was the contest counted again after every finding that could vouch for it? Before format 10 a
+ * finding does not say which count it compared, so it is taken to be the first. */
+bool result_papers_are_outdated(const struct result_contest *c);
+/* The sentence for declaration_words.h if the papers differ or no hand count is recorded, or "". */
 const char *result_papers_warning(const struct result *r, const char *tag);
 /* The end of a sentence: "the papers give the same outcome". */
 const char *result_papers_finding(enum statement_finding finding, const char *tag);

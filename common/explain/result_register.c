@@ -205,6 +205,24 @@ static bool needs_attention(const struct hall_entries *x, uint32_t ballots)
 	return !x->is_witnessed;
 }
 
+const char *result_register_gap(const struct result *r, const char *tag)
+{
+	const char *gap = "";
+	struct hall_count count;
+	struct hall_entries x;
+
+	hall_count(&count, r->election);
+	for (uint16_t unit = 0; applies(r) && unit < r->manifest->units_len; unit++) {
+		hall_register(&x, &count, unit);
+		if (!manifest_is_district(r->manifest, unit) || x.is_witnessed)
+			continue;
+		if (x.count == 0)
+			return words_in(tag, "This copy lacks a count of the register.");
+		gap = words_in(tag, "No independent trustee has confirmed the count of the register.");
+	}
+	return gap;
+}
+
 /* How many districts a brief list has left out. */
 static void say_omitted(const struct result_sentences *to, unsigned int equal,
                         unsigned int uncompared, const char *tag)

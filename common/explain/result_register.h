@@ -12,9 +12,11 @@
 
 /* How many more ballots than signatures are known, over all districts. */
 uint32_t result_register_surplus(const struct result *r);
-/* The sentence that must come before everything else if there is a surplus, or else "". */
+/* The sentence for declaration_words.h if there is a surplus, or else "". */
 const char *result_register_warning(char out[static RESULT_TEXT], const struct result *r,
                                     const char *tag);
+/* Says so if some district's register was not counted, or not by a witness. Otherwise "". */
+const char *result_register_gap(const struct result *r, const char *tag);
 /* Names the contests that the surplus may have decided. */
 void result_register_doubts(const struct result_sentences *to, const struct result *r,
                             struct result_locale l);

@@ -349,6 +349,13 @@ static void say_first(const struct draft *t)
 		say_lead(t);
 }
 
+/* Does it need half of a known total that includes more than the votes for and against? */
+static bool needs_more_than_a_lead(const struct result_contest *c)
+{
+	return c->rule.needed == NEEDED_HALF && c->rule.base != BASE_VOTES && c->ways == 1 &&
+	       c->view[0].is_told && c->outcome.least[0] == c->outcome.most[0];
+}
+
 /* States the numbers behind a motion's outcome.  "Yes" can lead and still fail, so the text names a
  * missed quorum or majority where there is one. */
 static void say_motion_figures(const struct draft *t, uint16_t approval)
@@ -362,6 +369,10 @@ static void say_motion_figures(const struct draft *t, uint16_t approval)
 		say(t, "%s", words_in(t->tag, "too few people voted"));
 	else if (needs_supermajority(c) && c->option[approval].status == RESULT_ELECTED)
 		say(t, "%s", words_in(t->tag, "the required majority was reached"));
+	else if (c->option[approval].status == RESULT_ELECTED && needs_more_than_a_lead(c))
+		say(t, words_count(t->tag, "%s has %s vote, and needed %s",
+		                   "%s has %s votes, and needed %s", votes), name(t, approval).text,
+		    votes_text(has, t, votes), votes_text(needed, t, c->outcome.most[0]));
 	else if (find_most(c, 0, most) != 1 || most[0] != approval ||
 	         c->outcome.reason[approval] != REASON_TOO_FEW_VOTES)
 		say_first(t);
@@ -441,6 +452,14 @@ static void say_sure_winners(const struct draft *t)
 		    list(names, t, those, len));
 }
 
+static bool are_all_by_run_off(const struct result_contest *c, const uint16_t *those, uint16_t len)
+{
+	for (uint16_t i = 0; i < len; i++)
+		if (!result_is_by_run_off(c, those[i]))
+			return false;
+	return len > 0;
+}
+
 /* States who has won and who is tied. */
 static void say_seats(const struct draft *t)
 {
@@ -459,6 +478,8 @@ static void say_seats(const struct draft *t)
 		    words_count(t->tag, "%s is chosen", "%s are chosen", len) :
 		    words_count(t->tag, "%s is elected", "%s are elected", len),
 		    list(names, t, those, len));
+	if (are_all_by_run_off(t->c, those, len))
+		say(&winners, "%s", words_in(t->tag, "(run-off)"));
 	say_tie(&tie);
 	say_sure_winners(&certain);
 	if (won[0] != '\0')

@@ -59,6 +59,7 @@ struct pdf_type {
 	bool is_bold;
 	bool is_soft;    /* secondary text, in a readable grey */
 	bool is_code;    /* monospaced */
+	bool is_red;
 };
 extern const struct pdf_type PDF_TITLE, PDF_HEADING, PDF_TEXT, PDF_STRONG, PDF_SOFT, PDF_CODE;
 

@@ -127,6 +127,7 @@ double pdf_write(struct pdf *p, double x, double y, double wide, const struct pd
 	cairo.tag_begin(p->cr, p->tag == NULL ? "P" : p->tag, NULL);
 	/* Ordinary text is pure black, which printers do not dither. */
 	pdf_set_colour(p, type == &PDF_HEADING ? pdf_accent(p) :
+	                  type->is_red ? design_colour("no") :
 	                  type->is_soft ? design_colour("soft") : 0);
 	cairo.move_to(p->cr, pdf_place(p, x, wide), y * PDF_MM);
 	cairo.save(p->cr);

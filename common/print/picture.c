@@ -6,8 +6,8 @@
 
 #include "common/define/vote_number.h"
 #include "common/design/design.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_chart.h"
-#include "common/explain/result_warnings.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
@@ -74,13 +74,14 @@ static void draw_bar(struct pdf *p, const struct picture *of, const struct resul
 
 static void draw(struct pdf *p, void *ctx)
 {
-	static const struct pdf_type CHECKED = { .points = 12, .is_bold = true };
 	static const struct pdf_type WORDS_TYPE = { .points = 8, .side = PDF_END, .is_soft = true };
 	const struct picture *of = ctx;
 	const struct manifest *m = of->c->result->manifest;
 	uint16_t order[LIMIT_OPTIONS], len = result_order(of->c, 0, order);
-	char words[WORDLIST_TEXT], warnings[RESULT_WARNINGS_TEXT];
-	const bool warns = result_warnings(warnings, of->c->result, of->l.tag)[0] != '\0';
+	const struct declared_text warnings = declared_warnings(of->c->result, of->l.tag);
+	const bool warns = warnings.text[0] != '\0', is_in_doubt = warnings.state == DECLARED_IN_DOUBT;
+	const struct pdf_type verdict = { .points = 12, .is_bold = true, .is_red = is_in_doubt };
+	char words[WORDLIST_TEXT];
 
 	draw_head(p, of->c, of->l);
 	for (uint16_t i = 0; i < len && i < BARS; i++) {
@@ -90,10 +91,12 @@ static void draw(struct pdf *p, void *ctx)
 			result_chart_bar(&bar, of->c, i, of->l.tag);
 		draw_bar(p, of, &bar, 47 + 10.5 * i);
 	}
-	pdf_mark(p, LEFT, 92, 9, m->rehearsal || of->c->is_annulled || warns ? PDF_NEITHER : PDF_YES);
-	(void)pdf_fit(p, LEFT + 12, 93.5, 105, 8, &CHECKED, m->rehearsal ?
+	pdf_mark(p, LEFT, 92, 9, is_in_doubt ? PDF_NO :
+	         m->rehearsal || of->c->is_annulled || warns ? PDF_NEITHER : PDF_YES);
+	(void)pdf_fit(p, LEFT + 12, 93.5, 105, 8, &verdict, m->rehearsal ?
 	              words_in(of->l.tag, "REHEARSAL: this is not an election.") :
-	              warns ? warnings : words_in(of->l.tag, "The publisher has checked this count."));
+	              warns ? warnings.text :
+	              words_in(of->l.tag, "The publisher has checked this count."));
 	wordlist_text(words, manifest_poster_id(m));
 	(void)pdf_fit(p, LEFT + 120, 95, WIDTH - 120, 5, &WORDS_TYPE, words);
 }

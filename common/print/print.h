@@ -23,6 +23,9 @@ struct print_options {
 	bool is_meeting;             /* omit what concerns only polling stations */
 	struct stated stated;        /* the publisher's claims, which the archive cannot confirm */
 	const struct brand *brand;   /* or NULL */
+	/* All votes of a meeting up to this one, after declare_evening, or none. */
+	const struct result *const *votes;
+	unsigned int votes_len;
 };
 
 /*

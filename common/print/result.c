@@ -30,36 +30,62 @@ static void say_text(void *ctx, const char *text)
 	pdf_paragraph(ctx, &PDF_TEXT, text);
 }
 
-/* Where a later vote stands in its meeting. Returns the height. */
-static double say_vote(struct pdf *p, const struct result_sheet *s, double y, double wide)
+static void say_soft(void *ctx, const char *text)
 {
-	const struct manifest_previous *v = &s->m->previous;
-	char words[WORDLIST_TEXT];
-	double height;
+	pdf_paragraph(ctx, &PDF_SOFT, text);
+}
 
-	if (v->number == 0)
-		return 0;
+/* What was compared in a hall, and where a later vote stands in its meeting. */
+static void say_hall(struct pdf *p, const struct result_sheet *s)
+{
+	const struct result_locale l = { s->language, s->tag };
+	const struct manifest_previous *v = &s->m->previous;
+	const struct result_lines lines = { say_soft, p };
+	const struct declared_text aside = declared_aside(s->result, s->tag);
+	char words[WORDLIST_TEXT];
+
+	if (aside.text[0] != '\0')
+		say_text(p, aside.text);
+	result_papers_lines(&lines, s->result, l, true);
+	result_register_lines(&lines, s->result, l, true);
+	if (v->run_off_vote != 0)
+		pdf_format(p, &PDF_SOFT,
+		           words_in(s->tag, "Vote %u is a run-off. The sheet of vote %u has the earlier "
+		                            "round, and any decisions about it."),
+		           v->number, v->run_off_vote);
 	wordlist_text(words, v->first);
-	height = v->run_off_vote == 0 ?
-	             result_say(p, pdf_left(p), y, wide, &PDF_SOFT, words_in(s->tag, "Vote %u"),
-	                        v->number) :
-	             result_say(p, pdf_left(p), y, wide, &PDF_SOFT,
-	                        words_in(s->tag, "Vote %u is a run-off. The sheet of vote %u has the "
-	                                         "earlier round, and any decisions about it."),
-	                        v->number, v->run_off_vote);
-	return height + result_say(p, pdf_left(p), y + height, wide, &PDF_SOFT,
-	                           words_in(s->tag, "Words on the poster: %s"), words);
+	if (v->number != 0)
+		pdf_format(p, &PDF_SOFT, words_in(s->tag, "Words on the poster: %s"), words);
+}
+
+/* Draws the mark and its sentences at y, and returns their height. */
+static double say_state(struct pdf *p, const struct result_sheet *s, double y, double wide)
+{
+	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
+	static const struct pdf_type ALARM = { .points = 14, .is_bold = true, .is_red = true };
+	const struct declared_text alarm = declared_alarm(s->result, s->tag);
+	const bool is_in_doubt = alarm.state == DECLARED_IN_DOUBT;
+	const double mark = 9, x = pdf_left(p) + mark + 4, rest = wide - mark - 4;
+	double high = is_in_doubt ? 1 + pdf_write(p, x, y, rest, &ALARM, alarm.text) : 0;
+
+	pdf_mark(p, pdf_left(p), y + 0.5, mark,
+	         is_in_doubt ? PDF_NO : s->result->is_annulled ? PDF_NEITHER : PDF_YES);
+	high += pdf_write(
+		p, x, y + high, rest, is_in_doubt ? &PDF_SOFT : &VERDICT,
+		s->result->is_annulled ?
+			words_in(s->tag, "This election was annulled.") :
+		s->m->hall.has_paper_record ?
+			words_in(s->tag,
+	                 "The electronic count was checked and matches the electronic ballots.") :
+			words_in(s->tag, "The count was checked and matches the ballots."));
+	return high + result_say(p, x, y + high, rest, &PDF_SOFT,
+	                         words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
 }
 
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
-	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
-	static const struct pdf_type SURPLUS = { .points = 14, .is_bold = true };
-	const double mark = 9, code = 27, wide = pdf_wide(p) - code;
-	const char *warning = result_events_warning(s->result, s->tag);
-	const char *papers = result_papers_warning(s->result, s->tag);
+	const double code = 27, wide = pdf_wide(p) - code;
 	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
-	char surplus[RESULT_TEXT];
 	double x = pdf_left(p), y = pdf_y(p);
 
 	piece_digits(digits, s->m->election_id);
@@ -69,35 +95,14 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 	y = pdf_y(p);
 	y += pdf_fit(p, x, y, wide, 17, &PDF_TITLE, s->m->title.in[s->language]);
 	y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "Result of %s"), day);
-	y += say_vote(p, s, y, wide);
+	if (s->m->previous.number != 0)
+		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "Vote %u"),
+		                s->m->previous.number);
 	if (s->risk.is_remote)
 		y += result_say(p, x, y, wide, &PDF_SOFT, words_in(s->tag, "%s: %s"),
 		                words_in(s->tag, "Election officer"),
 		                bidi_isolate(s->m->officer->name).text);
-	if (papers[0] != '\0')
-		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, papers);
-	if (result_register_warning(surplus, s->result, s->tag)[0] != '\0')
-		y += 3 + pdf_write(p, x, y + 3, wide, &SURPLUS, surplus);
-	y += 3;
-	pdf_mark(p, x, y + 0.5, mark,
-	         s->result->is_annulled || result_papers_differ(s->result) ? PDF_NEITHER : PDF_YES);
-	y += pdf_write(
-		p, x + mark + 4, y, wide - mark - 4, &VERDICT,
-		s->result->is_annulled ?
-			words_in(s->tag, "This election was annulled.") :
-		s->m->hall.has_paper_record ?
-			words_in(s->tag,
-	                 "The electronic count was checked and matches the electronic ballots.") :
-			words_in(s->tag, "The count was checked and matches the ballots."));
-	y += result_say(p, x + mark + 4, y, wide - mark - 4, &PDF_SOFT,
-	                words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
-	if (warning[0] != '\0')
-		y += 2 + pdf_write(p, x + mark + 4, y + 2, wide - mark - 4, &VERDICT, warning);
-	pdf_set_y(p, y + (s->m->hall.is_set ? 3 : 0));
-	result_papers_lines(&(struct result_lines){ say_text, p }, s->result,
-	                    (struct result_locale){ s->language, s->tag }, true);
-	result_register_lines(&(struct result_lines){ say_text, p }, s->result,
-	                      (struct result_locale){ s->language, s->tag }, true);
+	pdf_set_y(p, y + 3 + say_state(p, s, y + 3, wide));
 }
 
 /* --- reconciliation of ballots --------------------------------------------------------------- */
@@ -180,7 +185,7 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 	char turnout[RESULT_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
-	if (result_register_is_long(s->result))   /* otherwise, say_verdict has all the numbers */
+	if (result_register_is_long(s->result))   /* otherwise, say_hall has all the numbers */
 		result_register_lines(&(struct result_lines){ say_text, p }, s->result,
 		                      (struct result_locale){ s->language, s->tag }, false);
 	kiosk_rows(&f);
@@ -251,7 +256,7 @@ static void say_odds(struct pdf *p, const struct result_sheet *s)
 		struct risk_contest odds;
 
 		risk_assess(&odds, &s->risk, &s->result->contests[i]);
-		if (odds.kind != RISK_UNKNOWN && s->risk.tests > 0)
+		if (odds.kind != RISK_UNKNOWN && s->risk.tests > 0 && odds.caught > 0)
 			pdf_format(
 				p, &PDF_SOFT,
 				words_in(
@@ -365,11 +370,6 @@ static void say_strong(void *ctx, const char *text)
 	pdf_paragraph(ctx, &PDF_STRONG, text);
 }
 
-static void say_soft(void *ctx, const char *text)
-{
-	pdf_paragraph(ctx, &PDF_SOFT, text);
-}
-
 enum { REST_HEIGHT = 110 };        /* height of reconciliation and risks, in millimetres */
 enum { NOTE_HEIGHT = 7 };          /* of the line that points to page 2 */
 
@@ -424,9 +424,10 @@ static double foot_height(struct pdf *p, const struct result_sheet *s)
 /* Every winner stands above the signatures, even if these then leave page 1. */
 static void say_brief_summary(struct pdf *p, const struct result_sheet *s)
 {
-	result_preamble(p, s);
 	result_brief_outcomes(p, s, foot_height(p, s));
 	result_conclusion(p, s);
+	result_preamble(p, s);
+	say_hall(p, s);
 	pdf_need(p, foot_height(p, s));
 	sign_first_page(p, s, words_in(s->tag, CONTINUED));
 	pdf_new_page(p);
@@ -445,11 +446,12 @@ static void say_summary(struct pdf *p, struct result_sheet *s)
 
 	s->has_overflowed = false;
 	pdf_reserve(p, (struct pdf_reserve){ foot, sign_overflowing_page, s });
-	result_preamble(p, s);
 	result_decision_list(p, s);
 	result_outcomes(p, s, 0);
-	s->has_late_outcome = s->has_overflowed;
 	result_conclusion(p, s);
+	result_preamble(p, s);
+	say_hall(p, s);
+	s->has_late_outcome = s->has_overflowed;
 	if (!is_continued)
 		result_events(p, s);
 	say_reports(p, s);
@@ -464,6 +466,18 @@ static void say_summary(struct pdf *p, struct result_sheet *s)
 	}
 	if (is_continued)
 		result_events(p, s);
+}
+
+/* After a later vote, a page of its own says who holds what. */
+static void say_evening(struct pdf *p, const struct result_sheet *s)
+{
+	if (s->votes_len < 2)
+		return;
+	pdf_need(p, pdf_bottom(p));
+	result_evening(p, s);
+	pdf_need(p, signed_height(p, s));
+	say_signed(p, s);
+	pdf_new_page(p);
 }
 
 static bool needs_other_layout(const struct result_sheet *s)
@@ -492,11 +506,14 @@ static void draw(struct pdf *p, void *ctx)
 			say_summary(p, s);
 		if (needs_other_layout(s))
 			return;
+		say_evening(p, s);
 		result_background(p, s);
 		pdf_need(p, REST_HEIGHT / 1.5);
 		pdf_heading(p, words_in(s->tag, "The count"));
 		result_explain_remote(&remarks, s->result, l);
 	} else {
+		pdf_space(p, s->m->hall.is_set ? 3 : 0);
+		say_hall(p, s);
 		pdf_heading(p, words_in(s->tag, "Results"));
 		result_election_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
 		result_explain_election(&remarks, s->result, l);
@@ -523,7 +540,8 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 {
 	struct result_sheet s = { .a = a, .m = a->manifest, .day = day, .language = options->language,
 		.tag = a->manifest->languages[options->language], .link = options->link,
-		.is_picture = options->kind != PDF_PAGES };
+		.is_picture = options->kind != PDF_PAGES, .votes = options->votes,
+		.votes_len = options->votes_len };
 	char foot[PIECE_FOOT];
 	struct pdf_about about;
 	enum status st;

@@ -426,6 +426,14 @@ static void details(struct layout *l)
 	}
 }
 
+static void note(struct layout *l, const struct result_contest *c)
+{
+	static const struct pdf_type DOUBT = { .points = 9, .is_bold = true, .is_red = true };
+	const struct declared_text said = declared_note(c, l->s->tag);
+
+	line(l, said.state == DECLARED_IN_DOUBT ? &DOUBT : &CAPTION, said.text);
+}
+
 static void contest(struct layout *l, const struct result_contest *c)
 {
 	const struct result_lines captions = { caption_line, l };
@@ -444,6 +452,8 @@ static void contest(struct layout *l, const struct result_contest *c)
 	line(l, &HEADLINE,
 	     result_is_current(c) ? result_headline(text, c, l->locale) :
 	                            words_in(l->s->tag, "The earlier count, which no longer applies"));
+	if (result_is_current(c))
+		note(l, c);
 	if (!l->s->has_summary)
 		result_contest_decisions(&captions, c, l->locale);
 	if (l->has_details && !l->s->has_summary)

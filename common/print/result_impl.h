@@ -4,6 +4,7 @@
 #ifndef KALPIS_PRINT_RESULT_IMPL_H
 #define KALPIS_PRINT_RESULT_IMPL_H
 
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_summary.h"
 #include "common/explain/risk.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
@@ -32,6 +33,8 @@ struct result_sheet {
 	bool has_late_outcome;         /* so did its outcomes */
 	struct risk risk;
 	struct result *result;
+	const struct result *const *votes;   /* as in struct print_options */
+	unsigned int votes_len;
 };
 
 /* Writes formatted text at (x, y), and returns its height. */
@@ -45,6 +48,8 @@ void result_contests(struct pdf *p, const struct result_sheet *s, double bottom)
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room);
 /* The same with only the winners, lots and vacant seats. */
 void result_brief_outcomes(struct pdf *p, const struct result_sheet *s, double room);
+/* Draws who holds what after all votes of a meeting. */
+void result_evening(struct pdf *p, const struct result_sheet *s);
 /* Draws the turnout and a common quorum. */
 void result_preamble(struct pdf *p, const struct result_sheet *s);
 /* Draws the decisions after the count. */

@@ -4,12 +4,9 @@
  */
 #include "common/print/result_impl.h"
 
-#include "common/audit/ties.h"
 #include "common/design/design.h"
-#include "common/explain/result_chart.h"
 #include "common/explain/result_events.h"
 #include "common/words/date.h"
-#include "common/words/digits.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -88,44 +85,14 @@ static void draw_rule(struct pdf *p, double space)
 	pdf_space(p, 2 * space);
 }
 
-/* Gives the totals of winners and tied options, or of all options if there are few, as in a
- * motion, or if nobody won. Blank votes, which are the abstentions, are added if there are
- * any, or if they count towards the majority. */
-static void draw_totals(struct minutes *m, const struct result_contest *c, unsigned int way)
+static void draw_note(const struct minutes *m, const struct result_contest *c)
 {
-	uint16_t order[LIMIT_OPTIONS], len = result_order(c, way, order);
-	const bool shows_all = len <= 3 || c->outcome.elected + c->outcome.tied == 0;
-	char text[2 * RESULT_TEXT], name[RESULT_TEXT];
-	size_t at = 0;
+	const struct declared_text note = declared_note(c, m->l.tag);
+	const bool is_in_doubt = note.state == DECLARED_IN_DOUBT;
+	const struct pdf_type type = { .points = m->style->text.points + is_in_doubt,
+		                           .is_bold = is_in_doubt, .is_red = is_in_doubt };
 
-	put(m, &m->style->small, result_summary_caption(text, c, &c->view[way], m->l));
-	for (uint16_t i = 0; i < len; i++) {
-		struct result_bar bar = { .option = order[i] };
-
-		if (c->table.has_transfers)
-			result_chart_bar(&bar, c, i, m->l.tag);
-		else
-			(void)digits_text(bar.votes, m->l.tag, result_votes(c, way, order[i]),
-			                  c->view[way].decimals);
-		if (bar.votes[0] == '\0' || (!shows_all && !result_is_leading(c, way, bar.option) &&
-		                             ties_prospect(c, bar.option) != TIE_WINS_ANYWAY))
-			continue;
-		if (at > RESULT_TEXT / 2) {
-			draw_line(m, text);
-			at = 0;
-		}
-		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%s:\u00a0%s", at == 0 ? "" : " · ",
-		                       result_labelled_name(name, c, bar.option, m->l), bar.votes);
-		if (c->table.has_transfers && c->count.eliminated_in[bar.option] > 0)
-			at += (size_t)snprintf(text + at, sizeof(text) - at, " (%s)", bar.note);
-	}
-	if (at > 0 && c->contest->blank &&
-	    (c->view[way].counts[0] > 0 || c->contest->outcome.base == BASE_BALLOTS))
-		(void)snprintf(text + at, sizeof(text) - at, " · %s:\u00a0%s",
-		               words_in(m->l.tag, "Blank votes"),
-		               digits_text(name, m->l.tag, c->view[way].counts[0], c->view[way].decimals));
-	if (at > 0)
-		draw_line(m, text);
+	put(m, &type, note.text);
 }
 
 static void draw_details(struct minutes *m, const struct result_sheet *s,
@@ -133,11 +100,14 @@ static void draw_details(struct minutes *m, const struct result_sheet *s,
 {
 	const struct result_lines lines = { draw_line, m };
 	const struct result_sentences sentences = result_paragraphs(&m->paragraph, &lines);
+	char text[RESULT_TEXT];
 
 	result_contest_decisions(&lines, c, m->l);
 	result_notices(&lines, c, m->l); /* one may correct a name in the headline */
-	for (unsigned int way = 0; way < c->ways; way++)
-		draw_totals(m, c, way);
+	for (unsigned int way = 0; way < c->ways; way++) {
+		put(m, &m->style->small, result_summary_caption(text, c, &c->view[way], m->l));
+		declared_votes(&lines, c, way, m->l);
+	}
 	result_explain_seats(&sentences, c, m->l);
 	if (s->has_summary && !result_has_one_quorum(s->result, m->l))
 		result_explain_quorum(&sentences, c, m->l);
@@ -169,6 +139,7 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 		put(&m, style == &ROOMY ? &PDF_SOFT : &style->text, title.text);
 	}
 	put(&m, &style->outcome, text);
+	draw_note(&m, c);
 	if (is_brief)
 		result_outcome_notes(&(struct result_lines){ draw_line, &m }, c, l);
 	else
@@ -199,6 +170,27 @@ void result_brief_outcomes(struct pdf *p, const struct result_sheet *s, double r
 	for (uint16_t i = 0; i < s->result->posts_len; i++)
 		draw_outcome(p, s, result_post(s->result, i), i + 1 == s->result->posts_len ? room : 0,
 		             true);
+}
+
+void result_evening(struct pdf *p, const struct result_sheet *s)
+{
+	struct result_sheet compact = *s;
+
+	compact.layout = LAYOUT_COMPACT;
+	pdf_paragraph(p, &PDF_TITLE, words_in(s->tag, "The results of all votes so far"));
+	for (unsigned int i = 0; i < s->votes_len; i++) {
+		const struct result *r = s->votes[i];
+		const uint16_t language = manifest_find_language(r->manifest, s->tag);
+
+		compact.language = language == MANIFEST_NONE ? 0 : language;
+		pdf_space(p, 2);
+		pdf_format(p, &PDF_STRONG, words_in(s->tag, "Vote %u: %s"), i + 1,
+		           bidi_isolate(r->manifest->title.in[compact.language]).text);
+		if (r->contests_len == 0)
+			pdf_paragraph(p, &PDF_TEXT, words_in(s->tag, "The election was cancelled."));
+		for (uint16_t k = 0; k < r->posts_len; k++)
+			draw_outcome(p, &compact, result_post(r, k), 0, true);
+	}
 }
 
 /* Says when members could vote, and how many voted before the ballot was last amended. */

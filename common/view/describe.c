@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_words.h"
@@ -337,24 +338,29 @@ static void add_sentence(void *pane, const char *text)
 	pane_add(pane, STYLE_FAINT, text);
 }
 
+static void add_declared(struct pane *out, enum style style, const char *text)
+{
+	if (text[0] != '\0')
+		pane_add(out, style, text);
+}
+
 static void add_result(struct pane *out, const struct result *r, struct result_locale l)
 {
 	const struct result_lines sentences = { add_sentence, out };
 	char text[RESULT_TEXT], line[sizeof(struct bidi_text) + 2 + RESULT_TEXT];
 
-	if (result_papers_warning(r, l.tag)[0] != '\0')
-		pane_add(out, STYLE_WARNING, result_papers_warning(r, l.tag));
-	if (result_register_warning(text, r, l.tag)[0] != '\0')
-		pane_add(out, STYLE_WARNING, text);
+	add_declared(out, STYLE_BAD, declared_alarm(r, l.tag).text);
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 		const struct bidi_text title = result_title(c, l);
+		const struct declared_text note = declared_note(c, l.tag);
 
 		if (i > 0)
 			pane_add(out, STYLE_PLAIN, "");
 		(void)snprintf(line, sizeof(line), "%s%s %s", title.text,
 		               strchr(title.text, '?') != NULL ? "" : ":", result_headline(text, c, l));
 		pane_add(out, STYLE_ACCENT, line);
+		add_declared(out, note.state == DECLARED_IN_DOUBT ? STYLE_BAD : STYLE_WARNING, note.text);
 		for (unsigned int way = 0; way < c->ways; way++)
 			add_counts(out, c, way, l);
 		if (c->has_rounds)
@@ -364,6 +370,7 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 	}
 	if (r->manifest->hall.is_set)
 		pane_add(out, STYLE_PLAIN, "");
+	add_declared(out, STYLE_WARNING, declared_aside(r, l.tag).text);
 	result_papers_lines(&sentences, r, l, false);
 	result_register_lines(&sentences, r, l, false);
 }

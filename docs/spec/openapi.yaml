@@ -1701,6 +1701,8 @@ components:
           description: The result is not public yet and has no `url`. It is published by this time.
         is_withheld: {type: boolean, description: Too few voted for a result to be published.}
         unreached: {type: integer, description: Members who got no code and sent no paper.}
+        state: {$ref: "#/components/schemas/Finality"}
+        doubt: {type: string, description: "If it is in doubt, the sentence to show in red."}
         loss: {type: string, description: Present if a restore may have lost votes.}
         notes: {type: array, items: {type: string}, description: Sentences on the whole election.}
         events:
@@ -1721,6 +1723,8 @@ components:
               question: {type: integer, description: Posts without a vote follow on from `questions`.}
               text: {type: string}
               outcome: {type: string}
+              state: {$ref: "#/components/schemas/Finality"}
+              doubt: {type: string, description: "If it is in doubt, the sentence to show in red."}
               notes: {type: array, items: {type: string}, description: To read out with `outcome`.}
               winners:
                 type: array
@@ -1730,11 +1734,14 @@ components:
                   properties: {option: {type: integer}, name: {type: string}}
         counts_again: {type: boolean, description: If a winner declines.}
         effect: {type: array, items: {type: string}, description: Which outcomes are close.}
+    Finality: {type: string, enum: [final, provisional, in doubt]}   # declaration.md
     Outcome:
       type: object
       required: [text]
       properties:
         text: {type: string}
+        state: {$ref: "#/components/schemas/Finality"}
+        doubt: {type: string, description: "If it is in doubt, the sentence to show in red."}
         lines: {type: array, items: {type: string}, description: The outcome in sentences.}
         summary: {type: array, items: {type: string}, description: To show with the figures.}
         decisions: {type: array, items: {type: string}, description: To show below the outcome.}

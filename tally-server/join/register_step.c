@@ -9,10 +9,11 @@
 #include "common/desk/statement/register_count.h"
 #include "common/desk/statement/author.h"
 #include "common/desk/statement/findings.h"
+#include "common/explain/declaration_words.h"
+#include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/prompt/answer.h"
 #include "common/words/words.h"
-#include "tally-server/join/hand_count/step.h"
 
 #include <unistd.h>
 
@@ -67,24 +68,30 @@ static void add_line(void *to, const char *text)
 	notices_add(to, TALK_PLAIN, "%s", text);
 }
 
+static void add_warning(struct notices *to, enum talk_sign sign, const char *text)
+{
+	if (text[0] != '\0')
+		notices_add(to, sign, "%s", text);
+}
+
 void register_step_add_result(struct notices *to, const struct workspace *d, const struct result *r)
 {
 	const struct result_locale l = { 0, words_user_language() };
-	char text[RESULT_TEXT];
-	const bool has_surplus = result_register_warning(text, r, l.tag)[0] != '\0';
+	const struct result_lines lines = { add_line, to };
+	/* A trustee must count the register without knowing the organiser's number. */
+	const bool is_blind = d->me.role == PERSON_TRUSTEE && is_my_turn(d, outstanding(d));
 
-	hand_count_step_add_result(to, r);
-	if (d->me.role == PERSON_TRUSTEE && is_my_turn(d, outstanding(d))) {
-		if (has_surplus)
-			notices_add(to, TALK_WAIT,
-			            "By the count that has been stated, the register has fewer "
-			            "signatures than there are ballots.");
-		return;
+	if (is_blind && result_register_surplus(r) > 0) {
+		notices_add(to, TALK_WAIT,
+		            "By the count that has been stated, the register has fewer "
+		            "signatures than there are ballots.");
+	} else {
+		add_warning(to, TALK_STOP, declared_alarm(r, l.tag).text);
+		add_warning(to, TALK_WAIT, declared_aside(r, l.tag).text);
 	}
-	if (has_surplus)
-		notices_add(to, TALK_WAIT, "%s", text);
-	if (election_statements(r->election) > 0)
-		result_register_lines(&(struct result_lines){ add_line, to }, r, l, true);
+	result_papers_lines(&lines, r, l, true);
+	if (!is_blind && election_statements(r->election) > 0)
+		result_register_lines(&lines, r, l, true);
 }
 
 static bool counts_differ(const struct workspace *d)

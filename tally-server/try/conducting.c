@@ -172,8 +172,9 @@ static enum status publish(struct conductor *c, const struct trial *t, struct fa
 	if (st == ST_OK && dir_has(&t->work, TRIAL_VOTES))
 		st = dir_publish(&t->out, fault, TRIAL_VOTES, &t->work, TRIAL_VOTES);
 	if (st == ST_OK &&
-	    program_capture(&t->out, TRIAL_VERDICT, ARGV("voter-observer", "verify", "--fingerprint",
-	                                                 c->fingerprint, LAYOUT_ARCHIVE)) != CLI_YES)
+	    program_capture(&t->out, TRIAL_VERDICT, ARGV("voter-observer", "verify", "--details",
+	                                                 "--fingerprint", c->fingerprint,
+	                                                 LAYOUT_ARCHIVE)) != CLI_YES)
 		st = fault_set(fault, ST_INTERNAL, "%s %s did not work", "kalpis", "verify");
 	return st;
 }

@@ -82,6 +82,7 @@ vote_and_verify() {
 	town_shares 1
 	town_step result
 	town_export 1
-	exits 0 "the result verifies" "$observer" verify "$town/election.kalpis" -f "$fingerprint"
+	exits 0 "the result verifies" "$observer" verify --details \
+		"$town/election.kalpis" -f "$fingerprint"
 	holds "and has that vote" grep -qE "^    Alan +1$" "$town/answer"
 }

@@ -140,7 +140,7 @@ class Run:
     def check_names(self, archive):
         """Whoever came late has a name, and nobody sees the place that nobody took."""
         said = self.e.run(self.e.program("voter-observer"), "verify", archive, "--fingerprint",
-                          self.e.fingerprint).stdout
+                          self.e.fingerprint, "--details").stdout
         if "Emmy Noether" not in said or self.late["name"]["en"] in said or \
                 self.nobody["name"]["en"] in said:
             raise Failure(f"who stands for the board?\n{said}")
@@ -159,7 +159,7 @@ class Run:
     def check_weight(self, archive, weight):
         """People are told why there are more votes than ballots."""
         said = self.e.run(self.e.program("voter-observer"), "verify", archive, "--fingerprint",
-                          self.e.fingerprint).stdout
+                          self.e.fingerprint, "--details").stdout
         told = f"{self.voters} ballots, {weight} weighted votes" in said
         if told != (weight != self.voters):
             raise Failure(f"weight {weight} of {self.voters} ballots:\n{said}")

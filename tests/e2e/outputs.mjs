@@ -45,6 +45,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     JSON.stringify({
       verdict: report.verdict,
       status: report.results.map((r) => r.status),
+      doubts: report.doubts,
       vacant: report.results.map((r) => r.vacant),
       page: answer,
       differences: rows.filter((row) => row.counted !== row.shown),

@@ -318,6 +318,13 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 	return write_output(p, site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
 }
 
+/* The results of the earlier votes, which this one's follows. */
+static struct site_earlier evening(const struct publication *p)
+{
+	return (struct site_earlier){ (const struct result *const *)p->earlier.result,
+		                          p->earlier.count };
+}
+
 /* Write one language's downloads: CSV, workbook and PDF. */
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
@@ -326,7 +333,9 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 		                                   .link = p->to.link,
 		                                   .is_meeting = opt.is_meeting,
 		                                   .stated = p->stated,
-		                                   .brand = &p->brand };
+		                                   .brand = &p->brand,
+		                                   .votes = evening(p).result,
+		                                   .votes_len = evening(p).count + 1 };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -361,7 +370,9 @@ static enum status put_pictures(struct publication *p, uint16_t language, struct
 
 static enum status put_wall(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct site_publisher publisher = { .link = p->to.link, .brand = &p->brand };
+	const struct site_publisher publisher = { .link = p->to.link,
+		                                      .brand = &p->brand,
+		                                      .earlier = evening(p) };
 	char *page = NULL;
 	size_t len = 0;
 
@@ -462,6 +473,9 @@ static enum status publish(struct publication *p, struct fault *fault)
 		return st;
 	if (p->result != NULL)
 		p->result->stated = p->stated;
+	if (p->earlier.count > 0 && site_has_tables(&p->a) &&
+	    earlier_declare(&p->earlier, p->result) != ST_OK)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (opt.replace && (st = clear(p, fault)) != ST_OK)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)

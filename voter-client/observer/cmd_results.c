@@ -275,7 +275,8 @@ static int show(bool is_sheet)
 	st = judge(&a, &fault);
 	if (st == ST_OK && is_sheet)
 		st = write_sheet(&a, &day, &fault);
-	else if (st == ST_OK && (st = observe_result(&r, &a, &fault)) == ST_OK)
+	else if (st == ST_OK && (st = observe_result(&r, &a, &fault)) == ST_OK &&
+	         (opt.stated == NULL || (st = stated_parse(&r->stated, opt.stated, &fault)) == ST_OK))
 		st = write_table(r, &day, &fault);
 	result_free(r);
 	if (st != ST_OK) {

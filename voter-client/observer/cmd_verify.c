@@ -2,6 +2,7 @@
  * cmd_verify.c: verify.
  */
 #include "voter-client/observer/belenios/belenios.h"
+#include "common/words/words.h"
 #include "voter-client/observer/observer.h"
 
 #include "common/audit/cache.h"
@@ -76,6 +77,13 @@ static enum status explain(enum status st, const char *path, struct fault *fault
 	                     fault_set(fault, st, "%s could not be read: %s", path, fault_reason(st));
 }
 
+static enum status open_input(FILE **out, const char *path, const struct observe_hook *hook,
+                              struct fault *fault)
+{
+	return hook->takes_page && result_page_is(path) ? result_page_open(out, path, fault) :
+	                                                  office_open(out, path, FETCH, fault);
+}
+
 static enum status observe_alone(struct audit *a, const struct observe_hook *hook,
                                  struct fault *fault)
 {
@@ -89,11 +97,7 @@ static enum status observe_alone(struct audit *a, const struct observe_hook *hoo
 	if (opt.fingerprint != NULL &&
 	    (st = poster_match(print, opt.fingerprint, none, fault)) != ST_OK)
 		return st;
-	if (hook->takes_page && result_page_is(opt.archive))
-		st = result_page_open(&f, opt.archive, fault);
-	else
-		st = office_open(&f, opt.archive, FETCH, fault);
-	if (st != ST_OK)
+	if ((st = open_input(&f, opt.archive, hook, fault)) != ST_OK)
 		return st;
 	if (has_words || hook->reread != NULL)
 		st = make_seekable(&f);
@@ -110,7 +114,7 @@ enum status observe_file(struct audit *a, const char *path, const uint8_t finger
                          const struct observe_hook *hook, struct fault *fault)
 {
 	FILE *f;
-	const enum status st = office_open(&f, path, FETCH, fault);
+	const enum status st = open_input(&f, path, hook, fault);
 
 	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
 	return st == ST_OK ? explain(check(a, f, fingerprint, hook), path, fault) : st;
@@ -196,11 +200,11 @@ int run_verify(void)
 		(void)audit_explain(&fault, &a, opt.archive);
 		code = cli_fault(&fault);
 	} else {
-		print_checks(&a);
-		print_result(&a, r);
-		print_verdict(&a, r);
+		if (print_report(&a, r))
+			tell("%s", words_in(tongue, "To see each check and all counts, add --details."));
 		if (a.verdict == AUDIT_GOOD && election_successor(a.election) != NULL)
 			votes_tell_unseen(a.manifest);
+		print_conclusion(&a, r);
 	}
 	result_free(r);
 	audit_free(&a);

@@ -8,6 +8,7 @@
 #include "common/audit/result_rules.h"
 #include "common/define/format_number.h"
 #include "common/define/jnode.h"
+#include "common/explain/declaration.h"
 #include "common/ledger/amend.h"
 #include "common/office/draft.h"
 
@@ -305,6 +306,20 @@ static json_t *contest_with_history(const struct result_contest *c, bool compare
 	return out;
 }
 
+static json_t *declaration(const struct result_contest *c)
+{
+	const struct declaration d = declare(c);
+	json_t *holders = json_array();
+
+	for (const struct declared_seat *x = d.holders; x < d.holders + d.holders_len; x++)
+		append(holders, json_pack("{s:s, s:s}", "option", c->contest->options[x->option].id, "by",
+		                          declared_way_name(x->way)));
+	return json_pack("{s:s, s:o, s:o, s:s, s:s, s:s}", "contest", c->contest->id, "holders",
+	                 holders, "open_seats", number(d.open_seats), "next",
+	                 declared_step_name(d.next), "state", declared_state_name(d.state), "reason",
+	                 declared_reason_name(d.reason));
+}
+
 /* --- the election ---------------------------------------------------------------------------- */
 
 static json_t *announcements(const struct result *r, enum tx_type type)
@@ -329,6 +344,7 @@ static void put_contests(json_t *root, const struct result *r, bool compares_rul
 {
 	json_t *groups = json_array(), *stv = json_array(), *compared = json_array();
 	json_t *outcomes = json_array(), *contests = json_array(), *uncontested = json_array();
+	json_t *declared = json_array();
 	char date[RESULT_DATE];
 
 	for (uint16_t i = 0; i < r->posts_len; i++) {
@@ -342,6 +358,7 @@ static void put_contests(json_t *root, const struct result *r, bool compares_rul
 			append(compared, places(c));
 		if (c->has_outcome)
 			append(outcomes, outcome(c));
+		append(declared, declaration(c));
 		append(i < r->contests_len ? contests : uncontested,
 		       contest_with_history(c, compares_rules));
 	}
@@ -350,6 +367,7 @@ static void put_contests(json_t *root, const struct result *r, bool compares_rul
 	put_unless_empty(root, "places", compared);
 	put(root, "outcome", outcomes);
 	put(root, "contests", contests);
+	put(root, "declaration", declared);
 	put_unless_empty(root, "uncontested", uncontested);
 	put(root, "annulled", json_boolean(r->is_annulled));
 	put(root, "date", json_string(result_date(date, r->end_time)));

@@ -33,6 +33,8 @@ struct observer_options opt = {
 
 static const struct cli_option VERIFY[] = {
 	OPT_PRINT(false), OPT_GAMMA, OPT_JOBS, OPT_JSON,
+	{ "details", 0, CLI_FLAG, &opt.has_details, NULL,
+	  "also list each check, all counts and what the officials stated", 0, 0, false },
 	{ "compare-rules", 0, CLI_FLAG, &opt.compares_rules, NULL,
 	  "with --json, list whom the newest counting rules would seat or unseat", 0, 0, false },
 	{ "fingerprints", 'F', CLI_TEXT, &opt.list, "LIST",
@@ -74,8 +76,12 @@ static const struct cli_option EXPORT[] = {
 	OPT_END
 };
 
+#define OPT_STATED { "stated", 'S', CLI_TEXT, &opt.stated, "LIST", \
+                     "say what the archive cannot show, such as printed=3,blocked=1", 0, 0, false }
+
 static const struct cli_option RESULTS[] = {
 	OPT_PRINT(true),
+	OPT_STATED,
 	{ "language", 'l', CLI_TEXT, &opt.language, "NAME",
 	  "language of the names, such as fr (default: the election's first)", 0, 0, false },
 	{ "format", 'F', CLI_TEXT, &opt.format, "NAME",
@@ -90,8 +96,6 @@ static const struct cli_option RESULTS[] = {
 
 #define OPT_MEETING { "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL, \
                       "the vote was held at a meeting, without polling stations", 0, 0, false }
-#define OPT_STATED { "stated", 'S', CLI_TEXT, &opt.stated, "LIST", \
-                     "say what the archive cannot show, such as printed=3,blocked=1", 0, 0, false }
 
 static const struct cli_option SHEET[] = {
 	OPT_PRINT(true),

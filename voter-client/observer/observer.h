@@ -48,7 +48,7 @@ struct observer_options {
 	struct cli_list files;
 	const char *both[2];      /* to be compared */
 	const char *list;         /* of fingerprints */
-	bool json, compares_rules;
+	bool json, compares_rules, has_details;
 	bool replace;
 	const char *stated;       /* see common/audit/stated.h */
 	uint64_t unreached;       /* members who never got a code */
@@ -127,6 +127,10 @@ void print_verdict(const struct audit *a, const struct result *r);
 void print_findings(const struct audit *a, const struct result *r);
 void print_conclusion(const struct audit *a, const struct result *r);
 void print_outcomes(const struct result *r, const struct audit *a);
+/* All that `verify` prints before its verdict: the declaration alone, if every check passed and
+ * nobody asked for the details. Returns whether it printed only that. */
+bool print_report(const struct audit *a, const struct result *r);
+void print_declaration(const struct audit *a, const struct result *r);
 /* Which election it is, and its last block here. */
 void print_title(const struct audit *a);
 /* One line of an archive among several: its exit code as a word, file and title. */

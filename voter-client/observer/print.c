@@ -3,7 +3,7 @@
  */
 #include "voter-client/observer/observer.h"
 #include "common/base/clock.h"
-#include "common/explain/result_papers.h"
+#include "common/explain/declaration.h"
 #include "voter-client/observer/site/site.h"
 
 #include "common/text/hex.h"
@@ -82,10 +82,24 @@ static void print_short(const char *text, size_t wide)
 	}
 }
 
-void print_checks(const struct audit *a)
+static void print_problems(const struct audit *a)
 {
 	unsigned int more = (unsigned int)a->incidents_more;
 	char incident[RESULT_TEXT];
+
+	for (size_t i = 0; i < a->incidents_len; i++)
+		printf(words_in(tongue, "incident: %s\n"),
+		       site_incident(incident, a->manifest, &a->incidents[i], tongue));
+	if (more > 0) {
+		printf("    ");
+		printf(words_count(tongue, "and %u more", "and %u more", more), more);
+		printf("\n");
+	}
+	print_reports(a);
+}
+
+void print_checks(const struct audit *a)
+{
 	size_t wide = columns();
 
 	for (int i = 0; i < AUDIT_CHECKS; i++) {
@@ -102,15 +116,7 @@ void print_checks(const struct audit *a)
 	if (a->remembered > 0)
 		tell(words_in(tongue, "The first %llu blocks were checked on this computer before and have "
 		              "not changed."), (unsigned long long)a->remembered);
-	for (size_t i = 0; i < a->incidents_len; i++)
-		printf(words_in(tongue, "incident: %s\n"),
-		       site_incident(incident, a->manifest, &a->incidents[i], tongue));
-	if (more > 0) {
-		printf("    ");
-		printf(words_count(tongue, "and %u more", "and %u more", more), more);
-		printf("\n");
-	}
-	print_reports(a);
+	print_problems(a);
 }
 
 /* --- verdict --------------------------------------------------------------------------------- */
@@ -247,15 +253,18 @@ static void print_notes(const struct audit *a, const struct result *r)
 
 static const char *yes_text(const struct result *r)
 {
+	const enum declared_state state = declare_all(r).state;
+
 	if (r->contests_len == 0)
 		return words_in(tongue, "YES: all checks passed. The election was cancelled and has no "
 		                "result.");
 	if (r->is_annulled)
 		return words_in(tongue, "YES: all checks passed. The count is correct, but the election "
 		                "was annulled.");
-	if (result_papers_differ(r))
-		return words_in(tongue, "YES: all checks passed. The electronic count matches the "
-		                        "electronic ballots, but the papers differ from it.");
+	if (state == DECLARED_IN_DOUBT)
+		return words_in(tongue, "YES: all checks passed. However, the result is IN DOUBT.");
+	if (state == DECLARED_PROVISIONAL)
+		return words_in(tongue, "YES: all checks passed. The result is provisional.");
 	return words_in(tongue, "YES: all checks passed. The result matches the ballots.");
 }
 
@@ -268,6 +277,20 @@ void print_findings(const struct audit *a, const struct result *r)
 		print_outcomes(r, a);
 	if (r != NULL && r->contests_len > 0)
 		printf("\n");
+}
+
+bool print_report(const struct audit *a, const struct result *r)
+{
+	if (!opt.has_details && r != NULL && a->verdict == AUDIT_GOOD) {
+		print_declaration(a, r);
+		print_problems(a);
+		printf("\n");
+		return true;
+	}
+	print_checks(a);
+	print_result(a, r);
+	print_findings(a, r);
+	return false;
 }
 
 void print_conclusion(const struct audit *a, const struct result *r)

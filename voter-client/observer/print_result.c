@@ -3,7 +3,9 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_complaints.h"
+#include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
@@ -255,10 +257,10 @@ void print_title(const struct audit *a)
 	print_digits(words_in(tongue, "last block:  "), a->head_id);
 }
 
-static void warn_of_papers(const struct result *r)
+static void print_unless_empty(const char *label, const char *text)
 {
-	if (result_papers_warning(r, tongue)[0] != '\0')
-		cli_words(words_in(tongue, "WARNING: "), "%s", result_papers_warning(r, tongue));
+	if (text[0] != '\0')
+		cli_words(label, "%s", text);
 }
 
 void print_result(const struct audit *a, const struct result *r)
@@ -268,7 +270,7 @@ void print_result(const struct audit *a, const struct result *r)
 
 	if (r == NULL || (phase = election_phase(r->election)) > PHASE_FINAL)
 		return;
-	warn_of_papers(r); /* before the counts, and again before the outcomes */
+	print_unless_empty(words_in(tongue, "WARNING: "), declared_alarm(r, tongue).text);
 	print_title(a);
 	if (phase == PHASE_FINAL)
 		printf(words_in(tongue, "date: %s\n"), words_local_date(day, tongue, r->end_time));
@@ -282,6 +284,31 @@ void print_result(const struct audit *a, const struct result *r)
 		print_contest(result_post(r, c), locale_of(r->manifest));
 }
 
+static void print_outcome(const struct result_contest *c, struct result_locale l, bool has_counts)
+{
+	const struct result_lines indented = labelled("  ");
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &indented);
+	uint16_t elected[LIMIT_OPTIONS];
+	const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
+	char text[RESULT_TEXT];
+
+	cli_words(words_in(tongue, "outcome: "), words_in(tongue, "%s: %s"), result_title(c, l).text,
+	          result_headline(text, c, l));
+	print_unless_empty("  ", declared_note(c, l.tag).text);
+	for (uint16_t k = 0; len > RESULT_NAMES_MAX && k < len; k++)
+		cli_words(words_in(tongue, "  elected: "), "%s", result_name(c, elected[k], l).text);
+	for (unsigned int way = 0; has_counts && way < c->ways; way++) {
+		print_unless_empty("  ", result_summary_caption(text, c, &c->view[way], l));
+		declared_votes(&indented, c, way, l);
+	}
+	if (has_counts)
+		result_notices(&indented, c, l); /* one may correct a name in the headline */
+	if (has_counts && c->has_outcome && !c->is_annulled)
+		result_explain_slate(&sentences, c, l);
+	result_outcome_notes(&indented, c, l);
+}
+
 void print_outcomes(const struct result *r, const struct audit *a)
 {
 	const struct result_locale l = locale_of(r->manifest);
@@ -289,26 +316,56 @@ void print_outcomes(const struct result *r, const struct audit *a)
 	const struct result_lines decisions = labelled(words_in(tongue, "decision: "));
 	const struct result_lines signatures = labelled(words_in(tongue, "register: "));
 	const struct result_lines papers = labelled(words_in(tongue, "papers: "));
-	const struct result_lines indented = labelled("  ");
-	uint16_t elected[LIMIT_OPTIONS];
-	char text[RESULT_TEXT];
 
-	warn_of_papers(r);
+	print_unless_empty(words_in(tongue, "WARNING: "), declared_alarm(r, l.tag).text);
+	print_unless_empty(words_in(tongue, "note: "), declared_aside(r, l.tag).text);
 	result_papers_lines(&papers, r, l, false);
-	if (result_register_warning(text, r, l.tag)[0] != '\0')
-		cli_words(words_in(tongue, "WARNING: "), "%s", text);
 	result_register_lines(&signatures, r, l, false);
 	result_complaints_lines(&notes, a, l.tag);
 	result_remarks(&notes, r, l);
 	result_election_decisions(&decisions, r, l);
-	for (uint16_t i = 0; i < r->posts_len; i++) {
-		const struct result_contest *c = result_post(r, i);
-		const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
+	for (uint16_t i = 0; i < r->posts_len; i++)
+		print_outcome(result_post(r, i), l, false);
+}
 
-		cli_words(words_in(tongue, "outcome: "), words_in(tongue, "%s: %s"),
-		          result_title(c, l).text, result_headline(text, c, l));
-		for (uint16_t k = 0; len > RESULT_NAMES_MAX && k < len; k++)
-			cli_words(words_in(tongue, "  elected: "), "%s", result_name(c, elected[k], l).text);
-		result_outcome_notes(&indented, c, l);
+/* One paragraph says what could not have mattered, and what was merely not checked. */
+static void print_aside(const struct result *r, struct result_locale l)
+{
+	const struct result_lines notes = labelled(words_in(tongue, "note: "));
+	struct result_paragraph paragraph;
+	const struct result_sentences to = result_paragraphs(&paragraph, &notes);
+	const struct declared_text aside = declared_aside(r, l.tag);
+	const char *const all[] = {
+		aside.text,
+		result_register_gap(r, l.tag),
+		manifest_is_remote(r->manifest) ?
+			words_in(l.tag, "The archive cannot show whether an outage lost any ballots.") : "",
+	};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(*all); i++)
+		if (all[i][0] != '\0')
+			to.sentence(to.ctx, NULL, all[i]);
+	result_events_conclusion(&to, r, l);
+	to.end_paragraph(to.ctx);
+}
+
+void print_declaration(const struct audit *a, const struct result *r)
+{
+	const struct result_locale l = locale_of(r->manifest);
+	const struct result_lines notes = labelled(words_in(tongue, "note: "));
+	const struct result_lines decisions = labelled(words_in(tongue, "decision: "));
+	char day[WORDS_DATE];
+
+	print_title(a);
+	if (r->contests_len > 0) {
+		printf(words_in(tongue, "date: %s\n"), words_local_date(day, tongue, r->end_time));
+		print_turnout(r);
 	}
+	print_unless_empty(words_in(tongue, "WARNING: "), declared_alarm(r, l.tag).text);
+	result_election_decisions(&decisions, r, l);
+	for (uint16_t i = 0; i < r->posts_len; i++)
+		print_outcome(result_post(r, i), l, true);
+	if (r->contests_len > 0)
+		print_aside(r, l);
+	result_complaints_lines(&notes, a, l.tag);
 }

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/result_page.h"
 
+#include "common/audit/succession/succession.h"
 #include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/filetype.h"
@@ -86,19 +87,17 @@ static enum status open_beside(FILE **out, const char *path, struct fault *fault
 		fault_next(fault, "Download election.kalpis from the result page into the same folder.");
 		return ST_FORMAT;
 	}
-	(void)fprintf(stderr, "%s\n\n",
-	              fault_word("Only the archive election.kalpis beside this page is checked, and "
-	                         "not the page's text. Compare the page with what follows."));
 	return office_open(out, beside, "", fault);
 }
 
-enum status result_page_open(FILE **out, const char *path, struct fault *fault)
+static enum status open_archive(FILE **out, bool *is_inside, const char *path, struct fault *fault)
 {
 	size_t len = 0;
 	char *text = read_page(path, &len);
 	const char *embedded = text == NULL ? NULL : memmem(text, len, EMBEDDED, strlen(EMBEDDED));
 	enum status st;
 
+	*is_inside = embedded != NULL;
 	if (is_too_large(path)) {
 		st = fault_set(fault, ST_LIMIT, "%s is too large: a result page has at most %d MB", path,
 		               PAGE_BYTES_MAX >> 20);
@@ -107,11 +106,33 @@ enum status result_page_open(FILE **out, const char *path, struct fault *fault)
 		st = open_beside(out, path, fault);
 	} else if ((st = open_embedded(out, embedded + strlen(EMBEDDED))) != ST_OK) {
 		(void)fault_set(fault, st, "%s could not be read: %s", path, fault_reason(st));
-	} else {
-		(void)fprintf(stderr, "%s\n\n",
-		              fault_word("Only the archive inside this page is checked, and not the "
-		                         "page's text. Compare the page with what follows."));
 	}
 	free(text);
 	return st;
+}
+
+enum status result_page_open(FILE **out, const char *path, struct fault *fault)
+{
+	bool is_inside;
+	const enum status st = open_archive(out, &is_inside, path, fault);
+
+	if (st == ST_OK)
+		(void)fprintf(stderr, "%s\n\n",
+		              is_inside ?
+		                  fault_word("Only the archive inside this page is checked, and not the "
+		                             "page's text. Compare the page with what follows.") :
+		                  fault_word("Only the archive election.kalpis beside this page is "
+		                             "checked, and not the page's text. Compare the page with "
+		                             "what follows."));
+	return st;
+}
+
+struct manifest *result_page_peek(const char *path)
+{
+	struct fault unused;
+	bool is_inside;
+	FILE *file;
+
+	return open_archive(&file, &is_inside, path, &unused) == ST_OK ? succession_peek_file(file) :
+	                                                                 NULL;
 }

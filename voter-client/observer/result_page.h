@@ -7,6 +7,7 @@
 #define KALPIS_OBSERVER_RESULT_PAGE_H
 
 #include "common/base/fault.h"
+#include "common/define/manifest.h"
 
 #include <stdbool.h>
 #include <stdio.h>
@@ -16,5 +17,7 @@ bool result_page_is(const char *path);
 /* Opens the archive that the page embeds, or else election.kalpis in its folder, and says on stderr
  * which one it is.  The caller closes *out. */
 MUST_USE enum status result_page_open(FILE **out, const char *path, struct fault *fault);
+/* succession_peek for that archive. It prints nothing. */
+struct manifest *result_page_peek(const char *path);
 
 #endif

@@ -4,6 +4,7 @@
 #include "voter-client/observer/table.h"
 
 #include "common/define/format_number.h"
+#include "common/explain/declaration.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
@@ -23,6 +24,7 @@ struct table {
 	uint16_t language;
 	const char *tag;
 	unsigned int weight_decimals;   /* the maximum over all contests */
+	uint64_t doubts;                /* bit i: contest i is in doubt */
 	char print[OFFICE_FINGERPRINT_TEXT];
 	char date[RESULT_DATE];
 	enum status st;
@@ -38,6 +40,7 @@ struct row {
 	const char *state;                  /* NULL: a derived row, without ballots and turnout */
 	const struct view *share_of;        /* NULL: it has no share */
 	const char *outcome, *reason;       /* may be NULL */
+	bool has_counted_outcome;           /* the ballots decide it, so a doubt concerns it */
 };
 
 /* --- cells ----------------------------------------------------------------------------------- */
@@ -98,6 +101,19 @@ static void put_turnout(const struct table *t, const struct row *row)
 	put_number(t, is_shown, r->sum.voters_weight, t->weight_decimals);
 }
 
+static void put_outcome(const struct table *t, const struct row *row)
+{
+	char text[64];
+
+	if (!row->has_counted_outcome || !count_has(t->doubts, row->contest->index)) {
+		put_text(t, row->outcome);
+		return;
+	}
+	(void)snprintf(text, sizeof(text), "%s%s%s", row->outcome == NULL ? "" : row->outcome,
+	               row->outcome == NULL ? "" : ", ", declared_state_name(DECLARED_IN_DOUBT));
+	put_text(t, text);
+}
+
 static void put_row(struct table *t, const struct row *row)
 {
 	const struct manifest_contest *def = row->contest->contest;
@@ -115,7 +131,7 @@ static void put_row(struct table *t, const struct row *row)
 	put_turnout(t, row);
 	put_text(t, t->print);
 	put_number(t, has_share, has_share ? view_share(row->share_of, row->count) : 0, 1);
-	put_text(t, row->outcome);
+	put_outcome(t, row);
 	put_text(t, row->reason);
 	put_number(t, def->outcome.seats > 0, def->outcome.seats, 0);
 	put_text(t, t->date);
@@ -129,6 +145,7 @@ static void set_status(struct row *row, uint16_t option)
 	if (o->status != RESULT_UNDECIDED || row->contest->has_outcome)
 		row->outcome = result_status_name(o->status);
 	row->reason = result_reason_name(o->reason);
+	row->has_counted_outcome = o->status <= RESULT_NOT_ELECTED;
 }
 
 /* --- the counts as they were decrypted ------------------------------------------------------- */
@@ -301,9 +318,11 @@ enum status table_write(struct sheet *s, const struct result *r, uint16_t langua
 
 	office_fingerprint_format(t.print, r->manifest->election_id);
 	(void)result_date(t.date, r->end_time);
-	for (const struct result_contest *c = r->contests; c < end; c++)
+	for (const struct result_contest *c = r->contests; c < end; c++) {
 		if (c->contest->weight_decimals > t.weight_decimals)
 			t.weight_decimals = c->contest->weight_decimals;
+		t.doubts |= (uint64_t)(declare(c).state == DECLARED_IN_DOUBT) << c->index;
+	}
 	for (size_t i = 0; i < sizeof(HEADING) / sizeof(HEADING[0]); i++)
 		put_text(&t, HEADING[i]);
 	s->end_row(s);

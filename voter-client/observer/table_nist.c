@@ -11,6 +11,7 @@
 #include "voter-client/observer/table.h"
 
 #include "common/base/version.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_words.h"
 #include "common/text/hex.h"
 #include "common/text/moment.h"
@@ -332,6 +333,8 @@ static json_t *selections(const struct report *r, const struct result_contest *c
 
 static void add_candidates(json_t *list, const struct report *r, const struct result_contest *c)
 {
+	const bool is_in_doubt = declare(c).state == DECLARED_IN_DOUBT;
+
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const enum result_status status = c->option[i].status;
 		json_t *one;
@@ -341,7 +344,7 @@ static void add_candidates(json_t *list, const struct report *r, const struct re
 		one = object("Candidate");
 		put(one, "@id", candidate_id(c->contest, i));
 		put(one, "BallotName", texts(r->m, &c->contest->options[i].name, NULL));
-		if (status == RESULT_ELECTED)
+		if (status == RESULT_ELECTED && !is_in_doubt)
 			put_text(one, "PostElectionStatus", "winner");
 		else if (status == RESULT_WITHDRAWN || status == RESULT_DECLINED)
 			put_text(one, "PostElectionStatus", "withdrawn");
@@ -446,7 +449,7 @@ static void add_note(void *ctx, const char *text)
 	(void)fprintf(ctx, "%s\n", text);
 }
 
-/* Put the decisions on the result, and the notes on online voting and late voters, into Notes,
+/* Put the doubts, the decisions, and the notes on online voting and late voters into Notes,
  * because the standard has no field for them. Returns false if memory runs out. */
 static bool put_notes(json_t *to, const struct report *r)
 {
@@ -458,6 +461,13 @@ static bool put_notes(json_t *to, const struct report *r)
 
 	if (notes.ctx == NULL)
 		return false;
+	for (uint16_t i = 0; i < r->result->posts_len; i++) {
+		const struct result_contest *c = result_post(r->result, i);
+		const struct declared_text note = declared_note(c, l.tag);
+
+		if (note.text[0] != '\0')
+			(void)fprintf(notes.ctx, "%s: %s\n", result_title(c, l).text, note.text);
+	}
 	result_decisions(&notes, r->result, l);
 	result_remarks(&notes, r->result, l);
 	is_written = fclose(notes.ctx) == 0;

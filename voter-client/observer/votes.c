@@ -3,11 +3,10 @@
  */
 #include "voter-client/observer/votes.h" /* tongue: the user's language */
 
-#include "common/audit/succession/result_run_off.h"
-#include "common/explain/result_warnings.h"
-#include "common/explain/result_words.h"
+#include "common/explain/declaration_words.h"
 #include "common/text/bidi.h"
 #include "common/words/words.h"
+#include "voter-client/observer/result_page.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,7 +17,10 @@ bool votes_begin(struct succession *s, const char *archive)
 	struct fault unused;
 	uint8_t typed[ELECTION_ID_BYTES];
 
-	return opt.fingerprint != NULL && succession_begin(s, archive) &&
+	return opt.fingerprint != NULL &&
+	       succession_begin_with(s, archive,
+	                             result_page_is(archive) ? result_page_peek(archive) :
+	                                                       succession_peek(archive)) &&
 	       poster_match(typed, opt.fingerprint, s->first, &unused) == ST_OK &&
 	       memcmp(typed, s->first, sizeof(typed)) == 0;
 }
@@ -47,10 +49,10 @@ void votes_tell_unseen(const struct manifest *m)
 {
 	char name[SUCCESSION_NAME_BYTES];
 
-	tell_more(words_in(tongue, "Another vote followed, and was not checked. To include it, put its "
-	                           "archive %s in the same folder, and give the fingerprint from the "
-	                           "poster."),
-	          succession_name(name, manifest_vote_number(m) + 1));
+	tell(words_in(tongue, "Another vote followed, and was not checked. To include it, put its "
+	                      "archive %s in the same folder, and give the fingerprint from the "
+	                      "poster."),
+	     succession_name(name, manifest_vote_number(m) + 1));
 }
 
 /* --- verify ---------------------------------------------------------------------------------- */
@@ -63,12 +65,12 @@ static char *paths[MANIFEST_VOTES_MAX + 1];
 /* Audits the next vote into element i, and applies it if it is a run-off. */
 static enum status read_vote(struct succession *s, size_t i, struct fault *fault)
 {
-	enum status st = votes_next(s, &audits[i], &(struct observe_hook){ 0 }, fault);
+	enum status st = votes_next(s, &audits[i], &(struct observe_hook){ .takes_page = true }, fault);
 
 	if (st != ST_OK || (st = observe_result(&results[i], &audits[i], fault)) != ST_OK)
 		return st;
 	if ((paths[i] = strdup(s->path)) == NULL || (s->passed == i + 1 && results[i] != NULL &&
-	                                             result_follow_run_off(results, i + 1) != ST_OK))
+	                                             declare_evening(results, i + 1) != ST_OK))
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	return ST_OK;
 }
@@ -80,21 +82,18 @@ static enum status print_vote(size_t i)
 		printf("%s", i == 0 ? "" : ",");
 		return print_json(&audits[i], results[i]);
 	}
-	printf("=== %s ===\n\n", paths[i]);
-	print_checks(&audits[i]);
-	print_result(&audits[i], results[i]);
-	print_findings(&audits[i], results[i]);
+	printf("=== %s ===\n", paths[i]);
+	(void)print_report(&audits[i], results[i]); /* either form will do */
 	return ST_OK;
 }
 
 static void print_warnings(const struct result *r)
 {
 	const struct result_locale l = { observer_names(r->manifest), tongue };
-	char text[RESULT_WARNINGS_TEXT] = "";
+	const struct declared_text warnings = declared_warnings(r, tongue);
 
-	(void)result_warnings(text, r, tongue);
-	if (text[0] != '\0')
-		cli_words(words_in(tongue, "WARNING: "), "%s", text);
+	if (warnings.text[0] != '\0')
+		cli_words(words_in(tongue, "WARNING: "), "%s", warnings.text);
 	for (uint16_t i = 0; i < r->posts_len; i++)
 		if (count_has(r->refused_posts, i))
 			cli_words(words_in(tongue, "WARNING: "),
@@ -116,8 +115,31 @@ static void print_list(const struct succession *s)
 	printf("\n");
 }
 
+static void print_yes(unsigned int count)
+{
+	enum declared_state worst = DECLARED_FINAL;
+
+	for (unsigned int i = 0; i < count; i++) {
+		const enum declared_state state = declare_all(results[i]).state;
+
+		worst = state > worst ? state : worst;
+	}
+	tell(worst == DECLARED_IN_DOUBT ?
+	         words_in(tongue, "YES: all checks passed for votes 1 to %u. However, a result is IN "
+	                          "DOUBT.") :
+	     worst == DECLARED_PROVISIONAL ?
+	         words_in(tongue, "YES: all checks passed for votes 1 to %u. A result is provisional.") :
+	         words_in(tongue, "YES: all checks passed for votes 1 to %u."),
+	     count);
+}
+
 static void print_end(const struct succession *s, const struct audit *a, const struct fault *broken)
 {
+	if (broken == NULL && !s->is_unfinished && s->has_successor && a->manifest != NULL)
+		votes_tell_unseen(a->manifest);
+	else if (broken == NULL && !s->is_unfinished)
+		tell("%s", words_in(tongue, "The last archive names no further vote. An older copy would "
+		                            "not show one."));
 	print_list(s);
 	if (broken != NULL) {
 		tell(broken->st == ST_ELECTION ? words_in(tongue, "NO: %s.") :
@@ -129,12 +151,7 @@ static void print_end(const struct succession *s, const struct audit *a, const s
 		tell(words_in(tongue, "The verdict below is about %s."), s->path);
 		print_conclusion(a, NULL);
 	} else {
-		tell(words_in(tongue, "YES: all checks passed for votes 1 to %u."), s->count);
-		if (s->has_successor && a->manifest != NULL)
-			votes_tell_unseen(a->manifest);
-		else
-			tell_more("%s", words_in(tongue, "The last archive names no further vote. An older "
-			                                 "copy would not show one."));
+		print_yes(s->count);
 	}
 }
 

@@ -7,8 +7,7 @@
 #include "common/base/scratch.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
-#include "common/explain/result_papers.h"
-#include "common/explain/result_warnings.h"
+#include "common/explain/declaration_words.h"
 #include "common/view/dashboard.h"
 #include "common/view/describe.h"
 #include "common/view/line_view.h"
@@ -43,7 +42,7 @@ struct watch {
 	struct phrase alarm; /* of an earlier vote, or "" */
 	struct pane warnings; /* those of the earlier votes' results, a line for each vote */
 	struct phrase banner; /* the one of them that stays on the screen, or "" */
-	bool papers_differ;   /* in the vote of that one */
+	bool is_in_doubt;     /* the vote of that one */
 };
 
 static bool moves_on(struct watch *all)
@@ -64,7 +63,7 @@ static enum status show_screen(struct watch *all, struct fault *fault)
 	struct dashboard d = {
 		.watcher = &w->view,
 		.advice = phrase("%s%s%s", fingerprint_warning(), space, all->banner.text),
-		.advice_style = STYLE_WARNING,
+		.advice_style = all->is_in_doubt ? STYLE_BAD : STYLE_WARNING,
 	};
 	enum status st = ST_OK;
 
@@ -168,7 +167,7 @@ static enum status follow(struct watch *all, struct fault *fault)
 	enum status st;
 
 	for (size_t i = 0; i < all->warnings.count; i++)
-		pane_add(&w->view.alerts, STYLE_WARNING, all->warnings.line[i].text);
+		pane_add(&w->view.alerts, all->warnings.line[i].style, all->warnings.line[i].text);
 	w->wake_fd = has_screen ? STDIN_FILENO : -1;
 	st = has_gateways ? gateway_feed_start(w, l->origin, settings.interval_ms, fault) :
 	                    node_feed_start(w, &settings, fault);
@@ -202,19 +201,21 @@ static enum status print_past_vote(struct monitor *w, struct fault *fault)
 static enum status keep_warnings(struct watch *all, struct fault *fault)
 {
 	const struct copy *c = &all->monitor.copy;
-	char text[RESULT_WARNINGS_TEXT];
+	struct declared_text warnings;
 	struct result *r;
 
 	if (result_new(&r, replay_election(c->replay), false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (result_warnings(text, r, words_user_language())[0] != '\0') {
+	warnings = declared_warnings(r, words_user_language());
+	if (warnings.text[0] != '\0') {
 		const struct phrase line = phrase(talk_word("Vote %u: %s"), manifest_vote_number(c->m),
-		                                  text);
+		                                  warnings.text);
+		const bool is_in_doubt = warnings.state == DECLARED_IN_DOUBT;
 
-		pane_add(&all->warnings, STYLE_WARNING, line.text);
-		if (result_papers_differ(r) || !all->papers_differ)
+		pane_add(&all->warnings, is_in_doubt ? STYLE_BAD : STYLE_WARNING, line.text);
+		if (is_in_doubt || !all->is_in_doubt)
 			all->banner = line;
-		all->papers_differ |= result_papers_differ(r);
+		all->is_in_doubt |= is_in_doubt;
 	}
 	result_free(r);
 	return ST_OK;

@@ -25,17 +25,13 @@ bool succession_beside(char out[static LIMIT_PATH_BYTES], const char *file, unsi
 	                      succession_name(name, number));
 }
 
-struct manifest *succession_peek(const char *path)
+struct manifest *succession_peek_file(FILE *file)
 {
 	struct archive_reader in = { .offset = 0 };
 	struct archive_record record;
 	struct manifest *m = NULL;
-	struct stat info;
 	struct tx tx;
-	FILE *file;
 
-	if (stat(path, &info) != 0 || !S_ISREG(info.st_mode) || (file = fopen(path, "rbe")) == NULL)
-		return NULL;
 	if (archive_read_begin(&in, file) != ST_OK || archive_read_next(&in, &record) != ST_OK ||
 	    archive_genesis(&tx, &record) != ST_OK ||
 	    manifest_load(&m, NULL, tx.payload, tx.payload_len) != ST_OK)
@@ -43,6 +39,16 @@ struct manifest *succession_peek(const char *path)
 	archive_read_end(&in);
 	(void)fclose(file);
 	return m;
+}
+
+struct manifest *succession_peek(const char *path)
+{
+	struct stat info;
+	FILE *file;
+
+	if (stat(path, &info) != 0 || !S_ISREG(info.st_mode) || (file = fopen(path, "rbe")) == NULL)
+		return NULL;
+	return succession_peek_file(file);
 }
 
 /* Sets s->path, and returns whether that file exists. */
@@ -69,8 +75,11 @@ static bool has_archive(struct succession *s, unsigned int number)
 
 bool succession_begin(struct succession *out, const char *path)
 {
-	struct manifest *m = succession_peek(path);
+	return succession_begin_with(out, path, succession_peek(path));
+}
 
+bool succession_begin_with(struct succession *out, const char *path, struct manifest *m)
+{
 	*out = (struct succession){ .given = path };
 	if (m != NULL && m->hall.is_set) {
 		out->given_number = manifest_vote_number(m);
@@ -101,10 +110,13 @@ enum status succession_next(struct succession *s, struct fault *fault)
 		           s->count);
 		return ST_INCOMPLETE;
 	}
-	if (locate(s, s->count + 1))
+	if (has_archive(s, s->count + 1))
 		return ST_OK;
 	(void)fault_set(fault, ST_INCOMPLETE, "the archive of vote %u is missing", s->count + 1);
-	fault_why(fault, "Without it, the later votes cannot be checked against the poster.");
+	if (file_is_there(s->path))
+		fault_why(fault, "The file of that name belongs to another meeting.");
+	else
+		fault_why(fault, "Without it, the later votes cannot be checked against the poster.");
 	fault_next(fault, "Get it from the public page or from the result folder, and save it as %s",
 	           s->path);
 	return ST_INCOMPLETE;

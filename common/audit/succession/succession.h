@@ -38,10 +38,14 @@ bool succession_beside(char out[static LIMIT_PATH_BYTES], const char *file, unsi
 /* The manifest in an archive's first block, for the caller to free, or NULL. Nothing is verified,
  * and a pipe is not read. */
 struct manifest *succession_peek(const char *path);
+/* The same for an open file, which it closes. */
+struct manifest *succession_peek_file(FILE *file);
 
 /* Is this the archive of a vote in a hall, with those of other votes beside it? The caller must
  * then compare `first` with the poster. *out needs succession_free in either case. */
 bool succession_begin(struct succession *out, const char *path);
+/* The same for a file that only contains an archive. It frees m, its manifest or NULL. */
+bool succession_begin_with(struct succession *out, const char *path, struct manifest *m);
 /* Sets `path` and `expected`. ST_NOT_FOUND: there is nothing more to audit, and *fault is not set.
  * ST_INCOMPLETE: there is a later archive, but the way to it is missing. */
 MUST_USE enum status succession_next(struct succession *s, struct fault *fault);

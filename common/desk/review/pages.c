@@ -7,6 +7,7 @@
 #include "common/define/vote_number.h"
 #include "common/desk/private_address.h"
 #include "common/desk/talk.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/explain/result_rule_words.h"
@@ -472,6 +473,12 @@ static void show_view(const struct result_contest *c, const struct view *v, stru
 			show_count(result_name(c, i, l).text, v->counts[first + i], v->decimals);
 }
 
+static void show_declared(enum talk_sign sign, const char *text)
+{
+	if (text[0] != '\0')
+		talk_say(sign, "%s", text);
+}
+
 void pages_result(const struct election *e)
 {
 	const struct result_locale l = { 0, words_user_language() };
@@ -483,14 +490,13 @@ void pages_result(const struct election *e)
 		talk_say(TALK_STOP, "There is not enough memory to show the result.");
 		return;
 	}
-	if (result_papers_warning(r, l.tag)[0] != '\0')
-		talk_say(TALK_WAIT, "%s", result_papers_warning(r, l.tag));
+	show_declared(TALK_STOP, declared_alarm(r, l.tag).text);
+	show_declared(TALK_WAIT, declared_aside(r, l.tag).text);
 	result_papers_lines(&lines, r, l, false);
-	if (result_register_warning(text, r, l.tag)[0] != '\0')
-		talk_say(TALK_WAIT, "%s", text);
 	result_register_lines(&lines, r, l, false);
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
+		const struct declared_text note = declared_note(c, l.tag);
 
 		for (uint16_t g = 0; g < c->groups_len; g++)
 			for (unsigned int w = 0; w < c->groups[g].ways; w++)   /* way: unweighted or weighted */
@@ -498,6 +504,7 @@ void pages_result(const struct election *e)
 		result_notices(&lines, c, l);
 		result_explain_rules(&lines, c, l);
 		talk_say(TALK_LIST, "%s: %s", result_title(c, l).text, result_headline(text, c, l));
+		show_declared(note.state == DECLARED_IN_DOUBT ? TALK_STOP : TALK_LIST, note.text);
 		result_contest_decisions(&lines, c, l);
 	}
 	result_election_decisions(&lines, r, l);

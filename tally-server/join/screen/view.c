@@ -9,6 +9,7 @@
 #include "common/define/vote_number.h"
 #include "common/desk/network.h"
 #include "common/desk/review/pages.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_complaints.h"
 #include "common/explain/result_words.h"
 #include "common/net/ports.h"
@@ -93,13 +94,18 @@ void view_add_result(struct notices *to, const struct workspace *d)
 	}
 	register_step_add_result(to, d, r);
 	result_complaints_lines(&(struct result_lines){ add_remark, to }, &d->audit, l.tag);
-	notices_add(to, TALK_OK, "This computer has checked the election and counted this result:");
+	notices_add(to, declare_all(r).state == DECLARED_IN_DOUBT ? TALK_PLAIN : TALK_OK,
+	            "This computer has checked the election and counted this result:");
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
+		const struct declared_text note = declared_note(c, l.tag);
 
 		notices_add(to, TALK_PLAIN, "%s%s %s", result_title(c, l).text,
 		            strchr(result_title(c, l).text, '?') != NULL ? "" : ":",
 		            result_headline(text, c, l));
+		if (note.text[0] != '\0')
+			notices_add(to, note.state == DECLARED_IN_DOUBT ? TALK_STOP : TALK_LIST, "%s",
+			            note.text);
 		result_outcome_notes(&(struct result_lines){ add_note, to }, c, l);
 		result_notices(&(struct result_lines){ add_note, to }, c, l);
 	}

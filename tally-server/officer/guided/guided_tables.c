@@ -6,9 +6,11 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/audit/chronicle.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_words.h"
 #include "common/ledger/amend.h"
 #include "common/table/xlsx_write.h"
+#include "common/text/bounded.h"
 #include "common/text/csv_cell.h"
 #include "common/words/words.h"
 
@@ -48,6 +50,7 @@ static void put_view(const struct rows *to, const struct result_contest *c,
 {
 	const struct manifest *m = c->result->manifest;
 	const struct view *v = &g->view[way];   /* way: unweighted or weighted */
+	const struct declared_text note = declared_note(c, m->languages[0]);
 	struct count_row f = {
 		.contest = c->contest->title.in[0], .district = m->units[g->tally->unit].name.in[0],
 		.is_weight = way == 1 || (v->is_weighted && m->weights_reveal),
@@ -55,6 +58,8 @@ static void put_view(const struct rows *to, const struct result_contest *c,
 
 	f.decimals = f.is_weight ? v->decimals : 0;
 	(void)result_headline(f.outcome, c, (struct result_locale){ 0, m->languages[0] });
+	if (note.state == DECLARED_IN_DOUBT)
+		bounded_append(f.outcome, sizeof(f.outcome), ". ", "%s", note.text);
 	for (uint16_t slot = 0; slot < c->contest->ciphertexts_len; slot++) {
 		const struct manifest_option *o = manifest_slot_option(c->contest, slot);
 

@@ -20,6 +20,7 @@ RECORD = "election.bel"         # the election in Belenios's format
 def ask(programs, folder, command):
     """Runs a command line in the folder. Returns its output and exit code as one text."""
     program, *args = command.split()
+    args += ["--details"] * (args[0] == "verify")
     p = subprocess.run([os.path.join(os.path.abspath(programs), program), *args], cwd=folder,
                        text=True, capture_output=True, check=False)
     return f"{p.stdout}\nexit={p.returncode}\n"

@@ -101,7 +101,7 @@ class Election:
 
     @cached_property
     def terminal(self):
-        return self.observe("verify")
+        return self.observe("verify", "--details")
 
     @cached_property
     def json(self):

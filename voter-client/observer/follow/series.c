@@ -9,6 +9,7 @@
 #include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
+#include "common/explain/declaration.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "voter-client/observer/site/site.h"
@@ -96,6 +97,7 @@ static enum status publish_earlier(struct series *s, unsigned int index, const c
 	enum status st;
 
 	if ((st = load(&s->audit[index], &s->result[index], archive)) != ST_OK ||
+	    (st = declare_evening(s->result, index + 1)) != ST_OK ||
 	    (st = make_folder(folder, s->folder, index + 1)) != ST_OK ||
 	    (st = series_publish(folder, archive, a->manifest, s->address)) != ST_OK ||
 	    (index == 0 && (st = put(folder, "manifest.json", (const char *)a->manifest->bytes,
@@ -153,22 +155,38 @@ enum status series_begin(struct series *s, const struct manifest *m, const char 
 	return st == ST_OK ? put_list(s, m) : st;
 }
 
+/* This vote may be a run-off, and may yet be annulled, so the earlier results are made anew. */
+static enum status declare_with(struct result **votes, const struct series *s)
+{
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < s->earlier.count; i++)
+		if ((st = result_new(&votes[i], s->audit[i].election, false)) == ST_OK)
+			st = declare_evening(votes, i + 1);
+	return st == ST_OK && s->earlier.count > 0 ? declare_evening(votes, s->earlier.count + 1) : st;
+}
+
 enum status series_put_wall(const struct series *s, const char *archive)
 {
-	const struct site_publisher publisher = { .link = s->address, .earlier = s->earlier };
+	struct result *votes[MANIFEST_VOTES_MAX] = { NULL }, **r = &votes[s->earlier.count];
+	const struct site_publisher publisher = {
+		.link = s->address, .earlier = { (const struct result *const *)votes, s->earlier.count }
+	};
 	struct audit a = { .verdict = AUDIT_UNDECIDED };
-	struct result *r = NULL;
-	enum status st = load(&a, &r, archive);
+	enum status st = load(&a, r, archive);
 
+	if (st == ST_OK)
+		st = declare_with(votes, s);
 	for (uint16_t i = 0; st == ST_OK && i < a.manifest->languages_len; i++) {
 		char name[SITE_NAME], *page = NULL;
 		size_t len;
 
-		if ((st = site_wall_result(&page, &len, r, &publisher, i)) == ST_OK)
+		if ((st = site_wall_result(&page, &len, *r, &publisher, i)) == ST_OK)
 			st = put(s->folder, site_name(name, a.manifest, i, "wall", "html"), page, len);
 		free(page);
 	}
-	result_free(r);
+	for (unsigned int i = 0; i <= s->earlier.count; i++)
+		result_free(votes[i]);
 	audit_free(&a);
 	return st;
 }

@@ -5,7 +5,6 @@
 
 #include "common/audit/hall.h"
 #include "common/design/design.h"
-#include "common/explain/result_warnings.h"
 #include "common/words/words.h"
 
 #include <stdlib.h>
@@ -54,15 +53,17 @@ static size_t folder_len(const char *link)
 static void preview(const struct site *s)
 {
 	const char *link = s->publisher.link;
-	char text[RESULT_TEXT], stem[SITE_NAME / 2], name[SITE_NAME], warnings[RESULT_WARNINGS_TEXT];
+	char text[RESULT_TEXT], stem[SITE_NAME / 2], name[SITE_NAME];
+	struct declared_text warnings;
 	size_t len;
 
 	if (!s->has_result || !site_has_tables(s->a))
 		return;
+	warnings = declared_warnings(s->result, s->tag);
 	tag(s, "property=\"og:title\"",
 	    result_headline(text, &s->result->contests[0], site_locale(s)));
 	tag(s, "name=\"description\" property=\"og:description\"",
-	    result_warnings(warnings, s->result, s->tag)[0] != '\0' ? warnings :
+	    warnings.text[0] != '\0' ? warnings.text :
 	    s->m->contests_len > 1 ? result_headline(text, &s->result->contests[1], site_locale(s)) :
 	    words_in(s->tag, "The publisher has checked this count."));
 	if (link == NULL || s->publisher.omits_documents || s->copy->base64 != NULL)

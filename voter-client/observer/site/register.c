@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/register.h"
 
+#include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "voter-client/observer/site/site.h"
@@ -13,79 +14,80 @@ static bool applies(const struct site *s)
 	return s->has_result && s->m->hall.is_set;
 }
 
-static void draw_warning(const struct site *s, const char *class)
+static void draw_sentence(const struct site *s, const char *fact, const char *text)
+{
+	if (text[0] == '\0')
+		return;
+	html(s, "<p>");
+	if (fact != NULL)
+		html_fact(s, fact, "%s", text);
+	else
+		html_text(s, text);
+	html(s, "</p>");
+}
+
+/* The sentences of declared_alarm, or else of declared_aside, each with its key for the script. */
+static void draw_warnings(const struct site *s, const struct declaration *all, bool are_doubts)
 {
 	char text[RESULT_TEXT];
-	struct html_prose prose;
-	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
-	if (result_register_warning(text, s->result, s->tag)[0] == '\0')
-		return;
-	html_format(s, "<div class=\"%s\" id=\"surplus\"><p><b data-fact=\"register\">", class);
-	html_text(s, text);
-	html(s, "</b>");
-	prose.is_open = true;
-	result_register_doubts(&sentences, s->result, site_locale(s));
-	html(s, "</div>\n");
+	if (are_doubts == declared_has(all, DECLARED_PAPERS_DIFFER))
+		draw_sentence(s, "papers-counted", result_papers_warning(s->result, s->tag));
+	if (are_doubts == declared_has(all, DECLARED_EXTRA_BALLOTS))
+		draw_sentence(s, "register", result_register_warning(text, s->result, s->tag));
+	if (are_doubts == declared_has(all, DECLARED_LOST_BALLOTS))
+		draw_sentence(s, NULL, result_events_warning(s->result, s->tag));
 }
 
-/* The findings stand with the warning, or else with the register's numbers. */
-static void draw_papers(const struct site *s, const char *class, bool is_warning, bool is_brief)
+void site_alarm(const struct site *s)
 {
-	const char *warning = result_papers_warning(s->result, s->tag);
+	struct declaration all;
+
+	if (!s->has_result || (all = declare_all(s->result)).state != DECLARED_IN_DOUBT)
+		return;
+	html(s, "<section class=\"alarm\" aria-labelledby=\"doubt\"><div class=\"wrap\">"
+	        "<h2 id=\"doubt\" data-fact=\"alarm\">");
+	html_text(s, words_in(s->tag, "This result is in doubt."));
+	html(s, "</h2>");
+	draw_warnings(s, &all, true);
+	html(s, "</div></section>\n");
+}
+
+static void draw_comparisons(const struct site *s, bool has_numbers, bool is_brief)
+{
+	const struct declaration all = declare_all(s->result);
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
-	if (!s->m->hall.has_paper_record || is_warning != (warning[0] != '\0'))
-		return;
-	html_format(s, "<div class=\"%s%s\" id=\"hand-count\">", class,
-	            result_papers_differ(s->result) ? " papers-differ" : "");
-	if (is_warning) {
-		html(s, "<p><b data-fact=\"papers-counted\">");
-		html_text(s, warning);
-		html(s, "</b></p>");
-	}
+	html(s, "<div class=\"register\" id=\"hand-count\">");
+	draw_warnings(s, &all, false);
 	result_papers_findings(&sentences, s->result, site_locale(s), is_brief);
+	result_register_doubts(&sentences, s->result, site_locale(s));
+	if (has_numbers)
+		result_register_numbers(&sentences, s->result, site_locale(s), is_brief);
 	html(s, "</div>\n");
-}
-
-static void draw_numbers(const struct site *s, const char *class, bool is_brief)
-{
-	struct html_prose prose;
-	const struct result_sentences sentences = html_prose_begin(&prose, s);
-
-	html_format(s, "<div class=\"%s\" id=\"register\">", class);
-	result_register_numbers(&sentences, s->result, site_locale(s), is_brief);
-	html(s, "</div>\n");
-}
-
-void site_register_warning(const struct site *s)
-{
-	if (!applies(s))
-		return;
-	draw_papers(s, "wrap decided surplus", true, false);
-	draw_warning(s, "wrap decided surplus");
 }
 
 void site_register_numbers(const struct site *s)
 {
 	if (applies(s))
-		draw_papers(s, "wrap register", false, false);
-	if (applies(s) && !result_register_is_long(s->result))
-		draw_numbers(s, "wrap register", false);
+		draw_comparisons(s, !result_register_is_long(s->result), false);
 }
 
 void site_register_districts(const struct site *s)
 {
-	if (applies(s) && result_register_is_long(s->result))
-		draw_numbers(s, "register", false);
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
+
+	if (!applies(s) || !result_register_is_long(s->result))
+		return;
+	html(s, "<div class=\"register\" id=\"register\">");
+	result_register_numbers(&sentences, s->result, site_locale(s), false);
+	html(s, "</div>\n");
 }
 
 void site_register_wall(const struct site *s)
 {
-	draw_papers(s, "decided", true, true);
-	draw_warning(s, "decided");
-	draw_papers(s, "register", false, true);
 	if (s->m->hall.is_set)
-		draw_numbers(s, "register", true);
+		draw_comparisons(s, true, true);
 }

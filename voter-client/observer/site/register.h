@@ -7,13 +7,13 @@
 
 struct site;
 
-/* Above the verdict: a surplus, and which outcomes it leaves in doubt. */
-void site_register_warning(const struct site *s);
-/* Below the verdict: the numbers, if there are only a few districts. */
+/* Above everything: declared_alarm. It concerns any kind of election. */
+void site_alarm(const struct site *s);
+/* Below the outcomes: declared_aside, the findings, and the numbers if there are few districts. */
 void site_register_numbers(const struct site *s);
 /* At the head of the accounting: the numbers, if there are many. */
 void site_register_districts(const struct site *s);
-/* For the projector, which has no script: the surplus, and the numbers in brief. */
+/* For the projector, which has no script: the same in brief. */
 void site_register_wall(const struct site *s);
 
 #endif

@@ -10,6 +10,7 @@
 #include "common/explain/result_rule_words.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
+#include "voter-client/observer/site/register.h"
 
 enum { UNLISTED_CONTESTS = 3 };   /* more than these get a list of their outcomes */
 
@@ -23,6 +24,17 @@ static void draw_notice(void *site, const char *text)
 static void draw_decision(void *site, const char *text)
 {
 	html_paragraph(site, "decision", text);
+}
+
+void html_declared(const struct site *s, const struct declared_text *said)
+{
+	if (said->state != DECLARED_IN_DOUBT) {
+		html_paragraph(s, NULL, said->text);
+		return;
+	}
+	html(s, "<p class=\"doubt\" data-fact=\"doubt\">");
+	html_text(s, said->text);
+	html(s, "</p>\n");
 }
 
 /* --- figures --------------------------------------------------------------------------------- */
@@ -258,17 +270,21 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	const struct result_locale l = site_locale(s);
 	const bool has_long_rule = c->has_outcome &&
 	                           (manifest_is_ranked(c->contest) || result_has_rules(c));
+	const struct declared_text note = declared_note(c, s->tag);
 	char text[RESULT_TEXT];
 
 	html_format(s, "<article class=\"contest card\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
-	            "data-of=\"c%u\" data-effect=\"%d\"%s%s><p class=\"kicker\" "
+	            "data-of=\"c%u\" data-effect=\"%d\" data-reason=\"%s\"%s%s><p class=\"kicker\" "
 	            "data-fact=\"title\">", c->index, c->index, c->index, result_events_effect_of(c),
+	            declared_reason_name(note.reason),
 	            result_has_things(c) ? " data-options=\"things\"" : "",
 	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
 	html_in(s, &c->contest->title);
 	html_format(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">", c->index);
 	html_text(s, result_headline(text, c, l));
-	html(s, "</h2>\n<div class=\"decided\">");
+	html(s, "</h2>\n");
+	html_declared(s, &note);
+	html(s, "<div class=\"decided\">");
 	result_contest_decisions(&(struct result_lines){ draw_decision, (void *)(uintptr_t)s }, c, l);
 	html(s, "</div>\n");
 	draw_declined_seat(s, c);
@@ -334,7 +350,10 @@ static void draw_outcomes(const struct site *s, uint16_t first)
 		html_in(s, &c->contest->title);
 		html(s, "</small><b>");
 		html_text(s, result_headline(text, c, site_locale(s)));
-		html(s, "</b></a></li>\n");
+		html(s, "</b></a>");
+		if (declare(c).state == DECLARED_IN_DOUBT)
+			html_small(s, "doubt", words_in(s->tag, "In doubt"));
+		html(s, "</li>\n");
 	}
 	html(s, "</ul></nav>\n");
 }
@@ -389,6 +408,7 @@ void site_results(const struct site *s)
 	}
 	if (!has_list)
 		site_conclusion(s);
+	site_register_numbers(s);
 	site_events(s);
 	draw_remarks(s);
 	site_introduction(s);

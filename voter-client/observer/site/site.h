@@ -24,6 +24,7 @@
 
 #include "common/audit/audit.h"
 #include "common/define/vote_number.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_summary.h"
 #include "common/explain/risk.h"
 #include "common/words/digits.h"
@@ -108,6 +109,8 @@ struct html_prose {
 	bool is_open;   /* a paragraph has been started */
 };
 struct result_sentences html_prose_begin(struct html_prose *state, const struct site *s);
+/* Write the state of an outcome as a paragraph, unless there is nothing to say. */
+void html_declared(const struct site *s, const struct declared_text *said);
 /* Write markup without escaping. */
 void html(const struct site *s, const char *markup);
 __attribute__((format(printf, 2, 3)))

@@ -7,7 +7,6 @@
  */
 #include "voter-client/observer/site/site.h"
 
-#include "common/explain/result_events.h"
 #include "common/text/bounded.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
@@ -377,31 +376,16 @@ static void masthead(const struct site *s)
 	html(s, "</div>\n");
 }
 
-static void draw_warning(const struct site *s)
-{
-	const char *warning = s->has_result ? result_events_warning(s->result, s->tag) : "";
-
-	if (warning[0] == '\0')
-		return;
-	html(s, "<div class=\"wrap decided\"><p><b>");
-	html_text(s, warning);
-	html(s, "</b> ");
-	html_link(s, "#events", words_in(s->tag, "[See what happened]"));
-	html(s, "</p></div>\n");
-}
-
 void site_verdict(const struct site *s)
 {
 	masthead(s);
+	site_alarm(s);
 	if (s->has_result)
 		site_slip(s);
 	else if (s->live != NULL && s->live->address != NULL && s->live->phase >= PHASE_OPEN &&
 	         s->live->phase <= PHASE_FINAL)
 		site_live_slip(s);
-	site_register_warning(s);
 	draw_band(s);
-	draw_warning(s);
-	site_register_numbers(s);
 	if (s->live == NULL && is_cancelled(s)) {
 		html(s, "<div class=\"wrap decided\">");
 		site_decisions(s);

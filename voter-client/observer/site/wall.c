@@ -6,8 +6,6 @@
 
 #include "common/base/clock.h"
 #include "common/design/design.h"
-#include "common/explain/result_events.h"
-#include "common/explain/result_warnings.h"
 #include "common/paper/qr.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -90,11 +88,17 @@ static void draw_renewal(const struct site *s)
 	            HALL_RELOAD_S);
 }
 
-static bool has_warnings(const struct site *s, const struct result *r)
+/* The class attribute of the verdict in the header. */
+static const char *verdict_class(const struct site *s)
 {
-	char text[RESULT_WARNINGS_TEXT];
+	struct declared_text warnings;
 
-	return result_warnings(text, r, s->tag)[0] != '\0';
+	if (s->live != NULL)
+		return "";
+	warnings = declared_warnings(s->result, s->tag);
+	return warnings.state == DECLARED_IN_DOUBT ? " class=\"doubt\"" :
+	       warnings.text[0] == '\0'            ? " class=\"yes\"" :
+	                                             "";
 }
 
 static void draw_head(const struct site *s, const char *headline)
@@ -115,8 +119,7 @@ static void draw_head(const struct site *s, const char *headline)
 	brand_put_style(s->out, s->publisher.brand);
 	html(s, "</head>\n<body>\n<header>");
 	draw_title(s);
-	html_format(s, "<p%s><strong>",
-	            s->live == NULL && !has_warnings(s, s->result) ? " class=\"yes\"" : "");
+	html_format(s, "<p%s><strong>", verdict_class(s));
 	html_text(s, headline);
 	if (s->live != NULL && s->live->phase == PHASE_OPEN && s->live->closes > 0) {
 		clock_format_here(closes, s->live->closes);
@@ -210,6 +213,7 @@ static void draw_note(void *site, const char *text)
 
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
+	const struct declared_text note = declared_note(c, s->tag);
 	char text[RESULT_TEXT];
 
 	html(s, "<li><small>");
@@ -217,6 +221,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html(s, "</small><div><b>");
 	html_text(s, result_headline(text, c, site_locale(s)));
 	html(s, "</b>");
+	html_declared(s, &note);
 	result_notices(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c, site_locale(s));
 	result_outcome_notes(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c,
 	                     site_locale(s));
@@ -227,16 +232,9 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 
 static void draw_results(const struct site *s)
 {
-	const char *warning = result_events_warning(s->result, s->tag);
 	char turnout[RESULT_TEXT];
 
 	html(s, "<div class=\"result\">");
-	site_register_wall(s);
-	if (warning[0] != '\0') {
-		html(s, "<div class=\"decided\">");
-		html_paragraph(s, NULL, warning);
-		html(s, "</div>");
-	}
 	html_format(s, "<ol%s>\n",
 	            s->result->posts_len <= FEW ? " class=\"few\"" :
 	            s->result->posts_len > MANY ? " class=\"many\"" :
@@ -245,6 +243,7 @@ static void draw_results(const struct site *s)
 		draw_contest(s, result_post(s->result, c));
 	html(s, "</ol>");
 	html_paragraph(s, NULL, result_turnout(turnout, s->result, s->tag));
+	site_register_wall(s);
 	html(s, "<div class=\"decided\">");
 	site_decisions(s);
 	html(s, "</div></div>");
@@ -276,17 +275,19 @@ static void draw_address(const struct site *s, const char *address)
 	html(s, "</p></aside>\n");
 }
 
-/* One vote has room for few outcomes, and for none without the warning that belongs to it. */
+/* One vote has room for few outcomes. A doubt stays on the screen even if they do not fit. */
 static void draw_earlier_vote(const struct site *s, const struct result *r)
 {
+	const struct declared_text alarm = declared_alarm(r, s->tag);
+	const bool fits = r->posts_len <= FEW;
 	char text[RESULT_TEXT];
-	const bool fits = r->posts_len <= FEW && !has_warnings(s, r);
 
 	html(s, "<li><small>");
 	html_say(s, words_in(s->tag, "Vote %u"), manifest_vote_number(r->manifest));
 	html_text(s, words_in(s->tag, ": "));
 	html_in(s, &r->manifest->title);
 	html(s, "</small>");
+	html_declared(s, &alarm);
 	if (r->contests_len == 0)
 		html_paragraph(s, NULL, words_in(s->tag, "This election was cancelled. It has no result."));
 	else if (r->is_annulled)
@@ -298,8 +299,11 @@ static void draw_earlier_vote(const struct site *s, const struct result *r)
 		html_in(s, &result_post(r, c)->contest->title);
 		html_text(s, words_in(s->tag, ": "));
 		html_text(s, result_headline(text, result_post(r, c), site_locale(s)));
+		if (declare(result_post(r, c)).state == DECLARED_IN_DOUBT)
+			html_small(s, "doubt", words_in(s->tag, "In doubt"));
 		html(s, "</p>");
 	}
+	html_paragraph(s, NULL, declared_aside(r, s->tag).text);
 	html(s, "</li>\n");
 }
 
@@ -347,7 +351,10 @@ static enum status draw_wall(char **out, size_t *len, struct site *s)
 		draw_head(s, site_phase(s, s->live->phase));
 		draw_turnout(s);
 	} else {
-		draw_head(s, s->result->is_annulled ? words_in(s->tag, "This election was annulled.") :
+		const struct declared_text alarm = declared_alarm(s->result, s->tag);
+
+		draw_head(s, alarm.state == DECLARED_IN_DOUBT ? alarm.text :
+		          s->result->is_annulled ? words_in(s->tag, "This election was annulled.") :
 		          words_in(s->tag, "The publisher has checked this count."));
 		draw_results(s);
 	}

@@ -1,6 +1,6 @@
 /** Replaces the verdict banner at the top of the page after a check. */
 import { unhex } from "./bytes.ts";
-import { countedResult } from "./counted.ts";
+import { countedResult, doubtLine } from "./counted.ts";
 import { band, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { unfold } from "./folds.ts";
@@ -32,14 +32,15 @@ function showCounted(r: Report): void {
   if (r.results.length > 0) document.getElementById("band")?.after(section);
 }
 
-/** The outcomes in the archive. None of this text comes from the page. */
-const outcomes = ({ results, decisions }: Report): Child[] => [
+/** The outcomes in the archive. None of this text is copied from the page. */
+const outcomes = ({ results, doubts, decisions }: Report): Child[] => [
   make(
     "dl",
     { class: "found" },
-    ...results.flatMap((one) => [
+    ...results.flatMap((one, i) => [
       make("dt", {}, one.title),
       make("dd", {}, headlineOf(one, results, true)),
+      ...doubtLine("dd", doubts[i]),
       ...noticesOf(one).map((text) => make("dd", {}, text)),
     ]),
   ),
@@ -85,7 +86,8 @@ export function showVerdict(
   const tested = document.getElementById("tested");
   if (!isForged && !isConfirmed && !isOwn && compared.page !== "other decisions") return;
   document.body.classList.toggle("forged", isForged);
-  const found = isConfirmed ? [...outcomes(r), fingerprintLine(r)] : [];
+  document.body.classList.toggle("unsupported", answer.isUnsupported === true);
+  const found = isConfirmed ? [...outcomes(compared.worded ?? r), fingerprintLine(r)] : [];
   showBand(answer, isForged ? askedOfForged(compared) : [], found);
   // The publisher wrote the note on audits, so it moves out of the banner.
   if (isConfirmed && tested?.isConnected === false)

@@ -1,5 +1,7 @@
 /** Shows the result that this browser counted, and where the published page differs from it. */
 import { listRows, voteRows } from "./contest_facts.ts";
+import { doubtText } from "./declaration.ts";
+import type { Doubt } from "./declaration.ts";
 import { make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { decisionsOf, headlineOf, noticesOf } from "./outcome_words.ts";
@@ -30,6 +32,9 @@ export const table = (caption: string, rows: readonly (readonly string[])[]): HT
 
 const paragraphs = (texts: readonly string[]): Child[] => texts.map((text) => make("p", {}, text));
 
+export const doubtLine = (tag: string, doubt: Doubt | undefined): HTMLElement[] =>
+  doubt ? [make(tag, { class: "doubt" }, doubtText(doubt).replace(" ()", ""))] : [];
+
 function votesTable(caption: string, rows: readonly string[][]): HTMLElement[] {
   const cells = rows.map(([name = "", details, label, ...figures]) => {
     const note = [details, label].filter(Boolean).join("; ");
@@ -38,14 +43,15 @@ function votesTable(caption: string, rows: readonly string[][]): HTMLElement[] {
   return rows.length === 0 ? [] : [table(caption, cells)];
 }
 
-function contest(r: Result, posts: readonly Result[], isSure: boolean): HTMLElement {
+function contest(r: Result, index: number, { results, doubts, verdict }: Report): HTMLElement {
   const figure = r.compared !== null ? say("Candidates placed lower") :
     r.rounds !== null ? say("First choices.") : r.arePoints ? say("Points") : say("Votes");
   return make(
     "div",
     { class: "block" },
     make("p", { class: "kicker" }, r.title),
-    make("p", {}, make("strong", {}, headlineOf(r, posts, isSure))),
+    make("p", {}, make("strong", {}, headlineOf(r, results, verdict === "yes"))),
+    ...doubtLine("p", doubts[index]),
     ...votesTable(say("List"), listRows(r)),
     ...r.counts.flatMap((c) =>
       votesTable(r.hasBoth && c.isWeighted ? say("Weighted") : figure, voteRows(r, c)),
@@ -60,7 +66,7 @@ export function countedResult(r: Report): Child[] {
   if (r.results.length === 0) return [];
   return [
     ...paragraphs(decisionsOf(r.results, r.decisions)),
-    ...r.results.map((one) => contest(one, r.results, r.verdict === "yes")),
+    ...r.results.map((one, i) => contest(one, i, r)),
     make("p", { class: "block" }, say("%s: %s", say("Turnout"), turnout)),
   ];
 }

@@ -196,12 +196,18 @@ function motionText(r: Result, c: Count, approval: number): string {
   const isSupermajority = r.rule && r.rule.needed !== "most" && r.rule.needed !== "half";
   if (isSupermajority && r.status[approval] === "elected")
     return say("the required majority was reached");
+  const [has, needed] = [votes(c, approval), Number(r.outcome?.least[0] ?? 0n)];
+  const figures = [r.options[approval] ?? "", number(has, c.decimals), number(needed, c.decimals)];
+  const isKnown = !r.hasBoth && c.isTold && needed === Number(r.outcome?.most[0]);
+  const needsMore = r.rule?.needed === "half" && r.rule.of !== "votes";
+  if (r.status[approval] === "elected" && needsMore && isKnown)
+    return say(counted("%s has %s vote, and needed %s", "%s has %s votes, and needed %s", has),
+      ...figures);
   const isLeading = mostOf(r, c).join() === String(approval);
   if (!isLeading || r.outcome?.reasons[approval] !== "too-few-votes") return firstText(r, c);
   if (r.hasBoth || !c.isTold) return say("the required majority was not reached");
-  const [has, needed] = [votes(c, approval), Number(r.outcome.least[0] ?? 0n)];
   const form = counted("%s has %s vote, but needed %s", "%s has %s votes, but needed %s", has);
-  return say(form, r.options[approval] ?? "", number(has, c.decimals), number(needed, c.decimals));
+  return say(form, ...figures);
 }
 
 function winnersText(r: Result): string {
@@ -223,7 +229,8 @@ function winnersText(r: Result): string {
   const won = r.hasThings
     ? counted("%s is chosen", "%s are chosen", n)
     : counted("%s is elected", "%s are elected", n);
-  if (!rules?.budget) return say(won, listed(r, elected));
+  const way = elected.every((i) => r.byRunOff.includes(i)) ? say("(run-off)") : "";
+  if (!rules?.budget) return joined(" ", say(won, listed(r, elected)), way);
   const { costs, amount } = rules.budget;
   const form = counted("%u project is funded: %s of %s", "%u projects are funded: %s of %s", n);
   const spent = sum(elected.map((i) => costs[i] ?? 0));

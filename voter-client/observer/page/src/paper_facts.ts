@@ -1,19 +1,19 @@
 /** The sentences about a hand count, as common/explain/result_papers.c words them. */
 import { isolate } from "./bidi.ts";
+import { DIFFER } from "./declaration.ts";
 import { exactly, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
+import { IDENTICAL } from "./hall_rules.ts";
 import type { HandCount } from "./register_report.ts";
 import type { Result } from "./results.ts";
 import { counted, say } from "./say.ts";
-
-const DIFFER = 1;
 
 function finding(value: number): string {
   if (value === 0) return say("none is recorded");
   if (value === DIFFER) return say("the papers differ, and give another outcome");
   if (value === 2) return say("too close to compare, because papers may be missing or extra");
   if (value === 3) return say("the papers give the same outcome, but not for certain");
-  if (value === 5) return say("the papers have exactly the same totals");
+  if (value === IDENTICAL) return say("the papers have exactly the same totals");
   return say("the papers give the same outcome");
 }
 
@@ -31,6 +31,9 @@ function authorsOf({ authors, leading }: HandCount): string[] {
   ]);
 }
 
+const isOutdated = ({ leading, decisions }: HandCount, r: Result | undefined): boolean =>
+  ![0, DIFFER, IDENTICAL].includes(leading) && decisions < (r?.afterDecision ?? 0);
+
 function sentencesOf(counts: readonly HandCount[], results: readonly Result[]): string[] {
   const isDue = (i: number): boolean => (results[i]?.counts.length ?? 0) > 0;
   const recorded = counts.filter(({ authors }) => authors.length > 0);
@@ -45,6 +48,9 @@ function sentencesOf(counts: readonly HandCount[], results: readonly Result[]): 
     ...counts.flatMap((c, i) =>
       c.authors.length > 0 || isDue(i)
         ? [say("Hand count of “%s”: %s.", results[i]?.title ?? "", finding(c.leading)),
+          ...(isOutdated(c, results[i])
+            ? [say("That may not hold for the new count after a later decision.")]
+            : []),
           ...authorsOf(c)]
         : [],
     ),

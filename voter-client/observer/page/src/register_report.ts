@@ -23,6 +23,8 @@ export interface HandCount {
   readonly leading: number;
   readonly isWitnessed: boolean;
   readonly authors: readonly Author[];
+  /** The most decisions that a compared result had. */
+  readonly decisions: number;
 }
 
 export interface Register {
@@ -78,6 +80,7 @@ export function registerOf(
       leading,
       isWitnessed,
       authors: entries.map((entry) => authorOf(m, entry)),
+      decisions: Math.max(...entries.map((entry) => entry.decisions)),
     })),
     doubts: doubtsOf(state, results),
     districts: districts.map(({ unit, ballots, leading, isWitnessed, entries }) => ({

@@ -7,6 +7,8 @@ import { hex, u32 } from "./bytes.ts";
 import { dayOf } from "./day.ts";
 import type { Day } from "./day.ts";
 import { annulsAll } from "./decisions.ts";
+import { doubtsOf } from "./declaration.ts";
+import type { Doubt } from "./declaration.ts";
 import { areDoubtsHarmless } from "./doubt.ts";
 import { registerOf } from "./register_report.ts";
 import type { Register } from "./register_report.ts";
@@ -60,6 +62,7 @@ export interface Report {
   readonly papers: { readonly received: number; readonly entered: number };
   readonly removed: number;
   readonly areDoubtsHarmless: readonly boolean[];
+  readonly doubts: readonly Doubt[];
   readonly register: Register | null;
   readonly description: string;
   /** The names of the organisation and the operator, as far as the manifest has them. */
@@ -113,10 +116,12 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
   const isOver = state.phase === Phase.final;
   const counted = m.vacantKeys.size === 0 ? [] : [...(state.votes?.counted() ?? [])];
   const results = isOver ? resultsOf(m, state, language, lot) : [];
+  const register = registerOf(state, results, (names) => nameIn(language, names));
   return {
     results,
     areDoubtsHarmless: areDoubtsHarmless(state, results),
-    register: registerOf(state, results, (names) => nameIn(language, names)),
+    doubts: doubtsOf(state, results, register),
+    register,
     decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
     isAnnulled: state.decisions.some(annulsAll),
     gateways: m.remote?.gateways ?? [],
@@ -145,6 +150,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
 const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
   areDoubtsHarmless: [],
+  doubts: [],
   register: null,
   decisions: [],
   isAnnulled: false,

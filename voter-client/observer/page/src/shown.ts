@@ -5,6 +5,7 @@
  * outside any computed fact is "unconfirmed", and is removed when the page is shown as verified.
  */
 import type { Day } from "./day.ts";
+import { withStated } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
 import { decisionFacts, factsOf, KEYS_OF_COPY } from "./facts.ts";
 import { approvalOf, isAnswer } from "./motion.ts";
@@ -34,6 +35,8 @@ export interface Comparison {
   readonly isCopy: boolean;
   readonly rows: readonly Row[];
   readonly unconfirmed: readonly Passage[];
+  /** The report in the page's wording, and with the doubts that its publisher states. */
+  readonly worded?: Report;
 }
 
 /** Removes invisible formatting characters, which could be used to split a name. */
@@ -142,7 +145,8 @@ export class Shown {
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
     if (!isCopy && this.decisions !== r.decisions.length + (r.register?.statements ?? 0))
       return { ...nothing, page: "other decisions" };
-    const facts = factsOf(this.worded(r), day, this.isSure, this.text.facts.has("note"));
+    const worded = this.worded(r);
+    const facts = factsOf(worded, day, this.isSure, this.text.facts.has("note"));
     const isOneList = ![...this.text.facts.keys()].some((key) => key.endsWith(".decision"));
     facts.push(...decisionFacts(r, isOneList));
     const effects = r.results.map((_, i) =>
@@ -151,17 +155,20 @@ export class Shown {
     const found = this.compareFacts(r, [...facts, ...effectFacts(r, effects)], isCopy);
     const rows = [...found.rows, ...this.falseBars, ...this.lookUp(r, day, isCopy)];
     const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
-    return { ...found, page, hasResult: true, isCopy, rows };
+    return { ...found, page, hasResult: true, isCopy, rows, worded };
   }
 
-  /** Adopts the page's choice between wordings that mean the same outcome. */
+  /** Adopts the page's choice between wordings that mean the same outcome, and its doubts. */
   private worded(r: Report): Report {
     const results = r.results.map((one, i) => {
       const contest = this.text.byId.get(`c${i}`);
       const hasThings = contest?.getAttribute("data-options") === "things";
       return { ...one, hasThings, isTiePast: contest?.getAttribute("data-tie") === "past" };
     });
-    return { ...r, results };
+    const doubts = r.doubts.map((own, i) =>
+      withStated(own, this.text.byId.get(`c${i}`)?.getAttribute("data-reason")),
+    );
+    return { ...r, results, doubts };
   }
 
   private compareFacts(r: Report, facts: readonly Fact[], isCopy: boolean) {

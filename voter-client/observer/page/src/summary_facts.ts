@@ -1,5 +1,6 @@
 /** The facts of the events (common/explain/result_events.c), and the ballot's long texts. */
 import { isolate } from "./bidi.ts";
+import { hasNoRival } from "./declaration.ts";
 import { exactly, inSentence, labelled, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { isCarried } from "./motion.ts";
@@ -7,7 +8,6 @@ import { tidy } from "./page_text.ts";
 import { paperFacts } from "./paper_facts.ts";
 import { registerFacts } from "./register_facts.ts";
 import type { Report } from "./report.ts";
-import { hasOtherPost } from "./result_query.ts";
 import type { Result } from "./results.ts";
 import { counted, number, say } from "./say.ts";
 
@@ -40,13 +40,6 @@ function removalFacts({ removed, results }: Report): Fact[] {
 
 /** The values of enum result_effect. */
 const [NONE, CLOSE, UNTESTED, NO_RIVAL, UNBOUNDED, INDIRECT] = [0, 1, 2, 3, 4, 5];
-
-const hasNoRival = (r: Result): boolean =>
-  r.rules === null &&
-  (r.rule?.needed ?? "most") === "most" &&
-  r.quorum.needed + r.quorumWeight.needed === 0 &&
-  r.isWithdrawn.filter((out, i) => !out || r.status[i] === "declined" || hasOtherPost(r, i))
-    .length === r.outcome?.elected.length;
 
 /** The statement on all outcomes. `stated` has the page's effect for each contest. The publisher
  * may know of further doubts, so a page may always withhold a reassurance. */

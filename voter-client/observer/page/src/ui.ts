@@ -13,7 +13,7 @@ import { typedOf } from "./typed.ts";
 import type { Typed } from "./typed.ts";
 import { comparisonOf } from "./comparison_words.ts";
 import { details } from "./verdict_details.ts";
-import { answerWithPage, unfinished, unreachable } from "./words.ts";
+import { answerWithPage, ownAnswer, unfinished, unreachable } from "./words.ts";
 import type { WorkerMessage, Task } from "./worker.ts";
 import { workerUrl } from "./workers.ts";
 
@@ -238,21 +238,19 @@ export class Checker {
     } else if (said.kind === "report") {
       const compared = this.page.compare(said.report);
       const report = this.isUnasked ? uncompared(said.report) : said.report;
-      const answer = answerWithPage(report, compared, this.typed);
+      const found = answerWithPage(report, compared, this.typed);
+      const answer = this.isUnasked ? ownAnswer(report, found) : found;
       showVerdict(report, answer, compared, this.isUnasked || this.isDisowned(report));
       // The blocks of another copy were not compared, so show the verified ones instead.
       if (answer.shape === "yes" && !compared.isCopy) this.chain?.load(said.report.listing);
       const seconds = number(Math.round((Date.now() - began) / 100), 1);
-      const { engine } = said.report;
+      const { engine } = report;
       const slow =
         engine === "noble" ? say("The check was slow because this browser does not support " +
           "WebAssembly.") : "";
       const took = `${say("It took %s seconds.", seconds)} ${slow}`;
-      const more = [
-        make("p", { class: "small", "data-engine": engine }, took),
-        ...details(report, compared),
-      ];
-      this.status.append(box(answer, ...more));
+      const timing = make("p", { class: "small", "data-engine": engine }, took);
+      this.status.append(box(answer, timing, ...details(report, compared)));
     } else if (said.kind === "again") {
       this.status.querySelectorAll("[data-engine]")[said.archive]?.append(recheckNote(said.isSame));
     } else if (said.kind === "compared") {

@@ -13,6 +13,8 @@ export interface Answer {
   readonly lines: readonly string[];
   /** The technical reason for a failure, in English. It is translated for display if possible. */
   readonly reason?: string;
+  /** The page's own archive has no valid result, so nothing supports what the page says. */
+  readonly isUnsupported?: boolean;
 }
 
 /** The answer when the check could not finish. `why` is the technical error message. */
@@ -242,6 +244,14 @@ export function answerWithPage(
         : say("Type the announced fingerprint to check that this is the right archive."),
     ],
   };
+}
+
+/** The answer about the archive that came with the page. A forger can damage that on purpose. */
+export function ownAnswer(r: Report, answer: Answer): Answer {
+  if (r.day !== null || r.verdict === "yes" || r.cause === "unknown-rules") return answer;
+  const why = say("This page’s own archive does not confirm it, so do not rely on its result.");
+  const shape = r.verdict === "no" ? "no" : answer.shape;
+  return { ...answer, shape, lines: [why, ...answer.lines.slice(1)], isUnsupported: true };
 }
 
 function differencesText({ rows }: Comparison): string {

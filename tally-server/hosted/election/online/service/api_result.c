@@ -6,6 +6,7 @@
 #include "common/audit/run_off.h"
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_blt.h"
 #include "common/explain/result_chart.h"
 #include "common/explain/result_events.h"
@@ -230,6 +231,15 @@ static json_t *option_of(const struct result_contest *c, uint16_t i, struct resu
 	                 ties_prospect(c, i) == TIE_WINS_ANYWAY ? json_true() : NULL);
 }
 
+/* Adds `state` and, to a doubt, its sentence. Returns `to`. */
+static json_t *put_state(json_t *to, struct declared_text said)
+{
+	json_put(to, "state", json_string(declared_state_name(said.state)));
+	if (said.state == DECLARED_IN_DOUBT)
+		json_put(to, "doubt", json_string(said.text));
+	return to;
+}
+
 static json_t *question_of(const struct result_contest *c, struct result_locale l)
 {
 	json_t *lines = json_array(), *options = json_array();
@@ -303,11 +313,13 @@ static void put_posts(json_t *result, const struct result *r, struct result_loca
 			if (c->option[i].status == RESULT_ELECTED)
 				json_append(winners, json_pack("{si ss}", "option", i, "name",
 				                               c->contest->options[i].name.in[0]));
-		json_append(posts,
-		            json_pack("{si ss ss so so}", "question", c->index, "text",
-		                      c->contest->title.in[0], "outcome", result_headline(text, c, l),
-		                      "winners", winners, "notes", notes.ctx));
+		json_append(posts, put_state(json_pack("{si ss ss so so}", "question", c->index, "text",
+		                                       c->contest->title.in[0], "outcome",
+		                                       result_headline(text, c, l), "winners", winners,
+		                                       "notes", notes.ctx),
+		                             declared_note(c, l.tag)));
 	}
+	(void)put_state(result, declared_alarm(r, l.tag)); /* it returns its argument */
 }
 
 static json_t *result_of(const struct result *r, const char *language)
@@ -321,7 +333,8 @@ static json_t *result_of(const struct result *r, const char *language)
 	bool is_withheld = false;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		json_t *question = json_append(questions, question_of(c, l));
+		json_t *question = json_append(questions,
+		                               put_state(question_of(c, l), declared_note(c, l.tag)));
 
 		json_put(question, "previous", previous_of(c, l));
 		if (c->has_rounds)

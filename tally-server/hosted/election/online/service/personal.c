@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/election/online/service/personal.h"
 
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_summary.h"
 #include "common/text/bounded.h"
@@ -121,11 +122,14 @@ static uint16_t describe_posts(struct posts_text *t, const struct result *r, boo
 	*t = (struct posts_text){ .is_cut = false };
 	for (uint16_t told = 0; told < r->posts_len; told++) {
 		const struct result_contest *c = result_post(r, told);
+		const struct declared_text note = declared_note(c, l.tag);
 		const size_t len = strlen(t->text);
 
 		(void)snprintf(heading, sizeof(heading), "%s\n" MAIL_HEADING "\n%s",
 		               result_title(c, l).text, result_headline(headline, c, l));
 		add_post_line(t, heading);
+		if (note.text[0] != '\0')
+			add_post_line(t, note.text);
 		result_contest_decisions(&lines, c, l);
 		if (explains_slate)
 			result_explain_slate(&sentences, c, l);
@@ -168,8 +172,8 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		uint16_t told;
 
 		r->stated = statements_collect(o);
-		if (stated_has_losses(&r->stated))
-			add_paragraph(out, result_events_warning(r, l.tag));
+		if (declare_all(r).state == DECLARED_IN_DOUBT)
+			add_paragraph(out, declared_alarm(r, l.tag).text);
 		if (restores_describe_gaps(headline, o)[0] != '\0')
 			add_paragraph(out, headline);
 		told = add_posts(out, r, l);

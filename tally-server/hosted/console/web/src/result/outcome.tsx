@@ -115,6 +115,7 @@ export function OutcomeCard(p: OutcomeProps) {
       <h2 class="outcome">
         <small>{text}</small> {headline}
       </h2>
+      {outcome.doubt && <p class="inset doubt">{outcome.doubt}</p>}
       {outcome.decisions?.map((decision) => (
         <p key={decision} class="inset strong">
           {decision}

@@ -34,7 +34,8 @@ function Banner({ election }: { election: Election }) {
   // Before format 5 a ranked question has no quorum, so the turnout is compared with the draft's.
   const isShort = phase === "final" && !election.form && ballots < (election.draft.quorum ?? 0);
   const lacksQuorum = isShort || result?.questions?.some((q) => q.has_quorum === false);
-  const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum && !result?.loss;
+  const doubt = result?.doubt ?? result?.loss; // a result that 0.10.0 saved has only the latter
+  const isGood = phase === "final" && !result?.is_withheld && !lacksQuorum && !doubt;
   return (
     <div class={isGood ? "band" : "band no"}>
       <Icon shape={isGood ? "done" : "info"} />
@@ -44,7 +45,7 @@ function Banner({ election }: { election: Election }) {
           {say("%u of %u voted", ballots, members)} ({percent(ballots, members)}).{" "}
           {lacksQuorum && <b>{say("The quorum was not reached.")}</b>}
         </p>
-        {result?.loss && <p class="strong">{result.loss}</p>}
+        {doubt && <p class="strong">{[result?.doubt, result?.loss].join(" ")}</p>}
       </div>
     </div>
   );

@@ -19,11 +19,12 @@ export function Winners({ store }: { store: Store }) {
   return (
     <Card>
       <div class="stack" id="winners">
-        {posts.map(({ text, outcome, question, notes }) => (
+        {posts.map(({ text, outcome, question, notes, doubt }) => (
           <div class="tight" key={question}>
             <h2 class="outcome">
               <small>{text}</small> {outcome}
             </h2>
+            {doubt && <p class="inset doubt">{doubt}</p>}
             {posts.length > 1 && <Paragraphs texts={notes} />}
           </div>
         ))}

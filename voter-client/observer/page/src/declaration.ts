@@ -1,0 +1,76 @@
+/** Which outcomes are in doubt, and why (declaration.md §2). */
+import { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";
+import { exactly, required } from "./fact.ts";
+import type { Fact } from "./fact.ts";
+import type { Register } from "./register_report.ts";
+import { hasOtherPost } from "./result_query.ts";
+import type { Result } from "./results.ts";
+import { say } from "./say.ts";
+import type { State } from "./state.ts";
+
+/** The doubts that one archive can have, gravest last. "" is none. */
+const DOUBTS = [
+  "",
+  "earlier-post",
+  "doubtful-members",
+  "lost-ballots",
+  "extra-ballots",
+  "papers-differ",
+] as const;
+export type Doubt = (typeof DOUBTS)[number];
+
+export const DIFFER = 1;
+
+export const hasNoRival = (r: Result): boolean =>
+  r.rules === null &&
+  (r.rule?.needed ?? "most") === "most" &&
+  r.quorum.needed + r.quorumWeight.needed === 0 &&
+  r.isWithdrawn.filter((out, i) => !out || r.status[i] === "declined" || hasOtherPost(r, i))
+    .length === r.outcome?.elected.length;
+
+function isClose(state: State, r: Result, index: number): boolean {
+  if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0) return false;
+  const d = r.counts.length > 0 && !hasNoRival(r) ? doubtOf(state, r, index) : null;
+  return d !== null && (hasBound(d) || isTwoWayRanking(r)) && !isHarmless(d);
+}
+
+/** Each post's gravest doubt, as far as the archive shows it. */
+export function doubtsOf(state: State, results: readonly Result[], hall: Register | null): Doubt[] {
+  const own = results.map((r, i): Doubt => {
+    if (!r.isCalledOff && hall?.handCounts[i]?.leading === DIFFER) return "papers-differ";
+    return isClose(state, r, i) ? "doubtful-members" : "";
+  });
+  return results.map((r, i) => {
+    const doubt = own[i] ?? "";
+    if (r.isAnnulled || r.isCalledOff) return "";
+    if (doubt !== "papers-differ" && (hall?.doubts[i] ?? "none") !== "none") return "extra-ballots";
+    return doubt || (r.dependsOn.some((k) => own[k]) ? "earlier-post" : "");
+  });
+}
+
+/** The publisher's statement can add a doubt about members or lost ballots, and remove none. */
+export function withStated(own: Doubt, stated: unknown): Doubt {
+  const added = DOUBTS.slice(0, 4).findIndex((doubt) => doubt === stated);
+  return DOUBTS[Math.max(DOUBTS.indexOf(own), added)] ?? own;
+}
+
+/** Only a page knows the kinds of doubtful members, so their brackets are left empty. */
+export function doubtText(doubt: Doubt | undefined): string {
+  return {
+    "": "",
+    "earlier-post": say("In doubt: this depends on an earlier post that is in doubt."),
+    "doubtful-members": say(
+      "In doubt: votes that cannot be checked (%s) could have decided this outcome.", ""),
+    "lost-ballots": say("In doubt: ballots may be missing."),
+    "extra-ballots": say("In doubt: extra ballots could have decided this outcome."),
+    "papers-differ": say("In doubt: the papers differ from the electronic count."),
+  }[doubt ?? ""];
+}
+
+export const doubtFacts = (doubts: readonly Doubt[]): Fact[] =>
+  [
+    ...(doubts.some(Boolean) ? [exactly("alarm", say("This result is in doubt."))] : []),
+    ...doubts.flatMap((doubt, i) =>
+      doubt ? [{ ...exactly(`c${i}.doubt`, doubtText(doubt)), hasAside: true }] : [],
+    ),
+  ].map(required);
