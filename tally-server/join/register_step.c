@@ -14,6 +14,7 @@
 #include "common/explain/result_register.h"
 #include "common/prompt/answer.h"
 #include "common/words/words.h"
+#include "tally-server/join/hand_count/step.h"
 
 #include <unistd.h>
 

@@ -200,7 +200,7 @@ int run_verify(void)
 		(void)audit_explain(&fault, &a, opt.archive);
 		code = cli_fault(&fault);
 	} else {
-		if (print_report(&a, r))
+		if (print_election(&a, r))
 			tell("%s", words_in(tongue, "To see each check and all counts, add --details."));
 		if (a.verdict == AUDIT_GOOD && election_successor(a.election) != NULL)
 			votes_tell_unseen(a.manifest);

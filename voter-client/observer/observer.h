@@ -129,7 +129,7 @@ void print_conclusion(const struct audit *a, const struct result *r);
 void print_outcomes(const struct result *r, const struct audit *a);
 /* All that `verify` prints before its verdict: the declaration alone, if every check passed and
  * nobody asked for the details. Returns whether it printed only that. */
-bool print_report(const struct audit *a, const struct result *r);
+bool print_election(const struct audit *a, const struct result *r);
 void print_declaration(const struct audit *a, const struct result *r);
 /* Which election it is, and its last block here. */
 void print_title(const struct audit *a);

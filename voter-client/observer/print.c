@@ -279,7 +279,7 @@ void print_findings(const struct audit *a, const struct result *r)
 		printf("\n");
 }
 
-bool print_report(const struct audit *a, const struct result *r)
+bool print_election(const struct audit *a, const struct result *r)
 {
 	if (!opt.has_details && r != NULL && a->verdict == AUDIT_GOOD) {
 		print_declaration(a, r);

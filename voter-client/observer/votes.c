@@ -83,7 +83,7 @@ static enum status print_vote(size_t i)
 		return print_json(&audits[i], results[i]);
 	}
 	printf("=== %s ===\n", paths[i]);
-	(void)print_report(&audits[i], results[i]); /* either form will do */
+	(void)print_election(&audits[i], results[i]); /* either form will do */
 	return ST_OK;
 }
 

@@ -6,7 +6,6 @@
 #include "common/audit/hall.h"
 #include "common/audit/hand_count/question.h"
 #include "common/desk/statement/author.h"
-#include "common/explain/result_papers.h"
 #include "common/prompt/answer.h"
 #include "common/words/words.h"
 
@@ -52,20 +51,6 @@ const char *hand_count_step_command(const struct roles *all)
 	return d->params->phase == PHASE_FINAL ?
 	           WORDS("count the papers by hand, and compare them with the result") :
 	           WORDS("count the papers alone, if the electronic count is lost");
-}
-
-static void add_line(void *to, const char *text)
-{
-	notices_add(to, TALK_PLAIN, "%s", text);
-}
-
-void hand_count_step_add_result(struct notices *to, const struct result *r)
-{
-	const struct result_locale l = { 0, words_user_language() };
-
-	if (result_papers_warning(r, l.tag)[0] != '\0')
-		notices_add(to, TALK_WAIT, "%s", result_papers_warning(r, l.tag));
-	result_papers_lines(&(struct result_lines){ add_line, to }, r, l, true);
 }
 
 void hand_count_step_add_next(struct notices *to, const struct roles *all)

@@ -9,8 +9,6 @@
 
 /* Describes the command `papers`, untranslated. NULL: it is not offered. */
 const char *hand_count_step_command(const struct roles *all);
-/* Adds the findings, which come before the outcomes. */
-void hand_count_step_add_result(struct notices *to, const struct result *r);
 /* Once there is a result, says whether the hand count is outstanding. */
 void hand_count_step_add_next(struct notices *to, const struct roles *all);
 /* Before `stop` or `next`: asks whether to go on if it is outstanding, or if the papers differ from

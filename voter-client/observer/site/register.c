@@ -7,6 +7,7 @@
 #include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
+#include "common/words/words.h"
 #include "voter-client/observer/site/site.h"
 
 static bool applies(const struct site *s)
