@@ -53,6 +53,7 @@ class Audit:
         self.words = {1: 0, 2: 0}              # how many nodes vouch for end and for result
         self.traces = {}                       # winners.py: each count in rounds
         self.slate = None                      # winners.py: the posts after all decisions
+        self.doubtful_run_offs = set()         # run_offs.py: the posts whose run-offs are in doubt
         self.heads = {}                        # size and root of the log after end and result
 
     def run(self):

@@ -59,20 +59,40 @@ def _statements(m: Any, state: Any) -> Iterator[str]:
                   f"first={FINDINGS[entries[0].finding]}"
 
 
+def _ballots(m: Any, state: Any) -> Counter[int]:
+    """4.2."""
+    return Counter(m.styles[v.style].unit for v in state.voters.values() if v.index in state.live)
+
+
+def _leading_number(state: Any, unit: int, ballots: int) -> int:
+    """4.3, or `ballots` if the district is not compared."""
+    if final := present.settled(state, REGISTER, unit):
+        return final.entry.amount
+    current = [e[-1].amount for e in _entries(state, REGISTER, unit).values()] or [ballots]
+    return min(current) if min(current) < ballots else max(current)
+
+
+def extra_ballots(audit: Any, contest: int) -> int:
+    """4.5."""
+    m, state = audit.m, audit.state
+    if not state.statements:
+        return 0
+    ballots = _ballots(m, state)
+    surplus = sum(max(0, ballots[unit] - _leading_number(state, unit, ballots[unit]))
+                  for unit in {style.unit for style in m.styles if contest in style.contests})
+    return surplus and surplus + int(sum(state.lost().values()))
+
+
 def _registers(m: Any, state: Any) -> Iterator[str]:
-    """4.2, 4.3."""
-    ballots = Counter(m.styles[v.style].unit for v in state.voters.values()
-                      if v.index in state.live)
+    ballots = _ballots(m, state)
     for unit in districts(m):
         start = f"register unit={m.units[unit][0]} ballots={ballots[unit]}"
         current = {by: e[-1].amount for by, e in _entries(state, REGISTER, unit).items()}
         if not current:
             yield f"{start} signatures=none"
             continue
-        least = min(current.values())
         final = present.settled(state, REGISTER, unit)
-        leading = final.entry.amount if final else \
-            least if least < ballots[unit] else max(current.values())
+        leading = _leading_number(state, unit, ballots[unit])
         yield f"{start} signatures={leading} surplus={max(0, ballots[unit] - leading)} " + \
             _stated_by(m, current, leading, final.by if final else [])
     for unit in districts(m) if counts_present(m) else ():
@@ -83,21 +103,24 @@ def _registers(m: Any, state: Any) -> Iterator[str]:
               f"final={'yes' if present.settled(state, REGISTER, unit) else 'no'}"
 
 
+def leading_finding(state: Any, contest: int) -> tuple[int, list[Party], dict[Party, Entry]]:
+    """4.4: the finding or 0, those who settled it, and the current entries."""
+    entries = {by: e[-1] for by, e in _entries(state, HAND_COUNT, contest).items()}
+    if not (found := present.settled(state, HAND_COUNT, contest)):
+        return min((entry.finding for entry in entries.values()), default=0), [], entries
+    own = found.entry
+    leading = min([own.finding, *(e.finding for e in entries.values()
+                                  if e.decisions > own.decisions and own.finding != IDENTICAL)])
+    return leading, found.by if leading == own.finding else [], entries
+
+
 def _hand_counts(m: Any, state: Any) -> Iterator[str]:
-    """4.4."""
     for number, contest in enumerate(m.contests):
-        entries = {by: e[-1] for by, e in _entries(state, HAND_COUNT, number).items()}
+        leading, settlers, entries = leading_finding(state, number)
         current = {by: entry.finding for by, entry in entries.items()}
         if not current:
             yield f"hand-count contest={contest.id} finding=none"
             continue
-        leading, settlers = min(current.values()), []
-        if found := present.settled(state, HAND_COUNT, number):
-            own = found.entry
-            leading = min([own.finding, *(e.finding for e in entries.values()
-                                          if e.decisions > own.decisions and
-                                          own.finding != IDENTICAL)])
-            settlers = found.by if leading == own.finding else []
         yield f"hand-count contest={contest.id} finding={FINDINGS[leading]} " + \
             _stated_by(m, current, leading, settlers)
 

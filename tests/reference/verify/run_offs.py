@@ -4,7 +4,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from . import winners
+from . import declaration, winners
 from .manifest_slate import allows_run_off
 from .notices import RUN_OFF, Announcement
 
@@ -73,6 +73,8 @@ class Evening:
                 self.refused.add(key)
                 return
             _decide(earlier, index, option)
+            if declaration.doubt(self.votes[number - 1], key[1]):
+                earlier.doubtful_run_offs.add(index)
             self.applied.append(
                 f"run-off-winner vote={vote} post={ident} option={option} won-in={won_in}")
 

@@ -29,6 +29,7 @@ class Post:
         self.terms: Json = {}                  # "protected", "drawn", "ahead" and "waits"
         self.waits_for: Post | None = None
         self.is_annulled, self.counts = False, 1
+        self.after_decision = 0                # the one that caused the last count, from 1
         self.earlier: list[Post] = []
         self.outcome = count(self.left_out, self.terms)
 
@@ -154,8 +155,10 @@ def settle(posts: list[Post], counts_again: bool,
     for at, post in enumerate(posts):
         post.earlier = posts[:at]
         post.count_first(post.earlier, counts_again)
-    for kind, contest, option in decisions:
+    for number, (kind, contest, option) in enumerate(decisions, 1):
         for at, post in enumerate(posts):
+            counts = post.counts
             has_declined = contest in (post.index, ALL) and post.apply(kind, option)
             post.follow(posts[:at], counts_again, has_declined)
+            post.after_decision = number if post.counts > counts else post.after_decision
     return {post.index: post for post in posts}

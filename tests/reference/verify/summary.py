@@ -1,5 +1,5 @@
 """Prints the result and the notes that accompany the verdict, in every format but the first."""
-from . import hall, names, winners
+from . import declaration, hall, names, winners
 from .notices import ALL, P_CANCELLED
 
 NOTICES = ("", "correction", "withdrawal", "called off", "named")
@@ -55,5 +55,5 @@ def show_result(audit):
     t = audit.turnout()
     print(f"\nturnout: {t['live']} of {t['voters']}; {t['replaced']} replaced, {t['tests']} tests")
     for line in (*_notes(audit), *(_groups(audit) if audit.state.counts is not None else ()),
-                 *winners.lines(audit), *hall.lines(audit)):
+                 *winners.lines(audit), *declaration.lines(audit), *hall.lines(audit)):
         print(line)

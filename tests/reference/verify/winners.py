@@ -16,7 +16,7 @@ Json = dict[str, Any]
 DECISIONS = ("", "lot", "declined", "annulled", "other", "run-off")
 
 
-def _ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Iterator[Json]:
+def ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Iterator[Json]:
     """The totals of all groups, unweighted or weighted."""
     c = audit.m.contests[number]
     for i, is_weighted in enumerate(for_each_set(c, False, True)):
@@ -49,7 +49,7 @@ def _of_stage(s: Json, names: list[str], is_detailed: bool) -> Json:
 
 def _votes(audit: Any, number: int) -> list[list[int]]:
     groups = [g for g in audit.result() if g["contest"] == audit.m.posts[number].id]
-    return [way["votes"] for way in _ways(audit, number, groups, False)]
+    return [way["votes"] for way in ways(audit, number, groups, False)]
 
 
 def _beating(audit: Any, number: int) -> Json:
@@ -133,7 +133,7 @@ def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: b
         answer = outcome.from_votes({
             "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": 0,
             "ballots": sum(g["ballots"] for g in groups), "withdrawn": withdrawn,
-            "ways": list(_ways(audit, number, groups, with_removed)), **c.rules, **terms})
+            "ways": list(ways(audit, number, groups, with_removed)), **c.rules, **terms})
     if not c.is_uncontested and quorum.is_missed(audit.state, number, with_removed):
         return outcome.undecided(c.rules, len(c.options), answer, "no-quorum")
     if terms.get("waits"):
@@ -143,7 +143,7 @@ def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: b
 
 def _count_slate(audit: Any, with_removed: bool) -> dict[int, slate.Post]:
     m = audit.m
-    has_all = m.format >= 9 and (m.has_hall or audit.state.decisions)
+    has_all = m.format >= 10 or (m.format == 9 and (m.has_hall or audit.state.decisions))
     posts = [slate.Post(i, m.posts[i], audit.passed_over(i),
                         partial(_count, audit, i, with_removed=with_removed),
                         partial(_votes, audit, i), i in m.slate)
