@@ -61,25 +61,27 @@ static void say_hall(struct pdf *p, const struct result_sheet *s)
 /* Draws the mark and its sentences at y, and returns their height. */
 static double say_state(struct pdf *p, const struct result_sheet *s, double y, double wide)
 {
-	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
-	static const struct pdf_type ALARM = { .points = 14, .is_bold = true, .is_red = true };
 	const struct declared_text alarm = declared_alarm(s->result, s->tag);
 	const bool is_in_doubt = alarm.state == DECLARED_IN_DOUBT;
+	const struct pdf_type verdict = { .points = 12, .is_bold = true, .is_red = is_in_doubt };
 	const double mark = 9, x = pdf_left(p) + mark + 4, rest = wide - mark - 4;
-	double high = is_in_doubt ? 1 + pdf_write(p, x, y, rest, &ALARM, alarm.text) : 0;
-
-	pdf_mark(p, pdf_left(p), y + 0.5, mark,
-	         is_in_doubt ? PDF_NO : s->result->is_annulled ? PDF_NEITHER : PDF_YES);
-	high += pdf_write(
-		p, x, y + high, rest, is_in_doubt ? &PDF_SOFT : &VERDICT,
+	const char *checked =
 		s->result->is_annulled ?
 			words_in(s->tag, "This election was annulled.") :
 		s->m->hall.has_paper_record ?
 			words_in(s->tag,
 	                 "The electronic count was checked and matches the electronic ballots.") :
-			words_in(s->tag, "The count was checked and matches the ballots."));
-	return high + result_say(p, x, y + high, rest, &PDF_SOFT,
-	                         words_in(s->tag, "All %u checks passed."), (unsigned int)AUDIT_CHECKS);
+			words_in(s->tag, "The count was checked and matches the ballots.");
+	char passed[RESULT_TEXT];
+	double high;
+
+	pdf_mark(p, pdf_left(p), y + 0.5, mark,
+	         is_in_doubt ? PDF_NO : s->result->is_annulled ? PDF_NEITHER : PDF_YES);
+	(void)snprintf(passed, sizeof(passed), words_in(s->tag, "All %u checks passed."),
+	               (unsigned int)AUDIT_CHECKS);
+	high = pdf_write(p, x, y, rest, &verdict, is_in_doubt ? alarm.text : checked);
+	return high + result_say(p, x, y + high, rest, &PDF_SOFT, "%s%s%s", is_in_doubt ? checked : "",
+	                         is_in_doubt ? " " : "", passed);
 }
 
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
@@ -425,8 +427,8 @@ static double foot_height(struct pdf *p, const struct result_sheet *s)
 static void say_brief_summary(struct pdf *p, const struct result_sheet *s)
 {
 	result_brief_outcomes(p, s, foot_height(p, s));
-	result_conclusion(p, s);
 	result_preamble(p, s);
+	result_conclusion(p, s);
 	say_hall(p, s);
 	pdf_need(p, foot_height(p, s));
 	sign_first_page(p, s, words_in(s->tag, CONTINUED));
@@ -448,10 +450,10 @@ static void say_summary(struct pdf *p, struct result_sheet *s)
 	pdf_reserve(p, (struct pdf_reserve){ foot, sign_overflowing_page, s });
 	result_decision_list(p, s);
 	result_outcomes(p, s, 0);
-	result_conclusion(p, s);
 	result_preamble(p, s);
 	say_hall(p, s);
 	s->has_late_outcome = s->has_overflowed;
+	result_conclusion(p, s);
 	if (!is_continued)
 		result_events(p, s);
 	say_reports(p, s);

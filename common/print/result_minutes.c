@@ -6,6 +6,7 @@
 
 #include "common/design/design.h"
 #include "common/explain/result_events.h"
+#include "common/text/bounded.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
 
@@ -85,14 +86,21 @@ static void draw_rule(struct pdf *p, double space)
 	pdf_space(p, 2 * space);
 }
 
-static void draw_note(const struct minutes *m, const struct result_contest *c)
+/* Where space is short, a doubt that the page explains once for all outcomes is only marked. */
+static void draw_headline(const struct minutes *m, const struct result_sheet *s,
+                          const struct result_contest *c, char headline[static RESULT_TEXT])
 {
 	const struct declared_text note = declared_note(c, m->l.tag);
 	const bool is_in_doubt = note.state == DECLARED_IN_DOUBT;
-	const struct pdf_type type = { .points = m->style->text.points + is_in_doubt,
-		                           .is_bold = is_in_doubt, .is_red = is_in_doubt };
+	const bool is_marked = s->layout != LAYOUT_ROOMY && (note.reason == DECLARED_LOST_BALLOTS ||
+	                                                     note.reason == DECLARED_MEMBERS);
+	struct pdf_type outcome = m->style->outcome, below = m->style->text;
 
-	put(m, &type, note.text);
+	outcome.is_red = below.is_red = below.is_bold = is_in_doubt;
+	if (is_marked)
+		bounded_append(headline, RESULT_TEXT, " · ", "%s", words_in(m->l.tag, "In doubt"));
+	put(m, &outcome, headline);
+	put(m, &below, is_marked ? "" : note.text);
 }
 
 static void draw_details(struct minutes *m, const struct result_sheet *s,
@@ -138,8 +146,7 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 	} else {
 		put(&m, style == &ROOMY ? &PDF_SOFT : &style->text, title.text);
 	}
-	put(&m, &style->outcome, text);
-	draw_note(&m, c);
+	draw_headline(&m, s, c, text);
 	if (is_brief)
 		result_outcome_notes(&(struct result_lines){ draw_line, &m }, c, l);
 	else
@@ -154,7 +161,6 @@ void result_conclusion(struct pdf *p, const struct result_sheet *s)
 	const struct result_lines lines = { draw_line, &m };
 	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
 
-	draw_rule(p, 1.5);
 	result_events_conclusion(&sentences, s->result, m.l);
 }
 
@@ -225,6 +231,7 @@ void result_preamble(struct pdf *p, const struct result_sheet *s)
 	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
 	char text[RESULT_TEXT];
 
+	draw_rule(p, 1.5);
 	(void)snprintf(m.paragraph.text, sizeof(m.paragraph.text), "%.1000s.",
 	               result_turnout(text, s->result, s->tag));
 	if (result_has_one_quorum(s->result, m.l))

@@ -214,18 +214,23 @@ static void draw_note(void *site, const char *text)
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
 	const struct declared_text note = declared_note(c, s->tag);
+	const bool has_room = s->result->posts_len <= MANY;
 	char text[RESULT_TEXT];
 
-	html(s, "<li><small>");
+	html(s, "<li>");
+	if (!has_room && note.state == DECLARED_IN_DOUBT)
+		html_small(s, "doubt", words_in(s->tag, "In doubt"));
+	html(s, "<small>");
 	html_in(s, &c->contest->title);
 	html(s, "</small><div><b>");
 	html_text(s, result_headline(text, c, site_locale(s)));
 	html(s, "</b>");
-	html_declared(s, &note);
+	if (has_room || note.state != DECLARED_IN_DOUBT)
+		html_declared(s, &note);
 	result_notices(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c, site_locale(s));
 	result_outcome_notes(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c,
 	                     site_locale(s));
-	if (s->result->posts_len <= MANY && !c->is_annulled && !c->contest->is_uncontested)
+	if (has_room && !c->is_annulled && !c->contest->is_uncontested)
 		draw_votes(s, c);
 	html(s, "</div></li>\n");
 }
