@@ -3,11 +3,9 @@
  */
 #include "common/explain/result_words.h"
 
-#include "common/audit/chronicle.h"
 #include "common/audit/ties.h"
 #include "common/define/names.h"
 #include "common/explain/result_rule_words.h"
-#include "common/ledger/amend.h"
 #include "common/text/bounded.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -30,14 +28,6 @@ static struct draft begin(char *out, const struct result_contest *c, struct resu
 }
 
 #define say(draft, ...) bounded_sentence((draft)->out, RESULT_TEXT, __VA_ARGS__)
-
-/* Emits the draft, unless it is empty, and clears it. */
-static void flush(const struct draft *t, const struct result_lines *to)
-{
-	if (t->out[0] != '\0')
-		to->line(to->ctx, t->out);
-	t->out[0] = '\0';
-}
 
 const struct result_contest *result_post(const struct result *r, uint16_t position)
 {
@@ -739,82 +729,4 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
 		    words_in(l.tag, "“%s” takes a seat, which stays vacant."),
 		    name(&t, c->contest->outcome.reopen).text);
 	return out;
-}
-
-/* --- notices and decisions ------------------------------------------------------------------- */
-
-/* Formats a notice or decision: "Withdrawn (Ada Lovelace): ..." */
-static void say_announcement(const struct draft *t, const struct manifest *m, const char *kind,
-                             const struct election_notice *n)
-{
-	if (n->option == AMEND_WHOLE)
-		say(t, words_in(t->tag, "%s: %s"), kind, bidi_isolate(n->text).text);
-	else
-		say(t, words_in(t->tag, "%s (%s): %s"), kind,
-		    bidi_isolate(m->contests[n->contest].options[n->option].name.in[t->l.names]).text,
-		    bidi_isolate(n->text).text);
-}
-
-void result_notices(const struct result_lines *to, const struct result_contest *c,
-                    struct result_locale l)
-{
-	char text[RESULT_TEXT];
-	const struct draft t = begin(text, c, l);
-	struct election_notice n;
-
-	for (size_t i = 0; election_notice_at(c->result->election, i, l.names, &n); i++) {
-		if (n.contest != c->index || n.kind == NOTICE_NAMED)
-			continue;
-		say_announcement(&t, c->result->manifest, chronicle_notice_name(l.tag, n.kind), &n);
-		flush(&t, to);
-	}
-}
-
-void result_contest_decisions(const struct result_lines *to, const struct result_contest *c,
-                              struct result_locale l)
-{
-	const struct result *r = c->result;
-	char text[RESULT_TEXT];
-	const struct draft t = begin(text, c, l);
-	struct election_notice d;
-
-	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++) {
-		if (d.contest != c->index || !result_is_current(c))
-			continue;
-		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
-		flush(&t, to);
-	}
-}
-
-/* Lists the decisions, except those on the contests below index `first`. */
-static void list_decisions(const struct result_lines *to, const struct result *r, uint16_t first,
-                           struct result_locale l)
-{
-	char text[RESULT_TEXT];
-	const struct draft t = begin(text, NULL, l);
-	struct election_notice d;
-
-	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++) {
-		if (d.contest < first)
-			continue;
-		if (d.contest != AMEND_WHOLE) {
-			const char *title = r->manifest->contests[d.contest].title.in[l.names];
-			const char *mark = strrchr(title, '?');
-
-			say(&t, mark != NULL && mark[1] == '\0' ? "%s" : "%s.", bidi_isolate(title).text);
-		}
-		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
-		flush(&t, to);
-	}
-}
-
-void result_election_decisions(const struct result_lines *to, const struct result *r,
-                               struct result_locale l)
-{
-	list_decisions(to, r, r->posts_len, l);
-}
-
-void result_decisions(const struct result_lines *to, const struct result *r, struct result_locale l)
-{
-	list_decisions(to, r, 0, l);
 }

@@ -1,0 +1,77 @@
+/*
+ * result_notices.c: words the officials' notices and decisions (result_words.h).
+ */
+#include "common/explain/result_words.h"
+
+#include "common/audit/chronicle.h"
+#include "common/text/bounded.h"
+#include "common/words/words.h"
+
+#include <string.h>
+
+/* Emits a notice or decision, such as "Withdrawn (Ada Lovelace): ...", after a title unless that is
+ * NULL. */
+static void announce(const struct result_lines *to, const struct manifest *m, const char *title,
+                     const char *kind, const struct election_notice *n, struct result_locale l)
+{
+	const char *mark = title == NULL ? NULL : strrchr(title, '?');
+	char text[RESULT_TEXT] = "";
+
+	if (title != NULL)
+		bounded_sentence(text, sizeof(text), mark != NULL && mark[1] == '\0' ? "%s" : "%s.",
+		                 bidi_isolate(title).text);
+	if (n->option == AMEND_WHOLE)
+		bounded_sentence(text, sizeof(text), words_in(l.tag, "%s: %s"), kind,
+		                 bidi_isolate(n->text).text);
+	else
+		bounded_sentence(
+			text, sizeof(text), words_in(l.tag, "%s (%s): %s"), kind,
+			bidi_isolate(m->contests[n->contest].options[n->option].name.in[l.names]).text,
+			bidi_isolate(n->text).text);
+	to->line(to->ctx, text);
+}
+
+void result_notices(const struct result_lines *to, const struct result_contest *c,
+                    struct result_locale l)
+{
+	struct election_notice n;
+
+	for (size_t i = 0; election_notice_at(c->result->election, i, l.names, &n); i++)
+		if (n.contest == c->index && n.kind != NOTICE_NAMED)
+			announce(to, c->result->manifest, NULL, chronicle_notice_name(l.tag, n.kind), &n, l);
+}
+
+void result_contest_decisions(const struct result_lines *to, const struct result_contest *c,
+                              struct result_locale l)
+{
+	struct election_notice d;
+
+	for (size_t i = 0; election_decision_at(c->result->election, i, l.names, &d); i++)
+		if (d.contest == c->index && result_is_current(c))
+			announce(to, c->result->manifest, NULL, chronicle_decision_name(l.tag, d.kind), &d, l);
+}
+
+/* Lists the decisions, except those on the contests below index `first`. */
+static void list_decisions(const struct result_lines *to, const struct result *r, uint16_t first,
+                           struct result_locale l)
+{
+	const struct manifest *m = r->manifest;
+	struct election_notice d;
+
+	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++)
+		if (d.contest >= first)
+			announce(to, m,
+			         d.contest == AMEND_WHOLE ? NULL : m->contests[d.contest].title.in[l.names],
+			         chronicle_decision_name(l.tag, d.kind), &d, l);
+}
+
+void result_election_decisions(const struct result_lines *to, const struct result *r,
+                               struct result_locale l)
+{
+	list_decisions(to, r, r->posts_len, l);
+}
+
+void result_decisions(const struct result_lines *to, const struct result *r, struct result_locale l)
+{
+	list_decisions(to, r, 0, l);
+}
