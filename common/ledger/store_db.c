@@ -301,6 +301,12 @@ void store_db_close(struct store_db *db)
 		return;
 	for (int i = 0; i < STORE_QUERIES; i++)
 		(void)sqlite3_finalize(db->query[i]);
+	/* SQLite empties its log only if the last to close is a writer.  This does not wait for
+	 * readers; if it fails, the log stays, and nothing is lost. */
+	if (db->sqlite != NULL && sqlite3_db_readonly(db->sqlite, "main") == 0) {
+		(void)sqlite3_busy_handler(db->sqlite, NULL, NULL);
+		(void)sqlite3_wal_checkpoint_v2(db->sqlite, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+	}
 	(void)sqlite3_close(db->sqlite);
 	free(db);
 }

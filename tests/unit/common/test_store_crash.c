@@ -156,6 +156,25 @@ static void a_writer_killed_at_any_moment_leaves_a_chain(void **state)
 	assert_true(height > 10);
 }
 
+static void a_writer_that_closes_before_a_reader_empties_the_log(void **state)
+{
+	const char *path = scratch_path("closed.db");
+	struct store *writer = chainlet_store(path, STORE_WRITE), *reader;
+	struct chainlet c;
+	struct stat info;
+	uint64_t height;
+
+	chainlet_init(&c, &random_bytes);
+	chainlet_fill(writer, &c, 5, 4);
+	reader = chainlet_store(path, STORE_READ);
+	store_close(writer);
+	assert_int_equal(stat(scratch_path("closed.db-wal"), &info), 0);
+	assert_int_equal(info.st_size, 0);
+	assert_int_equal(store_check(reader, &height, 0), ST_OK);
+	assert_int_equal(height + 1, c.blocks);
+	store_close(reader);
+}
+
 /* --- a full disk ------------------------------------------------------------------------------ */
 
 /* Room for this many bytes more in the store's files; 0: without bound. */
@@ -408,6 +427,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(another_process_reads_while_the_node_writes),
 		cmocka_unit_test(a_writer_killed_at_any_moment_leaves_a_chain),
+		cmocka_unit_test(a_writer_that_closes_before_a_reader_empties_the_log),
 		cmocka_unit_test(a_full_disk_puts_nothing_and_later_goes_on),
 		cmocka_unit_test(a_flipped_bit_anywhere_is_found_or_changes_nothing),
 		cmocka_unit_test(a_flipped_bit_that_hides_a_row_is_found),
