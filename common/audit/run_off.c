@@ -3,6 +3,7 @@
  */
 #include "common/audit/run_off.h"
 
+#include "common/audit/result_count.h"
 #include "common/audit/succession/result_run_off.h"
 #include "common/audit/ties.h"
 
@@ -66,4 +67,22 @@ void run_off_find(struct run_off *out, const struct result_contest *c)
 	out->seats = seats;
 	out->keeps_majority = rule->needed != NEEDED_MOST &&
 	                      (rule->needed != NEEDED_HALF || rule->base != BASE_VOTES);
+}
+
+uint16_t run_off_waits_for(const struct result_contest *c)
+{
+	const uint64_t posts = c->rule.is_format10 ? result_depends_on(c) : 0;
+	struct run_off next;
+
+	for (const uint8_t *at = c->result->manifest->counting_order; *at != c->index; at++) {
+		const struct result_contest *earlier = &c->result->contests[*at];
+
+		if (!count_has(posts, *at) || result_open_seats(earlier) == 0 ||
+		    run_off_has_ruling(earlier))
+			continue;
+		run_off_find(&next, earlier);
+		if (next.len > 0)
+			return *at;
+	}
+	return MANIFEST_NONE;
 }

@@ -21,6 +21,9 @@ struct run_off {
 uint32_t run_off_missed_seats(const struct result_contest *c);
 /* Is there a decision of kind *other* on it? Its text then says what followed. */
 bool run_off_has_ruling(const struct result_contest *c);
+/* Returns an earlier post whose own run-off could take a candidate from this one, or MANIFEST_NONE
+ * (run-off.md 4.1). */
+uint16_t run_off_waits_for(const struct result_contest *c);
 /* After a tie, the tied options stand. After a missed majority, the best two for each open seat do,
  * and any with as many votes. The caller must leave out a motion that was not tied. */
 void run_off_find(struct run_off *out, const struct result_contest *c);

@@ -3,11 +3,12 @@
  */
 #include "common/member/next_ballot.h"
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/define/jnode.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
-#include "common/explain/result_register.h"
-#include "common/explain/result_words.h"
+#include "common/explain/declaration_words.h"
+#include "common/prompt/answer.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
 
@@ -39,17 +40,40 @@ static bool is_choice(const struct manifest_contest *c)
 	return false;
 }
 
-static bool find_run_off(struct run_off *out, const struct result_contest *c)
+static void apply_changes(struct run_off *next, const struct result_contest *c,
+                          const struct next_changes *changes)
+{
+	const struct run_off usual = *next;
+
+	next->len = 0;
+	for (uint16_t i = 0, at = 0; i < c->contest->options_len; i++) {
+		const bool is_usual = at < usual.len && usual.options[at] == i;
+
+		at += is_usual;
+		if (is_usual != changes->is_swapped[c->index][i] && result_may_win_run_off(c, i))
+			next->options[next->len++] = i;
+	}
+	next->keeps_majority &= !changes->has_other_majority[c->index];
+}
+
+bool next_ballot_find_run_off(struct run_off *out, const struct result_contest *c,
+                              const struct next_changes *changes)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
+	/* Once another vote has followed, this one's chain can record no lot. */
+	const bool awaits_lot = c->contest->is_tie_by_lot &&
+	                        election_successor(c->result->election) == NULL;
 
 	if (!c->has_outcome || c->is_annulled || c->waits_for != MANIFEST_NONE || result_is_motion(c) ||
 	    rule->budget.amount > 0 || rule->apportion.method != METHOD_NONE ||
-	    rule->categories_len > 0 || run_off_has_ruling(c))
+	    rule->categories_len > 0 || run_off_has_ruling(c) || run_off_waits_for(c) != MANIFEST_NONE)
 		return false;
 	run_off_find(out, c);
-	return out->len > out->seats &&
-	       (out->is_for_tie ? !c->contest->is_tie_by_lot : is_choice(c->contest));
+	if (out->len <= out->seats || (out->is_for_tie ? awaits_lot : !is_choice(c->contest)))
+		return false;
+	if (changes != NULL && c->rule.is_format10)
+		apply_changes(out, c, changes);
+	return true;
 }
 
 bool next_ballot_has_any_run_off(const struct result *r)
@@ -57,9 +81,18 @@ bool next_ballot_has_any_run_off(const struct result *r)
 	struct run_off next;
 
 	for (uint16_t i = 0; i < r->contests_len; i++)
-		if (find_run_off(&next, &r->contests[i]))
+		if (next_ballot_find_run_off(&next, &r->contests[i], NULL))
 			return true;
 	return false;
+}
+
+/* The other majority than most votes is more than half. */
+static bool needs_half(const struct result_contest *c, const struct next_changes *changes)
+{
+	struct run_off usual;
+
+	return changes != NULL && changes->has_other_majority[c->index] &&
+	       next_ballot_find_run_off(&usual, c, NULL) && !usual.keeps_majority;
 }
 
 /* --- the run-off ----------------------------------------------------------------------------- */
@@ -67,6 +100,7 @@ bool next_ballot_has_any_run_off(const struct result *r)
 /* Remembers a failure, which can only be a lack of memory. */
 struct edit {
 	const struct manifest *manifest;
+	const struct next_changes *changes;
 	bool has_failed;
 };
 
@@ -153,13 +187,33 @@ static json_t *contest_of(struct edit *e, const json_t *first, const struct resu
 	put(e, contest, "max", json_integer(next->seats));
 	put(e, contest, "min", json_integer(!was_choice || c->contest->min > 0));
 	put(e, contest, "blank", json_boolean(!was_choice || c->contest->blank));
-	put(e, contest, "needed", json_string("most"));
+	put(e, contest, "needed", json_string(needs_half(c, e->changes) ? "half" : "most"));
 	if (!next->is_for_tie)
 		copy_keys(e, contest, first, MINIMUM);
 	if (next->keeps_majority)
 		copy_keys(e, contest, first, MAJORITY);
 	put(e, contest, "options", options_of(e, first, c, next));
 	return contest;
+}
+
+static void add_changes(struct edit *e, json_t *list, const struct result_contest *c,
+                        const struct run_off *next)
+{
+	const char *by = e->manifest->officer->name;
+
+	for (uint16_t i = 0, at = 0; i < c->contest->options_len; i++) {
+		const bool stands = at < next->len && next->options[at] == i;
+
+		at += stands;
+		if (e->changes->is_swapped[c->index][i] && result_may_win_run_off(c, i))
+			append(e, list,
+			       json_pack("{ss ss ss ss so*}", "change", stands ? "added" : "dropped", "by", by,
+			                 "post", c->contest->id, "option", c->contest->options[i].id, "name",
+			                 stands ? NULL : localised(e, &c->contest->options[i].name, false)));
+	}
+	if (e->changes->has_other_majority[c->index])
+		append(e, list,
+		       json_pack("{ss ss ss}", "change", "majority", "by", by, "post", c->contest->id));
 }
 
 static bool has_contest(const json_t *contests, const json_t *id)
@@ -186,23 +240,31 @@ static void trim_styles(json_t *styles, const json_t *contests)
 
 /* Gives root, which is a definition or a manifest, the title, questions and styles of the
  * run-off. */
-static enum status put_run_off(json_t *root, const struct result *r)
+static enum status put_run_off(json_t *root, const struct result *r,
+                               const struct next_changes *changes)
 {
 	static const char *const STYLES[] = { "styles", NULL };
-	struct edit e = { .manifest = r->manifest };
-	json_t *last = tree_of(r->manifest), *contests = json_array();
+	struct edit e = { .manifest = r->manifest, .changes = changes };
+	json_t *last = tree_of(r->manifest), *contests = json_array(), *stated = json_array();
 	const json_t *first = json_object_get(last, "contests");
 	struct run_off next;
 
-	for (uint16_t i = 0; i < r->contests_len; i++)
-		if (find_run_off(&next, &r->contests[i]))
-			append(&e, contests, contest_of(&e, json_array_get(first, i), &r->contests[i], &next));
+	for (uint16_t i = 0; i < r->contests_len; i++) {
+		if (!next_ballot_find_run_off(&next, &r->contests[i], changes))
+			continue;
+		append(&e, contests, contest_of(&e, json_array_get(first, i), &r->contests[i], &next));
+		if (changes != NULL)
+			add_changes(&e, stated, &r->contests[i], &next);
+	}
 	copy_keys(&e, root, last, STYLES);
 	trim_styles(json_object_get(root, "styles"), contests);
 	put(&e, root, "contests", contests);
 	put(&e, root, "title", localised(&e, &r->manifest->title, true));
 	drop_keys(root, TIMES);
 	drop_keys(root, POSTS);
+	if (json_array_size(stated) > 0)
+		put(&e, root, "run_off_changes", json_incref(stated));
+	json_decref(stated);
 	e.has_failed |= last == NULL;
 	json_decref(last);
 	return e.has_failed ? ST_NO_MEMORY : ST_OK;
@@ -247,12 +309,13 @@ static enum status finish(struct manifest **out, struct refusal *why, struct edi
 }
 
 enum status next_ballot_run_off(struct manifest **out, struct refusal *why, const struct result *r,
+                                const struct manifest *last, const struct next_changes *changes,
                                 uint32_t draft)
 {
-	struct edit e = { .manifest = r->manifest };
+	struct edit e = { .manifest = last };
 	json_t *root = tree_of(r->manifest), *run_off = json_object();
 
-	e.has_failed = put_run_off(root, r) != ST_OK;
+	e.has_failed = put_run_off(root, r, changes) != ST_OK;
 	put(&e, run_off, "vote", json_integer(manifest_vote_number(r->manifest)));
 	put(&e, run_off, "posts", ids_of(&e, json_object_get(root, "contests")));
 	return finish(out, why, &e, root, run_off, draft);
@@ -331,7 +394,7 @@ enum status next_ballot_write_people(char **out, size_t *len, const struct peopl
 	const size_t skipped = strncmp(people->definition, MARK, strlen(MARK)) == 0 ? strlen(MARK) : 0;
 	json_t *root = json_loadb(people->definition + skipped, people->definition_len - skipped, 0,
 	                          NULL);
-	enum status st = root == NULL ? ST_FORMAT : put_run_off(root, r);
+	enum status st = root == NULL ? ST_FORMAT : put_run_off(root, r, NULL);
 
 	*out = NULL;
 	drop_keys(root, HOURS);
@@ -371,9 +434,12 @@ static void warn_of_correction(const struct result_contest *c, uint16_t option,
 }
 
 static void print_contest(const struct result_contest *c, const struct run_off *next,
-                          struct result_locale l)
+                          const struct next_changes *changes, struct result_locale l)
 {
 	talk_say(TALK_PLAIN,
+	         needs_half(c, changes) ?
+	             words_count(l.tag, "%s: %u seat, won with more than half of the votes",
+	                         "%s: %u seats, won with more than half of the votes", next->seats) :
 	         next->keeps_majority ?
 	             words_count(l.tag, "%s: %u seat, with the same majority as before",
 	                         "%s: %u seats, with the same majority as before", next->seats) :
@@ -393,16 +459,9 @@ void next_ballot_warn_of_posts(const struct result *r)
 	struct run_off next;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (find_run_off(&next, c)) {
+		if (next_ballot_find_run_off(&next, c, NULL)) {
 			for (uint16_t i = 0; i < next.len; i++)
 				warn_of_other_post(c, next.options[i], l);
-			/* "Too few to change an outcome" does not cover this (outcomes.md 10.1). */
-			if (!next.is_for_tie && next.len < c->contest->options_len &&
-			    result_register_surplus(r) > 0)
-				talk_say(TALK_WAIT,
-				         "There were more ballots than signatures. Check whether the extra ones "
-				         "could have decided who is in the run-off for \"%s\".",
-				         result_title(c, l).text);
 		} else if (!result_is_motion(c) && !run_off_has_ruling(c) &&
 		           (c->waits_for != MANIFEST_NONE || run_off_missed_seats(c) > 0 ||
 		            result_with_status(c, RESULT_TIED, tied) > 0)) {
@@ -411,7 +470,7 @@ void next_ballot_warn_of_posts(const struct result *r)
 		}
 }
 
-void next_ballot_print_run_off(const struct result *r)
+void next_ballot_print_run_off(const struct result *r, const struct next_changes *changes)
 {
 	const struct result_locale l = { 0, words_user_language() };
 	struct run_off next;
@@ -420,8 +479,69 @@ void next_ballot_print_run_off(const struct result *r)
 	         "\"%s\" has left seats open. This run-off would decide:", r->manifest->title.in[0]);
 	talk_gap();
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (find_run_off(&next, c))
-			print_contest(c, &next, l);
+		if (next_ballot_find_run_off(&next, c, changes))
+			print_contest(c, &next, changes, l);
 	talk_gap();
 	next_ballot_warn_of_posts(r);
+}
+
+void next_ballot_read_changes(struct next_changes *out, const struct result *r,
+                              const struct manifest *draft)
+{
+	const struct manifest_change *all = draft->run_off.changes;
+
+	memset(out, 0, sizeof(*out));
+	for (uint16_t i = 0; i < draft->run_off.changes_len; i++) {
+		const uint16_t post = manifest_find_post(r->manifest, draft->contests[all[i].post].id);
+		uint16_t option;
+
+		if (post >= r->contests_len || all[i].kind == CHANGE_MEMBERS)
+			continue;
+		if (all[i].kind == CHANGE_MAJORITY)
+			out->has_other_majority[post] = true;
+		else if ((option = manifest_find_option(r->contests[post].contest, all[i].option)) !=
+		         MANIFEST_NONE)
+			out->is_swapped[post][option] = true;
+	}
+}
+
+void next_ballot_print_changes(const struct manifest *draft)
+{
+	for (uint16_t i = 0; i < draft->run_off.changes_len; i++) {
+		const struct manifest_change *change = &draft->run_off.changes[i];
+		const char *post = draft->contests[change->post].title.in[0];
+
+		if (change->kind == CHANGE_MAJORITY)
+			talk_say(TALK_STOP, "The organiser has changed the majority for “%s”.", post);
+		else if (change->kind != CHANGE_MEMBERS)
+			talk_say(TALK_STOP,
+			         change->kind == CHANGE_ADDED ?
+			             WORDS("The organiser has added %s to “%s”. Check the rules for that.") :
+			             WORDS("The organiser has dropped %s from “%s”. Check that they withdrew."),
+			         change->name.in[0], post);
+	}
+}
+
+enum status next_ballot_accept_doubts(const struct election *e, struct fault *fault)
+{
+	const struct result_locale l = { 0, words_user_language() };
+	bool accepts = true;
+	struct result *r;
+	enum status st = ST_OK;
+
+	if (result_new(&r, e, false) != ST_OK)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (declare_all(r).state == DECLARED_IN_DOUBT) {
+		talk_say(TALK_STOP, "%s", declared_alarm(r, l.tag).text);
+		for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++)
+			if (declare(c).state == DECLARED_IN_DOUBT)
+				talk_say(TALK_LIST, "%s: %s", result_title(c, l).text,
+				         declared_note(c, l.tag).text);
+		talk_say(TALK_PLAIN, "Once another vote follows, this one can no longer be annulled. Check "
+		                     "the leftover cards now. To annul it, the organiser types: more");
+		st = answer_word(&accepts, "To let this result stand despite the doubt, type [accept]. To "
+		                           "go back, press Enter");
+	}
+	result_free(r);
+	return st != ST_OK ? talk_interrupted(fault) : accepts ? ST_OK : ST_AGAIN;
 }

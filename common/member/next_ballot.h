@@ -10,19 +10,35 @@
 #include "common/define/refusal.h"
 #include "common/desk/people.h"
 
-/* Does any contest need a run-off that can be filled in?  Motions, budgets, lists and categories
- * get none, nor does a tie that the signed rules settle by lot. */
+/* How the organiser departs from the usual run-off (run-off.md 1.2). It starts zeroed. */
+struct next_changes {
+	bool is_swapped[LIMIT_CONTESTS][LIMIT_OPTIONS]; /* dropped, or else added */
+	/* Most votes instead of a majority; otherwise more than half of the votes. */
+	bool has_other_majority[LIMIT_CONTESTS];
+};
+
+/* Does this contest need a run-off that can be filled in?  Motions, budgets, lists and categories
+ * get none, nor does a tie that a lot can still settle by the signed rules.  `changes` may be NULL
+ * here and below. */
+bool next_ballot_find_run_off(struct run_off *out, const struct result_contest *c,
+                              const struct next_changes *changes);
 bool next_ballot_has_any_run_off(const struct result *r);
-/* Names the run-off's candidates who have won another post, and the posts that it leaves open.
- * Warns if extra ballots may have chosen its candidates. */
+/* Names the run-off's candidates who have won another post, and the posts that it leaves open. */
 void next_ballot_warn_of_posts(const struct result *r);
 /* Says what the run-off would decide, with those warnings. */
-void next_ballot_print_run_off(const struct result *r);
+void next_ballot_print_run_off(const struct result *r, const struct next_changes *changes);
+/* Reads and prints the changes that a draft of r's run-off states. */
+void next_ballot_read_changes(struct next_changes *out, const struct result *r,
+                              const struct manifest *draft);
+void next_ballot_print_changes(const struct manifest *draft);
+/* If the result is in doubt, says why, and asks whether to go on.  ST_AGAIN: the user will not. */
+MUST_USE enum status next_ballot_accept_doubts(const struct election *e, struct fault *fault);
 
-/* Each makes the manifest of a draft with this number, which the caller frees.  A run-off depends
- * only on the result, so that every trustee can derive it too. */
+/* Each makes the manifest of a draft with this number, which follows `last`, and which the caller
+ * frees.  A run-off depends only on its arguments, so that every trustee can derive it too. */
 MUST_USE enum status next_ballot_run_off(struct manifest **out, struct refusal *why,
-                                         const struct result *r, uint32_t draft);
+                                         const struct result *r, const struct manifest *last,
+                                         const struct next_changes *changes, uint32_t draft);
 /* The same questions as `last`, which was cancelled, without its times. */
 MUST_USE enum status next_ballot_repeat(struct manifest **out, struct refusal *why,
                                         const struct manifest *last, uint32_t draft);

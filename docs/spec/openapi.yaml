@@ -849,6 +849,27 @@ components:
         deletes: {$ref: "#/components/schemas/Time"}
         is_deleted: {type: boolean, description: The personal data has been deleted.}
         problem: {$ref: "#/components/schemas/Problem"}
+    RunOff:
+      type: object
+      required: [id, title, phase, is_deleted, questions]
+      properties:
+        id: {type: integer}
+        title: {type: string}
+        phase: {type: string}
+        is_deleted: {type: boolean}
+        fingerprint: {type: string}
+        url: {type: string, description: Of its result.}
+        doubt: {type: string, description: Present if its result is in doubt.}
+        questions: {$ref: "#/components/schemas/RunOffQuestions"}
+    RunOffQuestions:
+      type: array
+      description: Questions and options are numbered as in the first election.
+      items:
+        type: object
+        required: [question]
+        properties:
+          question: {type: integer}
+          winners: {type: array, items: {type: integer}, description: Once they are announced.}
     Election:
       allOf:
         - $ref: "#/components/schemas/Summary"
@@ -858,6 +879,19 @@ components:
             draft: {$ref: "#/components/schemas/AnyDraft"}
             meeting: {$ref: "#/components/schemas/Meeting"}
             problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
+            run_offs:
+              type: array
+              description: Those that were drafted from it, oldest first. Only GET gives them.
+              items: {$ref: "#/components/schemas/RunOff"}
+            run_off_of:
+              type: object
+              description: In a run-off, the election whose seats it fills.
+              required: [title, url, fingerprint, questions]
+              properties:
+                title: {type: string}
+                url: {type: string}
+                fingerprint: {type: string}
+                questions: {$ref: "#/components/schemas/RunOffQuestions"}
             form:
               type: object
               description: Present while a spreadsheet form describes the ballot.
@@ -1793,6 +1827,8 @@ components:
                   options: {type: array, items: {type: integer}}
                   min: {type: integer}
                   max: {type: integer}
+        id: {type: string, description: Present while a run-off's winner would take an open seat.}
+        waits_for: {type: string, description: An earlier post whose run-off must come first.}
         run_off:
           type: object
           description: Present if too few reached the votes needed, until the winners are recorded.
@@ -1815,6 +1851,7 @@ components:
             type: object
             required: [name]
             properties:
+              id: {type: string, description: Present while it could win a run-off.}
               name: {type: string}
               votes: {type: [integer, "null"]}
               place: {type: integer, description: With Schulze and Borda.}
@@ -1869,7 +1906,7 @@ components:
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason`, `open_seat` | proposes to record a lot that was drawn |
-        | `run-off` | `question`, `winners`, `reason`, `open_seat` | the same for the winners of a run-off |
+        | `run-off` | `question`, `winners`, `reason`, `open_seat` | the same for the winners of a run-off. If `run_offs` has some, they must be those, in that order. Since format 10, `open_seat` is not needed |
         | `decline` | `question`, `option`, `reason`, `keeps`, `moves`, `preview` | proposes to record that a winner in `result.posts` declines, once all `movers` have answered. With partners it needs `counts_again` |
         | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |

@@ -9,6 +9,7 @@
 #include "common/desk/statement/register_count.h"
 #include "common/desk/review/pages.h"
 #include "common/rules/genesis.h"
+#include "common/member/evening.h"
 #include "common/member/next_ballot.h"
 #include "common/member/next_draft.h"
 #include "common/member/role_program.h"
@@ -129,17 +130,21 @@ static bool is_derived_run_off(const struct manifest *m, const struct workspace 
 {
 	struct refusal why = { "", "", 0 };
 	struct manifest *own = NULL;
-	struct result *r = NULL;
+	struct evening e = { .count = 0 };
+	struct next_changes changes;
 	enum status st = ST_OK;
 	bool is_same;
 
-	if (d->due.act != DUE_NOTHING)
+	if (d->due.act != DUE_NOTHING) {
 		st = next_ballot_repeat(&own, &why, d->manifest, m->previous.draft);
-	else if ((st = result_new(&r, d->audit.election, false)) == ST_OK)
-		st = next_ballot_run_off(&own, &why, r, m->previous.draft);
+	} else if ((st = evening_read(&e, role_program_files()->member, d->audit.election)) == ST_OK) {
+		next_ballot_read_changes(&changes, evening_open_vote(&e), m);
+		st = next_ballot_run_off(&own, &why, evening_open_vote(&e), d->manifest, &changes,
+		                         m->previous.draft);
+	}
 	is_same = st == ST_OK && memcmp(own->election_id, m->election_id, ELECTION_ID_BYTES) == 0;
 	manifest_free(own);
-	result_free(r);
+	evening_free(&e);
 	return is_same;
 }
 
@@ -204,7 +209,7 @@ static void warn_of_districts(const struct manifest *m)
 static enum status show(const struct manifest *m, const struct workspace *d, const struct record *r,
                         struct fault *fault)
 {
-	struct result *last = NULL;
+	struct evening e = { .count = 0 };
 	enum status st;
 
 	pager_begin_whole();
@@ -215,7 +220,9 @@ static enum status show(const struct manifest *m, const struct workspace *d, con
 		                    "has changed before you sign again.");
 	talk_say(TALK_OK, "This computer has checked that the people, keys and rules are those of the "
 	                  "first vote.");
-	if (m->previous.run_off_vote != 0)
+	if (m->run_off.changes_len > 0)
+		next_ballot_print_changes(m);
+	else if (m->previous.run_off_vote != 0)
 		talk_say(TALK_OK, "It is a run-off. This computer has worked out the same candidates from "
 		                  "the result.");
 	else
@@ -223,15 +230,18 @@ static enum status show(const struct manifest *m, const struct workspace *d, con
 		                    "quorum of each. Make sure that no post is voted on twice.");
 	warn_of_districts(m);
 	if (m->previous.run_off_vote != 0 && d->due.act == DUE_NOTHING &&
-	    result_new(&last, d->audit.election, false) == ST_OK)
-		next_ballot_warn_of_posts(last);
-	result_free(last);
+	    evening_read(&e, role_program_files()->member, d->audit.election) == ST_OK)
+		next_ballot_warn_of_posts(evening_open_vote(&e));
+	evening_free(&e);
 	talk_gap();
 	st = pages_ballot(m, NULL);
 	pager_finish();
 	if (st != ST_OK)
 		return fault_set(fault, st, "nothing was signed");
 	talk_gap();
+	if (d->due.act == DUE_NOTHING &&
+	    (st = next_ballot_accept_doubts(d->audit.election, fault)) != ST_OK)
+		return st;
 	talk_say(TALK_PLAIN, "You are about to sign this ballot. Once all have, this computer moves on "
 	                     "to it and helps to make its key. Nothing more can then be recorded about "
 	                     "the last vote. Keep this window open.");

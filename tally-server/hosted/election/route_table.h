@@ -51,7 +51,7 @@ enum route_use {
  *	keys           of the JSON body that the election's handler gets (api/api_schema.h), or NULL
  */
 #define ELECTION_ROUTES(ROUTE) \
-	ROUTE("GET", "", NULL, api_state_get, get_meeting, ROUTE_ALWAYS, NULL) \
+	ROUTE("GET", "", describe, api_state_get, get_meeting, ROUTE_ALWAYS, NULL) \
 	ROUTE("DELETE", "", discard, NULL, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("PUT", "/name", set_name, NULL, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("PUT", "/organisers", set_organisers, NULL, NULL, ROUTE_ALWAYS, NULL) \

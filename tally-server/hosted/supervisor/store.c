@@ -38,6 +38,8 @@ static const char ADDED_TABLES[] =
 	"CREATE TABLE IF NOT EXISTS tellers (address TEXT NOT NULL,"
 	" election INTEGER NOT NULL REFERENCES elections ON DELETE CASCADE,"
 	" UNIQUE (address, election));"
+	"CREATE TABLE IF NOT EXISTS run_offs ("
+	" election INTEGER PRIMARY KEY REFERENCES elections ON DELETE CASCADE, first INTEGER NOT NULL);"
 	"CREATE TABLE IF NOT EXISTS takedowns ("
 	" election INTEGER PRIMARY KEY REFERENCES elections ON DELETE CASCADE,"
 	" state INTEGER NOT NULL, time INTEGER NOT NULL, reason TEXT NOT NULL);";

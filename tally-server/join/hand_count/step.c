@@ -73,47 +73,15 @@ void hand_count_step_add_next(struct notices *to, const struct roles *all)
 		            "computer running until then.");
 }
 
-/* Only the organiser can ask for an annulment. */
-static bool may_need_annulment(const struct workspace *d)
-{
-	struct result *r = NULL;
-	struct hall_entries x;
-	bool needs = false;
-
-	if (d == NULL || d->params->phase != PHASE_FINAL || d->me.role != PERSON_OFFICER ||
-	    result_new(&r, d->audit.election, false) != ST_OK)
-		return false;
-	for (uint16_t i = 0; !r->is_annulled && i < r->contests_len; i++) {
-		hall_findings(&x, d->audit.election, i);
-		needs |= x.leading == FINDING_DIFFER && !r->contests[i].is_annulled;
-	}
-	result_free(r);
-	return needs;
-}
-
-/* What could no longer be recorded after `stop` or `next`, untranslated, or NULL. */
-static const char *unfinished(const struct workspace *d)
-{
-	if (is_outstanding(d))
-		return WORDS("The hand count of the papers is not on record, and the result says so. It "
-		             "can be recorded only while enough trustees' computers are running. "
-		             "Otherwise, its findings go on a sheet to sign.");
-	if (may_need_annulment(d))
-		return WORDS("The papers differ, and no annulment is on record. If your rules require "
-		             "one, go back and type more. Later, that needs enough trustees' computers "
-		             "again, and it is impossible once they have signed another vote.");
-	return NULL;
-}
-
 enum status hand_count_step_may_skip(bool *goes_on, struct session *s, struct fault *fault)
 {
-	const char *warning = unfinished(own_desk(&s->roles));
-
-	if ((*goes_on = warning == NULL))
+	if ((*goes_on = !is_outstanding(own_desk(&s->roles))))
 		return ST_OK;
 	screen_lend(&s->screen);
 	talk_gap();
-	talk_say(TALK_WAIT, "%s", talk_word(warning));
+	talk_say(TALK_WAIT, "The hand count of the papers is not on record, and the result says so. It "
+	                    "can be recorded only while enough trustees' computers are running. "
+	                    "Otherwise, its findings go on a sheet to sign.");
 	return answer_word(goes_on, "To go on without it, type [skip]. To go back, press Enter") ==
 	               ST_OK ?
 	           ST_OK :

@@ -11,8 +11,7 @@
 const char *hand_count_step_command(const struct roles *all);
 /* Once there is a result, says whether the hand count is outstanding. */
 void hand_count_step_add_next(struct notices *to, const struct roles *all);
-/* Before `stop` or `next`: asks whether to go on if it is outstanding, or if the papers differ from
- * a result that has not been annulled. */
+/* Before `stop` or `next`: asks whether to go on if it is outstanding. */
 MUST_USE enum status hand_count_step_may_skip(bool *goes_on, struct session *s,
                                               struct fault *fault);
 

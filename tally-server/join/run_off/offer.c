@@ -4,6 +4,7 @@
 #include "tally-server/join/run_off/offer.h"
 
 #include "common/explain/result_words.h"
+#include "common/member/evening.h"
 #include "common/member/next_ballot.h"
 #include "common/member/next_draft.h"
 #include "common/member/role_program.h"
@@ -42,13 +43,15 @@ static bool awaits_lot(const struct result *r)
 	return false;
 }
 
-static void add_for_organiser(struct notices *to, const struct roles *all, const struct result *r)
+static void add_for_organiser(struct notices *to, const struct roles *all, const struct evening *e)
 {
-	if (awaits_lot(r))
+	const struct result *r = evening_open_vote(e);
+
+	if (awaits_lot(e->vote[e->count - 1]))
 		notices_add(to, TALK_NEXT, "To record who has won the tie, for example by lot, type: more");
 	if (next_ballot_has_any_run_off(r) && next_step_is_offered(all))
 		notices_add(to, TALK_NEXT, "For a run-off on these computers, type: next");
-	else if (next_ballot_has_any_run_off(r))
+	else if (next_ballot_has_any_run_off(e->vote[e->count - 1]))
 		notices_add(to, TALK_NEXT, "For a run-off, type quit, and then: %s",
 		            r->manifest->rehearsal ? "kalpis new --again --rehearse" :
 		                                     "kalpis new --again");
@@ -70,15 +73,17 @@ static void add_for_others(struct notices *to, const struct role *role, const st
 void run_off_add_next(struct notices *to, const struct roles *all)
 {
 	const struct role *main = roles_main(all);
-	struct result *r = result_of(main);
+	const struct workspace *d = &main->now->workspace;
+	struct evening e = { .count = 0 };
 
-	if (r != NULL && !next_step_is_under_way(&main->now->workspace)) {
+	if (role_is_sound(main) && d->has_chain && d->due.act == DUE_NOTHING &&
+	    !next_step_is_under_way(d) && evening_read(&e, &main->member, d->audit.election) == ST_OK) {
 		if (all->role[0].member.slot == SLOT_ORGANISER)
-			add_for_organiser(to, all, r);
+			add_for_organiser(to, all, &e);
 		else
-			add_for_others(to, main, r);
+			add_for_others(to, main, evening_open_vote(&e));
 	}
-	result_free(r);
+	evening_free(&e);
 }
 
 /* --- kalpis new --again ---------------------------------------------------------------------- */
@@ -90,7 +95,7 @@ static enum status ask(bool *is_taken, const struct member *m, const struct peop
 	size_t len;
 	enum status st;
 
-	next_ballot_print_run_off(r);
+	next_ballot_print_run_off(r, NULL);
 	talk_say(TALK_PLAIN, "A run-off is a new election with the same people. They all join again, "
 	                     "and the voters get new cards.");
 	if (answer_word(is_taken, "To hold it, type [run-off]. To start with your earlier answers "

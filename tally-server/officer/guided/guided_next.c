@@ -3,9 +3,11 @@
  */
 #include "tally-server/officer/guided/guided_next.h"
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/base/file.h"
 #include "common/desk/motion.h"
 #include "common/ledger/amend.h"
+#include "common/member/evening.h"
 #include "common/member/next_ballot.h"
 #include "common/member/next_draft.h"
 #include "common/member/role_program.h"
@@ -69,26 +71,75 @@ static enum status check_no_decision_is_approved(const struct workspace *d, stru
 	return ST_OK;
 }
 
+/* Lists all who could stand, and each post's majority, with numbers. Applies the line `chosen`, and
+ * prints nothing, unless that is 0. Returns the number of lines. */
+static unsigned int walk_changes(struct next_changes *changes, const struct result *r,
+                                 unsigned int chosen)
+{
+	unsigned int line = 0;
+	struct run_off next;
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+		if (!next_ballot_find_run_off(&next, c, changes))
+			continue;
+		for (uint16_t i = 0, at = 0; i < c->contest->options_len; i++) {
+			const bool stands = at < next.len && next.options[at] == i;
+
+			at += stands;
+			if (!result_may_win_run_off(c, i))
+				continue;
+			changes->is_swapped[c->index][i] ^= ++line == chosen;
+			if (chosen == 0)
+				talk_say(TALK_LIST, stands ? WORDS("%u  %s: drop %s") : WORDS("%u  %s: add %s"),
+				         line, c->contest->title.in[0], c->contest->options[i].name.in[0]);
+		}
+		changes->has_other_majority[c->index] ^= ++line == chosen;
+		if (chosen == 0)
+			talk_say(TALK_LIST, "%u  %s: change the majority", line, c->contest->title.in[0]);
+	}
+	return line;
+}
+
+static enum status choose_run_off(enum choice *choice, struct next_changes *changes,
+                                  const struct result *r)
+{
+	char rest[TALK_LINE];
+	unsigned int which = 0, line;
+	enum status st;
+
+	do {
+		next_ballot_print_run_off(r, changes);
+		st = answer_menu(&which, rest,
+		                 r->manifest->format < MANIFEST_FORMAT_10 ?
+		                     WORDS("To hold it, type [run-off]. For a vote on other questions, "
+		                           "type [other]. To go back, press Enter") :
+		                     WORDS("To hold it, type [run-off]. For a vote on other questions, "
+		                           "type [other]. For other candidates or another majority, type "
+		                           "[change]. To go back, press Enter"));
+		if (st == ST_OK && which == 3 &&
+		    (st = talk_choose(&line, walk_changes(changes, r, 0),
+		                      "Type the number of the change, or press Enter for none")) == ST_OK &&
+		    line != 0)
+			(void)walk_changes(changes, r, line); /* the lines stay the same */
+	} while (st == ST_OK && which == 3);
+	*choice = which == 1 ? CHOSE_RUN_OFF : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
+	return st;
+}
+
 /* r is NULL if the last vote was cancelled. */
-static enum status choose(enum choice *choice, const struct result *r)
+static enum status choose(enum choice *choice, struct next_changes *changes, const struct result *r)
 {
 	char rest[TALK_LINE];
 	unsigned int which = 0;
-	enum status st = ST_OK;
+	enum status st;
 
 	*choice = CHOSE_OTHER;
-	if (r == NULL) {
-		st = answer_menu(&which, rest,
-		                 "To vote on the same questions again, type [repeat]. For other questions, "
-		                 "type [other]. To go back, press Enter");
-		*choice = which == 1 ? CHOSE_REPEAT : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
-	} else if (next_ballot_has_any_run_off(r)) {
-		next_ballot_print_run_off(r);
-		st = answer_menu(&which, rest,
-		                 "To hold it, type [run-off]. For a vote on other questions, type [other]. "
-		                 "To go back, press Enter");
-		*choice = which == 1 ? CHOSE_RUN_OFF : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
-	}
+	if (r != NULL)
+		return next_ballot_has_any_run_off(r) ? choose_run_off(choice, changes, r) : ST_OK;
+	st = answer_menu(&which, rest,
+	                 "To vote on the same questions again, type [repeat]. For other questions, "
+	                 "type [other]. To go back, press Enter");
+	*choice = which == 1 ? CHOSE_REPEAT : which == 2 ? CHOSE_OTHER : CHOSE_NOTHING;
 	return st;
 }
 
@@ -115,17 +166,26 @@ static enum status make_ballot(struct manifest **out, const struct workspace *d,
                                struct fault *fault)
 {
 	struct refusal why = { "", "", 0 };
-	struct result *r = NULL;
+	struct next_changes changes = { .has_other_majority = { false } };
+	struct evening e = { .count = 0 };
+	const struct result *r = NULL;
 	enum choice choice = CHOSE_NOTHING;
-	enum status st = d->due.act == DUE_NOTHING ? result_new(&r, d->audit.election, false) : ST_OK;
+	enum status st = ST_OK;
 
-	if (st == ST_OK && (st = choose(&choice, r)) == ST_OK && choice == CHOSE_RUN_OFF)
+	if (d->due.act == DUE_NOTHING) {
+		if ((st = next_ballot_accept_doubts(d->audit.election, fault)) != ST_OK)
+			return st == ST_AGAIN ? ST_OK : st;
+		if ((st = evening_read(&e, role_program_files()->member, d->audit.election)) == ST_OK)
+			r = evening_open_vote(&e);
+	}
+	if (st == ST_OK && (st = choose(&choice, &changes, r)) == ST_OK && choice == CHOSE_RUN_OFF)
 		st = check_no_decision_is_approved(d, fault);
-	if (st == ST_OK && choice != CHOSE_NOTHING)
-		st = choice == CHOSE_RUN_OFF ? next_ballot_run_off(out, &why, r, number) :
-		     choice == CHOSE_REPEAT  ? next_ballot_repeat(out, &why, d->manifest, number) :
-		                               make_other(out, &why, d, number, fault);
-	result_free(r);
+	if (st == ST_OK && choice == CHOSE_RUN_OFF)
+		st = next_ballot_run_off(out, &why, r, d->manifest, &changes, number);
+	else if (st == ST_OK && choice != CHOSE_NOTHING)
+		st = choice == CHOSE_REPEAT ? next_ballot_repeat(out, &why, d->manifest, number) :
+		                              make_other(out, &why, d, number, fault);
+	evening_free(&e);
 	if (st == ST_OK && *out != NULL)
 		st = next_draft_check(*out, &why, role_program_files()->member);
 	if (st == ST_OK || st == ST_DENIED || fault->what[0] != '\0')

@@ -115,7 +115,10 @@ class Evening(Town):
         kiosk.terminal.type(code)
         if kiosk.sees("(Is this your ballot)|Question 1")[1]:   # it names a district
             kiosk.terminal.type("yes")
-        for line in choice, "next", "lock", "cast":
+        for mark in choice if isinstance(choice, tuple) else [choice]:   # one for each question
+            kiosk.terminal.type(mark)
+            kiosk.terminal.type("next")
+        for line in "lock", "cast":
             kiosk.terminal.type(line)
         self.slips.append(kiosk.sees(r"is ((?:\w{4}-){3}\w{4}).*?You have voted")[1])
         kiosk.terminal.type("done")

@@ -20,6 +20,7 @@
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/candidates.h"
 #include "tally-server/hosted/election/api/questions/meaning.h"
+#include "tally-server/hosted/election/api/run_off/link.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -299,6 +300,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 				meaning_check(f->a, i, &p->contest[p->contests - 1]);
 		}
 	f->is_retry = true;
+	run_off_link_name(p, f->a);
 	api_slate_apply(f->b, f->a, f->question_of);
 	f->b->lacks_vote = !form_has_vote(p);
 	if (f->b->lacks_vote) {   /* the rest can only be checked in an election with a contest */
@@ -627,6 +629,8 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	*out = (struct api_ballot){ .definition = NULL };
 	st = dir_has(&a->o->dir.work, API_FORM) ? define_form(out, a, is_test, fault) :
 	                                          define_questions(out, a, is_test, fault);
+	if (st == ST_OK && out->is_whole && !is_test)
+		st = run_off_link_define(&out->definition, a, fault);
 	out->is_whole = api_pictures_check(a) && out->is_whole;
 	if (st != ST_OK || out->definition == NULL ||
 	    (st = form_compile_text(&out->manifest, out->definition, strlen(out->definition),

@@ -2,8 +2,9 @@
  * api_copy.c: copies an election in the web console, by exporting it as JSON and importing that
  * into a draft.
  *
- * An export is {draft, pictures, form, list}. The form and the member list are files, each given as
- * {name, hex}. The list also has `decisions`: the organiser's choices on how to read it.
+ * An export is {draft, pictures, form, list, link}. The form and the member list are files, each
+ * given as {name, hex}. The list also has `decisions`: the organiser's choices on how to read it.
+ * Only a run-off has a link (run_off/link.h).
  */
 #include "tally-server/hosted/election/api/api_copy.h"
 
@@ -17,6 +18,7 @@
 #include "tally-server/hosted/election/api/api_sign_in.h"
 #include "tally-server/hosted/election/api/api_slate.h"
 #include "tally-server/hosted/election/api/api_state.h"
+#include "tally-server/hosted/election/api/run_off/link.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
 #include "tally-server/hosted/election/online/members/letters.h"
 #include "tally-server/hosted/election/online/members/sign_in.h"
@@ -256,13 +258,14 @@ static json_t *typed_question(const struct api *a, size_t index)
 }
 
 /* Adds the run-off for this question of the result, if it needs one. */
-static enum status add_run_off(json_t *questions, const struct api *a, const json_t *counted,
+static enum status add_run_off(json_t *out, const struct api *a, const json_t *counted,
                                size_t index, struct fault *fault)
 {
 	const json_t *asked = json_array_get(json_object_get(a->record, "ballot"), index);
-	json_t *typed;
+	json_t *questions = json_object_get(json_object_get(out, "draft"), "questions"), *typed;
 
-	if (api_number(counted, "tied_seats") == 0 && json_object_get(counted, "run_off") == NULL)
+	if ((api_number(counted, "tied_seats") == 0 && json_object_get(counted, "run_off") == NULL) ||
+	    !api_is(counted, "waits_for", ""))
 		return ST_OK;
 	typed = typed_question(a, MAX(index, api_number(asked, "draft_question")));
 	if (typed == NULL &&
@@ -271,28 +274,32 @@ static enum status add_run_off(json_t *questions, const struct api *a, const jso
 		fault_next(fault, "Copy the whole election, and upload a form with the run-off's names.");
 		return ST_PHASE;
 	}
-	json_append(questions, api_is(typed, "kind", "motion") ? json_deep_copy(typed) :
-	                                                         run_off_of(counted, typed));
+	run_off_link_add(json_object_get(out, "link"), index, counted,
+	                 json_append(questions, api_is(typed, "kind", "motion") ?
+	                                        json_deep_copy(typed) : run_off_of(counted, typed)));
 	json_decref(typed);
 	return ST_OK;
 }
 
 /* Reduces the draft to the run-off of one question or, with SIZE_MAX, to all run-offs. */
-static enum status export_run_off(json_t *draft, struct api *a, size_t index, struct fault *fault)
+static enum status export_run_off(json_t *out, struct api *a, size_t index, struct fault *fault)
 {
-	json_t *result = api_state_result(a), *counted;
+	json_t *result = api_state_result(a), *draft = json_object_get(out, "draft"), *counted;
+	const json_t *link = json_put(out, "link", run_off_link_new(a));
 	json_t *questions = json_put(draft, "questions", json_array());
 	enum status st = embargo_check_announced(&a->o->dir, fault);
 	size_t i;
 
 	json_array_foreach(json_object_get(result, "questions"), i, counted)
 		if (st == ST_OK && (index == SIZE_MAX || index == i))
-			st = add_run_off(questions, a, counted, i, fault);
+			st = add_run_off(out, a, counted, i, fault);
 	json_decref(result);
 	if (st == ST_OK && json_array_size(questions) == 0)
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	(void)json_object_del(draft, "message");
-	(void)json_object_del(draft, "description");
+	json_put(draft, "description",
+	         json_sprintf(words_in(json_text(draft, "language"), "The result of the first vote: %s"),
+	                      json_text(link, "url")));
 	json_put(draft, "title",
 	         json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
 	                      json_text(a->record, "title")));
@@ -353,7 +360,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 	if (api_query(a, "without_candidates")[0] != '\0')
 		drop_candidates(draft);
 	if (st == ST_OK && (run_off != SIZE_MAX || api_query(a, "all_run_offs")[0] != '\0'))
-		st = export_run_off(draft, a, run_off, fault);
+		st = export_run_off(out, a, run_off, fault);
 	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))
 		json_put(out, "form", stored_file(a, API_FORM, name));
 	json_put(out, "pictures", api_pictures_export(draft, a));
@@ -441,6 +448,8 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 		st = import_form(a, form, fault);
 	if (st == ST_OK && list != NULL)
 		st = import_list(a, list, fault);
+	if (st == ST_OK && json_object_get(all, "link") != NULL)
+		st = run_off_link_save(a, json_object_get(all, "link"), fault);
 	json_decref(all);
 	return st == ST_OK ? api_state_get(a, fault) : st;
 }

@@ -13,6 +13,7 @@
 #include "tally-server/hosted/election/api/api_files.h"
 #include "tally-server/hosted/election/api/api_paper.h"
 #include "tally-server/hosted/election/api/api_sign_in.h"
+#include "tally-server/hosted/election/api/run_off/link.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
 #include "tally-server/hosted/election/online/members/bounces.h"
@@ -353,6 +354,8 @@ enum status api_state_get(struct api *a, struct fault *fault)
 	json_put(election, "draft", json_incref(a->draft));
 	json_put(election, "problems", json_incref(a->problems));
 	json_put(election, "sign_in", api_sign_in_describe(a));
+	json_put(election, "run_off_of", run_off_link_describe(a, json_object_get(election, "result")));
+	copy_keys(election, json_object_get(a->request.head, "lookup"), ARGV("run_offs"));
 	json_put(election, "downloads", api_files_list(a));
 	return api_reply(a, API_OK, election, fault);
 }

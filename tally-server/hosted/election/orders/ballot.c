@@ -4,6 +4,7 @@
  */
 #include "tally-server/hosted/election/orders/order.h"
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/define/names.h"
 #include "common/ledger/amend.h"
 #include "common/text/bounded.h"
@@ -40,7 +41,8 @@ static enum status add(struct amendments *list, const struct manifest *m, struct
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
 	for (size_t i = 0; i < list->count; i++)
 		if (list->at[i].type == a.type && list->at[i].contest == a.contest &&
-		    list->at[i].option == a.option && list->at[i].kind == AMENDMENT_PLAIN)
+		    list->at[i].option == a.option &&
+		    (list->at[i].kind == AMENDMENT_PLAIN || list->at[i].kind == AMENDMENT_RUN_OFF))
 			return fault_set(fault, ST_DUPLICATE, "this was already requested for %s",
 			                 m->contests[a.contest].options[a.option].name.in[0]);
 	if (list->count == AMENDMENTS_MAX)
@@ -123,9 +125,9 @@ enum status order_correct(struct order_call *c, struct fault *fault)
 	                             WORDS("The correction is being published."));
 }
 
-/* Applies the pending tie decisions to c. Of the new ones, from index `first`, it drops those whose
- * option is already elected, and fails if an option can no longer win. */
-static enum status try_winners(struct amendments *list, size_t first, struct result_contest *c,
+/* Applies the pending lots and run-offs to r. Of the new ones, from index `first`, it drops those
+ * whose option is already elected, and fails if an option can no longer win. */
+static enum status try_winners(struct amendments *list, size_t first, struct result *r,
                                struct fault *fault)
 {
 	const size_t count = list->count;
@@ -133,20 +135,37 @@ static enum status try_winners(struct amendments *list, size_t first, struct res
 	list->count = first;
 	for (size_t i = 0; i < count; i++) {
 		const struct amendment a = list->at[i];
+		const bool is_lot = amendment_is_lot(&a);
 
-		if (!amendment_is_lot(&a) || a.contest != c->index || a.option >= c->contest->options_len)
+		if (!is_lot && a.kind != AMENDMENT_RUN_OFF)
 			continue;
-		if (i >= first && c->option[a.option].status == RESULT_TIED) {
-			list->at[list->count++] = a;
-		} else if (i >= first && c->option[a.option].status != RESULT_ELECTED) {
+		if (amendments_can_win(r, &a)) {
+			if (i >= first)
+				list->at[list->count++] = a;
+			if (result_decide(r, is_lot ? DECISION_LOT : DECISION_RUN_OFF, a.contest, a.option) !=
+			    ST_OK)
+				return api_no_memory(fault);
+		} else if (i >= first && r->contests[a.contest].option[a.option].status != RESULT_ELECTED) {
 			(void)fault_set(fault, ST_QUOTA, "after the other winners, no seat is left that %s can "
-			                "take", c->contest->options[a.option].name.in[0]);
+			                "take", r->manifest->contests[a.contest].options[a.option].name.in[0]);
 			fault_next(fault, "Check the number of winners, and the limits of their categories.");
 			return ST_QUOTA;
 		}
-		result_apply_lot(c, a.option);
 	}
 	return ST_OK;
+}
+
+static enum status refuse_winner(const struct result *r, const struct amendment *a,
+                                 struct fault *fault)
+{
+	const struct manifest_contest *c = &r->manifest->contests[a->contest];
+
+	if (a->kind != AMENDMENT_RUN_OFF)
+		return fault_set(fault, ST_PHASE, "%s is not tied with anybody",
+		                 c->options[a->option].name.in[0]);
+	return result_open_seats(&r->contests[a->contest]) == 0 ?
+	       fault_set(fault, ST_PHASE, "this question has no further open seat") :
+	       fault_set(fault, ST_FORMAT, "choose a candidate who can still be elected");
 }
 
 static enum status settle(const struct order_call *c, struct amendment a, struct fault *fault)
@@ -162,13 +181,11 @@ static enum status settle(const struct order_call *c, struct amendment a, struct
 	amendments_read(&list, &c->o->dir);
 	for (size_t i = 0; st == ST_OK && i < count; i++) {
 		a.option = (uint16_t)json_integer_value(json_array_get(winners, i));
-		if ((st = add(&list, r->manifest, a, fault)) == ST_OK &&
-		    !amendments_is_tied(r, a.contest, a.option))
-			st = fault_set(fault, ST_PHASE, "%s is not tied with anybody",
-			               r->manifest->contests[a.contest].options[a.option].name.in[0]);
+		if ((st = add(&list, r->manifest, a, fault)) == ST_OK && !amendments_can_win(r, &a))
+			st = refuse_winner(r, &a, fault);
 	}
 	if (st == ST_OK)
-		st = try_winners(&list, list.count - count, &r->contests[a.contest], fault);
+		st = try_winners(&list, list.count - count, r, fault);
 	result_free(r);
 	return st == ST_OK ? amendments_write(&list, &c->o->dir, fault) : st;
 }
@@ -194,8 +211,8 @@ static enum status check_seat(const struct amendments *list, const struct result
 	           fault_set(fault, ST_QUOTA, "too many requests are waiting for approval");
 }
 
-/* No decision elects somebody who missed the majority (protocol.md 8.10), so this publishes a
- * ruling for each winner. */
+/* Before format 10, no decision elects somebody who missed the majority, so this publishes a ruling
+ * for each winner. */
 static enum status fill_seats(const struct order_call *c, struct amendment a, struct fault *fault)
 {
 	const json_t *winners = json_object_get(c->keys, "winners");
@@ -205,10 +222,6 @@ static enum status fill_seats(const struct order_call *c, struct amendment a, st
 
 	if (a.contest >= c->chain.manifest->contests_len)
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
-	if (online_has_partners(c->o) && !c->chain.manifest->counts_again)
-		return fault_set(fault, ST_PHASE,
-		                 "the partners' servers stop after the result, so this "
-		                 "cannot be added to it");
 	if (result_new(&r, c->chain.election, false) != ST_OK)
 		return api_no_memory(fault);
 	amendments_read(&list, &c->o->dir);
@@ -229,26 +242,122 @@ enum status order_lot_check(struct order_call *c, struct fault *fault)
 	                                               "an answer is missing"));
 }
 
-enum status order_lot(struct order_call *c, struct fault *fault)
+/* --- this server's own run-offs (api.md 3.4) -------------------------------------------------- */
+
+static const json_t *run_offs_of(const struct order_call *c)
+{
+	return json_object_get(json_object_get(c->api->request.head, "lookup"), "run_offs");
+}
+
+/* Returns those of a run-off's winners for this question who have not got their seat yet, or NULL
+ * if it has no result for it. The caller releases the list. */
+static json_t *new_winners(const json_t *run_off, const struct result *r, uint16_t contest)
+{
+	struct amendment a = { .kind = AMENDMENT_RUN_OFF, .contest = contest };
+	const json_t *question, *winner;
+	json_t *found = NULL;
+	size_t i, k;
+
+	json_array_foreach(json_object_get(run_off, "questions"), i, question) {
+		if (api_number(question, "question") != contest || found != NULL ||
+		    json_object_get(question, "winners") == NULL)
+			continue;
+		found = json_array();
+		json_array_foreach(json_object_get(question, "winners"), k, winner) {
+			a.option = (uint16_t)json_integer_value(winner);
+			if (amendments_can_win(r, &a))
+				json_append(found, api_integer(a.option));
+		}
+	}
+	return found;
+}
+
+/* The first run-off that elected somebody decides, whoever the order names. Once one has been
+ * counted, no winner is taken on the organiser's word. Sets *own to it, if it is to be recorded. */
+static enum status check_own_run_offs(const json_t **own, struct order_call *c, bool is_run_off,
+                                      const struct result *r, struct fault *fault)
+{
+	json_t *winners = NULL, *run_off;
+	bool is_counted = false, is_same;
+	size_t i;
+
+	json_array_foreach(run_offs_of(c), i, run_off) {
+		if (json_array_size(winners) > 0)
+			break;
+		json_decref(winners);
+		winners = new_winners(run_off, r, (uint16_t)api_number(c->keys, "question"));
+		is_counted |= winners != NULL;
+		*own = json_array_size(winners) > 0 ? run_off : NULL;
+	}
+	is_same = json_equal(winners, json_object_get(c->keys, "winners"));
+	json_decref(winners);
+	if (*own != NULL ? is_run_off && is_same : !is_run_off || !is_counted)
+		return ST_OK;
+	if (*own != NULL) {
+		(void)fault_set(fault, ST_PHASE, "“%s” has already decided this", json_text(*own, "title"));
+		fault_next(fault, "Confirm its winners instead.");
+	} else {
+		(void)fault_set(fault, ST_PHASE, "the run-off on this server elected nobody else");
+		fault_next(fault, "Settle its tie first, or set up another run-off.");
+	}
+	return ST_PHASE;
+}
+
+/* Writes the decision's text, and makes it one of the kind run-off where the format has that. */
+static enum status describe(struct amendment *a, bool *is_ruling, struct order_call *c,
+                            const struct result *r, struct fault *fault)
 {
 	const bool is_run_off = strcmp(c->order->name, "run-off") == 0;
-	const bool is_seat = order_flag(c, "open_seat");
-	char reason[2 * LIMIT_REPORT_TEXT] = "";
-	enum status st;
+	const bool takes_seat = a->contest < r->contests_len && r->contests[a->contest].rule.is_format10
+	                        && manifest_allows_run_off(&r->manifest->contests[a->contest]);
+	char text[2 * LIMIT_REPORT_TEXT] = "";
+	const json_t *own = NULL;
+	enum status st = check_own_run_offs(&own, c, is_run_off, r, fault);
 
 	/* A ruling has no meaning but its text, so that must say who won. */
-	if (is_seat)
-		bounded_append(reason, sizeof(reason), " ", "%s",
+	if ((*is_ruling = !takes_seat && order_flag(c, "open_seat")))
+		bounded_append(text, sizeof(text), " ", "%s",
 		               is_run_off ? words_in(c->o->language, "Won the run-off.") :
 		                            words_in(c->o->language, "Won by lot."));
-	if (!is_seat || !api_is(c->keys, "reason", ""))
-		bounded_append(reason, sizeof(reason), " ", "%s",
+	if (own != NULL)
+		bounded_append(text, sizeof(text), " ",
+		               words_in(c->o->language, "The result of the run-off: %s"),
+		               json_text(own, "url"));
+	if (!api_is(own, "doubt", ""))
+		bounded_append(text, sizeof(text), " ", "%s",
+		               words_in(c->o->language, "That result is in doubt."));
+	if (text[0] == '\0' || !api_is(c->keys, "reason", ""))
+		bounded_append(text, sizeof(text), " ", "%s",
 		               reason_of(c, is_run_off ? WORDS("A run-off was held.") :
 		                                         WORDS("Lots were drawn.")));
-	if ((st = order_check_reason(c, reason, fault)) == ST_OK)
-		st = (is_seat ? fill_seats : settle)(c, amendment_of(c, TX_DECISION, reason), fault);
+	if (st != ST_OK || (st = order_check_reason(c, text, fault)) != ST_OK)
+		return st;
+	*a = amendment_of(c, TX_DECISION, text);
+	a->kind = takes_seat && is_run_off ? AMENDMENT_RUN_OFF : AMENDMENT_PLAIN;
+	(void)snprintf(a->run_off, sizeof(a->run_off), "%s", json_text(own, "fingerprint"));
+	return ST_OK;
+}
+
+enum status order_lot(struct order_call *c, struct fault *fault)
+{
+	struct amendment a = amendment_of(c, TX_DECISION, "");
+	bool is_ruling = false;
+	struct result *r;
+	enum status st;
+
+	if (online_has_partners(c->o) && !c->chain.manifest->counts_again &&
+	    !facts_is(&c->o->dir.work, FACT_TIED))
+		return fault_set(fault, ST_PHASE,
+		                 "the partners' servers stop after the result, so this "
+		                 "cannot be added to it");
+	if (result_new(&r, c->chain.election, false) != ST_OK)
+		return api_no_memory(fault);
+	st = describe(&a, &is_ruling, c, r, fault);
+	result_free(r);
+	if (st == ST_OK)
+		st = (is_ruling ? fill_seats : settle)(c, a, fault);
 	st = api_blame(c->api, "/winners", st == ST_QUOTA ? ST_LIMIT : st);
-	return order_confirm_request(c, st, is_run_off ?
+	return order_confirm_request(c, st, strcmp(c->order->name, "run-off") == 0 ?
 	                             WORDS("The run-off is being recorded in the result.") :
 	                             WORDS("The lot is being recorded in the result."));
 }

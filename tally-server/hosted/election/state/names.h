@@ -256,6 +256,7 @@
 #define STATE_TEST_CURRENT "test/current"   /* the working folder of the running test */
 #define STATE_MEETING_VIEW "chair/view"     /* a meeting's state for the API, once it starts */
 #define API_RECORD "election.json"   /* from the console: the started draft, minus personal data */
+#define API_RUN_OFF "run-off.json"   /* in a run-off: its link (api/run_off/link.h) */
 #define API_RESULT "outcome.json"   /* the result as the console shows it */
 /* In an election's folder: 1 if the other copy's files were kept, and that copy's server part. */
 #define MERGED_WITH "merged-with"

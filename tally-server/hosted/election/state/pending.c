@@ -10,7 +10,7 @@
 #include <string.h>
 
 /* A line of the amendments begins with the transaction type, or with STORED_KIND plus its kind. */
-enum { STORED_KIND = 255, LINE_BYTES = LIMIT_REPORT_TEXT + 64 };
+enum { STORED_KIND = 255, LINE_BYTES = LIMIT_REPORT_TEXT + 128 };
 enum { NOTE_WAIT_MIN = 60 };   /* a note that the nodes do not take must not prevent the deletion */
 enum { REQUEST = PENDING_EXTENSION | PENDING_CANCELLATION, CARD = PENDING_CODE | PENDING_REMOVAL };
 
@@ -98,15 +98,18 @@ void amendments_read(struct amendments *out, const struct election_dir *dir)
 	                     rest != NULL; out->count++) {
 		struct amendment *a = &out->at[out->count];
 		const unsigned long type = strtoul(line, &line, 10);
+		size_t len;
 
-		a->kind = type > STORED_KIND && type <= STORED_KIND + AMENDMENT_WINNER ?
+		a->kind = type > STORED_KIND && type <= STORED_KIND + AMENDMENT_RUN_OFF ?
 		              (enum amendment_kind)(type - STORED_KIND) :
 		              AMENDMENT_PLAIN;
 		a->type = type == TX_DECISION || a->kind >= AMENDMENT_DECLINE ? TX_DECISION : TX_NOTICE;
 		a->contest = (uint16_t)strtoul(line, &line, 10);
 		a->option = (uint16_t)strtoul(line, &line, 10);
 		a->asked = strtoull(line, &line, 10);
-		(void)snprintf(a->text, sizeof(a->text), "%s", line + (line[0] == ' '));
+		len = line[0] == ':' ? strcspn(++line, " ") : 0;   /* a run-off's fingerprint */
+		(void)snprintf(a->run_off, sizeof(a->run_off), "%.*s", (int)len, line);
+		(void)snprintf(a->text, sizeof(a->text), "%s", line + len + (line[len] == ' '));
 	}
 }
 
@@ -123,9 +126,10 @@ enum status amendments_write(const struct amendments *list, const struct electio
 	if ((st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
-		(void)fprintf(d.f, "%d %u %u %llu %s\n",
+		(void)fprintf(d.f, "%d %u %u %llu%s%s %s\n",
 		              a->kind != AMENDMENT_PLAIN ? STORED_KIND + (int)a->kind : (int)a->type,
-		              a->contest, a->option, (unsigned long long)a->asked, a->text);
+		              a->contest, a->option, (unsigned long long)a->asked,
+		              a->run_off[0] != '\0' ? ":" : "", a->run_off, a->text);
 	return draft_save(&d, &dir->work, STATE_AMENDMENTS, FILE_PRIVATE, fault);
 }
 

@@ -38,11 +38,12 @@ const struct pending_rule *pending_conflict(unsigned int waiting, enum pending_k
 enum { AMENDMENTS_MAX = 64 };
 
 enum amendment_kind {
-	AMENDMENT_PLAIN,      /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
+	AMENDMENT_PLAIN,      /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a lot. */
 	AMENDMENT_CORRECTION, /* a TX_NOTICE whose option may be AMEND_WHOLE */
 	AMENDMENT_DECLINE,    /* a TX_DECISION: a winner declines */
 	AMENDMENT_KEEP,       /* the same by a successor who keeps a later post */
-	AMENDMENT_WINNER      /* a TX_DECISION: who won a seat after a missed majority */
+	AMENDMENT_WINNER,     /* before format 10, a ruling on who won after a missed majority */
+	AMENDMENT_RUN_OFF     /* a TX_DECISION: the winner of a run-off */
 };
 
 struct amendment {
@@ -51,6 +52,7 @@ struct amendment {
 	uint16_t contest, option;      /* indices into the manifest */
 	uint64_t asked;                /* in minutes since 1970 */
 	char text[LIMIT_REPORT_TEXT + 1];
+	char run_off[65];              /* its fingerprint, or "" if it was held elsewhere */
 };
 
 struct amendments {
@@ -65,7 +67,7 @@ static inline bool amendment_is_lot(const struct amendment *a)
 
 static inline bool amendment_names_winner(const struct amendment *a)
 {
-	return amendment_is_lot(a) || a->kind == AMENDMENT_WINNER;
+	return amendment_is_lot(a) || a->kind >= AMENDMENT_WINNER;
 }
 
 void amendments_read(struct amendments *out, const struct election_dir *dir);

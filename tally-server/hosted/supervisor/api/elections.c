@@ -12,6 +12,7 @@
 #include "tally-server/hosted/election/hosted.h"
 #include "tally-server/hosted/election/route_table.h"
 #include "tally-server/hosted/supervisor/api/roles.h"
+#include "tally-server/hosted/supervisor/api/run_offs.h"
 #include "tally-server/hosted/supervisor/api/tokens.h"
 #include "tally-server/hosted/supervisor/copies/destination.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
@@ -393,6 +394,60 @@ static unsigned int pass_on_under_other_name(struct call *c, bool is_test, bool 
 	return status;
 }
 
+/* Sets c->lookup to the election's run-offs. Returns 0, or the HTTP status of an error response. */
+static unsigned int find_run_offs(struct call *c)
+{
+	json_t *election, *all = NULL;
+	unsigned int status = ask_state(c, &c->election);
+
+	if (!is_success(status))
+		return status;
+	election = json_loadb((const char *)c->response.body, c->response.len, 0, NULL);
+	status = run_offs_gather(&all, c, json_text(json_object_get(election, "state"), "fingerprint"));
+	c->lookup = json_pack("{so*}", "run_offs", all);
+	json_decref(election);
+	return status;
+}
+
+/* The run-offs have copies of the member list. A failure leaves them to their own deadline. */
+static void delete_run_offs(struct call *c, const json_t *all)
+{
+	const struct envelope response = c->response;
+	const struct record first = c->election;
+
+	c->response = (struct envelope){ 0 };
+	for (size_t i = 0; i < json_array_size(all); i++)
+		if (!json_is_true(json_object_get(json_array_get(all, i), "is_deleted")) &&
+		    lock(c, json_uint(json_array_get(all, i), "id")) == 0 && is_success(pass_on(c)) &&
+		    delegate_facts(c) != NULL) {
+			keep_facts(c, delegate_facts(c));
+			end_change(c, true, false);
+		}
+	envelope_free(&c->response);
+	c->response = response;
+	c->election = first;
+}
+
+/* Passes on a request whose answer depends on the election's run-offs. */
+static unsigned int pass_on_with_run_offs(struct call *c, bool is_deletion)
+{
+	unsigned int status = c->is_teller || !run_offs_exist(c) ? 0 : find_run_offs(c);
+	json_t *lookup = c->lookup;
+
+	if (status == 0)
+		status = pass_on(c);
+	c->lookup = NULL;
+	if (is_deletion && is_success(status))
+		delete_run_offs(c, json_object_get(lookup, "run_offs"));
+	json_decref(lookup);
+	return status;
+}
+
+static unsigned int describe(struct call *c)
+{
+	return pass_on_with_run_offs(c, false);
+}
+
 /* Handles POST /orders, an organiser's command to the election. In a draft, "start" and "test" both
  * run nodes, so ports are reserved for those nodes first. */
 static unsigned int give_order(struct call *c)
@@ -406,6 +461,8 @@ static unsigned int give_order(struct call *c)
 		return status;
 	if (c->is_teller)   /* nothing below may happen for an order that will be refused */
 		return pass_on(c);
+	if (strcmp(order, "run-off") == 0 || strcmp(order, "lot") == 0 || strcmp(order, "delete") == 0)
+		return pass_on_with_run_offs(c, strcmp(order, "delete") == 0);
 	if (strcmp(order, "replace-partner") == 0)
 		partner_formats_ask(c, json_text(c->json, "with"));
 	if (strcmp(order, "start") == 0)
@@ -661,6 +718,9 @@ unsigned int elections_create(struct call *c)
 	if (json_object_get(c->json, "copy_of") == NULL ||
 	    (status = export_from(c, &copy, source, records_kind(kind), query)) == 0)
 		status = create(c, records_kind(kind), &copy);
+	if (status == HTTP_CREATED && source != 0 &&
+	    (has_all_run_offs || json_object_get(c->json, "run_off") != NULL))
+		run_offs_add(c, (uint64_t)source, c->election.id);
 	json_decref(query);
 	envelope_free(&copy);
 	return status;

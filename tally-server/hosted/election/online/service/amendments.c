@@ -4,8 +4,10 @@
 #include "tally-server/hosted/election/online/service/amendments.h"
 
 #include "common/audit/run_off.h"
+#include "common/audit/succession/result_run_off.h"
 #include "common/explain/result_words.h"
 #include "common/ledger/amend.h"
+#include "common/text/hex.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
 #include "tally-server/hosted/election/online/service/notices.h"
@@ -24,10 +26,15 @@ enum amendment_kind amendments_next_kind(const struct election_dir *dir)
 	return list.count > 0 ? list.at[0].kind : AMENDMENT_PLAIN;
 }
 
-bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option)
+bool amendments_can_win(const struct result *r, const struct amendment *a)
 {
-	return contest < r->contests_len && option < r->contests[contest].contest->options_len &&
-	       r->contests[contest].option[option].status == RESULT_TIED;
+	const struct result_contest *c = a->contest < r->contests_len ? &r->contests[a->contest] : NULL;
+
+	if (c == NULL || a->option >= c->contest->options_len)
+		return false;
+	return c->option[a->option].status == RESULT_TIED ||
+	       (a->kind == AMENDMENT_RUN_OFF ? result_is_contender :
+	                                       result_is_equal_leader)(c, a->option);
 }
 
 bool amendments_is_winner(const struct result_contest *c, uint16_t option)
@@ -70,8 +77,8 @@ bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a
 
 static uint8_t kind_on_chain(const struct amendment *a)
 {
-	if (a->kind == AMENDMENT_WINNER)
-		return DECISION_OTHER;
+	if (a->kind >= AMENDMENT_WINNER)
+		return a->kind == AMENDMENT_WINNER ? DECISION_OTHER : DECISION_RUN_OFF;
 	if (a->type == TX_DECISION)
 		return amendment_is_lot(a) ? DECISION_LOT : DECISION_DECLINED;
 	return a->kind == AMENDMENT_CORRECTION ? NOTICE_CORRECTION : NOTICE_WITHDRAWAL;
@@ -94,9 +101,9 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 	struct result *r = NULL;
 	bool is_possible = online_phase(o) == (a->type == TX_NOTICE ? ONLINE_OPEN : ONLINE_FINAL);
 
-	if (is_possible && amendment_is_lot(a) &&
+	if (is_possible && (amendment_is_lot(a) || a->kind == AMENDMENT_RUN_OFF) &&
 	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
-		is_possible = amendments_is_tied(r, a->contest, a->option);
+		is_possible = amendments_can_win(r, a);
 	result_free(r);
 	return !is_possible || (a->type == TX_DECISION && awaited_is_refused(o)) ||
 	       clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
@@ -141,7 +148,7 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 		               "organiser's statement is: %s"), name, c->title.in[0], a->text);
 	} else {
 		(void)snprintf(text, ONLINE_TEXT,
-		               a->kind == AMENDMENT_WINNER ?
+		               a->kind >= AMENDMENT_WINNER ?
 		                   words_in(o->language, "The open seat in \"%s\" goes to %s.\n\n"
 		                                         "The organiser's statement is: %s\n\n") :
 		                   words_in(o->language, "The tie in \"%s\" was settled in favour of %s."
@@ -157,10 +164,14 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 static enum status propose(struct online *o, const struct amendment *a, struct fault *fault)
 {
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
+	uint8_t run_off[ELECTION_ID_BYTES];
+	const bool is_verified = hex_decode(run_off, sizeof(run_off), a->run_off,
+	                                    strlen(a->run_off)) == ST_OK;
 	const struct proposal_request r = {
 		.type = a->type, .text = a->text,
 		.details = { .kind = draft_kind_name(a->type, kind_on_chain(a)), .contest = c->id,
-		             .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id }
+		             .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id,
+		             .run_off = is_verified ? run_off : NULL }
 	};
 
 	return proposal_request(&o->conductor, &r, fault);

@@ -17,9 +17,9 @@ const char *amendments_order(const struct amendment *a);
 bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a);
 /* Returns the number of its notice or decision on the chain, or 0 if there is none. */
 size_t amendments_find(const struct election *e, const struct amendment *a);
-/* Is the option tied in the final result? */
-bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option);
-/* Has a decision named the option as the winner of a seat that the count left open? */
+/* Would this lot or run-off give its option a seat? */
+bool amendments_can_win(const struct result *r, const struct amendment *a);
+/* Has a ruling named the option as the winner of a seat that the count left open? */
 bool amendments_is_winner(const struct result_contest *c, uint16_t option);
 /* Returns the seats that a missed majority left open, less those whose winner was recorded. */
 uint32_t amendments_open_seats(const struct result_contest *c);

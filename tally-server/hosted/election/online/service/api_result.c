@@ -4,6 +4,7 @@
 #include "tally-server/hosted/election/online/service/api_result.h"
 
 #include "common/audit/run_off.h"
+#include "common/audit/succession/result_run_off.h"
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
 #include "common/explain/declaration_words.h"
@@ -194,6 +195,21 @@ static void put_run_off(json_t *question, const struct result_contest *c)
 	                   holders, "keeps_majority", next.keeps_majority));
 }
 
+/* What a run-off needs to name this post and its candidates (run-off.md 1.1). */
+static void put_ids(json_t *question, const struct result_contest *c)
+{
+	if (!c->rule.is_format10 || result_open_seats(c) == 0 || !result_is_current(c))
+		return;
+	json_put(question, "id", json_string(c->contest->id));
+	for (uint16_t i = 0; i < c->contest->sure_len; i++)
+		if (result_may_win_run_off(c, i))
+			json_put(json_array_get(json_object_get(question, "options"), i), "id",
+			         json_string(c->contest->options[i].id));
+	if (run_off_waits_for(c) != MANIFEST_NONE)
+		json_put(question, "waits_for",
+		         json_string(c->result->contests[run_off_waits_for(c)].contest->title.in[0]));
+}
+
 static json_t *decisions_of(const struct result_contest *c, struct result_locale l)
 {
 	const struct result_lines lines = { add_line, json_array() };
@@ -272,6 +288,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	                                        rule->seats > elected ? rule->seats - elected : 0));
 	put_tie(out, c);
 	put_run_off(out, c);
+	put_ids(out, c);
 	put_vacancies(out, c);
 	if (result_adopted_text(c, l) != NULL)
 		json_put(out, "adopted", json_string(result_adopted_text(c, l)));

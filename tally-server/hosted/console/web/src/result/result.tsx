@@ -15,7 +15,7 @@ import type { Delivery, Election, Members } from "../types.ts";
 import { Alert, Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { count, dateOf, momentOf, percent, say } from "../words.ts";
 import { OutcomeCard } from "./outcome.tsx";
-import { isOpen } from "./run_off.tsx";
+import { isOpen, RunOffLinks } from "./run_off.tsx";
 import { Winners } from "./winners.tsx";
 
 function headline({ phase, result }: Election): string {
@@ -174,9 +174,10 @@ function PersonalData({ store }: { store: Store }) {
           </p>
           {result?.questions?.some(isOpen) && (
             <p>
-              <b>{say("Set up any run-off first, because it needs the list.")}</b>
+              <b>{say("No run-off or lot can then fill the open seats.")}</b>
             </p>
           )}
+          {store.election.run_offs && <p>{say("The run-off's copy is deleted too.")}</p>}
           <Note>{stays}</Note>
         </OrderDialog>
       )}
@@ -277,6 +278,7 @@ export function Finished({ store }: { store: Store }) {
         )}
         <div class="stack">
           {url && <Share store={store} url={url} />}
+          <RunOffLinks election={election} />
           <NeverReached store={store} />
           <Downloads store={store} />
           <PaperCard store={store} />

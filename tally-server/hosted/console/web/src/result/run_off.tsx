@@ -2,14 +2,14 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import { Group, Text, Tick, toggled } from "../fields.tsx";
-import { useServer } from "../frame.tsx";
+import { linkTo, useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { create } from "../list.tsx";
 import { mistake } from "../refusal.ts";
 import { Approval } from "../running/orders.tsx";
 import type { Store } from "../store.ts";
 import type { Election, Outcome } from "../types.ts";
-import { Button, Failure, Note, Paragraphs } from "../ui.tsx";
+import { Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";
 
 export interface OutcomeProps {
@@ -58,9 +58,12 @@ function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
     return { order: way, question: index, winners, reason: reason.trim(), ...seat };
   };
   // The organiser may have added other candidates to the run-off's draft.
-  const names = missed
-    ? optionsOf(outcome).filter((o) => o.outcome === "not-elected" && !o.label)
-    : standing(outcome);
+  const most = Math.max(...standing(outcome).map((o) => o.votes ?? 0));
+  const names = !missed
+    ? standing(outcome)
+    : outcome.id
+      ? optionsOf(outcome).filter((o) => o.id && (!isLot || o.votes === most))
+      : optionsOf(outcome).filter((o) => o.outcome === "not-elected" && !o.label);
   return (
     <OrderDialog
       store={store}
@@ -71,7 +74,9 @@ function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
       <p>
         {isLot
           ? say("Draw the lot before witnesses first. It becomes part of the public result.")
-          : say("It becomes part of this election's public result.")}{" "}
+          : outcome.id
+            ? say("The public result will say that this was stated, not verified.")
+            : say("It becomes part of this election's public result.")}{" "}
         {say("This cannot be undone.")}
       </p>
       <Paragraphs texts={limitsOf(outcome)} />
@@ -118,6 +123,65 @@ export function RunOffButton(p: { store: Store; index?: number; label: string; n
   );
 }
 
+/** This server's run-offs for a question, with the winners who have not got their seat yet. */
+const runOffsOf = ({ store, outcome, index }: OutcomeProps) =>
+  (store.election.run_offs ?? []).flatMap((runOff) =>
+    runOff.questions
+      .filter(({ question }) => question === index)
+      .filter(() => !["cancelled", "failed"].includes(runOff.phase))
+      .map(({ winners }) => ({
+        ...runOff,
+        winners: winners?.filter((at) => outcome.options?.[at]?.id),
+      })),
+  );
+
+export const mayDraft = (p: OutcomeProps): boolean =>
+  isOpen(p.outcome) && !p.outcome.waits_for && runOffsOf(p).every((r) => r.winners?.length === 0);
+
+function Confirm(p: OutcomeProps & { winners: number[]; doubt: string | undefined }) {
+  const { run, isBusy, error } = useAction();
+  const { store, outcome, index, winners, doubt } = p;
+  const names = listOf(winners.map((at) => outcome.options?.[at]?.name ?? ""));
+  return (
+    <div class="tight">
+      <h3>{say("The run-off has elected %s.", names)}</h3>
+      {doubt && <p class="strong">{doubt}</p>}
+      {mayAmend(store.election) || !outcome.run_off ? (
+        <Button
+          id={`confirm-${index}`}
+          look="btn go"
+          isDimmed={isBusy}
+          act={() => run(() => store.order({ order: "run-off", question: index, winners }))}>
+          {say("Record the result")}
+        </Button>
+      ) : null}
+      <Approval election={store.election} />
+      <Failure error={error} />
+    </div>
+  );
+}
+
+/** The links between an election and its run-offs. */
+export function RunOffLinks({ election }: { election: Election }) {
+  const { run_offs: later = [], run_off_of: first } = election;
+  if (!first && later.length === 0) return null;
+  return (
+    <Card title={say("Run-off")}>
+      {first && (
+        <p>
+          <a href={first.url}>{say("This is the run-off of “%s”.", first.title)}</a>{" "}
+          {say("Record its winners in that election.")}
+        </p>
+      )}
+      {later.map(({ id, title }) => (
+        <a key={id} href={linkTo(id)}>
+          {title}
+        </a>
+      ))}
+    </Card>
+  );
+}
+
 export function OpenSeats(p: OutcomeProps) {
   const [way, setWay] = useState<Way | null>(null);
   const { election } = p.store;
@@ -136,6 +200,25 @@ export function OpenSeats(p: OutcomeProps) {
         <h3>{heading}</h3>
         <p>{say("You can record a lot or set up a run-off once the result is announced.")}</p>
       </div>
+    );
+  const own = runOffsOf(p);
+  const won = own.find(({ winners }) => winners?.length);
+  const coming = own.find(({ winners }) => !winners);
+  if (won?.winners)
+    return (
+      <div class="inset warn">
+        <Confirm {...p} winners={won.winners} doubt={won.doubt} />
+      </div>
+    );
+  if (coming || p.outcome.waits_for)
+    return (
+      <p class="inset warn">
+        {coming ? (
+          <a href={linkTo(coming.id)}>{say("“%s” will decide this.", coming.title)}</a>
+        ) : (
+          say("This waits for the run-off for “%s”.", p.outcome.waits_for ?? "")
+        )}
+      </p>
     );
   return (
     <div class="inset warn tight">
@@ -161,7 +244,7 @@ export function OpenSeats(p: OutcomeProps) {
           </div>
         )}
       </div>
-      {mayRecord && (
+      {mayRecord && own.length === 0 && (
         <Button id={`run-off-result-${p.index}`} look="word" act={() => setWay("run-off")}>
           {say("Enter the result of the run-off")}
         </Button>

@@ -4,7 +4,7 @@ import type { Store } from "../store.ts";
 import { Button, Card, Paragraphs } from "../ui.tsx";
 import { say } from "../words.ts";
 import { DeclineDialog } from "./decline.tsx";
-import { isOpen, mayAmend, RunOffButton } from "./run_off.tsx";
+import { mayAmend, mayDraft, RunOffButton } from "./run_off.tsx";
 
 export function Winners({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
@@ -13,7 +13,8 @@ export function Winners({ store }: { store: Store }) {
   const winners = posts.flatMap(({ question, text: post, winners: own }) =>
     own.map((winner) => ({ ...winner, question, post })),
   );
-  const open = result?.held_until ? 0 : (result?.questions?.filter(isOpen).length ?? 0);
+  const questions = result?.held_until ? [] : (result?.questions ?? []);
+  const open = questions.filter((outcome, index) => mayDraft({ store, outcome, index })).length;
   const mayDecline =
     mayAmend(store.election) && !isDeleted && !result?.held_until && !state?.proposal;
   return (
