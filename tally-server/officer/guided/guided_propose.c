@@ -42,6 +42,7 @@ static const struct topic TOPICS[] = {
 	{ TX_DECISION, "other", WORDS("Something else was decided"), false, false, false },
 	/* Last, so that the numbers that people type for the others stay the same. */
 	{ TX_CANCEL, NULL, WORDS("The opening time or another rule is wrong"), false, false, false },
+	{ TX_DECISION, "run-off", WORDS("A run-off was held as another election"), true, true, true },
 };
 enum { MINUTES_MAX = 7 * 24 * 60 };
 enum { TOPICS_LEN = sizeof(TOPICS) / sizeof(TOPICS[0]) };
@@ -67,6 +68,8 @@ static bool is_possible_now(const struct workspace *d, const struct topic *t)
 	election_day(d->audit.election, &day);
 	return check_is_of_phase(d->manifest, t->type, d->params->phase) &&
 	       (t->type != TX_EXTEND || day.closes != 0) &&
+	       (t->kind == NULL || strcmp(t->kind, "run-off") != 0 ||
+	        d->manifest->format >= MANIFEST_FORMAT_10) &&
 	       (!is_naming(t) || (can_name && d->params->phase < PHASE_OPEN));
 }
 
