@@ -3,9 +3,9 @@
  */
 #include "common/member/evening.h"
 
+#include "common/audit/succession/result_run_off.h"
 #include "common/base/alloc.h"
 #include "common/define/vote_number.h"
-#include "common/explain/declaration.h"
 #include "common/member/next_ballot.h"
 #include "common/office/office.h"
 #include "common/transport/network/votes.h"
@@ -49,7 +49,7 @@ enum status evening_read(struct evening *out, const struct member *m, const stru
 		first--;
 	for (size_t i = first == 0 ? 0 : count - 1; st == ST_OK && i < count; i++)
 		if ((st = result_new(&out->vote[out->count++], all[i], false)) == ST_OK && first == 0)
-			st = declare_evening(out->vote, out->count);
+			st = result_follow_run_off(out->vote, out->count);
 	return st;
 }
 
