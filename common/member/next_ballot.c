@@ -3,12 +3,11 @@
  */
 #include "common/member/next_ballot.h"
 
-#include "common/audit/result_doubt.h"
 #include "common/audit/succession/result_run_off.h"
 #include "common/define/jnode.h"
 #include "common/define/vote_number.h"
 #include "common/desk/talk.h"
-#include "common/explain/result_words.h"
+#include "common/explain/declaration_words.h"
 #include "common/prompt/answer.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -526,25 +525,18 @@ void next_ballot_print_changes(const struct manifest *draft)
 enum status next_ballot_accept_doubts(const struct election *e, struct fault *fault)
 {
 	const struct result_locale l = { 0, words_user_language() };
-	struct hall_entries found;
 	bool accepts = true;
 	struct result *r;
 	enum status st = ST_OK;
 
 	if (result_new(&r, e, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		hall_findings(&found, e, c->index);
-		if (c->is_annulled || (found.leading != FINDING_DIFFER && !result_surplus_may_decide(c)))
-			continue;
-		talk_say(TALK_STOP,
-		         found.leading == FINDING_DIFFER ?
-		             WORDS("“%s” is in doubt: the papers differ.") :
-		             WORDS("“%s” is in doubt: extra ballots could have decided it."),
-		         result_title(c, l).text);
-		accepts = false;
-	}
-	if (!accepts) {
+	if (declare_all(r).state == DECLARED_IN_DOUBT) {
+		talk_say(TALK_STOP, "%s", declared_alarm(r, l.tag).text);
+		for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++)
+			if (declare(c).state == DECLARED_IN_DOUBT)
+				talk_say(TALK_LIST, "%s: %s", result_title(c, l).text,
+				         declared_note(c, l.tag).text);
 		talk_say(TALK_PLAIN, "Once another vote follows, this one can no longer be annulled. Check "
 		                     "the leftover cards now. To annul it, the organiser types: more");
 		st = answer_word(&accepts, "To let this result stand despite the doubt, type [accept]. To "

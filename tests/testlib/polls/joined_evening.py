@@ -41,6 +41,7 @@ class Evening(Town):
             self.organiser.answers["First trustee"] = self.organiser.name
         for person in self.organiser, *self.trustees:
             person.answers["How many members signed"] = lambda: str(len(self.cast))
+            person.answers["type accept"] = "accept"   # a late member can put a tie in doubt
 
     def print_pack(self):
         path = re.findall(r"^(/.*cards\.pdf)$", self.organiser.screen, re.M)[-1]
