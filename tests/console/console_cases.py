@@ -129,16 +129,17 @@ def the_start_is_at_most_30_actions_from_the_login(o):
 def polling_shows_votes_and_does_not_disturb_typing(o):
     o.sees("Voting open", ".head")
     o.origin = f"http://committee-election-2027.localhost:{o.server.port}"
-    o.sees("If fewer than 5 members vote, there is no result.")
+    o.sees("8 more needed for the quorum")
     o.turn_to("members")
     o.fill("f-search", "Łukasz Wiś")
     o.sees("1 member found.")
+    o.browser.run("performance.clearResourceTimings()")
     for first, last in o.batches:
         vote(o.server, o.origin, {code_of(o.server, ADDRESSES[i]): CHOICES[i]
                                   for i in range(first, last)})
         if last < len(CHOICES):
             o.pass_minutes(5 * 60)
-    o.sees("1 member found.")
+    o.browser.wait("performance.getEntries().some((e) => e.name.includes('/members?'))")
     o.browser.type("n")
     expect((o.focused(), o.value("f-search")), ("f-search", "Łukasz Wiśn"), "the search")
     o.press("correct")   # the alert's button forgets the search

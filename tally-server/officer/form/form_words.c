@@ -32,7 +32,7 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	{ WORDS("Votes have a weight"), WORDS("no"),
 	  "~" WORDS("yes: for example, by shares held.  The weight of each vote is public") },
 	{ WORDS("Voters may change their vote"), WORDS("no"), "~" WORDS("yes: the last vote counts") },
-	{ WORDS("Fewest votes that are shown"), "10",
+	{ WORDS("Fewest votes that are shown"), "",
 	  "~" WORDS("A district with fewer votes is counted together with the first district. With "
 	            "fewer votes in all, no result is published") },
 	{ WORDS("Minutes to finish after the close"), "30",

@@ -186,7 +186,7 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	if (*is_right)
 		return ST_OK;
 	f->plan.rehearsal = f->plan.rehearsal || opt.rehearse;
-	if (f->plan.publish_min == 0)
+	if (f->plan.publish_min == 0 && !f->is_file)
 		f->plan.publish_min = PAGES_USUAL_MINIMUM;
 	form_complete(f);
 	return form_confirm(f, is_right);

@@ -226,7 +226,23 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 		               "result page does not find exactly that number, tell the same people."));
 }
 
-/* A member's original address gets a copy, because the organiser may have redirected the mail. */
+/* The organiser may have redirected a member's mail, so the first address is warned once more. It
+ * may also be a stranger's, and so does not learn whether the member voted. */
+static enum status tell_first_address(const struct reissue *r, size_t index, const char *address,
+                                      const char *result, struct fault *fault)
+{
+	const struct online *o = r->o;
+	char warning[ONLINE_TEXT], all[QUEUE_TEXT_BYTES];
+
+	(void)snprintf(warning, sizeof(warning), words_in(o->language, "The email address of %s was "
+	               "changed during this election, and the voting code went to the new address. If "
+	               "you are this member and did not ask for that, tell %s and somebody else who "
+	               "oversees this election."), members_name(&r->delivery.members.at[index]),
+	               o->answer[ANSWER_ORGANISER]);
+	(void)snprintf(all, sizeof(all), "%s\n\n%s", result, warning);
+	return queue_notice(&o->dir, FORMAT("over-listed-%zu", index + 1), address, all, fault);
+}
+
 enum status personal_tell_result(const struct online *o, char own[static ONLINE_TEXT],
                                  const char *text, struct fault *fault)
 {
@@ -256,7 +272,7 @@ enum status personal_tell_result(const struct online *o, char own[static ONLINE_
 			st = queue_for_member(&o->dir, "result", i + 1, to, all, fault);
 		if (st == ST_OK && interventions_listed_address(listed, o, i + 1) &&
 		    strcasecmp(listed, to) != 0)
-			st = queue_notice(&o->dir, FORMAT("over-listed-%zu", i + 1), listed, all, fault);
+			st = tell_first_address(&r, i, listed, text, fault);
 	}
 	st = queue_end_mailing(&o->dir, st, fault);
 	reissue_close(&r);
