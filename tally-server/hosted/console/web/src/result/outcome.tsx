@@ -134,7 +134,7 @@ export function OutcomeCard(p: OutcomeProps) {
         {outcome.previous?.map((earlier, i) => (
           <details key={i}>
             <summary id={`count-${p.index}-${i}`}>
-              {say("Count %u, before a winner declined", i + 1)}
+              {say("Count %u, which a later one replaced", i + 1)}
             </summary>
             <Tally outcome={earlier} kind={kind} />
           </details>
