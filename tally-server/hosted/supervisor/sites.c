@@ -75,11 +75,13 @@ enum status sites_publish(const struct dir *home, const struct record *r, struct
 {
 	const struct dir site = folders_site(home, r->name);
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, r->id);
+	/* Its own `result` is empty, so a mirror of that would remove pages that are being served. */
+	const bool is_meeting = dir_has(&election, LAYOUT_RESULTS "/" LAYOUT_RESULT);
 	enum status st;
 
 	if ((st = dir_make(&site, fault, ".", FILE_PUBLIC)) != ST_OK ||
 	    (st = folders_make_election(home, r->id, fault)) != ST_OK ||
-	    (st = mirror(&site, &election, LAYOUT_RESULT, fault)) != ST_OK ||
+	    (!is_meeting && (st = mirror(&site, &election, LAYOUT_RESULT, fault)) != ST_OK) ||
 	    (st = mirror_votes(&site, &election, fault)) != ST_OK ||
 	    (st = mirror(&site, &election, LAYOUT_STATUS, fault)) != ST_OK ||
 	    (dir_has(&election, LAYOUT_PUBLIC "/" PEER_FILE) &&
