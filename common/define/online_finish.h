@@ -8,11 +8,10 @@
 #include "common/define/manifest.h"
 
 /* One minute less than the nodes allow, so that a gateway can deliver its last ballot and its
- * report in time. It is 0 without a closing time. */
+ * report in time. */
 static inline uint32_t online_finish_minutes(const struct manifest *m)
 {
-	return manifest_keeps_hours(m) && m->day.closes != 0 && m->day.finish_minutes > 0 ?
-	       m->day.finish_minutes - 1 : 0;
+	return manifest_keeps_hours(m) && m->day.finish_minutes > 0 ? m->day.finish_minutes - 1 : 0;
 }
 
 #endif

@@ -37,8 +37,8 @@ static void say(struct terms *t, const char *what, const char *format, ...)
 static void say_hours(struct terms *t, const struct manifest *m)
 {
 	const char *l = t->language, *what = words_in(l, "Voting");
-	const uint32_t finish = manifest_is_remote(m) && m->day.closes != 0 ?
-	                        online_finish_minutes(m) : m->day.finish_minutes;
+	const uint32_t finish = manifest_is_remote(m) ? online_finish_minutes(m) :
+	                                                m->day.finish_minutes;
 	char opens[CLOCK_TEXT_BYTES], closes[CLOCK_TEXT_BYTES];
 
 	clock_format_here(opens, m->day.opens);

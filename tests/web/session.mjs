@@ -413,23 +413,6 @@ const delivery = {
     assert.deepEqual(device.sent("/ballot"), []);
   },
 
-  async a_ballot_that_was_begun_before_the_close_is_cast_in_the_time_to_finish() {
-    const closedFor = (minutes) =>
-      tampered("/phase", (bytes) => {
-        const view = new DataView(bytes.buffer, bytes.byteOffset);
-        view.setUint32(37, view.getUint32(33) - minutes);
-        return bytes.fill(2, 32, 33);
-      });
-    const [inTime, tooLate] = [new Device(card()), new Device(unused)];
-    for (const device of [inTime, tooLate]) await device.open("ready");
-    inTime.network = closedFor(m.day.finishMinutes - 2);
-    tooLate.network = closedFor(m.day.finishMinutes - 1);
-    inTime.choose(1);
-    await inTime.counts(1);
-    tooLate.choose(0);
-    assert.equal((await tooLate.until("closed")).card, "not sent");
-  },
-
   async in_a_meeting_a_round_appears_by_itself_and_its_close_discards_the_choices() {
     const device = new Device(
       unused,

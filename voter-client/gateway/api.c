@@ -112,20 +112,17 @@ static enum polls polls_of(enum gateway_state state)
 
 static struct api_reply get_phase(const struct gateway *g)
 {
-	struct election_day day = { .closes = 0 };
 	enum polls polls = g->is_cancelled ? POLLS_CANCELLED : polls_of(g->state);
 	uint8_t out[41];
 	struct writer w;
 
-	if (gateway_election(g) != NULL)
-		election_day(gateway_election(g), &day);
 	if (polls == POLLS_OPEN && intake_is_closed_to_members(g))
 		polls = POLLS_CLOSED;
 	writer_init(&w, out, sizeof(out));
 	writer_bytes(&w, g->c.manifest->election_id, 32);
 	writer_u8(&w, (uint8_t)polls);
 	writer_u32(&w, (uint32_t)relay_minute(g->relay));
-	writer_u32(&w, election_members_close(&day));
+	writer_u32(&w, intake_closes(g));
 	return success(out, w.pos);
 }
 

@@ -77,18 +77,26 @@ bool intake_is_closed_to_members(const struct gateway *g)
 	return day.members_close < day.closes && relay_minute(g->relay) >= day.members_close;
 }
 
+uint32_t intake_closes(const struct gateway *g)
+{
+	struct election_day day = { .closes = 0 };
+
+	if (gateway_election(g) != NULL)
+		election_day(gateway_election(g), &day);
+	return day.closes == 0 && online_finish_minutes(g->c.manifest) > 0 ?
+	       (uint32_t)day.close_time : election_members_close(&day);
+}
+
 bool intake_is_finishing(const struct gateway *g)
 {
 	const struct election *e = gateway_election(g);
 	const uint32_t minutes = online_finish_minutes(g->c.manifest);
-	struct election_day day;
 
 	/* Once the report has been drawn up, a clock that is set back must not admit more ballots. */
 	if (e == NULL || minutes == 0 || g->is_cancelled || g->closing != NULL ||
 	    (election_phase(e) != PHASE_OPEN && election_phase(e) != PHASE_CLOSED))
 		return false;
-	election_day(e, &day);
-	return relay_minute(g->relay) < (uint64_t)election_members_close(&day) + minutes;
+	return relay_minute(g->relay) < (uint64_t)intake_closes(g) + minutes;
 }
 
 static enum status check_roll(const struct election *e, uint32_t *voter, const struct ballot *b)

@@ -23,6 +23,9 @@ struct upload {
 void intake_ballots(struct gateway *g, struct upload *uploads, size_t len);
 /* Has the members' deadline passed, while tellers may still type paper ballots? */
 bool intake_is_closed_to_members(const struct gateway *g);
+/* The members' deadline, from which the time to finish runs; 0: none yet. Without a closing time,
+ * that is the time of `close`. */
+uint32_t intake_closes(const struct gateway *g);
 /* May members who began in time still cast? The close-of-poll report waits until they may not. */
 bool intake_is_finishing(const struct gateway *g);
 

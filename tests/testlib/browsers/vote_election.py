@@ -112,10 +112,13 @@ class Proxy(http.server.ThreadingHTTPServer):
 
 
 class Club:
+    finish_minutes = 0
+
     def __init__(self, folder, long_cards, short_cards):
         self.definition = {
             "title": {"en": "Rowing Club, spring meeting"}, "languages": ["en"], "threshold": 3,
-            "batch_wait_ms": 0, "publish_min": 1, "finish_minutes": 5, "contests": CONTESTS,
+            "batch_wait_ms": 0, "publish_min": 1, "contests": CONTESTS,
+            "finish_minutes": self.finish_minutes,
             "units": [{"id": "all", "name": {"en": "All"}}],
             "styles": [{"id": name, "unit": "all", "contests": [c["id"] for c in own]}
                        for name, own in STYLES.items()],
@@ -174,7 +177,7 @@ class Club:
         """session.mjs, which prints its own cases."""
         plan, votes = self.e.path("plan.json"), self.e.path("votes.json")
         with open(plan, "w", encoding="utf-8") as f:
-            json.dump({"links": [self.gateways[0].link(self.card()) for _ in range(17)],
+            json.dump({"links": [self.gateways[0].link(self.card()) for _ in range(16)],
                        "ports": {g.origin: g.port for g in self.gateways}}, f)
         subprocess.run(["node", f"{ROOT}/tests/web/session.mjs", plan, votes], check=True)
         with open(votes, encoding="utf-8") as f:

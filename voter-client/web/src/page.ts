@@ -10,6 +10,7 @@ import { SHARED, TELLERS } from "./link.ts";
 import { afterPictures } from "./picture_loader.ts";
 import { logo, showsName } from "./pictures.ts";
 import { MINUTE_MS } from "./polls.ts";
+import type { Polls } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
 import { viewOf } from "./view.ts";
@@ -81,12 +82,23 @@ function whoseTurn(): HTMLElement[] {
   return [el("p", { id: "turn", role: "status" }, cardName(turn.card, turn.cards, owner))];
 }
 
-function closingNotice(): string {
+/** The election, while a ballot is being filled in near or after its close. */
+function closingPolls(): Polls | null {
   const polls = tab.session?.polls ?? null;
-  return polls !== null && hasBallot() && polls.msLeft <= WARNING_MS
-    ? say("Voting closes at %s. Cast your vote now.", timeOf(polls.closes * MINUTE_MS))
-    : "";
+  return polls !== null && hasBallot() && polls.msLeft <= WARNING_MS ? polls : null;
 }
+
+function closingNotice(): string {
+  const polls = closingPolls();
+  if (polls === null) return "";
+  if (polls.hasFinished) return say("Voting has closed");
+  return polls.isFinishing
+    ? say("You have until %s to finish. Cast your vote now.", timeOf(polls.finishes * MINUTE_MS))
+    : say("Voting closes at %s. Cast your vote now.", timeOf(polls.closes * MINUTE_MS));
+}
+
+/** Voting may have been extended since the page last asked. */
+const refreshClosing = (): void => void closingPolls()?.status().then(showNotice);
 
 const idleNotice = (): string | null =>
   tab.station?.clearsSoon === true && FILLING.includes(screen.name)
@@ -181,7 +193,9 @@ for (const input of ["pointerdown", "keydown", "input", "wheel"])
   addEventListener(input, () => tab.touch(), { capture: true, passive: true });
 addEventListener("online", () => tab.meeting?.wake());
 document.addEventListener("visibilitychange", () => {
-  if (!document.hidden) tab.meeting?.wake();
+  if (document.hidden) return;
+  tab.meeting?.wake();
+  refreshClosing();
 });
 addEventListener("beforeunload", (event) => {
   if (UNSAFE_TO_LEAVE.includes(screen.name)) event.preventDefault();
@@ -191,4 +205,5 @@ main.addEventListener("keydown", (event) => {
   if (event.repeat && event.key === "Enter") event.preventDefault();
 });
 setInterval(showNotice, 5000);
+setInterval(refreshClosing, MINUTE_MS / 2);
 restart();

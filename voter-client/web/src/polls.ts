@@ -75,11 +75,19 @@ export class Polls {
     return this.closes === 0 ? Infinity : this.closes * MINUTE_MS - now;
   }
 
-  /** Whether the time to finish a ballot after the close is running: remote.md 3.7. */
+  /** The minute at which gateways stop taking ballots: remote.md 3.7. */
+  get finishes(): number {
+    return this.closes + Math.max(this.m.day.finishMinutes - 1, 0);
+  }
+
+  /** Whether that minute has surely come. msLeft can be up to a minute short. */
+  get hasFinished(): boolean {
+    return -this.msLeft >= (this.finishes - this.closes + 1) * MINUTE_MS;
+  }
+
+  /** Whether the time to finish a ballot after the close is running. */
   get isFinishing(): boolean {
-    const finishMs = (this.m.day.finishMinutes - 1) * MINUTE_MS;
-    // msLeft can be up to a minute short.
-    return finishMs > 0 && this.msLeft <= 0 && -this.msLeft < finishMs + MINUTE_MS;
+    return this.finishes > this.closes && this.msLeft <= 0 && !this.hasFinished;
   }
 
   /** The polls' status. It is "open" if any gateway says so, since a single gateway may be behind

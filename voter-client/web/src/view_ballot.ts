@@ -63,10 +63,11 @@ const warnings = ({ m, gateways }: Polls): Child[] => [
   plainHttp(gateways.origins[0] ?? ""),
 ];
 
-function closingTime({ closes }: Polls): Child {
+/** Once a voter's time to finish has begun, the notice above the page says when that ends. */
+function closingTime(s: Session, { closes, msLeft }: Polls): Child {
+  if (closes === 0 || !s.isOpen || (s.voter !== null && msLeft <= 0)) return null;
   const ms = closes * MINUTE_MS;
-  const text = say("Voting closes on %s at %s.", dateOf(ms), timeOf(ms));
-  return closes === 0 ? null : el("p", { class: "deadline" }, text);
+  return el("p", { class: "deadline" }, say("Voting closes on %s at %s.", dateOf(ms), timeOf(ms)));
 }
 
 export const paperNote = (m: Manifest): Child =>
@@ -77,7 +78,7 @@ export const paperNote = (m: Manifest): Child =>
 /** The one screen before the first question. `entry` asks for a code, if the link had none. */
 const startPage = (s: Session, polls: Polls, entry: Child[], start: () => unknown): View => ({
   body: [
-    el("div", {}, heading(named(polls.m.title)), s.isOpen ? closingTime(polls) : null),
+    el("div", {}, heading(named(polls.m.title)), closingTime(s, polls)),
     ...warnings(polls),
     ...entry,
     ...(s.turn === null ? [secrecy(polls.m)] : meetingTrust(polls.m)),
