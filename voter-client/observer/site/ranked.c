@@ -96,7 +96,7 @@ void site_ranked(const struct site *s, const struct result_contest *c)
 {
 	html(s, "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"");
 	html_text(s, c->has_pairs ? words_in(s->tag, "Comparisons") : words_in(s->tag, "Rounds"));
-	html(s, "\"><table class=\"rounds\">\n<caption>");
+	html_format(s, "\"><table class=\"rounds%s\">\n<caption>", c->has_rounds ? " wraps" : "");
 	html_text(s, result_table_caption(c, site_locale(s)));
 	html(s, "</caption><thead><tr data-fact=\"columns\"><th scope=\"col\">");
 	html_text(s, words_in(s->tag, "Choice"));

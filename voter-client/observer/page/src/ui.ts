@@ -85,17 +85,17 @@ export class Checker {
     });
     form.addEventListener("submit", (event) => {
       event.preventDefault();
-      this.check();
+      void this.check();
     });
     if (this.embedded !== null)
       this.chosen.textContent = say("or leave this empty, to check the archive inside this page");
     this.place.replaceChildren(form, this.status);
   }
 
-  /** Fetches the archive beside the page, if served over HTTP and small enough. */
-  private async fetchArchive(): Promise<File | null> {
+  /** Fetches the archive beside the page, if served over HTTP and at most this large. */
+  private async fetchArchive(maxBytes: number): Promise<File | null> {
     if (!location.protocol.startsWith("http")) return null;
-    const method = this.page.bytes > UNASKED_BYTES ? "HEAD" : "GET";
+    const method = this.page.bytes > maxBytes ? "HEAD" : "GET";
     // Revalidating is not enough: a server that compares dates may miss a replaced archive.
     const blob = await fetch(ARCHIVE, { method, cache: "no-store" })
       .then((response) => (response.ok ? response.blob() : null))
@@ -114,7 +114,7 @@ export class Checker {
     const typed = typedOf(this.page.fingerprint);
     if (!this.page.hasResult || typeof typed === "number") return;
     const began = Date.now();
-    const file = this.embedded ?? (await this.fetchArchive());
+    const file = this.embedded ?? (await this.fetchArchive(UNASKED_BYTES));
     if (file === null) return;
     if (this.page.bytes * ownVote() <= UNASKED_BYTES) await this.loadEarlier();
     this.start(await this.prepare(), [file], typed, began);
@@ -144,19 +144,21 @@ export class Checker {
     this.end();
   }
 
-  private check(): void {
+  /** Without a chosen file, it checks the page's own archive. */
+  private async check(): Promise<void> {
     const typed = typedOf(this.print.value);
-    const files = this.files.length === 0 && this.embedded !== null ? [this.embedded] : this.files;
-    if (files.length === 0) {
-      this.ask(
-        say("Which archive?"),
-        say("Choose the file election.kalpis, or drop it above."),
-      );
-    } else if (typeof typed === "number") {
+    if (typeof typed === "number") {
       this.ask(
         say("That is not a fingerprint."),
         say("It should have 64 characters, from 0 to 9 and a to f. You typed %s.", typed),
       );
+      return;
+    }
+    this.status.replaceChildren(say("Checking"));
+    const own = this.files.length > 0 ? null : this.embedded ?? (await this.fetchArchive(Infinity));
+    const files = own === null ? this.files : [own];
+    if (files.length === 0) {
+      this.ask(say("Which archive?"), say("Choose the file election.kalpis, or drop it above."));
     } else {
       const began = Date.now();
       Promise.all([this.prepare(), this.loadEarlier()]).then(
