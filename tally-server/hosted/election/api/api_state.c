@@ -367,8 +367,8 @@ static bool matches(const struct member *who, const char *words)
 {
 	char word[FOLD_BYTES];
 
-	for (size_t len; *(words += strspn(words, " ")) != '\0'; words += len) {
-		memcpy(word, words, len = strcspn(words, " "));
+	for (size_t len; *(words += strspn(words, " ,")) != '\0'; words += len) {
+		memcpy(word, words, len = strcspn(words, " ,"));
 		word[len] = '\0';
 		if (!search_contains(who->address, word) && !search_contains(who->label, word) &&
 		    !search_contains(who->name, word) && !search_contains(who->identifier, word))
@@ -386,13 +386,14 @@ static json_t *member_of(const struct api *a, const struct delivery *d, size_t i
 
 	if (d->state[i] == DELIVERY_REFUSED && !has_bounced)
 		queue_failure_get(&failure, &a->o->dir, FORMAT("code-%zu", i + 1));
-	return json_pack("{so so so so ss so* so* so* so*}", "member", api_integer(i + 1), "name",
+	return json_pack("{so so so so ss so* so* so* so* so*}", "member", api_integer(i + 1), "name",
 	                 api_string(who->name), "address", api_string(who->address), "label",
 	                 api_string(who->label), "delivery", delivery_state_name(d->state[i]), "reason",
 	                 failure.tries > 0 || has_bounced ? api_string(failure.reason) : NULL,
 	                 "has_bounced", has_bounced ? json_true() : NULL, "identifier",
 	                 members_signs_in(who) ? api_string(who->identifier) : NULL, "postal",
-	                 who->postal[0] != '\0' ? api_string(who->postal) : NULL);
+	                 who->postal[0] != '\0' ? api_string(who->postal) : NULL, "is_leaving",
+	                 d->state[i] != DELIVERY_REMOVED && delivery_ends(d, i) ? json_true() : NULL);
 }
 
 /* Returns one page of the matching members. It never says who has voted. */

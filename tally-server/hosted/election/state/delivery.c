@@ -55,6 +55,13 @@ bool delivery_is_removed(const struct election_dir *dir, size_t member)
 	return dir_has(&dir->work, mark_of(FORMAT_BUFFER, DELIVERY_REMOVED, member));
 }
 
+bool delivery_ends(const struct delivery *d, size_t index)
+{
+	const struct change *pending = changes_find(&d->changes, index + 1);
+
+	return d->state[index] == DELIVERY_REMOVED || (pending != NULL && pending->is_removal);
+}
+
 bool delivery_is_printed(const struct election_dir *dir, size_t member)
 {
 	return dir_has(&dir->work, mark_of(FORMAT_BUFFER, DELIVERY_PRINTED, member));

@@ -48,6 +48,8 @@ bool delivery_is_unsent(enum delivery_state state);   /* waiting or refused */
 MUST_USE enum status delivery_mark(const struct election_dir *dir, size_t member,
                                    enum delivery_state state, struct fault *fault);
 bool delivery_is_removed(const struct election_dir *dir, size_t member);
+/* Has the member with this index been removed, or is the removal waiting for its batch? */
+bool delivery_ends(const struct delivery *d, size_t index);
 bool delivery_is_printed(const struct election_dir *dir, size_t member);
 /* Counts the members who got no code and sent no paper ballot. Afterwards, they are the only ones
  * whom *d has as waiting or refused. */

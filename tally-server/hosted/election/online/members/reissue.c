@@ -179,9 +179,7 @@ static enum reissue_way way_of(const struct reissue *r, size_t index)
 
 bool reissue_is_removed(const struct reissue *r, size_t index)
 {
-	const struct change *pending = changes_find(&r->delivery.changes, index + 1);
-
-	return r->delivery.state[index] == DELIVERY_REMOVED || (pending != NULL && pending->is_removal);
+	return delivery_ends(&r->delivery, index);
 }
 
 /* Checks that the member can be removed or get a new code. A removal that is still pending may be

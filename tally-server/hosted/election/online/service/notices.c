@@ -200,7 +200,7 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 	st = delivery_read(&d, &o->dir, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
-		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
+		if (d.members.at[i].address[0] != '\0' && !delivery_ends(&d, i))
 			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, all, fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	delivery_free(&d);

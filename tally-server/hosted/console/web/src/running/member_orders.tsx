@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import { Text, Tick } from "../fields.tsx";
+import { mistake } from "../refusal.ts";
 import { PostalField } from "../setup/understood.tsx";
 import type { Store } from "../store.ts";
 import type { Election, Member } from "../types.ts";
@@ -72,13 +73,12 @@ function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [isNow, setNow] = useState(false);
   const changed = address.trim() === member.address ? {} : { address: address.trim() };
   const [identifier, setIdentifier] = useState(member.identifier ?? "");
-  const order = () => ({
-    order: "resend",
-    member: member.member,
-    now: isNow,
-    ...changed,
-    ...(p.store.election.sign_in && { identifier }),
-  });
+  const order = (): object => {
+    if (changed.address === "")
+      throw mistake("/address", say("Type an email address. So far it is %s.", member.address));
+    const signIn = p.store.election.sign_in && { identifier };
+    return { order: "resend", member: member.member, now: isNow, ...changed, ...signIn };
+  };
   return (
     <OrderDialog
       {...p}

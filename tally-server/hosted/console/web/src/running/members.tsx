@@ -46,6 +46,8 @@ function MemberRow({
   const isDetail = (text?: string) => text && text !== nameOf(m);
   const resend = m.identifier ? say("Change the sign-in") : say("Resend");
   const canChange = ask !== null && m.delivery !== "removed";
+  const canResend = canChange && !m.is_leaving;
+  const leaving: Sign = ["no", "clock", say("Removal is waiting")];
   return (
     <li class="member">
       <div>
@@ -55,17 +57,17 @@ function MemberRow({
         {m.reason && <Note>{m.reason}</Note>}
       </div>
       <div class="tight">
-        <Chip sign={deliverySigns()[m.delivery]} />
+        <Chip sign={m.is_leaving ? leaving : deliverySigns()[m.delivery]} />
       </div>
       <div class="ticks">
-        {canChange &&
+        {canResend &&
           action("resend", m.delivery === "refused" ? say("Correct the address") : resend)}
-        {canChange &&
+        {canResend &&
           m.delivery === "refused" &&
           !m.identifier &&
           action("letter", say("Print a letter"))}
         {ask && action("rename", say("Correct the name"))}
-        {canChange &&
+        {canResend &&
           (m.postal || !m.address || m.delivery === "refused") &&
           action("readdress", say("Correct the postal address"))}
         {canChange && action("remove", say("Remove"))}
