@@ -1521,6 +1521,13 @@ components:
         name_columns: {type: array, items: {type: integer}, description: All parts of the name.}
         postal_columns: {type: array, items: {type: integer}}
         paper_only: {type: array, items: {type: integer}, description: Members who get no code.}
+        proxies:
+          type: array
+          description: A meeting's proxies. Members count from 1, and holder 0 is a guest.
+          items:
+            type: object
+            required: [member, holder, name]
+            properties: {member: {type: integer}, holder: {type: integer}, name: {type: string}}
         lookup:
           type: object
           description: GitHub usernames are left to look up. Repeat `PUT /findings` after `wait_s`.
@@ -1601,6 +1608,7 @@ components:
               identifier: {type: string, description: Present if the member signs in.}
               delivery: {$ref: "#/components/schemas/Delivery"}
               reason: {type: string, description: Why the mail was refused.}
+              is_leaving: {type: boolean, description: A removal waits for the next batch.}
               has_bounced: {type: boolean, description: "It was accepted, and came back later."}
               postal: {type: string, description: "The postal address, with | between its lines."}
     NamedMembers:

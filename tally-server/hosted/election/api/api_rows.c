@@ -728,7 +728,7 @@ static json_t *findings_of(const struct sorting *s)
 		api_understood_put(findings, &s->understood, !s->config.needs_emails);
 	put_totals(findings, s);
 	if (!s->is_open)
-		api_understood_put_weights(findings, &s->v);
+		api_understood_put_votes(findings, &s->v, !s->config.needs_emails);
 	return findings;
 }
 

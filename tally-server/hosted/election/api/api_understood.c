@@ -1,9 +1,11 @@
 /*
- * api_understood.c: builds `envelopes`, `unused` and `weights` of the Findings (openapi.yaml).
+ * api_understood.c: builds `envelopes`, `unused`, `proxies` and `weights` of the Findings
+ * (openapi.yaml).
  */
 #include "tally-server/hosted/election/api/api_understood.h"
 
 #include "tally-server/officer/register/values.h"
+#include "tally-server/officer/screening/proxies.h"
 #include "tally-server/officer/screening/screening.h"
 
 #include <string.h>
@@ -55,6 +57,21 @@ static void add_column(json_t *unused, const struct voters *v, uint32_t column, 
 	json_decref(values);
 }
 
+static void add_proxy(void *list, size_t member, size_t holder, const char *name)
+{
+	json_append(list, json_pack("{so so so}", "member", api_integer(member), "holder",
+	                            api_integer(holder), "name", api_string(name)));
+}
+
+static void put_proxies(json_t *findings, const struct voters *v)
+{
+	struct findings found = { .notes = 0 };
+
+	proxies_find(v, &found, add_proxy, json_put(findings, "proxies", json_array()));
+	for (size_t i = 0; i < found.notes; i++)
+		json_append(json_object_get(findings, "notes"), api_sentence(found.note[i]));
+}
+
 void api_understood_put(json_t *findings, const struct api_understood *u, bool is_meeting)
 {
 	const struct voters *v = u->doubts.v;
@@ -77,11 +94,13 @@ void api_understood_put(json_t *findings, const struct api_understood *u, bool i
 	json_put(findings, "unused", unused);
 }
 
-void api_understood_put_weights(json_t *findings, const struct voters *v)
+void api_understood_put_votes(json_t *findings, const struct voters *v, bool is_meeting)
 {
 	uint32_t least = UINT32_MAX, most = 0;
 	uint64_t total = 0;
 
+	if (is_meeting)
+		put_proxies(findings, v);
 	for (size_t i = 0; i < v->count; i++) {
 		total += v->list[i].weight;
 		least = v->list[i].weight < least ? v->list[i].weight : least;

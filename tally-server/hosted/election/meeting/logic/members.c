@@ -10,6 +10,7 @@
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters_line.h"
+#include "tally-server/officer/screening/proxies.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -43,6 +44,21 @@ bool meeting_enter_member(struct meeting *h, const char *name, const char *numbe
 	return meeting_add_member(h, label, weight);
 }
 
+void meeting_enter_proxy(void *meeting, size_t member, size_t holder, const char *name)
+{
+	struct meeting *h = meeting;
+	struct meeting_member *m;
+
+	if (member == 0 || member > h->members || holder > h->members || holder == member)
+		return;
+	m = &h->member[member - 1];
+	name = holder != 0 ? h->member[holder - 1].label : name;
+	(void)snprintf(m->holder, MEETING_LABEL, "%.*s",
+	               (int)text_fit(name, strlen(name), MEETING_LABEL - 1), name);
+	(void)clean_line(m->holder);   /* the chair sees the result */
+	m->holder_card = (unsigned int)holder;
+}
+
 static enum status take_voters(struct meeting *h, const struct voters *v)
 {
 	for (size_t i = 0; i < v->count; i++) {
@@ -70,6 +86,8 @@ enum status meeting_read_members(struct meeting *h, struct findings *found, cons
 		(void)fault_set(fault, st, "A meeting can have at most %d members.", MEETING_MEMBERS);
 	else if (st == ST_OK && h->members < MEETING_VOTES_MIN)
 		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", MEETING_VOTES_MIN);
+	if (st == ST_OK)
+		proxies_find(&v, &v.found, meeting_enter_proxy, h);
 	*found = v.found;
 	voters_free(&v);
 	return st;
@@ -86,6 +104,9 @@ void meeting_number_members(struct meeting *h, unsigned int count)
 void meeting_remove_member(struct meeting *h, unsigned int card)
 {
 	chair_say(TALK_OK, "%s gets no card.", h->member[card].label);
+	for (struct meeting_member *m = h->member; m < h->member + h->members; m++)
+		if (m->holder_card > card)   /* a holder who is removed becomes a guest */
+			m->holder_card = m->holder_card == card + 1 ? 0 : m->holder_card - 1;
 	h->members--;
 	memmove(&h->member[card], &h->member[card + 1], (h->members - card) * sizeof(h->member[0]));
 }

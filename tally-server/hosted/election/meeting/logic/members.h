@@ -17,6 +17,8 @@ bool meeting_add_member(struct meeting *h, const char *label, unsigned int weigh
  * which may be "". */
 bool meeting_enter_member(struct meeting *h, const char *name, const char *number,
                           unsigned int weight);
+/* Takes a proxy from the member list (proxies_report), before the cards are made. */
+void meeting_enter_proxy(void *meeting, size_t member, size_t holder, const char *name);
 /* Replaces the members with those in a file. The caller must show *found to the chair: it holds
  * notes after a success, and errors after a failure. */
 MUST_USE enum status meeting_read_members(struct meeting *h, struct findings *found,

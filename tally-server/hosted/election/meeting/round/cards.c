@@ -183,6 +183,9 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 	    (st = meeting_print_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
+	for (unsigned int i = 0; i < h->members; i++)
+		if (h->member[i].holder[0] != '\0')   /* from the member list */
+			meeting_record_proxy(h, i);
 	if (!h->is_rehearsal && !h->is_hosted)
 		chair_say(TALK_PLAIN, "Print the cards and cut them apart. Card 1 is for the first member "
 		          "on your list. Members keep their card for all votes, and you keep the %d "

@@ -64,6 +64,19 @@ static void take_text(struct web_draft *d, char out[static MEETING_NAME], const 
 		                   (size_t)MEETING_NAME - 1));
 }
 
+static void take_proxies(struct meeting *h)
+{
+	const struct dir work = dir_child(&h->dir.home, LAYOUT_WORK);
+	json_t *findings = json_read(&work, API_FINDINGS);
+	const json_t *one;
+	size_t i;
+
+	json_array_foreach(json_object_get(findings, "proxies"), i, one)
+		meeting_enter_proxy(h, json_uint(one, "member"), json_uint(one, "holder"),
+		                    json_text(one, "name"));
+	json_decref(findings);
+}
+
 static void take_members(struct web_draft *d, struct meeting *h)
 {
 	const bool sends_links = json_is_true(json_object_get(d->settings, "sends_links"));
@@ -172,6 +185,7 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	if (h->title[0] == '\0')   /* checking rules needs a manifest, which needs a title */
 		(void)snprintf(h->title, MEETING_NAME, "?");
 	take_members(d, h);
+	take_proxies(h);
 	review_agenda(d, h);
 	if (api_is(settings, "holder", ""))
 		add_problem(d, "missing", "/holder", talk_word("Choose who holds the key."));

@@ -75,7 +75,6 @@ function Preparations(chair: Chair) {
             ? attendanceText(meeting)
             : say("Mark who is away, and then confirm the attendance.")}
         </p>
-        <Note>{say("Record proxies here too. They are not read from the member list.")}</Note>
         <div class="ticks">
           <Button look="word" icon="people" act={() => show((p) => <AttendanceDialog {...p} />)}>
             {say("Attendance and proxies")}
