@@ -108,19 +108,21 @@ class PostOffice:
     def run(self, *words):
         subprocess.run(words, cwd=self.at, check=True, capture_output=True, timeout=600)
 
-    def start(self, relay, command):
+    def start(self, relay, command=()):
+        """Without a command for bounces, Postfix runs alone."""
         at = self.at
         write_file(f"{at}/users", "returns:{PLAIN}" + PASSWORD + "\n")
         for name, text in ("main.cf", MAIN), ("master.cf", MASTER), ("dovecot.conf", DOVECOT):
             write_file(f"{at}/{name}", text.format(relay=relay, command=" ".join(command),
                                                    uid=SERVER_USER, gid=WEB_GROUP, **vars(self)))
-        for words in ([f"{at}/usr/lib/postfix/sbin/master", "-c", at, "-s"],
-                      ["/usr/sbin/dovecot", "-F", "-c", f"{at}/dovecot.conf"]):
+        servers = {self.smtp: [f"{at}/usr/lib/postfix/sbin/master", "-c", at, "-s"]}
+        if command:
+            servers[self.imap] = ["/usr/sbin/dovecot", "-F", "-c", f"{at}/dovecot.conf"]
+        for port, words in servers.items():
             with open(f"{at}/log", "ab") as log:
                 self.processes.append(subprocess.Popen(
                     words, stdout=log, stderr=log, start_new_session=True,
                     env={"LD_LIBRARY_PATH": f"{at}/usr/lib/postfix"}))
-        for port in self.smtp, self.imap:
             wait_for(f"port {port}", lambda: not socket.create_connection(("127.0.0.1", port))
                      .close(), 60, 0.5, (ConnectionError,))
 

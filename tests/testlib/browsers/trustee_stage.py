@@ -70,6 +70,7 @@ class Stage(Election):
             "closes": now - 20, "units": [{"id": "all", "name": {"en": "All"}}], **more,
             "styles": [{"id": "all", "unit": "all", "contests": [c["id"] for c in contests]}]})
         self.is_behind = True
+        self.more_state = {}
         self.words = {}   # by trustee: its passphrase file, if it has its own
         self.files, self.requests = {"/trustee.html": read(PAGE)}, []
         self.tokens = [os.urandom(16).hex() for _ in NAMES]
@@ -102,7 +103,7 @@ class Stage(Election):
     def answer(self, path, body):
         if path == "/state":
             return json.dumps({
-                "phase": self.stated, "height": self.height, "proposal": None,
+                "phase": self.stated, "height": self.height, "proposal": None, **self.more_state,
                 "trustees": [{"name": n, "task": t} for n, t in zip(NAMES, self.tasks)]}).encode()
         token = body[:32].decode("latin-1")
         if token not in self.tokens:
