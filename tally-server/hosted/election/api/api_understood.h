@@ -18,7 +18,7 @@ void api_understood_begin(struct api_understood *u, const struct voters *v, cons
 bool api_understood_add_letter(struct api_understood *u, size_t row, uint32_t id);
 /* Adds `envelopes` and `unused` to the Findings. */
 void api_understood_put(json_t *findings, const struct api_understood *u, bool is_meeting);
-/* Adds `weights`, unless all are 1. */
+/* Adds `weights`, unless all are 1, and a meeting's `proxies`. */
 void api_understood_put_votes(json_t *findings, const struct voters *v, bool is_meeting);
 
 #endif
