@@ -14,7 +14,8 @@ WIDTH, HEIGHT = 390, 844
 PATIENCE = 120   # seconds
 # The DevTools protocol's key code and text, and WebDriver's character.
 KEYS = {"Tab": (9, "", "\ue004"), "Enter": (13, "\r", "\ue007"), " ": (32, " ", " "),
-        "ArrowUp": (38, "", "\ue013"), "ArrowDown": (40, "", "\ue015")}
+        "ArrowUp": (38, "", "\ue013"), "ArrowDown": (40, "", "\ue015"),
+        "Escape": (27, "", "\ue00c")}
 SHIFT = "\ue008"
 SCREEN = "document.querySelector('main')?.dataset.screen"
 

@@ -47,9 +47,26 @@ function outcomeText(outcome: Turn["outcome"]): string {
   return say("This card has voted");
 }
 
+const turnText = (meeting: Meeting, turn: Turn): string =>
+  meeting.wasCancelled(turn)
+    ? say("This vote was stopped, and nothing was counted.")
+    : outcomeText(turn.outcome);
+
+/** Says first if a card's ballot in the latest vote on this page did not count. */
+function lostVote(meeting: Meeting): Child {
+  const lines = meeting.turns
+    .filter((turn) => turn.round === meeting.turns[0]?.round)
+    .flatMap((turn) => {
+      const isLost = turn.outcome === "not sent" || turn.outcome === "unconfirmed";
+      if (!isLost && !meeting.wasCancelled(turn)) return [];
+      const whose = meeting.codes.length > 1 ? `${nameOf(meeting, turn.code)}. ` : "";
+      return [p(whose, turnText(meeting, turn))];
+    });
+  return lines.length === 0 ? null : card("warn", say("The last vote"), ...lines);
+}
+
 function history(meeting: Meeting): HTMLElement {
   const { turns, codes } = meeting;
-  const stopped = say("This vote was stopped, and nothing was counted.");
   const items = turns.map((turn, i) => {
     const { outcome } = turn;
     const receipt = typeof outcome === "string" || meeting.wasCancelled(turn) ? null : outcome;
@@ -58,7 +75,7 @@ function history(meeting: Meeting): HTMLElement {
       {},
       ...turn.questions.map((title) => el("strong", {}, named(title))),
       codes.length > 1 ? note(nameOf(meeting, turn.code)) : null,
-      note(meeting.wasCancelled(turn) ? stopped : outcomeText(outcome)),
+      note(turnText(meeting, turn)),
       outcome === "no vote" ? note(whomToAsk(meeting)) : null,
       receipt && note(ballotNumber(receipt.tracker)),
     );
@@ -121,6 +138,7 @@ function waiting(meeting: Meeting): View {
       heading(say("Waiting for the next vote")),
       p(say("It appears here by itself. You need not scan your card again.")),
       meeting.cardsWithoutVote.length > 0 ? noVote(meeting) : null,
+      lostVote(meeting),
       plainHttp(meeting.origin),
       results(meeting),
       history(meeting),

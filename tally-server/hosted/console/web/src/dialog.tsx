@@ -99,8 +99,16 @@ export function Dialog(p: DialogProps) {
         if (document.activeElement === opener) focusHeadingOnRemoval(opener);
       });
   }, []);
+  // One key must not lose a text that somebody has written. The button Back still leaves.
+  const hasText = useRef(false);
   return (
-    <dialog ref={element} class={p.look} aria-labelledby={titleId} onClose={p.close}>
+    <dialog
+      ref={element}
+      class={p.look}
+      aria-labelledby={titleId}
+      onInput={({ target }) => (hasText.current ||= target instanceof HTMLTextAreaElement)}
+      onKeyDown={(event) => event.key === "Escape" && hasText.current && event.preventDefault()}
+      onClose={p.close}>
       <h2 id={titleId}>{p.title}</h2>
       <Form {...p} />
     </dialog>

@@ -71,20 +71,26 @@ static void record_presence(struct meeting *h, unsigned int card, bool is_absent
 	h->member[card].is_absent = is_absent;
 }
 
-/* A member who leaves during a vote keeps the right to take part in that vote. */
-static void leave(struct meeting *h, unsigned int card, bool is_voting)
+/* A member who leaves during a vote keeps the right to take part in that vote. The holder of a
+ * proxy that ends does not, so that card is replaced at once. */
+static enum status leave(struct meeting *h, unsigned int card, bool is_voting, struct fault *fault)
 {
 	struct meeting_member *m = &h->member[card];
+	enum status st;
 
+	if (is_voting && m->holder[0] != '\0' && !m->is_blocked && !m->is_excluded &&
+	    (st = meeting_renew_card(h, card, fault)) != ST_OK)
+		return st;
 	m->has_left = m->has_left || (is_voting && !m->is_blocked && !m->is_excluded);
 	record_presence(h, card, true);
 	m->is_blocked = m->is_blocked || !h->is_open;
 	if (m->holder[0] == '\0')
-		return;
+		return ST_OK;
 	m->holder[0] = '\0';
 	m->holder_card = 0;
 	m->is_revoked = true;
 	meeting_record_proxy(h, card);
+	return ST_OK;
 }
 
 static enum status arrive(struct meeting *h, unsigned int card, struct fault *fault)
@@ -130,9 +136,7 @@ enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEE
 		if (!is_named[i])
 			continue;
 		ends_proxy = ends_proxy || (is_absent && h->member[i].holder[0] != '\0');
-		if (is_absent)
-			leave(h, i, is_voting);
-		else if ((st = arrive(h, i, fault)) != ST_OK)
+		if ((st = is_absent ? leave(h, i, is_voting, fault) : arrive(h, i, fault)) != ST_OK)
 			return st;
 		chair_say(TALK_LIST, "%u %s: %s", i + 1, h->member[i].label,
 		          is_absent ? talk_word("absent") : talk_word("present"));
@@ -194,7 +198,8 @@ static enum status check_holder(const struct meeting *h, unsigned int card,
 	const unsigned int held = meeting_count_proxies(h, holder);
 	bool is_leaving[MEETING_MEMBERS] = { false };
 
-	if (holder.card == card + 1)
+	if (holder.card == card + 1 ||
+	    (own == NULL && meeting_match_name(h->member[card].label, holder.name) >= MATCH_WORDS))
 		return chair_refuse(fault, "Members cannot hold their own proxy.");
 	if (own != NULL && (own->is_absent || own->holder[0] != '\0'))
 		return chair_refuse(fault, "%s is not here in person, and so cannot hold a proxy.",

@@ -527,26 +527,45 @@ bool meeting_may_repeat(const struct meeting *h, const struct meeting_question *
 	        (meeting_open_seats(h, office) > 0 && meeting_pending_vote(h, office, q) == 0));
 }
 
-enum status meeting_repeat_question(struct meeting *h, const struct meeting_question *q,
-                                    struct fault *fault)
+/* `amends` is the motion that the copy amends, or 0. */
+static enum status add_again(struct meeting *h, const struct meeting_question *q,
+                             unsigned int amends, struct fault *fault)
 {
 	static struct meeting_question again;
 	enum status st;
 
-	if (!meeting_may_repeat(h, q))
-		return chair_refuse(fault, "Only a question that missed its quorum, and is still "
-		                           "undecided, can be repeated.");
 	again = *q;
 	again.state = MEETING_READY;
 	again.repeats = meeting_question_number(h, q);
+	again.amends = amends;
 	again.round = again.present = 0;
 	again.outcome[0] = '\0';
 	again.is_selected = false;
 	if ((st = meeting_add_question(h, &again, fault)) != ST_OK)
 		return st;
 	chair_say(TALK_OK, "It is on the agenda again, as question %u.", h->questions);
-	if (q->amends != 0) /* the motion may have changed since the first vote */
-		meeting_record_rewording(h, &h->question[q->amends - 1], h->question[q->amends - 1].text);
+	if (amends != 0) /* the motion may have changed since the first vote */
+		meeting_record_rewording(h, &h->question[amends - 1], h->question[amends - 1].text);
+	return ST_OK;
+}
+
+/* A motion comes back with those of its amendments that missed their quorum too. */
+enum status meeting_repeat_question(struct meeting *h, const struct meeting_question *q,
+                                    struct fault *fault)
+{
+	const unsigned int before = h->questions;
+	enum status st;
+
+	if (!meeting_may_repeat(h, q))
+		return chair_refuse(fault, "Only a question that missed its quorum, and is still "
+		                           "undecided, can be repeated.");
+	if ((st = add_again(h, q, q->amends, fault)) != ST_OK)
+		return st;
+	for (const struct meeting_question *a = h->question; a < h->question + before; a++)
+		if (a->amends == meeting_question_number(h, q) && a->state == MEETING_DONE &&
+		    has_missed_quorum(h, a) && !meeting_is_repeated(h, a) &&
+		    add_again(h, a, before + 1, fault) != ST_OK)
+			chair_report(fault);
 	return meeting_save(h, fault);
 }
 
