@@ -148,11 +148,8 @@ export class Checker {
   private async check(): Promise<void> {
     const typed = typedOf(this.print.value);
     if (typeof typed === "number") {
-      this.ask(
-        say("That is not a fingerprint."),
-        say("It should have 64 characters, from 0 to 9 and a to f. You typed %s.", typed),
-      );
-      return;
+      const why = say("It should have 64 characters, from 0 to 9 and a to f. You typed %s.", typed);
+      return this.ask(say("That is not a fingerprint."), why);
     }
     this.status.replaceChildren(say("Checking"));
     const own = this.files.length > 0 ? null : this.embedded ?? (await this.fetchArchive(Infinity));
