@@ -199,7 +199,8 @@ static enum status check_holder(const struct meeting *h, unsigned int card,
 	bool is_leaving[MEETING_MEMBERS] = { false };
 
 	if (holder.card == card + 1 ||
-	    (own == NULL && meeting_match_name(h->member[card].label, holder.name) >= MATCH_WORDS))
+	    (own == NULL && meeting_match_name(h->member[card].label, holder.name) != MATCH_NONE &&
+	     meeting_match_name(holder.name, h->member[card].label) != MATCH_NONE))
 		return chair_refuse(fault, "Members cannot hold their own proxy.");
 	if (own != NULL && (own->is_absent || own->holder[0] != '\0'))
 		return chair_refuse(fault, "%s is not here in person, and so cannot hold a proxy.",
