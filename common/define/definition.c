@@ -43,6 +43,17 @@ static enum status refuse_for_now(const struct jnode *root)
 	return ST_OK;
 }
 
+/* The answers to doubts are no part of the manifest. */
+static void drop_answers(const struct jnode *root)
+{
+	json_t *contest;
+	size_t i;
+
+	json_array_foreach(json_object_get(root->json, "contests"), i, contest)
+		if (json_is_array(json_object_get(contest, "as_written")))
+			(void)json_object_del(contest, "as_written");
+}
+
 /* --- cards --------------------------------------------------------------------------------- */
 
 /* "a.card", "cards/a.card": relative and without "." or ".." on the way (attacks.md N73). */
@@ -229,6 +240,7 @@ static enum status compile_tree(struct manifest **out, const struct jnode *root,
 	static const char *const deputies[] = { "registrar_deputy", "officer_deputy" };
 	enum status st;
 
+	drop_answers(root);
 	if ((st = load_keys(root, IN_ELECTION, MANIFEST_FORMAT_NEWEST, REQUIRED_KEYS)) != ST_OK ||
 	    (st = refuse_for_now(root)) != ST_OK ||
 	    (st = complete(root)) != ST_OK ||

@@ -219,3 +219,19 @@ enum status names_check(struct refusal *why, const void *text, size_t len)
 	free(plain);
 	return st;
 }
+
+bool names_has_key(const void *text, size_t len, size_t contest, const char *key, const char *item)
+{
+	json_t *root = json_loadb(text, len, 0, NULL);
+	const json_t *value = json_object_get(
+		json_array_get(json_object_get(root, "contests"), contest), key);
+	bool is_found = value != NULL && item == NULL;
+
+	for (size_t i = 0; item != NULL && i < json_array_size(value); i++) {
+		const char *listed = json_string_value(json_array_get(value, i));
+
+		is_found |= listed != NULL && strcmp(listed, item) == 0;
+	}
+	json_decref(root);
+	return is_found;
+}

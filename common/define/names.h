@@ -22,5 +22,7 @@ const char *names_answer(const char *name);
 /* Checks the text of a definition that definition_compile has accepted.  Fails with ST_DEFINITION
  * or ST_NO_MEMORY. */
 MUST_USE enum status names_check(struct refusal *why, const void *text, size_t len);
+/* Does this contest of a definition have the key, and `item` in its list, unless that is NULL? */
+bool names_has_key(const void *text, size_t len, size_t contest, const char *key, const char *item);
 
 #endif

@@ -143,6 +143,20 @@ static json_t *spare_of(const struct plan *p, unsigned int number)
 	                 "spare", 1);
 }
 
+/* Returns NULL if no text was confirmed. */
+static json_t *as_written_of(const struct plan_contest *c)
+{
+	json_t *texts = json_array();
+
+	(void)json_array_append_new(texts, json_string(c->as_written)); /* NULL adds nothing */
+	for (uint16_t i = 0; i < c->options; i++)
+		(void)json_array_append_new(texts, json_string(c->option[i].as_written));
+	if (json_array_size(texts) > 0)
+		return texts;
+	json_decref(texts);
+	return NULL;
+}
+
 static json_t *contest_of(const struct plan *p, const struct plan_contest *c)
 {
 	json_t *options = json_array(), *out;
@@ -154,16 +168,16 @@ static json_t *contest_of(const struct plan *p, const struct plan_contest *c)
 	for (unsigned int i = 1; i <= c->spares; i++)
 		(void)json_array_append_new(options, spare_of(p, i));
 	if (c->ranked != NULL) {
-		out = json_pack("{s:s, s:s, s:s, s:i, s:o, s:o}", "id", c->id, "type", "ranked", "rule",
-		                c->ranked->name, "seats", (int)c->max, "title", text_of(p, &c->title),
-		                "options", options);
+		out = json_pack("{s:s, s:s, s:s, s:i, s:o, s:o, s:o*}", "id", c->id, "type", "ranked",
+		                "rule", c->ranked->name, "seats", (int)c->max, "title",
+		                text_of(p, &c->title), "options", options, "as_written", as_written_of(c));
 		if (c->may_be_equal)
 			(void)json_object_set_new(out, "equal", json_true());
 		return out;
 	}
-	return json_pack("{s:s, s:s, s:i, s:i, s:b, s:o, s:o}", "id", c->id, "type", "choose", "min", 1,
-	                 "max", (int)c->max, "blank", !c->has_no_blank, "title",
-	                 text_of(p, &c->title), "options", options);
+	return json_pack("{s:s, s:s, s:i, s:i, s:b, s:o, s:o, s:o*}", "id", c->id, "type", "choose",
+	                 "min", 1, "max", (int)c->max, "blank", !c->has_no_blank, "title",
+	                 text_of(p, &c->title), "options", options, "as_written", as_written_of(c));
 }
 
 static json_t *style_of(const struct plan *p, const struct plan_style *s)

@@ -22,6 +22,7 @@ struct plan_option {
 	/* What the organiser said about this candidate: the name under which they stand for an earlier
 	 * post, "" if they stand for none, or NULL if nothing was said. */
 	const char *same_as;
+	const char *as_written;                /* the name that the organiser has confirmed, or NULL */
 	const char *picture;                   /* its photograph's hash in hexadecimal, or NULL */
 };
 
@@ -74,6 +75,7 @@ enum plan_kind { PLAN_UNSAID, PLAN_POST, PLAN_MOTION, PLAN_POLL };
 struct plan_contest {
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text title;
+	const char *as_written;                /* the title that the organiser has confirmed, or NULL */
 	enum plan_kind kind;
 	uint32_t max;                          /* most options per voter; if ranked, number of seats */
 	bool has_no_blank;                     /* blank votes are not allowed */

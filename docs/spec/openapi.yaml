@@ -661,6 +661,7 @@ components:
           type: string
           description: A JSON pointer into the draft, or `/members`, `/form` or `/agenda`.
         blocks: {type: boolean, description: The election cannot start like this.}
+        as_written: {type: string, description: Add this text to the question's `as_written` to keep it.}
         since: {type: integer, description: When a problem of the server began.}
         actor: {type: string, description: Who can solve it., examples: [operator, organiser]}
 
@@ -1081,17 +1082,9 @@ components:
         title: {$ref: "#/components/schemas/Text"}
         format: {type: integer, minimum: 0, maximum: 10, description: It has no effect.}
         counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
-        ballot_checks:
-          type: integer
-          minimum: 0
-          maximum: 1
-          description: >-
-            Set it to 1. A motion then needs `majority` and `majority_of`, and its answers get the
-            ids `yes` and `no`. Similar names need an answer in `slate.same_person`. Whoever is
-            elected unopposed leaves later questions. For Meek, `unsound` blocks the start.
-            Otherwise, the problems `unsound`, `namesakes` and `already-elected` only warn.
+        ballot_checks: {type: integer, minimum: 0, maximum: 1, deprecated: true}
         slate: {$ref: "#/components/schemas/Slate"}
-        list_checks: {$ref: "#/components/schemas/ListChecks"}
+        list_checks: {type: integer, minimum: 0, maximum: 2, deprecated: true}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
         contact: {$ref: "#/components/schemas/Address"}
@@ -1186,12 +1179,18 @@ components:
             properties:
               names: {type: array, maxItems: 2, items: {$ref: "#/components/schemas/Text"}}
               is_same: {type: boolean}
+    AsWritten:
+      type: array
+      maxItems: 129
+      description: The question's text or names that raised a doubt, and are meant as written.
+      items: {$ref: "#/components/schemas/Text"}
     Question:
       type: object
       description: >-
-        Members abstain with the blank vote. These problems only warn: `abstention` and `reopen`, of
-        an option such as "Abstain" or "None of the above" that could win; `contradiction`, of a
-        `text` that names other seats or another majority.
+        Members abstain with the blank vote. These doubts block the start and a call for nominations:
+        `contradiction`, a `text` that names other seats or another majority; `abstention` and
+        `reopen`, an option such as "Abstain" or "None of the above" that could win; `lookalike`,
+        two names of the same shape.
       required: [kind]
       additionalProperties: false
       properties:
@@ -1230,13 +1229,16 @@ components:
           description: >-
             `most`, `points`, or the name of one of the server's ranked `methods`.
             Ranked methods have no majority or `min_votes`, and always allow blank ballots.
-            Such settings then give the problem `ignored`.
+            Such settings block the start, with the problem `ignored`.
         points: {type: integer, minimum: 0, maximum: 1000000, description: For one option; 0 is 5.}
         groups: {type: array, maxItems: 16, items: {$ref: "#/components/schemas/Group"}}
+        as_written: {$ref: "#/components/schemas/AsWritten"}
         majority:
-          type: string
-          enum: [most, half, two-thirds, three-quarters]
-          description: The default is `half` (more than half) for a motion, and otherwise `most`.
+          type: [string, "null"]
+          enum: [most, half, two-thirds, three-quarters, null]
+          description: >-
+            The default is `half` (more than half) for a motion, and otherwise `most`. A motion with
+            null here or in `majority_of` cannot start until it has an answer.
         majority_text:
           type: string
           maxLength: 200
@@ -1244,7 +1246,7 @@ components:
             Unless it is "", it replaces `majority`: any share as bylaws word it, such as "3/5" or
             "more than 60% of all members". It is `invalid` if it is unclear, or if it conflicts with
             `majority_of`. A remark in it, such as "(see bylaw 7)", gives the warning `remark`.
-        majority_of: {type: string, enum: [votes, ballots, members], default: votes}
+        majority_of: {type: [string, "null"], enum: [votes, ballots, members, null], default: votes}
         min_votes: {type: integer, minimum: 0, maximum: 1000000}
         allows_blank: {type: boolean, default: true}
         post: {$ref: "#/components/schemas/Post"}
@@ -1495,13 +1497,6 @@ components:
       properties:
         total: {type: integer}
         rows: {type: array, items: {$ref: "#/components/schemas/Row"}}
-    ListChecks:
-      type: integer
-      minimum: 0
-      maximum: 2
-      description: >-
-        With 2, repeated names or numbers, ended memberships, hidden or commented rows and doubtful
-        postal addresses are `doubts` instead of `notes`, and Findings has `envelopes` and `unused`.
     Findings:
       type: object
       required: [rows, voters, totals, doubts, decisions]
@@ -1892,7 +1887,7 @@ components:
         | `close-nominations` | | closes the call early, and tells the members |
         | `request-statement` | `question`, `option`, `address` | mails a typed candidate a link for a statement |
         | `decide-nomination` | `nomination`, `version`, `decision`, `reason` | `waive` accepts despite `lacks`; `keep` refuses only the changes |
-        | `add` | `address`, `name`, `identifier`, `postal`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
+        | `add` | `address`, `shares_address`, `name`, `label`, `identifier`, `postal`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
         | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
         | `resend-by-letter` | `member`, `postal`, `now` | replaces a code that bounced; `letters` then prints the new one |
         | `remove` | `member`, `now` | invalidates an unused link |
@@ -1949,6 +1944,8 @@ components:
         without_backup: {type: boolean, description: Accepts that the server's `backup` is `waived`.}
         packs: {type: boolean}
         postal: {type: string, maxLength: 254}
+        label: {type: string, maxLength: 64, description: A member number.}
+        shares_address: {type: boolean, description: Another member has this address too. It needs `name`.}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}
         name: {$ref: "#/components/schemas/Text"}
@@ -2047,7 +2044,7 @@ components:
           enum: [en, de, fr, es]
           description: Of ballots, minutes, and all sentences about the meeting.
         zone: {type: string, maxLength: 64}
-        list_checks: {$ref: "#/components/schemas/ListChecks"}
+        list_checks: {type: integer, minimum: 0, maximum: 2, deprecated: true}
         counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
         sends_links: {type: boolean, description: Members with an address get their card by email.}
         holder: {type: string, enum: [server, phones], description: Required for the start.}
@@ -2097,6 +2094,7 @@ components:
               max: {type: integer, minimum: 0, maximum: 24}
               names: {type: array, items: {type: string}}
         has_things: {type: boolean, description: "The names are places, dates or the like."}
+        as_written: {$ref: "#/components/schemas/AsWritten"}
     DescribedItem:
       description: An AgendaItem in a response, with its defaults filled in.
       allOf:
@@ -2135,6 +2133,10 @@ components:
                   state: {type: string, enum: [waiting, open, done, dropped]}
                   needs_attendance: {type: boolean, description: It cannot open until attendance is stated.}
                   quorum_warning: {type: string, description: Too few are present.}
+                  doubts:
+                    type: array
+                    description: As for a Question. It cannot open until they are answered.
+                    items: {$ref: "#/components/schemas/Problem"}
                   is_outdated: {type: boolean, description: An amendment that needs a new wording.}
                   may_repeat: {type: boolean}
                   voters: {type: array, items: {type: integer}, description: Who counts in a correction.}

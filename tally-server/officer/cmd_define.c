@@ -2,12 +2,11 @@
  * cmd_define.c: keygen, check, define, genesis.
  */
 #include "tally-server/officer/differencing.h"
-#include "tally-server/officer/form/answer_names.h"
-#include "tally-server/officer/form/form.h"
-#include "tally-server/officer/form/lookalikes.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/officer.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- keygen ---------------------------------------------------------------------------------- */
@@ -35,11 +34,19 @@ int run_keygen(void)
 
 static enum status compile(struct manifest **out, struct fault *fault)
 {
-	enum status st = define_read(out, opt.definition, defaults_for_new, fault);
+	uint8_t *text = NULL;
+	size_t len;
+	enum status st;
 
-	if (st == ST_OK) {
-		lookalikes_report(*out, form_print_warning);
-		answer_names_report(*out, form_print_warning);
+	*out = NULL;
+	st = define_read(out, opt.definition, defaults_for_new, fault);
+	if (st == ST_OK &&
+	    (st = office_read(&text, &len, opt.definition, LIMIT_MANIFEST_BYTES, fault)) == ST_OK)
+		st = ballot_doubts_check_definition(*out, text, len, fault);
+	free(text);
+	if (st != ST_OK) {
+		manifest_free(*out);
+		*out = NULL;
 	}
 	return st;
 }

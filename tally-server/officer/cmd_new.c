@@ -9,7 +9,6 @@
 #include "common/words/words.h"
 #include "tally-server/officer/cmd_new.h"
 #include "tally-server/officer/form/form_ask.h"
-#include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,22 +67,18 @@ static enum status check_whole(const struct form *f, struct fault *fault)
 	return ST_INCOMPLETE;
 }
 
-/* Fills f from the form file and from prompts. Returns ST_AGAIN if the file must be read again:
- * because the user has corrected it, or because it needs the prompts that *asks_kinds adds. */
-static enum status gather(struct form *f, bool *asks_kinds, struct fault *fault)
+/* Fills f from the form file and from prompts. Returns ST_AGAIN if the file must be read again,
+ * because the user has corrected it. */
+static enum status gather(struct form *f, struct fault *fault)
 {
 	bool is_right = true;
 	enum status st = ST_OK;
 
 	f->options = &new_options;
-	if (*asks_kinds && talk_is_terminal())
+	if (talk_is_terminal())
 		f->workflow = FORM_DRIVE;
 	if (opt.form != NULL && (st = form_read(f, opt.form, fault)) != ST_OK)
 		return st;
-	if (f->needs_answer && !*asks_kinds && talk_is_terminal()) {
-		*asks_kinds = true;
-		return ST_AGAIN;
-	}
 	if (opt.form != NULL && (st = findings_judge(&f->found, opt.form, fault)) != ST_OK)
 		return st;
 	if (talk_is_terminal() && (st = form_ask_name(f, fault)) != ST_OK)
@@ -102,17 +97,6 @@ static enum status gather(struct form *f, bool *asks_kinds, struct fault *fault)
 	return st;
 }
 
-static enum status check_definition(struct form *f, struct fault *fault)
-{
-	struct manifest *m = NULL;
-	const enum status st = form_compile(&m, f, fault);
-
-	if (st == ST_OK && !talk_is_terminal())
-		lookalikes_report(m, form_print_warning);
-	manifest_free(m);
-	return st;
-}
-
 static enum status write_definition(struct form *f, struct fault *fault)
 {
 	char *text;
@@ -121,7 +105,7 @@ static enum status write_definition(struct form *f, struct fault *fault)
 
 	form_complete(f);
 	form_note_seats(f);
-	if ((st = check_definition(f, fault)) != ST_OK)
+	if ((st = form_try(f, fault)) != ST_OK)
 		return st;
 	if ((st = plan_write(&text, &len, &f->plan)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
@@ -136,7 +120,7 @@ static void print_rules(const struct form *f)
 {
 	char text[CONSEQUENCE_TEXT];
 	struct manifest *m = NULL;
-	struct fault ignored; /* check_definition has passed */
+	struct fault ignored; /* write_definition has passed */
 
 	if (talk_is_terminal() || form_compile(&m, f, &ignored) != ST_OK)
 		return;
@@ -164,7 +148,6 @@ static void say_next(const struct form *f)
 int run_new(void)
 {
 	struct fault fault = { 0 };
-	bool asks_kinds = opt.asks_kinds;
 	struct form *f;
 	enum status st;
 
@@ -175,13 +158,10 @@ int run_new(void)
 	f = form_new();
 	if (talk_is_terminal())
 		talk_begin();
-	if (talk_is_terminal() && opt.form == NULL && !opt.asks_kinds)
-		talk_say(TALK_WAIT, "Do you vote on posts or motions? Then start again with --kinds, to be "
-		                    "asked about their seats and majorities.");
 	st = f == NULL ? fault_set(&fault, ST_NO_MEMORY, "not enough memory") :
-	                 gather(f, &asks_kinds, &fault);
+	                 gather(f, &fault);
 	while (st == ST_AGAIN && form_restart(&f) == ST_OK)
-		st = gather(f, &asks_kinds, &fault);
+		st = gather(f, &fault);
 	if (st == ST_OK && f != NULL)
 		st = write_definition(f, &fault);
 	if (st != ST_OK && f != NULL)

@@ -37,6 +37,7 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 	enum status st;
 
 	opt.register_is.may_repeat = opt.same_notes;   /* register_is: how to read the voter list */
+	opt.register_is.is_screened = true;
 	opt.register_is.may_ask = talk_is_terminal();
 	st = voters_read(v, m, opt.voters, &opt.register_is, fault);
 

@@ -116,8 +116,7 @@ static const struct cli_option FORM[] = {
 
 static const struct cli_option NEW[] = {
 	{ "form", 'F', CLI_TEXT, &opt.form, "FILE", "the completed form", 0, 0, false },
-	{ "kinds", 0, CLI_FLAG, &opt.asks_kinds, NULL,
-	  "ask whether each question is a post or a motion, and which majority it needs", 0, 0, false },
+	{ "kinds", 0, CLI_FLAG, &opt.asks_kinds, NULL, "accepted, but no longer needed", 0, 0, false },
 	{ "rule", 0, CLI_LIST, &new_options.rules, "QUESTION=RULE",
 	  "state a rule instead of the form, such as '2=two thirds of all members'", 0, 0, false },
 	{ "last-row", 0, CLI_FLAG, &new_options.takes_last_row, NULL,

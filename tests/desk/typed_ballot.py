@@ -33,9 +33,9 @@ def enter(who):
 
 
 def enter_by_command(who):
-    """Gives the same answers to `tally-officer new --kinds`.  Returns the definition."""
+    """Gives the same answers to `tally-officer new`.  Returns the definition."""
     out = os.path.join(who.home, "definition.json")
-    who.arguments = lambda: [who.command[0], "new", "--kinds", "--out", out]
+    who.arguments = lambda: [who.command[0], "new", "--out", out]
     if who.visit() != 0:
         raise AssertionError(who.screen)
     return json.loads(read(out))

@@ -54,6 +54,8 @@ def draft(model):
         question["options"][REOPEN]["is_reopen"] = True
     if "many_seats" in model.options:
         question.update(seats=MANY_SEATS, choices=1)
+        if "reopen" not in model.options:   # people would be unopposed
+            question["kind"] = "options"
     if "meek" in model.options:
         question["method"] = "meek"
     if "slate" in model.options and not {"meek", "many_seats"} & set(model.options):

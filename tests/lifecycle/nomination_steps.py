@@ -62,7 +62,7 @@ def nominate_in_two_copies(life, member):
 
 def collect(life, closes):
     site, api, draft = life.site, life.api, life.api.get()["draft"]
-    question = draft["questions"][0]
+    question = {**draft["questions"][0], "kind": "people"}
     api.put("/draft", {**draft, "questions": [{**question, "post": POST, "options": []}]})
     life.order("call-nominations", closes=closes, supporters=1)
     first, second, third = (Nominator(site, m.address) for m in life.model.members[:3])

@@ -61,7 +61,6 @@ static bool read_list(const uint8_t *bytes, size_t len, bool is_meeting)
 		                                  .needs_emails = !is_meeting,
 		                                  .may_lack_email = is_meeting,
 		                                  .may_correct = true,
-		                                  .is_screened = true,
 		                                  .without_address = ROW_KEEP,
 		                                  .shared_address = ROW_KEEP,
 		                                  .columns.is_selective = true };

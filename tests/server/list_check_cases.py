@@ -1,6 +1,9 @@
 """
-list_check_cases.py: the cases of test_api_lists about drafts with list_checks 2, and pasted texts.
+list_check_cases.py: the cases of test_api_lists about doubtful rows, and pasted texts.
 """
+import json
+import pathlib
+
 from testlib import expect
 from testlib.servers.api_cases import MOTION, draft, has
 from testlib.servers.paper_cases import paper_draft
@@ -22,18 +25,18 @@ def questions(findings):
 
 
 def nobody_gets_two_votes_without_a_question(s):
-    s.plain, s.checked, meeting = s.kim.create(), s.kim.create(), s.kim.create(kind="meeting")
+    s.checked, meeting = s.kim.create(), s.kim.create(kind="meeting")
     rows = [f"{101 + i},{name},{email}" for i, (name, email) in enumerate(zip(PEOPLE, EMAILS))]
     for e in s.checked, meeting:
         f = upload(e, "Member no,Name,Email", rows + ['0103,"MARSH, Cleo",cleo@example.net',
                                                       "102,Benjamin Lund,ben@example.net",
                                                       "110,Dino Eck,junior@example.net"])
-        expect(questions(f), [("duplicate", [8])], "what stops every client")
-        f = e.put("/findings", {"rows": [{"rows": [4], "choice": "leave-out"}]})
-        expect((questions(f), f["voters"]), ([], 8), "after leaving out the earlier row")
-        has(" ".join(f["notes"]), "3 and 9 may be the same person")
-        e.put("/draft", {"list_checks": 2})
-        expect(questions(e.get("/findings")), [("duplicate", [9])], "the same number")
+        expect(questions(f), [("duplicate", [row]) for row in (8, 10, 9)], "the questions")
+        f = e.put("/findings", {"rows": [{"rows": [4, 9], "choice": "leave-out"}]})
+        expect(questions(f), [("duplicate", [10])], "after leaving out the earlier row")
+        f = e.put("/findings", {"rows": [{"rows": [4, 9], "choice": "leave-out"},
+                                         {"rows": [10], "choice": "keep"}]})
+        expect((questions(f), f["voters"]), ([], 7), "after each answer")
     f = upload(s.checked, "Name,Email", [row[4:] for row in rows] + ["Eve Roy,eve@example.net"])
     expect(questions(f), [("duplicate", [8])], "the same name")
     f = upload(s.checked, "Order ID,Name,Email", rows + ["110,Eve Roy,eve@example.net"])
@@ -42,15 +45,14 @@ def nobody_gets_two_votes_without_a_question(s):
                [f"{rows[0]},2020-01-01"] + [f"{row},2090-01-01" for row in rows])
     expect(questions(f), [("duplicate", [2])], "a member who joined again")
     flats = [f"{row},{i}A,2020-01-15" for i, row in enumerate(rows, 1)]
-    for e, flat, wanted in (s.checked, "9B", [8]), (s.plain, "1a", [8]), (s.plain, "9B", []):
-        f = upload(e, "Member no,Name,Email,Flat,Joined",
-                   flats + [f"101,Ada Okafor,ada@example.net,{flat},2024-05-01"])
-        expect([row for _, found in questions(f) for row in found], wanted, f"an owner of {flat}")
+    upload(s.checked, "Member no,Name,Email,Flat,Joined",
+           flats + ["101,Ada Okafor,ada@example.net,9B,2024-05-01"])
+    expect(questions(s.checked.get("/findings")), [("duplicate", [8])], "an owner of two flats")
+    f = s.checked.put("/findings", {"rows": [{"rows": [8], "choice": "keep"}]})
     expect(f["voters"], 7, "one vote for each flat")
-    has(" ".join(f["notes"]), "2 and 8 may be the same person")
 
 
-def ended_memberships_are_questions_or_notes(s):
+def ended_memberships_are_questions(s):
     for heading, stays, gone, reason in [
             ("expires", "Never", "03/31/2024", "expired"), ("Paid thru", "2090", "2023", "expired"),
             ("Gültig bis", "31.12.68", "1. März 2021", "expired"),
@@ -61,6 +63,7 @@ def ended_memberships_are_questions_or_notes(s):
             ("Classification", "Regular", "Non-Attender", "status"),
             ("Ryhmä", "Member", "Friend", "status"), ("categorycode", "PT", "X", "status"),
             ("Inactive reason", "", "Moved away", "status"), ("SU member", "Full", "No", "status"),
+            ("Tenancy", "Resident", "Moved out", "status"),
             ("Dues paid", "TRUE", "FALSE", "status")]:
         cells = [stays, stays, gone] * 2
         f = with_column(s.checked, heading, cells)
@@ -69,9 +72,6 @@ def ended_memberships_are_questions_or_notes(s):
     expect(f["unused"][0]["values"], ['"TRUE" (4)', '"FALSE" (2)'], "nobody is left out yet")
     f = s.checked.put("/findings", {"rows": [{"rows": [4], "choice": "leave-out"}]})
     expect(f["unused"][0]["values"][1], '"FALSE" (2, left out: 1)', "after one answer")
-    f = with_column(s.plain, heading, cells)
-    expect(questions(f), [], "another client")
-    has(" ".join(f["notes"]), "Check row 7")
     expect(questions(with_column(s.checked, "Joined;Last renewal;Phone;Newsletter", [
         "2020-01-15;2021-02-03;020 7946 0001;yes", "2019-01-15;;2025550101;no"] * 3)), [], "others")
     expect(questions(with_column(s.checked, "Eronnut", ["2021-02-03"] + [""] * 5)),
@@ -83,6 +83,20 @@ def ended_memberships_are_questions_or_notes(s):
     expect(questions(upload(s.checked, "name,email", ["Al Roe,a@example.org",
                                                       "# Bo Kim,b@example.org"])),
            [("comment", [3])], "a row that is commented out")
+
+
+def a_list_that_an_earlier_release_accepted_is_checked_before_the_start(s):
+    e = s.kim.create()
+    e.put("/draft", draft(s))
+    with_column(e, "Dues", ["paid"] * 6)
+    stored = next(pathlib.Path(e.folder).rglob("findings*"))
+    findings = json.loads(stored.read_text())
+    del findings["unused"]
+    stored.write_text(json.dumps(findings))
+    rows = stored.with_name("list")
+    rows.write_bytes(rows.read_bytes().replace(b"paid", b"in arrears", 1))
+    expect(e.order("start", status=422).json["field"], "/members", "the refusal")
+    expect(questions(e.get("/findings")), [("status", [2])], "the question")
 
 
 def an_envelope_has_one_whole_address_or_a_question(s):
@@ -126,15 +140,14 @@ def lists_that_are_kept_as_text_are_read(s):
     for top, line in [("", "{1} {0}"), ("", "{0} ({1})"), ("# Voters", "* {0} <{1}>"),
                       ("", "1. {0}, {1}"), ("voters:\n#  - gone@example.org", "  - {1}  # new"),
                       ("members:", '  - name: "{0}"\n    email: {1}')]:
-        expect(questions(upload(s.plain, top, map(line.format, PEOPLE, EMAILS))), [], line)
-        expect([(m["name"], m["address"]) for m in s.plain.get("/members")["members"]],
+        expect(questions(upload(s.checked, top, map(line.format, PEOPLE, EMAILS))), [], line)
+        expect([(m["name"], m["address"]) for m in s.checked.get("/members")["members"]],
                list(zip(PEOPLE if "{0}" in line else [""] * 6, EMAILS)), line)
-    for e, wanted in (s.checked, ("Ben Lund", "21")), (s.plain, ("Benjamin Ben Lund", "11")):
-        upload(e, "Family ID;Person ID;Given Name;First Name;Last Name;Email",
-               ["11;21;Benjamin;Ben;Lund;b@example.org", "12;22;;Eve;Roy;e@example.org"])
-        first = e.get("/members")["members"][0]
-        expect((first["name"], first["label"]), wanted, "other clients keep the columns of 0.5.0")
-    f = upload(s.plain, "Floor;Name;Email", map("1. OG;{};{}".format, PEOPLE, EMAILS))
+    upload(s.checked, "Family ID;Person ID;Given Name;First Name;Last Name;Email",
+           ["11;21;Benjamin;Ben;Lund;b@example.org", "12;22;;Eve;Roy;e@example.org"])
+    first = s.checked.get("/members")["members"][0]
+    expect((first["name"], first["label"]), ("Ben Lund", "21"), "the member's own columns")
+    f = upload(s.checked, "Floor;Name;Email", map("1. OG;{};{}".format, PEOPLE, EMAILS))
     expect(f["sample"][0]["cells"][0], "1. OG", "a cell that begins like a numbered entry")
     f = upload(s.checked, "Owner;Email", map(";".join, zip(["4 Elm Ltd", *PEOPLE], EMAILS)))
     expect(questions(f), [("column", [])], "names that were not recognised")
@@ -147,35 +160,37 @@ def weights_may_be_percentages_or_fractions(s):
     for cells, wanted in [(["15.5%", "9.5 %"], (95, 155)), (["170/1000", "85/1.000"], (85, 170)),
                           (["3/7", "1/2"], (6, 7)), (["15%", "0.2"], "cannot be compared"),
                           (["0.428571", "2"], "too many decimal places")]:
-        with_column(s.plain, "Share", cells * 3)
-        f = s.plain.put("/findings", {"columns": {"weight": 2}})
+        with_column(s.checked, "Share", cells * 3)
+        f = s.checked.put("/findings", {"columns": {"weight": 2}})
         if isinstance(wanted, str):
             has(f["doubts"][0]["what"], wanted)
         else:
             expect((f["weights"]["least"], f["weights"]["most"]), wanted, cells)
-    expect(questions(upload(s.plain, "a@example.org,al,1", ["b@example.org,bo,5"])),
+    expect(questions(upload(s.checked, "a@example.org,al,1", ["b@example.org,bo,5"])),
            [("weights", [])], "weights without a heading")
 
 
 def tabs_and_bullets_are_converted_and_other_characters_located(s):
-    with_column(s.plain, "Town", ["Ely"] * 6)
+    with_column(s.checked, "Town", ["Ely"] * 6)
     text = "For hire:\n1.\tby members\n\uf0a7\tuntil ten"
-    r = s.plain.put("/draft", draft(s, message=text, late_members=40,
-                                    questions=[{**MOTION, "description": text}]))
+    r = s.checked.put("/draft", draft(s, message=text, late_members=40,
+                                      questions=[{**MOTION, "description": text}]))
     expect(([p for p in r["problems"] if p["blocks"]], r["plan"]["vacant"]), ([], 40), "the draft")
-    has(s.plain.get("/preview")["text"], "• until ten")
-    r = s.plain.put("/draft", draft(s, questions=[{**MOTION, "description": "Fees\nif \uf0a3 5"}]))
+    has(s.checked.get("/preview")["text"], "• until ten")
+    text = "Fees\nif \uf0a3 5"
+    r = s.checked.put("/draft", draft(s, questions=[{**MOTION, "description": text}]))
     has(r["problems"][0]["next"], "line 2")
 
 
 def a_question_without_blanks_warns_of_spoiled_papers(s):
     whole = paper_draft(s, questions=[{**MOTION, "allows_blank": False}])
     whole["paper"]["invalid_answers"] = "blank"
-    has(str([p for p in s.plain.put("/draft", whole)["problems"] if not p["blocks"]]),
+    has(str([p for p in s.checked.put("/draft", whole)["problems"] if not p["blocks"]]),
         "spoils the whole paper")
 
 
-CASES = [nobody_gets_two_votes_without_a_question, ended_memberships_are_questions_or_notes,
+CASES = [nobody_gets_two_votes_without_a_question, ended_memberships_are_questions,
+         a_list_that_an_earlier_release_accepted_is_checked_before_the_start,
          an_envelope_has_one_whole_address_or_a_question, lists_that_are_kept_as_text_are_read,
          weights_may_be_percentages_or_fractions,
          tabs_and_bullets_are_converted_and_other_characters_located,

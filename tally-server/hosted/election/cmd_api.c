@@ -46,24 +46,13 @@ static enum status parse_body(struct api *a, const struct api_key *keys, struct 
 	       fault_set(fault, ST_INCOMPLETE, "the request is not valid JSON");
 }
 
-/* If a meeting's new draft asks for other checks, reads its list again and renews the response. */
-static enum status follow_list_checks(struct api *a, const struct route *r, struct fault *fault)
+/* Only a request that may change a draft holds its lock. */
+static enum status renew_list(struct api *a, struct fault *fault)
 {
-	const bool was_screened = api_rows_are_screened(a->draft);
-	const struct envelope response = a->response;
-	enum status st;
+	const char *method = envelope_text(&a->request, "method");
 
-	json_decref(a->draft);
-	a->draft = json_read(&a->o->dir.home, WEB_DRAFT);
-	if (api_rows_are_screened(a->draft) == was_screened)
-		return ST_OK;
-	a->response = (struct envelope){ .head = json_object() };
-	st = api_list_refresh(a, fault);
-	envelope_free(&a->response);
-	a->response = response;
-	if (st == ST_OK && r->handle == api_draft_put)
-		web_api_answer(&a->response, &a->request, &a->o->dir.home, &a->o->hosted->folder);
-	return st;
+	return strcmp(method, "PUT") == 0 || strcmp(method, "POST") == 0 ? api_list_renew(a, fault) :
+	                                                                   ST_OK;
 }
 
 /* Handles a request for a meeting. Its member list is handled like an election's; web_api_answer
@@ -78,12 +67,12 @@ static enum status handle_meeting(struct api *a, const struct route *r, struct f
 		return ST_INTERNAL;
 	home = &a->o->dir.home;
 	a->draft = json_read(home, WEB_DRAFT);
+	if (web_api_is_draft(home) && (st = renew_list(a, fault)) != ST_OK)
+		return st;
 	if (r->use != ROUTE_LIST) {
 		if (r->handle == api_copy_create && (st = api_copy_create_list(a, fault)) != ST_OK)
 			return st;
 		web_api_answer(&a->response, &a->request, home, &a->o->hosted->folder);
-		if (r->handle == api_draft_put || r->handle == api_copy_create)
-			return follow_list_checks(a, r, fault);
 		return r->handle == api_copy_export ? api_copy_export_list(a, fault) : ST_OK;
 	}
 	if (!web_api_is_draft(home))
@@ -117,6 +106,8 @@ static enum status handle(struct api *a, struct fault *fault)
 	api_files_expire_letters(a);
 	if (r->use != ROUTE_ALWAYS && a->record != NULL)
 		return fault_set(fault, ST_PHASE, "the election has already started");
+	if (a->record == NULL && (st = renew_list(a, fault)) != ST_OK)
+		return st;
 	if ((r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
 	    (st = r->handle(a, fault)) != ST_OK)
 		return st;

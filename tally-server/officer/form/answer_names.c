@@ -3,8 +3,6 @@
  */
 #include "tally-server/officer/form/answer_names.h"
 
-#include "common/base/fault.h"
-#include "common/define/names.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
 
@@ -105,32 +103,4 @@ bool answer_name_is_neutral(const char *name)
 	const enum answer_meaning meaning = answer_name_meaning(name);
 
 	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_UNDECIDED;
-}
-
-static bool elects(const struct manifest_contest *c)
-{
-	for (uint16_t i = 0; i < c->sure_len; i++)
-		if (strcmp(c->options[i].id, "yes") == 0 ||
-		    strcmp(names_answer(c->options[i].name.in[0]), "yes") == 0)
-			return false; /* it is a motion */
-	return c->has_outcome || manifest_is_ranked(c);
-}
-
-void answer_names_report(const struct manifest *m, void (*warn)(const char *sentence))
-{
-	char text[FAULT_TEXT_BYTES];
-
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-		for (uint16_t i = 0; i < c->sure_len; i++) {
-			const char *name = c->options[i].name.in[0];
-
-			if (!answer_name_is_neutral(name) || outcome_is_reopen(&c->outcome, i) || !elects(c))
-				continue;
-			(void)bounded_printf(text, sizeof(text),
-			                     fault_word("\"%s\" can win like any other name. If it is an "
-			                                "abstention, remove it: members abstain with the blank "
-			                                "vote."),
-			                     name);
-			warn(text);
-		}
 }

@@ -5,7 +5,7 @@
 #ifndef KALPIS_OFFICER_ANSWER_NAMES_H
 #define KALPIS_OFFICER_ANSWER_NAMES_H
 
-#include "common/define/manifest.h"
+#include <stdbool.h>
 
 enum answer_meaning {
 	ANSWER_NAME_ORDINARY,
@@ -19,7 +19,5 @@ enum answer_meaning {
 enum answer_meaning answer_name_meaning(const char *name);
 /* Whether it is neither for nor against a motion, like "Abstain" and "Don't know". */
 bool answer_name_is_neutral(const char *name);
-/* Passes `warn` a translated sentence for each abstention that could take a seat. */
-void answer_names_report(const struct manifest *m, void (*warn)(const char *sentence));
 
 #endif

@@ -462,7 +462,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	check_size(f, r.everywhere);
 	f->has_slate_rules = f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID ||
 	                     f->plan.counts_again;
-	if (f->workflow == FORM_SCRIPTED)
+	if (f->workflow == FORM_UNATTENDED)
 		settle_unasked(f);
 	if ((r.t = people) != NULL)
 		read_people(&r);

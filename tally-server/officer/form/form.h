@@ -36,9 +36,9 @@ struct form_person {
 
 /* Which workflow fills in the form. */
 enum form_workflow {
-	FORM_SCRIPTED, /* answers may come in a fixed order, so no prompt can be added */
-	FORM_DRIVE,    /* the USB workflow, in which Enter keeps what earlier releases did */
-	FORM_NETWORK   /* `kalpis new`: each trustee's computer is their server */
+	FORM_UNATTENDED, /* nobody can be asked, so a doubt is an error */
+	FORM_DRIVE,      /* trustees may have servers of their own */
+	FORM_NETWORK     /* `kalpis new`: each trustee's computer is their server */
 };
 
 enum form_answer { FORM_UNSAID, FORM_NO, FORM_YES };
@@ -49,12 +49,6 @@ struct form_options {
 	bool takes_last_row;   /* of a setting that is given twice */
 };
 
-/* A title or name, in the plan's arena, that means no more than the rules say. */
-struct form_confirmed {
-	const struct form_confirmed *next;
-	const char *text;
-};
-
 /* Too large for the stack: allocate it with form_new. */
 struct form {
 	struct plan plan;
@@ -63,8 +57,8 @@ struct form {
 	uint16_t trustees;
 	const char *machine[FORM_MACHINES];
 	uint16_t machines;
-	/* Set it before reading a file.  Unless it is FORM_SCRIPTED, the rules for posts are left to
-	 * form_confirm, which asks about whatever is in doubt. */
+	/* Set it before reading a file.  Unless it is FORM_UNATTENDED, the rules for posts are left
+	 * to form_confirm, which asks about whatever is in doubt. */
 	enum form_workflow workflow;
 	enum form_answer one_post;   /* may a person hold only one post? */
 	enum form_answer needs_vote; /* do unopposed candidates need a vote? */
@@ -82,8 +76,6 @@ struct form {
 	uint32_t contest_row[LIMIT_CONTESTS]; /* each contest's first row number in "Ballot" */
 	const struct form_options
 		*options; /* NULL unless the program has them; set it before reading */
-	const struct form_confirmed *confirmed;
-	bool needs_answer; /* it has an error that another workflow would ask about */
 	struct findings found;
 	bool is_warning[FINDINGS_NOTES]; /* of each note: something was ignored or assumed */
 };
@@ -98,9 +90,8 @@ MUST_USE enum status form_read_bytes(struct form *f, const char *path, const voi
                                      size_t len, struct fault *fault);
 /* Prints the notes or the errors of a form that was read.  ST_FORMAT if it has errors. */
 MUST_USE enum status form_check(const struct form *f, const char *path, struct fault *fault);
-/* Print a translated warning: to standard error, or as part of a dialogue. */
+/* Prints a translated warning to standard error. */
 void form_print_warning(const char *text);
-void form_say_warning(const char *text);
 /* Fills in the names of the officials' public-key files ("trustee-1.card", ..., "registrar.card",
  * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);

@@ -27,13 +27,21 @@ enum { TRUSTEES_USUAL = 4 }; /* the fewest whose nodes can go on without one of 
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
-/* Sets c->ranked, to NULL if voters choose. */
+/* Sets c->ranked, to NULL if voters choose.  Enter keeps a ranking and its rule. */
 static enum status ask_method(struct plan_contest *c)
 {
 	const unsigned int names = (unsigned int)c->options + c->spares;
-	bool is_ranked, is_compared = false;
-	enum status st = answer_order(&is_ranked, names, PLAN_RANKED_MAX);
+	const bool may_keep = c->ranked != NULL && names > 2 &&
+	                      names <= (plan_is_compared(c) ? PLAN_COMPARED_MAX : PLAN_RANKED_MAX);
+	bool is_ranked = false, is_compared = false, is_changed = !may_keep;
+	enum status st = !may_keep ? ST_OK :
+	                 answer_word(&is_changed, "Voters rank the names. To keep that, press Enter. "
+	                                          "To vote in another way, type [change]");
 
+	if (st != ST_OK || !is_changed)
+		return st;
+	c->may_be_equal = false;
+	st = answer_order(&is_ranked, names, PLAN_RANKED_MAX);
 	if (st == ST_OK && is_ranked)
 		st = answer_compared(&is_compared, names);
 	c->ranked = plan_default_rule(is_ranked, is_compared);
@@ -73,7 +81,7 @@ static enum status require_names(struct form *f, struct plan_contest *c,
 	return ST_OK;
 }
 
-static struct form_list names_of(const struct form *f, struct plan_contest *c)
+static struct form_list names_of(struct plan_contest *c)
 {
 	const bool may_keep = c->options > 0;
 
@@ -86,26 +94,30 @@ static struct form_list names_of(const struct form *f, struct plan_contest *c)
 		                    WORDS("First name on the ballot (or answer, such as Yes)"),
 		.next = WORDS("Next name"),
 		.may_keep = may_keep,
-		.may_be_short = f->workflow != FORM_SCRIPTED
+		.may_be_short = true
 	};
 }
 
-/* Asks how voters vote.  `seats` is 0 for a poll.  If is_brief, they choose one name per seat. */
+/* Asks how voters vote.  `seats` is 0 for a poll.  If is_brief, they choose one name per seat.
+ * Enter keeps c->max, unless that is 0. */
 static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned int seats,
                               bool is_brief)
 {
 	const unsigned int count = (unsigned int)c->options + c->spares;
-	const struct form_list names = names_of(f, c);
-	unsigned int max = seats;
+	const struct form_list names = names_of(c);
+	unsigned int max = c->max > 0 && c->max < count ? c->max : seats;
 	enum status st = ask_method(c);
 
-	if (st == ST_OK && c->ranked != NULL && seats == 0)
-		st = talk_choose(&max, count - 1,
-		                 "How many of them are to be elected? For one press "
-		                 "Enter");
+	if (c->ranked != NULL && seats > 0)
+		max = seats;
+	else if (st == ST_OK && c->ranked != NULL)
+		st = form_choose(&max, count - 1,
+		                 max > 1 ? WORDS("How many seats does \"%s\" have? For %u, press Enter") :
+		                           WORDS("How many of them are to be elected? For one press Enter"),
+		                 c->title.in[0]);
 	if (st == ST_OK)
 		st = require_names(f, c, &names);
-	if (st == ST_OK && c->ranked == NULL && seats > 1)
+	if (st == ST_OK && c->ranked == NULL && MAX(seats, max) > 1)
 		st = form_choose_unless(is_brief, &max, count - 1,
 		                        WORDS("How many of them may each voter choose in "
 		                              "\"%s\"? For %u, press Enter"),
@@ -123,7 +135,7 @@ static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brie
                             const struct plan_rules *before)
 {
 	const unsigned int count = (unsigned int)c->options + c->spares;
-	const struct form_list names = names_of(f, c);
+	const struct form_list names = names_of(c);
 	unsigned int seats = before != NULL && before->seats > 0 ? before->seats : 1;
 	enum status st = form_choose(&seats, LIMIT_OPTIONS,
 	                             WORDS("How many seats does \"%s\" have? "
@@ -131,7 +143,12 @@ static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brie
 	                             c->title.in[0]);
 
 	c->rules.seats = seats;
-	c->max = MAX(MIN(seats, count), 1);
+	if (before == NULL || seats != before->seats)
+		c->max = 0;
+	if (count <= seats) {
+		c->max = MAX(count, 1);
+		c->ranked = NULL;
+	}
 	if (st == ST_OK && count <= seats && before != NULL && before->needed != NEEDED_MOST)
 		talk_say(TALK_WAIT, "This post is now unopposed, so its majority was dropped. If you add "
 		                    "names later, set it again.");
@@ -177,12 +194,10 @@ static void drop_numbers(struct plan_contest *c)
 }
 
 /* The answer that Enter gives, and that the prompt shows. */
-static enum plan_kind suggest_kind(const struct form *f, const struct plan_contest *c)
+static enum plan_kind suggest_kind(const struct plan_contest *c)
 {
 	if (c->kind != PLAN_UNSAID)
 		return c->kind;
-	if (f->workflow != FORM_NETWORK)
-		return PLAN_POLL;
 	return form_is_post(c) ? PLAN_POST : PLAN_MOTION;
 }
 
@@ -191,7 +206,7 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 {
 	const bool is_brief = f->workflow == FORM_NETWORK && c->kind == PLAN_UNSAID;
 	const struct plan_rules rules = c->rules, *before;
-	enum plan_kind kind = suggest_kind(f, c);
+	enum plan_kind kind = suggest_kind(c);
 	enum status st = ST_OK;
 
 	if (c->options + c->spares < 2)
@@ -205,17 +220,11 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 		c->rules.needed = NEEDED_MOST;
 		c->rules.needed_of = BASE_VOTES;
 	}
-	if (before != NULL && (c->ranked != NULL || c->max != MAX(before->seats, 1)))
-		talk_say(TALK_WAIT,
-		         c->ranked != NULL ?
-		             talk_word("Until now, voters ranked the names. That is kept only if you "
-		                       "choose it again.") :
-		             talk_word("Until now, each voter chose up to %u. That is kept only if you "
-		                       "choose it again."),
-		         (unsigned int)c->max);
+	if (kind != c->kind && c->kind != PLAN_UNSAID)
+		c->max = 0;
 	c->kind = kind;
-	c->ranked = NULL;
-	c->rules.reopen = 0;
+	if (kind != PLAN_POST)
+		c->rules.reopen = 0;
 	forget_ids(c);
 	if (kind == PLAN_POST)
 		drop_numbers(c);
@@ -226,19 +235,18 @@ static enum status ask_rules(struct form *f, struct plan_contest *c)
 
 static enum status ask_contest(struct form *f, struct plan_contest *c)
 {
-	const struct form_list names = names_of(f, c);
+	const struct form_list names = names_of(c);
 	unsigned int count = 0;
 	enum status st = form_ask_list(f, &count, &names);
 
-	c->rules.reopen = 0; /* form_settle_meaning asks again */
 	if (c->kind != PLAN_MOTION)
 		forget_ids(c); /* they are derived from the names again */
 	if (st != ST_OK || (count == 0 && names.may_keep))
 		return st == ST_OK ? form_correct_list(f, c->options, &names) : st;
-	c->may_be_equal = c->is_uncontested = false;
+	c->is_uncontested = false;
+	c->rules.reopen = 0; /* form_settle_meaning asks again */
 	split_placeholders(c, count);
-	return f->workflow == FORM_SCRIPTED && c->kind == PLAN_UNSAID ? ask_voting(f, c, 0, false) :
-	                                                                ask_rules(f, c);
+	return ask_rules(f, c);
 }
 
 /* Asks for new contests and appends them to the existing ones. */
@@ -249,10 +257,10 @@ static enum status ask_contests(struct form *f)
 		                              .size = sizeof(p->contest[0]) };
 	enum status st = ST_OK;
 
-	if (p->contests == 0 && f->workflow != FORM_SCRIPTED && !platform()->has_desktop)
+	if (p->contests == 0 && !platform()->has_desktop)
 		talk_say(TALK_PLAIN, "Type each post or question, and then its candidates or answers. If a "
 		                     "post has one candidate or none, press Enter when there are no more.");
-	else if (p->contests == 0 && f->workflow != FORM_SCRIPTED)
+	else if (p->contests == 0)
 		talk_say(TALK_PLAIN,
 		         "Type each post or question, and then its candidates or answers. You "
 		         "can paste a list with one name on each line. If a post has one candidate or "
@@ -285,11 +293,6 @@ static const char *ask_title_again(struct form *f, const char *before)
 	const char *title;
 	bool removes = false;
 
-	if (f->workflow != FORM_NETWORK)
-		return is_only ? form_ask_text(f, ASK_REQUIRED, WORDS("What do you vote on?")) :
-		                 form_ask_text(f, ASK_MAY_END,
-		                               WORDS("What do you vote on? To leave this question out, "
-		                                     "press Enter"));
 	title = form_ask_text(f, ASK_MAY_END,
 	                      is_only ? WORDS("What do you vote on? To keep the title, press Enter") :
 	                                WORDS("What do you vote on? To keep the title, or to remove "

@@ -274,9 +274,7 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 
 		r->row = r->contest_row[i];
 		r->column = names == 0 || choose == TABLE_COLUMNS_MAX ? question : choose;
-		if (names <= MAX(c->max, 1) &&
-		    (r->f->needs_vote != FORM_UNSAID ||
-		     (c->kind == PLAN_POST && (names == 0 || r->f->workflow != FORM_SCRIPTED))))
+		if (names <= MAX(c->max, 1) && (r->f->needs_vote != FORM_UNSAID || c->kind == PLAN_POST))
 			continue;   /* it may be vacant or unopposed */
 		if (names == 0)
 			form_mistake(r, "\"%s\" has no names to choose from.  Add them under \"Name on the "

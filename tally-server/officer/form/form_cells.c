@@ -44,11 +44,6 @@ void form_print_warning(const char *text)
 	(void)fprintf(stderr, "%s%s\n", fault_word("warning: "), text);
 }
 
-void form_say_warning(const char *text)
-{
-	talk_say(TALK_WAIT, "%s", text);
-}
-
 void form_warn_of_brackets(const struct form_reading *r, const char *text)
 {
 	if (strpbrk(text, "([") != NULL)

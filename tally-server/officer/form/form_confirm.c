@@ -17,7 +17,6 @@
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_slate.h"
-#include "tally-server/officer/form/lookalikes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -532,8 +531,6 @@ enum status form_confirm(struct form *f, bool *is_right)
 
 		is_valid = f->found.mistakes == 0 && form_compile(&m, f, &fault) == ST_OK;
 		is_future = say_all(&l, f, m);
-		if (m != NULL)
-			lookalikes_report(m, form_say_warning);
 		manifest_free(m);
 		say_findings(&f->found, entered->notes);
 		if (!is_future)

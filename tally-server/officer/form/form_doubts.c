@@ -40,6 +40,17 @@ enum status form_choose(unsigned int *chosen, unsigned int count, const char *fo
 	return form_choose_unless(false, chosen, count, format, title);
 }
 
+enum status form_decide(unsigned int *chosen, unsigned int count, const char *format,
+                        const char *title)
+{
+	enum status st;
+
+	*chosen = 0;
+	while ((st = form_choose(chosen, count, format, title)) == ST_OK && *chosen == 0)
+		talk_say(TALK_PLAIN, "Please type an answer.");
+	return st;
+}
+
 /* --- kinds ------------------------------------------------------------------------------------ */
 
 static bool may_be_motion(const struct plan_contest *c)
@@ -145,22 +156,38 @@ enum status form_ask_unsaid(struct form *f)
 
 /* --- people who stand twice, and unopposed posts ---------------------------------------------- */
 
+/* Asks a question with two keywords until one is typed.  `name` fills in its format. */
+static enum status decide(enum form_answer *out, const char *format, const char *name)
+{
+	char rest[TALK_LINE];
+	unsigned int which;
+	enum status st;
+
+	while ((st = answer_menu(&which, rest, format, name)) == ST_OK && which == 0)
+		talk_say(TALK_PLAIN, "Please type an answer.");
+	*out = which == 1 ? FORM_YES : which == 2 ? FORM_NO : FORM_UNSAID;
+	return st;
+}
+
+/* Equal names are one person, unless the organiser says otherwise. */
 static enum status ask_same(void *unused, const struct form_namesakes *pair)
 {
 	const char *earlier = pair->earlier->name.in[0], *name = pair->option->name.in[0];
 	const bool are_equal = pair->match == FORM_NAMES_EQUAL;
-	bool is_typed;
+	char rest[TALK_LINE];
+	unsigned int which;
 	enum status st;
 
 	(void)unused;
-	st = answer_word(
-		&is_typed,
-		are_equal ? WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? If so, press "
-	                      "Enter. If not, type [different]") :
-					WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? If not, press "
-	                      "Enter. If so, type [same]"),
-		name, pair->post->title.in[0], earlier, pair->earlier_post->title.in[0]);
-	if (st == ST_OK && is_typed != are_equal)
+	do
+		st = answer_menu(&which, rest,
+		                 are_equal ? WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? "
+		                                   "If so, press Enter. If not, type [different]") :
+		                             WORDS("Is %s (for \"%s\") the same person as %s (for \"%s\")? "
+		                                   "Type [different] or [same]"),
+		                 name, pair->post->title.in[0], earlier, pair->earlier_post->title.in[0]);
+	while (st == ST_OK && which == 0 && !are_equal);
+	if (st == ST_OK && which != 1)
 		pair->option->same_as = earlier;
 	return st;
 }
@@ -182,7 +209,6 @@ static bool close_persons(struct plan *p, uint64_t posts)
 
 static enum status ask_one_post(struct form *f, uint64_t posts)
 {
-	bool is_one;
 	enum status st;
 
 	if (f->one_post == FORM_NO)
@@ -190,28 +216,21 @@ static enum status ask_one_post(struct form *f, uint64_t posts)
 	if ((st = form_visit_namesakes(&f->plan, posts, ask_same, NULL)) != ST_OK ||
 	    !close_persons(&f->plan, posts) || f->one_post == FORM_YES)
 		return st;
-	st = answer_word(&is_one, "Somebody stands for several posts. If they may hold only the first "
-	                          "that they win, type [one]. To allow several, press Enter");
-	f->one_post = is_one ? FORM_YES : FORM_NO;
-	return st;
+	return decide(&f->one_post,
+	              WORDS("Somebody stands for several posts. If they may hold only the first that "
+	                    "they win, type [one]. If they may hold more, type [several]"),
+	              "");
 }
 
 enum status form_ask_slate(struct form *f)
 {
-	const uint64_t posts = form_posts(f);
-	enum status st = ask_one_post(f, posts);
+	const struct plan_contest *unopposed = form_first_unopposed(&f->plan);
+	const enum status st = ask_one_post(f, form_posts(f));
 
-	for (uint16_t i = 0; st == ST_OK && f->needs_vote == FORM_UNSAID && i < f->plan.contests; i++) {
-		const struct plan_contest *c = &f->plan.contest[i];
-		bool needs_vote;
-
-		if (c->kind != PLAN_POST || c->options == 0 || !form_is_unopposed(c))
-			continue;
-		st = answer_word(&needs_vote,
-		                 "\"%s\" is unopposed. To elect all unopposed candidates "
-		                 "without a vote, press Enter. If voters may reject them, type [vote]",
-		                 c->title.in[0]);
-		f->needs_vote = needs_vote ? FORM_YES : FORM_NO;
-	}
-	return st;
+	if (st != ST_OK || unopposed == NULL || f->needs_vote != FORM_UNSAID)
+		return st;
+	return decide(&f->needs_vote,
+	              WORDS("\"%s\" is unopposed. If voters may reject unopposed candidates, type "
+	                    "[vote]. If they are elected without a vote, type [elect]"),
+	              unopposed->title.in[0]);
 }

@@ -127,22 +127,19 @@ enum rule_role form_given_role(const struct form *f, const struct plan_contest *
 /* Records an error if this earlier row has another value in the current column. */
 void form_check_repeat(const struct form_reading *r, size_t earlier);
 void form_warn_of_remark(const struct form_reading *r, const char *remark);
-/* These record a translated error, with the option that settles it.  cell may be NULL. */
+/* These record a translated error, with the option that settles it.  cell may be NULL, and so
+ * may the option. */
 void form_refuse(struct form *f, uint32_t row, const char *cell, const char *what,
                  const char *option);
-void form_refuse_rule(struct form *f, const struct plan_contest *c, uint32_t row, const char *cell,
-                      const char *what);
 void form_refuse_cell(const struct form_reading *r, const struct plan_contest *c, const char *what);
 
 /* --- form_meaning.c -------------------------------------------------------------------------- */
 
-/* Settles the answers that are no person, and the titles that contradict the rules.  It may remove
- * options.  Returns ST_DENIED if the user aborts; a scripted workflow is never asked. */
+/* Settles the doubts of ballot_doubts.h.  It may remove options.  Returns ST_DENIED if the user
+ * aborts. */
 MUST_USE enum status form_settle_meaning(struct form *f);
 /* Replaces an abstention with the blank vote, and notes that. */
 void form_make_blank(struct form *f, struct plan_contest *c, uint16_t option);
-/* Records that this very string, a title or a name, is not to be asked about. */
-void form_confirm_text(struct form *f, const char *text);
 
 /* --- the sheets ------------------------------------------------------------------------------ */
 
@@ -180,6 +177,9 @@ void form_warn_of_few_trustees(const struct form *f);
  * Enter keeps that number. */
 MUST_USE enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
                                  const char *title);
+/* Like form_choose, but Enter is no answer. */
+MUST_USE enum status form_decide(unsigned int *chosen, unsigned int count, const char *format,
+                                 const char *title);
 /* Like form_choose.  If is_skipped, it only takes a saved answer; the summary can change it. */
 MUST_USE enum status form_choose_unless(bool is_skipped, unsigned int *chosen, unsigned int count,
                                         const char *format, const char *title);
@@ -208,9 +208,11 @@ MUST_USE enum status form_ask_slate(struct form *f);
 bool form_may_be_post(const struct plan_contest *c);
 /* Did the organiser call it a post?  If nothing was said: is no option a word such as "Yes"? */
 bool form_is_post(const struct plan_contest *c);
+/* Returns the first post that is unopposed, or NULL. */
+const struct plan_contest *form_first_unopposed(const struct plan *p);
 /* The contests to which the rules for posts apply, as a bit mask. */
 uint64_t form_posts(const struct form *f);
-/* Where nobody can be asked: records an error or a note for each doubt about who stands twice. */
+/* Where nobody can be asked: records an error for each question that form_ask_slate would ask. */
 void form_check_persons(struct form *f);
 /* Links people, settles unopposed posts and abstentions, and records notes and errors.  It adds and
  * removes options, so call it once, after all other rules are known. */

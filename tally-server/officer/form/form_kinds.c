@@ -15,7 +15,7 @@ static void read_role(const struct form_reading *r, struct plan_contest *c, uint
 	case RULE_ROLE_UNSAID:
 		break;
 	case RULE_ROLE_CANDIDATE:
-		form_confirm_text(r->f, c->option[option].name.in[0]);
+		c->option[option].as_written = c->option[option].name.in[0];
 		break;
 	case RULE_ROLE_ABSTAINS:
 		r->stated[c - r->f->plan.contest].abstains[option] = true;

@@ -1,192 +1,94 @@
 /*
- * form_meaning.c: settles the words of a ballot that may say more than its rules do: answers that
- * are no person, and titles that state a rule.
- *
- * The organiser is asked where that is possible.  Otherwise an abstention becomes the blank vote, a
- * title that plainly contradicts the rules stops a form, "None of the above" in a stated post stops
- * `tally-officer new`, and any other doubt is a warning.
+ * form_meaning.c: settles a form's doubts (ballot_doubts.h), by a prompt or by the option --rule.
+ * Where nobody can be asked, an open doubt is an error that names its answer.
  */
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/define/rule_words.h"
-#include "common/prompt/answer.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/ballot_doubts.h"
+#include "tally-server/officer/form/form_prompts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
 #include <sys/param.h>
 
-void form_confirm_text(struct form *f, const char *text)
+static void confirm(struct plan_contest *c, uint16_t option)
 {
-	struct form_confirmed *one = arena_alloc(&f->plan.arena, 1, sizeof(*one));
-
-	if (one == NULL)
-		return; /* the organiser is asked again */
-	*one = (struct form_confirmed){ f->confirmed, text };
-	f->confirmed = one;
+	c->option[option].as_written = c->option[option].name.in[0];
 }
-
-static bool is_confirmed(const struct form *f, const char *text)
-{
-	const struct form_confirmed *one = f->confirmed;
-
-	while (one != NULL && one->text != text)
-		one = one->next;
-	return one != NULL;
-}
-
-static bool is_stated_post(const struct form *f, const struct plan_contest *c)
-{
-	return (form_posts(f) >> (c - f->plan.contest) & 1) != 0;
-}
-
-static bool decides(const struct form *f, const struct plan_contest *c)
-{
-	return plan_declares_winners(c) || is_stated_post(f, c);
-}
-
-/* On a USB drive, a question that elects nobody keeps the prompts of earlier releases. */
-static bool may_ask(const struct form *f, const struct plan_contest *c)
-{
-	return f->workflow == FORM_NETWORK || (f->workflow == FORM_DRIVE && decides(f, c));
-}
-
-/* --- answers that are no person --------------------------------------------------------------- */
 
 void form_make_blank(struct form *f, struct plan_contest *c, uint16_t option)
 {
 	const char *name = c->option[option].name.in[0];
 
 	if (!form_drop_abstention(c, option))
-		form_confirm_text(f, name);
+		confirm(c, option);
 	else
-		form_warn(f, WORDS("in \"%s\", the blank vote takes the place of \"%s\", which cannot win"),
-		          c->title.in[0], name);
+		findings_note(&f->found,
+		              "in \"%s\", the blank vote takes the place of \"%s\", which cannot win",
+		              c->title.in[0], name);
 }
 
-static bool can_reopen(const struct form *f, const struct plan_contest *c)
+static bool is_about_meaning(const struct ballot_doubt *d)
 {
-	return c->rules.reopen == 0 && form_may_be_post(c) && decides(f, c);
+	return d->kind == BALLOT_DOUBT_ABSTENTION || d->kind == BALLOT_DOUBT_REJECTION;
 }
 
-/* Returns false if --rule does not settle this answer, which rejects all candidates. */
-static bool follow_given_role(struct form *f, struct plan_contest *c, uint16_t option)
+static bool can_reopen(const struct plan_contest *c)
 {
-	const enum rule_role role = form_given_role(f, c);
+	return c->rules.reopen == 0 && form_may_be_post(c);
+}
 
+/* Returns false if the role does not answer this doubt. */
+static bool follow_role(struct form *f, struct plan_contest *c, const struct ballot_doubt *d,
+                        enum rule_role role)
+{
+	if (!is_about_meaning(d) || role == RULE_ROLE_UNSAID ||
+	    (role == RULE_ROLE_REOPENS && (d->kind != BALLOT_DOUBT_REJECTION || !can_reopen(c))))
+		return false;
 	if (role == RULE_ROLE_ABSTAINS)
-		form_make_blank(f, c, option);
-	else if (role == RULE_ROLE_REOPENS && can_reopen(f, c))
-		form_make_reopen(c, option);
+		form_make_blank(f, c, d->option);
+	else if (role == RULE_ROLE_REOPENS)
+		form_make_reopen(c, d->option);
 	else
-		return role == RULE_ROLE_CANDIDATE;
+		confirm(c, d->option);
 	return true;
 }
 
-static void refuse_rejection(struct form *f, const struct plan_contest *c, const char *name)
-{
-	const ptrdiff_t index = c - f->plan.contest;
-	char what[FINDING_BYTES], option[64];
+/* --- prompts ---------------------------------------------------------------------------------- */
 
-	(void)bounded_printf(what, sizeof(what),
-	                     fault_word("\"%.60s\" could be elected. In the column \"Post or "
-	                                "motion\", write vacant beside it if nobody is then elected, "
-	                                "or else abstention or candidate"),
-	                     name);
-	(void)bounded_printf(option, sizeof(option), "--rule '%td=vacant'", index + 1);
-	form_refuse(f, f->contest_row[index], NULL, what, option);
-	f->needs_answer = true;
-}
-
-static void assume_answer(struct form *f, struct plan_contest *c, uint16_t option,
-                          enum answer_meaning meaning)
-{
-	const char *name = c->option[option].name.in[0];
-
-	if (meaning == ANSWER_NAME_ABSTAINS && decides(f, c)) {
-		form_make_blank(f, c, option);
-		return;
-	}
-	if (meaning != ANSWER_NAME_REJECTS_ALL)
-		form_warn(f,
-		          WORDS(
-					  "in \"%s\", \"%s\" is counted like any other answer. If it abstains, remove "
-					  "it, or write abstention beside it in a form's column \"Post or motion\""),
-		          c->title.in[0], name);
-	else if (f->options != NULL && f->contest_row[c - f->plan.contest] > 0 &&
-	         is_stated_post(f, c) && can_reopen(f, c))
-		refuse_rejection(f, c, name);
-	else if (decides(f, c))
-		form_warn(f,
-		          WORDS("\"%s\" can be elected like any candidate. To leave its "
-		                "seat vacant, use the rule \"Re-open nominations\""),
-		          name);
-}
-
-static enum status ask_answer(struct form *f, struct plan_contest *c, uint16_t option,
-                              enum answer_meaning meaning)
+static enum status ask_meaning(struct plan_contest *c, const struct ballot_doubt *d)
 {
 	enum { ABSTAINS = 1, REOPENS, WINS };
-	const bool may_reopen = can_reopen(f, c);
-	const char *name = c->option[option].name.in[0];
 	char subject[2 * TALK_LINE];
 	unsigned int chosen;
 	enum status st;
 
-	(void)bounded_printf(subject, sizeof(subject), "\"%.200s\" (%.200s)", name, c->title.in[0]);
+	(void)bounded_printf(subject, sizeof(subject), "\"%.200s\" (%.200s)", d->text, c->title.in[0]);
 	talk_say(TALK_LIST, "1  It is an abstention: it cannot win, and becomes the blank vote");
 	talk_say(TALK_LIST, "2  The seat stays vacant: candidates must finish ahead of it");
 	talk_say(TALK_LIST, "3  It wins, like any other candidate or answer");
-	for (;;) {
-		chosen = meaning == ANSWER_NAME_ABSTAINS                  ? ABSTAINS :
-		         meaning == ANSWER_NAME_REJECTS_ALL && may_reopen ? REOPENS :
-		                                                            WINS;
-		st = form_choose(&chosen, WINS,
-		                 WORDS("What should follow if %s gets the most votes? Type its number, or "
-		                       "press Enter for %u"),
-		                 subject);
-		if (st != ST_OK || chosen != REOPENS || may_reopen)
-			break;
+	while ((st = form_decide(&chosen, WINS,
+	                         WORDS("What should follow if %s gets the most votes? Type its number"),
+	                         subject)) == ST_OK &&
+	       chosen == REOPENS && !can_reopen(c))
 		talk_say(TALK_WAIT, "Only one answer can leave seats vacant, and only where people are "
 		                    "elected.");
-	}
-	if (st != ST_OK)
-		return st;
-	if (chosen == REOPENS)
-		form_make_reopen(c, option);
-	else if (chosen == WINS || !form_drop_abstention(c, option))
-		form_confirm_text(f, name);
-	return ST_OK;
-}
-
-static enum status settle_answers(struct form *f, struct plan_contest *c)
-{
-	enum status st = ST_OK;
-
-	for (uint16_t i = 0, count; st == ST_OK && i < c->options; i = c->options < count ? i : i + 1) {
-		const enum answer_meaning meaning = form_answer_meaning(c, i);
-
-		count = c->options;
-		if (meaning == ANSWER_NAME_ORDINARY || is_confirmed(f, c->option[i].name.in[0]) ||
-		    (meaning == ANSWER_NAME_UNDECIDED && !decides(f, c)) ||
-		    (meaning == ANSWER_NAME_REJECTS_ALL && (!decides(f, c) || follow_given_role(f, c, i))))
-			continue;
-		if (may_ask(f, c))
-			st = ask_answer(f, c, i, meaning);
-		else
-			assume_answer(f, c, i, meaning);
-	}
+	if (st == ST_OK && chosen == REOPENS)
+		form_make_reopen(c, d->option);
+	else if (st == ST_OK && (chosen == WINS || !form_drop_abstention(c, d->option)))
+		confirm(c, d->option);
 	return st;
 }
-
-/* --- titles ----------------------------------------------------------------------------------- */
 
 static void follow_title(struct plan_contest *c, const struct written_rule *claim)
 {
 	const uint32_t seats = form_seats(c), names = (uint32_t)c->options + c->spares;
 	struct written_rule rule = *claim;
 
+	/* A ranked question has no majority to take from its title. */
 	if (c->ranked != NULL)
 		rule.parts &= 1U << RULE_PART_SEATS;
 	rule_apply(&c->rules, &rule);
@@ -194,62 +96,124 @@ static void follow_title(struct plan_contest *c, const struct written_rule *clai
 		c->rules.needed_of = BASE_VOTES;
 	if (rule_has(&rule, RULE_PART_SEATS) && (c->max == seats || c->max > c->rules.seats))
 		c->max = c->ranked != NULL ? c->rules.seats : MAX(MIN(c->rules.seats, names), 1);
+	if (c->ranked != NULL && rule.parts == 0) {
+		c->rules.seats = seats;
+		c->ranked = NULL;
+		c->may_be_equal = false;
+		rule_apply(&c->rules, claim);
+	}
 }
 
-static enum status ask_title(struct form *f, struct plan_contest *c,
-                             const struct title_claim *claim)
+static enum status ask_title(struct plan_contest *c, const struct ballot_doubt *d)
 {
 	static struct plan_contest followed;
 	char text[RULE_WORDS_TEXT];
-	unsigned int chosen = claim->is_plain ? 1 : 2;
+	unsigned int chosen;
 	enum status st;
 
 	followed = *c;
-	follow_title(&followed, &claim->rule);
+	follow_title(&followed, &d->claim.rule);
 	talk_say(TALK_LIST, "1  As the title says. %s",
 	         form_rule_words(text, &followed, words_locale()));
 	talk_say(TALK_LIST, "2  As it was set. %s", form_rule_words(text, c, words_locale()));
-	st = form_choose(&chosen, 2,
+	st = form_decide(&chosen, 2,
 	                 WORDS("The title \"%s\" does not match the rules. Which is right? Type its "
-	                       "number, or press Enter for %u"),
-	                 c->title.in[0]);
+	                       "number"),
+	                 d->text);
 	if (st == ST_OK && chosen == 1)
 		*c = followed;
-	if (st == ST_OK)
-		form_confirm_text(f, c->title.in[0]);
+	else if (st == ST_OK)
+		c->as_written = d->text;
 	return st;
 }
 
-static enum status settle_title(struct form *f, struct plan_contest *c)
+static enum status ask_name(struct form *f, struct plan_contest *c, const struct ballot_doubt *d)
 {
-	const uint32_t row = f->contest_row[c - f->plan.contest];
-	struct title_claim claim;
-	struct fault fault;
-	bool can_follow;
+	unsigned int chosen;
+	enum status st;
 
-	if (c->title.in[0] == NULL || is_confirmed(f, c->title.in[0]) ||
-	    !form_title_differs(&claim, c, &fault) || (claim.rule.parts & form_given_parts(f, c)) != 0)
-		return ST_OK;
-	/* A ranked question has no majority to take from its title. */
-	can_follow = c->ranked == NULL || rule_has(&claim.rule, RULE_PART_SEATS);
-	if (can_follow && may_ask(f, c))
-		return ask_title(f, c, &claim);
-	if (can_follow && claim.is_plain && decides(f, c) && row > 0) {
-		form_refuse_rule(f, c, row, NULL, fault.what);
-		f->needs_answer = true;
-	} else {
-		form_warn(f, "%s", fault.what);
+	talk_fault(&d->fault);
+	talk_say(TALK_LIST, "%u  %s", 1U, talk_word("Type the correct name"));
+	talk_say(TALK_LIST, "%u  %s", 2U, talk_word("Keep it as written"));
+	st = form_decide(&chosen, 2, WORDS("What should be done about \"%s\"? Type its number"),
+	                 d->text);
+	if (st == ST_OK && chosen == 2) {
+		confirm(c, d->option);
+	} else if (st == ST_OK) {
+		const char *name = form_ask_text(f, ASK_REQUIRED, WORDS("Type the correct name"));
+
+		c->option[d->option].name.in[0] = name != NULL ? name : d->text;
+		c->option[d->option].id[0] = '\0';
+		st = name != NULL ? ST_OK : ST_DENIED;
 	}
-	return ST_OK;
+	return st;
+}
+
+/* --- errors ----------------------------------------------------------------------------------- */
+
+static void refuse(struct form *f, const struct plan_contest *c, const struct ballot_doubt *d)
+{
+	const ptrdiff_t index = c - f->plan.contest;
+	char what[FINDING_BYTES], option[64];
+
+	(void)bounded_printf(what, sizeof(what),
+	                     is_about_meaning(d) ?
+	                         fault_word("%s. In the column \"Post or motion\", write abstention, "
+	                                    "vacant or candidate beside it") :
+	                         fault_word("%s. Correct it, or copy it into the rule \"As written\""),
+	                     d->fault.what);
+	(void)bounded_printf(option, sizeof(option), "--rule '%td=%s'", index + 1,
+	                     d->kind == BALLOT_DOUBT_REJECTION  ? "vacant" :
+	                     d->kind == BALLOT_DOUBT_ABSTENTION ? "abstention" :
+	                                                          "...");
+	form_refuse(f, f->contest_row[index], NULL, what,
+	            is_about_meaning(d) || d->kind == BALLOT_DOUBT_TITLE ? option : NULL);
+}
+
+/* --- all doubts ------------------------------------------------------------------------------- */
+
+static enum status settle(struct form *f, struct plan_contest *c)
+{
+	enum rule_role role = form_given_role(f, c); /* it answers one doubt */
+	struct ballot_doubt d = { .passed = 0 };
+	enum status st = ST_OK;
+
+	while (st == ST_OK && ballot_doubts_next(&d, c)) {
+		if (d.kind == BALLOT_DOUBT_TITLE && (d.claim.rule.parts & ~form_given_parts(f, c) &
+		                                     ~(1U << RULE_PART_BASE)) == 0) {
+			c->as_written = d.text;
+		} else if (d.kind == BALLOT_DOUBT_ABSTENTION && form_is_plain_motion(c)) {
+			form_make_blank(f, c, d.option);
+		} else if (follow_role(f, c, &d, role)) {
+			role = RULE_ROLE_UNSAID;
+		} else if (f->workflow == FORM_UNATTENDED) {
+			refuse(f, c, &d);
+			continue;
+		} else {
+			st = d.kind == BALLOT_DOUBT_TITLE ? ask_title(c, &d) :
+			     is_about_meaning(&d)         ? ask_meaning(c, &d) :
+			                                    ask_name(f, c, &d);
+		}
+		d.passed = d.kind == BALLOT_DOUBT_TITLE ? 1 : d.option + 1U; /* look at this place again */
+	}
+	/* A definition does not say that this is a poll. */
+	for (uint16_t i = 0; c->kind == PLAN_POLL && plan_declares_winners(c) && i < c->options; i++)
+		if (form_answer_meaning(c, i) != ANSWER_NAME_ORDINARY)
+			confirm(c, i);
+	return st;
 }
 
 enum status form_settle_meaning(struct form *f)
 {
-	struct plan *p = &f->plan;
+	const uint64_t posts = form_posts(f);
 	enum status st = ST_OK;
 
-	for (struct plan_contest *c = p->contest; st == ST_OK && c < p->contest + p->contests; c++)
-		if ((st = settle_title(f, c)) == ST_OK)
-			st = settle_answers(f, c);
+	for (uint16_t i = 0; st == ST_OK && i < f->plan.contests; i++) {
+		struct plan_contest *c = &f->plan.contest[i];
+
+		if ((posts >> i & 1) != 0 && c->ranked == NULL)
+			c->rules.seats = form_seats(c); /* so it declares winners */
+		st = settle(f, c);
+	}
 	return st;
 }

@@ -84,7 +84,7 @@ const char *form_ask_text(struct form *f, unsigned int how, const char *question
 	while (form_ask_line(line, how, talk_word(question)) == ST_OK) {
 		if (line[0] == '\0' && (how & ASK_MAY_END) != 0)
 			return "";
-		if (form_clean_answer(line) && !(f->workflow == FORM_NETWORK && is_meant_as_command(line)))
+		if (form_clean_answer(line) && !is_meant_as_command(line))
 			return arena_text(&f->plan.arena, line);
 	}
 	return NULL;

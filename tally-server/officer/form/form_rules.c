@@ -10,6 +10,7 @@
 
 #include "common/define/format_number.h"
 #include "common/text/number.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <ctype.h>
@@ -328,16 +329,8 @@ static const struct stated_row *find_stated(const char *word)
 /* Also reads words, such as "two (2)" or "two seats". */
 static uint32_t read_stated_number(const struct form_reading *r, const struct stated_row *row)
 {
-	struct written_rule rule;
-	struct fault ignored; /* read_number reports it */
-	uint32_t value = 0;
+	const uint32_t value = rule_read_number(table_text(r->t, r->row, r->column), row->part);
 
-	if (rule_read(&rule, table_text(r->t, r->row, r->column),
-	              1U << RULE_PART_NUMBER | 1U << row->part, &ignored) == ST_OK &&
-	    !rule.share.is_more_than && rule.remark[0] == '\0')
-		value = rule.parts == 1U << RULE_PART_NUMBER ? rule.value[RULE_PART_NUMBER] :
-		        rule.parts == 1U << row->part        ? rule.value[row->part] :
-		                                               0;
 	return value > 0 && value <= row->max ? value : read_number(r, 1, row->max);
 }
 
@@ -511,7 +504,8 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 	r->column = at->rule;
 	read_rule_name(r, stated, c);
 	r->column = at->value;
-	if (stated == NULL && strcmp(word, "re open nominations") != 0)
+	if (stated == NULL && strcmp(word, "re open nominations") != 0 &&
+	    strcmp(word, "as written") != 0)
 		check_repeats(r, at, word);
 	if (stated != NULL) {
 		read_stated(r, stated, c);
@@ -521,6 +515,10 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 		read_size(r, c, subset);
 	} else if (strcmp(word, "re open nominations") == 0) {
 		read_reopen(r, c);
+	} else if (strcmp(word, "as written") == 0) {
+		if (!ballot_doubts_confirm(c, form_keep(r, form_cell_text(r))))
+			form_mistake(r, "copy this question's title, or one of its names, from the sheet "
+			                "\"Ballot\"");
 	} else if (strcmp(word, "no further places") == 0) {
 		form_keep_yes(r, &c->rules.no_further_places, form_cell_text(r));
 		note_cell(r, c, "no_further_places");

@@ -49,6 +49,14 @@ uint64_t form_posts(const struct form *f)
 	return posts;
 }
 
+const struct plan_contest *form_first_unopposed(const struct plan *p)
+{
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->kind == PLAN_POST && c->options > 0 && form_is_unopposed(c))
+			return c;
+	return NULL;
+}
+
 /* --- doubts ----------------------------------------------------------------------------------- */
 
 static bool has_name(const struct plan_contest *c, const char *name)
@@ -121,31 +129,31 @@ static bool refuse_twins(struct form *f, const struct form_namesakes *pair)
 	                a->title.in[0], b->title.in[0], pair->option->name.in[0]);
 	(void)snprintf(option, sizeof(option), "--rule %td=post", b - f->plan.contest + 1);
 	form_refuse(f, f->contest_row[b - f->plan.contest], NULL, fault.what, option);
-	f->needs_answer = true;
 	return true;
 }
 
-/* Earlier releases linked reordered names, so neither reading of them can be assumed. */
 static enum status judge_namesakes(void *form, const struct form_namesakes *pair)
 {
 	const char *earlier = pair->earlier->name.in[0], *name = pair->option->name.in[0];
 	struct form *f = form;
 
+	if (f->one_post == FORM_UNSAID) {
+		findings_mistake(&f->found, f->contest_row[pair->post - f->plan.contest], NULL,
+		                 "%s seems to stand for several posts. On the sheet \"Election\", answer "
+		                 "\"One post each\" with yes or no",
+		                 name);
+		return ST_FORMAT;
+	}
 	if (pair->match == FORM_NAMES_EQUAL && refuse_twins(f, pair))
 		return ST_FORMAT;
 	if (pair->match == FORM_NAMES_EQUAL)
 		pair->option->same_as = earlier;
-	else if (pair->match == FORM_NAMES_REORDERED)
+	else
 		findings_mistake(&f->found, f->contest_row[pair->post - f->plan.contest], NULL,
 		                 "are \"%s\" and \"%s\" one person? On the sheet \"Ballot\", add a column "
 		                 "\"Same person as\". Beside the later name, write the earlier one, or "
 		                 "nobody",
 		                 earlier, name);
-	else
-		findings_note(&f->found,
-		              "\"%s\" and \"%s\" count as two people. If they are one, write "
-		              "the earlier name beside the later one in the column \"Same person as\"",
-		              earlier, name);
 	return ST_OK;
 }
 
@@ -164,10 +172,17 @@ static void note_false_motion(struct form *f, const struct plan_contest *c, uint
 
 void form_check_persons(struct form *f)
 {
+	const struct plan_contest *unopposed = form_first_unopposed(&f->plan);
 	const uint64_t posts = form_posts(f);
 
-	if (f->one_post != FORM_YES ||
-	    form_visit_namesakes(&f->plan, posts, judge_namesakes, f) != ST_OK)
+	if (f->needs_vote == FORM_UNSAID && unopposed != NULL)
+		findings_mistake(&f->found, f->contest_row[unopposed - f->plan.contest], NULL,
+		                 "\"%s\" is unopposed. On the sheet \"Election\", answer \"Unopposed "
+		                 "candidates need a vote\" with yes or no",
+		                 unopposed->title.in[0]);
+	if (f->one_post == FORM_NO ||
+	    form_visit_namesakes(&f->plan, posts, judge_namesakes, f) != ST_OK ||
+	    f->one_post != FORM_YES)
 		return;
 	for (uint16_t i = 0; i < f->plan.contests; i++)
 		if ((posts >> i & 1) == 0)

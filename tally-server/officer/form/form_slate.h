@@ -58,7 +58,7 @@ bool form_has_vote(const struct plan *p);
 const char *form_declare(char out[static FORM_DECLARATION_BYTES], const struct plan *p,
                          const struct plan_contest *c, const char *language);
 
-/* Returns a warning, for words_in, if the contest's rules are known to go wrong together, and
+/* Returns a refusal, for words_in, if the contest's rules are known to go wrong together, and
  * otherwise NULL. */
 const char *form_unsound(const struct plan_contest *c);
 

@@ -17,15 +17,15 @@
 void form_refuse(struct form *f, uint32_t row, const char *cell, const char *what,
                  const char *option)
 {
-	if (f->options == NULL)
+	if (f->options == NULL || option == NULL)
 		findings_mistake(&f->found, row, cell, "%s", what);
 	else
 		findings_mistake(&f->found, row, cell, "%.300s. Without changing the form, use %s", what,
 		                 option);
 }
 
-void form_refuse_rule(struct form *f, const struct plan_contest *c, uint32_t row, const char *cell,
-                      const char *what)
+static void refuse_rule(struct form *f, const struct plan_contest *c, uint32_t row,
+                        const char *cell, const char *what)
 {
 	char option[64];
 
@@ -47,7 +47,7 @@ static void refuse_at(struct form *f, const struct plan_contest *c, const struct
 	char text[FINDING_BYTES];
 
 	(void)bounded_printf(text, sizeof(text), "%s: %s", at->sheet, what); /* it may be cut */
-	form_refuse_rule(f, c, at->row, at->cell, text);
+	refuse_rule(f, c, at->row, at->cell, text);
 }
 
 void form_warn_of_remark(const struct form_reading *r, const char *remark)

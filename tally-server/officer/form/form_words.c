@@ -163,6 +163,8 @@ static const char *const RULES[][FORM_COLUMNS] = {
 	{ "", WORDS("No further places"), "", "",
 	  "~" WORDS("yes, only if your bylaws say so: once that name wins a seat, the count ends. "
 	            "With 3 seats, just over a quarter of the voters can keep all vacant") },
+	{ "", WORDS("As written"), "", "",
+	  "~" WORDS("A title or name that Kalpis has asked about, and that is right as it is") },
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 

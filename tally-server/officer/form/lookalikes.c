@@ -4,11 +4,10 @@
  */
 #include "tally-server/officer/form/lookalikes.h"
 
-#include "common/base/fault.h"
-#include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "common/text/unicode.h"
 
+#include <ctype.h>
 #include <string.h>
 
 /* A Latin letter, and the letters that are drawn like it in upper or lower case. */
@@ -56,37 +55,22 @@ static void skeleton(char out[static FOLD_BYTES], const char *name)
 	out[len] = '\0';
 }
 
+/* "Plan I" and "Plan L" are only alike in lower case. */
+static bool ends_in_letter(const char *name)
+{
+	const size_t len = strlen(name);
+
+	return len > 0 && isalpha((unsigned char)name[len - 1]) && (len == 1 || name[len - 2] == ' ');
+}
+
 bool lookalikes_match(const char *one, const char *other)
 {
 	char first[FOLD_BYTES], second[FOLD_BYTES];
 
+	if (ends_in_letter(one) && ends_in_letter(other) &&
+	    tolower(one[strlen(one) - 1]) != tolower(other[strlen(other) - 1]))
+		return false;
 	skeleton(first, one);
 	skeleton(second, other);
 	return strlen(one) < FOLD_BYTES && first[0] != '\0' && strcmp(first, second) == 0;
-}
-
-static void report_option(const struct manifest *m, const struct manifest_contest *c,
-                          uint16_t option, void (*warn)(const char *sentence))
-{
-	const struct manifest_text *name = &c->options[option].name;
-	char text[FAULT_TEXT_BYTES];
-
-	for (uint16_t l = 0; l < m->languages_len; l++)
-		for (uint16_t i = 0; i < option; i++) {
-			if (!lookalikes_match(c->options[i].name.in[l], name->in[l]))
-				continue;
-			(void)bounded_printf(text, sizeof(text),
-			                     fault_word("In \"%.80s\", the names \"%.80s\" and \"%.80s\" look "
-			                                "alike. Add something that tells them apart."),
-			                     c->title.in[l], c->options[i].name.in[l], name->in[l]);
-			warn(text);
-			return;
-		}
-}
-
-void lookalikes_report(const struct manifest *m, void (*warn)(const char *sentence))
-{
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-		for (uint16_t i = 1; i < c->sure_len; i++)
-			report_option(m, c, i, warn);
 }

@@ -1,8 +1,8 @@
 /*
  * rule_reader.c: finds the meaning of a rule's terms.
  *
- * Commas and brackets divide a text into clauses.  Within a clause, words narrow each other down,
- * as in "members present".  Separate clauses must agree.
+ * Commas and brackets divide a text into clauses.  Within a clause, known phrases narrow a base
+ * down, as in "members present".  Separate clauses must agree.
  */
 #include "tally-server/officer/form/rule_reader.h"
 
@@ -30,6 +30,7 @@ struct clause {
 	unsigned int negations;
 	bool has_share, has_majority, has_abstentions, has_with, has_as;
 	const struct rule_term *modifier; /* the first that needs abstentions to refer to */
+	const struct rule_term *base;     /* the latest */
 	const struct rule_term *bound;    /* it waits for its amount */
 };
 
@@ -344,7 +345,7 @@ static void end_base(struct parser *p)
 		p->share.bound = BOUND_AT_LEAST; /* "two thirds or more" */
 	else if (c->bound != NULL && !(c->has_majority && c->bound->kind == TERM_AT_LEAST))
 		refuse(p, c->bound);
-	c->bound = NULL;
+	c->bound = c->base = NULL;
 	c->bases = 0;
 	c->has_majority = c->has_share = false;
 }
@@ -456,8 +457,12 @@ static void read_word(struct parser *p)
 		read_answer(p, t);
 	} else if (t->kind == TERM_BASE) {
 		/* In "New members (two thirds)", they are the subject. */
-		if (!p->is_title || p->share.denominator > 0 || p->says_majority)
-			c->bases |= 1U << t->value;
+		if (p->is_title && p->share.denominator == 0 && !p->says_majority)
+			return;
+		if (c->base != NULL && !rule_terms_narrow(c->base, t))
+			refuse(p, t);
+		c->bases |= 1U << t->value;
+		c->base = t;
 	} else if (t->kind == TERM_NOT || t->kind == TERM_COUNTED) {
 		c->negations += t->kind == TERM_NOT;
 		c->modifier = c->modifier != NULL ? c->modifier : t;
@@ -587,6 +592,19 @@ enum status rule_read(struct written_rule *out, const char *text, unsigned int a
 	     (rule_has(out, RULE_PART_KIND) || rule_has(out, RULE_PART_SHARE))))
 		return fault_set(fault, ST_FORMAT, "\"%s\" says something that does not belong here", text);
 	return ST_OK;
+}
+
+uint32_t rule_read_number(const char *text, enum rule_part unit)
+{
+	struct written_rule rule;
+	struct fault ignored;
+
+	if (rule_read(&rule, text, 1U << RULE_PART_NUMBER | 1U << unit, &ignored) != ST_OK ||
+	    rule.share.is_more_than || rule.remark[0] != '\0')
+		return 0;
+	return rule.parts == 1U << RULE_PART_NUMBER ? rule.value[RULE_PART_NUMBER] :
+	       rule.parts == 1U << unit             ? rule.value[unit] :
+	                                              0;
 }
 
 /* --- using a rule ----------------------------------------------------------------------------- */

@@ -61,6 +61,8 @@ struct written_rule {
  * a part that is not in `allowed`. */
 MUST_USE enum status rule_read(struct written_rule *out, const char *text, unsigned int allowed,
                                struct fault *fault);
+/* Reads a number such as "2", "two (2)" or "two seats".  Returns 0 for anything else. */
+uint32_t rule_read_number(const char *text, enum rule_part unit);
 bool rule_has(const struct written_rule *r, enum rule_part part);
 /* Adds what `more` states.  Returns RULE_PARTS, or a part in which they differ, leaving r as it
  * was. */

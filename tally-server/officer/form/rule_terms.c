@@ -145,27 +145,32 @@ static const struct {
 	  "relative mehrheit|relativer mehrheit|plus de voix|majorite relative|mas votos|"
 	  "mayoria relativa|greatest number of votes|highest number of votes|largest number of votes|"
 	  "meisten abgegebenen stimmen|plus grand nombre de voix|mayor numero de votos|" },
-	{ TERM_MAJORITY, 0, 0, "|majority|mehrheit|majorite|mayoria|" },
+	{ TERM_MAJORITY, 0, 0, "|majority|overall majority|mehrheit|majorite|mayoria|" },
 	{ TERM_SIMPLE, 0, 0, "|simple|einfache|einfacher|" },
 	{ TERM_ABSOLUTE, 0, 0, "|absolute|absoluter|absolue|absoluta|" },
 	{ TERM_QUALIFIED, 0, 0,
 	  "|qualified|supermajority|super|qualifizierte|qualifizierter|qualifiee|cualificada|"
 	  "calificada|" },
 	{ TERM_BASE, BASE_VOTES, 0,
-	  "|cast|valid|voting|present and voting|abgegebene|abgegebenen|gultige|gultigen|exprimes|"
-	  "exprimees|valables|valablement|emitidos|validos|validamente|expresados|who vote|that vote|"
-	  "who voted|valid ballots|valid ballots cast|valid ballot papers|abstimmenden|"
+	  "|cast|valid|abgegebene|abgegebenen|gultige|gultigen|exprimes|exprimees|valables|"
+	  "valablement|emitidos|validos|validamente|expresados|valid ballots|valid ballots cast|"
+	  "valid ballot papers|abstimmenden mitglieder|abstimmenden stimmberechtigten|"
 	  "gultigen stimmzettel|bulletins valables|papeletas validas|" },
 	{ TERM_BASE, BASE_BALLOTS, 0,
-	  "|ballots|ballots cast|ballot papers|stimmzettel|abgegebenen stimmzettel|bulletins|votants|"
-	  "papeletas|votantes|" },
-	{ TERM_BASE, BASE_CARDS, 0,
-	  "|present|present or represented|cards|voting cards|voting cards handed out|anwesende|"
+	  "|ballots|ballots cast|ballot papers|stimmzettel|abgegebenen stimmzettel|bulletins|"
+	  "papeletas|" },
+	{ TERM_BASE, BASE_CARDS, 0, "|cards|voting cards|voting cards handed out|" },
+	{ TERM_BASE, BASE_VOTES, TERM_OF_PEOPLE,
+	  "|voting|present and voting|who vote|that vote|who voted|abstimmenden|" },
+	{ TERM_BASE, BASE_BALLOTS, TERM_OF_PEOPLE, "|votants|votantes|" },
+	{ TERM_BASE, BASE_CARDS, TERM_OF_PEOPLE,
+	  "|present|present or represented|anwesende|"
 	  "anwesenden|erschienenen|anwesenden oder vertretenen|presents|presents ou representes|"
 	  "presents et representes|presentes|presentes o representados|presentes y representados|"
 	  "asistentes|attending|in attendance|" },
 	{ TERM_BASE, BASE_ROLL, 0,
 	  "|members|membership|voting members|voting membership|roll|eligible|eligible voters|"
+	  "eligible to vote|eligible for voting|eligible to be cast|entitled to be cast|"
 	  "entitled to vote|mitglieder|mitgliedern|vereinsmitglieder|stimmberechtigte|"
 	  "stimmberechtigten|wahlberechtigten|membres|adherents|inscrits|miembros|socios|asociados|"
 	  "censo|con derecho a voto|con derecho de voto|electorate|registered voters|"
@@ -370,13 +375,33 @@ static size_t match(struct rule_term *out, const struct token *t, size_t left)
 	return used;
 }
 
-static bool is_officers(const struct rule_term *t)
+static bool is_among(const struct rule_term *t, const char *words)
 {
 	char word[FOLD_BYTES], folded[FOLD_BYTES];
 
 	(void)bounded_printf(word, sizeof(word), "|%.*s|", (int)t->len, t->text); /* unknown if cut */
 	fold(folded, word);
-	return strstr(OFFICERS, folded) != NULL;
+	return strstr(words, folded) != NULL;
+}
+
+static bool is_officers(const struct rule_term *t)
+{
+	return is_among(t, OFFICERS);
+}
+
+bool rule_terms_narrow(const struct rule_term *first, const struct rule_term *second)
+{
+	const struct rule_term *before = second - 1;
+
+	if (second->value < first->value) /* "members who are present" */
+		return second->divisor == TERM_OF_PEOPLE &&
+		       (before == first || before->kind == TERM_AND ||
+		        is_among(before, "|are|in person|in person or by proxy|at the meeting|"));
+	for (const struct rule_term *t = first; t < second; t++)
+		if (t->kind == TERM_OF || is_among(t, "|by|durch|par|por|"))
+			return true;
+	return second->value == first->value || /* "anwesende Mitglieder" */
+	       (first->divisor == TERM_OF_PEOPLE && !is_among(first, "|voting|"));
 }
 
 void rule_terms_find_seats(struct rule_term *terms, size_t count)

@@ -48,7 +48,7 @@ enum rule_term_kind {
 	TERM_SIMPLE,
 	TERM_ABSOLUTE,
 	TERM_QUALIFIED,
-	TERM_BASE, /* value: enum outcome_base */
+	TERM_BASE, /* value: enum outcome_base; divisor: TERM_OF_PEOPLE or 0 */
 	TERM_ABSTENTIONS,
 	TERM_COUNTED,
 	TERM_SEATS,
@@ -65,10 +65,16 @@ struct rule_term {
 	size_t len;
 };
 
+/* The word says what people do, as in "members present" and "members voting". */
+enum { TERM_OF_PEOPLE = 1 };
 enum { RULE_TERMS_MAX = 256 };
 
 /* Returns the number of terms.  If there are too many, the last one is unknown. */
 size_t rule_terms_split(struct rule_term out[static RULE_TERMS_MAX], const char *text);
+/* Do two bases of one clause form a known phrase, which means the narrower of them?  "Members
+ * present" and "votes cast by members" do, but "valid members" and "members to be present" do
+ * not. */
+bool rule_terms_narrow(const struct rule_term *first, const struct rule_term *second);
 /* For titles: gives TERM_SEATS to the word after the number in "Two auditors" or "3 board
  * members". */
 void rule_terms_find_seats(struct rule_term *terms, size_t count);

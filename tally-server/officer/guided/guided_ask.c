@@ -6,14 +6,13 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
-#include "tally-server/officer/form/answer_names.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include "common/base/file.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
 #include "common/transport/usb/pick_election.h"
-#include "tally-server/officer/form/lookalikes.h"
 #include "tally-server/officer/guided/guided_next.h"
 
 #include <stdio.h>
@@ -195,12 +194,10 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 static enum status check_definition(const char *definition, size_t len, struct fault *fault)
 {
 	struct manifest *m = NULL;
-	const enum status st = form_compile_text(&m, definition, len, fault);
+	enum status st = form_compile_text(&m, definition, len, fault);
 
-	if (st == ST_OK) {
-		lookalikes_report(m, form_say_warning);
-		answer_names_report(m, form_say_warning);
-	}
+	if (st == ST_OK && opt.definition != NULL)
+		st = ballot_doubts_check_definition(m, definition, len, fault);
 	manifest_free(m);
 	return st;
 }

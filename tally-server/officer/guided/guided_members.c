@@ -64,7 +64,7 @@ static enum status ask_list(struct members *out, const struct manifest *m, struc
 {
 	const struct voters_config config = { .source = FROM_DIALOGUE,
 		                                  .may_ask = true,
-		                                  .asks_eligibility = true,
+		                                  .is_screened = true,
 		                                  .has_unnamed_cards = out->has_bag };
 	struct voters *v = &out->list;
 	char *path = out->path;

@@ -28,8 +28,7 @@ struct voters_config {
 	bool may_ask;                      /* doubts become questions instead of errors */
 	bool may_correct;                  /* errors can be fixed in place, so ask questions despite
 	                                    * them */
-	bool is_screened;                  /* the caller asks about what screening.h finds */
-	bool asks_eligibility;             /* voters_ask does so, at the terminal */
+	bool is_screened;                  /* ask about what screening.h and namesakes.h find */
 	bool has_names;                    /* a club's list: names can take the place of numbers */
 	bool has_unnamed_cards;            /* no card shows a voter's number */
 	bool needs_emails;                 /* codes will be mailed to the voters */

@@ -11,6 +11,7 @@
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/screening/namesakes.h"
+#include "tally-server/officer/screening/screening.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,8 +34,10 @@ struct group {
 		UNUSED,        /* has a number but no name */
 		BY_STATUS,     /* a column marks the person as a non-voter */
 		STRUCK,
-		TWICE          /* has the number and name of another row */
+		SCREENED       /* by screening.h or namesakes.h */
 	} why;
+	char what[FINDING_BYTES]; /* for SCREENED: the doubt */
+	const char *selector;     /* for SCREENED: the word that answers for all its rows, or NULL */
 	uint32_t column;   /* for BY_STATUS: that column */
 	const char *value; /* for BY_STATUS: its value, or NULL for any value */
 	size_t rows, first;
@@ -50,6 +53,7 @@ struct search {
 	uint8_t *of;                    /* each row's group, from 1; 0 for none */
 	struct group group[GROUPS];
 	unsigned int groups;
+	enum namesakes_match match;     /* that find_twice is trying */
 };
 
 static void put_in(struct search *o, size_t row, const struct group *g)
@@ -59,6 +63,7 @@ static void put_in(struct search *o, size_t row, const struct group *g)
 	if (fates_is_skipped(o->row[row]) || o->of[row] != 0)
 		return;
 	while (i < o->groups && (o->group[i].why != g->why || o->group[i].column != g->column ||
+	                         strcmp(o->group[i].what, g->what) != 0 ||
 	                         (g->value != NULL && !fold_is_same(o->group[i].value, g->value))))
 		i++;
 	if (i == GROUPS)
@@ -493,8 +498,8 @@ static struct word parse_selector(const struct search *o, const char *text)
 }
 
 /*
- * True if this argument of --keep or --leave-out selects the row.  "struck" and "unlike" select all
- * rows of their kind.  A single number selects that row, unless it is a heading.  A range selects
+ * True if this argument of --keep or --leave-out selects the row.  A word such as "struck" selects
+ * all rows of its kind.  A single number selects that row, unless it is a heading.  A range selects
  * only the doubtful rows in it.
  */
 static bool is_selected(const struct search *o, const struct word *w, size_t row)
@@ -507,6 +512,7 @@ static bool is_selected(const struct search *o, const struct word *w, size_t row
 		return !is_skipped && (w->value != NULL ? fold_is_same(text, w->value) :
 		                       w->is_of_leavers ? has_left(text) : text[0] != '\0');
 	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
+	                  (g->selector != NULL && strcmp(w->text, g->selector) == 0) ||
 	                  (g->why <= UNUSED && strcmp(w->text, "unlike") == 0)))
 		return true;
 	return o->row[row] != FATE_HEADING && is_row(o->t, row, w->text, g != NULL);
@@ -558,13 +564,13 @@ static void describe(char out[static FINDING_BYTES], const struct search *o, con
 		[BELOW] = FAULT_TEXT("under a separate heading"),
 		[ABOVE] = FAULT_TEXT("above the heading"),
 		[UNUSED] = FAULT_TEXT("a number without a name"),
-		[STRUCK] = FAULT_TEXT("crossed out"),
-		[TWICE] = FAULT_TEXT("listed twice: another row has the same member number and name")
+		[STRUCK] = FAULT_TEXT("crossed out")
 	};
 	char title[TABLE_PLACE_BYTES];
 
 	if (g->why != BY_STATUS) {
-		(void)snprintf(out, FINDING_BYTES, "%s", fault_word(WHY[g->why]));
+		(void)snprintf(out, FINDING_BYTES, "%s",
+		               g->why == SCREENED ? g->what : fault_word(WHY[g->why]));
 		return;
 	}
 	columns_title(title, o->t, o->c, g->column);
@@ -578,6 +584,10 @@ static void name_group(char out[static FINDING_BYTES], const struct search *o,
 {
 	char title[TABLE_PLACE_BYTES];
 
+	if (g->selector != NULL) {
+		(void)snprintf(out, FINDING_BYTES, "%s", g->selector);
+		return;
+	}
 	if (g->why != BY_STATUS) {
 		table_row_place(out, o->t, row);
 		return;
@@ -587,13 +597,14 @@ static void name_group(char out[static FINDING_BYTES], const struct search *o,
 	               g->value == NULL ? "" : g->value);
 }
 
-/* Records an error for each row of the group, or only for the first if a column's value defines the
- * group. Where options are available, the error says which to use. */
+/* Records an error for each row of the group, or only for the first if one answer covers them all.
+ * Where options are available, the error says which to use. */
 static void refuse(struct search *o, unsigned int group)
 {
 	const struct group *g = &o->group[group];
 	char why[FINDING_BYTES], name[FINDING_BYTES], text[REMARKS_BYTES];
 	char keep[CONFIG_TEXT_BYTES], leave_out[CONFIG_TEXT_BYTES];
+	const bool is_one = g->why == BY_STATUS || g->selector != NULL;
 	struct findings *found = &o->v->found;
 
 	describe(why, o, g);
@@ -602,11 +613,11 @@ static void refuse(struct search *o, unsigned int group)
 		               "of the unusual rows is a voter, use %s"),
 		               config_setting(leave_out, "leave-out", "unlike"));
 	for (size_t i = g->first; i < o->t->rows; i++) {
-		if (o->of[i] != group + 1 || (g->why == BY_STATUS && i > g->first))
+		if (o->of[i] != group + 1 || (is_one && i > g->first))
 			continue;
 		name_group(name, o, g, i);
 		remarks_text(text, o->t, i);
-		if (g->why == BY_STATUS && g->rows > 1)
+		if (is_one && g->rows > 1)
 			(void)snprintf(text, sizeof(text), fault_word("%zu rows"), g->rows);
 		if (o->config->may_ask || o->config->source == FROM_DIALOGUE)
 			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s", text, why);
@@ -644,29 +655,56 @@ static void find_all(struct search *o)
 	find_struck(o);
 }
 
+/* The prompt or the refusal asks in its own words, so a doubt loses its closing question. */
+static void put_in_screened(struct search *o, size_t row, const char *selector, const char *what)
+{
+	struct group g = { .why = SCREENED, .selector = selector };
+	char *end = NULL;
+
+	(void)snprintf(g.what, sizeof(g.what), "%s", what);
+	for (char *at = g.what; (at = strstr(at, ". ")) != NULL; at++)
+		end = at;
+	if (end != NULL && strchr(end, '?') != NULL)
+		*end = '\0';
+	put_in(o, row, &g);
+}
+
+static void put_in_doubtful(void *context, size_t row, uint32_t column, const char *reason,
+                            const char *what)
+{
+	struct search *o = context;
+
+	if (strcmp(reason, "status") == 0)
+		put_in(o, row, &(struct group){ .why = BY_STATUS, .column = column,
+		                                .value = table_text(o->t, row, column) });
+	else
+		put_in_screened(o, row, strcmp(reason, "comment") == 0 ? NULL : reason, what);
+}
+
 static void put_in_twice(void *context, size_t row, size_t original)
 {
 	struct search *o = context;
 
 	(void)original;
+	if (!o->config->has_names && (o->match == NAMESAKES_BOTH || o->match == NAMESAKES_NUMBER))
+		return; /* in an official register, voters_check_notes refuses equal numbers */
 	o->of[row] = 0;
-	put_in(o, row, &(struct group){ .why = TWICE });
+	put_in_screened(o, row, NULL, namesakes_text(o->match));
 }
 
 /* Only the rows that are not left out can give somebody two votes. */
 static enum status find_twice(struct search *o, const uint8_t *decided)
 {
 	uint8_t *standing = alloc_zero(o->t->rows + 1, 1);
-	enum status st = ST_NO_MEMORY;
+	enum status st = standing == NULL ? ST_NO_MEMORY : ST_OK;
 
-	for (size_t i = 0; standing != NULL && i < o->t->rows; i++)
+	for (size_t i = 0; st == ST_OK && i < o->t->rows; i++)
 		if (fates_is_skipped(o->row[i]) || decided[i] == ROW_LEAVE_OUT)
 			standing[i] = NAMESAKES_IGNORED;
 		else if (o->of[i] != 0)
 			standing[i] = NAMESAKES_DOUBTFUL;
-	if (standing != NULL)
-		st = namesakes_find(o->v, standing, o->config->may_ask ? NAMESAKES_BOTH : NAMESAKES_DETAILS,
-		                    put_in_twice, o);
+	for (o->match = NAMESAKES_BOTH; st == ST_OK && o->match <= NAMESAKES_EMAIL; o->match++)
+		st = namesakes_find(o->v, standing, o->match, put_in_twice, o);
 	free(standing);
 	return st;
 }
@@ -698,12 +736,13 @@ enum status outliers_decide(struct voters *v, const struct voters_config *config
 	decided = o.of + v->rows + 1;
 	if (!is_uniform)
 		find_all(&o);
+	if (config->is_screened)
+		screening_find(v, put_in_doubtful, &o);
 	if (config->row != NULL && config->rows == v->rows)
 		memcpy(decided, config->row, v->rows);
 	apply_selectors(&o, decided, &config->keep, ROW_KEEP);
 	apply_selectors(&o, decided, &config->leave_out, ROW_LEAVE_OUT);
-	/* The console asks by itself, and voters_check_notes covers official registers. */
-	if (config->has_names && !config->may_correct)
+	if (config->is_screened)
 		st = find_twice(&o, decided);
 	apply(&o, decided);
 	for (unsigned int i = 0; i < o.groups; i++) {

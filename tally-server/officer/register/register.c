@@ -21,8 +21,6 @@
 #include "tally-server/officer/register/detect.h"
 #include "tally-server/officer/register/values.h"
 #include "tally-server/officer/register/voters_line.h"
-#include "tally-server/officer/screening/namesakes.h"
-#include "tally-server/officer/screening/screening.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -670,12 +668,6 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 	say_rows(r);
 	voters_note_forbidden(v);
 	values_note(v, r->config);
-	if (st == ST_OK && v->found.mistakes == 0 && !r->config->is_screened) {
-		if (!r->config->asks_eligibility)
-			screening_note(v);
-		if ((st = namesakes_note(v, r->config)) != ST_OK)
-			return fault_set(fault, st, "not enough memory");
-	}
 	fates_note(v);
 	return st;
 }

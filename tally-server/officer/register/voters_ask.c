@@ -14,8 +14,6 @@
 #include "common/words/words.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/remarks.h"
-#include "tally-server/officer/screening/namesakes.h"
-#include "tally-server/officer/screening/screening.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,7 +27,6 @@ struct dialogue {
 	struct voters_config config;    /* points to the members below */
 	char sheet[TABLE_NAME_BYTES];
 	uint8_t *row;                   /* owned */
-	bool has_compared;              /* has asked about rows that repeat a member */
 };
 
 /* Shows numbered answers and sets *out to the index of the chosen one. An empty answer is not
@@ -176,12 +173,14 @@ static void show_rows(const struct voters *v, const struct voters_question *q)
 
 /* In the order in which the answers are offered. */
 static const enum row_decision DECISIONS[] = { ROW_KEEP, ROW_LEAVE_OUT, ROW_CORRECT };
+enum { ONE_BY_ONE = 3 };
 
 static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
 {
 	const char *const answers[] = {
 		talk_word("They are voters and get a card"), talk_word("They are not voters"),
-		talk_word("Only some of them are voters: I will correct the list")
+		talk_word("Only some of them are voters: I will correct the list"),
+		talk_word("Decide for one row at a time")
 	};
 	unsigned int chosen;
 	enum status st;
@@ -191,10 +190,19 @@ static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
 	                     "%zu rows may not be voters (%s). Please decide:", q->rows),
 	         q->rows, q->reason);
 	show_rows(d->v, q);
-	st = choose_answer(&chosen, answers, 3);
-	for (size_t row = 0; st == ST_OK && row < d->v->rows; row++)
-		if (is_asked_about(d->v, q, row))
-			st = decide_row(d, row, DECISIONS[chosen]);
+	st = choose_answer(&chosen, answers, ONE_BY_ONE + (q->rows > 1));
+	for (size_t row = 0; st == ST_OK && row < d->v->rows; row++) {
+		unsigned int own = chosen;
+
+		if (!is_asked_about(d->v, q, row))
+			continue;
+		if (chosen == ONE_BY_ONE) {
+			voters_say_row(d->v, row);
+			st = choose_answer(&own, answers, 2);
+		}
+		if (st == ST_OK)
+			st = decide_row(d, row, DECISIONS[own]);
+	}
 	return st;
 }
 
@@ -218,122 +226,6 @@ static enum status ask(struct dialogue *d, const struct voters_question *q)
 		return ST_INTERNAL; /* only the console mails codes to a list (needs_emails) */
 	}
 	return ST_OK;
-}
-
-/* --- members who may have no vote ------------------------------------------------------------ */
-
-/* The undecided voters about whom screening_find reports one and the same doubt. */
-struct doubt {
-	const struct dialogue *d;
-	char what[FINDING_BYTES];
-	size_t *row, rows;
-};
-
-static void add_doubtful(void *context, size_t row, const char *reason, const char *what)
-{
-	struct doubt *doubt = context;
-	const struct dialogue *d = doubt->d;
-
-	if (d->v->fate[row] != FATE_VOTER || strcmp(reason, "hidden") == 0 ||
-	    (d->row != NULL && d->row[row] != ROW_UNDECIDED) || doubt->rows == d->v->rows)
-		return;
-	if (doubt->rows == 0)
-		(void)snprintf(doubt->what, sizeof(doubt->what), "%s", what);
-	if (strcmp(doubt->what, what) == 0)
-		doubt->row[doubt->rows++] = row;
-}
-
-static enum status ask_doubt(struct dialogue *d, const struct doubt *doubt)
-{
-	enum { KEEP, LEAVE_OUT, EACH };
-	char rest[TALK_LINE];
-	unsigned int all = EACH;
-	enum status st = ST_OK;
-
-	talk_say(TALK_WAIT,
-	         words_count(words_locale(), "In %zu row, %s", "In %zu rows, %s", doubt->rows),
-	         doubt->rows, doubt->what);
-	for (size_t i = 0; doubt->rows > 1 && i < doubt->rows && i < ROWS_SHOWN; i++)
-		voters_say_row(d->v, doubt->row[i]);
-	if (doubt->rows > ROWS_SHOWN)
-		talk_say(TALK_LIST, "and %zu more", doubt->rows - ROWS_SHOWN);
-	if (doubt->rows > 1)
-		st = answer_menu(&all, rest,
-		                 "If they may all vote, press Enter. If none may, type [no]. To "
-		                 "decide for one at a time, type [each]");
-	for (size_t i = 0; st == ST_OK && i < doubt->rows; i++) {
-		bool is_left_out = all == LEAVE_OUT;
-
-		if (all == EACH) {
-			voters_say_row(d->v, doubt->row[i]);
-			st = answer_word(&is_left_out, "If they may vote, press Enter. If not, type [no]");
-		}
-		if (st == ST_OK)
-			st = decide_row(d, doubt->row[i], is_left_out ? ROW_LEAVE_OUT : ROW_KEEP);
-	}
-	return st;
-}
-
-struct repetitions {
-	struct dialogue *d;
-	enum status st;
-	bool has_asked;
-};
-
-static void ask_repetition(void *context, size_t row, size_t original)
-{
-	struct repetitions *r = context;
-	unsigned int chosen;
-	const char *const answers[] = { talk_word("They are one person, who gets one card."),
-		                            talk_word("They are two people, who get a card each.") };
-
-	if (r->st != ST_OK)
-		return;
-	r->has_asked = true;
-	talk_say(TALK_WAIT, "These rows have the same name and the same email address:");
-	voters_say_row(r->d->v, original);
-	voters_say_row(r->d->v, row);
-	r->st = choose(&chosen, answers, 2, WORDS("Are they one person or two? Type 1 or 2"));
-	if (r->st == ST_OK)
-		r->st = decide_row(r->d, row, chosen == 0 ? ROW_LEAVE_OUT : ROW_KEEP);
-}
-
-/* Asks about members who seem to be listed twice.  Returns ST_AGAIN if there were any. */
-static enum status ask_repetitions(struct dialogue *d)
-{
-	uint8_t *standing = alloc_zero(d->v->rows + 1, 1);
-	struct repetitions r = { .d = d, .st = ST_OK };
-	enum status st;
-
-	if (standing == NULL)
-		return ST_NO_MEMORY;
-	for (size_t row = 0; row < d->v->rows; row++)
-		standing[row] = d->v->fate[row] == FATE_VOTER ? NAMESAKES_ORDINARY : NAMESAKES_IGNORED;
-	st = namesakes_find(d->v, standing, NAMESAKES_EMAIL, ask_repetition, &r);
-	free(standing);
-	d->has_compared = true;
-	return st != ST_OK ? st : r.st == ST_OK && r.has_asked ? ST_AGAIN : r.st;
-}
-
-/* Asks about each doubt.  Returns ST_AGAIN if there was any. */
-static enum status ask_eligibility(struct dialogue *d)
-{
-	struct doubt doubt = { .d = d, .row = alloc_zero(d->v->rows + 1, sizeof(size_t)) };
-	enum status st = doubt.row == NULL ? ST_NO_MEMORY : ST_OK;
-	bool has_asked = false;
-
-	while (st == ST_OK) {
-		doubt.rows = 0;
-		screening_find(d->v, add_doubtful, &doubt);
-		if (doubt.rows == 0)
-			break;
-		has_asked = true;
-		st = ask_doubt(d, &doubt);
-	}
-	free(doubt.row);
-	if (st != ST_OK || has_asked)
-		return st == ST_OK ? ST_AGAIN : st;
-	return d->has_compared ? ST_OK : ask_repetitions(d);
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
@@ -365,8 +257,6 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 		progress_end(&line);
 		if (st == ST_AGAIN)
 			asked = ask_all(&d);
-		else if (st == ST_OK && config->asks_eligibility && out->table != NULL)
-			asked = ask_eligibility(&d);
 		if (asked != ST_OK)
 			voters_free(out);
 	} while (asked == ST_AGAIN);
@@ -400,7 +290,7 @@ enum status voters_read_members(struct voters *out, const char *path, struct fau
 	                                           .parent = MANIFEST_NONE };
 	static const struct manifest_style style = { .id = "=" };
 	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE, .may_ask = true,
-	                                             .has_names = true };
+	                                             .has_names = true, .is_screened = true };
 	const struct manifest m = { .format = MANIFEST_FORMAT_2, .languages = { "en" },
 	                            .languages_len = 1, .units = &unit, .units_len = 1,
 	                            .styles = &style, .styles_len = 1, .weights_reveal = true };

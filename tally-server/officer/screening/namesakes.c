@@ -7,13 +7,14 @@
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
-#include "tally-server/officer/screening/dates.h"
 
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { NOTES_MAX = 5, DATE_BYTES_MIN = 8 };
+/* In a list of at most this many rows, a repeated name is more likely one member with two addresses
+ * than two members. */
+enum { SHORT_LIST_ROWS = 200 };
 
 struct search {
 	const struct voters *v;
@@ -106,7 +107,8 @@ static bool has_own_numbers(const struct voters *v)
 static bool is_told_apart_by_number(const struct search *s, size_t row)
 {
 	return s->match == NAMESAKES_NAME && s->are_own && number_of(s, row)[0] != '\0' &&
-	       table_text(s->v->table, row, s->born)[0] == '\0';
+	       table_text(s->v->table, row, s->born)[0] == '\0' &&
+	       (s->v->rows > SHORT_LIST_ROWS || s->v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE);
 }
 
 static void mark_equal_rows(const struct search *s, const struct numbers_key *keys, size_t count)
@@ -122,29 +124,6 @@ static void mark_equal_rows(const struct search *s, const struct numbers_key *ke
 			s->original[keys[i].at] = first + 1;
 }
 
-/* Hashes what may tell an owner's flats apart. Another email address, date or status more likely
- * means that one membership was entered again. */
-static uint64_t hash_details(uint64_t hash, const struct voters *v, size_t row)
-{
-	char folded[FOLD_BYTES];
-
-	for (uint32_t i = 0; i < v->table->row[row].count; i++) {
-		const char *text = table_text(v->table, row, i);
-		const size_t heading = v->columns.heading;
-
-		if (text[0] == '\0' || strchr(text, '@') != NULL ||
-		    (columns_is_used(&v->columns, i) && i != v->columns.at[COLUMN_WEIGHT] &&
-		     i != v->columns.at[COLUMN_DISTRICT]) ||
-		    (heading != SIZE_MAX && heading_is_status(table_text(v->table, heading, i))) ||
-		    (strlen(text) >= DATE_BYTES_MIN &&
-		     dates_read(text, DATES_DAY_FIRST) + dates_read(text, DATES_MONTH_FIRST) != 0))
-			continue;
-		fold(folded, text);
-		hash = numbers_hash(hash, folded);
-	}
-	return hash;
-}
-
 static void mark_repeats(const struct search *s, struct numbers_key *keys)
 {
 	bool may_match = false;
@@ -156,13 +135,6 @@ static void mark_repeats(const struct search *s, struct numbers_key *keys)
 		if (s->standing[row] != NAMESAKES_IGNORED && (keys[count].hash = key_of(s, row)) != 0)
 			keys[count++].at = row;
 	qsort(keys, count, sizeof(*keys), numbers_compare_keys);
-	for (size_t i = 1; s->match == NAMESAKES_DETAILS && i < count; i++)
-		if (keys[i].hash == keys[i - 1].hash) {   /* only a list with repetitions needs this */
-			for (size_t k = 0; k < count; k++)
-				keys[k].hash = hash_details(keys[k].hash, s->v, keys[k].at);
-			qsort(keys, count, sizeof(*keys), numbers_compare_keys);
-			break;
-		}
 	for (size_t from = 0, to = 0; from < count; from = to) {
 		while (to < count && keys[to].hash == keys[from].hash)
 			to++;
@@ -190,39 +162,16 @@ enum status namesakes_find(const struct voters *v, uint8_t *standing, enum names
 	return st;
 }
 
-struct notes {
-	struct voters *v;
-	size_t pairs;
-};
-
-static void note_pair(void *context, size_t row, size_t original)
+const char *namesakes_text(enum namesakes_match match)
 {
-	char first[TABLE_PLACE_BYTES], second[TABLE_PLACE_BYTES];
-	struct notes *n = context;
+	static const char *const WHAT[] = {
+		[NAMESAKES_BOTH] = FAULT_TEXT("listed twice: another row has the same member number and "
+		                              "name"),
+		[NAMESAKES_NAME] = FAULT_TEXT("another row has the same name. Is this person listed "
+		                              "twice?"),
+		[NAMESAKES_NUMBER] = FAULT_TEXT("another row has the same member number. Is this member "
+		                                "listed twice?"),
+	};
 
-	table_row_place(first, n->v->table, original);
-	table_row_place(second, n->v->table, row);
-	if (n->pairs++ < NOTES_MAX)
-		findings_note(&n->v->found, "rows %s and %s may be the same person, who would get two "
-		              "cards", first, second);
-}
-
-/* In an official register, voters_check_notes refuses equal numbers. */
-enum status namesakes_note(struct voters *v, const struct voters_config *config)
-{
-	uint8_t *standing = alloc_zero(v->rows + 1, 1);
-	struct notes n = { v, 0 };
-	enum status st;
-
-	if (standing == NULL)
-		return ST_NO_MEMORY;
-	for (size_t row = 0; row < v->rows; row++)
-		standing[row] = v->fate[row] == FATE_VOTER ? NAMESAKES_ORDINARY : NAMESAKES_IGNORED;
-	st = namesakes_find(v, standing, NAMESAKES_NAME, note_pair, &n);
-	if (st == ST_OK && config->has_names)
-		st = namesakes_find(v, standing, NAMESAKES_NUMBER, note_pair, &n);
-	if (n.pairs > NOTES_MAX)
-		findings_note(&v->found, "in all, %zu rows may repeat a person", n.pairs);
-	free(standing);
-	return st;
+	return fault_word(WHAT[match == NAMESAKES_EMAIL ? NAMESAKES_NAME : match]);
 }

@@ -9,9 +9,8 @@
 
 /* What two rows have in common. Names match in any word order. */
 enum namesakes_match {
-	NAMESAKES_DETAILS,  /* number, name and other columns, such as an owner's flat */
 	NAMESAKES_BOTH,     /* number and name */
-	NAMESAKES_NAME,     /* name and date of birth; without a date, the numbers must not differ */
+	NAMESAKES_NAME,     /* name and date of birth; in a long list, numbers can replace the date */
 	NAMESAKES_NUMBER,   /* the console tries the matches up to this one, in order */
 	NAMESAKES_EMAIL     /* name and email address, whatever the numbers */
 };
@@ -34,7 +33,7 @@ typedef void namesakes_report(void *context, size_t row, size_t original);
 MUST_USE enum status namesakes_find(const struct voters *v, uint8_t *standing,
                                     enum namesakes_match match, namesakes_report *report,
                                     void *context);
-/* Adds notes on voters who may be listed twice. Fails only with ST_NO_MEMORY. */
-MUST_USE enum status namesakes_note(struct voters *v, const struct voters_config *config);
+/* Returns the translated doubt about a row that repeats another. */
+const char *namesakes_text(enum namesakes_match match);
 
 #endif

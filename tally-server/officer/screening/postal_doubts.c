@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { SAMPLE_ROWS = 200, NOTES_MAX = 5, CODE_DIGITS = 5 };
+enum { SAMPLE_ROWS = 200, CODE_DIGITS = 5 };
 
 static const char DIGITS[] = "0123456789";
 
@@ -164,22 +164,4 @@ bool postal_doubts_check(char out[static FINDING_BYTES], const struct postal_dou
 	if ((flaw = flaw_of(d, row, address)) != NULL)
 		(void)snprintf(out, FINDING_BYTES, "%s", fault_word(flaw));
 	return flaw != NULL;
-}
-
-void postal_doubts_note(struct voters *v, const struct postal *p)
-{
-	char what[FINDING_BYTES], place[TABLE_PLACE_BYTES], email[MAIL_ADDRESS_BYTES];
-	struct postal_doubts d;
-	size_t count = 0;
-
-	postal_doubts_begin(&d, v, p);
-	for (size_t row = 0; d.has_columns && v->letters > 0 && row < v->rows; row++) {
-		if (v->fate[row] != FATE_VOTER || emails_get(email, v, row) ||
-		    !postal_doubts_check(what, &d, row) || count++ >= NOTES_MAX)
-			continue;
-		table_row_place(place, v->table, row);
-		findings_note(&v->found, "check row %s: %s", place, what);
-	}
-	if (count > NOTES_MAX)
-		findings_note(&v->found, "in all, there are %zu such warnings", count);
 }

@@ -18,7 +18,5 @@ struct postal_doubts {
 void postal_doubts_begin(struct postal_doubts *d, const struct voters *v, const struct postal *p);
 /* Writes what may be wrong with this row's address. Returns false, and "", if nothing is. */
 bool postal_doubts_check(char out[static FINDING_BYTES], const struct postal_doubts *d, size_t row);
-/* Adds notes on the doubtful addresses of the voters without an email address. */
-void postal_doubts_note(struct voters *v, const struct postal *p);
 
 #endif

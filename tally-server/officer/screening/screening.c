@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { SAMPLE_ROWS = 400, CATEGORIES_MAX = 12, VALUE_BYTES = 60, CODE_BYTES = 3, NOTES_MAX = 5 };
+enum { SAMPLE_ROWS = 400, CATEGORIES_MAX = 12, VALUE_BYTES = 60, CODE_BYTES = 3 };
 
 static const char ENDS[] =
 	"expir| exp | until | till | thru | through | to | end | ends | ended |enddate| renewal "
@@ -30,7 +30,8 @@ static const char CONDITIONS[] =
 	" paid | dues | current| financial | member | membership | approved | activ| enabled | valid "
 	"| vot| eligib| standing | renewed |bezahlt|aktiv| mitglied | cotis| a jour | pagad|betaald";
 static const char CONSENTS[] =
-	"mail|news| sms | board | committee | life | new | directory | admin| auto";
+	"mail|news| sms | board | committee | life | new | directory | admin| auto| chair"
+	"| officer| president | secretary | treasurer ";
 static const char GONE[] =
 	" archiv| delet| suspend| block| banned | disabled | deactiv| inactiv| lapsed | expired "
 	"| cancel| deceased | overdue | arrears | delinquent |gesperrt| debar| resign| remov"
@@ -44,6 +45,7 @@ static const char NON_VOTERS[] =
 	"| prospective | waiting | waitlist| awaiting | guest | visitor | non member| nonmember"
 	"| not a member | non voting | nonvoting | expired | lapsed | cancelled | canceled | inactive "
 	"| suspended | archived | deleted | dropped | declined | rejected | refunded | paused "
+	"| moved out | moved away |verzogen|ausgezogen|weggezogen|demenag"
 	"| frozen | on hold | withdrawn | deactivated | disabled | unfinancial | emerit| donor "
 	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente ";
 static const char NEGATIONS[] =
@@ -264,7 +266,7 @@ static void find_expired(const struct search *s, uint32_t column, const char *ti
 		const char *text = cell_of(s->v, row, column);
 
 		if (may_have_passed(text, &sample, today) || (text[0] > '9' && is_non_voter(text)))
-			s->report(s->context, row, "expired", what);
+			s->report(s->context, row, column, "expired", what);
 	}
 }
 
@@ -280,7 +282,7 @@ static void find_undated(const struct search *s, uint32_t column, const char *ti
 	               title);
 	for (size_t row = 0; row < s->v->rows; row++)
 		if (!fates_is_skipped(s->v->fate[row]) && cell_of(s->v, row, column)[0] == '\0')
-			s->report(s->context, row, "status", what);
+			s->report(s->context, row, column, "status", what);
 }
 
 /* True for an empty cell or a code such as "X", unless that is the column's most common value. */
@@ -364,7 +366,34 @@ static void find_statuses(const struct search *s, uint32_t column, const char *t
 		               fault_word("the column \"%s\" is empty. May they vote?") :
 		               fault_word("the column \"%s\" says \"%.*s\". May they vote?"), title,
 		               (int)text_fit(text, strlen(text), VALUE_BYTES), text);
-		s->report(s->context, row, "status", what);
+		s->report(s->context, row, column, "status", what);
+	}
+}
+
+/* Reports each row whose value in this status column differs from the most common value, because no
+ * list of words could recognise every kind of former member. */
+static void find_unusual(const struct search *s, uint32_t column)
+{
+	char title[TABLE_PLACE_BYTES], what[2 * FINDING_BYTES];
+	const struct voters *v = s->v;
+	unsigned int usual = 0;
+	struct values all;
+
+	values_count(&all, v, column);
+	for (unsigned int i = 1; i < all.count; i++)
+		if (all.of[i].voters > all.of[usual].voters)
+			usual = i;
+	columns_title(title, v->table, &v->columns, column);
+	for (size_t row = 0; row < v->rows; row++) {
+		const char *text = table_text(v->table, row, column);
+
+		if (fates_is_skipped(v->fate[row]) || strcmp(text, all.of[usual].text) == 0 ||
+		    fold_is_same(text, all.of[usual].text))
+			continue;
+		(void)snprintf(what, sizeof(what), fault_word("the column \"%s\" says \"%.*s\", unlike in "
+		               "most rows. May they vote?"), title,
+		               (int)text_fit(text, strlen(text), VALUE_BYTES), text);
+		s->report(s->context, row, column, "status", what);
 	}
 }
 
@@ -380,11 +409,11 @@ static void find_comments(const struct search *s)
 
 		if ((text[0] == '#' && has_plain) || remarks_is_comment(text) ||
 		    strncmp(text, "//", 2) == 0)
-			s->report(s->context, row, "comment", fault_word("the row begins with # or //, like a "
-			          "comment. May they vote?"));
+			s->report(s->context, row, COLUMNS_NONE, "comment",
+			          fault_word("the row begins with # or //, like a comment. May they vote?"));
 		if (s->v->table->row[row].is_hidden && !fates_is_skipped(s->v->fate[row]))
-			s->report(s->context, row, "hidden", fault_word("the row is hidden in the "
-			          "spreadsheet. May they vote?"));
+			s->report(s->context, row, COLUMNS_NONE, "hidden",
+			          fault_word("the row is hidden in the spreadsheet. May they vote?"));
 	}
 }
 
@@ -394,6 +423,9 @@ void screening_find(const struct voters *v, screening_report *report, void *cont
 	const unsigned int width = columns_width(v->table);
 	char title[TABLE_PLACE_BYTES];
 
+	for (uint32_t column = 0; column < width; column++)
+		if (heading_is_status(heading_of(v, column)))
+			find_unusual(&s, column);
 	find_comments(&s);
 	for (uint32_t column = 0; column < width; column++) {
 		const enum screening_kind kind = screening_kind(v, column);
@@ -406,31 +438,4 @@ void screening_find(const struct voters *v, screening_report *report, void *cont
 			find_statuses(&s, column, title);
 		}
 	}
-}
-
-struct notes {
-	struct voters *v;
-	size_t count;
-};
-
-/* Hidden rows have a note of their own. */
-static void note_row(void *context, size_t row, const char *reason, const char *what)
-{
-	char place[TABLE_PLACE_BYTES];
-	struct notes *n = context;
-
-	if (n->v->fate[row] != FATE_VOTER || strcmp(reason, "hidden") == 0 || n->count++ >= NOTES_MAX)
-		return;
-	table_row_place(place, n->v->table, row);
-	findings_note(&n->v->found, "check row %s: %s They get a vote unless you remove the row", place,
-	              what);
-}
-
-void screening_note(struct voters *v)
-{
-	struct notes n = { v, 0 };
-
-	screening_find(v, note_row, &n);
-	if (n.count > NOTES_MAX)
-		findings_note(&v->found, "in all, there are %zu such warnings", n.count);
 }

@@ -1,6 +1,6 @@
 /*
  * screening.h: looks through the columns that the reader of a list does not use, for signs that
- * somebody has no vote. It changes no row: the console asks about these, and other programs warn.
+ * somebody has no vote. It changes no row: each sign needs the organiser's answer.
  */
 #ifndef KALPIS_OFFICER_SCREENING_H
 #define KALPIS_OFFICER_SCREENING_H
@@ -17,7 +17,8 @@ enum screening_kind {
 
 /* Receives one doubtful row. reason is the code for Doubt.reason in openapi.yaml. Rows with the
  * same message `what` belong together. A row may be reported more than once. */
-typedef void screening_report(void *context, size_t row, const char *reason, const char *what);
+typedef void screening_report(void *context, size_t row, uint32_t column, const char *reason,
+                              const char *what);
 
 enum screening_kind screening_kind(const struct voters *v, uint32_t column);
 /* Returns the number of a column of shares, from 1; 0 if there is none, or weights are in use. */
@@ -26,7 +27,5 @@ uint32_t screening_find_shares(const struct voters *v);
 bool screening_misses_names(const struct voters *v);
 /* Reports rows that are commented out or hidden, or whose membership has ended or not begun. */
 void screening_find(const struct voters *v, screening_report *report, void *context);
-/* Adds notes on the voters among those rows. */
-void screening_note(struct voters *v);
 
 #endif

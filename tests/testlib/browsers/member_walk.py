@@ -61,7 +61,7 @@ def start(o, name, minimum):
     o.decorate(e, draft)
     e.put("/draft", draft)
     e.put("/files/members", MEMBERS)
-    e.put("/findings", {"rows": [{"rows": [2], "choice": "keep"}]})
+    e.put("/findings", {"rows": [{"rows": [2], "choice": "keep"}], "postal_accepted": [2]})
     e.order("start")
     return e
 

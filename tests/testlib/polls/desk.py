@@ -37,7 +37,7 @@ ANSWERS = [
     ("If something on the ballot is wrong", ""),
     ("If one of them is a voter", ""),
     ("as well, type both", ""),
-    ("a post, a motion or a poll?", ""),
+    ("a post, a motion or a poll?", "3"),
     ("To look at the new ballot, type new", "new"),
 ]
 QUIET_S = 60

@@ -29,6 +29,7 @@ PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
                 "reminders", "summary"}
+OF_THE_FORMAT = {"format", "format_note", "counts_removed"}
 
 
 def differences(old, new, where=""):
@@ -155,8 +156,12 @@ class StoredServers(Partners):
         for name in names:
             if name == "held":
                 self.republish(name)
-            expect(differences(self.notes[name]["answers"], self.read(name)), [],
-                   f"what the API says about {name}")
+            old = self.notes[name]["answers"]
+            if old["election"]["phase"] == "draft":   # it will start with today's format
+                old["election"]["plan"] = {key: value
+                                           for key, value in old["election"]["plan"].items()
+                                           if key not in OF_THE_FORMAT}
+            expect(differences(old, self.read(name)), [], f"what the API says about {name}")
 
     def check_pictures(self, name):
         e = self.election(name)

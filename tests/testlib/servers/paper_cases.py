@@ -14,7 +14,8 @@ from verify.hashing import h   # the protocol's domain-separated hash
 
 def paper_draft(s, **changes):
     return draft(s, **{"closes": in_days(s, 0.25), "paper": {
-        "until": in_days(s, 0.5), "address": "The office, 4 Mill Lane, Wendbury"}, **changes})
+        "until": in_days(s, 0.5), "address": "The office, 4 Mill Lane, Wendbury"},
+        "slate": {"one_post": False}, **changes})
 
 
 def open_election(s, members, **changes):

@@ -121,7 +121,7 @@ static size_t count_voters(const char *answers)
 	static const struct manifest_style style = { .id = "all" };
 	static const struct voters_config config = { .source = FROM_DIALOGUE,
 		                                         .may_ask = true,
-		                                         .asks_eligibility = true };
+		                                         .is_screened = true };
 	const struct manifest m = { .format = MANIFEST_FORMAT_3,
 		                        .languages = { "en" },
 		                        .languages_len = 1,
@@ -146,9 +146,9 @@ static size_t count_voters(const char *answers)
 
 static void unpaid_members_get_a_card_as_the_registrar_answers(void **state)
 {
-	assert_int_equal(count_voters("|"), 6);
-	assert_int_equal(count_voters("no|"), 4);
-	assert_int_equal(count_voters("each|no||"), 5);
+	assert_int_equal(count_voters("|1|"), 6);
+	assert_int_equal(count_voters("2|"), 4);
+	assert_int_equal(count_voters("4|2||1|"), 5);
 }
 
 static void names_are_equal_similar_or_different(void **state)

@@ -255,7 +255,8 @@ static void reopening_meek_and_caps_are_read(void **state)
 	static const char NONE[] = BALLOT "Chair|in order|Ada\n||None of the above\n";
 	const struct manifest_contest *c;
 
-	assert_false(accepted(NONE, RULES)->outcome.has_reopen);
+	assert_null(compile(NONE, RULES));
+	assert_false(accepted(NONE, RULES "As written|None of the above\n")->outcome.has_reopen);
 	c = accepted(NONE, RULES "Re-open nominations|none of the above\n");
 	assert_int_equal(c->outcome.reopen, 1);
 	c = accepted(BALLOT "Board|in order, 4, Meek|A|||Acme\n||B|||Acme\n||C\n", RULES "At most|1\n");
@@ -270,13 +271,13 @@ static void a_stored_form_gets_format_10_whatever_its_version(void **state)
 	static const char NONE[] = BALLOT "Board|in order, 2|Ada\n||Ben\n||None\n";
 
 	election = ELECTION "Version of the counting rules|7\n";
-	assert_true(accepted(NONE, RULES)->outcome.is_format10);
+	assert_true(accepted(NONE, RULES "As written|None\n")->outcome.is_format10);
 	election = ELECTION "Version der Auszählregeln|7\n";
 	assert_true(accepted(NONE, RULES "Re-open nominations|None\n")->outcome.is_format10);
 	election = ELECTION;
 	assert_true(accepted(NONE, RULES "Re-open nominations|None\nNo further places|yes\n")->
 	            outcome.no_further_places);
-	assert_null(compile(NONE, RULES "No further places|yes\n"));
+	assert_null(compile(NONE, RULES "As written|None\nNo further places|yes\n"));
 	assert_non_null(strstr(refusal, "an option to re-open"));
 }
 
@@ -324,7 +325,7 @@ static void a_paper_record_is_refused_with_the_reason(void **state)
 	election = PAPER;
 	(void)accepted(MOTION, NULL);
 	assert_true(m->hall.has_paper_record);
-	workflow = FORM_SCRIPTED;
+	workflow = FORM_UNATTENDED;
 	election = ELECTION "Paper record|no\n";
 	(void)accepted(MOTION, NULL);
 	assert_false(m->hall.has_paper_record);

@@ -241,14 +241,14 @@ static void draw_majority(struct meeting_question *q, struct item *v)
 		                                   "more than 30" };
 	const unsigned int i = pick(10);
 
-	assert_int_equal(meeting_parse_majority(q, INVALID[i], true, &fault), ST_AGAIN);
+	assert_int_equal(meeting_parse_majority(q, INVALID[i], &fault), ST_AGAIN);
 	assert_non_null(strstr(fault.what, "Write the majority"));
 	v->majority = (struct amount){ RULES[i].n, RULES[i].d, strstr(RULES[i].text, "more") != NULL };
 	q->base = v->majority.d == 0 ? BASE_VOTES : pick(4);
 	if (i < 3)
 		q->needed = NEEDED_HALF + i;
 	else
-		assert_int_equal(meeting_parse_majority(q, RULES[i].text, true, &fault), ST_OK);
+		assert_int_equal(meeting_parse_majority(q, RULES[i].text, &fault), ST_OK);
 }
 
 static unsigned int votes_needed(const struct meeting_question *q, const struct item *v,

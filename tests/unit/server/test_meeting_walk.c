@@ -607,7 +607,7 @@ static void the_minutes_give_every_round_of_a_ranking(void **state)
 static void more_rules_offer_meek_reopening_and_more_seats(void **state)
 {
 	play(SHORT_START("12") "Chair|P; Q; RON|||8|8|2|8|9|3|8|10|4|8|8|1||", 0);
-	shows("can be elected like any candidate|Needed: Fair shares (Meek STV)|wins stays vacant|"
+	shows("can win like any other name|Needed: Fair shares (Meek STV)|wins stays vacant|"
 	      "only for a single seat|Seats: 4|fewer candidates than seats");
 }
 

@@ -233,9 +233,10 @@ static void possible_duplicates_are_noted(void **state)
 
 	one.styles_len = 1;
 	for (size_t i = 0; i < sizeof(TWICE) / sizeof(TWICE[0]); i++) {
-		assert_int_equal(read_text(&one, TWICE[i]), ST_OK);
-		assert_int_equal(v.count, 3);
-		assert_note("rows 2 and 4 may be the same person");
+		assert_int_equal(read_with(&one, TWICE[i], &(struct voters_config){ .is_screened = true }),
+		                 ST_OK);
+		assert_int_equal(v.found.mistake[0].row, 4);
+		assert_non_null(strstr(v.found.mistake[0].text, "another row has the same name"));
 		voters_free(&v);
 	}
 }

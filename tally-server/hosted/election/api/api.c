@@ -84,8 +84,8 @@ static void insert_problem(struct api *a, json_t *problem)
 	(void)json_array_insert_new(a->problems, place, problem);
 }
 
-void api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
-                     const struct fault *fault)
+json_t *api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
+                        const struct fault *fault)
 {
 	json_t *problem = api_explain(fault);
 
@@ -95,6 +95,7 @@ void api_add_problem(struct api *a, const char *code, const char *field, bool bl
 		json_put(problem, "blocks", json_boolean(blocks));
 	}
 	insert_problem(a, problem);
+	return problem;
 }
 
 void api_add_blocker(struct api *a, const char *code, const char *field, const char *what)
@@ -103,6 +104,19 @@ void api_add_blocker(struct api *a, const char *code, const char *field, const c
 
 	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
 	api_add_problem(a, code, field, true, &fault);
+}
+
+enum status api_refuse_first_problem(struct api *a, struct fault *fault)
+{
+	const json_t *first = json_array_get(a->problems, 0);
+
+	(void)fault_set(fault, ST_FORMAT, "%s", json_text(first, "what"));
+	if (json_object_get(first, "as_written") != NULL)
+		fault_next(fault, "%s If it is meant as written, add it to the list \"as_written\".",
+		           json_text(first, "next"));
+	else
+		fault_next(fault, "%s", json_text(first, "next"));
+	return api_blame(a, json_text(first, "field"), ST_FORMAT);
 }
 
 void api_merge_problems(struct api *a, json_t *problems)

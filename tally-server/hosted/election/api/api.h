@@ -54,13 +54,16 @@ enum status api_blame(struct api *a, const char *field, enum status st);
  * terminal command is left out. */
 json_t *api_explain(const struct fault *fault);
 /* Adds a problem to a->problems. Problems that block the election's start are kept before the
- * others. field names the draft's field, and is "" once the election has started. */
-void api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
-                     const struct fault *fault);
+ * others. field names the draft's field, and is "" once the election has started. Returns
+ * the problem, which is borrowed. */
+json_t *api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
+                        const struct fault *fault);
 /* Adds a blocking problem that needs no advice. `what` is untranslated: mark it with FAULT_TEXT. */
 void api_add_blocker(struct api *a, const char *code, const char *field, const char *what);
 /* Adds each problem in the array to a->problems, blocking ones first, and releases the array. */
 void api_merge_problems(struct api *a, json_t *problems);
+/* Makes the first of a->problems the refusal of this request. */
+MUST_USE enum status api_refuse_first_problem(struct api *a, struct fault *fault);
 /* Returns ST_QUOTA, with an error message that states the operator's limit on the number of
  * members. */
 enum status api_refuse_members(const struct api *a, struct fault *fault);

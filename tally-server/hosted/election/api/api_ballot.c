@@ -40,14 +40,8 @@ struct filling {
 	struct api_ballot *b;
 	uint64_t left_out;                     /* bit i: question i has a problem */
 	bool has_title, has_bad_description;
-	bool is_retry;                         /* an earlier attempt has reported the warnings */
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
-
-bool api_ballot_is_checked(const struct api *a)
-{
-	return api_number(a->draft, "ballot_checks") > 0;
-}
 
 /* An invalid name is left out here, and reported where it was entered. */
 static const char *keep_name(struct plan *p, const json_t *object, const char *key)
@@ -110,19 +104,18 @@ static bool is_reopen(const json_t *option)
 	return json_is_true(json_object_get(option, "is_reopen"));
 }
 
-/* The defaults keep the question in the preview, and only the start waits for the answers. */
+/* A null awaits the organiser's answer. The defaults keep the question in the preview. */
 static void check_motion(struct api *a, size_t index, const json_t *q)
 {
 	if (strcmp(names_answer(json_text(q, "yes_text")), "no") == 0 ||
 	    strcmp(names_answer(json_text(q, "no_text")), "yes") == 0)
 		api_add_blocker(a, "invalid", FORMAT("/questions/%zu/yes_text", index),
 		                FAULT_TEXT("the answers in favour and against seem to be swapped"));
-	if (!api_ballot_is_checked(a))
-		return;
-	if (api_is(q, "majority", "") && api_is(q, "majority_text", ""))
+	if (json_is_null(json_object_get(q, "majority")) && api_is(q, "majority_text", ""))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority", index),
 		                FAULT_TEXT("say which majority this motion needs"));
-	if (!meaning_has_base(q) && !(api_is(q, "majority", "most") && api_is(q, "majority_text", "")))
+	if (json_is_null(json_object_get(q, "majority_of")) && !meaning_has_base(q) &&
+	    !(api_is(q, "majority", "most") && api_is(q, "majority_text", "")))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority_of", index),
 		                FAULT_TEXT("say whether abstentions count towards the majority"));
 }
@@ -231,7 +224,6 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	c->max = choices > 0 ? choices : c->max;
 }
 
-/* Without `ballot_checks`, the usual words keep the ids that are derived from them. */
 static void add_answer(struct api *a, struct plan_contest *c, const json_t *q, const char *id,
                        const char *usual)
 {
@@ -239,8 +231,7 @@ static void add_answer(struct api *a, struct plan_contest *c, const json_t *q, c
 	struct plan_option *o = &c->option[c->options++];
 
 	o->name.in[0] = own != NULL ? own : usual;
-	if (api_ballot_is_checked(a) || !api_is(q, "yes_text", "") || !api_is(q, "no_text", ""))
-		(void)snprintf(o->id, sizeof(o->id), "%s", id);
+	(void)snprintf(o->id, sizeof(o->id), "%s", id);
 }
 
 static void fill_contest(struct api *a, const json_t *q)
@@ -279,6 +270,18 @@ static void fill_weights(struct plan *p, const struct api *a)
 	json_decref(findings);
 }
 
+/* A question that is still incomplete can already be in doubt. */
+static enum status check_meaning(struct api *a, size_t index, struct fault *fault)
+{
+	const enum status st = setup_new_ballot(a->o, fault);
+
+	if (st == ST_OK) {
+		fill_contest(a, json_array_get(candidates_questions(a), index));
+		meaning_check(a, index, a->o->form->plan.contest);
+	}
+	return st;
+}
+
 static enum status fill_plan(struct filling *f, struct fault *fault)
 {
 	const enum status st = setup_new_ballot(f->a->o, fault);
@@ -296,10 +299,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 		if ((f->left_out >> i & 1) == 0) {
 			f->question_of[p->contests] = (uint8_t)i;
 			fill_contest(f->a, q);
-			if (!f->is_retry)
-				meaning_check(f->a, i, &p->contest[p->contests - 1]);
 		}
-	f->is_retry = true;
 	run_off_link_name(p, f->a);
 	api_slate_apply(f->b, f->a, f->question_of);
 	f->b->lacks_vote = !form_has_vote(p);
@@ -311,9 +311,8 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	return ST_OK;
 }
 
-/* Warns the organiser of each rule that is set but will be ignored, because ranked questions do not
- * support it. */
-static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
+/* Refuses each rule that is set, but that ranked questions do not support. */
+static void check_ranking(struct api *a, size_t index, const json_t *q)
 {
 	const struct {
 		bool is_set;
@@ -330,11 +329,11 @@ static void warn_of_ranking(struct api *a, size_t index, const json_t *q)
 	struct fault fault;
 
 	(void)fault_set(&fault, ST_FORMAT, "this rule cannot be used for a ranked question");
-	fault_next(&fault, "It will be ignored, unless you choose another counting method.");
+	fault_next(&fault, "Remove it, or choose another counting method.");
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (rules[i].is_set)
 			api_add_problem(a, "ignored", FORMAT("/questions/%zu/%s", index, rules[i].key),
-			                false, &fault);
+			                true, &fault);
 }
 
 /* --- errors from compiling the definition ----------------------------------------------------- */
@@ -487,8 +486,10 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 		api_add_blocker(a, "missing", "/questions", FAULT_TEXT("add a question"));
 	json_array_foreach(questions, i, q) {
 		find_missing(&f, i, q);
+		if (check_meaning(a, i, fault) != ST_OK)
+			return ST_NO_MEMORY;
 		if (rule_of(q) != NULL)
-			warn_of_ranking(a, i, q);
+			check_ranking(a, i, q);
 	}
 	for (i = 0; i < REFUSALS_MAX; i++) {
 		const enum status st = fill_plan(&f, fault);
@@ -643,6 +644,21 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	                                              answer_time(a->o, ANSWER_CLOSES))))
 		return ST_OK;
 	return fault_set(fault, ST_INTERNAL, "the process that reads the file ended unexpectedly");
+}
+
+enum status api_ballot_check_call(struct api *a, struct fault *fault)
+{
+	const json_t *q;
+	size_t i;
+
+	(void)json_array_clear(a->problems);
+	json_array_foreach(candidates_questions(a), i, q) {
+		if (candidates_post(q) != 0 && check_meaning(a, i, fault) != ST_OK)
+			return ST_NO_MEMORY;
+		if (json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks")))
+			return api_refuse_first_problem(a, fault);
+	}
+	return ST_OK;
 }
 
 bool api_ballot_draw_order(json_t *draft)

@@ -17,13 +17,13 @@ struct api_ballot {
 	json_t *slate;               /* Plan.slate, or NULL */
 };
 
-/* Has the draft asked for `ballot_checks`? */
-bool api_ballot_is_checked(const struct api *a);
 /* Builds the definition from the draft and the settings in a->o, and adds any problems to
  * a->problems. Call api_ballot_free afterwards, also after a failure. */
 MUST_USE enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
                                      struct fault *fault);
 void api_ballot_free(struct api_ballot *b);
+/* Refuses a call for nominations while a doubt about one of its posts is open. */
+api_handler api_ballot_check_call;
 /* Shuffles the options of each question whose order is "drawn". Returns whether there is one. */
 bool api_ballot_draw_order(json_t *draft);
 /* Fails if the file is not an election form at all. Mistakes within a form do not fail here; they

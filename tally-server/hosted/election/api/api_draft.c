@@ -452,13 +452,11 @@ enum status api_draft_describe(json_t **out, struct api *a, struct fault *fault)
 
 enum status api_draft_put(struct api *a, struct fault *fault)
 {
-	const bool is_read_alike = api_rows_are_screened(a->draft) == api_rows_are_screened(a->body);
 	enum status st;
 
 	json_decref(a->draft);
 	a->draft = json_incref(a->body);
-	if ((!is_read_alike && (st = api_list_refresh(a, fault)) != ST_OK) ||
-	    (st = candidates_save_draft(a, fault)) != ST_OK ||
+	if ((st = candidates_save_draft(a, fault)) != ST_OK ||
 	    (st = api_sign_in_follow(a, fault)) != ST_OK)
 		return st;
 	return api_state_get(a, fault);
@@ -515,15 +513,6 @@ enum status api_draft_remove_form(struct api *a, struct fault *fault)
 	return (st = api_list_refresh(a, fault)) == ST_OK ? api_state_get(a, fault) : st;
 }
 
-static enum status refuse_first_problem(struct api *a, struct fault *fault)
-{
-	const json_t *first = json_array_get(a->problems, 0);
-
-	(void)fault_set(fault, ST_FORMAT, "%s", json_text(first, "what"));
-	fault_next(fault, "%s", json_text(first, "next"));
-	return api_blame(a, json_text(first, "field"), ST_FORMAT);
-}
-
 /* Builds the ballot for a preview or a test. Problems with the other settings are discarded. */
 static enum status make_ballot(struct api_ballot *b, struct api *a, bool is_test,
                                struct fault *fault)
@@ -540,7 +529,7 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 	enum status st = make_ballot(&b, a, false, fault);
 
 	if (st == ST_OK)
-		st = b.manifest == NULL ? refuse_first_problem(a, fault) :
+		st = b.manifest == NULL ? api_refuse_first_problem(a, fault) :
 		     mail_sample(&text, a->o, b.manifest, false, fault);
 	if (st == ST_OK && (st = mail_sample(&html, a->o, b.manifest, true, fault)) == ST_OK) {
 		body = text;
@@ -588,7 +577,7 @@ enum status api_draft_test(struct api *a, struct fault *fault)
 	enum status st = make_ballot(&b, a, true, fault);
 
 	if (st == ST_OK && !b.is_whole)
-		st = refuse_first_problem(a, fault);
+		st = api_refuse_first_problem(a, fault);
 	else if (st == ST_OK && b.lacks_vote)
 		st = fault_set(fault, ST_FORMAT, "no post is contested, so no election is needed");
 	if (st == ST_OK && (st = api_pictures_prepare(a, b.manifest, true, fault)) == ST_OK) {
@@ -677,7 +666,7 @@ static enum status draw_order(struct api_ballot *b, json_t *record, struct api *
 	if ((st = api_ballot_make(b, a, false, fault)) != ST_OK)
 		return st;
 	if (!b->is_whole)
-		return refuse_first_problem(a, fault);
+		return api_refuse_first_problem(a, fault);
 	json_put(record, "ballot", api_ballot_questions(b));
 	json_put(json_object_get(json_object_get(record, "plan"), "slate"), "left_out",
 	         json_incref(json_object_get(b->slate, "left_out")));
@@ -695,7 +684,7 @@ enum status api_draft_start(struct api *a, struct fault *fault)
 		st = check(&b, &record, a, fault);
 	if (st == ST_OK && (!b.is_whole ||
 	                    json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks"))))
-		st = refuse_first_problem(a, fault);
+		st = api_refuse_first_problem(a, fault);
 	if (st == ST_OK && (st = home_lock(&a->o->dir, &lock, fault)) == ST_OK) {
 		if ((st = draw_order(&b, record, a, fault)) == ST_OK &&
 		    (st = candidates_finish(a, fault)) == ST_OK)

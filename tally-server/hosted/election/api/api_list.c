@@ -254,6 +254,20 @@ enum status api_list_refresh(struct api *a, struct fault *fault)
 	return st == ST_IO || st == ST_NO_MEMORY ? st : ST_OK;
 }
 
+enum status api_list_renew(struct api *a, struct fault *fault)
+{
+	json_t *findings = json_read(&a->o->dir.work, API_FINDINGS);
+	/* Only a list that was screened has this key. */
+	const bool is_old = api_number(findings, "voters") > 0 &&
+	                    json_object_get(findings, "unused") == NULL;
+	const enum status st = is_old ? api_list_refresh(a, fault) : ST_OK;
+
+	json_decref(findings);
+	envelope_free(&a->response);
+	a->response = (struct envelope){ .head = json_object() };
+	return st;
+}
+
 enum status api_list_members(struct members *out, unsigned int *decimals, const struct dir *home,
                              struct fault *fault)
 {

@@ -19,6 +19,8 @@ MUST_USE enum status api_list_take(struct api *a, struct api_rows_input *in, str
 /* Parses the stored member list again, if there is one, because the ballot's styles or the
  * provider have changed. A list that no longer parses is not an error, but gets a doubt. */
 MUST_USE enum status api_list_refresh(struct api *a, struct fault *fault);
+/* Does so if an earlier release read the list with fewer checks. Call it before responding. */
+MUST_USE enum status api_list_renew(struct api *a, struct fault *fault);
 /*
  * Reads a meeting's members. The weights are integers, scaled by 10 to the power of *decimals.
  * Returns ST_NOT_FOUND if there is no list, and ST_INCOMPLETE if a doubt is open. Call members_free

@@ -262,7 +262,7 @@ static void ask_about_weights(struct sorting *s)
 	char title[TABLE_PLACE_BYTES], next[FINDING_BYTES];
 	json_t *doubt;
 
-	if (s->config.is_screened && s->v.ignored_weights == 0 && s->v.rows > 0 &&
+	if (s->v.ignored_weights == 0 && s->v.rows > 0 &&
 	    !s->config.columns.is_chosen[COLUMN_WEIGHT])
 		s->v.ignored_weights = screening_find_shares(&s->v);
 	if (s->v.ignored_weights == 0 &&
@@ -319,13 +319,15 @@ static void note_row_doubts(struct sorting *s)
 	}
 }
 
-static void note_suspect(void *context, size_t row, const char *reason, const char *what)
+static void note_suspect(void *context, size_t row, uint32_t column, const char *reason,
+                         const char *what)
 {
 	struct sorting *s = context;
 	const bool has_room = json_object_size(s->doubts) < SPLIT_DOUBTS_MAX;
 	char key[2 * FINDING_BYTES + 8];
 	json_t *doubt;
 
+	(void)column;
 	if ((s->row[row].topics >> VOTERS_ROWS & 1) != 0)
 		return;
 	(void)snprintf(key, sizeof(key), "%u %s", VOTERS_ROWS, what);
@@ -343,8 +345,8 @@ static void note_original(void *context, size_t row, size_t original)
 
 static bool note_suspects(struct sorting *s, bool asks_for_voters)
 {
-	const struct api_suspects suspects = { &s->v, s->config.is_screened, alloc_zero(s->rows, 1),
-	                                       note_suspect, note_original, s };
+	const struct api_suspects suspects = { &s->v, alloc_zero(s->rows, 1), note_suspect,
+	                                       note_original, s };
 	bool is_done = suspects.standing != NULL;
 
 	for (size_t row = 0; is_done && row < s->rows; row++)
@@ -624,7 +626,7 @@ static json_t *row_of(const struct sorting *s, size_t row)
 	const struct table *t = s->v.table;
 	char name[VOTERS_NAME_BYTES];
 	const size_t original = s->row[row].original;
-	json_t *cells = json_array(), *same = original == 0 || !s->config.is_screened ? NULL :
+	json_t *cells = json_array(), *same = original == 0 ? NULL :
 		json_pack("{so so}", "row", api_integer(s->row[original - 1].id), "address",
 		          cell_of(t, original - 1, s->v.columns.at[COLUMN_EMAIL]));
 
@@ -768,8 +770,7 @@ json_t *api_rows_read(struct api *a, const void *argument)
 		                               .needs_emails = !a->is_meeting,
 		                               .may_lack_email = a->is_meeting,
 		                               .may_correct = true,
-		                               .is_screened = api_rows_are_screened(a->draft) };
-	s.config.columns.is_selective = s.config.is_screened;
+		                               .columns.is_selective = true };
 	s.identifier_column = COLUMNS_NONE;
 	if (s.in->rule.provider != NULL)
 		ask_for_identifiers(&s);
@@ -788,12 +789,10 @@ json_t *api_rows_read(struct api *a, const void *argument)
 	}
 	if (s.identifier_column != COLUMNS_NONE && !take_identifiers(&s))
 		return NULL;
-	if (s.v.rows > 0 && s.config.is_screened && !s.config.columns.is_chosen[COLUMN_NAME] &&
+	if (s.v.rows > 0 && !s.config.columns.is_chosen[COLUMN_NAME] &&
 	    !(s.in->rule.is_github && columns_width(s.v.table) == 1) && screening_misses_names(&s.v))
 		open_doubt(&s, ask_for_column(&s, VOTERS_COLUMN, COLUMN_NAME));
-	if (s.v.rows > 0 && s.config.is_screened)
+	if (s.v.rows > 0)
 		check_letters(&s, a->is_meeting);
-	else if (s.v.rows > 0)
-		postal_doubts_note(&s.v, &s.postal);
 	return answer_of(&s);
 }

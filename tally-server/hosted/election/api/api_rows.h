@@ -33,10 +33,4 @@ struct api_rows_input {
  */
 api_reader_job api_rows_read;
 
-/* Does this draft want questions where other clients get only notes? */
-static inline bool api_rows_are_screened(const json_t *draft)
-{
-	return api_number(draft, "list_checks") >= 2;
-}
-
 #endif

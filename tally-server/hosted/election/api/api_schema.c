@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/api/api_schema.h"
 
-#include "common/define/manifest.h"
 #include "common/table/limit.h"
 #include "tally-server/officer/register/postal.h"
 
@@ -23,8 +22,8 @@ const struct api_key API_NOMINATION_KEYS[] = {
 const struct api_key API_DRAFT_KEYS[] = {
 	{ "", JSON_OBJECT, .max = 0 },
 	{ "/title", JSON_STRING, .max = 512 },
-	{ "/format", JSON_INTEGER, .max = MANIFEST_FORMAT_NEWEST },           /* switches nothing */
-	{ "/counting_rules", JSON_INTEGER, .max = MANIFEST_FORMAT_NEWEST },   /* likewise */
+	{ "/format", JSON_INTEGER, .max = 10 },
+	{ "/counting_rules", JSON_INTEGER, .max = 10 },
 	{ "/ballot_checks", JSON_INTEGER, .max = 1 },
 	{ "/slate", JSON_OBJECT, .max = 0 },
 	{ "/slate/one_post", JSON_TRUE, .max = 0 },
@@ -79,10 +78,13 @@ const struct api_key API_DRAFT_KEYS[] = {
 	{ "/questions/#/groups/#/name", JSON_STRING, .max = 512 },
 	{ "/questions/#/groups/#/min", JSON_INTEGER, .max = 128 },
 	{ "/questions/#/groups/#/max", JSON_INTEGER, .max = 128, .may_be_null = true },
-	{ "/questions/#/majority", JSON_STRING, .max = 64,
+	{ "/questions/#/as_written", JSON_ARRAY, .max = 129 },
+	{ "/questions/#/as_written/#", JSON_STRING, .max = 512 },
+	{ "/questions/#/majority", JSON_STRING, .max = 64, .may_be_null = true,
 	  .words = "|most|half|two-thirds|three-quarters|" },
 	{ "/questions/#/majority_text", JSON_STRING, .max = 200 },
-	{ "/questions/#/majority_of", JSON_STRING, .max = 64, .words = "|votes|ballots|members|" },
+	{ "/questions/#/majority_of", JSON_STRING, .max = 64, .may_be_null = true,
+	  .words = "|votes|ballots|members|" },
 	{ "/questions/#/min_votes", JSON_INTEGER, .max = 1000000 },
 	{ "/questions/#/allows_blank", JSON_TRUE, .max = 0 },
 	{ "/questions/#/post", JSON_INTEGER, .max = 4294967295 },
@@ -189,6 +191,8 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ "/without_backup", JSON_TRUE, .max = 0 },
 	{ "/packs", JSON_TRUE, .max = 0 },
 	{ "/postal", JSON_STRING, .max = 254 },
+	{ "/label", JSON_STRING, .max = 64 },
+	{ "/shares_address", JSON_TRUE, .max = 0 },
 	{ "/like", JSON_INTEGER, .max = 4294967295 },
 	{ "/address", JSON_STRING, .max = 254 },
 	{ "/name", JSON_STRING, .max = 512 },

@@ -31,10 +31,12 @@ bool api_slate_is_vacant(const struct api *a, const json_t *question)
 	struct nominations n;
 	bool was_called;
 
-	if (rules_of(a) == NULL || !api_is(question, "kind", "people"))
+	if (!api_is(question, "kind", "people"))
 		return false;
 	if (candidates_post(question) == 0)
 		return json_is_true(json_object_get(question, "is_vacant"));
+	if (rules_of(a) == NULL)
+		return false;
 	read_nominations(&n, a);
 	was_called = nominations_post(&n, candidates_post(question)) != NULL;
 	nominations_close(&n);
@@ -82,8 +84,8 @@ static json_t *list_persons(const struct plan *p, const uint8_t *question_of)
 	return all;
 }
 
-/* Takes those who are elected unopposed off a later ballot, and lists them. A draft without
- * `ballot_checks` only gets the list. Returns whether any were taken off. */
+/* Takes those who are elected unopposed off a later ballot, and lists them. Returns
+ * whether any were taken off. */
 static bool leave_out_elected(json_t *listed, const struct api *a, uint16_t index,
                               const uint8_t *question_of)
 {
@@ -97,7 +99,7 @@ static bool leave_out_elected(json_t *listed, const struct api *a, uint16_t inde
 		const struct plan_contest *won = form_elected_in(p, c, k);
 		const char *name = json_text(json_array_get(json_object_get(q, "options"), i), "name");
 
-		if (won != NULL && (!api_ballot_is_checked(a) || form_drop_elected(p, c, k)))
+		if (won != NULL && form_drop_elected(p, c, k))
 			json_append(listed,
 			            json_pack("{ss si si si}", "name", name, "question", question_of[index],
 			                      "option", i, "elected_in", question_of[won - p->contest]));
@@ -136,14 +138,13 @@ static void settle_posts(struct api_ballot *b, const struct api *a, const uint8_
 	json_t *unopposed = json_put(b->slate, "unopposed", json_array());
 	json_t *no_vote = json_put(b->slate, "no_vote", json_array());
 	json_t *approval = json_put(b->slate, "approval", json_array());
-	json_t *wasted = json_put(b->slate, api_ballot_is_checked(a) ? "left_out" : "already_elected",
-	                          json_array());
+	json_t *left_out = json_put(b->slate, "left_out", json_array());
 	struct plan *p = &a->o->form->plan;
 
 	for (uint16_t i = 0; i < p->contests; i++) {
 		const json_t *q = json_array_get(candidates_questions(a), question_of[i]);
 		struct plan_contest *c = &p->contest[i];
-		const bool has_lost_some = leave_out_elected(wasted, a, i, question_of);
+		const bool has_lost_some = leave_out_elected(left_out, a, i, question_of);
 		const bool has_candidates = c->options > (c->rules.reopen > 0);
 
 		if (!api_is(q, "kind", "people") || !form_is_unopposed(c) ||
@@ -165,8 +166,6 @@ void api_slate_apply(struct api_ballot *b, const struct api *a, const uint8_t *q
 	struct plan *p = &a->o->form->plan;
 	struct nominations n;
 
-	if (rules == NULL)
-		return;
 	json_decref(b->slate);
 	b->slate = json_object();
 	p->counts_again = json_is_true(json_object_get(rules, "recount"));
@@ -223,80 +222,23 @@ static void ask_about_persons(struct api *a, const json_t *slate)
 	const json_t *twice = json_array_get(json_object_get(slate, "twice"), 0);
 	const json_t *one_post = json_object_get(rules_of(a), "one_post");
 	const json_t *pairs = json_object_get(slate, "pairs");
-	bool must_answer = twice != NULL;
 	struct fault fault;
 
-	for (size_t i = 0; api_ballot_is_checked(a) && i < json_array_size(pairs); i++)
-		must_answer |= persons_must_answer(json_array_get(pairs, i));
 	if (twice != NULL)
 		(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
 		                json_text(twice, "name"));
 	else
 		(void)fault_set(&fault, ST_FORMAT, "candidates for different posts have similar names");
 	fault_next(&fault, "Say whether one person may hold several.");
-	if (one_post == NULL &&
-	    (twice != NULL || (api_ballot_is_checked(a) && json_array_size(pairs) > 0)))
-		api_add_problem(a, must_answer ? "missing" : "namesakes", "/slate/one_post", must_answer,
-		                &fault);
+	if (one_post == NULL && (twice != NULL || json_array_size(pairs) > 0))
+		api_add_problem(a, "missing", "/slate/one_post", true, &fault);
 	if (json_is_true(one_post))
 		persons_ask(a, pairs);
-}
-
-static bool has_index(const json_t *indices, uint32_t index)
-{
-	for (size_t i = 0; i < json_array_size(indices); i++)
-		if (json_integer_value(json_array_get(indices, i)) == index)
-			return true;
-	return false;
-}
-
-static void warn_of_wasted_votes(struct api *a, json_t *slate)
-{
-	const json_t *option;
-	struct fault fault;
-	size_t i;
-
-	json_array_foreach(json_object_get(slate, "already_elected"), i, option) {
-		const uint32_t question = api_number(option, "question");
-
-		(void)fault_set(&fault, ST_FORMAT, "%s is elected unopposed, and so cannot win question %u",
-		                json_text(option, "name"), question + 1);
-		fault_next(&fault, "Remove this name there, or set \"ballot_checks\" to 1.");
-		if (!has_index(json_object_get(slate, "no_vote"), question))
-			api_add_problem(a, "already-elected",
-			                FORMAT("/questions/%u/options/%u/name", question,
-			                       api_number(option, "option")),
-			                false, &fault);
-	}
-	(void)json_object_del(slate, "already_elected");
-}
-
-/* A draft without `ballot_checks` may have been written when such a post got that option. */
-static void warn_of_approval(struct api *a, const json_t *slate)
-{
-	const json_t *index;
-	struct fault fault;
-	size_t i;
-
-	json_array_foreach(json_object_get(slate, "approval"), i, index) {
-		const size_t question = (size_t)json_integer_value(index);
-
-		(void)
-			fault_set(&fault, ST_FORMAT,
-		              "question %zu has no option to re-open nominations. Instead, each unopposed "
-		              "candidate needs a majority of all ballots",
-		              question + 1);
-		fault_next(&fault, "To have that option, add it, and mark it with \"is_reopen\".");
-		api_add_problem(a, "no-reopen", FORMAT("/questions/%zu/options", question), false, &fault);
-	}
 }
 
 void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 {
 	ask_about_persons(a, b->slate);
-	warn_of_wasted_votes(a, b->slate);
-	if (!api_ballot_is_checked(a))
-		warn_of_approval(a, b->slate);
 	if (json_array_size(json_object_get(b->slate, "unopposed")) > 0 &&
 	    api_is(rules_of(a), "unopposed", ""))
 		api_add_blocker(a, "missing", "/slate/unopposed",

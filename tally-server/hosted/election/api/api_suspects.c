@@ -5,18 +5,16 @@
 #include "tally-server/hosted/election/api/api_suspects.h"
 
 #include "common/text/fold.h"
-#include "common/text/text.h"
 #include "tally-server/hosted/election/api/api.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/name_columns.h"
-#include "tally-server/officer/register/values.h"
 
 #include <string.h>
 
 /* A domain is common if at least COMMON_ROWS rows have it. A similar domain is reported as a typing
  * error if the common one is at least COMMON_ROWS times as frequent. */
-enum { COMMON_ROWS = 3, COMMON_DOMAINS_MAX = 100, VALUE_BYTES = 60 };
+enum { COMMON_ROWS = 3, COMMON_DOMAINS_MAX = 100 };
 
 /* Gets the row's email address in lower case. Returns false if the row is not a person or has no
  * valid address. */
@@ -51,38 +49,12 @@ static void find_repeats(const struct api_suspects *s)
 		(void)snprintf(key, sizeof(key), "%s\t%s\t%.200s", address, folded,
 		               table_text(v->table, row, v->columns.at[COLUMN_NUMBER]));
 		if (json_object_get(seen, key) != NULL)
-			s->report(s->context, row, "duplicate", fault_word("listed twice: an earlier row has "
-			          "the same name and address. Leave this one out to count the person once"));
+			s->report(s->context, row, COLUMNS_NONE, "duplicate",
+			          fault_word("listed twice: an earlier row has the same name and address. "
+			                     "Leave this one out to count the person once"));
 		(void)json_object_set_new_nocheck(seen, key, json_true());
 	}
 	json_decref(seen);
-}
-
-/* Reports each row whose value in this status column differs from the most common value, because no
- * list of words could recognise every kind of former member. */
-static void find_statuses(const struct api_suspects *s, uint32_t column)
-{
-	char title[TABLE_PLACE_BYTES], what[2 * FINDING_BYTES];
-	const struct voters *v = s->v;
-	unsigned int usual = 0;
-	struct values all;
-
-	values_count(&all, v, column);
-	for (unsigned int i = 1; i < all.count; i++)
-		if (all.of[i].voters > all.of[usual].voters)
-			usual = i;
-	columns_title(title, v->table, &v->columns, column);
-	for (size_t row = 0; row < v->rows; row++) {
-		const char *text = table_text(v->table, row, column);
-
-		if (fates_is_skipped(v->fate[row]) || strcmp(text, all.of[usual].text) == 0 ||
-		    fold_is_same(text, all.of[usual].text))
-			continue;
-		(void)snprintf(what, sizeof(what), fault_word("the column \"%s\" says \"%.*s\", unlike in "
-		               "most rows. May they vote?"), title,
-		               (int)text_fit(text, strlen(text), VALUE_BYTES), text);
-		s->report(s->context, row, "status", what);
-	}
 }
 
 /* Reports each row in which this part of the payer's name is not in the member's name. */
@@ -96,8 +68,9 @@ static void find_payers(const struct api_suspects *s, uint32_t column)
 		voters_name(name, s->v, &(struct voter){ .row = (uint32_t)row });
 		if (get_address(address, s->v, row) && payer[0] != '\0' &&
 		    !name_columns_has_words(name, payer))
-			s->report(s->context, row, "payer", fault_word("the email address belongs to somebody "
-			          "else, who paid. That person could vote in the member's place"));
+			s->report(s->context, row, column, "payer",
+			          fault_word("the email address belongs to somebody else, who paid. "
+			                     "That person could vote in the member's place"));
 	}
 }
 
@@ -120,7 +93,7 @@ static void suggest_domain(const struct api_suspects *s, size_t row, const char 
 
 	(void)snprintf(what, sizeof(what), fault_word("the address ends in %s. Should that be %s?"),
 	               domain, other);
-	s->report(s->context, row, "domain", what);
+	s->report(s->context, row, COLUMNS_NONE, "domain", what);
 }
 
 /* Returns the large mail provider that this domain is a typing error for, or NULL. */
@@ -177,13 +150,10 @@ static void find_non_voters(const struct api_suspects *s)
 	const size_t heading = v->columns.heading;
 
 	for (uint32_t i = 0; heading != SIZE_MAX && i < v->table->row[heading].count; i++)
-		if (heading_is_status(table_text(v->table, heading, i)))
-			find_statuses(s, i);
-		else if (heading_is_payer_name(table_text(v->table, heading, i)) &&
-		         heading_is_of_payer(table_text(v->table, heading, v->columns.at[COLUMN_EMAIL])))
+		if (heading_is_payer_name(table_text(v->table, heading, i)) &&
+		    heading_is_of_payer(table_text(v->table, heading, v->columns.at[COLUMN_EMAIL])))
 			find_payers(s, i);
-	if (s->is_thorough)
-		screening_find(v, s->report, s->context);
+	screening_find(v, s->report, s->context);
 }
 
 void api_suspects_find(const struct api_suspects *s)
@@ -202,26 +172,18 @@ struct matching {
 
 static void report_member(void *context, size_t row, size_t original)
 {
-	static const char *const WHAT[] = {
-		[NAMESAKES_BOTH] = FAULT_TEXT("listed twice: another row has the same member number and "
-		                              "name"),
-		[NAMESAKES_NAME] = FAULT_TEXT("another row has the same name. Is this person listed "
-		                              "twice?"),
-		[NAMESAKES_NUMBER] = FAULT_TEXT("another row has the same member number. Is this member "
-		                                "listed twice?"),
-	};
 	const struct matching *m = context;
 
-	m->s->report(m->s->context, row, "duplicate",
-	             fault_word(WHAT[m->match == NAMESAKES_DETAILS ? NAMESAKES_BOTH : m->match]));
+	m->s->report(m->s->context, row, COLUMNS_NONE, "duplicate", namesakes_text(m->match));
 	m->s->link(m->s->context, row, original);
 }
 
-static void mark_doubtful(void *context, size_t row, const char *reason, const char *what)
+static void mark_doubtful(void *context, size_t row, uint32_t column, const char *reason,
+                          const char *what)
 {
 	uint8_t *standing = context;
 
-	(void)reason, (void)what;
+	(void)column, (void)reason, (void)what;
 	if (standing[row] == NAMESAKES_ORDINARY)
 		standing[row] = NAMESAKES_DOUBTFUL;
 }
@@ -229,18 +191,17 @@ static void mark_doubtful(void *context, size_t row, const char *reason, const c
 /* Somebody who left and joined again keeps the row that raises no other doubt. */
 enum status api_suspects_find_members(const struct api_suspects *s)
 {
-	const enum namesakes_match first = s->is_thorough ? NAMESAKES_BOTH : NAMESAKES_DETAILS;
-	const enum namesakes_match last = s->is_thorough ? NAMESAKES_NUMBER : first;
 	enum status st = ST_OK;
 
 	for (size_t row = 0; row < s->v->rows; row++)
 		if (fates_is_skipped(s->v->fate[row]))
 			s->standing[row] = NAMESAKES_IGNORED;
 		else if (is_questioned(s->v, row))
-			mark_doubtful(s->standing, row, NULL, NULL);
-	find_non_voters(&(struct api_suspects){ s->v, s->is_thorough, .report = mark_doubtful,
+			mark_doubtful(s->standing, row, COLUMNS_NONE, NULL, NULL);
+	find_non_voters(&(struct api_suspects){ s->v, .report = mark_doubtful,
 	                                        .context = s->standing });
-	for (struct matching m = { s, first }; st == ST_OK && m.match <= last; m.match++)
+	for (struct matching m = { s, NAMESAKES_BOTH }; st == ST_OK && m.match <= NAMESAKES_NUMBER;
+	     m.match++)
 		st = namesakes_find(s->v, s->standing, m.match, report_member, &m);
 	return st;
 }

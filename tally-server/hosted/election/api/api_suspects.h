@@ -2,9 +2,8 @@
  * api_suspects.h: finds rows that the member list's parser accepts, but that the organiser should
  * look at.
  *
- * The command line only prints notes about such rows. In the web console a note is easily missed,
- * so each becomes a question that the organiser must answer (a "doubt"). This runs in the sandboxed
- * child process, after the parser has classified the rows.
+ * They are those of screening.h and namesakes.h, and those whose email address is in doubt. This
+ * runs in the sandboxed child process, after the parser has classified the rows.
  */
 #ifndef KALPIS_HOST_API_API_SUSPECTS_H
 #define KALPIS_HOST_API_API_SUSPECTS_H
@@ -14,7 +13,6 @@
 
 struct api_suspects {
 	const struct voters *v;
-	bool is_thorough;        /* the draft has list_checks 2 */
 	uint8_t *standing;       /* for each row; the caller marks those that are NAMESAKES_LEFT_OUT */
 	screening_report *report;
 	namesakes_report *link;  /* follows the report of a repeated member */

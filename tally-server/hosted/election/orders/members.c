@@ -56,7 +56,8 @@ enum status order_add(struct order_call *c, struct fault *fault)
 {
 	char identifier[IDENTIFIER_BYTES], postal[POSTAL_BYTES], number[FORMAT_BYTES];
 	const struct member who = { .address = json_text(c->keys, "address"), .postal = postal,
-	                            .name = json_text(c->keys, "name"), .identifier = identifier };
+	                            .name = json_text(c->keys, "name"), .identifier = identifier,
+	                            .label = json_text(c->keys, "label") };
 	const char *like = json_text(c->keys, "like");
 	struct reissue *r = &c->members;
 	struct api *a = c->api;
@@ -71,6 +72,7 @@ enum status order_add(struct order_call *c, struct fault *fault)
 		st = api_refuse_members(a, fault);
 	if (st != ST_OK || (st = check_identifier(c, identifier, SIZE_MAX, fault)) != ST_OK)
 		return st;
+	r->may_share_address = who.name[0] != '\0' && order_flag(c, "shares_address");
 	st = reissue_add_member(r, &c->outcome, &who, like, fault);
 	if (st == ST_QUOTA && c->role != BY_TERMINAL)
 		fault_next(fault, "Their number was fixed at the start. If more members must vote, cancel "

@@ -149,6 +149,7 @@ static enum status make_call(struct api *a, struct nominations *n, struct fault 
 		st = refuse(a, "/supporters", FAULT_TEXT("too few members have an email address for so "
 		            "many supporters"), NULL, fault);
 	if (st == ST_OK && (st = list_posts(json_object_get(call, "posts"), a, n, fault)) == ST_OK &&
+	    (st = api_ballot_check_call(a, fault)) == ST_OK &&
 	    (st = read_deadline(&closes, a, fault)) == ST_OK) {
 		json_put(call, "closes", api_integer(60ULL * closes));
 		st = adopt_call(n, call, fault);

@@ -119,15 +119,6 @@ static bool have_same_names(const struct matching *m, uint8_t earlier, uint8_t l
 	       m->equal_names[earlier][later] >= options;
 }
 
-/* A draft without `ballot_checks` links the same words in any order, unless brackets differ. */
-static bool is_assumed_same(const struct candidacy *x, const struct candidacy *y,
-                            enum form_match match)
-{
-	return match == FORM_NAMES_EQUAL ||
-	       (match == FORM_NAMES_REORDERED &&
-	        (strpbrk(x->name, "([") == NULL || strpbrk(y->name, "([") == NULL));
-}
-
 /* One answer covers every pair with these names, so only the first is listed, unless a later one
  * needs that answer. */
 static void list_pair(struct matching *m, json_t *pair)
@@ -158,9 +149,7 @@ static void compare(struct matching *m, struct candidacy *x, struct candidacy *y
 	const json_t *answer = json_object_get(json_object_get(m->answers, x->name), y->name);
 	const bool is_open = answer == NULL &&
 	                     (match != FORM_NAMES_EQUAL || have_same_names(m, x->contest, y->contest));
-	const bool is_same = answer != NULL ? json_is_true(answer) :
-	                                      !is_open || (!api_ballot_is_checked(m->a) &&
-	                                                   is_assumed_same(x, y, match));
+	const bool is_same = answer != NULL ? json_is_true(answer) : !is_open;
 
 	if (!can_join(x->person, y->person) || are_apart(m, x->person, y->person))
 		return;
@@ -261,17 +250,8 @@ json_t *persons_find(const struct api *a, const struct nominations *n, const uin
 
 /* --- asking ----------------------------------------------------------------------------------- */
 
-bool persons_must_answer(const json_t *pair)
-{
-	const char *first = json_string_value(json_array_get(json_object_get(pair, "names"), 0));
-	const char *second = json_string_value(json_array_get(json_object_get(pair, "names"), 1));
-
-	return first == NULL || second == NULL || form_match_names(first, second) != FORM_NAMES_AKIN;
-}
-
 void persons_ask(struct api *a, const json_t *pairs)
 {
-	const bool is_checked = api_ballot_is_checked(a);
 	struct fault fault;
 	const json_t *pair;
 	size_t i;
@@ -279,30 +259,14 @@ void persons_ask(struct api *a, const json_t *pairs)
 	json_array_foreach(pairs, i, pair) {
 		const char *first = json_string_value(json_array_get(json_object_get(pair, "names"), 0));
 		const char *second = json_string_value(json_array_get(json_object_get(pair, "names"), 1));
-		bool blocks;
 
 		if (json_object_get(pair, "needs_answer") == NULL || first == NULL || second == NULL)
 			continue;
-		blocks = is_checked && persons_must_answer(pair);
-		if (is_checked)
-			(void)fault_set(&fault, ST_FORMAT, "say whether \"%s\" and \"%s\" are one person",
-			                first, second);
-		else if (json_is_true(json_object_get(pair, "is_same")))
-			(void)fault_set(&fault, ST_FORMAT,
-			                "\"%s\" and \"%s\" are taken for one person, who "
-			                "can win only one post",
-			                first, second);
-		else
-			(void)fault_set(&fault, ST_FORMAT,
-			                "\"%s\" and \"%s\" are taken for two people, who "
-			                "can each win a post",
-			                first, second);
+		(void)fault_set(&fault, ST_FORMAT, "say whether \"%s\" and \"%s\" are one person", first,
+		                second);
 		if (form_match_names(first, second) == FORM_NAMES_EQUAL)
 			fault_next(&fault, "Two questions have the same answers. If those are not people, "
 			                   "change the kind of question.");
-		else if (!is_checked)
-			fault_next(&fault, "Confirm or correct this in \"slate.same_person\".");
-		api_add_problem(a, blocks ? "missing" : "namesakes", FORMAT("/slate/same_person/%zu", i),
-		                blocks, &fault);
+		api_add_problem(a, "missing", FORMAT("/slate/same_person/%zu", i), true, &fault);
 	}
 }

@@ -15,7 +15,5 @@
 json_t *persons_find(const struct api *a, const struct nominations *n, const uint8_t *question_of);
 /* Adds a problem for each of those pairs that the organiser has not answered. */
 void persons_ask(struct api *a, const json_t *pairs);
-/* False for a pair that only warns, because a nickname or swapped letters make it alike. */
-bool persons_must_answer(const json_t *pair);
 
 #endif

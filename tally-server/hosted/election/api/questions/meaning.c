@@ -1,11 +1,12 @@
 /*
- * meaning.c: the draft's majorities, and the problems `abstention`, `reopen`, `contradiction`
- * and `remark`.
+ * meaning.c: the draft's majorities, and the doubts about its questions (ballot_doubts.h).
  */
 #include "tally-server/hosted/election/api/questions/meaning.h"
 
+#include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/candidates.h"
 #include "tally-server/hosted/election/base/format.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
@@ -82,38 +83,29 @@ static bool check_majority(struct api *a, size_t index, const json_t *q,
 	return true;
 }
 
-static void check_answer(struct api *a, size_t index, const struct plan_contest *c, uint16_t option)
-{
-	const enum answer_meaning meaning = form_answer_meaning(c, option);
-	const bool rejects_all = meaning == ANSWER_NAME_REJECTS_ALL;
-	struct fault fault;
-
-	if (meaning == ANSWER_NAME_ORDINARY || (rejects_all && c->kind != PLAN_POST))
-		return;
-	(void)fault_set(&fault, ST_FORMAT, "in question %zu, \"%s\" can win like any other name",
-	                index + 1, c->option[option].name.in[0]);
-	if (rejects_all)
-		fault_next(&fault, "If its seat should stay vacant, mark it as re-opening nominations.");
-	else
-		fault_next(&fault,
-		           "If it is an abstention, remove it: members abstain with the blank vote.");
-	api_add_problem(a, rejects_all ? "reopen" : "abstention",
-	                FORMAT("/questions/%zu/options/%u", index, option), false, &fault);
-}
-
-void meaning_check(struct api *a, size_t index, const struct plan_contest *c)
+void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 {
 	const json_t *q = json_array_get(candidates_questions(a), index);
-	struct title_claim claim;
-	struct fault fault;
+	const bool has_majority = !has_text(q) || c->ranked != NULL || check_majority(a, index, q, c);
+	struct ballot_doubt d = { .passed = 0 };
+	json_t *text;
+	size_t i;
 
-	if ((!has_text(q) || c->ranked != NULL || check_majority(a, index, q, c)) &&
-	    c->title.in[0] != NULL && form_title_differs(&claim, c, &fault)) {
-		fault_next(&fault, "Change the setting or the wording, unless both are right.");
-		api_add_problem(a, "contradiction", FORMAT("/questions/%zu/text", index), false, &fault);
+	json_array_foreach(json_object_get(q, "as_written"), i, text) {
+		json_t *typed = json_pack("{sO}", "text", text);
+
+		(void)ballot_doubts_confirm(c, api_text_line(&a->o->form->plan, typed, "text"));
+		json_decref(typed);
 	}
-	for (uint16_t i = 0; i < c->options; i++)
-		check_answer(a, index, c, i);
+	while (ballot_doubts_next(&d, c)) {
+		const char *field = d.kind == BALLOT_DOUBT_TITLE ?
+		                        FORMAT("/questions/%zu/text", index) :
+		                        FORMAT("/questions/%zu/options/%u", index, d.option);
+
+		if (d.kind != BALLOT_DOUBT_TITLE || has_majority)
+			json_put(api_add_problem(a, d.code, field, true, &d.fault), "as_written",
+			         api_string(d.text));
+	}
 }
 
 json_t *meaning_majorities(const struct api *a)

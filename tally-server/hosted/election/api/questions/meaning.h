@@ -1,5 +1,5 @@
 /*
- * meaning.h: reads a typed question's majority, and warns of words that say more than its rules.
+ * meaning.h: reads a typed question's majority, and reports its doubts as problems.
  */
 #ifndef KALPIS_HOST_API_QUESTIONS_MEANING_H
 #define KALPIS_HOST_API_QUESTIONS_MEANING_H
@@ -8,9 +8,8 @@
 
 /* Sets the majority and its base, unless they have a problem.  Call it once c has its options. */
 void meaning_fill(struct plan_contest *c, const json_t *question);
-/* Adds the problems of the draft's question `index`, from which c was filled.  Only an unusable
- * `majority_text` blocks the start. */
-void meaning_check(struct api *a, size_t index, const struct plan_contest *c);
+/* Adds the problems of the draft's question `index`, from which c was filled. */
+void meaning_check(struct api *a, size_t index, struct plan_contest *c);
 /* Does the question give a base, in `majority_of` or in `majority_text`? */
 bool meaning_has_base(const json_t *question);
 /* Returns Plan.majorities, or NULL if no question has a `majority_text`. */

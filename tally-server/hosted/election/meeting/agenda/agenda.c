@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 
+#include "common/define/names.h"
 #include "common/define/rule_words.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
@@ -13,6 +14,7 @@
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
@@ -261,15 +263,23 @@ static void drop_name(struct meeting_question *q, unsigned int index)
 	r->reopen -= r->reopen > index;
 }
 
-/* Members abstain with the blank vote, which every question has. */
-static void drop_abstentions(struct meeting_question *q)
+/* Beside "For" and "Against", an abstention is in no doubt: it is the blank vote. */
+static void drop_abstention(struct meeting_question *q)
 {
-	for (unsigned int i = q->names; q->names > 1 && i-- > 0;)
-		if (answer_name_meaning(q->name[i]) == ANSWER_NAME_ABSTAINS && q->rules.reopen != i + 1) {
-			chair_say(TALK_PLAIN, "The blank vote takes the place of \"%s\", which cannot win.",
-			          q->name[i]);
-			drop_name(q, i);
-		}
+	unsigned int yes = 0, no = 0, other = 0;
+
+	for (unsigned int i = 0; i < q->names; i++) {
+		const char *answer = names_answer(q->name[i]);
+
+		yes += strcmp(answer, "yes") == 0;
+		no += strcmp(answer, "no") == 0;
+		other = answer_name_meaning(q->name[i]) == ANSWER_NAME_ABSTAINS ? i + 1 : other;
+	}
+	if (q->names != 3 || yes != 1 || no != 1 || other == 0 || other == q->rules.reopen)
+		return;
+	chair_say(TALK_PLAIN, "The blank vote takes the place of \"%s\", which cannot win.",
+	          q->name[other - 1]);
+	drop_name(q, other - 1);
 }
 
 static bool is_abstention(const char *name)
@@ -291,10 +301,9 @@ void meeting_detect_motion(struct meeting_question *q)
 	}
 	if (q->is_motion)
 		return;
-	if (yes != 1 || no != 1 || 2 + blank != q->names) {
-		drop_abstentions(q);
-		if (q->names > 1)
-			return;
+	if (q->names > 1 && (yes != 1 || no != 1 || 2 + blank != q->names)) {
+		drop_abstention(q);
+		return;
 	}
 	if (q->names == 1)
 		chair_say(TALK_PLAIN, "With only one candidate, members vote yes or no on %s.", q->name[0]);
@@ -371,64 +380,17 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		chair_say(TALK_LIST, "    %s", meeting_weight_risk(h, q));
 }
 
-bool meeting_title_warning(char out[static MEETING_WARNING], const struct meeting_question *q)
-{
-	const struct outcome_rule set = meeting_majority_rule(q);
-	const struct plan_rules rules = { .needed = set.needed,
-		                              .needed_share = set.needed_share,
-		                              .needed_of = set.base };
-	struct title_claim claim;
-
-	/* A run-off repeats the text, with other seats and perhaps another majority. */
-	if (q->office != 0 || q->is_runoff ||
-	    !rule_title_differs(&claim, q->text, q->ranked == NULL ? &rules : NULL,
-	                        q->is_motion || meeting_counts_choices(q) ? 0 : q->seats))
-		return false;
-	if (rule_has(&claim.rule, RULE_PART_SEATS))
-		(void)snprintf(out, MEETING_WARNING,
-		               talk_word("Check the seats of \"%s\". Its text does not match "
-		                         "what was set: %u."),
-		               q->text, q->seats);
-	else
-		(void)snprintf(out, MEETING_WARNING,
-		               talk_word("Check the majority of \"%s\". Its text does not match "
-		                         "what was set: %s."),
-		               q->text, meeting_majority_text(q));
-	return true;
-}
-
-unsigned int meeting_unmarked_rejection(const struct meeting_question *q)
-{
-	if (q->is_motion || q->has_things || q->rules.reopen > 0 || meeting_counts_choices(q))
-		return 0;
-	for (unsigned int i = 0; i < q->names; i++)
-		if (answer_name_meaning(q->name[i]) == ANSWER_NAME_REJECTS_ALL)
-			return i + 1;
-	return 0;
-}
-
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q)
 {
-	char text[MEETING_WARNING];
+	struct fault doubt = { 0 };
 
-	if (meeting_title_warning(text, q))
-		chair_say(TALK_WAIT, "%s", text);
-	if (meeting_majority_warning(q) != NULL)
-		chair_say(TALK_WAIT, "%s", meeting_majority_warning(q));
+	if (meeting_check_doubts(q, &doubt) != ST_OK)
+		chair_say(TALK_WAIT, "%s %s", doubt.what, doubt.next);
 	meeting_check_font(meeting_title(q).text);
 	for (unsigned int i = 0; i < q->names; i++) {
 		meeting_check_font(q->name[i]);
 		if (meeting_is_trustee(h, meeting_person(q, i)))
 			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", meeting_person(q, i));
-		if (meeting_unmarked_rejection(q) == i + 1)
-			chair_say(TALK_WAIT, "\"%s\" can be elected like any candidate, unless you mark it as "
-			          "re-opening nominations.", q->name[i]);
-		if ((is_abstention(q->name[i]) || answer_name_is_neutral(q->name[i])) &&
-		    q->rules.reopen != i + 1)
-			chair_say(TALK_WAIT,
-			          "\"%s\" can win like any other name. If it is an abstention, remove "
-			          "it: members abstain with the blank vote.",
-			          q->name[i]);
 	}
 	if (q->rules.no_further_places)
 		chair_say(TALK_WAIT, "With \"No further places\", %u percent of the voters can keep every "

@@ -7,7 +7,6 @@
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
 
 enum { MEETING_MAJORITIES = 4, MEETING_BASES = 4, MEETING_COUNTS = 3 };
-enum { MEETING_WARNING = 1024 }; /* bytes */
 /* Untranslated descriptions, indexed by enum outcome_base and enum meeting_count_by respectively.
  */
 extern const char *const MEETING_BASE_WORDS[MEETING_BASES],
@@ -59,10 +58,6 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 /* Warns the chair about unprintable characters, candidates who are also trustees, and a question
  * that asks for names but has none. Call it after a long listing, so that the warnings are seen. */
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q);
-/* Returns the number, from 1, of a name such as "None of the above" that could be elected, or 0. */
-unsigned int meeting_unmarked_rejection(const struct meeting_question *q);
-/* Returns true, and says why, if the question's text contradicts its majority or its seats. */
-bool meeting_title_warning(char out[static MEETING_WARNING], const struct meeting_question *q);
 /* Returns the question with this typed number, or NULL if there is none. */
 struct meeting_question *meeting_find_question(struct meeting *h, const char *number);
 /* Refuses if the agenda is full. */

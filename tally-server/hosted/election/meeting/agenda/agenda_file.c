@@ -18,6 +18,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
@@ -50,7 +51,6 @@ struct parser {
 	struct meeting_question *q;   /* NULL before the first question */
 	struct line heading;       /* the line on which q began */
 	unsigned int heading_number;
-	bool may_ask;              /* the chair is at a terminal, and can settle a doubt */
 	bool has_majority;         /* q has the setting `needed` */
 	unsigned int name_style;   /* the marker style of q's numbered options */
 	struct written_rule rule;  /* what q's settings `needed`, `of` and `tie` state */
@@ -222,6 +222,12 @@ static enum status state_rule(struct parser *p, enum key key, const char *value,
 	                       fault);
 }
 
+/* Also reads words, such as "two (2)". */
+static bool read_seats(unsigned long *out, const char *text)
+{
+	return talk_number(out, text, "") || (*out = rule_read_number(text, RULE_PART_SEATS)) > 0;
+}
+
 static enum status apply_setting(struct parser *p, enum key key, const char *value,
                                  const char *line, struct fault *fault)
 {
@@ -241,7 +247,7 @@ static enum status apply_setting(struct parser *p, enum key key, const char *val
 		return ST_OK;
 	if (key == QUORUM && value[0] != '\0')
 		return meeting_parse_quorum(q, value, fault);
-	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0)
+	if (key == SEATS ? !read_seats(&number, value) || number > MEETING_MEMBERS : choice < 0)
 		return refuse_value(key, value, fault);
 	if (key == SEATS)
 		q->seats = (unsigned int)number;
@@ -296,11 +302,14 @@ static enum status apply_rule(struct meeting_question *q, const char *word, cons
 		return meeting_is_yes(value) || meeting_is_no(value) ? ST_OK :
 		       chair_refuse(fault, "Write this setting like \"%s\".", "no further places: yes");
 	}
+	if (is_one_of(word, "as written"))
+		return meeting_confirm_text(q, value) ? ST_OK :
+		       chair_refuse(fault, "Write this setting like \"%s\".", "as written: Blanc");
 	if (!is_one_of(word, "reopen|re open"))
 		return chair_refuse(fault, "\"%s\" is not a setting. The settings are: %s. If the line is "
 		                    "a question, end it with a question mark.", word,
 		                    "seats, needed, of, quorum, tie, count, ballot, names, reopen, cap, "
-		                    "no further places");
+		                    "no further places, as written");
 	if (value[0] == '\0' || meeting_is_yes(value) || meeting_is_no(value))
 		return chair_refuse(fault, "Write this setting like \"%s\".", "reopen: None of the above");
 	if (q->rules.reopen > 0)
@@ -315,23 +324,17 @@ static enum status end_question(struct parser *p, struct fault *fault)
 {
 	struct meeting_question *q = p->q;
 	struct quorum_share share;
-	unsigned int rejection;
 
 	if (q == NULL)
 		return ST_OK;
 	meeting_detect_motion(q);
 	meeting_trim_body(q->rules.body);
-	if (p->may_ask && (rejection = meeting_unmarked_rejection(q)) > 0)
-		return chair_refuse(fault,
-		                    "\"%.60s\" could be elected. To leave its seat vacant, add the line "
-		                    "\"reopen: %s\". If the names are not people, add \"names: things\".",
-		                    q->name[rejection - 1], q->name[rejection - 1]);
 	if (q->ranked != NULL && p->has_majority)
 		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "
 		                    "list of members.", q->text);
 	if (!p->has_majority)
 		q->needed = meeting_usual_majority(q->seats);
-	if (meeting_set_majority(q, &p->rule, p->may_ask, fault) != ST_OK)
+	if (meeting_set_majority(q, &p->rule, fault) != ST_OK)
 		return ST_AGAIN;
 	if (p->rule.share.denominator > 0 && strchr(p->rule.amount, '%') == NULL &&
 	    (q->needed = rule_needed(&share, &p->rule)) != NEEDED_OTHER)
@@ -353,8 +356,7 @@ static enum status begin_question(struct parser *p, const struct line *l, unsign
 	*p = (struct parser){ .h = h,
 		                  .q = &h->question[h->questions++],
 		                  .heading = *l,
-		                  .heading_number = number,
-		                  .may_ask = p->may_ask };
+		                  .heading_number = number };
 	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
 	return ST_OK;
@@ -419,9 +421,9 @@ static enum status read_detail(struct parser *p, const struct line *l, struct fa
 }
 
 /* Returns the number of the line that was refused, or 0. */
-static unsigned int read_lines(struct meeting *h, char *text, bool may_ask, struct fault *fault)
+static unsigned int read_lines(struct meeting *h, char *text, struct fault *fault)
 {
-	struct parser p = { .h = h, .may_ask = may_ask };
+	struct parser p = { .h = h };
 	unsigned int number = 0;
 	bool follows_gap = true;
 
@@ -488,13 +490,13 @@ static void show_added(struct meeting *h, unsigned int first)
 	                      h->questions - first), h->questions - first);
 }
 
-static enum status add_text(struct meeting *h, char *text, bool may_ask, struct fault *fault)
+static enum status add_text(struct meeting *h, char *text, struct fault *fault)
 {
 	const unsigned int before = h->questions;
 	unsigned int refused;
 
 	normalise(text);
-	if ((refused = read_lines(h, text, may_ask, fault)) > 0) {
+	if ((refused = read_lines(h, text, fault)) > 0) {
 		h->questions = before;
 		fault_next(fault, talk_word("No question was added. Correct the agenda near line %u."),
 		           refused);
@@ -509,7 +511,7 @@ static enum status add_text(struct meeting *h, char *text, bool may_ask, struct 
 
 enum status meeting_paste_agenda(struct meeting *h, char *text, struct fault *fault)
 {
-	return add_text(h, text, false, fault);
+	return add_text(h, text, fault);
 }
 
 enum status meeting_read_agenda(struct meeting *h, const char *path, struct fault *fault)
@@ -525,7 +527,7 @@ enum status meeting_read_agenda(struct meeting *h, const char *path, struct faul
 		st = chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
 		                  "(UTF-8).", path);
 	else
-		st = add_text(h, text, talk_is_terminal(), fault);
+		st = add_text(h, text, fault);
 	free(bytes);
 	free(text);
 	return st;

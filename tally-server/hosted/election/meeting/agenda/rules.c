@@ -45,6 +45,8 @@ void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 		              r->unit);
 	if (r->reopen > 0)
 		(void)fprintf(f, "reopen %u\n", r->reopen);
+	if (r->as_written != 0)
+		(void)fprintf(f, "as-written %u\n", r->as_written);
 	if (r->no_further_places)
 		(void)fputs("no-further-places 1\n", f);
 	for (unsigned int i = 0; i < r->groups; i++)
@@ -85,12 +87,15 @@ bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *t
 	                                      OUTCOME_UNBOUNDED };
 	static const unsigned int cost[] = { MEETING_OPTIONS - 1, OUTCOME_AMOUNT_MAX };
 	static const unsigned int details = MEETING_OPTIONS, flag = 1;
+	static const unsigned int texts = (2u << MEETING_OPTIONS) - 1;
 	unsigned int n[3];
 
 	if (strcmp(word, "rules") == 0)
 		return read_rules(r, text);
 	if (strcmp(word, "reopen") == 0)
 		return meeting_read_numbers(&r->reopen, &details, 1, &text) && *text == '\0';
+	if (strcmp(word, "as-written") == 0)
+		return meeting_read_numbers(&r->as_written, &texts, 1, &text) && *text == '\0';
 	if (strcmp(word, "no-further-places") == 0)
 		return meeting_read_numbers(&r->no_further_places, &flag, 1, &text) && *text == '\0';
 	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&

@@ -98,6 +98,7 @@ struct meeting_details {
 struct meeting_rules {
 	uint32_t min_votes;
 	uint32_t reopen;                             /* the name that re-opens nominations, from 1 */
+	uint32_t as_written;                         /* confirmed: bit 0 the text, then each name */
 	uint32_t no_further_places;                  /* 0 or 1 */
 	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];   /* see struct outcome_budget */
 	char unit[MEETING_NAME];                     /* of the budget, such as a currency */

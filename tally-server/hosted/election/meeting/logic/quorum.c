@@ -156,7 +156,8 @@ static enum status refuse_majority(struct fault *fault, bool has_reason)
 
 enum status meeting_read_majority(struct written_rule *out, const char *text, struct fault *fault)
 {
-	if (rule_read(out, text, RULE_OF_MAJORITY | 1U << RULE_PART_NUMBER, fault) != ST_OK)
+	if (rule_read(out, text, RULE_OF_MAJORITY | 1U << RULE_PART_NUMBER | 1U << RULE_PART_WEIGHT,
+	              fault) != ST_OK)
 		return refuse_majority(fault, true);
 	if (rule_has(out, RULE_PART_NUMBER)) {
 		const uint32_t votes = out->value[RULE_PART_NUMBER];
@@ -174,19 +175,20 @@ enum status meeting_read_majority(struct written_rule *out, const char *text, st
 }
 
 enum status meeting_set_majority(struct meeting_question *q, const struct written_rule *rule,
-                                 bool may_ask, struct fault *fault)
+                                 struct fault *fault)
 {
 	const uint32_t votes = rule->value[RULE_PART_VOTES];
 	struct written_rule checked = *rule;
 
 	/* A fraction is exact, so "1/2" is not asked about. */
-	if ((rule->doubt == RULE_DOUBT_HALF || rule->doubt == RULE_DOUBT_ROUNDED) &&
-	    (!may_ask || strcmp(rule->amount, "1/2") == 0))
+	if (rule->doubt == RULE_DOUBT_HALF && strcmp(rule->amount, "1/2") == 0)
 		checked.doubt = RULE_CLEAR;
 	if (!rule_has(rule, RULE_PART_SHARE))
 		checked.value[RULE_PART_BASE] = BASE_VOTES; /* meeting_check_question judges it */
 	if (rule_check_majority(&checked, q->names <= 2 && q->seats == 1, fault) != ST_OK)
 		return refuse_majority(fault, true);
+	if (rule_has(rule, RULE_PART_WEIGHT) && q->count_by == MEETING_HEADS)
+		q->count_by = MEETING_SHARES;
 	if (rule_has(rule, RULE_PART_BASE))
 		q->base = (enum outcome_base)rule->value[RULE_PART_BASE];
 	if (!rule_has(rule, RULE_PART_SHARE) && votes == 0)
@@ -205,7 +207,7 @@ enum status meeting_set_majority(struct meeting_question *q, const struct writte
 	return ST_OK;
 }
 
-enum status meeting_parse_majority(struct meeting_question *q, const char *text, bool may_ask,
+enum status meeting_parse_majority(struct meeting_question *q, const char *text,
                                    struct fault *fault)
 {
 	struct written_rule rule;
@@ -213,24 +215,7 @@ enum status meeting_parse_majority(struct meeting_question *q, const char *text,
 
 	/* The base has a field or a prompt of its own. */
 	rule.doubt = rule.doubt == RULE_DOUBT_ABSOLUTE ? RULE_CLEAR : rule.doubt;
-	return st == ST_OK ? meeting_set_majority(q, &rule, may_ask, fault) : st;
-}
-
-const char *meeting_majority_warning(const struct meeting_question *q)
-{
-	struct written_rule rule;
-	struct fault ignored; /* a number of votes is not in doubt */
-
-	if (q->needed != NEEDED_OTHER ||
-	    rule_read(&rule, q->majority.amount, RULE_OF_MAJORITY, &ignored) != ST_OK)
-		return NULL;
-	if (rule.doubt == RULE_DOUBT_ROUNDED)
-		return talk_word("This percentage is not exactly two thirds. If your rules say two thirds, "
-		                 "choose that.");
-	return rule.doubt != RULE_DOUBT_HALF || q->majority.is_strict ?
-	           NULL :
-	           talk_word("This majority is not the same as more than half. If your rules say more "
-	                     "than half, choose that.");
+	return st == ST_OK ? meeting_set_majority(q, &rule, fault) : st;
 }
 
 bool meeting_has_quorum_rule(const struct meeting_question *q)

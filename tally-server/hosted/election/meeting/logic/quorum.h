@@ -48,16 +48,12 @@ void meeting_say_remark(const struct written_rule *rule);
 /* Reads a majority, which may also be a plain number of votes, and tells the chair of a remark. */
 MUST_USE enum status meeting_read_majority(struct written_rule *out, const char *text,
                                            struct fault *fault);
-/* Sets q's majority and base, as far as the rule states them.  Call it once q has its names.
- * Unless the chair can be asked, "50%" and "67%" are taken literally. */
+/* Sets q's majority and base, as far as the rule states them.  Call it once q has its names. */
 MUST_USE enum status meeting_set_majority(struct meeting_question *q,
-                                          const struct written_rule *rule, bool may_ask,
-                                          struct fault *fault);
+                                          const struct written_rule *rule, struct fault *fault);
 /* Both together, for a text such as "30", "3/5" or "more than 60% of all members". */
 MUST_USE enum status meeting_parse_majority(struct meeting_question *q, const char *text,
-                                            bool may_ask, struct fault *fault);
-/* Returns a translated warning if q's majority is one that is often meant otherwise, or NULL. */
-const char *meeting_majority_warning(const struct meeting_question *q);
+                                            struct fault *fault);
 /* q's majority, base and minimum of votes, as a manifest states them. */
 struct outcome_rule meeting_majority_rule(const struct meeting_question *q);
 

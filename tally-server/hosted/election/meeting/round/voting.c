@@ -6,6 +6,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
@@ -47,7 +48,8 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 		q->is_selected = s->question[i];
 		if (q->is_selected && q->state == MEETING_READY &&
 		    (meeting_check_office(h, q, fault) != ST_OK ||
-		     meeting_check_wording_final(h, q, fault) != ST_OK))
+		     meeting_check_wording_final(h, q, fault) != ST_OK ||
+		     meeting_check_doubts(q, fault) != ST_OK))
 			return ST_AGAIN;
 		if (q->is_selected && q->state != MEETING_READY &&
 		    !(is_by_hand && meeting_may_correct(h, q)))

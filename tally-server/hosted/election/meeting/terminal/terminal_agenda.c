@@ -13,6 +13,7 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
@@ -143,8 +144,7 @@ static enum status ask_rule(struct meeting_question *q)
 	q->needed = (enum outcome_needed)needed;
 	while (st == ST_OK && needed == NEEDED_OTHER &&
 	       (st = talk_ask(line, "Which one? For example: %s", "3/5; 60%; 30")) == ST_OK)
-		if (chair_explain(meeting_parse_majority(q, line, talk_is_terminal(), &fault), &fault) ==
-		    ST_OK)
+		if (chair_explain(meeting_parse_majority(q, line, &fault), &fault) == ST_OK)
 			break;
 	needed = meeting_majority_rule(q).needed;
 	if (st == ST_OK && needed != NEEDED_MOST)
@@ -266,24 +266,23 @@ static enum status ask_change(unsigned int *line, bool *votes_now)
 	return ST_OK;
 }
 
-/* Asks about a name such as "None of the above". */
-static enum status ask_rejection(struct meeting_question *q)
+/* Enter leads back to the question's lines, where the chair can correct it. */
+static enum status ask_doubt(struct meeting_question *q, const struct ballot_doubt *d)
 {
-	const unsigned int name = meeting_unmarked_rejection(q);
-	char question[2 * TALK_LINE];
-	unsigned int chosen = 0;
+	const bool may_reopen = d->kind == BALLOT_DOUBT_REJECTION && q->rules.reopen == 0;
+	unsigned int chosen;
 	enum status st;
 
-	talk_say(TALK_LIST, "1  The seat stays vacant: candidates must finish ahead of it");
-	talk_say(TALK_LIST, "2  It wins, because the names are not people");
-	(void)snprintf(question, sizeof(question),
-	               talk_word("What should follow if %s gets the most votes? Type its number, or "
-	                         "press Enter for %u"),
-	               FORMAT("\"%s\"", q->name[name - 1]), 1U);
-	if ((st = talk_choose(&chosen, 2, question)) == ST_OK && chosen == 2)
-		q->has_things = true;
-	else if (st == ST_OK)
-		q->rules.reopen = name;
+	talk_say(TALK_LIST, "%u  %s", 1U, talk_word("Keep it as written"));
+	if (may_reopen)
+		talk_say(TALK_LIST, "2  The seat stays vacant: candidates must finish ahead of it");
+	st = talk_choose(&chosen, 1 + may_reopen,
+	                 FORMAT(talk_word("What should be done about \"%s\"? Type its number"),
+	                        d->kind == BALLOT_DOUBT_TITLE ? talk_word("Question") : d->text));
+	if (st == ST_OK && chosen == 1)
+		(void)meeting_confirm_text(q, d->text);
+	else if (st == ST_OK && chosen == 2)
+		q->rules.reopen = d->option + 1U;
 	return st;
 }
 
@@ -291,6 +290,7 @@ static enum status ask_rejection(struct meeting_question *q)
 static enum status confirm(const struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
 	static struct meeting_question before;
+	struct ballot_doubt doubt;
 	unsigned int line = 0;
 	bool is_consistent, is_in_doubt;
 	enum status st;
@@ -309,14 +309,17 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 		if (!is_consistent)
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
-		is_in_doubt = talk_is_terminal() && meeting_unmarked_rejection(q) > 0;
+		doubt.passed = 0;
+		is_in_doubt = meeting_next_doubt(&doubt, q);
 		st = ask_change(&line, is_consistent && !is_in_doubt ? votes_now : NULL);
 		if (st == ST_OK && (line > 0 || is_in_doubt) &&
-		    (st = line > 0 ? ask_line(h, q, line) : ask_rejection(q)) != ST_OK &&
+		    (st = line > 0 ? ask_line(h, q, line) : ask_doubt(q, &doubt)) != ST_OK &&
 		    meeting_went_back() != BACK_NOT) {
 			*q = before;
 			st = ST_OK;
 		}
+		if (strcmp(before.text, q->text) != 0)
+			q->rules.as_written &= ~1U;
 		reset_unused(q);
 	} while (st == ST_OK && (line > 0 || !is_consistent || is_in_doubt));
 	return st;

@@ -113,6 +113,7 @@ static void take_members(struct web_draft *d, struct meeting *h)
 static void review_agenda(struct web_draft *d, struct meeting *h)
 {
 	struct fault fault;
+	json_t *doubts;
 
 	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		if (q->is_motion)
@@ -120,34 +121,9 @@ static void review_agenda(struct web_draft *d, struct meeting *h)
 		if ((q->count_by != MEETING_HEADS || q->quorum_rule.is_shares) &&
 		    meeting_check_question(h, q, &fault) != ST_OK)
 			add_problem(d, "invalid", "/agenda", fault.what);
-	}
-}
-
-/* Warnings come last, so that the first problem says whether the meeting can start. */
-static void warn_of_agenda(struct web_draft *d, const struct meeting *h)
-{
-	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
-		const char *warning = web_item_warning(q);
-		const unsigned int rejection = meeting_unmarked_rejection(q);
-		char text[MEETING_WARNING];
-
-		if (warning == NULL)
-			warning = meeting_majority_warning(q);
-		if (warning == NULL && rejection > 0) {
-			(void)snprintf(text, sizeof(text),
-			               talk_word("\"%s\" can be elected like any candidate, unless you mark "
-			                         "it as re-opening nominations."),
-			               q->name[rejection - 1]);
-			warning = text;
-		}
-		if (warning != NULL)
-			json_append(d->problems,
-			            json_pack("{s:s, s:s, s:o, s:b}", "code", "unsound", "field", "/agenda",
-			                      "what", json_sprintf("%s%s%s", q->text, talk_word(": "), warning),
-			                      "blocks", 0));
-		if (meeting_title_warning(text, q))
-			json_append(d->problems, json_pack("{s:s, s:s, s:s, s:b}", "code", "contradiction",
-			                                   "field", "/agenda", "what", text, "blocks", 0));
+		doubts = web_item_doubts(q);
+		(void)json_array_extend(d->problems, doubts);
+		json_decref(doubts);
 	}
 }
 
@@ -189,7 +165,6 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	review_agenda(d, h);
 	if (api_is(settings, "holder", ""))
 		add_problem(d, "missing", "/holder", talk_word("Choose who holds the key."));
-	warn_of_agenda(d, h);
 	ask_about_gap(d, h);
 	return ST_OK;
 }
@@ -248,7 +223,8 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 		}
 	} else if (json_is_true(json_object_get(problem, "blocks"))) {
 		(void)envelope_refuse(response, 422, json_text(problem, "code"),
-		                      json_text(problem, "what"), NULL,
+		                      json_text(problem, "what"),
+		                      json_string_value(json_object_get(problem, "next")),
 		                      json_text(problem, "field"));
 	} else if ((st = start(d, &fault)) == ST_OK) {
 		(void)envelope_reply(response, 202, json_pack("{s:s}", "what", ""));

@@ -6,19 +6,20 @@
 #include "common/text/bounded.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "tally-server/hosted/election/api/api.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/base/json.h"
 #include "tally-server/hosted/election/meeting/actions/hands.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/logic/roll.h"
-#include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
 
@@ -101,6 +102,7 @@ static enum status read_cap(struct meeting_question *q, json_t *cap, struct faul
 static enum status read_options(struct meeting_question *q, json_t *item, struct fault *fault)
 {
 	const char *method = NULL, *reopen = "";
+	const json_t *confirmed = json_object_get(item, "as_written");
 	json_t *caps = NULL;
 	int ends_count = 0;
 	enum status st;
@@ -110,7 +112,7 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 	    (caps != NULL && !json_is_array(caps)) ||
 	    (method != NULL && (q->ranked = meeting_find_method(method)) == NULL))
 		return ST_FORMAT;
-	q->rules.groups = q->rules.reopen = 0;
+	q->rules.groups = q->rules.reopen = q->rules.as_written = 0;
 	q->rules.no_further_places = ends_count != 0;
 	if ((st = read_names(q, json_object_get(item, "names"), fault)) == ST_OK && reopen[0] != '\0')
 		st = meeting_set_reopen(q, reopen, fault);
@@ -118,6 +120,9 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 		st = read_cap(q, json_array_get(caps, i), fault);
 	if (st == ST_OK)
 		meeting_detect_motion(q);
+	for (size_t i = 0; i < json_array_size(confirmed); i++)
+		if (json_is_string(json_array_get(confirmed, i))) /* it may be of an earlier wording */
+			(void)meeting_confirm_text(q, json_string_value(json_array_get(confirmed, i)));
 	return st;
 }
 
@@ -178,7 +183,7 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
 	if ((st = read_options(q, item, fault)) != ST_OK || q->needed != NEEDED_OTHER)
 		return st;
-	if (meeting_parse_majority(q, majority, false, fault) != ST_OK)
+	if (meeting_parse_majority(q, majority, fault) != ST_OK)
 		return ST_AGAIN;
 	if (json_object_get(item, "of") != NULL && (int)q->base != find_word(BASES, base))
 		return chair_refuse(fault, "The majority \"%s\" conflicts with \"%s\".", majority,
@@ -186,17 +191,34 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	return ST_OK;
 }
 
-const char *web_item_warning(const struct meeting_question *q)
-{
-	static struct plan_contest c;
+/* --- writing --------------------------------------------------------------------------------- */
 
-	c.ranked = q->ranked;
-	c.max = q->seats;
-	c.rules.reopen = q->rules.reopen;
-	return form_unsound(&c) == NULL ? NULL : talk_word(form_unsound(&c));
+json_t *web_item_doubts(const struct meeting_question *q)
+{
+	struct ballot_doubt d = { .passed = 0 };
+	json_t *all = json_array();
+
+	while (meeting_next_doubt(&d, q)) {
+		json_t *problem = api_explain(&d.fault);
+
+		(void)json_object_update_new(problem, json_pack("{ss ss sb ss}", "code", d.code, "field",
+		                                                "/agenda", "blocks", 1, "as_written",
+		                                                d.text));
+		json_append(all, problem);
+	}
+	return all;
 }
 
-/* --- writing --------------------------------------------------------------------------------- */
+/* NULL if there are none. */
+static json_t *describe_confirmed(const struct meeting_question *q)
+{
+	json_t *texts = q->rules.as_written == 0 ? NULL : json_array();
+
+	for (unsigned int i = 0; i <= q->names; i++)
+		if ((q->rules.as_written >> i & 1) != 0)
+			json_append(texts, json_string(i == 0 ? q->text : q->name[i - 1]));
+	return texts;
+}
 
 /* NULL if there are none. */
 static json_t *describe_caps(const struct meeting_question *q)
@@ -220,8 +242,10 @@ json_t *web_item_describe(const struct meeting_question *q)
 {
 	const struct meeting_quorum *rule = &q->quorum_rule;
 	json_t *names = json_array(), *quorum_rule = NULL;
+	const char *amount = q->majority.amount;
+	const bool needs_limit = strcmp(amount, "50%") == 0 || strcmp(amount, "51%") == 0;
 	const char *majority =
-		FORMAT(q->majority.is_strict ? "more than %s" : "%s", q->majority.amount);
+		FORMAT(q->majority.is_strict ? "more than %s" : needs_limit ? "at least %s" : "%s", amount);
 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (meeting_person(q, i)[0] != '\0')
@@ -232,7 +256,7 @@ json_t *web_item_describe(const struct meeting_question *q)
 		                        QUORUMS[rule->of]);
 	return json_pack(
 		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s, s:s*, "
-		"s:s*, s:s*, s:o*, s:o*}",
+		"s:s*, s:s*, s:o*, s:o*, s:o*}",
 		"text", q->text, "description",
 		q->amends != 0 ? q->rules.details[0].description : q->rules.body, "names", names, "seats",
 		(int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base], "min_votes",
@@ -242,7 +266,8 @@ json_t *web_item_describe(const struct meeting_question *q)
 		"is_motion", q->is_motion, "rule", meeting_majority_text(q), "majority",
 		q->needed == NEEDED_OTHER ? majority : NULL, "method", meeting_named_method(q), "reopen",
 		q->rules.reopen > 0 ? q->name[q->rules.reopen - 1] : NULL, "caps", describe_caps(q),
-		"no_further_places", q->rules.no_further_places ? json_true() : NULL);
+		"no_further_places", q->rules.no_further_places ? json_true() : NULL, "as_written",
+		describe_confirmed(q));
 }
 
 json_t *web_item_figure(uint64_t n, uint64_t decimals)
@@ -341,6 +366,8 @@ static void report_next_step(json_t *item, const struct meeting *h,
 		json_put(item, "needs_attendance", json_true());
 	else if (is_next && h->has_cards && meeting_quorum_warning(warning, h, q))
 		json_put_text(item, "quorum_warning", warning);
+	if (q->state == MEETING_READY)
+		json_put(item, "doubts", web_item_doubts(q));
 	if (meeting_is_outdated(h, q))
 		json_put(item, "is_outdated", json_true());
 	if (meeting_may_repeat(h, q))

@@ -20,7 +20,7 @@ json_t *web_item_describe(const struct meeting_question *q);
 json_t *web_item_report(const struct meeting *h, const struct meeting_question *q);
 /* Returns n / 10^decimals as a JSON number. */
 json_t *web_item_figure(uint64_t n, uint64_t decimals);
-/* Returns a translated warning if the question's rules are known to go wrong, or else NULL. */
-const char *web_item_warning(const struct meeting_question *q);
+/* Returns q's open doubts as Problems. */
+json_t *web_item_doubts(const struct meeting_question *q);
 
 #endif

@@ -98,14 +98,6 @@ static enum status check_name(const char *name, struct fault *fault)
 
 /* --- the agenda ------------------------------------------------------------------------------ */
 
-static void warn_of_rules(const struct meeting_question *q)
-{
-	const char *warning = web_item_warning(q);
-
-	if (warning != NULL)
-		chair_say(TALK_WAIT, "%s", warning);
-}
-
 static enum status add(struct web_chair *c, struct fault *fault)
 {
 	static struct meeting_question q;
@@ -113,10 +105,8 @@ static enum status add(struct web_chair *c, struct fault *fault)
 
 	q = (struct meeting_question){ .state = MEETING_READY };
 	if ((st = web_item_read(&q, json_object_get(c->order, "item"), fault)) == ST_OK &&
-	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK) {
+	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK)
 		meeting_warn_about(c->h, &q);
-		warn_of_rules(&q);
-	}
 	return st;
 }
 
@@ -124,11 +114,8 @@ static enum status paste(struct web_chair *c, struct fault *fault)
 {
 	const char *given = json_string_value(get(c, "text"));
 	char *text = given == NULL || strlen(given) > PASTED_BYTES ? NULL : strdup(given);
-	const unsigned int before = c->h->questions;
 	const enum status st = text == NULL ? ST_FORMAT : meeting_paste_agenda(c->h, text, fault);
 
-	for (unsigned int i = before; st == ST_OK && i < c->h->questions; i++)
-		warn_of_rules(&c->h->question[i]);
 	free(text);
 	return st;
 }
@@ -144,7 +131,7 @@ static enum status change(struct web_chair *c, struct fault *fault)
 	changed = *q;
 	if ((st = web_item_read(&changed, json_object_get(c->order, "item"), fault)) == ST_OK &&
 	    (st = meeting_change_question(c->h, q, &changed, fault)) == ST_OK)
-		warn_of_rules(q);
+		meeting_warn_about(c->h, q);
 	return st;
 }
 

@@ -138,7 +138,7 @@ static enum status check_address(char out[static MAIL_ADDRESS_BYTES], const stru
 
 	if (!mail_address(out, typed))
 		return fault_set(fault, ST_FORMAT, "\"%s\" is not an email address", typed);
-	if (own < m->count && strcasecmp(m->at[own].address, out) == 0)
+	if (r->may_share_address || (own < m->count && strcasecmp(m->at[own].address, out) == 0))
 		return ST_OK;
 	for (size_t i = 0; i < m->count; i++)
 		if (strcasecmp(m->at[i].address, out) == 0 && r->delivery.state[i] != DELIVERY_REMOVED)
@@ -260,11 +260,22 @@ static enum status check_name(const char *name, struct fault *fault)
 	       fault_set(fault, st, "the answer contains a control character");
 }
 
+static enum status check_label(const struct reissue *r, const char *label, struct fault *fault)
+{
+	const struct members *m = &r->delivery.members;
+
+	for (size_t i = 0; label[0] != '\0' && i < m->count; i++)
+		if (strcasecmp(m->at[i].label, label) == 0 && r->delivery.state[i] != DELIVERY_REMOVED)
+			return fault_set(fault, ST_FORMAT, "another member has the number %s", label);
+	return check_name(label, fault);
+}
+
 /* The request is saved before the member, so an interruption leaves nobody without a code. */
 enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
                                const struct member *who, const char *like, struct fault *fault)
 {
 	const char *address = who->address, *name = who->name;
+	const char *label = who->label != NULL ? who->label : "";
 	const struct dir *work = &r->o->dir.work;
 	const uint64_t enrolled = dir_number(work, STATE_ENROLLED);
 	struct members *m = &r->delivery.members;
@@ -274,7 +285,7 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 
 	*out = (struct reissue_outcome){ .way = enrolled == 0 ? REISSUE_AT_OPENING :
 	                                                        REISSUE_FIRST_CARD };
-	if ((st = check_name(name, fault)) != ST_OK ||
+	if ((st = check_name(name, fault)) != ST_OK || (st = check_label(r, label, fault)) != ST_OK ||
 	    (st = find_model(&model, m, like, fault)) != ST_OK ||
 	    ((address[0] != '\0' || (name[0] == '\0' && !members_signs_in(who))) &&
 	     (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK))
@@ -282,7 +293,7 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 	if (enrolled != 0 && m->count - enrolled >= dir_number(work, STATE_VACANT))
 		return fault_set(fault, ST_QUOTA, "all places for late voters have been given out");
 	m->at[m->count++] = (struct member){ .address = clean, .style = m->at[model].style,
-	                                     .weight = m->at[model].weight, .label = "",
+	                                     .weight = m->at[model].weight, .label = label,
 	                                     .name = name, .identifier = who->identifier,
 	                                     .postal = who->postal };
 	if (enrolled != 0)

@@ -19,6 +19,7 @@ struct reissue {
 	bool *has_voted;             /* one for each member, as of the last export of the chain */
 	uint32_t left;               /* how many more codes may be replaced */
 	uint64_t closes;             /* in minutes since 1970; 0: never */
+	bool may_share_address;      /* the organiser has said that two members have one mailbox */
 	bool is_borrowed;            /* `chain` belongs to the service and is not freed */
 };
 

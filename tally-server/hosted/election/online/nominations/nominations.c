@@ -27,8 +27,8 @@ enum status nominations_open(struct nominations *out, const struct election_dir 
 	const bool is_new = !nominations_exist(dir);
 
 	*out = (struct nominations){ .dir = dir, .people = json_object() };
-	out->record = is_new ? json_pack("{s{} s[] s[] s{} s{} s{}}", "call", "entries", "requests",
-	                                 "declined", "resent", "notices") :
+	out->record = is_new ? json_pack("{s{} s[] s[] s{} s{} s{} sb}", "call", "entries", "requests",
+	                                 "declined", "resent", "notices", "by_address", true) :
 	                       json_read(&dir->work, STATE_NOMINATION_RECORD);
 	out->call = json_object_get(out->record, "call");
 	out->entries = json_object_get(out->record, "entries");
@@ -43,10 +43,25 @@ enum status nominations_open(struct nominations *out, const struct election_dir 
 	return ST_IO;
 }
 
+/* Returns, for each address, whether only one member has it.  That member is known by the address
+ * alone, and so keeps link and support when the name is corrected.  Not so in older records. */
+static json_t *find_own_addresses(const struct nominations *n)
+{
+	json_t *is_own = json_object();
+
+	for (size_t i = 0; json_object_get(n->record, "by_address") && i < n->members.count; i++) {
+		const char *address = n->members.at[i].address;
+
+		json_put(is_own, address, json_boolean(json_object_get(is_own, address) == NULL));
+	}
+	return is_own;
+}
+
 enum status nominations_read_members(struct nominations *n, struct fault *fault)
 {
 	const enum status st = facts_is(&n->dir->work, FACT_MEMBERS) ?
 	                       members_read(&n->members, n->dir, fault) : ST_OK;
+	json_t *is_own = find_own_addresses(n);
 	char person[NOMINATION_PERSON_TEXT];
 	uint8_t digest[HASH256_BYTES];
 	struct hash h;
@@ -57,10 +72,12 @@ enum status nominations_read_members(struct nominations *n, struct fault *fault)
 
 		if (m->address[0] == '\0')
 			continue;
-		nomination_link_person(person, &n->secret, m->address, m->name);
+		nomination_link_person(person, &n->secret, m->address,
+		                       json_is_true(json_object_get(is_own, m->address)) ? "" : m->name);
 		json_put(n->people, person, api_integer(i));
 		hash_field_text(&h, person);
 	}
+	json_decref(is_own);
 	hash256_final(&h, digest);
 	hex_encode(n->list, digest, sizeof(n->list) / 2);
 	return st;

@@ -27,6 +27,7 @@ interface Form extends Omit<Item, Exclude<keyof Item, Key>> {
   readonly rules: NameRules;
   readonly method: string;
   readonly seats: number | null;
+  readonly as_written?: readonly string[];
 }
 
 export interface Fields {
@@ -88,7 +89,8 @@ function itemOf(t: Form): object {
   const rules = {
     needed: t.needed,
     ...(t.needed === "other" && { majority }),
-    of: hasBase(t) ? t.of : "votes",
+    // The usual base is left out, because the typed majority may name another.
+    ...(hasBase(t) && t.of !== "votes" && { of: t.of }),
     min_votes: t.kind === "motion" && t.count !== "both" ? t.min_votes : 0,
     tie: t.tie,
     count: t.count,
@@ -101,6 +103,7 @@ function itemOf(t: Form): object {
     seats: t.kind === "motion" ? 1 : t.seats,
     has_things: t.kind === "things",
     is_ranked: isRanked,
+    as_written: t.as_written ?? [],
     ...(isRanked ? { method: t.method } : rules),
     ...(t.kind !== "motion" && keysOf(t.rules, names)),
   };
@@ -187,6 +190,30 @@ function Shares({ typed: t, edit }: Fields) {
   );
 }
 
+/** The doubts about the question as it was saved. Correcting it also answers them. */
+function Doubts({ typed, edit, question }: Fields & { question: Question }) {
+  const kept = typed.as_written ?? [];
+  const keep = (text: string, isOn: boolean): void =>
+    edit({ as_written: isOn ? [...kept, text] : kept.filter((other) => other !== text) });
+  return (
+    <>
+      {question.doubts?.map(({ what, next, as_written: text = "" }, i) => (
+        <div key={text} class="inset warn tight">
+          <p>
+            {what} {next}
+          </p>
+          <Tick
+            at={`/as_written/${i}`}
+            label={say("Keep it as written")}
+            isOn={kept.includes(text)}
+            set={(isOn) => keep(text, isOn)}
+          />
+        </div>
+      ))}
+    </>
+  );
+}
+
 /** Adds a question, or changes `question`. `added` gets the new question's number. */
 export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: number) => void }) {
   const { store, question } = p;
@@ -216,6 +243,7 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
       send={send}
       title={question ? say("Edit the question") : say("Add a motion or an election")}
       action={question ? say("Save") : say("Add to the agenda")}>
+      {question && <Doubts {...fields} question={question} />}
       {question?.amends ? (
         <p>{question.text}</p>
       ) : (

@@ -5,7 +5,7 @@ import type { Fields } from "./item_form.tsx";
 
 /** Whether the majority is a fraction, and so needs a total to be calculated from. */
 export const hasBase = (t: Fields["typed"]): boolean =>
-  t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most";
+  t.needed === "other" ? /[^\d\s]/.test(t.amount) : t.needed !== "most";
 
 const OtherMajority = ({ typed: t, edit }: Fields) => (
   <>

@@ -19,7 +19,6 @@ type MeetingEditor = Editor<MeetingDraft, MeetingElection>;
 
 function fillDefaults(editor: MeetingEditor): void {
   if (editor.draft.zone === "UTC" && OWN_ZONE !== "UTC") editor.edit({ zone: OWN_ZONE });
-  if (!editor.draft.list_checks) editor.edit({ list_checks: 2 });
 }
 
 const STEPS = ["agenda", "members", "key"] as const;

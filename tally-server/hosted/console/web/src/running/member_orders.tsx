@@ -185,6 +185,8 @@ function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
   const [isNow, setNow] = useState(false);
   const [identifier, setIdentifier] = useState("");
   const [postal, setPostal] = useState("");
+  const [label, setLabel] = useState("");
+  const [isShared, setShared] = useState(false);
   const vacant = p.store.election.state?.vacant ?? 0;
   const order = () => ({
     order: "add",
@@ -192,11 +194,14 @@ function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
     name: name.trim(),
     ...(address.trim() ? { address: address.trim() } : { postal }),
     ...(identifier && { identifier }),
+    ...(label.trim() && { label: label.trim() }),
+    ...(isShared && { shares_address: true }),
     ...(like && { like: like.member }),
   });
   return (
     <OrderDialog {...p} title={say("Add a member")} action={say("Add the member")} order={order}>
       <Text at="/name" label={say("Name")} value={name} set={setName} />
+      <Text at="/label" label={say("Member number (optional)")} value={label} set={setLabel} />
       <Identifier store={p.store} value={identifier} set={setIdentifier} />
       <Text
         at="/address"
@@ -206,6 +211,14 @@ function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
         value={address}
         set={setAddress}
       />
+      {address.trim() && name.trim() && (
+        <Tick
+          at="/shares_address"
+          label={say("Another member has this address too, and may read this member's link")}
+          isOn={isShared}
+          set={setShared}
+        />
+      )}
       {!address.trim() && !identifier && <PostalField value={postal} set={setPostal} />}
       {like && <p>{say("They get the same ballot as %s.", nameOf(like))}</p>}
       <Timing store={p.store} isNow={isNow} setNow={setNow} left={null} />

@@ -127,7 +127,6 @@ function useFindings(store: Store<Summary>, isReplacing: boolean) {
   const [error, setError] = useState<Problem | null>(null);
   const [unsent, setUnsent] = useState<Decisions | null>(null);
   const newest = useRef<Decisions | null>(null);
-  const checks = (store.election as Election).draft.list_checks;
   useEffect(() => {
     store
       .enqueue(() => store.get<Findings>("/findings"))
@@ -135,7 +134,7 @@ function useFindings(store: Store<Summary>, isReplacing: boolean) {
         if (hasStatus(failure, 404) || hasStatus(failure, 409)) setFindings(null);
         else setError(problemOf(failure));
       });
-  }, [store.foreignChanges, language.page, providerOf(store), checks]);
+  }, [store.foreignChanges, language.page, providerOf(store)]);
   const decide = (changes: Decisions): void => {
     const decisions = { ...(newest.current ?? findings?.decisions), ...changes };
     const seen = store.foreignChanges;

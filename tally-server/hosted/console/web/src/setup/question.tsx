@@ -6,6 +6,7 @@ import type { Majority, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
+import { AsWritten } from "./as_written.tsx";
 import { Groups } from "./groups.tsx";
 import { Methods } from "./methods.tsx";
 import { NameOrder, Options, PostField } from "./options.tsx";
@@ -29,6 +30,9 @@ export interface QuestionProps {
   readonly at: string;
   readonly edit: (changes: Partial<Question>) => void;
 }
+
+/** A new motion has no majority until the organiser gives one. */
+export const UNDECIDED = { majority: null, majority_of: null } as const;
 
 const MAX_OPTIONS = 128;
 const MAJORITY_BYTES = 200;
@@ -81,7 +85,7 @@ export function MajorityFields(p: QuestionProps & { label?: string; isMixed?: bo
   const { q, at, edit, label = say("What share does a winner need?") } = p;
   const isMotion = q.kind === "motion";
   const [isOtherChosen, setOtherChosen] = useState(false);
-  const usual = isMotion ? q.majority : majorityOf(q);
+  const usual = q.majority === null ? null : majorityOf(q);
   const majority = isOtherChosen || q.majority_text ? "other" : usual;
   const choices = (isMotion ? MAJORITIES : (["most", ...MAJORITIES] as const)).map(
     (m) => [m, majorityName(m)] as const,
@@ -119,7 +123,7 @@ export function MajorityFields(p: QuestionProps & { label?: string; isMixed?: bo
         <Pick
           at={`${at}/majority_of`}
           label={say("A majority of what?")}
-          value={q.majority_of ?? (isMotion || majority === "other" ? null : "votes")}
+          value={q.majority_of === undefined && majority !== "other" ? "votes" : q.majority_of}
           choices={BASES.map((base) => [base, baseName(base)])}
           set={(base) => edit({ majority_of: base })}
         />
@@ -229,6 +233,7 @@ export function QuestionCard({
     delete fresh.majority;
     delete fresh.majority_text;
     delete fresh.majority_of;
+    if (kind === "motion") Object.assign(fresh, UNDECIDED);
     set(kind === "motion" || q.kind === "motion" ? fresh : { ...q, kind });
   };
   return (
@@ -258,6 +263,7 @@ export function QuestionCard({
         value={q.text}
         set={(text) => p.edit({ text })}
       />
+      <AsWritten {...p} part="text" />
       {q.kind === "motion" && <Description {...p} />}
       {q.kind === "motion" ? (
         <MajorityFields {...p} />
@@ -266,6 +272,7 @@ export function QuestionCard({
           <Options {...p} />
           {q.kind === "people" && <PostField {...p} />}
           <ReopenNotice {...p} />
+          <AsWritten {...p} part="options" />
           <NameOrder {...p} />
           <Seats {...p} />
           <Groups {...p} hasCapsOnly={isStv(q)} />

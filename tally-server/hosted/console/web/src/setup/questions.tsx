@@ -8,12 +8,14 @@ import type { Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, say } from "../words.ts";
-import { QuestionCard } from "./question.tsx";
+import { QuestionCard, UNDECIDED } from "./question.tsx";
 import { majorityName, majorityOf, methodName, methodOf, needsShare } from "./sentences.ts";
-import { seatsOf } from "./sentences.ts";
+import { seatsOf, sharedMajority } from "./sentences.ts";
 import { movedUp } from "./steps.ts";
 
 export const newQuestion = (): Question => ({ kind: "people", text: "", options: [] });
+
+const newMotion = (): Question => ({ kind: "motion", text: "", ...UNDECIDED });
 
 const MAX_QUESTIONS = 64;
 const FOLD_FROM = 3;
@@ -42,9 +44,6 @@ function FoldedPost(p: Parent & { q: Question; index: number; open: () => void }
   );
 }
 
-/** The warnings that ask the organiser something, so that their post must stay open. */
-const DOUBTS = ["abstention", "reopen", "contradiction"];
-
 /** From three posts on, those that are finished and not being edited are folded. */
 function useList(editor: Editor) {
   const problems = useContext(Problems);
@@ -55,9 +54,7 @@ function useList(editor: Editor) {
     posts.length >= FOLD_FROM &&
     posts.includes(q) &&
     Boolean(q.text && (q.post || q.is_vacant || q.options?.length)) &&
-    !problems.some(
-      (p) => (p.blocks || DOUBTS.includes(p.code)) && p.field?.startsWith(`/questions/${i}/`),
-    );
+    !problems.some((p) => p.blocks && p.field?.startsWith(`/questions/${i}/`));
   const show = (open: readonly number[], focus: number): void => {
     setOpened(open);
     setTimeout(() => focusField(`/questions/${focus}/text`));
@@ -130,6 +127,7 @@ export function Questions(p: { editor: Editor; onFocus: (index: number) => void 
     );
   const ask = (q: Question) => (q.text || q.options?.length ? setToRemove(q) : remove(q));
   const add = (q: Question): void => set([...questions, q], questions.length);
+  const newPost = { ...newQuestion(), ...sharedMajority(questions) };
   const listing = { questions, max: MAX_QUESTIONS, set, close: () => setListing(false) };
   return (
     <>
@@ -145,10 +143,10 @@ export function Questions(p: { editor: Editor; onFocus: (index: number) => void 
       ))}
       {questions.length < MAX_QUESTIONS && (
         <div class="line wrap" {...attributes}>
-          <Button id="add-question" icon="plus" act={() => add(newQuestion())}>
+          <Button id="add-question" icon="plus" act={() => add(newPost)}>
             {say("Add an election of people")}
           </Button>
-          <Button id="add-motion" icon="plus" act={() => add({ kind: "motion", text: "" })}>
+          <Button id="add-motion" icon="plus" act={() => add(newMotion())}>
             {say("Add a yes or no question")}
           </Button>
         </div>

@@ -76,7 +76,9 @@ function AbstentionNotice(p: QuestionProps) {
 function MarkNotice(p: QuestionProps) {
   const { options = [] } = p.q;
   const flagged = useFlagged(p, "reopen");
-  const usual = options.findIndex(({ name = "" }) => PHRASES.some((s) => s.test(name.trim())));
+  const isUsual = (name: string): boolean =>
+    !p.q.as_written?.includes(name) && PHRASES.some((s) => s.test(name));
+  const usual = options.findIndex(({ name = "" }) => isUsual(name.trim()));
   const index = flagged >= 0 ? flagged : usual;
   const marked = options.find((option) => option.is_reopen);
   const accept = (): void => {

@@ -213,10 +213,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
 }
 
 /** The problems that are repeated just before the start. */
-const WARNINGS = [
-  ...["far-ahead", "approval", "old-partner", "vacant", "unsound"],
-  ...["abstention", "reopen", "contradiction", "namesakes"],
-];
+const WARNINGS = ["far-ahead", "approval", "old-partner", "vacant"];
 
 export function StartDialog({
   editor: { draft, store },

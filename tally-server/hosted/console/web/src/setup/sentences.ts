@@ -37,6 +37,23 @@ export const withMethod = (method: Method): Partial<Question> => ({
   allows_equal: false,
 });
 
+export const postsByTicks = (questions: readonly Question[]): Question[] =>
+  questions.filter((q) => q.kind === "people" && methodOf(q) === "most");
+
+/** The keys that say what a post's winner needs, in a form that can be compared. */
+export const majorityRule = (q: Question): Partial<Question> => ({
+  majority: majorityOf(q),
+  majority_text: q.majority_text ?? "",
+  ...((q.majority_of ?? !q.majority_text) && { majority_of: q.majority_of ?? "votes" }),
+});
+
+/** The majority "in all posts", which a post that is added later also gets. */
+export function sharedMajority(questions: readonly Question[]): Partial<Question> {
+  const rules = postsByTicks(questions).map(majorityRule);
+  const isShared = rules.length > 1 && new Set(rules.map((r) => JSON.stringify(r))).size === 1;
+  return isShared ? { ...rules[0] } : {};
+}
+
 export const slateSentences = ({ one_post: isOne, unopposed, recount }: Slate = {}): string[] =>
   [
     isOne === undefined ? "" : isOne ? say("One post each.") : say("One person may hold several."),
@@ -94,12 +111,12 @@ export const majorityName = (majority: Majority): string =>
     "three-quarters": say("Three quarters"),
   })[majority];
 
-export const baseName = (base: Question["majority_of"] = "votes"): string =>
+export const baseName = (base: Question["majority_of"]): string =>
   ({
     votes: say("of the votes, without blank ballots"),
     ballots: say("of all ballots, blank ones too"),
     members: say("of all members, even if they do not vote"),
-  })[base];
+  })[base ?? "votes"];
 
 export function reopenSentence(transfers: boolean, name = "", endsCount = false): string {
   if (endsCount) return say("If “%s” wins a seat, that seat and all later ones stay vacant.", name);

@@ -13,6 +13,7 @@ import { Ballot } from "./ballot.tsx";
 import { Conflict } from "./conflict.tsx";
 import { KeyAndDates } from "./key.tsx";
 import { Members } from "./members.tsx";
+import { UNDECIDED } from "./question.tsx";
 import { newQuestion } from "./questions.tsx";
 import { Review, StartDialog } from "./review.tsx";
 import { stepName, stepOf, STEPS } from "./steps.ts";
@@ -123,9 +124,11 @@ const nextLabel = (following = ""): string =>
 
 const USES_US_LETTER = OWN_ZONE.startsWith("America/") && /-(US|CA|MX)$/.test(navigator.language);
 
-/** Earlier drafts could leave a motion's majority to these defaults. New motions are asked. */
-const withMajority = (q: Question): Question =>
-  q.kind === "motion" ? { majority: "half", majority_of: "votes", ...q } : q;
+/** Drafts with `ballot_checks` left out what the organiser had yet to answer. */
+const withOpenMajority = (q: Question): Question =>
+  q.kind === "motion" ? { ...UNDECIDED, ...q } : q;
+const lacksMajority = (q: Question): boolean =>
+  q.kind === "motion" && (q.majority === undefined || q.majority_of === undefined);
 
 /** Fills the draft with defaults that the browser knows. Each can be changed in its step. */
 function useDefaults(editor: Editor): void {
@@ -135,10 +138,9 @@ function useDefaults(editor: Editor): void {
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.slate ? {} : { slate: {} }),
-      ...(draft.ballot_checks
-        ? {}
-        : { ballot_checks: 1, questions: draft.questions?.map(withMajority) ?? [] }),
-      ...(draft.list_checks ? {} : { list_checks: 2 }),
+      ...(draft.ballot_checks && draft.questions?.some(lacksMajority)
+        ? { questions: draft.questions.map(withOpenMajority) }
+        : {}),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),

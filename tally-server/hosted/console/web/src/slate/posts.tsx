@@ -6,6 +6,7 @@ import { mistake } from "../refusal.ts";
 import { Methods } from "../setup/methods.tsx";
 import { newPostNumber } from "../setup/sentences.ts";
 import { listedLines } from "../setup/steps.ts";
+import { sharedMajority } from "../setup/sentences.ts";
 import type { Question } from "../types.ts";
 import { say } from "../words.ts";
 
@@ -15,6 +16,11 @@ const MAX_SEATS = 128;
 const isUntouched = (q: Question): boolean =>
   !q.text && !q.options?.length && !q.description && !q.link && !q.groups?.length;
 
+const rulesAfter = (questions: readonly Question[]): Question => ({
+  kind: "people",
+  ...sharedMajority(questions),
+});
+
 export function PostsDialog(p: {
   questions: readonly Question[];
   max: number;
@@ -22,7 +28,7 @@ export function PostsDialog(p: {
   close: () => void;
 }) {
   const [typed, setTyped] = useState("");
-  const [rules, setRules] = useState<Question>({ kind: "people" });
+  const [rules, setRules] = useState(rulesAfter(p.questions));
   const [seats, setSeats] = useState<ReadonlyMap<string, number | null>>(new Map());
   const [areNominated, setNominated] = useState(false);
   const titles = listedLines(typed);

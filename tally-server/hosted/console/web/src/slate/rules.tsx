@@ -3,7 +3,8 @@ import { copier } from "../address.tsx";
 import type { Editor } from "../editor.ts";
 import { idOf, Pick, Tick } from "../fields.tsx";
 import { MajorityFields } from "../setup/question.tsx";
-import { isRanked, leftOutSentence, majorityOf, methodOf, withMethod } from "../setup/sentences.ts";
+import { isRanked, leftOutSentence, majorityRule, postsByTicks } from "../setup/sentences.ts";
+import { withMethod } from "../setup/sentences.ts";
 import { withItem } from "../setup/steps.ts";
 import type { ItemOf, Plan, Question, Slate } from "../types.ts";
 import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
@@ -134,12 +135,8 @@ function Unopposed({ editor }: Props) {
 /** Every change gives all posts that are won by ticks the same majority, with the same base. */
 function Majority({ editor }: Props) {
   const all = editor.draft.questions ?? [];
-  const posts = all.filter((q) => q.kind === "people" && methodOf(q) === "most");
-  const rules = posts.map((q) => ({
-    majority: majorityOf(q),
-    majority_text: q.majority_text ?? "",
-    ...((q.majority_of ?? !q.majority_text) && { majority_of: q.majority_of ?? "votes" }),
-  }));
+  const posts = postsByTicks(all);
+  const rules = posts.map(majorityRule);
   const isMixed = new Set(rules.map((rule) => JSON.stringify(rule))).size > 1;
   const shared: Question = { kind: "people", ...(isMixed ? {} : rules[0]) };
   const edit = (changes: Partial<Question>): void => {

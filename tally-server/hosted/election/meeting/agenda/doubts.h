@@ -1,0 +1,19 @@
+/*
+ * doubts.h: the doubts (ballot_doubts.h) about a meeting's question.  While one is open, the
+ * meeting cannot start, and the question cannot be put to a vote.
+ */
+#ifndef KALPIS_HOST_MEETING_AGENDA_DOUBTS_H
+#define KALPIS_HOST_MEETING_AGENDA_DOUBTS_H
+
+#include "tally-server/hosted/election/meeting/logic/meeting.h"
+#include "tally-server/officer/form/ballot_doubts.h"
+
+/* Like ballot_doubts_next. */
+bool meeting_next_doubt(struct ballot_doubt *d, const struct meeting_question *q);
+/* Records that the title or name with this text is meant as written.  Returns false if q has
+ * none. */
+bool meeting_confirm_text(struct meeting_question *q, const char *text);
+/* Refuses a question with an open doubt. */
+MUST_USE enum status meeting_check_doubts(const struct meeting_question *q, struct fault *fault);
+
+#endif

@@ -1,0 +1,155 @@
+/*
+ * ballot_doubts.c: the doubts about one question, and the view of a definition that they need.
+ */
+#include "tally-server/officer/form/ballot_doubts.h"
+
+#include "common/define/names.h"
+#include "tally-server/officer/form/form_slate.h"
+#include "tally-server/officer/form/lookalikes.h"
+
+#include <string.h>
+
+static bool is_open(const char *text, const char *confirmed)
+{
+	return text != NULL && (confirmed == NULL || strcmp(text, confirmed) != 0);
+}
+
+static bool found(struct ballot_doubt *d, enum ballot_doubt_kind kind, const char *code,
+                  const char *advice)
+{
+	d->kind = kind;
+	d->code = code;
+	fault_next(&d->fault, "%s", fault_word(advice));
+	return true;
+}
+
+/* In a poll, "Neither" and "Don't know" are answers like any other. */
+static bool doubt_meaning(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	const enum answer_meaning meaning = form_answer_meaning(c, d->option);
+
+	if (meaning == ANSWER_NAME_ORDINARY || (c->kind != PLAN_POST && !plan_declares_winners(c)) ||
+	    (c->kind == PLAN_POLL &&
+	     (meaning == ANSWER_NAME_REJECTS_ALL || meaning == ANSWER_NAME_UNDECIDED)))
+		return false;
+	(void)fault_set(&d->fault, ST_FORMAT, "in \"%.80s\", \"%.80s\" can win like any other name",
+	                c->title.in[0], d->text);
+	if (meaning == ANSWER_NAME_REJECTS_ALL)
+		return found(
+			d, BALLOT_DOUBT_REJECTION, "reopen",
+			FAULT_TEXT("If its seat should stay vacant, mark it as re-opening nominations."));
+	return found(
+		d, BALLOT_DOUBT_ABSTENTION, "abstention",
+		FAULT_TEXT("If it is an abstention, remove it: members abstain with the blank vote."));
+}
+
+static bool doubt_shape(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	for (uint16_t i = 0; i < d->option; i++)
+		for (uint16_t l = 0; l < LIMIT_LANGUAGES; l++) {
+			const char *earlier = c->option[i].name.in[l], *name = c->option[d->option].name.in[l];
+
+			/* No definition can have names that are alike in more than their shape. */
+			if (earlier == NULL || name == NULL || !lookalikes_match(earlier, name) ||
+			    names_are_alike(earlier, name))
+				continue;
+			(void)fault_set(&d->fault, ST_FORMAT,
+			                "in \"%.80s\", the names \"%.80s\" and \"%.80s\" look alike",
+			                c->title.in[0], earlier, name);
+			return found(d, BALLOT_DOUBT_LOOKALIKE, "lookalike",
+			             FAULT_TEXT("Add something that tells them apart."));
+		}
+	return false;
+}
+
+bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	if (c->title.in[0] == NULL)
+		return false;
+	if (d->passed == 0) {
+		d->passed++;
+		d->text = c->title.in[0];
+		if (is_open(d->text, c->as_written) && form_title_differs(&d->claim, c, &d->fault))
+			return found(d, BALLOT_DOUBT_TITLE, "contradiction",
+			             FAULT_TEXT("Change the setting or the wording."));
+	}
+	while (d->passed <= c->options) {
+		d->option = (uint16_t)(d->passed++ - 1);
+		d->text = c->option[d->option].name.in[0];
+		if (is_open(d->text, c->option[d->option].as_written) &&
+		    (doubt_meaning(d, c) || doubt_shape(d, c)))
+			return true;
+	}
+	return false;
+}
+
+bool ballot_doubts_confirm(struct plan_contest *c, const char *text)
+{
+	bool is_found = text != NULL && c->title.in[0] != NULL && strcmp(c->title.in[0], text) == 0;
+
+	if (is_found)
+		c->as_written = c->title.in[0];
+	for (struct plan_option *o = c->option; text != NULL && o < c->option + c->options; o++)
+		if (o->name.in[0] != NULL && strcmp(o->name.in[0], text) == 0) {
+			o->as_written = o->name.in[0];
+			is_found = true;
+		}
+	return is_found;
+}
+
+/* --- definitions ------------------------------------------------------------------------------ */
+
+/* A definition has no kinds, but an answer in favour makes a motion. */
+static void view_contest(struct plan_contest *out, const struct manifest_contest *c)
+{
+	const bool is_ranked = manifest_is_ranked(c);
+
+	*out = (struct plan_contest){ .title = c->title, .max = is_ranked ? c->outcome.seats : c->max };
+	out->ranked = plan_default_rule(is_ranked, false);
+	out->rules = (struct plan_rules){ .seats = c->has_outcome ? c->outcome.seats : 0,
+		                              .needed = c->outcome.needed,
+		                              .needed_share = c->outcome.needed_share,
+		                              .needed_of = c->outcome.base };
+	for (; out->options < c->sure_len; out->options++) {
+		const struct manifest_option *o = &c->options[out->options];
+
+		out->option[out->options].name = o->name;
+		if (strcmp(o->id, "yes") == 0 || strcmp(names_answer(o->name.in[0]), "yes") == 0)
+			out->kind = PLAN_MOTION;
+		if (outcome_is_reopen(&c->outcome, out->options))
+			out->rules.reopen = out->options + 1U;
+	}
+}
+
+/* A rule that the definition states is its own answer. */
+static bool is_answered(const struct ballot_doubt *d, const void *text, size_t len, size_t contest)
+{
+	if (names_has_key(text, len, contest, "as_written", d->text))
+		return true;
+	return d->kind == BALLOT_DOUBT_TITLE &&
+	       (!rule_has(&d->claim.rule, RULE_PART_SEATS) ||
+	        names_has_key(text, len, contest, "seats", NULL)) &&
+	       (!rule_has(&d->claim.rule, RULE_PART_SHARE) ||
+	        names_has_key(text, len, contest, "needed", NULL));
+}
+
+enum status ballot_doubts_check_definition(const struct manifest *m, const void *text, size_t len,
+                                           struct fault *fault)
+{
+	static struct plan_contest c;
+
+	for (uint16_t i = 0; i < m->contests_len; i++) {
+		struct ballot_doubt d = { .passed = 0 };
+
+		view_contest(&c, &m->contests[i]);
+		while (ballot_doubts_next(&d, &c)) {
+			if (is_answered(&d, text, len, i))
+				continue;
+			(void)fault_set(fault, ST_DEFINITION, "contests[%u]: %s", i, d.fault.what);
+			fault_next(fault, "%s If it is meant as written, add it to the list \"as_written\".",
+			           d.fault.next);
+			return ST_DEFINITION;
+		}
+	}
+	return ST_OK;
+}

@@ -1,0 +1,41 @@
+/*
+ * ballot_doubts.h: lists what a question's words and rules leave in doubt about who wins.
+ *
+ * Prompts, forms, definitions, the API and meetings all call it, and only show its doubts
+ * differently.  Each doubt blocks until the question is corrected, or until the organiser confirms
+ * the very text that raised it.  For a list of members, see screening.h.
+ */
+#ifndef KALPIS_OFFICER_BALLOT_DOUBTS_H
+#define KALPIS_OFFICER_BALLOT_DOUBTS_H
+
+#include "tally-server/officer/form/rule_reader.h"
+
+enum ballot_doubt_kind {
+	BALLOT_DOUBT_TITLE,      /* "Committee (3 seats)" elects one */
+	BALLOT_DOUBT_ABSTENTION, /* "Abstain" can win */
+	BALLOT_DOUBT_REJECTION,  /* "None of the above" can win */
+	BALLOT_DOUBT_LOOKALIKE   /* a name looks like an earlier one */
+};
+
+struct ballot_doubt {
+	enum ballot_doubt_kind kind;
+	const char *code;         /* as the API names the kind */
+	const char *text;         /* the title or name; it belongs to the contest */
+	uint16_t option;          /* unless it is about the title */
+	struct title_claim claim; /* if it is */
+	struct fault fault;       /* the doubt, and how to correct the question */
+	unsigned int passed;      /* how many texts have been looked at, the title first */
+};
+
+/* Finds the next open doubt.  Zero *d before the first call, and after changing the contest. */
+bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c);
+/* Records that the title or name with this text is meant as written.  Returns false if the contest
+ * has none.  Another text in its place is in doubt again. */
+bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
+
+/* Refuses the first open doubt of a definition, which has been compiled to `m`.  A contest's key
+ * "as_written" lists the texts that are confirmed. */
+MUST_USE enum status ballot_doubts_check_definition(const struct manifest *m, const void *text,
+                                                    size_t len, struct fault *fault);
+
+#endif
