@@ -129,7 +129,7 @@ def the_start_is_at_most_30_actions_from_the_login(o):
 def polling_shows_votes_and_does_not_disturb_typing(o):
     o.sees("Voting open", ".head")
     o.origin = f"http://committee-election-2027.localhost:{o.server.port}"
-    o.sees("8 more needed for the quorum")
+    o.sees("9 more needed for the quorum")
     o.turn_to("members")
     o.fill("f-search", "Łukasz Wiś")
     o.sees("1 member found.")
