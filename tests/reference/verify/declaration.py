@@ -74,7 +74,8 @@ def doubt(audit: Any, number: int) -> str:
 
 def _awaits_hand_count(audit: Any, number: int, post: Any) -> bool:
     """2.2."""
-    if not audit.m.has_paper_record or audit.state.next_vote or post.c.is_uncontested:
+    m = audit.m
+    if not (m.has_hall and m.has_paper_record) or audit.state.next_vote or post.c.is_uncontested:
         return False
     leading, _, entries = hall.leading_finding(audit.state, number)
     return FINDINGS.get(leading) != "identical" and \
