@@ -29,6 +29,7 @@ PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup",
                 "reminders", "summary"}
+TABLE = "downloads/result.csv"
 OF_THE_FORMAT = {"format", "format_note", "counts_removed"}
 
 
@@ -161,6 +162,9 @@ class StoredServers(Partners):
                 old["election"]["plan"] = {key: value
                                            for key, value in old["election"]["plan"].items()
                                            if key not in OF_THE_FORMAT}
+            if name == "held":   # two members got no code, which could have decided both questions
+                old = {**old, TABLE: re.sub(r'"(elected|not elected|level)"', r'"\1, in doubt"',
+                                            old[TABLE])}
             expect(differences(old, self.read(name)), [], f"what the API says about {name}")
 
     def check_pictures(self, name):
