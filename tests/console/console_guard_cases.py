@@ -90,9 +90,13 @@ def the_review_locates_mistakes_and_shows_the_option_that_is_added(o):
 
 def a_member_who_is_listed_twice_keeps_one_vote(o):
     e = kim(o).create()
-    e.put("/draft", draft(o.server, list_checks=2))
-    e.put("/files/members", b"Number,Name,Email\n1,Ann Bo,ann@example.org\n"
-          b"2,Ann Bo,ann@example.org\n3,Ian Fenn,fenns@example.org\n4,Mo Fenn,fenns@example.org\n")
+    e.put("/draft", draft(o.server))
+    rows = ("Number,Name,Email,Born\n1,Ann Bo,ann@example.org,1970-03-04\n"
+            "2,Ann Bo,ann@example.org,%s\n3,Ian Fenn,fenns@example.org,1961-01-20\n"
+            "4,Mo Fenn,fenns@example.org,1963-07-15\n")
+    first = e.put("/files/members", (rows % "1970-03-04").encode())["doubts"][0]
+    expect((first["reason"], first["rows"]), ("duplicate", [3]), "with one date of birth")
+    e.put("/files/members", (rows % "1970-04-03").encode())
     o.go(f"#/elections/{e.id}/members", "members")
     o.sees("Leave them all out")
     expect(o.each("input[id$=-once]", "id"), ["f-doubts-0-once"], "who may be one person")
