@@ -99,15 +99,20 @@ export function Dialog(p: DialogProps) {
         if (document.activeElement === opener) focusHeadingOnRemoval(opener);
       });
   }, []);
-  // One key must not lose a text that somebody has written. The button Back still leaves.
-  const hasText = useRef(false);
+  // Neither Esc nor the browser's Back (page.tsx) may lose a text. The button Back still leaves.
+  const markText = (hasText: boolean) => element.current?.toggleAttribute("data-unsent", hasText);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Escape" && element.current?.hasAttribute("data-unsent"))
+      event.preventDefault();
+  };
   return (
     <dialog
       ref={element}
       class={p.look}
       aria-labelledby={titleId}
-      onInput={({ target }) => (hasText.current ||= target instanceof HTMLTextAreaElement)}
-      onKeyDown={(event) => event.key === "Escape" && hasText.current && event.preventDefault()}
+      onInput={({ target }) => target instanceof HTMLTextAreaElement && markText(true)}
+      onSubmitCapture={() => markText(false)}
+      onKeyDown={onKeyDown}
       onClose={p.close}>
       <h2 id={titleId}>{p.title}</h2>
       <Form {...p} />

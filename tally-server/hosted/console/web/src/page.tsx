@@ -87,7 +87,11 @@ function ForMember() {
 function Console() {
   const [route, setRoute] = useState(location.hash);
   useObserved(session);
-  useMemo(() => addEventListener("hashchange", () => setRoute(location.hash)), []);
+  const follow = ({ oldURL }: HashChangeEvent): void => {
+    if (document.querySelector("dialog[data-unsent]")) history.pushState(null, "", oldURL);
+    else setRoute(location.hash);
+  };
+  useMemo(() => addEventListener("hashchange", follow), []);
   const secret = /^#login=(.*)/.exec(route)?.[1];
   if (route.startsWith("#nominate")) return <ForMember key={route} />;
   if (secret !== undefined) return <LoginLink key={secret} secret={secret} />;
