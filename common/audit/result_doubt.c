@@ -106,7 +106,8 @@ static uint64_t first_round_lead(const struct result_contest *c)
 	return 0;
 }
 
-bool result_is_two_way_ranking(const struct result_contest *c)
+/* Do two candidates compete for one seat under STV? That margin is then the whole lead. */
+static bool is_two_way_ranking(const struct result_contest *c)
 {
 	uint16_t order[LIMIT_OPTIONS];
 
@@ -116,7 +117,7 @@ bool result_is_two_way_ranking(const struct result_contest *c)
 /* outcomes.md 10.3, step 4, and 10.8. */
 bool result_has_no_bound(const struct result_contest *c)
 {
-	return c->ways > 0 && !result_is_two_way_ranking(c) &&
+	return c->ways > 0 && !is_two_way_ranking(c) &&
 	       (c->has_rounds || c->rule.has_reopen || c->rule.apportion.method != METHOD_NONE ||
 	        c->previous != NULL || c->waits_for != MANIFEST_NONE);
 }

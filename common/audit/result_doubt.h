@@ -30,8 +30,6 @@ bool result_own_count_is_safe(const struct result_contest *c);
 bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer);
 /* Can this kind of count be close, however large its leads are? */
 bool result_has_no_bound(const struct result_contest *c);
-/* Do two candidates compete for one seat under STV? That margin is then the whole lead. */
-bool result_is_two_way_ranking(const struct result_contest *c);
 /* Were ballots lost, or was voting interrupted? Nobody then knows how many members it concerns. */
 bool result_doubt_is_unbounded(const struct result *r);
 

@@ -131,7 +131,7 @@ struct manifest *result_page_peek(const char *path)
 {
 	struct fault unused;
 	bool is_inside;
-	FILE *file;
+	FILE *file = NULL;
 
 	return open_archive(&file, &is_inside, path, &unused) == ST_OK ? succession_peek_file(file) :
 	                                                                 NULL;

@@ -128,7 +128,8 @@ static void print_yes(unsigned int count)
 	         words_in(tongue, "YES: all checks passed for votes 1 to %u. However, a result is IN "
 	                          "DOUBT.") :
 	     worst == DECLARED_PROVISIONAL ?
-	         words_in(tongue, "YES: all checks passed for votes 1 to %u. A result is provisional.") :
+	         words_in(tongue, "YES: all checks passed for votes 1 to %u. A result is "
+	                          "provisional.") :
 	         words_in(tongue, "YES: all checks passed for votes 1 to %u."),
 	     count);
 }

@@ -298,7 +298,8 @@ static enum status export_run_off(json_t *out, struct api *a, size_t index, stru
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	(void)json_object_del(draft, "message");
 	json_put(draft, "description",
-	         json_sprintf(words_in(json_text(draft, "language"), "The result of the first vote: %s"),
+	         json_sprintf(words_in(json_text(draft, "language"),
+	                               "The result of the first vote: %s"),
 	                      json_text(link, "url")));
 	json_put(draft, "title",
 	         json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),

@@ -149,7 +149,8 @@ export class Checker {
     const typed = typedOf(this.print.value);
     if (typeof typed === "number") {
       const why = say("It should have 64 characters, from 0 to 9 and a to f. You typed %s.", typed);
-      return this.ask(say("That is not a fingerprint."), why);
+      this.ask(say("That is not a fingerprint."), why);
+      return;
     }
     this.status.replaceChildren(say("Checking"));
     const own = this.files.length > 0 ? null : this.embedded ?? (await this.fetchArchive(Infinity));

@@ -184,17 +184,16 @@ export function RunOffLinks({ election }: { election: Election }) {
 
 export function OpenSeats(p: OutcomeProps) {
   const [way, setWay] = useState<Way | null>(null);
-  const { election } = p.store;
   const { run_off: missed, options = [] } = p.outcome;
   const those = standing(p.outcome);
   const names = listOf(those.map((option) => option.name));
   const most = Math.max(...those.map((option) => option.votes ?? 0));
   const isTie = !missed || those.filter((option) => option.votes === most).length > missed.seats;
-  const mayRecord = !missed || mayAmend(election);
+  const mayRecord = !missed || mayAmend(p.store.election);
   const heading = missed
     ? say("A run-off would be between %s.", names)
     : say("There is a tie between %s.", names);
-  if (election.result?.held_until)
+  if (p.store.election.result?.held_until)
     return (
       <div class="inset warn tight">
         <h3>{heading}</h3>

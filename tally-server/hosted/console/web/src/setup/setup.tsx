@@ -135,10 +135,12 @@ function useDefaults(editor: Editor): void {
   const { address } = useServer();
   useEffect(() => {
     const { draft } = editor;
+    // eslint-disable-next-line @typescript-eslint/no-deprecated -- stored drafts have this key
+    const leftMajorityOpen = draft.ballot_checks;
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.slate ? {} : { slate: {} }),
-      ...(draft.ballot_checks && draft.questions?.some(lacksMajority)
+      ...(leftMajorityOpen && draft.questions?.some(lacksMajority)
         ? { questions: draft.questions.map(withOpenMajority) }
         : {}),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
