@@ -1,11 +1,9 @@
 /** Replaces the verdict banner at the top of the page after a check. */
-import { unhex } from "./bytes.ts";
 import { countedResult, doubtLine } from "./counted.ts";
 import { band, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { unfold } from "./folds.ts";
 import { decisionsOf, headlineOf, noticesOf } from "./outcome_words.ts";
-import { posterWords } from "./poster.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
 import type { Comparison } from "./shown.ts";
@@ -56,7 +54,7 @@ function fingerprintLine(r: Report): HTMLElement {
       "votes, which could not be loaded or verified.");
     return make("p", { id: "uncompared" }, why);
   }
-  const words = make("b", {}, posterWords(unhex(r.first)));
+  const words = make("b", {}, r.words);
   const text = say(
     "The fingerprint is not checked yet. Compare these words with the announced ones:",
   );

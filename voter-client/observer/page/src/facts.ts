@@ -14,8 +14,6 @@ import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
-import { unhex } from "./bytes.ts";
-import { posterWords } from "./poster.ts";
 import { decisionsOf, decisionText, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { earlierCounts } from "./result_query.ts";
@@ -117,7 +115,7 @@ function officialFacts(r: Report, d: Day): Fact[] {
     required(inSentence("officials", number(d.roll), isolate(d.registrar), isolate(d.officer))),
     ofCopy(inSentence("cosigned", r.vouch[1], trustees.length)),
     exactly("signers", d.officer, d.registrar, ...names.filter((name) => hostOf(name) === "")),
-    exactly("sheet-fingerprint", grouped(r.fingerprint), posterWords(unhex(r.fingerprint))),
+    exactly("sheet-fingerprint", grouped(r.fingerprint), r.ownWords),
     ofCopy(exactly("last-block", grouped(d.head))),
   ];
 }

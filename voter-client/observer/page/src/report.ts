@@ -71,6 +71,8 @@ export interface Report {
   readonly publishMin: number;
   /** The fingerprint as six words, as printed on the poster. */
   readonly words: string;
+  /** Those of this vote's own fingerprint. Only the worker has the word list. */
+  readonly ownWords: string;
   readonly risk: Risk;
   /** The counts in kiosks' close-of-poll reports that disagree with the chain. */
   readonly figures: readonly Figure[];
@@ -141,6 +143,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
     turnout: { live: state.votes?.liveCount ?? 0, roll: state.voters.length },
     publishMin: m.publishMin,
     words: posterWords(m.hall?.previous?.first ?? m.id),
+    ownWords: posterWords(m.id),
     risk: riskOf(m, state),
     figures: figuresOf(state),
     anomalies: named(m, anomaliesOf(m, state), language),
@@ -163,6 +166,7 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   turnout: { live: 0, roll: 0 },
   publishMin: 0,
   words: "",
+  ownWords: "",
   risk: { machines: [], unaccounted: 0, tests: 0, kiosks: 0, least: 0 },
   figures: [],
   anomalies: null,
