@@ -23,6 +23,7 @@ def draft(**changes):
                    description="Cafe\u0301 mem\u00adbers\r\n\r\n\uf0b7\tAdults\t40\r\n")
     d["questions"][0]["order"] = "shuffled"
     d["questions"].append(people(*AUDITORS, order="drawn", text="Who shall audit?"))
+    d["slate"] = {"one_post": False}
     return d
 
 
