@@ -21,7 +21,7 @@ enum { TRUSTEES = 5, OPTIONS = 9, RANKS = 5, SEATS = 3, VOTERS = 40, RANKINGS = 
 
 /* A single-choice contest for mayor, and a ranked one for the council. */
 static const char DEFINITION[] =
-	"{\"title\": {\"en\": \"Test\"}, \"languages\": [\"en\"], \"threshold\": 3, %s"
+	"{\"format\": 3, \"title\": {\"en\": \"Test\"}, \"languages\": [\"en\"], \"threshold\": 3, %s"
 	"\"trustees\": [\"t1.card\", \"t2.card\", \"t3.card\", \"t4.card\", \"t5.card\"], "
 	"\"registrar\": \"registrar.card\", \"officer\": \"officer.card\", "
 	"\"units\": [{\"id\": \"all\", \"name\": {\"en\": \"All\"}}], "
