@@ -536,7 +536,8 @@ static void a_lot_after_a_restart_is_published(void **state)
 	play(SHORT_START("6") "Chair|P; Q|||4|1|6|2||vote||end|||", 6);
 	shows("Who was drawn?|You stopped the program");
 	play_again("|2||||||||", 6);
-	shows("is not over|Who was drawn?|Lea Winter, please come|Please wait a moment|by lot");
+	shows("is not over|Who was drawn?|by lot|Lea Winter, please come|Amy Stone, please come|"
+	      "The count was verified");
 }
 
 static void a_venue_is_not_asked_to_accept(void **state)
