@@ -98,7 +98,7 @@ static void the_remaining_minutes_are_shown(void **state)
 		{ 0, "The polls have closed. You have not voted yet: vote now." },
 	};
 
-	begin("left", "\"closes\":29000100,\"finish_minutes\":0,");
+	begin("left", "\"format\":2,\"closes\":29000100,\"finish_minutes\":0,");
 	for (size_t i = 0; i < sizeof(told) / sizeof(told[0]); i++) {
 		uint64_t changes = booth_changes(b.booth);
 
@@ -109,7 +109,7 @@ static void the_remaining_minutes_are_shown(void **state)
 			assert_string_equal(status(), told[i].text);
 		booth_event(b.booth, &(struct session_event){ .kind = EV_FOCUS_NEXT, .now_ms = b.now });
 	}
-	/* No `close` is on the chain yet, so nodes still accept ballots. */
+	/* No `close` is on the chain yet, so in format 2 nodes still accept ballots. */
 	booths_choose_and_lock(&b, 1);
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2000);
