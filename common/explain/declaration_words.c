@@ -60,10 +60,9 @@ static void add_if(struct declared_text *to, bool applies, const char *sentence)
 }
 
 /* Adds the warnings that are reasons for a doubt, or else those that are not. */
-static void add_warnings(struct declared_text *to, const struct result *r, bool are_doubts,
-                         const char *tag)
+static void add_warnings(struct declared_text *to, const struct result *r, struct declaration all,
+                         bool are_doubts, const char *tag)
 {
-	const struct declaration all = declare_all(r);
 	char text[RESULT_TEXT];
 
 	to->state = all.state;
@@ -82,7 +81,7 @@ struct declared_text declared_alarm(const struct result *r, const char *tag)
 {
 	struct declared_text out = { .text = "" };
 
-	add_warnings(&out, r, true, tag);
+	add_warnings(&out, r, declare_all(r), true, tag);
 	return out;
 }
 
@@ -90,18 +89,19 @@ struct declared_text declared_aside(const struct result *r, const char *tag)
 {
 	struct declared_text out = { .text = "" };
 
-	add_warnings(&out, r, false, tag);
+	add_warnings(&out, r, declare_all(r), false, tag);
 	return out;
 }
 
 struct declared_text declared_warnings(const struct result *r, const char *tag)
 {
+	const struct declaration all = declare_all(r);
 	struct declared_text out = { .text = "" };
 
 	add_if(&out, r->contests_len == 0, words_in(tag, "The election was cancelled."));
 	add_if(&out, r->is_annulled, words_in(tag, "The result was annulled."));
-	add_warnings(&out, r, true, tag);
-	add_warnings(&out, r, false, tag);
+	add_warnings(&out, r, all, true, tag);
+	add_warnings(&out, r, all, false, tag);
 	return out;
 }
 

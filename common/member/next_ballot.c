@@ -531,12 +531,16 @@ enum status next_ballot_accept_doubts(const struct election *e, struct fault *fa
 
 	if (result_new(&r, e, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (declare_all(r).state == DECLARED_IN_DOUBT) {
-		talk_say(TALK_STOP, "%s", declared_alarm(r, l.tag).text);
-		for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++)
-			if (declare(c).state == DECLARED_IN_DOUBT)
-				talk_say(TALK_LIST, "%s: %s", result_title(c, l).text,
-				         declared_note(c, l.tag).text);
+	const struct declared_text alarm = declared_alarm(r, l.tag);
+
+	if (alarm.state == DECLARED_IN_DOUBT) {
+		talk_say(TALK_STOP, "%s", alarm.text);
+		for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++) {
+			const struct declared_text note = declared_note(c, l.tag);
+
+			if (note.state == DECLARED_IN_DOUBT)
+				talk_say(TALK_LIST, "%s: %s", result_title(c, l).text, note.text);
+		}
 		talk_say(TALK_PLAIN, "Once another vote follows, this one can no longer be annulled. Check "
 		                     "the leftover cards now. To annul it, the organiser types: more");
 		st = answer_word(&accepts, "To let this result stand despite the doubt, type [accept]. To "

@@ -15,11 +15,8 @@ static uint32_t format_of(const struct api *a, const char *host)
 	return format;
 }
 
-static enum status check(const struct api *a, const char *host, uint32_t needed,
-                         struct fault *fault)
+static enum status check(const char *host, uint32_t newest, uint32_t needed, struct fault *fault)
 {
-	const uint32_t newest = format_of(a, host);
-
 	if (newest == 0 || newest >= needed)
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "the version of Kalpis at %s is too old for this "
@@ -38,10 +35,11 @@ void api_partners_check(struct api *a)
 		return;
 	json_array_foreach(json_object_get(key, "partners"), i, partner) {
 		const char *host = json_string_value(partner);
+		const uint32_t newest = format_of(a, host);
 
-		if (check(a, host, MANIFEST_FORMAT_NEWEST, &fault) != ST_OK) {
+		if (check(host, newest, MANIFEST_FORMAT_NEWEST, &fault) != ST_OK) {
 			api_add_problem(a, "old-partner", "/key/partners", true, &fault);
-		} else if (format_of(a, host) == 0) {
+		} else if (newest == 0) {
 			(void)fault_set(&fault, ST_FORMAT, "%s has not said which version of Kalpis it runs",
 			                host);
 			fault_next(&fault, "If that version is too old, you will have to replace this "
@@ -54,5 +52,7 @@ void api_partners_check(struct api *a)
 enum status api_partners_check_replacement(const struct api *a, const char *host,
                                            struct fault *fault)
 {
-	return check(a, host, api_number(json_object_get(a->record, "plan"), "format"), fault);
+	const uint32_t needed = api_number(json_object_get(a->record, "plan"), "format");
+
+	return check(host, format_of(a, host), needed, fault);
 }
