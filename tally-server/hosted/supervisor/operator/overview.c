@@ -415,7 +415,11 @@ enum status overview_approve(const struct settings *s, const char *id, enum over
 	json_decref(rows);
 	if (st == ST_OK && !a.is_found && id == NULL)
 		talk_say(TALK_OK, "No election is waiting for you.");
-	return st != ST_OK || a.is_found || id == NULL ?
-	           st :
-	           fault_set(fault, ST_NOT_FOUND, "no election has asked the question %s", id);
+	if (st != ST_OK || a.is_found || id == NULL)
+		return st;
+	(void)fault_set(fault, ST_NOT_FOUND, "no election has asked the question %s", id);
+	fault_why(fault, "If you copied it correctly, its meeting has ended, or its election was "
+	                 "cancelled or has deleted its personal data. The result can then no longer "
+	                 "change.");
+	return ST_NOT_FOUND;
 }
