@@ -216,6 +216,7 @@ def continued(release, from_backup=False, count=4):
             p.unpack(from_backup)
             for s in p[:count]:
                 s.start()
+                s.upgrade_questions = s.denied   # they may be mailed before they are answered
             yield p
         finally:
             p.stop()

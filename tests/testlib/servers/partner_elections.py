@@ -175,7 +175,8 @@ class SharedElection:
             self.wait_phase("counting")
             self.walk_to(self.p.now() + 9 * 60)
         self.check_result()
-        expect([s.operator_mail("server approve") for s in self.servers], [[]] * len(self.servers),
+        expect([mail for s in self.servers for mail in s.operator_mail("server approve")
+                if not any(question in mail for question in s.upgrade_questions)], [],
                "questions to the operators")
 
     def approve(self):

@@ -67,6 +67,7 @@ class OperatedServer(Server):
     A test of another subject than gaps sets `confirms_short_breaks`. The operator then answers no
     about each break of up to ten minutes, after a start, a restore or a recovery."""
     recovery_key, confirms_short_breaks = None, False
+    denied, upgrade_questions = (), ()   # ids: of the last deny_ballots, and of an upgrade's gap
 
     def inside(self):
         return contextlib.nullcontext()
@@ -181,6 +182,7 @@ class OperatedServer(Server):
                if length(*times) <= minutes}
         for question in ids:
             self.operate("approve", question, "--ballots-taken=no")
+        self.denied = ids
         return len(ids)
 
     def election_folder(self, origin):
