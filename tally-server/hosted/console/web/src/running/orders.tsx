@@ -50,7 +50,7 @@ export function Replaces({ election }: { election: Election }) {
 
 export function RemindDialog(p: OrderProps) {
   const [message, setMessage] = useState("");
-  const [isLimited, setLimited] = useState(true);
+  const [isLimited, setLimited] = useState(false);
   const { state, zone } = p.store.election;
   const last = state?.reminded?.at(-1);
   return (
@@ -67,7 +67,7 @@ export function RemindDialog(p: OrderProps) {
       />
       <p>
         {isLimited
-          ? say("They get a short email.")
+          ? say("They get a short email. Whoever sees the outgoing mail can tell who has voted.")
           : say("All members get a short email, whether or not they have voted.")}{" "}
         {last && say("The last reminder went out on %s.", momentOf(last, zone))}
       </p>

@@ -16,6 +16,7 @@ const Reminders = ({ editor }: { editor: Editor }) => (
       isOn={editor.draft.remind_non_voters ?? false}
       set={(isOn) => editor.edit({ remind_non_voters: isOn })}
     />
+    <Note>{say("Whoever sees the outgoing mail can then tell who has voted.")}</Note>
     <Tick
       at="/remind_with_link"
       label={say("Lead straight to the ballot")}

@@ -146,9 +146,7 @@ function useDefaults(editor: Editor): void {
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
-      ...(draft.questions?.length
-        ? {}
-        : { questions: [newQuestion()], remind_non_voters: draft.remind_non_voters ?? true }),
+      ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),
     };
     if (Object.keys(missing).length > 0) editor.edit(missing);
   }, []);
