@@ -104,17 +104,25 @@ static bool is_reopen(const json_t *option)
 	return json_is_true(json_object_get(option, "is_reopen"));
 }
 
-/* A null awaits the organiser's answer. The defaults keep the question in the preview. */
+/* A null awaits the organiser's answer. Drafts with `ballot_checks` leave the key out instead. */
+static bool is_unanswered(const struct api *a, const json_t *q, const char *key)
+{
+	const json_t *value = json_object_get(q, key);
+
+	return json_is_null(value) || (value == NULL && api_number(a->draft, "ballot_checks") > 0);
+}
+
+/* The defaults keep an unanswered motion in the preview. */
 static void check_motion(struct api *a, size_t index, const json_t *q)
 {
 	if (strcmp(names_answer(json_text(q, "yes_text")), "no") == 0 ||
 	    strcmp(names_answer(json_text(q, "no_text")), "yes") == 0)
 		api_add_blocker(a, "invalid", FORMAT("/questions/%zu/yes_text", index),
 		                FAULT_TEXT("the answers in favour and against seem to be swapped"));
-	if (json_is_null(json_object_get(q, "majority")) && api_is(q, "majority_text", ""))
+	if (is_unanswered(a, q, "majority") && api_is(q, "majority_text", ""))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority", index),
 		                FAULT_TEXT("say which majority this motion needs"));
-	if (json_is_null(json_object_get(q, "majority_of")) && !meaning_has_base(q) &&
+	if (is_unanswered(a, q, "majority_of") && !meaning_has_base(q) &&
 	    !(api_is(q, "majority", "most") && api_is(q, "majority_text", "")))
 		api_add_blocker(a, "missing", FORMAT("/questions/%zu/majority_of", index),
 		                FAULT_TEXT("say whether abstentions count towards the majority"));
