@@ -49,25 +49,14 @@ static bool complete_election(json_t *root)
 	const bool is_rehearsal = json_is_true(json_object_get(root, "rehearsal"));
 	const bool is_belenios = has(root, "belenios");
 
-	return add(root, "{si ss si si s{} si ss si si sb ss ss si ss}",
-	           "archive_days", 0,
-	           "archive_readers", "anybody",
-	           "batch_min", 1,
-	           "batch_wait_ms", 500,
-	           "card_changes",
-	           "dkg_min_minutes", is_rehearsal ? 0 : 60,
-	           "engine", "kalpis",
-	           "finish_minutes", 30,
-	           "publish_min", is_belenios ? 1 : MINIMUM_USUAL,
-	           "rehearsal", false,
-	           "revote", "never",
-	           "suite", "ristretto255",
-	           "tests_per_kiosk", 200,
+	return add(root, "{si ss si si s{} si ss si si sb ss ss si ss}", "archive_days", 0,
+	           "archive_readers", "anybody", "batch_min", 1, "batch_wait_ms", 500, "card_changes",
+	           "dkg_min_minutes", is_rehearsal ? 0 : 60, "engine", "kalpis", "finish_minutes",
+	           DEFAULT_FINISH_MINUTES, "publish_min", is_belenios ? 1 : MINIMUM_USUAL, "rehearsal",
+	           false, "revote", "never", "suite", "ristretto255", "tests_per_kiosk", 200,
 	           "weights_reveal", "refused") &&
-	       add(json_object_get(root, "card_changes"), "{si si si}",
-	           "lost", is_belenios ? 0 : 100,
-	           "proxy_given", 0,
-	           "proxy_withdrawn", 0);
+	       add(json_object_get(root, "card_changes"), "{si si si}", "lost", is_belenios ? 0 : 100,
+	           "proxy_given", 0, "proxy_withdrawn", 0);
 }
 
 /* "2026-11-03T08:00+01:00" becomes minutes; a number stays one. */

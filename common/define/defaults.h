@@ -8,6 +8,8 @@
 
 #include "crypto/status.h"
 
+enum { DEFAULT_FINISH_MINUTES = 30 };
+
 struct jnode;
 
 /* Adds what the definition leaves out, and names the newest format, whichever it asks for. A value

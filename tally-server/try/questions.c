@@ -176,8 +176,9 @@ bool questions_ask_ballot(struct form *f)
 	struct plan *p = &f->plan;
 	struct plan_contest *c = &p->contest[p->contests++];
 
+	f->workflow = FORM_DRIVE; /* so doubts are asked about, and not refused */
 	p->language[p->languages++] = words_user_language();
 	return ask_text(p, &p->title, talk_word("Title"), talk_word("Chess club election")) &&
 	       ask_text(p, &c->title, talk_word("Question"), talk_word("Who shall chair the club?")) &&
-	       ask_options(p, c) && ask_method(c);
+	       ask_options(p, c) && ask_method(c) && form_settle_meaning(f) == ST_OK;
 }

@@ -8,6 +8,7 @@
 #include "common/office/office.h"
 #include "common/table/book.h"
 #include "tally-server/hosted/election/base/json.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/try/questions.h"
 
@@ -65,7 +66,9 @@ static enum status read_ballot(json_t **out, struct form *f, const char *path, s
 	return st;
 }
 
-static enum status adapt(json_t *definition, struct manifest **m, struct fault *fault)
+/* `is_given`: the definition is the user's own, so nobody has looked for its doubts. */
+static enum status adapt(json_t *definition, struct manifest **m, bool is_given,
+                         struct fault *fault)
 {
 	static const char *const DROPPED[] = {
 		"opens", "closes", "closing", "members_close", "announce_by", "remote", "card_changes",
@@ -88,6 +91,8 @@ static enum status adapt(json_t *definition, struct manifest **m, struct fault *
 		    "finish_minutes", 0, "batch_wait_ms", 0)) == 0 &&
 	    (text = json_dumps(definition, 0)) != NULL)
 		st = form_compile_text(m, text, strlen(text), fault);
+	if (st == ST_OK && is_given)
+		st = ballot_doubts_check_definition(*m, text, strlen(text), fault);
 	free(text);
 	return st;
 }
@@ -228,14 +233,15 @@ enum status trial_set_up(struct trial *t, const char *ballot, const char *voters
 		st = read_ballot(&definition, f, ballot, fault);
 	else
 		st = questions_ask_ballot(f) ? define_form(&definition, f, fault) : talk_interrupted(fault);
-	if (st == ST_OK && (st = adapt(definition, &m, fault)) == ST_OK && m != NULL)
+	if (st == ST_OK && (st = adapt(definition, &m, f->plan.contests == 0, fault)) == ST_OK &&
+	    m != NULL)
 		st = voters != NULL ? take_voters(t, m, voters, ballot == NULL, fault) :
 		                      ask_voters(t, m, ballot == NULL, fault);
 	if (st == ST_OK && ballot == NULL && has_weights(t)) {
 		f->plan.has_weights = true;
 		f->plan.weight_decimals = t->weight_decimals;
 		if ((st = define_form(&definition, f, fault)) == ST_OK)
-			st = adapt(definition, &m, fault);
+			st = adapt(definition, &m, false, fault);
 	}
 	if (st == ST_OK)
 		st = json_save(&t->work, LAYOUT_DEFINITION, definition, fault);

@@ -121,6 +121,62 @@ static void view_contest(struct plan_contest *out, const struct manifest_contest
 	}
 }
 
+/* Does the contest give seats to its options themselves? */
+static bool elects(const struct manifest_contest *c)
+{
+	return c->has_outcome && c->outcome.budget.amount == 0 &&
+	       c->outcome.apportion.method == METHOD_NONE;
+}
+
+/* Returns an earlier or uncontested post for which this option's name stands too, or NULL. Only a
+ * full name is taken for a person's, since answers repeat. */
+static const struct manifest_contest *other_post(const struct manifest *m, uint16_t contest,
+                                                 const struct manifest_option *o)
+{
+	if (!elects(&m->contests[contest]) || o->person != NULL || !form_is_full_name(o->name.in[0]) ||
+	    answer_name_meaning(o->name.in[0]) != ANSWER_NAME_ORDINARY)
+		return NULL;
+	for (uint16_t i = 0; i < m->posts_len; i++) {
+		const struct manifest_contest *c = &m->contests[i];
+
+		for (uint16_t k = 0; (i < contest || i >= m->contests_len) && k < c->sure_len; k++)
+			if (elects(c) && names_are_alike(c->options[k].name.in[0], o->name.in[0]))
+				return c;
+	}
+	return NULL;
+}
+
+static enum status check_posts(const struct manifest *m, uint16_t contest, const void *text,
+                               size_t len, struct fault *fault)
+{
+	const struct manifest_contest *c = &m->contests[contest], *other;
+
+	for (const struct manifest_option *o = c->options; o < c->options + c->sure_len; o++)
+		if ((other = other_post(m, contest, o)) != NULL &&
+		    !names_has_key(text, len, contest, "as_written", o->name.in[0])) {
+			(void)fault_set(fault, ST_DEFINITION, "contests[%u]: %.80s also stands for \"%.80s\"",
+			                contest, o->name.in[0], other->title.in[0]);
+			fault_next(fault,
+			           "If nobody may hold both posts, give both options the same "
+			           "\"person\". Otherwise add the name to this contest's list \"as_written\".");
+			return ST_DEFINITION;
+		}
+	return ST_OK;
+}
+
+void ballot_doubts_confirm_namesakes(struct plan *p, struct plan_contest *c)
+{
+	for (struct plan_option *o = c->option; o < c->option + c->options; o++) {
+		if (o->person != 0 || o->name.in[0] == NULL || !form_is_full_name(o->name.in[0]))
+			continue;
+		for (const struct plan_contest *post = p->contest; post < p->contest + p->contests; post++)
+			for (uint16_t k = 0; (post < c || post->is_uncontested) && k < post->options; k++)
+				if (post->option[k].name.in[0] != NULL &&
+				    names_are_alike(post->option[k].name.in[0], o->name.in[0]))
+					o->as_written = o->name.in[0];
+	}
+}
+
 /* A rule that the definition states is its own answer. */
 static bool is_answered(const struct ballot_doubt *d, const void *text, size_t len, size_t contest)
 {
@@ -150,6 +206,8 @@ enum status ballot_doubts_check_definition(const struct manifest *m, const void 
 			           d.fault.next);
 			return ST_DEFINITION;
 		}
+		if (check_posts(m, i, text, len, fault) != ST_OK)
+			return ST_DEFINITION;
 	}
 	return ST_OK;
 }

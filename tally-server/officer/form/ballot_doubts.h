@@ -32,6 +32,8 @@ bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c);
 /* Records that the title or name with this text is meant as written.  Returns false if the contest
  * has none.  Another text in its place is in doubt again. */
 bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
+/* Records, for the definition, that the contest's names may also win other posts. */
+void ballot_doubts_confirm_namesakes(struct plan *p, struct plan_contest *c);
 
 /* Refuses the first open doubt of a definition, which has been compiled to `m`.  A contest's key
  * "as_written" lists the texts that are confirmed. */

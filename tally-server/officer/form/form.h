@@ -95,6 +95,9 @@ void form_print_warning(const char *text);
 /* Fills in the names of the officials' public-key files ("trustee-1.card", ..., "registrar.card",
  * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);
+/* Settles the doubts of ballot_doubts.h.  It may remove options.  Returns ST_DENIED if the user
+ * aborts. */
+MUST_USE enum status form_settle_meaning(struct form *f);
 void form_free(struct form *f);
 /* Returns the cell from which the definition's JSON field `path`, or its nearest parent field, was
  * read. Returns NULL if no such cell was recorded. */

@@ -5,6 +5,7 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/base/file.h"
+#include "common/define/defaults.h"
 #include "common/desk/people.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
@@ -22,7 +23,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-enum { FINISH_DEFAULT = 15, FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
+enum { FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
 enum { TRUSTEES_USUAL = 4 }; /* the fewest whose nodes can go on without one of them */
 
 /* --- the ballot ------------------------------------------------------------------------------ */
@@ -542,17 +543,17 @@ static enum status ask_machines(struct form *f)
 static enum status ask_finish(struct form *f, unsigned int how)
 {
 	char line[TALK_LINE], question[TALK_LINE];
-	unsigned long minutes = FINISH_DEFAULT;
+	unsigned long minutes = DEFAULT_FINISH_MINUTES;
 	enum status st;
 
 	(void)snprintf(question, sizeof(question),
-	               talk_word("After the polls close, how many minutes "
-	                         "do voters get to finish voting? For %d minutes, press Enter"),
-	               FINISH_DEFAULT);
+	               talk_word("After the polls close, how many minutes do voters get to finish "
+	                         "voting? For %d minutes, press Enter"),
+	               DEFAULT_FINISH_MINUTES);
 	while ((st = form_ask_line(line, how, question)) == ST_OK && line[0] != '\0' &&
 	       (!talk_number(&minutes, line, "m") || minutes > FINISH_MAX)) {
 		talk_say(TALK_PLAIN, "Please type a number from 0 to %d.", FINISH_MAX);
-		minutes = FINISH_DEFAULT;
+		minutes = DEFAULT_FINISH_MINUTES;
 	}
 	if (st != ST_OK)
 		return st;

@@ -135,9 +135,6 @@ void form_refuse_cell(const struct form_reading *r, const struct plan_contest *c
 
 /* --- form_meaning.c -------------------------------------------------------------------------- */
 
-/* Settles the doubts of ballot_doubts.h.  It may remove options.  Returns ST_DENIED if the user
- * aborts. */
-MUST_USE enum status form_settle_meaning(struct form *f);
 /* Replaces an abstention with the blank vote, and notes that. */
 void form_make_blank(struct form *f, struct plan_contest *c, uint16_t option);
 

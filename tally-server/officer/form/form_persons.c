@@ -5,6 +5,7 @@
 
 #include "common/define/names.h"
 #include "common/text/search.h"
+#include "common/text/unicode.h"
 #include "tally-server/officer/form/answer_names.h"
 
 #include <stdio.h>
@@ -204,6 +205,29 @@ enum form_match form_match_names(const char *one, const char *other)
 	prepare(&a, one);
 	prepare(&b, other);
 	return match(&a, &b);
+}
+
+bool form_is_full_name(const char *name)
+{
+	static const char ANSWER_WORDS[] =
+		" agree disagree accept reject approve oppose support favour favor against for yes no not "
+		"do i option plan proposal motion ja nein nicht ich stimme dafur dagegen antrag oui non "
+		"je pour contre accord si contra acuerdo desacuerdo opcion ";
+	const char *last = strrchr(name, ' ');
+	char words[FOLD_BYTES], word[FOLD_BYTES + 2], *rest = words;
+	uint32_t first = 0, other = 0;
+
+	if (last == NULL || unicode_next(&first, name, strlen(name)) == 0 ||
+	    unicode_next(&other, last + 1, strlen(last + 1)) == 0 || fold_lower_case(first) == first ||
+	    fold_lower_case(other) == other)
+		return false;
+	fold_words(words, name);
+	for (const char *at; (at = strsep(&rest, " ")) != NULL;) {
+		(void)snprintf(word, sizeof(word), " %s ", at);
+		if (strstr(ANSWER_WORDS, word) != NULL)
+			return false;
+	}
+	return true;
 }
 
 /* --- the candidates of all posts -------------------------------------------------------------- */

@@ -20,6 +20,9 @@ enum form_match {
 };
 
 enum form_match form_match_names(const char *one, const char *other);
+/* Is it like "Ines Varga": at least two words that begin with capitals, and no word of an answer
+ * such as "Strongly Agree"? */
+bool form_is_full_name(const char *name);
 
 /* Two options of different posts whose names do not differ. */
 struct form_namesakes {

@@ -6,8 +6,8 @@
 
 #include "common/define/names.h"
 #include "common/text/bounded.h"
-#include "common/text/unicode.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
@@ -78,36 +78,11 @@ static bool has_answers_of(const struct plan_contest *c, const struct plan_conte
 	return true;
 }
 
-/* Is it like "Ines Varga": at least two words that begin with capitals, and no word of an answer
- * such as "Strongly Agree"? */
-static bool is_full_name(const char *name)
-{
-	static const char ANSWER_WORDS[] =
-		" agree disagree accept reject approve oppose support favour favor against for yes no not "
-		"do i option plan proposal motion ja nein nicht ich stimme dafur dagegen antrag oui non "
-		"je pour contre accord si contra acuerdo desacuerdo opcion ";
-	const char *last = strrchr(name, ' ');
-	char words[FOLD_BYTES], word[FOLD_BYTES + 2], *rest = words;
-	uint32_t first = 0, other = 0;
-
-	if (last == NULL || unicode_next(&first, name, strlen(name)) == 0 ||
-	    unicode_next(&other, last + 1, strlen(last + 1)) == 0 || fold_lower_case(first) == first ||
-	    fold_lower_case(other) == other)
-		return false;
-	fold_words(words, name);
-	for (const char *at; (at = strsep(&rest, " ")) != NULL;) {
-		(void)snprintf(word, sizeof(word), " %s ", at);
-		if (strstr(ANSWER_WORDS, word) != NULL)
-			return false;
-	}
-	return true;
-}
-
 static bool has_people(const struct plan_contest *c)
 {
 	for (uint16_t i = 0; c->kind != PLAN_POST && i < c->options; i++)
 		if (answer_name_meaning(c->option[i].name.in[0]) == ANSWER_NAME_ORDINARY &&
-		    !is_full_name(c->option[i].name.in[0]))
+		    !form_is_full_name(c->option[i].name.in[0]))
 			return false;
 	return true;
 }
@@ -270,8 +245,11 @@ void form_settle(struct form *f)
 		if ((f->needs_vote != FORM_UNSAID || c->options == 0) && form_is_unopposed(c))
 			form_settle_unopposed(p, c, f->needs_vote == FORM_YES);
 	}
-	for (uint16_t i = 0; i < p->contests; i++)
-		note_contest(f, &p->contest[i]);
+	for (struct plan_contest *c = p->contest; c < p->contest + p->contests; c++) {
+		note_contest(f, c);
+		if (!c->is_uncontested && (f->one_post != FORM_UNSAID || c->kind != PLAN_UNSAID))
+			ballot_doubts_confirm_namesakes(p, c);
+	}
 	if (p->contests > 0 && !form_has_vote(p))
 		refuse_election(f);
 }
