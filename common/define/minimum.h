@@ -9,7 +9,8 @@
 
 #include <stdint.h>
 
-enum { MINIMUM_LEAST = 5, MINIMUM_USUAL = 10 };
+/* MINIMUM_SMALL is for a small body that has accepted the risk. A meeting allows no less. */
+enum { MINIMUM_SMALL = 3, MINIMUM_LEAST = 5, MINIMUM_USUAL = 10 };
 
 struct json_t;
 struct plan;

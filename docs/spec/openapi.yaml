@@ -1082,7 +1082,12 @@ components:
         title: {$ref: "#/components/schemas/Text"}
         format: {type: integer, minimum: 0, maximum: 10, description: It has no effect.}
         counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
-        ballot_checks: {type: integer, minimum: 0, maximum: 1, deprecated: true}
+        ballot_checks:
+          type: integer
+          minimum: 0
+          maximum: 1
+          deprecated: true
+          description: With 1, a motion's missing `majority` or `majority_of` is read as null.
         slate: {$ref: "#/components/schemas/Slate"}
         list_checks: {type: integer, minimum: 0, maximum: 2, deprecated: true}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
@@ -2046,6 +2051,13 @@ components:
         zone: {type: string, maxLength: 64}
         list_checks: {type: integer, minimum: 0, maximum: 2, deprecated: true}
         counting_rules: {type: integer, minimum: 0, maximum: 10, deprecated: true}
+        minimum:
+          type: integer
+          minimum: 3
+          maximum: 2000
+          description: >-
+            The fewest ballots that are counted. The default is 5; with a smaller attendance or
+            quorum, `open` needs `confirmed`, which lowers it to 3.
         sends_links: {type: boolean, description: Members with an address get their card by email.}
         holder: {type: string, enum: [server, phones], description: Required for the start.}
     AgendaItem:

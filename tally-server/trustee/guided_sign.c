@@ -5,6 +5,7 @@
 #include "tally-server/trustee/guided.h"
 
 #include "common/define/terms.h"
+#include "common/define/minimum.h"
 #include "common/desk/checks.h"
 #include "common/desk/situation.h"
 #include "common/member/role_program.h"
@@ -141,12 +142,12 @@ static enum status check_changed(bool *is_changed, const struct workspace *d, st
 	return st == ST_OK ? bind_check(d->manifest->election_id, fault) : st;
 }
 
-/* Under the usual minimum, a small group is unlikely, and guided_share asks if there is one. */
+/* From MINIMUM_SMALL on, a small group is unlikely, and guided_share asks if there is one. */
 static enum status review_groups(const struct manifest *m)
 {
 	const uint32_t fewest = terms_smallest_group(m);
 
-	if (fewest < PAGES_USUAL_MINIMUM)
+	if (fewest < MINIMUM_SMALL)
 		return pages_groups(m, NULL);
 	if (consent_is_small(fewest))
 		talk_say(TALK_PLAIN, "If a result has fewer than %d votes, the trustees who count will be "

@@ -42,7 +42,7 @@ def make_town(root, stayers=(), trustees=len(TRUSTEES), options=(), machine="Luc
         **{f"For {t}": k for t, k in zip(names, operators)},
         "first voting machine": machine, "And the next one": "",
         "how many minutes": "0", "If it is right": "",
-    })
+    }).minimum = 3
     place.person("Piet Vos", "tally-officer", "stick", answers={
         "list of voters": voters, "type printed": print_cards})
     for name in names:

@@ -51,7 +51,4 @@ MUST_USE enum status pages_counts(const struct election *e, const struct proposa
 /* Shows the result on the verified chain, if there is one. */
 void pages_result(const struct election *e);
 
-/* The guided workflow's default for the fewest votes of a published result. */
-enum { PAGES_USUAL_MINIMUM = 3 };
-
 #endif

@@ -10,6 +10,7 @@
 #include "tally-server/officer/form/form_ask.h"
 
 #include "common/base/file.h"
+#include "common/define/minimum.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
 #include "common/transport/usb/pick_election.h"
@@ -185,8 +186,8 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	if (*is_right)
 		return ST_OK;
 	f->plan.rehearsal = f->plan.rehearsal || opt.rehearse;
-	if (f->plan.publish_min == 0 && !f->is_file)
-		f->plan.publish_min = PAGES_USUAL_MINIMUM;
+	if (f->plan.publish_min == 0 && !f->is_file) /* a typed ballot has no quorum */
+		f->plan.publish_min = MINIMUM_LEAST;
 	form_complete(f);
 	return form_confirm(f, is_right);
 }

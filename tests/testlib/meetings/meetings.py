@@ -13,11 +13,12 @@ ORDINALS = ["first", "second", "third", "fourth", "fifth"]
 class Chair(Terminal):
     ENTER = b"\r"
 
-    def __init__(self, root, *options, env=None):
+    def __init__(self, root, *options, env=None, minimum=3):
         self.root, self.words = root, {}
         inherited = {name: value for name, value in os.environ.items()
                      if "DISPLAY" not in name and not name.lower().endswith("_proxy")}
-        super().__init__([f"{PROGRAMS}/kalpis-host", "meeting", "--home", "home", *options],
+        super().__init__([f"{PROGRAMS}/kalpis-host", "meeting", "--home", "home", *options,
+                          *(["--minimum", str(minimum)] if minimum else [])],
                          inherited | {"TERM": "xterm", "LC_ALL": "C"} | (env or {}), root)
 
     def register_trustees(self):

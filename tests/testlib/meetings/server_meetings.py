@@ -23,7 +23,9 @@ def member_list(names):
 
 
 class Meeting:
-    def __init__(self, organiser, title, members, **settings):
+    def __init__(self, organiser, title, members, minimum=3, **settings):
+        """Most tests cast few ballots. With minimum=None, the meeting has the default."""
+        settings |= {"minimum": minimum} if minimum else {}
         self.server, self.api = organiser.server, organiser.create("meeting")
         self.api.put("/draft", {"title": title, "holder": "server", **settings})
         self.api.put("/files/members", member_list(members))

@@ -48,6 +48,15 @@ QUESTIONS_MAX = 2000   # in one visit
 QUESTION = re.compile(r"((?s:.*)\n> |(?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))$")
 
 
+def state_minimum(question, screen, minimum):
+    """The answers that replace a typed ballot's default minimum; None for any other prompt."""
+    line = re.search(r"(\d+)  A result is published only with at least 5 votes",
+                     screen.rpartition("Please check the election")[2])
+    if minimum and line and "If it is right" in question:
+        return f"change {line[1]}"
+    return str(minimum) if minimum and line and "minimum number of votes" in question else None
+
+
 class Stuck(Exception):
     """A person has no answer to a prompt, or the program has stopped responding."""
 
@@ -62,7 +71,7 @@ class Person:
         if os.path.basename(command[0]) in ("tally-trustee", "tally-officer"):
             self.red = place.folder("red-" + os.path.basename(self.home))
         self.answers = dict(answers or {})
-        self.words = None
+        self.words = self.minimum = None
         self.quiet_s = QUIET_S       # timeout for the program's next output
         self.questions_max = QUESTIONS_MAX
         self.visits = 0
@@ -92,6 +101,8 @@ class Person:
         return self.place.poster()[shown.index("______")].lower()
 
     def answer(self, question):
+        if stated := state_minimum(question, self.screen, self.minimum):
+            return stated
         for part, text in self.answers.items():
             if part in question:
                 if callable(text):

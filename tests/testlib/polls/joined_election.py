@@ -17,7 +17,7 @@ import threading
 
 from testlib import BUILD, PROGRAMS, ROOT, expect, read, wait_for, write_file
 from testlib.terminal import ESCAPES, Terminal
-from testlib.polls.desk import codes_of
+from testlib.polls.desk import codes_of, state_minimum
 from network import run
 
 ORGANISER, KIOSK, SECOND_KIOSK = "Anna Lind", "Town hall, west door", "Library"
@@ -203,7 +203,8 @@ class Person:
             asked, question = len(screen), " ".join(prompt[1].split())
             self.prompts.append(question)
             try:
-                text = next(text for part, text in self.answers.items() if part in question)
+                text = state_minimum(question, screen, self.town.minimum) or \
+                    next(text for part, text in self.answers.items() if part in question)
                 text = text() if callable(text) else text.pop(0) if isinstance(text, list) else text
             except (StopIteration, IndexError, AssertionError) as error:
                 self.trouble = f"{self.name} cannot answer {question!r}: {error!r}"
@@ -309,6 +310,7 @@ class Town:
     def __init__(self, root, trustees=4, voters=30, is_one_computer=False,
                  has_separate_organiser=True):
         self.is_one_computer = is_one_computer
+        self.minimum = 3 if voters < 5 else None   # of a typed ballot; None: the default
         self.root, self.people, self.cards, self.cast = root, [], [], []
         run("ip", "link", "add", "name", "bridge", "type", "bridge")
         run("ip", "link", "set", "bridge", "up")

@@ -112,6 +112,7 @@ static void begin_meeting(void)
 {
 	memset(&model, 0, sizeof(model));
 	meeting_reset_state(h);
+	h->stated_minimum = MINIMUM_SMALL;
 	(void)snprintf(h->folder.path, sizeof(h->folder.path), "%s", scratch_folder());
 	(void)snprintf(h->title, sizeof(h->title), "Owners");
 	meeting_locate(&h->dir, h, 1);
@@ -472,7 +473,7 @@ static void hold_ballot(struct meeting_question *q, struct item *v)
 			move_any_card();
 		else
 			cast(pick(MEMBERS));
-	for (unsigned int i = 0; i < MEMBERS && count_ballots() < MEETING_VOTES_MIN; i++)
+	for (unsigned int i = 0; i < MEMBERS && count_ballots() < MINIMUM_SMALL; i++)
 		cast(i);
 	assert_int_equal(meeting_load(h), ST_OK); /* as after a restart */
 	assert_int_equal(meeting_may_close(h, &fault), ST_OK);
@@ -598,7 +599,7 @@ static void hold_vote(unsigned int index, bool is_secret)
 			s.excluded[i] = v->is_excluded[i] = pick(8) == 0;
 		voters += !v->is_excluded[i] && model.voter[i] != NOBODY;
 	}
-	is_secret = is_secret && voters >= MEETING_VOTES_MIN;
+	is_secret = is_secret && voters >= MINIMUM_SMALL;
 	assert_int_equal(meeting_select(h, &s, !is_secret, &fault), ST_OK);
 	check_roll(v->is_excluded);
 	if (is_secret)

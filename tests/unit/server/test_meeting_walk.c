@@ -64,6 +64,7 @@ static int run_once(uint64_t seed)
 		if (chdir(sim.folder) != 0)
 			_exit(SIM_LOST);
 		sim_begin();
+		meeting_opt.minimum = MINIMUM_SMALL;
 		sim_end(run_meeting());
 	}
 	assert_int_equal(waitpid(pid, &how, 0), pid);

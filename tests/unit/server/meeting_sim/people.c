@@ -229,7 +229,7 @@ static const char *calm_answer(char number[static FORMAT_BYTES], const char *par
 			last = at;
 		while (last != NULL && last > screen && last[-1] != '\n')
 			last--;
-		return last != NULL && strtoul(last, NULL, 10) >= MEETING_VOTES_MIN ? "end" : "";
+		return last != NULL && strtoul(last, NULL, 10) >= MINIMUM_SMALL ? "end" : "";
 	}
 	return strstr(screen + seen, "Type vote, new") != NULL ? "vote" : "finish";
 }

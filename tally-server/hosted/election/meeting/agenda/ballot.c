@@ -113,7 +113,7 @@ static void fill_election(struct plan *p, const struct meeting *h)
 	p->threshold = MEETING_THRESHOLD;
 	p->registrar = LAYOUT_REGISTRAR_CARD;
 	p->officer = LAYOUT_OFFICER_CARD;
-	p->publish_min = MEETING_VOTES_MIN;
+	p->publish_min = h->minimum > 0 ? h->minimum : MINIMUM_LEAST;
 	p->has_finish = true;
 	p->rehearsal = meeting_is_practice(h);
 	p->has_weights = meeting_has_shares(h) || h->members == 0;

@@ -110,6 +110,7 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 	if (h->is_hosted)
 		(void)fprintf(f, "hosted %llu\nplace %s\nchair %s\n", (unsigned long long)h->begun_min,
 		              h->place, h->chair);
+	(void)fprintf(f, "minimum %u %u\n", h->stated_minimum, h->minimum);
 	if (h->proxies_max > 0)
 		(void)fprintf(f, "proxies %u\n", h->proxies_max);
 	if (h->is_open && h->progress != PROGRESS_VOTING)
@@ -330,6 +331,18 @@ static bool read_cards(struct meeting *h, const char *text)
 	return *text == '\0';
 }
 
+static bool read_minimum(struct meeting *h, const char *text)
+{
+	static const unsigned int most[] = { MEETING_MEMBERS, MEETING_MEMBERS };
+	unsigned int n[2];
+
+	if (!meeting_read_numbers(n, most, 2, &text))
+		return false;
+	h->stated_minimum = n[0];
+	h->minimum = n[1];
+	return *text == '\0';
+}
+
 static bool read_line(struct meeting *h, unsigned int *trustees, const char *word, const char *text)
 {
 	static const unsigned int laptops = MEETING_LAPTOPS;
@@ -363,6 +376,8 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 		return read_member(h, word, text);
 	if (strcmp(word, "present-at-opening") == 0)
 		return read_one(&h->present_at_opening, MEETING_MEMBERS, text);
+	if (strcmp(word, "minimum") == 0)
+		return read_minimum(h, text);
 	if (strcmp(word, "proxies") == 0)
 		return read_one(&h->proxies_max, MEETING_MEMBERS, text);
 	if (strcmp(word, "progress") == 0 && read_one(n, PROGRESS_SHOWN, text)) {
@@ -407,7 +422,7 @@ static bool is_consistent(const struct meeting *h)
 
 void meeting_reset_state(struct meeting *h)
 {
-	h->laptops = h->gateway_port = h->proxies_max = 0;
+	h->laptops = h->gateway_port = h->proxies_max = h->stated_minimum = h->minimum = 0;
 	h->progress = PROGRESS_VOTING;
 	h->members = h->reserves = h->uncollected = h->decimals = 0;
 	h->questions = h->events = h->round = h->present_at_opening = h->corrected.members = 0;
@@ -455,6 +470,7 @@ bool meeting_parse_state(struct meeting *h, char *text)
 	unsigned int trustees = 0;
 
 	meeting_reset_state(h);
+	h->stated_minimum = h->minimum = MINIMUM_SMALL; /* unless a line states them */
 	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		size_t len = strcspn(line, " ");
 		const char *values = line[len] == ' ' ? line + len + 1 : "";
@@ -491,6 +507,7 @@ static bool read_single(struct meeting *h, char *text)
 	h->question[0] = (struct meeting_question){ .state = MEETING_OPEN, .round = 1, .seats = 1 };
 	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
 	h->questions = h->round = 1;
+	h->minimum = MINIMUM_SMALL;
 	h->is_open = h->is_single = true;
 	return true;
 }

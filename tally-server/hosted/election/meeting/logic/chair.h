@@ -26,7 +26,7 @@ enum { CHAIR_NAMES = 32 - CHAIR_NAME, CHAIR_YES_OR_NO = 1 << CHAIR_YES | 1 << CH
 /* The questions for the chair. The answers are CHAIR_YES and CHAIR_NO unless a comment names
  * others. `subject`, `number` and `name` are fields of struct chair_choices. */
 enum chair_question {
-	ASK_NO_QUORUM,      /* Vote although too few members are present? */
+	ASK_TOO_FEW,        /* Vote although there are too few for the quorum, or for secrecy? */
 	ASK_CLOSE_EARLY,    /* Close the vote although some members have not voted? */
 	ASK_CANCEL_UNUSED,  /* Cancel a vote in which nobody has voted? */
 	ASK_COUNT,          /* Voting has ended: count?  NO, if it is offered, cancels. */

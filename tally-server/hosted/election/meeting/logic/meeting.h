@@ -28,6 +28,7 @@
 #include "common/base/fault.h"
 #include "common/base/limits.h"
 #include "common/base/passphrase.h"
+#include "common/define/minimum.h"
 #include "common/define/plan.h"
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
@@ -48,7 +49,6 @@ enum { MEETING_TRUSTEES = HOST_NODES, MEETING_THRESHOLD = 2 };
 enum { MEETING_SUBJECT = 81 };   /* bytes of a short title */
 /* Bytes of an outcome in words, which can name every option with its votes. */
 enum { MEETING_OUTCOME_BYTES = MEETING_OPTIONS * (MEETING_NAME + 64) + 400 };
-enum { MEETING_VOTES_MIN = 3 };  /* fewer votes would reveal how people voted */
 enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEETING_LAPTOPS = 8 };
 #define MEETING_CARDS "cards.pdf"          /* a document: all voting cards; secret */
 #define MEETING_PROJECTOR "projector.html" /* a document: the projector's page on a laptop */
@@ -237,6 +237,8 @@ struct meeting {
 	unsigned int decimals;                       /* the decimal places of members' shares */
 	unsigned int reserves;                       /* cards that were taken from the reserve */
 	unsigned int proxies_max;                    /* for one holder; 0: no limit */
+	unsigned int stated_minimum;                 /* of ballots, for every vote; 0: the default */
+	unsigned int minimum;                        /* that of the latest round; 0: none has begun */
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
 	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
 	bool has_cards;                              /* the cards' file has been written */
@@ -278,7 +280,7 @@ struct meeting_options {
 	const char *agenda, *phones;                 /* NULL: not given */
 	const char *trustee_page;                    /* "": not given */
 	bool phone_trustees;                         /* trustees keep their keys on their phones */
-	uint64_t port;                               /* 0: not given */
+	uint64_t port, minimum;                      /* 0: not given */
 };
 extern struct meeting_options meeting_opt;
 

@@ -84,8 +84,9 @@ enum status meeting_read_members(struct meeting *h, struct findings *found, cons
 	h->members = 0;
 	if (st == ST_OK && (st = take_voters(h, &v)) != ST_OK)
 		(void)fault_set(fault, st, "A meeting can have at most %d members.", MEETING_MEMBERS);
-	else if (st == ST_OK && h->members < MEETING_VOTES_MIN)
-		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.", MEETING_VOTES_MIN);
+	else if (st == ST_OK && h->members < meeting_fewest_voters(h))
+		st = fault_set(fault, ST_RANGE, "This list has fewer than %d members.",
+		               (int)meeting_fewest_voters(h));
 	if (st == ST_OK)
 		proxies_find(&v, &v.found, meeting_enter_proxy, h);
 	*found = v.found;
@@ -216,6 +217,11 @@ struct meeting_attendance meeting_attendance(const struct meeting *h)
 unsigned int meeting_present_count(const struct meeting *h)
 {
 	return meeting_attendance(h).present;
+}
+
+unsigned int meeting_fewest_voters(const struct meeting *h)
+{
+	return h->stated_minimum > 0 ? h->stated_minimum : MINIMUM_SMALL;
 }
 
 uint64_t meeting_entitled_shares(const struct meeting *h)

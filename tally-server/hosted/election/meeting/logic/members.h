@@ -47,6 +47,8 @@ unsigned int meeting_count_unblocked(const struct meeting *h);
 struct meeting_attendance meeting_attendance(const struct meeting *h);
 /* How many valid cards have been handed out: the members who are present or represented. */
 unsigned int meeting_present_count(const struct meeting *h);
+/* With fewer members than this, no secret ballot can have a result. */
+unsigned int meeting_fewest_voters(const struct meeting *h);
 /* The shares of those entitled to vote and of those present, if every card is handed out. */
 uint64_t meeting_entitled_shares(const struct meeting *h);
 uint64_t meeting_present_shares(const struct meeting *h);

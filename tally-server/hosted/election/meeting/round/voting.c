@@ -68,9 +68,9 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->is_selected && q->state == MEETING_DONE)
 			meeting_restore_roll(h, q);
-	if (is_by_hand || meeting_count_unblocked(h) >= MEETING_VOTES_MIN)
+	if (is_by_hand || meeting_count_unblocked(h) >= meeting_fewest_voters(h))
 		return ST_OK;
-	return chair_refuse(fault, "At least %d members must vote.", MEETING_VOTES_MIN);
+	return chair_refuse(fault, "At least %d members must vote.", (int)meeting_fewest_voters(h));
 }
 
 /* --- attendance and opening ------------------------------------------------------------------- */
@@ -94,9 +94,28 @@ enum status meeting_check_attendance(const struct meeting *h, const struct meeti
 	return meeting_check_shares_known(q, meeting_attendance(h).uncollected, fault);
 }
 
-/* ST_AGAIN: too few are present, and the chair prefers to wait. */
-static enum status check_quorum(struct meeting *h, struct fault *fault)
+/* The default is lowered only for a vote that could otherwise be valid and have no result. */
+static unsigned int minimum_of_selection(const struct meeting *h)
 {
+	bool is_small = meeting_present_count(h) < MINIMUM_LEAST;
+
+	if (h->stated_minimum > 0)
+		return h->stated_minimum;
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->is_selected && meeting_quorum_ballots(h, q) > 0 &&
+		    meeting_quorum_ballots(h, q) < MINIMUM_LEAST)
+			is_small = true;
+	return is_small ? MINIMUM_SMALL : MINIMUM_LEAST;
+}
+
+/* Asks about a missing quorum and a lowered minimum together, so that one answer never covers a
+ * risk that was not shown. ST_AGAIN: the chair prefers to wait. */
+static enum status check_voters(struct meeting *h, struct fault *fault)
+{
+	const unsigned int minimum = minimum_of_selection(h);
+	/* The answer lasts until a vote has the default again. */
+	const bool is_lowered = h->stated_minimum == 0 && minimum < MINIMUM_LEAST &&
+	                        minimum != h->minimum;
 	bool has_quorum = true;
 	const struct meeting_question *lacks_shares = NULL;
 	enum status st;
@@ -112,10 +131,16 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 		has_quorum = false;
 		lacks_shares = q->quorum_rule.is_shares ? q : lacks_shares;
 	}
+	if (is_lowered)
+		chair_say(TALK_WAIT,
+		          "The attendance or the quorum is below %d. If you vote all the same, "
+		          "%d ballots are enough for a result, which can show how people voted.",
+		          MINIMUM_LEAST, MINIMUM_SMALL);
+	if ((is_lowered || !has_quorum) && (st = chair_confirm(ASK_TOO_FEW, fault)) != ST_OK)
+		return st;
+	h->minimum = minimum;
 	if (has_quorum)
 		return ST_OK;
-	if ((st = chair_confirm(ASK_NO_QUORUM, fault)) != ST_OK)
-		return st;
 	if (lacks_shares != NULL)
 		meeting_note(h, "A vote began without a quorum: only %s shares were present.",
 		             meeting_quorum_figure(FORMAT_BUFFER, h, lacks_shares,
@@ -128,7 +153,7 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 
 enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 {
-	enum status st = check_quorum(h, fault);
+	enum status st = check_voters(h, fault);
 
 	if (st != ST_OK)
 		return st;
@@ -283,14 +308,18 @@ enum status meeting_may_close(struct meeting *h, struct fault *fault)
 	char turnout[MEETING_TEXT];
 	enum status st;
 
-	if (count < MEETING_VOTES_MIN && h->is_hosted)
-		return chair_refuse(fault, "With fewer than %d votes there is no result, because it would "
+	if (count < h->minimum && h->is_hosted)
+		return chair_refuse(fault,
+		                    "With fewer than %d votes there is no result, because it would "
 		                    "show how people voted. Wait for more members, or stop without "
-		                    "counting.", MEETING_VOTES_MIN);
-	if (count < MEETING_VOTES_MIN)
-		return chair_refuse(fault, "With fewer than %d votes there is no result, because it would "
+		                    "counting.",
+		                    (int)h->minimum);
+	if (count < h->minimum)
+		return chair_refuse(fault,
+		                    "With fewer than %d votes there is no result, because it would "
 		                    "show how people voted. Wait for more members, or cancel the vote with "
-		                    "stop.", MEETING_VOTES_MIN);
+		                    "stop.",
+		                    (int)h->minimum);
 	if (meeting_check_turnout(h, count, fault) != ST_OK)
 		return ST_AGAIN;
 	meeting_describe_turnout(turnout, h, count);

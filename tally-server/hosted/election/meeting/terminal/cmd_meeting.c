@@ -84,6 +84,7 @@ static enum status begin(struct meeting *h, const char *home, struct fault *faul
 {
 	enum status st = ST_OK;
 
+	h->stated_minimum = h->is_rehearsal ? 0 : (unsigned int)meeting_opt.minimum;
 	if (h->is_rehearsal) {
 		talk_say(TALK_PLAIN, "REHEARSAL. Made-up members hold a meeting on this computer.");
 		meeting_fill_rehearsal(h);

@@ -24,7 +24,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MEMBERS_MIN = MEETING_VOTES_MIN, LABEL_MIN = 12 };
+enum { MEMBERS_MIN = MINIMUM_SMALL, LABEL_MIN = 12 };
 
 enum status meeting_ask_shares(const struct meeting *h, const char *name, uint32_t *shares)
 {

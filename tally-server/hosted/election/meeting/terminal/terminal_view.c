@@ -210,7 +210,7 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
                             const struct chair_choices *c)
 {
 	switch (id) {
-	case ASK_NO_QUORUM:
+	case ASK_TOO_FEW:
 		return ask_opt_in(answer, WORDS("To wait for more members, press Enter. To vote all the "
 		                                "same, type [anyway]"));
 	case ASK_CLOSE_EARLY:

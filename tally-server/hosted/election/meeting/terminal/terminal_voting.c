@@ -308,7 +308,7 @@ static enum status ask_selection(struct meeting_selection *s, struct meeting *h)
 static enum status ask_attendance(struct meeting *h, struct fault *fault)
 {
 	const unsigned int all = meeting_count_unblocked(h);   /* the cards valid in this vote */
-	const unsigned int most = all < MEETING_VOTES_MIN ? 0 : all - MEETING_VOTES_MIN;
+	const unsigned int fewest = meeting_fewest_voters(h), most = all < fewest ? 0 : all - fewest;
 	const unsigned int before = h->uncollected < most ? h->uncollected : most;
 	uint64_t left = before;
 	bool has_default = true;
@@ -331,7 +331,7 @@ static enum status ask_attendance(struct meeting *h, struct fault *fault)
 		if ((has_default && (line[0] == '\0' || meeting_is_yes(line))) ||
 		    number_decode(&left, line, strlen(line), most) == ST_OK)
 			return meeting_set_uncollected(h, (unsigned int)left, fault);
-		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", MEETING_VOTES_MIN);
+		talk_say(TALK_PLAIN, "Type a number. At least %d members must vote.", (int)fewest);
 	}
 }
 
@@ -439,7 +439,7 @@ static enum status prepare_hands(struct meeting *h, const struct meeting_questio
 	    !meeting_quorum_warning(warning, h, q))
 		return st;
 	chair_say(TALK_WAIT, "%s", warning);
-	return chair_confirm(ASK_NO_QUORUM, fault);
+	return chair_confirm(ASK_TOO_FEW, fault);
 }
 
 enum status meeting_count_hands(struct meeting *h, const char *on, struct fault *fault)

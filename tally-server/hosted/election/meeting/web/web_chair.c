@@ -451,7 +451,7 @@ static enum status ask(unsigned int *answer, enum chair_question id,
 {
 	*answer = CHAIR_YES;
 	switch (id) {
-	case ASK_NO_QUORUM:
+	case ASK_TOO_FEW:
 	case ASK_CLOSE_EARLY:
 	case ASK_NAMESAKE:
 		current->needs_confirmation = !json_is_true(json_object_get(current->order, "confirmed"));

@@ -25,22 +25,24 @@
 json_t *web_draft_settings(json_t *given, const char *language)
 {
 	const char *title = "", *place = "", *chair = "", *zone = "UTC", *holder = NULL;
-	int sends_links = 1, checks = 0, rules = 0;
+	int sends_links = 1, checks = 0, rules = 0, minimum = MINIMUM_LEAST;
 
-	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b, s?i, s?i !}", "title", &title,
+	if (json_unpack(given, "{s?s, s?s, s?s, s?s, s?s, s?s, s?b, s?i, s?i, s?i !}", "title", &title,
 	                "place", &place, "chair", &chair, "language", &language, "zone", &zone,
 	                "holder", &holder, "sends_links", &sends_links, "list_checks", &checks,
-	                "counting_rules", &rules) != 0 ||
-	    checks < 0 || checks > 2 || rules < 0 || rules > MANIFEST_FORMAT_NEWEST ||
-	    strlen(language) != 2 || !words_has(language) || !zone_is_known(zone) ||
+	                "counting_rules", &rules, "minimum", &minimum) != 0 ||
+	    minimum < MINIMUM_SMALL || minimum > MEETING_MEMBERS || checks < 0 || checks > 2 ||
+	    rules < 0 || rules > MANIFEST_FORMAT_NEWEST || strlen(language) != 2 ||
+	    !words_has(language) || !zone_is_known(zone) ||
 	    (holder != NULL && strcmp(holder, "server") != 0 && strcmp(holder, "phones") != 0) ||
 	    strlen(title) > LIMIT_TEXT_BYTES || strlen(place) > LIMIT_TEXT_BYTES ||
 	    strlen(chair) > LIMIT_TEXT_BYTES)
 		return NULL;
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s*, s:b, s:O*}", "title", title, "place",
+	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s*, s:b, s:O*, s:O*}", "title", title, "place",
 	                 place, "chair", chair, "language", language, "zone", zone, "holder", holder,
 	                 "sends_links", sends_links, "list_checks",
-	                 json_object_get(given, "list_checks"));
+	                 json_object_get(given, "list_checks"), "minimum",
+	                 json_object_get(given, "minimum"));
 }
 
 /* --- loading --------------------------------------------------------------------------------- */
@@ -101,9 +103,9 @@ static void take_members(struct web_draft *d, struct meeting *h)
 	else if (list.count > MEETING_MEMBERS)
 		(void)snprintf(what, sizeof(what), talk_word("A meeting can have at most %d members."),
 		               MEETING_MEMBERS);
-	else if (list.count < MEETING_VOTES_MIN)
+	else if (list.count < meeting_fewest_voters(h))
 		(void)snprintf(what, sizeof(what), talk_word("This list has fewer than %d members."),
-		               MEETING_VOTES_MIN);
+		               (int)meeting_fewest_voters(h));
 	if (what[0] != '\0')
 		add_problem(d, "no-members", "/members", what);
 	members_free(&list);
@@ -152,6 +154,8 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	if (st != ST_OK && st != ST_NOT_FOUND)
 		return st;
 	h->is_hosted = true;
+	h->stated_minimum = api_number(settings, "minimum");
+	h->minimum = 0;
 	h->has_phone_trustees = api_is(settings, "holder", "phones");
 	if (json_text(settings, "title")[0] == '\0')
 		add_problem(d, "missing", "/title", talk_word("Give the meeting a name."));

@@ -66,7 +66,7 @@ function openAction(chair: Chair, q: Question): Action {
     show((p) => (
       <ConfirmDialog
         {...p}
-        title={say("Vote without a quorum?")}
+        title={say("Vote with so few members?")}
         text={text}
         action={say("Open the vote anyway")}
         order={order}
