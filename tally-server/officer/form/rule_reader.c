@@ -88,13 +88,23 @@ static bool may_be_share(const struct rule_term *t, const struct rule_term *from
 	       (t - 1 == from || t[-2].kind != TERM_REFERENCE);
 }
 
-/* A remark has words of its own, and none that could change who wins.  "Of" begins a base. */
+/* Is it a label in a citation, such as "7.2.1", "IV" or "b"? */
+static bool is_label(const struct rule_term *t)
+{
+	return t->len == 1 || strspn(t->text, "IVXL.0123456789") >= t->len;
+}
+
+/* A remark cites a rule or names the vote.  It has no word that could change who wins, as any
+ * unknown one could: "(excluding the board)".  "Of" begins a base. */
 static bool is_remark(const struct rule_term *from, const struct rule_term *to)
 {
 	bool has_own_words = to - from == 1 && from->kind == TERM_NUMBER && from->value > LIMIT_OPTIONS;
 
 	for (const struct rule_term *t = from; t < to; t++) {
-		if (t->kind >= TERM_CONDITION || may_be_share(t, from, to))
+		const bool is_numbered = t + 1 < to && t[1].kind == TERM_NUMBER; /* "resolution 3" */
+
+		if (t->kind >= TERM_CONDITION || may_be_share(t, from, to) ||
+		    (t->kind == TERM_UNKNOWN && !is_label(t) && !is_numbered))
 			return false;
 		has_own_words |= t->kind == TERM_UNKNOWN || t->kind == TERM_REFERENCE ||
 		                 t->kind == TERM_FAVOUR || t->kind == TERM_RESOLUTION;

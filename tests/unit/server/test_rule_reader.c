@@ -200,7 +200,7 @@ static void a_remark_is_returned(void **state)
 		{ "two thirds [§ 12 Abs. 3 der Satzung]", "[§ 12 Abs. 3 der Satzung]" },
 		{ "deux tiers, voir article 7.2.1", "voir article 7.2.1" },
 		{ "2/3 under article 12(3)", "under article 12 (3)" },
-		{ "dos tercios (como el año pasado)", "(como el año pasado)" },
+		{ "dos tercios (artículo IV b de los estatutos)", "(artículo IV b de los estatutos)" },
 		{ "zwei Drittel (Ja/Nein)", "(Ja/Nein)" },
 		{ "two thirds (special resolution)", "(special resolution)" },
 		{ "two thirds (resolution 3/2019)", "(resolution 3/2019)" },
@@ -210,6 +210,9 @@ static void a_remark_is_returned(void **state)
 		assert_string_equal(meaning(CASES[i][0]), "2/3");
 		assert_string_equal(rule.remark, CASES[i][1]);
 	}
+	assert_string_equal(meaning("majority (two thirds for bylaw changes)"), "refused");
+	assert_string_equal(meaning("2/3 (excluding the board)"), "refused");
+	assert_string_equal(meaning("majority (chair has a casting vote)"), "refused");
 }
 
 static void a_number_in_words_is_not_cut_short(void **state)
