@@ -2088,7 +2088,7 @@ components:
         of: {type: string, enum: [votes, ballots, present, members]}
         quorum: {type: integer, minimum: 0, maximum: 2000}
         tie: {type: string, enum: [run-off, lot]}
-        count: {type: string, enum: [heads, shares, both]}
+        count: {type: string, enum: [heads, shares, both], description: Required if the list has shares.}
         is_ranked: {type: boolean}
         method:
           type: string
@@ -2298,7 +2298,7 @@ components:
         | `change` | `question`, `item` | changes a waiting question |
         | `drop` | `question` | takes it off the agenda |
         | `swap` | `question`, `with` | exchanges two waiting questions |
-        | `start` | `started_before`, `without_backup` | fixes the member list, makes the cards, and mails the links |
+        | `start` | `started_before`, `without_backup` | fixes the member list, makes the cards, and mails the links; needs `confirmed` if no question uses the list's shares |
         | `begin` | | records that the meeting has begun |
         | `present`, `absent` | `members`, `is_partial` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on. Unless `is_partial`, `absent` states that all others are here, also with no `members` |
         | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |

@@ -340,6 +340,10 @@ static enum status end_question(struct parser *p, struct fault *fault)
 	    (q->needed = rule_needed(&share, &p->rule)) != NEEDED_OTHER)
 		q->majority = (struct meeting_quorum){ .amount = "" };
 	q->draws_lots = p->rule.value[RULE_PART_TIE] != 0;
+	/* A draft is asked once, at its start. */
+	if (p->h->has_cards && p->setting[COUNT] == NULL &&
+	    meeting_check_unsaid_count(p->h, q, fault) != ST_OK)
+		return ST_AGAIN;
 	return meeting_check_question(p->h, q, fault);
 }
 

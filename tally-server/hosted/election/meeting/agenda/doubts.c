@@ -5,6 +5,7 @@
 
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
+#include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 
 #include <string.h>
@@ -43,6 +44,17 @@ bool meeting_confirm_text(struct meeting_question *q, const char *text)
 		texts |= strcmp(text, q->name[i]) == 0 ? 2U << i : 0;
 	q->rules.as_written |= texts;
 	return texts != 0;
+}
+
+enum status meeting_check_unsaid_count(const struct meeting *h, const struct meeting_question *q,
+                                       struct fault *fault)
+{
+	if (!meeting_has_shares(h) || q->ranked != NULL || q->count_by != MEETING_HEADS)
+		return ST_OK;
+	return chair_refuse(fault,
+	                    "The members have different shares. Say how \"%s\" is counted, with "
+	                    "\"count: shares\" or \"count: heads\".",
+	                    q->text);
 }
 
 enum status meeting_check_doubts(const struct meeting_question *q, struct fault *fault)

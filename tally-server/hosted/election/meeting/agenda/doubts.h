@@ -15,5 +15,9 @@ bool meeting_next_doubt(struct ballot_doubt *d, const struct meeting_question *q
 bool meeting_confirm_text(struct meeting_question *q, const char *text);
 /* Refuses a question with an open doubt. */
 MUST_USE enum status meeting_check_doubts(const struct meeting_question *q, struct fault *fault);
+/* For a question that does not say how it is counted: refuses it if the members have shares. */
+MUST_USE enum status meeting_check_unsaid_count(const struct meeting *h,
+                                                const struct meeting_question *q,
+                                                struct fault *fault);
 
 #endif

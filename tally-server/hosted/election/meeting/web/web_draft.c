@@ -210,13 +210,28 @@ static enum status start(struct web_draft *d, struct fault *fault)
 	return st;
 }
 
+/* Would the agenda ignore the list's shares?  It may have been written before there was a list. */
+static bool ignores_shares(const struct meeting *h)
+{
+	bool could_use = false;
+
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
+		if (q->count_by != MEETING_HEADS)
+			return false;
+		could_use = could_use || q->ranked == NULL;
+	}
+	return could_use && meeting_has_shares(h);
+}
+
 void web_draft_order(struct web_draft *d, struct envelope *response, json_t *order)
 {
 	const json_t *problem = json_array_get(d->problems, 0);
+	const bool is_confirmed = json_is_true(json_object_get(order, "confirmed"));
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
-	if (api_is(order, "order", "start")) { /* the supervisor has taken these answers */
+	if (api_is(order, "order", "start")) { /* the supervisor has taken the last two answers */
+		(void)json_object_del(order, "confirmed");
 		(void)json_object_del(order, "started_before");
 		(void)json_object_del(order, "without_backup");
 	}
@@ -230,6 +245,11 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 		                      json_text(problem, "what"),
 		                      json_string_value(json_object_get(problem, "next")),
 		                      json_text(problem, "field"));
+	} else if (ignores_shares(d->chair.h) && !is_confirmed) {
+		(void)envelope_refuse(response, 409, "confirm",
+		                      talk_word("The members have different shares. Check how these "
+		                                "questions count."),
+		                      NULL, "/agenda");
 	} else if ((st = start(d, &fault)) == ST_OK) {
 		(void)envelope_reply(response, 202, json_pack("{s:s}", "what", ""));
 	}

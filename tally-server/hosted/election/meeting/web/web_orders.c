@@ -19,6 +19,7 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
+#include "tally-server/hosted/election/meeting/agenda/doubts.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
@@ -98,13 +99,24 @@ static enum status check_name(const char *name, struct fault *fault)
 
 /* --- the agenda ------------------------------------------------------------------------------ */
 
+static enum status read_item(struct meeting_question *q, const struct web_chair *c,
+                             struct fault *fault)
+{
+	json_t *item = json_object_get(c->order, "item");
+	const enum status st = web_item_read(q, item, fault);
+
+	return st != ST_OK || json_object_get(item, "count") != NULL ?
+	           st :
+	           meeting_check_unsaid_count(c->h, q, fault);
+}
+
 static enum status add(struct web_chair *c, struct fault *fault)
 {
 	static struct meeting_question q;
 	enum status st;
 
 	q = (struct meeting_question){ .state = MEETING_READY };
-	if ((st = web_item_read(&q, json_object_get(c->order, "item"), fault)) == ST_OK &&
+	if ((st = read_item(&q, c, fault)) == ST_OK &&
 	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK)
 		meeting_warn_about(c->h, &q);
 	return st;
@@ -129,7 +141,7 @@ static enum status change(struct web_chair *c, struct fault *fault)
 	if (q == NULL || q->state != MEETING_READY)
 		return q == NULL ? ST_FORMAT : refuse_outdated(fault);
 	changed = *q;
-	if ((st = web_item_read(&changed, json_object_get(c->order, "item"), fault)) == ST_OK &&
+	if ((st = read_item(&changed, c, fault)) == ST_OK &&
 	    (st = meeting_change_question(c->h, q, &changed, fault)) == ST_OK)
 		meeting_warn_about(c->h, q);
 	return st;

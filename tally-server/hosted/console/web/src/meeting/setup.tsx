@@ -2,7 +2,17 @@
 import { useEffect, useState } from "preact/hooks";
 import { ChangeDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
-import { Choice, focusField, Group, Problems, Select, Text, Tick, useField } from "../fields.tsx";
+import {
+  Choice,
+  focusField,
+  Group,
+  Pick,
+  Problems,
+  Select,
+  Text,
+  Tick,
+  useField,
+} from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
@@ -127,13 +137,13 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
 
 function StartDialog(p: DialogOf) {
   const { draft, members = 0, origin, meeting } = p.store.election;
-  const [usesShares, setUsesShares] = useState(false);
+  const [by, setBy] = useState<"shares" | "heads" | null>(null);
   const [questions, start] = useStartQuestions(p.store.election.problems);
   const unweighted = meeting.agenda.filter((q) => meeting.has_shares && q.count === "heads");
-  const switched = unweighted.filter((q) => usesShares && suitsShares(q));
+  const switched = unweighted.filter((q) => by === "shares" && suitsShares(q));
   const send = async (revision: number): Promise<void> => {
     const edits = switched.map((q) => ({ order: "change", question: q.number, item: byShares(q) }));
-    for (const [i, order] of [...edits, start].entries())
+    for (const [i, order] of [...edits, { ...start, confirmed: true }].entries())
       await give(p.store, order, i === 0 ? revision : undefined);
   };
   return (
@@ -158,7 +168,18 @@ function StartDialog(p: DialogOf) {
             </p>
           ))}
           {unweighted.some(suitsShares) && (
-            <Tick at="/all" label={say("Count by shares")} isOn={usesShares} set={setUsesShares} />
+            <div tabIndex={-1} data-refused={by ? undefined : ""}>
+              <Pick
+                at="/all"
+                label={say("How are the votes counted?")}
+                value={by}
+                set={setBy}
+                choices={[
+                  ["shares", say("By shares")],
+                  ["heads", say("One vote for each member")],
+                ]}
+              />
+            </div>
           )}
         </Inset>
       )}
