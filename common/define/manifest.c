@@ -316,9 +316,8 @@ const char *manifest_warning_text(enum manifest_warning w)
 		return WORDS("A Belenios election publishes every count: if only one person votes, the "
 		             "result reveals their vote.");
 	case WARNING_BATCH_MIN:
-		return WORDS("Ballots are published as they arrive, whatever batch_min is, so anybody "
-		             "watching a kiosk can usually tell whose ballot is whose. The choices stay "
-		             "encrypted.");
+		return WORDS("Ballots are published as they arrive, so anybody watching a kiosk can "
+		             "usually tell whose ballot is whose. The choices stay encrypted.");
 	case WARNING_REHEARSAL:
 		return WORDS("This is marked as a rehearsal and must not be used for a real election.");
 	case WARNING_UNIT_UNUSED:

@@ -8,6 +8,7 @@
 #include "common/desk/talk.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cmd_new.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdio.h>
@@ -99,13 +100,17 @@ static enum status gather(struct form *f, struct fault *fault)
 
 static enum status write_definition(struct form *f, struct fault *fault)
 {
+	struct manifest *m = NULL;
 	char *text;
 	size_t len;
 	enum status st;
 
 	form_complete(f);
 	form_note_seats(f);
-	if ((st = form_try(f, fault)) != ST_OK)
+	if ((st = form_compile(&m, f, fault)) == ST_OK)
+		st = ballot_doubts_check_minimum(m, 0, fault);
+	manifest_free(m);
+	if (st != ST_OK)
 		return st;
 	if ((st = plan_write(&text, &len, &f->plan)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");

@@ -3,6 +3,8 @@
  */
 #include "tally-server/officer/form/ballot_doubts.h"
 
+#include "common/count/outcome.h"
+#include "common/define/minimum.h"
 #include "common/define/names.h"
 #include "tally-server/officer/form/form_slate.h"
 #include "tally-server/officer/form/lookalikes.h"
@@ -95,6 +97,29 @@ bool ballot_doubts_confirm(struct plan_contest *c, const char *text)
 			is_found = true;
 		}
 	return is_found;
+}
+
+enum status ballot_doubts_check_minimum(const struct manifest *m, uint64_t members,
+                                        struct fault *fault)
+{
+	/* With districts, the minimum also says which of them are counted together. */
+	if (m->publish_min <= MINIMUM_LEAST || m->units_len > 1)
+		return ST_OK;
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+		const uint64_t quorum = outcome_quorum(c->outcome.quorum, c->outcome.quorum_share, members);
+
+		if (quorum == 0 || quorum >= m->publish_min || c->publish_small ||
+		    (members == 0 && c->outcome.quorum == 0))
+			continue;
+		(void)fault_set(fault, ST_FORMAT,
+		                "the minimum of %u votes is above the quorum of \"%.80s\", "
+		                "so a valid vote could end without a result",
+		                m->publish_min, c->title.in[0]);
+		fault_next(fault, "Lower the fewest votes for which a result is published, or remove that "
+		                  "setting.");
+		return ST_FORMAT;
+	}
+	return ST_OK;
 }
 
 /* --- definitions ------------------------------------------------------------------------------ */

@@ -32,6 +32,10 @@ bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c);
 /* Records that the title or name with this text is meant as written.  Returns false if the contest
  * has none.  Another text in its place is in doubt again. */
 bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
+/* Refuses a minimum of ballots that could withhold a quorate result.  `members` is 0 while the list
+ * is unknown. */
+MUST_USE enum status ballot_doubts_check_minimum(const struct manifest *m, uint64_t members,
+                                                 struct fault *fault);
 /* Records, for the definition, that the contest's names may also win other posts. */
 void ballot_doubts_confirm_namesakes(struct plan *p, struct plan_contest *c);
 

@@ -555,11 +555,9 @@ static enum status ask_finish(struct form *f, unsigned int how)
 		talk_say(TALK_PLAIN, "Please type a number from 0 to %d.", FINISH_MAX);
 		minutes = DEFAULT_FINISH_MINUTES;
 	}
-	if (st != ST_OK)
-		return st;
-	f->plan.finish_minutes = (uint32_t)minutes;
-	f->plan.has_finish = true;
-	return ST_OK;
+	f->plan.finish_minutes = st == ST_OK ? (uint32_t)minutes : f->plan.finish_minutes;
+	f->plan.has_finish |= st == ST_OK;
+	return st;
 }
 
 static enum status ask_minimum(struct form *f)

@@ -15,6 +15,7 @@
 #include "common/prompt/saved_answers.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_slate.h"
 
@@ -529,7 +530,8 @@ enum status form_confirm(struct form *f, bool *is_right)
 	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN && (st = settle(f, entered)) == ST_OK;) {
 		struct manifest *m = NULL;
 
-		is_valid = f->found.mistakes == 0 && form_compile(&m, f, &fault) == ST_OK;
+		is_valid = f->found.mistakes == 0 && form_compile(&m, f, &fault) == ST_OK &&
+		           ballot_doubts_check_minimum(m, 0, &fault) == ST_OK;
 		is_future = say_all(&l, f, m);
 		manifest_free(m);
 		say_findings(&f->found, entered->notes);

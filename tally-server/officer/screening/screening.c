@@ -48,6 +48,8 @@ static const char NON_VOTERS[] =
 	"| moved out | moved away |verzogen|ausgezogen|weggezogen|demenag"
 	"| frozen | on hold | withdrawn | deactivated | disabled | unfinancial | emerit| donor "
 	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente ";
+/* Kinds of member to whom many bylaws give no vote. */
+static const char LESSER_MEMBERS[] = " associate | affiliate |fordermitglied| membre associe ";
 static const char NEGATIONS[] =
 	" non | not | no longer | ex | past | previous | nicht| kein| geen ";
 /* If some values of a column say that a person is a member, the others may mean the opposite. */
@@ -336,7 +338,8 @@ static bool is_doubtful_status(const char *text, const struct status_column *c)
 	if (c->sample.other == 0 && c->sample.yes > 0)
 		return heading_answer(text) != HEADING_ANSWER_YES;
 	if (is_non_voter(text) ||
-	    (c->all.count > 1 && (has_phrase(text, NEGATIONS) || mentions_end(text))))
+	    (c->all.count > 1 &&
+	     (has_phrase(text, NEGATIONS) || has_phrase(text, LESSER_MEMBERS) || mentions_end(text))))
 		return true;
 	if (is_about_members(&c->sample))
 		return !has_phrase(text, MEMBERS) && !has_phrase(text, OFFICERS);

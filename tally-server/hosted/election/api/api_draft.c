@@ -31,6 +31,7 @@
 #include "tally-server/hosted/election/online/service/test_ballot.h"
 #include "tally-server/hosted/election/online/setup/unprintable.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -241,6 +242,17 @@ void api_draft_answer(struct api *a)
 
 /* --- what follows from the draft -------------------------------------------------------------- */
 
+/* How many trustees get their invitation in this mailbox. */
+static unsigned int count_in_mailbox(const struct online *o, const char *mailbox)
+{
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		count += answer_trustee(o, i, name, address) && mail_is_same_mailbox(address, mailbox);
+	return count;
+}
+
 static void warn_of_ballot(struct api *a, const struct manifest *m)
 {
 	const uint64_t members = dir_number(&a->o->dir.work, STATE_LISTED);
@@ -261,7 +273,8 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		if (is_candidate)
 			api_add_problem(a, "candidate", FORMAT("/key/people/%u/name", i), false, &fault);
 		if (mail_trustee_is_alias(&fault, a->o, i, envelope_text(&a->request, "organiser")))
-			api_add_problem(a, "alias", FORMAT("/key/people/%u/address", i), false, &fault);
+			api_add_problem(a, "alias", FORMAT("/key/people/%u/address", i),
+			                count_in_mailbox(a->o, address) >= online_threshold(a->o), &fault);
 	}
 	(void)fault_set(&fault, ST_FORMAT, "a result of only one or two ballots shows how those "
 	                "members voted");
@@ -273,6 +286,8 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 	fault_next(&fault, "State the fewest votes to publish (in the API, \"minimum\"). With fewer "
 	           "votes there is no result, even if the quorum is met.");
 	if (api_number(a->draft, "minimum") == 0 && m->publish_min < MINIMUM_LEAST)
+		api_add_problem(a, "minimum", "/minimum", true, &fault);
+	if (ballot_doubts_check_minimum(m, members, &fault) != ST_OK)
 		api_add_problem(a, "minimum", "/minimum", true, &fault);
 	if (unprintable_in_ballot(&fault, a->o, m))
 		api_add_problem(a, "font", "/questions", false, &fault);

@@ -48,7 +48,7 @@ static void check_address(struct api *a, const char *typed)
 	           mail_is_same_mailbox(address, envelope_text(&a->request, "organiser"))) {
 		(void)fault_set(&fault, ST_FORMAT, "the scrutineer has the organiser's mailbox");
 		fault_next(&fault, "Name somebody independent, with a mail account of their own.");
-		api_add_problem(a, "alias", FIELD, false, &fault);
+		api_add_problem(a, "alias", FIELD, true, &fault);
 	}
 }
 
