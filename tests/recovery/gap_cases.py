@@ -856,20 +856,6 @@ def nor_a_rollback_of_the_whole_disk():
     an_answer_about_a_backup_does_not_cover_the_time_before_it(is_whole=True)
 
 
-def a_restore_mails_its_question():
-    with server_with_second_disk() as s:
-        e = opened(s)
-        s.lose()
-        restore(s, s.path("offsite"))
-        wait_open(s.start(), e)
-        vote(s, e, LATE)
-        mail = words(wait_mail(s, "operator@", RESTORED))
-        say_none_did(s, re.search(r"approve (\w{12}) --ballots-taken=no", mail)[1])
-        count(s, e)
-        expect(is_warned(s, e), False, "the warning")
-        verify_result(e, list(ALL.values()))
-
-
 def a_late_answer_takes_the_warning_off():
     with OperatedServer() as s:
         e = opened(s)

@@ -150,14 +150,10 @@ void gaps_read(struct gaps *out, const struct dir *work)
 			add_absence(out, work, &p.span[i - 1], &p.span[i]);
 	for (size_t i = 0; out->count > 0 && (entry = restore_log_get(work, i)).unix_s != 0; i++)
 		mark_announced(out, &entry);
-	for (struct gap *gap = out->at; gap < out->at + out->count; gap++) {
-		if (!gap->is_open || gap->absence.stage != PRESENCE_VOTING)
-			continue;
-		gap->holds_count = gap->order == GAP_HOLD_COUNT ||
-		                   (gap->order == GAP_NO_ORDER && !gap->is_announced);
-		gap->is_mailed = gap->order == GAP_NO_ORDER &&
-		                 (!gap->is_announced || gap->answer == GAP_UNKNOWN);
-	}
+	for (struct gap *gap = out->at; gap < out->at + out->count; gap++)
+		gap->holds_count = gap->is_open && gap->absence.stage == PRESENCE_VOTING &&
+		                   (gap->order == GAP_HOLD_COUNT ||
+		                    (gap->order == GAP_NO_ORDER && !gap->is_announced));
 }
 
 const struct gap *gaps_find(const struct gaps *g, const char *id)

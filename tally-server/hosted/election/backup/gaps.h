@@ -24,8 +24,7 @@ struct gap {
 	enum gap_order order;
 	bool is_open;
 	bool is_announced; /* members are told of a restore that may have lost its ballots */
-	bool holds_count;  /* the count waits */
-	bool is_mailed;    /* to the operator, until they reply */
+	bool holds_count;  /* the operator is asked, and the count waits */
 };
 
 struct gaps {

@@ -311,6 +311,11 @@ static void mail_question(const struct settings *s, uint64_t id, const struct au
 	(void)!dir_put(&s->home, NULL, told.text, "%llu", told_min);
 }
 
+static bool is_mailed(const struct gap *gap)
+{
+	return gap->holds_count && gap->order != GAP_HOLD_COUNT;
+}
+
 static void mail_gaps(const struct settings *s, uint64_t id, bool is_waiting)
 {
 	struct auto_question q;
@@ -318,7 +323,7 @@ static void mail_gaps(const struct settings *s, uint64_t id, bool is_waiting)
 
 	gap_question_read(&g, &s->home, id);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (gap->is_mailed) {
+		if (is_mailed(gap)) {
 			gap_question_describe(&q, &s->home, id, gap);
 			mail_question(s, id, &q, is_waiting);
 		}
@@ -353,7 +358,7 @@ bool count_hold_is_due(const struct dir *home, uint64_t id)
 
 	gap_question_read(&g, home, id);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (gap->is_mailed && !file_is_there(told_path(home, id, gap->absence.id, is_waiting).text))
+		if (is_mailed(gap) && !file_is_there(told_path(home, id, gap->absence.id, is_waiting).text))
 			return true;
 	add_evidence(&e, &hosted, &g);
 	return is_waiting && (!dir_has(&hosted, COUNT_GUARD_WAITING) ||

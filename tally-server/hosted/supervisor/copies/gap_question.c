@@ -27,7 +27,7 @@ void gap_question_read(struct gaps *out, const struct dir *home, uint64_t id)
 	    (!is_over || dir_has(&dir.home, API_RESULT)))
 		gaps_read(out, &dir.work);
 	for (size_t i = 0; is_over && i < out->count; i++)
-		out->at[i].holds_count = out->at[i].is_mailed = false;
+		out->at[i].holds_count = false;
 	json_decref(view);
 }
 
@@ -63,8 +63,6 @@ static const char *consequence(const struct dir *home, uint64_t id, const struct
 		                 "have been lost.");
 	if (gap->order == GAP_HOLD_COUNT)
 		return talk_word("You have refused the count. To allow it without an answer, add --yes.");
-	if (gap->is_announced)
-		return talk_word("While that is unknown, its result says that ballots may be missing.");
 	return talk_word("Without a no, the result says that ballots may be missing. The count "
 	                 "first waits for a day, and until any backups can be reached. To "
 	                 "skip that wait, add --yes.");
