@@ -78,13 +78,10 @@ static const char *share_of(char out[static SHARE_BYTES], const struct outcome_r
 		[BASE_CARDS] = WORDS("of the voting cards handed out"),
 		[BASE_ROLL] = WORDS("of all eligible voters"),
 	};
-	const struct quorum_share s = rule->needed_share;
-	const int len = rule->needed != NEEDED_OTHER ?
-	                    snprintf(out, SHARE_BYTES, "%s", words_in(tag, SHARE[rule->needed])) :
-	                    snprintf(out, SHARE_BYTES,
-	                             s.is_more_than ? words_in(tag, "more than %u/%u") :
-	                                              words_in(tag, "at least %u/%u"),
-	                             s.numerator, s.denominator);
+	char other[RULE_WORDS_TEXT];
+	const int len = snprintf(out, SHARE_BYTES, "%s",
+	                         rule->needed != NEEDED_OTHER ? words_in(tag, SHARE[rule->needed]) :
+	                                                        rule_majority(other, rule, tag));
 
 	(void)snprintf(out + len, SHARE_BYTES - (size_t)len, " %s", words_in(tag, OF[rule->base]));
 	return out;

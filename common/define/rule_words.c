@@ -37,6 +37,8 @@ const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome
 	out[0] = '\0';
 	if (rule->needed != NEEDED_OTHER)
 		say(out, "%s", words_in(language, RULE_NEEDED_WORDS[rule->needed]));
+	else if (rule_is_unanimous(s))
+		say(out, "100\u00a0%%");
 	else
 		say(out,
 		    s.is_more_than ? words_in(language, "more than %u/%u") :
@@ -94,6 +96,11 @@ const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	if (out[0] != '\0' && c->outcome.seats > 1)
 		say(out, words_in(language, "Seats: %u."), (unsigned int)c->outcome.seats);
 	return out;
+}
+
+bool rule_is_unanimous(struct quorum_share s)
+{
+	return s.numerator == s.denominator && s.denominator > 0;
 }
 
 bool rule_is_over_half(struct quorum_share s)

@@ -17,6 +17,8 @@ const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome
                           const char *language);
 /* Reduces a share: forms store 25% as 250/1000. */
 struct quorum_share rule_lowest_terms(struct quorum_share s);
+/* Is the share the whole? It is then called "100 %". */
+bool rule_is_unanimous(struct quorum_share s);
 /* Can only one answer reach this share of the votes? */
 bool rule_is_over_half(struct quorum_share s);
 /* Does a winner need a majority that two answers cannot both have? */

@@ -115,9 +115,11 @@ function majority({ contest: { outcome, title } }: Question): string[] {
   const share =
     typeof n === "string"
       ? names[n]
-      : n.isMoreThan
-        ? say("more than %u/%u", n.numerator, n.denominator)
-        : say("at least %u/%u", n.numerator, n.denominator);
+      : n.numerator === n.denominator
+        ? "100\u00a0%"
+        : n.isMoreThan
+          ? say("more than %u/%u", n.numerator, n.denominator)
+          : say("at least %u/%u", n.numerator, n.denominator);
   const base = {
     votes: say("of the votes cast"),
     ballots: say("of all ballots, including blank ones"),

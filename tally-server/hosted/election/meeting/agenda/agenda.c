@@ -54,9 +54,11 @@ const char *meeting_majority_text(const struct meeting_question *q)
 	const struct outcome_rule r = meeting_majority_rule(q);
 	const struct quorum_share s = r.needed_share;
 	const char *bound = s.is_more_than ? talk_word("more than %s") : talk_word("at least %s");
+	char share[RULE_WORDS_TEXT];
 	const char *rule = FORMAT("%s %s",
-	                          r.needed == NEEDED_OTHER ? FORMAT(bound, q->majority.amount) :
-	                                                     talk_word(RULE_NEEDED_WORDS[r.needed]),
+	                          r.needed == NEEDED_OTHER && !rule_is_unanimous(s) ?
+	                              FORMAT(bound, q->majority.amount) :
+	                              rule_majority(share, &r, words_user_language()),
 	                          talk_word(bases[q->base]));
 
 	if (meeting_named_method(q) != NULL)

@@ -60,7 +60,8 @@ static void record_tie(struct meeting *h, const struct meeting_question *q, uint
 		return;
 	meeting_join_names(names, q, tied);
 	(void)snprintf(text, sizeof(text), talk_word("Tied: %s."), names);
-	meeting_record_detail(h, q, text);
+	if (strstr(q->outcome, text) == NULL) /* a lot has settled it */
+		meeting_record_detail(h, q, text);
 }
 
 /* Marks the question as decided, and records its result. q->outcome, the outcome's text, must be
@@ -275,9 +276,20 @@ static void append_open_seats(char *out, const struct meeting_question *q, unsig
 		               q->seats - elected);
 }
 
+static uint32_t tied_in_outcome(const struct meeting_question *q, const struct outcome *o)
+{
+	uint32_t tied = 0;
+
+	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
+		tied |= (uint32_t)o->is_tied[i] << i;
+	return tied;
+}
+
 static void format_elected(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const struct meeting_figures *w = &c->way[0];
+	const uint32_t tied = c->outcome.elected < q->seats ? tied_in_outcome(q, &c->outcome) : 0;
+	char names[MEETING_OUTCOME_BYTES];
 	size_t len = 0;
 
 	for (unsigned int i = 0; i < q->names; i++)
@@ -289,6 +301,11 @@ static void format_elected(char *out, const struct meeting_question *q, const st
 	(void)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s", len > 0 ? " " : "",
 	               verdict_words(q, len == 0 ? 0 : c->outcome.elected));
 	append_open_seats(out, q, c->outcome.elected);
+	if (tied == 0)
+		return;
+	meeting_join_names(names, q, tied);
+	bounded_append(out, MEETING_OUTCOME_BYTES, out[strlen(out) - 1] == '.' ? " " : ". ",
+	               talk_word("Tied: %s."), names);
 }
 
 static void format_outcome(const struct meeting *h, struct meeting_question *q,
@@ -555,15 +572,6 @@ static enum status conclude_by_rules(struct meeting *h, struct meeting_question 
 }
 
 /* --- a lot ----------------------------------------------------------------------------------- */
-
-static uint32_t tied_in_outcome(const struct meeting_question *q, const struct outcome *o)
-{
-	uint32_t tied = 0;
-
-	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
-		tied |= (uint32_t)o->is_tied[i] << i;
-	return tied;
-}
 
 /* Fills the open seats by lot among those who are tied. */
 static enum status draw_lot(const struct meeting *h, const struct meeting_question *q,
