@@ -10,17 +10,30 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { GAPS = STATED_COUNTS, THINGS, DIGITS_MAX = 9 };
+enum { GAPS = STATED_COUNTS, DOUBTED, THINGS, DIGITS_MAX = 9 };
 
 static const char *const KEYS[] = {
-	[STATED_UNREACHED] = "unreached=", [STATED_REMOVED] = "removed=", [STATED_PRINTED] = "printed=",
-	[STATED_REDIRECTED] = "redirected=", [STATED_BLOCKED] = "blocked=", [THINGS] = "things=",
-	[STATED_SPOILED] = "spoiled=", [STATED_UNTYPED] = "untyped=", [STATED_UNOPENED] = "unopened=",
-	[STATED_CONFIRMERS] = "confirmers=", [GAPS] = "gaps=",
-	[STATED_MISTAKEN] = "mistaken=", [STATED_SURPLUS] = "surplus=", [STATED_INVALID] = "invalid=",
-	[STATED_RESTORES] = "restores=", [STATED_LOST] = "lost=",
-	[STATED_UNCONFIRMED] = "unconfirmed=", [STATED_STOPPED] = "stopped=",
-	[STATED_INTERRUPTED] = "interrupted=", [STATED_LAST_HOUR] = "last-hour=",
+	[STATED_UNREACHED] = "unreached=",
+	[STATED_REMOVED] = "removed=",
+	[STATED_PRINTED] = "printed=",
+	[STATED_REDIRECTED] = "redirected=",
+	[STATED_BLOCKED] = "blocked=",
+	[THINGS] = "things=",
+	[STATED_SPOILED] = "spoiled=",
+	[STATED_UNTYPED] = "untyped=",
+	[STATED_UNOPENED] = "unopened=",
+	[STATED_CONFIRMERS] = "confirmers=",
+	[GAPS] = "gaps=",
+	[DOUBTED] = "doubted=",
+	[STATED_MISTAKEN] = "mistaken=",
+	[STATED_SURPLUS] = "surplus=",
+	[STATED_INVALID] = "invalid=",
+	[STATED_RESTORES] = "restores=",
+	[STATED_LOST] = "lost=",
+	[STATED_UNCONFIRMED] = "unconfirmed=",
+	[STATED_STOPPED] = "stopped=",
+	[STATED_INTERRUPTED] = "interrupted=",
+	[STATED_LAST_HOUR] = "last-hour=",
 };
 
 static bool parse_item(struct stated *s, const char *item, size_t len)
@@ -33,10 +46,10 @@ static bool parse_item(struct stated *s, const char *item, size_t len)
 		    strspn(item + at, "0123456789") != len - at)
 			continue;
 		n = (uint32_t)strtoul(item + at, NULL, 10);
-		if (key != THINGS)
+		if (key <= GAPS)
 			*(key == GAPS ? &s->gaps : &s->count[key]) = n;
 		else if (n >= 1 && n <= LIMIT_CONTESTS)
-			s->things |= 1ULL << (n - 1);
+			*(key == THINGS ? &s->things : &s->doubted) |= 1ULL << (n - 1);
 		else
 			return false;
 		return true;
@@ -71,9 +84,10 @@ const char *stated_format(char out[static STATED_TEXT], const struct stated *s)
 
 	for (unsigned int key = 0; key < STATED_COUNTS; key++)
 		at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[key], s->count[key]);
-	for (unsigned int i = 0; i < LIMIT_CONTESTS; i++)
-		if (s->things >> i & 1)
-			at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[THINGS], i + 1);
+	for (unsigned int key = DOUBTED; key <= THINGS; key++)
+		for (unsigned int i = 0; i < LIMIT_CONTESTS; i++)
+			if ((key == THINGS ? s->things : s->doubted) >> i & 1)
+				at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[key], i + 1);
 	return out;
 }
 

@@ -37,10 +37,11 @@ struct stated {
 	uint32_t count[STATED_COUNTS];
 	uint32_t gaps;       /* minutes of voting without records, for the details; raises no doubt */
 	uint64_t things;     /* bit i: contest i is about things, so winners are called "chosen" */
+	uint64_t doubted;    /* bit i: the run-off that filled a seat of contest i is in doubt */
 	bool is_meeting;     /* the meeting may have settled a tie outside this archive */
 };
 
-enum { STATED_TEXT = 1024 };
+enum { STATED_TEXT = 2048 };
 
 /* Adds the value of --stated to *s. It is a list like "printed=3,things=2", in which contests count
  * from 1. Returns ST_USAGE, and leaves *s unchanged, if it is not such a list. */

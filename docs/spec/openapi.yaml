@@ -860,7 +860,6 @@ components:
         is_deleted: {type: boolean}
         fingerprint: {type: string}
         url: {type: string, description: Of its result.}
-        doubt: {type: string, description: Present if its result is in doubt.}
         questions: {$ref: "#/components/schemas/RunOffQuestions"}
     RunOffQuestions:
       type: array
@@ -871,6 +870,7 @@ components:
         properties:
           question: {type: integer}
           winners: {type: array, items: {type: integer}, description: Once they are announced.}
+          doubt: {type: string, description: Present if that outcome is in doubt.}
     Election:
       allOf:
         - $ref: "#/components/schemas/Summary"

@@ -46,6 +46,7 @@
  *	                   Election.
  *	EXPORT ""          returns, in any format, what a copy needs; the query may have `run_off`
  *	IMPORT "/members"  takes only the member list from what EXPORT gave.  Returns the Findings.
+ *	IMPORT "/run-offs" the head's `lookup` lists them.  Returns the Election.
  */
 #ifndef KALPIS_HOST_API_REQUEST_H
 #define KALPIS_HOST_API_REQUEST_H

@@ -17,6 +17,7 @@
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/standing.h"
 #include "tally-server/hosted/election/api/nominations/visit.h"
+#include "tally-server/hosted/election/api/run_off/hold.h"
 #include "tally-server/hosted/election/meeting/web/web_api.h"
 #include "tally-server/hosted/election/meeting/web/web_folder.h"
 #include "tally-server/hosted/election/orders/order.h"

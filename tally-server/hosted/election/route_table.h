@@ -83,7 +83,8 @@ enum route_use {
 	ROUTE("MEMBER", "/store", NULL, standing_store_photograph, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("CREATE", "", NULL, api_copy_create, create, ROUTE_DRAFT, NULL) \
 	ROUTE("EXPORT", "", NULL, api_copy_export, export, ROUTE_ALWAYS, NULL) \
-	ROUTE("IMPORT", "/members", NULL, api_copy_import, NULL, ROUTE_LIST, NULL)
+	ROUTE("IMPORT", "/members", NULL, api_copy_import, NULL, ROUTE_LIST, NULL) \
+	ROUTE("IMPORT", "/run-offs", NULL, run_off_hold_update, NULL, ROUTE_ALWAYS, NULL)
 
 bool route_table_is_match(const char *pattern, const char *path);
 /* Returns the index of a request's row in ELECTION_ROUTES, or -1. */

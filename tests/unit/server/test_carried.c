@@ -382,6 +382,7 @@ static void lose_time_and_ballots(void)
 	OK(restore_log_add(work, &entry, &fault));
 	PUT(STATE_RESTORES, "%d 1\n", NOW - 1);
 	PUT(STATE_WAS_STOPPED, "%d", NOW);
+	OK(statements_doubt_run_off(&o, 0, &fault));
 }
 
 static void leave_gap(void)

@@ -14,6 +14,7 @@
 #include "tally-server/hosted/election/api/api_paper.h"
 #include "tally-server/hosted/election/api/api_sign_in.h"
 #include "tally-server/hosted/election/api/run_off/link.h"
+#include "tally-server/hosted/election/online/service/notices.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
 #include "tally-server/hosted/election/online/members/bounces.h"
@@ -146,6 +147,15 @@ static void copy_keys(json_t *to, const json_t *from, const char *const keys[])
 static json_t *time_in(const json_t *status, const char *key)
 {
 	return api_time(json_uint(status, key));
+}
+
+/* The status is not renewed once the nodes are off, but a run-off can still postpone this. */
+static json_t *deletion_time(const struct api *a, const json_t *status)
+{
+	const struct dir *work = &a->o->dir.work;
+
+	return dir_number(work, STATE_RUN_OFF_HOLD) != 0 ? api_time(60 * notices_deletion_time(a->o)) :
+	                                                   time_in(status, "deletion");
 }
 
 /* Returns the turnout over time as [time, ballots] pairs. It reads the lines "MINUTES BALLOTS" of
@@ -302,7 +312,7 @@ static json_t *describe_started(struct api *a)
 		json_put(json_object_get(out, "result"), "urls",
 		          result_urls(json_object_get(state, "servers")));
 	api_disclosure_describe(a, json_object_get(out, "result"));
-	json_put(out, "deletes", time_in(status, "deletion"));
+	json_put(out, "deletes", deletion_time(a, status));
 	json_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
 	api_paper_describe(state, a);
 	add_problems(a, status, state);

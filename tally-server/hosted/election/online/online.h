@@ -40,6 +40,7 @@ enum { ONLINE_TRUSTEES_MIN = 3, ONLINE_TRUSTEES_MAX = 7 };
 enum { ONLINE_GATEWAY = 1 };   /* the device number; a partner adds its index */
 enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };   /* in minutes */
 enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };   /* data retention; notice of deletion */
+enum { ONLINE_HELD = INT32_MAX }; /* in STATE_RUN_OFF_HOLD: the end is not known yet */
 enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };   /* bytes; entries in a listing */
 enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 

@@ -11,6 +11,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/online/service/amendments.h"
+#include "tally-server/hosted/election/online/service/statements.h"
 
 #include <string.h>
 
@@ -272,6 +273,17 @@ static json_t *new_winners(const json_t *run_off, const struct result *r, uint16
 	return found;
 }
 
+static bool is_in_doubt(const json_t *run_off, uint16_t contest)
+{
+	const json_t *question;
+	size_t i;
+
+	json_array_foreach(json_object_get(run_off, "questions"), i, question)
+		if (api_number(question, "question") == contest && !api_is(question, "doubt", ""))
+			return true;
+	return false;
+}
+
 /* The first run-off that elected somebody decides, whoever the order names. Once one has been
  * counted, no winner is taken on the organiser's word. Sets *own to it, if it is to be recorded. */
 static enum status check_own_run_offs(const json_t **own, struct order_call *c, bool is_run_off,
@@ -323,7 +335,7 @@ static enum status describe(struct amendment *a, bool *is_ruling, struct order_c
 		bounded_append(text, sizeof(text), " ",
 		               words_in(c->o->language, "The result of the run-off: %s"),
 		               json_text(own, "url"));
-	if (!api_is(own, "doubt", ""))
+	if (is_in_doubt(own, a->contest))
 		bounded_append(text, sizeof(text), " ", "%s",
 		               words_in(c->o->language, "That result is in doubt."));
 	if (text[0] == '\0' || !api_is(c->keys, "reason", ""))
@@ -331,6 +343,9 @@ static enum status describe(struct amendment *a, bool *is_ruling, struct order_c
 		               reason_of(c, is_run_off ? WORDS("A run-off was held.") :
 		                                         WORDS("Lots were drawn.")));
 	if (st != ST_OK || (st = order_check_reason(c, text, fault)) != ST_OK)
+		return st;
+	if (is_in_doubt(own, a->contest) &&
+	    (st = statements_doubt_run_off(c->o, a->contest, fault)) != ST_OK)
 		return st;
 	*a = amendment_of(c, TX_DECISION, text);
 	a->kind = takes_seat && is_run_off ? AMENDMENT_RUN_OFF : AMENDMENT_PLAIN;

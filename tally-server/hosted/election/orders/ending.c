@@ -3,8 +3,7 @@
  */
 #include "tally-server/hosted/election/orders/order.h"
 
-#include "tally-server/hosted/election/api/api_state.h"
-
+#include "tally-server/hosted/election/api/run_off/hold.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
 
 static bool can_be_counted(const struct online *o)
@@ -60,52 +59,10 @@ enum status order_announce(struct order_call *c, struct fault *fault)
 	                     WORDS("The result is being published, and members are getting an email."));
 }
 
-/* Has this run-off, of the supervisor's list, not ended, or elected somebody to an open seat? */
-static bool is_unfinished(const json_t *run_off, const json_t *result)
-{
-	const json_t *question;
-	size_t i;
-
-	json_array_foreach(json_object_get(run_off, "questions"), i, question) {
-		const json_t *own = json_array_get(json_object_get(result, "questions"),
-		                                   api_number(question, "question"));
-		const json_t *winner = json_array_get(json_object_get(question, "winners"), 0);
-
-		if (json_object_get(own, "run_off") == NULL && api_number(own, "tied_seats") == 0)
-			continue;
-		if (winner == NULL ? api_is(run_off, "phase", "final") &&
-		                     json_object_get(question, "winners") == NULL :
-		    !api_is(json_array_get(json_object_get(own, "options"),
-		                           (size_t)json_integer_value(winner)), "outcome", "elected"))
-			return true;
-	}
-	return !api_is(run_off, "phase", "final") && !api_is(run_off, "phase", "cancelled") &&
-	       !api_is(run_off, "phase", "failed");
-}
-
-/* The keys that would record a run-off's winner are deleted too. */
-static enum status check_run_offs(const struct api *a, struct fault *fault)
-{
-	json_t *result = api_state_result(a), *run_off;
-	enum status st = ST_OK;
-	size_t i;
-
-	json_array_foreach(json_object_get(json_object_get(a->request.head, "lookup"), "run_offs"), i,
-	                   run_off)
-		if (is_unfinished(run_off, result)) {
-			st = fault_set(fault, ST_PHASE, "“%s” still needs this election's keys",
-			               json_text(run_off, "title"));
-			fault_next(fault, "Confirm its winners here first. If it will not be held, delete its "
-			                  "draft, or cancel it.");
-		}
-	json_decref(result);
-	return st;
-}
-
 enum status order_delete(struct order_call *c, struct fault *fault)
 {
 	const bool is_waiting = (pending_read(&c->o->dir, 0) & PENDING_DELETION) != 0;
-	const enum status st = check_run_offs(c->api, fault);
+	const enum status st = run_off_hold_check(c->api, fault);
 
 	return order_confirm(c, is_waiting || st != ST_OK ? st :
 	                        dir_mark(&c->o->dir.work, fault, STATE_DELETE_NOW),

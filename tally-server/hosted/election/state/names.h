@@ -133,6 +133,8 @@
 #define STATE_REMIND_DIRECT "remind-direct"   /* 1: reminders repeat the voting link */
 #define STATE_REMINDER_CODES "reminder-codes"   /* folder: the mailed codes, kept for that */
 #define STATE_REMIND_MESSAGE "remind-message"   /* the organiser's text for that reminder */
+#define STATE_RUN_OFF_HOLD "run-off-hold" /* time: a run-off postpones the deletion until then */
+#define STATE_RUN_OFF_DOUBTS "run-off-doubts" /* a hexadecimal mask: stated.doubted */
 #define STATE_DELETE_NOW "delete-now"   /* time: early deletion was requested */
 #define STATE_AMENDMENTS "amendments"   /* withdrawals and lots not yet on the chain */
 #define STATE_NOTES_DUE "notes-due"   /* time: a note for the report is not on the chain yet */

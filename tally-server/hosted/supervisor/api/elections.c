@@ -728,6 +728,18 @@ unsigned int elections_create(struct call *c)
 
 /* --- after an election's service has ended --------------------------------------------------- */
 
+/* Like refresh, and tells the election how its run-offs stand. If one does not answer, the election
+ * keeps what it last heard. */
+static unsigned int refresh_with_run_offs(struct call *c)
+{
+	if (run_offs_exist(c) && find_run_offs(c) == 0)
+		(void)delegate_ask(c, &c->election,
+		                   (struct delegate_request){ "IMPORT", "/run-offs", NULL, NULL });
+	json_decref(c->lookup);
+	c->lookup = NULL;
+	return refresh(c);
+}
+
 /* A partner's election has no API, so this sets the facts from the presence of its files. */
 static unsigned int refresh_partner(struct call *c)
 {
@@ -752,7 +764,7 @@ enum status elections_settle(struct call *c, uint64_t id)
 	bool has_lease;
 
 	if (lock(c, id) != 0 || check_not_stopped(c) != 0 ||
-	    (r->kind == &RECORDS_PARTNER ? refresh_partner(c) : refresh(c)) != 0)
+	    (r->kind == &RECORDS_PARTNER ? refresh_partner(c) : refresh_with_run_offs(c)) != 0)
 		return ST_AGAIN;
 	if (r->has_expired && !r->is_started) {
 		erase(c);

@@ -12,6 +12,8 @@ enum { RUN_OFFS_MAX = 64 };
 void run_offs_add(struct call *c, uint64_t first, uint64_t run_off)
 {
 	store_run(&c->store, "REPLACE INTO run_offs VALUES (?, ?)", "nn", run_off, first);
+	/* elections_settle then tells it, so that it keeps its keys. */
+	store_run(&c->store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n", first);
 }
 
 bool run_offs_exist(struct call *c)
@@ -26,12 +28,11 @@ static json_t *summarise(const json_t *election, uint64_t id, bool is_own)
 	const json_t *result = json_object_get(election, "result");
 	const bool is_deleted = json_is_true(json_object_get(election, "is_deleted"));
 
-	return json_pack("{sI ss ss sO* sO* sO* so so}", "id", (json_int_t)id, "title",
+	return json_pack("{sI ss ss sO* sO* so so}", "id", (json_int_t)id, "title",
 	                 json_text(election, "title"), "phase", json_text(election, "phase"),
 	                 "fingerprint",
 	                 json_object_get(json_object_get(election, "state"), "fingerprint"), "url",
-	                 json_object_get(result, "url"), "doubt", json_object_get(result, "doubt"),
-	                 "is_deleted", json_boolean(is_deleted),
+	                 json_object_get(result, "url"), "is_deleted", json_boolean(is_deleted),
 	                 "questions",
 	                 is_own ? json_incref(json_object_get(link, "questions")) : json_array());
 }

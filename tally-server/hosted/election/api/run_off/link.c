@@ -229,11 +229,16 @@ json_t *run_off_link_describe(const struct api *a, const json_t *result)
 	json_t *questions = json_put(link, "questions", json_array());
 	size_t i;
 
-	json_array_foreach (json_object_get(link, "posts"), i, post)
-		if (find(json_object_get(a->draft, "questions"), "text", json_text(post, "text")) != NULL)
+	json_array_foreach(json_object_get(link, "posts"), i, post) {
+		const char *text = json_text(post, "text");
+		const json_t *seats = find(json_object_get(result, "posts"), "text", text);
+
+		if (find(json_object_get(a->draft, "questions"), "text", text) != NULL)
 			json_append(questions,
-			            json_pack("{sO so*}", "question", json_object_get(post, "question"),
-			                      "winners", is_announced ? winners_of(post, result) : NULL));
+			            json_pack("{sO so* sO*}", "question", json_object_get(post, "question"),
+			                      "winners", is_announced ? winners_of(post, result) : NULL,
+			                      "doubt", is_announced ? json_object_get(seats, "doubt") : NULL));
+	}
 	(void)json_object_del(link, "posts");
 	(void)json_object_del(link, "members");
 	return link;

@@ -12,6 +12,9 @@
 /* Records which questions are about things and not people, as in struct stated. */
 MUST_USE enum status statements_keep_things(const struct online *o, uint64_t things,
                                             struct fault *fault);
+/* Records that the run-off whose winner takes a seat of this question is in doubt. */
+MUST_USE enum status statements_doubt_run_off(const struct online *o, uint16_t contest,
+                                              struct fault *fault);
 /* A partner has no member list, so it repeats what home has published (exchange_add_stated). */
 struct stated statements_collect(const struct online *o);
 

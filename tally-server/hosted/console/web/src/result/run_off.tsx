@@ -129,8 +129,9 @@ const runOffsOf = ({ store, outcome, index }: OutcomeProps) =>
     runOff.questions
       .filter(({ question }) => question === index)
       .filter(() => !["cancelled", "failed"].includes(runOff.phase))
-      .map(({ winners }) => ({
+      .map(({ winners, doubt }) => ({
         ...runOff,
+        doubt,
         winners: winners?.filter((at) => outcome.options?.[at]?.id),
       })),
   );
