@@ -78,8 +78,10 @@ static bool is_void(const struct result_contest *c)
 
 static bool has_doubtful_run_off(const struct result_contest *c)
 {
+	const bool is_stated = count_has(c->result->stated.doubted, c->index);
+
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		if (c->run_off[i].is_in_doubt && result_is_by_run_off(c, i))
+		if ((is_stated || c->run_off[i].is_in_doubt) && result_is_by_run_off(c, i))
 			return true;
 	return false;
 }
@@ -176,7 +178,7 @@ static void pass_on_doubts(struct result *earlier, const struct result *run_off,
 	}
 }
 
-enum status declare_evening(struct result *const *votes, size_t count)
+static enum status apply_last(struct result *const *votes, size_t count)
 {
 	const enum status st = result_follow_run_off(votes, count);
 	const struct result *from = votes[count - 1];
@@ -187,6 +189,17 @@ enum status declare_evening(struct result *const *votes, size_t count)
 		pass_on_doubts(to, from, count);
 		from = to;
 	}
+	return st;
+}
+
+enum status declare_evening(struct result **votes, const struct election *const *elections,
+                            size_t count)
+{
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < count; i++)
+		if (votes[i] != NULL || (st = result_new(&votes[i], elections[i], false)) == ST_OK)
+			st = apply_last(votes, i + 1);
 	return st;
 }
 

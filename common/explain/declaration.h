@@ -66,8 +66,11 @@ static inline bool declared_has(const struct declaration *d, enum declared_reaso
 	return (d->reasons >> reason & 1) != 0;
 }
 
-/* result_follow_run_off, after which each seat that it filled also has the run-off's doubts. */
-MUST_USE enum status declare_evening(struct result *const *votes, size_t count);
+/* Applies the run-offs of an evening's first `count` votes, which must have verified. Each seat
+ * that one fills also gets its doubts. An element of `votes` that is NULL is first made from that
+ * of `elections`; the caller frees it in any case. */
+MUST_USE enum status declare_evening(struct result **votes, const struct election *const *elections,
+                                     size_t count);
 
 /* Machine-readable names, such as "in doubt" and "extra-ballots". Static and never translated. */
 const char *declared_state_name(enum declared_state state);

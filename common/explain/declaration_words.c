@@ -59,22 +59,35 @@ static void add_if(struct declared_text *to, bool applies, const char *sentence)
 		bounded_sentence(to->text, sizeof(to->text), "%s", sentence);
 }
 
+void declared_explain(const struct result_sentences *to, const struct result *r,
+                      const struct declaration *all, bool are_doubts, const char *tag)
+{
+	char text[RESULT_TEXT];
+
+	if (are_doubts == declared_has(all, DECLARED_PAPERS_DIFFER))
+		to->sentence(to->ctx, "papers-counted", result_papers_warning(r, tag));
+	if (are_doubts == declared_has(all, DECLARED_EXTRA_BALLOTS))
+		to->sentence(to->ctx, "register", result_register_warning(text, r, tag));
+	if (are_doubts == declared_has(all, DECLARED_LOST_BALLOTS))
+		to->sentence(to->ctx, NULL, result_events_warning(r, tag));
+}
+
+static void add_sentence(void *to, const char *fact, const char *sentence)
+{
+	(void)fact;
+	add_if(to, true, sentence);
+}
+
 /* Adds the warnings that are reasons for a doubt, or else those that are not. */
 static void add_warnings(struct declared_text *to, const struct result *r, struct declaration all,
                          bool are_doubts, const char *tag)
 {
-	char text[RESULT_TEXT];
-
 	to->state = all.state;
 	to->reason = all.reason;
 	add_if(to, are_doubts && all.state == DECLARED_IN_DOUBT,
 	       words_in(tag, "This result is in doubt."));
-	add_if(to, are_doubts == declared_has(&all, DECLARED_PAPERS_DIFFER),
-	       result_papers_warning(r, tag));
-	add_if(to, are_doubts == declared_has(&all, DECLARED_EXTRA_BALLOTS),
-	       result_register_warning(text, r, tag));
-	add_if(to, are_doubts == declared_has(&all, DECLARED_LOST_BALLOTS),
-	       result_events_warning(r, tag));
+	declared_explain(&(struct result_sentences){ add_sentence, NULL, to }, r, &all, are_doubts,
+	                 tag);
 }
 
 struct declared_text declared_alarm(const struct result *r, const char *tag)

@@ -8,7 +8,7 @@
 #define KALPIS_EXPLAIN_DECLARATION_WORDS_H
 
 #include "common/explain/declaration.h"
-#include "common/explain/result_words.h"
+#include "common/explain/result_explain.h"
 
 struct declared_text {
 	enum declared_state state;
@@ -23,6 +23,9 @@ struct declared_text declared_note(const struct result_contest *c, const char *t
 struct declared_text declared_alarm(const struct result *r, const char *tag);
 /* A hall's warnings that put no outcome in doubt, such as too few extra ballots to matter. */
 struct declared_text declared_aside(const struct result *r, const char *tag);
+/* The sentences of the alarm after its first, or else those of the aside. Some are empty. */
+void declared_explain(const struct result_sentences *to, const struct result *r,
+                      const struct declaration *all, bool are_doubts, const char *tag);
 /* A cancellation or annulment, the alarm and the aside, for where the notes have no room. */
 struct declared_text declared_warnings(const struct result *r, const char *tag);
 

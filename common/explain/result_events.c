@@ -194,6 +194,8 @@ enum result_effect result_events_effect_of(const struct result_contest *c)
 void result_events_cases(char out[static STATED_TEXT], const struct result *r, const char *tag)
 {
 	const uint32_t *n = r->stated.count;
+	const bool has_changes = r->removed > 0 || n[STATED_REMOVED] > 0 || n[STATED_REDIRECTED] > 0 ||
+	                         n[STATED_BLOCKED] > 0;
 	const struct {
 		bool applies;
 		const char *name;
@@ -204,8 +206,8 @@ void result_events_cases(char out[static STATED_TEXT], const struct result *r, c
 		{ r->papers_received > 0 || n[STATED_UNOPENED] > 0, WORDS("paper ballots") },
 		{ n[STATED_PRINTED] > 0, WORDS("letters by post") },
 		{ n[STATED_UNREACHED] > 0 || n[STATED_UNCONFIRMED] > 0, WORDS("undelivered codes") },
-		{ r->late.given > 0 || r->removed > 0 || n[STATED_REMOVED] > 0 ||
-		  n[STATED_REDIRECTED] > 0 || n[STATED_BLOCKED] > 0, WORDS("list changes") },
+		{ r->late.given > 0 && !has_changes, WORDS("voters who were added late") },
+		{ has_changes, WORDS("list changes") },
 	};
 
 	out[0] = '\0';
@@ -269,6 +271,10 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 	for (uint16_t i = 0; i < r->posts_len; i++)
 		with[result_events_effect_of(&r->contests[i])] |= UINT64_C(1) << i;
 	result_events_cases(cases, r, l.tag);
+	/* Late voters in a clear result are no news. The table of events still counts them. */
+	if (__builtin_popcountll(with[EFFECT_NONE]) == r->posts_len &&
+	    strcmp(cases, words_in(l.tag, "voters who were added late")) == 0)
+		return;
 	say(to, "effect", words_in(l.tag, "This election had special cases (%s)."), cases);
 	name_contests(to, r, with[EFFECT_CLOSE],
 	              words_count(l.tag, "This outcome is close enough for them to matter:",

@@ -3,9 +3,9 @@
  */
 #include "common/member/evening.h"
 
-#include "common/audit/succession/result_run_off.h"
 #include "common/base/alloc.h"
 #include "common/define/vote_number.h"
+#include "common/explain/declaration.h"
 #include "common/member/next_ballot.h"
 #include "common/office/office.h"
 #include "common/transport/network/votes.h"
@@ -40,17 +40,14 @@ enum status evening_read(struct evening *out, const struct member *m, const stru
 	const struct election *all[MANIFEST_VOTES_MAX];
 	const size_t count = manifest_vote_number(election_manifest(last));
 	size_t first = count - 1;
-	enum status st = ST_OK;
 
 	*out = (struct evening){ .count = 0 };
 	all[first] = last;
 	while (first > 0 && election_manifest(last)->format >= MANIFEST_FORMAT_10 &&
 	       (all[first - 1] = read_before(m, election_manifest(all[first]))) != NULL)
 		first--;
-	for (size_t i = first == 0 ? 0 : count - 1; st == ST_OK && i < count; i++)
-		if ((st = result_new(&out->vote[out->count++], all[i], false)) == ST_OK && first == 0)
-			st = result_follow_run_off(out->vote, out->count);
-	return st;
+	out->count = first == 0 ? count : 1;
+	return first == 0 ? declare_evening(out->vote, all, count) : result_new(out->vote, last, false);
 }
 
 const struct result *evening_open_vote(const struct evening *e)

@@ -21,9 +21,9 @@ struct print_options {
 	const char *link;            /* URL of the result page, for the QR code; NULL: the code holds
 	                              * the fingerprint */
 	bool is_meeting;             /* omit what concerns only polling stations */
-	struct stated stated;        /* the publisher's claims, which the archive cannot confirm */
 	const struct brand *brand;   /* or NULL */
-	/* All votes of a meeting up to this one, after declare_evening, or none. */
+	const struct result *result; /* NULL: the one that the archive alone gives */
+	/* The votes of a meeting, from the first on, after declare_evening; or none. */
 	const struct result *const *votes;
 	unsigned int votes_len;
 };

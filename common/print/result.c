@@ -546,15 +546,16 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		.votes_len = options->votes_len };
 	char foot[PIECE_FOOT];
 	struct pdf_about about;
+	struct result *made = NULL;
 	enum status st;
 
 	*out = NULL;
 	if (a->verdict != AUDIT_GOOD || election_phase(a->election) != PHASE_FINAL)
 		return fault_set(fault, ST_INCOMPLETE, "a result sheet is made only after all checks have "
 		                            "passed");
-	if (result_new(&s.result, a->election, false) != ST_OK)
+	if (options->result == NULL && result_new(&made, a->election, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
-	s.result->stated = options->stated;
+	s.result = made != NULL ? made : options->result;
 	s.has_summary = !s.is_picture &&
 	                result_has_summary(s.result, (struct result_locale){ s.language, s.tag });
 	risk_make(&s.risk, a->election, day, options->is_meeting);
@@ -567,6 +568,6 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		free(*out);
 		s.layout++;
 	}
-	result_free(s.result);
+	result_free(made);
 	return st;
 }

@@ -32,7 +32,7 @@ struct result_sheet {
 	bool has_overflowed;           /* the summary needed more than the first page */
 	bool has_late_outcome;         /* so did its outcomes */
 	struct risk risk;
-	struct result *result;
+	const struct result *result;
 	const struct result *const *votes;   /* as in struct print_options */
 	unsigned int votes_len;
 };

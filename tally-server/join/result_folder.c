@@ -8,6 +8,7 @@
 #include "tally-server/join/result_folder.h"
 
 #include "common/audit/hall.h"
+#include "common/audit/succession/succession.h"
 #include "common/base/cli.h"
 #include "common/base/derived.h"
 #include "common/base/scratch.h"
@@ -92,13 +93,18 @@ static enum status find(struct folder *f, const struct manifest *m)
 	return f->path[0] != '\0' ? ST_OK : ST_EXISTS;
 }
 
-static bool has_version(const struct folder *f, unsigned int version)
+static unsigned int saved_version(const struct folder *f)
 {
 	unsigned long saved = 0;
 
 	for (const char *at = f->record; at != NULL && (at = strstr(at, VERSION)) != NULL; at++)
 		saved = strtoul(at + strlen(VERSION), NULL, 10);
-	return saved >= version && file_is_there(inside(f->path, "index.html").text) &&
+	return (unsigned int)saved;
+}
+
+static bool has_version(const struct folder *f, unsigned int version)
+{
+	return saved_version(f) >= version && file_is_there(inside(f->path, "index.html").text) &&
 	       file_is_there(inside(f->path, "election.kalpis").text);
 }
 
@@ -220,24 +226,29 @@ static enum status move_in(const struct folder *f, const char *staging, unsigned
 
 /* `publish` finds the earlier votes beside the archive, and copies them into the result folder.
  * The archive gets a second name, which keeps these bytes if the service stores a longer one. */
-static enum status gather_votes(struct member_path *archive, const struct member *m)
+static enum status gather_votes(struct member_path *archive, const struct member *m,
+                                unsigned int earlier)
 {
 	const struct member_path folder = member_path(m, VOTES), own = member_path(m, MEMBER_ARCHIVE);
+	char name[SUCCESSION_NAME_BYTES];
 	enum status st;
 
-	*archive = inside(folder.text, "election.kalpis");
+	*archive = inside(folder.text, succession_name(name, votes_number(m)));
 	if ((st = member_make_folder(folder.text)) == ST_OK &&
 	    (st = public_link_earlier(m, folder.text)) == ST_OK)
 		st = member_link(own.text, archive->text);
+	if (earlier != 0)
+		*archive = inside(folder.text, succession_name(name, earlier));
 	return st;
 }
 
-/* Writes to `staging`, to the public page, or with one verification to both. */
+/* Writes to `staging`, to the public page, or with one verification to both. `earlier` is the
+ * number of the vote to publish, or 0 for the present one. */
 static enum status run_publish(const char *staging, const struct public_result *page,
-                               const struct snapshot *s)
+                               const struct snapshot *s, unsigned int earlier)
 {
 	struct member_path archive;
-	const enum status st = gather_votes(&archive, s->member);
+	const enum status st = gather_votes(&archive, s->member, earlier);
 	const struct member_path log = member_path(s->member, MEMBER_LOG);
 	char link[WEBSITE_BYTES], poster[65];
 	const bool has_link = website_find(link, s->workspace.manifest->details.description.in[0])[0];
@@ -285,6 +296,33 @@ static enum status create(const struct folder *f)
 	return st;
 }
 
+/* A run-off changes the result of the vote whose seats it fills, and so on back to the first. A
+ * folder that its owner has moved away is not made again. */
+static enum status renew_repeated(const struct snapshot *s)
+{
+	const struct manifest *own = s->workspace.manifest;
+	unsigned int n = own->format >= MANIFEST_FORMAT_10 ? own->previous.run_off_vote : 0;
+	enum status st = ST_OK;
+
+	while (st == ST_OK && n != 0) {
+		struct manifest *m = succession_peek(member_path(s->member, VOTES_EARLIER_ARCHIVE, n).text);
+		struct folder f = { .record = NULL };
+
+		if (m != NULL && find(&f, m) == ST_OK && f.record != NULL) {
+			const struct member_path staging = inside(f.path, STAGING);
+
+			scratch_remove(staging.text);
+			if ((st = run_publish(staging.text, NULL, s, n)) == ST_OK)
+				st = move_in(&f, staging.text, saved_version(&f));
+			scratch_remove(staging.text);
+		}
+		n = m == NULL ? 0 : m->previous.run_off_vote;
+		free(f.record);
+		manifest_free(m);
+	}
+	return st;
+}
+
 static enum status renew(const struct folder *f, const struct snapshot *s)
 {
 	const struct member_path staging = inside(f->path, STAGING);
@@ -295,11 +333,11 @@ static enum status renew(const struct folder *f, const struct snapshot *s)
 	if (st != ST_OK)
 		return st;
 	scratch_remove(staging.text);
-	if ((st = run_publish(staging.text, has_page ? &page : NULL, s)) != ST_OK && has_page) {
+	if ((st = run_publish(staging.text, has_page ? &page : NULL, s, 0)) != ST_OK && has_page) {
 		scratch_remove(staging.text);
-		st = run_publish(staging.text, NULL, s);
+		st = run_publish(staging.text, NULL, s, 0);
 	}
-	if (st == ST_OK)
+	if (st == ST_OK && (st = renew_repeated(s)) == ST_OK)
 		st = move_in(f, staging.text, version_of(s));
 	scratch_remove(staging.text);
 	return st;
@@ -319,7 +357,7 @@ enum status result_folder_save(const struct snapshot *s, struct fault *fault)
 		st = renew(&f, s);
 	/* After a failure, the log has the reason, and the service tries again. */
 	if (public_awaits_result(&page, s, version_of(s)))
-		(void)run_publish(NULL, &page, s);
+		(void)run_publish(NULL, &page, s, 0);
 	free(f.record);
 	file_unlock(lock);
 	(void)unlink(member_path(m, PROBLEM).text);

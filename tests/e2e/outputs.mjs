@@ -4,7 +4,8 @@
  *   node outputs.mjs BUILT
  *
  * Each line of input is a JSON object with "archive", "fingerprint" and "page" (index.html), and
- * optionally "forgeries" and "seed" for forgeries.mjs.  Each line of output is one JSON object.
+ * optionally "others", the archives of an evening's other votes, and "forgeries" and "seed" for
+ * forgeries.mjs.  Each line of output is one JSON object.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -38,7 +39,12 @@ for await (const line of createInterface({ input: process.stdin })) {
   if (last?.fingerprint !== task.fingerprint || !last.bytes.equals(bytes))
     last = await verified(bytes, task.fingerprint);
   const { audit, copy } = last;
-  const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy);
+  const sourceOf = (path) => page.sourceOf(new Uint8Array(readFileSync(path)));
+  const [link, later] = task.others
+    ? await page.linkOf(maths, sourceOf(task.archive), task.others.map(sourceOf),
+      () => new page.LocalProver(maths), new page.Shown(root, []).lastVote)
+    : [];
+  const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy, link, later);
   const check = () => new page.Shown(root, []).compare(report);
   const { page: answer, rows, unconfirmed } = check();
   console.log(

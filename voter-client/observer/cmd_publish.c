@@ -186,6 +186,22 @@ static enum status check(struct publication *p, struct fault *fault)
 	return audit_explain(fault, &p->a, given);
 }
 
+/* Adds what the archive alone does not show: the publisher's statement, and later run-offs. */
+static enum status declare_result(struct publication *p, struct fault *fault)
+{
+	struct earlier *e = &p->earlier;
+
+	if (p->result != NULL)
+		p->result->stated = p->stated;
+	if (site_has_tables(&p->a) && earlier_declare(e, &p->a, p->result) != ST_OK)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	for (unsigned int i = e->count + 1; i < e->all; i++) {
+		p->copied.last_vote = i + 1;
+		p->copied.later_decisions += 1 + site_decisions_in(e->audit[i]->election);
+	}
+	return ST_OK;
+}
+
 static enum status embed(struct publication *p, struct fault *fault)
 {
 	uint8_t *bytes;
@@ -194,7 +210,7 @@ static enum status embed(struct publication *p, struct fault *fault)
 
 	if (!opt.embeds || p->copied.len > EMBED_BYTES)
 		return ST_OK;
-	if (p->earlier.count > 0 && p->copied.len + p->earlier.total_len <= EMBED_BYTES &&
+	if (p->earlier.all > 1 && p->copied.len + p->earlier.total_len <= EMBED_BYTES &&
 	    (p->copied.earlier_base64 = earlier_base64(&p->earlier)) == NULL)
 		return refuse(fault, ST_NO_MEMORY, p->page);
 	if ((st = file_read(p->copy.temp, &bytes, &len, EMBED_BYTES)) != ST_OK)
@@ -303,7 +319,9 @@ static enum status put_earlier(struct publication *p, struct fault *fault)
 	char name[SUCCESSION_NAME_BYTES];
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; st == ST_OK && i < e->count; i++) {
+	for (unsigned int i = 0; st == ST_OK && i < e->all; i++) {
+		if (i == e->count)
+			continue;
 		st = write_output(p, succession_name(name, i + 1), e->archive[i], e->len[i], fault);
 		e->archive[i] = NULL;
 	}
@@ -332,10 +350,10 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 		                                   .language = language,
 		                                   .link = p->to.link,
 		                                   .is_meeting = opt.is_meeting,
-		                                   .stated = p->stated,
 		                                   .brand = &p->brand,
 		                                   .votes = evening(p).result,
-		                                   .votes_len = evening(p).count + 1 };
+		                                   .votes_len = p->earlier.all,
+		                                   .result = p->result };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -469,13 +487,9 @@ static enum status publish(struct publication *p, struct fault *fault)
 	    (st = prepare(p, fault)) != ST_OK || (st = copy(p, fault)) != ST_OK)
 		return st;
 	fault_speak(NULL);   /* untranslated: each page translates the findings itself */
-	if ((st = check(p, fault)) != ST_OK || (st = embed(p, fault)) != ST_OK)
+	if ((st = check(p, fault)) != ST_OK || (st = declare_result(p, fault)) != ST_OK ||
+	    (st = embed(p, fault)) != ST_OK)
 		return st;
-	if (p->result != NULL)
-		p->result->stated = p->stated;
-	if (p->earlier.count > 0 && site_has_tables(&p->a) &&
-	    earlier_declare(&p->earlier, p->result) != ST_OK)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (opt.replace && (st = clear(p, fault)) != ST_OK)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)

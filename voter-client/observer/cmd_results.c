@@ -220,19 +220,21 @@ static enum pdf_kind kind_of(const char *name)
 	       strcasecmp(dot, ".svg") == 0 ? PDF_SVG : PDF_PAGES;
 }
 
-static enum status write_sheet(const struct audit *a, const struct chronicle *day,
-                               struct fault *fault)
+static enum status write_sheet(const struct audit *a, const struct result *r,
+                               const struct chronicle *day, struct fault *fault)
 {
 	struct print_options options = {
-		.kind = kind_of(opt.out), .size = opt.is_letter ? PDF_LETTER : PDF_A4, .link = opt.link,
+		.kind = kind_of(opt.out),
+		.size = opt.is_letter ? PDF_LETTER : PDF_A4,
+		.link = opt.link,
 		.is_meeting = opt.is_meeting,
+		.result = r,
 	};
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
 
 	if ((st = choose_language(&options.language, a->manifest, fault)) != ST_OK ||
-	    (opt.stated != NULL && (st = stated_parse(&options.stated, opt.stated, fault)) != ST_OK) ||
 	    (st = print_sheet(&bytes, &len, a, day, &options, fault)) != ST_OK)
 		return st;
 	st = office_write(opt.out, bytes, len, fault);
@@ -273,11 +275,9 @@ static int show(bool is_sheet)
 	}
 	code = observed(&a);
 	st = judge(&a, &fault);
-	if (st == ST_OK && is_sheet)
-		st = write_sheet(&a, &day, &fault);
-	else if (st == ST_OK && (st = observe_result(&r, &a, &fault)) == ST_OK &&
-	         (opt.stated == NULL || (st = stated_parse(&r->stated, opt.stated, &fault)) == ST_OK))
-		st = write_table(r, &day, &fault);
+	if (st == ST_OK && (st = observe_result(&r, &a, &fault)) == ST_OK &&
+	    (opt.stated == NULL || (st = stated_parse(&r->stated, opt.stated, &fault)) == ST_OK))
+		st = is_sheet ? write_sheet(&a, r, &day, &fault) : write_table(r, &day, &fault);
 	result_free(r);
 	if (st != ST_OK) {
 		int said = cli_fault(&fault);

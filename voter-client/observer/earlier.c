@@ -1,11 +1,12 @@
 /*
- * earlier.c: reads and verifies the votes before the one that is published (earlier.h).
+ * earlier.c: reads and verifies the votes around the one that is published (earlier.h).
  */
 #include "voter-client/observer/earlier.h"
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/explain/declaration.h"
+#include "common/words/words.h"
 #include "crypto/base64.h"
 
 #include <stdlib.h>
@@ -16,7 +17,7 @@ enum { ARCHIVE_BYTES_MAX = 1 << 30 };
 static enum status read_next(struct earlier *e, struct fault *fault)
 {
 	struct succession *s = &e->votes;
-	const unsigned int i = e->count++;
+	const unsigned int i = s->count;
 	struct audit *a = e->audit[i] = alloc_zero(1, sizeof(*a));
 	FILE *file = NULL;
 	enum status st = a == NULL ? ST_NO_MEMORY :
@@ -36,7 +37,7 @@ static enum status read_next(struct earlier *e, struct fault *fault)
 		fault_next(fault, "Get a newer copy of vote %u from the public page or from a trustee.",
 		           i + 1);
 	}
-	e->total_len += e->len[i];
+	e->total_len += st == ST_OK ? e->len[i] : 0;
 	return st;
 }
 
@@ -45,23 +46,69 @@ enum status earlier_read(struct earlier *out, const char *archive, struct fault 
 	struct succession *s = &out->votes;
 	enum status st;
 
-	if (!votes_begin(s, archive))
+	if (!(out->is_series = votes_begin(s, archive)))
 		return ST_OK;
 	while ((st = succession_next(s, fault)) == ST_OK && s->count + 1 < s->given_number)
 		if ((st = read_next(out, fault)) != ST_OK)
 			break;
+	out->count = s->count;
+	out->all = out->count + 1;
 	return st;
 }
 
-enum status earlier_declare(struct earlier *e, struct result *last)
+/* The number of the last archive here that claims to be a run-off of this vote, or of one of its
+ * run-offs. Without one, it is this vote's own. */
+static unsigned int find_last_run_off(const struct succession *s)
 {
-	enum status st = ST_OK;
+	bool is_related[MANIFEST_VOTES_MAX + 1] = { false };
+	unsigned int last = s->given_number;
+	char path[LIMIT_PATH_BYTES];
 
-	for (unsigned int i = 0; st == ST_OK && i < e->count; i++)
-		if ((st = result_new(&e->result[i], e->audit[i]->election, false)) == ST_OK)
-			st = declare_evening(e->result, i + 1);
-	e->result[e->count] = last;
-	return st == ST_OK ? declare_evening(e->result, e->count + 1) : st;
+	is_related[last] = true;
+	for (unsigned int n = last + 1; n <= s->last && succession_beside(path, s->given, n); n++) {
+		struct manifest *m = succession_peek(path);
+
+		is_related[n] = m != NULL && m->format >= MANIFEST_FORMAT_10 &&
+		                is_related[m->previous.run_off_vote] &&
+		                memcmp(manifest_poster_id(m), s->first, sizeof(s->first)) == 0;
+		last = is_related[n] ? n : last;
+		manifest_free(m);
+	}
+	return last;
+}
+
+/* A run-off that is unfinished or damaged must not keep this vote from being published. */
+static enum status read_later(struct earlier *e, const struct audit *a)
+{
+	struct succession *s = &e->votes;
+	const unsigned int last = find_last_run_off(s);
+	struct fault fault;
+	enum status st = e->count == 0 ? succession_accept(s, a, &fault) : ST_OK;
+
+	while (st == ST_OK && s->count < last && (st = succession_next(s, &fault)) == ST_OK &&
+	       (st = read_next(e, &fault)) == ST_OK)
+		e->all++;
+	if (e->all < last)
+		(void)fprintf(stderr,
+		              words_in(words_user_language(), "The run-off in vote %u is left out, because "
+		                                              "it could not be verified.\n"),
+		              last);
+	return st == ST_NO_MEMORY ? st : ST_OK;
+}
+
+enum status earlier_declare(struct earlier *e, const struct audit *a, struct result *own)
+{
+	const struct election *elections[MANIFEST_VOTES_MAX];
+
+	e->result[e->count] = own;
+	e->all = e->count + 1;
+	if (!e->is_series)
+		return ST_OK;
+	if (read_later(e, a) != ST_OK)
+		return ST_NO_MEMORY;
+	for (unsigned int i = 0; i < e->all; i++)
+		elections[i] = (i == e->count ? a : e->audit[i])->election;
+	return declare_evening(e->result, elections, e->all);
 }
 
 char *earlier_base64(const struct earlier *e)
@@ -69,11 +116,13 @@ char *earlier_base64(const struct earlier *e)
 	size_t size = 1;
 	char *text, *end;
 
-	for (unsigned int i = 0; i < e->count; i++)
+	for (unsigned int i = 0; i < e->all; i++)
 		size += BASE64_CHARS(e->len[i]);
 	if ((end = text = malloc(size)) == NULL)
 		return NULL;
-	for (unsigned int i = 0; i < e->count; i++) {
+	for (unsigned int i = 0; i < e->all; i++) {
+		if (i == e->count)
+			continue;
 		base64_encode(end, e->archive[i], e->len[i]);
 		end += strlen(end);
 		*end++ = '\n';
@@ -84,12 +133,13 @@ char *earlier_base64(const struct earlier *e)
 
 void earlier_free(struct earlier *e)
 {
-	while (e->count > 0) {
-		free(e->archive[--e->count]);
-		result_free(e->result[e->count]);
-		if (e->audit[e->count] != NULL)
-			audit_free(e->audit[e->count]);
-		free(e->audit[e->count]);
+	for (unsigned int i = 0; i < MANIFEST_VOTES_MAX; i++) {
+		free(e->archive[i]);
+		if (e->audit[i] == NULL)
+			continue;
+		result_free(e->result[i]);
+		audit_free(e->audit[i]);
+		free(e->audit[i]);
 	}
 	succession_free(&e->votes);
 }

@@ -62,17 +62,16 @@ static struct audit audits[MANIFEST_VOTES_MAX + 1];
 static struct result *results[MANIFEST_VOTES_MAX + 1];
 static char *paths[MANIFEST_VOTES_MAX + 1];
 
-/* Audits the next vote into element i, and applies it if it is a run-off. */
+/* Audits the next vote into element i. */
 static enum status read_vote(struct succession *s, size_t i, struct fault *fault)
 {
 	enum status st = votes_next(s, &audits[i], &(struct observe_hook){ .takes_page = true }, fault);
 
 	if (st != ST_OK || (st = observe_result(&results[i], &audits[i], fault)) != ST_OK)
 		return st;
-	if ((paths[i] = strdup(s->path)) == NULL || (s->passed == i + 1 && results[i] != NULL &&
-	                                             declare_evening(results, i + 1) != ST_OK))
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	return ST_OK;
+	return (paths[i] = strdup(s->path)) != NULL ?
+	           ST_OK :
+	           fault_set(fault, ST_NO_MEMORY, "not enough memory");
 }
 
 /* A vote that passes gets no verdict of its own, so that the only one is that of the whole. */
@@ -177,6 +176,8 @@ int votes_verify(struct succession *s)
 
 	while ((st = read_vote(s, count, &fault)) == ST_OK)
 		count++;
+	if (st != ST_NO_MEMORY && declare_evening(results, NULL, s->passed) != ST_OK)
+		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 	last = &audits[count > 0 ? count - 1 : 0];
 	if (opt.json)
 		printf("{\"votes\": [\n");

@@ -201,9 +201,9 @@ void notice_end(struct notice *n, const struct copy *c, uint64_t now_ms)
 	    (n->is_over && n->result_height == copy_height(c)))
 		return;
 	if ((st = copy_export(c, archive)) == ST_OK)
-		st = series_publish(own_folder(n), archive, c->m, n->address);
+		st = series_publish(own_folder(n), archive, c->m->election_id, n->address);
 	if (st == ST_OK && n->series != NULL && n->series->earlier.count > 0)
-		st = series_put_wall(n->series, archive);
+		st = series_end(n->series, archive);
 	if (st == ST_OK) {
 		n->is_over = true;
 		n->result_height = copy_height(c);

@@ -21,6 +21,8 @@
 
 #define STATE "state.json"
 
+enum { ARCHIVE_BYTES = 1 << 30 };
+
 static enum status put(const char *folder, const char *name, const char *text, size_t len)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -45,13 +47,13 @@ enum status series_put_state(const char *folder, const struct manifest *m,
 }
 
 /* voter-observer writes a page with each verdict: yes, no and cannot tell. */
-enum status series_publish(const char *folder, const char *archive, const struct manifest *m,
-                           const char *address)
+enum status series_publish(const char *folder, const char *archive,
+                           const uint8_t fingerprint[static ELECTION_ID_BYTES], const char *address)
 {
 	char print[65];
 	int code;
 
-	hex_encode(print, m->election_id, 32);
+	hex_encode(print, fingerprint, ELECTION_ID_BYTES);
 	code = subprocess_run(&(struct subprocess){
 		.argv = address == NULL ?
 	                ARGV("voter-observer", "publish", "--replace", "--fingerprint", print, "--",
@@ -74,7 +76,7 @@ static enum status make_folder(char out[static LIMIT_PATH_BYTES], const char *to
 	return file_is_folder(out) ? ST_OK : file_make_folder(out, FILE_PUBLIC);
 }
 
-static enum status load(struct audit *a, struct result **r, const char *archive)
+static enum status load(struct audit *a, const char *archive)
 {
 	FILE *file = fopen(archive, "rbe");
 	enum status st;
@@ -85,21 +87,30 @@ static enum status load(struct audit *a, struct result **r, const char *archive)
 	(void)fclose(file);
 	if (st == ST_OK && (a->verdict == AUDIT_PROBLEM || a->election == NULL))
 		st = ST_FORMAT;
-	return st == ST_OK ? result_new(r, a->election, false) : st;
+	return st;
+}
+
+/* With the poster's fingerprint, `publish` also verifies the other votes, and applies run-offs. */
+static const uint8_t *fingerprint_for(const struct series *s, unsigned int index)
+{
+	for (unsigned int i = index + 1; i < s->earlier.count; i++)
+		if (s->audit[i].manifest->previous.run_off_vote == index + 1)
+			return manifest_poster_id(s->audit[index].manifest);
+	return s->audit[index].manifest->election_id;
 }
 
 /* An earlier vote's nodes have stopped, so none of them agrees. */
-static enum status publish_earlier(struct series *s, unsigned int index, const char *archive)
+static enum status publish_earlier(const struct series *s, unsigned int index)
 {
 	const struct audit *a = &s->audit[index];
-	char folder[LIMIT_PATH_BYTES];
+	char folder[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
 	struct state_summary sum;
 	enum status st;
 
-	if ((st = load(&s->audit[index], &s->result[index], archive)) != ST_OK ||
-	    (st = declare_evening(s->result, index + 1)) != ST_OK ||
-	    (st = make_folder(folder, s->folder, index + 1)) != ST_OK ||
-	    (st = series_publish(folder, archive, a->manifest, s->address)) != ST_OK ||
+	if (!succession_beside(archive, s->beside, index + 1))
+		return ST_LIMIT;
+	if ((st = make_folder(folder, s->folder, index + 1)) != ST_OK ||
+	    (st = series_publish(folder, archive, fingerprint_for(s, index), s->address)) != ST_OK ||
 	    (index == 0 && (st = put(folder, "manifest.json", (const char *)a->manifest->bytes,
 	                             a->manifest->len)) != ST_OK))
 		return st;
@@ -146,37 +157,65 @@ enum status series_begin(struct series *s, const struct manifest *m, const char 
 	enum status st = make_folder(s->own_folder, s->folder, manifest_vote_number(m));
 
 	s->earlier.result = (const struct result *const *)s->result;
-	while (st == ST_OK && s->earlier.count + 1 < manifest_vote_number(m)) {
-		st = succession_beside(archive, beside, s->earlier.count + 1) ?
-		         publish_earlier(s, s->earlier.count, archive) :
-		         ST_LIMIT;
+	(void)snprintf(s->beside, sizeof(s->beside), "%s", beside);
+	for (unsigned int i = 0; st == ST_OK && i + 1 < manifest_vote_number(m); i++) {
+		st = succession_beside(archive, beside, i + 1) ? load(&s->audit[i], archive) : ST_LIMIT;
+		s->election[i] = s->audit[i].election;
 		s->earlier.count += st == ST_OK;
 	}
+	if (st == ST_OK)
+		st = declare_evening(s->result, s->election, s->earlier.count);
+	for (unsigned int i = 0; st == ST_OK && i < s->earlier.count; i++)
+		st = publish_earlier(s, i);
 	return st == ST_OK ? put_list(s, m) : st;
 }
 
-/* This vote may be a run-off, and may yet be annulled, so the earlier results are made anew. */
-static enum status declare_with(struct result **votes, const struct series *s)
+/* Copies all archives beside this vote's own, because the host's copy of that one may be older. */
+static enum status gather(const struct series *s, const char *own)
 {
+	char from[LIMIT_PATH_BYTES], to[LIMIT_PATH_BYTES];
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; st == ST_OK && i < s->earlier.count; i++)
-		if ((st = result_new(&votes[i], s->audit[i].election, false)) == ST_OK)
-			st = declare_evening(votes, i + 1);
-	return st == ST_OK && s->earlier.count > 0 ? declare_evening(votes, s->earlier.count + 1) : st;
+	for (unsigned int n = 1; st == ST_OK && n <= s->earlier.count + 1; n++) {
+		uint8_t *bytes = NULL;
+		size_t len;
+
+		if (!succession_beside(from, s->beside, n) || !succession_beside(to, own, n))
+			return ST_LIMIT;
+		st = file_read(n > s->earlier.count ? own : from, &bytes, &len, ARCHIVE_BYTES);
+		if (st == ST_OK)
+			st = derived_write(to, bytes, len, FILE_PUBLIC);
+		free(bytes);
+	}
+	return st;
 }
 
-enum status series_put_wall(const struct series *s, const char *archive)
+static enum status renew_repeated(const struct series *s, const struct manifest *m, const char *own)
+{
+	char folder[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
+	unsigned int n = m->format >= MANIFEST_FORMAT_10 ? m->previous.run_off_vote : 0;
+	enum status st = n == 0 ? ST_OK : gather(s, own);
+
+	for (; st == ST_OK && n != 0; n = s->audit[n - 1].manifest->previous.run_off_vote)
+		if ((st = succession_beside(archive, own, n) ? make_folder(folder, s->folder, n) :
+		                                               ST_LIMIT) == ST_OK)
+			st = series_publish(folder, archive, manifest_poster_id(m), s->address);
+	return st;
+}
+
+/* This vote may yet be annulled, so the earlier results are made anew each time. */
+enum status series_end(const struct series *s, const char *archive)
 {
 	struct result *votes[MANIFEST_VOTES_MAX] = { NULL }, **r = &votes[s->earlier.count];
 	const struct site_publisher publisher = {
 		.link = s->address, .earlier = { (const struct result *const *)votes, s->earlier.count }
 	};
 	struct audit a = { .verdict = AUDIT_UNDECIDED };
-	enum status st = load(&a, r, archive);
+	enum status st = load(&a, archive);
 
-	if (st == ST_OK)
-		st = declare_with(votes, s);
+	if (st == ST_OK && (st = result_new(r, a.election, false)) == ST_OK &&
+	    (st = declare_evening(votes, s->election, s->earlier.count + 1)) == ST_OK)
+		st = renew_repeated(s, a.manifest, archive);
 	for (uint16_t i = 0; st == ST_OK && i < a.manifest->languages_len; i++) {
 		char name[SITE_NAME], *page = NULL;
 		size_t len;

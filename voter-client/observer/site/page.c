@@ -91,10 +91,16 @@ static void put_style(const struct site *s, const char *css)
 	}
 }
 
-void site_head(const struct site *s)
+unsigned int site_decisions_in(const struct election *e)
 {
 	struct election_day day;
 
+	election_day(e, &day);
+	return day.decisions + hall_statements(e);
+}
+
+void site_head(const struct site *s)
+{
 	html(s, "<!doctype html>\n<html lang=\"");
 	html_text(s, words_has(s->tag) ? s->tag : "en");
 	html(s, "\">\n<head>\n<meta charset=\"utf-8\">\n");
@@ -118,12 +124,12 @@ void site_head(const struct site *s)
 		html_format(s, " data-vote=\"%u\"", manifest_vote_number(s->m));
 	if (s->copy != NULL)
 		html_format(s, " data-copy=\"%s\"", s->copy->mark);
-	if (s->copy != NULL && s->has_result) {
-		election_day(s->result->election, &day);
+	if (s->copy != NULL && s->has_result)
 		html_format(s, " data-bytes=\"%llu\" data-decisions=\"%u\"",
-		            (unsigned long long)s->copy->len,
-		            day.decisions + hall_statements(s->result->election));
-	}
+		            (unsigned long long)s->copy->len, site_decisions_in(s->result->election));
+	if (s->copy != NULL && s->copy->last_vote > 0)
+		html_format(s, " data-last-vote=\"%u\" data-later-decisions=\"%u\"", s->copy->last_vote,
+		            s->copy->later_decisions);
 	html(s, ">\n");
 	site_verdict(s);
 	html(s, "<div id=\"figures\">\n");

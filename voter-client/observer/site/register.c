@@ -15,7 +15,7 @@ static bool applies(const struct site *s)
 	return s->has_result && s->m->hall.is_set;
 }
 
-static void draw_sentence(const struct site *s, const char *fact, const char *text)
+static void draw_sentence(void *s, const char *fact, const char *text)
 {
 	if (text[0] == '\0')
 		return;
@@ -27,17 +27,11 @@ static void draw_sentence(const struct site *s, const char *fact, const char *te
 	html(s, "</p>");
 }
 
-/* The sentences of declared_alarm, or else of declared_aside, each with its key for the script. */
 static void draw_warnings(const struct site *s, const struct declaration *all, bool are_doubts)
 {
-	char text[RESULT_TEXT];
+	const struct result_sentences sentences = { draw_sentence, NULL, (void *)(uintptr_t)s };
 
-	if (are_doubts == declared_has(all, DECLARED_PAPERS_DIFFER))
-		draw_sentence(s, "papers-counted", result_papers_warning(s->result, s->tag));
-	if (are_doubts == declared_has(all, DECLARED_EXTRA_BALLOTS))
-		draw_sentence(s, "register", result_register_warning(text, s->result, s->tag));
-	if (are_doubts == declared_has(all, DECLARED_LOST_BALLOTS))
-		draw_sentence(s, NULL, result_events_warning(s->result, s->tag));
+	declared_explain(&sentences, s->result, all, are_doubts, s->tag);
 }
 
 void site_alarm(const struct site *s)

@@ -5,14 +5,13 @@
  */
 #include "voter-client/observer/site/site.h"
 
-#include "common/audit/result_doubt.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_rule_words.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "voter-client/observer/site/register.h"
 
-enum { UNLISTED_CONTESTS = 3 };   /* more than these get a list of their outcomes */
+enum { UNLISTED_CONTESTS = 3 }; /* more than these always get a list of their outcomes */
 
 /* Write one notice as a paragraph. This is a callback for struct result_lines, whose ctx is the
  * struct site. */
@@ -391,12 +390,15 @@ void site_results(const struct site *s)
 {
 	/* A public election leads with its main contest. */
 	const uint16_t listed_from = s->has_summary ? 0 : 1;
-	const bool has_list = s->m->posts_len > UNLISTED_CONTESTS ||
-	                      (s->has_summary && s->m->posts_len > 1 && result_has_doubt(s->result));
+	const bool has_list = s->m->posts_len > (s->has_summary ? 1 : UNLISTED_CONTESTS);
 
 	html(s, "<section id=\"results\" class=\"wrap\" aria-labelledby=\"h-c0\"><div "
 	     "class=\"decided\">");
 	site_decisions(s);
+	if (s->m->run_off.posts != 0)
+		html_paragraph(s, NULL,
+		               words_in(s->tag, "This is a run-off. The result of the vote that it "
+		                                "repeats shows who holds each post."));
 	html(s, "</div>\n");
 	draw_turnout(s);
 	for (uint16_t c = 0; c < s->m->posts_len; c++) {

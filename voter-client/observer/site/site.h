@@ -64,13 +64,18 @@ struct site_copy {
 	uint64_t len;                     /* bytes */
 	char mark[65];                    /* identifies this copy (page/src/report.ts) */
 	char *base64;                     /* unless NULL, the page embeds it, and offers no downloads */
-	char *earlier_base64;             /* unless NULL: the earlier votes, one on each line */
+	char *earlier_base64;             /* unless NULL: the other votes, one on each line */
+	unsigned int last_vote;           /* the number of the last run-off that was applied, or 0 */
+	unsigned int later_decisions;     /* the votes up to it, plus their site_decisions_in */
 };
 
 /* style.css and wall.css, NUL-terminated. */
 extern const char site_style[], site_wall_style[];
 
 enum { SITE_NAME = 96 };
+
+/* The number of decisions and statements, by which a page's script tells that it is out of date. */
+unsigned int site_decisions_in(const struct election *e);
 
 /* Render the page in one language: an index into the manifest's, or 0 without a manifest. The
  * caller frees *out. Error: ST_NO_MEMORY. */

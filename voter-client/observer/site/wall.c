@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* FEW contests get a row each. With more than MANY contests or options, the votes do not fit. */
+/* FEW contests are shown large. With more than MANY contests or options, the votes do not fit. */
 enum { FEW = 3, MANY = 6 };
 enum { EARLIER_SHOWN = 8 };
 enum { RELOAD_S = 60, HALL_RELOAD_S = 10 };

@@ -36,7 +36,7 @@ const outcomes = ({ results, doubts, decisions }: Report): Child[] => [
     "dl",
     { class: "found" },
     ...results.flatMap((one, i) => [
-      make("dt", {}, one.title),
+      make("dt", {}, make("a", { href: `#c${i}` }, one.title)),
       make("dd", {}, headlineOf(one, results, true)),
       ...doubtLine("dd", doubts[i]),
       ...noticesOf(one).map((text) => make("dd", {}, text)),
@@ -92,6 +92,8 @@ export function showVerdict(
     document.getElementById("band")?.after(make("div", { class: "wrap small audited" }, tested));
   document.getElementById("counted")?.remove();
   if (isForged) showCounted(r);
+  // The banner's list of outcomes takes the place of the publisher's.
+  if (isConfirmed) document.querySelector("nav>.also")?.parentElement?.remove();
   if (isConfirmed) removeUnconfirmed(compared);
   else unfold("check");
 }

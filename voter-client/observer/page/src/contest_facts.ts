@@ -195,6 +195,13 @@ function vacancyValues(r: Result, seats: number): Value[] {
   return [won, won && reopen, unopposed, capped, behind, behind && reopen, explainsRest && rest];
 }
 
+/** The figures of rule_majority. */
+function fractionOf({ rule }: Result): Value {
+  const n = rule?.needed;
+  if (typeof n !== "object") return false;
+  return n.numerator === n.denominator ? 100 : `${n.numerator}/${n.denominator}`;
+}
+
 function outcomeFacts(r: Result): Fact[] {
   const seats = r.rule?.seats ?? r.seats;
   const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
@@ -202,10 +209,8 @@ function outcomeFacts(r: Result): Fact[] {
   const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
   const holders = (status: string): Value[] =>
     namesOf(r, [...r.options.keys()].filter((i) => r.status[i] === status && hasSeat(r, i)));
-  const needed = r.rule?.needed;
-  const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
   return [
-    inSentence("seats", fraction, namesSeats && seats),
+    inSentence("seats", fractionOf(r), namesSeats && seats),
     inSentence("needed", number(Number(r.outcome?.least[0] ?? 0n), r.counts[0]?.decimals)),
     inSentence("tie", ...namesOf(r, r.outcome?.level ?? [])),
     inSentence("tie-winners", ...namesOf(r, tieWinners)),
@@ -225,8 +230,7 @@ function missedFacts(r: Result): Fact[] {
   const [[c], needed] = [r.counts, r.rule?.needed];
   if (c === undefined || r.outcome === null) return [];
   const hasBase = needed !== "most" && !r.rules?.minVotes && r.base > 0;
-  const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
-  const share = hasBase ? [fraction, number(r.base, c.decimals)] : [];
+  const share = hasBase ? [fractionOf(r), number(r.base, c.decimals)] : [];
   const leftOut = sum(c.votes.filter((_, i) => r.isWithdrawn[i]));
   const lost = "not elected"; // as a last argument, build.js would take it for a message
   const losers = withStatus(r, lost);
@@ -246,12 +250,13 @@ function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
     const post = posts[(hasOtherPost(r, i) ? r.otherPost[i] : gaveUp) ?? -1];
     return post ? [r.options[i], post.title] : [];
   });
+  const runOffs = all.filter((i) => r.byRunOff.includes(i) && r.status[i] === "elected");
   const recounts = [r, ...earlierCounts(r)].flatMap(({ previous, isWithdrawn }) => [
     ...namesOf(r, all.filter((i) => isWithdrawn[i] && previous?.isWithdrawn[i] === false)),
     ...namesOf(r, all.filter((i) => previous?.outcome?.elected.includes(i))),
   ]);
   return [
-    inSentence("run-offs", ...namesOf(r, r.byRunOff.filter((i) => r.status[i] === "elected"))),
+    inSentence("run-offs", ...runOffs.flatMap((i) => [r.options[i], r.wonInVote?.[i]])),
     inSentence("other-posts", ...others),
     inSentence("earlier-counts", ...recounts),
     inSentence("either-way", ...r.winsEitherWay.map((i) => r.options[i])),

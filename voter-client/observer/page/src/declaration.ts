@@ -6,12 +6,13 @@ import type { Register } from "./register_report.ts";
 import { hasOtherPost } from "./result_query.ts";
 import type { Result } from "./results.ts";
 import { say } from "./say.ts";
-import type { State } from "./state.ts";
+import type { Notice, State } from "./state.ts";
 
-/** The doubts that one archive can have, gravest last. "" is none. */
+/** The doubts, gravest last. "" is none. */
 const DOUBTS = [
   "",
   "earlier-post",
+  "run-off",
   "doubtful-members",
   "lost-ballots",
   "extra-ballots",
@@ -34,11 +35,15 @@ function isClose(state: State, r: Result, index: number): boolean {
   return d !== null && (hasBound(d) || isTwoWayRanking(r)) && !isHarmless(d);
 }
 
-/** Each post's gravest doubt, as far as the archive shows it. */
-export function doubtsOf(state: State, results: readonly Result[], hall: Register | null): Doubt[] {
+/** Each post's gravest doubt, as far as the archives show it. `doubted` has the decisions that came
+ * from a run-off in doubt. */
+export function doubtsOf(
+  state: State, results: readonly Result[], hall: Register | null, doubted: readonly Notice[],
+): Doubt[] {
   const own = results.map((r, i): Doubt => {
     if (!r.isCalledOff && hall?.handCounts[i]?.leading === DIFFER) return "papers-differ";
-    return isClose(state, r, i) ? "doubtful-members" : "";
+    if (isClose(state, r, i)) return "doubtful-members";
+    return doubted.some((d) => d.contest === i && r.byRunOff.includes(d.option)) ? "run-off" : "";
   });
   return results.map((r, i) => {
     const doubt = own[i] ?? "";
@@ -48,9 +53,9 @@ export function doubtsOf(state: State, results: readonly Result[], hall: Registe
   });
 }
 
-/** The publisher's statement can add a doubt about members or lost ballots, and remove none. */
+/** The publisher's statement can add a doubt about a run-off, members or lost ballots. */
 export function withStated(own: Doubt, stated: unknown): Doubt {
-  const added = DOUBTS.slice(0, 4).findIndex((doubt) => doubt === stated);
+  const added = DOUBTS.slice(0, 5).findIndex((doubt) => doubt === stated);
   return DOUBTS[Math.max(DOUBTS.indexOf(own), added)] ?? own;
 }
 
@@ -59,6 +64,7 @@ export function doubtText(doubt: Doubt | undefined): string {
   return {
     "": "",
     "earlier-post": say("In doubt: this depends on an earlier post that is in doubt."),
+    "run-off": say("In doubt: the result of the run-off is itself in doubt."),
     "doubtful-members": say(
       "In doubt: votes that cannot be checked (%s) could have decided this outcome.", ""),
     "lost-ballots": say("In doubt: ballots may be missing."),

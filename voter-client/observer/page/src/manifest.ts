@@ -17,7 +17,8 @@ import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
 import { readHall } from "./manifest_hall.ts";
 import type { Hall } from "./manifest_hall.ts";
-import { checkRunOff } from "./manifest_run_off.ts";
+import { readChanges } from "./manifest_run_off.ts";
+import type { Change } from "./manifest_run_off.ts";
 import { demandKeys } from "./manifest_keys.ts";
 import { readSlate } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
@@ -66,6 +67,8 @@ export interface Manifest extends Slate {
   readonly day: Day;
   readonly remote: Remote | null;
   readonly hall: Hall | null;
+  /** How a run-off differs from the usual one. */
+  readonly changes?: readonly Change[];
   /** The credentials, in hex, of the roll entries that are reserved for late voters. */
   readonly vacantKeys: ReadonlySet<string>;
 }
@@ -231,7 +234,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     ),
   };
   const hall = readHall(f, manifest);
-  checkRunOff(f, { ...manifest, hall });
+  const changes = readChanges(f, { ...manifest, hall });
   f.end();
-  return { ...manifest, hall };
+  return { ...manifest, hall, changes };
 }

@@ -3,32 +3,40 @@ import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
 import type { Manifest } from "./manifest.ts";
 import { readRunOffPosts } from "./manifest_hall.ts";
-import type { Fields } from "./members.ts";
+import type { Fields, Names } from "./members.ts";
 
 const CHANGES = 256;
 
+/** A change of members concerns every post of the run-off. */
+export interface Change {
+  readonly kind: "dropped" | "added" | "majority" | "members";
+  readonly posts: readonly string[];
+  readonly by: string;
+  readonly reason?: Names | undefined;
+  readonly name?: Names | undefined;
+  readonly members?: readonly number[];
+}
+
 /** 1.2. */
-function checkChange(f: Fields, m: Manifest, posts: readonly string[]): void {
+function readChange(f: Fields, m: Manifest, posts: readonly string[]): Change {
   const kind = f.word("change", "dropped", "added", "majority", "members");
-  f.text("by");
-  if (f.has("reason")) f.names("reason", m.languages);
+  const reason = f.has("reason") ? f.names("reason", m.languages) : undefined;
+  const change = { kind, posts, by: f.text("by"), reason };
   if (kind === "members") {
-    const all = f.int("added", 0, limits.VOTERS) + f.int("removed", 0, limits.VOTERS);
-    demand(all > 0, `${f.where} adds and removes nobody`);
-  } else {
-    const id = f.word("post", ...posts);
-    if (kind !== "majority") {
-      const option = f.id("option");
-      const stands = m.posts.some((p) => p.id === id && p.options.some((o) => o.id === option));
-      demand(stands === (kind === "added"), `${f.where}.option does not fit the ballot`);
-    }
-    if (kind === "dropped") f.names("name", m.languages);
+    const members = ["added", "removed"].map((key) => f.int(key, 0, limits.VOTERS));
+    demand(members.some(Boolean), `${f.where} adds and removes nobody`);
+    return { ...change, members };
   }
-  f.end();
+  const id = f.word("post", ...posts);
+  if (kind === "majority") return { ...change, posts: [id] };
+  const option = f.id("option");
+  const standing = m.posts.find((p) => p.id === id)?.options.find((o) => o.id === option);
+  demand(!standing === (kind === "dropped"), `${f.where}.option does not fit the ballot`);
+  return { ...change, posts: [id], name: standing?.name ?? f.names("name", m.languages) };
 }
 
 /** Where a key is not allowed it stays unread, so that Fields.end rejects it. */
-export function checkRunOff(f: Fields, m: Manifest): void {
+export function readChanges(f: Fields, m: Manifest): Change[] {
   let posts = m.hall?.previous?.runOff?.posts;
   if (posts === undefined && f.has("run_off")) {
     const link = f.inner("run_off");
@@ -36,6 +44,11 @@ export function checkRunOff(f: Fields, m: Manifest): void {
     posts = readRunOffPosts(link, m);
     link.end();
   }
-  if (posts === undefined || !f.has("run_off_changes")) return;
-  for (const change of f.each("run_off_changes", 1, CHANGES)) checkChange(change, m, posts);
+  const named = posts;
+  if (named === undefined || !f.has("run_off_changes")) return [];
+  return f.each("run_off_changes", 1, CHANGES).map((one) => {
+    const change = readChange(one, m, named);
+    one.end();
+    return change;
+  });
 }

@@ -50,11 +50,12 @@ export function showVotes(votes: readonly Listed[] | null): void {
   document.querySelector(".mast")?.after(nav);
 }
 
-/** The earlier votes' archives beside the page. One that is missing leaves the link unknown. */
-export async function fetchEarlier(): Promise<File[]> {
+/** The other votes' archives beside the page. One that is missing leaves the link unknown. */
+export async function fetchOthers(votes: number): Promise<File[]> {
   if (!location.protocol.startsWith("http")) return [];
-  const files = Array.from({ length: ownVote() - 1 }, (_, i) =>
-    fetch(`vote-${i + 1}.kalpis`, { cache: "no-store" })
+  const numbers = Array.from({ length: votes }, (_, i) => i + 1).filter((n) => n !== ownVote());
+  const files = numbers.map((n) =>
+    fetch(`vote-${n}.kalpis`, { cache: "no-store" })
       .then(async (response) => (response.ok ? [new File([await response.blob()], "")] : []))
       .catch(() => []),
   );

@@ -5,6 +5,7 @@
  */
 import { sum } from "./allocation.ts";
 import { approvalOf } from "./motion.ts";
+import { changeTexts } from "./change_words.ts";
 import { WHOLE } from "./notices.ts";
 import type { ListResult, Reason } from "./outcome.ts";
 import { hasOtherPost, orderOf, partOf, votes, withStatus } from "./result_query.ts";
@@ -278,7 +279,7 @@ const announcement = (kind: string, r: Result | undefined, { option, text }: Not
 
 export function noticesOf(r: Result): string[] {
   const kinds = ["", say("Correction"), say("Withdrawn"), say("Called off")];
-  return r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n));
+  return [...changeTexts(r), ...r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n))];
 }
 
 /** A decision as it stands below its contest's headline. */

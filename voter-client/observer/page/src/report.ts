@@ -3,14 +3,13 @@ import type { Source } from "./archive.ts";
 import type { Audit } from "./audit.ts";
 import { anomaliesOf } from "./anomalies.ts";
 import type { Anomalies } from "./anomalies.ts";
-import { hex, u32 } from "./bytes.ts";
+import { hex } from "./bytes.ts";
 import { dayOf } from "./day.ts";
 import type { Day } from "./day.ts";
 import { annulsAll } from "./decisions.ts";
-import { doubtsOf } from "./declaration.ts";
 import type { Doubt } from "./declaration.ts";
 import { areDoubtsHarmless } from "./doubt.ts";
-import { registerOf } from "./register_report.ts";
+import { declare } from "./evening.ts";
 import type { Register } from "./register_report.ts";
 import { CHECKS } from "./fault.ts";
 import type { Check } from "./fault.ts";
@@ -20,8 +19,8 @@ import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { openedText } from "./opened.ts";
 import { posterWords } from "./poster.ts";
-import { nameIn, plainIn, resultsOf, textIn } from "./results.ts";
-import type { Lot, Result, NoticeText } from "./results.ts";
+import { nameIn, plainIn, textIn } from "./results.ts";
+import type { Result, NoticeText } from "./results.ts";
 import { riskOf } from "./risk.ts";
 import type { Risk } from "./risk.ts";
 import { Phase } from "./state.ts";
@@ -63,6 +62,8 @@ export interface Report {
   readonly removed: number;
   readonly areDoubtsHarmless: readonly boolean[];
   readonly doubts: readonly Doubt[];
+  /** The number of later votes that were applied, plus that of their decisions and statements. */
+  readonly laterDecisions: number;
   readonly register: Register | null;
   readonly description: string;
   /** The names of the organisation and the operator, as far as the manifest has them. */
@@ -112,17 +113,15 @@ function outcomeOf(audit: Audit, check: Check, isOver: boolean): Outcome {
 }
 
 /** The results and statistics in a report. An archive that fails gets NO_FIGURES instead. */
-function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
-  const seed = state.lotSeed ?? state.signers.y;
-  const lot: Lot = (...place) => maths.h("lot", m.id, seed, ...place.map(u32));
-  const isOver = state.phase === Phase.final;
+function figuresFor(maths: Maths, state: State, later: readonly State[], language: string) {
+  const { m } = state;
   const counted = m.vacantKeys.size === 0 ? [] : [...(state.votes?.counted() ?? [])];
-  const results = isOver ? resultsOf(m, state, language, lot) : [];
-  const register = registerOf(state, results, (names) => nameIn(language, names));
+  const { results, register, doubts } = declare(maths, state, later, language);
   return {
     results,
     areDoubtsHarmless: areDoubtsHarmless(state, results),
-    doubts: doubtsOf(state, results, register),
+    doubts,
+    laterDecisions: later.reduce((n, s) => n + 1 + s.decisions.length + s.statements.length, 0),
     register,
     decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
     isAnnulled: state.decisions.some(annulsAll),
@@ -154,6 +153,7 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
   areDoubtsHarmless: [],
   doubts: [],
+  laterDecisions: 0,
   register: null,
   decisions: [],
   isAnnulled: false,
@@ -187,6 +187,7 @@ export function reportOf(
   language: string,
   copy: Copy = { size: 0, mark: "" },
   link: Link = audit.manifest?.hall?.previous ? "unknown" : "first",
+  later: readonly State[] = [],
 ): Report {
   const { manifest, chain, trailer } = audit;
   const state = chain?.state;
@@ -194,7 +195,7 @@ export function reportOf(
   const isOver = state?.phase === Phase.final || state?.phase === Phase.cancelled;
   const has = (check: Check): number => audit.counts.get(check) ?? 0;
   const isSound = manifest !== null && state !== undefined && audit.verdict !== "no";
-  const figures = isSound ? figuresFor(maths, manifest, state, language) : NO_FIGURES;
+  const figures = isSound ? figuresFor(maths, state, later, language) : NO_FIGURES;
   return {
     verdict: audit.verdict,
     cause: audit.cause,

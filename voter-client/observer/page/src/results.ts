@@ -12,6 +12,7 @@ import type { Pairs } from "./count/rule.ts";
 import { fromPairs, fromStages, vacanciesOf, vacancyRowsOf } from "./count/seats.ts";
 import { outcomeWith } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
+import type { Change } from "./manifest_run_off.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
 import { countsOf, together } from "./result_counts.ts";
 import { outcomeOf, summaryOf } from "./result_outcome.ts";
@@ -86,6 +87,10 @@ export interface Result extends Settled, ContestOutcome, Terms {
   readonly isByWeight: boolean;
   readonly weightName: string | null;
   readonly notices: readonly NoticeText[];
+  /** How this run-off differs from the usual one. */
+  readonly changes: readonly ChangeText[];
+  /** For each option that won its seat in a later vote of the evening, that vote's number. */
+  readonly wonInVote?: Readonly<Record<number, number>>;
   /** The options that the count leaves out, for whatever reason. */
   readonly isWithdrawn: readonly boolean[];
   readonly isCalledOff: boolean;
@@ -182,6 +187,17 @@ const ballotOf = (m: Manifest, c: Contest, names: readonly Notice[], language: s
   weightName: c.weightName === null ? null : nameIn(language, c.weightName),
 });
 
+type ChangeText = Omit<Change, "name" | "reason"> & Readonly<Record<"name" | "reason", string>>;
+
+const changesOf = ({ changes = [] }: Manifest, post: string, language: string): ChangeText[] =>
+  changes
+    .filter(({ posts }) => posts.includes(post))
+    .map(({ name, reason, ...rest }) => ({
+      ...rest,
+      name: name ? nameIn(language, name) : "",
+      reason: reason ? nameIn(language, reason) : "",
+    }));
+
 /** With `both`, lots can elect every tied option and leave seats vacant (outcomes.md 11.1). */
 const electDrawn = (outcome: Outcome, drawn: readonly number[]): Outcome => ({
   ...outcome,
@@ -238,6 +254,7 @@ function resultOf(setting: Setting, contest: number, terms: Terms): Result {
     named,
     hasBoth,
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),
+    changes: changesOf(m, c.id, language),
     isWithdrawn,
     isCalledOff: own.some(({ g }) => g.fate === CALLED_OFF),
     isWithheld: !c.isUncontested && groups.every((g) => g.counts.length === 0),
@@ -261,10 +278,13 @@ function resultOf(setting: Setting, contest: number, terms: Terms): Result {
   };
 }
 
-export function resultsOf(m: Manifest, state: State, language: string, lot: Lot): Result[] {
+/** `decisions` may continue the chain's with an evening's run-offs. */
+export function resultsOf(
+  m: Manifest, state: State, language: string, lot: Lot, decisions = state.decisions,
+): Result[] {
   if (state.tally === null) return [];
   const count = (isRaised: boolean): Result[] =>
-    countSlate(m, state.decisions, resultOf.bind(null, { state, language, lot, isRaised }));
+    countSlate(m, decisions, resultOf.bind(null, { state, language, lot, isRaised }));
   // outcomes.md 1.6 and slate.md 3.7
   const raised = state.removed.size > 0 ? count(true) : [];
   return count(false).map((r, i) => ({

@@ -5,7 +5,7 @@ import { hasSeat } from "./result_query.ts";
 import type { Result } from "./results.ts";
 
 /** 2.2. */
-function openSeats(c: Contest, r: Result): number {
+export function openSeats(c: Contest, r: Result): number {
   if (r.outcome?.kind !== "decided" || r.isAnnulled || !allowsRunOff(c)) return 0;
   return (c.outcome?.seats ?? c.seats) - c.options.filter((_, i) => hasSeat(r, i)).length;
 }

@@ -110,6 +110,9 @@ export class Shown {
   private readonly text: PageText;
   private readonly copy: string;
   private readonly decisions: number;
+  private readonly laterDecisions: number;
+  /** The number of the last run-off that the page has applied, or 0. */
+  readonly lastVote: number;
   private readonly isSure: boolean;
   readonly hasResult: boolean;
   /** The size in bytes of the archive that the page was made from. */
@@ -126,6 +129,8 @@ export class Shown {
       this.text.byId.get(id)?.getAttribute(name) ?? "";
     this.copy = attribute("page", "data-copy");
     this.decisions = Number(attribute("page", "data-decisions"));
+    this.laterDecisions = Number(attribute("page", "data-later-decisions"));
+    this.lastVote = Number(attribute("page", "data-last-vote"));
     this.bytes = Number(attribute("page", "data-bytes"));
     this.isSure = attribute("band", "class").split(" ").includes("yes");
     this.hasResult = this.text.byId.has("results");
@@ -143,7 +148,8 @@ export class Shown {
     if (day === null && r.verdict === "yes")
       return { ...nothing, ...this.compareFacts(r, [], true), hasResult: true, page: "differs" };
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
-    if (!isCopy && this.decisions !== r.decisions.length + (r.register?.statements ?? 0))
+    const decisions = r.decisions.length + (r.register?.statements ?? 0);
+    if ((!isCopy && this.decisions !== decisions) || this.laterDecisions !== r.laterDecisions)
       return { ...nothing, page: "other decisions" };
     const worded = this.worded(r);
     const facts = factsOf(worded, day, this.isSure, this.text.facts.has("note"));

@@ -8,6 +8,7 @@ import { readManifest } from "./manifest.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { peekManifest } from "./poster_match.ts";
+import type { State } from "./state.ts";
 import type { Prover } from "./verdict.ts";
 
 /** "unknown": an earlier archive is missing, damaged or too short. */
@@ -51,29 +52,37 @@ async function voteOf(maths: Maths, source: Source): Promise<Vote | null> {
   return bytes && { source, m: readManifest(maths, bytes), value: parse(bytes) as Members };
 }
 
-/** Verifies the votes before this one, which may be among `others` in any order. */
+/** Verifies the votes before this one, and those after it up to the number `last`. They may be
+ * among `others` in any order. Returns the link, and the later votes that have verified. */
 export async function linkOf(
   maths: Maths,
   source: Source,
   others: readonly Source[],
   newProver: () => Prover,
-): Promise<Link> {
+  last = 0,
+): Promise<[Link, State[]]> {
   const own = await voteOf(maths, source);
-  if (own === null || numberOf(own.m) === 1) return "first";
+  const end = Math.max(own ? numberOf(own.m) : 1, last);
+  if (own === null || end === 1) return ["first", []];
   const known = [own, ...(await Promise.all(others.map((other) => voteOf(maths, other))))];
-  const earlier: Vote[] = [];
-  for (let expected = firstOf(own.m); ; ) {
+  const [earlier, later]: [Vote[], State[]] = [[], []];
+  let link: Link = "unknown";
+  for (let expected: Uint8Array | null = firstOf(own.m); expected && earlier.length < end; ) {
     const vote: Vote | null | undefined = known.find(
       (v) => v && numberOf(v.m) === earlier.length + 1 && same(firstOf(v.m), firstOf(own.m)),
     );
-    if (!vote) return "unknown";
+    if (!vote) break;
     if (!same(vote.m.id, expected) || (earlier.length > 0 && !continues(vote, earlier)))
-      return "broken";
-    if (vote === own) return "follows";
-    const audit = new Audit(maths, vote.source, { fingerprint: expected, gamma: 0 }, newProver());
-    const successor = (await audit.run()).verdict === "yes" ? audit.chain?.state.successor : null;
-    if (!successor) return "unknown";
+      return [link === "unknown" ? "broken" : link, later];
+    if (vote === own) link = earlier.length > 0 ? "follows" : "first";
+    if (vote === own && numberOf(own.m) === end) break;
+    const audit: Audit = new Audit(maths, vote.source, { fingerprint: expected, gamma: 0 },
+      newProver());
+    const state = (await audit.run()).verdict === "yes" ? audit.chain?.state : undefined;
+    if (!state) break;
+    if (link !== "unknown" && vote !== own) later.push(state);
     earlier.push(vote);
-    expected = successor;
+    expected = state.successor;
   }
+  return [link, later];
 }

@@ -5,7 +5,7 @@ import type { ChainView } from "./chain_view.ts";
 import { box, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { ARCHIVE } from "./embedded.ts";
-import { fetchEarlier, ownVote, splitEarlier } from "./meeting.ts";
+import { fetchOthers, ownVote, splitEarlier } from "./meeting.ts";
 import type { Report } from "./report.ts";
 import { number, say } from "./say.ts";
 import type { Shown } from "./shown.ts";
@@ -105,8 +105,10 @@ export class Checker {
     return blob === null || method === "HEAD" ? null : new File([blob], ARCHIVE);
   }
 
+  private readonly votes = (): number => Math.max(ownVote(), this.page.lastVote);
+
   private async loadEarlier(): Promise<void> {
-    if (this.earlier.length < ownVote() - 1) this.earlier = await fetchEarlier();
+    if (this.earlier.length < this.votes() - 1) this.earlier = await fetchOthers(this.votes());
   }
 
   /** Checks the page's own archive, if it can be had without asking the reader. */
@@ -116,7 +118,7 @@ export class Checker {
     const began = Date.now();
     const file = this.embedded ?? (await this.fetchArchive(UNASKED_BYTES));
     if (file === null) return;
-    if (this.page.bytes * ownVote() <= UNASKED_BYTES) await this.loadEarlier();
+    if (this.page.bytes * this.votes() <= UNASKED_BYTES) await this.loadEarlier();
     this.start(await this.prepare(), [file], typed, began);
     this.isUnasked = true;
     if (this.workers.length > 0) showProgress(0);
@@ -207,7 +209,7 @@ export class Checker {
       if (error !== undefined) worker.onerror(error);
     }
     const earlier = [...this.chosenEarlier, ...this.earlier];
-    const task = { files, earlier, typed, provers: ports };
+    const task = { files, earlier, lastVote: this.page.lastVote, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
     // An untranslated page is in English, but names still use the selected language.
     const own = document.querySelector<HTMLElement>(".languages [aria-current]")?.lang;

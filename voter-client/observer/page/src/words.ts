@@ -222,6 +222,7 @@ export function answerWithPage(
             "according to the archive is shown in the section on checking.",
         ),
         ...decisionsOf(r.results, r.decisions),
+        ...(r.register ? [say("If a run-off followed, choose its archive as well.")] : []),
       ],
     };
   }

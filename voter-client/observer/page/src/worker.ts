@@ -32,8 +32,10 @@ declare const PACKED: readonly [string, string];
 /** The request that the page sends to the worker that reads the archives. */
 export interface Task {
   readonly files: readonly File[];
-  /** Archives that may be those of the meeting's earlier votes. */
+  /** Archives that may be those of the meeting's other votes. */
   readonly earlier: readonly File[];
+  /** The number of the last run-off that the page has applied, or 0. */
+  readonly lastVote: number;
   readonly typed: Typed;
   /** The language in which names are reported. */
   readonly language: string;
@@ -163,7 +165,8 @@ async function askedOf(maths: Maths, { typed }: Task, source: Source, link: Link
 async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise<[Report, Side]> {
   const source = sourceOfFile(file);
   const newProver = (): Prover => new RemoteProver(task.provers, () => undefined);
-  const link = await linkOf(maths, source, task.earlier.map(sourceOfFile), newProver);
+  const others = task.earlier.map(sourceOfFile);
+  const [link, later] = await linkOf(maths, source, others, newProver, task.lastVote);
   const asked = await askedOf(maths, task, source, link);
   let [last, read] = [0, 0];
   const tell = (at = read): void => {
@@ -178,7 +181,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
   const audit = new Audit(maths, source, asked, prover, tell);
   await audit.run();
   const copy = await copyOf(maths, source);
-  const report = reportOf(audit, maths, task.language, copy, link);
+  const report = reportOf(audit, maths, task.language, copy, link, later);
   say({ kind: "report", report });
   return [report, sideOf(source, audit)];
 }
