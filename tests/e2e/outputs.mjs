@@ -52,6 +52,7 @@ for await (const line of createInterface({ input: process.stdin })) {
       verdict: report.verdict,
       status: report.results.map((r) => r.status),
       doubts: report.doubts,
+      awaited: report.awaited,
       vacant: report.results.map((r) => r.vacant),
       page: answer,
       differences: rows.filter((row) => row.counted !== row.shown),

@@ -4,12 +4,15 @@
  *	views ARCHIVE FOLDER
  *
  * It writes manifest.json, mail.txt (the result mail), consent.txt (the ballot, as a trustee's page
- * gets it) and paper.pdf to FOLDER, and prints the result as the guided workflows show it.
+ * gets it), paper.pdf, outcome.json (the console's result) and watch.txt (that of `kalpis watch`)
+ * to FOLDER, and prints the result as the guided workflows show it.
  */
 #include "common/audit/audit.h"
 #include "common/desk/review/pages.h"
 #include "common/office/consent.h"
+#include "common/view/describe.h"
 #include "crypto/mem.h"
+#include "tally-server/hosted/election/online/service/api_result.h"
 #include "tally-server/hosted/election/online/service/personal.h"
 #include "tally-server/officer/papers/papers.h"
 #include "tests/unit/lib/must.h"
@@ -61,6 +64,33 @@ static void save_mail(struct election *e)
 	save("mail.txt", text, strlen(text));
 }
 
+static void save_console(const struct election *e)
+{
+	static const struct election_dir DIR = { .home.path = ".",
+		                                     .result.path = ".",
+		                                     .work.path = "no-such-folder" };
+	struct fault fault = { 0 };
+
+	must_ok(api_result_save(&DIR, e, &(struct stated){ .gaps = 0 }, &fault));
+}
+
+static void save_watch(const struct audit *a)
+{
+	static struct watcher w;
+	struct pane pane = { 0 };
+	FILE *f = fopen("watch.txt", "w");
+
+	must(f != NULL);
+	w = (struct watcher){ .m = a->manifest,
+		                  .election = a->election,
+		                  .progress.summary.phase = election_phase(a->election) };
+	describe_totals(&w, &pane);
+	for (size_t i = 0; i < pane.count; i++)
+		(void)fprintf(f, "%s\n", pane.line[i].text);
+	pane_clear(&pane);
+	must(fclose(f) == 0);
+}
+
 int main(int argc, char **argv)
 {
 	FILE *f = argc == 3 ? fopen(argv[1], "rb") : NULL;
@@ -71,6 +101,8 @@ int main(int argc, char **argv)
 	must_ok(audit_run(&a, f, &(struct audit_options){ .jobs = 1 }));
 	save_ballots(a.manifest);
 	save_mail(a.election);
+	save_console(a.election);
+	save_watch(&a);
 	pages_result(a.election);
 	audit_free(&a);
 	return fclose(f) != 0;

@@ -380,7 +380,8 @@ static void a_runoff_is_among_the_tied_and_keeps_the_terms(void **state)
 {
 	play(SHORT_START("12") "Board|A; B; C; D; E||2|5|7||hand 1|9|6|6|1|0|0|12|yes|||"
 	     "hand 2|4|4|0|yes|lot|2||finish|yes|", 0);
-	shows("Run-off: Board 2 Names: B C 3 Seats: 1|Quorum: 7|draw lots instead|C (4, by lot)");
+	shows("1 seat is still open. Tied: B, C.|Run-off: Board 2 Names: B C 3 Seats: 1|Quorum: 7|"
+	      "Nobody is elected. Tied: B, C.|draw lots instead|C (4, by lot)");
 	play(SHORT_START("12") "Chair|A; B; C|||4|3|1||hand 1|5|4|1|0|yes||", 0);
 	shows("Run-off: Chair 2 Names: A B 3 Seats: 1 4 Needed:|two thirds");
 }
@@ -690,6 +691,8 @@ static void agendas_may_have_bullets_and_numbers(void **state)
 		      "2 questions were added.");
 	}
 	shows("Which spelling is right?|Question: Motion: café bylaws");
+	load_agenda("Sell the boat?\nneeded: unanimous");
+	shows("100\u00a0% of the votes cast");
 	load_agenda("1. Approve the accounts\n2. Discharge the board\n3. Fee: 40 euros\n");
 	shows("were left out|Question: Approve the|Question: Fee: 40|3 questions were added.");
 }

@@ -27,11 +27,10 @@ static void draw_decision(void *site, const char *text)
 
 void html_declared(const struct site *s, const struct declared_text *said)
 {
-	if (said->state != DECLARED_IN_DOUBT) {
-		html_paragraph(s, NULL, said->text);
+	if (said->text[0] == '\0')
 		return;
-	}
-	html(s, "<p class=\"doubt\" data-fact=\"doubt\">");
+	html(s, said->state == DECLARED_IN_DOUBT ? "<p class=\"doubt\" data-fact=\"doubt\">" :
+	                                           "<p data-fact=\"provisional\">");
 	html_text(s, said->text);
 	html(s, "</p>\n");
 }

@@ -1,5 +1,6 @@
 /** Replaces the verdict banner at the top of the page after a check. */
 import { countedResult, doubtLine } from "./counted.ts";
+import { awaitedText } from "./declaration.ts";
 import { band, make } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { unfold } from "./folds.ts";
@@ -31,7 +32,7 @@ function showCounted(r: Report): void {
 }
 
 /** The outcomes in the archive. None of this text is copied from the page. */
-const outcomes = ({ results, doubts, decisions }: Report): Child[] => [
+const outcomes = ({ results, doubts, awaited, decisions }: Report): Child[] => [
   make(
     "dl",
     { class: "found" },
@@ -39,6 +40,10 @@ const outcomes = ({ results, doubts, decisions }: Report): Child[] => [
       make("dt", {}, make("a", { href: `#c${i}` }, one.title)),
       make("dd", {}, headlineOf(one, results, true)),
       ...doubtLine("dd", doubts[i]),
+      // A meeting has decided on the spot.
+      ...(awaited[i] && !doubts[i] && !one.isTiePast
+        ? [make("dd", {}, awaitedText(awaited[i]))]
+        : []),
       ...noticesOf(one).map((text) => make("dd", {}, text)),
     ]),
   ),

@@ -1,7 +1,8 @@
 /** Which outcomes are in doubt, and why (declaration.md §2). */
 import { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";
-import { exactly, required } from "./fact.ts";
+import { exactly, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
+import type { Awaited } from "./provisional.ts";
 import type { Register } from "./register_report.ts";
 import { hasOtherPost } from "./result_query.ts";
 import type { Result } from "./results.ts";
@@ -72,6 +73,21 @@ export function doubtText(doubt: Doubt | undefined): string {
     "papers-differ": say("In doubt: the papers differ from the electronic count."),
   }[doubt ?? ""];
 }
+
+/** The headline says which decision is awaited. */
+export const awaitedText = (awaited: Awaited | undefined): string =>
+  ({
+    "": "",
+    "hand-count": say("Provisional until the papers have been counted by hand."),
+    decision: say("Provisional"),
+  })[awaited ?? ""];
+
+/** A later copy of the archive may have the next vote, after which no hand count is awaited. */
+export const awaitedFacts = (awaited: readonly Awaited[], doubts: readonly Doubt[]): Fact[] =>
+  awaited.map((what, i) => ({
+    ...ofCopy(exactly(`c${i}.provisional`, awaitedText("hand-count"))),
+    isRequired: what === "hand-count" && !doubts[i],
+  }));
 
 export const doubtFacts = (doubts: readonly Doubt[]): Fact[] =>
   [

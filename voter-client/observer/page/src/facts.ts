@@ -9,7 +9,7 @@ import { isolate } from "./bidi.ts";
 import { checkOutcome } from "./checked.ts";
 import { contestFacts, figureFacts } from "./contest_facts.ts";
 import type { Day } from "./day.ts";
-import { doubtFacts } from "./declaration.ts";
+import { awaitedFacts, doubtFacts } from "./declaration.ts";
 import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
@@ -203,6 +203,7 @@ export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): 
   ),
   ...headFacts(r, d, isSure),
   ...doubtFacts(r.doubts),
+  ...awaitedFacts(r.awaited, r.doubts),
   ...summaryFacts(r),
   ...turnoutFacts(r, d),
   ...officialFacts(r, d),

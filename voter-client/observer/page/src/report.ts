@@ -19,6 +19,8 @@ import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { openedText } from "./opened.ts";
 import { posterWords } from "./poster.ts";
+import { awaitedOf } from "./provisional.ts";
+import type { Awaited } from "./provisional.ts";
 import { nameIn, plainIn, textIn } from "./results.ts";
 import type { Result, NoticeText } from "./results.ts";
 import { riskOf } from "./risk.ts";
@@ -62,6 +64,7 @@ export interface Report {
   readonly removed: number;
   readonly areDoubtsHarmless: readonly boolean[];
   readonly doubts: readonly Doubt[];
+  readonly awaited: readonly Awaited[];
   /** The number of later votes that were applied, plus that of their decisions and statements. */
   readonly laterDecisions: number;
   readonly register: Register | null;
@@ -121,6 +124,7 @@ function figuresFor(maths: Maths, state: State, later: readonly State[], languag
     results,
     areDoubtsHarmless: areDoubtsHarmless(state, results),
     doubts,
+    awaited: awaitedOf(state, results, register),
     laterDecisions: later.reduce((n, s) => n + 1 + s.decisions.length + s.statements.length, 0),
     register,
     decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
@@ -153,6 +157,7 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
   areDoubtsHarmless: [],
   doubts: [],
+  awaited: [],
   laterDecisions: 0,
   register: null,
   decisions: [],
