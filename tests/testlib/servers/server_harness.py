@@ -188,10 +188,12 @@ class Server:
         self.folder = folder or tempfile.mkdtemp(prefix="kalpis-")
         self.home, self.run = self.path("home"), self.path("run")
         self.process = self.caddy = None
+        held = len(ports.HELD)
         self.port, self.mailbox = ports.free_base(), MailServer()
         self.shift, self.has_caddy = 0, has_caddy
         self.console = f"http://console.localhost:{self.port}"
         first = hold_ports(leases * LEASE_PORTS)
+        self.reservations = ports.HELD[held:]
         self.settings = {
             "server": {"domain": "localhost", "port": self.port, "operator": "Wend Valley Union",
                        "contact": "operator@example.net", "organisers": "@example.org"},
@@ -307,6 +309,8 @@ class Server:
         self.stop()
         for server in getattr(self, "servers", [self]):
             shutil.rmtree(server.memory, ignore_errors=True)
+            for reservation in getattr(server, "reservations", ()):   # there is room for about 25
+                reservation.close()
         if error is not None:
             print(f"folder {self.folder} is kept")
         elif self.owns_folder and not os.environ.get("KEEP"):
