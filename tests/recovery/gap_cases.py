@@ -494,8 +494,15 @@ def nodes_lose_their_logs():
         for log in glob.glob(f"{e.folder}/private/server-*/data/*-wal"):
             os.unlink(log)
         wait_open(s.start(), e)
+        s.deny_ballots()   # the machine was only switched off
         count(s, e)
-        expect(is_warned(s, e), "Turnout: 8 " not in told(s, e)[1], "the warning")
+        is_whole = "Turnout: 8 " in told(s, e)[1]
+        # The question cannot be denied until the ballots are back.
+        if late := re.search(r"approve (\w+) --ballots-taken=no", s.attempt("status")[1]):
+            say_none_did(s, late[1])
+            s.wait_for("the page", lambda: "has confirmed" in result_text(s, e))
+            wait_mail(s, "member6@", "has confirmed")
+        expect(is_warned(s, e), not is_whole, "the warning")
 
 
 def the_nodes_alone_go_back():
