@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/define/plan.h"
+#include "common/prompt/question.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
@@ -15,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PROMPT_BYTES = 5 * LIMIT_TEXT_BYTES, WORD_BYTES = 64 };
+enum { PROMPT_BYTES = QUESTION_BYTES, WORD_BYTES = QUESTION_WORD_BYTES };
 
 /* --- one keyword ----------------------------------------------------------------------------- */
 
@@ -64,15 +65,17 @@ bool answer_is_secret(char line[static TALK_LINE])
 __attribute__((format(printf, 2, 0)))
 static enum status ask(bool *is_typed, const char *question, va_list args)
 {
-	char text[PROMPT_BYTES], line[TALK_LINE], word[WORD_BYTES], english[WORD_BYTES];
+	char text[PROMPT_BYTES], marked[PROMPT_BYTES], line[TALK_LINE], word[WORD_BYTES],
+		english[WORD_BYTES];
 	enum status st;
 
 	*is_typed = false;
 	find_word(english, question);
 	find_word(word, talk_word(question));
 	(void)vsnprintf(text, sizeof(text), talk_word(question), args);
+	memcpy(marked, text, sizeof(marked));
 	drop_brackets(text, word);
-	while ((st = talk_ask(line, "%s", text)) == ST_OK && line[0] != '\0') {
+	while ((st = question_ask_words(line, text, marked, &word, 1)) == ST_OK && line[0] != '\0') {
 		if (answer_is_secret(line))
 			continue;
 		*is_typed = is_same(line, word) || is_same(line, english);
@@ -167,7 +170,7 @@ static bool begins(const char *line, const char *word, const char **rest)
 
 enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const char *question, ...)
 {
-	char text[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
+	char text[PROMPT_BYTES], marked[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
 		english[WORDS_MAX][WORD_BYTES];
 	unsigned int len = find_words(english, question);
 	const char *after;
@@ -181,9 +184,10 @@ enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const 
 	va_start(args, question);
 	(void)vsnprintf(text, sizeof(text), talk_word(question), args);
 	va_end(args);
+	memcpy(marked, text, sizeof(marked));
 	for (unsigned int i = len; i > 0; i--)
 		drop_brackets(text, word[i - 1]);
-	while ((st = talk_ask(line, "%s", text)) == ST_OK && line[0] != '\0') {
+	while ((st = question_ask_words(line, text, marked, word, len)) == ST_OK && line[0] != '\0') {
 		if (answer_is_secret(line))
 			continue;
 		for (unsigned int i = 0; i < len && *which == 0; i++)

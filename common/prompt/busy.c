@@ -5,6 +5,7 @@
 
 #include "common/base/thread.h"
 #include "common/desk/talk.h"
+#include "common/prompt/frame.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -36,11 +37,11 @@ static void close_pipe(void)
 	ticker.show = NULL;
 }
 
-/* If the system refuses a thread, the work goes on without a display. */
+/* The full screen shows progress by itself.  If the system refuses a thread, there is none. */
 void busy_begin(void (*show)(unsigned int seconds))
 {
 	busy_end();
-	if (pipe2(ticker.ends, O_CLOEXEC) != 0)
+	if (frame_is_open() || pipe2(ticker.ends, O_CLOEXEC) != 0)
 		return;
 	ticker.show = show;
 	if (thread_start(&ticker.thread, tick, NULL) != ST_OK)

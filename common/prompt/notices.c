@@ -42,6 +42,12 @@ void notices_warn(struct notices *n, enum talk_sign sign, const char *format, ..
 	n->warnings++;
 }
 
+void notices_append(struct notices *n, const struct notices *more)
+{
+	for (size_t i = 0; i < more->count; i++)
+		notices_add(n, more->list[i].sign, "%s", more->list[i].text);
+}
+
 static struct notices *receiver;
 
 static void receive(enum talk_sign sign, const char *text)

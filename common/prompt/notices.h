@@ -26,6 +26,8 @@ __attribute__((format(printf, 3, 4))) void notices_add(struct notices *n, enum t
 /* The same for a message that a person must read before anything is signed. */
 __attribute__((format(printf, 3, 4))) void notices_warn(struct notices *n, enum talk_sign sign,
                                                         const char *format, ...);
+/* Appends copies. */
+void notices_append(struct notices *n, const struct notices *more);
 /* Appends an error with its reason and remedy. */
 void notices_fault(struct notices *n, const struct fault *fault);
 /* Appends all 64 hexadecimal digits of a fingerprint or digest, in two lines. */
@@ -34,8 +36,8 @@ void notices_digits(struct notices *n, const uint8_t hash[static 32]);
 void notices_print(const struct notices *n);
 /* Prints the list, and frees it. */
 void notices_flush(struct notices *n);
-/* Leaves an empty list. */
 bool notices_have_stop(const struct notices *n);
+/* Leaves an empty list. */
 void notices_free(struct notices *n);
 
 #endif

@@ -6,9 +6,11 @@
 
 #include "common/base/file.h"
 #include "common/base/secret.h"
+#include "common/prompt/frame.h"
 #include "common/prompt/line_edit.h"
 #include "common/prompt/line_input.h"
 #include "common/prompt/pager.h"
+#include "common/prompt/question.h"
 #include "common/prompt/saved_answers.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
@@ -28,7 +30,7 @@ enum { TEXT = 5 * LIMIT_TEXT_BYTES }; /* a question: four ballot texts plus a se
 
 bool talk_is_terminal(void)
 {
-	return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1;
+	return frame_is_open() || (isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1);
 }
 
 void talk_begin(void)
@@ -172,6 +174,18 @@ void talk_note_wait(bool is_waiting)
 		observer->asks(is_waiting);
 }
 
+static void print_message(enum talk_sign sign, int indent, const char *text)
+{
+	if (talk_continues(sign, text))
+		indent = talk_indent(TALK_WAIT);
+	put_sign(sign, indent);
+	if (sign == TALK_VERBATIM)
+		printf("%s", text);
+	else
+		put_lines(talk_continues(sign, text) ? text + strspn(text, " ") : text, indent);
+	printf("\n");
+}
+
 __attribute__((format(printf, 3, 0))) static void put_message(enum talk_sign sign, int indent,
                                                               const char *format, va_list args)
 {
@@ -182,14 +196,10 @@ __attribute__((format(printf, 3, 0))) static void put_message(enum talk_sign sig
 	for (char *c = text; *c != '\0'; c++)
 		if ((unsigned char)*c < ' ' || *c == 0x7f)
 			*c = '?';
-	if (talk_continues(sign, text))
-		indent = talk_indent(TALK_WAIT);
-	put_sign(sign, indent);
-	if (sign == TALK_VERBATIM)
-		printf("%s", text);
+	if (frame_is_open())
+		frame_send(&(struct frame_record){ FRAME_LINE, (int)sign, indent, .text = { text } });
 	else
-		put_lines(talk_continues(sign, text) ? text + strspn(text, " ") : text, indent);
-	printf("\n");
+		print_message(sign, indent, text);
 	if (observer != NULL)
 		observer->said(sign, text);
 	free(text);
@@ -257,7 +267,8 @@ static void say_text(enum talk_sign sign, const char *text)
 
 void talk_fault(const struct fault *fault)
 {
-	talk_fault_to(say_text, fault);
+	if (!frame_was_left() || !talk_is_interruption(fault))
+		talk_fault_to(say_text, fault);
 }
 
 /* --- input ----------------------------------------------------------------------------------- */
@@ -329,11 +340,10 @@ static enum status accept_answer(char answer[static TALK_LINE], const char *ques
 }
 
 /* Below a page that has more, the pager has already read the answer's first key. */
-static enum status ask_once(char answer[static TALK_LINE], const char *question,
-                            bool keeps_typeahead)
+static enum status ask_on_line(char answer[static TALK_LINE], const char *question, bool is_saved,
+                               bool keeps_typeahead)
 {
 	static const char PROMPT[] = " > ";
-	const bool is_saved = saved_answers_find(answer, question);
 	bool has_more, is_editing;
 	size_t column;
 
@@ -352,11 +362,27 @@ static enum status ask_once(char answer[static TALK_LINE], const char *question,
 	}
 	(void)fflush(stdout);
 	if (!is_editing)
-		return read_line(answer) == ST_OK ? accept_answer(answer, question) : ST_DENIED;
+		return read_line(answer);
 	if (line_input_read(answer, column, keeps_typeahead))
-		return accept_answer(answer, question);
+		return ST_OK;
 	printf("\n");
 	return ST_DENIED;
+}
+
+static enum status ask_once(char answer[static TALK_LINE], const struct question *q)
+{
+	const bool is_saved = saved_answers_find(answer, q->text);
+	enum status st = ST_OK;
+
+	if (!is_saved && q->list != NULL)
+		q->list(q->context);
+	if (!frame_is_open())
+		st = ask_on_line(answer, q->text, is_saved, q->continues_list || input->keeps_typeahead);
+	else if (is_saved)
+		frame_signal(FRAME_ANSWERED);
+	else
+		st = frame_ask(answer, q);
+	return st != ST_OK || is_saved ? st : accept_answer(answer, q->text);
 }
 
 /* A terminal hands over one line at a time, so further ones are not hidden in stdin's buffer. */
@@ -368,37 +394,39 @@ static bool has_pasted_line(void)
 	       isatty(STDIN_FILENO) == 1 && poll(&in, 1, 0) == 1;
 }
 
-enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
+enum status question_ask(char answer[static TALK_LINE], const struct question *q)
 {
 	enum status st = ST_AGAIN;
 
 	talk_note_wait(true);
 	while (st == ST_AGAIN)
-		if (!has_pasted_line())
-			st = ask_once(answer, question, true); /* a paste's last line may lack its Enter */
+		if (!q->continues_list || !has_pasted_line())
+			st = ask_once(answer, q); /* a paste's last line may lack its Enter */
 		else if ((st = read_line(answer)) == ST_OK)
 			st = answer[strspn(answer, " \t\r\n")] == '\0' ? ST_AGAIN :
-			                                                 accept_answer(answer, question);
+			                                                 accept_answer(answer, q->text);
 	pager_end();
 	talk_note_wait(false);
 	return st;
 }
 
+enum status talk_ask_next(char answer[static TALK_LINE], const char *question)
+{
+	return question_ask(answer, &(struct question){ .text = question, .continues_list = true });
+}
+
 enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
 {
-	char question[TEXT];
+	const bool is_pause = strstr(format, "ress Enter") != NULL && strstr(format, "ype") == NULL &&
+	                      strstr(format, "aste") == NULL && strchr(format, '?') == NULL;
+	char text[TEXT];
 	va_list args;
-	enum status st;
 
 	va_start(args, format);
-	(void)vsnprintf(question, sizeof(question), talk_word(format), args);
+	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
 	va_end(args);
-	talk_note_wait(true);
-	while ((st = ask_once(answer, question, input->keeps_typeahead)) == ST_AGAIN)
-		continue;
-	pager_end();
-	talk_note_wait(false);
-	return st;
+	return question_ask(answer, &(struct question){
+									.text = text, .form = is_pause ? FORM_PAUSE : FORM_FIELD });
 }
 
 static enum status read_hidden(struct passphrase *out, const char *prompt, passphrase_echo *echo)
@@ -407,7 +435,8 @@ static enum status read_hidden(struct passphrase *out, const char *prompt, passp
 
 	talk_note_wait(true);
 	(void)fflush(stdout);
-	st = passphrase_ask_echo(out, STDIN_FILENO, prompt, echo);
+	st = frame_is_open() ? frame_ask_hidden(out, prompt, echo) :
+	                       passphrase_ask_echo(out, STDIN_FILENO, prompt, echo);
 	talk_note_wait(false);
 	return st;
 }
@@ -416,8 +445,9 @@ enum status talk_ask_hidden(struct passphrase *out, const char *question)
 {
 	enum status st;
 
-	put_lines(question, 2);
-	st = read_hidden(out, " > ", NULL);
+	if (!frame_is_open())
+		put_lines(question, 2);
+	st = read_hidden(out, frame_is_open() ? question : " > ", NULL);
 	if (st != ST_OK)
 		return st == ST_FORMAT || st == ST_LIMIT ? ST_AGAIN : st;
 	out->len -= out->len == sizeof(out->text);
@@ -461,11 +491,12 @@ bool talk_number(unsigned long *out, const char *line, const char *unit)
 
 enum status talk_choose(unsigned int *out, unsigned int count, const char *question)
 {
+	const struct question q = { talk_word(question), .form = FORM_NUMBER, .current = (int)count };
 	char line[TALK_LINE];
 
 	for (;;) {
 		unsigned long number = 0;
-		enum status st = talk_ask(line, "%s", talk_word(question));
+		enum status st = question_ask(line, &q);
 
 		*out = 0;
 		if (st != ST_OK || line[0] == '\0')
@@ -557,7 +588,9 @@ enum status talk_secret(struct passphrase *out)
 
 void talk_clear(void)
 {
-	if (has_escapes())
+	if (frame_is_open())
+		frame_signal(FRAME_CLEAR);
+	else if (has_escapes())
 		printf("\033[H\033[2J\033[3J");
 	(void)fflush(stdout);
 }
@@ -573,7 +606,10 @@ static enum status show_words(const struct passphrase *made)
 	secret_show(text + SECRET_SHOWN, made);
 	(void)snprintf(text, SECRET_SHOWN, "\n        %.*s\n\n", SECRET_SHOWN - 12,
 	               text + SECRET_SHOWN);
-	passphrase_show(text);
+	if (frame_is_open())
+		frame_send(&(struct frame_record){ FRAME_SECRET, .text = { text + SECRET_SHOWN } });
+	else
+		passphrase_show(text);
 	mem_secret_free(text);
 	return ST_OK;
 }
@@ -591,9 +627,9 @@ static enum status show_secret(const struct passphrase *made, const char *name)
 		talk_say(TALK_PLAIN, "%s, these are your five secret words:", name);
 	if ((st = show_words(made)) != ST_OK)
 		return st;
-	talk_say(TALK_PLAIN, "Write them on paper now. Do not let anybody else see them.");
-	talk_say(TALK_PLAIN, "They act as your signature. Never type them into any other program.");
-	talk_say(TALK_PLAIN, "Never say them aloud. If you lose them, they cannot be recovered.");
+	talk_say(TALK_PLAIN, "Write them on paper now, because they cannot be recovered.");
+	talk_say(TALK_PLAIN, "They act as your signature. Never show them, say them aloud or type them "
+	                     "into another program.");
 	st = talk_ask(line, "When you have written them down, press Enter. Then they disappear from "
 	              "the screen");
 	talk_clear();
@@ -613,13 +649,9 @@ enum status talk_new_secret(struct passphrase *out, const char *name)
 	while (st == ST_AGAIN || st == ST_FORMAT) {
 		if (!is_shown && (st = show_secret(out, name)) != ST_OK)
 			break;
-		if (!is_shown) {
-			talk_say(TALK_PLAIN, "Now type the five words from your sheet of paper, separated by "
-			         "spaces.");
-			talk_say(TALK_PLAIN, "The letters stay hidden. A number appears for each word that you "
-			         "type.");
-			talk_say(TALK_PLAIN, "To see the words again, just press Enter.");
-		}
+		if (!is_shown)
+			talk_say(TALK_PLAIN, "Now type the five words from your paper. They stay hidden. To see "
+			                     "them again, just press Enter.");
 		st = ask_words(&typed[1], &typed[0]);
 		if (st == ST_OK && (typed[1].len != out->len ||
 		                    !mem_is_equal(typed[1].text, out->text, out->len))) {

@@ -288,6 +288,7 @@ ENVIRONMENT = {
     "KALPIS_BOOT_TIME_MAX": ["common/base/clock.c"],
     "KALPIS_CRASH_AT": ["common/base/crash.c"],
     "KALPIS_CRASH_AT_SIGNER": ["tally-server/signer/remote_start.c"],
+    "KALPIS_FRAME": ["common/prompt/frame.c"],
     "KALPIS_HANDOVER": ["tally-server/hosted/supervisor/copies/continuity.c"],
     "KALPIS_IMAGE": ["common/prompt/platform.c"],
     "KALPIS_IN_CONTAINER": [HOST + "base/container.c"],
