@@ -14,6 +14,7 @@
 #include "common/office/legible.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
+#include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
@@ -336,7 +337,7 @@ static enum status ask_day(const struct keyring *s, unsigned int *what)
 int run_stick(void)
 {
 	static const enum person_role roles[] = { PERSON_MACHINE, 0 };
-	static char config[LIMIT_PATH_BYTES];
+	static char config[LIMIT_PATH_BYTES], place[TALK_LINE];
 	unsigned int what = 0;
 	struct fault fault = { 0 };
 	struct keyring s;
@@ -355,6 +356,8 @@ int run_stick(void)
 		st = set_pin(&s, &fault);
 	if (st == ST_OK && what == START && platform()->locks_kiosk)
 		st = lock_image(&s, config, &fault);
+	if (st == ST_OK && bounded_printf(place, sizeof(place), "%s", s.workspace->me.name))
+		kiosk_opt.place = place;
 	code = keyring_end(&s, st, &fault);
 	kiosk_opt.config = config;
 	if (what == PRINTER && code == CLI_YES)

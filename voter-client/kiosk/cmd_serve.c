@@ -198,6 +198,7 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	keep_logs_off_the_screen();
 	voice = give_voice(k, &face);
 	c.has_hall_page = kiosk_opt.member != NULL;
+	c.place = kiosk_opt.place;
 	c.session.can = face.can;
 	c.session.has_start = !kiosk_opt.plain;
 	c.session.may_leave = kiosk_opt.once && kiosk_opt.patience_s > 0;

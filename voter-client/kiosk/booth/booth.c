@@ -120,6 +120,11 @@ const struct session *booth_session(const struct booth *b)
 	return b->session;
 }
 
+const char *booth_place(const struct booth *b)
+{
+	return b->c.place;
+}
+
 struct spool *booth_spool(struct booth *b)
 {
 	return b->spool;

@@ -33,6 +33,7 @@ struct booth_config {
 	const struct face *face;            /* show, tell and forget are called; NULL: nobody looks */
 	const struct printer *printer;      /* NULL: slips are files, and nothing else */
 	const char *page;                   /* of the election, for slips; NULL: none */
+	const char *place;                  /* the name that people know it by; NULL: none */
 	bool has_hall_page;                 /* the trustees' computers serve one (public-page.md) */
 	struct events *events;              /* NULL: no event log */
 	bool is_gateway;                    /* ballots come through relay.h; no slips, no receipts */
@@ -50,6 +51,8 @@ MUST_USE enum status booth_new(struct booth **out, const struct booth_config *c,
 void booth_free(struct booth *b);
 
 const struct session *booth_session(const struct booth *b);
+/* booth_config.place */
+const char *booth_place(const struct booth *b);
 struct spool *booth_spool(struct booth *b);
 struct chainlink *booth_link(struct booth *b);
 

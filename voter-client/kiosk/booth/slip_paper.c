@@ -46,6 +46,16 @@ static void add_number(struct sheet *out, const uint8_t tracker[static 32])
 
 /* --- the upper half --------------------------------------------------------------------------- */
 
+static void add_machine(struct sheet *out, const struct slip *slip, const struct slip_print *p)
+{
+	if (p->place != NULL)
+		sheet_add(out, "small", say(p, WORDS("%s (machine %u), ballot %u")), p->place,
+		          slip->top.kiosk, slip->top.sequence);
+	else
+		sheet_add(out, "small", say(p, WORDS("Machine %u, ballot %u")), slip->top.kiosk,
+		          slip->top.sequence);
+}
+
 static void add_top_code(struct sheet *out, const struct slip *s, const struct slip_print *p)
 {
 	struct slip_code code = { .top = s->top };
@@ -86,8 +96,7 @@ void slip_paper_top(struct sheet *out, const struct slip *slip, const struct sli
 	          say(p, WORDS("Continue on the screen. The end of this slip will "
 	                       "say whether you have voted.")));
 	add_top_code(out, slip, p);
-	sheet_add(out, "small", say(p, WORDS("Machine %u, ballot %u")), slip->top.kiosk,
-	          slip->top.sequence);
+	add_machine(out, slip, p);
 }
 
 /* --- the lower half --------------------------------------------------------------------------- */
@@ -143,8 +152,7 @@ void slip_paper_end(struct sheet *out, const struct slip *slip, const struct sli
 		sheet_add(out, "small", say(p, WORDS("Belenios tracking number: %s")), slip->smart);
 	if (slip->half == SLIP_DECIDED)
 		add_end_code(out, slip, p);
-	sheet_add(out, "small", say(p, WORDS("Machine %u, ballot %u")), slip->top.kiosk,
-	          slip->top.sequence);
+	add_machine(out, slip, p);
 }
 
 /* --- the secret ------------------------------------------------------------------------------- */

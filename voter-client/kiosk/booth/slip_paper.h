@@ -19,6 +19,7 @@ struct slip_print {
 	const struct sign_secret *kiosk;
 	const char *hall_page;   /* on the hall's network; NULL or "": none */
 	const char *page;          /* the address of the election's public page; "": none */
+	const char *place;         /* the machine's name; NULL: none */
 	uint16_t language;         /* index into the manifest's languages */
 	unsigned int copy;         /* 1 for the original, more for reprints */
 };

@@ -180,8 +180,14 @@ static void report_screen(const struct staff *d, struct screen *out)
 	bool is_good = d->checks.good == CHECK_COUNT;
 	unsigned int kiosk = booth_session(d->booth)->c.kiosk;
 
-	out->title = screen_print(out, is_good ? words_in(l, "Machine %u is ready") :
-	                                         words_in(l, "Machine %u needs attention"), kiosk);
+	if (booth_place(d->booth) != NULL)
+		out->title = screen_print(out,
+		                          is_good ? words_in(l, "The machine “%s” is ready") :
+		                                    words_in(l, "The machine “%s” needs attention"),
+		                          booth_place(d->booth));
+	else
+		out->title = screen_print(out, is_good ? words_in(l, "Machine %u is ready") :
+		                                         words_in(l, "Machine %u needs attention"), kiosk);
 	out->ask = screen_print(out, words_in(l, "%u of %u checks passed. %s"), d->checks.good,
 	                        CHECK_COUNT, polls_text(d, l));
 	say_checks(d, out);
@@ -220,6 +226,16 @@ void staff_screen(void *ctx, struct screen *out)
 
 /* --- printed reports -------------------------------------------------------------------------- */
 
+static void add_machine(struct sheet *out, const struct staff *d, const char *language)
+{
+	const unsigned int kiosk = booth_session(d->booth)->c.kiosk;
+
+	if (booth_place(d->booth) != NULL)
+		sheet_add(out, "head", words_in(language, "%s (machine %u)"), booth_place(d->booth), kiosk);
+	else
+		sheet_add(out, "head", words_in(language, "Machine %u"), kiosk);
+}
+
 void staff_sheet(const struct staff *d, struct sheet *out, const char *language)
 {
 	const struct session *s = booth_session(d->booth);
@@ -230,7 +246,7 @@ void staff_sheet(const struct staff *d, struct sheet *out, const char *language)
 	clock_format_here(time, clock_unix_min());
 	sheet_add(out, "language", "%s", language);
 	sheet_add(out, "title", "%s", s->c.manifest->title.in[s->set.language]);
-	sheet_add(out, "head", words_in(language, "Machine %u"), s->c.kiosk);
+	add_machine(out, d, language);
 	sheet_add(out, "text", "%s", time);
 	sheet_add(out, "line", "%s", "");
 	for (size_t i = 0; i < CHECK_COUNT; i++)
@@ -260,7 +276,7 @@ bool staff_next_list(struct staff *d, struct sheet *out, const char *language)
 	*out = (struct sheet){ .len = 0 };
 	sheet_add(out, "language", "%s", language);
 	sheet_add(out, "title", "%s", s->c.manifest->title.in[s->set.language]);
-	sheet_add(out, "head", words_in(language, "Machine %u"), s->c.kiosk);
+	add_machine(out, d, language);
 	for (unsigned int i = 0; i < LIST_LINES && (end = strchr(at, '\n')) != NULL; i++) {
 		sheet_add(out, "text", "%.*s", (int)(end - at), at);
 		at = end + 1;
