@@ -354,8 +354,12 @@ static void check_computer(const struct survey *v, const struct participant *p)
 		return;
 	if (p->state == COMPUTER_NOT_JOINED && (!v->d->has_chain || v->d->due.act < DUE_END))
 		(void)add(v, OBSTACLE_NOT_JOINED, p->person, is_needed);
-	if (p->state == COMPUTER_SILENT && !is_isolated(v))
-		add(v, OBSTACLE_SILENT, p->person, is_needed)->time = c->silent_since_min;
+	if (p->state == COMPUTER_SILENT && !is_isolated(v)) {
+		struct obstacle *o = add(v, OBSTACLE_SILENT, p->person, is_needed);
+
+		o->time = c->silent_since_min;
+		o->number = c->has_stopped;
+	}
 	if (p->state == COMPUTER_NODE_OFF && v->d->chain.height > 0 && has_enough_computers(v))
 		(void)add(v, OBSTACLE_NODE_OFF, p->person, false);
 	if (c->is_locked)

@@ -34,6 +34,7 @@ struct computer {
 	bool has_lost_log;              /* a trustee's, whose node has forgotten what it signed */
 	bool has_old_spare;             /* it is this computer, whose spare drive lacks that key */
 	bool is_locked;                 /* its trustee has failed to type the secret words */
+	bool has_stopped;               /* its trustee has said so before it fell silent */
 	bool lacks_ballot;              /* it does not have this computer's manifest */
 	bool has_other_ballot;          /* and it has another one */
 	bool has_moved;                 /* its address is not the one in the manifest */
@@ -113,7 +114,7 @@ enum obstacle_kind {
 	OBSTACLE_OTHER_BALLOT,
 	OBSTACLE_UNREACHABLE, /* `who` cannot reach `other` */
 	OBSTACLE_NOT_JOINED,
-	OBSTACLE_SILENT, /* time: since when, or 0 */
+	OBSTACLE_SILENT, /* time: since when, or 0; number: 1 if it was stopped on purpose */
 	OBSTACLE_NODE_OFF,
 	OBSTACLE_CLOCK,           /* number: the largest difference, in minutes */
 	OBSTACLE_SPARE_KEY,       /* `who` cannot take this step with a spare key */

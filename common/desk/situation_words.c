@@ -51,6 +51,9 @@ static void say_silent(struct notices *to, enum talk_sign sign, const struct obs
 		            "The voting machine \"%s\" does not answer. A poll worker should "
 		            "check its power and network, and after a restart type: kalpis join",
 		            o->who->name);
+	else if (o->number > 0)
+		notices_add(to, sign, "%s has stopped taking part. To come back, they type: kalpis join",
+		            name_of(o->who).text);
 	else
 		notices_add(to, sign,
 		            "The computer of %s does not answer. Ask them to wake it and check "

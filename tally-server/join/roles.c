@@ -88,6 +88,7 @@ static void read_key(struct computer *c, const struct role *r, unsigned int trus
 	                         (known->key_flags[trustee] & KEY_MAY_HAVE_COUNTED) != 0);
 	c->has_lost_log = trustee_in(known->lost_logs, trustee);
 	c->is_locked = (known->key_flags[trustee] & KEY_IS_LOCKED) != 0;
+	c->has_stopped = (known->key_flags[trustee] & KEY_HAS_STOPPED) != 0;
 	c->has_old_spare = is_own && replacement_has_old_spare(&r->member, &r->now->workspace);
 }
 

@@ -29,7 +29,8 @@ enum key_flag {
 	KEY_MAY_HAVE_COUNTED = 2, /* its owner cannot make the declaration of protocol.md 9.4 */
 	KEY_IS_LEAVING = 4,       /* somebody has asked to destroy the keys without the secret words */
 	KEY_HAS_LOST_LOG = 8,     /* the node has forgotten what it signed, and may cosign again */
-	KEY_TAKES_MACHINES = 16   /* always sent; an organiser with 0.10.0 asks for it */
+	KEY_TAKES_MACHINES = 16,  /* always sent; an organiser with 0.10.0 asks for it */
+	KEY_HAS_STOPPED = 32      /* its owner has typed stop */
 };
 
 struct replacements {

@@ -6,6 +6,7 @@
 #include "common/desk/motion.h"
 #include "common/desk/statement/register_count.h"
 #include "common/member/next_draft.h"
+#include "common/words/words.h"
 #include "tally-server/join/next.h"
 #include "tally-server/join/register_step.h"
 
@@ -68,7 +69,10 @@ static bool add_absent_trustees(struct notices *to, const struct role *r)
 			char name[WORKFLOW_NAME];
 
 			workflow_name(name, p->person);
-			notices_add(to, TALK_STOP, "The computer of %s does not answer.", name);
+			notices_add(to, TALK_STOP,
+			            p->computer->has_stopped ? WORDS("%s has stopped taking part.") :
+			                                       WORDS("The computer of %s does not answer."),
+			            name);
 			has_any = true;
 		}
 	if (has_any)

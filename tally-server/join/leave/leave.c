@@ -8,6 +8,7 @@
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
 #include "common/prompt/platform.h"
+#include "common/transport/network/replacement.h"
 #include "common/transport/network/votes.h"
 #include "crypto/mem.h"
 #include "tally-server/join/leave/destroy.h"
@@ -19,7 +20,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-enum { TRIES = 3 };
+enum { TRIES = 3, FAREWELL_S = 2 };
 
 /* --- the keys of an election that may be running --------------------------------------------- */
 
@@ -136,6 +137,24 @@ static enum status stop_processes(bool *has_moved, const struct roles *all, stru
 	return st;
 }
 
+/* A trustee's last bundle says that the computer was stopped on purpose.  The flag is cleared at
+ * once, for the next start.  It only changes the others' advice, so it may fail or come too late. */
+static enum status take_leave(bool *has_moved, const struct roles *all, struct fault *fault)
+{
+	const struct role *r = roles_main(all);
+	const bool announces = slot_is_trustee(r->member.slot) && r->is_connected &&
+	                       r->now->has_workspace && r->now->workspace.has_chain &&
+	                       replacement_set_flag(&r->member, KEY_HAS_STOPPED, true) == ST_OK;
+	enum status st;
+
+	if (announces)
+		(void)sleep(FAREWELL_S);
+	st = stop_processes(has_moved, all, fault);
+	if (announces)
+		(void)!replacement_set_flag(&r->member, KEY_HAS_STOPPED, false);
+	return st;
+}
+
 static void say_what_remains(const struct member *first, enum stake stake)
 {
 	char folder[LIMIT_PATH_BYTES];
@@ -170,7 +189,7 @@ enum status leave_now(const struct roles *all, enum leave_choice choice, struct 
 	enum status st;
 
 	busy_begin(busy_print);
-	st = stop_processes(&has_moved, all, fault);
+	st = take_leave(&has_moved, all, fault);
 	is_saved = st == ST_OK && save_result(&said, roles_main(all)->now);
 	busy_end();
 	notices_flush(&said);

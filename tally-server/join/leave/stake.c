@@ -6,6 +6,7 @@
 #include "common/desk/motion.h"
 #include "common/desk/talk.h"
 #include "common/ledger/certificate.h"
+#include "common/member/next_draft.h"
 #include "common/words/words.h"
 #include "tally-server/join/next.h"
 
@@ -223,6 +224,15 @@ static void say_running_loss(const struct role *r)
 		talk_say(TALK_WAIT, "The election may still need this computer's keys.");
 }
 
+static bool is_needed_for_further_vote(const struct role *r)
+{
+	const struct workspace *d = &r->now->workspace;
+
+	return slot_is_trustee(r->member.slot) && r->now->has_workspace && d->has_chain &&
+	       d->manifest->hall.is_set &&
+	       (!next_is_over(r->now) || next_draft_obstacle(d, &r->now->held) == NULL);
+}
+
 void stake_say_loss(const struct roles *all, enum stake stake)
 {
 	const struct role *main = roles_main(all);
@@ -236,6 +246,9 @@ void stake_say_loss(const struct roles *all, enum stake stake)
 		talk_say(TALK_WAIT, "A request is still waiting. The keys are needed to record it.");
 	else if (stake == STAKE_TIE)
 		talk_say(TALK_WAIT, "A tie is still open. The keys are needed to record the lot.");
+	if (is_needed_for_further_vote(main))
+		talk_say(TALK_WAIT, "No run-off or further vote can be held without this computer and its "
+		                    "keys, because that needs every trustee.");
 	if (stake >= STAKE_COUNTED && stake < STAKE_UNKNOWN && main->member.slot < SLOT_HOSTS)
 		talk_say(TALK_PLAIN,
 		         "Keep them until no appeal is possible. Without the keys, nobody can record that "
