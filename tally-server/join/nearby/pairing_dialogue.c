@@ -228,25 +228,35 @@ static void say_how_to_connect(const struct member *m)
 	                     "skip a computer, press Enter. To skip all the rest, type: end");
 }
 
-static bool have_all_joined(const struct round *round)
+/* Is a paired computer still missing, whose invitation has expired, or has not? */
+static bool lacks_newcomer(const struct round *round, bool has_expired)
 {
+	struct invitations all;
+
+	invite_load(&all, round->snapshot->member);
 	for (unsigned int slot = 1; slot < SLOTS; slot++)
-		if (round->is_paired[slot] && !invite_is_used(round->snapshot->member, slot))
-			return false;
-	return true;
+		if (round->is_paired[slot] && !invite_is_used(round->snapshot->member, slot) &&
+		    (all.slot[slot].expires_s <= clock_unix_s()) == has_expired)
+			return true;
+	return false;
 }
 
 /* The officials' screen would cover the four digits. */
 static void await_joining(const struct round *round)
 {
-	if (!have_all_joined(round))
+	if (lacks_newcomer(round, false))
 		talk_say(TALK_WAIT, "The four digits stay here until each computer has joined. To go on "
 		                    "now, press Enter.");
 	(void)fflush(stdout);
-	while (!have_all_joined(round) &&
+	while (lacks_newcomer(round, false) &&
 	       poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, JOINED_MS) <= 0)
 		continue;
 	(void)tcflush(STDIN_FILENO, TCIFLUSH);
+	if (lacks_newcomer(round, true)) {
+		talk_clear();
+		notices_add(round->messages, TALK_WAIT,
+		            "A computer did not join before its digits expired. For new ones, type: pair");
+	}
 	talk_say(TALK_OK, "Pairing has ended.");
 }
 
@@ -387,6 +397,8 @@ static enum status await_secret(const struct child *c, struct pairing_reply *r, 
 	}
 	if ((st = call(c, r, NULL)) == ST_OK)
 		return ST_OK;
+	talk_clear();
+	talk_say(TALK_WAIT, "The six digits are no longer valid.");
 	return refuse(st == ST_DENIED ?
 	                  FAULT_TEXT("the organiser has ended the pairing without this computer") :
 	                  FAULT_TEXT("the organiser's computer has stopped answering"),
