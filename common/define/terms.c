@@ -86,7 +86,8 @@ static void say_people(struct terms *t, const struct manifest *m)
 	say(t, words_in(l, "Election officer"), "%s", m->officer->name);
 	/* A lost card cannot be replaced if it has no name. */
 	if (m->day.card_changes[CARD_LOST - 1] > 0 && m->hall.is_set)
-		say(t, words_in(l, "Replacement cards"), words_in(l, "at most %u"),
+		say(t, words_in(l, "Replacement cards"),
+		    words_in(l, "officials can replace up to %u lost or damaged cards"),
 		    m->day.card_changes[CARD_LOST - 1]);
 	else if (m->day.card_changes[CARD_LOST - 1] > 0)
 		say(t, manifest_is_remote(m) ? words_in(l, "Lost voting codes") : words_in(l, "Lost cards"),

@@ -158,21 +158,21 @@ static void add_comparison(struct notices *to, const struct workspace *d,
 	}
 	notices_warn(to, TALK_WAIT,
 	             confirmers > d->manifest->threshold ?
-	                 WORDS(
-						 "Before you go on, compare all these check digits with every trustee who "
-						 "is there. If anybody's differ, stop. You need to hear from %u trustees, "
-						 "including you, even though fewer can count.") :
+	                 WORDS("Before you go on, compare all these check digits with every trustee "
+	                       "who is there. If anybody's differ, stop. %u trustees can count.") :
 	                 WORDS("Before you go on, compare all these check digits with the other "
 	                       "trustees. At least %u trustees, including you, must see the same "
 	                       "digits. If anybody's differ, stop."),
-	             confirmers);
+	             confirmers > d->manifest->threshold ? d->manifest->threshold : confirmers);
 	notices_digits(to, d->params->opened);
 	if (confirmers > d->manifest->threshold)
 		notices_add(to, TALK_PLAIN,
-		            "If a trustee is absent, ask them by telephone to confirm that "
-		            "they have not helped to count, and will not. Without that, you can wait, or "
-		            "accept a risk: dishonest trustees could get them to count a different set of "
-		            "votes, and the difference could show how somebody voted.");
+		            "If fewer than %u trustees are there, including you, telephone the absent ones. "
+		            "Ask them to confirm that they have not helped to count, and will not. If you "
+		            "cannot reach them, you can wait, or go on and accept a risk: dishonest "
+		            "trustees could get them to count a different set of votes, and the difference "
+		            "could show how somebody voted.",
+		            confirmers);
 }
 
 static enum status prepare_count(struct step *s, const struct workspace *d, struct fault *fault)

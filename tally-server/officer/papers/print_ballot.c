@@ -246,7 +246,8 @@ static void say_rules(struct pdf *p, const struct sample *s, const char *l)
 	                                                   "style \"%s\", in %u languages",
 	                                                   m->languages_len),
 	               m->styles[s->style].id, m->languages_len);
-	pdf_row(p, &PDF_TEXT, (const char *[]){ words_in(l, "This ballot"), ballot });
+	if (m->styles_len > 1)
+		pdf_row(p, &PDF_TEXT, (const char *[]){ words_in(l, "This ballot"), ballot });
 	for (size_t i = 0; i < terms; i++)
 		pdf_row(p, &PDF_TEXT, (const char *[]){ term[i].what, term[i].text });
 	say_elected(p, s, l);
