@@ -8,9 +8,19 @@
 #include "tally-server/officer/guided/guided.h"
 
 #include "common/base/file.h"
+#include "common/desk/review/queue.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cards/bag.h"
 #include "tally-server/officer/guided/guided_next.h"
+
+static unsigned int count_machines(const struct people *people)
+{
+	unsigned int count = 0;
+
+	for (const struct person *p = people->list; p < people->list + people->count; p++)
+		count += p->role == PERSON_MACHINE;
+	return count;
+}
 
 static void say_members(const struct members *all, const struct workspace *d)
 {
@@ -23,11 +33,12 @@ static void say_members(const struct members *all, const struct workspace *d)
 	                                words_count(words_locale(), "The list has %zu voter.",
 	                                            "The list has %zu voters.", v->count),
 	         v->count);
-	for (uint16_t i = 0; i < m->styles_len; i++)
+	for (uint16_t i = 0; m->styles_len > 1 && i < m->styles_len; i++)
 		talk_say(TALK_LIST, "    %-24s %8u", m->units[m->styles[i].unit].name.in[0], all->count[i]);
 	if (m->weights_reveal) /* the election has weighted votes */
 		talk_say(TALK_LIST, "The total weight of all votes is %llu.",
 		         (unsigned long long)guided_weights(v));
+	queue_say(m, count_machines(&d->people), v->count);
 	if (all->list.count > 0)
 		talk_say(TALK_PLAIN, "If something is wrong, correct the list and start again.");
 	talk_gap();
