@@ -131,10 +131,10 @@ static void digest_of(uint8_t out[static HASH256_BYTES], const struct proposal *
 	struct hash h;
 
 	hash256_purpose(&h, "join-own-request");
-	if (request != NULL) {
+	if (request != NULL)
 		hash_field(&h, request->election_id, sizeof(request->election_id));
+	if (request != NULL && request->tx_len > 0)
 		hash_field(&h, request->tx, request->tx_len);
-	}
 	hash256_final(&h, out);
 }
 
@@ -187,6 +187,22 @@ bool kept_words_get(struct passphrase *out, enum kept_purpose purpose,
 		return false;
 	*out = page->kept.words;
 	return out->len <= sizeof(out->text);
+}
+
+struct proposal kept_words_draft(const struct manifest *m)
+{
+	struct proposal draft = { .tx_len = 0 };
+
+	memcpy(draft.election_id, m->election_id, sizeof(draft.election_id));
+	return draft;
+}
+
+void kept_words_end_set_up(const struct manifest *m)
+{
+	const struct proposal draft = kept_words_draft(m);
+
+	if (kept_words_are_for(KEPT_FOR_SET_UP, NULL) || kept_words_are_for(KEPT_FOR_DRAFT, &draft))
+		kept_words_forget();
 }
 
 void kept_words_renew(void)

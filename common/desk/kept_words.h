@@ -16,6 +16,7 @@
 enum kept_purpose {
 	KEPT_NOTHING,
 	KEPT_FOR_SET_UP,    /* before the polls open, until ten minutes pass without an answer */
+	KEPT_FOR_DRAFT,     /* for ten minutes, to set up the further vote that the organiser has sent */
 	KEPT_FOR_KIOSK,     /* until the voting program starts */
 	KEPT_FOR_NEXT_VOTE, /* a kiosk's in a hall, only to start it when a further vote begins */
 	KEPT_FOR_REQUEST /* for two minutes, to approve as a trustee what the organiser has asked for */
@@ -37,7 +38,7 @@ bool kept_words_borrow(int socket);
 /* Gives up the page, so that a program that goes on to read untrusted input cannot reach it. */
 void kept_words_return(void);
 bool kept_words_has_two_roles(void);
-/* `request` is NULL unless the purpose is KEPT_FOR_REQUEST, here and below. */
+/* `request` is NULL unless the purpose is KEPT_FOR_REQUEST or KEPT_FOR_DRAFT, here and below. */
 void kept_words_put(const struct passphrase *words, enum kept_purpose purpose,
                     const struct proposal *request);
 /* Copies them, if kept_words_are_for.  Only opening a key shows that they are right. */
@@ -50,5 +51,9 @@ void kept_words_renew(void);
 
 bool kept_words_are_for(enum kept_purpose purpose, const struct proposal *request);
 void kept_words_forget(void);
+/* The `request` that binds KEPT_FOR_DRAFT to the vote with this manifest. */
+struct proposal kept_words_draft(const struct manifest *m);
+/* Wipes the words if they are kept to set up this vote, whose polls have opened. */
+void kept_words_end_set_up(const struct manifest *m);
 
 #endif

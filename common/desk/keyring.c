@@ -186,7 +186,8 @@ static enum status refuse(const struct workspace *d, enum status st, struct faul
 	return st;
 }
 
-/* Asks for the words, and loads this key file with them into s->key. */
+/* Asks for the words, and loads this key file with them into s->key.  ST_AGAIN: the user pressed
+ * Enter, which the caller must answer. */
 static enum status unlock(struct keyring *s, const char *path, enum keyfile_kind kind,
                           struct fault *fault)
 {
@@ -203,10 +204,10 @@ static enum status unlock(struct keyring *s, const char *path, enum keyfile_kind
 			talk_say(TALK_PLAIN, "      These are not your secret words. Check that you have the "
 			         "right sheet of paper.");
 	}
-	return st == ST_OK ? ST_OK : refuse(s->workspace, st, fault);
+	return st == ST_OK || st == ST_AGAIN ? st : refuse(s->workspace, st, fault);
 }
 
-enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault)
+enum status keyring_offer(struct keyring *s, const char *what_for, struct fault *fault)
 {
 	enum status st;
 
@@ -214,6 +215,13 @@ enum status keyring_open(struct keyring *s, const char *what_for, struct fault *
 	if ((st = unlock(s, s->path, s->kind, fault)) == ST_OK)
 		mark_unlocked(s);
 	return st;
+}
+
+enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault)
+{
+	const enum status st = keyring_offer(s, what_for, fault);
+
+	return st == ST_AGAIN ? refuse(s->workspace, st, fault) : st;
 }
 
 bool keyring_open_second(struct keyring *s)
@@ -227,6 +235,13 @@ bool keyring_open_second(struct keyring *s)
 bool keyring_open_kept(struct keyring *s, enum kept_purpose purpose, const struct proposal *request)
 {
 	return kept_words_get(s->words, purpose, request) && keyring_open_second(s);
+}
+
+bool keyring_open_for_draft(struct keyring *s, const struct manifest *m)
+{
+	const struct proposal draft = kept_words_draft(m);
+
+	return keyring_open_kept(s, KEPT_FOR_DRAFT, &draft);
 }
 
 bool keyring_is_unlocked(const struct keyring *s)
@@ -245,18 +260,24 @@ enum status keyring_take_consent(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-enum status keyring_consent(struct keyring *s, struct fault *fault)
+enum status keyring_ask_word(struct fault *fault)
 {
-	bool agrees = true;
+	bool agrees;
 
-	if (keyring_is_unlocked(s) &&
-	    answer_word(&agrees, "To agree, type [agree]. To stop, just press Enter") != ST_OK)
+	if (answer_word(&agrees, "To agree, type [agree]. To stop, just press Enter") != ST_OK)
 		return talk_interrupted(fault);
 	if (agrees)
-		return keyring_take_consent(s, fault);
+		return ST_OK;
 	kept_words_forget();
 	talk_say(TALK_OK, "You have not agreed. Nothing was signed.");
 	return ST_AGAIN;
+}
+
+enum status keyring_consent(struct keyring *s, struct fault *fault)
+{
+	const enum status st = keyring_is_unlocked(s) ? keyring_ask_word(fault) : ST_OK;
+
+	return st == ST_OK ? keyring_take_consent(s, fault) : st;
 }
 
 enum status keyring_new_key(struct keyring *s, const struct group *suite, struct fault *fault)
@@ -268,13 +289,14 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 	enum status st;
 
 	if (first != NULL && file_is_there(first)) {
-		talk_say(TALK_PLAIN, "You are also a trustee. That takes another key, which has the same "
-		                     "secret words.");
 		if (kept_words_get(s->words, KEPT_FOR_SET_UP, NULL) &&
 		    keyfile_load(s->key, first, KEYFILE_OFFICER, s->words) == ST_OK)
 			return make_key(s, suite, fault);
+		talk_say(TALK_PLAIN, "You are also a trustee. That takes another key, which has the same "
+		                     "secret words.");
 		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
-		st = unlock(s, first, KEYFILE_OFFICER, fault);
+		if ((st = unlock(s, first, KEYFILE_OFFICER, fault)) == ST_AGAIN)
+			return refuse(s->workspace, st, fault);
 		return st == ST_OK ? make_key(s, suite, fault) : st;
 	}
 	workflow_name(called, &s->workspace->me);

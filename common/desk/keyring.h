@@ -58,6 +58,8 @@ MUST_USE enum status keyring_second_key(struct keyring *s, struct fault *fault);
  * consents.  Returns ST_AGAIN if they only press Enter, which means that they decline.
  */
 MUST_USE enum status keyring_open(struct keyring *s, const char *what_for, struct fault *fault);
+/* The same, where Enter does not decline yet: the caller shows more, and calls keyring_open. */
+MUST_USE enum status keyring_offer(struct keyring *s, const char *what_for, struct fault *fault);
 #define KEYRING_CONTINUE \
 	WORDS("To continue, type your five secret words. To stop, just press Enter.")
 #define KEYRING_AGREE WORDS("To agree, type your five secret words. To stop, just press Enter.")
@@ -70,11 +72,15 @@ bool keyring_is_unlocked(const struct keyring *s);
  * "agree" is enough while the words are kept.  Never use it for `open`, for a request, or to sign a
  * changed ballot: somebody could do those at an empty chair. */
 MUST_USE enum status keyring_consent(struct keyring *s, struct fault *fault);
-/* The same, if the person has just typed another word of consent. */
+/* Asks only for the word "agree".  Returns ST_AGAIN if the user declines. */
+MUST_USE enum status keyring_ask_word(struct fault *fault);
+/* Like keyring_consent, if the person has just typed another word of consent. */
 MUST_USE enum status keyring_take_consent(struct keyring *s, struct fault *fault);
 /* Unlocks the key with the words that are kept for this purpose.  Asks and says nothing. */
 bool keyring_open_kept(struct keyring *s, enum kept_purpose purpose,
                        const struct proposal *request);
+/* The same, if the organiser has just typed them to send this further vote to the trustees. */
+bool keyring_open_for_draft(struct keyring *s, const struct manifest *m);
 /* Unlocks the key of s->workspace->me with the words of this person's last open key. */
 bool keyring_open_second(struct keyring *s);
 

@@ -272,8 +272,10 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	if ((s->workspace->transport.is_network && (st = seal_computer(s)) != ST_OK) ||
 	    (s->node != NULL && (st = seal_node(s)) != ST_OK))
 		return fault_set(fault, st, "you do not have a spare key yet");
-	talk_gap();
-	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
+	if (s->spare == NULL && !has_organisers_drive(s->workspace, red)) {
+		talk_gap();
+		talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
+	}
 	st = find_spare_drive(s, red);
 	if (st == ST_AGAIN) {
 		talk_say(TALK_WAIT, "You do not have a spare key yet. If you lose this laptop, you lose "
@@ -284,10 +286,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 		return fault_set(fault, st, "you do not have a spare key yet");
 	if (path_on(s->workspace, red, true, path) != ST_OK || !put_copy(s, path, true))
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
-	else if (has_further_key(s->workspace))
-		talk_say(TALK_OK, "Your spare key is on the red USB drive. Leave it plugged in for your "
-		                  "next key.");
-	else
+	else if (!has_further_key(s->workspace))
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
 		         "you.");
 	return ST_OK;

@@ -4,7 +4,7 @@
  *
  * Steps follow each other within seconds, so the program stays, with its key unlocked, while one
  * consent covers the next steps.  Signing the ballot covers the key ceremony, and for a further
- * vote its approval too.  For the count, see step_consent.h.
+ * vote its approval too.  For opening and counting, see step_consent.h.
  *
  * Invariant: the key is wiped when the consent ends, or the trustee declines a step.
  */
@@ -25,12 +25,13 @@
 #include <signal.h>
 #include <unistd.h>
 
-enum { CEREMONY_MS = 4 * 60 * 60 * 1000 };
+enum { CEREMONY_MS = 4 * 60 * 60 * 1000, OPENING_MS = 30 * 60 * 1000 };
 
 struct consents {
 	uint64_t ceremony_until_ms; /* 0: none */
 	bool has_signed_draft;      /* that consent then begins with approving the next vote */
-	struct standing_consent count;
+	uint64_t opens_until_ms;    /* of the vote that the draft becomes */
+	struct standing_consent standing;
 };
 
 /* --- signing --------------------------------------------------------------------------------- */
@@ -53,8 +54,6 @@ enum status guided_compare_code(const struct workspace *d, bool signs)
 		talk_say(TALK_WAIT,
 		         "The organiser also makes the voting cards, and could vote with cards "
 		         "that nobody uses. Only a separate keeper of the list would prevent that.");
-	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
-	                    "computer could steal it.");
 	if (!guided_compares_code(d))
 		return ST_OK;
 	talk_say(TALK_PLAIN,
@@ -90,7 +89,9 @@ static uint64_t covered_until_ms(struct consents *c, const struct workspace *d)
 {
 	if (d->manifest != NULL && (!is_ceremony_over(d) || c->has_signed_draft))
 		return c->ceremony_until_ms;
-	return step_consent_holds(&c->count, d, clock_mono_ms()) ? c->count.until_ms : 0;
+	if (step_consent_awaits_opening(&c->standing, d, clock_mono_ms()))
+		return c->standing.opens_until_ms;
+	return step_consent_holds(&c->standing, d, clock_mono_ms()) ? c->standing.until_ms : 0;
 }
 
 static enum status act_unattended(struct keyring *s, struct consents *c, struct fault *fault)
@@ -106,7 +107,7 @@ static enum status act_unattended(struct keyring *s, struct consents *c, struct 
 		return turn_awaits_list(d, &d->me) || trustee_in(d->due.by, d->me.number) ?
 		           guided_ceremony(s, fault) :
 		           ST_OK;
-	st = step_consent_use(s, &c->count, fault);
+	st = step_consent_use(s, &c->standing, fault);
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
@@ -123,7 +124,7 @@ static enum status act_on_step(struct keyring *s, struct consents *c, struct fau
 	if (d->due.act == DUE_OPEN && !spare_is_used(s->path) &&
 	    checks_trustee(&d->transport, TRUSTEE_TESTS_SPARE_LATE))
 		st = spare_test(s, fault);
-	return st == ST_OK ? step_consent_ask(s, &c->count, fault) : st;
+	return st == ST_OK ? step_consent_ask(s, &c->standing, fault) : st;
 }
 
 static enum status act(struct keyring *s, struct consents *c, enum role_request request,
@@ -143,6 +144,8 @@ static enum status act(struct keyring *s, struct consents *c, enum role_request 
 	if (request == ROLE_REQUEST_STEP && next_draft_is_possible(d)) {
 		st = guided_next_ask(s, fault);
 		c->has_signed_draft |= st == ST_OK;
+		if (st == ST_OK)
+			c->opens_until_ms = s->opened_ms + OPENING_MS;
 		c->ceremony_until_ms = s->opened_ms + CEREMONY_MS;
 		return st == ST_NOT_FOUND && fault->st == ST_OK ? ST_OK : st;
 	}
@@ -204,8 +207,9 @@ static bool follow_draft(struct member *m, struct consents *c)
 	if (!c->has_signed_draft)
 		return false;
 	*m = *role_program_files()->member;
-	c->count = (struct standing_consent){ .until_ms = 0 }; /* it was for the last vote */
 	c->has_signed_draft = !votes_follow(m);
+	/* The consent to count was for the last vote. */
+	c->standing = (struct standing_consent){ .opens_until_ms = c->opens_until_ms };
 	return !c->has_signed_draft;
 }
 

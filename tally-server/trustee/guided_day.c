@@ -46,14 +46,18 @@ enum status guided_key(const struct keyring *s, struct visit *v, struct fault *f
 
 /* --- the ceremony ---------------------------------------------------------------------------- */
 
-static void say_findings(const struct manifest *m, const struct ceremony_findings *found)
+static void say_findings(const struct workspace *d, const struct ceremony_findings *found)
 {
+	const struct manifest *m = d->manifest;
+
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (trustee_in(found->bad, i))
 			talk_say(TALK_WAIT,
 			         "The key share that %s sent you is invalid. Your laptop has "
 			         "recorded a complaint, with proof.",
 			         m->trustees[i - 1].name);
+	if (d->transport.is_network) /* these steps need nobody, and the screen follows them */
+		return;
 	if (found->key_opens) /* this trustee's secret share is valid */
 		talk_say(TALK_OK, "All the key shares that the other trustees sent you are valid. Your "
 		                  "laptop is ready for the count.");
@@ -99,7 +103,7 @@ enum status guided_ceremony(struct keyring *s, struct fault *fault)
 	sign_secret_wipe(&v.secret);
 	if (st != ST_OK)
 		return st;
-	say_findings(s->workspace->manifest, &found);
+	say_findings(s->workspace, &found);
 	if (found.key_opens)
 		guided_say_spare_limit(s);
 	/* Under `kalpis join`, nobody may be at the keyboard now, so the test comes before `open`. */

@@ -12,6 +12,7 @@
 #include "common/member/evening.h"
 #include "common/member/next_ballot.h"
 #include "common/member/next_draft.h"
+#include "common/member/next_review.h"
 #include "common/member/role_program.h"
 #include "common/office/office.h"
 #include "common/prompt/pager.h"
@@ -193,24 +194,9 @@ static enum status judge(const struct keyring *s, const struct manifest *m, cons
 
 /* --- signing and approving ------------------------------------------------------------------- */
 
-/* The ballot's pages list every district, and cannot show that one has lost its ballot style. */
-static void warn_of_districts(const struct manifest *m)
-{
-	struct manifest *first = votes_manifest(role_program_files()->member, 1);
-
-	for (uint16_t i = 0; first != NULL && i < first->styles_len; i++)
-		if (manifest_find_style(m, first->styles[i].id) == MANIFEST_NONE)
-			talk_say(m->previous.run_off_vote != 0 ? TALK_PLAIN : TALK_STOP,
-			         "The voters in %s (%s) get no ballot in this vote.",
-			         first->units[first->styles[i].unit].name.in[0], first->styles[i].id);
-	manifest_free(first);
-}
-
-static enum status show(const struct manifest *m, const struct workspace *d, const struct record *r,
-                        struct fault *fault)
+static void show(const struct manifest *m, const struct workspace *d, const struct record *r)
 {
 	struct evening e = { .count = 0 };
-	enum status st;
 
 	pager_begin_whole();
 	talk_say(TALK_PLAIN, "The organiser asks you to sign the ballot of vote %u.",
@@ -218,34 +204,60 @@ static enum status show(const struct manifest *m, const struct workspace *d, con
 	if (r->draft != 0 && !has_signed(r, m))
 		talk_say(TALK_STOP, "This is not the ballot that you signed before. Ask the organiser what "
 		                    "has changed before you sign again.");
-	talk_say(TALK_OK, "This computer has checked that the people, keys and rules are those of the "
-	                  "first vote.");
 	if (m->run_off.changes_len > 0)
 		next_ballot_print_changes(m);
 	else if (m->previous.run_off_vote != 0)
 		talk_say(TALK_OK, "It is a run-off. This computer has worked out the same candidates from "
 		                  "the result.");
 	else
-		talk_say(TALK_WAIT, "It has not checked the times, the questions, or the majority and "
-		                    "quorum of each. Make sure that no post is voted on twice.");
-	warn_of_districts(m);
+		talk_say(TALK_WAIT, "Check each question, with its majority and quorum. Make sure that no "
+		                    "post is voted on twice.");
 	if (m->previous.run_off_vote != 0 && d->due.act == DUE_NOTHING &&
 	    evening_read(&e, role_program_files()->member, d->audit.election) == ST_OK)
 		next_ballot_warn_of_posts(evening_open_vote(&e));
 	evening_free(&e);
-	talk_gap();
+	next_review_print(m, d);
+	pager_finish();
+}
+
+static enum status ask_for_words(struct keyring *s, const struct manifest *m, struct fault *fault)
+{
+	enum status st;
+
+	talk_say(TALK_PLAIN, "You are about to sign this ballot. Once all trustees have, nothing more "
+	                     "can be recorded about the last vote.");
+	next_review_announce();
+	st = keyring_offer(s,
+	                   WORDS("To agree, type your five secret words. To read all the rules first, "
+	                         "or to stop, just press Enter."),
+	                   fault);
+	if (st != ST_AGAIN)
+		return st;
+	pager_begin_whole();
 	st = pages_ballot(m, NULL);
 	pager_finish();
-	if (st != ST_OK)
-		return fault_set(fault, st, "nothing was signed");
 	talk_gap();
-	if (d->due.act == DUE_NOTHING &&
-	    (st = next_ballot_accept_doubts(d->audit.election, fault)) != ST_OK)
-		return st;
-	talk_say(TALK_PLAIN, "You are about to sign this ballot. Once all have, this computer moves on "
-	                     "to it and helps to make its key. Nothing more can then be recorded about "
-	                     "the last vote. Keep this window open.");
-	return ST_OK;
+	return st == ST_OK ? keyring_open(s, KEYRING_AGREE, fault) :
+	                     fault_set(fault, st, "nothing was signed");
+}
+
+/* The organiser has reviewed her own draft.  A doubt may have arisen since, so she accepts it anew. */
+static enum status take_consent(struct keyring *s, const struct manifest *m, const struct record *r,
+                                struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	const struct proposal draft = kept_words_draft(m);
+	const bool is_own = kept_words_are_for(KEPT_FOR_DRAFT, &draft);
+	enum status st = ST_OK;
+
+	if (!is_own)
+		show(m, d, r);
+	if (d->due.act == DUE_NOTHING)
+		st = next_ballot_accept_doubts(d->audit.election, fault);
+	if (st != ST_OK)
+		kept_words_forget();
+	/* Her ten minutes may have passed at that question. */
+	return st != ST_OK || (is_own && keyring_open_for_draft(s, m)) ? st : ask_for_words(s, m, fault);
 }
 
 static enum status sign(struct keyring *s, struct next_draft *draft, struct record *r,
@@ -302,8 +314,7 @@ enum status guided_next_ask(struct keyring *s, struct fault *fault)
 	if (next_draft_read(&draft, d) && next_draft_awaits(&draft, d, d->me.number) &&
 	    (st = read_record(&r, d, fault)) == ST_OK &&
 	    (st = judge(s, draft.manifest, &r, fault)) == ST_OK &&
-	    (st = show(draft.manifest, d, &r, fault)) == ST_OK &&
-	    (st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
+	    (st = take_consent(s, draft.manifest, &r, fault)) == ST_OK &&
 	    (st = sign(s, &draft, &r, fault)) == ST_OK)
 		st = guided_next_approve(s, fault);
 	next_draft_free(&draft);

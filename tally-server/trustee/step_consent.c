@@ -68,6 +68,12 @@ bool step_consent_holds(struct standing_consent *standing, const struct workspac
 	return true;
 }
 
+bool step_consent_awaits_opening(const struct standing_consent *standing, const struct workspace *d,
+                                 uint64_t now_ms)
+{
+	return now_ms < standing->opens_until_ms && d->has_chain && d->due.act <= DUE_OPEN;
+}
+
 /* Ending the voting would make a request to cancel, or to accept late votes, impossible. */
 static bool has_request_before_end(const struct workspace *d)
 {
@@ -151,6 +157,22 @@ static void announce_standing(const struct workspace *d)
 	notices_free(&changes);
 }
 
+/* The half hour may end while the question waits. */
+static enum status take_consent(struct keyring *s, const struct step *step,
+                                const struct standing_consent *standing, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+
+	if (standing != NULL && s->is_open && step->type == TX_OPEN && step_warnings(step) == 0 &&
+	    step_consent_awaits_opening(standing, d, clock_mono_ms())) {
+		const enum status st = keyring_ask_word(fault);
+
+		if (st != ST_OK || step_consent_awaits_opening(standing, d, clock_mono_ms()))
+			return st;
+	}
+	return keyring_open(s, KEYRING_AGREE, fault);
+}
+
 static enum status ask(struct keyring *s, const struct step *step,
                        struct standing_consent *standing, struct fault *fault)
 {
@@ -166,8 +188,10 @@ static enum status ask(struct keyring *s, const struct step *step,
 		return st;
 	if (covers_count)
 		announce_standing(s->workspace);
-	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
+	if ((st = take_consent(s, step, standing, fault)) != ST_OK)
 		return st;
+	if (standing != NULL)
+		standing->opens_until_ms = 0;
 	if ((st = take(s, step, fault)) == ST_OK && covers_count)
 		*standing = (struct standing_consent){
 			.until_ms = clock_mono_ms() + STANDING_MS,

@@ -31,6 +31,9 @@
 
 enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, VALUE_COLUMNS = 58, TRIES = 2 };
 
+/* The lines of consent.h have no context, so the list that receives them is named here. */
+static struct notices *receiver;
+
 /* --- the ballot ------------------------------------------------------------------------------ */
 
 /* The text wraps within its own column. Without a label, it continues the term above. */
@@ -96,7 +99,7 @@ static void show_trustees(const struct manifest *m)
 		if (private == NULL && private_address_is(&m->trustees[i].address))
 			private = &m->trustees[i].address;
 	}
-	if (private != NULL)
+	if (private != NULL && !m->hall.is_set) /* a hall's computers have tested their connections */
 		private_address_warn(private);
 }
 
@@ -182,6 +185,82 @@ bool pages_print_ballot(const struct manifest *m, bool is_folded)
 		show_ballot(m, l, is_folded);
 	}
 	return is_folded && has_descriptions(m);
+}
+
+/* --- a further vote -------------------------------------------------------------------------- */
+
+static void add_term(enum consent_kind kind, const char *label, const char *text)
+{
+	(void)kind;
+	notices_add(receiver, TALK_LIST, "%s", label);
+	notices_add(receiver, TALK_LIST, "%s", text);
+}
+
+/* Lists each rule's label and then its text, without the lines about the earlier votes. */
+static void list_terms(struct notices *to, const struct manifest *m)
+{
+	struct manifest alone = *m;
+	struct consent consent = consent_of(&alone, 0);
+
+	alone.previous.number = 0;
+	consent.put = add_term;
+	receiver = to;
+	consent_terms(&consent);
+	receiver = NULL;
+}
+
+static bool has_term(const struct notices *all, const struct notice term[static 2])
+{
+	for (size_t i = 0; i < all->count; i += 2)
+		if (strcmp(all->list[i].text, term[0].text) == 0 &&
+		    strcmp(all->list[i + 1].text, term[1].text) == 0)
+			return true;
+	return false;
+}
+
+/* Shows the terms that `others` lacks, and returns whether there are any. */
+static bool show_own_terms(const char *heading, const struct notices *own,
+                           const struct notices *others)
+{
+	bool has_any = false;
+
+	for (size_t i = 0; i < own->count; i += 2) {
+		if (has_term(others, &own->list[i]))
+			continue;
+		if (!has_any)
+			talk_say(TALK_WAIT, "%s", talk_word(heading));
+		has_any = true;
+		show_term(own->list[i].text, own->list[i + 1].text);
+	}
+	return has_any;
+}
+
+void pages_further_vote(const struct manifest *m, const struct manifest *last)
+{
+	struct notices now = { .count = 0 }, then = { .count = 0 };
+
+	list_terms(&now, m);
+	list_terms(&then, last);
+	if (now.is_incomplete || then.is_incomplete) {
+		show_rules(m, false);
+	} else {
+		const bool has_new = show_own_terms(WORDS("These rules are new since the last vote:"), &now,
+		                                    &then);
+
+		if (!show_own_terms(WORDS("These rules of the last vote no longer apply:"), &then, &now) &&
+		    !has_new)
+			talk_say(TALK_OK, "The people, keys and rules are those of the last vote.");
+	}
+	notices_free(&now);
+	notices_free(&then);
+	for (uint16_t l = 0; l < m->languages_len; l++) {
+		const struct consent consent = consent_of(m, l);
+
+		talk_gap();
+		talk_say(TALK_PLAIN, "What voters read in %s: %s", words_name(m->languages[l]),
+		         m->title.in[l]);
+		consent_ballot(&consent);
+	}
 }
 
 /* --- the poster ------------------------------------------------------------------------------ */
@@ -348,9 +427,6 @@ void pages_step(enum tx_type type, bool is_red)
 		         "you agree.");
 	talk_say(TALK_PLAIN, "%s", consent_text(type));
 }
-
-/* The lines of consent.h have no context, so the list that receives them is named here. */
-static struct notices *receiver;
 
 static void add_group(enum consent_kind kind, const char *label, const char *text)
 {

@@ -11,6 +11,10 @@
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */
 MUST_USE enum status pages_ballot(const struct manifest *m, bool *changes);
+/* Prints the rules in which a further vote differs from the last, and its ballot in each language.
+ * The caller has checked it with manifest_follows, which covers the trustees and the fingerprints of
+ * the earlier votes. */
+void pages_further_vote(const struct manifest *m, const struct manifest *last);
 /* These print the same pages without prompts. is_folded leaves out descriptions and statements,
  * and the result says whether there were any. */
 void pages_print_rules(const struct manifest *m);

@@ -63,14 +63,9 @@ static enum status make_cards(struct keyring *s, struct fault *fault)
 	    !people_has_one_official(&d->people))
 		return st;
 	d->me = *people_find(&d->people, PERSON_REGISTRAR, 1);
-	if ((st = keyring_take(s, fault)) == ST_OK && !keyring_has_key(s)) {
-		talk_gap();
-		talk_say(TALK_PLAIN, "You also keep the list of voters. That takes a second key, which has "
-		         "the same secret words. The trustees will be warned that you could vote with "
-		         "cards that nobody uses. Only a separate keeper of the list would prevent that.");
-		if ((st = keyring_second_key(s, fault)) == ST_OK)
-			st = make_card(s, fault);
-	}
+	if ((st = keyring_take(s, fault)) == ST_OK && !keyring_has_key(s) &&
+	    (st = keyring_second_key(s, fault)) == ST_OK)
+		st = make_card(s, fault);
 	d->me = me;
 	return st == ST_OK ? keyring_take(s, fault) : st;
 }

@@ -149,7 +149,6 @@ enum status guided_define(struct keyring *s, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	talk_say(TALK_OK, "All trustees, the registrar and all servers have their keys.");
 	if ((st = agree_to(s, m, &changes, fault)) == ST_OK && !changes &&
 	    (st = workspace_add(d, WORKFLOW_FILE_MANIFEST, m->bytes, m->len, fault)) == ST_OK)
 		st = print_papers(d, m, fault);
@@ -247,26 +246,36 @@ static bool needs_check_number(const struct workspace *d, const struct workflow_
 	                                           people_machine(&d->people, keys->number))));
 }
 
-void guided_list_machines(const struct workspace *d)
+bool guided_knows_machines(const struct workspace *d)
+{
+	for (size_t i = 0; i < d->files.count; i++)
+		if (turn_is_new_machine(d, &d->files.items[i]) &&
+		    needs_check_number(d, &d->files.items[i].is))
+			return false;
+	return true;
+}
+
+static void name_machines(const struct workspace *d)
 {
 	char name[LIMIT_TEXT_BYTES];
-	bool compares = false;
 
 	talk_say(TALK_PLAIN, "These voting machines have been set up:");
 	for (size_t i = 0; i < d->files.count; i++)
 		if (turn_is_new_machine(d, &d->files.items[i])) {
-			const bool has_number = needs_check_number(d, &d->files.items[i].is);
-
 			name_machine(name, &d->people, d->files.items[i].is.number);
-			compares |= has_number;
-			if (has_number)
+			if (needs_check_number(d, &d->files.items[i].is))
 				talk_say(TALK_LIST, "    %s, check number %s", name,
 				         comparison_check_number(&d->files.items[i].is).text);
 			else
 				talk_say(TALK_LIST, "    %s", name);
 		}
+}
+
+void guided_list_machines(const struct workspace *d)
+{
+	name_machines(d);
 	talk_gap();
-	if (compares)
+	if (!guided_knows_machines(d))
 		talk_say(TALK_WAIT, "An approval cannot be taken back. First look at each machine's own "
 		         "screen, or call whoever set it up. If it does not show this number, somebody "
 		         "else has used its invitation: press Enter, and then type invite.");
@@ -286,11 +295,20 @@ enum status guided_approve_machines(struct keyring *s, struct fault *fault)
 	return st;
 }
 
+/* A known machine leaves nothing to compare: the organiser chose it when she paired it, or sent this
+ * further vote.  Without kept words, she is asked all the same. */
 static enum status admit_machines(struct keyring *s, struct fault *fault)
 {
+	const struct workspace *d = s->workspace;
 	enum status st;
 
-	guided_list_machines(s->workspace);
+	if (d->params->phase == PHASE_ENROL && guided_knows_machines(d) &&
+	    (keyring_open_for_draft(s, d->manifest) ||
+	     (keyring_is_unlocked(s) && keyring_open_kept(s, KEPT_FOR_SET_UP, NULL)))) {
+		name_machines(d);
+		return guided_approve_machines(s, fault);
+	}
+	guided_list_machines(d);
 	return (st = keyring_consent(s, fault)) == ST_OK ? guided_approve_machines(s, fault) : st;
 }
 
@@ -303,7 +321,7 @@ enum status guided_admit(struct keyring *s, struct fault *fault)
 	if (d->params->phase == PHASE_ENROL) {
 		if ((st = save_ceremony_record(d, fault)) != ST_OK)
 			return st;
-		if (!say_folder(d, WORDS("The record of the key ceremony is in this folder:")))
+		if (!d->transport.is_network) /* there, it lies beside the poster */
 			talk_say(TALK_OK, "The record of the key ceremony is on the white USB drive, in the "
 			         "folder \"1-to-print\".");
 	}

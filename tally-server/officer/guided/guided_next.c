@@ -10,7 +10,9 @@
 #include "common/member/evening.h"
 #include "common/member/next_ballot.h"
 #include "common/member/next_draft.h"
+#include "common/member/next_review.h"
 #include "common/member/role_program.h"
+#include "common/prompt/pager.h"
 #include "common/transport/network/votes.h"
 #include "common/words/words.h"
 #include "tally-server/officer/official.h"
@@ -45,6 +47,8 @@ static enum status offer_to_withdraw(bool *goes_on, struct keyring *s, struct fa
 		return ST_OK;
 	if (answer_word(goes_on, "To withdraw it, type [back]. To wait, press Enter") != ST_OK)
 		return talk_interrupted(fault);
+	if (*goes_on)
+		kept_words_forget();
 	for (size_t i = 0; i < d->files.count && *goes_on; i++)
 		d->files.items[i].is_gone |= d->files.items[i].is.kind == WORKFLOW_FILE_DRAFT &&
 		                             d->files.items[i].is.role == PERSON_OFFICER;
@@ -149,8 +153,6 @@ static enum status make_other(struct manifest **out, struct refusal *why, const 
 	struct manifest *first = votes_manifest(role_program_files()->member, 1), *asked = NULL;
 	enum status st = first == NULL ? ST_NOT_FOUND : ST_OK;
 
-	talk_say(TALK_PLAIN, "The people, the districts, the languages and the rules stay those of the "
-	                     "first vote. Only the title and the questions are new.");
 	if (st == ST_OK && (first->languages_len > 1 || first->styles_len > 1))
 		talk_say(TALK_PLAIN, "Typed questions are in one language, and for all districts. For "
 		                     "anything else, use a copy of the first vote's form.");
@@ -221,9 +223,17 @@ static void say_what_follows(const struct workspace *d, const struct manifest *m
 	const struct roster *roster = &role_program_files()->roster;
 
 	talk_gap();
+	pager_begin_whole();
+	if (kept_words_has_two_roles())
+		next_review_print(m, d);
 	talk_say(TALK_PLAIN,
-	         "You are about to send vote %u, \"%s\", to the trustees. The voters get "
-	         "new cards, and use these machines:",
+	         people_has_one_official(&d->people) ?
+	             WORDS("You are about to send vote %u, \"%s\", to the trustees. If they sign "
+	                   "within ten minutes, this computer makes new cards for the same members "
+	                   "without asking again, and approves these machines:") :
+	             WORDS("You are about to send vote %u, \"%s\", to the trustees. If they sign "
+	                   "within ten minutes, this computer approves these machines without asking "
+	                   "again:"),
 	         m->previous.number, m->title.in[0]);
 	for (const struct person *p = d->people.list; p < d->people.list + d->people.count; p++)
 		if (p->role == PERSON_MACHINE && roster_has(roster, slot_of_person(&d->people, p)))
@@ -241,6 +251,13 @@ static void say_what_follows(const struct workspace *d, const struct manifest *m
 		talk_say(TALK_WAIT,
 		         "If a lot was drawn or a winner declines, record that first. Once the trustees "
 		         "sign, nothing more can be recorded about the last vote.");
+	if (kept_words_has_two_roles()) {
+		talk_say(TALK_PLAIN, "You also sign this ballot as a trustee.");
+		next_review_announce();
+	} else {
+		talk_say(TALK_PLAIN, "Stay at this computer until then.");
+	}
+	pager_finish();
 }
 
 static enum status send(struct keyring *s, const struct manifest *m, struct fault *fault)
@@ -290,8 +307,12 @@ enum status guided_next_vote(struct keyring *s, struct fault *fault)
 		if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 		    (st = member_written(me, member_update(counter.text, &number, sizeof(number)),
 		                         fault)) == ST_OK &&
-		    (st = send(s, m, fault)) == ST_OK)
+		    (st = send(s, m, fault)) == ST_OK) {
+			const struct proposal draft = kept_words_draft(m);
+
+			kept_words_put(s->words, KEPT_FOR_DRAFT, &draft);
 			talk_say(TALK_OK, "The ballot has been sent to the trustees.");
+		}
 	}
 	manifest_free(m);
 	return st;

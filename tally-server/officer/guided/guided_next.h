@@ -49,6 +49,8 @@ MUST_USE enum status guided_ask_ballot(struct manifest **out, const struct works
                                        struct fault *fault);
 /* Lists the voting machines that wait for approval. */
 void guided_list_machines(const struct workspace *d);
+/* Does the organiser know each of them, by pairing or from an earlier vote? */
+bool guided_knows_machines(const struct workspace *d);
 /* Approves them with the open key, which is the officer's. */
 MUST_USE enum status guided_approve_machines(struct keyring *s, struct fault *fault);
 /* Has the user print these cards, with the title of `label`, and deletes their file. */

@@ -381,10 +381,6 @@ static void say_members(const struct same_members *all, const struct ahead *a)
 		if (a->card[i] >= a->count - a->lent)
 			say_lent_reserve(all, i, a->reserves + a->lent - (a->count - 1 - a->card[i]));
 	talk_say(TALK_PLAIN, "The members sign again, so the desk needs an empty register.");
-	talk_say(TALK_PLAIN, a->number != 0 ?
-	                         WORDS("You are about to make this pack valid for them.") :
-	                         WORDS("You are about to make a new voting card for each of them. The "
-	                               "cards of earlier votes no longer work."));
 }
 
 enum status guided_finish_pack(const struct workspace *d, struct fault *fault)
@@ -453,6 +449,23 @@ static enum status approve_machines(struct keyring *s, struct fault *fault)
 	return st;
 }
 
+/* Sending this vote covers its cards, and the machines that need no comparison. */
+static enum status take_consent(struct keyring *s, const struct ahead *a, bool has_machines,
+                                struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+
+	if ((!has_machines || guided_knows_machines(d)) && keyring_open_for_draft(s, d->manifest))
+		return ST_OK;
+	talk_say(TALK_PLAIN, a->number != 0 ?
+	                         WORDS("You are about to make this pack valid for them.") :
+	                         WORDS("You are about to make a new voting card for each of them. The "
+	                               "cards of earlier votes no longer work."));
+	if (has_machines)
+		guided_list_machines(d);
+	return keyring_open(s, KEYRING_AGREE, fault);
+}
+
 enum status guided_enrol_again(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
@@ -466,9 +479,7 @@ enum status guided_enrol_again(struct keyring *s, struct fault *fault)
 		say_members(&all, &a);
 		has_machines = people_has_one_official(&d->people) &&
 		               turn_awaits_step(d, people_find(&d->people, PERSON_OFFICER, 1));
-		if (has_machines)
-			guided_list_machines(d);
-		st = keyring_open(s, KEYRING_AGREE, fault);
+		st = take_consent(s, &a, has_machines, fault);
 	}
 	if (st == ST_OK && (st = enrol(s, &all, &a, fault)) == ST_OK && has_machines)
 		st = approve_machines(s, fault);

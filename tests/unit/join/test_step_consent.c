@@ -34,6 +34,40 @@ bool __wrap_motion_waits(const struct workspace *d, enum tx_type type)
 	return is_cancellation_waiting && type == TX_CANCEL;
 }
 
+static unsigned int typings, words_of_consent;
+static uint64_t *lapses_at_the_question;
+
+enum status __wrap_keyring_open(struct keyring *s, const char *what_for, struct fault *fault);
+
+enum status __wrap_keyring_open(struct keyring *s, const char *what_for, struct fault *fault)
+{
+	typings++;
+	return ST_AGAIN;
+}
+
+enum status __wrap_keyring_ask_word(struct fault *fault);
+
+enum status __wrap_keyring_ask_word(struct fault *fault)
+{
+	words_of_consent++;
+	if (lapses_at_the_question != NULL)
+		*lapses_at_the_question = 1;
+	return ST_OK;
+}
+
+enum status __real_pages_add_checklist(struct notices *to, const struct election *e,
+                                       enum tx_type step, const struct workspace *d);
+enum status __wrap_pages_add_checklist(struct notices *to, const struct election *e,
+                                       enum tx_type step, const struct workspace *d);
+
+enum status __wrap_pages_add_checklist(struct notices *to, const struct election *e,
+                                       enum tx_type step, const struct workspace *d)
+{
+	if (has_new_warning)
+		notices_warn(to, TALK_WAIT, "%s", "The moon is full.");
+	return __real_pages_add_checklist(to, e, step, d);
+}
+
 static void reach_the_count(unsigned int cosigners)
 {
 	g = guided_new(false, cosigners);
@@ -164,6 +198,45 @@ static void progress_renews_the_consent_up_to_its_limit(void **state)
 	guided_free(g);
 }
 
+/* A trustee who is asked for the secret words declines. */
+static bool agrees_with_a_word(struct standing_consent *standing)
+{
+	struct fault fault = { 0 };
+	enum status st;
+
+	typings = words_of_consent = 0;
+	st = step_consent_ask(guided_user(g, 1, false), standing, &fault);
+	assert_int_equal(typings, st != ST_OK);
+	return st == ST_OK && words_of_consent == 1;
+}
+
+static void a_word_opens_a_further_vote_only_in_time_and_without_a_warning(void **state)
+{
+	const struct standing_consent given = { .opens_until_ms = clock_mono_ms() + MINUTES_MS(30) };
+	struct standing_consent standing = given;
+
+	g = guided_new(false, 4);
+	guided_run_until(g, DUE_OPEN);
+	assert_false(agrees_with_a_word(NULL));
+	assert_false(agrees_with_a_word(&(struct standing_consent){ .opens_until_ms = 1 }));
+	has_new_warning = true;
+	assert_false(agrees_with_a_word(&standing));
+	has_new_warning = false;
+	lapses_at_the_question = &standing.opens_until_ms;
+	assert_false(agrees_with_a_word(&standing));
+	lapses_at_the_question = NULL;
+	standing = given;
+	assert_int_equal(step_consent_use(&g->ring, &standing, &(struct fault){ 0 }), ST_AGAIN);
+	assert_int_equal(turn_count(&g->workspace, TX_OPEN), 0);
+	assert_true(agrees_with_a_word(&standing));
+	assert_false(step_consent_awaits_opening(&standing, &g->workspace, clock_mono_ms()));
+
+	guided_run_until(g, DUE_CLOSE);
+	standing = given;
+	assert_false(agrees_with_a_word(&standing));
+	guided_free(g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -173,6 +246,7 @@ int main(void)
 		cmocka_unit_test(nobody_who_knows_of_a_replacement_decrypts_unattended),
 		cmocka_unit_test(a_spare_key_needs_gamma_cosignatures_or_a_declaration),
 		cmocka_unit_test(progress_renews_the_consent_up_to_its_limit),
+		cmocka_unit_test(a_word_opens_a_further_vote_only_in_time_and_without_a_warning),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);
