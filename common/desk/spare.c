@@ -110,6 +110,17 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 	}
 }
 
+/* Says what the drive is for, if the user must be asked for it. */
+static enum status find_drive_for(const struct keyring *s, char out[static LIMIT_PATH_BYTES],
+                                  const char *purpose)
+{
+	if (s->spare == NULL && !has_organisers_drive(s->workspace, out)) {
+		talk_gap();
+		talk_say(TALK_PLAIN, "%s", talk_word(purpose));
+	}
+	return find_spare_drive(s, out);
+}
+
 static enum status path_on(const struct workspace *d, const char *red, bool make,
                            char out[static LIMIT_PATH_BYTES])
 {
@@ -272,11 +283,8 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	if ((s->workspace->transport.is_network && (st = seal_computer(s)) != ST_OK) ||
 	    (s->node != NULL && (st = seal_node(s)) != ST_OK))
 		return fault_set(fault, st, "you do not have a spare key yet");
-	if (s->spare == NULL && !has_organisers_drive(s->workspace, red)) {
-		talk_gap();
-		talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
-	}
-	st = find_spare_drive(s, red);
+	st = find_drive_for(s, red,
+	                    WORDS("Next, a spare copy of your key is saved on the red USB drive."));
 	if (st == ST_AGAIN) {
 		talk_say(TALK_WAIT, "You do not have a spare key yet. If you lose this laptop, you lose "
 		         "your key.");
@@ -364,10 +372,10 @@ enum status spare_put(const struct keyring *s, const void *bytes, size_t len, st
 	uint8_t *sealed = len > SEAL_PLAIN_MAX ? NULL : malloc(seal_len(len));
 	enum status st;
 
-	talk_gap();
-	talk_say(TALK_PLAIN, "Your lists of cards will be backed up on the red USB drive, in case this "
-	         "laptop is lost.");
-	st = sealed == NULL ? ST_NO_MEMORY : find_spare_drive(s, red);
+	st = sealed == NULL ? ST_NO_MEMORY :
+	                      find_drive_for(s, red,
+	                                     WORDS("Your lists of cards will be backed up on the red "
+	                                           "USB drive, in case this laptop is lost."));
 	if (st == ST_OK && (st = lists_on(s->workspace, red, path)) == ST_OK &&
 	    (st = seal_close(sealed, bytes, len, PURPOSE, s->words->text, s->words->len)) == ST_OK)
 		st = file_write(path, sealed, seal_len(len), FILE_REPLACE, FILE_PRIVATE);
@@ -375,8 +383,7 @@ enum status spare_put(const struct keyring *s, const void *bytes, size_t len, st
 	if (st == ST_DENIED)
 		return fault_set(fault, st, "there is no backup of your lists");
 	if (st == ST_OK)
-		talk_say(TALK_OK, "The backup is on the red USB drive. It can only be opened with your "
-		         "secret words.");
+		talk_say(TALK_OK, "Your lists of cards are backed up on the red USB drive.");
 	else
 		talk_say(TALK_WAIT, "No backup was made. If you lose this laptop, you will not be able to "
 		         "replace lost voting cards.");

@@ -7,6 +7,7 @@
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
 #include "common/prompt/platform.h"
+#include "common/prompt/prompt.h"
 #include "common/text/bounded.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 
@@ -57,6 +58,18 @@ static enum status read_pasted(struct invitation *out, char line[static TALK_LIN
 
 static enum status ask(char line[static TALK_LINE], const struct datagram *offers, size_t count)
 {
+	struct prompt_item items[PAIRING_OFFERS];
+	struct prompt_menu menu = {
+		.question = platform()->has_desktop ?
+		                talk_word("Type the number of your election, or paste an invitation") :
+		                talk_word("Type the number of your election, or an invitation"),
+		.items = items,
+		.count = count,
+		.current = count,
+		.takes_text = true,
+	};
+	enum status st;
+
 	if (count == 0) {
 		talk_say(TALK_PLAIN,
 		         "If the organiser is in this room, you need no invitation. Ask them to "
@@ -67,10 +80,13 @@ static enum status ask(char line[static TALK_LINE], const struct datagram *offer
 	}
 	talk_say(TALK_PLAIN, "Elections nearby:");
 	for (size_t i = 0; i < count; i++)
-		talk_say(TALK_LIST, "%zu  %s (%s)", i + 1, offers[i].title, offers[i].address.host);
-	if (!platform()->has_desktop)
-		return talk_ask(line, "Type the number of your election, or an invitation");
-	return talk_ask(line, "Type the number of your election, or paste an invitation");
+		items[i] = (struct prompt_item){ .label = offers[i].title,
+			                             .value = offers[i].address.host };
+	if ((st = prompt_menu(&menu)) == ST_OK && menu.verb == PROMPT_CHOOSE)
+		(void)snprintf(line, TALK_LINE, "%zu", menu.current + 1);
+	else
+		(void)snprintf(line, TALK_LINE, "%s", st == ST_OK ? menu.typed : "");
+	return st == ST_AGAIN ? ST_OK : st;
 }
 
 static enum status refuse_none_nearby(struct fault *fault)
@@ -109,10 +125,12 @@ static size_t await_offers(struct datagram offers[static PAIRING_OFFERS])
 			(void)refuse_none_nearby(&why);
 			talk_say(TALK_WAIT, "%s", why.why);
 		}
-		(void)fflush(stdout);
+		if (round == 0 || round == QUIET_ROUNDS)
+			prompt_begin_wait();
 		if (poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, 100) != 0)
 			break;
 	}
+	prompt_end_wait();
 	return count;
 }
 

@@ -37,5 +37,6 @@ void opening_add_limits(struct notices *to, const struct election *e)
 	}
 	notices_add(to, TALK_LIST, "    %s",
 	            talk_word("A member who is not on the list can only take a late place."));
-	add_districts(to, roll);
+	if (roll->manifest->styles_len > 1) /* otherwise the checklist has both numbers */
+		add_districts(to, roll);
 }

@@ -9,6 +9,7 @@
 #include "common/net/ports.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
+#include "common/prompt/prompt.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
@@ -21,7 +22,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <termios.h>
 #include <unistd.h>
 
 enum { REPLY_MS = 60000, JOINED_MS = 200, HALF = 1000 };
@@ -247,11 +247,11 @@ static void await_joining(const struct round *round)
 	if (lacks_newcomer(round, false))
 		talk_say(TALK_WAIT, "The four digits stay here until each computer has joined. To go on "
 		                    "now, press Enter.");
-	(void)fflush(stdout);
+	prompt_begin_wait();
 	while (lacks_newcomer(round, false) &&
 	       poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, JOINED_MS) <= 0)
 		continue;
-	(void)tcflush(STDIN_FILENO, TCIFLUSH);
+	prompt_end_wait();
 	if (lacks_newcomer(round, true)) {
 		talk_clear();
 		notices_add(round->messages, TALK_WAIT,
@@ -282,6 +282,7 @@ enum status pairing_invite(struct notices *messages, const struct snapshot *s, u
 		end_child(&round.child);
 		return ST_OK;
 	}
+	prompt_keep_page(talk_word("Pairing"));
 	say_how_to_connect(s->member);
 	for (unsigned int slot = 1; slot < SLOTS && (st == ST_OK || st == ST_AGAIN); slot++)
 		if (is_unused(s, slot) && !invite_is_used(s->member, slot)) /* it may just have joined */
@@ -384,17 +385,15 @@ static enum status await_secret(const struct child *c, struct pairing_reply *r, 
 		                    { .fd = STDIN_FILENO, .events = POLLIN } };
 	enum status st;
 
-	(void)tcflush(STDIN_FILENO, TCIFLUSH);
 	talk_say(TALK_PLAIN, "Show the organiser these six digits:");
 	talk_say(TALK_VERBATIM, "%03u %03u", first / HALF, first % HALF);
 	talk_say(TALK_WAIT, "Wait until the organiser has typed them. To stop, press Enter.");
-	(void)fflush(stdout);
+	prompt_begin_wait();
 	while (poll(fds, 2, -1) <= 0)
 		continue;
-	if (fds[0].revents == 0) {
-		(void)tcflush(STDIN_FILENO, TCIFLUSH);
+	prompt_end_wait();
+	if (fds[0].revents == 0)
 		return talk_interrupted(fault);
-	}
 	if ((st = call(c, r, NULL)) == ST_OK)
 		return ST_OK;
 	talk_clear();

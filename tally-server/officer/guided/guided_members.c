@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/define/paper_record.h"
 #include "common/prompt/platform.h"
+#include "common/prompt/prompt.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cards/bag.h"
@@ -103,25 +104,33 @@ static bool is_word(const char *line, const char *word)
 	return fold_is_same(line, word) || fold_is_same(line, talk_word(word));
 }
 
+/* `line` receives what was typed, or the word of the chosen item.  ST_AGAIN: Back. */
 static enum status ask_number(char line[static TALK_LINE], const struct manifest *m, uint16_t style,
                               bool offers_names)
 {
+	const struct prompt_item others[] = {
+		{ .word = talk_word("list"),
+		  .label = talk_word("Use a list of members, and get a register to sign") },
+		{ .word = talk_word("named"),
+		  .label = talk_word("Use named cards in envelopes, which can be replaced if lost") },
+	};
+	const size_t count = style > 0 ? 0 : 1 + (size_t)offers_names;
 	char question[2 * TALK_LINE];
+	struct prompt_menu menu = { question, others, count, .current = count, .takes_text = true };
+	enum status st;
 
 	if (m->styles_len == 1)
 		(void)snprintf(question, sizeof(question), "%s", talk_word("How many members may vote?"));
 	else
 		(void)snprintf(question, sizeof(question),
 		               talk_word("How many members may vote in \"%s\"?"), bag_label(m, style).text);
-	if (style > 0)
-		return talk_ask(line, "%s", question);
-	if (!offers_names)
-		return talk_ask(line, "%s Type the number. To use a list of members instead, type %s",
-		                question, talk_word("list"));
-	return talk_ask(line,
-	                "%s Type the number. To use a list of members, and get a register to sign, "
-	                "type %s. For named cards in envelopes, type %s",
-	                question, talk_word("list"), talk_word("named"));
+	line[0] = '\0';
+	if (count == 0)
+		return prompt_field(line, question, false);
+	if ((st = prompt_menu(&menu)) == ST_OK)
+		(void)snprintf(line, TALK_LINE, "%s",
+		               menu.verb == PROMPT_CHOOSE ? others[menu.current].word : menu.typed);
+	return st;
 }
 
 /* Says why, if so few members cannot have a paper record. */
@@ -147,10 +156,13 @@ static enum status ask_numbers(struct members *out, uint64_t *total, const struc
 	enum status st;
 
 	for (uint16_t style = 0; style < m->styles_len;) {
-		if ((st = ask_number(line, m, style, offers_names)) != ST_OK || line[0] == '\0')
-			return st == ST_OK ? ST_AGAIN : st;
-		if (answer_is_secret(line))
+		if ((st = ask_number(line, m, style, offers_names)) == ST_AGAIN && style > 0) {
+			*total -= out->count[--style];
+			out->count[style] = 0;
 			continue;
+		}
+		if (st != ST_OK || line[0] == '\0')
+			return st == ST_OK ? ST_AGAIN : st;
 		if (talk_number(&number, line, "") && refuses_number(m, style, number))
 			continue;
 		if (talk_number(&number, line, "") &&
@@ -184,9 +196,8 @@ enum status guided_ask_members(struct members *out, const struct manifest *m,
 
 	*out = (struct members){ .has_bag = cards != CARDS_NAMED };
 	if (cards == CARDS_UNDECIDED)
-		talk_say(TALK_PLAIN,
-		         "The cards need no names or envelopes: each member signs the register, and draws "
-		         "a folded card from a bag. Only a named card can be replaced if it is lost.");
+		talk_say(TALK_PLAIN, "Each member signs the register, and draws a card without a name from "
+		                     "a bag.");
 	if (out->has_bag && (st = ask_numbers(out, &total, m, cards == CARDS_UNDECIDED)) != ST_OK)
 		return st == ST_AGAIN ? st : fault_set(fault, st, "no cards were made");
 	if (total == 0 && (st = ask_list(out, m, fault)) != ST_OK)
