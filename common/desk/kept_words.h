@@ -15,9 +15,9 @@
 
 enum kept_purpose {
 	KEPT_NOTHING,
-	KEPT_FOR_SET_UP,    /* before the polls open, until ten minutes pass without an answer */
-	KEPT_FOR_DRAFT,     /* for ten minutes, to set up the further vote that the organiser has sent */
-	KEPT_FOR_KIOSK,     /* until the voting program starts */
+	KEPT_FOR_SET_UP, /* before the polls open, until ten minutes pass without an answer */
+	KEPT_FOR_DRAFT,  /* for ten minutes, to set up the further vote that the organiser has sent */
+	KEPT_FOR_KIOSK,  /* until the voting program starts */
 	KEPT_FOR_NEXT_VOTE, /* a kiosk's in a hall, only to start it when a further vote begins */
 	KEPT_FOR_REQUEST /* for two minutes, to approve as a trustee what the organiser has asked for */
 };

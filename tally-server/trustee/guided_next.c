@@ -257,7 +257,8 @@ static enum status take_consent(struct keyring *s, const struct manifest *m, con
 	if (st != ST_OK)
 		kept_words_forget();
 	/* Her ten minutes may have passed at that question. */
-	return st != ST_OK || (is_own && keyring_open_for_draft(s, m)) ? st : ask_for_words(s, m, fault);
+	return st != ST_OK || (is_own && keyring_open_for_draft(s, m)) ? st :
+	                                                                 ask_for_words(s, m, fault);
 }
 
 static enum status sign(struct keyring *s, struct next_draft *draft, struct record *r,

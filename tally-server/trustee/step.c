@@ -166,13 +166,14 @@ static void add_comparison(struct notices *to, const struct workspace *d,
 	             confirmers > d->manifest->threshold ? d->manifest->threshold : confirmers);
 	notices_digits(to, d->params->opened);
 	if (confirmers > d->manifest->threshold)
-		notices_add(to, TALK_PLAIN,
-		            "If fewer than %u trustees are there, including you, telephone the absent ones. "
-		            "Ask them to confirm that they have not helped to count, and will not. If you "
-		            "cannot reach them, you can wait, or go on and accept a risk: dishonest "
-		            "trustees could get them to count a different set of votes, and the difference "
-		            "could show how somebody voted.",
-		            confirmers);
+		notices_add(
+			to, TALK_PLAIN,
+			"If fewer than %u trustees are there, including you, telephone the absent ones. "
+			"Ask them to confirm that they have not helped to count, and will not. If you "
+			"cannot reach them, you can wait, or go on and accept a risk: dishonest "
+			"trustees could get them to count a different set of votes, and the difference "
+			"could show how somebody voted.",
+			confirmers);
 }
 
 static enum status prepare_count(struct step *s, const struct workspace *d, struct fault *fault)

@@ -31,7 +31,7 @@ struct kiosk_options {
 	uint64_t wait_s;
 	struct workflow_options flow;
 	const char *member;
-	const char *place;       /* the machine's name in the guided workflow, or NULL */
+	const char *place; /* the machine's name in the guided workflow, or NULL */
 };
 extern struct kiosk_options kiosk_opt;
 

@@ -38,12 +38,13 @@ void queue_say(const struct manifest *m, unsigned int machines, size_t voters)
 		return;
 	each_s = time_per_voter_s(m);
 	minutes = ((count + machines - 1) / machines * each_s + 59) / 60;
-	talk_say(TALK_LIST,
-	         words_count(words_locale(),
-	                     "    With %u machine, a queue of %zu voters takes about %zu minutes, at %u "
-	                     "seconds each.",
-	                     "    With %u machines, a queue of %zu voters takes about %zu minutes, at %u "
-	                     "seconds each.",
-	                     machines),
-	         machines, count, minutes, each_s);
+	talk_say(
+		TALK_LIST,
+		words_count(words_locale(),
+	                "    With %u machine, a queue of %zu voters takes about %zu minutes, at %u "
+	                "seconds each.",
+	                "    With %u machines, a queue of %zu voters takes about %zu minutes, at %u "
+	                "seconds each.",
+	                machines),
+		machines, count, minutes, each_s);
 }

@@ -194,9 +194,13 @@ static bool needs_cut(const struct booth *b, enum print_kind kind)
 static void begin(struct booth *b)
 {
 	const struct print_job *job = &b->prints.job[0];
-	const struct slip_print how = { .m = b->m, .kiosk = b->sign, .page = b->c.page,
-	                                .hall_page = b->hall_page, .language = job->language,
-	                                .copy = job->copy, .place = b->c.place };
+	const struct slip_print how = { .m = b->m,
+		                            .kiosk = b->sign,
+		                            .page = b->c.page,
+		                            .hall_page = b->hall_page,
+		                            .language = job->language,
+		                            .copy = job->copy,
+		                            .place = b->c.place };
 	struct sheet *sheet = &b->voter->sheet;
 	const enum print_kind kind = needs_cut(b, job->kind) ? PRINT_CUT : job->kind;
 

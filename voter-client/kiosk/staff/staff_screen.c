@@ -186,8 +186,10 @@ static void report_screen(const struct staff *d, struct screen *out)
 		                                    words_in(l, "The machine “%s” needs attention"),
 		                          booth_place(d->booth));
 	else
-		out->title = screen_print(out, is_good ? words_in(l, "Machine %u is ready") :
-		                                         words_in(l, "Machine %u needs attention"), kiosk);
+		out->title = screen_print(out,
+		                          is_good ? words_in(l, "Machine %u is ready") :
+		                                    words_in(l, "Machine %u needs attention"),
+		                          kiosk);
 	out->ask = screen_print(out, words_in(l, "%u of %u checks passed. %s"), d->checks.good,
 	                        CHECK_COUNT, polls_text(d, l));
 	say_checks(d, out);
