@@ -425,8 +425,8 @@ enum status talk_ask(char answer[static TALK_LINE], const char *format, ...)
 	va_start(args, format);
 	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
 	va_end(args);
-	return question_ask(answer, &(struct question){ .text = text,
-	                                                .form = is_pause ? FORM_PAUSE : FORM_FIELD });
+	return question_ask(answer, &(struct question){
+									.text = text, .form = is_pause ? FORM_PAUSE : FORM_FIELD });
 }
 
 static enum status read_hidden(struct passphrase *out, const char *prompt, passphrase_echo *echo)
@@ -650,9 +650,8 @@ enum status talk_new_secret(struct passphrase *out, const char *name)
 		if (!is_shown && (st = show_secret(out, name)) != ST_OK)
 			break;
 		if (!is_shown)
-			talk_say(TALK_PLAIN,
-			         "Now type the five words from your paper. They stay hidden. To see "
-			         "them again, just press Enter.");
+			talk_say(TALK_PLAIN, "Now type the five words from your paper. They stay hidden. To see "
+			                     "them again, just press Enter.");
 		st = ask_words(&typed[1], &typed[0]);
 		if (st == ST_OK && (typed[1].len != out->len ||
 		                    !mem_is_equal(typed[1].text, out->text, out->len))) {

@@ -241,7 +241,7 @@ static enum status ask_for_words(struct keyring *s, const struct manifest *m, st
 	                     fault_set(fault, st, "nothing was signed");
 }
 
-/* The organiser has reviewed her own draft.  A doubt may have arisen since, so she accepts it anew. */
+/* The organiser has reviewed her own draft.  She is asked again about any doubt. */
 static enum status take_consent(struct keyring *s, const struct manifest *m, const struct record *r,
                                 struct fault *fault)
 {

@@ -12,8 +12,8 @@
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */
 MUST_USE enum status pages_ballot(const struct manifest *m, bool *changes);
 /* Prints the rules in which a further vote differs from the last, and its ballot in each language.
- * The caller has checked it with manifest_follows, which covers the trustees and the fingerprints of
- * the earlier votes. */
+ * The caller has checked it with manifest_follows, which covers the trustees and the fingerprints
+ * of the earlier votes. */
 void pages_further_vote(const struct manifest *m, const struct manifest *last);
 /* These print the same pages without prompts. is_folded leaves out descriptions and statements,
  * and the result says whether there were any. */

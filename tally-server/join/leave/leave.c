@@ -138,7 +138,7 @@ static enum status stop_processes(bool *has_moved, const struct roles *all, stru
 }
 
 /* A trustee's last bundle says that the computer was stopped on purpose.  The flag is cleared at
- * once, for the next start.  It only changes the others' advice, so it may fail or come too late. */
+ * once, for the next start.  It only changes the others' advice, so it may fail or be late. */
 static enum status take_leave(bool *has_moved, const struct roles *all, struct fault *fault)
 {
 	const struct role *r = roles_main(all);

@@ -295,8 +295,8 @@ enum status guided_approve_machines(struct keyring *s, struct fault *fault)
 	return st;
 }
 
-/* A known machine leaves nothing to compare: the organiser chose it when she paired it, or sent this
- * further vote.  Without kept words, she is asked all the same. */
+/* A known machine leaves nothing to compare: the organiser chose it when she paired it, or sent
+ * this further vote.  Without kept words, she is asked all the same. */
 static enum status admit_machines(struct keyring *s, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
