@@ -186,7 +186,7 @@ uint32_t hall_extra_ballots(const struct hall_count *count, uint16_t contest)
 		is_added[unit] = true;
 		extra += count->surplus[unit];
 	}
-	return extra == 0 ? 0 : extra + count->lost;
+	return extra;
 }
 
 const char *hall_person(const struct manifest *m, const struct report_party *by)

@@ -64,7 +64,7 @@ void hall_findings(struct hall_entries *out, const struct election *e, uint16_t 
 /* Only the first `statements` statements count, unless there is a final count (8.3). */
 struct hall_attendance hall_attendance(const struct election *e, uint16_t unit,
                                        unsigned int statements);
-/* A contest's extra ballots, with those that lost ballots may hide (4.5). */
+/* A contest's extra ballots (4.5). */
 uint32_t hall_extra_ballots(const struct hall_count *count, uint16_t contest);
 /* An author's name in the manifest. */
 const char *hall_person(const struct manifest *m, const struct report_party *by);

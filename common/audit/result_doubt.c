@@ -41,8 +41,9 @@ static void add_place(struct doubt_members *m, struct place p, uint64_t weight)
 }
 
 /* The archive does not show which places these members have, so they may or may not have voted. */
-static void add_unidentified(struct doubt_members *m, uint64_t weight)
+static void add_unidentified(struct doubt_members *m, uint64_t weight, uint64_t extra)
 {
+	m->extra = extra < m->ballots ? extra : m->ballots;
 	weight = weight < m->roll ? weight : m->roll;
 	m->doubtful += weight;
 	m->counted += weight;
@@ -69,11 +70,12 @@ static void count_members(struct doubt_contest *d, const struct result_contest *
 	                                                  n[STATED_BLOCKED] + n[STATED_UNOPENED];
 	struct hall_count hall;
 	struct roll_entry entry;
-	uint32_t heaviest = 0;
+	uint32_t heaviest = 0, extra = 0;
 
 	if (which == RESULT_DOUBT_ALL || which == RESULT_DOUBT_SURPLUS) {
 		hall_count(&hall, r->election);
-		stated += hall_extra_ballots(&hall, c->index);
+		extra = hall_extra_ballots(&hall, c->index);
+		stated += extra > 0 ? hall.lost : 0;
 	}
 	for (uint32_t i = 0; i < roll->count; i++) {
 		const struct place p = place_at(r->election, i, which);
@@ -86,8 +88,8 @@ static void count_members(struct doubt_contest *d, const struct result_contest *
 		add_place(&d->weight, p, entry.weight);
 		heaviest = entry.weight > heaviest ? entry.weight : heaviest;
 	}
-	add_unidentified(&d->heads, stated);
-	add_unidentified(&d->weight, stated * heaviest);
+	add_unidentified(&d->heads, stated, extra);
+	add_unidentified(&d->weight, stated * heaviest, (uint64_t)extra * heaviest);
 }
 
 /* outcomes.md 10.8 */
@@ -153,6 +155,7 @@ static struct doubt_contest describe(const struct result_contest *c, uint64_t le
 /* hall.md 4.5: after a missed majority, do the same options stand in the run-off? */
 static bool keeps_run_off(const struct result_contest *c, const struct doubt_contest *d)
 {
+	const bool has_doubt = d->heads.doubtful + d->heads.extra > 0;
 	uint32_t places = 2 * c->rule.seats;
 	uint16_t order[LIMIT_OPTIONS];
 
@@ -161,12 +164,12 @@ static bool keeps_run_off(const struct result_contest *c, const struct doubt_con
 		return true;
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
 		places -= c->outcome.is_elected[i];
-	for (unsigned int w = 0; d->heads.doubtful > 0 && places > c->rule.seats && w < c->ways; w++) {
+	for (unsigned int w = 0; has_doubt && places > c->rule.seats && w < c->ways; w++) {
 		const struct doubt_members *m = c->view[w].is_weighted ? &d->weight : &d->heads;
 
 		if (result_order(c, w, order) > places &&
 		    result_votes(c, w, order[places - 1]) - result_votes(c, w, order[places]) <=
-		        (m->counted + m->doubtful) * d->each_max)
+		        (m->counted + m->extra + m->doubtful) * d->each_max)
 			return false;
 	}
 	return true;
@@ -186,9 +189,11 @@ bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t f
 	struct doubt_contest d = describe(c, first_round_lead(c));
 
 	d.minimum = 0;
-	d.heads = (struct doubt_members){ c->roll[0][0], c->total[0].ballots,
-		                              more + fewer,  fewer,
-		                              more,          0 };
+	d.heads = (struct doubt_members){ .roll = c->roll[0][0],
+		                              .ballots = c->total[0].ballots,
+		                              .doubtful = more + fewer,
+		                              .counted = fewer,
+		                              .missing = more };
 	return doubt_is_harmless(&d) && keeps_run_off(c, &d);
 }
 

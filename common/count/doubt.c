@@ -17,10 +17,17 @@ struct standing {
 	enum reach eligible[LIMIT_OPTIONS];
 };
 
+/* The ballots that could be taken from an option. */
+static uint64_t at_risk(const struct doubt_members *m)
+{
+	return m->counted + m->extra;
+}
+
 static enum reach ballots_reach(const struct doubt_members *m, uint64_t needed)
 {
-	return needed == 0 || m->ballots >= needed + m->counted ? ALWAYS :
-	       m->ballots + m->missing < needed ? NEVER : PERHAPS;
+	return needed == 0 || m->ballots >= needed + at_risk(m) ? ALWAYS :
+	       m->ballots + m->missing < needed                 ? NEVER :
+	                                                          PERHAPS;
 }
 
 static enum reach quorum_reach(const struct doubt_members *m, uint32_t number,
@@ -34,7 +41,8 @@ static uint64_t less(uint64_t n, uint64_t by)
 	return n > by ? n - by : 0;
 }
 
-/* 10.4: an option's best and worst cases both have every doubtful member on the roll and voting. */
+/* 10.4: an option's best and worst cases both have every doubtful member on the roll and voting,
+ * and no extra ballot. */
 static void stand_by_votes(struct standing *s)
 {
 	const struct doubt_contest *c = s->c;
@@ -42,8 +50,8 @@ static void stand_by_votes(struct standing *s)
 	const uint64_t ballots = m->ballots + m->doubtful - m->counted;
 	const struct outcome_count full = {
 		s->count->votes,
-		ballots - s->count->blank,
-		ballots,
+		less(ballots - s->count->blank, m->extra),
+		less(ballots, m->extra),
 		m->roll + m->removed,
 		s->count->decimals,
 		.not_voting = less(s->count->not_voting, ballots - m->ballots),
@@ -53,9 +61,11 @@ static void stand_by_votes(struct standing *s)
 
 	outcome_compute(&s->outcome, &c->rule, &full, 1, UINT64_MAX, c->withdrawn, c->options);
 	for (uint16_t i = 0; i < c->options; i++)
-		s->eligible[i] =
-			c->withdrawn[i] || full.votes[i] + m->doubtful * c->each_max < o->least[0] ? NEVER :
-			full.votes[i] >= o->most[0] + m->counted * c->each_max ? ALWAYS : PERHAPS;
+		s->eligible[i] = c->withdrawn[i] ||
+		                         full.votes[i] + m->doubtful * c->each_max < o->least[0] ?
+		                     NEVER :
+		                 full.votes[i] >= o->most[0] + at_risk(m) * c->each_max ? ALWAYS :
+		                                                                          PERHAPS;
 }
 
 /* Options are eligible as long as one ballot ranks any option above another (1.2). */
@@ -70,19 +80,19 @@ static bool stand_by_pairs(struct standing *s)
 	count_free(&count);
 	for (uint16_t i = 0; i < c->options; i++)
 		for (uint16_t j = 0; j < c->options; j++)
-			if (c->pairs->before[i][j] > s->m->counted)
+			if (c->pairs->before[i][j] > at_risk(s->m))
 				is_ranked = ALWAYS;
 	for (uint16_t i = 0; i < c->options; i++)
 		s->eligible[i] = c->withdrawn[i] ? NEVER : is_ranked;
 	return st == ST_OK;
 }
 
-/* 10.5: does a stay ahead of b if all counted doubtful ballots are taken from a, and all doubtful
- * members vote for b? */
+/* 10.5: does a stay ahead of b if all ballots at risk are taken from a, and all doubtful members
+ * vote for b? */
 static bool stays_ahead(const struct standing *s, uint16_t a, uint16_t b)
 {
 	const struct doubt_contest *c = s->c;
-	const uint64_t swing = s->m->counted + s->m->doubtful;
+	const uint64_t swing = at_risk(s->m) + s->m->doubtful;
 
 	return c->ranked != NULL ? c->ranked->stays_ahead(&s->input, a, b, (int64_t)swing) :
 	       s->count->votes[a] > s->count->votes[b] + swing * c->each_max;
@@ -132,7 +142,7 @@ static bool keeps_count(const struct doubt_contest *c, const struct doubt_count 
 	                      .input = { c->options, c->withdrawn, &c->rule, .pairs = c->pairs },
 	                      .m = count->is_weighted ? &c->weight : &c->heads };
 
-	if (c->first_round_lead > s.m->counted + s.m->doubtful)
+	if (c->first_round_lead > at_risk(s.m) + s.m->doubtful)
 		return true;
 	if (c->rule.apportion.method != METHOD_NONE || c->rule.has_reopen || c->has_no_bound)
 		return false;
@@ -153,10 +163,10 @@ bool doubt_is_harmless(const struct doubt_contest *c)
 	const enum reach weight = quorum_reach(&c->weight, c->rule.quorum_weight,
 	                                       c->rule.quorum_weight_share);
 
-	if (c->heads.doubtful == 0)
+	if (c->heads.doubtful + c->heads.extra == 0)
 		return true;
 	if (published != ALWAYS || c->counts_len == 0)   /* a contest without ballots is published */
-		return published == NEVER && c->heads.ballots > c->heads.counted;
+		return published == NEVER && c->heads.ballots > at_risk(&c->heads);
 	if (heads != ALWAYS || weight != ALWAYS)
 		return heads == NEVER || weight == NEVER;
 	return keeps_count(c, &c->counts[0]) && (c->counts_len == 1 || keeps_count(c, &c->counts[1]));

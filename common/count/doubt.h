@@ -15,6 +15,7 @@ struct doubt_members {
 	uint64_t doubtful;           /* an upper bound, like the next two */
 	uint64_t counted, missing;   /* the doubtful members with and without a ballot in the count */
 	uint64_t removed;            /* the doubtful members who are not in `roll` */
+	uint64_t extra;              /* further ballots that can only be taken out (hall.md 4.5) */
 };
 
 struct doubt_contest {

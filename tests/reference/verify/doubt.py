@@ -14,17 +14,26 @@ Standing = tuple[list[int], list[int], Callable[[int, int], bool]]   # winners, 
 
 @dataclass
 class Members:
-    """10.2: R, B, D, C and M."""
+    """10.2: R, B, D, C, M and X."""
     roll: int
     ballots: int
     doubtful: int
     counted: int
     missing: int
+    extra: int
+
+    @property
+    def at_risk(self) -> int:
+        return self.counted + self.extra
+
+    @property
+    def swing(self) -> int:
+        return self.at_risk + self.doubtful
 
     def reach(self, rule: Any) -> int:
         needed = quorum.required(rule, self.roll)
         return _reach(self.ballots + self.missing < needed,
-                      needed == 0 or self.ballots - self.counted >= needed)
+                      needed == 0 or self.ballots - self.at_risk >= needed)
 
 
 def _reach(is_never: bool, is_always: bool) -> int:
@@ -54,10 +63,11 @@ class Doubt:
             return sum(n for place, n in voters.items() if place in places)
 
         roll = weight(voters.keys() - state.removed)
-        extra = min(self.extra * max(voters.values(), default=0), roll)
+        heaviest, ballots = max(voters.values(), default=0), weight(state.live)
+        lost = min(sum(state.lost().values()) * heaviest, roll) if self.extra else 0
         own, counted = weight(self.places), weight(self.places & state.live.keys())
-        return Members(roll + weight(self.places & state.removed), weight(state.live), own + extra,
-                       counted + extra, own - counted + extra)
+        return Members(roll + weight(self.places & state.removed), ballots, own + lost,
+                       counted + lost, own - counted + lost, min(self.extra * heaviest, ballots))
 
     def _is_single_seat_ranking(self) -> bool:
         """10.8."""
@@ -79,26 +89,27 @@ class Doubt:
         votes, reopen = list(self._rounds()[0]["votes"].values()), self.c.rules.get("reopen")
         best = max(n for i, n in enumerate(votes) if i != reopen)
         one = 10 ** winners.of_rounds(self.audit, self.number)["decimals"]
-        return bool(2 * best - sum(votes) > (m.counted + m.doubtful) * one)
+        return bool(2 * best - sum(votes) > m.swing * one)
 
     def _by_votes(self, way: dict[str, Any], m: Members) -> Standing:
         """10.4, 10.5."""
         c, votes, more = self.c, way["votes"], m.doubtful - m.counted
-        full = {**way, "ballots": way["ballots"] + more, "valid": way["valid"] + more,
-                "roll": m.roll, "fewest": max(way.get("fewest", 0), way["ballots"] + more),
+        full = {**way, "ballots": way["ballots"] + more - m.extra,
+                "valid": max(way["valid"] + more - m.extra, 0), "roll": m.roll,
+                "fewest": max(way.get("fewest", 0), way["ballots"] + more) - m.extra,
                 "most": min(way.get("most", m.roll) + m.missing, m.roll)}
         found = outcome.from_votes({
             "needed": c.needed or "most", "of": (c.needed and c.needed_of) or "votes", "quorum": 0,
             "seats": c.seats if c.needed else 1, "ballots": 0, "ways": [full], **c.rules,
             "withdrawn": [i in self.gone for i in range(len(votes))]})
-        gain, loss = m.doubtful * c.each_max, m.counted * c.each_max
+        gain, loss = m.doubtful * c.each_max, m.at_risk * c.each_max
         return (found["elected"],
                 [_reach(i in self.gone or n + gain < found["least"][0],
                         n - loss >= found["most"][0]) for i, n in enumerate(votes)],
                 lambda a, b: votes[a] - loss > votes[b] + gain)
 
     def _by_pairs(self, m: Members) -> Standing:
-        pairs, swing = self.audit.ballots_of(self.number), m.counted + m.doubtful
+        pairs, swing = self.audit.ballots_of(self.number), m.swing
 
         def margin(a: int, b: int) -> int:
             return int(pairs.get((a, b), 0) - pairs.get((b, a), 0))
@@ -109,7 +120,7 @@ class Doubt:
             lead = sum(margin(a, i) - margin(b, i) for i in self.standing)
             return lead > swing * 2 * (len(self.standing) - 1)
 
-        is_ranked = any(n > m.counted for n in pairs.values())
+        is_ranked = any(n > m.at_risk for n in pairs.values())
         return (winners.outcomes(self.audit)[self.c.id]["elected"],
                 [_reach(i in self.gone, is_ranked) for i in range(len(self.c.options))],
                 stays_ahead)
@@ -134,7 +145,7 @@ class Doubt:
             return True
         places = 2 * c.seats - len(found["elected"])
         return not c.seats < places < len(self.standing) or all(
-            votes[places - 1] - votes[places] > (m.counted + m.doubtful) * c.each_max
+            votes[places - 1] - votes[places] > m.swing * c.each_max
             for way, m in self._ways()
             for votes in [sorted((way["votes"][i] for i in self.standing), reverse=True)])
 
@@ -146,11 +157,11 @@ class Doubt:
     def is_harmless(self) -> bool:
         """10.3."""
         c, heads = self.c, self.members(False)
-        if heads.doubtful == 0 or any(g["fate"] == "called off" for g in self.groups):
+        if heads.swing == 0 or any(g["fate"] == "called off" for g in self.groups):
             return True
         published = heads.reach(0 if c.is_published else self.audit.m.publish_min)
         if published != ALWAYS or not self.has_counts:
-            return published == NEVER and heads.ballots > heads.counted
+            return published == NEVER and heads.ballots > heads.at_risk
         quorums = [self.members(key != "quorum").reach(rule) for key, rule in c.quorums.items()]
         if set(quorums) - {ALWAYS}:
             return NEVER in quorums

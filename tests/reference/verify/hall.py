@@ -78,9 +78,8 @@ def extra_ballots(audit: Any, contest: int) -> int:
     if not state.statements:
         return 0
     ballots = _ballots(m, state)
-    surplus = sum(max(0, ballots[unit] - _leading_number(state, unit, ballots[unit]))
-                  for unit in {style.unit for style in m.styles if contest in style.contests})
-    return surplus and surplus + int(sum(state.lost().values()))
+    return sum(max(0, ballots[unit] - _leading_number(state, unit, ballots[unit]))
+               for unit in {style.unit for style in m.styles if contest in style.contests})
 
 
 def _registers(m: Any, state: Any) -> Iterator[str]:

@@ -10,7 +10,7 @@
 #include <jansson.h>
 #include <string.h>
 
-enum { OPTIONS = 3, DOUBTFUL_MAX = 3, ELECTIONS = 12000 };
+enum { OPTIONS = 3, DOUBTFUL_MAX = 3, EXTRA_MAX = 3, ELECTIONS = 12000 };
 /* What a member does. From MARKS on, the digits in base 3 are the points for each option. */
 enum { NO_MEMBER, ABSTAINS, BLANK, MARKS, ACTS = MARKS + 27 };
 enum kind { PLAIN, ORDER, CATEGORIES, BUDGET, SCHULZE, BORDA, LISTS, STV, KINDS };
@@ -26,6 +26,8 @@ struct trial {
 	struct outcome_category category;
 	unsigned int acts[ACTS], acts_len, ways, doubtful;
 	uint64_t weight[DOUBTFUL_MAX];
+	unsigned int extra, extra_act[EXTRA_MAX]; /* ballots that may stay or be taken out */
+	uint64_t extra_weight[EXTRA_MAX];
 	struct totals others, actual;
 	struct count_pairs pairs;
 };
@@ -124,6 +126,8 @@ static bool can_change(const struct trial *e)
 
 		for (unsigned int i = 0; i < e->doubtful; i++, rest /= e->acts_len)
 			add(&t, e->acts[rest % e->acts_len], e->weight[i]);
+		for (unsigned int i = 0; i < e->extra; i++, rest /= 2)
+			add(&t, rest % 2 == 0 ? ABSTAINS : e->extra_act[i], e->extra_weight[i]);
 		if (rest > 0)
 			return false;
 		if (outcome_of(e, &t) != actual)
@@ -197,6 +201,19 @@ static void add_doubtful(struct doubt_members *m, unsigned int act, bool is_unid
 	m->removed += act == NO_MEMBER ? weight : 0;
 }
 
+static void draw_extra_ballots(struct trial *e, unsigned int heaviest, unsigned int favourite)
+{
+	e->extra = below(2) == 0 ? 0 : 1 + below(EXTRA_MAX);
+	for (unsigned int i = 0; i < e->extra; i++) {
+		e->extra_act[i] = favourite >= BLANK && below(2) == 0 ?
+		                      favourite :
+		                      e->acts[BLANK + below(e->acts_len - BLANK)];
+		add(&e->actual, e->extra_act[i], e->extra_weight[i] = 1 + below(heaviest));
+	}
+	e->c.heads.extra = e->extra;
+	e->c.weight.extra = (uint64_t)e->extra * heaviest;
+}
+
 static void draw_members(struct trial *e)
 {
 	const unsigned int heaviest = 1 + below(3), favourite = e->acts[1 + below(e->acts_len - 1)];
@@ -207,7 +224,8 @@ static void draw_members(struct trial *e)
 		add(&e->others, act, 1 + below(heaviest));
 	}
 	e->actual = e->others;
-	e->doubtful = 1 + below(e->acts_len > 10 ? 2 : DOUBTFUL_MAX);
+	draw_extra_ballots(e, heaviest, favourite);
+	e->doubtful = e->extra > 0 ? below(2) : 1 + below(e->acts_len > 10 ? 2 : DOUBTFUL_MAX);
 	for (unsigned int i = 0; i < e->doubtful; i++) {
 		const unsigned int act = e->acts[below(below(3) == 0 ? BLANK : e->acts_len)];
 		const bool is_unidentified = act != NO_MEMBER && below(4) == 0;
@@ -268,9 +286,10 @@ static uint32_t item(const json_t *list, size_t index)
 
 static struct doubt_members members_of(const json_t *m)
 {
-	return (struct doubt_members){ number(m, "roll", 0), number(m, "ballots", 0),
-	                               number(m, "doubtful", 0), number(m, "counted", 0),
-	                               number(m, "missing", 0), number(m, "removed", 0) };
+	return (struct doubt_members){ number(m, "roll", 0),     number(m, "ballots", 0),
+		                           number(m, "doubtful", 0), number(m, "counted", 0),
+		                           number(m, "missing", 0),  number(m, "removed", 0),
+		                           number(m, "extra", 0) };
 }
 
 static bool is_harmless(const json_t *v)
@@ -279,20 +298,28 @@ static bool is_harmless(const json_t *v)
 	const json_t *given = json_object_get(v, "votes"), *before = json_object_get(v, "before");
 	const json_t *weight = json_object_get(v, "weight"), *quorum = json_object_get(v, "quorum");
 	const char *method = json_string_value(json_object_get(v, "method"));
+	const char *half_of = json_string_value(json_object_get(v, "half_of"));
 	const uint64_t votes[OPTIONS] = { item(given, 0), item(given, 1), item(given, 2) };
 	struct count_pairs pairs = { 0 };
 	struct doubt_contest c = {
-		.rule = { .seats = number(v, "seats", 1), .base = BASE_ROLL,
-		          .needed = json_object_get(v, "half_of_roll") != NULL ? NEEDED_HALF : NEEDED_MOST,
+		.rule = { .seats = number(v, "seats", 1),
+		          .base = BASE_ROLL,
+		          .needed = half_of != NULL ? NEEDED_HALF : NEEDED_MOST,
 		          .quorum_share = { item(quorum, 0), item(quorum, 1), false } },
-		.options = (uint16_t)json_array_size(given != NULL ? given : before), .withdrawn = NONE,
-		.each_max = number(v, "each_max", 1), .minimum = number(v, "minimum", 0),
-		.heads = members_of(json_object_get(v, "heads")), .weight = members_of(weight),
-		.counts_len = given != NULL || before != NULL, .pairs = &pairs,
+		.options = (uint16_t)json_array_size(given != NULL ? given : before),
+		.withdrawn = NONE,
+		.each_max = number(v, "each_max", 1),
+		.minimum = number(v, "minimum", 0),
+		.heads = members_of(json_object_get(v, "heads")),
+		.weight = members_of(weight),
+		.counts_len = given != NULL || before != NULL,
+		.pairs = &pairs,
 		.counts = { { .is_weighted = weight != NULL, .votes = votes } },
 	};
 
 	c.ranked = count_find(method != NULL && strcmp(method, "unknown") == 0 ? "stv" : method);
+	if (half_of != NULL && strcmp(half_of, "votes") == 0)
+		c.rule.base = BASE_VOTES;
 	c.is_order = method != NULL && strcmp(method, "order") == 0;
 	for (size_t i = 0; i < OPTIONS; i++)
 		for (size_t j = 0; j < OPTIONS; j++)

@@ -1,7 +1,7 @@
 /** Whether the doubtful members could have changed an outcome (outcomes.md §10). */
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
-import { extraBallots } from "./hall.ts";
+import { extraBallots, lostBallots } from "./hall.ts";
 import { requiredBy } from "./quorum.ts";
 import type { Quorum } from "./quorum.ts";
 import { computeOutcome, fromPlaces } from "./outcome.ts";
@@ -9,7 +9,8 @@ import type { Rule } from "./outcome.ts";
 import type { Count, Result } from "./results.ts";
 import type { State } from "./state.ts";
 
-type Members = Record<"roll" | "ballots" | "doubtful" | "counted" | "missing" | "removed", number>;
+type Kind = "roll" | "ballots" | "doubtful" | "counted" | "missing" | "removed";
+type Members = Record<Kind, number> & { extra?: number };
 type Votes = Pick<Count, "isWeighted" | "votes" | "blank" | "decimals">;
 
 /** The same as struct doubt_contest in common/count/doubt.h. */
@@ -40,23 +41,29 @@ interface Standing {
 const reach = (isNever: boolean | undefined, isAlways: boolean): Reach =>
   isNever ? "never" : isAlways ? "always" : "perhaps";
 
+/** The ballots that could be taken from an option, and the most by which a lead could fall. */
+const atRisk = (m: Members): number => m.counted + (m.extra ?? 0);
+const swing = (m: Members): number => atRisk(m) + m.doubtful;
+
 function ballotsReach(m: Members, quorum: Quorum): Reach {
   const needed = requiredBy(quorum, () => BigInt(m.roll + m.removed));
-  return reach(m.ballots + m.missing < needed, needed === 0 || m.ballots - m.counted >= needed);
+  return reach(m.ballots + m.missing < needed, needed === 0 || m.ballots - atRisk(m) >= needed);
 }
 
 function byVotes(d: Doubt, m: Members, count: Votes): Standing {
   const { votes, blank, decimals, isWeighted } = count;
-  const ballots = BigInt(m.ballots + m.doubtful - m.counted);
-  const [valid, roll] = [ballots - BigInt(blank), BigInt(m.roll + m.removed)];
+  const withoutExtra = (n: number): bigint => BigInt(Math.max(n - (m.extra ?? 0), 0));
+  const all = m.ballots + m.doubtful - m.counted;
+  const [ballots, valid] = [withoutExtra(all), withoutExtra(all - blank)];
+  const roll = BigInt(m.roll + m.removed);
   const [fewest, highest] = (isWeighted ? null : d.present) ?? [0, m.roll + m.removed];
   const present = [
-    BigInt(Math.max(fewest, Number(ballots))),
+    withoutExtra(Math.max(fewest, all)),
     BigInt(Math.min(highest + m.missing, Number(roll))),
   ] as const;
   const full = { votes: votes.map(BigInt), valid, ballots, roll, decimals, present };
   const { elected, least, most } = computeOutcome(d.rule, [full], d.rule.quorum, d.withdrawn);
-  const [gain, loss] = [m.doubtful * d.eachMax, m.counted * d.eachMax];
+  const [gain, loss] = [m.doubtful * d.eachMax, atRisk(m) * d.eachMax];
   return {
     elected,
     eligible: votes.map((v, i) =>
@@ -69,11 +76,11 @@ function byVotes(d: Doubt, m: Members, count: Votes): Standing {
 function byPairs({ method, rule, before, withdrawn }: Doubt, m: Members): Standing {
   const running = [...withdrawn.keys()].filter((i) => !withdrawn[i]);
   const { places, isAhead } = COUNTERS[method] ?? {};
-  const isRanked = before.flat().some((n) => n > m.counted);
+  const isRanked = before.flat().some((n) => n > atRisk(m));
   return {
     elected: fromPlaces(rule, places?.(before, running) ?? []).elected,
     eligible: withdrawn.map((isOut) => reach(isOut, isRanked)),
-    staysAhead: (a, b) => isAhead?.(before, running, a, b, m.counted + m.doubtful) ?? false,
+    staysAhead: (a, b) => isAhead?.(before, running, a, b, swing(m)) ?? false,
   };
 }
 
@@ -89,7 +96,7 @@ function keepsCount(d: Doubt, count: Votes): boolean {
   const { method, rule } = d;
   const hasVotes = method === "votes" || method === "order";
   const m = count.isWeighted ? d.weight : d.heads;
-  if ((d.firstRoundLead ?? 0) > m.counted + m.doubtful) return true;
+  if ((d.firstRoundLead ?? 0) > swing(m)) return true;
   if (!hasBound(d)) return false;
   const { elected, eligible, staysAhead } = hasVotes ? byVotes(d, m, count) : byPairs(d, m);
   const running = [...eligible.keys()].filter((i) => eligible[i] !== "never");
@@ -109,9 +116,9 @@ function keepsCount(d: Doubt, count: Votes): boolean {
 export function isHarmless(d: Doubt): boolean {
   const published = ballotsReach(d.heads, d.minimum);
   const quorums = [ballotsReach(d.heads, d.quorum), ballotsReach(d.weight, d.quorumWeight)];
-  if (d.heads.doubtful === 0) return true;
+  if (swing(d.heads) === 0) return true;
   if (published !== "always" || d.counts.length === 0)
-    return published === "never" && d.heads.ballots > d.heads.counted;
+    return published === "never" && d.heads.ballots > atRisk(d.heads);
   if (quorums.includes("never")) return true;
   return !quorums.includes("perhaps") && d.counts.every((count) => keepsCount(d, count));
 }
@@ -139,9 +146,10 @@ function membersOf(
     if (isLate || isRemoved || state.papers.has(place))
       m[hasBallot ? "counted" : "missing"] += weight;
   });
-  const extra = Math.min(extraBallots(state, contest) * heaviest, m.roll);
-  const doubtful = m.counted + m.missing + extra;
-  return { ...m, doubtful, counted: m.counted + extra, missing: m.missing + extra };
+  const extra = Math.min(extraBallots(state, contest) * heaviest, m.ballots);
+  const lost = extraBallots(state, contest) && Math.min(lostBallots(state) * heaviest, m.roll);
+  const doubtful = m.counted + m.missing + lost;
+  return { ...m, doubtful, counted: m.counted + lost, missing: m.missing + lost, extra };
 }
 
 /** outcomes.md 10.8. */
@@ -191,12 +199,12 @@ function keepsRunOff(d: Doubt, { outcome }: Result): boolean {
   const { seats, categories, budget } = d.rule;
   if (outcome?.kind !== "decided" || d.method !== "votes") return true;
   const places = 2 * seats - outcome.elected.length;
-  if (categories?.length || budget || places === seats || d.heads.doubtful === 0) return true;
+  if (categories?.length || budget || places === seats || swing(d.heads) === 0) return true;
   return d.counts.every(({ votes, isWeighted }) => {
     const m = isWeighted ? d.weight : d.heads;
     const order = votes.filter((_, i) => !d.withdrawn[i]).sort((a, b) => b - a);
     const [last = 0, next] = order.slice(places - 1);
-    return next === undefined || last - next > (m.counted + m.doubtful) * d.eachMax;
+    return next === undefined || last - next > swing(m) * d.eachMax;
   });
 }
 

@@ -145,10 +145,9 @@ export const lostBallots = (s: State): number =>
 
 /** A contest's extra ballots, with those that lost ballots may hide (4.5). */
 export function extraBallots(s: State, contest: number): number {
-  const surplus = districtsOf(s)
+  return districtsOf(s)
     .filter(({ unit }) => s.m.styles.some((x) => x.unit === unit && x.contests.includes(contest)))
     .reduce((sum, district) => sum + district.surplus, 0);
-  return surplus && surplus + lostBallots(s);
 }
 
 const authorName = ({ role, index }: Party): string =>
