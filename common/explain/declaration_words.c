@@ -15,8 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Returns a printf format that may take the kinds of doubtful members. */
-static const char *note_for(enum declared_reason reason, const char *tag)
+const char *declared_reason_note(enum declared_reason reason, const char *tag)
 {
 	switch (reason) {
 	case DECLARED_PAPERS_DIFFER:
@@ -49,7 +48,7 @@ struct declared_text declared_note(const struct result_contest *c, const char *t
 	char cases[STATED_TEXT];
 
 	result_events_cases(cases, c->result, tag);
-	(void)snprintf(out.text, sizeof(out.text), note_for(d.reason, tag), cases);
+	(void)snprintf(out.text, sizeof(out.text), declared_reason_note(d.reason, tag), cases);
 	return out;
 }
 

@@ -19,6 +19,8 @@ struct declared_text {
 /* The line beside an outcome: "In doubt: ballots may be missing." It has no names or numbers, and
  * is empty if the outcome is final, or if its headline says what it awaits. */
 struct declared_text declared_note(const struct result_contest *c, const char *tag);
+/* The same for a reason. That for DECLARED_MEMBERS is a printf format, and takes their kinds. */
+const char *declared_reason_note(enum declared_reason reason, const char *tag);
 /* The election's worst state. If that is a doubt, the text says so and why. */
 struct declared_text declared_alarm(const struct result *r, const char *tag);
 /* A hall's warnings that put no outcome in doubt, such as too few extra ballots to matter. */

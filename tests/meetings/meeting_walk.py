@@ -161,7 +161,7 @@ class Walk:
         begin = self.meeting.chair.read_to
         self.command("end", False)
         result = " ".join(self.meeting.chair.screen[begin:].split())
-        assert f"{votes} yes, 0 no" in result, f"{votes} votes were cast: {result}"
+        assert f"Yes: {votes} · No: 0" in result, f"{votes} votes were cast: {result}"
         self.counted += 1
 
     def change_attendance(self, card):

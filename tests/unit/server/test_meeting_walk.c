@@ -380,8 +380,9 @@ static void a_runoff_is_among_the_tied_and_keeps_the_terms(void **state)
 {
 	play(SHORT_START("12") "Board|A; B; C; D; E||2|5|7||hand 1|9|6|6|1|0|0|12|yes|||"
 	     "hand 2|4|4|0|yes|lot|2||finish|yes|", 0);
-	shows("1 seat is still open. Tied: B, C.|Run-off: Board 2 Names: B C 3 Seats: 1|Quorum: 7|"
-	      "Nobody is elected. Tied: B, C.|draw lots instead|C (4, by lot)");
+	shows("B and C were tied in the count. 1 seat is still open.|Run-off: Board 2 Names: B C 3 "
+	      "Seats: 1|Quorum: 7|B and C were tied in the count.|draw lots instead|"
+	      "C is elected. Lots were drawn.|C (elected after a tie):\u00a04");
 	play(SHORT_START("12") "Chair|A; B; C|||4|3|1||hand 1|5|4|1|0|yes||", 0);
 	shows("Run-off: Chair 2 Names: A B 3 Seats: 1 4 Needed:|two thirds");
 }
@@ -390,8 +391,8 @@ static void impossible_hands_are_refused_and_wrong_ones_corrected(void **state)
 {
 	play(SHORT_START("12") "Sell?|||hand 1|55|3|0|hand 1|3|5|0|yes|hand 1|5|3|0|yes|finish|yes|",
 	     0);
-	shows("need 58 voters, but only 12|Not carried|You are correcting|Carried: 5 yes|"
-	      "Yes 3 No 5|These figures were wrong|Yes 5 No 3|Carried: 5 yes");
+	shows("need 58 voters, but only 12|Not carried|You are correcting|Carried: Yes has 2|"
+	      "Yes 3 No 5|These figures were wrong|Yes 5 No 3|Carried: Yes has 2 votes more");
 	never_shows("55 yes");
 	play(SHORT_START("12") BOARD "hand 1|7|1|1|1|0|6|hand 1|6|6|6|6|0|6|", 0);
 	shows("do not add up|do not add up");
@@ -400,7 +401,7 @@ static void impossible_hands_are_refused_and_wrong_ones_corrected(void **state)
 static void yes_no_abstain_is_a_motion_and_a_sole_candidate_can_decline(void **state)
 {
 	play(SHORT_START("12") "Sell?|Yes, No, Abstain|||hand 1|4|2|4|yes|", 0);
-	shows("Carried: 4 yes, 2 no, 4 blank. 4 votes were needed.");
+	shows("Carried: |Yes:\u00a04 · No:\u00a02 · Blank votes:\u00a04 · Votes needed:\u00a04.");
 	play(SHORT_START("12") "Chair?|Nora Bell|||hand 1|9|1|0|yes||declined 1|1|empty|finish|yes|",
 	     0);
 	shows("Nora Bell declined the election|1 seat remains open.");
@@ -473,7 +474,7 @@ static void the_projector_follows_undo_and_refusals(void **state)
 	}
 	play(TIE "|no||", 0);
 	read_projector();
-	shows("Elected: Q, R. Declined: P. Moved up after the count: Q, R.");
+	shows("Q and R are elected. Declined: P. Moved up after the count: Q, R.");
 	never_shows("still open");
 }
 
@@ -538,17 +539,17 @@ static void a_lot_after_a_restart_is_published(void **state)
 	play(SHORT_START("6") "Chair|P; Q|||4|1|6|2||vote||end|||", 6);
 	shows("Who was drawn?|You stopped the program");
 	play_again("|2||||||||", 6);
-	shows("is not over|Who was drawn?|by lot|Lea Winter, please come|Amy Stone, please come|"
-	      "The count was verified");
+	shows("is not over|Who was drawn?|Lots were drawn|Lea Winter, please come|"
+	      "Amy Stone, please come|The count was verified");
 }
 
 static void a_venue_is_not_asked_to_accept(void **state)
 {
 	play(SHORT_START("12") "Where do we dine?|Boathouse; Mill||||hand 1|5|3|0|yes|finish|yes|", 0);
-	shows("9 The names are: places|Boathouse (5) is chosen|Minutes of the votes");
+	shows("9 The names are: places|Boathouse is chosen|Minutes of the votes");
 	never_shows("accept");
 	play(SHORT_START("12") "Dinner|Boathouse; Mill|||9|2||hand 1|5|3|0|yes|", 0);
-	shows("9 The names are: people|Boathouse (5) is chosen");
+	shows("9 The names are: people|Boathouse is chosen");
 	never_shows("Do they accept?");
 	play(SHORT_START("12") "Dinner|Boathouse; Mill||||hand 1|5|3|0|yes|things|finish|yes|", 0);
 	shows("Do they accept?|Minutes of the votes");
@@ -571,8 +572,9 @@ static void a_tied_candidate_who_is_left_alone_needs_a_vote(void **state)
 {
 	play(SHORT_START("12") "Chair|P; Q||||hand 1|4|4|0|yes||declined Q|hand 2|7|1|0|yes|yes|"
 	     "finish|yes|", 0);
-	shows("Only P is left, and is not elected yet|Carried: 7 yes|Q withdrew from the run-off.|"
-	      "Elected at the end of the meeting Chair P accepted");
+	shows(
+		"Only P is left, and is not elected yet|Carried: |Yes:\u00a07|Q withdrew from the run-off.|"
+		"Elected at the end of the meeting Chair P accepted");
 }
 
 static void the_minutes_keep_a_result_that_was_undone(void **state)
@@ -589,7 +591,7 @@ static void the_minutes_are_complete_and_in_order(void **state)
 	     "change 2|1|Fee of 40?||hand 2|6|1|0|yes|new|Sell?|||drop 4|finish|yes|", 0);
 	shows("The first vote was at |Attendance Members 12 Present or represented 11 Member 1;|"
 	      "Member 11 (part of the time) Changes during the meeting Before the vote on item 3|"
-	      " – Member 11 was marked present. 1. Board|Counted at |Seats 2|Tied: Q, R.|"
+	      " – Member 11 was marked present. 1. Board|Counted at |Seats 2|Q and R were tied|"
 	      " – P accepted the election (item 1).|"
 	      "3. Run-off: Board|Seats 1|Q accepted the election (item 3).|"
 	      "2. Fee of 40? Earlier wording: Fee?|Taken off the agenda 4. Sell?");
@@ -617,9 +619,10 @@ static void more_rules_offer_meek_reopening_and_more_seats(void **state)
 static void a_successor_is_told_apart_from_the_count(void **state)
 {
 	play(SHORT_START("12") "Board|P; Q; R||2||vote||end|yes|||||declined 1|3||||finish|yes|", 10);
-	shows("The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
-	      "does not list those who moved up|Minutes of the votes|Before the refusal|"
-	      "Elected: P, Q. Declined: R.|does not list those who moved up|took a seat as the next");
+	shows(
+		"The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
+		"does not list those who moved up|Minutes of the votes|Before the refusal|"
+		"P and Q are elected. Declined: R.|does not list those who moved up|took a seat as the next");
 	never_shows("Taken off the agenda");
 }
 
@@ -627,7 +630,7 @@ static void the_projector_says_that_the_meeting_is_over(void **state)
 {
 	play(SHORT_START("12") "Fee?|||hand 1|5|3|0|yes|finish|yes|", 0);
 	read_projector();
-	shows("The meeting is over.|Carried: 5 yes");
+	shows("The meeting is over.|Carried: |Yes:\u00a05");
 }
 
 static void a_holder_who_leaves_is_asked_about_each_proxy(void **state)

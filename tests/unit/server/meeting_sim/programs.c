@@ -521,7 +521,11 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 	struct outcome_count count = { .votes = c->option_counts + 1, .ballots = now->ballots,
 	                               .roll = now->cards };
 
-	*def = (struct manifest_contest){ .blank = true, .options = options, .options_len = names };
+	*def = (struct manifest_contest){ .type = CONTEST_CHOOSE,
+		                              .blank = true,
+		                              .options = options,
+		                              .options_len = names,
+		                              .ciphertexts_len = names + 1 };
 	def->outcome.seats = (uint32_t)strtoul(strstr(text, "\"seats\": ") + 9, NULL, 10);
 	def->outcome.quorum = number_of(text, "\"quorum\": ");
 	def->outcome.min_votes = number_of(text, "\"min_votes\": ");
@@ -529,13 +533,18 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 	read_custom_majority(&def->outcome, text);
 	def->outcome.base = word_of(text, "\"needed_of\": \"", RULE_NEEDED_OF);
 	count_free(&c->count);
-	*c = (struct result_contest){ .result = &result, .contest = def, .index = index, .ways = 1,
-	                              .waits_for = MANIFEST_NONE };
+	*c = (struct result_contest){ .result = &result,
+		                          .contest = def,
+		                          .index = index,
+		                          .ways = 1,
+		                          .has_outcome = true,
+		                          .waits_for = MANIFEST_NONE };
 	memset(c->moved_from, 0xff, sizeof(c->moved_from));   /* MANIFEST_NONE */
-	c->view[0] = (struct view){ .counts = c->option_counts, .ballots = now->ballots,
-	                            .power = now->ballots };
+	c->view[0] = (struct view){
+		.contest = def, .counts = c->option_counts, .ballots = now->ballots, .power = now->ballots
+	};
 	for (uint16_t i = 0; i < names; i++)
-		options[i].name.in[0] = "Ada";
+		options[i] = (struct manifest_option){ .id = "", .name.in = { "Ada" } };
 	for (unsigned int i = 0; i < now->ballots; i++)
 		c->option_counts[(i * 7 + index) % (names + 1u)]++;
 	count.valid = now->ballots - c->option_counts[0];

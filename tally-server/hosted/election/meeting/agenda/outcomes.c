@@ -3,8 +3,11 @@
  */
 #include "tally-server/hosted/election/meeting/agenda/outcomes.h"
 
+#include "common/explain/declaration_words.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
+#include "tally-server/hosted/election/meeting/agenda/declared.h"
 #include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 
@@ -98,25 +101,53 @@ void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting
 		}
 }
 
-static void describe(char text[static OUTCOME_BYTES], const struct meeting *h,
-                     const struct meeting_question *q)
+static bool has_later_winners(const struct meeting *h, const struct meeting_question *q,
+                              const struct meeting_question *v)
 {
-	const struct meeting_question *office = meeting_office(h, q);
-	const unsigned int open = meeting_open_seats(h, office);
-	char holders[MEETING_HOLDERS], names[MEETING_OUTCOME_BYTES];
-	bool has_later_winners = false;
+	return v > q && meeting_office(h, v) == meeting_office(h, q) && meeting_seat_holders(v) != 0;
+}
 
-	for (const struct meeting_question *v = q + 1; v < h->question + h->questions; v++)
-		has_later_winners |= meeting_office(h, v) == office && meeting_seat_holders(v) != 0;
-	if (!has_later_winners && meeting_decliners(q) == 0) {
-		memcpy(text, q->outcome, sizeof(q->outcome));
-		return;
+bool meeting_is_superseded(const struct meeting *h, const struct meeting_question *q)
+{
+	for (const struct meeting_question *v = q; v < h->question + h->questions; v++)
+		if (has_later_winners(h, q, v))
+			return true;
+	return meeting_decliners(q) != 0;
+}
+
+const char *meeting_doubt(const struct meeting *h, const struct meeting_question *q)
+{
+	enum declared_reason reason = DECLARED_NO_REASON;
+
+	for (const struct meeting_question *v = q; v < h->question + h->questions; v++)
+		if (has_later_winners(h, q, v) && meeting_may_lack_ballots(h, v->round))
+			reason = v->is_runoff ? DECLARED_RUN_OFF : DECLARED_LOST_BALLOTS;
+	if (meeting_may_lack_ballots(h, q->round))
+		reason = DECLARED_LOST_BALLOTS;
+	return declared_reason_note(reason, words_user_language());
+}
+
+/* The headline for the whole office, and how its holders got their seats. */
+static void describe_office(char text[static OUTCOME_BYTES], const struct meeting *h,
+                            const struct meeting_question *q)
+{
+	const struct result_contest *c = meeting_declare_office(h, q);
+	const unsigned int open = meeting_open_seats(h, meeting_office(h, q));
+	char headline[RESULT_TEXT], names[MEETING_OUTCOME_BYTES];
+	uint16_t those[LIMIT_OPTIONS];
+	const uint16_t holders = result_with_status(c, RESULT_ELECTED, those);
+	bool names_run_off = holders > 0;
+
+	for (uint16_t i = 0; i < holders; i++)
+		names_run_off &= result_is_by_run_off(c, those[i]);
+	bounded_sentence(text, OUTCOME_BYTES, "%s.", result_headline(headline, c, meeting_locale()));
+	for (const struct meeting_question *v = q; v < h->question + h->questions; v++) {
+		meeting_join_names(names, v,
+		                   has_later_winners(h, q, v) && !names_run_off ? meeting_seat_holders(v) :
+		                                                                  0);
+		append(text, OUTCOME_BYTES, " ", talk_word("Elected after a further vote: %s."), names);
 	}
-	meeting_name_holders(holders, h, q, 0, 0);
-	text[0] = '\0';
-	append(text, OUTCOME_BYTES, " ", has_later_winners ?
-	       talk_word("Elected after a further vote: %s.") : talk_word("Elected: %s."), holders);
-	meeting_join_names(names, q, meeting_decliners(q));
+	meeting_join_names(names, q, holders > 0 ? meeting_decliners(q) : 0);
 	append(text, OUTCOME_BYTES, " ", talk_word("Declined: %s."), names);
 	meeting_join_names(names, q, meeting_successors(h, q));
 	append(text, OUTCOME_BYTES, " ", talk_word("Moved up after the count: %s."), names);
@@ -129,7 +160,12 @@ const char *meeting_outcome(const struct meeting *h, const struct meeting_questi
 {
 	static char text[OUTCOME_BYTES];
 
-	describe(text, h, q);
+	text[0] = '\0';
+	if (meeting_is_superseded(h, q))
+		describe_office(text, h, q);
+	else
+		memcpy(text, q->outcome, sizeof(q->outcome));
+	append(text, sizeof(text), " ", "%s", meeting_doubt(h, q));
 	if (meeting_may_lack_ballots(h, q->round))
 		append(text, sizeof(text), " ", "%s", meeting_loss_remark());
 	return text;

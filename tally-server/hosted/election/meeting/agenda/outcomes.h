@@ -11,8 +11,12 @@ enum { MEETING_HOLDERS = 2 * MEETING_OUTCOME_BYTES };   /* bytes for the seat ho
 /* Fills `out` with the decided questions in the order of their counts, and returns their number. */
 unsigned int meeting_list_decided(const struct meeting_question *out[static MEETING_QUESTIONS],
                                   const struct meeting *h);
-/* The outcome of a decided question in words. After a refusal or a further vote, it says who holds
- * the seats, and otherwise it is q->outcome. The text is valid until the next call. */
+/* Has a refusal or a further vote changed who holds q's seats? */
+bool meeting_is_superseded(const struct meeting *h, const struct meeting_question *q);
+/* The declaration's note if q's outcome is in doubt, or else "". */
+const char *meeting_doubt(const struct meeting *h, const struct meeting_question *q);
+/* The outcome of a decided question in words, with any doubt. It is q->outcome until that is
+ * superseded. The text is valid until the next call. */
 const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q);
 /* Lists the seat holders of q's office, plus `joining`, minus `leaving` (masks of q's options). */
 void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting *h,

@@ -203,13 +203,17 @@ static bool is_corrected(const struct meeting *h, const struct meeting_event *re
 	return false;
 }
 
-/* After a winner has declined: writes the counted outcome, then the current one in bold. */
-static void put_refusal(FILE *f, const struct meeting *h, const struct meeting_event *result)
+/* Writes the outcome as it stands now, after the counted one if that is superseded. */
+static void put_outcome(FILE *f, const struct meeting *h, const struct meeting_event *result)
 {
 	const struct meeting_question *q = &h->question[result->question - 1];
 
-	put(f, TEXT, WORDS("Before the refusal that is recorded below: %.*s"), (int)result->n[2],
-	    q->outcome);
+	if (meeting_is_superseded(h, q))
+		put(f, TEXT,
+		    meeting_decliners(q) != 0 ?
+		        WORDS("Before the refusal that is recorded below: %.*s") :
+		        WORDS("Before the further vote that is recorded below: %.*s"),
+		    (int)result->n[2], q->outcome);
 	put(f, STRONG, "%s", meeting_outcome(h, q));
 	if (q->round > 0 && meeting_successors(h, q) != 0)
 		put(f, TEXT, "%s", meeting_successor_remark());
@@ -255,12 +259,8 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 			put(f, TEXT, "%s", e->text);
 	if (is_void)
 		put(f, STRONG, WORDS("These figures were wrong. They are corrected below."));
-	else if (meeting_decliners(q) != 0)
-		put_refusal(f, h, result);
 	else
-		put(f, STRONG, "%.*s", (int)result->n[2], q->outcome);
-	if (meeting_decliners(q) == 0 && meeting_may_lack_ballots(h, (unsigned int)result->n[0]))
-		put(f, STRONG, "%s", meeting_loss_remark());
+		put_outcome(f, h, result);
 }
 
 /* --- the meeting ----------------------------------------------------------------------------- */
@@ -516,6 +516,8 @@ static void put_office(FILE *f, const struct meeting *h, const struct meeting_qu
 	const unsigned int open = meeting_open_seats(h, office);
 
 	put(f, STRONG, "%s", office->text);
+	if (meeting_doubt(h, office)[0] != '\0')
+		put(f, STRONG, "%s", meeting_doubt(h, office));
 	for (const struct meeting_question *q = office; q < h->question + h->questions; q++)
 		for (unsigned int i = 0; meeting_office(h, q) == office && i < q->names; i++)
 			if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
@@ -577,6 +579,15 @@ static void put_place_and_time(const struct outline *o)
 		put(o->f, STRONG, WORDS("DRAFT: the meeting has not ended yet."));
 }
 
+/* declaration.md 3.1 */
+static void put_alarm(FILE *f, const struct meeting *h)
+{
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == MEETING_DONE && meeting_doubt(h, q)[0] != '\0')
+			put(f, STRONG, WORDS("The result of item %s is in doubt."),
+			    meeting_item_number(FORMAT_BUFFER, h, q));
+}
+
 static void put_outline(struct outline *o, uint64_t now_min)
 {
 	FILE *f = o->f;
@@ -590,6 +601,7 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	o->day[DATE] = '\0';
 	put(f, TITLE, "%s", h->title);
 	put(f, TEXT, WORDS("Minutes of the votes, %s"), o->day);
+	put_alarm(f, h);
 	put_place_and_time(o);
 	if (has_start)
 		put(f, TEXT, WORDS("The first vote was at %s."),

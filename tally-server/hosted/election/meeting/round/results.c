@@ -5,17 +5,19 @@
 #include "tally-server/hosted/election/meeting/round/results.h"
 
 #include "common/define/format_number.h"
-#include "common/define/names.h"
 #include "common/desk/review/pages.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
 #include "common/text/bounded.h"
-#include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
+#include "tally-server/hosted/election/meeting/agenda/declared.h"
+#include "tally-server/hosted/election/meeting/agenda/outcomes.h"
+#include "tally-server/hosted/election/meeting/agenda/restored.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
@@ -30,12 +32,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* Selects the manifest's first and only language, which is also the chair's. */
-static struct result_locale locale(void)
-{
-	return (struct result_locale){ 0, words_user_language() };
-}
 
 /* --- recording ------------------------------------------------------------------------------- */
 
@@ -52,16 +48,16 @@ static void note_seats(struct meeting_question *q, const struct counted *c)
 	}
 }
 
-static void record_tie(struct meeting *h, const struct meeting_question *q, uint32_t tied)
+/* The outcome names those who are still tied, but not those among whom lots were drawn. */
+static void record_tie(struct meeting *h, const struct meeting_question *q, const struct counted *c)
 {
 	char names[MEETING_OUTCOME_BYTES], text[MEETING_OUTCOME_BYTES + MEETING_TEXT];
 
-	if (tied == 0)
+	if (memchr(c->is_drawn, true, sizeof(c->is_drawn)) == NULL)
 		return;
-	meeting_join_names(names, q, tied);
+	meeting_join_names(names, q, c->tied);
 	(void)snprintf(text, sizeof(text), talk_word("Tied: %s."), names);
-	if (strstr(q->outcome, text) == NULL) /* a lot has settled it */
-		meeting_record_detail(h, q, text);
+	meeting_record_detail(h, q, text);
 }
 
 /* Marks the question as decided, and records its result. q->outcome, the outcome's text, must be
@@ -96,7 +92,7 @@ static void record(struct meeting *h, struct meeting_question *q, const struct c
 	for (unsigned int i = 0; i < q->names; i++)
 		if (q->seat[i] == MEETING_ELECTED)
 			meeting_give_seat(h, q, i, SEATED_BY_VOTE);
-	record_tie(h, q, c->tied);
+	record_tie(h, q, c);
 	if (a.is_stated && meeting_has_attendance_changed(h)) {
 		meeting_describe_attendance(text, q->present);
 		meeting_record_detail(h, q, text);
@@ -116,15 +112,6 @@ static uint32_t tied_in_contest(const struct meeting_question *q, const struct r
 	return tied;
 }
 
-/* Explains a counting round. Places, dates and the like are not said to be elected. */
-static const char *explain_round(char out[static RESULT_TEXT], const struct meeting_question *q,
-                                 const struct result_contest *c, unsigned int stage)
-{
-	const struct result_locale l = locale();
-
-	return q->has_things ? result_transfer(out, c, stage, l) : result_round(out, c, stage, l);
-}
-
 /* Records the counting rounds of a ranked vote. The first round's figures are skipped, because they
  * are already recorded as the options' votes, unless this is a recount. */
 static void record_rounds(struct meeting *h, const struct meeting_question *q,
@@ -134,11 +121,11 @@ static void record_rounds(struct meeting *h, const struct meeting_question *q,
 
 	for (uint16_t k = 0; k < c->table.columns; k++) {
 		const unsigned int s = c->table.column[k];
-		const char *winners = explain_round(text, q, c, s);
+		const char *winners = result_round(text, c, s, meeting_locale());
 		char *votes = NULL;
 		size_t len = 0;
 
-		meeting_record_detail(h, q, result_transfer(transfer, c, s, locale()));
+		meeting_record_detail(h, q, result_transfer(transfer, c, s, meeting_locale()));
 		winners += strlen(transfer);
 		if (s > 0 || c->count.earlier_len > 0)
 			votes = meeting_record(h, EVENT_ROUND, q, s + 1, c->table.decimals,
@@ -180,14 +167,13 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 	meeting_count_contest(&c, h, q, contest);
 	for (unsigned int i = 0; i < q->names; i++)
 		c.outcome.is_elected[i] = contest->option[i].status == RESULT_ELECTED;
-	c.tied = tied_in_contest(q, contest);
 	record(h, q, &c);
 	if (q->ranked != NULL)
 		record_rounds(h, q, contest);
 	else
-		result_explain(&lines, contest, locale());
+		result_explain(&lines, contest, meeting_locale());
 	if (q->ranked != NULL && needs_explanation(contest))
-		result_explain_rules(&lines, contest, locale());
+		result_explain_rules(&lines, contest, meeting_locale());
 	return meeting_save(h, fault);
 }
 
@@ -204,78 +190,6 @@ static const char *weighting_name(const struct meeting_figures *w)
 	return w->is_shares ? talk_word("By shares") : talk_word("By heads");
 }
 
-/* Returns the first name that is a word for this answer, or q->names. */
-static unsigned int find_answer(const struct meeting_question *q, const char *answer)
-{
-	unsigned int i = 0;
-
-	while (i < q->names && strcmp(names_answer(q->name[i]), answer) != 0)
-		i++;
-	return i;
-}
-
-/* The result page also reports a choice such as "For" or "Against" as carried or not. */
-static bool is_carried_or_not(const struct meeting_question *q)
-{
-	return q->is_motion || (q->seats == 1 && q->ranked == NULL &&
-	                        q->names == 2U + (find_answer(q, "abstain") < q->names) &&
-	                        find_answer(q, "yes") < q->names && find_answer(q, "no") < q->names);
-}
-
-/* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
-static void format_motion(char *out, const struct meeting_question *q, const struct counted *c)
-{
-	const unsigned int yes = q->is_motion ? 0 : find_answer(q, "yes");
-	const unsigned int no = q->is_motion ? 1 : find_answer(q, "no");
-	const char *verdict = c->outcome.is_elected[yes] ? talk_word("Carried") :
-	                                                   talk_word("Not carried");
-
-	(void)snprintf(out, MEETING_OUTCOME_BYTES, "%s", c->ways == 1 ? "" : FORMAT("%s.", verdict));
-	for (unsigned int i = 0; i < c->ways; i++) {
-		const struct meeting_figures *w = &c->way[i];
-		const uint64_t needed = meeting_votes_needed(q, c, i);
-
-		bounded_append(out, MEETING_OUTCOME_BYTES, " ", talk_word("%s: %s yes, %s no, %s blank."),
-		               c->ways == 1 ? verdict : weighting_name(w),
-		               figure(FORMAT_BUFFER, w, w->votes[yes]),
-		               figure(FORMAT_BUFFER, w, w->votes[no]), figure(FORMAT_BUFFER, w, w->blank));
-		if (needed > 0)
-			bounded_append(out, MEETING_OUTCOME_BYTES, "",
-			               w->is_shares ? talk_word(" %s shares were needed.") :
-			               words_count(words_locale(), " %s vote was needed.",
-			                           " %s votes were needed.", needed),
-			               figure(FORMAT_BUFFER, w, needed));
-	}
-}
-
-/* Returns the words that follow the winners' names, or the whole sentence if there are no
- * winners. */
-static const char *verdict_words(const struct meeting_question *q, unsigned int winners)
-{
-	if (q->has_things)
-		return winners == 0 ? talk_word("Nothing is chosen") :
-		       winners == 1 ? talk_word("is chosen") : talk_word("are chosen");
-	return winners == 0 ? talk_word("Nobody is elected") :
-	       winners == 1 ? talk_word("is elected") : talk_word("are elected");
-}
-
-static const char *winner_mark(const struct meeting_question *q, bool has_won)
-{
-	return !has_won || is_carried_or_not(q) ? "" : q->has_things ? talk_word("chosen") :
-	       talk_word("elected");
-}
-
-static void append_open_seats(char *out, const struct meeting_question *q, unsigned int elected)
-{
-	const size_t len = strlen(out);
-
-	if (elected < q->seats && q->seats > 1)
-		(void)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
-		               words_count(words_locale(), ". %u seat is still open.",
-		                           ". %u seats are still open.", q->seats - elected),
-		               q->seats - elected);
-}
-
 static uint32_t tied_in_outcome(const struct meeting_question *q, const struct outcome *o)
 {
 	uint32_t tied = 0;
@@ -285,52 +199,76 @@ static uint32_t tied_in_outcome(const struct meeting_question *q, const struct o
 	return tied;
 }
 
-static void format_elected(char *out, const struct meeting_question *q, const struct counted *c)
+/* Adds the headline to q->outcome, and how many of several seats it leaves open. */
+static void add_headline(struct meeting_question *q, const struct result_contest *c)
 {
-	const struct meeting_figures *w = &c->way[0];
-	const uint32_t tied = c->outcome.elected < q->seats ? tied_in_outcome(q, &c->outcome) : 0;
-	char names[MEETING_OUTCOME_BYTES];
-	size_t len = 0;
+	uint16_t those[LIMIT_OPTIONS];
+	const unsigned int elected = result_with_status(c, RESULT_ELECTED, those);
+	char text[RESULT_TEXT];
 
-	for (unsigned int i = 0; i < q->names; i++)
-		if (c->outcome.is_elected[i])
-			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s (%s%s)",
-			                        len > 0 ? ", " : "", bidi_isolate(q->name[i]).text,
-			                        figure(FORMAT_BUFFER, w, w->votes[i]),
-			                        c->is_drawn[i] ? talk_word(", by lot") : "");
-	(void)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s", len > 0 ? " " : "",
-	               verdict_words(q, len == 0 ? 0 : c->outcome.elected));
-	append_open_seats(out, q, c->outcome.elected);
-	if (tied == 0)
+	bounded_sentence(q->outcome, sizeof(q->outcome), "%s.",
+	                 result_headline(text, c, meeting_locale()));
+	if (elected < q->seats && q->seats > 1 && !meeting_counts_choices(q))
+		bounded_sentence(q->outcome, sizeof(q->outcome),
+		                 words_count(words_locale(), "%u seat is still open.",
+		                             "%u seats are still open.", q->seats - elected),
+		                 q->seats - elected);
+}
+
+enum { VOTES_BYTES = 2 * MEETING_OUTCOME_BYTES };
+
+static void add_to_list(void *list, const char *text)
+{
+	bounded_append(list, VOTES_BYTES, " · ", "%s", text);
+}
+
+/* Lists of outcomes have no chart. If the votes do not fit, the minutes still have them. */
+static void add_votes(struct meeting_question *q, const struct counted *c, unsigned int way)
+{
+	const struct meeting_figures *w = &c->way[way];
+	const uint64_t needed = meeting_votes_needed(q, c, way);
+	char list[VOTES_BYTES] = "";
+
+	declared_votes(&(struct result_lines){ add_to_list, list }, meeting_declare_count(q, c), way,
+	               meeting_locale());
+	if (needed > 0)
+		add_to_list(list,
+		            FORMAT("%s:\u00a0%s",
+		                   w->is_shares ? talk_word("Shares needed") : talk_word("Votes needed"),
+		                   figure(FORMAT_BUFFER, w, needed)));
+	if (strlen(q->outcome) + strlen(list) + FORMAT_BYTES > sizeof(q->outcome))
 		return;
-	meeting_join_names(names, q, tied);
-	bounded_append(out, MEETING_OUTCOME_BYTES, out[strlen(out) - 1] == '.' ? " " : ". ",
-	               talk_word("Tied: %s."), names);
+	if (c->ways > 1 || w->is_shares)
+		bounded_sentence(q->outcome, sizeof(q->outcome), "%s –", weighting_name(w));
+	bounded_sentence(q->outcome, sizeof(q->outcome), "%s.", list);
 }
 
 static void format_outcome(const struct meeting *h, struct meeting_question *q,
                            const struct counted *c)
 {
-	char text[MEETING_OUTCOME_BYTES];
+	char *out = q->outcome;
 
-	if (c->outcome.kind == OUTCOME_NO_QUORUM && meeting_has_quorum_rule(q))
-		(void)snprintf(text, MEETING_OUTCOME_BYTES,
-		               talk_word("No quorum: %s were needed, and there were %s. The vote is valid "
-		                         "only if %s."),
-		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->quorum),
-		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->reached),
-		               meeting_quorum_text(FORMAT_BUFFER, q));
-	else if (c->outcome.kind == OUTCOME_NO_QUORUM)
-		(void)snprintf(text, MEETING_OUTCOME_BYTES,
-		               talk_word("No quorum: %llu took part, and the quorum is %u."),
-		               (unsigned long long)c->ballots, q->quorum);
-	else if (is_carried_or_not(q))
-		format_motion(text, q, c);
-	else
-		format_elected(text, q, c);
-	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%.*s",
-	               q->round == 0 ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
-	               text);
+	(void)snprintf(out, MEETING_OUTCOME_BYTES, "%s",
+	               q->round == 0 ? talk_word("Show of hands.") : "");
+	if (c->outcome.kind == OUTCOME_NO_QUORUM && meeting_has_quorum_rule(q)) {
+		bounded_sentence(out, MEETING_OUTCOME_BYTES,
+		                 talk_word(
+							 "No quorum: %s were needed, and there were %s. The vote is valid "
+							 "only if %s."),
+		                 meeting_quorum_figure(FORMAT_BUFFER, h, q, c->quorum),
+		                 meeting_quorum_figure(FORMAT_BUFFER, h, q, c->reached),
+		                 meeting_quorum_text(FORMAT_BUFFER, q));
+	} else if (c->outcome.kind == OUTCOME_NO_QUORUM) {
+		bounded_sentence(out, MEETING_OUTCOME_BYTES,
+		                 talk_word("No quorum: %llu took part, and the quorum is %u."),
+		                 (unsigned long long)c->ballots, q->quorum);
+	} else {
+		add_headline(q, meeting_declare_count(q, c));
+		if (meeting_declare_count(q, c)->lots > 0)
+			bounded_sentence(out, MEETING_OUTCOME_BYTES, "%s", talk_word("Lots were drawn."));
+		for (unsigned int way = 0; way < c->ways; way++)
+			add_votes(q, c, way);
+	}
 }
 
 /* Here and below, output goes to `projector`, the projector's stream, or to the chair if projector
@@ -360,6 +298,8 @@ static void put_bar(FILE *projector, const char *name, const struct meeting_figu
 
 static void put_bars(FILE *projector, const struct meeting_question *q, const struct counted *c)
 {
+	const struct result_contest *declared = meeting_declare_count(q, c);
+
 	for (unsigned int i = 0; i < c->ways; i++) {
 		struct meeting_figures w = c->way[i];
 
@@ -368,26 +308,32 @@ static void put_bars(FILE *projector, const struct meeting_question *q, const st
 			w.largest = w.votes[k] > w.largest ? w.votes[k] : w.largest;
 		if (c->ways > 1 || w.is_shares)
 			put_caption(projector, weighting_name(&w));
-		for (unsigned int k = 0; k < q->names; k++)
+		for (uint16_t k = 0; k < q->names; k++)
 			put_bar(projector, q->name[k], &w, w.votes[k],
-			        winner_mark(q, c->outcome.is_elected[k]));
+			        c->outcome.is_elected[k] ? result_label(declared, k, meeting_locale()) : "");
 		put_bar(projector, talk_word("Blank"), &w, w.blank, "");
 	}
 }
 
-static void show(const struct meeting_question *q, const struct counted *c)
+static void say_outcome(const struct meeting *h, const struct meeting_question *q)
+{
+	chair_say(meeting_doubt(h, q)[0] == '\0' ? TALK_OK : TALK_WAIT, "%s", meeting_outcome(h, q));
+}
+
+static void show(const struct meeting *h, const struct meeting_question *q, const struct counted *c)
 {
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s (%s)", meeting_title(q).text, meeting_majority_text(q));
 	put_bars(NULL, q, c);
-	chair_say(TALK_OK, "%s", q->outcome);
+	say_outcome(h, q);
 }
 
-static void put_page(FILE *projector, const struct meeting_question *q, const struct counted *c)
+static void put_page(FILE *projector, const struct meeting *h, const struct meeting_question *q,
+                     const struct counted *c)
 {
 	(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 	put_bars(projector, q, c);
-	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
+	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, meeting_outcome(h, q));
 }
 
 /* Shows one result on the projector, so that it is visible while the chair is asked about a
@@ -399,7 +345,7 @@ static void post_page(const struct meeting *h, const struct meeting_question *q,
 
 	if (draft_open(&page, NULL) != ST_OK)
 		return;
-	put_page(page.f, q, c);
+	put_page(page.f, h, q, c);
 	if (fclose(page.f) == 0)
 		meeting_project(h, page.text);
 	free(page.text);
@@ -427,19 +373,21 @@ static void put_round(FILE *projector, const struct meeting_question *q,
 	for (uint16_t i = 0; i < q->names; i++)
 		if (result_cell(c, i, stage).is_shown)
 			put_bar(projector, q->name[i], &w, result_cell(c, i, stage).figure,
-			        winner_mark(q, c->count.outcome.is_elected[i] && c->count.elected_in[i] > 0 &&
-			                       c->count.elected_in[i] <= stage + 1));
+			        c->count.outcome.is_elected[i] && c->count.elected_in[i] > 0 &&
+			                c->count.elected_in[i] <= stage + 1 ?
+			            result_label(c, i, meeting_locale()) :
+			            "");
 	for (uint16_t row = ROW_EXHAUSTED; row < RESULT_ROWS; row++) {
 		const struct result_cell cell = result_cell(c, row, stage);
 
 		if (cell.is_shown && cell.figure > 0)
-			put_bar(projector, result_row_name(c, row, locale()), &w, cell.figure, "");
+			put_bar(projector, result_row_name(c, row, meeting_locale()), &w, cell.figure, "");
 	}
 }
 
 /* Each counting round gets its own page on the projector. */
-static void show_rounds(const struct meeting_question *q, const struct result_contest *c,
-                        FILE *projector)
+static void show_rounds(const struct meeting *h, const struct meeting_question *q,
+                        const struct result_contest *c, FILE *projector)
 {
 	char text[RESULT_TEXT];
 
@@ -449,7 +397,7 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 		const unsigned int s = c->table.column[k];
 
 		put_round(NULL, q, c, s);
-		if (explain_round(text, q, c, s)[0] != '\0')
+		if (result_round(text, c, s, meeting_locale())[0] != '\0')
 			chair_say(TALK_LIST, "%s", text);
 		(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
 		put_round(projector, q, c, s);
@@ -457,10 +405,10 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 	}
 	if (needs_explanation(c)) {
 		(void)fprintf(projector, "%s\n(%s)\n\n", meeting_title(q).text, meeting_majority_text(q));
-		result_explain_rules(&(struct result_lines){ show_line, projector }, c, locale());
-		(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
+		result_explain_rules(&(struct result_lines){ show_line, projector }, c, meeting_locale());
+		(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, meeting_outcome(h, q));
 	}
-	chair_say(TALK_OK, "%s", q->outcome);
+	say_outcome(h, q);
 }
 
 /* STV breaks its own ties, so the meeting needs no run-off or lot. */
@@ -468,19 +416,8 @@ static enum status conclude_ranked(struct meeting *h, struct meeting_question *q
                                    const struct result_contest *c, FILE *projector,
                                    struct fault *fault)
 {
-	const struct result_locale l = locale();
-	char names[MEETING_OPTIONS * (MEETING_NAME + 16)] = "";
-	size_t len = 0;
-
-	for (unsigned int i = 0; i < c->table.options; i++)
-		if (c->option[c->table.row[i]].status == RESULT_ELECTED)
-			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
-			                        result_name(c, c->table.row[i], l).text);
-	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%s%s", names, len > 0 ? " " : "",
-	               verdict_words(q, len == 0 ? 0 : c->count.outcome.elected));
-	if (len > 0)
-		append_open_seats(q->outcome, q, c->count.outcome.elected);
-	show_rounds(q, c, projector);
+	add_headline(q, c);
+	show_rounds(h, q, c, projector);
 	return record_contest(h, q, c, fault);
 }
 
@@ -496,10 +433,10 @@ static void show_votes(FILE *projector, const struct result_contest *c, const ch
 	show_line(projector, text);
 }
 
-static void show_by_rules(const struct meeting_question *q, const struct result_contest *c,
-                          FILE *projector)
+static void show_by_rules(const struct meeting *h, const struct meeting_question *q,
+                          const struct result_contest *c, FILE *projector)
 {
-	const struct result_locale l = locale();
+	const struct result_locale l = meeting_locale();
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
 	char text[RESULT_TEXT];
 
@@ -516,8 +453,8 @@ static void show_by_rules(const struct meeting_question *q, const struct result_
 			           result_votes(c, way, order[i]));
 	}
 	result_explain(&(struct result_lines){ show_line, projector }, c, l);
-	chair_say(TALK_OK, "%s", q->outcome);
-	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
+	say_outcome(h, q);
+	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, meeting_outcome(h, q));
 }
 
 static enum status ask_drawn(unsigned int *drawn, const struct meeting_question *q, uint32_t tied,
@@ -545,7 +482,7 @@ static enum status draw_one(struct meeting *h, const struct meeting_question *q,
 	if (st == ST_AGAIN)
 		return fault_set(fault, ST_DENIED, "the trustees did not agree");
 	if (st == ST_OK && (st = ask_drawn(&drawn, q, tied, fault)) == ST_OK)
-		st = meeting_publish_decision(h, "lot", q, drawn, q->name[drawn], fault);
+		st = meeting_publish_decision(h, "lot", q, drawn, talk_word("Won by lot."), fault);
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
@@ -555,15 +492,12 @@ static enum status conclude_by_rules(struct meeting *h, struct meeting_question 
                                      const struct result_contest *c, FILE *projector,
                                      struct fault *fault)
 {
-	char text[RESULT_TEXT];
 	const uint32_t tied = tied_in_contest(q, c);
 
 	if (tied != 0 && q->draws_lots && !h->is_rehearsal)
 		return draw_one(h, q, tied, fault);
-	(void)result_headline(text, c, locale());
-	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s",
-	               (int)text_fit(text, strlen(text), MEETING_OUTCOME_BYTES / 2), text);
-	show_by_rules(q, c, projector);
+	add_headline(q, c);
+	show_by_rules(h, q, c, projector);
 	if (tied != 0 && h->is_hosted)
 		chair_say(TALK_WAIT, "For another vote, add the same question with those who are tied.");
 	else if (tied != 0)
@@ -606,7 +540,7 @@ static void publish_lot(struct meeting *h, const struct meeting_question *q,
 			meeting_say_decision_unpublished();
 			return;
 		}
-		if (meeting_publish_decision(h, "lot", q, i, q->name[i], &fault) != ST_OK)
+		if (meeting_publish_decision(h, "lot", q, i, talk_word("Won by lot."), &fault) != ST_OK)
 			chair_report(&fault);   /* the minutes still record it */
 	}
 }
@@ -642,7 +576,7 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (q->draws_lots && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
 	format_outcome(h, q, c);
-	show(q, c);
+	show(h, q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
 	if ((st = meeting_offer_runoff(h, q, &c->outcome, &wants_lot, fault)) != ST_OK)
@@ -651,11 +585,11 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
 		format_outcome(h, q, c);
-		show(q, c);
+		show(h, q, c);
 		post_page(h, q, c);
 	}
 	if (q->round > 0) {
-		put_page(projector, q, c);
+		put_page(projector, h, q, c);
 		publish_lot(h, q, c);
 		publish_missed_quorum(h, q, c);
 	}
@@ -664,22 +598,27 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 }
 
 /* The manifest has the round's questions in the order of the agenda. */
-static enum status announce_contests(struct meeting *h, const struct result *r, FILE *projector,
+static enum status announce_contests(struct meeting *h, struct result *r, FILE *projector,
                                      struct fault *fault)
 {
 	unsigned int questions = h->questions;
+	char text[RESULT_TEXT];
 	uint16_t contest = 0;
 	enum status st = ST_OK;
 
+	r->stated.is_meeting = true;
 	for (unsigned int i = 0; i < questions && st == ST_OK && contest < r->contests_len; i++) {
 		struct meeting_question *q = &h->question[i];
 		struct counted c;
 
 		if (q->round != h->round || (q->state != MEETING_OPEN && q->state != MEETING_DONE))
 			continue;
+		r->stated.things |= (uint64_t)q->has_things << contest;
+		if (q->state == MEETING_OPEN)
+			q->outcome[0] = '\0';
 		if (q->state == MEETING_OPEN && r->contests[contest].ways == 0) {
-			(void)snprintf(q->outcome, sizeof(q->outcome), "%s",
-			               talk_word("too few votes to be shown"));
+			bounded_sentence(q->outcome, sizeof(q->outcome), "%s.",
+			                 result_headline(text, &r->contests[contest], meeting_locale()));
 			record(h, q, &(struct counted){ .ballots = r->sum.ballots });
 		} else if (q->state == MEETING_OPEN) {
 			meeting_count_contest(&c, h, q, &r->contests[contest]);
@@ -761,10 +700,10 @@ static enum status announce_archive(struct meeting *h, struct fault *fault)
 			st = announce_election(h, a.election, fault);
 		}
 		chair_gap();
-		if (st != ST_AGAIN && a.verdict == AUDIT_GOOD)
-			chair_say(TALK_OK, "The count was verified: everything is right.");
-		else if (st != ST_AGAIN)
+		if (st != ST_AGAIN && a.verdict != AUDIT_GOOD)
 			chair_say(TALK_STOP, "The count could not be fully verified. Tell the members.");
+		else if (st != ST_AGAIN && !meeting_may_lack_ballots(h, h->round))
+			chair_say(TALK_OK, "The count was verified: everything is right.");
 	}
 	audit_free(&a);
 	return st;
