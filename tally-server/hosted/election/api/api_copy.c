@@ -18,6 +18,7 @@
 #include "tally-server/hosted/election/api/api_sign_in.h"
 #include "tally-server/hosted/election/api/api_slate.h"
 #include "tally-server/hosted/election/api/api_state.h"
+#include "tally-server/hosted/election/api/run_off/hold.h"
 #include "tally-server/hosted/election/api/run_off/link.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
 #include "tally-server/hosted/election/online/members/letters.h"
@@ -304,7 +305,7 @@ static enum status export_run_off(json_t *out, struct api *a, size_t index, stru
 	json_put(draft, "title",
 	         json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
 	                      json_text(a->record, "title")));
-	return st;
+	return st == ST_OK ? run_off_hold_begin(a, fault) : st;
 }
 
 /* The trustees' addresses are deleted with the member list, but their names are public. */

@@ -10,6 +10,7 @@
 #include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/hosted/election/online/joint/partners.h"
 #include "tally-server/hosted/election/online/service/amendments.h"
 #include "tally-server/hosted/election/online/service/statements.h"
 
@@ -360,8 +361,8 @@ enum status order_lot(struct order_call *c, struct fault *fault)
 	struct result *r;
 	enum status st;
 
-	if (online_has_partners(c->o) && !c->chain.manifest->counts_again &&
-	    !facts_is(&c->o->dir.work, FACT_TIED))
+	if (online_has_partners(c->o) && !facts_is(&c->o->dir.work, FACT_TIED) &&
+	    !partners_await_decision(c->chain.election))
 		return fault_set(fault, ST_PHASE,
 		                 "the partners' servers stop after the result, so this "
 		                 "cannot be added to it");

@@ -74,6 +74,22 @@ static bool is_needed(const struct api *a)
 	return is_open && has_run_off;
 }
 
+/* The service decides on the deletion under the same lock. */
+enum status run_off_hold_begin(const struct api *a, struct fault *fault)
+{
+	const struct dir *work = &a->o->dir.work;
+	const unsigned long long until = clock_unix_min() + DAY_MIN;
+	int lock;
+	enum status st = home_lock(&a->o->dir, &lock, fault);
+
+	if (st != ST_OK)
+		return st;
+	if (!api_state_is_deleted(a) && dir_number(work, STATE_RUN_OFF_HOLD) < until)
+		st = dir_put(work, fault, STATE_RUN_OFF_HOLD, "%llu", until);
+	file_unlock(lock);
+	return st;
+}
+
 enum status run_off_hold_update(struct api *a, struct fault *fault)
 {
 	const struct dir *work = &a->o->dir.work;

@@ -9,6 +9,8 @@
 
 /* IMPORT /run-offs: postpones the automatic deletion, or lets it follow in a week. */
 api_handler run_off_hold_update;
+/* Postpones it by a day, so that it cannot fall between a run-off's drafting and that request. */
+MUST_USE enum status run_off_hold_begin(const struct api *a, struct fault *fault);
 /* Refuses a deletion on request while a run-off is unfinished, or its winner is unrecorded. */
 MUST_USE enum status run_off_hold_check(const struct api *a, struct fault *fault);
 

@@ -12,6 +12,7 @@
 #include "tally-server/hosted/election/conductor/uploads.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
 #include "tally-server/hosted/election/online/joint/pictures.h"
+#include "tally-server/hosted/election/online/service/statements.h"
 #include "tally-server/hosted/election/state/delivery.h"
 
 #include <jansson.h>
@@ -176,6 +177,7 @@ void exchange_add_stated(struct stated *s, const struct online *o)
 	struct state_summary roll;
 
 	s->things = json_uint(home->doc, "things");
+	s->doubted = json_uint(home->doc, "doubted");
 	if (unsent > 0 && unsent <= LIMIT_VOTERS)
 		s->count[home->time > online_closes(o) ? STATED_UNREACHED : STATED_UNCONFIRMED] =
 			(uint32_t)unsent;
@@ -253,6 +255,8 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 
 		delivery_free(&d);
 		json_put_number(doc, "things", online_things(o));
+		json_put_number(doc, "doubted", statements_doubted(o));
+		json_put_number(doc, "held", 60 * dir_number(&o->dir.work, STATE_RUN_OFF_HOLD));
 		json_put_number(doc, "unsent",
 		                facts_is(&o->dir.work, FACT_OPENED) ? unsent : o->offer.members);
 	}

@@ -6,6 +6,7 @@
 #include "tally-server/hosted/election/online/joint/partners.h"
 
 #include "common/base/alloc.h"
+#include "common/explain/declaration.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/base/json.h"
@@ -18,6 +19,7 @@
 #include <sys/stat.h>
 
 enum { SILENT_MIN = 5, GIVE_UP_MIN = 3 * DAY_MIN, KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN };
+enum { HELD_DAYS_MAX = 180 };
 enum { BUDGET_BYTES = 256 << 20, BUDGET_MEMBER_BYTES = 256 << 10 };
 
 /* --- the offer -------------------------------------------------------------------------------- */
@@ -223,6 +225,31 @@ bool partners_has_withdrawal(const struct online *o)
 	return false;
 }
 
+bool partners_await_decision(const struct election *e)
+{
+	struct result *r;
+	bool is_awaited = election_manifest(e)->counts_again;
+
+	if (election_phase(e) != PHASE_FINAL)
+		return false;
+	if (is_awaited || result_new(&r, e, false) != ST_OK)
+		return true;
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		is_awaited |= declare_next(&r->contests[i]) == STEP_RUN_OFF;
+	result_free(r);
+	return is_awaited;
+}
+
+/* Home's word is not enough to keep a node running for ever. */
+uint64_t partners_held_until(const struct online *o)
+{
+	const uint64_t limit = facts_since(&o->dir.work, FACT_OVER) + (uint64_t)HELD_DAYS_MAX * DAY_MIN;
+	const uint64_t held = o->partners == NULL ? 0 :
+	                                            json_uint(o->partners->peer[0].doc, "held") / 60;
+
+	return held < limit ? held : limit;
+}
+
 bool partners_need_node(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
@@ -234,8 +261,7 @@ bool partners_need_node(const struct online *o)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
 		    clock_unix_min() < election_time(e) + DAY_MIN)
 			return true;
-	return facts_is(work, FACT_TIED) ||
-	       (election_manifest(e)->counts_again && online_phase(o) == ONLINE_FINAL);
+	return facts_is(work, FACT_TIED) || partners_await_decision(e);
 }
 
 /* --- giving up -------------------------------------------------------------------------------- */

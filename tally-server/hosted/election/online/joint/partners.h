@@ -46,6 +46,10 @@ bool partners_is_home_outdated(const struct online *o);
 bool partners_has_withdrawal(const struct online *o);   /* has another server given up? */
 /* True while another server may need this node to catch up, or to record a lot or a decline. */
 bool partners_need_node(const struct online *o);
+/* Can a decline, or a run-off after a missed majority, still be recorded on this chain? */
+bool partners_await_decision(const struct election *e);
+/* For a partner: the minute until which a run-off postpones the deletion of its keys, or 0. */
+uint64_t partners_held_until(const struct online *o);
 /* True if this server wants that server's archive (partners.md 4.5). */
 bool partners_want_archive(const struct online *o, unsigned int server);
 

@@ -532,7 +532,8 @@ static bool must_wait(const struct online *o, uint64_t due)
 uint64_t notices_deletion_time(const struct online *o)
 {
 	const uint64_t over = facts_since(&o->dir.work, FACT_OVER);
-	const uint64_t held = dir_number(&o->dir.work, STATE_RUN_OFF_HOLD);
+	const uint64_t held = o->own != 0 ? partners_held_until(o) :
+	                                    dir_number(&o->dir.work, STATE_RUN_OFF_HOLD);
 	const uint64_t kept = over + KEEP_MIN > held ? over + KEEP_MIN : held;
 	const uint64_t noticed = queue_key_time(&o->dir, "deletion") + NOTICE_MIN;
 	const uint64_t ordered = dir_number(&o->dir.work, STATE_DELETE_NOW);
