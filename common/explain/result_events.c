@@ -5,6 +5,7 @@
 
 #include "common/audit/result_doubt.h"
 #include "common/audit/result_rules.h"
+#include "common/explain/declaration.h"
 #include "common/explain/sentence.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
@@ -287,10 +288,11 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 	name_contests(to, r, with[EFFECT_NO_RIVAL], words_in(l.tag, "Nobody else could have won:"), l);
 	if (with[EFFECT_UNBOUNDED] != 0)
 		say(to, "effect", "%s", words_in(l.tag, "They may have mattered to every outcome."));
-	else if (__builtin_popcountll(with[EFFECT_NONE]) == r->posts_len)
-		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any outcome."));
-	else if (with[EFFECT_NONE] != 0)
-		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any other outcome."));
+	else if (with[EFFECT_NONE] != 0 && declare_all(r).state != DECLARED_IN_DOUBT)
+		say(to, "effect", "%s",
+		    __builtin_popcountll(with[EFFECT_NONE]) == r->posts_len ?
+		        words_in(l.tag, "They could not have changed any outcome.") :
+		        words_in(l.tag, "They could not have changed any other outcome."));
 	end_paragraph(to);
 }
 

@@ -6,6 +6,7 @@
 #include "common/audit/hall.h"
 #include "common/audit/result_count.h"
 #include "common/audit/result_doubt.h"
+#include "common/explain/declaration.h"
 #include "common/explain/sentence.h"
 #include "common/words/words.h"
 
@@ -70,6 +71,9 @@ const char *result_register_warning(char out[static RESULT_TEXT], const struct r
 	               d.untested != 0 ?
 	                   words_count(tag, "%u extra ballot may have mattered to this result.",
 	                               "%u extra ballots may have mattered to this result.", n) :
+	               declare_all(r).state == DECLARED_IN_DOUBT ?
+	                   words_count(tag, "%u extra ballot was cast.", "%u extra ballots were cast.",
+	                               n) :
 	                   words_count(tag, "%u extra ballot was cast, too few to change an outcome.",
 	                               "%u extra ballots were cast, too few to change an outcome.", n),
 	               n);

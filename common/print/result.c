@@ -80,8 +80,9 @@ static double say_state(struct pdf *p, const struct result_sheet *s, double y, d
 	(void)snprintf(passed, sizeof(passed), words_in(s->tag, "All %u checks passed."),
 	               (unsigned int)AUDIT_CHECKS);
 	high = pdf_write(p, x, y, rest, &verdict, is_in_doubt ? alarm.text : checked);
-	return high + result_say(p, x, y + high, rest, &PDF_SOFT, "%s%s%s", is_in_doubt ? checked : "",
-	                         is_in_doubt ? " " : "", passed);
+	if (is_in_doubt)
+		return high > mark ? high : mark;
+	return high + pdf_write(p, x, y + high, rest, &PDF_SOFT, passed);
 }
 
 static void say_verdict(struct pdf *p, const struct result_sheet *s)

@@ -21,10 +21,12 @@ struct style {
 	double title_room;   /* millimetres, to keep a title with what follows it */
 };
 
-static const struct style ROOMY = {
-	{ .points = 13, .is_bold = true }, { .points = 10, .is_bold = true }, { .points = 10 },
-	{ .points = 9, .is_soft = true }, 0, 20
-};
+static const struct style ROOMY = { { .points = 13, .is_bold = true },
+	                                { .points = 10, .is_bold = true },
+	                                { .points = 10 },
+	                                { .points = 9, .is_soft = true },
+	                                -1.3,
+	                                20 };
 static const struct style COMPACT = {
 	{ .points = 11, .is_bold = true }, { .points = 9, .is_bold = true }, { .points = 9 },
 	{ .points = 8, .is_soft = true }, -1.3, 11
@@ -140,8 +142,9 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 	pdf_need(p, pdf_measure(p, pdf_wide(p), &style->outcome, text) + style->title_room + room);
 	draw_rule(p, style == &ROOMY ? 1.5 : 1);
 	top = pdf_y(p);
-	if (style == &COMPACT && side < style->title_room + 3) {   /* at most three lines */
-		(void)pdf_write(p, pdf_left(p), top + 0.7, TITLE_COLUMN - 2, &style->text, title.text);
+	if (side < COMPACT.title_room + 3) { /* at most three lines */
+		(void)pdf_write(p, pdf_left(p), top + (style == &ROOMY ? 1.1 : 0.7), TITLE_COLUMN - 2,
+		                &style->text, title.text);
 		m.indent = TITLE_COLUMN;
 	} else {
 		put(&m, style == &ROOMY ? &PDF_SOFT : &style->text, title.text);

@@ -40,11 +40,11 @@ for await (const line of createInterface({ input: process.stdin })) {
     last = await verified(bytes, task.fingerprint);
   const { audit, copy } = last;
   const sourceOf = (path) => page.sourceOf(new Uint8Array(readFileSync(path)));
-  const [link, later] = task.others
+  const [link, votes] = task.others
     ? await page.linkOf(maths, sourceOf(task.archive), task.others.map(sourceOf),
       () => new page.LocalProver(maths), new page.Shown(root, []).lastVote)
     : [];
-  const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy, link, later);
+  const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy, link, votes);
   const check = () => new page.Shown(root, []).compare(report);
   const { page: answer, rows, unconfirmed } = check();
   console.log(

@@ -10,7 +10,7 @@ $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(OFFLINE_LIBS)
 
-VIEW_AIDS := $(addprefix $(BUILD)/tests/web/,kiosk_texts last_screen views) \
+VIEW_AIDS := $(addprefix $(BUILD)/tests/web/,kiosk_texts last_screen meeting_views views) \
              $(BUILD)/tests/scrutineer/organisers_reader
 PAGE_BUILT += $(VIEW_AIDS)
 $(VIEW_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(ALL_AR)

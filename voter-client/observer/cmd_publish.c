@@ -193,8 +193,8 @@ static enum status declare_result(struct publication *p, struct fault *fault)
 
 	if (p->result != NULL)
 		p->result->stated = p->stated;
-	if (site_has_tables(&p->a) && earlier_declare(e, &p->a, p->result) != ST_OK)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (site_has_tables(&p->a) && earlier_declare(e, &p->a, p->result, fault) != ST_OK)
+		return fault->st;
 	for (unsigned int i = e->count + 1; i < e->all; i++) {
 		p->copied.last_vote = i + 1;
 		p->copied.later_decisions += 1 + site_decisions_in(e->audit[i]->election);
@@ -402,9 +402,8 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct site_publisher publisher = {
-		p->to.link,     opt.trustee_page,      opt.has_one_operator,
-		opt.is_meeting, p->to.omits_documents, &p->brand,
-		{ 0 }
+		p->to.link, opt.trustee_page, opt.has_one_operator, opt.is_meeting, p->to.omits_documents,
+		&p->brand,  evening(p)
 	};
 	char *page = NULL;
 	size_t len = 0;

@@ -5,6 +5,7 @@
  * Invariant: both require an archive for which `verify` says YES.
  */
 #include "voter-client/observer/belenios/belenios.h"
+#include "voter-client/observer/earlier.h"
 #include "voter-client/observer/observer.h"
 #include "voter-client/observer/table.h"
 
@@ -220,7 +221,7 @@ static enum pdf_kind kind_of(const char *name)
 	       strcasecmp(dot, ".svg") == 0 ? PDF_SVG : PDF_PAGES;
 }
 
-static enum status write_sheet(const struct audit *a, const struct result *r,
+static enum status write_sheet(const struct audit *a, const struct earlier *e,
                                const struct chronicle *day, struct fault *fault)
 {
 	struct print_options options = {
@@ -228,7 +229,9 @@ static enum status write_sheet(const struct audit *a, const struct result *r,
 		.size = opt.is_letter ? PDF_LETTER : PDF_A4,
 		.link = opt.link,
 		.is_meeting = opt.is_meeting,
-		.result = r,
+		.votes = (const struct result *const *)e->result,
+		.votes_len = e->all,
+		.result = e->result[e->count],
 	};
 	uint8_t *bytes;
 	size_t len;
@@ -257,6 +260,7 @@ static int show(bool is_sheet)
 	/* hears_again: also report cached blocks. */
 	const struct observe_hook hook = { .each = on_tx, .ctx = &day, .hears_again = true };
 	struct fault fault = { 0 };
+	struct earlier votes = { .count = 0 };
 	struct result *r = NULL;
 	struct audit a;
 	enum status st;
@@ -269,15 +273,18 @@ static int show(bool is_sheet)
 	}
 	if (opt.format == NULL && refuse_name(&fault, is_sheet) != ST_OK)
 		return cli_fault(&fault);
-	if (observe_each(&a, &hook, &fault) != ST_OK) {
+	if (earlier_observe(&votes, &a, &hook, &fault) != ST_OK) {
+		earlier_free(&votes);
 		audit_free(&a);
 		return cli_fault(&fault);
 	}
 	code = observed(&a);
 	st = judge(&a, &fault);
 	if (st == ST_OK && (st = observe_result(&r, &a, &fault)) == ST_OK &&
-	    (opt.stated == NULL || (st = stated_parse(&r->stated, opt.stated, &fault)) == ST_OK))
-		st = is_sheet ? write_sheet(&a, r, &day, &fault) : write_table(r, &day, &fault);
+	    (opt.stated == NULL || (st = stated_parse(&r->stated, opt.stated, &fault)) == ST_OK) &&
+	    (st = earlier_declare(&votes, &a, r, &fault)) == ST_OK)
+		st = is_sheet ? write_sheet(&a, &votes, &day, &fault) : write_table(r, &day, &fault);
+	earlier_free(&votes);
 	result_free(r);
 	if (st != ST_OK) {
 		int said = cli_fault(&fault);

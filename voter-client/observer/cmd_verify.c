@@ -120,17 +120,24 @@ enum status observe_file(struct audit *a, const char *path, const uint8_t finger
 	return st == ST_OK ? explain(check(a, f, fingerprint, hook), path, fault) : st;
 }
 
+enum status earlier_observe(struct earlier *e, struct audit *a, const struct observe_hook *hook,
+                            struct fault *fault)
+{
+	enum status st = earlier_read(e, opt.archive, fault);
+
+	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
+	if (st == ST_OK && e->count == 0)
+		return observe_alone(a, hook, fault);
+	if (st == ST_OK && (st = observe_file(a, opt.archive, e->votes.expected, hook, fault)) == ST_OK)
+		st = succession_accept(&e->votes, a, fault);
+	return st;
+}
+
 enum status observe_each(struct audit *a, const struct observe_hook *hook, struct fault *fault)
 {
 	struct earlier earlier = { .count = 0 };
-	enum status st = earlier_read(&earlier, opt.archive, fault);
+	const enum status st = earlier_observe(&earlier, a, hook, fault);
 
-	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
-	if (st == ST_OK && earlier.count == 0)
-		st = observe_alone(a, hook, fault);
-	else if (st == ST_OK &&
-	         (st = observe_file(a, opt.archive, earlier.votes.expected, hook, fault)) == ST_OK)
-		st = succession_accept(&earlier.votes, a, fault);
 	earlier_free(&earlier);
 	return st;
 }

@@ -96,19 +96,22 @@ static enum status read_later(struct earlier *e, const struct audit *a)
 	return st == ST_NO_MEMORY ? st : ST_OK;
 }
 
-enum status earlier_declare(struct earlier *e, const struct audit *a, struct result *own)
+enum status earlier_declare(struct earlier *e, const struct audit *a, struct result *own,
+                            struct fault *fault)
 {
 	const struct election *elections[MANIFEST_VOTES_MAX];
+	enum status st;
 
 	e->result[e->count] = own;
 	e->all = e->count + 1;
 	if (!e->is_series)
 		return ST_OK;
-	if (read_later(e, a) != ST_OK)
-		return ST_NO_MEMORY;
+	st = read_later(e, a);
 	for (unsigned int i = 0; i < e->all; i++)
 		elections[i] = (i == e->count ? a : e->audit[i])->election;
-	return declare_evening(e->result, elections, e->all);
+	return st == ST_OK && declare_evening(e->result, elections, e->all) == ST_OK ?
+	           ST_OK :
+	           fault_set(fault, ST_NO_MEMORY, "not enough memory");
 }
 
 char *earlier_base64(const struct earlier *e)

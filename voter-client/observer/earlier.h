@@ -23,9 +23,13 @@ struct earlier {
 /* With the first poster's fingerprint, this verifies the votes before this archive's. If `count` is
  * then above 0, votes.expected is the fingerprint that the archive must have. */
 MUST_USE enum status earlier_read(struct earlier *out, const char *archive, struct fault *fault);
+/* observe_each, which keeps the earlier votes. It is in cmd_verify.c. */
+MUST_USE enum status earlier_observe(struct earlier *e, struct audit *a,
+                                     const struct observe_hook *hook, struct fault *fault);
 /* Verifies the later votes up to the last run-off of this one, fills `result`, and applies all
  * run-offs. `a` must have the verdict yes, and result[count] borrows its result `own`. */
-MUST_USE enum status earlier_declare(struct earlier *e, const struct audit *a, struct result *own);
+MUST_USE enum status earlier_declare(struct earlier *e, const struct audit *a, struct result *own,
+                                     struct fault *fault);
 /* The archives in base64, one on each line, for the caller to free. NULL if memory is lacking. */
 char *earlier_base64(const struct earlier *e);
 void earlier_free(struct earlier *e);

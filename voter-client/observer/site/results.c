@@ -385,16 +385,53 @@ static void draw_remarks(const struct site *s)
 	html(s, "</b></p></div>\n");
 }
 
+static void draw_earlier_post(const struct site *s, const struct result_contest *c,
+                              struct result_locale l)
+{
+	char text[RESULT_TEXT];
+
+	html(s, "<li data-fact=\"post\"><small>");
+	html_text(s, result_title(c, l).text);
+	html(s, "</small><b>");
+	html_text(s, result_headline(text, c, l));
+	html(s, "</b>");
+	if (declare(c).state == DECLARED_IN_DOUBT)
+		html_small(s, "doubt", words_in(s->tag, "In doubt"));
+	html(s, "</li>\n");
+}
+
+/* A run-off can change other posts too, so its page lists the earlier votes (run-off.md 3.6). */
+static void draw_evening(const struct site *s)
+{
+	html(s, "<div class=\"card\" id=\"evening\"><h2>");
+	html_text(s, words_in(s->tag, "The earlier votes, after this run-off"));
+	html(s, "</h2>\n");
+	for (unsigned int i = 0; i < s->publisher.earlier.count; i++) {
+		const struct result *r = s->publisher.earlier.result[i];
+
+		html_format(s, "<div data-of=\"v%u\"><h3>", i + 1);
+		html_fact(s, "title", words_in(s->tag, "Vote %u: %s"), i + 1,
+		          bidi_isolate(r->manifest->title.in[s->language]).text);
+		html(s, "</h3><ul class=\"also\">\n");
+		for (uint16_t k = 0; k < r->posts_len; k++)
+			draw_earlier_post(s, result_post(r, k), site_locale(s));
+		html(s, "</ul></div>\n");
+	}
+	html(s, "</div>\n");
+}
+
 void site_results(const struct site *s)
 {
 	/* A public election leads with its main contest. */
 	const uint16_t listed_from = s->has_summary ? 0 : 1;
 	const bool has_list = s->m->posts_len > (s->has_summary ? 1 : UNLISTED_CONTESTS);
+	const bool has_evening = s->m->run_off.posts != 0 && s->publisher.earlier.count > 0 &&
+	                         s->m->format >= MANIFEST_FORMAT_10;
 
 	html(s, "<section id=\"results\" class=\"wrap\" aria-labelledby=\"h-c0\"><div "
 	     "class=\"decided\">");
 	site_decisions(s);
-	if (s->m->run_off.posts != 0)
+	if (s->m->run_off.posts != 0 && !has_evening)
 		html_paragraph(s, NULL,
 		               words_in(s->tag, "This is a run-off. The result of the vote that it "
 		                                "repeats shows who holds each post."));
@@ -410,6 +447,8 @@ void site_results(const struct site *s)
 	if (!has_list)
 		site_conclusion(s);
 	site_register_numbers(s);
+	if (has_evening)
+		draw_evening(s);
 	site_events(s);
 	draw_remarks(s);
 	site_introduction(s);

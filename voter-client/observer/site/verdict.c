@@ -20,6 +20,11 @@ static bool is_cancelled(const struct site *s)
 	       election_phase(s->a->election) == PHASE_CANCELLED;
 }
 
+static bool is_in_doubt(const struct site *s)
+{
+	return s->has_result && declare_all(s->result).state == DECLARED_IN_DOUBT;
+}
+
 /* No check failed, but the election has not reached its result yet. */
 static bool is_running(const struct site *s)
 {
@@ -84,6 +89,8 @@ static void headline(const struct site *s)
 		html_text(s, words_in(s->tag, "This election was cancelled. It has no result."));
 	else if (s->result->is_annulled)
 		html_text(s, words_in(s->tag, "This election was annulled."));
+	else if (is_in_doubt(s))
+		html_text(s, words_in(s->tag, "Checking the count cannot remove this doubt."));
 	else
 		html_text(s, words_in(s->tag, "The publisher has checked this count."));
 }
@@ -109,10 +116,15 @@ static void why_checked(const struct site *s)
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<span data-fact=\"checks-passed\">");
-	html_link(s, "#check", words_in(s->tag, "All %u checks passed on the publisher’s computer. "
-	                                "[Check it yourself]."), (unsigned int)AUDIT_CHECKS);
-	html(s, "</span> <span id=\"tested\">");
+	if (!is_in_doubt(s)) {
+		html(s, "<span data-fact=\"checks-passed\">");
+		html_link(s, "#check",
+		          words_in(s->tag, "All %u checks passed on the publisher’s computer. "
+		                           "[Check it yourself]."),
+		          (unsigned int)AUDIT_CHECKS);
+		html(s, "</span> ");
+	}
+	html(s, "<span id=\"tested\">");
 	if (s->risk.has_stations)
 		html_fact(s, "audit-summary", "%s", risk_summary(text, &s->risk, s->tag));
 	html(s, " ");

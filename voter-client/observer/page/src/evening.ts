@@ -1,6 +1,7 @@
 /** A vote's results and doubts, after the run-offs that followed it in a hall (run-off.md §3). */
 import { u32 } from "./bytes.ts";
 import { doubtsOf } from "./declaration.ts";
+import type { Doubt } from "./declaration.ts";
 import type { Maths } from "./maths.ts";
 import { RUN_OFF } from "./notices.ts";
 import { registerOf } from "./register_report.ts";
@@ -23,7 +24,8 @@ interface Vote {
   readonly refused: Set<string>;
 }
 
-const numberOf = ({ state }: Vote): number => state.m.hall?.previous?.number ?? 1;
+export const numberOf = ({ state }: Pick<Vote, "state">): number =>
+  state.m.hall?.previous?.number ?? 1;
 
 function voteOf(maths: Maths, state: State, language: string): Vote {
   const { m, decisions } = state;
@@ -86,3 +88,21 @@ export function declare(maths: Maths, own: State, later: readonly State[], langu
   }
   return declared(first, language);
 }
+
+export interface EarlierVote {
+  readonly title: string;
+  /** The results by their index, and the indices in the order of the ballot. */
+  readonly results: readonly Result[];
+  readonly order: readonly number[];
+  readonly doubts: readonly Doubt[];
+}
+
+/** The votes before a run-off, as its page lists them (3.6). `all` has the votes from the first. */
+export const earlierVotes = (maths: Maths, own: State, all: readonly State[], language: string) =>
+  all.slice(0, own.m.hall?.previous?.runOff ? all.indexOf(own) : 0).map(
+    (state, i): EarlierVote => ({
+      ...declare(maths, state, all.slice(i + 1), language),
+      title: nameIn(language, state.m.title),
+      order: state.m.countingOrder,
+    }),
+  );

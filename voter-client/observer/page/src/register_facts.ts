@@ -8,7 +8,7 @@ import { counted, say } from "./say.ts";
 
 type District = Register["districts"][number];
 
-function warning({ surplus: n, doubts }: Register): string {
+function warning({ surplus: n, doubts }: Register, isInDoubt: boolean): string {
   if (doubts.includes("close"))
     return say(counted(
       "%u extra ballot could have decided this result.",
@@ -17,6 +17,8 @@ function warning({ surplus: n, doubts }: Register): string {
     return say(counted(
       "%u extra ballot may have mattered to this result.",
       "%u extra ballots may have mattered to this result.", n), n);
+  if (isInDoubt)
+    return say(counted("%u extra ballot was cast.", "%u extra ballots were cast.", n), n);
   return say(counted(
     "%u extra ballot was cast, too few to change an outcome.",
     "%u extra ballots were cast, too few to change an outcome.", n), n);
@@ -78,14 +80,18 @@ function numbersOf(d: District): string[] {
   return [cast, say(signed, d.leading), difference(d), ...authorsOf(d)];
 }
 
-export function registerFacts(register: Register | null, results: readonly Result[]): Fact[] {
+export function registerFacts(
+  register: Register | null,
+  results: readonly Result[],
+  isInDoubt: boolean,
+): Fact[] {
   if (register === null) return [];
   const { surplus, doubts, districts, lost } = register;
   const hidden = counted(
     "%u ballot that a kiosk lost can hide an extra one from this comparison.",
     "%u ballots that kiosks lost can hide as many extra ones from this comparison.", lost);
   return [
-    ...(surplus > 0 ? [warning(register)] : []),
+    ...(surplus > 0 ? [warning(register, isInDoubt)] : []),
     ...results.flatMap(({ title }, i) => doubtOf(doubts[i], title)),
     ...districts.flatMap((d) => [
       ...(districts.length > 1 ? [say("District “%s”:", d.name)] : []),

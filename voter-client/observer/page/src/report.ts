@@ -9,7 +9,8 @@ import type { Day } from "./day.ts";
 import { annulsAll } from "./decisions.ts";
 import type { Doubt } from "./declaration.ts";
 import { areDoubtsHarmless } from "./doubt.ts";
-import { declare } from "./evening.ts";
+import { declare, earlierVotes, numberOf } from "./evening.ts";
+import type { EarlierVote } from "./evening.ts";
 import type { Register } from "./register_report.ts";
 import { CHECKS } from "./fault.ts";
 import type { Check } from "./fault.ts";
@@ -55,6 +56,7 @@ export interface Report {
   /** How many nodes cosigned the end of voting, and how many the result. */
   readonly vouch: readonly [number, number];
   readonly results: readonly Result[];
+  readonly earlier: readonly EarlierVote[];
   readonly decisions: readonly NoticeText[];
   readonly isAnnulled: boolean;
   /** The web origins at which people could vote online. */
@@ -116,12 +118,15 @@ function outcomeOf(audit: Audit, check: Check, isOver: boolean): Outcome {
 }
 
 /** The results and statistics in a report. An archive that fails gets NO_FIGURES instead. */
-function figuresFor(maths: Maths, state: State, later: readonly State[], language: string) {
+function figuresFor(maths: Maths, state: State, others: readonly State[], language: string) {
   const { m } = state;
+  const later = others.slice(numberOf({ state }) - 1);
+  const all = [...others.slice(0, numberOf({ state }) - 1), state, ...later];
   const counted = m.vacantKeys.size === 0 ? [] : [...(state.votes?.counted() ?? [])];
   const { results, register, doubts } = declare(maths, state, later, language);
   return {
     results,
+    earlier: earlierVotes(maths, state, all, language),
     areDoubtsHarmless: areDoubtsHarmless(state, results),
     doubts,
     awaited: awaitedOf(state, results, register),
@@ -155,6 +160,7 @@ function figuresFor(maths: Maths, state: State, later: readonly State[], languag
 
 const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
+  earlier: [],
   areDoubtsHarmless: [],
   doubts: [],
   awaited: [],
@@ -192,7 +198,7 @@ export function reportOf(
   language: string,
   copy: Copy = { size: 0, mark: "" },
   link: Link = audit.manifest?.hall?.previous ? "unknown" : "first",
-  later: readonly State[] = [],
+  others: readonly State[] = [],
 ): Report {
   const { manifest, chain, trailer } = audit;
   const state = chain?.state;
@@ -200,7 +206,8 @@ export function reportOf(
   const isOver = state?.phase === Phase.final || state?.phase === Phase.cancelled;
   const has = (check: Check): number => audit.counts.get(check) ?? 0;
   const isSound = manifest !== null && state !== undefined && audit.verdict !== "no";
-  const figures = isSound ? figuresFor(maths, state, later, language) : NO_FIGURES;
+  const evening = link === "first" || link === "follows" ? others : [];
+  const figures = isSound ? figuresFor(maths, state, evening, language) : NO_FIGURES;
   return {
     verdict: audit.verdict,
     cause: audit.cause,

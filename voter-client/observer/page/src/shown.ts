@@ -6,9 +6,11 @@
  */
 import type { Day } from "./day.ts";
 import { withStated } from "./declaration.ts";
+import { exactly, labelled } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { decisionFacts, factsOf, KEYS_OF_COPY } from "./facts.ts";
 import { approvalOf, isAnswer } from "./motion.ts";
+import { headlineOf } from "./outcome_words.ts";
 import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
@@ -104,6 +106,18 @@ function isMerelyStated(passage: Passage, hasFacts: (text: string) => boolean): 
   );
 }
 
+/** The earlier votes that a run-off's page lists (run-off.md 3.6). */
+const eveningFacts = ({ earlier }: Report): Fact[] =>
+  earlier.flatMap(({ title, results, order, doubts }, i) => [
+    exactly(`v${i + 1}.title`, say("Vote %u: %s", i + 1, title)),
+    ...order.flatMap((k) => {
+      const r = results[k];
+      if (!r) return [];
+      const outcome = [headlineOf(r, results, true), doubts[k] && say("In doubt")];
+      return labelled(r.title, exactly(`v${i + 1}.post`, r.title, ...outcome));
+    }),
+  ]);
+
 /** A snapshot of the page's text. Create the snapshot before the browser's translation feature or
  * this script can change the page. */
 export class Shown {
@@ -154,11 +168,11 @@ export class Shown {
     const worded = this.worded(r);
     const facts = factsOf(worded, day, this.isSure, this.text.facts.has("note"));
     const isOneList = ![...this.text.facts.keys()].some((key) => key.endsWith(".decision"));
-    facts.push(...decisionFacts(r, isOneList));
+    facts.push(...decisionFacts(r, isOneList), ...eveningFacts(r));
     const effects = r.results.map((_, i) =>
       Number(this.text.byId.get(`c${i}`)?.getAttribute("data-effect")),
     );
-    const found = this.compareFacts(r, [...facts, ...effectFacts(r, effects)], isCopy);
+    const found = this.compareFacts(r, [...facts, ...effectFacts(worded, effects)], isCopy);
     const rows = [...found.rows, ...this.falseBars, ...this.lookUp(r, day, isCopy)];
     const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
     return { ...found, page, hasResult: true, isCopy, rows, worded };
@@ -182,6 +196,10 @@ export class Shown {
     for (const fact of facts)
       if (byKey.get(fact.key)?.push(fact) === undefined) byKey.set(fact.key, [fact]);
     byKey.delete(STATED);
+    // Other copies of the earlier archives may have other decisions and statements.
+    const isUnknown = (key: string): boolean => /^v\d/.test(key) && !(isCopy && r.earlier[0]);
+    const unknown = [...byKey.keys()].filter(isUnknown);
+    for (const key of unknown) byKey.delete(key);
     const hasFacts = factDetector(r);
     const found = [...byKey]
       .filter(([key, own]) => isCopy || !(own[0]?.isOfCopy ?? KEYS_OF_COPY.includes(key)))
@@ -190,6 +208,7 @@ export class Shown {
       rows: found.flatMap((f) => f.rows),
       unconfirmed: [
         ...found.flatMap((f) => f.unconfirmed),
+        ...unknown.flatMap((key) => this.text.facts.get(key) ?? []),
         ...(this.text.facts.get(STATED) ?? []).filter((p) => !isMerelyStated(p, hasFacts)),
         ...this.text.prose.filter((p) => hasFacts(p.text)),
       ],

@@ -53,7 +53,7 @@ async function voteOf(maths: Maths, source: Source): Promise<Vote | null> {
 }
 
 /** Verifies the votes before this one, and those after it up to the number `last`. They may be
- * among `others` in any order. Returns the link, and the later votes that have verified. */
+ * among `others` in any order. Returns the link, and the other votes that have verified. */
 export async function linkOf(
   maths: Maths,
   source: Source,
@@ -65,7 +65,7 @@ export async function linkOf(
   const end = Math.max(own ? numberOf(own.m) : 1, last);
   if (own === null || end === 1) return ["first", []];
   const known = [own, ...(await Promise.all(others.map((other) => voteOf(maths, other))))];
-  const [earlier, later]: [Vote[], State[]] = [[], []];
+  const [earlier, verified]: [Vote[], State[]] = [[], []];
   let link: Link = "unknown";
   for (let expected: Uint8Array | null = firstOf(own.m); expected && earlier.length < end; ) {
     const vote: Vote | null | undefined = known.find(
@@ -73,16 +73,16 @@ export async function linkOf(
     );
     if (!vote) break;
     if (!same(vote.m.id, expected) || (earlier.length > 0 && !continues(vote, earlier)))
-      return [link === "unknown" ? "broken" : link, later];
+      return [link === "unknown" ? "broken" : link, verified];
     if (vote === own) link = earlier.length > 0 ? "follows" : "first";
     if (vote === own && numberOf(own.m) === end) break;
     const audit: Audit = new Audit(maths, vote.source, { fingerprint: expected, gamma: 0 },
       newProver());
     const state = (await audit.run()).verdict === "yes" ? audit.chain?.state : undefined;
     if (!state) break;
-    if (link !== "unknown" && vote !== own) later.push(state);
+    if (vote !== own) verified.push(state);
     earlier.push(vote);
     expected = state.successor;
   }
-  return [link, later];
+  return [link, verified];
 }

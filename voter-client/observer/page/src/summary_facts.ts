@@ -60,11 +60,12 @@ export function effectFacts(r: Report, stated: readonly number[]): Fact[] {
     "These outcomes are close enough for them to matter:",
     having(CLOSE).length,
   );
+  const harmless = effects.every((effect) => effect === NONE)
+    ? say("They could not have changed any outcome.")
+    : say("They could not have changed any other outcome.");
   const rest = effects.includes(UNBOUNDED)
     ? say("They may have mattered to every outcome.")
-    : effects.every((effect) => effect === NONE)
-      ? say("They could not have changed any outcome.")
-      : effects.includes(NONE) && say("They could not have changed any other outcome.");
+    : effects.includes(NONE) && !r.doubts.some(Boolean) && harmless;
   const isRequired = r.removed + r.papers.received > 0;
   return [
     say("This election had special cases (%s).", ""),
@@ -102,5 +103,5 @@ export const summaryFacts = (r: Report): Fact[] =>
       inSentence("added", r.late.given, r.late.voted),
       exactly("organisation", isolate(r.claims[0] ?? "")),
       paperFacts(r.register?.handCounts ?? [], r.results),
-      registerFacts(r.register, r.results),
+      registerFacts(r.register, r.results, r.doubts.some(Boolean)),
     );

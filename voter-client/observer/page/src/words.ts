@@ -187,7 +187,7 @@ export type Asked = readonly (readonly [string, string])[];
 /** The answer that combines the archive's verdict with the comparison of page and archive. */
 export function answerWithPage(
   r: Report,
-  { page, hasResult, isCopy, unconfirmed }: Comparison,
+  { page, hasResult, isCopy, unconfirmed, worded }: Comparison,
   typed: string,
 ): Answer {
   const answer = answerOf(r, typed);
@@ -195,7 +195,9 @@ export function answerWithPage(
     const all = say("It found the outcomes below, and vouches for no other text on this page.");
     const title = r.isAnnulled
       ? say("This election was annulled. Your browser has checked the count.")
-      : say("Your browser has checked the count in the archive.");
+      : worded?.doubts.some(Boolean)
+        ? say("Your browser’s check of the count cannot remove this doubt.")
+        : say("Your browser has checked the count in the archive.");
     const other = say(
       "This page was made from another copy of the archive. Reports and cosignatures can " +
         "differ between copies, so they were not compared.",

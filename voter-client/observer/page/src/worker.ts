@@ -166,7 +166,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
   const source = sourceOfFile(file);
   const newProver = (): Prover => new RemoteProver(task.provers, () => undefined);
   const others = task.earlier.map(sourceOfFile);
-  const [link, later] = await linkOf(maths, source, others, newProver, task.lastVote);
+  const [link, votes] = await linkOf(maths, source, others, newProver, task.lastVote);
   const asked = await askedOf(maths, task, source, link);
   let [last, read] = [0, 0];
   const tell = (at = read): void => {
@@ -181,7 +181,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
   const audit = new Audit(maths, source, asked, prover, tell);
   await audit.run();
   const copy = await copyOf(maths, source);
-  const report = reportOf(audit, maths, task.language, copy, link, later);
+  const report = reportOf(audit, maths, task.language, copy, link, votes);
   say({ kind: "report", report });
   return [report, sideOf(source, audit)];
 }
