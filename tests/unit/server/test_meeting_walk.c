@@ -622,7 +622,8 @@ static void a_successor_is_told_apart_from_the_count(void **state)
 	shows(
 		"The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
 		"does not list those who moved up|Minutes of the votes|Before the refusal|"
-		"P and Q are elected. Declined: R.|does not list those who moved up|took a seat as the next");
+		"P and Q are elected. Declined: R.|does not list those who moved up|"
+	      "took a seat as the next");
 	never_shows("Taken off the agenda");
 }
 
