@@ -20,6 +20,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+static void mark_for_drive(struct ready *r)
+{
+	if (r->st == ST_OK)
+		r->lines[r->count - 1].is_for_drive = true;
+}
+
 /* --- the roll -------------------------------------------------------------------------------- */
 
 /* The number of ballots of each style: those cast, or before voting those possible. */
@@ -80,6 +86,7 @@ static void say_weights(struct ready *r, const struct roll *roll)
 	if (most == 1) {
 		say(r, READY_GOOD, "every vote has the weight 1");
 		in_words(r, "Each vote counts once.");
+		mark_for_drive(r);
 		return;
 	}
 	say(r, READY_NOTE, "weights range from %u to %u; the total weight is %llu", least, most,
@@ -463,8 +470,8 @@ static void say_spare_keys(struct ready *r, const struct election *e)
 		in_words(r, "A spare key can be used for the count only if %u of the %u servers confirm "
 		         "how voting ended.", needed, nodes);
 	}
-	if (r->st == ST_OK && (needed > nodes || nodes > 1))
-		r->lines[r->count - 1].is_about_spare_keys = true;
+	if (needed > nodes || nodes > 1)
+		mark_for_drive(r); /* `kalpis join` has a declaration instead */
 }
 
 static void say_trustees(struct ready *r, const struct election *e)
@@ -490,6 +497,7 @@ static void say_trustees(struct ready *r, const struct election *e)
 		    m->threshold, m->trustees_len);
 		in_words(r, "Any %u of the %u trustees can count the votes.",
 		         m->threshold, m->trustees_len);
+		mark_for_drive(r);
 	}
 	say(r, READY_NOTE, "ask each trustee to test their key and its backup: tally-trustee "
 	    "check-key");

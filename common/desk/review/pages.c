@@ -382,7 +382,7 @@ enum status pages_add_checklist(struct notices *to, const struct election *e, en
 		const char *plain = is_network && line->without_drive != NULL ? line->without_drive :
 		                                                                line->plain;
 
-		if (line->is_about_spare_keys && is_network)
+		if (line->is_for_drive && is_network)
 			continue;
 		if (line->colour == READY_RED)
 			notices_warn(to, TALK_STOP, "%s%s%s", name, colon, plain != NULL ? plain : line->text);

@@ -157,7 +157,7 @@ enum status guided_define(struct keyring *s, struct fault *fault)
 		return st;
 	}
 	d->manifest = m;
-	if (say_folder(d, WORDS("The poster and the sample ballots are in this folder:")))
+	if (d->transport.is_network) /* the officials' screen says when to print them */
 		return ST_OK;
 	talk_say(TALK_OK, "The poster and the sample ballots are ready. They are on the white USB "
 	         "drive, in the folder \"1-to-print\".");
