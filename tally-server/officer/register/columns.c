@@ -247,10 +247,21 @@ static void choose_district(struct columns *out, const struct table *t, const st
 
 /* --- weights --------------------------------------------------------------------------------- */
 
+/* In Spanish, "cuota" is a share, but also the dues, which are paid or not. */
+static bool holds_dues(const struct columns *c, const struct table *t, unsigned int column)
+{
+	struct columns_values v;
+
+	columns_sample(&v, t, c->first, column);
+	return v.filled > 0 && v.digits == 0 &&
+	       fold_is_same(table_text(t, c->heading, column), "cuota");
+}
+
 static void choose_weight(struct columns *out, const struct table *t, const struct words *w)
 {
 	for (unsigned int i = w->count; i > 0; i--)
-		if (w->is[i - 1] == HEADING_WEIGHT && w->rank[i - 1] == RANK_WORD)
+		if (w->is[i - 1] == HEADING_WEIGHT && w->rank[i - 1] == RANK_WORD &&
+		    !holds_dues(out, t, i - 1))
 			out->at[COLUMN_WEIGHT] = i - 1;   /* fallback if no candidate holds numbers */
 	for (unsigned int rank = RANK_WORD; rank > 0; rank--)
 		for (unsigned int i = 0; i < w->count; i++) {

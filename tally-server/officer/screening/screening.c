@@ -47,7 +47,8 @@ static const char NON_VOTERS[] =
 	"| suspended | archived | deleted | dropped | declined | rejected | refunded | paused "
 	"| moved out | moved away |verzogen|ausgezogen|weggezogen|demenag"
 	"| frozen | on hold | withdrawn | deactivated | disabled | unfinancial | emerit| donor "
-	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente ";
+	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente "
+	"| impag| moros";
 /* Kinds of member to whom many bylaws give no vote. */
 static const char LESSER_MEMBERS[] = " associate | affiliate |fordermitglied| membre associe ";
 static const char NEGATIONS[] =
