@@ -662,6 +662,14 @@ components:
           description: A JSON pointer into the draft, or `/members`, `/form` or `/agenda`.
         blocks: {type: boolean, description: The election cannot start like this.}
         as_written: {type: string, description: Add this text to the question's `as_written` to keep it.}
+        may_win_again: {type: string, description: Add this name to the item's `may_win_again` to keep it.}
+        accept:
+          type: string
+          description: >-
+            To start anyway, add this text to the list `accept` of the order `start`. These problems have
+            it: `candidate`, a trustee on the ballot; `alias`, a trustee who seems to share a mailbox;
+            `weights` that reveal votes; `late-members`, too many of them; `too-short`, a closing time
+            before the last email.
         since: {type: integer, description: When a problem of the server began.}
         actor: {type: string, description: Who can solve it., examples: [operator, organiser]}
 
@@ -1189,20 +1197,26 @@ components:
       maxItems: 129
       description: The question's text or names that raised a doubt, and are meant as written.
       items: {$ref: "#/components/schemas/Text"}
+    Accepted:
+      type: array
+      maxItems: 32
+      description: The `accept` of each problem in spite of which the election starts.
+      items: {type: string, maxLength: 600}
     Question:
       type: object
       description: >-
         Members abstain with the blank vote. These doubts block the start and a call for nominations:
         `contradiction`, a `text` that names other seats or another majority; `abstention` and
-        `reopen`, an option such as "Abstain" or "None of the above" that could win; `lookalike`,
-        two names of the same shape.
+        `reopen`, an option such as "Abstain" or "None of the above" that could win; `total`, likewise
+        "Total"; `lookalike`, two names of the same shape; `no-names`, a motion such as "Who shall
+        chair?"; `unweighted`, a ranking in an election with weights.
       required: [kind]
       additionalProperties: false
       properties:
         kind:
           type: string
           enum: [people, motion, options]
-          description: A motion has the options yes and no, and ignores `options`.
+          description: A motion has the answers yes and no. Other `options` raise the problem `ignored`.
         text: {$ref: "#/components/schemas/Text"}
         yes_text: {$ref: "#/components/schemas/Text"}   # a motion's answer, instead of "Yes"
         no_text: {$ref: "#/components/schemas/Text"}
@@ -1886,7 +1900,7 @@ components:
         | order | other keys | effect |
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
-        | `start` | `started_before`, `without_backup` | freezes the draft, and starts the election |
+        | `start` | `accept`, `started_before`, `without_backup` | freezes the draft, and starts the election |
         | `call-nominations` | `closes`, `words`, `supporters`, `message` | mails a new or changed call for the questions that have a `post` |
         | `resend-call` | `address` | mails the call to this member again, or to those who were added since |
         | `close-nominations` | | closes the call early, and tells the members |
@@ -1946,6 +1960,7 @@ components:
           description: >-
             Required by the problem `started-before`. If it is true, the election gets a new
             `origin`, and its invitation and result say that earlier votes are void.
+        accept: {$ref: "#/components/schemas/Accepted"}
         without_backup: {type: boolean, description: Accepts that the server's `backup` is `waived`.}
         packs: {type: boolean}
         postal: {type: string, maxLength: 254}
@@ -2107,6 +2122,10 @@ components:
               names: {type: array, items: {type: string}}
         has_things: {type: boolean, description: "The names are places, dates or the like."}
         as_written: {$ref: "#/components/schemas/AsWritten"}
+        may_win_again:
+          type: array
+          description: The names that stay on the ballot although they hold another post (the doubt `elected`).
+          items: {type: string}
     DescribedItem:
       description: An AgendaItem in a response, with its defaults filled in.
       allOf:
@@ -2298,7 +2317,7 @@ components:
         | `change` | `question`, `item` | changes a waiting question |
         | `drop` | `question` | takes it off the agenda |
         | `swap` | `question`, `with` | exchanges two waiting questions |
-        | `start` | `started_before`, `without_backup` | fixes the member list, makes the cards, and mails the links; needs `confirmed` if no question uses the list's shares |
+        | `start` | `accept`, `started_before`, `without_backup` | fixes the member list, makes the cards, and mails the links; needs `confirmed` if no question uses the list's shares |
         | `begin` | | records that the meeting has begun |
         | `present`, `absent` | `members`, `is_partial` | unblocks or blocks cards; a member who holds proxies can leave only once they are ended or passed on. Unless `is_partial`, `absent` states that all others are here, also with no `members` |
         | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |
@@ -2333,6 +2352,7 @@ components:
           maximum: 90
           description: Seconds until a meeting that does not answer causes 503 `interrupted`; by default 90.
         started_before: {type: boolean}
+        accept: {$ref: "#/components/schemas/Accepted"}
         without_backup: {type: boolean}
         confirmed: {type: boolean}
         is_partial: {type: boolean}

@@ -66,6 +66,7 @@ static void print_manifest(const struct manifest *m)
 	printf("fingerprint=%s\n", hex);
 	for (size_t i = 0; i < count; i++)
 		cli_say("note: %s", fault_word(manifest_warning_text(warnings[i])));
+	print_consequences(m);
 	differencing_print(m);
 	print_readable(m);
 	cli_say("For the poster: %s", print);

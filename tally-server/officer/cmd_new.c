@@ -4,7 +4,6 @@
  */
 #include "tally-server/officer/officer.h"
 
-#include "common/define/consequence.h"
 #include "common/desk/talk.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cmd_new.h"
@@ -44,16 +43,6 @@ int run_form(void)
 	return cli_done(CLI_YES);
 }
 
-/* Prints the warnings to standard error, or else the other notes to standard output. */
-static void print_notes(const struct form *f, bool are_warnings)
-{
-	for (size_t i = 0; i < f->found.notes; i++)
-		if (f->is_warning[i] && are_warnings)
-			form_print_warning(f->found.note[i]);
-		else if (!f->is_warning[i] && !are_warnings)
-			cli_words(fault_word("note: "), "%s", f->found.note[i]);
-}
-
 /* Fails if a required setting is missing. Used when there is no terminal to ask for it. */
 static enum status check_whole(const struct form *f, struct fault *fault)
 {
@@ -84,7 +73,10 @@ static enum status gather(struct form *f, struct fault *fault)
 		return st;
 	if (talk_is_terminal() && (st = form_ask_name(f, fault)) != ST_OK)
 		return st == ST_DENIED ? fault_set(fault, st, "no definition was made") : st;
-	print_notes(f, true);
+	if (talk_is_terminal()) { /* they belong to the summary */
+		findings_print(&f->found, "");
+		f->found.notes = 0;
+	}
 	if (!talk_is_terminal())
 		st = check_whole(f, fault);
 	else if ((st = form_ask_rest(f, false)) == ST_OK) {
@@ -123,16 +115,12 @@ static enum status write_definition(struct form *f, struct fault *fault)
 /* Without a terminal there is no summary, so notes say how each question is decided. */
 static void print_rules(const struct form *f)
 {
-	char text[CONSEQUENCE_TEXT];
 	struct manifest *m = NULL;
 	struct fault ignored; /* write_definition has passed */
 
 	if (talk_is_terminal() || form_compile(&m, f, &ignored) != ST_OK)
 		return;
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-		for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_locale()); i++)
-			if (text[0] != '\0')
-				cli_words(fault_word("note: "), "%s: %s", c->title.in[0], text);
+	print_consequences(m);
 	manifest_free(m);
 }
 
@@ -140,7 +128,7 @@ static void say_next(const struct form *f)
 {
 	printf("questions=%u\ntrustees=%u\nthreshold=%u\ndefinition=%s\n", f->plan.contests,
 	       f->trustees, f->plan.threshold, opt.out);
-	print_notes(f, false);
+	findings_print(&f->found, "");
 	print_rules(f);
 	cli_say("Next: put these card files in the same folder, then run: tally-officer check %s",
 	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));

@@ -5,6 +5,7 @@
 #include "tally-server/officer/officer.h"
 
 #include "common/desk/talk.h"
+#include "tally-server/officer/screening/list_doubts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -84,6 +85,8 @@ int run_check_voters(void)
 
 	if ((st = open_manifest(&m, &fault)) == ST_OK)
 		st = read_register(&voters, m, &fault);
+	if (st == ST_OK && !opt.accepts_too_few && list_doubts_too_few(m, voters.count, &fault))
+		st = ST_FORMAT;
 	for (size_t i = 0; i < voters.count; i++)
 		weight += voters.list[i].weight;
 	if (st == ST_OK && opt.out != NULL)

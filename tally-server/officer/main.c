@@ -180,6 +180,8 @@ static const struct cli_option CHECK_VOTERS[] = {
 	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json", 0, 0, true },
 	{ "out", 'o', CLI_TEXT, &opt.out, "FILE",
 	  "write the voters to this file as STYLE WEIGHT NOTE lines", 0, 0, false },
+	{ "too-few", 0, CLI_FLAG, &opt.accepts_too_few, NULL,
+	  "accept a list that is too short for a result", 0, 0, false },
 	OPT_REGISTER, OPT_SAME_NOTES, OPT_END
 };
 

@@ -48,7 +48,7 @@ struct officer_options {
 	uint64_t threshold;      /* 0: not said */
 	const char *voters;
 	struct voters_config register_is;
-	bool same_notes;
+	bool same_notes, accepts_too_few;
 	const char *kiosk_keys;
 	const char *label;
 	const char *out;
@@ -118,6 +118,8 @@ bool moves_successor(const struct election *e, const struct proposal *p);
 
 /* readable.c: what voters could not read at a kiosk: languages and letters. */
 void print_readable(const struct manifest *m);
+/* Prints what it takes to win each contest, or that no winner is declared. */
+void print_consequences(const struct manifest *m);
 
 int run_stick(void);
 int run_joined(void);

@@ -1,13 +1,24 @@
 /*
- * readable.c: warns, when an election is defined, about languages and characters that a kiosk
- * cannot show.
+ * readable.c: notes, when an election is defined, how its questions are decided, and which
+ * languages and characters a kiosk cannot show.
  */
 #include "tally-server/officer/officer.h"
 
+#include "common/define/consequence.h"
 #include "common/office/legible.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
+
+void print_consequences(const struct manifest *m)
+{
+	char text[CONSEQUENCE_TEXT];
+
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_locale()); i++)
+			if (text[0] != '\0')
+				cli_words(fault_word("note: "), "%s: %s", c->title.in[0], text);
+}
 
 void print_readable(const struct manifest *m)
 {

@@ -102,7 +102,9 @@ class Life:
         is_asked = "started-before" in [problem["code"] for problem in self.api.get()["problems"]]
         if is_asked and not {"draft_server_lost", "draft_folder_lost", "two_drafts"} & {*options}:
             raise Violation("a healthy server asks nothing", "about an earlier start")
-        self.order("start", **({"started_before": False} if is_asked else {}))
+        risks = [p["accept"] for p in self.api.get()["problems"] if p["code"] == "weights"]
+        self.order("start", **({"started_before": False} if is_asked else {}),
+                   **({"accept": risks} if risks else {}))
         if "nominations" in options:
             nomination_steps.check_told(self)
 

@@ -175,7 +175,8 @@ def tabs_and_bullets_are_converted_and_other_characters_located(s):
     text = "For hire:\n1.\tby members\n\uf0a7\tuntil ten"
     r = s.checked.put("/draft", draft(s, message=text, late_members=40,
                                       questions=[{**MOTION, "description": text}]))
-    expect(([p for p in r["problems"] if p["blocks"]], r["plan"]["vacant"]), ([], 40), "the draft")
+    expect(([p["code"] for p in r["problems"] if p["blocks"]], r["plan"]["vacant"]),
+           (["late-members"], 40), "the draft")
     has(s.checked.get("/preview")["text"], "• until ten")
     text = "Fees\nif \uf0a3 5"
     r = s.checked.put("/draft", draft(s, questions=[{**MOTION, "description": text}]))

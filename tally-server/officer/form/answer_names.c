@@ -1,5 +1,6 @@
 /*
- * answer_names.c: the words with which ballots let voters abstain, or reject all candidates.
+ * answer_names.c: the words with which ballots let voters abstain, or reject all candidates,
+ * and with which titles ask for names.
  */
 #include "tally-server/officer/form/answer_names.h"
 
@@ -103,4 +104,30 @@ bool answer_name_is_neutral(const char *name)
 	const enum answer_meaning meaning = answer_name_meaning(name);
 
 	return meaning == ANSWER_NAME_ABSTAINS || meaning == ANSWER_NAME_UNDECIDED;
+}
+
+/* Does the title match, after any item number? */
+static bool is_worded(const char *title, const char *patterns)
+{
+	char words[FOLD_BYTES];
+
+	fold_name(words, title);
+	return matches(words, patterns);
+}
+
+bool answer_title_asks_for_things(const char *title)
+{
+	return is_worded(title, "where|where *|when|when *|how *|wo|wo *|wohin*|wann|wann *|wie *|ou|"
+	                        "ou *|quand|quand *|combien*|donde*|adonde*|cuando*|cuanto *");
+}
+
+bool answer_title_asks_for_names(const char *title)
+{
+	return strchr(title, '?') != NULL &&
+	       (answer_title_asks_for_things(title) ||
+	        is_worded(title, "who|who *|whom *|which*|what *|wer|wer *|wen *|was *|welche*|qui|"
+	                         "qui *|quel *|quelle *|quien*|cual *")) &&
+	       !is_worded(title, "* in favo*r*|who agrees *|who approves *|who supports *|how about *|"
+	                         "was the *|wer ist fur *|* dafur*|wer stimmt *|qui est pour *|"
+	                         "qui vote pour *|* a favor*");
 }

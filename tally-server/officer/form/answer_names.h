@@ -19,5 +19,10 @@ enum answer_meaning {
 enum answer_meaning answer_name_meaning(const char *name);
 /* Whether it is neither for nor against a motion, like "Abstain" and "Don't know". */
 bool answer_name_is_neutral(const char *name);
+/* Guesses from its first word whether a question asks where, when or how much, so that its options
+ * are not people. */
+bool answer_title_asks_for_things(const char *title);
+/* Is it a question that yes or no cannot answer, such as "Who shall chair?" */
+bool answer_title_asks_for_names(const char *title);
 
 #endif

@@ -8,6 +8,7 @@
 #include "common/define/names.h"
 #include "tally-server/officer/form/form_slate.h"
 #include "tally-server/officer/form/lookalikes.h"
+#include "tally-server/officer/register/remarks.h"
 
 #include <string.h>
 
@@ -23,6 +24,42 @@ static bool found(struct ballot_doubt *d, enum ballot_doubt_kind kind, const cha
 	d->code = code;
 	fault_next(&d->fault, "%s", fault_word(advice));
 	return true;
+}
+
+/* Do voters choose several people, while no rule says who is elected? */
+static bool lacks_seats(const struct plan_contest *c)
+{
+	for (uint16_t i = 0; i < c->options; i++)
+		if (c->option[i].name.in[0] == NULL || !form_is_full_name(c->option[i].name.in[0]))
+			return false;
+	return c->max > 1 && c->rules.each_max <= 1 && !plan_declares_winners(c);
+}
+
+static bool doubt_title(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	if (form_title_differs(&d->claim, c, &d->fault))
+		return found(d, BALLOT_DOUBT_TITLE, "contradiction",
+		             FAULT_TEXT("Change the setting or the wording."));
+	if (form_is_plain_motion(c) && answer_title_asks_for_names(d->text)) {
+		(void)fault_set(&d->fault, ST_FORMAT,
+		                "\"%.120s\" has no names, so members could only vote yes or no", d->text);
+		return found(d, BALLOT_DOUBT_NO_NAMES, "no-names",
+		             FAULT_TEXT("Add the candidates or options, or reword the question."));
+	}
+	if (lacks_seats(c)) {
+		(void)fault_set(&d->fault, ST_FORMAT,
+		                "in \"%.120s\", voters choose several people, but nobody would be elected",
+		                d->text);
+		return found(d, BALLOT_DOUBT_NO_SEATS, "no-seats",
+		             FAULT_TEXT("Give the number of seats, and the majority that wins one."));
+	}
+	if (!d->has_weights || c->ranked == NULL)
+		return false;
+	(void)fault_set(&d->fault, ST_FORMAT,
+	                "\"%.120s\" is ranked, so each member has one vote, whatever their weight",
+	                d->text);
+	return found(d, BALLOT_DOUBT_UNWEIGHTED, "unweighted",
+	             FAULT_TEXT("If weights must count, choose another counting method."));
 }
 
 /* In a poll, "Neither" and "Don't know" are answers like any other. */
@@ -64,22 +101,61 @@ static bool doubt_shape(struct ballot_doubt *d, const struct plan_contest *c)
 	return false;
 }
 
+/* A spreadsheet's last row is easily copied with the names. */
+static bool doubt_total(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	if (strchr(d->text, ' ') != NULL || !remarks_is_total(d->text))
+		return false;
+	(void)fault_set(&d->fault, ST_FORMAT, "in \"%.80s\", \"%.80s\" can win like any other name",
+	                c->title.in[0], d->text);
+	return found(d, BALLOT_DOUBT_TOTAL, "total",
+	             FAULT_TEXT("If it is a row of totals, remove it."));
+}
+
+static bool is_trustee(const char *candidate, const char *trustee, struct fault *fault)
+{
+	const enum form_match least = form_is_full_name(candidate) && form_is_full_name(trustee) ?
+	                                  FORM_NAMES_SIMILAR :
+	                                  FORM_NAMES_EQUAL;
+
+	if (form_match_names(candidate, trustee) < least)
+		return false;
+	(void)fault_set(fault, ST_FORMAT, "%.120s seems to be both a candidate and a trustee",
+	                candidate);
+	fault_next(fault,
+	           "Trustees guard the secrecy of the votes, so choose one who is not standing.");
+	return true;
+}
+
+static bool doubt_trustee(struct ballot_doubt *d, const struct plan_contest *c)
+{
+	if (c->kind == PLAN_POLL || (d->elects_unopposed && form_is_unopposed(c)))
+		return false;
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
+		if (d->trustee[i] != NULL && is_trustee(d->text, d->trustee[i], &d->fault)) {
+			d->kind = BALLOT_DOUBT_TRUSTEE;
+			d->code = "candidate";
+			return true;
+		}
+	return false;
+}
+
 bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c)
 {
 	if (c->title.in[0] == NULL)
 		return false;
-	if (d->passed == 0) {
+	if ((d->is_about_title = d->passed == 0)) {
 		d->passed++;
 		d->text = c->title.in[0];
-		if (is_open(d->text, c->as_written) && form_title_differs(&d->claim, c, &d->fault))
-			return found(d, BALLOT_DOUBT_TITLE, "contradiction",
-			             FAULT_TEXT("Change the setting or the wording."));
+		if (is_open(d->text, c->as_written) && doubt_title(d, c))
+			return true;
 	}
+	d->is_about_title = false;
 	while (d->passed <= c->options) {
 		d->option = (uint16_t)(d->passed++ - 1);
 		d->text = c->option[d->option].name.in[0];
 		if (is_open(d->text, c->option[d->option].as_written) &&
-		    (doubt_meaning(d, c) || doubt_shape(d, c)))
+		    (doubt_meaning(d, c) || doubt_total(d, c) || doubt_shape(d, c) || doubt_trustee(d, c)))
 			return true;
 	}
 	return false;
@@ -98,6 +174,54 @@ bool ballot_doubts_confirm(struct plan_contest *c, const char *text)
 		}
 	return is_found;
 }
+
+bool ballot_doubts_is_candidate(const struct manifest *m, const char *trustee, struct fault *fault)
+{
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		for (uint16_t i = 0; i < c->sure_len; i++)
+			if (is_trustee(c->options[i].name.in[0], trustee, fault))
+				return true;
+	return false;
+}
+
+/* --- one post each ---------------------------------------------------------------------------- */
+
+static void say_twice(struct fault *fault, const char *name, const char *post)
+{
+	(void)fault_set(fault, ST_FORMAT, "%.80s seems to stand for \"%.80s\" and for another post",
+	                name, post);
+	fault_next(fault, "Say whether one person may hold several.");
+}
+
+static enum status stop_at_namesakes(void *first, const struct form_namesakes *pair)
+{
+	if (pair->earlier->person != 0 && pair->option->person != 0)
+		return ST_OK;
+	*(struct form_namesakes *)first = *pair;
+	return ST_DUPLICATE;
+}
+
+const struct plan_contest *ballot_doubts_one_post(struct plan *p, uint64_t posts,
+                                                  struct fault *fault)
+{
+	struct form_namesakes pair;
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		for (const struct plan_option *o = c->option; o < c->option + c->options; o++)
+			for (const struct plan_contest *earlier = p->contest; earlier < c; earlier++)
+				if (o->name.in[0] != NULL && earlier->title.in[0] != NULL &&
+				    form_stands_in(earlier, o->person)) {
+					say_twice(fault, o->name.in[0], earlier->title.in[0]);
+					return c;
+				}
+	if (form_visit_namesakes(p, posts, stop_at_namesakes, &pair) == ST_OK)
+		return NULL;
+	say_twice(fault, pair.option->name.in[0],
+	          pair.earlier_post->title.in[0] != NULL ? pair.earlier_post->title.in[0] : "");
+	return pair.post;
+}
+
+/* --- the minimum ------------------------------------------------------------------------------ */
 
 enum status ballot_doubts_check_minimum(const struct manifest *m, uint64_t members,
                                         struct fault *fault)
@@ -134,7 +258,8 @@ static void view_contest(struct plan_contest *out, const struct manifest_contest
 	out->rules = (struct plan_rules){ .seats = c->has_outcome ? c->outcome.seats : 0,
 		                              .needed = c->outcome.needed,
 		                              .needed_share = c->outcome.needed_share,
-		                              .needed_of = c->outcome.base };
+		                              .needed_of = c->outcome.base,
+		                              .each_max = c->each_max };
 	for (; out->options < c->sure_len; out->options++) {
 		const struct manifest_option *o = &c->options[out->options];
 
@@ -179,8 +304,10 @@ static enum status check_posts(const struct manifest *m, uint16_t contest, const
 	for (const struct manifest_option *o = c->options; o < c->options + c->sure_len; o++)
 		if ((other = other_post(m, contest, o)) != NULL &&
 		    !names_has_key(text, len, contest, "as_written", o->name.in[0])) {
-			(void)fault_set(fault, ST_DEFINITION, "contests[%u]: %.80s also stands for \"%.80s\"",
-			                contest, o->name.in[0], other->title.in[0]);
+			struct fault doubt;
+
+			say_twice(&doubt, o->name.in[0], other->title.in[0]);
+			(void)fault_set(fault, ST_DEFINITION, "contests[%u]: %s", contest, doubt.what);
 			fault_next(fault,
 			           "If nobody may hold both posts, give both options the same "
 			           "\"person\". Otherwise add the name to this contest's list \"as_written\".");
@@ -207,6 +334,8 @@ static bool is_answered(const struct ballot_doubt *d, const void *text, size_t l
 {
 	if (names_has_key(text, len, contest, "as_written", d->text))
 		return true;
+	if (d->kind == BALLOT_DOUBT_UNWEIGHTED)
+		return names_has_key(text, len, contest, "count", NULL);
 	return d->kind == BALLOT_DOUBT_TITLE &&
 	       (!rule_has(&d->claim.rule, RULE_PART_SEATS) ||
 	        names_has_key(text, len, contest, "seats", NULL)) &&
@@ -218,10 +347,12 @@ enum status ballot_doubts_check_definition(const struct manifest *m, const void 
                                            struct fault *fault)
 {
 	static struct plan_contest c;
+	struct ballot_doubt d = { .has_weights = m->weights_reveal };
 
+	for (uint16_t i = 0; i < m->trustees_len; i++)
+		d.trustee[i] = m->trustees[i].name;
 	for (uint16_t i = 0; i < m->contests_len; i++) {
-		struct ballot_doubt d = { .passed = 0 };
-
+		d.passed = 0;
 		view_contest(&c, &m->contests[i]);
 		while (ballot_doubts_next(&d, &c)) {
 			if (is_answered(&d, text, len, i))

@@ -3,7 +3,7 @@
  *
  * Prompts, forms, definitions, the API and meetings all call it, and only show its doubts
  * differently.  Each doubt blocks until the question is corrected, or until the organiser confirms
- * the very text that raised it.  For a list of members, see screening.h.
+ * the very text that raised it.  For a list of members, see screening.h and list_doubts.h.
  */
 #ifndef KALPIS_OFFICER_BALLOT_DOUBTS_H
 #define KALPIS_OFFICER_BALLOT_DOUBTS_H
@@ -12,26 +12,45 @@
 
 enum ballot_doubt_kind {
 	BALLOT_DOUBT_TITLE,      /* "Committee (3 seats)" elects one */
+	BALLOT_DOUBT_NO_NAMES,   /* "Who shall be treasurer?" is answered with yes or no */
+	BALLOT_DOUBT_NO_SEATS,   /* voters choose several people, but nobody is elected */
+	BALLOT_DOUBT_UNWEIGHTED, /* a ranking ignores the voters' weights */
 	BALLOT_DOUBT_ABSTENTION, /* "Abstain" can win */
 	BALLOT_DOUBT_REJECTION,  /* "None of the above" can win */
-	BALLOT_DOUBT_LOOKALIKE   /* a name looks like an earlier one */
+	BALLOT_DOUBT_TOTAL,      /* "Total" can win */
+	BALLOT_DOUBT_LOOKALIKE,  /* a name looks like an earlier one */
+	BALLOT_DOUBT_TRUSTEE,    /* a candidate holds a share of the key */
+	BALLOT_DOUBT_ELECTED     /* in a meeting, a candidate has won another post */
 };
 
 struct ballot_doubt {
+	/* The caller sets these facts about the election. */
+	bool has_weights;
+	bool elects_unopposed;               /* without a vote */
+	const char *trustee[LIMIT_TRUSTEES]; /* their names, and NULL in the other places */
+
 	enum ballot_doubt_kind kind;
+	bool is_about_title;
 	const char *code;         /* as the API names the kind */
 	const char *text;         /* the title or name; it belongs to the contest */
 	uint16_t option;          /* unless it is about the title */
-	struct title_claim claim; /* if it is */
+	struct title_claim claim; /* for BALLOT_DOUBT_TITLE */
 	struct fault fault;       /* the doubt, and how to correct the question */
 	unsigned int passed;      /* how many texts have been looked at, the title first */
 };
 
-/* Finds the next open doubt.  Zero *d before the first call, and after changing the contest. */
+/* Finds the next open doubt.  Zero d->passed at first, and after changing the contest. */
 bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c);
 /* Records that the title or name with this text is meant as written.  Returns false if the contest
  * has none.  Another text in its place is in doubt again. */
 bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
+/* Returns true, with the doubt in `fault`, if this trustee seems to be on the ballot of `m`. */
+bool ballot_doubts_is_candidate(const struct manifest *m, const char *trustee, struct fault *fault);
+/* Returns the first post in which somebody seems to stand again, with the doubt in `fault`, or NULL.
+ * Then the organiser must say whether one person may hold several.  In `posts`, bit i means that
+ * contest i elects people.  Options with different numbers in `person` are different people. */
+const struct plan_contest *ballot_doubts_one_post(struct plan *p, uint64_t posts,
+                                                  struct fault *fault);
 /* Refuses a minimum of ballots that could withhold a quorate result.  `members` is 0 while the list
  * is unknown. */
 MUST_USE enum status ballot_doubts_check_minimum(const struct manifest *m, uint64_t members,

@@ -10,12 +10,14 @@
 #include "common/office/office.h"
 #include "common/prompt/platform.h"
 #include "common/table/book.h"
+#include "common/text/bounded.h"
 #include "common/text/moment.h"
 #include "tally-server/officer/form/form_paper_record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 struct form *form_new(void)
 {
@@ -231,19 +233,36 @@ static const char *moment(struct form_reading *r, const char *question, const ch
 	return NULL;
 }
 
-/* Reports an error if the polls would close before they open. A date in the past, as in a form
- * reused from last year, only gets a note. */
+/* A computer whose time zone was never set, such as a container, runs on UTC. */
+static bool has_time_zone(void)
+{
+	tzset();
+	return strcmp(tzname[0], "UTC") != 0;
+}
+
+/* A server and a trial set their own hours, so the form's cannot keep anybody from voting there. */
 static void check_hours(struct form_reading *r)
 {
 	const struct plan *p = &r->f->plan;
-	uint32_t opens, closes;
+	uint32_t opens, closes = UINT32_MAX;
 
-	if (p->closes == NULL || moment_read(&closes, p->closes) != ST_OK)
-		return;
-	if (p->opens != NULL && moment_read(&opens, p->opens) == ST_OK && closes <= opens)
+	if (p->closes != NULL && moment_read(&closes, p->closes) == ST_OK && p->opens != NULL &&
+	    moment_read(&opens, p->opens) == ST_OK && closes <= opens) {
 		form_mistake(r, "the polls would close before they open");
-	else if (closes < clock_unix_min())
-		findings_note(&r->f->found, "the day of voting is in the past: %s", r->hours->day);
+		return;
+	}
+	if ((p->opens == NULL && p->closes == NULL) ||
+	    (r->f->options == NULL && r->f->workflow == FORM_UNATTENDED))
+		return;
+	go_to(r, "day of voting");
+	if (closes < clock_unix_min() && r->f->workflow == FORM_UNATTENDED) /* else the summary does */
+		form_mistake(r, "the day of voting is in the past: %s", r->hours->day);
+	go_to(r, "hours ahead of utc");
+	if (r->hours->ahead[0] == '\0' && !has_time_zone())
+		form_mistake(r, "this computer has no time zone, so fill in \"Hours ahead of UTC\"");
+	else if (r->hours->ahead[0] == '\0')
+		findings_note(&r->f->found, "the times are in this computer's time zone, which is UTC%s",
+		              (p->closes != NULL ? p->closes : p->opens) + strlen("2027-05-03T08:00"));
 }
 
 static void refuse_question(struct form_reading *r)
@@ -308,9 +327,6 @@ static void read_election(struct form_reading *r)
 		(void)snprintf(r->hours->closes, FORM_MOMENT, "24:00");
 	r->f->plan.closes = moment(r, "polls close at", r->hours->closes);
 	check_hours(r);
-	if (r->hours->day[0] != '\0' && r->hours->ahead[0] == '\0')
-		findings_note(&r->f->found, "the form gives no time zone, so the times were read in this "
-		              "computer's time zone");
 }
 
 /* --- the sheet "People" ---------------------------------------------------------------------- */
@@ -335,20 +351,31 @@ static void read_role(char out[static FOLD_BYTES], const char *part)
 	form_word(out, part);
 }
 
+/* There is one officer and one registrar. */
+static void set_official(const struct form_reading *r, struct form_person *official,
+                         const char *part, const struct form_person *who)
+{
+	char what[FINDING_BYTES];
+
+	(void)bounded_printf(what, sizeof(what),
+	                     fault_word("both %.80s and %.80s have the part \"%.80s\". Delete one row"),
+	                     official->name, who->name, part);
+	if (official->name[0] != '\0' && !fold_is_same(official->name, who->name) &&
+	    (r->f->options == NULL || !r->f->options->takes_last_row))
+		form_refuse(r->f, r->t->row[r->row].number, NULL, what, "--last-row");
+	*official = *who;
+}
+
 static void add_person(struct form_reading *r, const char *part, const struct form_person *who)
 {
 	struct form *f = r->f;
 	char folded[FOLD_BYTES];
 
 	read_role(folded, part);
-	if ((strcmp(folded, "officer") == 0 && f->officer.name[0] != '\0') ||
-	    (strcmp(folded, "registrar") == 0 && f->registrar.name[0] != '\0'))
-		findings_note(&f->found, "\"%s\" appears more than once; the last row applies: %s", part,
-		              who->name);
 	if (strcmp(folded, "officer") == 0)
-		f->officer = *who;
+		set_official(r, &f->officer, part, who);
 	else if (strcmp(folded, "registrar") == 0)
-		f->registrar = *who;
+		set_official(r, &f->registrar, part, who);
 	else if (strcmp(folded, "trustee") == 0 && f->trustees < LIMIT_TRUSTEES)
 		f->trustee[f->trustees++] = *who;
 	else if (strcmp(folded, "voting machine") == 0 && f->machines < FORM_MACHINES)
@@ -462,10 +489,10 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	check_size(f, r.everywhere);
 	f->has_slate_rules = f->one_post == FORM_YES || f->needs_vote != FORM_UNSAID ||
 	                     f->plan.counts_again;
-	if (f->workflow == FORM_UNATTENDED)
-		settle_unasked(f);
 	if ((r.t = people) != NULL)
 		read_people(&r);
+	if (f->workflow == FORM_UNATTENDED)
+		settle_unasked(f);
 	for (uint16_t i = 0; i < f->plan.units; i++) {
 		f->plan.style[i].unit = i;
 		f->plan.style[i].contests |= r.everywhere;

@@ -14,6 +14,7 @@
 #include "common/base/cli.h"
 #include "common/define/plan.h"   /* struct plan: an election definition in memory */
 #include "tally-server/officer/findings.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 
 enum { FORM_MACHINES = 64 };
 
@@ -90,11 +91,11 @@ MUST_USE enum status form_read_bytes(struct form *f, const char *path, const voi
                                      size_t len, struct fault *fault);
 /* Prints the notes or the errors of a form that was read.  ST_FORMAT if it has errors. */
 MUST_USE enum status form_check(const struct form *f, const char *path, struct fault *fault);
-/* Prints a translated warning to standard error. */
-void form_print_warning(const char *text);
 /* Fills in the names of the officials' public-key files ("trustee-1.card", ..., "registrar.card",
  * "officer.card"), and the plan's ids and default values. */
 void form_complete(struct form *f);
+/* What ballot_doubts_next needs to know about this election. */
+struct ballot_doubt form_doubts(const struct form *f);
 /* Settles the doubts of ballot_doubts.h.  It may remove options.  Returns ST_DENIED if the user
  * aborts. */
 MUST_USE enum status form_settle_meaning(struct form *f);

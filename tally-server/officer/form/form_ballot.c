@@ -4,8 +4,6 @@
  */
 #include "tally-server/officer/form/form_impl.h"
 
-#include "tally-server/officer/register/remarks.h"
-
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -17,7 +15,7 @@ static void read_district(struct form_reading *r, const char *text, unsigned int
 
 	form_word(folded, text);
 	if (folded[0] == '\0' || strcmp(folded, "all") == 0) {
-		form_warn_of_brackets(r, text);
+		form_note_brackets(r, text);
 		r->everywhere |= 1ULL << contest;
 		return;
 	}
@@ -218,11 +216,6 @@ static void read_option(struct form_reading *r, size_t heading, struct plan_cont
 		              option->name.in[0]);
 		return;
 	}
-	if (remarks_is_total(option->name.in[0]) && strchr(option->name.in[0], ' ') == NULL)
-		findings_note(&r->f->found,
-		              "\"%s\" will be a name on the ballot.  If it is a row of "
-		              "totals, delete it",
-		              option->name.in[0]);
 	for (uint16_t i = 0; i < c->options; i++)
 		if (c->option[i].name.in[0] != NULL && option->name.in[0][0] != '\0' &&
 		    fold_is_same(c->option[i].name.in[0], option->name.in[0]))
@@ -282,9 +275,6 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 		else if (c->max > names && c->ranked == NULL)
 			form_mistake(r, "voters cannot choose %u, because the number of names is only %u",
 			             c->max, names);
-		if (c->ranked != NULL && r->f->plan.has_weights)
-			findings_note(&r->f->found, "Weights do not apply to the ranked question \"%s\": each "
-			              "voter has one vote there", table_text(r->t, r->row, question));
 	}
 }
 

@@ -5,7 +5,6 @@
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/desk/talk.h"
-#include "common/text/bounded.h"
 #include "common/text/clean.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -27,27 +26,10 @@ void form_mistake(const struct form_reading *r, const char *format, ...)
 	findings_mistake(&r->f->found, r->t->row[r->row].number, place, "%s: %s", r->t->name, words);
 }
 
-void form_warn(struct form *f, const char *format, ...)
-{
-	char words[FINDING_BYTES];
-	va_list args;
-
-	va_start(args, format);
-	(void)bounded_vprintf(words, sizeof(words), fault_word(format), args); /* it may be cut */
-	va_end(args);
-	findings_note(&f->found, "%s", words);
-	f->is_warning[f->found.notes - 1] = true;
-}
-
-void form_print_warning(const char *text)
-{
-	(void)fprintf(stderr, "%s%s\n", fault_word("warning: "), text);
-}
-
-void form_warn_of_brackets(const struct form_reading *r, const char *text)
+void form_note_brackets(const struct form_reading *r, const char *text)
 {
 	if (strpbrk(text, "([") != NULL)
-		form_warn_of_remark(r, strpbrk(text, "(["));
+		form_note_remark(r, strpbrk(text, "(["));
 }
 
 void form_check_strikes(struct form_reading *r)
@@ -144,7 +126,7 @@ void form_keep_yes(const struct form_reading *r, bool *out, const char *text)
 	if (form_yes(out, text) != ST_OK)
 		form_mistake(r, "\"%s\": write yes or no", text);
 	else
-		form_warn_of_brackets(r, text);
+		form_note_brackets(r, text);
 }
 
 const char *form_next(char out[static FOLD_BYTES], const char **at)

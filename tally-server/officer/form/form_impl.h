@@ -75,10 +75,8 @@ void form_word(char out[static FOLD_BYTES], const char *text);
 /* Records an error for the current cell. */
 __attribute__((format(printf, 2, 3)))
 void form_mistake(const struct form_reading *r, const char *format, ...);
-/* Records a note that is a warning.  The format is translated here. */
-__attribute__((format(printf, 2, 3))) void form_warn(struct form *f, const char *format, ...);
 /* form_word ignores brackets, so call this for a cell that was read as a keyword. */
-void form_warn_of_brackets(const struct form_reading *r, const char *text);
+void form_note_brackets(const struct form_reading *r, const char *text);
 /* Records that the spreadsheet has turned the current cell into the date `text`. */
 void form_refuse_date(const struct form_reading *r, const char *text);
 /* Records an error for each cell of the sheet that is partly crossed out. */
@@ -126,7 +124,7 @@ unsigned int form_given_parts(const struct form *f, const struct plan_contest *c
 enum rule_role form_given_role(const struct form *f, const struct plan_contest *c);
 /* Records an error if this earlier row has another value in the current column. */
 void form_check_repeat(const struct form_reading *r, size_t earlier);
-void form_warn_of_remark(const struct form_reading *r, const char *remark);
+void form_note_remark(const struct form_reading *r, const char *remark);
 /* These record a translated error, with the option that settles it.  cell may be NULL, and so
  * may the option. */
 void form_refuse(struct form *f, uint32_t row, const char *cell, const char *what,

@@ -7,7 +7,6 @@
 #include "common/define/rule_words.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
-#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_prompts.h"
 #include "tally-server/officer/form/form_slate.h"
 
@@ -149,6 +148,29 @@ static enum status ask_name(struct form *f, struct plan_contest *c, const struct
 	return st;
 }
 
+/* A doubt that is neither kept nor corrected here is a mistake, which blocks the summary. */
+static enum status ask_keep(struct form *f, struct plan_contest *c, const struct ballot_doubt *d)
+{
+	unsigned int chosen;
+	enum status st;
+
+	talk_fault(&d->fault);
+	if (d->kind == BALLOT_DOUBT_NO_SEATS)
+		talk_say(TALK_LIST, "1  The %u with the most votes are elected", c->max);
+	else
+		talk_say(TALK_LIST, "%u  %s", 1U, talk_word("I will change that"));
+	talk_say(TALK_LIST, "%u  %s", 2U, talk_word("Keep it as written"));
+	st = form_decide(&chosen, 2, WORDS("What should be done about \"%s\"? Type its number"),
+	                 d->text);
+	if (st == ST_OK && chosen == 2)
+		(void)ballot_doubts_confirm(c, d->text);
+	else if (st == ST_OK && d->kind == BALLOT_DOUBT_NO_SEATS)
+		c->rules.seats = c->max;
+	else if (st == ST_OK)
+		findings_mistake(&f->found, 0, NULL, "%s. %s", d->fault.what, d->fault.next);
+	return st;
+}
+
 /* --- errors ----------------------------------------------------------------------------------- */
 
 static void refuse(struct form *f, const struct plan_contest *c, const struct ballot_doubt *d)
@@ -156,32 +178,55 @@ static void refuse(struct form *f, const struct plan_contest *c, const struct ba
 	const ptrdiff_t index = c - f->plan.contest;
 	char what[FINDING_BYTES], option[64];
 
-	(void)bounded_printf(what, sizeof(what),
-	                     is_about_meaning(d) ?
-	                         fault_word("%s. In the column \"Post or motion\", write abstention, "
-	                                    "vacant or candidate beside it") :
-	                         fault_word("%s. Correct it, or copy it into the rule \"As written\""),
-	                     d->fault.what);
+	if (is_about_meaning(d))
+		(void)bounded_printf(what, sizeof(what),
+		                     fault_word("%s. In the column \"Post or motion\", write abstention, "
+		                                "vacant or candidate beside it"),
+		                     d->fault.what);
+	else if (d->kind == BALLOT_DOUBT_NO_SEATS)
+		(void)bounded_printf(what, sizeof(what),
+		                     fault_word("%s. In the column \"Post or motion\", write post or poll"),
+		                     d->fault.what);
+	else
+		(void)bounded_printf(what, sizeof(what),
+		                     fault_word("%s. %s To keep it, copy it into the rule \"As written\""),
+		                     d->fault.what, d->fault.next);
 	(void)bounded_printf(option, sizeof(option), "--rule '%td=%s'", index + 1,
 	                     d->kind == BALLOT_DOUBT_REJECTION  ? "vacant" :
 	                     d->kind == BALLOT_DOUBT_ABSTENTION ? "abstention" :
+	                     d->kind == BALLOT_DOUBT_NO_SEATS   ? "post" :
 	                                                          "...");
 	form_refuse(f, f->contest_row[index], NULL, what,
-	            is_about_meaning(d) || d->kind == BALLOT_DOUBT_TITLE ? option : NULL);
+	            is_about_meaning(d) || d->kind == BALLOT_DOUBT_TITLE ||
+	                    d->kind == BALLOT_DOUBT_NO_SEATS ?
+	                option :
+	                NULL);
 }
 
 /* --- all doubts ------------------------------------------------------------------------------- */
 
+struct ballot_doubt form_doubts(const struct form *f)
+{
+	struct ballot_doubt d = { .has_weights = f->plan.has_weights,
+		                      .elects_unopposed = f->needs_vote == FORM_NO };
+
+	for (uint16_t i = 0; i < f->trustees; i++)
+		d.trustee[i] = f->trustee[i].name;
+	return d;
+}
+
 static enum status settle(struct form *f, struct plan_contest *c)
 {
 	enum rule_role role = form_given_role(f, c); /* it answers one doubt */
-	struct ballot_doubt d = { .passed = 0 };
+	struct ballot_doubt d = form_doubts(f);
 	enum status st = ST_OK;
 
 	while (st == ST_OK && ballot_doubts_next(&d, c)) {
 		if (d.kind == BALLOT_DOUBT_TITLE && (d.claim.rule.parts & ~form_given_parts(f, c) &
 		                                     ~(1U << RULE_PART_BASE)) == 0) {
 			c->as_written = d.text;
+		} else if (d.kind == BALLOT_DOUBT_NO_SEATS && c->kind == PLAN_POLL) {
+			c->as_written = d.text; /* a definition does not say that this is a poll */
 		} else if (d.kind == BALLOT_DOUBT_ABSTENTION && form_is_plain_motion(c)) {
 			form_make_blank(f, c, d.option);
 		} else if (follow_role(f, c, &d, role)) {
@@ -189,12 +234,17 @@ static enum status settle(struct form *f, struct plan_contest *c)
 		} else if (f->workflow == FORM_UNATTENDED) {
 			refuse(f, c, &d);
 			continue;
+		} else if (d.is_about_title ?
+		               d.kind != BALLOT_DOUBT_TITLE :
+		               d.kind == BALLOT_DOUBT_TRUSTEE || d.kind == BALLOT_DOUBT_TOTAL) {
+			st = ask_keep(f, c, &d);
+			continue;
 		} else {
 			st = d.kind == BALLOT_DOUBT_TITLE ? ask_title(c, &d) :
 			     is_about_meaning(&d)         ? ask_meaning(c, &d) :
 			                                    ask_name(f, c, &d);
 		}
-		d.passed = d.kind == BALLOT_DOUBT_TITLE ? 1 : d.option + 1U; /* look at this place again */
+		d.passed = d.is_about_title ? 0 : d.option + 1U; /* look at this place again */
 	}
 	/* A definition does not say that this is a poll. */
 	for (uint16_t i = 0; c->kind == PLAN_POLL && plan_declares_winners(c) && i < c->options; i++)

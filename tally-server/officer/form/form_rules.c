@@ -200,7 +200,7 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 	char word[FOLD_BYTES];
 
 	fold_words(word, form_cell_text(r));
-	form_warn_of_brackets(r, table_text(r->t, r->row, r->column));
+	form_note_brackets(r, table_text(r->t, r->row, r->column));
 	if (strstr(word, "hondt") != NULL)
 		rules->method = METHOD_DHONDT;
 	else if (strstr(word, "lague") != NULL)
@@ -252,7 +252,7 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 				                            scale * rule.share.denominator,
 				                            rule.share.is_more_than };
 		if (rule.remark[0] != '\0')
-			form_warn_of_remark(r, rule.remark);
+			form_note_remark(r, rule.remark);
 	}
 }
 
@@ -462,7 +462,7 @@ static void read_rule_name(struct form_reading *r, const struct stated_row *row,
 	if (brackets != NULL && row != NULL && row->allowed != 0)
 		(void)form_state(&rule, r, c, brackets, row->allowed);
 	else if (brackets != NULL)
-		form_warn_of_remark(r, brackets);
+		form_note_remark(r, brackets);
 }
 
 /* A meeting usually has one quorum, so that row needs no question. */
@@ -481,7 +481,8 @@ static void read_common_quorum(struct form_reading *r, const struct columns *at)
 		c->rules.quorum_share = first->quorum_share;
 		note_cell(r, c, "quorum");
 	}
-	form_warn(r->f, WORDS("the row \"Quorum\" names no question, so it applies to all of them"));
+	findings_note(&r->f->found,
+	              "the row \"Quorum\" names no question, so it applies to all of them");
 }
 
 static void read_rule(struct form_reading *r, const struct columns *at)

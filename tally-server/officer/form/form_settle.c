@@ -7,7 +7,6 @@
 #include "common/define/names.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
-#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
@@ -112,13 +111,6 @@ static enum status judge_namesakes(void *form, const struct form_namesakes *pair
 	const char *earlier = pair->earlier->name.in[0], *name = pair->option->name.in[0];
 	struct form *f = form;
 
-	if (f->one_post == FORM_UNSAID) {
-		findings_mistake(&f->found, f->contest_row[pair->post - f->plan.contest], NULL,
-		                 "%s seems to stand for several posts. On the sheet \"Election\", answer "
-		                 "\"One post each\" with yes or no",
-		                 name);
-		return ST_FORMAT;
-	}
 	if (pair->match == FORM_NAMES_EQUAL && refuse_twins(f, pair))
 		return ST_FORMAT;
 	if (pair->match == FORM_NAMES_EQUAL)
@@ -132,36 +124,46 @@ static enum status judge_namesakes(void *form, const struct form_namesakes *pair
 	return ST_OK;
 }
 
-/* A post with an answer such as "No" looks like a motion. */
-static void note_false_motion(struct form *f, const struct plan_contest *c, uint64_t posts)
+/* A post with an answer such as "No" looks like a motion, which a person could win as well. */
+static void refuse_false_motion(struct form *f, const struct plan_contest *c, uint64_t posts)
 {
 	for (uint16_t k = 0; c->kind == PLAN_UNSAID && form_may_be_post(c) && k < c->options; k++)
 		for (uint16_t i = 0; i < f->plan.contests; i++)
-			if ((posts >> i & 1) != 0 && has_name(&f->plan.contest[i], c->option[k].name.in[0]))
-				findings_note(&f->found,
-				              "\"%s\" was read as a motion, so %s can win both it and "
-				              "\"%s\". If it is a post, say so in the column \"Post or motion\"",
-				              c->title.in[0], c->option[k].name.in[0],
-				              f->plan.contest[i].title.in[0]);
+			if ((posts >> i & 1) != 0 && has_name(&f->plan.contest[i], c->option[k].name.in[0]) &&
+			    answer_name_meaning(c->option[k].name.in[0]) == ANSWER_NAME_ORDINARY &&
+			    !is_answer(c->option[k].name.in[0])) {
+				findings_mistake(
+					&f->found, f->contest_row[c - f->plan.contest], NULL,
+					"\"%s\" looks like a motion, but %s also stands for \"%s\". In the "
+					"column \"Post or motion\", say which it is",
+					c->title.in[0], c->option[k].name.in[0], f->plan.contest[i].title.in[0]);
+				return;
+			}
 }
 
 void form_check_persons(struct form *f)
 {
 	const struct plan_contest *unopposed = form_first_unopposed(&f->plan);
 	const uint64_t posts = form_posts(f);
+	const struct plan_contest *again;
+	struct fault doubt;
 
 	if (f->needs_vote == FORM_UNSAID && unopposed != NULL)
 		findings_mistake(&f->found, f->contest_row[unopposed - f->plan.contest], NULL,
 		                 "\"%s\" is unopposed. On the sheet \"Election\", answer \"Unopposed "
 		                 "candidates need a vote\" with yes or no",
 		                 unopposed->title.in[0]);
-	if (f->one_post == FORM_NO ||
-	    form_visit_namesakes(&f->plan, posts, judge_namesakes, f) != ST_OK ||
-	    f->one_post != FORM_YES)
+	if (f->one_post == FORM_UNSAID &&
+	    (again = ballot_doubts_one_post(&f->plan, posts, &doubt)) != NULL)
+		findings_mistake(&f->found, f->contest_row[again - f->plan.contest], NULL,
+		                 "%s. On the sheet \"Election\", answer \"One post each\" with yes or no",
+		                 doubt.what);
+	if (f->one_post != FORM_YES ||
+	    form_visit_namesakes(&f->plan, posts, judge_namesakes, f) != ST_OK)
 		return;
 	for (uint16_t i = 0; i < f->plan.contests; i++)
 		if ((posts >> i & 1) == 0)
-			note_false_motion(f, &f->plan.contest[i], posts);
+			refuse_false_motion(f, &f->plan.contest[i], posts);
 }
 
 /* --- applying the rules ----------------------------------------------------------------------- */

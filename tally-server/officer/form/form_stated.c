@@ -50,12 +50,12 @@ static void refuse_at(struct form *f, const struct plan_contest *c, const struct
 	refuse_rule(f, c, at->row, at->cell, text);
 }
 
-void form_warn_of_remark(const struct form_reading *r, const char *remark)
+void form_note_remark(const struct form_reading *r, const char *remark)
 {
 	const struct form_place at = place_of(r, remark);
 
-	form_warn(r->f, WORDS("%s, %s: \"%s\" was taken for a remark, and changes nothing"), at.sheet,
-	          at.cell, remark);
+	findings_note(&r->f->found, "%s, %s: \"%s\" was taken for a remark, and changes nothing",
+	              at.sheet, at.cell, remark);
 }
 
 /* --- the option --rule ------------------------------------------------------------------------ */
@@ -167,11 +167,11 @@ bool form_state(struct written_rule *out, struct form_reading *r, const struct p
 			refuse_at(r->f, c, &at, fault.what);
 			return false;
 		}
-		form_warn(r->f, WORDS("%s, %s: --rule replaces \"%s\""), at.sheet, at.cell, at.text);
+		findings_note(&r->f->found, "%s, %s: --rule replaces \"%s\"", at.sheet, at.cell, at.text);
 		read_first_word(out, text, allowed);
 	}
 	if (out->remark[0] != '\0')
-		form_warn_of_remark(r, out->remark);
+		form_note_remark(r, out->remark);
 	kept = *out;
 	kept.parts &= RULE_OF_QUESTION & (~given | 1U << RULE_PART_KIND);
 	add(r, c, kept, &at);

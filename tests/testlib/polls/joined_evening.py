@@ -91,7 +91,7 @@ class Evening(Town):
         self.invite(*(p for p in self.people if p is not self.organiser))
         self.open_polls()
 
-    def send_next(self, choice="other"):
+    def send_next(self, choice="other", **answers):
         """The organiser types `next`, and chooses `run-off`, `repeat` or `other`."""
         anna = self.organiser
         anna.answers.update({
@@ -100,7 +100,7 @@ class Evening(Town):
             "What do you vote on?": "Treasurer", "What else do you vote on?": "",
             "a post, a motion or a poll?": "", "How many seats": "", "Which majority": "",
             "First name on the ballot": MAYORS[0], "Next name": [MAYORS[1], ""],
-            "If it is right, press Enter": ""})
+            "If it is right, press Enter": "", **answers})
         anna.answers["type repeat"] = choice
         anna.type("next")
         anna.sees("has been sent to the trustees")

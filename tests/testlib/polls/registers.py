@@ -361,7 +361,8 @@ def check(folder: str, officer: str, manifest: str, count: int, seed: int) -> in
         path, out = shape.write(f"{folder}/shape-{number}"), f"{folder}/shape-{number}.voters"
 
         def run(*options: str) -> tuple[int, str, str]:
-            p = subprocess.run([officer, "check-voters", "-m", manifest, "-o", out, *options, path],
+            p = subprocess.run([officer, "check-voters", "-m", manifest, "-o", out, "--too-few",
+                                *options, path],
                                stdin=subprocess.DEVNULL, capture_output=True, text=True,
                                check=False)
             if "(windows-1252)" in p.stderr and "--encoding" not in options:

@@ -137,9 +137,6 @@ static void polls_that_close_at_midnight_are_open_all_day(void **state)
 	form_free(f);
 	read_form(DAY("2027-05-03") HOURS("8:00", "6:00"), "");
 	assert_error("B6", "close before they open");
-	read_form(DAY("2020-05-03") HOURS("8:00", "18:00"), "");
-	assert_string_equal(f->found.note[0], "the day of voting is in the past: 2020-05-03");
-	form_free(f);
 }
 
 static void a_name_on_the_ballot_is_what_the_cell_shows(void **state)

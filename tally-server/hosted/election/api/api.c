@@ -5,6 +5,7 @@
 #include "tally-server/hosted/election/api/api.h"
 
 #include "common/text/number.h"
+#include "tally-server/hosted/election/api/questions/start_doubts.h"
 
 #include <string.h>
 
@@ -106,17 +107,16 @@ void api_add_blocker(struct api *a, const char *code, const char *field, const c
 	api_add_problem(a, code, field, true, &fault);
 }
 
+enum status api_refuse_problem(struct api *a, const json_t *problem, struct fault *fault)
+{
+	(void)fault_set(fault, ST_FORMAT, "%s", json_text(problem, "what"));
+	fault_next(fault, "%s", start_doubts_advice(problem));
+	return api_blame(a, json_text(problem, "field"), ST_FORMAT);
+}
+
 enum status api_refuse_first_problem(struct api *a, struct fault *fault)
 {
-	const json_t *first = json_array_get(a->problems, 0);
-
-	(void)fault_set(fault, ST_FORMAT, "%s", json_text(first, "what"));
-	if (json_object_get(first, "as_written") != NULL)
-		fault_next(fault, "%s If it is meant as written, add it to the list \"as_written\".",
-		           json_text(first, "next"));
-	else
-		fault_next(fault, "%s", json_text(first, "next"));
-	return api_blame(a, json_text(first, "field"), ST_FORMAT);
+	return api_refuse_problem(a, json_array_get(a->problems, 0), fault);
 }
 
 void api_merge_problems(struct api *a, json_t *problems)

@@ -62,7 +62,8 @@ json_t *api_add_problem(struct api *a, const char *code, const char *field, bool
 void api_add_blocker(struct api *a, const char *code, const char *field, const char *what);
 /* Adds each problem in the array to a->problems, blocking ones first, and releases the array. */
 void api_merge_problems(struct api *a, json_t *problems);
-/* Makes the first of a->problems the refusal of this request. */
+/* Make this problem, or the first of a->problems, the refusal of this request. */
+MUST_USE enum status api_refuse_problem(struct api *a, const json_t *problem, struct fault *fault);
 MUST_USE enum status api_refuse_first_problem(struct api *a, struct fault *fault);
 /* Returns ST_QUOTA, with an error message that states the operator's limit on the number of
  * members. */

@@ -284,6 +284,7 @@ static enum status check_meaning(struct api *a, size_t index, struct fault *faul
 	const enum status st = setup_new_ballot(a->o, fault);
 
 	if (st == ST_OK) {
+		fill_weights(&a->o->form->plan, a);
 		fill_contest(a, json_array_get(candidates_questions(a), index));
 		meaning_check(a, index, a->o->form->plan.contest);
 	}
@@ -319,27 +320,51 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	return ST_OK;
 }
 
-/* Refuses each rule that is set, but that ranked questions do not support. */
-static void check_ranking(struct api *a, size_t index, const json_t *q)
+/* Do a motion's `options` say more than yes, no and the blank vote?  Nominees are kept for the
+ * case that it becomes a post again. */
+static bool has_own_options(const json_t *q)
 {
+	const json_t *option;
+	size_t i;
+
+	json_array_foreach(json_object_get(q, "options"), i, option)
+		if (!names_is_blank(json_text(option, "name")) &&
+		    names_answer(json_text(option, "name"))[0] == '\0')
+			return candidates_post(q) == 0;
+	return false;
+}
+
+/* Refuses each key that is set, but that a motion or a ranked question would ignore. */
+static void check_ignored(struct api *a, size_t index, const json_t *q)
+{
+	const bool is_motion = api_is(q, "kind", "motion"), is_ranked = rule_of(q) != NULL;
 	const struct {
-		bool is_set;
+		bool is_ignored;
 		const char *key;
 	} rules[] = {
-		{ !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
-		{ !api_is(q, "majority_text", ""), "majority_text" },
-		{ api_number(q, "min_votes") > 0, "min_votes" },
-		{ json_is_false(json_object_get(q, "allows_blank")), "allows_blank" },
-		{ json_is_true(json_object_get(q, "allows_equal")) &&
+		{ is_motion && has_own_options(q), "options" },
+		{ is_motion && api_number(q, "seats") > 1, "seats" },
+		{ is_motion && api_number(q, "choices") > 1, "choices" },
+		{ is_motion && !api_is(q, "method", "") && !api_is(q, "method", "most"), "method" },
+		{ is_ranked && !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
+		{ is_ranked && !api_is(q, "majority_text", ""), "majority_text" },
+		{ is_ranked && api_number(q, "min_votes") > 0, "min_votes" },
+		{ is_ranked && json_is_false(json_object_get(q, "allows_blank")), "allows_blank" },
+		{ is_ranked && json_is_true(json_object_get(q, "allows_equal")) &&
 		      rule_of(q)->encoding != ENCODING_PAIRS,
 		  "allows_equal" },
 	};
 	struct fault fault;
 
-	(void)fault_set(&fault, ST_FORMAT, "this rule cannot be used for a ranked question");
-	fault_next(&fault, "Remove it, or choose another counting method.");
+	if (is_motion) {
+		(void)fault_set(&fault, ST_FORMAT, "a motion has only the answers yes and no");
+		fault_next(&fault, "Remove this setting, or choose another kind of question.");
+	} else {
+		(void)fault_set(&fault, ST_FORMAT, "this rule cannot be used for a ranked question");
+		fault_next(&fault, "Remove it, or choose another counting method.");
+	}
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
-		if (rules[i].is_set)
+		if (rules[i].is_ignored)
 			api_add_problem(a, "ignored", FORMAT("/questions/%zu/%s", index, rules[i].key),
 			                true, &fault);
 }
@@ -448,21 +473,6 @@ static bool locate_refusal(struct filling *f, const struct fault *refusal)
 	return true;
 }
 
-/* A ranked question counts each ballot once, which the organiser of a weighted election does not
- * expect. */
-static void refuse_weighted_rankings(const struct filling *f)
-{
-	const struct plan *p = &f->a->o->form->plan;
-	struct fault fault;
-
-	(void)fault_set(&fault, ST_FORMAT, "a ranked question cannot have weighted votes");
-	fault_next(&fault, "Choose another counting method, or give every member one vote.");
-	for (uint16_t i = 0; p->has_weights && i < p->contests; i++)
-		if (p->contest[i].ranked != NULL && !p->contest[i].is_uncontested)
-			api_add_problem(f->a, "invalid", FORMAT("/questions/%u/method", f->question_of[i]),
-			                true, &fault);
-}
-
 /* This is allowed, but may be a typing mistake. */
 static void warn_of_vacancies(const struct filling *f)
 {
@@ -496,8 +506,7 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 		find_missing(&f, i, q);
 		if (check_meaning(a, i, fault) != ST_OK)
 			return ST_NO_MEMORY;
-		if (rule_of(q) != NULL)
-			check_ranking(a, i, q);
+		check_ignored(a, i, q);
 	}
 	for (i = 0; i < REFUSALS_MAX; i++) {
 		const enum status st = fill_plan(&f, fault);
@@ -505,7 +514,6 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 		if (st != ST_OK)
 			return st;
 		if (complete(a, is_test, dir_number(&a->o->dir.work, STATE_LISTED), &problem) == ST_OK) {
-			refuse_weighted_rankings(&f);
 			warn_of_vacancies(&f);
 			api_quorum_check(a);
 			b->is_whole = f.has_title && !f.has_bad_description && f.left_out == 0 &&

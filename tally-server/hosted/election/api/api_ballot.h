@@ -14,6 +14,8 @@ struct api_ballot {
 	struct manifest *manifest;   /* with placeholder keys; NULL if the definition is invalid */
 	bool is_whole;               /* false: faulty parts were omitted or replaced */
 	bool lacks_vote;             /* its only contest is a placeholder */
+	bool stands_twice;           /* somebody seems to stand for several posts, */
+	struct fault one_post;       /* which raises this doubt */
 	json_t *slate;               /* Plan.slate, or NULL */
 };
 

@@ -8,7 +8,6 @@
 #include "common/define/names.h"
 #include "common/define/roll.h"
 #include "common/text/clean.h"
-#include "common/text/fold.h"
 #include "common/text/text.h"
 #include "tally-server/hosted/election/api/api_disclosure.h"
 #include "tally-server/hosted/election/api/api_list.h"
@@ -22,6 +21,7 @@
 #include "tally-server/hosted/election/api/api_text.h"
 #include "tally-server/hosted/election/api/nominations/overview.h"
 #include "tally-server/hosted/election/api/questions/meaning.h"
+#include "tally-server/hosted/election/api/questions/start_doubts.h"
 #include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/conductor/embargo.h"
@@ -32,6 +32,7 @@
 #include "tally-server/hosted/election/online/setup/unprintable.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
 #include "tally-server/officer/form/ballot_doubts.h"
+#include "tally-server/officer/screening/list_doubts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -253,29 +254,43 @@ static unsigned int count_in_mailbox(const struct online *o, const char *mailbox
 	return count;
 }
 
-static void warn_of_ballot(struct api *a, const struct manifest *m)
+/* A run-off keeps the trustees, members and weights that were accepted for the first round. */
+static void doubt_people(struct api *a, const struct manifest *m)
 {
 	const uint64_t members = dir_number(&a->o->dir.work, STATE_LISTED);
+	const uint32_t late = a->o->late_members;
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	json_t *doubts = json_array();
 	struct fault fault;
 
 	for (unsigned int i = 0; online_has_people(a->o) && i < online_trustees(a->o); i++) {
-		bool is_candidate = false;
+		const char *field = FORMAT("/key/people/%u/address", i);
 
 		if (!answer_trustee(a->o, i, name, address))
 			continue;
-		for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
-			/* sure_len counts the options without placeholder candidates. */
-			for (uint16_t k = 0; k < c->sure_len; k++)
-				is_candidate = is_candidate || fold_is_same(c->options[k].name.in[0], name);
-		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key",
-		                name);
-		if (is_candidate)
-			api_add_problem(a, "candidate", FORMAT("/key/people/%u/name", i), false, &fault);
-		if (mail_trustee_is_alias(&fault, a->o, i, envelope_text(&a->request, "organiser")))
-			api_add_problem(a, "alias", FORMAT("/key/people/%u/address", i),
-			                count_in_mailbox(a->o, address) >= online_threshold(a->o), &fault);
+		if (ballot_doubts_is_candidate(m, name, &fault))
+			start_doubts_add(doubts, "candidate", name, FORMAT("/key/people/%u/name", i), &fault);
+		if (!mail_trustee_is_alias(&fault, a->o, i, envelope_text(&a->request, "organiser")))
+			continue;
+		if (count_in_mailbox(a->o, address) >= online_threshold(a->o))
+			api_add_problem(a, "alias", field, true, &fault);
+		else
+			start_doubts_add(doubts, "alias", address, field, &fault);
 	}
+	if (list_doubts_late_places(late, members_vacant(members), members, &fault))
+		start_doubts_add(doubts, "late-members", FORMAT("%u", late), "/late_members", &fault);
+	if (m->weights_reveal)
+		start_doubts_add_weights(doubts, &a->o->dir.home);
+	if (dir_has(&a->o->dir.home, API_RUN_OFF))
+		(void)json_array_clear(doubts);
+	api_merge_problems(a, doubts);
+}
+
+static void check_ballot(struct api *a, const struct manifest *m)
+{
+	const uint64_t members = dir_number(&a->o->dir.work, STATE_LISTED);
+	struct fault fault;
+
 	(void)fault_set(&fault, ST_FORMAT, "a result of only one or two ballots shows how those "
 	                "members voted");
 	fault_next(&fault, "Choose a higher minimum.");
@@ -324,6 +339,7 @@ static json_t *plan_of(struct api *a)
 	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
 	const uint64_t from = opens != 0 ? opens : clock_unix_min();
 	json_t *findings = json_read(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
+	json_t *doubts = json_array();
 	const uint32_t letters = members == 0 ? 0 : api_number(findings, "letters");
 	const uint64_t minutes = outbox_estimate(o, members - letters);
 	const char *minimum = o->answer[ANSWER_MINIMUM];
@@ -335,7 +351,8 @@ static json_t *plan_of(struct api *a)
 	(void)fault_set(&fault, ST_FORMAT, "voting would close before all members have their email");
 	fault_next(&fault, "Choose a later day or time.");
 	if (closes > from && minutes > closes - from)
-		api_add_problem(a, "too-short", "/closes", false, &fault);
+		start_doubts_add(doubts, "too-short", o->answer[ANSWER_CLOSES], "/closes", &fault);
+	api_merge_problems(a, doubts);
 	plan = json_pack("{so so so so so so si}", "rows_left_out",
 	                 api_integer(api_number(json_object_get(findings, "totals"), "excluded")),
 	                 "letters", api_integer(letters),
@@ -388,7 +405,8 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		api_integer(dir_number(&o->dir.work, STATE_LISTED)), "ballots", 0);
 
 	if (b->manifest != NULL) {
-		warn_of_ballot(a, b->manifest);
+		check_ballot(a, b->manifest);
+		doubt_people(a, b->manifest);
 		warn_of_approval(a, b->manifest);
 		api_paper_warn_of_blanks(a, b);
 		api_partners_check(a);
@@ -692,13 +710,15 @@ enum status api_draft_start(struct api *a, struct fault *fault)
 {
 	struct api_ballot b = { .manifest = NULL };
 	json_t *record = NULL;
+	const json_t *obstacle;
 	enum status st = candidates_save_draft(a, fault);
 	int lock;
 
 	if (st == ST_OK)
 		st = check(&b, &record, a, fault);
-	if (st == ST_OK && (!b.is_whole ||
-	                    json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks"))))
+	if (st == ST_OK && (obstacle = start_doubts_obstacle(a->problems, a->body)) != NULL)
+		st = api_refuse_problem(a, obstacle, fault);
+	else if (st == ST_OK && !b.is_whole)
 		st = api_refuse_first_problem(a, fault);
 	if (st == ST_OK && (st = home_lock(&a->o->dir, &lock, fault)) == ST_OK) {
 		if ((st = draw_order(&b, record, a, fault)) == ST_OK &&

@@ -188,6 +188,8 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ "/decision", JSON_STRING, .max = 64, .words = "|accept|waive|refuse|keep|" },
 	{ "/new_code", JSON_TRUE, .max = 0 },
 	{ "/started_before", JSON_TRUE, .max = 0 },
+	{ "/accept", JSON_ARRAY, .max = 32 },
+	{ "/accept/#", JSON_STRING, .max = 600 },
 	{ "/without_backup", JSON_TRUE, .max = 0 },
 	{ "/packs", JSON_TRUE, .max = 0 },
 	{ "/postal", JSON_STRING, .max = 254 },

@@ -7,6 +7,7 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/api/nominations/candidates.h"
 #include "tally-server/hosted/election/api/nominations/persons.h"
+#include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
@@ -165,6 +166,7 @@ void api_slate_apply(struct api_ballot *b, const struct api *a, const uint8_t *q
 	const json_t *rules = rules_of(a);
 	struct plan *p = &a->o->form->plan;
 	struct nominations n;
+	uint64_t posts = 0;
 
 	json_decref(b->slate);
 	b->slate = json_object();
@@ -174,6 +176,9 @@ void api_slate_apply(struct api_ballot *b, const struct api *a, const uint8_t *q
 	read_nominations(&n, a);
 	json_put(b->slate, "pairs", persons_find(a, &n, question_of));
 	nominations_close(&n);
+	for (uint16_t i = 0; i < p->contests; i++)
+		posts |= (uint64_t)(p->contest[i].kind == PLAN_POST) << i;
+	b->stands_twice = ballot_doubts_one_post(p, posts, &b->one_post) != NULL;
 	forget_persons(p, false);
 	json_put(b->slate, "twice", list_persons(p, question_of));
 	forget_persons(p, !json_is_true(json_object_get(rules, "one_post")));
@@ -217,28 +222,14 @@ static json_t *describe_uncontested(const struct manifest *m)
 	return all;
 }
 
-static void ask_about_persons(struct api *a, const json_t *slate)
-{
-	const json_t *twice = json_array_get(json_object_get(slate, "twice"), 0);
-	const json_t *one_post = json_object_get(rules_of(a), "one_post");
-	const json_t *pairs = json_object_get(slate, "pairs");
-	struct fault fault;
-
-	if (twice != NULL)
-		(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
-		                json_text(twice, "name"));
-	else
-		(void)fault_set(&fault, ST_FORMAT, "candidates for different posts have similar names");
-	fault_next(&fault, "Say whether one person may hold several.");
-	if (one_post == NULL && (twice != NULL || json_array_size(pairs) > 0))
-		api_add_problem(a, "missing", "/slate/one_post", true, &fault);
-	if (json_is_true(one_post))
-		persons_ask(a, pairs);
-}
-
 void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 {
-	ask_about_persons(a, b->slate);
+	const json_t *one_post = json_object_get(rules_of(a), "one_post");
+
+	if (one_post == NULL && b->stands_twice)
+		api_add_problem(a, "missing", "/slate/one_post", true, &b->one_post);
+	if (json_is_true(one_post))
+		persons_ask(a, json_object_get(b->slate, "pairs"));
 	if (json_array_size(json_object_get(b->slate, "unopposed")) > 0 &&
 	    api_is(rules_of(a), "unopposed", ""))
 		api_add_blocker(a, "missing", "/slate/unopposed",

@@ -7,6 +7,9 @@ import type { Problem } from "./types.ts";
 import { Inset } from "./ui.tsx";
 import { say } from "./words.ts";
 
+/** Must the problem be solved before the start dialog? That dialog asks about the others. */
+export const isObstacle = (p: Problem): boolean => p.blocks === true && p.accept === undefined;
+
 /** Returns the questions, and the order `start` with the answers so far. */
 export function useStartQuestions(
   problems: readonly Problem[],
@@ -15,8 +18,31 @@ export function useStartQuestions(
   const lacksBackup = useServer().backup === "waived";
   const [before, setBefore] = useState<"no" | "yes" | null>(null);
   const [isAccepted, setAccepted] = useState(false);
+  const [accepted, setAnswers] = useState<readonly string[]>([]);
   const questions = (
     <>
+      {problems.map(
+        ({ accept, what, next }, i) =>
+          accept !== undefined && (
+            <div
+              key={accept}
+              class="stack"
+              tabIndex={-1}
+              data-refused={accepted.includes(accept) ? undefined : ""}>
+              <Inset icon="warning">
+                {what} {next}
+              </Inset>
+              <Tick
+                at={`/accept/${i}`}
+                label={say("I accept this risk")}
+                isOn={accepted.includes(accept)}
+                set={(isOn) =>
+                  setAnswers(isOn ? [...accepted, accept] : accepted.filter((a) => a !== accept))
+                }
+              />
+            </div>
+          ),
+      )}
       {gap && (
         <div class="stack" tabIndex={-1} data-refused={before ? undefined : ""}>
           <Inset icon="warning">
@@ -51,6 +77,7 @@ export function useStartQuestions(
   );
   const answers = {
     ...(gap && before && { started_before: before === "yes" }),
+    ...(accepted.length > 0 && { accept: accepted }),
     ...(isAccepted && { without_backup: true }),
   };
   return [questions, { order: "start", ...answers }];

@@ -241,9 +241,10 @@ json_t *persons_find(const struct api *a, const struct nominations *n, const uin
 	(void)!form_visit_namesakes(p, posts, compare_similar, &m);
 	join_answered(&m);
 	for (const struct candidacy *c = m.all; c < m.end; c++)
-		p->contest[c->contest].option[c - m.first[c->contest]].person = (uint32_t)(c->person -
-		                                                                           m.all) +
-		                                                                1;
+		if (c->person->member[0] != '\0' || c->person->contests != 1ULL << c->contest)
+			p->contest[c->contest].option[c - m.first[c->contest]].person = (uint32_t)(c->person -
+			                                                                           m.all) +
+			                                                                1;
 	json_decref(m.answers);
 	return m.pairs;
 }

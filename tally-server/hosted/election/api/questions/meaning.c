@@ -87,7 +87,7 @@ void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 {
 	const json_t *q = json_array_get(candidates_questions(a), index);
 	const bool has_majority = !has_text(q) || c->ranked != NULL || check_majority(a, index, q, c);
-	struct ballot_doubt d = { .passed = 0 };
+	struct ballot_doubt d = { .has_weights = a->o->form->plan.has_weights };
 	json_t *text;
 	size_t i;
 
@@ -100,9 +100,8 @@ void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 	if (dir_has(&a->o->dir.home, API_RUN_OFF)) /* it repeats the title with other rules */
 		c->as_written = c->title.in[0];
 	while (ballot_doubts_next(&d, c)) {
-		const char *field = d.kind == BALLOT_DOUBT_TITLE ?
-		                        FORMAT("/questions/%zu/text", index) :
-		                        FORMAT("/questions/%zu/options/%u", index, d.option);
+		const char *field = d.is_about_title ? FORMAT("/questions/%zu/text", index) :
+		                                       FORMAT("/questions/%zu/options/%u", index, d.option);
 
 		if (d.kind != BALLOT_DOUBT_TITLE || has_majority)
 			json_put(api_add_problem(a, d.code, field, true, &d.fault), "as_written",

@@ -118,32 +118,6 @@ void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_ques
 
 /* --- building a question ---------------------------------------------------------------------- */
 
-/* Is the first word of `text`, after any item number, in the space-separated list `words`? */
-static bool begins_with(const char *text, const char *words)
-{
-	char folded[FOLD_BYTES], first[FOLD_BYTES + 2];
-	const char *word = folded;
-
-	fold_words(folded, strncmp(text, "¿", strlen("¿")) == 0 ? text + strlen("¿") : text);
-	word += strspn(word, "0123456789 ");
-	(void)snprintf(first, sizeof(first), " %.*s ", (int)strcspn(word, " "), word);
-	return strstr(words, first) != NULL;
-}
-
-bool meeting_asks_for_things(const char *text)
-{
-	return begins_with(text, " where when how wo wohin wann wie ou quand combien donde adonde "
-	                         "cuando cuanto ");
-}
-
-bool meeting_asks_for_names(const char *text)
-{
-	return strchr(text, '?') != NULL &&
-	       (meeting_asks_for_things(text) ||
-	        begins_with(text, " who whom which what wer wen was welche welcher welches qui quel "
-	                          "quelle quien quienes cual "));
-}
-
 const char *meeting_skip_bullet(const char *line)
 {
 	/* U+F0B7 and U+F0A7 are the bullets of Word's symbol fonts. */
@@ -248,11 +222,18 @@ void meeting_make_motion(struct meeting_question *q)
 	(void)snprintf(q->name[1], MEETING_NAME, "%s", talk_word("No"));
 }
 
-static void drop_name(struct meeting_question *q, unsigned int index)
+static uint32_t without_bit(uint32_t bits, unsigned int index)
+{
+	const uint32_t below = (1U << index) - 1;
+
+	return (bits & below) | (bits >> 1 & ~below);
+}
+
+void meeting_drop_name(struct meeting_question *q, unsigned int index)
 {
 	struct meeting_rules *r = &q->rules;
 	const size_t later = --q->names - index;
-	const uint32_t below = (1U << index) - 1;
+	const unsigned int groups = r->groups;
 
 	memmove(q->name[index], q->name[index + 1], later * sizeof(q->name[0]));
 	memmove(&r->cost[index], &r->cost[index + 1], later * sizeof(r->cost[0]));
@@ -260,9 +241,13 @@ static void drop_name(struct meeting_question *q, unsigned int index)
 	memset(&r->details[q->names + 1], 0, sizeof(r->details[0]));
 	q->name[q->names][0] = '\0';
 	r->cost[q->names] = 0;
-	for (unsigned int k = 0; k < r->groups; k++)
-		r->group[k].members = (r->group[k].members & below) | (r->group[k].members >> 1 & ~below);
+	r->groups = 0;
+	for (struct meeting_group *g = r->group; g < r->group + groups; g++)
+		if ((g->members = without_bit(g->members, index)) != 0)
+			r->group[r->groups++] = *g;
 	r->reopen -= r->reopen > index;
+	r->as_written = without_bit(r->as_written, index + 1);
+	r->may_win_again = without_bit(r->may_win_again, index);
 }
 
 /* Beside "For" and "Against", an abstention is in no doubt: it is the blank vote. */
@@ -281,7 +266,7 @@ static void drop_abstention(struct meeting_question *q)
 		return;
 	chair_say(TALK_PLAIN, "The blank vote takes the place of \"%s\", which cannot win.",
 	          q->name[other - 1]);
-	drop_name(q, other - 1);
+	meeting_drop_name(q, other - 1);
 }
 
 static bool is_abstention(const char *name)
@@ -356,8 +341,7 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		chair_say(TALK_LIST, "2 %s:", q->has_things ? talk_word("Options (not people)") :
 		          talk_word("Names"));
 	for (unsigned int i = 0; !q->is_motion && i < q->names; i++)
-		chair_say(TALK_LIST, "    %s%s", q->name[i], meeting_is_trustee(h, q->name[i]) ?
-		          talk_word(" (is also a trustee!)") : "");
+		chair_say(TALK_LIST, "    %s", q->name[i]);
 	if (!q->is_motion)
 		chair_say(TALK_LIST, "3 %s: %u", meeting_counts_choices(q) ?
 		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
@@ -386,22 +370,17 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 {
 	struct fault doubt = { 0 };
 
-	if (meeting_check_doubts(q, &doubt) != ST_OK)
+	if (meeting_check_doubts(h, q, &doubt) != ST_OK)
 		chair_say(TALK_WAIT, "%s %s", doubt.what, doubt.next);
 	meeting_check_font(meeting_title(q).text);
-	for (unsigned int i = 0; i < q->names; i++) {
+	for (unsigned int i = 0; i < q->names; i++)
 		meeting_check_font(q->name[i]);
-		if (meeting_is_trustee(h, meeting_person(q, i)))
-			chair_say(TALK_WAIT, "%s is both a candidate and a trustee.", meeting_person(q, i));
-	}
 	if (q->rules.no_further_places)
 		chair_say(TALK_WAIT, "With \"No further places\", %u percent of the voters can keep every "
 		          "seat vacant.", 100 / (q->seats + 1) + 1);
 	if (q->seats + (q->rules.reopen > 0) > q->names)
 		chair_say(TALK_WAIT, "\"%s\" has more seats than candidates, so not all can be filled.",
 		          q->text);
-	if (q->is_motion && q->candidate[0] == '\0' && meeting_asks_for_names(q->text))
-		chair_say(TALK_WAIT, "\"%s\" has no names, so members can only vote yes or no.", q->text);
 }
 
 /* --- the agenda ------------------------------------------------------------------------------- */

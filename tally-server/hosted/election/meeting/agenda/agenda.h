@@ -21,16 +21,13 @@ struct meeting_title {
 struct meeting_title meeting_title(const struct meeting_question *q);
 /* The question's text, shortened and without the prefix of a run-off or a repeated vote. */
 void meeting_subject(char out[static MEETING_SUBJECT], const struct meeting_question *q);
-/* Guesses from its first word whether a question asks where, when or how much, so that its options
- * are not people. The chair is shown the guess. */
-bool meeting_asks_for_things(const char *text);
-/* Is it a question that yes or no cannot answer, such as "Who shall chair?" */
-bool meeting_asks_for_names(const char *text);
 /* Returns the text after a leading bullet, or the whole line if it has none. */
 const char *meeting_skip_bullet(const char *line);
 /* Validates an option's name and adds it to q. */
 MUST_USE enum status meeting_add_name(struct meeting_question *q, const char *name,
                                       struct fault *fault);
+/* Removes an option, and a category that has no other. */
+void meeting_drop_name(struct meeting_question *q, unsigned int index);
 /* Marks the option with this name as re-opening nominations, and adds it if q lacks it. */
 MUST_USE enum status meeting_set_reopen(struct meeting_question *q, const char *name,
                                         struct fault *fault);
@@ -55,8 +52,8 @@ bool meeting_counts_choices(const struct meeting_question *q);
 /* Does a rule of rules.h affect who wins? Never for a motion. */
 bool meeting_has_further_rules(const struct meeting_question *q);
 void meeting_show_question(const struct meeting *h, const struct meeting_question *q);
-/* Warns the chair about unprintable characters, candidates who are also trustees, and a question
- * that asks for names but has none. Call it after a long listing, so that the warnings are seen. */
+/* Tells the chair of an open doubt, of unprintable characters, and of seats that may stay vacant.
+ * Call it after a long listing, so that this is seen. */
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q);
 /* Returns the question with this typed number, or NULL if there is none. */
 struct meeting_question *meeting_find_question(struct meeting *h, const char *number);

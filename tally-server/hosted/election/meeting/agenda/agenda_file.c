@@ -24,6 +24,7 @@
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
+#include "tally-server/officer/form/answer_names.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -361,7 +362,8 @@ static enum status begin_question(struct parser *p, const struct line *l, unsign
 		                  .q = &h->question[h->questions++],
 		                  .heading = *l,
 		                  .heading_number = number };
-	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
+	*p->q = (struct meeting_question){ .seats = 1,
+		                               .has_things = answer_title_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
 	return ST_OK;
 }
@@ -377,14 +379,15 @@ static enum role find_role(const struct parser *p, const struct line *l)
 		return QUESTION;
 	if (m->number == 0)
 		return !l->follows_gap && (l->indent > p->heading.indent ||
-		                           (p->q->names == 0 && meeting_asks_for_names(p->q->text))) ?
-		       UNCLEAR : QUESTION;
+		                           (p->q->names == 0 && answer_title_asks_for_names(p->q->text))) ?
+		           UNCLEAR :
+		           QUESTION;
 	if (m->number != p->q->names + 1 || (p->q->names > 0 && m->style != p->name_style))
 		return l->follows_gap || (heading->number > 0 && m->style == heading->style) ? QUESTION :
 		       UNCLEAR;
 	if (m->number == heading->number + 1 && heading->number > 0 && m->style == heading->style)
 		return l->follows_gap ? QUESTION : UNCLEAR;
-	if (p->q->names > 0 || l->indent > p->heading.indent || meeting_asks_for_names(p->q->text))
+	if (p->q->names > 0 || l->indent > p->heading.indent || answer_title_asks_for_names(p->q->text))
 		return NAME;
 	return heading->number > 0 && !l->follows_gap ? NAME : UNCLEAR;
 }

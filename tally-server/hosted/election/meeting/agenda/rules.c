@@ -47,6 +47,8 @@ void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 		(void)fprintf(f, "reopen %u\n", r->reopen);
 	if (r->as_written != 0)
 		(void)fprintf(f, "as-written %u\n", r->as_written);
+	if (r->may_win_again != 0)
+		(void)fprintf(f, "may-win-again %u\n", r->may_win_again);
 	if (r->no_further_places)
 		(void)fputs("no-further-places 1\n", f);
 	for (unsigned int i = 0; i < r->groups; i++)
@@ -96,6 +98,8 @@ bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *t
 		return meeting_read_numbers(&r->reopen, &details, 1, &text) && *text == '\0';
 	if (strcmp(word, "as-written") == 0)
 		return meeting_read_numbers(&r->as_written, &texts, 1, &text) && *text == '\0';
+	if (strcmp(word, "may-win-again") == 0)
+		return meeting_read_numbers(&r->may_win_again, group, 1, &text) && *text == '\0';
 	if (strcmp(word, "no-further-places") == 0)
 		return meeting_read_numbers(&r->no_further_places, &flag, 1, &text) && *text == '\0';
 	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&

@@ -3,7 +3,6 @@
  */
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
 
-#include "common/text/fold.h"
 
 #include <string.h>
 
@@ -22,14 +21,6 @@ const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h)
 	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
 
 	return format_into(out, "%.*s", (int)strcspn(from, ":"), from);
-}
-
-bool meeting_is_trustee(const struct meeting *h, const char *name)
-{
-	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
-		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
-			return true;
-	return false;
 }
 
 const char *meeting_item_number(char out[static FORMAT_BYTES], const struct meeting *h,

@@ -99,6 +99,7 @@ struct meeting_rules {
 	uint32_t min_votes;
 	uint32_t reopen;                             /* the name that re-opens nominations, from 1 */
 	uint32_t as_written;                         /* confirmed: bit 0 the text, then each name */
+	uint32_t may_win_again;                      /* bit i: name i, although it holds another post */
 	uint32_t no_further_places;                  /* 0 or 1 */
 	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];   /* see struct outcome_budget */
 	char unit[MEETING_NAME];                     /* of the budget, such as a currency */
@@ -294,7 +295,5 @@ const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h)
 /* The number that members see. An amendment is numbered after its motion, as 2.1. */
 const char *meeting_item_number(char out[static FORMAT_BYTES], const struct meeting *h,
                                 const struct meeting_question *q);
-/* Is this the name of a trustee, ignoring case and accents? */
-bool meeting_is_trustee(const struct meeting *h, const char *name);
 
 #endif

@@ -49,7 +49,7 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 		if (q->is_selected && q->state == MEETING_READY &&
 		    (meeting_check_office(h, q, fault) != ST_OK ||
 		     meeting_check_wording_final(h, q, fault) != ST_OK ||
-		     meeting_check_doubts(q, fault) != ST_OK))
+		     meeting_check_doubts(h, q, fault) != ST_OK))
 			return ST_AGAIN;
 		if (q->is_selected && q->state != MEETING_READY &&
 		    !(is_by_hand && meeting_may_correct(h, q)))

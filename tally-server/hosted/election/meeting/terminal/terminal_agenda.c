@@ -7,7 +7,6 @@
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/prompt/answer.h"
-#include "common/text/fold.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
@@ -22,6 +21,7 @@
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_rules.h"
+#include "tally-server/officer/form/answer_names.h"
 
 #include <string.h>
 
@@ -203,6 +203,18 @@ static enum status ask_count_by(const struct meeting *h, struct meeting_question
 	return st;
 }
 
+/* With shares, a new question has no usual way of counting. */
+static enum status ask_first_count(const struct meeting *h, struct meeting_question *q)
+{
+	enum status st = ST_OK;
+	unsigned int by = meeting_has_shares(h) ? MEETING_COUNTS : MEETING_HEADS;
+
+	while (st == ST_OK && by == MEETING_COUNTS)
+		st = choose(&by, MEETING_COUNT_WORDS, MEETING_COUNTS, WORDS("How are the votes counted?"));
+	q->count_by = st == ST_OK ? (enum meeting_count_by)by : MEETING_HEADS;
+	return st;
+}
+
 /* Resets the settings that a change has made meaningless. */
 static void reset_unused(struct meeting_question *q)
 {
@@ -276,9 +288,10 @@ static enum status ask_doubt(struct meeting_question *q, const struct ballot_dou
 	talk_say(TALK_LIST, "%u  %s", 1U, talk_word("Keep it as written"));
 	if (may_reopen)
 		talk_say(TALK_LIST, "2  The seat stays vacant: candidates must finish ahead of it");
+	talk_say(TALK_PLAIN, "To correct the question instead, press Enter.");
 	st = talk_choose(&chosen, 1 + may_reopen,
 	                 FORMAT(talk_word("What should be done about \"%s\"? Type its number"),
-	                        d->kind == BALLOT_DOUBT_TITLE ? talk_word("Question") : d->text));
+	                        d->is_about_title ? talk_word("Question") : d->text));
 	if (st == ST_OK && chosen == 1)
 		(void)meeting_confirm_text(q, d->text);
 	else if (st == ST_OK && chosen == 2)
@@ -290,7 +303,7 @@ static enum status ask_doubt(struct meeting_question *q, const struct ballot_dou
 static enum status confirm(const struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
 	static struct meeting_question before;
-	struct ballot_doubt doubt;
+	struct ballot_doubt doubt = { .passed = 0 };
 	unsigned int line = 0;
 	bool is_consistent, is_in_doubt;
 	enum status st;
@@ -310,7 +323,8 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 			talk_say(TALK_WAIT, "Change a line, or remove the rules in line 8.");
 		before = *q;
 		doubt.passed = 0;
-		is_in_doubt = meeting_next_doubt(&doubt, q);
+		/* Earlier winners are asked about just before the vote. */
+		is_in_doubt = meeting_next_doubt(&doubt, h, q) && doubt.kind != BALLOT_DOUBT_ELECTED;
 		st = ask_change(&line, is_consistent && !is_in_doubt ? votes_now : NULL);
 		if (st == ST_OK && (line > 0 || is_in_doubt) &&
 		    (st = line > 0 ? ask_line(h, q, line) : ask_doubt(q, &doubt)) != ST_OK &&
@@ -337,7 +351,7 @@ static bool is_agenda_file(const struct meeting *h, const char *typed)
 /* Each step can go back to the one before it.  ST_AGAIN: no question was typed. */
 static enum status ask_question(struct meeting *h, struct meeting_question *q, bool *votes_now)
 {
-	enum { TEXT, NAMES, SEATS, CONFIRM, DONE } step = TEXT;
+	enum { TEXT, NAMES, SEATS, COUNT, CONFIRM, DONE } step = TEXT;
 	enum status st = ST_OK;
 
 	while (st == ST_OK && step != DONE) {
@@ -346,16 +360,19 @@ static enum status ask_question(struct meeting *h, struct meeting_question *q, b
 			                      WORDS("Type the question, or drag an agenda file into this "
 			                            "window"));
 		else
-			st = step == NAMES ? ask_names(q) : step == SEATS ? ask_seats(q) :
-			     confirm(h, q, votes_now);
+			st = step == NAMES ? ask_names(q) :
+			     step == SEATS ? ask_seats(q) :
+			     step == COUNT ? ask_first_count(h, q) :
+			                     confirm(h, q, votes_now);
 		if (st == ST_OK && step == TEXT && (q->text[0] == '\0' || is_agenda_file(h, q->text)))
 			return ST_AGAIN;
 		if (st == ST_OK && step == TEXT)
-			q->has_things = meeting_asks_for_things(q->text);
+			q->has_things = answer_title_asks_for_things(q->text);
 		if (st == ST_OK) {
 			step++;
 		} else if (step != TEXT && meeting_went_back() != BACK_NOT) {
-			step = step == CONFIRM && q->is_motion ? TEXT : step - 1;
+			step -= step == CONFIRM && !meeting_has_shares(h);
+			step = step == COUNT && q->is_motion ? TEXT : step - 1;
 			st = ST_OK;
 		}
 	}
@@ -449,66 +466,50 @@ enum status meeting_ask_change(struct meeting *h, enum meeting_command command, 
 	       talk_interrupted(fault);
 }
 
-/* --- candidates who have won another office -------------------------------------------------- */
+/* --- doubts just before a vote ---------------------------------------------------------------- */
 
-static const struct meeting_question *find_won(const struct meeting *h,
-                                               const struct meeting_question *q, const char *name)
+/* Leaves the doubt open if the candidate must not stand, but cannot be left out. */
+static enum status ask_winner(struct meeting_question *q, const struct ballot_doubt *d,
+                              unsigned int number)
 {
-	for (const struct meeting_question *won = h->question; won < h->question + h->questions; won++)
-		for (unsigned int i = 0; meeting_elects(won) && i < won->names; i++)
-			if ((meeting_seat_holders(won) >> i & 1) != 0 &&
-			    meeting_office(h, won) != meeting_office(h, q) &&
-			    fold_is_same(meeting_person(won, i), name))
-				return won;
-	return NULL;
+	const bool can_leave = !q->is_motion &&
+	                       q->names >= (q->seats > 1 || q->rules.reopen > 0 ? 3 : 2);
+	bool is_yes;
+	const enum status st = meeting_confirm(
+		&is_yes, can_leave ? FORMAT(talk_word("Leave %s out of question %u?"), d->text, number) :
+							 FORMAT(talk_word("May %s hold both posts?"), d->text));
+
+	if (st == ST_OK && is_yes != can_leave)
+		meeting_allow_winner(q, d->text);
+	else if (st == ST_OK && can_leave)
+		meeting_drop_name(q, d->option);
+	if (q->names == 1) { /* members then vote yes or no, to which no category applies */
+		q->rules.groups = 0;
+		meeting_detect_motion(q);
+	}
+	return st;
 }
 
-/* A category that loses its last member is removed too. */
-static void remove_name(struct meeting_question *q, unsigned int name)
+enum status meeting_ask_doubts(struct meeting *h, struct meeting_question *q, struct fault *fault)
 {
-	struct meeting_rules *r = &q->rules;
-	const uint32_t before = (1U << name) - 1;
-	const unsigned int after = --q->names - name, groups = r->groups;
+	static struct meeting_question changed, before;
+	struct ballot_doubt d = { .passed = 0 };
+	bool is_changed = false;
 
-	memmove(q->name + name, q->name + name + 1, after * sizeof(q->name[0]));
-	memmove(r->details + name + 1, r->details + name + 2, after * sizeof(r->details[0]));
-	r->details[q->names + 1] = (struct meeting_details){ .link = "" };
-	r->reopen -= r->reopen > name;
-	r->groups = 0;
-	for (struct meeting_group *g = r->group; g < r->group + groups; g++)
-		if ((g->members = (g->members & before) | (g->members >> 1 & ~before)) != 0)
-			r->group[r->groups++] = *g;
-}
-
-enum status meeting_ask_leave_out(struct meeting *h, struct meeting_question *q,
-                                  struct fault *fault)
-{
-	static struct meeting_question changed;
-	bool leaves;
-
-	if (q->state != MEETING_READY || !meeting_elects(q))
-		return ST_OK;
-	changed = *q;
-	for (unsigned int i = 0; i < q->names; i++) {
-		const struct meeting_question *won = find_won(h, q, meeting_person(q, i));
-
-		if (won == NULL)
-			continue;
-		talk_say(TALK_WAIT, "%s has already been elected in “%s”.", meeting_person(q, i),
-		         meeting_title(won).text);
-		if (q->is_motion || changed.names < (q->seats > 1 || q->rules.reopen > 0 ? 3 : 2))
-			continue;
-		if (meeting_confirm(&leaves, FORMAT(talk_word("Leave %s out of question %u?"), q->name[i],
-		                                    meeting_question_number(h, q))) != ST_OK)
+	for (changed = *q; q->state == MEETING_READY && meeting_next_doubt(&d, h, &changed);
+	     d.passed = 0) {
+		before = changed;
+		talk_say(TALK_WAIT, "This question is in doubt: %s.", d.fault.what);
+		if ((d.kind == BALLOT_DOUBT_ELECTED ?
+		         ask_winner(&changed, &d, meeting_question_number(h, q)) :
+		         ask_doubt(&changed, &d)) != ST_OK)
 			return talk_interrupted(fault);
-		if (leaves)
-			remove_name(&changed, i - (q->names - changed.names));
+		if (changed.names == before.names && changed.is_motion == before.is_motion &&
+		    changed.rules.as_written == before.rules.as_written &&
+		    changed.rules.may_win_again == before.rules.may_win_again &&
+		    changed.rules.reopen == before.rules.reopen)
+			break; /* it stays open, and meeting_select says so */
+		is_changed = true;
 	}
-	if (changed.names == q->names)
-		return ST_OK;
-	if (changed.names == 1) {   /* members then vote yes or no, to which no category applies */
-		changed.rules.groups = 0;
-		meeting_detect_motion(&changed);
-	}
-	return meeting_change_question(h, q, &changed, fault);
+	return is_changed ? meeting_change_question(h, q, &changed, fault) : ST_OK;
 }

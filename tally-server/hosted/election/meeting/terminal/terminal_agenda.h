@@ -18,8 +18,9 @@ MUST_USE enum status meeting_ask_amendment(struct meeting *h, const char *typed,
 /* The commands `change` and `drop`, with the question's number as it was typed. */
 MUST_USE enum status meeting_ask_change(struct meeting *h, enum meeting_command command,
                                         const char *number, struct fault *fault);
-/* Offers to leave out of the waiting question q each candidate who holds another office. */
-MUST_USE enum status meeting_ask_leave_out(struct meeting *h, struct meeting_question *q,
-                                           struct fault *fault);
+/* Asks about the doubts that have arisen since the waiting question q was entered, such as a
+ * candidate who has won another post. */
+MUST_USE enum status meeting_ask_doubts(struct meeting *h, struct meeting_question *q,
+                                        struct fault *fault);
 
 #endif

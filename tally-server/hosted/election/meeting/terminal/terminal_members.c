@@ -20,6 +20,7 @@
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"
+#include "tally-server/officer/screening/list_doubts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +45,9 @@ enum status meeting_ask_shares(const struct meeting *h, const char *name, uint32
 
 static enum status ask_shares(struct meeting *h)
 {
-	bool is_one = false;
+	uint32_t weights[MEETING_MEMBERS];
+	bool is_one = false, uses_shares = true;
+	struct fault doubt;
 	enum status st;
 
 	if (!meeting_has_shares(h))
@@ -56,7 +59,13 @@ static enum status ask_shares(struct meeting *h)
 	st = answer_word(&is_one, "To use the shares, press Enter. If everybody has one vote, type "
 	                          "[one]");
 	meeting_yes_means(NULL, NULL);
-	if (is_one)
+	for (unsigned int i = 0; i < h->members; i++)
+		weights[i] = h->member[i].weight;
+	if (st == ST_OK && !is_one && list_doubts_weights(weights, h->members, &doubt)) {
+		talk_fault(&doubt);
+		st = meeting_confirm(&uses_shares, talk_word("Use these shares anyway?"));
+	}
+	if (is_one || !uses_shares)
 		meeting_ignore_shares(h);
 	return st;
 }

@@ -225,6 +225,16 @@ static void select_all(struct meeting_selection *s, const struct meeting *h)
 		s->question[i] = h->question[i].state == MEETING_READY;
 }
 
+static enum status select_questions(struct meeting *h, const struct meeting_selection *s,
+                                    bool is_by_hand, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	for (unsigned int i = 0; st == ST_OK && i < h->questions; i++)
+		st = s->question[i] ? meeting_ask_doubts(h, &h->question[i], fault) : ST_OK;
+	return st == ST_OK ? meeting_select(h, s, is_by_hand, fault) : st;
+}
+
 /* Adds "4 5 without 7" or "all" to a selection.  False: the chair has been told what is wrong. */
 static bool read_selection(struct meeting_selection *s, struct meeting *h, const char *typed)
 {
@@ -358,9 +368,7 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 		return ST_AGAIN;
 	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
 		return talk_interrupted(fault);
-	st = meeting_select(h, &s, false, fault);
-	for (unsigned int i = 0; st == ST_OK && i < h->questions; i++)
-		st = s.question[i] ? meeting_ask_leave_out(h, &h->question[i], fault) : ST_OK;
+	st = select_questions(h, &s, false, fault);
 	if (st == ST_OK)
 		st = meeting_unlock_all(h, fault);
 	if (st == ST_OK && !h->is_rehearsal && meeting_needs_attendance(h))
@@ -450,15 +458,15 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	unsigned int index = 0;
 	enum status st;
 
-	if (!read_selection(&s, h, on) || meeting_select(h, &s, true, fault) != ST_OK)
+	if (!read_selection(&s, h, on))
 		return ST_AGAIN;
+	if ((st = select_questions(h, &s, true, fault)) != ST_OK)
+		return st;
 	if (count_selected(&index, &s) != 1) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
 		return ST_AGAIN;
 	}
 	if ((st = meeting_check_hands_allowed(q = &h->question[index], fault)) != ST_OK)
-		return st;
-	if ((st = meeting_ask_leave_out(h, q, fault)) != ST_OK)
 		return st;
 	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);

@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/hosted/election/api/api_list.h"
+#include "tally-server/hosted/election/api/questions/start_doubts.h"
 #include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
@@ -123,7 +124,7 @@ static void review_agenda(struct web_draft *d, struct meeting *h)
 		if ((q->count_by != MEETING_HEADS || q->quorum_rule.is_shares) &&
 		    meeting_check_question(h, q, &fault) != ST_OK)
 			add_problem(d, "invalid", "/agenda", fault.what);
-		doubts = web_item_doubts(q);
+		doubts = web_item_doubts(h, q);
 		(void)json_array_extend(d->problems, doubts);
 		json_decref(doubts);
 	}
@@ -169,6 +170,8 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	review_agenda(d, h);
 	if (api_is(settings, "holder", ""))
 		add_problem(d, "missing", "/holder", talk_word("Choose who holds the key."));
+	if (meeting_has_shares(h))
+		start_doubts_add_weights(d->problems, &h->dir.home);
 	ask_about_gap(d, h);
 	return ST_OK;
 }
@@ -225,13 +228,14 @@ static bool ignores_shares(const struct meeting *h)
 
 void web_draft_order(struct web_draft *d, struct envelope *response, json_t *order)
 {
-	const json_t *problem = json_array_get(d->problems, 0);
+	const json_t *problem = start_doubts_obstacle(d->problems, order);
 	const bool is_confirmed = json_is_true(json_object_get(order, "confirmed"));
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
 	if (api_is(order, "order", "start")) { /* the supervisor has taken the last two answers */
 		(void)json_object_del(order, "confirmed");
+		(void)json_object_del(order, "accept");
 		(void)json_object_del(order, "started_before");
 		(void)json_object_del(order, "without_backup");
 	}
@@ -240,11 +244,11 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 			forget_history(d->chair.h);
 			st = meeting_save(d->chair.h, &fault);
 		}
-	} else if (json_is_true(json_object_get(problem, "blocks"))) {
-		(void)envelope_refuse(response, 422, json_text(problem, "code"),
-		                      json_text(problem, "what"),
-		                      json_string_value(json_object_get(problem, "next")),
-		                      json_text(problem, "field"));
+	} else if (problem != NULL) {
+		const char *advice = start_doubts_advice(problem);
+
+		(void)envelope_refuse(response, 422, json_text(problem, "code"), json_text(problem, "what"),
+		                      advice[0] != '\0' ? advice : NULL, json_text(problem, "field"));
 	} else if (ignores_shares(d->chair.h) && !is_confirmed) {
 		(void)envelope_refuse(response, 409, "confirm",
 		                      talk_word("The members have different shares. Check how these "

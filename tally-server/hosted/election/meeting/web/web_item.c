@@ -20,6 +20,7 @@
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/logic/roll.h"
+#include "tally-server/officer/form/answer_names.h"
 
 #include <string.h>
 
@@ -103,6 +104,7 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 {
 	const char *method = NULL, *reopen = "";
 	const json_t *confirmed = json_object_get(item, "as_written");
+	const json_t *winners = json_object_get(item, "may_win_again");
 	json_t *caps = NULL;
 	int ends_count = 0;
 	enum status st;
@@ -112,7 +114,7 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 	    (caps != NULL && !json_is_array(caps)) ||
 	    (method != NULL && (q->ranked = meeting_find_method(method)) == NULL))
 		return ST_FORMAT;
-	q->rules.groups = q->rules.reopen = q->rules.as_written = 0;
+	q->rules.groups = q->rules.reopen = q->rules.as_written = q->rules.may_win_again = 0;
 	q->rules.no_further_places = ends_count != 0;
 	if ((st = read_names(q, json_object_get(item, "names"), fault)) == ST_OK && reopen[0] != '\0')
 		st = meeting_set_reopen(q, reopen, fault);
@@ -123,6 +125,9 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 	for (size_t i = 0; i < json_array_size(confirmed); i++)
 		if (json_is_string(json_array_get(confirmed, i))) /* it may be of an earlier wording */
 			(void)meeting_confirm_text(q, json_string_value(json_array_get(confirmed, i)));
+	for (size_t i = 0; i < json_array_size(winners); i++)
+		if (json_is_string(json_array_get(winners, i)))
+			meeting_allow_winner(q, json_string_value(json_array_get(winners, i)));
 	return st;
 }
 
@@ -180,7 +185,7 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	q->count_by = (enum meeting_count_by)find_word(COUNTS, by);
 	q->draws_lots = find_word(TIES, tie) == 1;
 	q->ranked = plan_default_rule(is_ranked != 0, false);
-	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
+	q->has_things = has_things < 0 ? answer_title_asks_for_things(text) : has_things != 0;
 	if ((st = read_options(q, item, fault)) != ST_OK || q->needed != NEEDED_OTHER)
 		return st;
 	if (meeting_parse_majority(q, majority, fault) != ST_OK)
@@ -193,30 +198,30 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-json_t *web_item_doubts(const struct meeting_question *q)
+json_t *web_item_doubts(const struct meeting *h, const struct meeting_question *q)
 {
 	struct ballot_doubt d = { .passed = 0 };
 	json_t *all = json_array();
 
-	while (meeting_next_doubt(&d, q)) {
+	while (meeting_next_doubt(&d, h, q)) {
+		const char *key = d.kind == BALLOT_DOUBT_ELECTED ? "may_win_again" : "as_written";
 		json_t *problem = api_explain(&d.fault);
 
 		(void)json_object_update_new(problem, json_pack("{ss ss sb ss}", "code", d.code, "field",
-		                                                "/agenda", "blocks", 1, "as_written",
-		                                                d.text));
+		                                                "/agenda", "blocks", 1, key, d.text));
 		json_append(all, problem);
 	}
 	return all;
 }
 
-/* NULL if there are none. */
-static json_t *describe_confirmed(const struct meeting_question *q)
+/* Bit 0 stands for the text, and the others for the names.  NULL if none is set. */
+static json_t *describe_texts(const struct meeting_question *q, uint32_t bits)
 {
-	json_t *texts = q->rules.as_written == 0 ? NULL : json_array();
+	json_t *texts = bits == 0 ? NULL : json_array();
 
 	for (unsigned int i = 0; i <= q->names; i++)
-		if ((q->rules.as_written >> i & 1) != 0)
-			json_append(texts, json_string(i == 0 ? q->text : q->name[i - 1]));
+		if ((bits >> i & 1) != 0)
+			json_append(texts, json_string(i == 0 ? q->text : meeting_person(q, i - 1)));
 	return texts;
 }
 
@@ -256,7 +261,7 @@ json_t *web_item_describe(const struct meeting_question *q)
 		                        QUORUMS[rule->of]);
 	return json_pack(
 		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s, s:s*, "
-		"s:s*, s:s*, s:o*, s:o*, s:o*}",
+		"s:s*, s:s*, s:o*, s:o*, s:o*, s:o*}",
 		"text", q->text, "description",
 		q->amends != 0 ? q->rules.details[0].description : q->rules.body, "names", names, "seats",
 		(int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base], "min_votes",
@@ -267,7 +272,8 @@ json_t *web_item_describe(const struct meeting_question *q)
 		q->needed == NEEDED_OTHER ? majority : NULL, "method", meeting_named_method(q), "reopen",
 		q->rules.reopen > 0 ? q->name[q->rules.reopen - 1] : NULL, "caps", describe_caps(q),
 		"no_further_places", q->rules.no_further_places ? json_true() : NULL, "as_written",
-		describe_confirmed(q));
+		describe_texts(q, q->rules.as_written), "may_win_again",
+		describe_texts(q, q->rules.may_win_again << 1));
 }
 
 json_t *web_item_figure(uint64_t n, uint64_t decimals)
@@ -367,7 +373,7 @@ static void report_next_step(json_t *item, const struct meeting *h,
 	else if (is_next && h->has_cards && meeting_quorum_warning(warning, h, q))
 		json_put_text(item, "quorum_warning", warning);
 	if (q->state == MEETING_READY)
-		json_put(item, "doubts", web_item_doubts(q));
+		json_put(item, "doubts", web_item_doubts(h, q));
 	if (meeting_is_outdated(h, q))
 		json_put(item, "is_outdated", json_true());
 	if (meeting_may_repeat(h, q))

@@ -21,6 +21,6 @@ json_t *web_item_report(const struct meeting *h, const struct meeting_question *
 /* Returns n / 10^decimals as a JSON number. */
 json_t *web_item_figure(uint64_t n, uint64_t decimals);
 /* Returns q's open doubts as Problems. */
-json_t *web_item_doubts(const struct meeting_question *q);
+json_t *web_item_doubts(const struct meeting *h, const struct meeting_question *q);
 
 #endif

@@ -537,7 +537,7 @@ static const struct order {
 	{ "answer", " prompt answer name ", 0, NULL }, /* valid only while another order runs */
 	{ "help", "", 0, NULL },
 	/* The API process handles these. */
-	{ "start", " started_before without_backup ", 0, NULL },
+	{ "start", " started_before without_backup accept ", 0, NULL },
 	{ "delete", "", 0, NULL },
 	{ "abandon", " round ", 0, NULL },
 };

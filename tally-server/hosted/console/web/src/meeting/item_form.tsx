@@ -4,9 +4,11 @@ import { ChangeDialog } from "../dialog.tsx";
 import { Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
 import { isUnsound, methodName, methodSentence, ranked } from "../setup/sentences.ts";
+import type { Problem } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
 import { BodyField } from "./body.tsx";
+import { answerTo, Doubts } from "./doubts.tsx";
 import { hasBase, Majority } from "./majority.tsx";
 import { keysOf, NameRuleFields, nameRulesOf, optionsOf } from "./name_rules.tsx";
 import type { NameRules } from "./name_rules.tsx";
@@ -17,7 +19,7 @@ import type { QuorumRule } from "./quorum.tsx";
 import type { Item, Question } from "./types.ts";
 
 type Kind = "motion" | "people" | "things";
-type Key = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
+type Key = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "is_ranked";
 interface Form extends Omit<Item, Exclude<keyof Item, Key>> {
   readonly quorum: QuorumRule;
   readonly amount: string;
@@ -27,7 +29,10 @@ interface Form extends Omit<Item, Exclude<keyof Item, Key>> {
   readonly rules: NameRules;
   readonly method: string;
   readonly seats: number | null;
+  /** Null until the chair has chosen, if the members have shares. */
+  readonly count: Item["count"] | null;
   readonly as_written?: readonly string[];
+  readonly may_win_again?: readonly string[];
 }
 
 export interface Fields {
@@ -85,6 +90,7 @@ function itemOf(t: Form): object {
   if (t.kind !== "motion" && !t.seats) throw mistake("/seats", say("At least one must win."));
   if (isRanked && hasUnsoundRules(t, t.method))
     throw mistake("/method", say("Nominations for several seats cannot be re-opened with Meek."));
+  if (!isRanked && t.count === null) throw mistake("/count", say("Choose how votes are counted."));
   const majority = (t.isStrict && hasBase(t) ? STRICT : "") + tidy(t.amount).replace(/ ?\/ ?/, "/");
   const rules = {
     needed: t.needed,
@@ -104,6 +110,7 @@ function itemOf(t: Form): object {
     has_things: t.kind === "things",
     is_ranked: isRanked,
     as_written: t.as_written ?? [],
+    may_win_again: t.may_win_again ?? [],
     ...(isRanked ? { method: t.method } : rules),
     ...(t.kind !== "motion" && keysOf(t.rules, names)),
   };
@@ -114,6 +121,10 @@ export const suitsShares = (q: Item): boolean =>
   !q.is_ranked && q.min_votes === 0 && !Number(q.majority);
 
 export const byShares = (q: Item): object => itemOf({ ...formOf(q), count: "shares" });
+
+/** The item q, with this doubt answered by keeping its text. */
+export const keeping = (q: Item, doubt: Problem): object =>
+  itemOf({ ...formOf(q), ...answerTo(doubt, q, true) });
 
 function Candidates({ typed: t, edit }: Fields) {
   const setSeats = (seats: number | null): void => {
@@ -190,36 +201,13 @@ function Shares({ typed: t, edit }: Fields) {
   );
 }
 
-/** The doubts about the question as it was saved. Correcting it also answers them. */
-function Doubts({ typed, edit, question }: Fields & { question: Question }) {
-  const kept = typed.as_written ?? [];
-  const keep = (text: string, isOn: boolean): void =>
-    edit({ as_written: isOn ? [...kept, text] : kept.filter((other) => other !== text) });
-  return (
-    <>
-      {question.doubts?.map(({ what, next, as_written: text = "" }, i) => (
-        <div key={text} class="inset warn tight">
-          <p>
-            {what} {next}
-          </p>
-          <Tick
-            at={`/as_written/${i}`}
-            label={say("Keep it as written")}
-            isOn={kept.includes(text)}
-            set={(isOn) => keep(text, isOn)}
-          />
-        </div>
-      ))}
-    </>
-  );
-}
-
 /** Adds a question, or changes `question`. `added` gets the new question's number. */
 export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: number) => void }) {
   const { store, question } = p;
   const hasShares = store.election.meeting.has_shares;
-  const count = store.election.meeting.agenda.at(-1)?.count ?? EMPTY.count;
-  const [typed, setTyped] = useState(question ? formOf(question) : { ...EMPTY, count });
+  const last = store.election.meeting.agenda.at(-1)?.count ?? "heads";
+  const count = last === "heads" && hasShares ? null : last;
+  const [typed, setTyped] = useState<Form>(question ? formOf(question) : { ...EMPTY, count });
   const fields = { typed, edit: (changes: Partial<Form>) => setTyped({ ...typed, ...changes }) };
   const isRanked = typed.kind !== "motion" && typed.is_ranked;
   const kinds = [

@@ -6,8 +6,8 @@ import { actionButtons, finishAction, handsAction, projectorAction } from "./act
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
 import { AttendanceDialog, QuorumWarning } from "./attendance.tsx";
 import { Body, Changes } from "./body.tsx";
-import { EarlierWinners } from "./earlier_winners.tsx";
 import { ItemDialog } from "./item_form.tsx";
+import { OpenDoubts } from "./open_doubts.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, numberOf, termsOf } from "./orders.ts";
 import { Figures } from "./result.tsx";
 import type { Action, Chair, Scene } from "./scene.ts";
@@ -114,7 +114,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
       <>
         <p class="lead">{termsOf(q, meeting)}</p>
         <Approval meeting={meeting} />
-        <EarlierWinners chair={chair} q={q} />
+        <OpenDoubts chair={chair} q={q} />
         {meeting.has_shares && (q.count === "shares" || q.count === "both") && (
           <Inset icon="warning" isWarning>
             {say("Votes have different weights, so the totals can reveal how somebody voted.")}

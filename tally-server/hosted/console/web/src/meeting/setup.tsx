@@ -16,7 +16,7 @@ import {
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
-import { useStartQuestions } from "../start_questions.tsx";
+import { isObstacle, useStartQuestions } from "../start_questions.tsx";
 import { Button, Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
@@ -242,7 +242,7 @@ export function Setup({
   const next = async (): Promise<void> => {
     if (!(await editor.save())) return;
     const problem = store.election.problems.find(
-      (p) => p.blocks && (step === "key" || stepOf(p.field) === step),
+      (p) => isObstacle(p) && (step === "key" || stepOf(p.field) === step),
     );
     if (problem) {
       setTried([...tried, stepOf(problem.field)]);

@@ -1,5 +1,5 @@
 /** The editor of one question. */
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Majority, Question } from "../types.ts";
@@ -227,13 +227,16 @@ export function QuestionCard({
     ["motion", say("Yes or no")],
     ["options", say("Choose between options")],
   ] as const;
-  // A motion keeps the options, which it ignores, so that a wrong click loses no typing.
+  // A motion has no options. They are kept here, so that a wrong click loses no typing.
+  const options = useRef(q.options ?? []);
   const setKind = (kind: Question["kind"]): void => {
     const fresh: Question = { ...q, kind, seats: 1, choices: 0, method: "most" };
     delete fresh.majority;
     delete fresh.majority_text;
     delete fresh.majority_of;
     if (kind === "motion") Object.assign(fresh, UNDECIDED);
+    if (q.kind !== "motion") options.current = q.options ?? [];
+    if (!q.post) fresh.options = kind === "motion" ? [] : options.current;
     set(kind === "motion" || q.kind === "motion" ? fresh : { ...q, kind });
   };
   return (

@@ -5,6 +5,7 @@ import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { Icon } from "../icons.tsx";
+import { isObstacle } from "../start_questions.tsx";
 import type { Draft, Language, Problem, Question } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
@@ -28,7 +29,7 @@ function problemsOf({ error, store }: Editor): Problem[] {
 
 /** The problems that block this step. At the review step, those of all steps count. */
 const obstacles = (editor: Editor, step: Step): Problem[] =>
-  problemsOf(editor).filter((p) => p.blocks && (step === "review" || stepOf(p) === step));
+  problemsOf(editor).filter((p) => isObstacle(p) && (step === "review" || stepOf(p) === step));
 
 /** The step for nominations appears only in drafts that use it. */
 function stepsOf({ draft, store }: Editor, current: Step): Step[] {
@@ -124,9 +125,11 @@ const nextLabel = (following = ""): string =>
 
 const USES_US_LETTER = OWN_ZONE.startsWith("America/") && /-(US|CA|MX)$/.test(navigator.language);
 
+/** Stored drafts may have a motion with the hidden options of the question that it once was. */
+const hasHiddenOptions = (q: Question): boolean =>
+  q.kind === "motion" && !q.post && Boolean(q.options?.length);
+
 /** Drafts with `ballot_checks` left out what the organiser had yet to answer. */
-const withOpenMajority = (q: Question): Question =>
-  q.kind === "motion" ? { ...UNDECIDED, ...q } : q;
 const lacksMajority = (q: Question): boolean =>
   q.kind === "motion" && (q.majority === undefined || q.majority_of === undefined);
 
@@ -137,12 +140,13 @@ function useDefaults(editor: Editor): void {
     const { draft } = editor;
     // eslint-disable-next-line @typescript-eslint/no-deprecated -- stored drafts have this key
     const leftMajorityOpen = draft.ballot_checks;
+    const questions = (draft.questions ?? [])
+      .map((q) => (leftMajorityOpen && lacksMajority(q) ? { ...UNDECIDED, ...q } : q))
+      .map((q) => (hasHiddenOptions(q) ? { ...q, options: [] } : q));
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.slate ? {} : { slate: {} }),
-      ...(leftMajorityOpen && draft.questions?.some(lacksMajority)
-        ? { questions: draft.questions.map(withOpenMajority) }
-        : {}),
+      ...(questions.some((q, i) => q !== draft.questions?.[i]) ? { questions } : {}),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
