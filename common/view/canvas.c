@@ -13,6 +13,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 enum { ESCAPE_DELAY_MS = 25, ESCAPE = 27, DELETE = 127, CLUSTER_BYTES = 32 };
@@ -24,6 +25,7 @@ volatile sig_atomic_t canvas_must_stop;
 static SCREEN *terminal;
 static bool has_symbols, has_letters, keeps_order;
 static attr_t attributes[STYLES], white_on_black;
+static int cursor_row = -1, cursor_column;
 
 static void on_signal(int number)
 {
@@ -55,6 +57,7 @@ static void choose_attributes(void)
 		[STYLE_BANNER] = { { 231, 25 }, { COLOR_WHITE, COLOR_BLUE }, A_BOLD, A_REVERSE },
 		[STYLE_SUCCESS] = { { 231, 22 }, { COLOR_WHITE, COLOR_GREEN }, A_BOLD, A_REVERSE },
 		[STYLE_ALARM] = { { 231, 124 }, { COLOR_WHITE, COLOR_RED }, A_BOLD, A_REVERSE },
+		[STYLE_FIELD] = { { 231, 239 }, { COLOR_BLACK, COLOR_WHITE }, A_NORMAL, A_UNDERLINE },
 	};
 	const char *no_colour = getenv("NO_COLOR");
 	const bool has_colour = (no_colour == NULL || no_colour[0] == '\0') && has_colors() &&
@@ -132,11 +135,30 @@ void canvas_close(void)
 void canvas_clear(void)
 {
 	(void)erase();
+	cursor_row = -1;
+}
+
+void canvas_place_cursor(int row, int column)
+{
+	cursor_row = row;
+	cursor_column = column;
+}
+
+void canvas_start_over(void)
+{
+	struct winsize size;
+
+	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_row > 0 && size.ws_col > 0)
+		(void)resize_term(size.ws_row, size.ws_col);
+	(void)clearok(curscr, TRUE);
 }
 
 void canvas_show(void)
 {
+	if (cursor_row >= 0)
+		(void)move(cursor_row, cursor_column);
 	(void)refresh();
+	(void)curs_set(cursor_row >= 0);
 }
 
 int canvas_rows(void)
@@ -157,7 +179,7 @@ int canvas_width(const char *text)
 static char to_ascii(const char *cluster)
 {
 	static const char *const PAIRS[] = { "#■", ".·", "*●", "o○", "+✓", "=═", "|║", "+╔", "+╗",
-	                                     "+╚", "+╝", "~…" };
+	                                     "+╚", "+╝", "~…", "#█", "+├", "+┤" };
 
 	for (size_t i = 0; i < sizeof(PAIRS) / sizeof(PAIRS[0]); i++)
 		if (strcmp(PAIRS[i] + 1, cluster) == 0)
@@ -246,6 +268,19 @@ int canvas_wrap(int row, int column, int rows, int width, enum style style, cons
 	return used;
 }
 
+void canvas_put_keys(int row, const char *keys)
+{
+	bool is_key = false;
+
+	for (int at = 1; *keys != '\0'; is_key = !is_key) {
+		const size_t len = strcspn(keys, "[]");
+
+		(void)attrset((int)attributes[is_key ? STYLE_ACCENT : STYLE_FAINT]);
+		at = put_text(row, at, COLS, keys, len);
+		keys += len + (keys[len] != '\0');
+	}
+}
+
 bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_dark)
 {
 	static const char *const HALVES[] = { "█", "▀", "▄", " " };
@@ -258,7 +293,7 @@ bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_d
 	return true;
 }
 
-int canvas_key(void)
+int canvas_text_key(void)
 {
 	static const int KEYS[][2] = {
 		{ ERR, INPUT_NONE }, { KEY_LEFT, INPUT_LEFT }, { KEY_RIGHT, INPUT_RIGHT },
@@ -266,7 +301,7 @@ int canvas_key(void)
 		{ KEY_NPAGE, INPUT_PAGE_DOWN }, { KEY_HOME, INPUT_HOME }, { KEY_END, INPUT_END },
 		{ KEY_ENTER, INPUT_ENTER }, { '\n', INPUT_ENTER }, { '\r', INPUT_ENTER },
 		{ ESCAPE, INPUT_ESCAPE }, { KEY_BACKSPACE, INPUT_ERASE }, { DELETE, INPUT_ERASE },
-		{ '\b', INPUT_ERASE }, { KEY_F(1), '?' },
+		{ '\b', INPUT_ERASE }, { KEY_F(1), '?' }, { KEY_DC, INPUT_DELETE },
 	};
 	struct pollfd hang_up = { .fd = STDIN_FILENO };
 	const int key = getch();
@@ -276,5 +311,13 @@ int canvas_key(void)
 	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++)
 		if (KEYS[i][0] == key)
 			return KEYS[i][1];
-	return key >= ' ' && key <= '~' ? key : INPUT_OTHER;
+	return key > 0 && key < INPUT_LEFT ? key : INPUT_OTHER;
+}
+
+int canvas_key(void)
+{
+	const int key = canvas_text_key();
+	const bool is_named = key == INPUT_NONE || (key >= INPUT_LEFT && key < INPUT_OTHER);
+
+	return is_named || (key >= ' ' && key <= '~') ? key : INPUT_OTHER;
 }

@@ -12,13 +12,14 @@
 
 enum style {
 	STYLE_PLAIN, STYLE_STRONG, STYLE_FAINT, STYLE_ACCENT, STYLE_GOOD, STYLE_WARNING, STYLE_BAD,
-	STYLE_BANNER, STYLE_SUCCESS, STYLE_ALARM, STYLES
+	STYLE_BANNER, STYLE_SUCCESS, STYLE_ALARM, STYLE_FIELD, STYLES
 };
 
 /* Printable ASCII characters stand for themselves. */
 enum {
 	INPUT_NONE = 0, INPUT_LEFT = 256, INPUT_RIGHT, INPUT_UP, INPUT_DOWN, INPUT_PAGE_UP,
-	INPUT_PAGE_DOWN, INPUT_HOME, INPUT_END, INPUT_ENTER, INPUT_ESCAPE, INPUT_ERASE, INPUT_OTHER
+	INPUT_PAGE_DOWN, INPUT_HOME, INPUT_END, INPUT_ENTER, INPUT_ESCAPE, INPUT_ERASE, INPUT_OTHER,
+	INPUT_DELETE
 };
 
 /* Set when the terminal is gone, and after canvas_catch_signals by any signal to stop. */
@@ -47,5 +48,13 @@ int canvas_wrap(int row, int column, int rows, int width, enum style style, cons
 bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_dark);
 /* Does not wait. */
 int canvas_key(void);
+/* The same for a text field: it also returns INPUT_DELETE, and any other byte as itself. */
+int canvas_text_key(void);
+/* Shows the cursor here, until the next canvas_clear. */
+void canvas_place_cursor(int row, int column);
+/* Takes the terminal's present size, and makes the next canvas_show draw everything again. */
+void canvas_start_over(void);
+/* Draws a line such as "[Esc] back  [?] help", with the keys emphasised. */
+void canvas_put_keys(int row, const char *keys);
 
 #endif

@@ -231,18 +231,6 @@ static int draw_progress(const struct watcher *w, int row)
 	return row + 1;
 }
 
-static void draw_keys(int row, const char *keys)
-{
-	bool is_key = false;
-
-	for (int at = 1; *keys != '\0'; is_key = !is_key) {
-		const size_t len = strcspn(keys, "[]");
-
-		at = put(row, at, is_key ? STYLE_ACCENT : STYLE_FAINT, phrase("%.*s", (int)len, keys).text);
-		keys += len + (keys[len] != '\0');
-	}
-}
-
 /* Returns the rows that the totals need. */
 static int update_totals(struct dashboard *d)
 {
@@ -263,7 +251,7 @@ static void draw_totals(const struct dashboard *d, int row, int rows)
 {
 	if (rows > 0 && pane_draw(&d->totals, row, rows, 0) > rows) {
 		(void)canvas_repeat(row + rows - 1, 0, canvas_columns(), STYLE_PLAIN, " ");
-		draw_keys(row + rows - 1, phrase("  … [r] %s",
+		canvas_put_keys(row + rows - 1, phrase("  … [r] %s",
 		                                 talk_word("show all questions and results")).text);
 	}
 }
@@ -299,9 +287,9 @@ static void draw_overview(struct dashboard *d)
 	if (w->alerts.count > 0)
 		put_right(1, canvas_columns() - 1, STYLE_WARNING, talk_word(" ! alerts"));
 	if (d->is_browsing)
-		draw_keys(last, talk_word("[← →] select  [Enter] open block  [Esc] back to the newest"));
+		canvas_put_keys(last, talk_word("[← →] select  [Enter] open block  [Esc] back to the newest"));
 	else
-		draw_keys(last, d->keys != NULL ? d->keys : talk_word(
+		canvas_put_keys(last, d->keys != NULL ? d->keys : talk_word(
 			"[← →] select  [Enter] open block  [/] find ballot  [?] help  [q] quit"));
 }
 
@@ -313,7 +301,7 @@ static void draw_page(struct dashboard *d)
 	if (d->is_block_page)
 		(void)canvas_put(1, 1, canvas_columns() - 2, STYLE_BAD, d->watcher->alarm.text);
 	(void)pane_draw(&d->page, 2, rows, d->scroll);
-	draw_keys(canvas_rows() - 1, d->page_keys != NULL ? d->page_keys :
+	canvas_put_keys(canvas_rows() - 1, d->page_keys != NULL ? d->page_keys :
 	          phrase("%s  %s  %s", talk_word("[Esc] back"),
 	                 d->is_block_page ? talk_word("[← →] other blocks") : "",
 	                 hidden > 0 ? talk_word("[↑ ↓] more") : "").text);
@@ -329,7 +317,7 @@ static void draw_search(const struct dashboard *d)
 		(void)put(last - 2, 1, STYLE_WARNING, d->search_error);
 	(void)put(last - 1, put(last - 1, 1, STYLE_STRONG, talk_word("Ballot number")) + 2,
 	          STYLE_BANNER, phrase(" %-21s", phrase("%s_", d->query).text).text);
-	draw_keys(last, talk_word("[Enter] find  [Esc] back"));
+	canvas_put_keys(last, talk_word("[Enter] find  [Esc] back"));
 }
 
 void dashboard_draw(struct dashboard *d)

@@ -306,8 +306,8 @@ void describe_block(const struct watcher *w, struct pane *out, uint64_t height,
 
 /* --- totals ----------------------------------------------------------------------------------- */
 
-static void add_counts(struct pane *out, const struct result_contest *c, unsigned int way,
-                       struct result_locale l)
+void describe_counts(struct pane *out, const struct result_contest *c, unsigned int way,
+                     struct result_locale l)
 {
 	char text[RESULT_TEXT], digits[DIGITS_TEXT];
 	uint16_t rows[LIMIT_OPTIONS];
@@ -362,7 +362,7 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 		pane_add(out, STYLE_ACCENT, line);
 		add_declared(out, note.state == DECLARED_IN_DOUBT ? STYLE_BAD : STYLE_WARNING, note.text);
 		for (unsigned int way = 0; way < c->ways; way++)
-			add_counts(out, c, way, l);
+			describe_counts(out, c, way, l);
 		if (c->has_rounds)
 			result_explain(&sentences, c, l);
 		else

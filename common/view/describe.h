@@ -6,6 +6,7 @@
 #ifndef KALPIS_VIEW_DESCRIBE_H
 #define KALPIS_VIEW_DESCRIBE_H
 
+#include "common/explain/result_words.h"
 #include "common/view/watcher.h"
 
 /* The index of the manifest's language that suits the user. */
@@ -30,11 +31,14 @@ struct phrase describe_signers(const struct watcher *w, const struct watched_blo
 /* These append to a pane. `marked`, unless NULL, is a ballot number that gets the label `mark`. */
 void describe_block(const struct watcher *w, struct pane *out, uint64_t height,
                     const uint8_t *marked, const char *mark);
-/* The result, or the options with encrypted totals. Needs w->election. */
 /* The choices that a test ballot reveals. Its transaction must have been verified. */
 void describe_test(const struct manifest *m, struct pane *out, const uint8_t *wire, size_t len);
 /* The same for an item of the chain. Adds nothing unless it is a test ballot. */
 void describe_test_item(const struct watcher *w, struct pane *out, const struct store_place *item);
+/* One way of counting a contest, as bars. */
+void describe_counts(struct pane *out, const struct result_contest *c, unsigned int way,
+                     struct result_locale l);
+/* The result, or the options with encrypted totals. Needs w->election. */
 void describe_totals(const struct watcher *w, struct pane *out);
 /* Who can decrypt, and the fingerprint. */
 void describe_trust(const struct watcher *w, struct pane *out);

@@ -10,8 +10,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
-enum { NAME_COLUMNS_MIN = 25, NAME_COLUMNS_MAX = 42, VALUE_COLUMN = 57, TEXT_COLUMNS_MAX = 100 };
+enum { NAME_COLUMNS_MIN = 25, NAME_COLUMNS_MAX = 42, TEXT_COLUMNS_MAX = 100 };
+enum { VALUE_COLUMN = 54, VALUE_COLUMNS = 22 };
 
 struct phrase phrase(const char *format, ...)
 {
@@ -43,10 +45,41 @@ void pane_add(struct pane *p, enum style style, const char *text)
 	pane_add_bar(p, style, text, 0, "");
 }
 
+void pane_add_message(struct pane *p, enum talk_sign sign, int indent, const char *text)
+{
+	const size_t before = p->count, spaces = strspn(text, " ");
+
+	pane_add(p, sign == TALK_NEXT || sign == TALK_VERBATIM ? STYLE_STRONG : STYLE_PLAIN,
+	         text + spaces);
+	if (p->count == before)
+		return;
+	p->line[before].sign = sign;
+	p->line[before].indent = talk_continues(sign, text) ?
+	                             talk_indent(TALK_WAIT) :
+	                             (indent < 0 ? talk_indent(sign) : indent) + (int)spaces;
+}
+
+void pane_add_notices(struct pane *p, const struct notices *n)
+{
+	for (size_t i = 0; i < n->count; i++)
+		pane_add_message(p, n->list[i].sign, -1, n->list[i].text);
+}
+
+void pane_remove(struct pane *p, size_t first, size_t end)
+{
+	if (first >= end)
+		return;
+	for (size_t i = first; i < end; i++) {
+		explicit_bzero(p->line[i].text, strlen(p->line[i].text));
+		free(p->line[i].text);
+	}
+	memmove(p->line + first, p->line + end, (p->count - end) * sizeof(*p->line));
+	p->count -= end - first;
+}
+
 void pane_clear(struct pane *p)
 {
-	for (size_t i = 0; i < p->count; i++)
-		free(p->line[i].text);
+	pane_remove(p, 0, p->count);
 	free(p->line);
 	*p = (struct pane){ .count = 0 };
 }
@@ -62,45 +95,109 @@ static int name_columns(const struct pane *p)
 	return widest < NAME_COLUMNS_MAX ? widest : NAME_COLUMNS_MAX;
 }
 
-static void draw_bar(const struct pane_line *line, int row, int names)
+static int text_columns(const struct pane_box *box)
 {
-	const int bar = 3 + names + 1, length = VALUE_COLUMN - bar - 1;
+	return MIN(box->columns, TEXT_COLUMNS_MAX);
+}
 
-	(void)canvas_put(row, 3, names, line->style, line->text);
+static void draw_bar(const struct pane_line *line, const struct pane_box *box, int row, int names)
+{
+	const int value = box->column + MAX(text_columns(box) - VALUE_COLUMNS, VALUE_COLUMN);
+	const int bar = box->column + 2 + names + 1, length = value - bar - 1;
+	const int permille = line->permille * (1000 - box->shrink) / 1000;
+
+	if (canvas_width(line->text) <= names)
+		(void)canvas_put(row, box->column + 2, names, line->style, line->text);
 	if (line->permille == PANE_ENCRYPTED)
 		(void)canvas_repeat(row, bar, length, STYLE_FAINT, "░");
 	else
-		(void)canvas_repeat(row, bar, (line->permille * length + 999) / 1000,
+		(void)canvas_repeat(row, bar, (permille * length + 999) / 1000,
 		                    line->style == STYLE_PLAIN ? STYLE_FAINT : line->style, "■");
-	(void)canvas_put(row, VALUE_COLUMN, canvas_columns(), line->style, line->value);
+	(void)canvas_put(row, value, box->column + box->columns + 1 - value, line->style, line->value);
+}
+
+/* A command or a path is cut at the edge, and never at a space or hyphen. */
+static size_t fill_row(const char *text, size_t columns)
+{
+	size_t len = 0;
+
+	for (size_t step; (step = text_next(text + len, strlen(text + len))) > 0; len += step)
+		if (len > 0 && text_width(text, len + step) > columns)
+			break;
+	return len;
+}
+
+/* `at` counts from the box's first row.  Returns the row after the text. */
+static int draw_text(const struct pane_line *line, const struct pane_box *box, int at, int indent)
+{
+	static const enum style LABELS[] = {
+		[TALK_OK] = STYLE_GOOD,     [TALK_WAIT] = STYLE_WARNING,   [TALK_STOP] = STYLE_BAD,
+		[TALK_NEXT] = STYLE_ACCENT, [TALK_VERBATIM] = STYLE_PLAIN,
+	};
+	const bool is_verbatim = line->sign == TALK_VERBATIM;
+	const bool is_wide = is_verbatim && indent + canvas_width(line->text) > box->columns + 1 &&
+	                     box->column + box->columns + 2 >= canvas_columns();
+	const int column = is_wide ? 0 : box->column + indent;
+	const int width = MAX(is_wide     ? canvas_columns() :
+	                      is_verbatim ? box->columns + 1 - indent :
+	                                    text_columns(box) - indent,
+	                      1);
+	const char *text = line->text;
+
+	if (at >= 0 && at < box->rows)
+		(void)canvas_put(box->row + at, box->column, indent, LABELS[line->sign],
+		                 talk_label(line->sign));
+	do {
+		size_t take = is_verbatim ? fill_row(text, (size_t)width) : 0, skip = 0;
+		struct phrase part;
+
+		if (!is_verbatim)
+			text_wrap(text, strlen(text), (size_t)width, &take, &skip);
+		if (at >= 0 && at < box->rows) {
+			part = phrase("%.*s", (int)text_fit(text, take, PHRASE_BYTES - 1), text);
+			(void)canvas_repeat(box->row + at, 0, is_wide ? width : 0, STYLE_PLAIN, " ");
+			(void)canvas_put(box->row + at, column, width, line->style, part.text);
+		}
+		text += take + skip;
+		at++;
+	} while (*text != '\0');
+	return at;
+}
+
+static bool needs_gap(const struct pane_line *above, const struct pane_line *line)
+{
+	if (above->text[0] == '\0' || line->text[0] == '\0' || line->sign == TALK_VERBATIM)
+		return false;
+	return talk_label(line->sign)[0] != '\0' ||
+	       (line->indent == 0 && line->style == STYLE_PLAIN && line->value[0] == '\0' &&
+	        above->sign != TALK_PLAIN);
+}
+
+int pane_draw_in(const struct pane *p, struct pane_box box)
+{
+	const int names = name_columns(p);
+	int at = -box.scroll;
+
+	for (size_t i = 0; i < p->count; i++) {
+		const struct pane_line *line = &p->line[i];
+
+		at += box.has_gaps && i > 0 && needs_gap(line - 1, line);
+		if (line->value[0] == '\0') {
+			at = draw_text(line, &box, at, line->indent);
+			continue;
+		}
+		if (canvas_width(line->text) > names)
+			at = draw_text(line, &box, at, 2);
+		if (at >= 0 && at < box.rows)
+			draw_bar(line, &box, box.row + at, names);
+		at++;
+	}
+	return at + box.scroll;
 }
 
 int pane_draw(const struct pane *p, int row, int rows, int scroll)
 {
-	const int room = canvas_columns() - 2;
-	const int width = room < TEXT_COLUMNS_MAX ? room : TEXT_COLUMNS_MAX;
-	const int names = name_columns(p);
-	int at = -scroll;
-
-	for (size_t i = 0; i < p->count; i++) {
-		const struct pane_line *line = &p->line[i];
-		const char *text = line->text;
-
-		do {
-			size_t take = strlen(text), skip = 0;
-
-			if (line->value[0] == '\0')
-				text_wrap(text, strlen(text), (size_t)width, &take, &skip);
-			if (at >= 0 && at < rows && line->value[0] != '\0')
-				draw_bar(line, row + at, names);
-			else if (at >= 0 && at < rows)
-				(void)canvas_put(row + at, 1, width, line->style,
-				                 phrase("%.*s", (int)take, text).text);
-			text += take + skip;
-			at++;
-		} while (*text != '\0');
-	}
-	return at + scroll;
+	return pane_draw_in(p, (struct pane_box){ row, rows, 1, canvas_columns() - 2, .scroll = scroll });
 }
 
 void pane_print(const struct pane *p)
