@@ -6,7 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/define/plan.h"
-#include "common/prompt/question.h"
+#include "common/prompt/frame.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
@@ -56,7 +56,8 @@ bool answer_is_secret(char line[static TALK_LINE])
 	if (!talk_is_secret(line))
 		return false;
 	mem_wipe(line, TALK_LINE);
-	talk_clear();
+	if (!frame_is_open()) /* whose field is empty again, and whose page is still needed */
+		talk_clear();
 	talk_say(TALK_WAIT, "You typed your secret words before they were asked for. Type them only at "
 	         "the \"Secret words\" prompt, where they are hidden.");
 	return true;

@@ -17,6 +17,7 @@
 #include "tally-server/join/session.h"
 #include "tally-server/join/screen/status.h"
 #include "tally-server/join/screen/warnings.h"
+#include "tally-server/join/screen/window.h"
 
 #include <stdlib.h>
 
@@ -65,6 +66,8 @@ static int take_part(bool is_new)
 
 	if (!talk_is_terminal())
 		return refuse_redirection(&fault);
+	if (st == ST_OK && !options.visit.is_plain)
+		window_open();
 	if (st == ST_OK)
 		warnings_print_folder(options.home);
 	if (st == ST_OK)

@@ -37,24 +37,45 @@ static enum status set_voting(const struct member *m, bool is_voting, struct fau
 	                      fault);
 }
 
-/* A mere confirmation soon gives way to the screen's own lines.  Anything else stays until the next
- * command or dialogue. */
+/* What ends in a confirmation soon gives way to the screen's own lines.  Anything else stays until
+ * the next command or dialogue. */
 static void keep_messages(struct session *s, const struct member *m)
 {
 	const size_t before = s->messages.count;
+	bool is_done = true, has_trouble = false;
 
 	visit_take_messages(&s->messages, m);
 	if (s->messages.count == before)
 		return;
 	s->messages_until_ms = clock_mono_ms() + MESSAGES_MS;
-	for (size_t i = 0; i < s->messages.count; i++)
-		if (s->messages.list[i].sign != TALK_OK && s->messages.list[i].sign != TALK_VERBATIM)
-			s->messages_until_ms = UINT64_MAX;
+	for (size_t i = 0; i < s->messages.count; i++) {
+		const enum talk_sign sign = s->messages.list[i].sign;
+
+		is_done = sign == TALK_OK || (is_done && sign == TALK_VERBATIM);
+		has_trouble |= sign == TALK_WAIT || sign == TALK_STOP || sign == TALK_NEXT;
+	}
+	if (has_trouble || !is_done)
+		s->messages_until_ms = UINT64_MAX;
 }
 
 static bool has_open_polls(const struct snapshot *s)
 {
 	return s->has_workspace && s->workspace.has_chain && s->workspace.params->phase == PHASE_OPEN;
+}
+
+/* The computers stay in sight during a dialogue.  This loads nothing, so pointers into the roles
+ * stay valid. */
+static void show_computers(void *session)
+{
+	struct session *s = session;
+	struct officials_view *v;
+
+	if (!s->screen.is_full)
+		return;
+	roles_survey(&s->roles);
+	if ((v = view_compose(&s->roles)) != NULL)
+		screen_send(v, &s->messages);
+	view_free(v);
 }
 
 enum status session_visit(struct session *s, size_t i, enum person_role role,
@@ -67,6 +88,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	if (is_unattended) {
 		screen_begin_wait(&s->screen);
 	} else {
+		show_computers(s);
 		screen_lend(&s->screen);
 		talk_gap();
 	}
@@ -140,8 +162,8 @@ static enum status act(struct session *s, size_t i, struct fault *fault)
 		kept_words_forget();
 		return st;
 	}
-	if (d->has_chain && d->params->phase >= PHASE_OPEN && kept_words_are_for(KEPT_FOR_SET_UP, NULL))
-		kept_words_forget();
+	if (d->has_chain && d->params->phase >= PHASE_OPEN)
+		kept_words_end_set_up(d->manifest);
 	if (s->of[i].visitor.pid != 0 && d->has_chain) {
 		const uint64_t state = d->chain.size + next.kind + d->files.count;
 
@@ -152,10 +174,11 @@ static enum status act(struct session *s, size_t i, struct fault *fault)
 	}
 	o = occasion_of(r->now, next.role);
 	/* A dialogue must not take the rest of a half-typed command for its answer. */
-	if (next.kind != NEXT_DIALOGUE || !next.is_advised || s->screen.typed[0] != '\0' ||
+	if (next.kind != NEXT_DIALOGUE || !next.is_advised || s->screen.is_typing ||
 	    memcmp(&o, &s->of[i].offered, sizeof(o)) == 0)
 		return ST_AGAIN;
 	s->of[i].offered = o;
+	s->screen.title = talk_word("Your turn");
 	return session_visit(s, i, next.role, ROLE_REQUEST_STEP, fault);
 }
 
@@ -193,6 +216,8 @@ static enum status take_role(struct session *s, const struct member *m, struct f
 
 	s->roles.role[i].member = *m;
 	s->of[i].visitor.options = &s->options->visit;
+	s->of[i].visitor.tick = show_computers;
+	s->of[i].visitor.context = s;
 	s->of[i].visitor.organiser = i > 0 ? &s->roles.role[0].member : NULL;
 	s->of[i].changes = s->of[i].window = -1;
 	if ((st = member_make_folder(member_path(m, MEMBER_LIVE_IN).text)) != ST_OK ||
@@ -376,7 +401,8 @@ static enum status wait_for_news(struct session *s, struct fault *fault)
 		s->messages_need_open_polls = false;
 		notices_free(&s->messages);
 	}
-	return fds[0].revents != 0 || s->screen.is_full ? read_command(s, fault) : ST_OK;
+	s->is_done |= screen_must_close();
+	return fds[0].revents != 0 && !s->is_done ? read_command(s, fault) : ST_OK;
 }
 
 /* Between two votes, anybody may stand at a locked voting machine, and it takes no commands. */
@@ -384,7 +410,9 @@ static void show_lock(struct session *s, struct officials_view *v)
 {
 	notices_free(&s->messages);
 	notices_free(&v->next);
+	notices_free(&v->advice);
 	v->commands = 0;
+	v->action = NULL;
 	notices_add(&v->next, TALK_WAIT,
 	            "This voting machine is locked. If there is another vote, it starts by itself.");
 	notices_add(&v->next, TALK_PLAIN, "A poll worker can unlock it. For that, type: unlock");
@@ -429,11 +457,14 @@ enum status session_run(const struct member *m, const struct enter_options *opti
 
 	s = (struct session){ .options = options, .minutes = minutes, .contacts = -1 };
 	if ((st = take_roles(&s, m, fault)) == ST_OK)
-		screen_open(&s.screen, options->visit.is_plain);
-	while (st == ST_OK && !s.is_done)
-		st = step(&s, fault);
+		screen_open(&s.screen);
+	while (st == ST_OK && !s.is_done && !screen_must_close())
+		if ((st = step(&s, fault)) != ST_OK && screen_was_left(fault)) {
+			*fault = (struct fault){ .st = ST_OK };
+			st = ST_OK;
+		}
 	kept_words_forget();
-	screen_close(&s.screen);
+	screen_close(&s.screen, s.messages.count > 0);
 	notices_flush(&s.messages);
 	while (s.roles.count > 0)
 		drop_last_role(&s);

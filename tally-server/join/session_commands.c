@@ -7,6 +7,7 @@
 #include "common/desk/review/pages.h"
 #include "common/member/role_program.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/frame.h"
 #include "common/prompt/pager.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
@@ -148,6 +149,7 @@ static void do_watch(struct session *s)
 
 	hex_encode(fingerprint, r->now->workspace.manifest->election_id, 32);
 	screen_lend(&s->screen);
+	frame_take_terminal();
 	visit_leave_signals(true, r->now->workspace.me.role);
 	if (subprocess_run(&(struct subprocess){
 			.argv = ARGV("voter-watch", "watch", "--fingerprint", fingerprint, "--",
@@ -156,6 +158,7 @@ static void do_watch(struct session *s)
 		}) == SUBPROCESS_NOT_STARTED)
 		notices_add(&s->messages, TALK_WAIT, "For this, install the package kalpis-observer.");
 	visit_leave_signals(false, r->now->workspace.me.role);
+	frame_return_terminal();
 }
 
 static enum status do_details(struct session *s, struct fault *fault)
@@ -191,7 +194,7 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	const struct role *main = roles_main(&s->roles);
 	const struct workspace *d = &main->now->workspace;
 
-	if (is_offered(v, line, "more") || (next_of(main).has_request && fold_is_same(line, "more")))
+	if (is_offered(v, line, "more"))
 		return do_more(s, fault);
 	if (d->me.role == PERSON_MACHINE && next_more(main) != NULL && fold_is_same(line, "start"))
 		return do_more(s, fault);
@@ -234,31 +237,39 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 		comparison_add_digits(&s->messages, d->manifest->election_id, &main->now->held.roster);
 	} else if (is_offered(v, line, "quit")) {
 		s->is_done = true;
-	} else if (fold_is_same(line, "help")) {
-		if (s->screen.is_full) /* line mode lists them anyway */
-			view_add_commands(&s->messages, v);
+	} else if (fold_is_same(line, "help") || strcmp(line, "?") == 0) {
+		notices_append(&s->messages, &v->advice);
+		view_add_commands(&s->messages, v);
 	} else if (line[0] != '\0') {
 		notices_add(&s->messages, TALK_WAIT,
-		            "That cannot be done now. Type one of the words "
-		            "below.");
+		            "That cannot be done now. To see what can, type: help");
 	}
 	return ST_OK;
 }
 
-enum status session_obey(struct session *s, const char *line, struct fault *fault)
+static enum status obey_or_visit(struct session *s, const struct officials_view *v,
+                                 const char *line, struct fault *fault)
 {
-	struct officials_view *v;
-	enum status st;
-
+	for (size_t i = 0; i < v->commands; i++)
+		if (fold_is_same(line, v->command[i].word))
+			s->screen.title = v->command[i].what;
 	for (size_t i = s->roles.count; i-- > 0;) {
 		const struct next next = next_of(&s->roles.role[i]);
 
 		if (next.kind != NEXT_NOTHING && fold_is_same(line, next_word(next.kind)))
 			return session_visit(s, i, next.role, ROLE_REQUEST_STEP, fault);
 	}
-	if ((v = view_compose(&s->roles)) == NULL)
+	return obey(s, v, line, fault);
+}
+
+enum status session_obey(struct session *s, const char *line, struct fault *fault)
+{
+	struct officials_view *v = view_compose(&s->roles);
+	enum status st;
+
+	if (v == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	st = obey(s, v, line, fault);
+	st = obey_or_visit(s, v, line, fault);
 	view_free(v);
 	return st;
 }

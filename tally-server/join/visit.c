@@ -6,6 +6,7 @@
 #include "common/base/subprocess.h"
 #include "common/desk/kept_words.h"
 #include "common/desk/talk.h"
+#include "common/prompt/frame.h"
 #include "common/transport/network/votes.h"
 
 #include <errno.h>
@@ -116,8 +117,11 @@ static bool stays(const struct visitor *v)
 	char byte;
 	ssize_t len;
 
-	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0)
+	while (poll(&(struct pollfd){ .fd = v->requests, .events = POLLIN }, 1, TICK_MS) <= 0) {
 		kept_words_expire();
+		if (v->tick != NULL)
+			v->tick(v->context);
+	}
 	while ((len = read(v->requests, &byte, 1)) < 0 && errno == EINTR)
 		continue;
 	return len == 1;
@@ -142,6 +146,8 @@ enum status visit_run(struct visitor *v, const struct member *m, enum person_rol
 		watch_kiosk(v, m);
 	if (st == ST_OK && !stays(v))
 		visit_finish(v);
+	if (frame_is_open())
+		frame_signal(FRAME_RETURN); /* a kiosk has taken the terminal */
 	if (role == PERSON_MACHINE && votes_has_later(m))
 		v->code = 0;
 	visit_leave_signals(false, role);

@@ -23,6 +23,8 @@ struct visitor {
 	pid_t pid;                           /* 0: none is running */
 	int requests;                        /* our end of its ROLE_REQUEST_FD */
 	int code;                            /* the last exit code */
+	void (*tick)(void *context);         /* is called every few seconds during a dialogue */
+	void *context;
 };
 
 /* Returns when the program has ended or finished the request.  It reports its own failures.

@@ -19,9 +19,11 @@ import time
 import traceback
 
 from testlib import BUILD, PROGRAMS, expect, read, report, write_file
-from testlib.polls.joined_election import KIOSK, ORGANISER, PATIENCE_S, TRUSTEES, Computer, Town
+from testlib.polls.joined_election import (KIOSK, KIOSKS, ORGANISER, PATIENCE_S, TRUSTEES, Computer,
+                                           Town)
 from testlib.polls.joined_faults import redefine
 from network import run
+from screen_volunteer import ScreenVolunteer
 from volunteer import Team, Volunteer
 
 VOTERS = 12   # a result needs ten, and a lost kiosk may take an unconfirmed ballot with it
@@ -203,7 +205,8 @@ class Laptop(Computer):
 
 
 class Hall(Town):
-    def __init__(self, root, draw):
+    def __init__(self, root, draw, uses_full_screen):
+        self.uses_full_screen = uses_full_screen
         self.draw, self.ahead_s, self.laptops, self.began = draw, 0, [], time.monotonic()
         self.due, self.struck, self.replaced, self.leases = list(draw.accidents), [], [], 100
         self.diary = []
@@ -213,7 +216,8 @@ class Hall(Town):
         self.team = Team(self)
 
     def person(self, name):
-        self.people.append(Volunteer(self, name, self.new_computer(name)))
+        kind = ScreenVolunteer if self.uses_full_screen and name not in KIOSKS else Volunteer
+        self.people.append(kind(self, name, self.new_computer(name)))
         return self.people[-1]
 
     def new_computer(self, owner):
@@ -388,7 +392,7 @@ def hold_election(seed, most_votes):
     # The screens do not prepare anybody for a power cut if the files are in memory.
     folder = tempfile.mkdtemp(prefix=f"kalpis-accidents-{seed}-",
                               dir=BUILD if draw.has_power_cut() else None)
-    hall = Hall(folder, draw)
+    hall = Hall(folder, draw, os.environ.get("FULL_SCREEN", str(int(seed % 3 == 0))) == "1")
     try:
         hall.hold()
     except Exception:
@@ -403,6 +407,7 @@ def hold_election(seed, most_votes):
           f"after {len(hall.struck)} of {len(draw.accidents)} accidents",
           f"and {time.monotonic() - hall.began:.0f} s",
           *(f"(desk: {word})" for word in hall.team.desk.served),
+          *["(full screen)"] * hall.uses_full_screen,
           *["(a further machine)"] * hall.team.newcomers.was_approved)
     return 0
 

@@ -7,12 +7,13 @@ import calendar
 import re
 import time
 
-from testlib.polls.joined_election import CODE, KIOSK, KIOSKS, PATIENCE_S, PROMPT, Person
+from testlib.polls.joined_election import (CODE, KIOSK, KIOSKS, PATIENCE_S, PROMPT,
+                                           WHOLE_VIEW_ENDS, Person)
 from testlib.terminal import ESCAPES, Terminal
 from further_votes import FurtherVotes
 from newcomers import Newcomers
 
-VIEW = "This screen updates by itself"
+VIEW, FIRST_VIEW = "This screen updates by itself", "Changes appear by themselves"
 AGAIN_S = 15   # before the same advice is followed again
 WRONG_WORDS = "turbine uphill soccer hockey gain"
 
@@ -41,8 +42,11 @@ class Volunteer(Person):
         self.close_window()
         self.town.note(f"{self.short} runs: kalpis {' '.join(words[:2])}")
         self.earlier, self.text, self.typed_at = self.earlier + self.text, "", 0
-        self.terminal = Terminal(self.computer.command(*words))
+        self.terminal = self.open_terminal(words)
         self.has_ended, self.command, self.since = False, words, time.monotonic()
+
+    def open_terminal(self, words):
+        return Terminal(self.computer.command(*words))
 
     def close_window(self):
         if self.terminal:
@@ -73,8 +77,22 @@ class Volunteer(Person):
             return   # in the middle of a letter
         if not self.terminal.raw:
             return
-        self.text += ESCAPES.sub("", self.terminal.raw.decode(errors="replace"))
-        self.terminal.raw, self.since, new = b"", time.monotonic(), self.text[self.typed_at:]
+        self.take_in(ESCAPES.sub("", self.terminal.raw.decode(errors="replace")))
+        self.terminal.raw = b""
+        self.view = ""
+        kiosk_began = max(self.text.rfind("Passphrase:"), self.text.rfind("Getting ready."))
+        view_began = max(self.text.rfind(part) for part in (VIEW, FIRST_VIEW, " of 9: "))
+        if not self.text.endswith("\n> ") or view_began <= kiosk_began:
+            return
+        if self.text.endswith(WHOLE_VIEW_ENDS):
+            before, _, whole = self.text[:self.text.rfind(VIEW)].rpartition("> ")
+            self.view = flat(before.rpartition("> ")[2] + whole)
+        else:
+            self.terminal.type("")   # line mode has printed only what changed
+
+    def take_in(self, text):
+        self.text += text
+        self.since, new = time.monotonic(), self.text[self.typed_at:]
         if shown := re.findall(r"^        ([^\W\d_]+(?: [^\W\d_]+){4})$", new, re.M):
             self.words, self.is_locked_out = shown[-1], False
         if steps := re.findall(r"Step (\d) of 9", new[-4000:]):
@@ -86,10 +104,6 @@ class Volunteer(Person):
         if self.text[-500:].count("passphrase is wrong") > 1:
             self.is_locked_out = True
             self.told = flat(self.text.rpartition("This voting machine is set up")[2])
-        self.view = ""
-        kiosk_began = max(self.text.rfind("Passphrase:"), self.text.rfind("Getting ready."))
-        if self.text.endswith("\n> ") and self.text.rfind(VIEW) > kiosk_began:
-            self.view = flat(self.text[:self.text.rfind(VIEW)].rpartition("> ")[2])
 
     def new_text(self):
         return self.text[self.typed_at:]
@@ -395,7 +409,7 @@ class Team:
     def find(self, owner, laptop):
         """Somebody finds a computer that has been replaced, and starts it as after any restart."""
         self.town.note(f"the old computer of {owner.short} returns")
-        self.finders.append(Volunteer(self.town, owner.name, laptop))
+        self.finders.append(type(owner)(self.town, owner.name, laptop))
         self.finders[-1].join()
         if "has taken the place of the lost one" in flat(owner.text):
             self.retiring.append(self.finders[-1])

@@ -2,6 +2,7 @@
 import functools
 import os
 import re
+import termios
 import time
 
 import pyte
@@ -81,6 +82,10 @@ class Screen(Terminal):
             self.decoder.feed(more.replace(b"\x1b[?1049l", b"\x1b[0m\x1b[2J\x1b[H"))
         return more
 
+    def resize(self, size):
+        self.emulator.resize(*size)
+        termios.tcsetwinsize(self.fd, size)
+
     def cells(self):
         e = self.emulator
         return [[e.buffer[row][column] for column in range(e.columns)] for row in range(e.lines)]
@@ -103,6 +108,16 @@ class Screen(Terminal):
             Screen.saved += 1
             picture(self.cells()).save(f"{os.environ['SCREENS']}/{Screen.saved:03}.png")
         return found
+
+    def scrolls_to(self, *patterns):
+        """Presses Down until each of the patterns has been on the screen."""
+        for pattern in patterns:
+            for _ in range(200):
+                if re.search(pattern.replace(" ", r"\s+"), self.text()):
+                    break
+                self.press(DOWN.encode())
+                self.pause(0.05)
+            self.shows(pattern)
 
     def keys(self, keys, then):
         self.press(keys.encode())

@@ -13,6 +13,7 @@
 #include "common/member/role_program.h"
 #include "common/office/legible.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/frame.h"
 #include "common/prompt/platform.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
@@ -227,8 +228,10 @@ static enum status set_pin(struct keyring *s, struct fault *fault)
 	         keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	if (st == ST_OK) {
 		role_program_release();
+		frame_take_terminal();
 		talk_say(TALK_PLAIN, "Choose six random digits.");
 		st = kiosk_ask_pin(pin, fault);
+		frame_return_terminal();
 		if (kiosk_opt.member != NULL)
 			role_program_observe();
 	}
@@ -365,6 +368,7 @@ int run_stick(void)
 	role_program_release();
 	if (what != START || code != CLI_YES)
 		return code;
+	frame_take_terminal();
 	kiosk_opt.day = true;
 	kiosk_opt.speaks = true;
 	kiosk_opt.wait_s = DAY_S;

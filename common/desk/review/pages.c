@@ -17,6 +17,7 @@
 #include "common/office/ready.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/pager.h"
+#include "common/prompt/prompt.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/text/wordlist.h"
@@ -29,7 +30,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, VALUE_COLUMNS = 58, TRIES = 2 };
+enum { NAME_COLUMNS = 36, TERM_COLUMNS = 17, VALUE_COLUMNS = 58, FRAME_COLUMNS = 3, TRIES = 2 };
 
 /* The lines of consent.h have no context, so the list that receives them is named here. */
 static struct notices *receiver;
@@ -44,7 +45,7 @@ static void show_term(const char *label, const char *text)
 	size_t take = 0, skip = 0;
 
 	if (width > 0) {
-		text_wrap(text, len, VALUE_COLUMNS, &take, &skip);
+		text_wrap(text, len, VALUE_COLUMNS - (prompt_is_full() ? FRAME_COLUMNS : 0), &take, &skip);
 		if (skip == 0 || width > TERM_COLUMNS) { /* digits stay whole */
 			take = len;
 			skip = 0;

@@ -5,6 +5,7 @@
 
 #include "common/net/ports.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/frame.h"
 #include "tally-server/join/service/public.h"
 
 #include <stdio.h>
@@ -77,7 +78,9 @@ static void print_qr(const char *url)
 	const bool has_colours = term != NULL && strcmp(term, "dumb") != 0;
 	struct qr code;
 
-	if (qr_text(&code, url, QR_RECOVERS_7) != ST_OK)
+	if (frame_is_open())
+		frame_send(&(struct frame_record){ FRAME_CODE, .text = { url } });
+	if (frame_is_open() || qr_text(&code, url, QR_RECOVERS_7) != ST_OK)
 		return;
 	for (int y = 0; y < code.side + 2 * PUBLIC_VIEW_MARGIN; y += 2) {
 		(void)fputs(has_colours ? "  \033[97;40m" : "  ", stdout); /* white on black */

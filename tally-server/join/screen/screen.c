@@ -1,20 +1,20 @@
 /*
- * screen.c: line mode, and the keyboard of both modes (screen.h).
+ * screen.c: line mode, and the commands of both modes (screen.h).
  */
 #include "tally-server/join/screen/screen.h"
 
 #include "common/prompt/busy.h"
-#include "common/prompt/pager.h"
-#include "common/view/canvas.h"
+#include "common/prompt/frame.h"
+#include "common/prompt/prompt.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-/* Verifying a long archive draws a line of progress on standard error, which would spoil the full
- * screen. */
+/* Verifying a long archive draws a line of progress on standard error, which would spoil the
+ * prompt. */
 static void mute_errors(bool mutes)
 {
 	static int terminal = -1, null = -1;
@@ -26,104 +26,134 @@ static void mute_errors(bool mutes)
 	(void)dup2(mutes ? null : terminal, STDERR_FILENO);
 }
 
-void screen_open(struct screen *s, bool is_plain)
+void screen_open(struct screen *s)
 {
-	*s = (struct screen){ .is_full = !is_plain && canvas_open() };
+	*s = (struct screen){ .is_full = frame_is_open() };
 	if (s->is_full)
 		canvas_catch_signals();
 }
 
-static void forget_printed(struct screen *s)
+void screen_close(struct screen *s, bool has_messages)
 {
-	free(s->printed);
-	s->printed = NULL;
+	if (s->is_full)
+		frame_signal(has_messages ? FRAME_CLEAR : FRAME_PAGE);
+	mute_errors(false);
+	notices_free(&s->said);
 }
 
-void screen_close(struct screen *s)
+bool screen_must_close(void)
 {
-	canvas_close();
-	mute_errors(false);
-	forget_printed(s);
+	return canvas_must_stop != 0;
+}
+
+bool screen_was_left(const struct fault *fault)
+{
+	return frame_was_left() && talk_is_interruption(fault);
 }
 
 void screen_lend(struct screen *s)
 {
+	struct phrase title = phrase("%s", s->title != NULL ? s->title : "");
+
+	title.text[0] = (char)toupper((unsigned char)title.text[0]);
 	if (s->is_full)
-		canvas_suspend();
-	else if (s->printed != NULL)
-		printf("\n"); /* ends the prompt */
-	if (s->is_drawn)
-		printf("\033[H\033[2J");
-	s->is_drawn = false;
-	forget_printed(s);
+		prompt_page(title.text);
+	else if (s->has_prompt)
+		printf("\n");
+	s->has_prompt = s->is_typing = false;
 	mute_errors(false);
-	s->first_line = 0;
 }
 
 /* In line mode, nobody waits while the view is on display. */
 void screen_begin_wait(const struct screen *s)
 {
-	mute_errors(s->is_full || s->printed != NULL);
-	if (s->is_full || s->printed == NULL)
-		busy_begin(s->is_full ? screen_draw_busy : busy_print);
+	mute_errors(s->has_prompt);
+	if (!s->has_prompt)
+		busy_begin(busy_print);
 }
 
 /* --- line mode ------------------------------------------------------------------------------- */
 
-static void print_view(const struct officials_view *v)
+/* A command, a path, a code or a second sentence belongs to the message before it. */
+static size_t paragraph_len(const struct notices *n, size_t first)
 {
-	struct notices commands = { .count = 0 };
+	size_t end = first + 1;
 
-	talk_gap();
-	view_print(v);
-	notices_print(&v->next);
-	view_add_commands(&commands, v);
-	notices_flush(&commands);
+	while (end < n->count && (n->list[end].sign == TALK_VERBATIM ||
+	                          (n->list[end].sign == TALK_LIST && n->list[end].text[0] == ' ')))
+		end++;
+	return end - first;
 }
 
-/* Returns the view without its turnout, or NULL if memory runs out. */
-static char *text_of(const struct officials_view *v)
+static bool has_paragraph(const struct notices *n, const struct notice *paragraph, size_t len)
 {
-	static struct officials_view without;
+	for (size_t first = 0; first < n->count; first += paragraph_len(n, first)) {
+		size_t same = 0;
 
-	without = *v;
-	without.turnout[0] = '\0';
-	if (!pager_capture())
-		return NULL;
-	print_view(&without);
-	return pager_take();
+		while (same < len && first + same < n->count &&
+		       n->list[first + same].sign == paragraph[same].sign &&
+		       strcmp(n->list[first + same].text, paragraph[same].text) == 0)
+			same++;
+		if (same == len)
+			return true;
+	}
+	return false;
 }
 
-/* A screen reader speaks whatever is printed, so a vote adds only one line. */
+/* Adds the paragraphs of `now` that `before` lacks. */
+static void add_news(struct notices *to, const struct notices *now, const struct notices *before)
+{
+	for (size_t first = 0, len; first < now->count; first += len) {
+		len = paragraph_len(now, first);
+		if (!has_paragraph(before, now->list + first, len))
+			notices_append(to, &(struct notices){ .list = now->list + first, .count = len });
+	}
+}
+
+/* A screen reader speaks whatever is printed.  After a dialogue, only the next step is repeated. */
 static void print_changes(struct screen *s, const struct officials_view *v,
                           struct notices *messages)
 {
-	char *text = text_of(v);
-	const bool is_same = text != NULL && s->printed != NULL && strcmp(text, s->printed) == 0;
+	const struct notices nothing = { .count = 0 };
+	struct notices now = { .count = 0 }, news = { .count = 0 };
 
-	if (is_same && messages->count == 0 && strcmp(s->turnout, v->turnout) == 0) {
-		free(text);
-		return;
+	view_add_lines(&now, v);
+	if (notices_have_stop(&s->said) && !notices_have_stop(&now) && !notices_have_stop(&v->next))
+		notices_add(&news, TALK_OK, "What was marked STOP no longer applies.");
+	add_news(&news, &now, s->wants_all ? &nothing : &s->said);
+	if (s->wants_all) {
+		notices_append(&news, &v->margin);
+		notices_append(&news, &v->advice);
 	}
-	screen_lend(s);
-	notices_flush(messages);
-	if (!is_same)
-		print_view(v);
-	else if (strcmp(s->turnout, v->turnout) != 0)
-		talk_say(TALK_PLAIN, "%s", v->turnout);
-	printf("> ");
-	(void)fflush(stdout);
-	s->printed = text;
-	memcpy(s->turnout, v->turnout, sizeof(s->turnout));
+	add_news(&news, &v->next, s->wants_all || !s->has_prompt ? &nothing : &s->said);
+	if (s->wants_all)
+		view_add_commands(&news, v);
+	else if (s->said.count == 0 && v->commands > 0)
+		notices_add(&news, TALK_PLAIN,
+		            "Changes appear by themselves. For everything, and the commands, press Enter.");
+	if (news.count > 0 || messages->count > 0 || !s->has_prompt) {
+		screen_lend(s);
+		notices_flush(messages);
+		notices_flush(&news);
+		printf("> ");
+		(void)fflush(stdout);
+	}
+	notices_append(&now, &v->next);
+	notices_free(&s->said);
+	s->said = now;
+	s->has_prompt = true;
+	s->wants_all = false;
 }
 
 void screen_show(struct screen *s, const struct officials_view *v, struct notices *messages)
 {
-	s->is_drawn = s->is_full;
-	if (s->is_full)
-		screen_draw(s, v, messages);
-	else
+	s->title = NULL;
+	if (!s->is_full) {
 		print_changes(s, v, messages);
+		return;
+	}
+	screen_send(v, messages);
+	screen_send_commands(v);
 }
 
 /* --- input ----------------------------------------------------------------------------------- */
@@ -132,45 +162,30 @@ static enum screen_input read_line(struct screen *s, char line[static TALK_LINE]
 {
 	const ssize_t len = read(STDIN_FILENO, line, TALK_LINE - 1);
 
-	forget_printed(s);
+	s->has_prompt = false;
 	if (len <= 0) { /* Ctrl-D, or the window was closed */
 		printf("\n");
 		return SCREEN_CLOSED;
 	}
 	line[len] = '\0';
 	line[strcspn(line, "\r\n")] = '\0';
+	s->wants_all = line[0] == '\0';
 	return SCREEN_COMMAND;
 }
 
-static enum screen_input read_keys(struct screen *s, char line[static TALK_LINE])
+static enum screen_input read_reply(struct screen *s, char line[static TALK_LINE])
 {
-	const int page = canvas_rows() / 2;
+	struct frame_reply r;
 
-	for (int key; (key = canvas_key()) != INPUT_NONE;) {
-		const size_t len = strlen(s->typed);
-
-		if (key == INPUT_ENTER) {
-			memcpy(line, s->typed, sizeof(s->typed));
-			explicit_bzero(s->typed, sizeof(s->typed));
-			s->first_line = 0;
-			return SCREEN_COMMAND;
-		}
-		if (key == INPUT_ESCAPE)
-			explicit_bzero(s->typed, sizeof(s->typed));
-		else if (key == INPUT_ERASE && len > 0)
-			s->typed[len - 1] = '\0';
-		else if (key >= ' ' && key <= '~' && len + 1 < sizeof(s->typed))
-			s->typed[len] = (char)key;
-		s->first_line += key == INPUT_DOWN      ? 1 :
-		                 key == INPUT_UP        ? -1 :
-		                 key == INPUT_PAGE_DOWN ? page :
-		                 key == INPUT_PAGE_UP   ? -page :
-		                                          0;
-	}
-	return canvas_must_stop ? SCREEN_CLOSED : SCREEN_NOTHING;
+	if (!frame_receive(&r))
+		return SCREEN_CLOSED;
+	memcpy(line, r.text, TALK_LINE);
+	explicit_bzero(r.text, sizeof(r.text));
+	s->is_typing = r.kind == REPLY_TYPING && line[0] != '\0';
+	return r.serial == 0 && r.kind == REPLY_ANSWER ? SCREEN_COMMAND : SCREEN_NOTHING;
 }
 
 enum screen_input screen_read(struct screen *s, char line[static TALK_LINE])
 {
-	return s->is_full ? read_keys(s, line) : read_line(s, line);
+	return s->is_full ? read_reply(s, line) : read_line(s, line);
 }

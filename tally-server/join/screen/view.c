@@ -17,6 +17,7 @@
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/transport/network/comparison.h"
+#include "common/view/describe.h"
 #include "common/words/words.h"
 #include "tally-server/join/further/next_step.h"
 #include "tally-server/join/hand_count/step.h"
@@ -78,7 +79,21 @@ static void add_remark(void *to, const char *text)
 	notices_add(to, TALK_PLAIN, "%s", text);
 }
 
-void view_add_result(struct notices *to, const struct workspace *d)
+/* v may be NULL. */
+static void add_chart(struct officials_view *v, size_t headline, const struct result_contest *c,
+                      struct result_locale l)
+{
+	struct view_chart *chart;
+
+	if (v == NULL || v->charts == LIMIT_CONTESTS)
+		return;
+	chart = &v->chart[v->charts++];
+	*chart = (struct view_chart){ .headline = headline, .before = v->body.count };
+	for (unsigned int way = 0; way < c->ways; way++)
+		describe_counts(&chart->bars, c, way, l);
+}
+
+static void add_result(struct notices *to, struct officials_view *v, const struct workspace *d)
 {
 	const struct result_locale l = { 0, words_user_language() };
 	char text[RESULT_TEXT];
@@ -99,6 +114,7 @@ void view_add_result(struct notices *to, const struct workspace *d)
 	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = result_post(r, i);
 		const struct declared_text note = declared_note(c, l.tag);
+		const size_t headline = to->count;
 
 		notices_add(to, TALK_PLAIN, "%s%s %s", result_title(c, l).text,
 		            strchr(result_title(c, l).text, '?') != NULL ? "" : ":",
@@ -106,12 +122,42 @@ void view_add_result(struct notices *to, const struct workspace *d)
 		if (note.text[0] != '\0')
 			notices_add(to, note.state == DECLARED_IN_DOUBT ? TALK_STOP : TALK_LIST, "%s",
 			            note.text);
+		add_chart(v, headline, c, l);
 		result_outcome_notes(&(struct result_lines){ add_note, to }, c, l);
 		result_notices(&(struct result_lines){ add_note, to }, c, l);
 	}
 	result_election_decisions(&(struct result_lines){ add_remark, to }, r, l);
 	result_remarks(&(struct result_lines){ add_remark, to }, r, l);
 	result_free(r);
+}
+
+void view_add_result(struct notices *to, const struct workspace *d)
+{
+	add_result(to, NULL, d);
+}
+
+/* Where ballots are shuffled, a trustee's shuffle comes before the shares. */
+static void add_shares(struct officials_view *v, const struct workspace *d)
+{
+	const unsigned int needed = d->manifest->threshold;
+	const bool shuffles = d->due.act == DUE_MIX;
+	struct state_summary now;
+	trustee_set done;
+
+	election_summary(d->audit.election, &now);
+	done = shuffles ? d->params->mixing.members & (trustee_set)~d->due.by : now.shared;
+	for (unsigned int i = 1; i <= d->manifest->trustees_len; i++)
+		pane_add_bar(&v->shares, trustee_in(done, i) ? STYLE_GOOD : STYLE_PLAIN,
+		             d->manifest->trustees[i - 1].name, trustee_in(done, i) ? 1000 : PANE_ENCRYPTED,
+		             !trustee_in(done, i) ? talk_word("not yet") :
+		             shuffles             ? talk_word("has shuffled") :
+		                                    talk_word("share has arrived"));
+	if (!shuffles)
+		notices_add(&v->body, TALK_PLAIN,
+		            words_count(words_locale(), "%u share has arrived. The result needs %u.",
+		                        "%u shares have arrived. The result needs %u.",
+		                        trustee_count(done)),
+		            trustee_count(done), needed);
 }
 
 /* Only the result folder has the earlier votes' archives beside the last. */
@@ -152,6 +198,18 @@ static bool awaits_files(const struct snapshot *s)
 {
 	return !s->has_workspace || (s->lacks_my_key && s->workspace.me.role == PERSON_TRUSTEE &&
 	                             !s->workspace.has_chain && s->held.own[PROGRAM_PERSON].len == 0);
+}
+
+/* A machine's copy of the record stands still while it takes votes. */
+static bool is_behind_own_closing(const struct snapshot *s)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	return s->has_workspace && s->workspace.has_chain && next_is_admitted(s) &&
+	       s->workspace.params->phase < PHASE_CLOSED &&
+	       file_join(path, sizeof(path), next_machine_receipts(s).text,
+	                 phrase("closing-%u.txt", next_machine_number(s) - 1).text) == ST_OK &&
+	       file_is_there(path);
 }
 
 static void add_problems(struct notices *to, const struct role *r)
@@ -246,15 +304,15 @@ static void add_rows(struct officials_view *v, const struct role *r)
 	}
 }
 
-static void add_other_ways(struct notices *to, const struct member *m)
+static void add_other_ways(struct officials_view *v, const struct member *m)
 {
 	struct network_interface all[NETWORK_INTERFACES];
 	const size_t count = m->has_given_address ? 0 : network_list(all);
 
-	notices_add(to, TALK_PLAIN, "A computer in this room needs no invitation. Type: pair");
+	notices_add(&v->awaited, TALK_NEXT, "A computer in this room needs no invitation. Type: pair");
 	for (size_t i = 0; i < count; i++)
 		if (strcmp(all[i].host, m->address.host) != 0)
-			notices_add(to, TALK_PLAIN,
+			notices_add(&v->advice, TALK_PLAIN,
 			            "If the others are on this computer's other network or VPN, type quit, and "
 			            "then: kalpis join --address %s",
 			            all[i].host);
@@ -285,7 +343,7 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 	}
 	if (!has_any)
 		return;
-	notices_add(&v->body, TALK_PLAIN,
+	notices_add(&v->awaited, TALK_NEXT,
 	            "Send each line privately to its owner, who types it in a "
 	            "terminal. It works once. Keep this computer switched on.");
 	if (ports_loopback(m->address.host) != NULL)
@@ -293,26 +351,35 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 		            "These invitations work only on this computer. For "
 		            "others, connect it to a network, type quit, and then: kalpis join");
 	else
-		add_other_ways(&v->body, m);
+		add_other_ways(v, m);
+}
+
+static struct notices *place_of(struct officials_view *v, const struct obstacle *o)
+{
+	for (struct view_row *row = v->row; row < v->row + v->rows; row++)
+		if (row->of->person == o->who)
+			return &row->obstacles;
+	return &v->body;
 }
 
 /* The situation knows no addresses, so the advice that needs one is added here, once. */
-static void add_obstacles(struct notices *to, const struct role *r, bool has_invitations)
+static void add_obstacles(struct officials_view *v, const struct role *r, bool has_invitations)
 {
+	struct notices *to = &v->body;
 	const struct situation *s = &r->situation;
 	const struct workspace *d = &r->now->workspace;
 	bool has_absent = false, has_unreachable = false, has_silent = false;
 
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
-		has_silent |= o->kind == OBSTACLE_SILENT || o->kind == OBSTACLE_ISOLATED;
+		has_silent |= (o->kind == OBSTACLE_SILENT && o->number == 0) || o->kind == OBSTACLE_ISOLATED;
 		if (o->kind != OBSTACLE_NOT_JOINED && o->kind != OBSTACLE_SLOW_DRIVE)
-			situation_say_obstacle(to, o, d);
+			situation_say_obstacle(place_of(v, o), o, d);
 		if (o->kind == OBSTACLE_UNREACHABLE) {
 			const struct address *at = &r->now->held.bundle[o->other->number].address;
 
-			notices_add(to, TALK_LIST, "    That is %s, ports %u to %u.", at->host, at->base,
-			            at->base + PORT_BLOCK - 1);
+			notices_add(place_of(v, o), TALK_LIST, "    That is %s, ports %u to %u.", at->host,
+			            at->base, at->base + PORT_BLOCK - 1);
 			has_unreachable = true;
 		}
 	}
@@ -344,17 +411,19 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	const bool invites = first->member.slot == SLOT_ORGANISER && first->now->has_workspace;
 	const size_t before = v->body.count;
 
-	view_add_result(&v->body, d);
+	add_result(&v->body, v, d);
 	if (!s->is_over)
 		add_rows(v, r);
 	if (invites)
 		add_invitations(v, first);
-	add_obstacles(&v->body, r, invites);
-	situation_say_awaited(&v->body, s, d);
-	if (v->body.count == before && s->is_working)
-		notices_add(&v->body, TALK_WAIT, "The computers are working on the next step.");
+	add_obstacles(v, r, invites);
+	situation_say_awaited(&v->awaited, s, d);
+	if (v->body.count == before && v->awaited.count + s->obstacles == 0 && s->is_working)
+		notices_add(&v->awaited, TALK_WAIT, "The computers are working on the next step.");
+	if (v->step == TURN_STEPS && d->params->phase == PHASE_ENDED)
+		add_shares(v, d);
 	if (r->is_connected)
-		situation_say_margin(&v->body, s, d);
+		situation_say_margin(s->spare_nodes > 0 ? &v->margin : &v->body, s, d);
 	if (s->is_over) {
 		add_files(&v->body, all);
 	} else if (d->manifest != NULL && !d->has_chain && d->me.role != PERSON_OFFICER) {
@@ -408,6 +477,37 @@ static void offer(struct officials_view *v, bool is_offered, const char *word, c
 		v->command[v->commands++] = (struct view_command){ word, talk_word(what) };
 }
 
+static void offer_step(struct officials_view *v, const struct roles *all)
+{
+	static const char *const WHAT[] = {
+		[NEXT_DIALOGUE] = WORDS("take your turn"),
+		[NEXT_OPEN] = WORDS("agree to open the polls"),
+		[NEXT_CLOSE] = WORDS("agree to close the polls"),
+		[NEXT_COUNT] = WORDS("take part in the count"),
+	};
+	enum next_kind offered = NEXT_NOTHING;
+
+	for (size_t i = 0; i < all->count; i++) {
+		const struct next next = next_of(&all->role[i]);
+
+		offer(v, next.kind != NEXT_NOTHING && next.kind != offered, next_word(next.kind),
+		      WHAT[next.kind]);
+		offered = next.kind;
+	}
+}
+
+/* In every language, a sentence that names a command ends with it. */
+static void find_action(struct officials_view *v)
+{
+	const struct notice *n = v->next.list, *end = n + v->next.count;
+
+	while (n < end && n->sign != TALK_NEXT)
+		n++;
+	for (size_t i = 0; n < end && strrchr(n->text, ' ') != NULL && i < v->commands; i++)
+		if (strcmp(strrchr(n->text, ' ') + 1, v->command[i].word) == 0)
+			v->action = v->command[i].word;
+}
+
 static void add_commands(struct officials_view *v, const struct roles *all)
 {
 	const struct role *main = roles_main(all), *first = &all->role[0];
@@ -416,6 +516,9 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	const bool invites = role_is_sound(first) && first->member.slot == SLOT_ORGANISER && !is_over;
 	const char *more = next_more(main) != NULL ? next_more(main) : next_more(first);
 
+	if (next_of(main).has_request)
+		more = WORDS("read the request that needs your approval");
+	offer_step(v, all);
 	offer(v, is_sound && d->has_chain && d->due.act == DUE_NOTHING, "details",
 	      WORDS("see the votes for each answer"));
 	offer(v, register_step_command(all) != NULL, "register", register_step_command(all));
@@ -474,21 +577,35 @@ struct officials_view *view_compose(const struct roles *all)
 		return v;
 	}
 	write_title(v->title, &main->now->workspace);
+	v->user = main->now->workspace.me.name;
+	if (is_behind_own_closing(main->now)) {
+		notices_add(&v->body, TALK_OK, "This machine has closed.");
+		return v;
+	}
+	v->step = turn_step(&main->now->workspace);
 	workflow_stage(v->stage, &main->now->workspace);
 	add_identity(&v->identity, all);
 	if (!role_is_sound(main))
 		return v;
 	view_turnout(v->turnout, &main->now->workspace);
+	if (v->turnout[0] != '\0') {
+		struct state_summary now;
+
+		election_summary(main->now->workspace.audit.election, &now);
+		v->votes = now.live;
+		v->voters = now.voters;
+	}
 	public_view_add(v, all);
 	warnings_of_election(&v->body, all);
 	next_step_add_state(&v->body, all);
 	add_body(v, all);
-	warnings_of_computer(&v->body, all);
+	warnings_of_computer(&v->body, &v->advice, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
 			add_next(&v->next, &all->role[i], all);
 	register_step_add_next(&v->next, all);
 	run_off_add_next(&v->next, all);
+	find_action(v);
 	return v;
 }
 
@@ -499,39 +616,61 @@ void view_free(struct officials_view *v)
 	notices_free(&v->problems);
 	notices_free(&v->identity);
 	notices_free(&v->body);
+	notices_free(&v->awaited);
+	notices_free(&v->margin);
+	notices_free(&v->advice);
 	notices_free(&v->next);
+	pane_clear(&v->shares);
+	for (size_t i = 0; i < v->rows; i++)
+		notices_free(&v->row[i].obstacles);
+	for (size_t i = 0; i < v->charts; i++)
+		pane_clear(&v->chart[i].bars);
 	free(v);
 }
 
-static void print_row(const struct view_row *row)
+void view_add_invitation(struct notices *to, const struct view_row *row)
 {
 	const struct person *p = row->of->person;
 
-	if (row->invitation[0] == '\0') {
-		talk_say(TALK_LIST, "%s (%s): %s", row->name, row->role, row->state);
+	if (row->invitation[0] == '\0')
 		return;
-	}
-	talk_say(TALK_PLAIN,
-	         p->role == PERSON_TRUSTEE ? WORDS("Invitation for %s, trustee:") :
-	         p->role == PERSON_REGISTRAR ?
-	                                     WORDS("Invitation for %s, who keeps the list of voters:") :
-	         people_is_gateway(p) ? WORDS("Invitation for the server of the voting website %s:") :
-	                                WORDS("Invitation for the voting machine \"%s\":"),
-	         row->name);
-	talk_say(TALK_VERBATIM, "kalpis join %s", row->invitation);
+	notices_add(
+		to, TALK_PLAIN,
+		p->role == PERSON_TRUSTEE   ? WORDS("Invitation for %s, trustee:") :
+		p->role == PERSON_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
+		people_is_gateway(p)        ? WORDS("Invitation for the server of the voting website %s:") :
+									  WORDS("Invitation for the voting machine \"%s\":"),
+		row->name);
+	notices_add(to, TALK_VERBATIM, "kalpis join %s", row->invitation);
+}
+
+void view_add_lines(struct notices *to, const struct officials_view *v)
+{
+	notices_append(to, &v->problems);
+	if (v->title[0] != '\0')
+		notices_add(to, TALK_PLAIN, "%s. %s", v->title, v->stage);
+	notices_append(to, &v->identity);
+	if (v->turnout[0] != '\0')
+		notices_add(to, TALK_PLAIN, "%s", v->turnout);
+	for (const struct view_row *row = v->row; row < v->row + v->rows; row++)
+		if (row->invitation[0] == '\0')
+			notices_add(to, TALK_LIST, "%s (%s): %s", row->name, row->role, row->state);
+		else
+			view_add_invitation(to, row);
+	for (size_t i = 0; i < v->rows; i++)
+		notices_append(to, &v->row[i].obstacles);
+	notices_append(to, &v->body);
+	notices_append(to, &v->awaited);
 }
 
 void view_print(const struct officials_view *v)
 {
-	notices_print(&v->problems);
-	if (v->title[0] != '\0')
-		talk_say(TALK_PLAIN, "%s. %s", v->title, v->stage);
-	notices_print(&v->identity);
-	if (v->turnout[0] != '\0')
-		talk_say(TALK_PLAIN, "%s", v->turnout);
-	for (size_t i = 0; i < v->rows; i++)
-		print_row(&v->row[i]);
-	notices_print(&v->body);
+	struct notices lines = { .count = 0 };
+
+	view_add_lines(&lines, v);
+	notices_append(&lines, &v->margin);
+	notices_append(&lines, &v->advice);
+	notices_flush(&lines);
 }
 
 void view_add_commands(struct notices *to, const struct officials_view *v)

@@ -200,18 +200,19 @@ static bool is_desktop_known(void)
 	return name == NULL || strstr(name, "GNOME") != NULL;
 }
 
-static void add_sleep(struct notices *to, const struct member *m)
+static void add_sleep(struct notices *to, struct notices *standing, struct notices *advice,
+                      const struct member *m)
 {
 	if (inhibitor_has_lapsed(m))
 		notices_add(to, TALK_WAIT,
 		            "This computer has reached no other for two hours, so Kalpis no longer keeps "
 		            "it awake. If you have finished with this election, type: stop");
 	else if (inhibitor_is_held(m) && is_desktop_known())
-		notices_add(to, TALK_OK,
+		notices_add(advice, TALK_OK,
 		            "This computer stays awake until the result, even with its lid closed. Keep it "
 		            "plugged in, and do not put it in a bag.");
 	else
-		notices_add(to, TALK_WAIT,
+		notices_add(standing, TALK_WAIT,
 		            "Kalpis cannot make sure that this computer stays awake. Switch off automatic "
 		            "suspend in its power settings, and leave its lid open.");
 }
@@ -228,20 +229,25 @@ static void add_ports(struct notices *to, const struct roles *all)
 	}
 }
 
-void warnings_of_computer(struct notices *to, const struct roles *all)
+void warnings_of_computer(struct notices *to, struct notices *advice, const struct roles *all)
 {
 	const struct role *r = roles_main(all);
 	const struct workspace *d = &r->now->workspace;
+	const bool is_set_up = d->has_chain && d->params->phase >= PHASE_OPEN;
+	struct notices *standing = is_set_up ? advice : to;
+	bool has_obstacle = false;
 
+	for (size_t i = 0; i < r->situation.obstacles; i++)
+		has_obstacle |= r->situation.obstacle[i].kind != OBSTACLE_NOT_JOINED;
 	if (autostart_is_in_ram(r->member.dir))
 		notices_add(to, TALK_WAIT, "This computer loses its files if it is switched off.");
 	else if (d->has_chain && !next_is_over(r->now) && !autostart_is_active(&r->member) &&
 	         (d->me.role == PERSON_TRUSTEE || people_is_gateway(&d->me)))
-		notices_add(to, TALK_WAIT,
+		notices_add(standing, TALK_WAIT,
 		            "This computer's server stops if you log out or restart. Stay logged in, and "
 		            "after a restart type: kalpis join");
 	if (!d->has_chain && platform()->may_have_firewall)
-		add_ports(to, all);
+		add_ports(has_obstacle ? to : advice, all);
 	if (inhibitor_is_needed(r->now))
-		add_sleep(to, &r->member);
+		add_sleep(to, standing, advice, &r->member);
 }

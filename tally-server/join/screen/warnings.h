@@ -10,7 +10,8 @@
 
 /* Both need a sound main role. */
 void warnings_of_election(struct notices *to, const struct roles *all);
-void warnings_of_computer(struct notices *to, const struct roles *all);
+/* Standing advice goes to `advice`.  So do the warnings that the user has seen during the set-up. */
+void warnings_of_computer(struct notices *to, struct notices *advice, const struct roles *all);
 /* Says so if the member's disk is full. */
 void warnings_of_disk(struct notices *to, const struct member *m);
 /* Warns if this folder is in RAM.  To be called before any key is made there. */

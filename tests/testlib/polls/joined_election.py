@@ -14,6 +14,7 @@ import socket
 import struct
 import subprocess
 import threading
+import time
 
 from testlib import BUILD, PROGRAMS, ROOT, expect, read, wait_for, write_file
 from testlib.terminal import ESCAPES, Terminal
@@ -32,6 +33,7 @@ PROMPT = re.compile(r"(?:^|\n)((?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |
 PARTICIPANT = re.compile(r"\n  [^\n]* \((?:organiser|trustee|voting machine)\): \Z")
 CODE = re.compile(r"".join(rf"^ +{line}\.  ([a-z ]+)\n" for line in range(1, 5)), re.M)
 SIX_DIGITS = r"six digits: (\d+ \d+).*?To stop, press Enter"
+WHOLE_VIEW_ENDS = "stop taking part\n> "
 # These prompts belong to reading the ballot, comparing, or a warning.
 NOT_COUNTED = ["For page", "To go on, press Enter", "type same"]
 
@@ -76,7 +78,10 @@ def replace(path, data):
 def last_view(person):
     """The live view, if it is waiting for a command."""
     screen = person.screen
-    return screen.rpartition("\nTown election. ")[2] if screen.endswith("\n> ") else ""
+    if not screen.endswith(WHOLE_VIEW_ENDS):
+        person.ask_for_everything()
+        return ""
+    return screen.rpartition("\nTown election. ")[2]
 
 
 class Computer:
@@ -168,6 +173,7 @@ class Person:
         self.red = town.folder(f"red-{len(town.people)}")
         self.words = self.terminal = self.thread = self.trouble = None
         self.prompts, self.earlier, self.seen = [], "", 0
+        self.looked = 0, 0   # the screen's length, and since when it has had it
         self.entries = []   # every line that this person has ended with Enter
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
@@ -237,6 +243,20 @@ class Person:
         wait_for("the others' codes", lambda: all(t.code() for t in others), PATIENCE_S, 0.05)
         return "same" if all(t.code() == self.code() for t in others) else "different"
 
+    def is_at_view(self):
+        screen = self.screen
+        return screen.endswith("\n> ") and "Getting ready." not in re.split(
+            r" of 9: |The election (?:is over|was cancelled)", screen)[-1]
+
+    def ask_for_everything(self):
+        """Line mode prints only changes. Somebody who misses a line for a while presses Enter."""
+        if len(self.screen) != self.looked[0]:
+            self.looked = len(self.screen), time.monotonic()
+        elif (time.monotonic() > self.looked[1] + 1 and self.is_at_view() and
+              not (self.screen.endswith(WHOLE_VIEW_ENDS) and self.seen < self.screen.rfind("> \n"))):
+            self.looked = self.looked[0], time.monotonic() + PATIENCE_S
+            self.terminal.type("")
+
     def sees(self, pattern):
         """Waits for the pattern after the previous match. A space also matches a line break."""
         wanted = re.compile(pattern.replace(" ", r"\s+"), re.S)
@@ -246,6 +266,8 @@ class Person:
             has_ended = not self.thread.is_alive()
             found = wanted.search(self.screen, self.seen)
             expect(has_ended and not found, False, f"ended without {pattern!r}:\n{self.screen}")
+            if not found:
+                self.ask_for_everything()
             return found
         found = wait_for(lambda: f"{pattern!r} for {self.name}:\n{self.screen[-2500:]}", look,
                          PATIENCE_S, 0.05)
@@ -368,7 +390,7 @@ class Town:
 
     def invitation(self, name):
         flat = " ".join(self.organiser.screen.split())
-        return re.findall(rf"{re.escape(name)}[^:.]*: kalpis join (\S+)", flat)[-1]
+        return re.findall(rf"{re.escape(name)}[^:.>]*: kalpis join (\S+)", flat)[-1]
 
     def invite(self, *people):
         others = [t for t in self.trustees if t is not self.organiser]

@@ -1,0 +1,181 @@
+/*
+ * screen_send.c: divides the officials' view among the parts of the frame, and sends it to the
+ * window (screen.h, display.h).
+ */
+#include "tally-server/join/screen/screen.h"
+
+#include "tally-server/join/screen/display.h"
+
+
+enum { CHARTS_AT_A_GLANCE = 3 };
+
+static void send_record(int kind, int style, int number, const char *first, const char *second,
+                 const char *third)
+{
+	frame_send(&(struct frame_record){ (enum frame_kind)kind, style, number,
+	                                   .text = { first, second, third } });
+}
+
+static void send_text(enum style style, const char *text)
+{
+	send_record(DISPLAY_TEXT, (int)style, 0, text, NULL, NULL);
+}
+
+static void send_pane(const struct pane *p)
+{
+	for (size_t i = 0; i < p->count; i++) {
+		const struct pane_line *line = &p->line[i];
+
+		if (line->value[0] != '\0')
+			send_record(DISPLAY_BAR, (int)line->style, line->permille, line->text, line->value, NULL);
+		else
+			send_record(DISPLAY_TEXT, (int)(line->style + STYLES * line->sign), line->indent, line->text,
+			     NULL, NULL);
+	}
+}
+
+static void send_range(const struct notices *n, size_t first, size_t end)
+{
+	struct pane lines = { .count = 0 };
+
+	for (size_t i = first; i < end && i < n->count; i++)
+		pane_add_message(&lines, n->list[i].sign, -1, n->list[i].text);
+	send_pane(&lines);
+	pane_clear(&lines);
+}
+
+static void send_notices(const struct notices *n)
+{
+	send_range(n, 0, n->count);
+}
+
+static void begin_part(enum display_part part)
+{
+	send_record(DISPLAY_PART, 0, (int)part, NULL, NULL, NULL);
+}
+
+/* Red is only for what stops the election. */
+static void send_computer(const struct view_row *row)
+{
+	const enum computer_state state = row->of->state;
+	const bool works = row->obstacles.count == 0 && (state == COMPUTER_RUNNING ||
+	                                                 state == COMPUTER_CONNECTED ||
+	                                                 state == COMPUTER_CLOSED);
+	const bool is_absent = row->obstacles.count == 0 &&
+	                       (state == COMPUTER_NOT_JOINED || state == COMPUTER_UNKNOWN ||
+	                        state == COMPUTER_NODE_UNKNOWN || state == COMPUTER_NOT_APPROVED);
+	const enum style style = notices_have_stop(&row->obstacles) ? STYLE_BAD :
+	                         works                              ? STYLE_GOOD :
+	                         is_absent                          ? STYLE_FAINT :
+	                                                              STYLE_WARNING;
+
+	send_record(DISPLAY_COMPUTER, (int)style,
+	     works     ? MARK_WORKS :
+	     is_absent ? MARK_ABSENT :
+	                 MARK_TROUBLE,
+	     row->name, row->role, row->state);
+	send_notices(&row->obstacles);
+}
+
+/* With many questions, all outcomes come before the first bars. */
+static void send_body(const struct officials_view *v)
+{
+	size_t sent = 0;
+
+	for (const struct view_chart *c = v->chart; c < v->chart + v->charts; c++) {
+		send_range(&v->body, sent, c->headline);
+		for (size_t i = 0; c == v->chart && v->charts > CHARTS_AT_A_GLANCE && i < v->charts; i++) {
+			send_text(STYLE_STRONG, v->body.list[v->chart[i].headline].text);
+			send_range(&v->body, v->chart[i].headline + 1, v->chart[i].before);
+		}
+		if (c > v->chart || v->charts > CHARTS_AT_A_GLANCE)
+			send_text(STYLE_PLAIN, "");
+		send_text(STYLE_ACCENT, v->body.list[c->headline].text);
+		send_range(&v->body, c->headline + 1, c->before);
+		send_pane(&c->bars);
+		sent = c->before;
+	}
+	send_range(&v->body, sent, v->body.count);
+}
+
+/* The one message of `next` that gets the action's place, or its count if none does. */
+static size_t find_action(const struct officials_view *v)
+{
+	for (size_t i = 0; i < v->next.count; i++)
+		if (v->next.list[i].sign == TALK_NEXT)
+			return i;
+	for (size_t i = 0; i < v->next.count && v->awaited.count == 0; i++)
+		if (v->next.list[i].sign == TALK_WAIT)
+			return i;
+	return v->next.count;
+}
+
+static void send_other_steps(const struct officials_view *v, size_t action)
+{
+	send_range(&v->next, 0, action);
+	send_range(&v->next, action + 1, v->next.count);
+}
+
+static void send_panel(const struct officials_view *v, const struct notices *messages)
+{
+	const size_t action = find_action(v);
+	struct notices invitations = { .count = 0 };
+
+	for (size_t i = 0; i < v->rows; i++)
+		view_add_invitation(&invitations, &v->row[i]);
+	send_record(DISPLAY_PANEL, 0, 0,
+	     v->shares.count > 0   ? talk_word("The count") :
+	     invitations.count > 0 ? talk_word("Invitations") :
+	     v->turnout[0] != '\0' ? talk_word("Turnout") :
+	                             "",
+	     v->page, NULL);
+	begin_part(PART_PANEL);
+	send_notices(&v->problems);
+	send_notices(messages);
+	if (v->problems.count + messages->count > 0)
+		send_text(STYLE_PLAIN, "");
+	send_pane(&v->shares);
+	if (v->shares.count > 0)
+		send_text(STYLE_PLAIN, "");
+	send_notices(&invitations);
+	if (v->charts == 0)
+		send_other_steps(v, action);
+	send_body(v);
+	if (v->charts > 0)
+		send_other_steps(v, action);
+	if (action < v->next.count)
+		send_notices(&v->awaited);
+	send_notices(&v->margin);
+	send_range(&v->identity, 1, v->identity.count);
+	begin_part(PART_ACTION);
+	if (action < v->next.count)
+		send_range(&v->next, action, action + 1);
+	else
+		send_notices(&v->awaited);
+	notices_free(&invitations);
+}
+
+void screen_send(const struct officials_view *v, const struct notices *messages)
+{
+	send_record(DISPLAY_HEAD, 0, (int)v->step, v->title, v->stage, v->user);
+	send_record(DISPLAY_TURNOUT, (int)v->voters, (int)v->votes, v->turnout, NULL, NULL);
+	for (size_t i = 0; i < v->rows; i++)
+		send_computer(&v->row[i]);
+	send_panel(v, messages);
+	begin_part(PART_HELP);
+	send_range(&v->identity, 0, 1);
+	send_notices(&v->advice);
+	send_record(DISPLAY_END, 0, 0, NULL, NULL, NULL);
+}
+
+void screen_send_commands(const struct officials_view *v)
+{
+	int current = v->commands > 0 ? 0 : -1;
+
+	for (size_t i = 0; i < v->commands; i++) {
+		send_record(FRAME_ITEM, 0, 0, v->command[i].what, NULL, v->command[i].word);
+		if (v->command[i].word == v->action)
+			current = (int)i;
+	}
+	frame_pose(&(struct question){ .text = "", .form = FORM_COMMAND, .current = current });
+}
