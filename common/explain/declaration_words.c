@@ -15,6 +15,8 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { FEW_OPTIONS = 6 };
+
 const char *declared_reason_note(enum declared_reason reason, const char *tag)
 {
 	switch (reason) {
@@ -121,7 +123,7 @@ void declared_votes(const struct result_lines *to, const struct result_contest *
                     struct result_locale l)
 {
 	uint16_t order[LIMIT_OPTIONS], len = result_order(c, way, order);
-	const bool shows_all = len <= 3 || c->outcome.elected + c->outcome.tied == 0;
+	const bool shows_all = len <= FEW_OPTIONS || c->outcome.elected + c->outcome.tied == 0;
 	char text[2 * RESULT_TEXT], name[RESULT_TEXT];
 	size_t at = 0;
 

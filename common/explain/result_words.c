@@ -582,7 +582,12 @@ const char *result_caption(char out[static RESULT_TEXT], const struct result_con
 {
 	const struct draft t = begin(out, c, l);
 	const struct manifest_contest *def = c->contest;
+	bool has_run_off = false;
 
+	for (uint16_t i = 0; i < def->options_len; i++)
+		has_run_off |= result_is_by_run_off(c, i);
+	if (has_run_off)
+		say(&t, "%s", words_in(l.tag, "Votes before the run-off."));
 	if (manifest_is_compared(def))
 		say(&t, "%s", words_in(l.tag, "Each number shows how many other candidates finished "
 		                       "lower."));

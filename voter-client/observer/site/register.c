@@ -45,6 +45,9 @@ void site_alarm(const struct site *s)
 	html_text(s, words_in(s->tag, "This result is in doubt."));
 	html(s, "</h2>");
 	draw_warnings(s, &all, true);
+	if (declared_has(&all, DECLARED_EXTRA_BALLOTS)) /* the numbers are far below */
+		html_paragraph(s, NULL,
+		               words_in(s->tag, "There are more ballots than signatures in the register."));
 	html(s, "</div></section>\n");
 }
 

@@ -190,7 +190,7 @@ static void draw_turnout(const struct site *s)
 /* Ranked and weighted totals need the explanations of the result page, and are left out. */
 static void draw_votes(const struct site *s, const struct result_contest *c)
 {
-	uint16_t order[LIMIT_OPTIONS], len = result_order(c, 0, order);
+	uint16_t order[LIMIT_OPTIONS], len = result_rows(c, 0, order);
 	char votes[HTML_NUMBER], caption[RESULT_TEXT];
 
 	if (len > MANY || c->ways != 1 || s->result->is_weighted || manifest_is_ranked(c->contest))
@@ -198,7 +198,10 @@ static void draw_votes(const struct site *s, const struct result_contest *c)
 	html(s, "<p>");
 	for (uint16_t i = 0; i < len; i++) {
 		html(s, "<span>");
-		html_in(s, &c->contest->options[order[i]].name);
+		if (c->is_passed_over[order[i]])
+			html_text(s, result_labelled_name(caption, c, order[i], site_locale(s)));
+		else
+			html_in(s, &c->contest->options[order[i]].name);
 		html_format(s, ": <strong>%s</strong></span> ",
 		            html_number(votes, s, result_votes(c, 0, order[i]), c->view[0].decimals));
 	}
