@@ -102,8 +102,24 @@ enum status answer_word(bool *is_typed, const char *question, ...)
 
 enum { RANKED_NAMES_MIN = 3 };
 
+void answer_explain_ranking(struct notices *to, unsigned int names)
+{
+	notices_add(to, TALK_PLAIN,
+	            "Voters rank as many names as they like, starting with their favourite. "
+	            "Whoever has enough first choices is elected. If nobody has, the last name is "
+	            "eliminated, and those votes go to the next choices.");
+	notices_add(to, TALK_PLAIN,
+	            "The result shows how often each ranking was chosen. A vote buyer could "
+	            "demand an unusual ranking and then look for it in the result.");
+	if (names > PLAN_UNMIXED_MAX)
+		notices_add(to, TALK_PLAIN,
+		            "With so many names, the trustees count one after the other. Each "
+		            "of them shuffles the ballots, so that nobody can tell whose is whose.");
+}
+
 enum status answer_order(bool *is_order, unsigned int names, unsigned int most)
 {
+	struct notices explanation = { .count = 0 };
 	enum status st;
 
 	*is_order = false;
@@ -111,29 +127,10 @@ enum status answer_order(bool *is_order, unsigned int names, unsigned int most)
 		return ST_OK;
 	st = answer_word(is_order, "Voters can either choose names or put them in order. To let them "
 	                 "choose, press Enter. To let them rank, type [order]");
-	if (st != ST_OK || !*is_order)
-		return st;
-	talk_say(TALK_PLAIN, "Voters rank as many names as they like, starting with their favourite. "
-	         "Whoever has enough first choices is elected. If nobody has, the last name is "
-	         "eliminated, and those votes go to the next choices.");
-	talk_say(TALK_PLAIN, "The result shows how often each ranking was chosen. A vote buyer could "
-	         "demand an unusual ranking and then look for it in the result.");
-	if (names > PLAN_UNMIXED_MAX)
-		talk_say(TALK_PLAIN, "With so many names, the trustees count one after the other. Each "
-		         "of them shuffles the ballots, so that nobody can tell whose is whose.");
-	return ST_OK;
-}
-
-enum status answer_compared(bool *is_compared, unsigned int names)
-{
-	*is_compared = false;
-	if (names > PLAN_COMPARED_MAX)
-		return ST_OK;
-	talk_say(TALK_PLAIN, "Another method avoids this risk: candidates are compared in pairs, and "
-	         "the one whom voters prefer to every other candidate wins. No rankings are published, "
-	         "although an unusual one may still show if few people vote.");
-	return answer_word(is_compared, "To count by next choices (the usual method), press Enter. To "
-	                   "compare candidates in pairs, type [compare]");
+	if (st == ST_OK && *is_order)
+		answer_explain_ranking(&explanation, names);
+	notices_flush(&explanation);
+	return st;
 }
 
 /* --- several keywords ------------------------------------------------------------------------ */

@@ -8,7 +8,7 @@
 #ifndef KALPIS_PROMPT_ANSWER_H
 #define KALPIS_PROMPT_ANSWER_H
 
-#include "common/desk/talk.h"
+#include "common/prompt/notices.h"
 
 /*
  * Asks a question whose two answers are Enter and the keyword given [in brackets] in its text.  The
@@ -34,10 +34,8 @@ bool answer_is_secret(char line[static TALK_LINE]);
  * risk of vote buying.  `names` is the number of candidates; with fewer than 3 or more than `most`,
  * it sets *is_order to false without asking. */
 MUST_USE enum status answer_order(bool *is_order, unsigned int names, unsigned int most);
-/* Asks whether a ranked contest is counted by pairwise comparison, which publishes no rankings.
- * With more than PLAN_COMPARED_MAX candidates (`names`), it sets *is_compared to false without
- * asking. */
-MUST_USE enum status answer_compared(bool *is_compared, unsigned int names);
+/* Adds that explanation. */
+void answer_explain_ranking(struct notices *to, unsigned int names);
 
 /*
  * Converts a pasted or dragged-in file name to a path, in place.  Handles quotes, backslashes,

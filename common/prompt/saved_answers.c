@@ -18,7 +18,7 @@ struct pair {
 
 static struct {
 	char path[LIMIT_PATH_BYTES];
-	bool is_open;
+	bool is_open, is_paused;
 	struct pair *list;           /* owned */
 	size_t count;
 	size_t at;                   /* index after the last question asked */
@@ -143,6 +143,11 @@ void saved_answers_end(void)
 	kept.is_open = false;
 }
 
+void saved_answers_pause(bool is_paused)
+{
+	kept.is_paused = is_paused;
+}
+
 void saved_answers_forget(void)
 {
 	while (kept.count > 0)
@@ -162,15 +167,34 @@ static bool is_same_question(const char *saved, const char *asked)
 	        strcmp(asked + asked_len - len, saved) == 0);
 }
 
-bool saved_answers_find(char answer[static TALK_LINE], const char *question)
+static size_t find(const char *question)
 {
-	size_t i = kept.at;
+	size_t i = kept.is_paused ? kept.count : kept.at;
 
 	while (i < kept.count && !is_same_question(kept.list[i].question, question))
 		i++;
+	return i;
+}
+
+static bool is_confirmation(size_t i)
+{
+	return i + 1 == kept.count && kept.list[i].answer[0] == '\0';
+}
+
+const char *saved_answers_peek(const char *question)
+{
+	const size_t i = find(question);
+
+	return i == kept.count || is_confirmation(i) ? NULL : kept.list[i].answer;
+}
+
+bool saved_answers_find(char answer[static TALK_LINE], const char *question)
+{
+	const size_t i = find(question);
+
 	if (i == kept.count)
 		return false;
-	if (i + 1 == kept.count && kept.list[i].answer[0] == '\0') {
+	if (is_confirmation(i)) {
 		drop(i);
 		kept.at = i;
 		return false;
@@ -182,7 +206,7 @@ bool saved_answers_find(char answer[static TALK_LINE], const char *question)
 
 void saved_answers_add(const char *question, const char *answer)
 {
-	if (!kept.is_open || talk_is_secret(answer))
+	if (!kept.is_open || kept.is_paused || talk_is_secret(answer))
 		return;
 	insert(question, answer);
 	save();

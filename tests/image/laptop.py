@@ -260,7 +260,8 @@ class Laptop:
             return end.search(self.shown) or next((p for p in answers if p in prompt), None)
         while isinstance(found := self.wait(repr(until), next_question), str):
             text = answers[found]
-            self.type(text() if callable(text) else text.pop(0) if isinstance(text, list) else text)
+            text = text() if callable(text) else text.pop(0) if isinstance(text, list) else text
+            self.type(text or "done" if "What else do you vote on" in found else text)
         return found
 
     def number_of(self, item):

@@ -7,6 +7,7 @@ import calendar
 import re
 import time
 
+from testlib.polls.editor import editor_reply
 from testlib.polls.joined_election import (CODE, KIOSK, KIOSKS, PATIENCE_S, PROMPT,
                                            WHOLE_VIEW_ENDS, Person)
 from testlib.terminal import ESCAPES, Terminal
@@ -302,7 +303,8 @@ class Team:
 
     def answer(self, person):
         prompt = not person.view and PROMPT.search(person.new_text()[-1000:])
-        if prompt and (text := self.reply(person, flat(prompt[1]))) is not None:
+        if prompt and (text := editor_reply(flat(prompt[1]), person.text, self.answers,
+                                            lambda asked: self.reply(person, asked))) is not None:
             person.enter(text)
 
     # --- advice about a computer -----------------------------------------------------------------

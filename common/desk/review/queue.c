@@ -28,7 +28,7 @@ static unsigned int time_per_voter_s(const struct manifest *m)
 	return most_s;
 }
 
-void queue_say(const struct manifest *m, unsigned int machines, size_t voters)
+void queue_say(struct notices *to, const struct manifest *m, unsigned int machines, size_t voters)
 {
 	const size_t count = voters == 0 ? EXAMPLE_VOTERS : voters;
 	unsigned int each_s;
@@ -38,8 +38,8 @@ void queue_say(const struct manifest *m, unsigned int machines, size_t voters)
 		return;
 	each_s = time_per_voter_s(m);
 	minutes = ((count + machines - 1) / machines * each_s + 59) / 60;
-	talk_say(
-		TALK_LIST,
+	notices_add(
+		to, TALK_LIST,
 		words_count(words_locale(),
 	                "    With %u machine, a queue of %zu voters takes about %zu minutes, at %u "
 	                "seconds each.",

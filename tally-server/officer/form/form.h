@@ -78,7 +78,6 @@ struct form {
 	const struct form_options
 		*options; /* NULL unless the program has them; set it before reading */
 	struct findings found;
-	bool is_warning[FINDINGS_NOTES]; /* of each note: something was ignored or assumed */
 };
 
 /* Allocates an empty form. Returns NULL if memory runs out. */

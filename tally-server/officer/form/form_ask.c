@@ -12,10 +12,9 @@
 #include "common/prompt/saved_answers.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
+#include "tally-server/officer/editor/editor.h"
 #include "tally-server/officer/form/form_late.h"
 #include "tally-server/officer/form/form_paper_record.h"
-#include "tally-server/officer/form/form_prompts.h"
-#include "tally-server/officer/form/form_slate.h"
 #include "tally-server/officer/form/form_website.h"
 
 #include <stdio.h>
@@ -26,348 +25,29 @@
 enum { FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
 enum { TRUSTEES_USUAL = 4 }; /* the fewest whose nodes can go on without one of them */
 
-/* --- the ballot ------------------------------------------------------------------------------ */
-
-/* Sets c->ranked, to NULL if voters choose.  Enter keeps a ranking and its rule. */
-static enum status ask_method(struct plan_contest *c)
-{
-	const unsigned int names = (unsigned int)c->options + c->spares;
-	const bool may_keep = c->ranked != NULL && names > 2 &&
-	                      names <= (plan_is_compared(c) ? PLAN_COMPARED_MAX : PLAN_RANKED_MAX);
-	bool is_ranked = false, is_compared = false, is_changed = !may_keep;
-	enum status st = !may_keep ? ST_OK :
-	                 answer_word(&is_changed, "Voters rank the names. To keep that, press Enter. "
-	                                          "To vote in another way, type [change]");
-
-	if (st != ST_OK || !is_changed)
-		return st;
-	c->may_be_equal = false;
-	st = answer_order(&is_ranked, names, PLAN_RANKED_MAX);
-	if (st == ST_OK && is_ranked)
-		st = answer_compared(&is_compared, names);
-	c->ranked = plan_default_rule(is_ranked, is_compared);
-	return st;
-}
-
-static void split_placeholders(struct plan_contest *c, unsigned int count)
-{
-	c->options = 0;
-	for (unsigned int i = 0; i < count; i++)
-		if (!form_is_placeholder(c->option[i].name.in[0]))
-			c->option[c->options++] = c->option[i];
-	c->spares = (uint16_t)(count - c->options);
-}
-
-/* Asks for names for placeholder candidates until the contest has one named candidate, or two if it
- * is ranked. Voters must be able to vote even if no placeholder is filled later (formats-files.md
- * 2.14). */
-static enum status require_names(struct form *f, struct plan_contest *c,
-                                 const struct form_list *names)
-{
-	while (c->options < (c->ranked != NULL ? 2 : 1)) {
-		const char *name = form_ask_text(f, ASK_REQUIRED,
-		                                 WORDS("There are too few candidates. Type a name for "
-		                                       "one of the free places"));
-
-		if (name == NULL)
-			return ST_DENIED;
-		if (form_is_placeholder(name)) {
-			talk_say(TALK_WAIT, "A name is needed here, so that voters have a choice even if "
-			         "nobody else stands.");
-		} else if (!form_is_named(names, c->options, name)) {
-			c->option[c->options++].name.in[0] = name;
-			c->spares--;
-		}
-	}
-	return ST_OK;
-}
-
-static struct form_list names_of(struct plan_contest *c)
-{
-	const bool may_keep = c->options > 0;
-
-	return (struct form_list){
-		.text = &c->option[0].name.in[0],
-		.size = sizeof(c->option[0]),
-		.max = LIMIT_OPTIONS,
-		.least = 2,
-		.first = may_keep ? WORDS("First name on the ballot") :
-		                    WORDS("First name on the ballot (or answer, such as Yes)"),
-		.next = WORDS("Next name"),
-		.may_keep = may_keep,
-		.may_be_short = true
-	};
-}
-
-/* Asks how voters vote.  `seats` is 0 for a poll.  If is_brief, they choose one name per seat.
- * Enter keeps c->max, unless that is 0. */
-static enum status ask_voting(struct form *f, struct plan_contest *c, unsigned int seats,
-                              bool is_brief)
-{
-	const unsigned int count = (unsigned int)c->options + c->spares;
-	const struct form_list names = names_of(c);
-	unsigned int max = c->max > 0 && c->max < count ? c->max : seats;
-	enum status st = ask_method(c);
-
-	if (c->ranked != NULL && seats > 0)
-		max = seats;
-	else if (st == ST_OK && c->ranked != NULL)
-		st = form_choose(&max, count - 1,
-		                 max > 1 ? WORDS("How many seats does \"%s\" have? For %u, press Enter") :
-		                           WORDS("How many of them are to be elected? For one press Enter"),
-		                 c->title.in[0]);
-	if (st == ST_OK)
-		st = require_names(f, c, &names);
-	if (st == ST_OK && c->ranked == NULL && MAX(seats, max) > 1)
-		st = form_choose_unless(is_brief, &max, count - 1,
-		                        WORDS("How many of them may each voter choose in "
-		                              "\"%s\"? For %u, press Enter"),
-		                        c->title.in[0]);
-	else if (st == ST_OK && c->ranked == NULL && count > 2)
-		st = form_choose_unless(is_brief, &max, count - 1,
-		                        WORDS("How many of them may each voter choose? If it is one, "
-		                              "press Enter"),
-		                        "");
-	c->max = max == 0 ? 1 : max;
-	return st;
-}
-
-static enum status ask_post(struct form *f, struct plan_contest *c, bool is_brief,
-                            const struct plan_rules *before)
-{
-	const unsigned int count = (unsigned int)c->options + c->spares;
-	const struct form_list names = names_of(c);
-	unsigned int seats = before != NULL && before->seats > 0 ? before->seats : 1;
-	enum status st = form_choose(&seats, LIMIT_OPTIONS,
-	                             WORDS("How many seats does \"%s\" have? "
-	                                   "For %u, press Enter"),
-	                             c->title.in[0]);
-
-	c->rules.seats = seats;
-	if (before == NULL || seats != before->seats)
-		c->max = 0;
-	if (count <= seats) {
-		c->max = MAX(count, 1);
-		c->ranked = NULL;
-	}
-	if (st == ST_OK && count <= seats && before != NULL && before->needed != NEEDED_MOST)
-		talk_say(TALK_WAIT, "This post is now unopposed, so its majority was dropped. If you add "
-		                    "names later, set it again.");
-	if (st != ST_OK || count <= seats)
-		return st == ST_OK && c->spares > 0 ? require_names(f, c, &names) : st;
-	if ((st = ask_voting(f, c, seats, is_brief)) != ST_OK || c->ranked != NULL)
-		return st;
-	return form_ask_majority(c, NEEDED_MOST, before);
-}
-
-static void forget_ids(struct plan_contest *c)
-{
-	for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
-		c->option[i].id[0] = '\0';
-}
-
-/* Returns what follows "3. " or "3) " in the third name, or NULL. */
-static const char *after_number(const struct plan_contest *c, unsigned int index)
-{
-	const char *name = c->option[index].name.in[0];
-	char *end;
-
-	if (strtoul(name, &end, 10) != index + 1 || (*end != '.' && *end != ')') || end[1] != ' ')
-		return NULL;
-	return end + 1 + strspn(end + 1, " ");
-}
-
-/* Removes the numbers of a pasted list, unless only they tell two names apart. */
-static void drop_numbers(struct plan_contest *c)
-{
-	for (unsigned int i = 0; i < c->options; i++) {
-		if (after_number(c, i) == NULL)
-			return;
-		for (unsigned int k = 0; k < i; k++)
-			if (fold_is_same(after_number(c, i), after_number(c, k)))
-				return;
-	}
-	if (c->options < 2)
-		return;
-	for (unsigned int i = 0; i < c->options; i++)
-		c->option[i].name = (struct manifest_text){ .in[0] = after_number(c, i) };
-	talk_say(TALK_PLAIN, "The numbers before the names were removed.");
-}
-
-/* The answer that Enter gives, and that the prompt shows. */
-static enum plan_kind suggest_kind(const struct plan_contest *c)
-{
-	if (c->kind != PLAN_UNSAID)
-		return c->kind;
-	return form_is_post(c) ? PLAN_POST : PLAN_MOTION;
-}
-
-/* Asks what kind of question it is, and then how it is decided. */
-static enum status ask_rules(struct form *f, struct plan_contest *c)
-{
-	const bool is_brief = f->workflow == FORM_NETWORK && c->kind == PLAN_UNSAID;
-	const struct plan_rules rules = c->rules, *before;
-	enum plan_kind kind = suggest_kind(c);
-	enum status st = ST_OK;
-
-	if (c->options + c->spares < 2)
-		kind = PLAN_POST;
-	else if ((st = form_ask_kind(&kind, c, is_brief && form_is_plain_motion(c))) != ST_OK)
-		return st;
-	before = kind == c->kind ? &rules : NULL;
-	if (kind != PLAN_POLL || c->kind == PLAN_POST || c->kind == PLAN_MOTION) {
-		c->rules.seats = c->rules.min_votes = 0;
-		c->rules.has_needed = false;
-		c->rules.needed = NEEDED_MOST;
-		c->rules.needed_of = BASE_VOTES;
-	}
-	if (kind != c->kind && c->kind != PLAN_UNSAID)
-		c->max = 0;
-	c->kind = kind;
-	if (kind != PLAN_POST)
-		c->rules.reopen = 0;
-	forget_ids(c);
-	if (kind == PLAN_POST)
-		drop_numbers(c);
-	return kind == PLAN_MOTION ? form_ask_motion(c, is_brief, before) :
-	       kind == PLAN_POST   ? ask_post(f, c, is_brief, before) :
-	                             ask_voting(f, c, 0, false);
-}
-
-static enum status ask_contest(struct form *f, struct plan_contest *c)
-{
-	const struct form_list names = names_of(c);
-	unsigned int count = 0;
-	enum status st = form_ask_list(f, &count, &names);
-
-	if (c->kind != PLAN_MOTION)
-		forget_ids(c); /* they are derived from the names again */
-	if (st != ST_OK || (count == 0 && names.may_keep))
-		return st == ST_OK ? form_correct_list(f, c->options, &names) : st;
-	c->is_uncontested = false;
-	c->rules.reopen = 0; /* form_settle_meaning asks again */
-	split_placeholders(c, count);
-	return ask_rules(f, c);
-}
-
-/* Asks for new contests and appends them to the existing ones. */
-static enum status ask_contests(struct form *f)
-{
-	struct plan *p = &f->plan;
-	const struct form_list titles = { .text = &p->contest[0].title.in[0],
-		                              .size = sizeof(p->contest[0]) };
-	enum status st = ST_OK;
-
-	if (p->contests == 0 && !platform()->has_desktop)
-		talk_say(TALK_PLAIN, "Type each post or question, and then its candidates or answers. If a "
-		                     "post has one candidate or none, press Enter when there are no more.");
-	else if (p->contests == 0)
-		talk_say(TALK_PLAIN,
-		         "Type each post or question, and then its candidates or answers. You "
-		         "can paste a list with one name on each line. If a post has one candidate or "
-		         "none, press Enter when there are no more.");
-	while (st == ST_OK && p->contests < LIMIT_CONTESTS) {
-		struct plan_contest *c = &p->contest[p->contests];
-		const char *title;
-
-		do
-			title =
-				form_ask_text(f, p->contests > 0 ? ASK_MAY_END : ASK_REQUIRED,
-			                  p->contests == 0 ?
-			                      WORDS("What do you vote on?") :
-			                      WORDS("What else do you vote on? If there is nothing more, press "
-			                            "Enter"));
-		while (title != NULL && form_is_named(&titles, p->contests, title));
-		if (title == NULL || title[0] == '\0')
-			return title == NULL ? ST_DENIED : ST_OK;
-		*c = (struct plan_contest){ .title.in[0] = title };
-		st = ask_contest(f, c);
-		p->contests++;
-	}
-	return st;
-}
-
-/* Returns "" to delete the contest, which the only one cannot be, and NULL if the user aborts. */
-static const char *ask_title_again(struct form *f, const char *before)
-{
-	const bool is_only = f->plan.contests == 1;
-	const char *title;
-	bool removes = false;
-
-	title = form_ask_text(f, ASK_MAY_END,
-	                      is_only ? WORDS("What do you vote on? To keep the title, press Enter") :
-	                                WORDS("What do you vote on? To keep the title, or to remove "
-	                                      "the question, press Enter"));
-	if (title == NULL || title[0] != '\0')
-		return title;
-	if (!is_only &&
-	    answer_word(&removes, "To keep \"%s\", press Enter. To remove it, type [remove]", before) !=
-	        ST_OK)
-		return NULL;
-	return removes ? "" : before;
-}
-
-static enum status ask_contest_again(struct form *f, uint16_t index)
-{
-	struct plan *p = &f->plan;
-	struct plan_contest *c = &p->contest[index];
-	const char *title = ask_title_again(f, c->title.in[0]);
-
-	if (title == NULL)
-		return ST_DENIED;
-	if (title[0] == '\0') {
-		p->contests--;
-		memmove(c, c + 1, (size_t)(p->contests - index) * sizeof(*c));
-		return ST_OK;
-	}
-	if (title != c->title.in[0]) {
-		c->title = (struct manifest_text){ .in[0] = title };
-		c->id[0] = '\0'; /* it is derived from the title again */
-	}
-	return ask_contest(f, c);
-}
-
-/* What was said about the candidates from this contest on must be asked again. */
-static void forget_persons(struct plan *p, uint16_t first)
-{
-	for (struct plan_contest *c = p->contest + first; c < p->contest + p->contests; c++)
-		for (unsigned int i = 0; i < LIMIT_OPTIONS; i++)
-			c->option[i].same_as = NULL;
-}
+#define OFFICIALS WORDS("Officials and voting machines")
 
 /* --- people ---------------------------------------------------------------------------------- */
 
-/* Asks for a telephone number, which must have at least three digits. Returns "" if the user gives
- * none, and NULL if the user aborts. */
-static const char *ask_phone(struct form *f, unsigned int how)
+/* Edits a telephone number, which is "" or has at least three digits. */
+static enum status ask_phone(const char **phone, struct form *f, unsigned int flags)
 {
 	enum { DIGITS = 3 };
-	const char *text;
-	unsigned int digits;
 
-	do {
-		text = form_ask_text(f, how | ASK_MAY_END, WORDS("Your telephone number, for the others"));
-		digits = 0;
-		for (const char *c = text; c != NULL && *c != '\0'; c++)
+	for (;;) {
+		const char *text = *phone;
+		unsigned int digits = 0;
+		const enum status st = texts_edit(&text, f, flags | FIELD_MAY_END,
+		                                  WORDS("Your telephone number, for the others"));
+
+		for (const char *c = text; *c != '\0'; c++)
 			digits += *c >= '0' && *c <= '9';
-		if (text != NULL && text[0] != '\0' && digits < DIGITS)
-			talk_say(TALK_WAIT, "That is not a telephone number. If you do not have one, press "
-			                    "Enter.");
-	} while (text != NULL && text[0] != '\0' && digits < DIGITS);
-	return text;
-}
-
-/* Warns if a trustee is also a candidate. This is allowed, but the officer should be aware of
- * it. */
-static void warn_if_candidate(const struct plan *p, const char *trustee)
-{
-	for (uint16_t i = 0; i < p->contests; i++)
-		for (uint16_t k = 0; k < p->contest[i].options; k++)
-			if (fold_is_same(p->contest[i].option[k].name.in[0], trustee)) {
-				talk_say(TALK_WAIT, "%s is a candidate and should not also be a trustee.",
-				         trustee);
-				return;
-			}
+		if (st != ST_OK || text[0] == '\0' || digits >= DIGITS) {
+			*phone = text;
+			return st;
+		}
+		talk_say(TALK_WAIT, "That is not a telephone number. If you do not have one, press Enter.");
+	}
 }
 
 /* Lets the user correct names in one list: first the trustees, then the other people who run their
@@ -375,7 +55,7 @@ static void warn_if_candidate(const struct plan *p, const char *trustee)
 static enum status correct_trustees(struct form *f)
 {
 	const char *name[2 * LIMIT_TRUSTEES] = { NULL };
-	const struct form_list all = { .text = name, .size = sizeof(name[0]) };
+	const struct texts_list all = { .text = name, .size = sizeof(name[0]) };
 	unsigned int server[LIMIT_TRUSTEES] = { 0 }, count = f->trustees;
 	enum status st;
 
@@ -388,7 +68,7 @@ static enum status correct_trustees(struct form *f)
 		if (server[i] == count)
 			name[count++] = f->trustee[i].server;
 	}
-	st = form_correct_list(f, count, &all);
+	st = texts_correct(f, count, &all);
 	for (unsigned int i = 0; i < f->trustees; i++) {
 		f->trustee[i].name = name[i];
 		if (f->has_machines)
@@ -410,168 +90,180 @@ static bool was_retyped(void)
 	char question[TALK_LINE], answer[TALK_LINE];
 
 	(void)snprintf(question, sizeof(question), "%s%s", talk_word("First trustee"),
-	               talk_word(FORM_KEEP_LIST));
+	               talk_word(TEXTS_KEEP_LIST));
 	if (saved_answers_find(answer, question))
 		return answer[0] != '\0';
 	saved_answers_add(question, "");
 	return false;
 }
 
-void form_warn_of_few_trustees(const struct form *f)
+void form_warn_of_few_trustees(struct notices *to, const struct form *f)
 {
 	if (f->trustees < TRUSTEES_USUAL)
-		talk_say(TALK_WAIT,
-		         "With fewer than four trustees, all their servers must run until the "
-		         "end. If one of these computers is lost, the election must be held again.");
+		notices_add(to, TALK_WAIT,
+		            "With fewer than four trustees, all their servers must run until the "
+		            "end. If one of these computers is lost, the election must be held again.");
 }
 
 /* Adds to the first `count` trustees, or keeps the list if it has any and none is typed. */
-static enum status add_trustees(struct form *f, unsigned int count, const struct form_list *names)
+static enum status add_trustees(struct form *f, unsigned int count, const char *advice)
 {
-	const unsigned int first = count;
-	const enum status st = form_ask_list(f, &count, names);
+	const char *name[LIMIT_TRUSTEES];
+	const struct texts_list names = { .text = name,
+		                              .size = sizeof(name[0]),
+		                              .max = LIMIT_TRUSTEES,
+		                              .least = f->plan.rehearsal ? 1 : 2,
+		                              .title = talk_word(OFFICIALS),
+		                              .advice = advice,
+		                              .first = WORDS("First trustee"),
+		                              .next = WORDS("Next trustee"),
+		                              .me = f->officer.name,
+		                              .may_keep = count == 0 && f->trustees > 0 };
+	enum status st;
 
-	if (st != ST_OK || count == 0)
+	for (unsigned int i = 0; i < count; i++)
+		name[i] = f->trustee[i].name;
+	if ((st = texts_ask_list(f, &count, &names)) != ST_OK || count == 0)
 		return st == ST_OK ? correct_trustees(f) : st;
+	f->plan.threshold = count != f->trustees || names.may_keep ? 0 : f->plan.threshold;
 	f->trustees = (uint16_t)count;
-	f->plan.threshold = count > first ? 0 : f->plan.threshold;
 	f->accepts_few_trustees = false;
-	for (unsigned int i = first; i < LIMIT_TRUSTEES; i++)
-		f->trustee[i] = (struct form_person){ .name = i < count ? f->trustee[i].name : NULL };
-	for (unsigned int i = first; i < count; i++)
-		warn_if_candidate(&f->plan, f->trustee[i].name);
+	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
+		if (i >= count || f->trustee[i].name != name[i])
+			f->trustee[i] = (struct form_person){ .name = i < count ? name[i] : NULL };
 	return ST_OK;
 }
 
-static struct form_list trustees_of(struct form *f)
+/* Goes on after the first `count` trustees. */
+static enum status ask_trustees(struct form *f, unsigned int count)
 {
-	return (struct form_list){ .text = &f->trustee[0].name,
-		                       .size = sizeof(f->trustee[0]),
-		                       .max = LIMIT_TRUSTEES,
-		                       .least = f->plan.rehearsal ? 1 : 2,
-		                       .first = WORDS("First trustee"),
-		                       .next = WORDS("Next trustee"),
-		                       .me = f->officer.name,
-		                       .may_keep = f->trustees > 0 };
-}
-
-static enum status ask_trustees(struct form *f)
-{
-	const struct form_list names = trustees_of(f);
+	struct notices warning = { .count = 0 };
 	enum status st;
 
 	if (f->has_keys)
 		return was_retyped() ? ST_OK : correct_trustees(f);
-	talk_gap();
-	talk_say(TALK_PLAIN,
-	         "The trustees count the votes together. Choose four people, or more, who "
-	         "are independent of each other and are not candidates. With four, the election goes "
-	         "on if one of their computers fails. For yourself, type me.");
-	if ((st = add_trustees(f, 0, &names)) == ST_OK && f->trustees == 2)
+	st = add_trustees(f, count,
+	                  WORDS("The trustees count the votes together. Choose at least four who are "
+	                        "independent of each other and are not candidates. For yourself, type "
+	                        "me."));
+	if (st == ST_OK && f->trustees == 2)
 		talk_say(TALK_WAIT, "Both trustees are needed for the count: if either loses their key, "
 		                    "there will be no result.");
 	if (st == ST_OK && f->workflow != FORM_NETWORK)
-		form_warn_of_few_trustees(f);
+		form_warn_of_few_trustees(&warning, f);
+	notices_flush(&warning);
 	return st;
+}
+
+static bool lacks_trustees(const struct form *f)
+{
+	return f->workflow == FORM_NETWORK && !f->has_keys && !f->plan.rehearsal &&
+	       f->trustees < TRUSTEES_USUAL && !f->accepts_few_trustees;
 }
 
 /* Asks for more trustees until there are enough, or the organiser accepts the risk. */
 static enum status confirm_trustees(struct form *f)
 {
-	const struct form_list names = trustees_of(f);
 	enum status st = ST_OK;
 
-	if (f->trustees == 1) {
-		talk_say(TALK_WAIT, "A single trustee could read every vote, so name at least one more.");
-		st = add_trustees(f, 1, &names);
-	}
-	while (st == ST_OK && f->trustees < TRUSTEES_USUAL && !f->accepts_few_trustees) {
-		st = answer_word(&f->accepts_few_trustees,
-		                 "You have named fewer than four trustees. If "
-		                 "one of these computers is lost, the election must be held again. To "
-		                 "name more trustees, press Enter. To accept that risk, type [yes]");
+	if (f->trustees == 1)
+		st = add_trustees(
+			f, 1, WORDS("A single trustee could read every vote, so name at least one more."));
+	while (st == ST_OK && lacks_trustees(f)) {
+		struct menu m = { .count = 0 };
+		size_t chosen = 0;
+
+		(void)menu_add(&m, NULL, talk_word("Name more trustees"));
+		(void)menu_add(&m, "yes", talk_word("Accept the risk"));
+		menu_question(&m, WORDS("You have named fewer than four trustees. If one of these "
+		                        "computers is lost, the election must be held again. To name more "
+		                        "trustees, press Enter. To accept that risk, type [yes]"));
+		st = menu_choose(&chosen, &m);
+		f->accepts_few_trustees = chosen == 1;
 		if (st == ST_OK && !f->accepts_few_trustees)
-			st = add_trustees(f, f->trustees, &names);
+			st = add_trustees(f, f->trustees, NULL);
 	}
 	return st;
 }
 
-/* Asks who runs each trustee's server, unless the form already names somebody for any of them. By
- * default, trustees run their own. */
+/* False if the form names somebody for any of the trustees' servers. */
+static bool lacks_servers(const struct form *f)
+{
+	for (unsigned int i = 0; i < f->trustees; i++)
+		if (f->trustee[i].server != NULL && f->trustee[i].server[0] != '\0')
+			return false;
+	return f->has_machines && f->workflow != FORM_NETWORK;
+}
+
 static enum status ask_servers(struct form *f)
 {
-	bool is_known = f->workflow == FORM_NETWORK;
+	enum status st = ST_OK;
 
-	for (unsigned int i = 0; i < f->trustees; i++)
-		is_known = is_known || (f->trustee[i].server != NULL && f->trustee[i].server[0] != '\0');
-	if (!is_known)
-		talk_say(TALK_PLAIN, "Each trustee has a server. Who runs it?");
-	for (unsigned int i = 0; i < f->trustees; i++) {
-		struct form_person *t = &f->trustee[i];
-		char question[TALK_LINE];
+	talk_say(TALK_PLAIN, "Each trustee has a server. Who runs it?");
+	for (int i = 0; st != ST_DENIED && i >= 0 && i < f->trustees; i += st == ST_OK ? 1 : -1) {
+		char question[2 * TALK_LINE];
 
 		(void)snprintf(question, sizeof(question),
 		               talk_word("For %s: type a name, or press Enter if they run it themselves"),
-		                         t->name);
-		if (!is_known && (t->server = form_ask_text(f, ASK_MAY_END, question)) == NULL)
-			return ST_DENIED;
-		if (f->workflow == FORM_NETWORK || t->server == NULL || t->server[0] == '\0')
-			t->server = t->name;
+		               f->trustee[i].name);
+		st = texts_edit(&f->trustee[i].server, f, FIELD_MAY_END, question);
 	}
-	return ST_OK;
-}
-
-static enum status ask_machines(struct form *f)
-{
-	const struct form_list places = { .text = &f->machine[0],
-		                              .size = sizeof(f->machine[0]),
-		                              .max = FORM_MACHINES,
-		                              .least = 1,
-		                              .first = WORDS("Where will the first voting machine be?"),
-		                              .next = WORDS("And the next one") };
-	unsigned int count = 0;
-	bool is_settled = f->machines > 0 || f->plan.remote.gateways_len > 0;
-	enum status st = is_settled ? ST_OK : form_ask_list(f, &count, &places);
-
-	f->machines = f->machines > 0 ? f->machines : (uint16_t)count;
-	for (uint16_t i = 0; i < f->plan.remote.gateways_len; i++)
-		talk_say(TALK_PLAIN, "Voters can vote on their own phone or computer at %s.",
-		         f->plan.remote.gateways[i]);
 	return st;
 }
 
-static enum status ask_finish(struct form *f, unsigned int how)
+/* By default, trustees run their own servers. */
+static void assign_servers(struct form *f)
 {
-	char line[TALK_LINE], question[TALK_LINE];
-	unsigned long minutes = DEFAULT_FINISH_MINUTES;
+	for (struct form_person *t = f->trustee; t < f->trustee + f->trustees; t++)
+		if (f->workflow == FORM_NETWORK || t->server == NULL || t->server[0] == '\0')
+			t->server = t->name;
+}
+
+/* Offers the known machines again, beginning after the first `count`. */
+static enum status ask_machines(struct form *f, unsigned int count)
+{
+	const char *name[FORM_MACHINES];
+	const struct texts_list places = { .text = name,
+		                               .size = sizeof(name[0]),
+		                               .max = FORM_MACHINES,
+		                               .least = 1,
+		                               .known = f->machines,
+		                               .title = talk_word(OFFICIALS),
+		                               .first = WORDS("Where will the first voting machine be?"),
+		                               .next = WORDS("And the next one") };
+	enum status st;
+
+	memcpy(name, f->machine, sizeof(name));
+	if ((st = texts_ask_list(f, &count, &places)) != ST_OK)
+		return st;
+	memcpy(f->machine, name, sizeof(name));
+	f->machines = (uint16_t)count;
+	return ST_OK;
+}
+
+static enum status ask_finish(struct form *f, unsigned int flags)
+{
+	uint32_t minutes = f->plan.has_finish ? f->plan.finish_minutes : DEFAULT_FINISH_MINUTES;
+	char question[TALK_LINE];
 	enum status st;
 
 	(void)snprintf(question, sizeof(question),
 	               talk_word("After the polls close, how many minutes do voters get to finish "
 	                         "voting? For %d minutes, press Enter"),
-	               DEFAULT_FINISH_MINUTES);
-	while ((st = form_ask_line(line, how, question)) == ST_OK && line[0] != '\0' &&
-	       (!talk_number(&minutes, line, "m") || minutes > FINISH_MAX)) {
-		talk_say(TALK_PLAIN, "Please type a number from 0 to %d.", FINISH_MAX);
-		minutes = DEFAULT_FINISH_MINUTES;
-	}
-	f->plan.finish_minutes = st == ST_OK ? (uint32_t)minutes : f->plan.finish_minutes;
-	f->plan.has_finish |= st == ST_OK;
-	return st;
+	               (int)minutes);
+	if ((st = menu_number(&minutes, 0, FINISH_MAX, flags, question)) != ST_OK)
+		return st;
+	f->plan.finish_minutes = minutes;
+	f->plan.has_finish = true;
+	return ST_OK;
 }
 
 static enum status ask_minimum(struct form *f)
 {
-	unsigned int votes;
-	enum status st;
-
 	talk_say(TALK_PLAIN, "With very few votes, a result would show how people voted. Below the "
-	         "minimum, no result is ever published.");
-	st = talk_choose(&votes, MINIMUM_MAX, "Type the minimum number of votes. To keep it, press "
-	                 "Enter");
-	if (st == ST_OK && votes > 0)
-		f->plan.publish_min = votes;
-	return st;
+	                     "minimum, no result is ever published.");
+	return menu_number(&f->plan.publish_min, 1, MINIMUM_MAX, 0,
+	                   talk_word("Type the minimum number of votes. To keep it, press Enter"));
 }
 
 /* --- the whole form -------------------------------------------------------------------------- */
@@ -684,7 +376,7 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 			(void)snprintf(f->file, sizeof(f->file), "%s", path);
 		} else if (line[0] == '\0') {
 			talk_say(TALK_PLAIN, "Please type a name.");
-		} else if (form_clean_answer(line)) {
+		} else if (texts_clean(line)) {
 			f->plan.title.in[0] = arena_text(&f->plan.arena, line);
 			if (f->plan.languages == 0)
 				f->plan.language[f->plan.languages++] = words_user_language();
@@ -700,14 +392,16 @@ static bool is_officer(const struct form *f, const char *name, const char *offic
 	       (name == officer || (f->workflow == FORM_NETWORK && strcmp(name, officer) == 0));
 }
 
-static enum status ask_officer(struct form *f, unsigned int how_phone)
+static enum status ask_officer(struct form *f, unsigned int phone_flags)
 {
-	const char *before = f->officer.name;
-	const char *name = form_ask_text(f, ASK_REQUIRED, WORDS("Your own name"));
-	const char *phone = name == NULL ? NULL : ask_phone(f, how_phone);
+	const char *before = f->officer.name, *name = before, *phone = f->officer.phone;
+	enum status st;
 
-	if (phone == NULL)
-		return ST_DENIED;
+	while ((st = texts_edit(&name, f, 0, WORDS("Your own name"))) == ST_OK &&
+	       (st = ask_phone(&phone, f, phone_flags)) == ST_AGAIN)
+		continue;
+	if (st != ST_OK)
+		return st;
 	f->officer.name = name;
 	f->officer.phone = phone;
 	if (is_officer(f, f->registrar.name, before))
@@ -720,72 +414,120 @@ static enum status ask_officer(struct form *f, unsigned int how_phone)
 	return ST_OK;
 }
 
-enum status form_ask_rest(struct form *f, bool with_machines)
+static enum status ask_registrar(struct form *f)
+{
+	const enum status st = texts_edit(&f->registrar.name, f, 0,
+	                                  WORDS("Who keeps the list of voters?"));
+
+	if (fold_is_same(f->registrar.name, talk_word("me")))
+		f->registrar.name = f->officer.name;
+	return st;
+}
+
+static enum status ask_title(struct form *f)
+{
+	struct plan *p = &f->plan;
+
+	if (p->units == 1)
+		p->units = p->styles = 0; /* form_complete names the only district after the election */
+	return texts_edit(&p->title.in[0], f, 0, WORDS("What is the election called?"));
+}
+
+enum step { TITLE, BALLOT, OFFICER, REGISTRAR, TRUSTEES, FEW, SERVERS, MACHINES, FINISH, STEPS };
+
+static enum status ask_step(struct form *f, enum step step)
 {
 	/* `kalpis new` leaves the settings that have a default to the summary. */
-	const unsigned int optional = f->workflow == FORM_NETWORK ? ASK_SKIPPED : ASK_REQUIRED;
-	enum status st = f->plan.contests > 0 ? ST_OK : ask_contests(f);
+	const unsigned int optional = f->workflow == FORM_NETWORK ? FIELD_SKIPPED : 0U;
+
+	if (step == TITLE || step == OFFICER || step == REGISTRAR)
+		menu_page(step == TITLE ? talk_word("The ballot") : talk_word(OFFICIALS));
+	switch (step) {
+	case TITLE:
+		return ask_title(f);
+	case BALLOT:
+		return editor_ballot(f, false);
+	case OFFICER:
+		return ask_officer(f, optional);
+	case REGISTRAR:
+		return ask_registrar(f);
+	case TRUSTEES:
+		return ask_trustees(f, f->trustees);
+	case FEW:
+		return confirm_trustees(f);
+	case SERVERS:
+		return ask_servers(f);
+	case MACHINES:
+		return ask_machines(f, f->machines);
+	case FINISH:
+		return ask_finish(f, optional);
+	case STEPS:
+		break;
+	}
+	return ST_OK;
+}
+
+enum status form_ask_rest(struct form *f, bool with_machines)
+{
+	const bool needs_machine = with_machines && f->plan.remote.gateways_len == 0;
+	bool is_due[STEPS] = { [BALLOT] = f->plan.contests == 0,
+		                   [OFFICER] = f->officer.name[0] == '\0',
+		                   [REGISTRAR] = f->registrar.name[0] == '\0',
+		                   [TRUSTEES] = f->trustees == 0,
+		                   [MACHINES] = needs_machine && f->machines == 0,
+		                   [FINISH] = with_machines && !f->plan.has_finish };
+	enum status st = ST_OK;
 
 	f->has_machines = with_machines;
-	if (st == ST_OK && f->officer.name[0] == '\0')
-		st = ask_officer(f, optional);
-	if (st == ST_OK && f->registrar.name[0] == '\0' &&
-	    (f->registrar.name = form_ask_text(f, ASK_REQUIRED,
-	                                       WORDS("Who keeps the list of voters?"))) == NULL)
-		st = ST_DENIED;
-	if (st == ST_OK && fold_is_same(f->registrar.name, talk_word("me")))
+	for (int i = BALLOT; i < STEPS; i += st == ST_AGAIN ? -1 : 1) {
+		is_due[TITLE] = is_due[BALLOT];
+		is_due[FEW] = st == ST_OK && lacks_trustees(f);
+		is_due[SERVERS] = is_due[SERVERS] || (i == SERVERS && lacks_servers(f));
+		if (is_due[i] && (st = ask_step(f, (enum step)i)) != ST_OK && st != ST_AGAIN)
+			return st;
+		st = i == TITLE ? ST_OK : st; /* Back goes no further */
+	}
+	if (fold_is_same(f->registrar.name, talk_word("me"))) /* in a form */
 		f->registrar.name = f->officer.name;
-	if (st == ST_OK && f->trustees == 0)
-		st = ask_trustees(f);
-	if (st == ST_OK && f->workflow == FORM_NETWORK && !f->has_keys && !f->plan.rehearsal)
-		st = confirm_trustees(f);
-	if (st != ST_OK || !with_machines)
-		return st;
-	if ((st = ask_servers(f)) != ST_OK || (st = ask_machines(f)) != ST_OK)
-		return st;
-	return f->plan.has_finish ? ST_OK : ask_finish(f, optional);
+	if (with_machines)
+		assign_servers(f);
+	for (uint16_t i = 0; with_machines && i < f->plan.remote.gateways_len; i++)
+		talk_say(TALK_PLAIN, "Voters can vote on their own phone or computer at %s.",
+		         f->plan.remote.gateways[i]);
+	return ST_OK;
 }
 
 enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest)
 {
-	struct plan *p = &f->plan;
-	const char *text;
 	enum status st;
 
-	p->units = p->styles = 0;   /* form_complete derives districts and styles again */
 	switch (part) {
 	case FORM_PART_NAME:
-		if ((text = form_ask_text(f, ASK_REQUIRED, WORDS("What is the election called?"))) != NULL)
-			p->title.in[0] = text;
-		return text == NULL ? ST_DENIED : ST_OK;
+		return ask_title(f);
 	case FORM_PART_CONTEST:
-		forget_persons(p, contest);
-		return ask_contest_again(f, contest);
-	case FORM_PART_RULES:
-		forget_persons(p, contest);
-		return ask_rules(f, &p->contest[contest]);
+		st = editor_replay_correction(f, contest);
+		return st == ST_NOT_FOUND ? editor_question(f, &f->plan.contest[contest]) : st;
 	case FORM_PART_ONE_POST:
-		forget_persons(p, 0);
+		editor_forget_persons(&f->plan, 0);
 		f->one_post = FORM_UNSAID;
 		return ST_OK;
 	case FORM_PART_UNOPPOSED:
 		f->needs_vote = FORM_UNSAID;
 		return ST_OK;
-	case FORM_PART_MORE:
-		return ask_contests(f);
+	case FORM_PART_BALLOT:
+		while ((st = editor_ballot(f, true)) == ST_AGAIN && f->plan.contests == 0)
+			continue;
+		return st;
 	case FORM_PART_OFFICER:
-		return ask_officer(f, ASK_REQUIRED);
+		return ask_officer(f, 0);
 	case FORM_PART_REGISTRAR:
-		f->registrar.name = "";
-		break;
+		return ask_registrar(f);
 	case FORM_PART_TRUSTEES:
-		return (st = ask_trustees(f)) != ST_OK || f->trustee[0].server != NULL ? st :
-		       form_ask_rest(f, f->has_machines);
+		return (st = ask_trustees(f, 0)) != ST_OK ? st : form_ask_rest(f, f->has_machines);
 	case FORM_PART_MACHINES:
-		f->machines = 0;
-		break;
+		return ask_machines(f, 0);
 	case FORM_PART_FINISH:
-		return ask_finish(f, ASK_REQUIRED);
+		return ask_finish(f, 0);
 	case FORM_PART_MINIMUM:
 		return ask_minimum(f);
 	case FORM_PART_WEBSITE:
@@ -795,5 +537,5 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 	case FORM_PART_PAPER_RECORD:
 		return form_ask_paper_record(f);
 	}
-	return form_ask_rest(f, f->has_machines);
+	return ST_OK;
 }

@@ -21,7 +21,7 @@ MUST_USE enum status form_ask_rest(struct form *f, bool with_machines);
 enum form_part {
 	FORM_PART_NAME,
 	FORM_PART_CONTEST,
-	FORM_PART_MORE, /* further contests */
+	FORM_PART_BALLOT, /* the editor's list of questions */
 	FORM_PART_OFFICER,
 	FORM_PART_REGISTRAR,
 	FORM_PART_TRUSTEES,
@@ -31,10 +31,10 @@ enum form_part {
 	FORM_PART_WEBSITE, /* for the result */
 	FORM_PART_LATE,    /* places for late members */
 	FORM_PART_PAPER_RECORD,
-	FORM_PART_RULES, /* a contest's kind, seats and majority */
 	FORM_PART_ONE_POST,
 	FORM_PART_UNOPPOSED /* form_confirm then asks for these */
 };
+/* Back leaves the setting as it was, and returns ST_AGAIN. */
 MUST_USE enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest);
 /* Shows a summary of the election and asks the user to confirm or correct it. Call form_complete
  * first. An invalid election cannot be confirmed. If *is_right is false on return, the caller must

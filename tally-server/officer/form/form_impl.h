@@ -5,6 +5,7 @@
 #define KALPIS_OFFICER_FORM_IMPL_H
 
 #include "common/text/fold.h"
+#include "tally-server/officer/editor/menu.h"
 #include "tally-server/officer/form/rule_reader.h"
 #include "tally-server/officer/form/form.h"
 
@@ -164,35 +165,13 @@ bool form_read_remote(struct form_reading *r, const char *question);
 void form_check_remote(const struct form_reading *r);
 
 /* Warns if the election has too few trustees to survive the loss of a computer (form_ask.c). */
-void form_warn_of_few_trustees(const struct form *f);
+void form_warn_of_few_trustees(struct notices *to, const struct form *f);
 
-/* --- form_doubts.c: each returns ST_DENIED if the user aborts -------------------------------- */
+/* --- form_doubts.c: the results are those of menu.h ------------------------------------------ */
 
-/* Asks for a number from 1 to count, with a format that shows `title` and the number `*chosen`.
- * Enter keeps that number. */
-MUST_USE enum status form_choose(unsigned int *chosen, unsigned int count, const char *format,
+/* Asks for one of the menu's items, from 1, and frees it.  Enter is no answer. */
+MUST_USE enum status form_decide(unsigned int *chosen, struct menu *m, const char *format,
                                  const char *title);
-/* Like form_choose, but Enter is no answer. */
-MUST_USE enum status form_decide(unsigned int *chosen, unsigned int count, const char *format,
-                                 const char *title);
-/* Like form_choose.  If is_skipped, it only takes a saved answer; the summary can change it. */
-MUST_USE enum status form_choose_unless(bool is_skipped, unsigned int *chosen, unsigned int count,
-                                        const char *format, const char *title);
-/* Asks what a question is.  *kind is the answer that Enter gives. */
-MUST_USE enum status form_ask_kind(enum plan_kind *kind, const struct plan_contest *c,
-                                   bool is_skipped);
-/* Makes the contest a motion, with the answers and the majority that the user names.  If is_brief,
- * plain answers are not asked about. */
-MUST_USE enum status form_ask_motion(struct plan_contest *c, bool is_brief,
-                                     const struct plan_rules *before);
-/* Asks for the majority, and whether abstentions count (form_majority.c).  If the question is being
- * changed, `before` has its rules, and Enter keeps them.  Otherwise it is NULL. */
-MUST_USE enum status form_ask_majority(struct plan_contest *c, enum outcome_needed usual,
-                                       const struct plan_rules *before);
-/* Asks for one of the contests, from 1; 0 if none is chosen (form_majority.c). */
-MUST_USE enum status form_ask_which(unsigned int *chosen, const struct plan *p);
-/* Asks about those questions of a file that its rules for posts could be misapplied to. */
-MUST_USE enum status form_ask_unsaid(struct form *f);
 /* Asks what form_settle still lacks: who stands twice, and the rules for them and for the
  * unopposed. */
 MUST_USE enum status form_ask_slate(struct form *f);

@@ -7,7 +7,7 @@
 #include "common/define/rule_words.h"
 #include "common/text/bounded.h"
 #include "common/words/words.h"
-#include "tally-server/officer/form/form_prompts.h"
+#include "tally-server/officer/editor/texts.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <string.h>
@@ -62,19 +62,24 @@ static enum status ask_meaning(struct plan_contest *c, const struct ballot_doubt
 {
 	enum { ABSTAINS = 1, REOPENS, WINS };
 	char subject[2 * TALK_LINE];
+	struct menu m = { .count = 0 };
 	unsigned int chosen;
 	enum status st;
 
 	(void)bounded_printf(subject, sizeof(subject), "\"%.200s\" (%.200s)", d->text, c->title.in[0]);
-	talk_say(TALK_LIST, "1  It is an abstention: it cannot win, and becomes the blank vote");
-	talk_say(TALK_LIST, "2  The seat stays vacant: candidates must finish ahead of it");
-	talk_say(TALK_LIST, "3  It wins, like any other candidate or answer");
-	while ((st = form_decide(&chosen, WINS,
-	                         WORDS("What should follow if %s gets the most votes? Type its number"),
-	                         subject)) == ST_OK &&
-	       chosen == REOPENS && !can_reopen(c))
+	(void)menu_add(&m, NULL,
+	               talk_word("It is an abstention: it cannot win, and becomes the blank vote"));
+	(void)menu_add(&m, NULL,
+	               talk_word("The seat stays vacant: candidates must finish ahead of it"));
+	(void)menu_add(&m, NULL, talk_word("It wins, like any other candidate or answer"));
+	st = form_decide(&chosen, &m,
+	                 WORDS("What should follow if %s gets the most votes? Type its number"),
+	                 subject);
+	if (st == ST_OK && chosen == REOPENS && !can_reopen(c)) {
 		talk_say(TALK_WAIT, "Only one answer can leave seats vacant, and only where people are "
 		                    "elected.");
+		return ST_OK; /* the doubt is still open */
+	}
 	if (st == ST_OK && chosen == REOPENS)
 		form_make_reopen(c, d->option);
 	else if (st == ST_OK && (chosen == WINS || !form_drop_abstention(c, d->option)))
@@ -106,16 +111,18 @@ static void follow_title(struct plan_contest *c, const struct written_rule *clai
 static enum status ask_title(struct plan_contest *c, const struct ballot_doubt *d)
 {
 	static struct plan_contest followed;
+	struct menu m = { .count = 0 };
 	char text[RULE_WORDS_TEXT];
 	unsigned int chosen;
 	enum status st;
 
 	followed = *c;
 	follow_title(&followed, &d->claim.rule);
-	talk_say(TALK_LIST, "1  As the title says. %s",
-	         form_rule_words(text, &followed, words_locale()));
-	talk_say(TALK_LIST, "2  As it was set. %s", form_rule_words(text, c, words_locale()));
-	st = form_decide(&chosen, 2,
+	menu_detail(menu_add(&m, NULL, talk_word("As the title says.")), TALK_PLAIN,
+	            form_rule_words(text, &followed, words_locale()));
+	menu_detail(menu_add(&m, NULL, talk_word("As it was set.")), TALK_PLAIN,
+	            form_rule_words(text, c, words_locale()));
+	st = form_decide(&chosen, &m,
 	                 WORDS("The title \"%s\" does not match the rules. Which is right? Type its "
 	                       "number"),
 	                 d->text);
@@ -126,24 +133,30 @@ static enum status ask_title(struct plan_contest *c, const struct ballot_doubt *
 	return st;
 }
 
+/* Sets *chosen to 1 for the correction, or to 2 to keep the text. */
+static enum status ask_to_correct(unsigned int *chosen, const struct ballot_doubt *d,
+                                  const char *correction)
+{
+	struct menu m = { .count = 0 };
+
+	notices_fault(&m.above, &d->fault);
+	(void)menu_add(&m, NULL, correction);
+	(void)menu_add(&m, NULL, talk_word("Keep it as written"));
+	return form_decide(chosen, &m, WORDS("What should be done about \"%s\"? Type its number"),
+	                   d->text);
+}
+
 static enum status ask_name(struct form *f, struct plan_contest *c, const struct ballot_doubt *d)
 {
 	unsigned int chosen;
-	enum status st;
+	enum status st = ask_to_correct(&chosen, d, talk_word("Type the correct name"));
 
-	talk_fault(&d->fault);
-	talk_say(TALK_LIST, "%u  %s", 1U, talk_word("Type the correct name"));
-	talk_say(TALK_LIST, "%u  %s", 2U, talk_word("Keep it as written"));
-	st = form_decide(&chosen, 2, WORDS("What should be done about \"%s\"? Type its number"),
-	                 d->text);
 	if (st == ST_OK && chosen == 2) {
 		confirm(c, d->option);
 	} else if (st == ST_OK) {
-		const char *name = form_ask_text(f, ASK_REQUIRED, WORDS("Type the correct name"));
-
-		c->option[d->option].name.in[0] = name != NULL ? name : d->text;
+		st = texts_edit(&c->option[d->option].name.in[0], f, 0, WORDS("Type the correct name"));
 		c->option[d->option].id[0] = '\0';
-		st = name != NULL ? ST_OK : ST_DENIED;
+		st = st == ST_AGAIN ? ST_OK : st; /* the doubt is still open */
 	}
 	return st;
 }
@@ -152,16 +165,8 @@ static enum status ask_name(struct form *f, struct plan_contest *c, const struct
 static enum status ask_keep(struct form *f, struct plan_contest *c, const struct ballot_doubt *d)
 {
 	unsigned int chosen;
-	enum status st;
+	const enum status st = ask_to_correct(&chosen, d, talk_word("I will change that"));
 
-	talk_fault(&d->fault);
-	if (d->kind == BALLOT_DOUBT_NO_SEATS)
-		talk_say(TALK_LIST, "1  The %u with the most votes are elected", c->max);
-	else
-		talk_say(TALK_LIST, "%u  %s", 1U, talk_word("I will change that"));
-	talk_say(TALK_LIST, "%u  %s", 2U, talk_word("Keep it as written"));
-	st = form_decide(&chosen, 2, WORDS("What should be done about \"%s\"? Type its number"),
-	                 d->text);
 	if (st == ST_OK && chosen == 2)
 		(void)ballot_doubts_confirm(c, d->text);
 	else if (st == ST_OK && d->kind == BALLOT_DOUBT_NO_SEATS)

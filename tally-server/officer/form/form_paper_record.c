@@ -3,7 +3,8 @@
  */
 #include "tally-server/officer/form/form_paper_record.h"
 
-#include "common/prompt/answer.h"
+#include "common/words/words.h"
+#include "tally-server/officer/editor/menu.h"
 
 void form_check_paper_record(const struct form_reading *r)
 {
@@ -31,10 +32,21 @@ void form_check_paper_record(const struct form_reading *r)
 
 enum status form_ask_paper_record(struct form *f)
 {
+	struct menu m = { .current = f->plan.has_paper_record };
+	size_t chosen = m.current;
+	enum status st;
+
 	talk_say(TALK_PLAIN, "With a paper record, each voter reads their choices on a paper and puts "
 	                     "it into a box. Anybody can then count the papers by hand.");
 	talk_say(TALK_PLAIN, "You need a receipt printer on a cable at every voting machine, a ballot "
 	                     "box, a stamp, and a poll worker at the box.");
-	return answer_word(&f->plan.has_paper_record,
-	                   "For a paper record, type [yes]. To vote without one, press Enter");
+	(void)menu_add(&m, "no", talk_word("Vote without a paper record"));
+	(void)menu_add(&m, "yes", talk_word("Vote with a paper record"));
+	menu_question(&m,
+	              f->plan.has_paper_record ?
+	                  WORDS("For a paper record, press Enter. To vote without one, type [no]") :
+	                  WORDS("For a paper record, type [yes]. To vote without one, press Enter"));
+	st = menu_choose(&chosen, &m);
+	f->plan.has_paper_record = chosen == 1;
+	return st;
 }

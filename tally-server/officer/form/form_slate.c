@@ -21,8 +21,7 @@ static void drop_member(const struct plan_subsets *all, uint16_t index, uint16_t
 	}
 }
 
-/* Removes an option, and whatever refers to it by its position. */
-static void drop_option(struct plan_contest *c, uint16_t index)
+void form_drop_option(struct plan_contest *c, uint16_t index)
 {
 	struct plan_rules *r = &c->rules;
 	const size_t later = (size_t)(--c->options - index);
@@ -62,7 +61,7 @@ const char *form_settle_abstention(struct plan_contest *c)
 		const char *name = c->option[i].name.in[0];
 
 		if (strcmp(c->option[i].id, "abstain") == 0 && !keeps_third_answer(c)) {
-			drop_option(c, i);
+			form_drop_option(c, i);
 			c->has_no_blank = false;
 			return name;
 		}
@@ -113,7 +112,7 @@ bool form_drop_abstention(struct plan_contest *c, uint16_t option)
 	if (c->options == 1 || counts_as_against(c))
 		return false;
 	c->rules.reopen = c->rules.reopen == option + 1U ? 0 : c->rules.reopen;
-	drop_option(c, option);
+	form_drop_option(c, option);
 	c->has_no_blank = false;
 	if (c->ranked != NULL && c->options + c->spares == 1) { /* one name cannot be ranked */
 		c->rules.seats = form_seats(c);
@@ -284,7 +283,7 @@ bool form_drop_elected(const struct plan *p, struct plan_contest *c, uint16_t op
 	if (form_elected_in(p, c, option) == NULL || is_needed(c, option))
 		return false;
 	c->rules.seats = form_seats(c);
-	drop_option(c, option);
+	form_drop_option(c, option);
 	return true;
 }
 

@@ -12,6 +12,9 @@
 
 enum { FORM_DECLARATION_BYTES = 8192 };
 
+/* Removes an option, and whatever refers to it by its position. */
+void form_drop_option(struct plan_contest *c, uint16_t index);
+
 /* Makes a contest of two or three options a motion with these answers.  A third one abstains. */
 void form_make_motion(struct plan_contest *c, uint16_t yes, uint16_t no);
 /* If a motion's majority is of the votes cast, or an unusual fraction, its third answer gives way

@@ -5,7 +5,7 @@
 #include "tally-server/officer/form/form_website.h"
 
 #include "common/desk/website.h"
-#include "tally-server/officer/form/form_prompts.h"
+#include "tally-server/officer/editor/texts.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -56,18 +56,26 @@ void form_read_website(struct form_reading *r)
 enum status form_ask_website(struct form *f)
 {
 	char link[WEBSITE_BYTES];
+	char before[WEBSITE_BYTES];
+	const bool has_link = website_find(before, f->plan.description.in[0])[0] != '\0';
 	const char *typed;
+	enum status st;
 
 	talk_say(TALK_PLAIN,
 	         "After the count, you get the result page as a file. If you will put it "
 	         "on a website, the cards, the poster and the slips can show voters its address.");
-	while ((typed = form_ask_text(f, ASK_MAY_END,
-	                              WORDS("What will its address be? For no "
-	                                    "website, press Enter"))) != NULL &&
-	       typed[0] != '\0' && !website_parse(link, typed))
+	for (;;) {
+		typed = has_link ? before : NULL;
+		st = texts_edit(&typed, f, FIELD_MAY_END,
+		                has_link ?
+		                    WORDS("What will its address be? For no website, type a hyphen") :
+		                    WORDS("What will its address be? For no website, press Enter"));
+		if (st != ST_OK || typed == before)
+			return st;
+		if (typed[0] == '\0' || website_parse(link, typed))
+			break;
 		talk_say(TALK_WAIT, UNUSABLE, typed);
-	if (typed == NULL)
-		return ST_DENIED;
+	}
 	f->plan.description = (struct manifest_text){ .in = { NULL } }; /* no other prompt sets it */
 	return typed[0] == '\0' ? ST_OK : add_to_introduction(&f->plan, link);
 }

@@ -26,6 +26,7 @@ static void say_members(const struct members *all, const struct workspace *d)
 {
 	const struct manifest *m = d->manifest;
 	const struct voters *v = guided_holders(all);
+	struct notices queue = { .count = 0 };
 
 	talk_say(TALK_OK,
 	         all->list.count == 0 ? words_count(words_locale(), "%zu member may vote.",
@@ -38,7 +39,8 @@ static void say_members(const struct members *all, const struct workspace *d)
 	if (m->weights_reveal) /* the election has weighted votes */
 		talk_say(TALK_LIST, "The total weight of all votes is %llu.",
 		         (unsigned long long)guided_weights(v));
-	queue_say(m, count_machines(&d->people), v->count);
+	queue_say(&queue, m, count_machines(&d->people), v->count);
+	notices_flush(&queue);
 	if (all->list.count > 0)
 		talk_say(TALK_PLAIN, "If something is wrong, correct the list and start again.");
 	talk_gap();

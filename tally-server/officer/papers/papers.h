@@ -25,7 +25,11 @@ enum { PRINT_NOTE_BYTES = 201 };
 MUST_USE enum status print_ballot(uint8_t **out, size_t *len, const struct manifest *m,
                                   uint16_t style, enum pdf_size size, struct fault *fault);
 
-/* Writes how many options or points a voter may give. */
+enum { PRINT_RULE_BYTES = 512 };
+/* Says how many options or points a voter may give.  Returns out. */
+const char *print_rule_text(char out[static PRINT_RULE_BYTES], const struct manifest_contest *c,
+                            const char *language);
+/* Writes that sentence. */
 void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const char *language);
 /* Writes the caps, the reserved seats, and what re-opens nominations. */
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,

@@ -21,36 +21,38 @@ struct sample {
 
 /* --- what voters see ------------------------------------------------------------------------- */
 
+const char *print_rule_text(char out[static PRINT_RULE_BYTES], const struct manifest_contest *c,
+                            const char *language)
+{
+	const size_t size = PRINT_RULE_BYTES;
+
+	if (c->type == CONTEST_SCORE)
+		(void)snprintf(out, size,
+		               words_in(language, "Give up to %u points to each, and %u in total."),
+		               c->each_max, c->max);
+	else if (c->type == CONTEST_RANKED && c->may_be_equal)
+		(void)snprintf(out, size,
+		               words_in(language, "Give each option 0 to %u points. More is better, and "
+		                                  "equal points mean a tie."),
+		               manifest_named(c) - 1U); /* options, without placeholders */
+	else if (c->type == CONTEST_RANKED ? c->max == 1 : c->min == c->max)
+		(void)snprintf(out, size, words_in(language, "Choose %u."), c->max);
+	else if (c->type == CONTEST_RANKED)
+		(void)snprintf(out, size,
+		               words_in(language, "Choose up to %u, starting with your favourite."),
+		               c->max);
+	else if (c->min > 0)
+		(void)snprintf(out, size, words_in(language, "Choose %u to %u."), c->min, c->max);
+	else
+		(void)snprintf(out, size, words_in(language, "Choose up to %u."), c->max);
+	return out;
+}
+
 void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const char *language)
 {
-	switch (c->type) {
-	case CONTEST_CHOOSE:
-		if (c->min == c->max)
-			pdf_format(p, &PDF_TEXT, words_in(language, "Choose %u."), c->max);
-		else if (c->min > 0)
-			pdf_format(p, &PDF_TEXT, words_in(language, "Choose %u to %u."), c->min, c->max);
-		else
-			pdf_format(p, &PDF_TEXT, words_in(language, "Choose up to %u."), c->max);
-		return;
-	case CONTEST_SCORE:
-		pdf_format(p, &PDF_TEXT, words_in(language, "Give up to %u points to each, and %u in "
-		                                  "total."),
-		           c->each_max, c->max);
-		return;
-	case CONTEST_RANKED:
-		if (c->may_be_equal) {
-			pdf_format(p, &PDF_TEXT, words_in(language, "Give each option 0 to %u points. More is "
-			                                  "better, and equal points mean a tie."),
-			           manifest_named(c) - 1u);   /* options, without placeholders */
-			return;
-		}
-		pdf_format(p, &PDF_TEXT,
-		           c->max == 1 ?
-		               words_in(language, "Choose %u.") :
-		               words_in(language, "Choose up to %u, starting with your favourite."),
-		           c->max);
-		return;
-	}
+	char text[PRINT_RULE_BYTES];
+
+	pdf_paragraph(p, &PDF_TEXT, print_rule_text(text, c, language));
 }
 
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,

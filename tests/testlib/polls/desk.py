@@ -13,6 +13,7 @@ import threading
 import time
 
 from testlib import read_text, wait_for
+from testlib.polls.editor import editor_reply
 from testlib.terminal import Terminal
 from ports import free_base
 
@@ -103,6 +104,9 @@ class Person:
     def answer(self, question):
         if stated := state_minimum(question, self.screen, self.minimum):
             return stated
+        return editor_reply(question, self.screen, self.answers, self.look_up)
+
+    def look_up(self, question):
         for part, text in self.answers.items():
             if part in question:
                 if callable(text):

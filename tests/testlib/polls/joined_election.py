@@ -19,6 +19,7 @@ import time
 from testlib import BUILD, PROGRAMS, ROOT, expect, read, wait_for, write_file
 from testlib.terminal import ESCAPES, Terminal
 from testlib.polls.desk import codes_of, state_minimum
+from testlib.polls.editor import editor_reply
 from network import run
 
 ORGANISER, KIOSK, SECOND_KIOSK = "Anna Lind", "Town hall, west door", "Library"
@@ -197,6 +198,10 @@ class Person:
         is_kiosk = self.name in KIOSKS
         self.start("join", *words, *(["--plain"] if is_kiosk else ["--spare", self.red]))
 
+    def look_up(self, question):
+        text = next(text for part, text in self.answers.items() if part in question)
+        return text() if callable(text) else text.pop(0) if isinstance(text, list) else text
+
     def answer_all(self, terminal):
         asked = 0
         while terminal.receive(None):
@@ -210,8 +215,7 @@ class Person:
             self.prompts.append(question)
             try:
                 text = state_minimum(question, screen, self.town.minimum) or \
-                    next(text for part, text in self.answers.items() if part in question)
-                text = text() if callable(text) else text.pop(0) if isinstance(text, list) else text
+                    editor_reply(question, screen, self.answers, self.look_up)
             except (StopIteration, IndexError, AssertionError) as error:
                 self.trouble = f"{self.name} cannot answer {question!r}: {error!r}"
                 return
