@@ -46,7 +46,7 @@ static enum status begin(struct job *c, const struct role *r, struct fault *faul
 	return ST_OK;
 }
 
-/* Returns its exit code. The spreadsheet and the lot may be NULL. */
+/* Returns its exit code. The spreadsheet and the lot may be NULL. The spreadsheet "" is the grid. */
 static int run_observer(const struct job *c, const char *spreadsheet, const char *lot)
 {
 	const char *argv[16] = { "voter-observer", "hand-count", "--fingerprint",
@@ -62,6 +62,10 @@ static int run_observer(const struct job *c, const char *spreadsheet, const char
 	if (lot != NULL) {
 		*more++ = "--lot";
 		*more++ = lot;
+	}
+	if (spreadsheet != NULL && spreadsheet[0] == '\0') {
+		*more++ = "--type";
+		spreadsheet = NULL;
 	}
 	more[0] = "--";
 	more[1] = c->archive.text;
@@ -94,24 +98,30 @@ static enum status offer_copy(const struct job *c)
 	return st;
 }
 
-/* ST_AGAIN: the user goes back. */
+/* `path` is "" for the grid. ST_AGAIN: the user goes back. */
 static enum status ask_spreadsheet(char path[static TALK_LINE], const struct job *c)
 {
+	enum { LATER, GRID, OWN, OTHER };
 	char rest[TALK_LINE];
-	unsigned int which = 2;
+	unsigned int which = LATER;
 	enum status st =
 		platform()->chooser != NULL ?
-			ST_OK :
-			answer_menu(
-				&which, rest,
-				"When that spreadsheet is filled in and saved, type [done]. If "
-				"the tellers used another file, type [other]. To come back later, press Enter");
+			answer_menu(&which, rest,
+	                    "To type the tally sheets here, type [grid]. If the tellers have filled "
+	                    "in the spreadsheet, type [done]. To come back later, press Enter") :
+			answer_menu(&which, rest,
+	                    "To type the tally sheets here, type [grid]. When that spreadsheet is "
+	                    "filled in and saved, type [done]. If the tellers used another file, type "
+	                    "[other]. To come back later, press Enter");
 
 	path[0] = '\0';
-	if (st == ST_OK && which == 1 &&
-	    file_join(path, TALK_LINE, c->folder, "hand-count.xlsx") != ST_OK)
-		which = 2;
-	if (st == ST_OK && which == 2)
+	if (st == ST_OK && which == GRID)
+		return ST_OK;
+	if (st == ST_OK && which == OWN &&
+	    (platform()->chooser != NULL ||
+	     file_join(path, TALK_LINE, c->folder, "hand-count.xlsx") != ST_OK))
+		which = OTHER;
+	if (st == ST_OK && which == OTHER)
 		st = platform_ask_spreadsheet(path, WORDS("Which file have the tellers filled in?"),
 		                              WORDS("Which file have the tellers filled in? Drag it here, "
 		                                    "or type its name"));
@@ -136,6 +146,9 @@ static enum status count_papers(int *code, const struct job *c)
 			if ((st = talk_ask(lot, "Type the ten throws of the die here, without spaces")) !=
 			    ST_OK)
 				return st;
+			if (path[0] == '\0' &&
+			    file_join(path, sizeof(path), c->folder, "typed-count.xlsx") != ST_OK)
+				path[0] = '\0';
 			if (lot[0] != '\0' && !answer_is_secret(lot))
 				*code = run_observer(c, path, lot);
 		}
@@ -149,8 +162,8 @@ static enum status introduce(const struct job *c)
 	enum status st;
 
 	if (!c->is_alone) {
-		talk_say(TALK_PLAIN, "Tellers count the papers in the box, in public, and enter their "
-		                     "counts in a spreadsheet. This computer then compares each outcome.");
+		talk_say(TALK_PLAIN, "Tellers count the papers in the box, in public. This computer then "
+		                     "compares each outcome.");
 		return ST_OK;
 	}
 	talk_say(TALK_WAIT, "There is no electronic result yet. Wait for it, unless so many trustees "

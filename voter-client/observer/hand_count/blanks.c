@@ -47,6 +47,7 @@ static void write_line(struct xlsx_writer *w, enum xlsx_style style, const char 
 static void write_block(struct xlsx_writer *w, const struct hand_count *h, uint16_t contest)
 {
 	const struct manifest_contest *c = &h->m->contests[contest];
+	const struct hand_typed *typed = &h->contest[contest].typed;
 	const uint32_t rows = manifest_is_ranked(c) ? (count_bundles(h, contest) + 1) * HAND_BUNDLE :
 	                                              count_bundles(h, contest) + SPARE_BUNDLES;
 	char title[HAND_TITLE_BYTES];
@@ -59,7 +60,12 @@ static void write_block(struct xlsx_writer *w, const struct hand_count *h, uint1
 	for (unsigned int i = 0; i < columns; i++)
 		xlsx_write_styled(w, XLSX_HEADING, hand_heading(c, column[i], h->locale));
 	xlsx_write_row_end(w);
-	for (uint32_t row = 1; row <= rows; row++) {
+	for (size_t i = 0; i < typed->count * columns; i++) {
+		xlsx_write_number(w, typed->figure[i], 0);
+		if (i % columns == columns - 1)
+			xlsx_write_row_end(w);
+	}
+	for (uint32_t row = 1; typed->count == 0 && row <= rows; row++) {
 		xlsx_write_number(w, row, 0);
 		xlsx_write_row_end(w);
 	}
@@ -96,7 +102,7 @@ static void draw_steps(struct pdf *p, const struct hand_count *h)
 		WORDS("Mix the papers, make bundles of 25, and number the bundles."),
 		WORDS("Take one sheet for each bundle and question. One teller reads aloud, the other "
 		      "writes, and both sign. Leave out papers that do not have the question."),
-		WORDS("Copy each sheet into the spreadsheet, and give the file to the organiser."),
+		WORDS("Give the sheets to the organiser to type in, or copy them into the spreadsheet."),
 		WORDS("Seal the papers and these sheets together. Never publish the sheets or the "
 		      "spreadsheet: they could show how somebody voted."),
 	};

@@ -5,6 +5,7 @@
 #ifndef KALPIS_OBSERVER_HAND_COUNT_BLOCK_H
 #define KALPIS_OBSERVER_HAND_COUNT_BLOCK_H
 
+#include "common/prompt/notices.h"
 #include "common/table/table.h"
 #include "voter-client/observer/hand_count/hand_count.h"
 
@@ -17,6 +18,7 @@ struct block {
 	size_t first, end;                /* the indices of the rows below the headings */
 	unsigned int place[HAND_COLUMNS]; /* each column's index in the table, or BLOCK_NO_COLUMN */
 	unsigned int mistakes;            /* in this and all earlier blocks */
+	struct notices *of_row;           /* if set, each row's mistakes are listed there */
 };
 
 /* Prints what is wrong with a row, and counts it. The format is already translated. */

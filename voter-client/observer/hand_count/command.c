@@ -1,6 +1,6 @@
 /*
  * command.c: `voter-observer hand-count`. Without a spreadsheet, it writes the tellers' files. With
- * one, it compares the papers with the result, or counts them alone.
+ * one, or with --type, it compares the papers with the result, or counts them alone.
  */
 #include "voter-client/observer/hand_count/command.h"
 
@@ -8,6 +8,7 @@
 #include "common/audit/result_count.h"
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "common/desk/talk.h"
 #include "common/print/piece.h"
 #include "common/words/words.h"
 #include "voter-client/observer/hand_count/hand_count.h"
@@ -19,13 +20,15 @@
 enum { THROWS_MIN = 10, THROWS_MAX = 60, PAPERS_PER_MISCOUNT = 50 };
 
 static const char *folder = "hand-count", *findings, *encoding, *lot;
-static bool is_alone;
+static bool is_alone, is_typed;
 
 const struct cli_option HAND_COUNT_OPTIONS[] = {
 	{ "fingerprint", 'f', CLI_TEXT, &opt.fingerprint, "HEX",
 	  "the election's fingerprint, as it was announced", 0, 0, true },
 	{ "out", 'o', CLI_TEXT, &folder, "DIR", "where to write the documents (default: hand-count)", 0,
 	  0, false },
+	{ "type", 0, CLI_FLAG, &is_typed, NULL, "type the tally sheets here, instead of a spreadsheet",
+	  0, 0, false },
 	{ "alone", 0, CLI_FLAG, &is_alone, NULL, "the electronic count is lost: count the papers alone",
 	  0, 0, false },
 	{ "lot", 0, CLI_TEXT, &lot, "DIGITS",
@@ -283,9 +286,9 @@ static enum status count_alone(int *code, struct hand_count *h, struct fault *fa
 	return ST_OK;
 }
 
-static enum status count(int *code, struct hand_count *h, struct fault *fault)
+static enum status count(int *code, struct hand_count *h, const char *path, struct fault *fault)
 {
-	enum status st = hand_read(h, opt.file, encoding, fault);
+	enum status st = hand_read(h, path, encoding, fault);
 
 	if (st != ST_OK || (st = (h->is_alone ? count_alone : compare)(code, h, fault)) != ST_OK)
 		return st;
@@ -299,6 +302,35 @@ static enum status count(int *code, struct hand_count *h, struct fault *fault)
 	                words_in(tongue, "The sheet to sign is:"), fault);
 }
 
+/* What was typed is counted from a spreadsheet too, which a witness can take a copy of. */
+static enum status type_and_count(int *code, struct hand_count *h, struct fault *fault)
+{
+	char name[HAND_MARK_BYTES + 16], path[LIMIT_PATH_BYTES], mark[HAND_MARK_BYTES];
+	uint8_t *bytes = NULL;
+	size_t len;
+	enum status st = file_is_folder(folder) ? ST_OK : file_make_folder(folder, FILE_PRIVATE);
+
+	(void)snprintf(name, sizeof(name), "typed-%s.txt",
+	               hand_mark(mark, h->m) + strlen(HAND_MARK_PREFIX));
+	if (st != ST_OK || (st = file_join(path, sizeof(path), folder, name)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be written in %s", name, folder);
+	talk_begin();
+	if ((st = hand_type(h, path, fault)) == ST_AGAIN || st == ST_DENIED) {
+		talk_say(TALK_PLAIN, "What you have typed is kept. You can go on later.");
+		*code = CLI_TEMPORARY;
+		return ST_OK;
+	}
+	if (st == ST_OK && hand_make_spreadsheet(&bytes, &len, h) != ST_OK)
+		st = fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
+	if (st == ST_OK)
+		st = save("typed-count.xlsx", bytes, len, FILE_REPLACE,
+		          words_in(tongue, "What you have typed is in this spreadsheet:"), fault);
+	free(bytes);
+	if (st == ST_OK && (st = file_join(path, sizeof(path), folder, "typed-count.xlsx")) == ST_OK)
+		st = count(code, h, path, fault);
+	return st;
+}
+
 static enum status run(int *code, struct hand_count *h, const struct audit *a, struct fault *fault)
 {
 	const uint16_t names = observer_names(a->manifest);
@@ -310,11 +342,15 @@ static enum status run(int *code, struct hand_count *h, const struct audit *a, s
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
 	for (uint16_t i = 0; i < h->m->contests_len; i++)
 		hand_question_read(&h->contest[i].question, a->election, i);
-	return opt.file == NULL ? save_blanks(h, fault) : count(code, h, fault);
+	if (is_typed)
+		return type_and_count(code, h, fault);
+	return opt.file == NULL ? save_blanks(h, fault) : count(code, h, opt.file, fault);
 }
 
 static enum status check_options(struct fault *fault)
 {
+	if (is_typed && opt.file != NULL)
+		return fault_set(fault, ST_USAGE, "give either --type or a spreadsheet");
 	if (is_alone ? findings != NULL : lot != NULL)
 		return fault_set(fault, ST_USAGE, "--lot needs --alone, and --findings excludes it");
 	if (lot != NULL && (lot[strspn(lot, "123456")] != '\0' || strlen(lot) < THROWS_MIN ||
@@ -340,6 +376,7 @@ int run_hand_count(void)
 	    (st = check_election(&a, &fault)) == ST_OK)
 		st = run(&code, h, &a, &fault);
 	for (struct hand_contest *c = h->contest; c < h->contest + LIMIT_CONTESTS; c++) {
+		free(c->typed.figure);
 		hand_totals_free(&c->totals);
 		hand_recount_free(c->by_papers);
 	}

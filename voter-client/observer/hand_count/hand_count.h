@@ -4,7 +4,7 @@
  * The spreadsheet has one block for each question: a row with its title, a row of headings, and
  * then a row for each bundle, or for each paper if the question is ranked.
  *
- * Invariant: the tellers' files show nothing of the electronic count, and no output shows a row.
+ * Invariant: the tellers' files show nothing of the electronic count, and only the grid shows a row.
  */
 #ifndef KALPIS_OBSERVER_HAND_COUNT_H
 #define KALPIS_OBSERVER_HAND_COUNT_H
@@ -16,7 +16,14 @@
 enum { HAND_BUNDLES = 1024 }; /* those with higher numbers are not checked for gaps */
 enum { HAND_BUNDLE = 25, HAND_MARK_BYTES = 32, HAND_TITLE_BYTES = LIMIT_TEXT_BYTES + 8 };
 
+/* The rows of the grid.  Each has a figure for each of hand_columns. */
+struct hand_typed {
+	uint32_t *figure; /* owned */
+	size_t count;
+};
+
 struct hand_contest {
+	struct hand_typed typed;
 	struct hand_question question;
 	struct hand_totals totals;        /* without papers, it was not counted */
 	bool has_bundle[HAND_BUNDLES];    /* by its number */
@@ -52,6 +59,7 @@ const char *hand_mark(char out[static HAND_MARK_BYTES], const struct manifest *m
 
 /* --- blanks.c: the caller frees *out --------------------------------------------------------- */
 
+/* A question has its typed rows, or else numbered empty ones. */
 MUST_USE enum status hand_make_spreadsheet(uint8_t **out, size_t *len, const struct hand_count *h);
 void hand_draw_tally_sheets(struct pdf *p, void *hand_count);
 
@@ -60,6 +68,12 @@ void hand_draw_tally_sheets(struct pdf *p, void *hand_count);
 /* Fills in the totals. It prints each row that is wrong, and each column that it leaves out. */
 MUST_USE enum status hand_read(struct hand_count *h, const char *path, const char *encoding,
                                struct fault *fault);
+
+/* --- grid.c ---------------------------------------------------------------------------------- */
+
+/* Lets the user type each question's rows, which are kept in the file `draft`.  ST_OK: they are
+ * complete, and have no mistakes.  ST_AGAIN or ST_DENIED, without a fault: the user has left. */
+MUST_USE enum status hand_type(struct hand_count *h, const char *draft, struct fault *fault);
 
 /* --- report.c -------------------------------------------------------------------------------- */
 

@@ -28,11 +28,16 @@ void block_mistake(struct block *b, size_t row, const char *format, ...)
 	char text[FAULT_TEXT_BYTES], label[TABLE_PLACE_BYTES];
 	va_list args;
 
-	if (b->mistakes++ >= MISTAKES_SHOWN)
+	if (b->mistakes++ >= MISTAKES_SHOWN && b->of_row == NULL)
 		return;
 	va_start(args, format);
 	(void)bounded_vprintf(text, sizeof(text), format, args); /* a cell may be very long */
 	va_end(args);
+	if (b->of_row != NULL) {
+		text[0] = (char)toupper((unsigned char)text[0]);
+		notices_add(&b->of_row[row], TALK_WAIT, "%s", text);
+		return;
+	}
 	(void)snprintf(label, sizeof(label), words_in(tongue, "Row %u: "), b->table->row[row].number);
 	cli_words(label, "%s", text);
 }
@@ -294,7 +299,8 @@ enum status block_add_rows(struct block *b)
 	struct row sum = { .index = 0 }; /* its index counts the bundles */
 	enum status st = ST_OK;
 
-	for (size_t i = b->first; st == ST_OK && i < b->end && b->mistakes <= MISTAKES_SHOWN; i++) {
+	for (size_t i = b->first;
+	     st == ST_OK && i < b->end && (b->mistakes <= MISTAKES_SHOWN || b->of_row != NULL); i++) {
 		struct row r = { .index = i, .label = cell(b, i, HAND_LABEL) };
 
 		if (!has_figures(b, i))
