@@ -14,7 +14,7 @@ def editor_reply(question, screen, answers, reply):
     if found := re.match(r"(What (?:else do you vote on|do you want to change in .*)\?).*type done",
                          question):
         return (reply(found[1]) if knows(found[1]) else "") or "done"
-    offers_ranking = "order  voters rank" in screen.rpartition("1  most votes")[2]
+    offers_ranking = "6  voters rank" in screen.rpartition("1  most votes")[2]
     if "Which majority" in question and offers_ranking and knows(RANKING) and reply(RANKING):
         return "order"
     return reply(question)
