@@ -815,6 +815,24 @@ def a_short_rollback(minutes=0):
         expect_warning(s, e)
 
 
+def a_snapshot_sets_the_clock_back():
+    """The lost ballots were cast after both of the question's times."""
+    with OperatedServer() as s:
+        e = opened(s)
+        s.wait_for_monitor()
+        disk = s.snapshot()
+        s.pass_minutes(30)
+        vote(s, e, LATE)
+        s.crash()
+        set_clock_wrong(s, -30 * 60)
+        s.roll_back(disk)
+        has(words(wait_mail(s, "operator@", RESTORED)), "and this server's return to service")
+        set_clock_wrong(s, 0)
+        s.halt()
+        s.start()
+        expect_warning(s, e)
+
+
 def a_volume_goes_back_under_running_nodes():
     """The snapshot is younger than the record, so only the nodes' files change."""
     with OperatedServer() as s:

@@ -36,7 +36,7 @@ OPERATORS = ["Alder Reach Club", "Birch Hill Cooperative", "Cedar Guild", "Dale 
              "Elm Society"]
 LOCAL_AUTHORITY = "{\n\tlocal_certs\n\tskip_install_trust\n"
 GAP_QUESTION = re.compile(r"Question (\w{12}), [^:]*:\W*Did any machine take ballots "
-                          r"between (\S+ \S+) \S+ and (\S+ \S+)")
+                          r"between (\S+ \S+) \S+ and [^(]*\((\S+ \S+)")
 ROOT = "caddy/caddy/pki/authorities/local/root.crt"
 
 

@@ -31,13 +31,17 @@ void gap_question_read(struct gaps *out, const struct dir *home, uint64_t id)
 	json_decref(view);
 }
 
+/* The period ends at an event rather than at a time, because a snapshot can set the clock back. */
 static const char *question(char out[static FORMAT_BYTES], uint64_t from_min, uint64_t to_min)
 {
 	char from[CLOCK_TEXT_BYTES], to[CLOCK_TEXT_BYTES];
 
 	clock_format_here(from, from_min);
 	clock_format_here(to, to_min);
-	return format_into(out, talk_word("Did any machine take ballots between %s and %s?"), from, to);
+	return format_into(out,
+	                   talk_word("Did any machine take ballots between %s and this server's "
+	                             "return to service (%s by its clock)?"),
+	                   from, to);
 }
 
 static struct container_advice recover_command(const struct gap *gap)
