@@ -256,6 +256,8 @@ void situation_say_margin(struct notices *to, const struct situation *s, const s
 	if (!d->has_chain || d->chain.height == 0 || s->is_over ||
 	    (s->obstacles > 0 && s->obstacle[0].kind <= OBSTACLE_NO_QUORUM))
 		return;
+	if (s->spare_nodes == SPARE_NODES_UNKNOWN && d->due.act <= DUE_CONFIRM)
+		return; /* the servers have only just started */
 	if (s->spare_nodes == SPARE_NODES_UNKNOWN)
 		notices_add(to, TALK_WAIT,
 		            "It is not known whether the election would survive the failure "
@@ -353,7 +355,9 @@ void situation_state_text(char out[static SITUATION_STATE_TEXT], const struct pa
 	const struct computer *c = p->computer;
 
 	out[0] = '\0';
-	if (p->state == COMPUTER_SILENT && c->silent_since_min != 0)
+	if (p->state == COMPUTER_SILENT && c->has_stopped)
+		bounded_append(out, SITUATION_STATE_TEXT, "", "%s", talk_word("has stopped taking part"));
+	else if (p->state == COMPUTER_SILENT && c->silent_since_min != 0)
 		bounded_append(out, SITUATION_STATE_TEXT, "", talk_word("no answer since %s"),
 		               time_of(c->silent_since_min).text);
 	else

@@ -82,11 +82,13 @@ static enum status ask(char line[static TALK_LINE], const struct datagram *offer
 	for (size_t i = 0; i < count; i++)
 		items[i] = (struct prompt_item){ .label = offers[i].title,
 			                             .value = offers[i].address.host };
-	if ((st = prompt_menu(&menu)) == ST_OK && menu.verb == PROMPT_CHOOSE)
+	if ((st = prompt_menu(&menu)) != ST_OK) /* no question comes before this one */
+		return st;
+	if (menu.verb == PROMPT_CHOOSE)
 		(void)snprintf(line, TALK_LINE, "%zu", menu.current + 1);
 	else
-		(void)snprintf(line, TALK_LINE, "%s", st == ST_OK ? menu.typed : "");
-	return st == ST_AGAIN ? ST_OK : st;
+		(void)snprintf(line, TALK_LINE, "%s", menu.typed);
+	return ST_OK;
 }
 
 static enum status refuse_none_nearby(struct fault *fault)

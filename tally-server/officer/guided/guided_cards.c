@@ -291,17 +291,17 @@ static bool is_printed(struct receipt_job *job, const struct pack *k)
 	bool is_typed, has_warned = false;
 
 	if (!k->has_bag)
-		return answer_word(&is_typed, "When all sheets have printed correctly, type [printed]. The "
-		                              "cards will then be deleted from this computer") == ST_OK &&
+		return answer_word(&is_typed, "To confirm that all cards have printed correctly, and to "
+		                              "delete them from this computer, type [printed]") == ST_OK &&
 		       is_typed;
 	while (answer_menu(&which, rest,
 	                   job->printed == k->cards.count ?
-	                       WORDS("When all cards have printed correctly, type [printed]. They will "
-	                             "then be deleted from this computer. To print them again, type "
-	                             "[receipt]") :
-	                       WORDS("When all cards have printed correctly, type [printed]. They will "
-	                             "then be deleted from this computer. To use a receipt printer "
-	                             "instead of the file, type [receipt]")) == ST_OK) {
+	                       WORDS("To confirm that all cards have printed correctly, and to delete "
+	                             "them from this computer, type [printed]. To print them again, "
+	                             "type [receipt]") :
+	                       WORDS("To confirm that all cards have printed correctly, and to delete "
+	                             "them from this computer, type [printed]. To use a receipt "
+	                             "printer instead of the file, type [receipt]")) == ST_OK) {
 		if (which == RECEIPT) {
 			print_receipts(job, k, rest);
 		} else if (which == PRINTED && job->printed > 0 && job->printed < k->cards.count &&

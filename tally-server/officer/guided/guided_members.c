@@ -120,10 +120,12 @@ static enum status ask_number(char line[static TALK_LINE], const struct manifest
 	enum status st;
 
 	if (m->styles_len == 1)
-		(void)snprintf(question, sizeof(question), "%s", talk_word("How many members may vote?"));
+		(void)snprintf(question, sizeof(question), "%s",
+		               talk_word("How many members may vote? Type the number"));
 	else
 		(void)snprintf(question, sizeof(question),
-		               talk_word("How many members may vote in \"%s\"?"), bag_label(m, style).text);
+		               talk_word("How many members may vote in \"%s\"? Type the number"),
+		               bag_label(m, style).text);
 	line[0] = '\0';
 	if (count == 0)
 		return prompt_field(line, question, false);
