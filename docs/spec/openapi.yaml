@@ -2169,6 +2169,7 @@ components:
                     description: As for a Question. It cannot open until they are answered.
                     items: {$ref: "#/components/schemas/Problem"}
                   is_outdated: {type: boolean, description: An amendment that needs a new wording.}
+                  is_in_doubt: {type: boolean, description: Its outcome says why.}
                   may_repeat: {type: boolean}
                   voters: {type: array, items: {type: integer}, description: Who counts in a correction.}
                   follows: {type: integer, description: The election whose seats it fills; 0 is none.}

@@ -374,6 +374,8 @@ static void report_next_step(json_t *item, const struct meeting *h,
 		json_put_text(item, "quorum_warning", warning);
 	if (q->state == MEETING_READY)
 		json_put(item, "doubts", web_item_doubts(h, q));
+	if (q->state == MEETING_DONE && meeting_doubt(h, q)[0] != '\0')
+		json_put(item, "is_in_doubt", json_true());
 	if (meeting_is_outdated(h, q))
 		json_put(item, "is_outdated", json_true());
 	if (meeting_may_repeat(h, q))

@@ -80,7 +80,7 @@ export function Finished({ store, show }: ScreenProps) {
         (q) =>
           q.state === "done" && (
             <Card key={q.number} title={q.title || q.text}>
-              <p class="strong">{q.outcome}</p>
+              <p class={q.is_in_doubt ? "inset doubt" : "strong"}>{q.outcome}</p>
               <Figures question={q} />
             </Card>
           ),

@@ -249,7 +249,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
   );
   return {
     key: `result ${q.number} ${next?.number}`,
-    sign: ["yes", "tick", say("Counted")],
+    sign: q.is_in_doubt ? ["no", "info", say("In doubt")] : ["yes", "tick", say("Counted")],
     line: [
       q.round ? say("Secret ballot") : say("Show of hands"),
       say("%u took part", ballots),
@@ -258,7 +258,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
     title: q.title,
     body: (
       <>
-        <p class="outcome">{q.outcome}</p>
+        <p class={q.is_in_doubt ? "outcome inset doubt" : "outcome"}>{q.outcome}</p>
         <Figures question={q} answer={awaitsAcceptance(q) ? answer : undefined} />
         {lateDeclines.length > 0 && (
           <details>

@@ -63,7 +63,8 @@ function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }
       {options.map(({ name, votes, place, label, outcome: own, at, bar, wins_anyway }) => {
         const status = wins_anyway ? "elected" : own;
         // A motion whose figures are withheld has neither passed nor failed.
-        const sign = isMotion && votes === null ? null : signOf(status, kind, at);
+        const plain = isMotion && votes === null ? null : signOf(status, kind, at);
+        const sign: Sign | null = plain && outcome.doubt ? ["no", "info", plain[2]] : plain;
         const look = sign?.[0] || "pale";
         // First choices could put a loser ahead of a winner.
         const n = hasRounds(outcome) || (own === "withdrawn" && !votes) ? null : (votes ?? null);
