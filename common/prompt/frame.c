@@ -120,7 +120,8 @@ void frame_pose(const struct question *q)
 	frame_send(&(struct frame_record){
 		FRAME_ASK,
 		(int)q->form | (q->has_back ? FRAME_HAS_BACK : 0) |
-			(q->continues_list ? FRAME_CONTINUES_LIST : 0),
+			(q->continues_list ? FRAME_CONTINUES_LIST : 0) |
+			(q->confirms_page ? FRAME_CONFIRMS_PAGE : 0),
 		q->current,
 		{ q->heading != NULL ? q->heading : q->text, q->preset, q->text },
 		q->form == FORM_COMMAND ? 0 : next_serial(),

@@ -29,7 +29,12 @@ enum frame_kind {
 	FRAME_VIEW      /* this and higher numbers describe the election (screen/display.h) */
 };
 
-enum { FRAME_FORM = 0xff, FRAME_HAS_BACK = 0x100, FRAME_CONTINUES_LIST = 0x200 };
+enum {
+	FRAME_FORM = 0xff,
+	FRAME_HAS_BACK = 0x100,
+	FRAME_CONTINUES_LIST = 0x200,
+	FRAME_CONFIRMS_PAGE = 0x400
+};
 enum { FRAME_TEXTS = 3, FRAME_PACKET_BYTES = 1 << 16 };
 
 struct frame_record {

@@ -161,6 +161,7 @@ enum status prompt_menu(struct prompt_menu *m)
 		                        .current = m->current < m->count ? (int)m->current : -1,
 		                        .has_back = true,
 		                        .continues_list = m->continues_list,
+		                        .confirms_page = m->confirms_page,
 		                        .list = list_items,
 		                        .context = m };
 	enum status st;

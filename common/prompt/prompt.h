@@ -40,6 +40,7 @@ struct prompt_menu {
 	 * current item. */
 	bool takes_text;
 	bool continues_list;   /* see prompt_field */
+	bool confirms_page;    /* the full screen asks only once the page has been read to its end */
 	enum prompt_verb verb; /* out */
 	char typed[TALK_LINE]; /* out */
 };

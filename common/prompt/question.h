@@ -28,6 +28,7 @@ struct question {
 	int current;         /* the selected item, or -1 */
 	bool has_back;       /* Escape answers "back", instead of leaving the dialogue */
 	bool continues_list; /* as with talk_ask_next */
+	bool confirms_page;  /* as in struct prompt_menu */
 	/* Or NULL.  Shows the items, unless the answer is replayed. */
 	void (*list)(const void *context);
 	const void *context;

@@ -274,7 +274,7 @@ static void ask(struct display *d, const struct frame_record *r)
 		.is_preset_selected = r->text[1][0] != '\0',
 	};
 	q->has_field = form != FORM_PAUSE && form != FORM_CELLS && q->current < 0;
-	q->is_read = q->has_back || form == FORM_COMMAND;
+	q->is_read = (q->has_back && (r->style & FRAME_CONFIRMS_PAGE) == 0) || form == FORM_COMMAND;
 	(void)bounded_printf(q->heading, sizeof(q->heading), "%s", r->text[0]);
 	(void)bounded_printf(q->text, sizeof(q->text), "%s", r->text[2]);
 	(void)bounded_printf(q->line.text, sizeof(q->line.text), "%s", r->text[1]);

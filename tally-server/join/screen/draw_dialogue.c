@@ -199,7 +199,7 @@ static struct phrase draw_unread(struct display *d, struct pane_box box)
 	draw_button(below(box, box.rows - 1), talk_word("Read on"));
 	d->page_rows = text.rows - 1;
 	return phrase("%s  %s  %s", talk_word("[Enter] go on"), talk_word("[↑ ↓] more"),
-	              talk_word("[Esc] leave"));
+	              d->q.has_back ? talk_word("[Esc] back") : talk_word("[Esc] leave"));
 }
 
 struct phrase draw_dialogue(struct display *d, struct pane_box box)

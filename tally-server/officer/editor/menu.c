@@ -158,15 +158,68 @@ static bool take_answer(struct menu *m, const struct prompt_menu *p)
 	return false;
 }
 
+/* A menu shows the current item, and hides what does not fit, whereas a page must be read to its
+ * end.  Returns ST_AGAIN if the menu itself is wanted.  The answer is saved as the menu's. */
+static enum status ask_below_page(struct menu *m)
+{
+	char word[FOLD_BYTES];
+	const struct prompt_item replies[] = { { m->item[m->current].label, .word = talk_word("yes") },
+		                                   { talk_word("Correct something"),
+		                                     .word = translate_keyword(word, m, "change") } };
+	struct prompt_menu p = { m->question, replies, 2, .takes_text = true, .confirms_page = true };
+	const size_t confirmation = m->current;
+	unsigned long number = 0;
+	enum status st;
+
+	notices_print(&m->above);
+	for (size_t i = 0; i <= m->current; i++) {
+		if (i < m->current)
+			talk_say(TALK_LIST, "%-2zu %s", i + 1, m->item[i].label);
+		for (size_t k = 0; k < m->item[i].details.count; k++) {
+			const struct notice *n = &m->item[i].details.list[k];
+
+			if (*talk_label(n->sign) != '\0')
+				talk_say(n->sign, "%s", n->text);
+			else
+				talk_say(TALK_LIST, "    %s", n->text + strspn(n->text, " "));
+		}
+	}
+	saved_answers_pause(true);
+	st = prompt_menu(&p);
+	saved_answers_pause(false);
+	if (st != ST_OK || (p.verb == PROMPT_CHOOSE && p.current == 1))
+		return st == ST_OK ? ST_AGAIN : st;
+	if (p.verb == PROMPT_CHOOSE)
+		return skip(m->question) ? ST_OK : ST_AGAIN;
+	p.current = m->current;
+	if (talk_number(&number, p.typed, "") && number >= 1 && number <= m->current) {
+		p.verb = PROMPT_CHOOSE;
+		p.current = number - 1;
+	}
+	if (!take_answer(m, &p) || (m->verb == PROMPT_TYPED && !menu_begins_with(m, "change")))
+		return ST_AGAIN;
+	if (m->verb == PROMPT_CHOOSE && m->current == confirmation)
+		return skip(m->question) ? ST_OK : ST_AGAIN;
+	saved_answers_add(m->question, p.typed);
+	return ST_OK;
+}
+
 enum status menu_ask(struct menu *m)
 {
-	struct prompt_menu p = { m->question, m->item, m->count, m->current, .takes_text = true };
+	struct prompt_menu p = { m->question,        m->item,
+		                     m->count,           m->current,
+		                     .takes_text = true, .confirms_page = m->is_review };
 	enum status st;
 
 	m->verb = PROMPT_CHOOSE;
 	if (m->is_skipped && skip(m->question))
 		return ST_OK;
 	m->is_replayed = saved_answers_peek(m->question) != NULL;
+	if (!m->is_replayed && m->is_review && m->current > 0 && prompt_is_full()) {
+		prompt_page(m->title);
+		if ((st = ask_below_page(m)) != ST_AGAIN)
+			return st;
+	}
 	if (!m->is_replayed && m->title != NULL)
 		menu_page(m->title);
 	if (!m->is_replayed)

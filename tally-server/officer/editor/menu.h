@@ -25,6 +25,8 @@ struct menu {
 	const char *format; /* of the question, in English */
 	bool takes_text;    /* any other text is an answer, with PROMPT_TYPED */
 	bool is_skipped;    /* nobody is asked: a saved answer counts, or else Enter */
+	/* Enter confirms all that is above the current item, so the full screen has it read first. */
+	bool is_review;
 	bool is_replayed;   /* out */
 	enum prompt_verb verb;
 	char text[TALK_LINE]; /* out: the other text */

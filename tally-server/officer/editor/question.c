@@ -209,7 +209,7 @@ static void list_items(struct menu *m, const struct page *p)
 		(void)menu_add(m, "undo",
 		               p->deleted != NULL ? menu_print(m, talk_word("Put %s back"), p->deleted) :
 		                                    talk_word("Undo the last change"));
-	(void)menu_add(m, "done", talk_word("Done"));
+	(void)menu_add(m, "done", talk_word("This question is finished"));
 	m->title = c->title.in[0];
 	m->current = p->moved > 0 ? p->moved - 1 : m->count - 1;
 	menu_question(m, WORDS("What do you want to change in \"%s\"? If nothing, type [done]"),

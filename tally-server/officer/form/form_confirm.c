@@ -125,14 +125,14 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 }
 
 /* Adds what it takes to win a contest, and its other rules. */
-static void say_rules(struct lines *l, const struct manifest_contest *c)
+static void say_rules(struct lines *l, const struct manifest_contest *c, bool is_hall)
 {
 	char text[CONSEQUENCE_TEXT];
 
 	for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_user_language()); i++)
 		if (text[0] != '\0')
 			say_detail(l, text);
-	if (c->has_outcome && c->outcome.base == BASE_CARDS)
+	if (c->has_outcome && c->outcome.base == BASE_CARDS && !is_hall)
 		say_detail(l, talk_word("The count does not know how many cards were handed out. If that "
 		                        "number matters, it leaves the outcome for you to decide."));
 }
@@ -313,7 +313,7 @@ static bool say_all(struct lines *l, const struct form *f, const struct manifest
 
 		say_contest(l, p, i);
 		if (post != MANIFEST_NONE)
-			say_rules(l, &m->contests[post]);
+			say_rules(l, &m->contests[post], p->is_hall);
 	}
 	if (f->is_further_vote) {
 		say_slate(l, f);
@@ -551,6 +551,7 @@ static bool list_summary(struct lines *l, const struct form *f, size_t first_not
 	manifest_free(m);
 	l->menu.title = f->plan.title.in[0];
 	l->menu.current = l->menu.count;
+	l->menu.is_review = is_valid;
 	right = menu_add(&l->menu, "right",
 	                 is_valid ? talk_word("All of it is right") :
 	                            talk_word("This must be corrected first"));
@@ -577,8 +578,12 @@ static enum status ask_change(struct form *f, const struct entered *e, bool *is_
 		*is_wrong = true;
 		f->file[0] = '\0';
 		saved_answers_forget();
-	} else if ((st = menu_ask(&l.menu)) != ST_DENIED &&
-	           !(st == ST_OK && is_valid && menu_chose(&l.menu, "right"))) {
+	} else if ((st = menu_ask(&l.menu)) == ST_OK && is_valid && menu_chose(&l.menu, "right")) {
+		/* Only the user confirms. A replay has got here to let them correct something. */
+		st = l.menu.is_replayed ? ST_AGAIN : ST_OK;
+		if (st == ST_AGAIN)
+			unsettle(f, e);
+	} else if (st != ST_DENIED) {
 		unsettle(f, e);
 		st = st == ST_OK ? correct(f, &l, is_wrong) :
 		     f->is_file  ? ST_OK :

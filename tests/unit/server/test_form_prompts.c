@@ -213,6 +213,19 @@ static void the_answers_that_release_0_10_0_saved_are_replayed(void **state)
 	expect_ballot(f, "Board: Ada Lee, Ben Roe, Cy Fox");
 }
 
+static void a_replay_never_confirms_the_summary(void **state)
+{
+	for (unsigned int run = 0; run < 3; run++) {
+		(void)saved_answers_begin(scratch_path("confirmed"));
+		if (run == 1)
+			assert_null(enter(FORM_NETWORK, ""));
+		else
+			expect_ballot(enter(FORM_NETWORK, run == 0 ? BALLOT OFFICIALS "right|" : "|"),
+			              "Chair: Ada Lee, Ben Roe, Cy Fox");
+		saved_answers_end();
+	}
+}
+
 static void commands_are_not_names(void **state)
 {
 	struct form *f = enter(FORM_NETWORK, START "undo|help|Back||Hall|||");
@@ -348,6 +361,7 @@ int main(void)
 		cmocka_unit_test(the_rules_change_one_at_a_time),
 		cmocka_unit_test(an_interruption_loses_no_answer),
 		cmocka_unit_test(the_answers_that_release_0_10_0_saved_are_replayed),
+		cmocka_unit_test(a_replay_never_confirms_the_summary),
 		cmocka_unit_test(commands_are_not_names),
 		cmocka_unit_test(fewer_than_four_trustees_need_a_yes),
 		cmocka_unit_test(a_single_trustee_must_be_joined_by_another),

@@ -320,10 +320,16 @@ static void list_row(struct grid *g, size_t row, struct arena *arena)
 	(void)snprintf(label, sizeof(label),
 	               g->is_ranked ? talk_word("Paper %u") : talk_word("Bundle %u"),
 	               row_at(g, row)[0]);
-	for (unsigned int k = 1; k < g->columns; k++)
-		if (!g->is_ranked || row_at(g, row)[k] > 0)
-			(void)bounded_printf(text + strlen(text), sizeof(text) - strlen(text), "%s%s %u",
-			                     text[0] != '\0' ? "; " : "", heading(g, k), row_at(g, row)[k]);
+	for (unsigned int k = 1; k < g->columns; k++) {
+		const size_t len = strlen(text);
+
+		if (prompt_is_full()) /* the figures form columns */
+			(void)bounded_printf(text + len, sizeof(text) - len, "%s%s %2u", k > 1 ? " │ " : "",
+			                     heading(g, k), row_at(g, row)[k]);
+		else if (!g->is_ranked || row_at(g, row)[k] > 0)
+			(void)bounded_printf(text + len, sizeof(text) - len, "%s%s %u", len > 0 ? "; " : "",
+			                     heading(g, k), row_at(g, row)[k]);
+	}
 	g->item[row] = (struct prompt_item){ keep(arena, label), keep(arena, text),
 		                                 .details = g->mistake[row], .is_movable = true };
 }
