@@ -12,13 +12,16 @@
 #include "common/prompt/prompt.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
+#include "common/text/text.h"
 #include "common/words/words.h"
 #include "voter-client/observer/count/ballot_text.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum { GRID_ROWS = 4000, DRAFT_BYTES = 1 << 24, FIGURE_MAX = 99999999 };
+enum { TABLE_WIDTH = 58, COLUMN_MIN = 6, LINE_BYTES = 4 * TALK_LINE };
 
 struct grid {
 	struct hand_count *h;
@@ -313,23 +316,64 @@ static const char *keep(struct arena *arena, const char *text)
 	return kept != NULL ? kept : "?";
 }
 
+static int width_within(const struct grid *g, unsigned int column, int most)
+{
+	const char *name = heading(g, column);
+
+	return MAX(MIN((int)text_width(name, strlen(name)) + 2, most), COLUMN_MIN);
+}
+
+/* The width of the table's widest columns, or 0 if there is no table: then each figure has its
+ * heading beside it. */
+static int widest_column(const struct grid *g)
+{
+	for (int most = TABLE_WIDTH; prompt_is_full() && most >= COLUMN_MIN; most--) {
+		int sum = 0;
+
+		for (unsigned int k = 0; k < g->columns; k++)
+			sum += width_within(g, k, most);
+		if (sum <= TABLE_WIDTH)
+			return most;
+	}
+	return 0;
+}
+
+/* The menu begins each row with a marker and its number. */
+static const char *table_headings(char out[static LINE_BYTES], const struct grid *g)
+{
+	const int most = widest_column(g);
+
+	(void)snprintf(out, LINE_BYTES, "%*s", snprintf(NULL, 0, "> %zu  ", g->rows->count), "");
+	for (unsigned int k = 0; k < g->columns; k++) {
+		const char *name = heading(g, k);
+		const size_t width = (size_t)width_within(g, k, most);
+		size_t len = 0, next;
+
+		while ((next = text_next(name + len, strlen(name + len))) > 0 &&
+		       text_width(name, len + next) + 2 <= width)
+			len += next;
+		(void)bounded_printf(out + strlen(out), LINE_BYTES - strlen(out), "%*s%.*s",
+		                     (int)(width - text_width(name, len)), "", (int)len, name);
+	}
+	return out;
+}
+
 static void list_row(struct grid *g, size_t row, struct arena *arena)
 {
-	char label[TALK_LINE], text[4 * TALK_LINE] = "";
+	const int most = widest_column(g);
+	char label[TALK_LINE] = "", text[LINE_BYTES] = "";
 
-	(void)snprintf(label, sizeof(label),
-	               g->is_ranked ? talk_word("Paper %u") : talk_word("Bundle %u"),
-	               row_at(g, row)[0]);
-	for (unsigned int k = 1; k < g->columns; k++) {
-		const size_t len = strlen(text);
-
-		if (prompt_is_full()) /* the figures form columns */
-			(void)bounded_printf(text + len, sizeof(text) - len, "%s%s %2u", k > 1 ? " │ " : "",
-			                     heading(g, k), row_at(g, row)[k]);
-		else if (!g->is_ranked || row_at(g, row)[k] > 0)
-			(void)bounded_printf(text + len, sizeof(text) - len, "%s%s %u", len > 0 ? "; " : "",
-			                     heading(g, k), row_at(g, row)[k]);
-	}
+	if (most == 0)
+		(void)snprintf(label, sizeof(label),
+		               g->is_ranked ? talk_word("Paper %u") : talk_word("Bundle %u"),
+		               row_at(g, row)[0]);
+	for (unsigned int k = 0; k < g->columns; k++)
+		if (most > 0)
+			bounded_append(label, sizeof(label), "", "%*u", width_within(g, k, most),
+			               row_at(g, row)[k]);
+		else if (k > 0 && (!g->is_ranked || row_at(g, row)[k] > 0))
+			(void)bounded_printf(text + strlen(text), sizeof(text) - strlen(text), "%s%s %u",
+			                     text[0] != '\0' ? "; " : "", heading(g, k), row_at(g, row)[k]);
 	g->item[row] = (struct prompt_item){ keep(arena, label), keep(arena, text),
 		                                 .details = g->mistake[row], .is_movable = true };
 }
@@ -366,6 +410,7 @@ static enum status edit_question(struct grid *g)
 		struct prompt_menu m = { talk_word("What do you want to type or correct?"), g->item,
 			                     rows + 2, .current = current < rows ? current : rows };
 		struct arena arena = { .chunks = NULL };
+		char headings[LINE_BYTES];
 
 		(void)check(g, &is_sound);
 		for (size_t row = 0; row < rows; row++)
@@ -376,6 +421,10 @@ static enum status edit_question(struct grid *g)
 		g->item[rows + 1] = (struct prompt_item){ talk_word("This question is finished"),
 			                                      .word = talk_word("finished") };
 		prompt_page(title_of(g));
+		if (widest_column(g) > 0) {
+			talk_say(TALK_PLAIN, "%s", m.question);
+			m.question = table_headings(headings, g);
+		}
 		st = prompt_menu(&m);
 		arena_free(&arena);
 		if (st != ST_OK || m.current == rows + 1)
