@@ -3,7 +3,9 @@
  *
  * One process, the window (tally-server/join/screen/window.h), owns the terminal.  The others have
  * a packet socket to it as their standard input, output and error.  They send records, and the
- * window answers their questions.  Whatever else they print becomes part of the page.
+ * window answers their questions.  Whatever else they print becomes part of the page.  A
+ * program that sends no records asks by printing a line that ends in " > " and has no line feed.
+ * It then reads a line, or nothing after Escape.
  *
  * Invariant: what is typed at a hidden prompt goes from the terminal to the process that asked.
  */

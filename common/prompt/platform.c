@@ -4,7 +4,6 @@
  */
 #include "common/prompt/platform.h"
 
-#include "common/prompt/frame.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -24,11 +23,10 @@ static enum status choose(char *out, size_t cap, const char *const *argv)
 	ssize_t len = 0;
 
 	talk_note_wait(true);
-	frame_take_terminal();
+	(void)fflush(stdout);
 	if (answer >= 0 &&
 	    subprocess_run(&(struct subprocess){ .argv = argv, .extra = SUBPROCESS_FD(answer) }) == 0)
 		len = pread(answer, out, cap, 0);
-	frame_return_terminal();
 	talk_note_wait(false);
 	(void)close(answer);
 	if (len <= 0 || (size_t)len == cap) {

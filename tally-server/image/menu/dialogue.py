@@ -6,6 +6,7 @@ import glob
 import os
 import select
 import shutil
+import stat
 import struct
 import sys
 import termios
@@ -41,7 +42,14 @@ def printable(text: str) -> str:
     return "".join(c if c.isprintable() or c in "\xa0\u202f" else "?" for c in text)
 
 
+def is_in_frame() -> bool:
+    """The full screen of `kalpis join` wraps the text, and makes a menu of a numbered list."""
+    return stat.S_ISSOCK(os.fstat(1).st_mode) and "KALPIS_FRAME" in os.environ
+
+
 def wrap(text: str, indent: str = "") -> str:
+    if is_in_frame():
+        return printable(text)
     return textwrap.fill(printable(text), COLUMNS, subsequent_indent=indent, break_on_hyphens=False)
 
 
@@ -70,7 +78,8 @@ def power_buttons() -> Iterator[list[int]]:
 
 def ask(question: str) -> str:
     """Discards type-ahead. Raises EOFError after Ctrl-D."""
-    termios.tcflush(sys.stdin, termios.TCIFLUSH)
+    if not is_in_frame():
+        termios.tcflush(sys.stdin, termios.TCIFLUSH)
     with power_buttons() as buttons:
         print(wrap(question, "  "), end=" > ", flush=True)
         while (ready := select.select([0, *buttons], [], [])[0][0]) != 0:
@@ -94,7 +103,7 @@ def page_length() -> int:
 def show_list(items: Sequence[str]) -> None:
     lines = [f"{number:3}  {printable(item)}" for number, item in enumerate(items, 1)]
     half = (len(lines) + 1) // 2
-    if len(lines) > page_length() and max(map(len, lines)) < COLUMNS // 2:
+    if len(lines) > page_length() and max(map(len, lines)) < COLUMNS // 2 and not is_in_frame():
         lines = [left.ljust(COLUMNS // 2) + right
                  for left, right in zip(lines[:half], [*lines[half:], ""])]
     for line in lines:

@@ -295,10 +295,29 @@ static void apply_question(struct display *d, const struct frame_record *r)
 	d->offered = (struct shown_items){ .count = 0 };
 }
 
+/* Asks the unfinished line, if it is a prompt. */
+static void ask_printed(struct display *d)
+{
+	const struct phrase text = d->printed;
+	const size_t len = strlen(text.text);
+	int count = 0;
+
+	if (len < strlen(" > ") || strcmp(text.text + len - strlen(" > "), " > ") != 0)
+		return;
+	d->printed.text[0] = '\0';
+	begin_page(d, false);
+	for (size_t i = 0; i < d->page.count; i++)
+		count += after_number(&d->page.line[i], count + 1) != NULL;
+	apply_question(d, &(struct frame_record){ FRAME_ASK, count > 0 ? FORM_NUMBER : FORM_FIELD,
+	                                          count, { text.text, "", "" },
+	                                          DISPLAY_PRINTED_SERIAL });
+}
+
 void display_apply(struct display *d, const struct frame_record *r)
 {
 	if (r->kind == FRAME_PRINTED) {
 		add_printed(d, r->text[0]);
+		ask_printed(d);
 	} else if (r->kind == FRAME_PAGE) {
 		begin_page(d, false);
 		set(&d->title, r->text[0]);

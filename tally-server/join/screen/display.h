@@ -23,7 +23,7 @@ enum {
 
 enum display_part { PART_PANEL, PART_ACTION, PART_HELP, PART_OBSTACLES };
 enum computer_mark { MARK_WORKS, MARK_ABSENT, MARK_TROUBLE };
-enum { DISPLAY_COMPUTERS = 64 };
+enum { DISPLAY_COMPUTERS = 64, DISPLAY_PRINTED_SERIAL = 1 };
 
 struct shown_computer {
 	struct phrase name, role, state;

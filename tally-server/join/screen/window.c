@@ -11,6 +11,7 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -46,7 +47,13 @@ static void on_signal(int number)
 
 static void send_reply(const struct window *w, const struct frame_reply *r)
 {
-	(void)send(w->socket, r, sizeof(*r), MSG_NOSIGNAL | MSG_DONTWAIT);
+	const int flags = MSG_NOSIGNAL | MSG_DONTWAIT;
+
+	if (r->serial != DISPLAY_PRINTED_SERIAL)
+		(void)send(w->socket, r, sizeof(*r), flags);
+	else
+		(void)send(w->socket, phrase("%s\n", r->text).text,
+		           r->kind == REPLY_ANSWER ? strlen(r->text) + 1 : 0, flags);
 }
 
 /* --- records --------------------------------------------------------------------------------- */
@@ -86,7 +93,7 @@ static void obey(struct window *w, const struct frame_record *r)
 		canvas_start_over();
 		canvas_show(); /* the terminal's modes return with the first picture */
 	}
-	if (r->kind == FRAME_ASK && (before != DISPLAY_ASKING || serial != r->serial))
+	if (d->state == DISPLAY_ASKING && (before != DISPLAY_ASKING || serial != d->q.serial))
 		begin_question(w);
 }
 
