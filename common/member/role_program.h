@@ -3,8 +3,8 @@
  * `kalpis join` starts their command `joined`.  They keep the keys, and read and write the election
  * through the member's folder.
  *
- * Invariant: `kalpis join` can say which dialogue to begin, but it types nothing, and cannot
- * consent to anything.
+ * Invariant: `kalpis join` can say which dialogue to begin, but it answers no question.  Its window
+ * (common/prompt/frame.h) passes on what the user chooses, and never reads their secret words.
  */
 #ifndef KALPIS_MEMBER_ROLE_PROGRAM_H
 #define KALPIS_MEMBER_ROLE_PROGRAM_H

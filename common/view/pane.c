@@ -168,9 +168,10 @@ static bool needs_gap(const struct pane_line *above, const struct pane_line *lin
 {
 	if (above->text[0] == '\0' || line->text[0] == '\0' || line->sign == TALK_VERBATIM)
 		return false;
-	return talk_label(line->sign)[0] != '\0' ||
-	       (line->indent == 0 && line->style == STYLE_PLAIN && line->value[0] == '\0' &&
-	        above->sign != TALK_PLAIN);
+	if (line->value[0] != '\0')
+		return false;
+	return talk_label(line->sign)[0] != '\0' || above->value[0] != '\0' ||
+	       (line->indent == 0 && above->sign != TALK_PLAIN);
 }
 
 int pane_draw_in(const struct pane *p, struct pane_box box)

@@ -27,16 +27,16 @@ def sections(screen):
     return parts
 
 
-def read_dialogue(rows):
+def read_dialogue(rows, has_menu_or_field):
     """The page, and then the question as one line."""
     lines = "\n".join(text for text, _ in rows).rstrip().split("\n")
     if lines[-1] == "> Continue":
         lines.pop()
+    elif not has_menu_or_field:
+        return "\n".join([*lines, ""])
     last = []
     while lines and lines[-1]:
         last.insert(0, (lines.pop(), rows[len(lines)][1]))
-    if not any(is_bold for _, is_bold in last) or last[0][0].startswith(("WAIT", "STOP")):
-        return "\n".join([*lines, *(text for text, _ in last), ""])   # it only waits
     question = []
     for text, is_bold in last:
         if is_bold and not text.startswith("> "):
@@ -44,9 +44,10 @@ def read_dialogue(rows):
         elif (item := ITEM.fullmatch(text)) and item[1]:
             lines.append(f"  {item[1]}  {item[2]}")
         elif item:
-            question.append(f"{item[2]}, type {item[3]}." if item[3] else item[2])
+            question.append(f"{item[2]}, type {item[3]}." if item[3] else
+                            f"{item[2]}, press Enter.")
     page = re.sub(r"(?m)^(?= {6}\w+(?: \w+){4}$)", "  ", "\n".join(lines))
-    return f"{page}\n{flat(' '.join(question))} > "
+    return f"{page}\n{flat(' '.join(question)).rstrip('.')} > "
 
 
 def read_view(screen, parts):
@@ -86,8 +87,8 @@ class ScreenVolunteer(Volunteer):
         # After an answer, the old picture stays for a moment. The next one may be the same.
         waited_s = time.monotonic() - self.entered
         if not is_still or waited_s < (0.5 if screen.raw else 5):
-            self.view = self.view if is_still else ""
-            self.picture = self.picture if is_still or "Enter menu" not in (self.picture or "") else ""
+            if not is_still and self.view:
+                self.view = self.picture = ""
             return
         if (picture := screen.text()) != self.picture:
             self.look(picture, sections(screen))
@@ -99,7 +100,8 @@ class ScreenVolunteer(Volunteer):
             self.view = flat(view)
         elif "Enter go on" in keys:
             stage = picture.split("\n")[1].strip("+-*o ")
-            self.take_in(f"\n{stage}\n{read_dialogue(parts[-1])}")
+            asks = "select" in keys or not self.terminal.emulator.cursor.hidden
+            self.take_in(f"\n{stage}\n{read_dialogue(parts[-1], asks)}")
         elif said := [text for text, _ in parts[-1][:-1] if text]:
             if (text := "\n".join(said)) not in self.text[-len(text) - 2:]:
                 self.take_in(f"\n{text}\n")

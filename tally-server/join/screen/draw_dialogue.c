@@ -90,7 +90,7 @@ static struct menu_layout lay_out(const struct shown_question *q, int columns)
 		int *width = is_leading(q, item) ? &l.lead : &l.word;
 
 		if (item->answer[0] != '\0')
-			*width = MAX(*width, canvas_width(item->answer) + GAP);
+			*width = MAX(*width, canvas_width(item->answer) + GAP + (width == &l.word));
 		if (item->value[0] != '\0' || q->form == FORM_CELLS) {
 			l.label = MAX(l.label, canvas_width(item->label) + GAP);
 			l.value = MAX(l.value, MAX(canvas_width(item->value), CELL_COLUMNS));

@@ -15,7 +15,7 @@
 
 enum { ROWS_MIN = 16, COLUMNS_MIN = 50, LEFT = 2, GAP = 2, MARK = 2, USUAL_ROWS = 24 };
 enum { CHIP_ROWS = 3, BESIDE_MIN = 44, METER_COLUMNS = 76, DIGIT_ROWS = 5, DIGIT_COLUMNS = 8 };
-enum { REVEAL_MS = 1500, SPIN_MS = 150, SPINNER_CELLS = 5 };
+enum { REVEAL_MS = 1500, SPIN_MS = 150, SPINNER_CELLS = 5, QR_BESIDE_COLUMNS = 96 };
 
 static int inner_columns(void)
 {
@@ -261,13 +261,20 @@ static void borrow(struct pane *to, const struct pane *from)
 		all[to->count++] = from->line[i];
 }
 
+static bool has_verbatim(const struct pane *p)
+{
+	for (size_t i = 0; i < p->count; i++)
+		if (p->line[i].sign == TALK_VERBATIM)
+			return true;
+	return false;
+}
+
 /* Obstacles that have no room beside their computers come first.  Returns whether all fits. */
 static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacles)
 {
 	const struct shown_election *e = &d->now;
 	struct pane all = { .count = 0 };
-	int lines;
-	bool fits;
+	int lines, beside = 0;
 
 	for (int i = 0; has_obstacles && i < e->computers; i++)
 		borrow(&all, &e->computer[i].obstacles);
@@ -276,16 +283,20 @@ static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacle
 	if (e->turnout.text[0] != '\0')
 		draw_turnout(e, &box, box.rows - rows_of(&all));
 	box.shrink = reveal(d);
+	if (box.columns >= QR_BESIDE_COLUMNS && !has_verbatim(&all))
+		beside = draw_qr(e->url.text, box);
+	box.columns -= beside > 0 ? beside + GAP : 0;
 	lines = pane_draw_in(&all, (struct pane_box){ .column = box.column, .columns = box.columns,
 	                                              .has_gaps = true });
 	box.has_gaps = lines <= box.rows;
-	(void)draw_qr(e->url.text, (struct pane_box){ box.row + lines, box.rows - lines, box.column,
-	                                              .columns = box.columns });
+	if (beside == 0)
+		(void)draw_qr(e->url.text, (struct pane_box){ box.row + lines, box.rows - lines, box.column,
+		                                              .columns = box.columns });
 	(void)draw_scrolled(&all, box, &d->scroll);
 	d->page_rows = MAX(box.rows - 1, 1);
-	fits = rows_of(&all) <= box.rows;
+	lines = pane_draw_in(&all, (struct pane_box){ .column = box.column, .columns = box.columns });
 	free(all.line);
-	return fits;
+	return lines <= box.rows;
 }
 
 static void draw_action(const struct display *d, struct pane_box *box)

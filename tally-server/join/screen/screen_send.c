@@ -119,6 +119,8 @@ static void send_other_steps(const struct officials_view *v, size_t action)
 static void send_panel(const struct officials_view *v, const struct notices *messages)
 {
 	const size_t action = find_action(v);
+	const bool result_is_first = v->charts > 0 && messages->count > 0 &&
+	                             messages->list[0].sign == TALK_OK && !notices_have_stop(messages);
 	struct notices invitations = { .count = 0 };
 
 	for (size_t i = 0; i < v->rows; i++)
@@ -131,8 +133,9 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 	     v->page, NULL);
 	begin_part(PART_PANEL);
 	send_notices(&v->problems);
-	send_notices(messages);
-	if (v->problems.count + messages->count > 0)
+	if (!result_is_first)
+		send_notices(messages);
+	if (v->problems.count > 0 || (messages->count > 0 && !result_is_first))
 		send_text(STYLE_PLAIN, "");
 	send_pane(&v->shares);
 	if (v->shares.count > 0)
@@ -141,12 +144,15 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 	if (v->charts == 0)
 		send_other_steps(v, action);
 	send_body(v);
+	if (result_is_first)
+		send_notices(messages);
 	if (v->charts > 0)
 		send_other_steps(v, action);
 	if (action < v->next.count)
 		send_notices(&v->awaited);
 	send_notices(&v->margin);
 	send_range(&v->identity, 1, v->identity.count);
+	send_notices(&v->verification);
 	begin_part(PART_ACTION);
 	if (action < v->next.count)
 		send_range(&v->next, action, action + 1);

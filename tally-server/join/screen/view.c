@@ -175,13 +175,14 @@ static void add_evening(struct notices *to, const struct snapshot *s)
 	            fingerprint);
 }
 
-static void add_files(struct notices *to, const struct roles *all)
+static void add_files(struct officials_view *v, const struct roles *all)
 {
+	struct notices *to = &v->verification;
 	const struct role *main = roles_main(all);
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
 	if (result_folder_is_due(main->now))
-		result_folder_describe(to, main->now);
+		result_folder_describe(&v->body, main->now);
 	if (!platform()->has_shell)
 		return;
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);
@@ -425,7 +426,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	if (r->is_connected)
 		situation_say_margin(s->spare_nodes > 0 ? &v->margin : &v->body, s, d);
 	if (s->is_over) {
-		add_files(&v->body, all);
+		add_files(v, all);
 	} else if (d->manifest != NULL && !d->has_chain && d->me.role != PERSON_OFFICER) {
 		notices_add(&v->body, TALK_PLAIN, "The trustees compare this code before they sign:");
 		comparison_add_words(&v->body, d->manifest->election_id, &r->now->held.roster);
@@ -616,6 +617,7 @@ void view_free(struct officials_view *v)
 	notices_free(&v->problems);
 	notices_free(&v->identity);
 	notices_free(&v->body);
+	notices_free(&v->verification);
 	notices_free(&v->awaited);
 	notices_free(&v->margin);
 	notices_free(&v->advice);
@@ -660,6 +662,7 @@ void view_add_lines(struct notices *to, const struct officials_view *v)
 	for (size_t i = 0; i < v->rows; i++)
 		notices_append(to, &v->row[i].obstacles);
 	notices_append(to, &v->body);
+	notices_append(to, &v->verification);
 	notices_append(to, &v->awaited);
 }
 

@@ -49,6 +49,7 @@ struct officials_view {
 	struct view_chart chart[LIMIT_CONTESTS];
 	size_t charts;
 	struct pane shares; /* during the count: which trustees have taken part */
+	struct notices verification; /* commands, which need the whole width */
 	struct notices awaited;
 	struct notices margin; /* how many computers may fail; advice in line mode */
 	struct notices advice; /* which is shown only on request */
