@@ -143,8 +143,12 @@ enum status paper_record_check_members(const struct manifest *m, const size_t *m
 		                2 * m->publish_min, m->units[m->styles[style].unit].name.in[0],
 		                members[style]);
 		fault_why(fault, "Tellers see whole papers, and could tell how so few members voted.");
-		fault_next(fault, "If members are missing, add them. Otherwise set up the election again, "
-		                  "without a paper record or with larger districts.");
+		fault_next(fault, m->styles_len > 1 ?
+		                      FAULT_TEXT("If members are missing, add them. Otherwise set up the "
+		                                 "election again, without a paper record or with larger "
+		                                 "districts.") :
+		                      FAULT_TEXT("If members are missing, add them. Otherwise set up the "
+		                                 "election again, without a paper record."));
 		return ST_FORMAT;
 	}
 	return ST_OK;

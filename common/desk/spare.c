@@ -94,8 +94,8 @@ static enum status find_spare_drive(const struct keyring *s, char out[static LIM
 		return platform()->chooser->drive(out);
 	}
 	for (;;) {
-		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. If you do not "
-		                 "have one, type [later]");
+		st = answer_word(&is_missing, "Plug in the red USB drive, then press Enter. To go on "
+		                              "without one for now, type [later]");
 		if (st != ST_OK || is_missing)
 			return st == ST_OK ? ST_AGAIN : st;
 		if (usb_mount_look(out, FOLDER, MAIN_FOLDERS) == ST_OK)

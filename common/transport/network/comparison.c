@@ -83,13 +83,12 @@ static enum status ask(const uint8_t election_id[static 32], const struct roster
 			st = answer_menu(
 				&which, rest,
 				signs ?
-					WORDS("If all 24 words agree, and you want to sign this ballot and "
-			              "these rules, type [same]. If they do not agree, type "
-			              "[different]. If another screen has only digits, type "
-			              "[digits]. To do this later, press Enter") :
-					WORDS("If all 24 words agree, type [same]. If not, type "
-			              "[different]. If another screen has only digits, type [digits]. To do "
-			              "this later, press Enter"));
+					WORDS("To confirm that all 24 words agree, and sign this ballot and these "
+			              "rules, type [same]. To report that they differ, type [different]. To "
+			              "compare digits instead, type [digits]. To do this later, press Enter") :
+					WORDS("To confirm that all 24 words agree, type [same]. To report that they "
+			              "differ, type [different]. To compare digits instead, type [digits]. To "
+			              "do this later, press Enter"));
 		comparison_add_digits(&lines, election_id, r);
 	}
 	notices_free(&lines);

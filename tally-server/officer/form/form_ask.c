@@ -146,7 +146,7 @@ static enum status ask_trustees(struct form *f, unsigned int count)
 	                  WORDS("The trustees count the votes together. Choose at least four who are "
 	                        "independent of each other and are not candidates. For yourself, type "
 	                        "me."));
-	if (st == ST_OK && f->trustees == 2)
+	if (st == ST_OK && f->trustees == 2 && f->workflow != FORM_NETWORK) /* there, it is asked */
 		talk_say(TALK_WAIT, "Both trustees are needed for the count: if either loses their key, "
 		                    "there will be no result.");
 	if (st == ST_OK && f->workflow != FORM_NETWORK)

@@ -3,6 +3,7 @@
  */
 #include "tally-server/officer/form/form_paper_record.h"
 
+#include "common/define/minimum.h"
 #include "common/words/words.h"
 #include "tally-server/officer/editor/menu.h"
 
@@ -40,6 +41,10 @@ enum status form_ask_paper_record(struct form *f)
 	                     "it into a box. Anybody can then count the papers by hand.");
 	talk_say(TALK_PLAIN, "You need a receipt printer on a cable at every voting machine, a ballot "
 	                     "box, a stamp, and a poll worker at the box.");
+	talk_say(TALK_WAIT,
+	         "At least %u members must be entitled to vote. Otherwise the tellers could tell how "
+	         "they voted.",
+	         2 * (f->plan.publish_min > 0 ? f->plan.publish_min : minimum_for_plan(&f->plan, 0)));
 	(void)menu_add(&m, "no", talk_word("Vote without a paper record"));
 	(void)menu_add(&m, "yes", talk_word("Vote with a paper record"));
 	menu_question(&m,
