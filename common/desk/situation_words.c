@@ -262,6 +262,8 @@ void situation_say_margin(struct notices *to, const struct situation *s, const s
 		notices_add(to, TALK_WAIT,
 		            "It is not known whether the election would survive the failure "
 		            "of a trustee's computer.");
+	else if (spare == 0 && !situation_can_replace_node(d))
+		notices_add(to, TALK_PLAIN, "The election needs every trustee's computer until the end.");
 	else if (spare == 0)
 		notices_add(to, TALK_WAIT, "The election stops if one more trustee's computer fails.");
 	else

@@ -346,12 +346,12 @@ static void say_vacant(struct ready *r, const struct election *e)
 		    "together could vote with them", places);
 		in_words(r,
 		         words_count(words_locale(),
-		                     "%u place is reserved for a late voter. If the election officer and "
-		                     "the registrar cheated together, they could cast that vote "
-		                     "themselves.",
-		                     "%u places are reserved for late voters. If the election officer and "
-		                     "the registrar cheated together, they could cast those votes "
-		                     "themselves.", places), places);
+		                     "%u place is reserved for a late voter. Dishonest officials could "
+		                     "cast that vote themselves.",
+		                     "%u places are reserved for late voters. Dishonest officials could "
+		                     "cast those votes themselves.",
+		                     places),
+		         places);
 	}
 }
 

@@ -154,6 +154,9 @@ static void say_handling(const struct pack *k)
 {
 	const size_t others = k->cards.count - k->reserves;
 
+	if (platform()->chooser == NULL || k->is_copied)
+		talk_say(TALK_PLAIN, "Print single-sided. Otherwise one card would carry the codes of two "
+		                     "voters.");
 	if (k->m != k->d->manifest)
 		talk_say(TALK_WAIT, "These cards are for a later vote. Keep them apart from the cards and "
 		                    "bags that are in use.");
@@ -176,17 +179,20 @@ static void say_handling(const struct pack *k)
 	else if (others > 0)
 		talk_say(TALK_PLAIN, "Seal each card in an envelope, for the voter whose number it shows.");
 	if (k->reserves > 0 && k->has_bag)
-		talk_say(TALK_PLAIN, "Keep the reserve cards out of the bag. Fold each one, and write its "
-		                     "number on the outside.");
+		talk_say(TALK_PLAIN,
+		         words_count(words_locale(),
+		                     "Keep the %zu reserve card out of the bag. Fold it, and write its "
+		                     "number on the outside.",
+		                     "Keep the %zu reserve cards out of the bag. Fold each one, and write "
+		                     "its number on the outside.",
+		                     k->reserves),
+		         k->reserves);
 	else if (k->reserves > 0 && others == 0)
 		talk_say(TALK_PLAIN, "Seal each reserve card in an envelope, and write its number on the "
 		                     "outside.");
 	else if (k->reserves > 0)
 		talk_say(TALK_PLAIN, "The last cards are reserves for voters who lose theirs. Seal each "
 		                     "one in an envelope, and write its number on the outside.");
-	if (platform()->chooser == NULL || k->is_copied)
-		talk_say(TALK_PLAIN, "Print single-sided. Otherwise one card would carry the codes of two "
-		                     "voters.");
 	talk_say(TALK_PLAIN, "Stay with the printer. Anybody who has a card can vote with it.");
 }
 

@@ -276,9 +276,10 @@ void guided_list_machines(const struct workspace *d)
 	name_machines(d);
 	talk_gap();
 	if (!guided_knows_machines(d))
-		talk_say(TALK_WAIT, "An approval cannot be taken back. First look at each machine's own "
+		talk_say(TALK_WAIT,
+		         "An approval cannot be taken back. First look at each machine's own "
 		         "screen, or call whoever set it up. If it does not show this number, somebody "
-		         "else has used its invitation: press Enter, and then type invite.");
+		         "else has used its invitation: do not agree, and type invite.");
 	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
 }
 
