@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* The items that change rules, each with the steps that depend on it. */
 static const struct setting {
@@ -36,7 +37,7 @@ struct page {
 	struct plan_contest trial;  /* before the change that is being made */
 	const char *deleted;        /* the name that the last change deleted, or NULL */
 	bool may_undo;
-	size_t moved; /* the name that was just moved, from 1.  It stays selected. */
+	size_t moved; /* the item to select after a move or a deletion, from 1 */
 };
 
 /* --- names ----------------------------------------------------------------------------------- */
@@ -198,7 +199,9 @@ static void list_items(struct menu *m, const struct page *p)
 		editor_add_doubts(item, p->f, c, i);
 		item->is_movable = true;
 	}
-	(void)menu_add(m, "add", talk_word("Add a name"));
+	item = menu_add(m, "add", talk_word("Add a name"));
+	if (prompt_is_full())
+		menu_detail(item, TALK_PLAIN, " "); /* a gap between the names and the settings */
 	item = menu_add(m, "title", talk_word("Title"));
 	item->value = c->title.in[0];
 	editor_add_doubts(item, p->f, c, EDITOR_TITLE);
@@ -221,6 +224,7 @@ static enum status change(struct page *p, const struct menu *m)
 {
 	if (m->verb == PROMPT_DELETE) {
 		delete_name(p, m->current);
+		p->moved = MIN(m->current + 1, MAX((size_t)p->c->options + p->c->spares, 1));
 		return ST_OK;
 	}
 	if (m->verb != PROMPT_CHOOSE)

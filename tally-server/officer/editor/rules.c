@@ -625,9 +625,7 @@ enum status editor_ask_rules(struct form *f, struct plan_contest *c, enum editor
 
 		if (i < (int)first)
 			return ST_AGAIN;
-		/* Back stops at the kind, even if that was plain: the names may have misled. */
-		s.is_skipped = s.is_brief && is_plain(c, (enum editor_rule)i) &&
-		               !(goes_back && i == RULE_STEP_KIND);
+		s.is_skipped = s.is_brief && is_plain(c, (enum editor_rule)i);
 		if (!is_due(&s, (enum editor_rule)i) ||
 		    (goes_back &&
 		     (s.is_skipped || (i == RULE_STEP_COUNT && names_of(c) > PLAN_COMPARED_MAX))))

@@ -164,6 +164,9 @@ static enum status ask_entry(const char **text, struct form *f, const struct tex
 			talk_say(TALK_PLAIN, "%s", talk_word(l->advice));
 		for (unsigned int i = 0; i < index; i++)
 			talk_say(TALK_LIST, "%s", *text_at(l, i));
+		if (index > l->fixed)
+			talk_say(TALK_PLAIN,
+			         "Esc corrects the last entry. You can also change any of them later.");
 	}
 	do {
 		*text = before;

@@ -97,7 +97,7 @@ static void names_are_changed_moved_deleted_and_put_back(void **state)
 static void back_reaches_every_earlier_answer_and_enter_keeps_it(void **state)
 {
 	struct form *f = enter(FORM_NETWORK,
-	                       "Clb|back|Club|Chir|back|Chair|Ada Lee|Ben Ro|Cy Fox||2|back|back|back|"
+	                       "Clb|back|Club|Chir|back|Chair|Ada Lee|Ben Ro|Cy Fox||2|back|back|"
 	                       "back|back|Ben Roe|||2|2|done|Ana|back|back|done|Anna|me|me|Rut|back|"
 	                       "Ruth|Tom|Mina||back||Hall|||");
 
@@ -120,7 +120,7 @@ static void remove_and_spare_enters_do_no_harm(void **state)
 
 static void a_post_keeps_its_majority_while_it_is_unopposed(void **state)
 {
-#define DUEL "Club|Chair|Ada Lee|Ben Roe|||3|1|delete 2||"
+#define DUEL "Club|Chair|Ada Lee|Ben Roe|||3|1|delete 2|done|"
 	struct form *f = enter(FORM_NETWORK, DUEL "1|add|Cy Fox|||done|" OFFICIALS "|");
 
 	assert_int_equal(f->plan.contest[0].rules.needed, NEEDED_TWO_THIRDS);
