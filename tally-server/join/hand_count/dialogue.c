@@ -46,7 +46,7 @@ static enum status begin(struct job *c, const struct role *r, struct fault *faul
 	return ST_OK;
 }
 
-/* Returns its exit code. The spreadsheet and the lot may be NULL. The spreadsheet "" is the grid. */
+/* Returns its exit code. The spreadsheet and the lot may be NULL. "" stands for the grid. */
 static int run_observer(const struct job *c, const char *spreadsheet, const char *lot)
 {
 	const char *argv[16] = { "voter-observer", "hand-count", "--fingerprint",

@@ -106,7 +106,7 @@ enum status editor_arrange(struct form *f, size_t *index, enum prompt_verb verb)
 
 	if (verb == PROMPT_MOVE_UP && *index > 0)
 		swap_with_next(p, --*index);
-	else if (verb == PROMPT_MOVE_DOWN && *index + 1 < p->contests)
+	else if (verb == PROMPT_MOVE_DOWN && *index < LIMIT_CONTESTS && *index + 1 < p->contests)
 		swap_with_next(p, (*index)++);
 	else if (verb == PROMPT_DELETE)
 		st = confirm_deletion(&deletes, p->contest[*index].title.in[0]);

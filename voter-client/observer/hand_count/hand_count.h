@@ -4,7 +4,7 @@
  * The spreadsheet has one block for each question: a row with its title, a row of headings, and
  * then a row for each bundle, or for each paper if the question is ranked.
  *
- * Invariant: the tellers' files show nothing of the electronic count, and only the grid shows a row.
+ * Invariant: the tellers' files show nothing of the electronic count. Only the grid shows a row.
  */
 #ifndef KALPIS_OBSERVER_HAND_COUNT_H
 #define KALPIS_OBSERVER_HAND_COUNT_H
