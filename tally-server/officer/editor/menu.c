@@ -174,7 +174,7 @@ static enum status ask_below_page(struct menu *m)
 	notices_print(&m->above);
 	for (size_t i = 0; i <= m->current; i++) {
 		if (i < m->current)
-			talk_say(TALK_LIST, "%-2zu %s", i + 1, m->item[i].label);
+			talk_indented(2, "%-2zu %s", i + 1, m->item[i].label);
 		for (size_t k = 0; k < m->item[i].details.count; k++) {
 			const struct notice *n = &m->item[i].details.list[k];
 

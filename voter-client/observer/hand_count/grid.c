@@ -36,6 +36,7 @@ struct grid {
 	struct notices mistake[GRID_ROWS]; /* of each row */
 	struct prompt_item item[GRID_ROWS + 2];
 	struct prompt_cell cell[HAND_COLUMNS];
+	const struct hand_typed *unfinished; /* the question whose new bundle is still in the cells */
 };
 
 static void open_question(struct grid *g, uint16_t contest)
@@ -223,7 +224,7 @@ static enum status edit_bundle(struct grid *g, size_t index)
 	size_t current = 1;
 	enum status st = ST_FORMAT;
 
-	for (unsigned int k = 0; k < g->columns; k++) {
+	for (unsigned int k = 0; k < g->columns && !(is_new && g->unfinished == g->rows); k++) {
 		g->cell[k] = (struct prompt_cell){ .label = heading(g, k) };
 		if (!is_new || k == 0)
 			(void)snprintf(g->cell[k].text, TALK_LINE, "%u",
@@ -247,6 +248,7 @@ static enum status edit_bundle(struct grid *g, size_t index)
 			current = 1;
 		}
 	}
+	g->unfinished = st == ST_AGAIN && index == g->rows->count ? g->rows : NULL;
 	return st;
 }
 
@@ -338,6 +340,15 @@ static int widest_column(const struct grid *g)
 	return 0;
 }
 
+static const char *say_papers(struct arena *arena, uint32_t papers)
+{
+	char text[TALK_LINE];
+
+	(void)snprintf(text, sizeof(text), words_count(words_locale(), "%u paper", "%u papers", papers),
+	               papers);
+	return keep(arena, text);
+}
+
 /* The menu begins each row with a marker and its number. */
 static const char *table_headings(char out[static LINE_BYTES], const struct grid *g)
 {
@@ -411,14 +422,15 @@ static enum status edit_question(struct grid *g)
 			                     rows + 2, .current = current < rows ? current : rows };
 		struct arena arena = { .chunks = NULL };
 		char headings[LINE_BYTES];
+		const uint32_t papers = check(g, &is_sound);
 
-		(void)check(g, &is_sound);
 		for (size_t row = 0; row < rows; row++)
 			list_row(g, row, &arena);
 		g->item[rows] = (struct prompt_item){ g->is_ranked ? talk_word("More papers") :
 			                                                 talk_word("The next bundle"),
 			                                  .word = talk_word("more") };
 		g->item[rows + 1] = (struct prompt_item){ talk_word("This question is finished"),
+			                                      say_papers(&arena, papers),
 			                                      .word = talk_word("finished") };
 		prompt_page(title_of(g));
 		if (widest_column(g) > 0) {
@@ -446,13 +458,10 @@ static bool list_question(struct prompt_item *item, struct grid *g, struct arena
 	const uint32_t minimum = g->h->contest[g->contest].question.minimum;
 	bool is_sound;
 	const uint32_t papers = check(g, &is_sound);
-	char text[TALK_LINE];
 
-	(void)snprintf(text, sizeof(text), words_count(words_locale(), "%u paper", "%u papers", papers),
-	               papers);
 	*item = (struct prompt_item){ title_of(g), .value = g->rows->count == 0 ?
 		                                                    talk_word("not typed yet") :
-		                                                    keep(arena, text) };
+		                                                    say_papers(arena, papers) };
 	if (!is_sound)
 		notices_add(&item->details, TALK_WAIT,
 		            "This question has a mistake. Choose it to see why.");
@@ -488,7 +497,7 @@ static enum status choose_question(uint16_t *contest, struct grid *g)
 		                                    .word = talk_word("finished") };
 	listed[questions] = MANIFEST_NONE;
 	m.count = questions + (are_sound && has_rows);
-	m.current = m.current == SIZE_MAX ? m.count : m.current; /* Enter never ends the count */
+	m.current = m.current == SIZE_MAX ? questions : m.current;
 	prompt_page(talk_word("Counting the papers by hand"));
 	if ((st = prompt_menu(&m)) == ST_OK)
 		*contest = listed[m.current];
