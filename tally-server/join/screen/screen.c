@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/screen/screen.h"
 
+#include "common/base/clock.h"
 #include "common/prompt/busy.h"
 #include "common/prompt/frame.h"
 #include "common/prompt/prompt.h"
@@ -12,6 +13,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+
+enum { SHORT_WAIT_MS = 3000 };
 
 /* Verifying a long archive draws a line of progress on standard error, which would spoil the
  * prompt. */
@@ -110,6 +113,32 @@ static void add_news(struct notices *to, const struct notices *now, const struct
 	}
 }
 
+/* Most waits end within moments, and are not worth speaking.  Adds the other lines of the view. */
+static void add_lasting_lines(struct notices *to, struct screen *s, const struct officials_view *v)
+{
+	struct notices all = { .count = 0 };
+	const char *wait = "";
+	bool is_short;
+
+	for (size_t i = 0; i < v->awaited.count && v->charts == 0; i++)
+		if (v->awaited.list[i].sign == TALK_WAIT)
+			wait = v->awaited.list[i].text;
+	if (strncmp(wait, s->wait.text, PHRASE_BYTES - 1) != 0) {
+		s->wait = phrase("%.*s", PHRASE_BYTES - 1, wait);
+		s->wait_since_ms = clock_mono_ms();
+	}
+	is_short = !s->wants_all && clock_mono_ms() < s->wait_since_ms + SHORT_WAIT_MS;
+	if (s->wants_all)
+		s->wait_since_ms = 0;
+	view_add_lines(&all, v);
+	for (size_t first = 0, len; first < all.count; first += len) {
+		len = paragraph_len(&all, first);
+		if (!is_short || strcmp(all.list[first].text, wait) != 0)
+			notices_append(to, &(struct notices){ .list = all.list + first, .count = len });
+	}
+	notices_free(&all);
+}
+
 /* A screen reader speaks whatever is printed.  After a dialogue, only the next step is repeated. */
 static void print_changes(struct screen *s, const struct officials_view *v,
                           struct notices *messages)
@@ -117,7 +146,7 @@ static void print_changes(struct screen *s, const struct officials_view *v,
 	const struct notices nothing = { .count = 0 };
 	struct notices now = { .count = 0 }, news = { .count = 0 };
 
-	view_add_lines(&now, v);
+	add_lasting_lines(&now, s, v);
 	if (notices_have_stop(&s->said) && !notices_have_stop(&now) && !notices_have_stop(&v->next))
 		notices_add(&news, TALK_OK, "What was marked STOP no longer applies.");
 	add_news(&news, &now, s->wants_all ? &nothing : &s->said);

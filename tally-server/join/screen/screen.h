@@ -15,7 +15,9 @@ struct screen {
 	const char *title; /* of the next dialogue, or NULL */
 	/* Line mode: */
 	struct notices said; /* the view, as the user knows it */
-	bool has_prompt;     /* nothing has followed it */
+	struct phrase wait;  /* who is awaited, and since when */
+	uint64_t wait_since_ms;
+	bool has_prompt; /* nothing has followed it */
 	bool wants_all;
 };
 
