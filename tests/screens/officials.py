@@ -48,8 +48,8 @@ def before_the_vote(town):
     town.begin("--spare", town.organiser.red)
     lines = {person: town.invitation(person.name) for person in town.people[2:]}
     town.invite(town.trustees[1])
-    town.organiser.sees(r"also a trustee.*Reyes \(trustee\): is connected")
-    shoot_window(town.organiser, "inviting", "Reyes trustee is connected.*quit")
+    town.organiser.sees(r"Reyes \(trustee\): is connected")
+    shoot_window(town.organiser, "inviting", "● Tomás Reyes.*Invitations.*help")
     for person, line in lines.items():
         person.join(line)
     town.trustees[1].sees("type: open")
@@ -63,7 +63,7 @@ def during_the_vote(town):
     address = re.findall(r"observers: (\S+)", tomas.screen)[-1]
     shoot(town.person("An observer"), "watch", "4 of 4 nodes agree", "watch", address,
           "--fingerprint", tomas.fingerprint())
-    shoot_window(tomas, "voting", "12 votes.*goes on even if.*quit")
+    shoot_window(tomas, "voting", "12 votes.*goes on even if.*help")
 
 
 def after_the_count(town):
@@ -74,7 +74,7 @@ def after_the_count(town):
     run(*computer.inside(), "sh", "-ec",
         'mount -t tmpfs home /home; mount --mkdir --bind "$0" /home/anna', computer.home)
     computer.home = "/home/anna"
-    shoot_window(town.organiser, "result", "is elected.*quit")
+    shoot_window(town.organiser, "result", "is elected.*help")
 
 
 enter("the pictures of an election over a network")
