@@ -80,9 +80,9 @@ void frame_send(const struct frame_record *r)
 		abort();
 	(void)fflush(stdout);
 	/* If the window has gone, the next question notices. */
-	(void)TEMP_FAILURE_RETRY(sendmsg(
-		STDOUT_FILENO, &(struct msghdr){ .msg_iov = parts, .msg_iovlen = 1 + FRAME_TEXTS },
-		MSG_NOSIGNAL));
+	(void)TEMP_FAILURE_RETRY(
+		sendmsg(STDOUT_FILENO, &(struct msghdr){ .msg_iov = parts, .msg_iovlen = 1 + FRAME_TEXTS },
+	            MSG_NOSIGNAL));
 }
 
 void frame_signal(enum frame_kind kind)

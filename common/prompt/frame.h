@@ -15,8 +15,9 @@
 #include "common/prompt/question.h"
 
 enum frame_kind {
-	FRAME_PRINTED,  /* not a record: text[0] was printed */
-	FRAME_PAGE,     /* text: the title; style: 1 if its lines stay after they have been answered */
+	FRAME_PRINTED, /* not a record: text[0] was printed */
+	FRAME_PAGE,    /* text: the title; style: 1 if its lines stay after they have been answered */
+	FRAME_NAME,    /* text: the name of an election that is being set up */
 	FRAME_CLEAR,
 	FRAME_LINE,     /* style: a talk_sign; number: the indent */
 	FRAME_SECRET,   /* new secret words, to write down */
@@ -28,7 +29,7 @@ enum frame_kind {
 	FRAME_ECHO,     /* text: what a hidden field shows; number: rows to scroll */
 	FRAME_LEND,
 	FRAME_RETURN,
-	FRAME_VIEW      /* this and higher numbers describe the election (screen/display.h) */
+	FRAME_VIEW /* this and higher numbers describe the election (screen/display.h) */
 };
 
 enum {
@@ -50,8 +51,8 @@ enum frame_reply_kind {
 	REPLY_ANSWER, /* or: the keyboard or the terminal is yours */
 	REPLY_UP,     /* an answer in a form, with the direction in which to go on */
 	REPLY_DOWN,
-	REPLY_LEAVE,  /* Escape, at a question without Back or in a form */
-	REPLY_TYPING  /* text: not empty while a command is half typed */
+	REPLY_LEAVE, /* Escape, at a question without Back or in a form */
+	REPLY_TYPING /* text: not empty while a command is half typed */
 };
 
 struct frame_reply {

@@ -38,6 +38,12 @@ void prompt_page(const char *title)
 	}
 }
 
+void prompt_name_election(const char *name)
+{
+	if (frame_is_open())
+		frame_send(&(struct frame_record){ FRAME_NAME, .text = { name } });
+}
+
 /* Only in lower case, because "Back" may be somebody's name. */
 static bool is_back(const char *line)
 {
@@ -225,10 +231,10 @@ enum status prompt_form(struct prompt_cell *cells, size_t count, size_t *current
 		talk_say(TALK_PLAIN, "%s", question);
 	while (*current < count) {
 		const struct form f = { cells, count, *current };
-		const enum status st = edit(
-			cells[*current].text,
-			&(struct question){ cells[*current].label, FORM_CELLS, question,
-		                        .current = (int)*current, .list = list_cells, .context = &f });
+		const enum status st = edit(cells[*current].text,
+		                            &(struct question){ cells[*current].label, FORM_CELLS, question,
+		                                                .current = (int)*current,
+		                                                .list = list_cells, .context = &f });
 		const enum frame_reply_kind reply = frame_last_reply();
 
 		if (st == ST_DENIED || (st == ST_AGAIN && *current == 0))

@@ -16,6 +16,8 @@
 
 /* Begins an empty page.  Line mode prints the title, unless it is that of the last page. */
 void prompt_page(const char *title);
+/* Puts the name of a new election, or NULL for none yet, into the full screen's title bar. */
+void prompt_name_election(const char *name);
 /* Is the dialogue inside the full screen?  There, a page is said again before each question.  Line
  * mode should say only what has changed. */
 bool prompt_is_full(void);

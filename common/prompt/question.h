@@ -12,12 +12,12 @@ enum { QUESTION_BYTES = 5 * LIMIT_TEXT_BYTES, QUESTION_WORD_BYTES = 64 };
 /* How the full screen shows a question. */
 enum question_form {
 	FORM_FIELD,
-	FORM_PAUSE,    /* Enter is the only answer */
-	FORM_NUMBER,   /* the text before it has `current` numbered lines, which become a menu */
+	FORM_PAUSE,  /* Enter is the only answer */
+	FORM_NUMBER, /* the text before it has `current` numbered lines, which become a menu */
 	FORM_MENU,
-	FORM_CELLS,    /* the current item's value is edited */
-	FORM_HIDDEN,   /* the asker reads the keyboard itself */
-	FORM_COMMAND   /* no dialogue is running */
+	FORM_CELLS,  /* the current item's value is edited */
+	FORM_HIDDEN, /* the asker reads the keyboard itself */
+	FORM_COMMAND /* no dialogue is running */
 };
 
 struct question {

@@ -92,8 +92,8 @@ static void list_choices(const void *context)
 	const struct choices *c = context;
 
 	for (int i = 0; i < c->count; i++)
-		frame_send(&(struct frame_record){
-			FRAME_ITEM, .text = { c->item[i].label, NULL, c->item[i].answer } });
+		frame_send(&(struct frame_record){ FRAME_ITEM,
+		                                   .text = { c->item[i].label, NULL, c->item[i].answer } });
 }
 
 enum status question_ask_words(char answer[static TALK_LINE], const char *text, const char *marked,
@@ -112,7 +112,12 @@ enum status question_ask_words(char answer[static TALK_LINE], const char *text, 
 		(void)bounded_printf(sentence, sizeof(sentence), "%.*s", (int)len, marked);
 		add_sentence(&c, sentence, words, count);
 	}
-	return question_ask(answer, &(struct question){ text, FORM_MENU, c.heading,
-	                                                .current = c.by_enter, .list = list_choices,
-	                                                .context = &c });
+	if (c.by_enter < 0 && c.count < CHOICES_MAX) {
+		(void)bounded_printf(c.item[c.count].label, QUESTION_BYTES, "%s", talk_word("Not now"));
+		c.item[c.count].answer = "";
+		c.by_enter = c.count++;
+	}
+	return question_ask(answer,
+	                    &(struct question){ text, FORM_MENU, c.heading, .current = c.by_enter,
+	                                        .list = list_choices, .context = &c });
 }

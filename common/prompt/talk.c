@@ -650,8 +650,8 @@ enum status talk_new_secret(struct passphrase *out, const char *name)
 		if (!is_shown && (st = show_secret(out, name)) != ST_OK)
 			break;
 		if (!is_shown)
-			talk_say(TALK_PLAIN, "Now type the five words from your paper. They stay hidden. To see "
-			                     "them again, just press Enter.");
+			talk_say(TALK_PLAIN, "Now type the five words from your paper. They stay hidden. To "
+			                     "see them again, just press Enter.");
 		st = ask_words(&typed[1], &typed[0]);
 		if (st == ST_OK && (typed[1].len != out->len ||
 		                    !mem_is_equal(typed[1].text, out->text, out->len))) {

@@ -46,7 +46,8 @@ void canvas_catch_signals(void)
 /* The shades are of medium brightness, because the background may be dark or light. */
 static void choose_attributes(void)
 {
-	static const struct { short rich[2], basic[2]; attr_t coloured, plain; } LOOKS[STYLES] = {
+	static const struct { short rich[2], basic[2]; attr_t coloured, plain;
+	} LOOKS[STYLES] = {
 		[STYLE_PLAIN] = { { -1, -1 }, { -1, -1 }, A_NORMAL, A_NORMAL },
 		[STYLE_STRONG] = { { -1, -1 }, { -1, -1 }, A_BOLD, A_BOLD },
 		[STYLE_FAINT] = { { 244, -1 }, { -1, -1 }, A_NORMAL, A_NORMAL },
@@ -178,8 +179,8 @@ int canvas_width(const char *text)
 
 static char to_ascii(const char *cluster)
 {
-	static const char *const PAIRS[] = { "#■", ".·", "*●", "o○", "+✓", "=═", "|║", "+╔", "+╗",
-	                                     "+╚", "+╝", "~…", "#█", "+├", "+┤" };
+	static const char *const PAIRS[] = { "#■", ".·", "*●", "o○", "+✓", "=═", "|║", "+╔",
+		                                 "+╗", "+╚", "+╝", "~…", "#█", "+├", "+┤" };
 
 	for (size_t i = 0; i < sizeof(PAIRS) / sizeof(PAIRS[0]); i++)
 		if (strcmp(PAIRS[i] + 1, cluster) == 0)
@@ -296,12 +297,24 @@ bool canvas_put_squares(int row, int column, bool is_upper_dark, bool is_lower_d
 int canvas_text_key(void)
 {
 	static const int KEYS[][2] = {
-		{ ERR, INPUT_NONE }, { KEY_LEFT, INPUT_LEFT }, { KEY_RIGHT, INPUT_RIGHT },
-		{ KEY_UP, INPUT_UP }, { KEY_DOWN, INPUT_DOWN }, { KEY_PPAGE, INPUT_PAGE_UP },
-		{ KEY_NPAGE, INPUT_PAGE_DOWN }, { KEY_HOME, INPUT_HOME }, { KEY_END, INPUT_END },
-		{ KEY_ENTER, INPUT_ENTER }, { '\n', INPUT_ENTER }, { '\r', INPUT_ENTER },
-		{ ESCAPE, INPUT_ESCAPE }, { KEY_BACKSPACE, INPUT_ERASE }, { DELETE, INPUT_ERASE },
-		{ '\b', INPUT_ERASE }, { KEY_F(1), '?' }, { KEY_DC, INPUT_DELETE },
+		{ ERR, INPUT_NONE },
+		{ KEY_LEFT, INPUT_LEFT },
+		{ KEY_RIGHT, INPUT_RIGHT },
+		{ KEY_UP, INPUT_UP },
+		{ KEY_DOWN, INPUT_DOWN },
+		{ KEY_PPAGE, INPUT_PAGE_UP },
+		{ KEY_NPAGE, INPUT_PAGE_DOWN },
+		{ KEY_HOME, INPUT_HOME },
+		{ KEY_END, INPUT_END },
+		{ KEY_ENTER, INPUT_ENTER },
+		{ '\n', INPUT_ENTER },
+		{ '\r', INPUT_ENTER },
+		{ ESCAPE, INPUT_ESCAPE },
+		{ KEY_BACKSPACE, INPUT_ERASE },
+		{ DELETE, INPUT_ERASE },
+		{ '\b', INPUT_ERASE },
+		{ KEY_F(1), '?' },
+		{ KEY_DC, INPUT_DELETE },
 	};
 	struct pollfd hang_up = { .fd = STDIN_FILENO };
 	const int key = getch();

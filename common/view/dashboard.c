@@ -251,8 +251,8 @@ static void draw_totals(const struct dashboard *d, int row, int rows)
 {
 	if (rows > 0 && pane_draw(&d->totals, row, rows, 0) > rows) {
 		(void)canvas_repeat(row + rows - 1, 0, canvas_columns(), STYLE_PLAIN, " ");
-		canvas_put_keys(row + rows - 1, phrase("  … [r] %s",
-		                                 talk_word("show all questions and results")).text);
+		canvas_put_keys(row + rows - 1,
+		                phrase("  … [r] %s", talk_word("show all questions and results")).text);
 	}
 }
 
@@ -287,10 +287,14 @@ static void draw_overview(struct dashboard *d)
 	if (w->alerts.count > 0)
 		put_right(1, canvas_columns() - 1, STYLE_WARNING, talk_word(" ! alerts"));
 	if (d->is_browsing)
-		canvas_put_keys(last, talk_word("[← →] select  [Enter] open block  [Esc] back to the newest"));
+		canvas_put_keys(last,
+		                talk_word("[← →] select  [Enter] open block  [Esc] back to the newest"));
 	else
-		canvas_put_keys(last, d->keys != NULL ? d->keys : talk_word(
-			"[← →] select  [Enter] open block  [/] find ballot  [?] help  [q] quit"));
+		canvas_put_keys(
+			last,
+			d->keys != NULL ?
+				d->keys :
+				talk_word("[← →] select  [Enter] open block  [/] find ballot  [?] help  [q] quit"));
 }
 
 static void draw_page(struct dashboard *d)
@@ -301,10 +305,13 @@ static void draw_page(struct dashboard *d)
 	if (d->is_block_page)
 		(void)canvas_put(1, 1, canvas_columns() - 2, STYLE_BAD, d->watcher->alarm.text);
 	(void)pane_draw(&d->page, 2, rows, d->scroll);
-	canvas_put_keys(canvas_rows() - 1, d->page_keys != NULL ? d->page_keys :
-	          phrase("%s  %s  %s", talk_word("[Esc] back"),
-	                 d->is_block_page ? talk_word("[← →] other blocks") : "",
-	                 hidden > 0 ? talk_word("[↑ ↓] more") : "").text);
+	canvas_put_keys(canvas_rows() - 1,
+	                d->page_keys != NULL ?
+	                    d->page_keys :
+	                    phrase("%s  %s  %s", talk_word("[Esc] back"),
+	                           d->is_block_page ? talk_word("[← →] other blocks") : "",
+	                           hidden > 0 ? talk_word("[↑ ↓] more") : "")
+	                        .text);
 }
 
 static void draw_search(const struct dashboard *d)

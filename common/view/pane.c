@@ -198,7 +198,8 @@ int pane_draw_in(const struct pane *p, struct pane_box box)
 
 int pane_draw(const struct pane *p, int row, int rows, int scroll)
 {
-	return pane_draw_in(p, (struct pane_box){ row, rows, 1, canvas_columns() - 2, .scroll = scroll });
+	return pane_draw_in(p,
+	                    (struct pane_box){ row, rows, 1, canvas_columns() - 2, .scroll = scroll });
 }
 
 void pane_print(const struct pane *p)

@@ -47,7 +47,7 @@ void pane_clear(struct pane *p);
 struct pane_box {
 	int row, rows, column, columns;
 	int scroll;
-	int shrink; /* per mille by which the bars are drawn shorter */
+	int shrink;    /* per mille by which the bars are drawn shorter */
 	bool has_gaps; /* an empty row sets each labelled message apart */
 };
 

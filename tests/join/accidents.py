@@ -339,8 +339,8 @@ class Hall(Town):
 
     def check_count(self):
         """Uses the command on a trustee's screen, and the numbers on the voters' slips."""
-        line = next(m[1] for t in self.trustees if t.is_at_work() and
-                    (m := re.search(r"kalpis (verify \S+ --fingerprint \w+)", t.view)))
+        line = next(m[1] for t in self.trustees if t.is_at_work() and (m := re.search(
+            r"kalpis (verify \S+ --fingerprint \w+)", f"{t.view} {t.status()}")))
         _, archive, _, fingerprint = line.split()
         kiosk_was_lost = any((a.kind, a.victim) == ("loss", KIOSK) for a, _ in self.struck)
         for vote, number, is_confirmed in self.team.slips:

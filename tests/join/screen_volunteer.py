@@ -17,8 +17,10 @@ ITEM = re.compile(r"[> ] (?:(\d+)  +)?(.*?)(?:  +(\S+))?")
 
 def sections(screen):
     """The parts between the frame's rules, as lists of (text, whether it begins in bold)."""
-    parts = [[]]
-    for row in screen.cells()[2:-2]:
+    parts, cells, cursor = [[]], screen.cells(), screen.emulator.cursor
+    if not cursor.hidden:
+        del cells[cursor.y]   # an empty field
+    for row in cells[2:-2]:
         text = "".join(cell.data for cell in row)
         if text.startswith("+-"):
             parts.append([])

@@ -96,7 +96,9 @@ static void add_item(struct shown_items *to, const char *const text[static 3], b
 {
 	to->item = needed(reallocarray(to->item, (size_t)to->count + 1, sizeof(*to->item)));
 	to->item[to->count++] = (struct shown_item){
-		needed(strdup(text[0])), needed(strdup(text[1])), needed(strdup(text[2])),
+		needed(strdup(text[0])),
+		needed(strdup(text[1])),
+		needed(strdup(text[2])),
 		.is_movable = is_movable,
 	};
 }
@@ -308,8 +310,10 @@ static void ask_printed(struct display *d)
 	begin_page(d, false);
 	for (size_t i = 0; i < d->page.count; i++)
 		count += after_number(&d->page.line[i], count + 1) != NULL;
-	apply_question(d, &(struct frame_record){ FRAME_ASK, count > 0 ? FORM_NUMBER : FORM_FIELD,
-	                                          count, { text.text, "", "" },
+	apply_question(d, &(struct frame_record){ FRAME_ASK,
+	                                          count > 0 ? FORM_NUMBER : FORM_FIELD,
+	                                          count,
+	                                          { text.text, "", "" },
 	                                          DISPLAY_PRINTED_SERIAL });
 }
 
@@ -322,6 +326,10 @@ void display_apply(struct display *d, const struct frame_record *r)
 		begin_page(d, false);
 		set(&d->title, r->text[0]);
 		d->keeps_lines = r->style != 0;
+	} else if (r->kind == FRAME_NAME) {
+		set(&d->now.title, r->text[0]);
+		if (d->now.step == 0)
+			set(&d->now.user, talk_word("New election, before step 1"));
 	} else if (r->kind == FRAME_CLEAR) {
 		begin_page(d, true);
 	} else if (r->kind == FRAME_LINE) {

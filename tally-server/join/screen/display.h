@@ -54,8 +54,8 @@ struct shown_items {
 enum display_state {
 	DISPLAY_WORKING, /* nobody reads the keyboard */
 	DISPLAY_ASKING,
-	DISPLAY_HIDING,  /* the asker reads the keyboard */
-	DISPLAY_LENT     /* another program has the terminal */
+	DISPLAY_HIDING, /* the asker reads the keyboard */
+	DISPLAY_LENT    /* another program has the terminal */
 };
 
 struct shown_question {
@@ -63,11 +63,11 @@ struct shown_question {
 	uint32_t serial;
 	char heading[QUESTION_BYTES], text[QUESTION_BYTES];
 	struct shown_items items;
-	size_t lines;           /* of the page, when it was asked */
-	int current;            /* -1: the field */
+	size_t lines; /* of the page, when it was asked */
+	int current;  /* -1: the field */
 	bool has_back, has_field, continues_list;
 	bool has_preset, is_preset_selected; /* typing replaces a selected text */
-	bool is_read;           /* the end of the page has been on the screen */
+	bool is_read;                        /* the end of the page has been on the screen */
 	struct line_edit line;
 };
 
@@ -78,18 +78,19 @@ struct display {
 	enum display_state state;
 	struct shown_election now, arriving;
 	struct pane *arriving_part;
-	struct phrase title;         /* of the dialogue's page */
-	struct phrase code;          /* the address in its QR code, or "" */
+	struct phrase title; /* of the dialogue's page */
+	struct phrase code;  /* the address in its QR code, or "" */
 	struct pane page;
-	size_t answered, first_asked; /* lines before the last answer; before its question's first try */
+	size_t answered,
+		first_asked; /* lines before the last answer; before its question's first try */
 	bool keeps_lines;
-	struct phrase printed;       /* an unfinished line */
-	struct shown_items offered;  /* for the next question */
+	struct phrase printed;      /* an unfinished line */
+	struct shown_items offered; /* for the next question */
 	struct shown_question q;
 	enum display_overlay overlay;
 	int scroll, help_scroll, page_rows;
 	uint64_t working_since_ms;
-	uint64_t revealed_ms;        /* when the result appeared; UINT64_MAX until it is drawn */
+	uint64_t revealed_ms; /* when the result appeared; UINT64_MAX until it is drawn */
 };
 
 void display_apply(struct display *d, const struct frame_record *r);

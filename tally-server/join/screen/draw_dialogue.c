@@ -38,7 +38,8 @@ static int draw_text(struct pane_box box, enum style style, const char *text)
 static void draw_scrollbar(struct pane_box box, int lines)
 {
 	const int length = MAX(box.rows * box.rows / lines, 1);
-	const int first = (box.scroll * (box.rows - length) + lines - box.rows - 1) / (lines - box.rows);
+	const int first = (box.scroll * (box.rows - length) + lines - box.rows - 1) /
+	                  (lines - box.rows);
 
 	for (int i = first; i < first + length; i++)
 		(void)canvas_put(box.row + i, canvas_columns() - 1, 1, STYLE_ACCENT, "█");
@@ -169,6 +170,16 @@ int draw_items(const struct shown_question *q, struct pane_box box)
 
 /* --- the page -------------------------------------------------------------------------------- */
 
+/* The brackets around a key are not drawn. */
+static int shown_width(const char *keys)
+{
+	int width = canvas_width(keys);
+
+	for (; *keys != '\0'; keys++)
+		width -= *keys == '[' || *keys == ']';
+	return width;
+}
+
 static struct phrase keys_of(const struct shown_question *q, bool scrolls)
 {
 	const bool moves = q->current >= 0 && q->items.item[q->current].is_movable;
@@ -181,6 +192,9 @@ static struct phrase keys_of(const struct shown_question *q, bool scrolls)
 		bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", talk_word("[PgUp PgDn] scroll"));
 	bounded_append(keys.text, PHRASE_BYTES, "  ", "%s",
 	               q->has_back ? talk_word("[Esc] back") : talk_word("[Esc] leave"));
+	if (q->form != FORM_HIDDEN && q->line.text[0] == '\0' &&
+	    shown_width(keys.text) + GAP + shown_width(talk_word("[?] help")) < canvas_columns())
+		bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", talk_word("[?] help"));
 	return keys;
 }
 
@@ -228,11 +242,14 @@ struct phrase draw_dialogue(struct display *d, struct pane_box box)
 	if (heading > 0)
 		(void)draw_text(box, STYLE_STRONG, q->heading);
 	box = below(box, heading);
+	if (has_field) /* one that has the focus from the start belongs to the question */
+		draw_field(q, q->has_field ? box : below(box, items));
+	if (has_field && q->has_field && q->current >= 0)
+		canvas_place_cursor(-1, 0);
+	box = below(box, has_field && q->has_field);
 	box.rows = items;
 	(void)draw_items(q, box);
-	if (has_field)
-		draw_field(q, below(box, items));
-	else if (q->form == FORM_PAUSE && heading > 0)
+	if (!has_field && q->form == FORM_PAUSE && heading > 0)
 		draw_button(below(box, items), talk_word("Continue"));
 	return keys_of(q, lines > part.rows);
 }

@@ -59,7 +59,8 @@ static void draw_head(const struct shown_election *e)
 		                step == e->step ? STYLE_ACCENT :
 		                                  STYLE_FAINT,
 		                step <= e->step ? " ●" : " ○");
-	(void)canvas_put(1, at, columns - at - 1, STYLE_STRONG, phrase("  %.999s ", e->stage.text).text);
+	(void)canvas_put(1, at, columns - at - 1, STYLE_STRONG,
+	                 phrase("  %.999s ", e->stage.text).text);
 }
 
 /* --- the computers --------------------------------------------------------------------------- */
@@ -98,7 +99,8 @@ static int draw_names(const struct shown_election *e, enum density density, stru
 		const struct shown_computer *c = &e->computer[i % e->computers];
 		const int width = MARK + (order == NAMES_ALIGNED ? widest : canvas_width(c->name.text));
 
-		if (has_row(c, density) || (order == NAMES_ALIGNED || c->mark == MARK_TROUBLE) != (i < e->computers))
+		if (has_row(c, density) ||
+		    (order == NAMES_ALIGNED || c->mark == MARK_TROUBLE) != (i < e->computers))
 			continue;
 		if (at > 0 && at + width > box.columns) {
 			row++;
@@ -230,9 +232,10 @@ static int draw_qr(const char *url, struct pane_box box)
 		return 0;
 	for (int y = 0; y < side; y += 2)
 		for (int x = 0; x < side; x++)
-			if (!canvas_put_squares(
-					box.row + box.rows - (side + 1) / 2 + y / 2, box.column + box.columns - side + x,
-					public_view_is_dark(&code, x, y), public_view_is_dark(&code, x, y + 1)))
+			if (!canvas_put_squares(box.row + box.rows - (side + 1) / 2 + y / 2,
+			                        box.column + box.columns - side + x,
+			                        public_view_is_dark(&code, x, y),
+			                        public_view_is_dark(&code, x, y + 1)))
 				return 0;
 	return side;
 }
@@ -286,7 +289,8 @@ static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacle
 	if (box.columns >= QR_BESIDE_COLUMNS && !has_verbatim(&all))
 		beside = draw_qr(e->url.text, box);
 	box.columns -= beside > 0 ? beside + GAP : 0;
-	lines = pane_draw_in(&all, (struct pane_box){ .column = box.column, .columns = box.columns,
+	lines = pane_draw_in(&all, (struct pane_box){ .column = box.column,
+	                                              .columns = box.columns,
 	                                              .has_gaps = true });
 	box.has_gaps = lines <= box.rows;
 	if (beside == 0)
@@ -341,19 +345,37 @@ static struct phrase draw_home(struct display *d, struct pane_box box)
 	              fits ? "" : "  ", talk_word("[?] help"));
 }
 
+static void add_keys(struct pane *to, const struct shown_question *q)
+{
+	bool has_movable = false;
+
+	for (int i = 0; i < q->items.count; i++)
+		has_movable |= q->items.item[i].is_movable;
+	pane_add(to, STYLE_PLAIN,
+	         talk_word("Choose with the arrow keys and Enter, or type the word that the screen "
+	                   "names. Escape goes back. Page Up and Page Down scroll a long text."));
+	if (has_movable)
+		pane_add(to, STYLE_PLAIN,
+		         talk_word("To move the selected line up or down, press - or +. To delete it, "
+		                   "press Delete. To change it, press Enter."));
+	pane_add(to, STYLE_PLAIN,
+	         talk_word("Ctrl-C ends the program, which then says how to continue. It keeps every "
+	                   "line of a ballot that you have finished with Enter."));
+	pane_add(to, STYLE_PLAIN, "");
+}
+
 static struct phrase draw_help(struct display *d, struct pane_box box)
 {
 	struct pane all = { .count = 0 };
+	size_t own;
 
-	pane_add(&all, STYLE_PLAIN,
-	         talk_word("Choose with the arrow keys and Enter, or type the word that the screen "
-	                   "names. Escape goes back. Ctrl-C closes this screen."));
-	pane_add(&all, STYLE_PLAIN, "");
+	add_keys(&all, &d->q);
+	own = all.count;
 	borrow(&all, &d->now.part[PART_HELP]);
 	begin_panel(d, &box, talk_word("Help"));
 	(void)draw_scrolled(&all, box, &d->help_scroll);
 	d->page_rows = MAX(box.rows - 1, 1);
-	all.count = MIN(all.count, 2);
+	all.count = own;
 	pane_clear(&all);
 	return phrase("%s  %s", talk_word("[↑ ↓] more"), talk_word("[Esc] back"));
 }
@@ -398,7 +420,8 @@ bool display_draw(struct display *d)
 	} else {
 		const bool has_code = d->code.text[0] != '\0';
 
-		(void)place_computers(&d->now, &box, has_code ? 0 : spare, has_code ? 1 : CHIP_ROWS + spare);
+		(void)place_computers(&d->now, &box, has_code ? 0 : spare,
+		                      has_code ? 1 : CHIP_ROWS + spare);
 		begin_panel(d, &box, d->title.text);
 		box.columns -= has_code ? draw_qr(d->code.text, box) + GAP : 0;
 		if (d->state == DISPLAY_WORKING)

@@ -6,11 +6,12 @@
 
 #include "tally-server/join/screen/display.h"
 
+#include <string.h>
 
-enum { CHARTS_AT_A_GLANCE = 3 };
+enum { ROWS_AT_A_GLANCE = 13 };
 
 static void send_record(int kind, int style, int number, const char *first, const char *second,
-                 const char *third)
+                        const char *third)
 {
 	frame_send(&(struct frame_record){ (enum frame_kind)kind, style, number,
 	                                   .text = { first, second, third } });
@@ -27,10 +28,11 @@ static void send_pane(const struct pane *p)
 		const struct pane_line *line = &p->line[i];
 
 		if (line->value[0] != '\0')
-			send_record(DISPLAY_BAR, (int)line->style, line->permille, line->text, line->value, NULL);
+			send_record(DISPLAY_BAR, (int)line->style, line->permille, line->text, line->value,
+			            NULL);
 		else
-			send_record(DISPLAY_TEXT, (int)(line->style + STYLES * line->sign), line->indent, line->text,
-			     NULL, NULL);
+			send_record(DISPLAY_TEXT, (int)(line->style + STYLES * line->sign), line->indent,
+			            line->text, NULL, NULL);
 	}
 }
 
@@ -58,9 +60,9 @@ static void begin_part(enum display_part part)
 static void send_computer(const struct view_row *row)
 {
 	const enum computer_state state = row->of->state;
-	const bool works = row->obstacles.count == 0 && (state == COMPUTER_RUNNING ||
-	                                                 state == COMPUTER_CONNECTED ||
-	                                                 state == COMPUTER_CLOSED);
+	const bool works = row->obstacles.count == 0 &&
+	                   (state == COMPUTER_RUNNING || state == COMPUTER_CONNECTED ||
+	                    state == COMPUTER_CLOSED);
 	const bool is_absent = row->obstacles.count == 0 &&
 	                       (state == COMPUTER_NOT_JOINED || state == COMPUTER_UNKNOWN ||
 	                        state == COMPUTER_NODE_UNKNOWN || state == COMPUTER_NOT_APPROVED);
@@ -70,32 +72,68 @@ static void send_computer(const struct view_row *row)
 	                                                              STYLE_WARNING;
 
 	send_record(DISPLAY_COMPUTER, (int)style,
-	     works     ? MARK_WORKS :
-	     is_absent ? MARK_ABSENT :
-	                 MARK_TROUBLE,
-	     row->name, row->role, row->state);
+	            works     ? MARK_WORKS :
+	            is_absent ? MARK_ABSENT :
+	                        MARK_TROUBLE,
+	            row->name, row->role, row->state);
 	send_notices(&row->obstacles);
 }
 
-/* With many questions, all outcomes come before the first bars. */
-static void send_body(const struct officials_view *v)
+/* Is there one note, such as that the result is provisional, under every outcome? */
+static bool has_common_note(const struct officials_view *v)
 {
-	size_t sent = 0;
+	for (const struct view_chart *c = v->chart; c < v->chart + v->charts; c++)
+		if (c->before != c->headline + 2 ||
+		    strcmp(v->body.list[c->headline + 1].text,
+		           v->body.list[v->chart[0].headline + 1].text) != 0)
+			return false;
+	return v->charts > 1;
+}
 
+/* Of the text before the outcomes, only warnings and its last line stay above them. */
+static void send_preamble(const struct officials_view *v, bool is_above)
+{
+	for (size_t i = 0; i < v->chart[0].headline; i++) {
+		const enum talk_sign sign = v->body.list[i].sign;
+
+		if ((sign == TALK_STOP || sign == TALK_WAIT || i + 1 == v->chart[0].headline) == is_above)
+			send_range(&v->body, i, i + 1);
+	}
+}
+
+static size_t rows_before_last_outcome(const struct officials_view *v, size_t common)
+{
+	size_t rows = 0;
+
+	for (const struct view_chart *c = v->chart; c + 1 < v->chart + v->charts; c++)
+		rows += c[1].headline - c->headline - common + c->bars.count;
+	return rows;
+}
+
+/* If the bars would push an outcome off a small screen, all outcomes come first. */
+static void send_result(const struct officials_view *v)
+{
+	const size_t common = has_common_note(v);
+	const bool is_long = rows_before_last_outcome(v, common) > ROWS_AT_A_GLANCE;
+	size_t sent = v->chart[0].headline;
+
+	send_preamble(v, true);
+	send_range(&v->body, sent + 1, sent + 1 + common);
+	for (size_t i = 0; is_long && i < v->charts; i++) {
+		send_text(STYLE_STRONG, v->body.list[v->chart[i].headline].text);
+		send_range(&v->body, v->chart[i].headline + 1 + common, v->chart[i].before);
+	}
 	for (const struct view_chart *c = v->chart; c < v->chart + v->charts; c++) {
 		send_range(&v->body, sent, c->headline);
-		for (size_t i = 0; c == v->chart && v->charts > CHARTS_AT_A_GLANCE && i < v->charts; i++) {
-			send_text(STYLE_STRONG, v->body.list[v->chart[i].headline].text);
-			send_range(&v->body, v->chart[i].headline + 1, v->chart[i].before);
-		}
-		if (c > v->chart || v->charts > CHARTS_AT_A_GLANCE)
+		if (is_long)
 			send_text(STYLE_PLAIN, "");
 		send_text(STYLE_ACCENT, v->body.list[c->headline].text);
-		send_range(&v->body, c->headline + 1, c->before);
+		send_range(&v->body, c->headline + 1 + common, c->before);
 		send_pane(&c->bars);
 		sent = c->before;
 	}
 	send_range(&v->body, sent, v->body.count);
+	send_preamble(v, false);
 }
 
 /* The one message of `next` that gets the action's place, or its count if none does. */
@@ -104,7 +142,7 @@ static size_t find_action(const struct officials_view *v)
 	for (size_t i = 0; i < v->next.count; i++)
 		if (v->next.list[i].sign == TALK_NEXT)
 			return i;
-	for (size_t i = 0; i < v->next.count && v->awaited.count == 0; i++)
+	for (size_t i = 0; i < v->next.count && (v->awaited.count == 0 || v->charts > 0); i++)
 		if (v->next.list[i].sign == TALK_WAIT)
 			return i;
 	return v->next.count;
@@ -126,11 +164,11 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 	for (size_t i = 0; i < v->rows; i++)
 		view_add_invitation(&invitations, &v->row[i]);
 	send_record(DISPLAY_PANEL, 0, 0,
-	     v->shares.count > 0   ? talk_word("The count") :
-	     invitations.count > 0 ? talk_word("Invitations") :
-	     v->turnout[0] != '\0' ? talk_word("Turnout") :
-	                             "",
-	     v->page, NULL);
+	            v->shares.count > 0   ? talk_word("The count") :
+	            invitations.count > 0 ? talk_word("Invitations") :
+	            v->turnout[0] != '\0' ? talk_word("Turnout") :
+	                                    "",
+	            v->page, NULL);
 	begin_part(PART_PANEL);
 	send_notices(&v->problems);
 	if (!result_is_first)
@@ -141,9 +179,12 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 	if (v->shares.count > 0)
 		send_text(STYLE_PLAIN, "");
 	send_notices(&invitations);
-	if (v->charts == 0)
+	if (v->charts == 0) {
 		send_other_steps(v, action);
-	send_body(v);
+		send_notices(&v->body);
+	} else {
+		send_result(v);
+	}
 	if (result_is_first)
 		send_notices(messages);
 	if (v->charts > 0)
@@ -152,7 +193,6 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 		send_notices(&v->awaited);
 	send_notices(&v->margin);
 	send_range(&v->identity, 1, v->identity.count);
-	send_notices(&v->verification);
 	begin_part(PART_ACTION);
 	if (action < v->next.count)
 		send_range(&v->next, action, action + 1);
@@ -171,6 +211,7 @@ void screen_send(const struct officials_view *v, const struct notices *messages)
 	begin_part(PART_HELP);
 	send_range(&v->identity, 0, 1);
 	send_notices(&v->advice);
+	send_notices(&v->verification);
 	send_record(DISPLAY_END, 0, 0, NULL, NULL, NULL);
 }
 

@@ -182,7 +182,7 @@ static void add_files(struct officials_view *v, const struct roles *all)
 	char file[CLI_TYPED_BYTES], fingerprint[65];
 
 	if (result_folder_is_due(main->now))
-		result_folder_describe(&v->body, main->now);
+		result_folder_describe(&v->awaited, main->now);
 	if (!platform()->has_shell)
 		return;
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);
@@ -373,7 +373,8 @@ static void add_obstacles(struct officials_view *v, const struct role *r, bool h
 
 	for (const struct obstacle *o = s->obstacle; o < s->obstacle + s->obstacles; o++) {
 		has_absent |= o->kind == OBSTACLE_NOT_JOINED;
-		has_silent |= (o->kind == OBSTACLE_SILENT && o->number == 0) || o->kind == OBSTACLE_ISOLATED;
+		has_silent |= (o->kind == OBSTACLE_SILENT && o->number == 0) ||
+		              o->kind == OBSTACLE_ISOLATED;
 		if (o->kind != OBSTACLE_NOT_JOINED && o->kind != OBSTACLE_SLOW_DRIVE)
 			situation_say_obstacle(place_of(v, o), o, d);
 		if (o->kind == OBSTACLE_UNREACHABLE) {
@@ -636,13 +637,15 @@ void view_add_invitation(struct notices *to, const struct view_row *row)
 
 	if (row->invitation[0] == '\0')
 		return;
-	notices_add(
-		to, TALK_PLAIN,
-		p->role == PERSON_TRUSTEE   ? WORDS("Invitation for %s, trustee:") :
-		p->role == PERSON_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
-		people_is_gateway(p)        ? WORDS("Invitation for the server of the voting website %s:") :
-									  WORDS("Invitation for the voting machine \"%s\":"),
-		row->name);
+	notices_add(to, TALK_PLAIN,
+	            p->role == PERSON_TRUSTEE ?
+	                WORDS("Invitation for %s, trustee:") :
+	            p->role == PERSON_REGISTRAR ?
+	                WORDS("Invitation for %s, who keeps the list of voters:") :
+	            people_is_gateway(p) ?
+	                WORDS("Invitation for the server of the voting website %s:") :
+	                WORDS("Invitation for the voting machine \"%s\":"),
+	            row->name);
 	notices_add(to, TALK_VERBATIM, "kalpis join %s", row->invitation);
 }
 
@@ -662,8 +665,8 @@ void view_add_lines(struct notices *to, const struct officials_view *v)
 	for (size_t i = 0; i < v->rows; i++)
 		notices_append(to, &v->row[i].obstacles);
 	notices_append(to, &v->body);
-	notices_append(to, &v->verification);
 	notices_append(to, &v->awaited);
+	notices_append(to, &v->verification);
 }
 
 void view_print(const struct officials_view *v)

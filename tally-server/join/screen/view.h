@@ -48,9 +48,9 @@ struct officials_view {
 	struct notices body; /* other obstacles, the code, the result */
 	struct view_chart chart[LIMIT_CONTESTS];
 	size_t charts;
-	struct pane shares; /* during the count: which trustees have taken part */
+	struct pane shares;          /* during the count: which trustees have taken part */
 	struct notices verification; /* commands, which need the whole width */
-	struct notices awaited;
+	struct notices awaited; /* or, in the end, where the sheet to sign is */
 	struct notices margin; /* how many computers may fail; advice in line mode */
 	struct notices advice; /* which is shown only on request */
 	struct notices next;   /* what this person should do */

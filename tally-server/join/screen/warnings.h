@@ -10,7 +10,7 @@
 
 /* Both need a sound main role. */
 void warnings_of_election(struct notices *to, const struct roles *all);
-/* Standing advice goes to `advice`.  So do the warnings that the user has seen during the set-up. */
+/* Standing advice goes to `advice`.  So do the set-up's warnings, once the polls are open. */
 void warnings_of_computer(struct notices *to, struct notices *advice, const struct roles *all);
 /* Says so if the member's disk is full. */
 void warnings_of_disk(struct notices *to, const struct member *m);

@@ -28,9 +28,9 @@ struct window {
 	struct display display;
 	int socket;
 	pid_t child;
-	int status;       /* the child's, once it is 0 */
-	bool is_typing;   /* as the session was last told */
-	bool is_pasting;  /* these keys were waiting before the question */
+	int status;      /* the child's, once it is 0 */
+	bool is_typing;  /* as the session was last told */
+	bool is_pasting; /* these keys were waiting before the question */
 	sigset_t usual_mask;
 };
 

@@ -10,6 +10,7 @@
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
 #include "common/prompt/saved_answers.h"
+#include "common/prompt/prompt.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/editor/editor.h"
@@ -362,6 +363,7 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 	enum status st;
 
 	while (f->plan.title.in[0] == NULL) {
+		prompt_name_election(NULL);
 		if ((st = ask_name_or_file(f, line)) != ST_OK)
 			return st;
 		if (fold_is_same(line, "form") || fold_is_same(line, talk_word("form"))) {
@@ -382,6 +384,7 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 				f->plan.language[f->plan.languages++] = words_user_language();
 		}
 	}
+	prompt_name_election(f->plan.title.in[0]);
 	return ST_OK;
 }
 
@@ -427,10 +430,13 @@ static enum status ask_registrar(struct form *f)
 static enum status ask_title(struct form *f)
 {
 	struct plan *p = &f->plan;
+	enum status st;
 
 	if (p->units == 1)
 		p->units = p->styles = 0; /* form_complete names the only district after the election */
-	return texts_edit(&p->title.in[0], f, 0, WORDS("What is the election called?"));
+	st = texts_edit(&p->title.in[0], f, 0, WORDS("What is the election called?"));
+	prompt_name_election(p->title.in[0]);
+	return st;
 }
 
 enum step { TITLE, BALLOT, OFFICER, REGISTRAR, TRUSTEES, FEW, SERVERS, MACHINES, FINISH, STEPS };

@@ -254,10 +254,11 @@ class Person:
 
     def ask_for_everything(self):
         """Line mode prints only changes. Somebody who misses a line for a while presses Enter."""
-        if len(self.screen) != self.looked[0]:
-            self.looked = len(self.screen), time.monotonic()
-        elif (time.monotonic() > self.looked[1] + 1 and self.is_at_view() and
-              not (self.screen.endswith(WHOLE_VIEW_ENDS) and self.seen < self.screen.rfind("> \n"))):
+        screen = self.screen
+        has_unread_view = screen.endswith(WHOLE_VIEW_ENDS) and self.seen < screen.rfind("> \n")
+        if len(screen) != self.looked[0]:
+            self.looked = len(screen), time.monotonic()
+        elif time.monotonic() > self.looked[1] + 1 and self.is_at_view() and not has_unread_view:
             self.looked = self.looked[0], time.monotonic() + PATIENCE_S
             self.terminal.type("")
 
