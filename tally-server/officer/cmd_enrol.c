@@ -49,6 +49,8 @@ static enum status enrol(const struct election *e, struct fault *fault)
 
 	if (st == ST_OK && opt.voters != NULL)
 		st = read_register(&voters, election_manifest(e), fault);
+	if (st == ST_OK && opt.voters != NULL)
+		st = check_whole_list(&voters, election_manifest(e), fault);
 	if (st == ST_OK &&
 	    (st = office_key(&k, opt.key, KEYFILE_REGISTRAR, opt.passphrase_file, fault)) == ST_OK)
 		st = enrol_make(&roll, e, &request, &voters, k, fault);

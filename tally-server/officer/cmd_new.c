@@ -98,7 +98,6 @@ static enum status write_definition(struct form *f, struct fault *fault)
 	enum status st;
 
 	form_complete(f);
-	form_note_seats(f);
 	if ((st = form_compile(&m, f, fault)) == ST_OK)
 		st = ballot_doubts_check_minimum(m, 0, fault);
 	manifest_free(m);

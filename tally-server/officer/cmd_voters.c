@@ -55,6 +55,17 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 	return fflush(stdout) == 0 ? ST_OK : fault_set(fault, ST_IO, "the output cannot be written");
 }
 
+enum status check_whole_list(const struct voters *v, const struct manifest *m, struct fault *fault)
+{
+	struct fault doubt;
+
+	if (opt.accepts_too_few || !list_doubts_too_few(m, v->count, &doubt))
+		return ST_OK;
+	*fault = doubt;
+	fault_next(fault, "%s To go on anyway, add --too-few.", doubt.next);
+	return ST_FORMAT;
+}
+
 /* Writes the voters to opt.out as "STYLE WEIGHT NOTE" lines, a format that voters_read accepts. */
 static enum status write_lines(const struct voters *v, const struct manifest *m,
                                struct fault *fault)
@@ -85,8 +96,8 @@ int run_check_voters(void)
 
 	if ((st = open_manifest(&m, &fault)) == ST_OK)
 		st = read_register(&voters, m, &fault);
-	if (st == ST_OK && !opt.accepts_too_few && list_doubts_too_few(m, voters.count, &fault))
-		st = ST_FORMAT;
+	if (st == ST_OK)
+		st = check_whole_list(&voters, m, &fault);
 	for (size_t i = 0; i < voters.count; i++)
 		weight += voters.list[i].weight;
 	if (st == ST_OK && opt.out != NULL)

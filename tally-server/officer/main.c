@@ -32,6 +32,8 @@ struct officer_options opt = {
 #define OPT_SAME_NOTES { "same-notes", 's', CLI_FLAG, &opt.same_notes, NULL, \
                          "make a card for every line, even if two lines have the same note", 0, 0, \
                          false }
+#define OPT_TOO_FEW { "too-few", 0, CLI_FLAG, &opt.accepts_too_few, NULL, \
+                      "accept a list that is too short for a result", 0, 0, false }
 #define OPT_COLUMN(which, what) \
 	{ which "-column", 0, CLI_TEXT, &opt.register_is.columns.named[what], "COLUMN", \
 	  "the heading or letter of the column with the " which ", or \"none\"", 0, 0, false }
@@ -158,7 +160,7 @@ static const struct cli_option ENROL[] = {
 	OPT_KEY, OPT_PASS, OPT_ARCHIVE, OPT_PRINT,
 	{ "voters", 'v', CLI_TEXT, &opt.voters, "FILE",
 	  "the register: a spreadsheet, CSV, or one STYLE WEIGHT NOTE line per voter", 0, 0, false },
-	OPT_REGISTER, OPT_SAME_NOTES,
+	OPT_REGISTER, OPT_SAME_NOTES, OPT_TOO_FEW,
 	{ "reserve", 'R', CLI_NUMBER, &opt.reserves, "NUMBER",
 	  "also make this many reserve cards, for voters who lose theirs", 1, 10000, false },
 	{ "codes", 0, CLI_TEXT, &opt.codes, "FILE",
@@ -181,9 +183,7 @@ static const struct cli_option CHECK_VOTERS[] = {
 	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json", 0, 0, true },
 	{ "out", 'o', CLI_TEXT, &opt.out, "FILE",
 	  "write the voters to this file as STYLE WEIGHT NOTE lines", 0, 0, false },
-	{ "too-few", 0, CLI_FLAG, &opt.accepts_too_few, NULL,
-	  "accept a list that is too short for a result", 0, 0, false },
-	OPT_REGISTER, OPT_SAME_NOTES, OPT_END
+	OPT_REGISTER, OPT_SAME_NOTES, OPT_TOO_FEW, OPT_END
 };
 
 static const struct cli_option CHECK_IN[] = {

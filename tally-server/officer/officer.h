@@ -100,6 +100,9 @@ enum tx_type step_of(const char *name);
 /* The list of --voters, and what was understood, printed. */
 MUST_USE enum status read_register(struct voters *v, const struct manifest *m,
                                    struct fault *fault);
+/* Refuses a list that is too short for the election's minimum, unless --too-few accepts it. */
+MUST_USE enum status check_whole_list(const struct voters *v, const struct manifest *m,
+                                      struct fault *fault);
 
 /* --- what the one command shares with the others --------------------------------------------- */
 

@@ -365,7 +365,10 @@ class Election:
 
     def make_roll(self):
         """The transactions that enrol the voters in keys/voters."""
-        self.run(self.program("tally-officer"), "enrol", "--key",
+        enrol = self.program("tally-officer"), "enrol"
+        # Some tests have fewer voters than the minimum, and some run an earlier release.
+        too_few = ["--too-few"] * (b"--too-few" in subprocess.check_output([*enrol, "--help"]))
+        self.run(*enrol, *too_few, "--key",
                  self.path("keys", "registrar.key"), *self.secret(), "--archive", self.archive(),
                  "--fingerprint", self.fingerprint, "--voters", self.path("keys", "voters"),
                  "--out", self.path("enrolment"))

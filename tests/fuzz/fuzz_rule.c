@@ -3,7 +3,7 @@
  *
  * A share that is read can be reached or is refused, and its digits are read as the same share.
  */
-#include "tally-server/officer/form/answer_names.h"
+#include "common/text/answer_names.h"
 #include "tally-server/officer/form/lookalikes.h"
 #include "tally-server/officer/form/rule_reader.h"
 #include "tests/unit/lib/must.h"

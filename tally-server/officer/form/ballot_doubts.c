@@ -26,13 +26,19 @@ static bool found(struct ballot_doubt *d, enum ballot_doubt_kind kind, const cha
 	return true;
 }
 
-/* Do voters choose several people, while no rule says who is elected? */
-static bool lacks_seats(const struct plan_contest *c)
+bool ballot_doubts_has_people(const struct plan_contest *c)
 {
+	unsigned int people = 0;
+
 	for (uint16_t i = 0; i < c->options; i++)
-		if (c->option[i].name.in[0] == NULL || !form_is_full_name(c->option[i].name.in[0]))
-			return false;
-	return c->max > 1 && c->rules.each_max <= 1 && !plan_declares_winners(c);
+		people += c->option[i].name.in[0] != NULL && form_is_full_name(c->option[i].name.in[0]);
+	return c->title.in[0] != NULL && !answer_title_asks_for_things(c->title.in[0]) && people > 0 &&
+	       2 * people >= c->options;
+}
+
+static bool chooses_several(const struct plan_contest *c)
+{
+	return c->ranked == NULL && c->max > 1 && c->rules.each_max <= 1 && ballot_doubts_has_people(c);
 }
 
 static bool doubt_title(struct ballot_doubt *d, const struct plan_contest *c)
@@ -46,7 +52,7 @@ static bool doubt_title(struct ballot_doubt *d, const struct plan_contest *c)
 		return found(d, BALLOT_DOUBT_NO_NAMES, "no-names",
 		             FAULT_TEXT("Add the candidates or options, or reword the question."));
 	}
-	if (lacks_seats(c)) {
+	if (chooses_several(c) && !plan_declares_winners(c)) {
 		(void)fault_set(&d->fault, ST_FORMAT,
 		                "in \"%.120s\", voters choose several people, but nobody would be elected",
 		                d->text);
@@ -343,6 +349,20 @@ static bool is_answered(const struct ballot_doubt *d, const void *text, size_t l
 	        names_has_key(text, len, contest, "needed", NULL));
 }
 
+/* Without "seats", a definition elects one, however many a voter may choose. */
+static enum status check_seats(const struct plan_contest *c, const void *text, size_t len,
+                               uint16_t contest, struct fault *fault)
+{
+	if (!chooses_several(c) || c->rules.seats != 1 ||
+	    names_has_key(text, len, contest, "seats", NULL))
+		return ST_OK;
+	(void)fault_set(fault, ST_DEFINITION,
+	                "contests[%u]: voters choose several people, but only one would be elected",
+	                contest);
+	fault_next(fault, "Add the key \"seats\", even if it is 1.");
+	return ST_DEFINITION;
+}
+
 enum status ballot_doubts_check_definition(const struct manifest *m, const void *text, size_t len,
                                            struct fault *fault)
 {
@@ -362,7 +382,8 @@ enum status ballot_doubts_check_definition(const struct manifest *m, const void 
 			           d.fault.next);
 			return ST_DEFINITION;
 		}
-		if (check_posts(m, i, text, len, fault) != ST_OK)
+		if (check_seats(&c, text, len, i, fault) != ST_OK ||
+		    check_posts(m, i, text, len, fault) != ST_OK)
 			return ST_DEFINITION;
 	}
 	return ST_OK;

@@ -44,6 +44,8 @@ bool ballot_doubts_next(struct ballot_doubt *d, const struct plan_contest *c);
 /* Records that the title or name with this text is meant as written.  Returns false if the contest
  * has none.  Another text in its place is in doubt again. */
 bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
+/* Do at least half of the options look like people's names? */
+bool ballot_doubts_has_people(const struct plan_contest *c);
 /* Returns true, with the doubt in `fault`, if this trustee seems to be on the ballot of `m`. */
 bool ballot_doubts_is_candidate(const struct manifest *m, const char *trustee, struct fault *fault);
 /* Returns the first post in which somebody seems to stand again, with the doubt in `fault`, or NULL.

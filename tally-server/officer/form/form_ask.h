@@ -40,8 +40,6 @@ MUST_USE enum status form_ask_again(struct form *f, enum form_part part, uint16_
  * first. An invalid election cannot be confirmed. If *is_right is false on return, the caller must
  * start over, by reloading f->file unless that is "". */
 MUST_USE enum status form_confirm(struct form *f, bool *is_right);
-/* Adds a note for each contest in which voters choose several names, but nobody is elected. */
-void form_note_seats(struct form *f);
 
 /* Parses a number such as "5", "4.5" or "4,50 %" into tenths (50, 45, 45). Returns false if it is
  * malformed or the result is outside min..max. */

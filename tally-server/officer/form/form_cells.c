@@ -26,10 +26,19 @@ void form_mistake(const struct form_reading *r, const char *format, ...)
 	findings_mistake(&r->f->found, r->t->row[r->row].number, place, "%s: %s", r->t->name, words);
 }
 
+/* Any words but a citation may be a condition, as in "no (except the chair)". */
 void form_note_brackets(const struct form_reading *r, const char *text)
 {
-	if (strpbrk(text, "([") != NULL)
-		form_note_remark(r, strpbrk(text, "(["));
+	const char *brackets = strpbrk(text, "([");
+	struct written_rule rule;
+	struct fault ignored;
+
+	if (brackets == NULL)
+		return;
+	if (rule_read(&rule, brackets, RULE_OF_MAJORITY, &ignored) == ST_OK && rule.parts == 0)
+		form_note_remark(r, brackets);
+	else
+		form_mistake(r, "\"%s\" cannot be applied. If it is only a remark, delete it", brackets);
 }
 
 void form_check_strikes(struct form_reading *r)

@@ -133,8 +133,8 @@ static void say_rules(struct lines *l, const struct manifest_contest *c, bool is
 		if (text[0] != '\0')
 			say_detail(l, text);
 	if (c->has_outcome && c->outcome.base == BASE_CARDS && !is_hall)
-		say_detail(l, talk_word("The count does not know how many cards were handed out. If that "
-		                        "number matters, it leaves the outcome for you to decide."));
+		say_detail(l, talk_word("The register says how many were present. If its counts differ, "
+		                        "the outcome may stay open until the trustees agree on one."));
 }
 
 /* Adds the voting hours, if they are set. Returns false if the closing time has passed. */
@@ -340,14 +340,6 @@ static bool lacks_seats(const struct plan_contest *c)
 	return c->max > 1 && c->title.in[0] != NULL && !plan_declares_winners(c);
 }
 
-void form_note_seats(struct form *f)
-{
-	for (const struct plan_contest *c = f->plan.contest; c < f->plan.contest + f->plan.contests;
-	     c++)
-		if (lacks_seats(c))
-			findings_note(&f->found, NO_SEATS, c->title.in[0], c->max);
-}
-
 /* Returns whether there was anything to warn of. */
 static bool warn_of_seats(struct notices *to, const struct plan *p)
 {
@@ -518,6 +510,8 @@ static enum status correct(struct form *f, const struct lines *l, bool *is_wrong
 	size_t line = find_line(l);
 	enum status st;
 
+	if (menu_chose(m, "right") && !prompt_is_full()) /* line mode does not repeat the list */
+		notices_print(&m->item[m->current].details);
 	if (menu_chose(m, "again"))
 		return ask_to_start_over(is_wrong, f);
 	if (menu_chose(m, "preview"))

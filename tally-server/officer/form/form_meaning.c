@@ -220,6 +220,16 @@ struct ballot_doubt form_doubts(const struct form *f)
 	return d;
 }
 
+/* By --rule, or by calling the question a poll, which a definition cannot say. */
+static bool is_title_answered(const struct form *f, const struct plan_contest *c,
+                              const struct ballot_doubt *d)
+{
+	if (d->kind == BALLOT_DOUBT_NO_SEATS)
+		return c->kind == PLAN_POLL;
+	return d->kind == BALLOT_DOUBT_TITLE &&
+	       (d->claim.rule.parts & ~form_given_parts(f, c) & ~(1U << RULE_PART_BASE)) == 0;
+}
+
 static enum status settle(struct form *f, struct plan_contest *c)
 {
 	enum rule_role role = form_given_role(f, c); /* it answers one doubt */
@@ -227,11 +237,8 @@ static enum status settle(struct form *f, struct plan_contest *c)
 	enum status st = ST_OK;
 
 	while (st == ST_OK && ballot_doubts_next(&d, c)) {
-		if (d.kind == BALLOT_DOUBT_TITLE && (d.claim.rule.parts & ~form_given_parts(f, c) &
-		                                     ~(1U << RULE_PART_BASE)) == 0) {
+		if (is_title_answered(f, c, &d)) {
 			c->as_written = d.text;
-		} else if (d.kind == BALLOT_DOUBT_NO_SEATS && c->kind == PLAN_POLL) {
-			c->as_written = d.text; /* a definition does not say that this is a poll */
 		} else if (d.kind == BALLOT_DOUBT_ABSTENTION && form_is_plain_motion(c)) {
 			form_make_blank(f, c, d.option);
 		} else if (follow_role(f, c, &d, role)) {
@@ -265,8 +272,11 @@ enum status form_settle_meaning(struct form *f)
 
 	for (uint16_t i = 0; st == ST_OK && i < f->plan.contests; i++) {
 		struct plan_contest *c = &f->plan.contest[i];
+		/* If voters choose one of several people, the most votes win, as at every entrance. */
+		const bool elects_one = c->max <= 1 && c->rules.each_max <= 1 && !f->for_belenios &&
+		                        form_is_post(c) && ballot_doubts_has_people(c);
 
-		if ((posts >> i & 1) != 0 && c->ranked == NULL)
+		if (((posts >> i & 1) != 0 || elects_one) && c->ranked == NULL)
 			c->rules.seats = form_seats(c); /* so it declares winners */
 		st = settle(f, c);
 	}

@@ -4,9 +4,9 @@
 #include "tally-server/officer/form/form_persons.h"
 
 #include "common/define/names.h"
+#include "common/text/answer_names.h"
 #include "common/text/search.h"
 #include "common/text/unicode.h"
-#include "tally-server/officer/form/answer_names.h"
 
 #include <stdio.h>
 #include <string.h>

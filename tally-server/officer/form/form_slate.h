@@ -6,7 +6,7 @@
 #define KALPIS_OFFICER_FORM_SLATE_H
 
 #include "common/define/rule_words.h"
-#include "tally-server/officer/form/answer_names.h"
+#include "common/text/answer_names.h"
 #include "tally-server/officer/form/rule_reader.h"
 #include "tally-server/officer/form/form_persons.h"
 

@@ -4,15 +4,19 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
+#include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/define/paper_record.h"
+#include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
 #include "common/prompt/prompt.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/cards/bag.h"
+#include "tally-server/officer/screening/list_doubts.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { LEFT_OUT_SHOWN = 5 };
@@ -190,6 +194,35 @@ static enum status ask_numbers(struct members *out, uint64_t *total, const struc
 
 /* --- either ---------------------------------------------------------------------------------- */
 
+/* ST_AGAIN: the registrar does not accept the risk. */
+static enum status ask_risk(const struct fault *doubt)
+{
+	bool is_accepted;
+	enum status st;
+
+	talk_fault(doubt);
+	st = answer_word(&is_accepted, "To make no cards yet, press Enter. To accept this risk, type "
+	                               "[anyway]");
+	return st == ST_OK && !is_accepted ? ST_AGAIN : st;
+}
+
+static enum status ask_about_list(const struct voters *v, uint64_t members,
+                                  const struct manifest *m)
+{
+	uint32_t *weights = alloc_zero(v->count + 1, sizeof(*weights));
+	struct fault doubt;
+	enum status st = weights == NULL ? ST_NO_MEMORY : ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < v->count; i++)
+		weights[i] = v->list[i].weight;
+	if (st == ST_OK && list_doubts_too_few(m, members, &doubt))
+		st = ask_risk(&doubt);
+	if (st == ST_OK && list_doubts_weights(weights, v->count, &doubt))
+		st = ask_risk(&doubt);
+	free(weights);
+	return st;
+}
+
 enum status guided_ask_members(struct members *out, const struct manifest *m,
                                enum card_choice cards, struct fault *fault)
 {
@@ -204,6 +237,8 @@ enum status guided_ask_members(struct members *out, const struct manifest *m,
 		return st == ST_AGAIN ? st : fault_set(fault, st, "no cards were made");
 	if (total == 0 && (st = ask_list(out, m, fault)) != ST_OK)
 		return st;
+	if (!m->rehearsal && (st = ask_about_list(&out->list, total + out->list.count, m)) != ST_OK)
+		return st == ST_AGAIN ? st : fault_set(fault, st, "no cards were made");
 	for (size_t i = 0; i < out->list.count; i++)
 		out->count[out->list.list[i].style]++;
 	return out->has_bag ? bag_fill(&out->bag, m, out->count, fault) : ST_OK;

@@ -3,17 +3,36 @@
  */
 #include "tally-server/officer/screening/list_doubts.h"
 
+#include "common/count/outcome.h"
+
 #include <stdlib.h>
+
+static bool has_low_quorum(const struct manifest *m, uint64_t members, struct fault *fault)
+{
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+		const uint64_t quorum = outcome_quorum(c->outcome.quorum, c->outcome.quorum_share, members);
+
+		/* With districts, the minimum also says which of them are counted together. */
+		if (quorum == 0 || quorum >= m->publish_min || c->publish_small || m->units_len > 1)
+			continue;
+		(void)fault_set(fault, ST_FORMAT,
+		                "the minimum of %u votes is above the quorum of \"%.80s\", "
+		                "so a valid vote could end without a result",
+		                m->publish_min, c->title.in[0]);
+		return true;
+	}
+	return false;
+}
 
 bool list_doubts_too_few(const struct manifest *m, uint64_t members, struct fault *fault)
 {
-	if (members + manifest_vacant_count(m) >= m->publish_min || manifest_publishes_small(m))
+	if (members + manifest_vacant_count(m) < m->publish_min && !manifest_publishes_small(m))
+		(void)fault_set(fault, ST_FORMAT, "the list has fewer voters than the minimum of %u votes",
+		                m->publish_min);
+	else if (!has_low_quorum(m, members, fault))
 		return false;
-	(void)fault_set(fault, ST_FORMAT, "the list has fewer voters than the minimum of %u votes",
-	                m->publish_min);
-	fault_why(fault, "No result could ever be published.");
-	fault_next(fault, "Complete the list, or define the election again with a lower minimum. To "
-	                  "check the list anyway, add --too-few.");
+	fault_why(fault, "With fewer votes than the minimum, no result is ever published.");
+	fault_next(fault, "Complete the list, or define the election again with a lower minimum.");
 	return true;
 }
 

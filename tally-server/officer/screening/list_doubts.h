@@ -9,7 +9,8 @@
 #include "common/base/fault.h"
 #include "common/define/manifest.h"
 
-/* Is the list so short that no result could be published, even with the places for late voters? */
+/* Is the list so short that no result could be published, even with the places for late voters, or
+ * that a vote which meets its quorum could have none? */
 bool list_doubts_too_few(const struct manifest *m, uint64_t members, struct fault *fault);
 /* Are there so many places for late members that officials could outvote the list with them?
  * `usual` is the default number. */

@@ -21,6 +21,7 @@ from ports import free_base
 ANSWERS = [
     ("press Enter. Then they disappear", ""),
     ("Secret words", "words"),
+    ("To make no cards yet", "anyway"),
     ("Passphrase:", "words"),
     ("Type your number", "number"),
     ("missing word from the poster", "poster"),

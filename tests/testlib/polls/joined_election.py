@@ -179,7 +179,7 @@ class Person:
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
-            "type agree": "agree",
+            "type agree": "agree", "To make no cards yet": "anyway",
             "To go on, press Enter": "", "To start it": "start", "Plug in the red": "",
             "type destroy": "", "type running": "running"}
 

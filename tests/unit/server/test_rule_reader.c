@@ -2,7 +2,7 @@
  * test_rule_reader.c: every word of a rule is understood, returned as a remark, or refused; titles
  * and names that say more than the rules are noticed.
  */
-#include "tally-server/officer/form/answer_names.h"
+#include "common/text/answer_names.h"
 #include "tally-server/officer/form/lookalikes.h"
 #include "tally-server/officer/form/rule_reader.h"
 #include "tests/unit/lib/test.h"

@@ -44,6 +44,7 @@ struct ballot_row {
 	uint64_t no_opinion;                 /* the set of candidates who are compared with nobody */
 	uint8_t rank[RANKING_OPTIONS_MAX];   /* from 1 (best), without gaps; 0 is unranked */
 	bool has_earlier, has_later;         /* another row has the same voter or ballot id */
+	bool is_too_high;                    /* it had a rank above the number of candidates */
 	uint8_t marks;                       /* bit i: it stands out in ballot_file.marked[i] */
 };
 

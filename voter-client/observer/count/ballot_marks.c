@@ -155,6 +155,7 @@ enum status ballot_marks_store(struct ballot_file *f, const struct ballot_marks 
 		f->row = grown;
 		f->row_cap = cap;
 	}
+	row.is_too_high = m->count > 0 && m->rank[m->count - 1] > f->candidates;
 	f->row[f->rows++] = row;
 	f->ballots += m->ballots;
 	return ST_OK;

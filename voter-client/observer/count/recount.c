@@ -4,6 +4,7 @@
 #include "voter-client/observer/count/recount.h"
 
 #include "common/base/alloc.h"
+#include "common/text/answer_names.h"
 #include "common/text/fold.h"
 
 #include <stdlib.h>
@@ -85,7 +86,7 @@ static enum status count_rows(struct recount *r, enum ballot_duplicates kept, st
 	for (size_t i = 0; st == ST_OK && i < f->rows; i++) {
 		if ((kept == DUPLICATES_FIRST && f->row[i].has_earlier) ||
 		    (kept == DUPLICATES_LAST && f->row[i].has_later) ||
-		    (f->row[i].marks & r->left_out) != 0)
+		    (f->row[i].marks & r->left_out) != 0 || (r->skips_high && f->row[i].is_too_high))
 			continue;
 		r->ballots += f->row[i].ballots;
 		r->blank += is_blank(f, &f->row[i]) ? f->row[i].ballots : 0;
@@ -201,18 +202,59 @@ static enum status check_marked_rows(struct recount *r, struct fault *fault)
 	return st == ST_OK ? count_rows(r, f->options->duplicates, fault) : st;
 }
 
-static bool may_mean_reopen(const struct ballot_file *f, unsigned int option)
+/* Rows with a rank above the number of candidates count, provided that the winners do not depend
+ * on it. */
+static enum status check_high_ranks(struct recount *r, struct fault *fault)
+{
+	const struct ballot_file *f = &r->file;
+	const uint64_t winners = r->winners, tied = r->tied;
+	enum status st;
+
+	r->skips_high = true;
+	st = count_rows(r, f->options->duplicates, fault);
+	r->skips_high = false;
+	if (st == ST_NO_MEMORY)
+		return st;
+	if (st == ST_OK && r->ballots > 0 && r->winners == winners && r->tied == tied)
+		return count_rows(r, f->options->duplicates, fault);
+	st = ballot_file_refuse(f, fault, f->too_high.line,
+	                        "a rank is higher than the number of candidates");
+	fault_why(fault, "The winners depend on whether such rows are counted.");
+	fault_next(fault, "Delete a row of totals. If the numbers are points, add --best highest. If "
+	                  "they are ranks, add --best 1.");
+	return st;
+}
+
+/* What the name suggests, unless it is withdrawn, confirmed by --candidate, or a doubtful word,
+ * which recount_run refuses if it wins. */
+static enum answer_meaning meaning_of(const struct ballot_file *f, unsigned int option)
 {
 	const struct cli_list *confirmed = &f->options->candidate;
-	char words[FOLD_BYTES];
 
 	for (size_t i = 0; i < confirmed->count; i++)
 		if (fold_is_same(confirmed->word[i], f->name[option]))
-			return false;
-	fold_words(words, f->name[option]);
-	return !f->withdrawn[option] &&
-	       (strstr(words, "open nomination") != NULL || strstr(words, "none of the") != NULL ||
-	        strstr(words, "no further place") != NULL);
+			return ANSWER_NAME_ORDINARY;
+	if (f->withdrawn[option] || count_has(f->doubtful, option))
+		return ANSWER_NAME_ORDINARY;
+	return answer_name_meaning(f->name[option]);
+}
+
+/* A heading such as "Abstain" counts as a candidate, provided that it does not win. */
+static enum status check_abstentions(const struct recount *r, struct fault *fault)
+{
+	for (unsigned int i = 0; i < r->file.candidates; i++) {
+		const enum answer_meaning meaning = meaning_of(&r->file, i);
+
+		if (!count_has(r->winners | r->tied, i) ||
+		    (meaning != ANSWER_NAME_ABSTAINS && meaning != ANSWER_NAME_UNDECIDED))
+			continue;
+		(void)fault_set(fault, ST_FORMAT, "the winners depend on whether \"%.60s\" is a candidate",
+		                r->file.name[i]);
+		fault_next(fault, "If it is an abstention, leave its column out with --ignore. If it can "
+		                  "be elected, name it with --candidate.");
+		return ST_FORMAT;
+	}
+	return ST_OK;
 }
 
 /* "None of the above" counts as a candidate, provided that the winners do not depend on it. */
@@ -223,7 +265,7 @@ static enum status check_unmarked_option(struct recount *r, struct fault *fault)
 	uint16_t option = 0;
 	enum status st;
 
-	while (option < f->candidates && !may_mean_reopen(f, option))
+	while (option < f->candidates && meaning_of(f, option) != ANSWER_NAME_REJECTS_ALL)
 		option++;
 	if (r->limits.has_reopen || option == f->candidates)
 		return ST_OK;
@@ -285,7 +327,10 @@ enum status recount_run(struct recount *r, struct fault *fault)
 		st = check_similar(r, fault);
 	if (st == ST_OK && f->marked_len > 0)
 		st = check_marked_rows(r, fault);
-	if (st == ST_OK && (r->winners & f->doubtful) == 0)
+	if (st == ST_OK && f->too_high.ballots > 0 && f->options->best == BEST_UNSET)
+		st = check_high_ranks(r, fault);
+	if (st == ST_OK && (r->winners & f->doubtful) == 0 &&
+	    (st = check_abstentions(r, fault)) == ST_OK)
 		st = check_unmarked_option(r, fault);
 	if (st == ST_OK)
 		st = compare_old_rule(r, fault);

@@ -24,6 +24,7 @@ struct recount {
 	uint32_t blank;              /* ballots that rank nobody, or only withdrawn candidates */
 	uint64_t winners, tied;      /* sets, as in count.h */
 	uint8_t left_out;            /* in a trial: rows with any of these marks are not counted */
+	bool skips_high;             /* likewise, the rows with a rank that is too high */
 	uint64_t old_winners;        /* by format 7's rule for re-opening; `winners` if it is unused */
 	bool has_lot;                /* a round needed a lot */
 	uint8_t order[RANKING_OPTIONS_MAX];   /* all candidates by place; those without one come last */

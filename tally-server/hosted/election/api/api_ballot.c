@@ -346,6 +346,7 @@ static void check_ignored(struct api *a, size_t index, const json_t *q)
 		{ is_motion && api_number(q, "seats") > 1, "seats" },
 		{ is_motion && api_number(q, "choices") > 1, "choices" },
 		{ is_motion && !api_is(q, "method", "") && !api_is(q, "method", "most"), "method" },
+		{ is_ranked && api_number(q, "choices") > 0, "choices" },
 		{ is_ranked && !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
 		{ is_ranked && !api_is(q, "majority_text", ""), "majority_text" },
 		{ is_ranked && api_number(q, "min_votes") > 0, "min_votes" },
@@ -551,7 +552,6 @@ static json_t *read_form(struct api *a, const void *argument)
 		return json_pack("{so}", "refusal", api_explain(&fault));
 	if (form_read_bytes(a->o->form, u->name, u->bytes, u->len, &fault) != ST_OK)
 		return json_pack("{so}", "refusal", api_explain(&fault));
-	form_note_seats(a->o->form);
 	found = &a->o->form->found;
 	for (size_t i = 0; i < found->mistakes && i < FINDINGS_KEPT; i++)
 		json_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text,
@@ -604,6 +604,18 @@ static void add_findings(struct api *a, const json_t *texts, bool blocks)
 	}
 }
 
+static void refuse_typed_quorum(struct api *a)
+{
+	static const char *const KEYS[] = { "quorum", "quorum_share", "quorum_weight_share" };
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "with a form, only the form's quorum applies");
+	fault_next(&fault, "Write the quorum on the sheet \"Rules\", and remove it here.");
+	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++)
+		if (api_number(a->draft, KEYS[i]) > 0 || json_is_object(json_object_get(a->draft, KEYS[i])))
+			api_add_problem(a, "ignored", FORMAT("/%s", KEYS[i]), true, &fault);
+}
+
 static enum status define_form(struct api_ballot *b, struct api *a, bool is_test,
                                struct fault *fault)
 {
@@ -623,6 +635,7 @@ static enum status define_form(struct api_ballot *b, struct api *a, bool is_test
 	if (ask_reader(&answer, a, &u, fault) != ST_OK)
 		api_add_problem(a, "invalid", "/form", true, fault);
 	add_findings(a, json_object_get(answer, "mistakes"), true);
+	refuse_typed_quorum(a);
 	add_findings(a, json_object_get(answer, "notes"), false);
 	if ((b->is_whole = !api_is(answer, "definition", "")) &&
 	    (b->definition = strdup(json_text(answer, "definition"))) == NULL)

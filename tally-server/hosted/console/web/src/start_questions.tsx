@@ -10,6 +10,9 @@ import { say } from "./words.ts";
 /** Must the problem be solved before the start dialog? That dialog asks about the others. */
 export const isObstacle = (p: Problem): boolean => p.blocks === true && p.accept === undefined;
 
+const toggled = (all: readonly string[], one: string, isOn: boolean): string[] =>
+  isOn ? [...all, one] : all.filter((other) => other !== one);
+
 /** Returns the questions, and the order `start` with the answers so far. */
 export function useStartQuestions(
   problems: readonly Problem[],
@@ -26,19 +29,17 @@ export function useStartQuestions(
           accept !== undefined && (
             <div
               key={accept}
-              class="stack"
+              class="inset warn tight"
               tabIndex={-1}
               data-refused={accepted.includes(accept) ? undefined : ""}>
-              <Inset icon="warning">
+              <p>
                 {what} {next}
-              </Inset>
+              </p>
               <Tick
                 at={`/accept/${i}`}
                 label={say("I accept this risk")}
                 isOn={accepted.includes(accept)}
-                set={(isOn) =>
-                  setAnswers(isOn ? [...accepted, accept] : accepted.filter((a) => a !== accept))
-                }
+                set={(isOn) => setAnswers(toggled(accepted, accept, isOn))}
               />
             </div>
           ),

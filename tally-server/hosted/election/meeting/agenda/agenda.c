@@ -5,6 +5,7 @@
 
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
+#include "common/text/answer_names.h"
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
@@ -25,7 +26,6 @@
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
-#include "tally-server/officer/form/answer_names.h"
 
 #include <ctype.h>
 #include <stdio.h>

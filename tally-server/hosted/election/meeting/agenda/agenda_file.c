@@ -10,6 +10,7 @@
 
 #include "common/base/file.h"
 #include "common/prompt/text_file.h"
+#include "common/text/answer_names.h"
 #include "common/text/bounded.h"
 #include "common/text/clean.h"
 #include "common/text/fold.h"
@@ -24,7 +25,6 @@
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
-#include "tally-server/officer/form/answer_names.h"
 
 #include <stdlib.h>
 #include <string.h>

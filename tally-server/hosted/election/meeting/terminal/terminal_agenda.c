@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/prompt/answer.h"
+#include "common/text/answer_names.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
@@ -21,7 +22,6 @@
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal_rules.h"
-#include "tally-server/officer/form/answer_names.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
  */
 #include "tally-server/hosted/election/meeting/web/web_item.h"
 
+#include "common/text/answer_names.h"
 #include "common/text/bounded.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -20,7 +21,6 @@
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/logic/roll.h"
-#include "tally-server/officer/form/answer_names.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /** Shows a waiting question's doubts on the chair's screen, each with its answers. */
-import { Button, Inset } from "../ui.tsx";
+import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import { keepLabel } from "./doubts.tsx";
 import { ItemDialog, keeping } from "./item_form.tsx";
@@ -20,7 +20,7 @@ export function OpenDoubts({ chair: { store, order, show }, q }: { chair: Chair;
     const keep = () =>
       order({ order: "change", question: numberOf(store, q), item: keeping(q, doubt) });
     return (
-      <Inset key={doubt.what} icon="warning" isWarning>
+      <div key={doubt.what} class="inset warn tight">
         <p>
           {doubt.what} {doubt.next}
         </p>
@@ -37,7 +37,7 @@ export function OpenDoubts({ chair: { store, order, show }, q }: { chair: Chair;
             {keepLabel(doubt)}
           </Button>
         </div>
-      </Inset>
+      </div>
     );
   });
 }

@@ -17,7 +17,7 @@ import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { DraftActions } from "../setup/draft_actions.tsx";
 import { Members } from "../setup/members.tsx";
 import { isObstacle, useStartQuestions } from "../start_questions.tsx";
-import { Button, Card, Failure, Inset, Note } from "../ui.tsx";
+import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
 import { byShares, suitsShares } from "./item_form.tsx";
@@ -159,12 +159,13 @@ function StartDialog(p: DialogOf) {
           : say("Nobody is emailed.")}
       </p>
       {unweighted.length > 0 && (
-        <Inset icon="warning" isWarning>
+        <div class="inset warn tight">
           <b>{say("The members have different shares. Check how these questions count.")}</b>
           {unweighted.map((q) => (
             <p key={q.number}>
-              {q.title} ·{" "}
-              {switched.includes(q) ? say("By shares") : say("One vote for each member")}
+              {q.title}
+              {(by !== null || !suitsShares(q)) &&
+                ` · ${switched.includes(q) ? say("By shares") : say("One vote for each member")}`}
             </p>
           ))}
           {unweighted.some(suitsShares) && (
@@ -181,7 +182,7 @@ function StartDialog(p: DialogOf) {
               />
             </div>
           )}
-        </Inset>
+        </div>
       )}
       {meeting.approval && (
         <p>

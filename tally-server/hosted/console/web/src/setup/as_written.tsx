@@ -5,8 +5,8 @@ import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import type { QuestionProps } from "./question.tsx";
 
-/** These doubts are explained elsewhere on the question's card. */
-const EXPLAINED = ["contradiction", "abstention", "reopen"];
+/** These doubts are explained elsewhere on the question's card, as are those of its text. */
+const EXPLAINED = ["abstention", "reopen"];
 
 /** Shows the doubts about the question's `text`, or about its `options`. */
 export function AsWritten({ q, at, edit, part }: QuestionProps & { part: "text" | "options" }) {
@@ -21,7 +21,7 @@ export function AsWritten({ q, at, edit, part }: QuestionProps & { part: "text" 
     <>
       {doubts.map(({ code, what, next, field = "", as_written: text = "" }) => (
         <div key={field} class="tight">
-          {!EXPLAINED.includes(code) && (
+          {part === "options" && !EXPLAINED.includes(code) && (
             <p class="inset warn" role="status">
               {what} {next}
             </p>

@@ -98,6 +98,9 @@ function Quorum({ editor }: { editor: Editor }) {
   );
 }
 
+const hasQuorum = (d: Editor["draft"]): boolean =>
+  [d.quorum, d.quorum_share, d.quorum_weight_share].some(Boolean);
+
 function BallotEditor({ editor }: { editor: Editor }) {
   const [current, setCurrent] = useState(0);
   const { draft, store } = editor;
@@ -149,7 +152,7 @@ function BallotEditor({ editor }: { editor: Editor }) {
             {say("Let candidates write their own statements")}
           </a>
         )}
-        {!hasForm && <Quorum editor={editor} />}
+        {(!hasForm || hasQuorum(draft)) && <Quorum editor={editor} />}
         <SpreadsheetForm store={store} />
       </div>
       {!hasForm && <Preview store={store} draft={draft} current={current} show={setCurrent} />}

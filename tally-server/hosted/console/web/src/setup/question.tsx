@@ -213,6 +213,13 @@ function MoreRules(p: QuestionProps) {
   );
 }
 
+const kinds = () =>
+  [
+    ["people", say("Elect people")],
+    ["motion", say("Yes or no")],
+    ["options", say("Choose between options")],
+  ] as const;
+
 /** The card that edits one question. The children are the buttons that move and remove it. */
 export function QuestionCard({
   q,
@@ -222,11 +229,6 @@ export function QuestionCard({
 }: Parent & { q: Question; index: number; set: (q: Question) => void }) {
   const at = `/questions/${index}`;
   const p: QuestionProps = { q, at, edit: (changes) => set({ ...q, ...changes }) };
-  const kinds = [
-    ["people", say("Elect people")],
-    ["motion", say("Yes or no")],
-    ["options", say("Choose between options")],
-  ] as const;
   // A motion has no options. They are kept here, so that a wrong click loses no typing.
   const options = useRef(q.options ?? []);
   const setKind = (kind: Question["kind"]): void => {
@@ -248,7 +250,7 @@ export function QuestionCard({
           label={say("Kind of question")}
           look="bare"
           value={q.kind}
-          choices={kinds}
+          choices={kinds()}
           set={setKind}
         />
         {children}

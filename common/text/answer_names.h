@@ -2,8 +2,8 @@
  * answer_names.h: recognises the names on a ballot that are no person, in English, German, French
  * and Spanish.
  */
-#ifndef KALPIS_OFFICER_ANSWER_NAMES_H
-#define KALPIS_OFFICER_ANSWER_NAMES_H
+#ifndef KALPIS_TEXT_ANSWER_NAMES_H
+#define KALPIS_TEXT_ANSWER_NAMES_H
 
 #include <stdbool.h>
 

@@ -2,7 +2,7 @@
  * answer_names.c: the words with which ballots let voters abstain, or reject all candidates,
  * and with which titles ask for names.
  */
-#include "tally-server/officer/form/answer_names.h"
+#include "common/text/answer_names.h"
 
 #include "common/text/bounded.h"
 #include "common/text/fold.h"
