@@ -156,7 +156,7 @@ DOORS = [
     ("sound files", r"/(sndfile|sonic)\.h$", ["voter-client/kiosk/voice/speaker/clip.c"]),
     ("jansson", r"/jansson\.h$", [HOST, HOSTED + "supervisor/",
                                   HOSTED + "signin/",
-                                  "tests/fuzz/fuzz_elekto.c",
+                                  "tests/fuzz/fuzz_elekto.c", "tests/web/meeting_views.c",
                                   "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tally-server/join/screen/status_json.c",
                                   "common/member/next_ballot.c",

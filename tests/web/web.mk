@@ -12,7 +12,7 @@ $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
 
 VIEW_AIDS := $(addprefix $(BUILD)/tests/web/,kiosk_texts last_screen meeting_views views) \
              $(BUILD)/tests/scrutineer/organisers_reader
-VIEW_AIDS += $(BUILD)/tests/join/frames
+VIEW_AIDS += $(BUILD)/tests/desk/frames
 PAGE_BUILT += $(VIEW_AIDS)
 $(VIEW_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(ALL_AR)
 	@mkdir -p $(@D)

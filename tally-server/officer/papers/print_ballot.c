@@ -26,25 +26,34 @@ const char *print_rule_text(char out[static PRINT_RULE_BYTES], const struct mani
 {
 	const size_t size = PRINT_RULE_BYTES;
 
-	if (c->type == CONTEST_SCORE)
+	switch (c->type) {
+	case CONTEST_CHOOSE:
+		if (c->min == c->max)
+			(void)snprintf(out, size, words_in(language, "Choose %u."), c->max);
+		else if (c->min > 0)
+			(void)snprintf(out, size, words_in(language, "Choose %u to %u."), c->min, c->max);
+		else
+			(void)snprintf(out, size, words_in(language, "Choose up to %u."), c->max);
+		break;
+	case CONTEST_SCORE:
 		(void)snprintf(out, size,
 		               words_in(language, "Give up to %u points to each, and %u in total."),
 		               c->each_max, c->max);
-	else if (c->type == CONTEST_RANKED && c->may_be_equal)
-		(void)snprintf(out, size,
-		               words_in(language, "Give each option 0 to %u points. More is better, and "
-		                                  "equal points mean a tie."),
-		               manifest_named(c) - 1U); /* options, without placeholders */
-	else if (c->type == CONTEST_RANKED ? c->max == 1 : c->min == c->max)
-		(void)snprintf(out, size, words_in(language, "Choose %u."), c->max);
-	else if (c->type == CONTEST_RANKED)
-		(void)snprintf(out, size,
-		               words_in(language, "Choose up to %u, starting with your favourite."),
-		               c->max);
-	else if (c->min > 0)
-		(void)snprintf(out, size, words_in(language, "Choose %u to %u."), c->min, c->max);
-	else
-		(void)snprintf(out, size, words_in(language, "Choose up to %u."), c->max);
+		break;
+	case CONTEST_RANKED:
+		if (c->may_be_equal)
+			(void)snprintf(out, size,
+			               words_in(language, "Give each option 0 to %u points. More is better, "
+			                                  "and equal points mean a tie."),
+			               manifest_named(c) - 1U); /* options, without placeholders */
+		else
+			(void)snprintf(out, size,
+			               c->max == 1 ?
+			                   words_in(language, "Choose %u.") :
+			                   words_in(language, "Choose up to %u, starting with your favourite."),
+			               c->max);
+		break;
+	}
 	return out;
 }
 

@@ -169,9 +169,19 @@ void online_stop_nodes(struct online *o)
 	o->turnout_height = 0;
 }
 
-uint64_t online_things(const struct online *o)
+static uint64_t read_mask(const struct online *o, const char *name)
 {
 	char mask[24];
 
-	return dir_get(&o->dir.work, mask, sizeof(mask), STATE_THINGS) ? strtoull(mask, NULL, 16) : 0;
+	return dir_get(&o->dir.work, mask, sizeof(mask), name) ? strtoull(mask, NULL, 16) : 0;
+}
+
+uint64_t online_things(const struct online *o)
+{
+	return read_mask(o, STATE_THINGS);
+}
+
+uint64_t online_doubted(const struct online *o)
+{
+	return read_mask(o, STATE_RUN_OFF_DOUBTS);
 }

@@ -131,6 +131,7 @@ unsigned int online_trustees(const struct online *o);   /* returns their number 
  * all three servers of an election with two partners. */
 unsigned int online_threshold(const struct online *o);
 uint64_t online_things(const struct online *o);   /* as in struct stated */
+uint64_t online_doubted(const struct online *o);  /* the same */
 /* Formats a time, given in minutes since 1970, in the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
                         uint64_t minutes);

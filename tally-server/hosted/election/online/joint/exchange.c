@@ -12,7 +12,6 @@
 #include "tally-server/hosted/election/conductor/uploads.h"
 #include "tally-server/hosted/election/online/joint/awaited.h"
 #include "tally-server/hosted/election/online/joint/pictures.h"
-#include "tally-server/hosted/election/online/service/statements.h"
 #include "tally-server/hosted/election/state/delivery.h"
 
 #include <jansson.h>
@@ -255,7 +254,7 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 
 		delivery_free(&d);
 		json_put_number(doc, "things", online_things(o));
-		json_put_number(doc, "doubted", statements_doubted(o));
+		json_put_number(doc, "doubted", online_doubted(o));
 		json_put_number(doc, "held", 60 * dir_number(&o->dir.work, STATE_RUN_OFF_HOLD));
 		json_put_number(doc, "unsent",
 		                facts_is(&o->dir.work, FACT_OPENED) ? unsent : o->offer.members);

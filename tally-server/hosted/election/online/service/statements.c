@@ -16,19 +16,10 @@ enum status statements_keep_things(const struct online *o, uint64_t things, stru
 	return dir_put(&o->dir.work, fault, STATE_THINGS, "%llx", (unsigned long long)things);
 }
 
-uint64_t statements_doubted(const struct online *o)
-{
-	char mask[24];
-
-	return dir_get(&o->dir.work, mask, sizeof(mask), STATE_RUN_OFF_DOUBTS) ?
-	           strtoull(mask, NULL, 16) :
-	           0;
-}
-
 enum status statements_doubt_run_off(const struct online *o, uint16_t contest, struct fault *fault)
 {
 	return dir_put(&o->dir.work, fault, STATE_RUN_OFF_DOUBTS, "%llx",
-	               statements_doubted(o) | 1ULL << contest);
+	               online_doubted(o) | 1ULL << contest);
 }
 
 static void add_lost_time(struct stated *s, const struct online *o)
@@ -47,7 +38,7 @@ static void add_lost_time(struct stated *s, const struct online *o)
 struct stated statements_collect(const struct online *o)
 {
 	const struct restores_loss loss = restores_loss(o);
-	struct stated s = { .things = online_things(o), .doubted = statements_doubted(o) };
+	struct stated s = { .things = online_things(o), .doubted = online_doubted(o) };
 	struct delivery d;
 
 	interventions_count(&s, o);

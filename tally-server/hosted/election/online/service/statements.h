@@ -15,8 +15,6 @@ MUST_USE enum status statements_keep_things(const struct online *o, uint64_t thi
 /* Records that the run-off whose winner takes a seat of this question is in doubt. */
 MUST_USE enum status statements_doubt_run_off(const struct online *o, uint16_t contest,
                                               struct fault *fault);
-/* Those questions, as in struct stated. */
-uint64_t statements_doubted(const struct online *o);
 /* A partner has no member list, so it repeats what home has published (exchange_add_stated). */
 struct stated statements_collect(const struct online *o);
 
