@@ -24,7 +24,7 @@ struct ready_line {
 	unsigned int kiosk;         /* the kiosk that the line is about, or LIMIT_KIOSKS */
 	unsigned int not_closed;    /* the same, but only if that kiosk has not closed */
 	bool is_about_privacy;      /* a note that no trustee may miss */
-	bool is_for_drive;          /* under `kalpis join`, it does not hold, or only repeats the rules */
+	bool is_for_drive;          /* under `kalpis join`, it is false or only repeats the rules */
 };
 
 struct ready {
