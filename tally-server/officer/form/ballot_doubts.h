@@ -48,9 +48,10 @@ bool ballot_doubts_confirm(struct plan_contest *c, const char *text);
 bool ballot_doubts_has_people(const struct plan_contest *c);
 /* Returns true, with the doubt in `fault`, if this trustee seems to be on the ballot of `m`. */
 bool ballot_doubts_is_candidate(const struct manifest *m, const char *trustee, struct fault *fault);
-/* Returns the first post in which somebody seems to stand again, and sets `fault`; or NULL.
- * Then the organiser must say whether one person may hold several.  In `posts`, bit i means that
- * contest i elects people.  Options with different numbers in `person` are different people. */
+/* Returns the first post in which somebody seems to stand again, with the doubt in `fault`, or
+ * NULL.  The organiser must then say whether one person may hold several.  In `posts`, bit i means
+ * that contest i elects people.  Options with different numbers in `person` are different
+ * people. */
 const struct plan_contest *ballot_doubts_one_post(struct plan *p, uint64_t posts,
                                                   struct fault *fault);
 /* Refuses a minimum of ballots that could withhold a quorate result.  `members` is 0 while the list
