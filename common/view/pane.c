@@ -59,12 +59,6 @@ void pane_add_message(struct pane *p, enum talk_sign sign, int indent, const cha
 	                             (indent < 0 ? talk_indent(sign) : indent) + (int)spaces;
 }
 
-void pane_add_notices(struct pane *p, const struct notices *n)
-{
-	for (size_t i = 0; i < n->count; i++)
-		pane_add_message(p, n->list[i].sign, -1, n->list[i].text);
-}
-
 void pane_remove(struct pane *p, size_t first, size_t end)
 {
 	if (first >= end)

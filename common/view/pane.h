@@ -4,7 +4,7 @@
 #ifndef KALPIS_VIEW_PANE_H
 #define KALPIS_VIEW_PANE_H
 
-#include "common/prompt/notices.h"
+#include "common/desk/talk.h"
 #include "common/view/canvas.h"
 
 #include <stddef.h>
@@ -39,7 +39,6 @@ void pane_add_bar(struct pane *p, enum style style, const char *name, int permil
                   const char *value);
 /* Adds a message as talk_say would print it.  A negative indent stands for that of its sign. */
 void pane_add_message(struct pane *p, enum talk_sign sign, int indent, const char *text);
-void pane_add_notices(struct pane *p, const struct notices *n);
 /* Removes and wipes the lines from `first` to before `end`. */
 void pane_remove(struct pane *p, size_t first, size_t end);
 void pane_clear(struct pane *p);
