@@ -243,6 +243,8 @@ static enum status read_row(struct table *t, struct csv *c, uint32_t number)
 
 		if ((st = next_cell(c, &text, &len)) == ST_OK)
 			st = table_put(t, column++, CELL_TEXT, text, len);
+		if (st == ST_OK && column <= TABLE_COLUMNS_MAX)
+			t->row[t->rows - 1].fields = (uint16_t)column;
 		if (st != ST_OK || end_row(c))
 			break;
 		c->at++;   /* skip the delimiter */

@@ -46,6 +46,7 @@ struct table_row {
 	uint32_t number;         /* the row number in the spreadsheet, from 1 */
 	uint32_t first;          /* index of the row's first cell */
 	uint16_t count;
+	uint16_t fields;         /* in a CSV file, with the empty ones at the end; otherwise 0 */
 	bool is_hidden;          /* hidden by a filter or by hand */
 	bool is_struck;          /* at least one cell is entirely struck through */
 	uint8_t sheet;           /* in a joined table, the index of the row's source sheet */

@@ -572,9 +572,8 @@ static void a_tied_candidate_who_is_left_alone_needs_a_vote(void **state)
 {
 	play(SHORT_START("12") "Chair|P; Q||||hand 1|4|4|0|yes||declined Q|hand 2|7|1|0|yes|yes|"
 	     "finish|yes|", 0);
-	shows(
-		"Only P is left, and is not elected yet|Carried: |Yes:\u00a07|Q withdrew from the run-off.|"
-		"Elected at the end of the meeting Chair P accepted");
+	shows("Only P is left, and is not elected yet|Carried: |Yes:\u00a07|Q withdrew from the "
+	      "run-off.|Elected at the end of the meeting Chair P accepted");
 }
 
 static void the_minutes_keep_a_result_that_was_undone(void **state)
@@ -619,11 +618,9 @@ static void more_rules_offer_meek_reopening_and_more_seats(void **state)
 static void a_successor_is_told_apart_from_the_count(void **state)
 {
 	play(SHORT_START("12") "Board|P; Q; R||2||vote||end|yes|||||declined 1|3||||finish|yes|", 10);
-	shows(
-		"The open seats go to P, Q. With this decision, the meeting has elected P, Q.|"
-		"does not list those who moved up|Minutes of the votes|Before the refusal|"
-		"P and Q are elected. Declined: R.|does not list those who moved up|"
-	      "took a seat as the next");
+	shows("The open seats go to P, Q. With this decision, the meeting has elected P, Q.|does not "
+	      "list those who moved up|Minutes of the votes|Before the refusal|P and Q are elected. "
+	      "Declined: R.|does not list those who moved up|took a seat as the next");
 	never_shows("Taken off the agenda");
 }
 
@@ -646,9 +643,8 @@ static void a_holder_who_leaves_is_asked_about_each_proxy(void **state)
 
 static void an_abandoned_vote_has_its_own_item(void **state)
 {
-	play(SHORT_START(
-			 "12") "Fee?||vote||abandon|no|end|yes|abandon|yes|hand 1|5|3|0|yes|finish|yes|",
-	     4);
+	play(SHORT_START("12") "Fee?||vote||abandon|no|end|yes|abandon|yes|hand 1|5|3|0|yes|"
+	     "finish|yes|", 4);
 	shows("The vote was abandoned.|1. Fee?|before decryption began. 4 ballots had been cast. "
 	      "1. Fee? Show of hands.");
 }

@@ -334,7 +334,7 @@ static bool has_own_options(const json_t *q)
 	return false;
 }
 
-/* Refuses each key that is set, but that a motion or a ranked question would ignore. */
+/* Refuses each key that is set, but that the question would ignore. */
 static void check_ignored(struct api *a, size_t index, const json_t *q)
 {
 	const bool is_motion = api_is(q, "kind", "motion"), is_ranked = rule_of(q) != NULL;
@@ -346,6 +346,9 @@ static void check_ignored(struct api *a, size_t index, const json_t *q)
 		{ is_motion && api_number(q, "seats") > 1, "seats" },
 		{ is_motion && api_number(q, "choices") > 1, "choices" },
 		{ is_motion && !api_is(q, "method", "") && !api_is(q, "method", "most"), "method" },
+		{ !is_motion && api_is(q, "method", "") &&
+		      (api_number(q, "points") > 0 || json_is_true(json_object_get(q, "allows_equal"))),
+		  "method" },
 		{ is_ranked && api_number(q, "choices") > 0, "choices" },
 		{ is_ranked && !api_is(q, "majority", "") && !api_is(q, "majority", "most"), "majority" },
 		{ is_ranked && !api_is(q, "majority_text", ""), "majority_text" },
@@ -360,6 +363,9 @@ static void check_ignored(struct api *a, size_t index, const json_t *q)
 	if (is_motion) {
 		(void)fault_set(&fault, ST_FORMAT, "a motion has only the answers yes and no");
 		fault_next(&fault, "Remove this setting, or choose another kind of question.");
+	} else if (!is_ranked) {
+		(void)fault_set(&fault, ST_FORMAT, "points and equal ranks need a counting method");
+		fault_next(&fault, "Choose the method, or remove that setting.");
 	} else {
 		(void)fault_set(&fault, ST_FORMAT, "this rule cannot be used for a ranked question");
 		fault_next(&fault, "Remove it, or choose another counting method.");
