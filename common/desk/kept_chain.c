@@ -218,11 +218,11 @@ void kept_chain_release(const struct kept_chain *k)
 
 int kept_chain_precheck(const char *path)
 {
-	const struct kept_chain *chain;
+	const struct kept_chain *chain = NULL;
 	struct fault fault = { 0 };
 	bool is_evidence;
 
-	if (kept_chain_verify(&chain, &is_evidence, path, NULL, &fault) != ST_OK)
+	if (kept_chain_verify(&chain, &is_evidence, path, NULL, &fault) != ST_OK || chain == NULL)
 		return cli_fault(&fault);
 	kept_chain_release(chain);
 	return cli_done(CLI_YES);

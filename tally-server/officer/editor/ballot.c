@@ -104,6 +104,8 @@ enum status editor_arrange(struct form *f, size_t *index, enum prompt_verb verb)
 	bool deletes = false;
 	enum status st = ST_OK;
 
+	if (*index >= p->contests) /* another row of the list */
+		return ST_OK;
 	if (verb == PROMPT_MOVE_UP && *index > 0)
 		swap_with_next(p, --*index);
 	else if (verb == PROMPT_MOVE_DOWN && *index < LIMIT_CONTESTS && *index + 1 < p->contests)
