@@ -164,8 +164,10 @@ class Site:
     def close_polls(self):
         self.pass_days((self.wait_for("the state", self.state)["closes"] + 60 - self.now()) / 86400)
         self.wait_for("the close", lambda: self.state().get("phase", "open") != "open")
-        self.settle()
-        self.pass_days(5 / 1440)
+        # With the turn of a real minute, one jump of five would be an interruption to the trustees.
+        for minutes in 3, 2:
+            self.settle()
+            self.pass_days(minutes / 1440)
 
     def jargon(self):
         """The technical terms in the mail to Kim, Ruth and a member."""
