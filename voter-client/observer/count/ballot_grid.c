@@ -392,6 +392,9 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 
 	if (check_last_column(s) != ST_OK)
 		return ST_FORMAT;
+	if (s->column[s->width - 1].role == COLUMN_CANDIDATE && s->column[s->width - 1].filled == 0)
+		ballot_file_note(s->file, "The last column is empty. If a name contains a comma, put it in "
+		                 "quotation marks, or the ranks go to the wrong candidates.");
 	if (s->file->options->best != BEST_UNSET || s->has_overvote_column)
 		return ST_OK;
 	take_sample(&g, s);
