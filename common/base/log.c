@@ -252,3 +252,17 @@ void log_end(struct log_line *line)
 	if (lines_out.len > 0 && !has_end)
 		has_end = atexit(end) == 0;
 }
+
+void log_fields(enum log_level level, const char *event, const struct log_field *fields)
+{
+	struct log_line line;
+
+	log_begin(&line, level, event);
+	for (const struct log_field *f = fields; f != NULL && f->key != NULL; f++) {
+		if (f->text != NULL)
+			log_text(&line, f->key, f->text);
+		else
+			log_number(&line, f->key, f->number);
+	}
+	log_end(&line);
+}

@@ -50,7 +50,25 @@ void log_to(int fd);
 /* What waits because nobody read it: from time to time, where events are rare. */
 void log_flush(void);
 
+/* One key=value of an event. */
+struct log_field {
+	const char *key;    /* NULL ends a list */
+	const char *text;   /* NULL: the value is the number */
+	uint64_t number;
+};
+
+#define LOG_TEXT(name, value)   { .key = (name), .text = (value) }
+#define LOG_NUMBER(name, value) { .key = (name), .number = (value) }
+#define LOG_STATUS(st)          LOG_TEXT("why", status_name(st))
+
+/* Logs a whole line.  fields may be NULL.  LOG_EVENT takes the fields as its last arguments. */
+void log_fields(enum log_level level, const char *event, const struct log_field *fields);
+#define LOG_EVENT(level, event, ...) \
+	log_fields(level, event, (const struct log_field[]){ __VA_ARGS__, { .key = NULL } })
+
 /*
+ * The same in steps, for a line with optional or binary fields:
+ *
  *	log_begin(&line, LOG_LEVEL_INFO, "block-final");
  *	log_number(&line, "height", height);
  *	log_hex(&line, "id", id, sizeof(id));

@@ -34,7 +34,6 @@ void engine_release_borrowed(const struct kalpis *e)
  */
 static enum status pass_guard(struct kalpis *e, uint64_t view)
 {
-	struct log_line line;
 	enum status st;
 
 	if ((st = wal_clear_amnesia(e->log)) != ST_OK || (st = wal_sync(e->log)) != ST_OK)
@@ -42,9 +41,7 @@ static enum status pass_guard(struct kalpis *e, uint64_t view)
 	crash_point("guard-log");
 	if ((st = e->cfg.signer.guard(e->cfg.signer.ctx, view)) != ST_OK)
 		return st;
-	log_begin(&line, LOG_LEVEL_WARN, "guard-passed");
-	log_number(&line, "above", view);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "guard-passed", LOG_NUMBER("above", view));
 	return ST_OK;
 }
 
@@ -58,7 +55,6 @@ static enum status look_for_own(struct kalpis *e, const struct consensus_record 
 	const struct certificate *cert = &rec->cert;
 	struct vote own = { .type = cert->type, .view = cert->view, .signer = e->cfg.self };
 	bool has = true;
-	struct log_line line;
 	enum status st;
 
 	if (!(rec->type == CONSENSUS_RECORD_CERTIFICATE ||
@@ -68,9 +64,7 @@ static enum status look_for_own(struct kalpis *e, const struct consensus_record 
 	memcpy(own.block, cert->block, sizeof(own.block));
 	if ((st = s->has(s->ctx, &has, &own)) != ST_OK || has)
 		return st;
-	log_begin(&line, LOG_LEVEL_ERROR, "vote-forgotten");
-	log_number(&line, "view", own.view);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "vote-forgotten", LOG_NUMBER("view", own.view));
 	if ((st = wal_set_amnesia(e->log)) != ST_OK || (st = wal_sync(e->log)) != ST_OK ||
 	    (st = s->set_amnesia(s->ctx)) != ST_OK)
 		return st;
@@ -112,17 +106,6 @@ static enum status store_records(struct kalpis *e, const struct consensus_update
 
 /* --- sign ------------------------------------------------------------------------------------- */
 
-static void say_unsigned(const struct vote *v, enum status st)
-{
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, "vote-not-signed");
-	log_text(&line, "type", vote_type_name(v->type));
-	log_number(&line, "view", v->view);
-	log_status(&line, st);
-	log_end(&line);
-}
-
 /* Signed votes wait in e->votes for their way back into consensus. */
 static enum status sign_votes(struct kalpis *e, const struct consensus_update *up)
 {
@@ -143,7 +126,8 @@ static enum status sign_votes(struct kalpis *e, const struct consensus_update *u
 			at[kept++] = at[i];
 			continue;
 		}
-		say_unsigned(&at[i], each[i]);
+		LOG_EVENT(LOG_LEVEL_ERROR, "vote-not-signed", LOG_TEXT("type", vote_type_name(at[i].type)),
+		          LOG_NUMBER("view", at[i].view), LOG_STATUS(each[i]));
 		if (each[i] == ST_CONFLICT || each[i] == ST_ORDER)
 			return each[i];   /* two memories of one node differ: never go on */
 	}
@@ -199,7 +183,6 @@ static enum status deliver(struct kalpis *e, const struct consensus_update *up)
 static void look_at_guard(struct kalpis *e)
 {
 	struct consensus_info info;
-	struct log_line line;
 
 	if (!e->is_closed)
 		return;
@@ -207,9 +190,7 @@ static void look_at_guard(struct kalpis *e)
 	if (info.guarded || info.view <= info.closed_to)
 		return;
 	e->is_closed = false;
-	log_begin(&line, LOG_LEVEL_INFO, "votes-again");
-	log_number(&line, "view", info.view);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, "votes-again", LOG_NUMBER("view", info.view));
 }
 
 /* --- steps ------------------------------------------------------------------------------------ */

@@ -85,12 +85,9 @@ static bool has_amnesia(const struct kalpis *e)
 
 static enum status become_amnesiac(struct kalpis *e, enum status why)
 {
-	struct log_line line;
 	enum status st;
 
-	log_begin(&line, LOG_LEVEL_ERROR, "log-nonsense");
-	log_status(&line, why);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "log-nonsense", LOG_STATUS(why));
 	if ((st = wal_set_amnesia(e->log)) != ST_OK || (st = wal_sync(e->log)) != ST_OK)
 		return st;
 	return e->cfg.signer.set_amnesia(e->cfg.signer.ctx);
@@ -195,15 +192,12 @@ void engine_say_guarded(struct kalpis *e)
 {
 	const struct committee *c = &e->cfg.committee;
 	struct consensus_info info;
-	struct log_line line;
 
 	consensus_info(e->core, &info);
 	e->is_closed = info.guarded || info.view <= info.closed_to;
 	if (!info.guarded)
 		return;
-	log_begin(&line, LOG_LEVEL_WARN, "guard-waits");
-	log_number(&line, "needed", c->q < c->n ? c->q : c->n - 1u);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "guard-waits", LOG_NUMBER("needed", c->q < c->n ? c->q : c->n - 1u));
 }
 
 static enum status start_core(struct kalpis *e, const struct engine_recovery *rec,

@@ -115,19 +115,6 @@ static enum status recover_record(void *ctx, uint8_t type, const uint8_t *payloa
 	return ST_OK;
 }
 
-static void say_recovered(const struct engine_recovery *rec)
-{
-	struct log_line line;
-
-	if (rec->put == 0 && !rec->gap)
-		return;
-	log_begin(&line, rec->gap ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "store-recovered");
-	log_number(&line, "blocks", rec->put);
-	log_number(&line, "height", tip(rec->e)->height);
-	log_text(&line, "whole", rec->gap ? "no" : "yes");
-	log_end(&line);
-}
-
 /*
  * A freshly compacted log has no COMMIT record, only the newest block's finality certificate. A
  * node with peers would fetch that block if its store lost it, but a single node would silently
@@ -163,7 +150,10 @@ enum status engine_recover(struct engine_recovery *rec)
 	if (rec->gap || (tip(rec->e)->height == 0 && lacks_final(rec)))
 		rec->e->lost_view = rec->final_view;
 	rec->gap = rec->gap || (rec->e->cfg.committee.n == 1 && lacks_final(rec));
-	say_recovered(rec);
+	if (rec->put > 0 || rec->gap)
+		LOG_EVENT(rec->gap ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "store-recovered",
+		          LOG_NUMBER("blocks", rec->put), LOG_NUMBER("height", tip(rec->e)->height),
+		          LOG_TEXT("whole", rec->gap ? "no" : "yes"));
 	return ST_OK;
 }
 

@@ -6,22 +6,9 @@
 
 #include "common/base/log.h"
 
-static const char *found_name(enum wal_found found)
-{
-	switch (found) {
-	case WAL_SOUND:
-		return "sound";
-	case WAL_CUT:
-		return "cut";
-	case WAL_OLDER:
-		return "older";
-	case WAL_MISSING:
-		return "missing";
-	case WAL_DAMAGED:
-		return "damaged";
-	}
-	return "?";
-}
+static const char *const FOUND[] = {
+	[WAL_CUT] = "cut", [WAL_OLDER] = "older", [WAL_MISSING] = "missing", [WAL_DAMAGED] = "damaged",
+};
 
 void wal_say(const char *name, const struct wal_report *report)
 {
@@ -31,7 +18,7 @@ void wal_say(const char *name, const struct wal_report *report)
 		return;
 	log_begin(&line, report->found == WAL_CUT ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "log-found");
 	log_text(&line, "log", name);
-	log_text(&line, "state", found_name(report->found));
+	log_text(&line, "state", FOUND[report->found]);
 	if (report->found == WAL_DAMAGED) {
 		log_number(&line, "at", report->damage_at);
 		log_text(&line, "kept", report->aside);

@@ -26,16 +26,6 @@ enum {
 
 static const char FOLDER[] = "evidence", SUFFIX[] = ".evidence";
 
-void accusations_say(enum log_level level, const char *event, const char *name, enum status st)
-{
-	struct log_line line;
-
-	log_begin(&line, level, event);
-	log_text(&line, "file", name);
-	log_status(&line, st);
-	log_end(&line);
-}
-
 static bool has_suffix(const char *name)
 {
 	size_t len = strlen(name), suffix = strlen(SUFFIX);
@@ -144,10 +134,8 @@ void accusations_take(struct node *n, const struct consensus_evidence *found)
 	branch_end_loans(n->branch);
 	if (st == ST_EXISTS)
 		return;
-	if (st == ST_OK)
-		accusations_say(LOG_LEVEL_ERROR, "evidence-kept", name, st);
-	else
-		accusations_say(LOG_LEVEL_ERROR, "evidence-not-kept", name, st);
+	LOG_EVENT(LOG_LEVEL_ERROR, st == ST_OK ? "evidence-kept" : "evidence-not-kept",
+	          LOG_TEXT("file", name), LOG_STATUS(st));
 	n->evidence_ms = 0;
 	n->evidence_open = true;
 }

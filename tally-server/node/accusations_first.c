@@ -10,6 +10,7 @@
 #include "tally-server/node/node.h"
 
 #include "common/base/file.h"
+#include "common/base/log.h"
 #include "common/ledger/evidence.h"
 #include "common/ledger/report.h"
 #include "common/rules/accuse.h"
@@ -71,7 +72,7 @@ static bool submit_file(void *ctx, const char *name)
 	     memcmp(manifest, n->manifest->bytes, manifest_len) != 0))
 		st = ST_ELECTION;
 	if (st != ST_OK) {
-		accusations_say(LOG_LEVEL_WARN, "evidence-unread", name, st);
+		LOG_EVENT(LOG_LEVEL_WARN, "evidence-unread", LOG_TEXT("file", name), LOG_STATUS(st));
 		free(file);
 		return false;
 	}
@@ -83,7 +84,7 @@ static bool submit_file(void *ctx, const char *name)
 		is_pending = true;
 		st = submit(n, file + head, len - head);
 		if (st != ST_OK)
-			accusations_say(LOG_LEVEL_WARN, "evidence-waits", name, st);
+			LOG_EVENT(LOG_LEVEL_WARN, "evidence-waits", LOG_TEXT("file", name), LOG_STATUS(st));
 	}
 	params_unref(p);
 	free(file);

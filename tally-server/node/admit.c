@@ -200,20 +200,11 @@ static bool is_current(const struct node *n, const struct verdict *v)
 	return memcmp(v->params, branch_params_hash(n->branch), sizeof(v->params)) == 0;
 }
 
-static void say_dropped(const struct pool_entry *e, enum status st)
-{
-	struct log_line line;
-
-	log_begin(&line, e->promised_min != 0 ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "dropped");
-	log_text(&line, "type", tx_type_name(e->type));
-	log_text(&line, "promised", e->promised_min != 0 ? "yes" : "no");
-	log_status(&line, st);
-	log_end(&line);
-}
-
 static void drop(struct node *n, struct pool_entry *e, enum status st)
 {
-	say_dropped(e, st);
+	LOG_EVENT(e->promised_min != 0 ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "dropped",
+	          LOG_TEXT("type", tx_type_name(e->type)),
+	          LOG_TEXT("promised", e->promised_min != 0 ? "yes" : "no"), LOG_STATUS(st));
 	door_submitted(n, e->id, NULL, st);
 	pool_remove(n->pool, e);
 }
@@ -291,16 +282,12 @@ static void rechecked(struct node *n, struct pool_entry *e, const struct intake_
 static void blame(struct node *n, const struct intake_item *item, enum status result)
 {
 	uint32_t peer = item->source - INTAKE_PEER;
-	struct log_line line;
 
 	if (item->source < INTAKE_PEER || item->source >= INTAKE_ASKER ||
 	    item->facts.tx.type != TX_BALLOT || (result != ST_PROOF && result != ST_SIGNATURE))
 		return;
 	n->peer[peer].ignored_until_ms = clock_mono_ms() + IGNORE_MS;
-	log_begin(&line, LOG_LEVEL_ERROR, "peer-false-ballot");
-	log_number(&line, "node", peer);
-	log_status(&line, result);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "peer-false-ballot", LOG_NUMBER("node", peer), LOG_STATUS(result));
 }
 
 void admit_outcome(struct node *n, struct intake_item *item, enum status result,

@@ -95,7 +95,6 @@ static void sign_head(struct node *n, enum cosigned_head head)
 {
 	struct cosignature c = { .head = head, .node = n->self, .time = clock_unix_s() };
 	struct checkpoint of;
-	struct log_line line;
 	enum status st = store_cosignature(n->store, &c, head, n->self);
 
 	if (st == ST_OK || head_of(n, &of, head) != ST_OK)
@@ -108,11 +107,9 @@ static void sign_head(struct node *n, enum cosigned_head head)
 		st = chain_store_cosign(n->store, n->manifest, &c);
 	if (remote_is_gone(n->signer))
 		node_fail_signer(n);
-	log_begin(&line, st == ST_OK ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "cosigned");
-	log_text(&line, "head", cosigned_head_name(head));
-	log_number(&line, "size", of.size);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(st == ST_OK ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "cosigned",
+	          LOG_TEXT("head", cosigned_head_name(head)), LOG_NUMBER("size", of.size),
+	          LOG_STATUS(st));
 	if (st == ST_OK)
 		say_to_all(n);
 }

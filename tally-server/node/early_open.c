@@ -19,13 +19,9 @@
 
 enum { POLL_EVERY_MS = 2000 };
 
-static void log_event(const char *what, const struct node *n)
+static void log_opens(const char *what, const struct node *n)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_INFO, what);
-	log_number(&line, "opens", n->manifest->day.opens);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, what, LOG_NUMBER("opens", n->manifest->day.opens));
 }
 
 static void forget(struct node *n)
@@ -82,7 +78,7 @@ bool hours_keep(struct node *n, const struct facts *f, bool is_asked)   /* holds
 		memcpy(copy, f->tx.wire, f->tx.wire_len);
 		n->open.tx = copy;
 		n->open.len = f->tx.wire_len;
-		log_event("open-waits", n);
+		log_opens("open-waits", n);
 	}
 	if (is_asked)   /* a client submitted it here, so relay it to the peers */
 		gossip_say(n, &entry, 1);
@@ -108,7 +104,7 @@ static void end(struct node *n, bool is_opened)
 {
 	char path[LIMIT_PATH_BYTES], old[LIMIT_PATH_BYTES];
 
-	log_event(is_opened ? "open-done" : "open-void", n);
+	log_opens(is_opened ? "open-done" : "open-void", n);
 	forget(n);
 	if (settings_data(n->set, path, HOURS_WAITS) != ST_OK ||
 	    settings_data(n->set, old, HOURS_VOID) != ST_OK)

@@ -55,17 +55,13 @@ static void notice(void *ctx, const struct facts *f)
 static void archive(struct node *n, enum vote_type type, uint64_t view)
 {
 	struct certificate c;
-	struct log_line line;
 	enum status st;
 
 	if (engine_certificate(n->engine, &c, type, view) != ST_OK ||
 	    (st = store_put_certificate(n->store, &c)) == ST_OK)
 		return;
-	log_begin(&line, LOG_LEVEL_WARN, "certificate-not-kept");
-	log_text(&line, "type", vote_type_name(type));
-	log_number(&line, "view", view);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "certificate-not-kept", LOG_TEXT("type", vote_type_name(type)),
+	          LOG_NUMBER("view", view), LOG_STATUS(st));
 }
 
 static void archive_views(struct node *n, const struct block_header *h)
@@ -125,7 +121,6 @@ void finals_kiosks(struct node *n)
 {
 	uint8_t (*keys)[LINK_KEY_BYTES] = alloc_zero(LIMIT_KIOSKS + 1, sizeof(*keys));
 	struct params_device device;
-	struct log_line line;
 	enum status st = ST_NO_MEMORY;
 
 	n->kiosks = 0;
@@ -148,25 +143,20 @@ void finals_kiosks(struct node *n)
 	free(keys);
 	if (st == ST_OK)
 		return;
-	log_begin(&line, LOG_LEVEL_ERROR, "kiosks-not-admitted");
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "kiosks-not-admitted", LOG_STATUS(st));
 }
 
 /* The phase changed: the pool is checked anew. */
 static void finals_phase(struct node *n)
 {
 	enum election_phase phase = branch_phase(n->branch);
-	struct log_line line;
 
 	if (phase == n->phase)
 		return;
 	n->phase = phase;
 	cosign_soon(n);
-	log_begin(&line, LOG_LEVEL_INFO, "phase");
-	log_text(&line, "name", election_phase_name(phase));
-	log_number(&line, "height", branch_tip(n->branch)->height);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, "phase", LOG_TEXT("name", election_phase_name(phase)),
+	          LOG_NUMBER("height", branch_tip(n->branch)->height));
 }
 
 static void tell(struct node *n, const struct consensus_delivery *blocks, size_t count,

@@ -162,10 +162,8 @@ static enum status compare_genesis(const struct node *n, FILE *f,
 static bool wait_for_store(void *ctx)
 {
 	const struct node *n = ctx;
-	struct log_line line;
 
-	log_begin(&line, LOG_LEVEL_WARN, "store-busy");
-	log_end(&line);
+	log_fields(LOG_LEVEL_WARN, "store-busy", NULL);
 	return !*n->stop;
 }
 
@@ -246,7 +244,6 @@ static enum status move_aside(const struct node *n, char aside[static LIMIT_PATH
 static enum status set_aside(struct node *n, enum status why, struct fault *fault)
 {
 	char aside[LIMIT_PATH_BYTES];
-	struct log_line line;
 	enum status st;
 
 	store_close(n->store);
@@ -256,10 +253,7 @@ static enum status set_aside(struct node *n, enum status why, struct fault *faul
 	if ((st = move_aside(n, aside)) != ST_OK)
 		return fault_set(fault, st, "chain.db in %s is damaged, and cannot be set aside",
 		                 n->set->data);
-	log_begin(&line, LOG_LEVEL_ERROR, "store-set-aside");
-	log_status(&line, why);
-	log_text(&line, "kept", aside);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "store-set-aside", LOG_STATUS(why), LOG_TEXT("kept", aside));
 	return ST_OK;
 }
 

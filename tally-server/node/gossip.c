@@ -149,12 +149,8 @@ void gossip_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len
 
 static void say_peer(const struct node *n, uint32_t peer, const char *event)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_INFO, event);
-	log_number(&line, "node", peer);
-	log_text(&line, "name", n->manifest->trustees[peer].name);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, event, LOG_NUMBER("node", peer),
+	          LOG_TEXT("name", n->manifest->trustees[peer].name));
 }
 
 void gossip_heard(struct node *n, uint32_t peer, uint64_t now_ms)
@@ -177,7 +173,6 @@ static void look_for_quorum(struct node *n, uint64_t now_ms, uint64_t silence_ms
 {
 	unsigned int here = gossip_up(n) + 1;
 	struct engine_info info;
-	struct log_line line;
 	bool enough;
 
 	engine_info(n->engine, &info);
@@ -187,10 +182,8 @@ static void look_for_quorum(struct node *n, uint64_t now_ms, uint64_t silence_ms
 	if (enough == !n->is_stalled || (!enough && now_ms < n->stall_ms))
 		return;
 	n->is_stalled = !enough;
-	log_begin(&line, enough ? LOG_LEVEL_INFO : LOG_LEVEL_WARN, enough ? "goes-on" : "stalled");
-	log_number(&line, "here", here);
-	log_number(&line, "needed", n->committee.q);
-	log_end(&line);
+	LOG_EVENT(enough ? LOG_LEVEL_INFO : LOG_LEVEL_WARN, enough ? "goes-on" : "stalled",
+	          LOG_NUMBER("here", here), LOG_NUMBER("needed", n->committee.q));
 }
 
 void gossip_look(struct node *n, uint64_t now_ms)

@@ -18,37 +18,28 @@ void places_note(struct node *n, size_t kiosks)   /* places: connection slots */
 {
 	char path[LIMIT_PATH_BYTES], text[32];
 	int len = snprintf(text, sizeof(text), "%zu\n", kiosks);
-	struct log_line line;
 	enum status st;
 
 	if ((st = settings_data(n->set, path, "kiosks")) == ST_OK)
 		st = file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PRIVATE);
-	if (st != ST_OK) {
-		log_begin(&line, LOG_LEVEL_WARN, "kiosks-not-noted");
-		log_status(&line, st);
-		log_end(&line);
-	}
+	if (st != ST_OK)
+		LOG_EVENT(LOG_LEVEL_WARN, "kiosks-not-noted", LOG_STATUS(st));
 	if (kiosks <= n->set->kiosk_connections)
 		return;
-	log_begin(&line, LOG_LEVEL_WARN, "too-few-places");
-	log_number(&line, "kiosks", kiosks);
-	log_number(&line, "places", n->set->kiosk_connections);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "too-few-places", LOG_NUMBER("kiosks", kiosks),
+	          LOG_NUMBER("places", n->set->kiosk_connections));
 }
 
 void places_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	struct link_stats stats;
-	struct log_line line;
 
 	if (now_ms < n->places_ms)
 		return;
 	n->places_ms = now_ms + EVERY_MS;
 	link_stats(n->link, &stats);
-	if (stats.kiosks_turned_away > n->turned_away) {
-		log_begin(&line, LOG_LEVEL_WARN, "kiosks-turned-away");
-		log_number(&line, "connections", stats.kiosks_turned_away - n->turned_away);
-		log_end(&line);
-	}
+	if (stats.kiosks_turned_away > n->turned_away)
+		LOG_EVENT(LOG_LEVEL_WARN, "kiosks-turned-away",
+		          LOG_NUMBER("connections", stats.kiosks_turned_away - n->turned_away));
 	n->turned_away = stats.kiosks_turned_away;
 }

@@ -48,13 +48,9 @@ void node_fail(struct node *n, const char *where, enum status st)
 
 void node_fail_signer(struct node *n)
 {
-	struct log_line line;
-
 	if (n->failed != ST_OK)
 		return;
-	log_begin(&line, LOG_LEVEL_ERROR, "signer-gone");
-	log_text(&line, "how", remote_how(n->signer));
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "signer-gone", LOG_TEXT("how", remote_how(n->signer)));
 	node_fail(n, "signer", ST_IO);
 }
 
@@ -143,15 +139,12 @@ static void turn(struct node *n)
 
 enum status node_run(struct node *n)
 {
-	struct log_line line;
 	struct link_event ev;
 	enum status st;
 
-	log_begin(&line, LOG_LEVEL_INFO, "started");
-	log_number(&line, "node", n->self);
-	log_number(&line, "height", branch_tip(n->branch)->height);
-	log_text(&line, "phase", election_phase_name(branch_phase(n->branch)));
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, "started", LOG_NUMBER("node", n->self),
+	          LOG_NUMBER("height", branch_tip(n->branch)->height),
+	          LOG_TEXT("phase", election_phase_name(branch_phase(n->branch))));
 	repair_note_damage(n);
 	order_start(n);
 	worker_pump(n);

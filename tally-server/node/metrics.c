@@ -79,7 +79,6 @@ void metrics_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	struct metric figures[METRICS];
 	char text[TEXT_BYTES];
-	struct log_line line;
 	size_t len = 0;
 	enum status st;
 
@@ -95,12 +94,7 @@ void metrics_look(struct node *n, uint64_t now_ms)   /* periodic check */
 		                        f->help, f->name, f->name, f->value);
 	}
 	st = file_write(n->set->metrics, text, len, FILE_REPLACE, FILE_PUBLIC);
-	if (st == n->metrics_was)
-		return;
+	if (st != ST_OK && st != n->metrics_was)
+		LOG_EVENT(LOG_LEVEL_WARN, "metrics-not-written", LOG_STATUS(st));
 	n->metrics_was = st;
-	if (st == ST_OK)
-		return;
-	log_begin(&line, LOG_LEVEL_WARN, "metrics-not-written");
-	log_status(&line, st);
-	log_end(&line);
 }

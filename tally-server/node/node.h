@@ -273,7 +273,6 @@ typedef bool accusations_is(void *ctx, const char *name);
 size_t accusations_each(const struct settings *set, accusations_is *is, void *ctx);
 MUST_USE enum status accusations_path(const struct node *n, char path[static LIMIT_PATH_BYTES],
                                       const char *name);
-void accusations_say(enum log_level level, const char *event, const char *name, enum status st);
 /* From time to time, in format 1: what the chain does not hold yet goes there. */
 void accusations_first_look(struct node *n, uint64_t now_ms);
 

@@ -66,12 +66,10 @@ static enum status confine(const struct node *n, struct fault *fault)
 		"/etc/host.conf", "/etc/nsswitch.conf", "/etc/gai.conf", "/etc/services",
 		"/etc/protocols", "/etc/ld.so.cache", "/etc/localtime", NULL
 	};
-	struct log_line line;
 	enum status st = isolate_is_asked() ? isolate(write, read) : sandbox_folders(write, read);
 
 	if (st == ST_NOT_FOUND) {
-		log_begin(&line, LOG_LEVEL_WARN, "no-landlock");
-		log_end(&line);
+		log_fields(LOG_LEVEL_WARN, "no-landlock", NULL);
 		return ST_OK;
 	}
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the node cannot be confined to %s",

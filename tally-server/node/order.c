@@ -94,12 +94,8 @@ static void accuse(void *ctx, const struct consensus_evidence *e)
 
 static void blame(void *ctx, uint8_t peer)
 {
-	struct log_line line;
-
 	(void)ctx;
-	log_begin(&line, LOG_LEVEL_ERROR, "peer-bad");
-	log_number(&line, "node", peer);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "peer-bad", LOG_NUMBER("node", peer));
 }
 
 static bool host(void *ctx, char out[static ADDRESS_HOST_MAX + 1], uint8_t peer)
@@ -152,7 +148,6 @@ void order_peer_up(struct node *n, uint32_t peer)
 /* Passes a peer's message to the consensus engine. */
 void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 {
-	struct log_line line;
 	enum status use;
 
 	if (n->failed != ST_OK)
@@ -160,9 +155,6 @@ void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 	fail_on_error(n, engine_message(n->engine, &use, (uint8_t)peer, bytes, len));
 	if (use == ST_OK || use == ST_DUPLICATE)
 		return;
-	log_begin(&line, LOG_LEVEL_DEBUG, "message-unused");
-	log_number(&line, "node", peer);
-	log_number(&line, "kind", len > 0 ? bytes[0] : 0);
-	log_status(&line, use);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_DEBUG, "message-unused", LOG_NUMBER("node", peer),
+	          LOG_NUMBER("kind", len > 0 ? bytes[0] : 0), LOG_STATUS(use));
 }

@@ -89,28 +89,22 @@ static enum status load(struct node *n, const uint8_t *payload, size_t len)
 
 static enum status load_record(void *ctx, uint8_t type, const uint8_t *payload, size_t len)
 {
-	struct log_line line;
 	enum status st = type == PROMISED ? load(ctx, payload, len) : ST_VERSION;
 
 	/* What is promised and not understood is kept for the release that promised it. */
 	if (st == ST_OK || st == ST_NO_MEMORY || st == ST_VERSION)
 		return st;
-	log_begin(&line, LOG_LEVEL_WARN, "promise-unreadable");
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "promise-unreadable", LOG_STATUS(st));
 	return ST_OK;
 }
 
 enum status pool_log_load(struct node *n)
 {
-	struct log_line line;
 	enum status st = wal_replay(n->pool_log, load_record, n);
 
 	if (st != ST_OK || !wal_has_amnesia(n->pool_log))
 		return st;
-	log_begin(&line, LOG_LEVEL_ERROR, "promises-lost");
-	log_text(&line, "log", "pool.log");
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "promises-lost", LOG_TEXT("log", "pool.log"));
 	st = wal_clear_amnesia(n->pool_log);   /* said once; there is nobody to ask */
 	return st == ST_OK ? wal_sync(n->pool_log) : st;
 }

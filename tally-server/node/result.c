@@ -60,7 +60,6 @@ static enum status make_step(struct node *n, enum tx_type step, size_t *len)
 void result_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	enum tx_type step;
-	struct log_line line;
 	struct facts f;   /* a decoded transaction and its id */
 	size_t len;
 	enum status st;
@@ -74,7 +73,5 @@ void result_look(struct node *n, uint64_t now_ms)   /* periodic check */
 		st = intake_put(n->intake, INTAKE_PEER + n->self, &f);
 	if (st == ST_OK || st == ST_DUPLICATE)
 		return;
-	log_begin(&line, LOG_LEVEL_WARN, "result-waits");
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "result-waits", LOG_STATUS(st));
 }

@@ -61,14 +61,12 @@ static enum status confine(void)
 {
 	char folder[LIMIT_PATH_BYTES];
 	const char *write[] = { folder, NULL }, *none[] = { NULL };
-	struct log_line line;
 	enum status st;
 
 	find_folder(folder);
 	st = sandbox_folders(write, none);
 	if (st == ST_NOT_FOUND) {
-		log_begin(&line, LOG_LEVEL_WARN, "no-landlock");
-		log_end(&line);
+		log_fields(LOG_LEVEL_WARN, "no-landlock", NULL);
 	} else if (st != ST_OK) {
 		return st;
 	}

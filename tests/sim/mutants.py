@@ -124,9 +124,9 @@ MUTANTS = [
     ("an-older-copy-is-not-noticed", [(L + "wal.c",
         "	if (is_new || is_older(&scan, past)) {", "	if (is_new) {")]),
     ("an-old-disk-that-comes-back-is-not-noticed", [(L + "wal.c",
-        "larger(scan.instance, past->instance) + WAL_OPENINGS_APART", "scan.instance"),
-        (L + "memory.c", "			most.votes = larger(most.votes, line.memory.votes);\n"
-         "			most.node = larger(most.node, line.memory.node);\n", "")]),
+        "MAX(scan.instance, past->instance) + WAL_OPENINGS_APART", "scan.instance"),
+        (L + "memory.c", "			most.votes = MAX(most.votes, line.memory.votes);\n"
+         "			most.node = MAX(most.node, line.memory.node);\n", "")]),
     ("a-copy-made-while-it-ran-is-not-noticed", [(L + "wal.c",
         "(scan->instance == past->instance && scan->link.number < past->next)", "false")]),
     ("a-write-that-failed-is-forgiven", [(L + "wal.c",

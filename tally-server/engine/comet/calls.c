@@ -168,12 +168,8 @@ static enum status hold(struct comet *c, const struct socket_call *call, struct 
 
 static void log_refused(const struct comet_block *b, enum status why)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, "proposal-refused");
-	log_number(&line, "height", b->header.height);
-	log_status(&line, why);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "proposal-refused", LOG_NUMBER("height", b->header.height),
+	          LOG_STATUS(why));
 }
 
 /* We do not vote for a proposal whose time is too far ahead of our clock. If the other nodes decide
@@ -181,13 +177,10 @@ static void log_refused(const struct comet_block *b, enum status why)
 static bool is_ahead(const struct comet *c, const struct abci_request *r)
 {
 	const int64_t ahead_s = r->time_s - (int64_t)c->cfg.node.wall_s(c->cfg.node.ctx);
-	struct log_line line;
 
 	if (ahead_s <= COMET_CLOCK_S)
 		return false;
-	log_begin(&line, LOG_LEVEL_WARN, "vote-withheld");
-	log_number(&line, "minutes-ahead", (uint64_t)ahead_s / 60);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "vote-withheld", LOG_NUMBER("minutes-ahead", (uint64_t)ahead_s / 60));
 	return true;
 }
 

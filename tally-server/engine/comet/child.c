@@ -138,16 +138,13 @@ static void watch_process(struct comet *c)
 
 static void start(struct comet *c, uint64_t now_ms)
 {
-	struct log_line line;
 	enum status st;
 
 	(void)unlinkat(c->home, "rpc.sock", 0);
 	st = spawn(c);
 	c->child.started_ms = now_ms;
-	log_begin(&line, st == ST_OK ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "engine-started");
-	log_text(&line, "program", c->cfg.outside.program);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(st == ST_OK ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "engine-started",
+	          LOG_TEXT("program", c->cfg.outside.program), LOG_STATUS(st));
 	if (st == ST_OK)
 		watch_process(c);
 	else
@@ -168,7 +165,6 @@ static void forget(struct comet *c)
 static void has_ended(struct comet *c, int how, uint64_t now_ms)
 {
 	uint64_t wait = RESTART_MS;
-	struct log_line line;
 
 	if (c->child.is_replaced) {
 		forget(c);
@@ -183,11 +179,9 @@ static void has_ended(struct comet *c, int how, uint64_t now_ms)
 	/* CometBFT exits if it has fewer blocks than we report. Report none, so it replays them all. */
 	if (c->child.failures > 1)
 		c->engine_height = 0;
-	log_begin(&line, LOG_LEVEL_ERROR, "engine-ended");
-	log_number(&line, WIFSIGNALED(how) ? "signal" : "code",
-	           (uint64_t)(WIFSIGNALED(how) ? WTERMSIG(how) : WEXITSTATUS(how)));
-	log_text(&line, "log", LOG_NAME);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "engine-ended",
+	          LOG_NUMBER(WIFSIGNALED(how) ? "signal" : "code", (uint64_t)(WIFSIGNALED(how) ? WTERMSIG(how) : WEXITSTATUS(how))),
+	          LOG_TEXT("log", LOG_NAME));
 }
 
 /* The child opens its log with O_APPEND, so it continues at the start after truncation. */
@@ -227,14 +221,10 @@ void child_poll(struct comet *c, uint64_t now_ms)
 
 void child_replace(struct comet *c, const char *why)
 {
-	struct log_line line;
-
 	if (kill(c->child.pid, SIGKILL) != 0)
 		return;
 	c->child.is_replaced = true;
-	log_begin(&line, LOG_LEVEL_WARN, "engine-replaced");
-	log_text(&line, "why", why);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "engine-replaced", LOG_TEXT("why", why));
 }
 
 void child_end(struct comet *c)

@@ -63,15 +63,10 @@ bool comet_needs_block(const struct comet *c, uint64_t now_ms)
 
 void comet_fail(struct comet *c, const char *where, enum status st)
 {
-	struct log_line line;
-
 	if (c->failed != ST_OK)
 		return;
 	c->failed = st;
-	log_begin(&line, LOG_LEVEL_ERROR, "engine-fails");
-	log_text(&line, "where", where);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "engine-fails", LOG_TEXT("where", where), LOG_STATUS(st));
 }
 
 /* --- events ----------------------------------------------------------------------------------- */
@@ -103,7 +98,6 @@ static uint64_t sooner(uint64_t a, uint64_t b)
 static void check_fresh(struct comet *c)
 {
 	uint8_t id[BLOCK_ID_BYTES];
-	struct log_line line;
 	enum status st = ST_OK;
 
 	if (!c->is_fresh || c->has_next || c->held.is_open)
@@ -119,9 +113,7 @@ static void check_fresh(struct comet *c)
 		comet_fail(c, "guard", st);
 		return;
 	}
-	log_begin(&line, LOG_LEVEL_INFO, "votes-again");
-	log_number(&line, "view", comet_top(c, id)->view + 1);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, "votes-again", LOG_NUMBER("view", comet_top(c, id)->view + 1));
 }
 
 static enum status comet_tick(struct engine *base)
@@ -259,7 +251,6 @@ static enum status find_program(const struct comet *c, struct fault *fault)
 
 static enum status open_comet(struct comet *c, struct fault *fault)
 {
-	struct log_line line;
 	enum status st;
 
 	c->decided = alloc_zero(COMET_DECIDED_MAX, sizeof(*c->decided));
@@ -280,9 +271,7 @@ static enum status open_comet(struct comet *c, struct fault *fault)
 	c->engine_height = home_saved_height(c);
 	if (!c->is_guarded && !c->has_random_key)
 		return ST_OK;
-	log_begin(&line, LOG_LEVEL_WARN, "guard-waits");
-	log_text(&line, "for", "a-new-block");
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "guard-waits", LOG_TEXT("for", "a-new-block"));
 	return ST_OK;
 }
 

@@ -72,11 +72,7 @@ static void end(struct connection *c)
 
 static void end_bad(struct connection *c, enum status why)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, "engine-cut");
-	log_status(&line, why);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "engine-cut", LOG_STATUS(why));
 	end(c);
 }
 

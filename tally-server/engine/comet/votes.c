@@ -76,7 +76,6 @@ static enum status sign_one(struct comet *c, struct comet_block *b)
 		{ .type = VOTE_FINALIZE, .view = b->header.view, .signer = c->cfg.self },
 	};
 	enum status each[2];
-	struct log_line line;
 	enum status st;
 
 	memcpy(v[0].block, b->id, sizeof(v[0].block));
@@ -88,10 +87,8 @@ static enum status sign_one(struct comet *c, struct comet_block *b)
 	b->vote = v[1];
 	if (b->is_signed)
 		return ST_OK;
-	log_begin(&line, LOG_LEVEL_ERROR, "vote-not-signed");
-	log_number(&line, "view", b->header.view);
-	log_status(&line, each[1]);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "vote-not-signed", LOG_NUMBER("view", b->header.view),
+	          LOG_STATUS(each[1]));
 	/* The signer has signed another block in this view: CometBFT forked, or our logs disagree. */
 	return each[0] == ST_CONFLICT || each[1] == ST_CONFLICT || each[1] == ST_ORDER ? ST_FORK
 	                                                                              : ST_OK;
@@ -131,15 +128,12 @@ enum status votes_guard(struct comet *c)
 	const struct engine_signer *s = &c->cfg.signer;
 	uint8_t id[BLOCK_ID_BYTES];
 	uint64_t above = comet_top(c, id)->view;
-	struct log_line line;
 	enum status st = s->guard(s->ctx, above);
 
 	if (st != ST_OK)
 		return st;
 	c->is_guarded = false;
-	log_begin(&line, LOG_LEVEL_WARN, "guard-passed");
-	log_number(&line, "above", above);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "guard-passed", LOG_NUMBER("above", above));
 	return ST_OK;
 }
 

@@ -286,18 +286,13 @@ static void say_untimely(struct branch_block *blk, uint64_t clock_min)
 {
 	const struct block_header *h = &blk->header;
 	bool is_ahead = h->time_min > clock_min;
-	struct log_line line;
 
 	if (blk->told)
 		return;
 	blk->told = true;
-	log_begin(&line, LOG_LEVEL_WARN, "vote-withheld");
-	log_number(&line, "height", h->height);
-	log_number(&line, "view", h->view);
-	log_number(&line, "node", h->proposer);
-	log_number(&line, is_ahead ? "minutes-ahead" : "minutes-behind",
-	           is_ahead ? h->time_min - clock_min : clock_min - h->time_min);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "vote-withheld", LOG_NUMBER("height", h->height),
+	          LOG_NUMBER("view", h->view), LOG_NUMBER("node", h->proposer),
+	          LOG_NUMBER(is_ahead ? "minutes-ahead" : "minutes-behind", is_ahead ? h->time_min - clock_min : clock_min - h->time_min));
 }
 
 /* The block could not be looked at: that is held against nobody. */

@@ -34,17 +34,6 @@ static void take_signals(void)
 	(void)sigaction(SIGHUP, &a, NULL);
 }
 
-static void say_armed(void)
-{
-	struct log_line line;
-
-	if (crash_armed() == NULL)
-		return;
-	log_begin(&line, LOG_LEVEL_WARN, "crash-armed");
-	log_text(&line, "at", crash_armed());
-	log_end(&line);
-}
-
 /* Of the chain, or of this node's memory: node.md 4.5. */
 static bool is_contradiction(enum status st)
 {
@@ -55,7 +44,6 @@ static bool is_contradiction(enum status st)
 static enum status open_and_run(struct node *n, const struct settings *set,
                                 const char *passphrase_file, struct fault *fault)
 {
-	struct log_line line;
 	enum status st = node_open(n, set, passphrase_file, fault);
 
 	if (st != ST_OK)
@@ -66,10 +54,8 @@ static enum status open_and_run(struct node *n, const struct settings *set,
 	st = node_run(n);
 	to_wake = NULL;
 	repair_note_rollback(n);
-	log_begin(&line, LOG_LEVEL_INFO, "stopped");
-	log_number(&line, "height", branch_tip(n->branch)->height);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_INFO, "stopped", LOG_NUMBER("height", branch_tip(n->branch)->height),
+	          LOG_STATUS(st));
 	if (st != ST_OK && remote_is_gone(n->signer)) {
 		st = remote_fault(n->signer, fault);
 	} else if (st != ST_OK) {
@@ -95,7 +81,8 @@ int run_node(void)
 	if (st == ST_OK && n == NULL)
 		st = fault_set(&fault, ST_NO_MEMORY, "no memory to start with");
 	if (st == ST_OK) {
-		say_armed();
+		if (crash_armed() != NULL)
+			LOG_EVENT(LOG_LEVEL_WARN, "crash-armed", LOG_TEXT("at", crash_armed()));
 		take_signals();
 		n->stop = &stop;
 		n->is_first = opt.first_start;

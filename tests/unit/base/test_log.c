@@ -58,6 +58,15 @@ static void a_line_is_level_program_event_and_pairs(void **state)
 	                              "id=01ab why=fork peer=tcp://[::1]:7000/a_b\n");
 }
 
+static void a_line_can_be_logged_in_one_call(void **state)
+{
+	LOG_EVENT(LOG_LEVEL_ERROR, "event", LOG_NUMBER("zero", 0), LOG_TEXT("text", "a b"),
+	          LOG_STATUS(ST_FORK));
+	assert_string_equal(logged(), "error kalpis-test event zero=0 text=\"a b\" why=fork\n");
+	log_fields(LOG_LEVEL_WARN, "event", NULL);
+	assert_string_equal(logged(), "warn kalpis-test event\n");
+}
+
 static void a_value_cannot_pretend_to_be_another(void **state)
 {
 	assert_string_equal(logged_value("a b=c", 5),
@@ -250,6 +259,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_is_not_wanted_is_not_written),
 		cmocka_unit_test(a_line_is_level_program_event_and_pairs),
+		cmocka_unit_test(a_line_can_be_logged_in_one_call),
 		cmocka_unit_test(a_value_cannot_pretend_to_be_another),
 		cmocka_unit_test(control_characters_are_escaped),
 		cmocka_unit_test(a_line_too_long_is_cut_and_says_so),
