@@ -657,7 +657,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 {
 	const struct setup_definition d = definition_of(b);
 	char *help = api_text_plain(json_text(a->draft, "letter_help"));
-	enum status st = answer_give_message(a->o, a->o->message, fault);
+	enum status st = dir_put(&a->o->dir.work, fault, ONLINE_MESSAGE, "%s", a->o->message);
 
 	if (st == ST_OK)
 		st = dir_put(&a->o->dir.work, fault, LETTERS_HELP, "%s", help);
@@ -677,7 +677,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	    (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
 	    (st = api_pictures_prepare(a, b->manifest, false, fault)) != ST_OK ||
 	    (st = embargo_set(&a->o->dir, b->manifest->claims.announce_by, fault)) != ST_OK ||
-	    (st = setup_start_with(a->o, &d, fault)) != ST_OK)
+	    (st = setup_start(&a->o->dir.work, &d, fault)) != ST_OK)
 		return st;
 	a->record = json_incref(record);
 	(void)dir_remove(&a->o->dir.work, API_LIST);

@@ -11,6 +11,7 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/hosted/election/accounts/identifier.h"
 #include "tally-server/hosted/election/backup/offsite.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
@@ -25,26 +26,18 @@ enum { MAILS_MAX = 1000000, SERVER_MINIMUM = 5 };
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
 
+/* A limit for an hour or a day may be "", which means that there is none. */
 static enum status check_number(struct online *o, enum answer which, struct fault *fault)
 {
+	const bool is_limit = which == ANSWER_PER_HOUR || which == ANSWER_PER_DAY;
+	const unsigned int most = is_limit ? MAILS_MAX : NUMBER_MAX;
 	const char *text = o->answer[which];
 	uint64_t number;
 
-	if (number_decode(&number, text, strlen(text), NUMBER_MAX) == ST_OK && number > 0)
+	if ((is_limit && text[0] == '\0') ||
+	    (number_decode(&number, text, strlen(text), most) == ST_OK && number > 0))
 		return ST_OK;
-	return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", text, NUMBER_MAX);
-}
-
-/* "" means no limit. */
-static enum status check_limit(struct online *o, enum answer which, struct fault *fault)
-{
-	const char *text = o->answer[which];
-	uint64_t number;
-
-	if (text[0] == '\0' ||
-	    (number_decode(&number, text, strlen(text), MAILS_MAX) == ST_OK && number > 0))
-		return ST_OK;
-	return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", text, MAILS_MAX);
+	return fault_set(fault, ST_FORMAT, "\"%s\" is not a number from 1 to %u", text, most);
 }
 
 /* "smtp.example.org" or "smtp.example.org:465". */
@@ -57,13 +50,6 @@ static bool is_host(const char *text)
 	       (rest[0] == '\0' ||
 	        (rest[0] == ':' &&
 	         number_decode(&port, rest + 1, strlen(rest + 1), NUMBER_MAX) == ST_OK && port > 0));
-}
-
-static void make_lower_case(char *text)
-{
-	for (; *text != '\0'; text++)
-		if (*text >= 'A' && *text <= 'Z')
-			*text = (char)(*text - 'A' + 'a');
 }
 
 static enum status check_email(struct online *o, enum answer which, struct fault *fault)
@@ -79,7 +65,7 @@ static enum status check_email(struct online *o, enum answer which, struct fault
 
 static enum status check_mail_server(struct online *o, enum answer which, struct fault *fault)
 {
-	make_lower_case(o->answer[which]);
+	identifier_fold(o->answer[which]);
 	if (o->answer[which][0] == '\0' || is_host(o->answer[which]))
 		return ST_OK;
 	return fault_set(fault, ST_FORMAT, "\"%s\" is not a valid server address", o->answer[which]);
@@ -226,7 +212,7 @@ bool answer_trustee(const struct online *o, unsigned int trustee, char name[stat
 
 static enum status check_key_holders(struct online *o, enum answer which, struct fault *fault)
 {
-	make_lower_case(o->answer[which]);
+	identifier_fold(o->answer[which]);
 	if (strcmp(o->answer[which], "people") == 0 || strcmp(o->answer[which], "server") == 0 ||
 	    online_has_partners(o))
 		return ST_OK;
@@ -290,8 +276,8 @@ const struct question QUESTIONS[ANSWERS] = {
 	[ANSWER_MAIL_USER] = { "mail_user", "", .text = WORDS("User name at the mail server") },
 	[ANSWER_MAIL_PASSWORD] = { "mail_password", "", .text = WORDS("Password at the mail server") },
 	[ANSWER_PER_MINUTE] = { "mails_per_minute", "60", .check = check_number },
-	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour"), check_limit },
-	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), check_limit },
+	[ANSWER_PER_HOUR] = { "mails_per_hour", "", WORDS("Most mails in an hour"), check_number },
+	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), check_number },
 	[ANSWER_ORGANISER] = { "organiser", .check = check_email },
 	[ANSWER_ORGANISATION] = { "organisation", "", .check = check_organisation },
 	[ANSWER_MINIMUM] = { "minimum", "10", .check = check_minimum },
@@ -497,14 +483,4 @@ enum status answer_check_message(const char *text, struct fault *fault)
 		return ST_OK;
 	return fault_set(fault, ST_LIMIT, "a message can have at most %d bytes and %d lines",
 	                 ONLINE_MESSAGE_BYTES, ONLINE_MESSAGE_LINES);
-}
-
-enum status answer_give_message(struct online *o, const char *text, struct fault *fault)
-{
-	const enum status st = answer_check_message(text, fault);
-
-	if (st != ST_OK)
-		return st;
-	memmove(o->message, text, strlen(text) + 1);
-	return dir_put(&o->dir.work, fault, ONLINE_MESSAGE, "%s", o->message);
 }

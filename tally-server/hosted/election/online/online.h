@@ -173,7 +173,6 @@ MUST_USE enum status answer_try(struct online *o, enum answer which, const char 
 MUST_USE enum status answer_save(struct online *o, enum answer which, struct fault *fault);
 /* Checks the organiser's personal message, which may be empty and may have several lines. */
 MUST_USE enum status answer_check_message(const char *text, struct fault *fault);
-MUST_USE enum status answer_give_message(struct online *o, const char *text, struct fault *fault);
 /* Parses a time in the election's zone.  Refuses one that daylight saving skips or repeats. */
 MUST_USE enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
                                    struct fault *fault);

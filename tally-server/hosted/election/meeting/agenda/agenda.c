@@ -176,9 +176,8 @@ enum status meeting_add_cap(struct meeting_question *q, const char *name, uint64
 	if (q->rules.groups == MEETING_OPTIONS || max > MEETING_OPTIONS)
 		return chair_refuse(fault, "A question can have at most %d seats, and as many categories.",
 		                    MEETING_OPTIONS);
-	if (name[0] == '\0' || text_check(name, strlen(name), MEETING_NAME - 1) != ST_OK)
-		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
-		                    (size_t)MEETING_NAME - 1);
+	if (chair_check_text(name, MEETING_NAME - 1, fault) != ST_OK)
+		return ST_AGAIN;
 	*g = (struct meeting_group){ .max = (uint32_t)max };
 	memcpy(g->name, name, strlen(name) + 1);
 	q->rules.groups++;
@@ -405,8 +404,8 @@ enum status meeting_check_question(const struct meeting *h, const struct meeting
 {
 	const size_t room = MEETING_TEXT - 1 - (lacks_candidate(q) ? 1 + strlen(q->candidate) : 0);
 
-	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), room) != ST_OK)
-		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.", room);
+	if (chair_check_text(q->text, room, fault) != ST_OK)
+		return ST_AGAIN;
 	if (q->names < 2 || q->seats == 0 ||
 	    q->seats > (q->is_motion ? 1 : meeting_counts_choices(q) ? q->names : MEETING_OPTIONS))
 		return chair_refuse(fault, "\"%s\" has too few names for its number of seats.", q->text);

@@ -66,55 +66,46 @@ void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 
 static bool read_rules(struct meeting_rules *r, const char *text)
 {
-	static const unsigned int most[] = { LIMIT_VOTERS, OUTCOME_AMOUNT_MAX, 1, METHOD_HARE,
-	                                     OUTCOME_SEATS_MAX, OUTCOME_THRESHOLD_MAX,
-	                                     OUTCOME_DIVISOR_MAX };
-	unsigned int n[7];
-
-	if (!meeting_read_numbers(n, most, 7, &text))
-		return false;
-	r->min_votes = n[0];
-	r->budget = n[1];
-	r->stops_at_overrun = n[2];
-	r->method = n[3];
-	r->list_seats = n[4];
-	r->threshold = n[5];
-	r->first_divisor = n[6];
-	return bounded_printf(r->unit, sizeof(r->unit), "%s", text);
+	r->min_votes = meeting_take(&text, LIMIT_VOTERS);
+	r->budget = meeting_take(&text, OUTCOME_AMOUNT_MAX);
+	r->stops_at_overrun = meeting_take(&text, 1);
+	r->method = meeting_take(&text, METHOD_HARE);
+	r->list_seats = meeting_take(&text, OUTCOME_SEATS_MAX);
+	r->threshold = meeting_take(&text, OUTCOME_THRESHOLD_MAX);
+	r->first_divisor = meeting_take(&text, OUTCOME_DIVISOR_MAX);
+	return meeting_copy(r->unit, sizeof(r->unit), text);
 }
 
 bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *text)
 {
-	static const unsigned int group[] = { (1u << MEETING_OPTIONS) - 1, MEETING_OPTIONS,
-	                                      OUTCOME_UNBOUNDED };
-	static const unsigned int cost[] = { MEETING_OPTIONS - 1, OUTCOME_AMOUNT_MAX };
-	static const unsigned int details = MEETING_OPTIONS, flag = 1;
-	static const unsigned int texts = (2u << MEETING_OPTIONS) - 1;
-	unsigned int n[3];
+	const unsigned int all_names = (1U << MEETING_OPTIONS) - 1;
+	unsigned int index;
 
 	if (strcmp(word, "rules") == 0)
 		return read_rules(r, text);
 	if (strcmp(word, "reopen") == 0)
-		return meeting_read_numbers(&r->reopen, &details, 1, &text) && *text == '\0';
+		return meeting_take_only(&r->reopen, MEETING_OPTIONS, text);
 	if (strcmp(word, "as-written") == 0)
-		return meeting_read_numbers(&r->as_written, &texts, 1, &text) && *text == '\0';
+		return meeting_take_only(&r->as_written, all_names << 1 | 1, text);
 	if (strcmp(word, "may-win-again") == 0)
-		return meeting_read_numbers(&r->may_win_again, group, 1, &text) && *text == '\0';
+		return meeting_take_only(&r->may_win_again, all_names, text);
 	if (strcmp(word, "no-further-places") == 0)
-		return meeting_read_numbers(&r->no_further_places, &flag, 1, &text) && *text == '\0';
-	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&
-	    meeting_read_numbers(n, group, 3, &text)) {
-		r->group[r->groups] = (struct meeting_group){ .members = n[0], .min = n[1], .max = n[2] };
-		return bounded_printf(r->group[r->groups++].name, MEETING_NAME, "%s", text);
+		return meeting_take_only(&r->no_further_places, 1, text);
+	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS) {
+		struct meeting_group *g = &r->group[r->groups++];
+
+		g->members = meeting_take(&text, all_names);
+		g->min = meeting_take(&text, MEETING_OPTIONS);
+		g->max = meeting_take(&text, OUTCOME_UNBOUNDED);
+		return meeting_copy(g->name, MEETING_NAME, text);
 	}
-	if (strcmp(word, "cost") == 0 && meeting_read_numbers(n, cost, 2, &text)) {
-		r->cost[n[0]] = n[1];
-		return *text == '\0';
-	}
-	if (strcmp(word, "description") == 0 && meeting_read_numbers(n, &details, 1, &text))
-		return bounded_printf(r->details[n[0]].description, MEETING_TEXT, "%s", text);
-	return strcmp(word, "link") == 0 && meeting_read_numbers(n, &details, 1, &text) &&
-	       bounded_printf(r->details[n[0]].link, MANIFEST_LINK_BYTES + 1, "%s", text);
+	index = meeting_take(&text, MEETING_OPTIONS);
+	if (strcmp(word, "cost") == 0 && index < MEETING_OPTIONS)
+		return meeting_take_only(&r->cost[index], OUTCOME_AMOUNT_MAX, text);
+	if (strcmp(word, "description") == 0)
+		return meeting_copy(r->details[index].description, MEETING_TEXT, text);
+	return strcmp(word, "link") == 0 &&
+	       meeting_copy(r->details[index].link, MANIFEST_LINK_BYTES + 1, text);
 }
 
 /* --- validation ------------------------------------------------------------------------------ */

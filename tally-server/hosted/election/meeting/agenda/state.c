@@ -153,75 +153,44 @@ enum status meeting_save(const struct meeting *h, struct fault *fault)
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-/* False: it does not fit. */
-static bool copy(char *out, size_t size, const char *text)
-{
-	return bounded_printf(out, size, "%s", text);
-}
-
 static bool read_settings(struct meeting_question *q, const char *text)
 {
-	static const unsigned int most[] = {
-		MEETING_DROPPED, MEETING_ROUNDS, MEETING_OPTIONS, NEEDED_OTHER, BASE_ROLL, 2,
-		MEETING_QUORUM, 1, MEETING_BOTH, MEETING_MEMBERS
-	};
-	unsigned int n[10];
+	unsigned int kind;
 
-	if (!meeting_read_numbers(n, most, 10, &text) || *text != '\0')
-		return false;
-	q->state = (enum meeting_question_state)n[0];
-	q->round = n[1];
-	q->seats = n[2];
-	q->needed = (enum outcome_needed)n[3];
-	q->base = (enum outcome_base)n[4];
-	q->is_motion = n[5] == 1;
-	q->ranked = plan_default_rule(n[5] == 2, false);
-	q->quorum = n[6];
-	q->draws_lots = n[7] != 0;
-	q->count_by = (enum meeting_count_by)n[8];
-	q->present = n[9];
-	return true;
+	q->state = (enum meeting_question_state)meeting_take(&text, MEETING_DROPPED);
+	q->round = meeting_take(&text, MEETING_ROUNDS);
+	q->seats = meeting_take(&text, MEETING_OPTIONS);
+	q->needed = (enum outcome_needed)meeting_take(&text, NEEDED_OTHER);
+	q->base = (enum outcome_base)meeting_take(&text, BASE_ROLL);
+	kind = meeting_take(&text, 2);
+	q->is_motion = kind == 1;
+	q->ranked = plan_default_rule(kind == 2, false);
+	q->quorum = meeting_take(&text, MEETING_QUORUM);
+	q->draws_lots = meeting_take(&text, 1) != 0;
+	q->count_by = (enum meeting_count_by)meeting_take(&text, MEETING_BOTH);
+	return meeting_take_only(&q->present, MEETING_MEMBERS, text);
 }
 
 /* Parses the seat status and rank of the option that was read last. */
 static bool read_seat(struct meeting_question *q, const char *text)
 {
-	static const unsigned int most[] = { MEETING_DECLINED, MEETING_OPTIONS };
-	unsigned int n[2];
-
-	if (q->names == 0 || !meeting_read_numbers(n, most, 2, &text))
-		return false;
-	q->seat[q->names - 1] = (enum meeting_seat)n[0];
-	q->ahead[q->names - 1] = n[1];
-	return *text == '\0';
+	q->seat[q->names - 1] = (enum meeting_seat)meeting_take(&text, MEETING_DECLINED);
+	return meeting_take_only(&q->ahead[q->names - 1], MEETING_OPTIONS, text);
 }
 
 static bool read_office(struct meeting_question *q, unsigned int earlier, const char *text)
 {
-	const unsigned int most[] = { earlier, 1 };
-	unsigned int n[2];
-
-	if (!meeting_read_numbers(n, most, 2, &text))
-		return false;
-	q->office = n[0];
-	q->is_runoff = n[1] != 0;
-	return copy(q->candidate, MEETING_NAME, text);
-}
-
-static bool read_one(unsigned int *out, unsigned int most, const char *text)
-{
-	return meeting_read_numbers(out, &most, 1, &text) && *text == '\0';
+	q->office = meeting_take(&text, earlier);
+	q->is_runoff = meeting_take(&text, 1) != 0;
+	return meeting_copy(q->candidate, MEETING_NAME, text);
 }
 
 static bool read_quorum(struct meeting_quorum *rule, const char *text)
 {
-	static const unsigned int most[] = { 1, 1, QUORUM_VOTED_OF_PRESENT };
-	unsigned int n[3];
-
-	if (!meeting_read_numbers(n, most, 3, &text))
-		return false;
-	*rule = (struct meeting_quorum){ "", n[0] != 0, n[1] != 0, (enum meeting_quorum_of)n[2] };
-	return copy(rule->amount, sizeof(rule->amount), text);
+	rule->is_strict = meeting_take(&text, 1) != 0;
+	rule->is_shares = meeting_take(&text, 1) != 0;
+	rule->of = (enum meeting_quorum_of)meeting_take(&text, QUORUM_VOTED_OF_PRESENT);
+	return meeting_copy(rule->amount, sizeof(rule->amount), text);
 }
 
 static bool read_question(struct meeting *h, const char *word, const char *text)
@@ -232,7 +201,7 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 	if (strcmp(word, "question") == 0 && h->questions < MEETING_QUESTIONS) {
 		q = &h->question[h->questions++];
 		*q = (struct meeting_question){ .names = 0 };
-		return copy(q->text, sizeof(q->text), text);
+		return meeting_copy(q->text, sizeof(q->text), text);
 	}
 	if (q == NULL)
 		return false;
@@ -244,25 +213,25 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		return q->has_things = true;
 	if (strcmp(word, "office") == 0)
 		return read_office(q, h->questions - 1, text);
-	if (strcmp(word, "amends") == 0)
-		return meeting_read_numbers(&q->amends, &(const unsigned int){ MEETING_QUESTIONS }, 1,
-		                            &text) &&
-		       copy(q->wording, MEETING_TEXT, text);
+	if (strcmp(word, "amends") == 0) {
+		q->amends = meeting_take(&text, MEETING_QUESTIONS);
+		return meeting_copy(q->wording, MEETING_TEXT, text);
+	}
 	if (strcmp(word, "old-wording") == 0)
-		return copy(q->old_wording, MEETING_TEXT, text);
+		return meeting_copy(q->old_wording, MEETING_TEXT, text);
 	if (strcmp(word, "repeats") == 0)
-		return read_one(&q->repeats, MEETING_QUESTIONS, text);
+		return meeting_take_only(&q->repeats, MEETING_QUESTIONS, text);
 	if (strcmp(word, "seat") == 0)
-		return read_seat(q, text);
+		return q->names > 0 && read_seat(q, text);
 	if (strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
-		return copy(q->name[q->names++], MEETING_NAME, text);
+		return meeting_copy(q->name[q->names++], MEETING_NAME, text);
 	if (strcmp(word, "said") == 0)
-		return copy(q->outcome, sizeof(q->outcome), text);
+		return meeting_copy(q->outcome, sizeof(q->outcome), text);
 	if (strcmp(word, "quorum") == 0)
 		return read_quorum(&q->quorum_rule, text);
 	if (strcmp(word, "majority") == 0)
 		return read_quorum(&q->majority, text);
-	if (strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
+	if (strcmp(word, "without") == 0 && meeting_take_only(&card, MEETING_MEMBERS - 1, text))
 		return q->excluded[card] = true;
 	if (strcmp(word, "body") == 0)
 		return meeting_append_line(q->rules.body, text);
@@ -271,121 +240,97 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 	if (strcmp(word, "new-body") == 0)
 		return meeting_append_line(q->new_body, text);
 	/* Release 0.4.0 stored a question's text as its description. */
-	if (q->amends == 0 && strcmp(word, "description") == 0 &&
-	    strncmp(text, "0 ", 2) == 0)
+	if (q->amends == 0 && strcmp(word, "description") == 0 && strncmp(text, "0 ", 2) == 0)
 		return meeting_append_line(q->rules.body, text + 2);
 	return meeting_rules_read(&q->rules, word, text);
 }
 
 static bool read_member(struct meeting *h, const char *word, const char *text)
 {
-	static const unsigned int most[] = { LIMIT_WEIGHT, 1 };
 	struct meeting_member *m = &h->member[h->members];
-	unsigned int n[2];
 
 	if (strcmp(word, "by") == 0)
-		return h->members > 0 && copy(m[-1].holder, MEETING_LABEL, text);
+		return h->members > 0 && meeting_copy(m[-1].holder, MEETING_LABEL, text);
 	if (strcmp(word, "holder") == 0)
-		return h->members > 0 && read_one(&m[-1].holder_card, MEETING_MEMBERS, text);
+		return h->members > 0 && meeting_take_only(&m[-1].holder_card, MEETING_MEMBERS, text);
 	if (strcmp(word, "revoked") == 0)
 		return h->members > 0 && (m[-1].is_revoked = true);
 	if (strcmp(word, "left") == 0)
 		return h->members > 0 && (m[-1].has_left = true);
 	if (strcmp(word, "absent") == 0) {
-		if (h->members == 0 || !meeting_read_numbers(n, (const unsigned int[]){ 1, 1 }, 2, &text))
+		if (h->members == 0)
 			return false;
-		m[-1].is_absent = n[0] != 0;
-		m[-1].is_blocked = n[1] != 0;
-		return true;
+		m[-1].is_absent = meeting_take(&text, 1) != 0;
+		m[-1].is_blocked = meeting_take(&text, 1) != 0;
+		return text != NULL;
 	}
-	if (h->members == MEETING_MEMBERS || !meeting_read_numbers(n, most, 2, &text))
+	if (h->members == MEETING_MEMBERS)
 		return false;
-	*m = (struct meeting_member){ .weight = n[0], .is_excluded = n[1] != 0 };
+	*m = (struct meeting_member){ .weight = meeting_take(&text, LIMIT_WEIGHT) };
+	m->is_excluded = meeting_take(&text, 1) != 0;
 	h->members++;
-	return n[0] > 0 && copy(m->label, MEETING_LABEL, text);
+	return m->weight > 0 && meeting_copy(m->label, MEETING_LABEL, text);
 }
 
 static bool read_record(struct meeting *h, const char *text)
 {
-	static const unsigned int most[] = { 1, UINT16_MAX };
-	unsigned int n[2];
-
-	if (!meeting_read_numbers(n, most, 2, &text))
-		return false;
-	h->has_attendance = n[0] != 0;
-	h->gateway_port = n[1];
-	return copy(h->origin, sizeof(h->origin), text);
+	h->has_attendance = meeting_take(&text, 1) != 0;
+	h->gateway_port = meeting_take(&text, UINT16_MAX);
+	return meeting_copy(h->origin, sizeof(h->origin), text);
 }
 
 static bool read_cards(struct meeting *h, const char *text)
 {
-	static const unsigned int most[] = { MEETING_MEMBERS, MEETING_MEMBERS, MEETING_DECIMALS, 1 };
-	unsigned int n[4];
-
-	if (!meeting_read_numbers(n, most, 4, &text))
-		return false;
-	h->reserves = n[0];
-	h->uncollected = n[1];
-	h->decimals = n[2];
-	h->has_cards = n[3] != 0;
-	return *text == '\0';
-}
-
-static bool read_minimum(struct meeting *h, const char *text)
-{
-	static const unsigned int most[] = { MEETING_MEMBERS, MEETING_MEMBERS };
-	unsigned int n[2];
-
-	if (!meeting_read_numbers(n, most, 2, &text))
-		return false;
-	h->stated_minimum = n[0];
-	h->minimum = n[1];
-	return *text == '\0';
+	h->reserves = meeting_take(&text, MEETING_MEMBERS);
+	h->uncollected = meeting_take(&text, MEETING_MEMBERS);
+	h->decimals = meeting_take(&text, MEETING_DECIMALS);
+	h->has_cards = meeting_take(&text, 1) != 0;
+	return meeting_is_taken(text);
 }
 
 static bool read_line(struct meeting *h, unsigned int *trustees, const char *word, const char *text)
 {
-	static const unsigned int laptops = MEETING_LAPTOPS;
-	static const unsigned int round[] = { MEETING_ROUNDS, 1 };
-	unsigned int n[2];
-
-	if (strcmp(word, "laptops") == 0)
-		return meeting_read_numbers(&h->laptops, &laptops, 1, &text) &&
-		       copy(h->address, sizeof(h->address), text);
+	if (strcmp(word, "laptops") == 0) {
+		h->laptops = meeting_take(&text, MEETING_LAPTOPS);
+		return meeting_copy(h->address, sizeof(h->address), text);
+	}
 	if (strcmp(word, "trustee-page") == 0)
-		return h->has_phone_trustees = copy(h->trustee_page, sizeof(h->trustee_page), text);
+		return h->has_phone_trustees = meeting_copy(h->trustee_page, sizeof(h->trustee_page), text);
 	if (strcmp(word, "hosted") == 0)
 		return h->is_hosted = number_decode(&h->begun_min, text, strlen(text), UINT32_MAX) == ST_OK;
 	if (strcmp(word, "place") == 0)
-		return copy(h->place, sizeof(h->place), text);
+		return meeting_copy(h->place, sizeof(h->place), text);
 	if (strcmp(word, "chair") == 0)
-		return copy(h->chair, sizeof(h->chair), text);
+		return meeting_copy(h->chair, sizeof(h->chair), text);
 	if (strcmp(word, "papers") == 0)
-		return copy(h->documents.path, sizeof(h->documents.path), text);
+		return meeting_copy(h->documents.path, sizeof(h->documents.path), text);
 	if (strcmp(word, "title") == 0)
-		return copy(h->title, sizeof(h->title), text);
+		return meeting_copy(h->title, sizeof(h->title), text);
 	if (strcmp(word, "trustee") == 0)
-		return *trustees < MEETING_TRUSTEES && copy(h->trustee[(*trustees)++], MEETING_NAME, text);
+		return *trustees < MEETING_TRUSTEES &&
+		       meeting_copy(h->trustee[(*trustees)++], MEETING_NAME, text);
 	if (strcmp(word, "sealed") == 0)
-		return *trustees > 0 && copy(h->sealed[*trustees - 1], MEETING_SEALED, text);
+		return *trustees > 0 && meeting_copy(h->sealed[*trustees - 1], MEETING_SEALED, text);
 	if (strcmp(word, "since") == 0)
 		return *trustees > 0 &&
-		       meeting_read_numbers(&h->joined_after[*trustees - 1], round, 1, &text);
+		       meeting_take_only(&h->joined_after[*trustees - 1], MEETING_ROUNDS, text);
 	if (strcmp(word, "member") == 0 || strcmp(word, "by") == 0 || strcmp(word, "absent") == 0 ||
 	    strcmp(word, "holder") == 0 || strcmp(word, "revoked") == 0 || strcmp(word, "left") == 0)
 		return read_member(h, word, text);
 	if (strcmp(word, "present-at-opening") == 0)
-		return read_one(&h->present_at_opening, MEETING_MEMBERS, text);
-	if (strcmp(word, "minimum") == 0)
-		return read_minimum(h, text);
+		return meeting_take_only(&h->present_at_opening, MEETING_MEMBERS, text);
+	if (strcmp(word, "minimum") == 0) {
+		h->stated_minimum = meeting_take(&text, MEETING_MEMBERS);
+		return meeting_take_only(&h->minimum, MEETING_MEMBERS, text);
+	}
 	if (strcmp(word, "proxies") == 0)
-		return read_one(&h->proxies_max, MEETING_MEMBERS, text);
-	if (strcmp(word, "progress") == 0 && read_one(n, PROGRESS_SHOWN, text)) {
-		h->progress = (enum meeting_progress)n[0];
-		return true;
+		return meeting_take_only(&h->proxies_max, MEETING_MEMBERS, text);
+	if (strcmp(word, "progress") == 0) {
+		h->progress = (enum meeting_progress)meeting_take(&text, PROGRESS_SHOWN);
+		return meeting_is_taken(text);
 	}
 	if (strcmp(word, "note") == 0)
-		return copy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, MEETING_TEXT, text);
+		return meeting_copy(meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0)->text, MEETING_TEXT, text);
 	if (strcmp(word, "event") == 0)
 		return meeting_read_event(h, text);
 	if (strcmp(word, "at") == 0)
@@ -396,11 +341,9 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	if (strcmp(word, "cards") == 0)
 		return read_cards(h, text);
 	if (strcmp(word, "round") == 0) {
-		if (!meeting_read_numbers(n, round, 2, &text))
-			return false;
-		h->round = n[0];
-		h->is_open = n[1] != 0;
-		return *text == '\0';
+		h->round = meeting_take(&text, MEETING_ROUNDS);
+		h->is_open = meeting_take(&text, 1) != 0;
+		return meeting_is_taken(text);
 	}
 	return read_question(h, word, text);
 }
@@ -502,10 +445,11 @@ static bool read_single(struct meeting *h, char *text)
 			return false;
 	meeting_reset_state(h);
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
-		(void)copy(h->trustee[i], MEETING_NAME, line[i + 1]);   /* a longer name is truncated */
-	(void)copy(h->title, sizeof(h->title), line[0]);
+		(void)meeting_copy(h->trustee[i], MEETING_NAME,
+		                   line[i + 1]); /* a longer name is truncated */
+	(void)meeting_copy(h->title, sizeof(h->title), line[0]);
 	h->question[0] = (struct meeting_question){ .state = MEETING_OPEN, .round = 1, .seats = 1 };
-	(void)copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
+	(void)meeting_copy(h->question[0].text, sizeof(h->question[0].text), line[0]);
 	h->questions = h->round = 1;
 	h->minimum = MINIMUM_SMALL;
 	h->is_open = h->is_single = true;

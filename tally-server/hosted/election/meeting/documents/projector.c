@@ -25,14 +25,14 @@
 
 bool meeting_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
 {
-	static const unsigned int most = MEETING_FULL_BAR;
 	char *rest = line + 1;
 
 	if (line[0] != '\t')
 		return false;
 	*name = strsep(&rest, "\t");
 	*figure = rest;
-	return rest != NULL && meeting_read_numbers(permille, &most, 1, figure);
+	*permille = meeting_take(figure, MEETING_FULL_BAR);
+	return *figure != NULL;
 }
 
 /* --- the web page ---------------------------------------------------------------------------- */

@@ -4,12 +4,14 @@
  */
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 
+#include "common/text/text.h"
 #include "tally-server/hosted/election/base/program.h"
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
 
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 static const struct chair_view *current;
 
@@ -45,6 +47,13 @@ enum status chair_refuse(struct fault *fault, const char *format, ...)
 	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
 	va_end(args);
 	return fault_set(fault, ST_AGAIN, "%s", text);
+}
+
+enum status chair_check_text(const char *text, size_t max, struct fault *fault)
+{
+	if (text[0] != '\0' && text_check(text, strlen(text), max) == ST_OK)
+		return ST_OK;
+	return chair_refuse(fault, "Please type ordinary text of at most %zu characters.", max);
 }
 
 static void warn(enum talk_sign sign, const char *text)

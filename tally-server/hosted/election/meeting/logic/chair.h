@@ -94,6 +94,8 @@ void chair_say(enum talk_sign sign, const char *format, ...);
 /* Puts the translated reason for a refusal into *fault, and returns ST_AGAIN. It shows nothing. */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status chair_refuse(struct fault *fault, const char *format, ...);
+/* Refuses a text that is empty, has more than max bytes, or cannot be shown. */
+MUST_USE enum status chair_check_text(const char *text, size_t max, struct fault *fault);
 /* If st is ST_AGAIN, shows the reason in *fault, if any, and clears it. Returns st. */
 enum status chair_explain(enum status st, struct fault *fault);
 void chair_gap(void);   /* separates paragraphs */

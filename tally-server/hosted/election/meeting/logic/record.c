@@ -152,24 +152,31 @@ static bool is_valid(const struct meeting *h, const struct meeting_event *e)
 	return false;
 }
 
+static uint64_t take_long(const char **text, uint64_t most)
+{
+	const size_t len = *text == NULL ? 0 : strcspn(*text, " ");
+	uint64_t n = 0;
+
+	*text = *text != NULL && number_decode(&n, *text, len, most) == ST_OK ?
+	            *text + len + ((*text)[len] == ' ') :
+	            NULL;
+	return *text == NULL ? 0 : n;
+}
+
 bool meeting_read_event(struct meeting *h, const char *text)
 {
 	struct meeting_event e = { .kind = EVENT_NOTE };
-	size_t len = strcspn(text, " ");
+	const size_t len = strcspn(text, " ");
 
 	while (e.kind < EVENT_KINDS &&
 	       (strlen(NAMES[e.kind]) != len || strncmp(text, NAMES[e.kind], len) != 0))
 		e.kind++;
 	text += len + (text[len] == ' ');
-	if (h->events == MEETING_EVENTS || !meeting_read_numbers(&e.question, &h->questions, 1, &text))
-		return false;
-	for (unsigned int i = 0; i < 3; i++) {
-		len = strcspn(text, " ");
-		if (number_decode(&e.n[i], text, len, UINT64_MAX) != ST_OK)
-			return false;
-		text += len + (text[len] == ' ');
-	}
-	if (!bounded_printf(e.text, MEETING_TEXT, "%s", text) || !is_valid(h, &e))
+	e.question = meeting_take(&text, h->questions);
+	for (unsigned int i = 0; i < 3; i++)
+		e.n[i] = take_long(&text, UINT64_MAX);
+	if (h->events == MEETING_EVENTS || !meeting_copy(e.text, MEETING_TEXT, text) ||
+	    !is_valid(h, &e))
 		return false;
 	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
 	h->event[h->events++] = e;
@@ -186,17 +193,23 @@ const char *meeting_uncounted_text(enum meeting_uncounted how)
 	       talk_word("The chair abandoned this vote before decryption began.");
 }
 
-bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
-                          const char **text)
+unsigned int meeting_take(const char **text, unsigned int most)
 {
-	for (unsigned int i = 0; i < count; i++) {
-		size_t len = strcspn(*text, " ");
-		uint64_t n;
+	return (unsigned int)take_long(text, most);
+}
 
-		if (number_decode(&n, *text, len, most[i]) != ST_OK)
-			return false;
-		out[i] = (unsigned int)n;
-		*text += len + ((*text)[len] == ' ');
-	}
-	return true;
+bool meeting_copy(char *out, size_t size, const char *text)
+{
+	return text != NULL && bounded_printf(out, size, "%s", text);
+}
+
+bool meeting_is_taken(const char *text)
+{
+	return text != NULL && *text == '\0';
+}
+
+bool meeting_take_only(unsigned int *out, unsigned int most, const char *text)
+{
+	*out = meeting_take(&text, most);
+	return meeting_is_taken(text);
 }

@@ -29,9 +29,12 @@ unsigned int meeting_count_events(const char *state);   /* in a text of meeting_
 bool meeting_read_event(struct meeting *h, const char *text);   /* parses and appends one */
 /* The sentence for the minutes. */
 const char *meeting_uncounted_text(enum meeting_uncounted how);
-/* Parses `count` numbers, each at most most[i], and advances *text.  False: one is missing or
- * too large. */
-bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
-                          const char **text);
+/* Parses the next number of a saved line, and advances *text. If the number is missing or too
+ * large, it returns 0 and sets *text to NULL, which the functions below refuse. */
+unsigned int meeting_take(const char **text, unsigned int most);
+/* These end a line: with a text that must fit, with nothing, or with one number. */
+bool meeting_copy(char *out, size_t size, const char *text);
+bool meeting_is_taken(const char *text);
+bool meeting_take_only(unsigned int *out, unsigned int most, const char *text);
 
 #endif

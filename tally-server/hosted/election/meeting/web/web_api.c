@@ -114,7 +114,7 @@ static void add_server_problems(json_t *view, const struct call *c)
 	problems_load(&list, &work);
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
 		if (list.of[k].since != 0)
-			(void)json_array_append_new(all, api_problem(&list, k, language));
+			json_append(all, api_problem(&list, k, language));
 	(void)json_object_update_new(view, json_pack("{s:O*, s:o}", "problem", json_array_get(all, 0),
 	                                             "problems", all));
 }
@@ -136,9 +136,11 @@ static json_t *describe(const struct call *c)
 	summary = json_copy(view);
 	(void)json_object_del(summary, "meeting");
 	(void)json_object_del(summary, "problems");
-	(void)json_object_set_new(c->response->head, "facts", json_pack(
-		"{s:o, s:s}", "summary", summary, "service", is_active ? "always" :
-		json_object_get(view, "deletes") != NULL ? "daily" : "never"));
+	json_put(c->response->head, "facts",
+	         json_pack("{s:o, s:s}", "summary", summary, "service",
+	                   is_active                                ? "always" :
+	                   json_object_get(view, "deletes") != NULL ? "daily" :
+	                                                              "never"));
 	(void)json_object_update_missing_new(view, json_pack("{s:O, s:[], s:o}", "draft", c->settings,
 	                                                     "problems", "downloads",
 	                                                     list_downloads(c->home, view)));
@@ -146,11 +148,11 @@ static json_t *describe(const struct call *c)
 		(void)json_object_set(json_object_get(view, "meeting"), "sees_bounces",
 		                      json_object_get(c->request->head, "sees_bounces"));
 	if (is_active && dir_has(c->home, WEB_ABANDON)) {
-		(void)json_object_set_new(json_object_get(view, "meeting"), "busy", json_string("abandon"));
+		json_put(json_object_get(view, "meeting"), "busy", json_string("abandon"));
 		(void)json_object_del(json_object_get(view, "meeting"), "prompt");
 	}
 	if (is_active && dir_probe_lock(c->home, WEB_RUNNING) != ST_AGAIN)
-		(void)json_object_set_new(json_object_get(view, "meeting"), "is_down", json_true());
+		json_put(json_object_get(view, "meeting"), "is_down", json_true());
 	return view;
 }
 

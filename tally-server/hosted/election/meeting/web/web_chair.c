@@ -51,7 +51,7 @@ json_t *web_chair_qr(const char *text)
 	for (int y = 0; y < q.side; y++) {
 		for (int x = 0; x < q.side; x++)
 			row[x] = qr_is_dark(&q, x, y) ? '1' : '0';
-		(void)json_array_append_new(rows, json_string(row));
+		json_append(rows, json_string(row));
 	}
 	return rows;
 }
@@ -73,11 +73,10 @@ static json_t *projector_lines(const struct meeting *h)
 		unsigned int permille;
 
 		if (meeting_read_bar(line, &name, &permille, &figure))
-			(void)json_array_append_new(lines, json_pack("{s:s, s:i, s:s}", "text", name,
-			                                             "permille", (int)permille, "figure",
-			                                             figure));
+			json_append(lines, json_pack("{s:s, s:i, s:s}", "text", name, "permille", (int)permille,
+			                             "figure", figure));
 		else if (line[0] != '\0')
-			(void)json_array_append_new(lines, json_pack("{s:s}", "text", line));
+			json_append(lines, json_pack("{s:s}", "text", line));
 	}
 	free(posted);
 	return lines;
@@ -90,11 +89,10 @@ static json_t *describe_members(const struct web_chair *c)
 	for (unsigned int i = 0; i < c->h->members; i++) {
 		const struct meeting_member *m = &c->h->member[i];
 
-		(void)json_array_append_new(members, json_pack(
-			"{s:s, s:o, s:b, s:s, s:i, s:s}", "name", m->label,
-			"shares", web_item_figure(m->weight, c->h->decimals), "is_absent", m->is_absent,
-			"proxy", m->holder, "holder", (int)m->holder_card,
-			"mail", web_mail_state(c->mailed[i])));
+		json_append(members, json_pack("{s:s, s:o, s:b, s:s, s:i, s:s}", "name", m->label, "shares",
+		                               web_item_figure(m->weight, c->h->decimals), "is_absent",
+		                               m->is_absent, "proxy", m->holder, "holder",
+		                               (int)m->holder_card, "mail", web_mail_state(c->mailed[i])));
 	}
 	return members;
 }
@@ -122,12 +120,12 @@ static json_t *describe_meeting(const struct web_chair *c)
 	                             h->has_attendance && meeting_has_attendance_changed(h));
 
 	for (unsigned int i = 0; i < h->questions; i++)
-		(void)json_array_append_new(agenda, web_item_report(h, &h->question[i]));
+		json_append(agenda, web_item_report(h, &h->question[i]));
 	for (unsigned int i = 0; meeting_trust_sentence(h, i) != NULL; i++)
-		(void)json_array_append_new(trust, json_string(meeting_trust_sentence(h, i)));
+		json_append(trust, json_string(meeting_trust_sentence(h, i)));
 	for (unsigned int i = 0;
 	     i < MEETING_TRUSTEES && h->has_phone_trustees && meeting_has_phone_keys(h); i++)
-		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
+		json_append(trustees, json_string(h->trustee[i]));
 	for (const struct meeting_question *q = h->question;
 	     q < h->question + h->questions && projector == NULL; q++) {
 		const int number = (int)(q - h->question) + 1;
@@ -349,9 +347,12 @@ static void say(enum talk_sign sign, const char *text)
 		return;
 	if (json_array_size(c->messages) == MESSAGES_MAX)
 		(void)json_array_remove(c->messages, 0);
-	(void)json_array_append_new(c->messages, json_pack(
-		"{s:s, s:s}", "tone", sign == TALK_OK ? "ok" : sign == TALK_WAIT ? "wait" :
-		sign == TALK_STOP ? "stop" : "plain", "text", text));
+	json_append(c->messages, json_pack("{s:s, s:s}", "tone",
+	                                   sign == TALK_OK   ? "ok" :
+	                                   sign == TALK_WAIT ? "wait" :
+	                                   sign == TALK_STOP ? "stop" :
+	                                                       "plain",
+	                                   "text", text));
 	if (c->is_busy && sign == TALK_WAIT)
 		web_chair_publish(c);
 }
@@ -378,10 +379,11 @@ static json_t *make_prompt(const struct web_chair *c, const char *topic,
 	rng_bytes(&id, sizeof(id));   /* a counter would repeat itself after a restart */
 	for (unsigned int i = 0; i < CHAIR_NAME; i++)
 		if ((choices->allowed >> i & 1) != 0 && ANSWER_WORDS[i] != NULL)
-			(void)json_array_append_new(answers, json_string(ANSWER_WORDS[i]));
+			json_append(answers, json_string(ANSWER_WORDS[i]));
 	for (unsigned int i = 0; i < CHAIR_NAMES && choices->name[i] != NULL; i++)
-		(void)json_array_append_new(names, is_link || (choices->allowed >> CHAIR_NAME >> i & 1) ?
-		                                   json_string(choices->name[i]) : json_null());
+		json_append(names, is_link || (choices->allowed >> CHAIR_NAME >> i & 1) ?
+		                       json_string(choices->name[i]) :
+		                       json_null());
 	return json_pack("{s:I, s:s, s:o, s:o, s:s*, s:i, s:o*, s:o*}", "id", (json_int_t)id, "topic",
 	                 topic, "answers", answers, "names", names, "subject", choices->subject,
 	                 "seats", (int)choices->number, "qr",

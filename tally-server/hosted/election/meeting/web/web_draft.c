@@ -50,8 +50,8 @@ json_t *web_draft_settings(json_t *given, const char *language)
 
 static void add_problem(struct web_draft *d, const char *code, const char *field, const char *what)
 {
-	(void)json_array_append_new(d->problems, json_pack("{s:s, s:s, s:s, s:b}", "code", code,
-	                                                   "field", field, "what", what, "blocks", 1));
+	json_append(d->problems, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "field", field, "what",
+	                                   what, "blocks", 1));
 }
 
 static void take_text(struct web_draft *d, char out[static MEETING_NAME], const char *key)
@@ -95,7 +95,7 @@ static void take_members(struct web_draft *d, struct meeting *h)
 
 		(void)meeting_enter_member(h, is_unnamed ? m->address : m->name, m->label,
 		                           (unsigned int)strtoul(m->weight, NULL, 10));
-		(void)json_array_append_new(d->addresses, json_string(sends_links ? m->address : ""));
+		json_append(d->addresses, json_string(sends_links ? m->address : ""));
 	}
 	if (st != ST_OK)
 		(void)snprintf(what, sizeof(what), "%s", st == ST_INCOMPLETE ?

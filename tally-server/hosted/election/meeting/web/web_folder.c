@@ -38,9 +38,7 @@ struct meeting *web_folder_new(const struct dir *home)
 enum status web_folder_load(struct meeting *h, struct fault *fault)
 {
 	const enum status st = meeting_load(h);
-	json_t *draft = json_read(&h->folder, WEB_DRAFT);
 
-	json_decref(draft);
 	meeting_locate(&h->dir, h, h->round);
 	h->documents = dir_child(&h->folder, WEB_DOCUMENTS);
 	return st == ST_OK ? ST_OK :
@@ -97,9 +95,9 @@ enum status web_folder_delete(const struct dir *home, bool keeps_minutes, struct
 		delete_documents(home, keeps_minutes);
 		(void)dir_remove(home, WEB_ADDRESSES);
 		(void)json_object_del(draft, "chair");
-		(void)json_object_set_new(json_object_get(view, "meeting"), "members", json_array());
-		(void)json_object_set_new(json_object_get(view, "meeting"), "messages", json_array());
-		(void)json_object_set_new(view, "is_deleted", json_true());
+		json_put(json_object_get(view, "meeting"), "members", json_array());
+		json_put(json_object_get(view, "meeting"), "messages", json_array());
+		json_put(view, "is_deleted", json_true());
 		(void)json_object_del(view, "deletes");
 		if ((st = json_save(home, WEB_DRAFT, draft, fault)) == ST_OK)
 			st = json_save(home, WEB_VIEW, view, fault);

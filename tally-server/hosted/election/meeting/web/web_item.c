@@ -57,15 +57,6 @@ static int find_word(const char *const words[static WORDS_MAX], const char *word
 	return -1;
 }
 
-static enum status copy_text(char out[static MEETING_TEXT], const char *text, struct fault *fault)
-{
-	if (text_check(text, strlen(text), MEETING_TEXT - 1) != ST_OK)
-		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
-		                    (size_t)MEETING_TEXT - 1);
-	memcpy(out, text, strlen(text) + 1);
-	return ST_OK;
-}
-
 static enum status read_names(struct meeting_question *q, const json_t *names, struct fault *fault)
 {
 	q->names = 0;
@@ -174,9 +165,10 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	    quorum < 0 || quorum > MEETING_MEMBERS || find_word(NEEDED, needed) < 0 ||
 	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
 		return ST_FORMAT;
-	if (copy_text(q->text, text, fault) != ST_OK ||
+	if ((text[0] != '\0' && chair_check_text(text, MEETING_TEXT - 1, fault) != ST_OK) ||
 	    (q->amends == 0 && meeting_set_body(q->rules.body, description, fault) != ST_OK))
 		return ST_AGAIN;
+	memcpy(q->text, text, strlen(text) + 1);
 	q->seats = (unsigned int)seats;
 	q->quorum = (unsigned int)quorum;
 	q->rules.min_votes = (uint32_t)min_votes;
@@ -236,9 +228,9 @@ static json_t *describe_caps(const struct meeting_question *q)
 
 		for (unsigned int i = 0; i < q->names; i++)
 			if ((g->members >> i & 1) != 0)
-				(void)json_array_append_new(names, json_string(q->name[i]));
-		(void)json_array_append_new(caps, json_pack("{s:s, s:i, s:o}", "name", g->name, "max",
-		                                            (int)g->max, "names", names));
+				json_append(names, json_string(q->name[i]));
+		json_append(caps, json_pack("{s:s, s:i, s:o}", "name", g->name, "max", (int)g->max, "names",
+		                            names));
 	}
 	return caps;
 }
@@ -254,7 +246,7 @@ json_t *web_item_describe(const struct meeting_question *q)
 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (meeting_person(q, i)[0] != '\0')
-			(void)json_array_append_new(names, json_string(meeting_person(q, i)));
+			json_append(names, json_string(meeting_person(q, i)));
 	if (meeting_has_quorum_rule(q))
 		quorum_rule = json_pack("{s:s, s:b, s:b, s:s}", "amount", rule->amount, "is_strict",
 		                        rule->is_strict, "is_shares", rule->is_shares, "of",
@@ -297,8 +289,9 @@ static json_t *report_round(const struct meeting_question *q, const struct meeti
 		const size_t len = strcspn(at, " ");
 		uint64_t n;
 
-		(void)json_array_append_new(votes, number_decode(&n, at, len, UINT64_MAX) == ST_OK ?
-		                                   web_item_figure(n, e->n[1]) : json_null());
+		json_append(votes, number_decode(&n, at, len, UINT64_MAX) == ST_OK ?
+		                       web_item_figure(n, e->n[1]) :
+		                       json_null());
 		at += len + (at[len] == ' ');
 	}
 	return json_pack("{s:o, s:o, s:o*}", "votes", votes, "exhausted",
@@ -311,10 +304,11 @@ static json_t *report_seats(const struct meeting *h, const struct meeting_questi
 	json_t *seats = json_array();
 
 	for (unsigned int i = 0; i < q->names; i++)
-		(void)json_array_append_new(seats, json_string(
-			q->seat[i] == MEETING_NO_SEAT ? "none" : q->seat[i] == MEETING_DECLINED ? "declined" :
-			(meeting_seat_holders(q) >> i & 1) == 0 ? "won" :
-			meeting_has_accepted(h, q, i) ? "accepted" : "elected"));
+		json_append(seats, json_string(q->seat[i] == MEETING_NO_SEAT           ? "none" :
+		                               q->seat[i] == MEETING_DECLINED          ? "declined" :
+		                               (meeting_seat_holders(q) >> i & 1) == 0 ? "won" :
+		                               meeting_has_accepted(h, q, i)           ? "accepted" :
+		                                                                         "elected"));
 	return seats;
 }
 
@@ -329,17 +323,16 @@ static json_t *report_result(const struct meeting *h, const struct meeting_event
 		                                                                              0;
 
 		if (e->kind == EVENT_VOTES) {
-			(void)json_array_append_new(votes, web_item_figure(e->n[2], decimals));
+			json_append(votes, web_item_figure(e->n[2], decimals));
 		} else if (e->kind == EVENT_TOTAL) {
-			(void)json_array_append_new(counts,
-			                            json_pack("{s:o, s:o, s:o}", "votes", votes, "blank",
-			                                      web_item_figure(e->n[0], decimals), "needed",
-			                                      web_item_figure(e->n[2], decimals)));
+			json_append(counts, json_pack("{s:o, s:o, s:o}", "votes", votes, "blank",
+			                              web_item_figure(e->n[0], decimals), "needed",
+			                              web_item_figure(e->n[2], decimals)));
 			votes = json_array();
 		} else if (e->kind == EVENT_ROUND) {
-			(void)json_array_append_new(counts, report_round(q, e, json_array_size(counts)));
+			json_append(counts, report_round(q, e, json_array_size(counts)));
 		} else if (e->kind == EVENT_DETAIL) {
-			(void)json_array_append_new(details, json_string(e->text));
+			json_append(details, json_string(e->text));
 		}
 	}
 	json_decref(votes);
@@ -395,10 +388,10 @@ json_t *web_item_report(const struct meeting *h, const struct meeting_question *
 		if (e->question == meeting_question_number(h, q) && e->kind == EVENT_RESULT)
 			result = e;
 		else if (e->question == meeting_question_number(h, q) && e->kind == EVENT_REWORDED)
-			(void)json_array_append_new(earlier, json_string(e->text));
+			json_append(earlier, json_string(e->text));
 	for (unsigned int i = 0; i < h->members; i++)
 		if (q->excluded[i])
-			(void)json_array_append_new(without, json_integer(i + 1));
+			json_append(without, json_integer(i + 1));
 	(void)json_object_update_new(
 		item, json_pack("{s:i, s:s, s:i, s:b, s:i, s:s, s:o, s:o, s:b, s:b, s:i, s:i, s:s*, s:o*}",
 	                    "number", (int)meeting_question_number(h, q), "state", STATES[q->state],

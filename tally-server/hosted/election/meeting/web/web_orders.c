@@ -89,14 +89,6 @@ static enum status refuse_outdated(struct fault *fault)
 	return chair_refuse(fault, "This has already been done, or is no longer possible.");
 }
 
-static enum status check_name(const char *name, struct fault *fault)
-{
-	if (name[0] != '\0' && text_check(name, strlen(name), MEETING_NAME - 1) == ST_OK)
-		return ST_OK;
-	return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
-	                    (size_t)MEETING_NAME - 1);
-}
-
 /* --- the agenda ------------------------------------------------------------------------------ */
 
 static enum status read_item(struct meeting_question *q, const struct web_chair *c,
@@ -251,7 +243,8 @@ static enum status set_proxy(struct web_chair *c, struct fault *fault)
 	    (holder.name != NULL ? get(c, "holder") != NULL :
 	                           !read_number(&holder.card, get(c, "holder"), 1, c->h->members)))
 		return ST_FORMAT;
-	if (holder.name != NULL && holder.name[0] != '\0' && check_name(holder.name, fault) != ST_OK)
+	if (holder.name != NULL && holder.name[0] != '\0' &&
+	    chair_check_text(holder.name, MEETING_NAME - 1, fault) != ST_OK)
 		return ST_AGAIN;
 	st = meeting_set_proxy(c->h, card, holder, fault);
 	return st == ST_OK && c->h->reserves != reserves ? mail_new_card(c, card, fault) : st;
@@ -278,7 +271,7 @@ static enum status admit(struct web_chair *c, struct fault *fault)
 	const char *name = json_text(c->order, "text");
 	uint32_t shares = 1;
 
-	if (check_name(name, fault) != ST_OK ||
+	if (chair_check_text(name, MEETING_NAME - 1, fault) != ST_OK ||
 	    (meeting_has_shares(c->h) &&
 	     meeting_parse_shares(&shares, c->h, json_text(c->order, "shares"), fault) != ST_OK))
 		return ST_AGAIN;
@@ -471,7 +464,7 @@ static enum status name_trustees(struct web_chair *c, struct fault *fault)
 		if ((name[i] = json_string_value(json_array_get(names, i))) == NULL ||
 		    json_array_size(names) != MEETING_TRUSTEES)
 			return ST_FORMAT;
-		if (check_name(name[i], fault) != ST_OK ||
+		if (chair_check_text(name[i], MEETING_NAME - 1, fault) != ST_OK ||
 		    meeting_check_trustee_name(name, i, fault) != ST_OK)
 			return ST_AGAIN;
 	}

@@ -183,7 +183,7 @@ static void list_missing(struct envelope *response, const struct meeting *h)
 	members = json_array();
 	for (unsigned int i = 0; i < h->members; i++)
 		if (is_missing[i])
-			(void)json_array_append_new(members, json_integer(i + 1));
+			json_append(members, json_integer(i + 1));
 	(void)envelope_reply(response, 200, json_pack("{s:o}", "members", members));
 }
 
@@ -312,7 +312,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
 		(void)json_object_del(meeting, "restore");
-		(void)json_object_set_new(meeting, "messages", json_array());
+		json_put(meeting, "messages", json_array());
 		(void)json_object_update_new(view, json_pack(
 			"{s:s, s:I, s:I}", "phase", "final", "closes", now, "deletes",
 			now + (json_int_t)WEB_KEEP_DAYS * WEB_DAY_S));

@@ -322,8 +322,8 @@ static void keep_one(json_t *next, const struct online *o, json_t *proposal, con
 	(void)json_array_append(json_object_get(next, "approved"), proposal);
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		if (trustee_in(f.signers, i + 1) && (i == 0 || i == o->own))
-			(void)json_array_append_new(json_object_get(next, "approvals"),
-			                            peer_encode(f.encoded[i], APPROVAL_BYTES));
+			json_append(json_object_get(next, "approvals"),
+			            peer_encode(f.encoded[i], APPROVAL_BYTES));
 }
 
 static json_t *own_approval(const struct online *o, unsigned int trustee)
@@ -424,11 +424,11 @@ enum status agreement_put(json_t *doc, const struct online *o, struct fault *fau
 	    take(&c, o, pending, agreement_is_request))
 		(void)json_object_set(doc, "request", pending);
 	if (c.bytes != NULL && is_kept((enum tx_type)c.p.tx[0]))
-		(void)json_object_set_new(doc, "lapses", json_integer(
-			60 * (json_int_t)lapse_time(o, (enum tx_type)c.p.tx[0])));
-	(void)json_array_append_new(json_object_get(kept, "approvals"), approval);
+		json_put(doc, "lapses",
+		         json_integer(60 * (json_int_t)lapse_time(o, (enum tx_type)c.p.tx[0])));
+	json_append(json_object_get(kept, "approvals"), approval);
 	(void)json_object_update(doc, kept);
-	(void)json_object_set_new(doc, "late", own_late_list(o));
+	json_put(doc, "late", own_late_list(o));
 	json_put_number(doc, "refused", dir_number(&o->dir.work, PEER_REFUSED));
 	free(c.bytes);
 	json_decref(pending);

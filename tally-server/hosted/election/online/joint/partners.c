@@ -35,7 +35,7 @@ static enum status complete_definition(const struct dir *work, const struct offe
 	enum status st;
 
 	for (unsigned int i = 0; i < offer->count; i++)
-		(void)json_array_append_new(origins, json_string(offer->servers[i].origin));
+		json_append(origins, json_string(offer->servers[i].origin));
 	if (json_object_set_new(json_object_get(root, "remote"), "gateways", origins) == 0 &&
 	    json_object_set_new(root, "tests_per_kiosk", json_integer(1)) == 0)
 		text = json_dumps(root, JSON_INDENT(1));

@@ -302,7 +302,7 @@ static enum status describe_election(const struct online *o, struct fault *fault
 	online_time_in_words(closes, o, online_closes(o));
 	for (uint16_t i = 0; m != NULL && i < m->remote.gateways_len; i++) {
 		card_link(link, m, i, "");
-		(void)json_array_append_new(links, json_string(link));
+		json_append(links, json_string(link));
 	}
 	election = json_pack("{ss ss ss ss ss ss ss so}", "title", o->title, "organisation",
 	                     o->answer[ANSWER_ORGANISATION], "contact", o->answer[ANSWER_ORGANISER],

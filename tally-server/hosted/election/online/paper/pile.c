@@ -156,7 +156,7 @@ enum status pile_confirm(const struct election_dir *dir, struct pile_counts n, u
 	for (size_t i = json_array_size(by); i-- > 0;)
 		if (mail_is_same_mailbox(json_string_value(json_array_get(by, i)), organiser))
 			(void)json_array_remove(by, i);
-	(void)json_array_append_new(by, own);
+	json_append(by, own);
 	stored = json_pack("{ss si so}", "counts", FORMAT("%u %u %u", n.received, n.entered, n.spoiled),
 	                   "invalid", (int)invalid, "by", by);
 	st = json_save(&dir->work, PILE_CONFIRMED, stored, fault);
@@ -346,7 +346,7 @@ static json_t *updated_pile(struct update *u)
 	pile = json_pack("{sI sb sO}", "until", 60 * (json_int_t)day.closes, "is_open",
 	                 online_phase(u->o) == ONLINE_OPEN, "piles", is_whole ? piles : NULL);
 	if (surplus > 0)
-		(void)json_object_set_new(pile, "surplus", json_integer(surplus));
+		json_put(pile, "surplus", json_integer(surplus));
 	copy_rules(pile, u);
 	json_decref(piles);
 	free(marks);

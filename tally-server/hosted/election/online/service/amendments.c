@@ -134,8 +134,7 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 		(void)snprintf(text, ONLINE_TEXT, words_in(o->language, "%s has declined the seat in "
 		               "\"%s\".\n\nThe organiser's statement is: %s\n\n"), name, c->title.in[0],
 		               a->text);
-		personal_describe_result(text + strlen(text), o,
-		                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+		personal_describe_result(text + strlen(text), o);
 	} else if (a->kind == AMENDMENT_CORRECTION) {
 		(void)snprintf(key, sizeof(key), "corrected-%zu",
 		               amendments_find(o->conductor.chain.election, a));
@@ -154,8 +153,7 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 		                   words_in(o->language, "The tie in \"%s\" was settled in favour of %s."
 		                                         "\n\nThe organiser's statement is: %s\n\n"),
 		               c->title.in[0], name, a->text);
-		personal_describe_result(text + strlen(text), o,
-		                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+		personal_describe_result(text + strlen(text), o);
 	}
 	st = notices_tell_members(o, key, text, fault);
 	return st == ST_OK ? outbox_tell_organiser(o, key, text, fault) : st;

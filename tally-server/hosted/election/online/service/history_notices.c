@@ -160,8 +160,7 @@ static enum status correct_result(const struct online *o, const char *key, struc
 	             "The election server was "
 	             "restored, and a decline or a lot that was announced earlier no longer applies. "
 	             "The result below replaces the earlier emails."));
-	personal_describe_result(text + strlen(text), o,
-	                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+	personal_describe_result(text + strlen(text), o);
 	return notices_tell_members(o, key, text, fault);
 }
 
@@ -246,8 +245,7 @@ static enum status announce_answer(struct online *o, const char *key, char *text
 	if (st != ST_OK || online_phase(o) != ONLINE_FINAL || !facts_is(&o->dir.work, FACT_OVER))
 		return st;
 	(void)snprintf(mail, sizeof(mail), "%.*s\n\n", ONLINE_TEXT - 3, fact);
-	personal_describe_result(mail + strlen(mail), o,
-	                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+	personal_describe_result(mail + strlen(mail), o);
 	return notices_tell_members(o, key, mail, fault);
 }
 

@@ -425,7 +425,7 @@ static void describe_end(char *text, size_t size, const struct online *o, const 
 	char reason[TALK_LINE], sentence[2 * TALK_LINE];
 
 	if (online_phase(o) == ONLINE_FINAL) {
-		personal_describe_result(text, o, link);
+		personal_describe_result(text, o);
 		return;
 	}
 	(void)snprintf(text, size, "%s",

@@ -155,8 +155,7 @@ static uint16_t add_posts(char out[static PERSONAL_RESULT_BYTES], const struct r
 	return told;
 }
 
-void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const struct online *o,
-                              const char *link)
+void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const struct online *o)
 {
 	const struct result_locale l = { 0, o->language };
 	const size_t size = PERSONAL_RESULT_BYTES;
@@ -189,7 +188,8 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		result_free(r);
 	}
 	(void)snprintf(out + len, size - len,
-	               words_in(l.tag, "You can see and check the whole result here:\n\n%s"), link);
+	               words_in(l.tag, "You can see and check the whole result here:\n\n%s"),
+	               FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
 }
 
 /* Papers are shuffled, so nobody knows whether a particular one was counted. */

@@ -45,10 +45,9 @@ static enum status prepare(const struct online *o, const struct election_dir *di
 			             answers[a]);
 	if (st != ST_OK ||
 	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
-	    (st = election_pictures_copy(&dir->work, &o->dir.work, fault)) != ST_OK ||
-	    (st = setup_save_definition(&dir->work, d, fault)) != ST_OK)
+	    (st = election_pictures_copy(&dir->work, &o->dir.work, fault)) != ST_OK)
 		return st;
-	return dir_mark(&dir->work, fault, STATE_STARTED);
+	return setup_start(&dir->work, d, fault);
 }
 
 enum status test_ballot_start(const struct online *o, const struct setup_definition *d,

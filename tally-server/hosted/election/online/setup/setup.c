@@ -100,47 +100,31 @@ enum status setup_new_ballot(struct online *o, struct fault *fault)
 
 /* --- the start -------------------------------------------------------------------------------- */
 
-enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
-                                  struct fault *fault)
+enum status setup_start(const struct dir *work, const struct setup_definition *d,
+                        struct fault *fault)
 {
 	enum status st = dir_write(work, fault, LAYOUT_DEFINITION, d->text, d->len, FILE_PRIVATE);
 
 	if (st != ST_OK || (st = dir_put(work, fault, STATE_TITLE, "%s", d->title)) != ST_OK ||
-	    (st = dir_put(work, fault, STATE_LANGUAGE, "%s", d->language)) != ST_OK)
+	    (st = dir_put(work, fault, STATE_LANGUAGE, "%s", d->language)) != ST_OK ||
+	    (st = dir_put(work, fault, STATE_VACANT, "%u", d->vacant)) != ST_OK)
 		return st;
-	return dir_put(work, fault, STATE_VACANT, "%u", d->vacant);
-}
-
-enum status setup_start_with(struct online *o, const struct setup_definition *d,
-                             struct fault *fault)
-{
-	const enum status st = setup_save_definition(&o->dir.work, d, fault);
-
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_STARTED) : st;
+	return dir_mark(work, fault, STATE_STARTED);
 }
 
 /* --- replacing a trustee ---------------------------------------------------------------------- */
-
-/* Returns the settings that trustee i's key and link were made for. */
-static struct path describe_invited(const struct online *o, unsigned int i)
-{
-	struct path p;
-
-	(void)snprintf(p.text, sizeof(p.text), "%u %s", online_trustees(o),
-	               o->answer[ANSWER_TRUSTEE_1 + i]);
-	return p;
-}
 
 enum status setup_replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const char *name = FORMAT(SETUP_INVITED, i + 1);
-	char invited[2 * TALK_LINE], id[INVITATION_ID];
+	char invited[2 * TALK_LINE], now[2 * TALK_LINE], id[INVITATION_ID];
 	enum status st;
 
 	if (!dir_get(work, invited, sizeof(invited), name))
 		return ST_OK;
-	if (strcmp(invited, describe_invited(o, i).text) != 0 && invitation_id(id, work, i)) {
+	(void)snprintf(now, sizeof(now), "%u %s", online_trustees(o), o->answer[ANSWER_TRUSTEE_1 + i]);
+	if (strcmp(invited, now) != 0 && invitation_id(id, work, i)) {
 		(void)dir_remove(&o->dir.public, FORMAT(INVITATION_FILE, id));
 		(void)dir_remove(&o->dir.inbox, FORMAT(INVITATION_CARD, id));
 		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);

@@ -25,12 +25,10 @@ struct setup_definition {
 	uint32_t vacant;
 };
 
-MUST_USE enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
-                                           struct fault *fault);
 /* Saves the definition. From then on the service conducts the election. The answers must have been
  * saved, and the files `members` and `listed` written. */
-MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,
-                                      struct fault *fault);
+MUST_USE enum status setup_start(const struct dir *work, const struct setup_definition *d,
+                                 struct fault *fault);
 /* Records the answer for which a trustee's link was made, before that answer is changed. */
 MUST_USE enum status setup_note_invited(const struct online *o, unsigned int trustee,
                                         const char *answer, struct fault *fault);
