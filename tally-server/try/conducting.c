@@ -8,8 +8,8 @@
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
 #include "crypto/mem.h"
+#include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/hosted/election/conductor/officials.h"
-#include "tally-server/hosted/election/conductor/programs.h"
 #include "tally-server/hosted/election/conductor/proposals.h"
 
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "common/base/scratch.h"
 #include "common/desk/talk.h"
 #include "crypto/mem.h"
-#include "tally-server/hosted/election/conductor/programs.h"
+#include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/try/guide.h"
 #include "tally-server/try/setup.h"
 

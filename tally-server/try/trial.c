@@ -6,7 +6,7 @@
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
 #include "common/text/hex.h"
-#include "tally-server/hosted/election/conductor/programs.h"
+#include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/try/conducting.h"
 #include "tally-server/try/guide.h"
 #include "tally-server/try/simulation.h"

@@ -9,7 +9,7 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda_file.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tests/fuzz/printable.h"
 #include "tests/unit/lib/scratch.h"
 

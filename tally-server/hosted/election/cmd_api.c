@@ -1,7 +1,7 @@
 /*
  * cmd_api.c: `kalpis-host api`: reads one request, finds its handler, and writes the response.
  */
-#include "tally-server/hosted/election/cmd_api.h"
+#include "tally-server/hosted/election/host.h"
 
 #include "common/base/broker.h"
 #include "common/base/cli.h"

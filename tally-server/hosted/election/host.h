@@ -20,8 +20,12 @@ struct host_options {
 };
 extern struct host_options host_opt;
 
-/* These run the commands `meeting` and `online`, and return the exit code. */
+/* Each of these runs a command, and returns the exit code. */
 int run_meeting(void);
 int run_online(void);
+/* `api` answers the one request on standard input (api_request.h). */
+int run_api(void);
+/* `mailer` sends the mails about a draft's nominations. */
+int run_mailer(void);
 
 #endif

@@ -6,11 +6,9 @@
 #include "common/words/words.h"
 #include "crypto/group/arithmetic.h"
 #include "crypto/mem.h"
-#include "tally-server/hosted/election/cmd_api.h"
 #include "tally-server/hosted/election/host.h"
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
 #include "tally-server/hosted/election/meeting/web/web_service.h"
-#include "tally-server/hosted/election/online/nominations/mailer.h"
 
 #include <string.h>
 

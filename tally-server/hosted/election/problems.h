@@ -2,7 +2,7 @@
  * problems.h: the conditions that stop mailing, voting, counting or backing up
  * (docs/spec/server.md §6).
  *
- * An election's service finds some (online/service/watch.h), and the supervisor's monitor the rest.
+ * An election's service finds some (online/service/watch.c), and the supervisor's monitor the rest.
  * The console, `status`, /health, the metrics and the mails only show what those two have saved.
  */
 #ifndef KALPIS_HOST_PROBLEMS_H

@@ -11,7 +11,7 @@
 #include "tally-server/hosted/election/meeting/actions/hands.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
-#include "tally-server/hosted/election/meeting/agenda/changes.h"
+#include "tally-server/hosted/election/meeting/agenda/body.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/minutes.h"

@@ -14,4 +14,14 @@ void api_disclosure_claim(struct api *a, bool is_test);
 /* Marks a result under embargo, and adds a reminder to the problems. `result` may be NULL. */
 void api_disclosure_describe(struct api *a, json_t *result);
 
+/* --- the scrutineer --------------------------------------------------------------------------- */
+
+/* The manifest can claim only that the organisers see who voted. So members are told of the
+ * scrutineer by a sentence in the signed description, and in the message of their invitation. */
+
+/* Adds any problems with the name and the address, and puts the sentence before a->o->message. */
+void api_scrutineer_check(struct api *a);
+/* Puts the sentence before the plan's description, in each of its languages. */
+MUST_USE enum status api_scrutineer_announce(struct api *a, struct fault *fault);
+
 #endif

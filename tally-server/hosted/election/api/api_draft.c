@@ -12,9 +12,7 @@
 #include "tally-server/hosted/election/api/api_disclosure.h"
 #include "tally-server/hosted/election/api/api_list.h"
 #include "tally-server/hosted/election/api/api_paper.h"
-#include "tally-server/hosted/election/api/api_partners.h"
 #include "tally-server/hosted/election/api/api_pictures.h"
-#include "tally-server/hosted/election/api/api_scrutineer.h"
 #include "tally-server/hosted/election/api/api_sign_in.h"
 #include "tally-server/hosted/election/api/api_slate.h"
 #include "tally-server/hosted/election/api/api_state.h"
@@ -29,7 +27,7 @@
 #include "tally-server/hosted/election/online/members/letters.h"
 #include "tally-server/hosted/election/online/service/statements.h"
 #include "tally-server/hosted/election/online/service/test_ballot.h"
-#include "tally-server/hosted/election/online/setup/unprintable.h"
+#include "tally-server/hosted/election/online/setup/setup.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
 #include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/screening/list_doubts.h"
@@ -239,6 +237,64 @@ void api_draft_answer(struct api *a)
 	o->late_members = api_number(d, "late_members");
 	free(message);
 	free(help);
+}
+
+/* --- partners whose release cannot hold the election ------------------------------------------ */
+
+/* Returns the newest format that a partner knows, or 0 if it has not answered. */
+static uint32_t format_of(const struct api *a, const char *host)
+{
+	json_t *formats = json_read(&a->o->hosted->folder, PARTNER_LIST_FORMATS);
+	const uint32_t format = api_number(formats, host);
+
+	json_decref(formats);
+	return format;
+}
+
+static enum status check_format(const char *host, uint32_t newest, uint32_t needed,
+                                struct fault *fault)
+{
+	if (newest == 0 || newest >= needed)
+		return ST_OK;
+	(void)fault_set(fault, ST_FORMAT,
+	                "the version of Kalpis at %s is too old for this "
+	                "election",
+	                host);
+	fault_next(fault, "Ask its operator to upgrade, or choose another partner.");
+	return ST_FORMAT;
+}
+
+/* Adds a problem for each of the draft's partners that is too old, or has not answered. */
+static void api_partners_check(struct api *a)
+{
+	const json_t *key = json_object_get(a->draft, "key"), *partner;
+	struct fault fault;
+	size_t i;
+
+	if (!api_is(key, "holder", "partners"))
+		return;
+	json_array_foreach(json_object_get(key, "partners"), i, partner) {
+		const char *host = json_string_value(partner);
+		const uint32_t newest = format_of(a, host);
+
+		if (check_format(host, newest, MANIFEST_FORMAT_NEWEST, &fault) != ST_OK) {
+			api_add_problem(a, "old-partner", "/key/partners", true, &fault);
+		} else if (newest == 0) {
+			(void)fault_set(&fault, ST_FORMAT, "%s has not said which version of Kalpis it runs",
+			                host);
+			fault_next(&fault, "If that version is too old, you will have to replace this "
+			                   "partner.");
+			api_add_problem(a, "old-partner", "/key/partners", false, &fault);
+		}
+	}
+}
+
+enum status api_partners_check_replacement(const struct api *a, const char *host,
+                                           struct fault *fault)
+{
+	const uint32_t needed = api_number(json_object_get(a->record, "plan"), "format");
+
+	return check_format(host, format_of(a, host), needed, fault);
 }
 
 /* --- what follows from the draft -------------------------------------------------------------- */

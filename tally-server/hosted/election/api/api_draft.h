@@ -7,6 +7,7 @@
 #ifndef KALPIS_HOST_API_API_DRAFT_H
 #define KALPIS_HOST_API_API_DRAFT_H
 
+#include "tally-server/hosted/election/api/api.h"
 #include "tally-server/hosted/election/api/api_ballot.h"
 
 api_handler api_draft_put, api_draft_put_form, api_draft_remove_form, api_draft_preview;
@@ -31,5 +32,9 @@ MUST_USE enum status api_draft_replace_partner(struct api *a, const char *old, c
                                                struct fault *fault);
 /* Returns the uploaded file's name, or "". The next call may overwrite the string. */
 const char *api_draft_file_name(const struct api *a);
+
+/* ST_FORMAT if this partner is too old for the election that has started. */
+MUST_USE enum status api_partners_check_replacement(const struct api *a, const char *host,
+                                                    struct fault *fault);
 
 #endif

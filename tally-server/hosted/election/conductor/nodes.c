@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/idle.h"
+#include "common/base/sibling.h"
 #include "crypto/rng.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/base/program.h"
@@ -274,4 +275,24 @@ enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fa
 	if (code == CLI_DATA || (code == CLI_NO && output[0] != '\0' && strstr(output, busy) == NULL))
 		return ST_DENIED;
 	return fault_set(fault, ST_AGAIN, "the nodes do not answer");
+}
+
+/* --- the programs ----------------------------------------------------------------------------- */
+
+enum status programs_check(struct fault *fault)
+{
+	static const char *const programs[] = { "tally-server", "tally-signer", "tally-trustee",
+		                                    "voter-client", "voter-observer" };
+	char path[LIMIT_PATH_BYTES];
+
+	for (size_t i = 0; i < sizeof(programs) / sizeof(programs[0]); i++) {
+		if (sibling_path(path, programs[i]) == ST_OK && access(path, X_OK) == 0)
+			continue;
+		(void)fault_set(fault, ST_NOT_FOUND, "the program %s is missing on this computer",
+		                programs[i]);
+		fault_next(fault, "For an election on one laptop, install these packages of Kalpis, too: "
+		                  "kalpis-node, kalpis-kiosk and kalpis-observer.");
+		return ST_NOT_FOUND;
+	}
+	return ST_OK;
 }

@@ -8,6 +8,7 @@
 #define KALPIS_HOST_NODES_H
 
 #include "tally-server/hosted/election/base/layout.h"
+#include "tally-server/hosted/election/base/program.h"
 
 #include <sys/types.h>
 
@@ -67,5 +68,11 @@ bool nodes_are_stalled(const struct dir *work);
 void nodes_await_first_start(const struct dir *work);
 /* Like idle_watch, for new blocks. */
 int nodes_watch(const struct dir *work);
+
+enum { HOST_NODES = 3 };
+
+/* Checks that the Kalpis programs needed for a meeting on one computer are installed. The gateway,
+ * which only voting on phones needs, is not checked. */
+MUST_USE enum status programs_check(struct fault *fault);
 
 #endif

@@ -18,8 +18,8 @@
 #include "common/office/due.h"
 #include "common/words/date.h"
 #include "tally-server/hosted/election/conductor/conductor.h"
+#include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/hosted/election/conductor/officials.h"
-#include "tally-server/hosted/election/conductor/programs.h"
 #include "tally-server/hosted/election/conductor/proposals.h"
 #include "tally-server/hosted/election/host.h"
 #include "tally-server/hosted/election/hosted.h"
@@ -96,7 +96,7 @@ struct online {
 	uint64_t next_backup_ms;
 	struct fault backup_fault;           /* the error of the last backup attempt */
 	struct outbox outbox;
-	struct problems problems;            /* see watch.h */
+	struct problems problems;            /* see watch.c */
 	uint64_t node_asked;                 /* Unix minute of the node's last health check */
 	struct fault problem;                /* of the first step that failed in the last round */
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */

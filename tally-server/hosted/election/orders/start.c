@@ -4,7 +4,6 @@
 #include "tally-server/hosted/election/orders/order.h"
 
 #include "tally-server/hosted/election/api/api_draft.h"
-#include "tally-server/hosted/election/api/api_partners.h"
 #include "tally-server/hosted/election/backup/gaps.h"
 
 #include <string.h>

@@ -7,6 +7,8 @@
 #include "crypto/status.h"
 #include "tally-server/hosted/election/pictures/raster.h"
 
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 
 /* The most that a decoder allocates for the whole image, as pixels or as coefficients. */
@@ -33,5 +35,11 @@ struct codec {
 };
 
 extern const struct codec CODEC_JPEG, CODEC_PNG;
+
+#define EXIF_HEADER "Exif\0" /* with its terminator, this precedes the data */
+
+void exif_load(void);
+/* Returns 0 if the data record no orientation. As for a codec's decode, memory is not released. */
+unsigned int exif_orientation(const uint8_t *bytes, size_t len);
 
 #endif

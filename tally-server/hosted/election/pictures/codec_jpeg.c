@@ -4,7 +4,6 @@
 #include "tally-server/hosted/election/pictures/codec.h"
 
 #include "common/base/library.h"
-#include "tally-server/hosted/election/pictures/exif.h"
 
 #include <jpeglib.h>
 

@@ -1,7 +1,7 @@
 /*
  * exif.c: the orientation in Exif data, through libexif.
  */
-#include "tally-server/hosted/election/pictures/exif.h"
+#include "tally-server/hosted/election/pictures/codec.h"
 
 #include "common/base/library.h"
 

@@ -9,7 +9,6 @@
 #include "crypto/rng.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/mail/mail_provider.h"
-#include "tally-server/hosted/election/mail/test_mail.h"
 #include "tally-server/hosted/election/system/home.h"
 #include "tally-server/hosted/election/system/prompts.h"
 #include "tally-server/hosted/supervisor/bounces/trial.h"

@@ -1,9 +1,11 @@
 /*
- * meaning.h: reads a typed question's majority, and reports its doubts as problems.
+ * meaning.h: reads a typed question's majority and quorums (docs/spec/outcomes.md 1.4), and reports
+ * its doubts as problems.
  */
 #ifndef KALPIS_HOST_API_QUESTIONS_MEANING_H
 #define KALPIS_HOST_API_QUESTIONS_MEANING_H
 
+#include "common/define/plan.h"
 #include "tally-server/hosted/election/api/api.h"
 
 /* Sets the majority and its base, unless they have a problem.  Call it once c has its options. */
@@ -14,5 +16,9 @@ void meaning_check(struct api *a, size_t index, struct plan_contest *c);
 bool meaning_has_base(const json_t *question);
 /* Returns Plan.majorities, or NULL if no question has a `majority_text`. */
 json_t *meaning_majorities(const struct api *a);
+
+void api_quorum_fill(struct plan_contest *c, const struct api *a);
+/* Adds the problems of the draft's quorums. */
+void api_quorum_check(struct api *a);
 
 #endif

@@ -10,7 +10,6 @@
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/documents.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"

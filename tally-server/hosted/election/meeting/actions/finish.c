@@ -5,7 +5,6 @@
 
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
-#include "tally-server/hosted/election/meeting/agenda/phone_state.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/documents/documents.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"

@@ -11,7 +11,6 @@
 #include "common/text/text.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
-#include "tally-server/hosted/election/meeting/agenda/changes.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 

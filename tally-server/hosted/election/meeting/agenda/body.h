@@ -29,4 +29,13 @@ bool meeting_has_long_text(const struct meeting_question *q);
 const char *meeting_ballot_body(char text[static MANIFEST_LONG_TEXT_BYTES + 1],
                                 const struct meeting_question *q);
 
+/* Lists each changed passage as it reads now and as it would read, with the changed words in
+ * brackets. The list is plain text, so that it can be signed with the ballot and read aloud.
+ * Returns false if it does not fit. */
+bool meeting_list_changes(char out[static MEETING_BODY], const char *old, const char *new);
+/* Applies to `base` both the changes that make it `a` and those that make it `b`. Returns false if
+ * they touch the same words, or the result does not fit. */
+bool meeting_merge_changes(char out[static MEETING_BODY], const char *base, const char *a,
+                           const char *b);
+
 #endif

@@ -33,4 +33,8 @@ MUST_USE enum status meeting_check_rules(const struct meeting *h, const struct m
  * false. */
 bool meeting_show_rules(const struct meeting *h, const struct meeting_question *q);
 
+/* Returns the definition for the open questions, or for `only` unless that is NULL. `only` need not
+ * be on the agenda. The caller frees the text. NULL: out of memory. */
+char *meeting_definition(const struct meeting *h, const struct meeting_question *only);
+
 #endif

@@ -1,5 +1,5 @@
 /*
- * state.h: saves, finds and deletes a meeting's state, and locates its folders.
+ * state.h: saves, publishes, finds and deletes a meeting's state, and locates its folders.
  */
 #ifndef KALPIS_HOST_MEETING_AGENDA_STATE_H
 #define KALPIS_HOST_MEETING_AGENDA_STATE_H
@@ -31,5 +31,15 @@ void meeting_forget_codes(const struct dir *work);
 void meeting_delete_state(const struct meeting *h);
 /* Locks the meeting's folder for this process. ST_AGAIN: another process holds the lock. */
 MUST_USE enum status meeting_lock(struct meeting *h);
+
+/* A subfolder of the meeting's folder. The gateway serves the file `meeting` from it. */
+#define PHONES_FOLDER "phones"
+
+/* Publishes whether a round is open, which rounds were cancelled, and the latest outcomes. Phones
+ * offer a ballot only while this state says that a round is open, so call this function whenever
+ * the meeting is saved. */
+MUST_USE enum status meeting_tell_members(const struct meeting *h, struct fault *fault);
+/* Publishes that the meeting has ended, and waits long enough for phones to poll that state. */
+void meeting_dismiss_members(const struct meeting *h);
 
 #endif

@@ -21,7 +21,6 @@
 #include "tally-server/hosted/election/meeting/documents/minutes.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/officer/papers/papers.h"
 

@@ -4,6 +4,8 @@
  */
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 
+#include "common/paper/pdf.h"
+#include "common/text/fold.h"
 #include "common/text/text.h"
 #include "tally-server/hosted/election/base/program.h"
 #include "tally-server/hosted/election/meeting/logic/meeting.h"
@@ -112,4 +114,64 @@ enum status chair_confirm_with(enum chair_question id, const struct chair_choice
 enum status chair_confirm(enum chair_question id, struct fault *fault)
 {
 	return chair_confirm_with(id, &(struct chair_choices){ .allowed = CHAIR_YES_OR_NO }, fault);
+}
+
+/* --- typed words, whatever their case and accents --------------------------------------------- */
+
+bool meeting_is_word(const char *line, const char *word)
+{
+	return fold_is_same(line, word) || fold_is_same(line, talk_word(word));
+}
+
+static bool is_among(const char *line, const char *const *words)
+{
+	while (*words != NULL && !fold_is_same(line, *words))
+		words++;
+	return *words != NULL;
+}
+
+bool meeting_is_yes(const char *line)
+{
+	return meeting_is_word(line, WORDS("Yes")) ||
+	       is_among(line, (const char *[]){ "y", "ja", "j", "sí", "si", "s", "oui", "o", NULL });
+}
+
+bool meeting_is_no(const char *line)
+{
+	return meeting_is_word(line, WORDS("No")) ||
+	       is_among(line, (const char *[]){ "n", "nein", "non", NULL });
+}
+
+/* --- characters that no installed font can print ---------------------------------------------- */
+
+void meeting_make_printable(char *text)
+{
+	size_t left = strlen(text), len;
+	char *to = text;
+
+	if (pdf_has_fonts(text, left))
+		return;
+	for (; left > 0; text += len, left -= len) {
+		len = text_next(text, left);
+		if (pdf_has_fonts(text, len))
+			to = (char *)memmove(to, text, len) + len;
+		else
+			*to++ = '?';
+	}
+	*to = '\0';
+}
+
+bool meeting_has_font(const char *text)
+{
+	return pdf_has_fonts(text, strlen(text));
+}
+
+void meeting_check_font(const char *text)
+{
+	if (!meeting_has_font(text))
+		chair_say(TALK_WAIT,
+		          "This computer has no font for part of \"%s\", so printed documents "
+		          "will show a question mark there. Spell it differently, or install the font (for "
+		          "example fonts-noto-cjk).",
+		          text);
 }

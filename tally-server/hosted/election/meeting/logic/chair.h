@@ -15,6 +15,7 @@
 
 #include "common/desk/talk.h"
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct meeting;
@@ -111,5 +112,17 @@ MUST_USE enum status chair_ask(unsigned int *answer, enum chair_question id,
 MUST_USE enum status chair_confirm_with(enum chair_question id, const struct chair_choices *choices,
                                         struct fault *fault);
 MUST_USE enum status chair_confirm(enum chair_question id, struct fault *fault);
+
+/* meeting_is_word accepts `word` in English or in the meeting's language. meeting_is_yes and
+ * meeting_is_no also accept the German, French and Spanish words, and their first letters. */
+bool meeting_is_word(const char *line, const char *word);
+bool meeting_is_yes(const char *line);
+bool meeting_is_no(const char *line);
+
+/* Replaces each character that no installed font has with "?". */
+void meeting_make_printable(char *text);
+bool meeting_has_font(const char *text);
+/* Warns the chair if the text has a character that no installed font can print. */
+void meeting_check_font(const char *text);
 
 #endif

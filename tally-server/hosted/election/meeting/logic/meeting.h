@@ -35,7 +35,7 @@
 #include "crypto/seal.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/conductor/conductor.h"
-#include "tally-server/hosted/election/conductor/programs.h"
+#include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/hosted/election/host.h"
 
 #include <stdbool.h>

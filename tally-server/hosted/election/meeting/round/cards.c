@@ -18,7 +18,6 @@
 #include "tally-server/hosted/election/meeting/documents/documents.h"
 #include "tally-server/hosted/election/meeting/documents/projector.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/round/card_change.h"

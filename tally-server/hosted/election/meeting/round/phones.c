@@ -17,7 +17,6 @@
 #include "tally-server/hosted/election/conductor/nodes.h"
 #include "tally-server/hosted/election/conductor/officials.h"
 #include "tally-server/hosted/election/hosted.h"
-#include "tally-server/hosted/election/meeting/agenda/phone_state.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/meeting.h"

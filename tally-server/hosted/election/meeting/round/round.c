@@ -15,7 +15,7 @@
 #include "tally-server/hosted/election/conductor/proposals.h"
 #include "tally-server/hosted/election/hosted.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
-#include "tally-server/hosted/election/meeting/agenda/ballot.h"
+#include "tally-server/hosted/election/meeting/agenda/rules.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/record.h"

@@ -31,14 +31,6 @@
 #include "tally-server/hosted/election/meeting/round/recovery.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
 #include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_agenda.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_commands.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_members.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_trustees.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_voting.h"
 #include "tally-server/officer/officer.h"
 
 #include <signal.h>

@@ -7,11 +7,8 @@
 #include "common/base/library.h"
 #include "common/desk/talk.h"
 #include "common/text/text.h"
-#include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_commands.h"
 
 #include <histedit.h>
 #include <locale.h>

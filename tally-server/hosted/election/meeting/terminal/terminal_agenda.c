@@ -2,7 +2,7 @@
  * terminal_agenda.c: the terminal dialogue for entering a question. It then shows the question's
  * settings as numbered lines, each of which the chair can change.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_agenda.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
@@ -14,14 +14,11 @@
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
 #include "tally-server/hosted/election/meeting/agenda/body.h"
 #include "tally-server/hosted/election/meeting/agenda/doubts.h"
-#include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_rules.h"
 
 #include <string.h>
 

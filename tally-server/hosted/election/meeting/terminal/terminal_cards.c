@@ -1,15 +1,13 @@
 /*
  * terminal_cards.c: parses the commands about members and their cards.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/actions/attendance.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/round/cards.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_members.h"
 
 #include <string.h>
 

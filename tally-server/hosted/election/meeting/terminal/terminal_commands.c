@@ -1,7 +1,7 @@
 /*
  * terminal_commands.c: the chair's commands and their help.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_commands.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/text/fold.h"
 #include "crypto/mem.h"

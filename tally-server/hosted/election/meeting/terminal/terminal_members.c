@@ -2,7 +2,7 @@
  * terminal_members.c: the dialogue that loads the member list, shows every name, and lets the chair
  * correct it before the cards are made.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_members.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/base/file.h"
 #include "common/prompt/answer.h"
@@ -12,14 +12,10 @@
 #include "common/words/words.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
-#include "tally-server/hosted/election/meeting/logic/fonts.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/round/phone_trustees.h"
 #include "tally-server/hosted/election/meeting/round/phones.h"
 #include "tally-server/hosted/election/meeting/round/trustees.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"
 #include "tally-server/officer/screening/list_doubts.h"
 
 #include <stdlib.h>

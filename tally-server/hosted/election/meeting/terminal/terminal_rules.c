@@ -2,13 +2,12 @@
  * terminal_rules.c: the terminal dialogue that opens when the chair selects "More rules" for a
  * question.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_rules.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/prompt/answer.h"
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
  * terminal_screen.c: labels, bars and QR codes as text, and the projector's view in a second
  * terminal window, which lays out the posted pages for its own size.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/text/bidi.h"
 #include "common/text/text.h"

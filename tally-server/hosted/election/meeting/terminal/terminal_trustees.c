@@ -2,7 +2,7 @@
  * terminal_trustees.c: registers the trustees, gives them their secret words, and asks for the
  * words when they have to agree.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_trustees.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/base/secret.h"
 #include "common/prompt/answer.h"
@@ -14,7 +14,6 @@
 #include "tally-server/hosted/election/meeting/logic/record.h"
 #include "tally-server/hosted/election/meeting/round/phone_trustees.h"
 #include "tally-server/hosted/election/meeting/round/trustees.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include <string.h>
 

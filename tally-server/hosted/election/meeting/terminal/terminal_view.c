@@ -2,13 +2,10 @@
  * terminal_view.c: the chair's user interface at a terminal (struct chair_view). It prints the
  * meeting's messages, and words each question for the chair.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_view.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/prompt/answer.h"
-#include "tally-server/hosted/election/meeting/agenda/keywords.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_screen.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_trustees.h"
+#include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/officer/viewer.h"
 
 #include <unistd.h>

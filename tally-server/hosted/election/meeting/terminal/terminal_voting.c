@@ -1,14 +1,13 @@
 /*
  * terminal_voting.c: the chair's commands for a vote, and the kiosk on the chair's own terminal.
  */
-#include "tally-server/hosted/election/meeting/terminal/terminal_voting.h"
+#include "tally-server/hosted/election/meeting/terminal/terminal.h"
 
 #include "common/text/number.h"
 #include "tally-server/hosted/election/meeting/actions/attendance.h"
 #include "tally-server/hosted/election/meeting/actions/hands.h"
 #include "tally-server/hosted/election/meeting/actions/rehearsal.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
-#include "tally-server/hosted/election/meeting/agenda/keywords.h"
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
 #include "tally-server/hosted/election/meeting/logic/quorum.h"
@@ -17,11 +16,6 @@
 #include "tally-server/hosted/election/meeting/round/phones.h"
 #include "tally-server/hosted/election/meeting/round/recovery.h"
 #include "tally-server/hosted/election/meeting/round/voting.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_agenda.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_cards.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_commands.h"
-#include "tally-server/hosted/election/meeting/terminal/terminal_trustees.h"
 #include "tally-server/officer/officer.h"
 
 #include <stdio.h>

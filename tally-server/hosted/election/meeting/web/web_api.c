@@ -19,9 +19,9 @@
 #include "tally-server/hosted/election/meeting/agenda/rules.h"
 #include "tally-server/hosted/election/meeting/documents/minutes.h"
 #include "tally-server/hosted/election/meeting/round/cards.h"
-#include "tally-server/hosted/election/meeting/web/web_abandon.h"
 #include "tally-server/hosted/election/meeting/web/web_draft.h"
 #include "tally-server/hosted/election/meeting/web/web_folder.h"
+#include "tally-server/hosted/election/meeting/web/web_service.h"
 #include "tally-server/hosted/election/route_table.h"
 
 #include <stdlib.h>

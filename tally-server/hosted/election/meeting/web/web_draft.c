@@ -14,7 +14,6 @@
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 #include "tally-server/hosted/election/meeting/logic/members.h"
-#include "tally-server/hosted/election/meeting/logic/quorum.h"
 #include "tally-server/hosted/election/meeting/web/web_folder.h"
 #include "tally-server/hosted/election/meeting/web/web_item.h"
 #include "tally-server/hosted/election/meeting/web/web_orders.h"

@@ -5,7 +5,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
-#include "common/define/format_number.h"
 #include "tally-server/hosted/election/api/api.h"
 #include "tally-server/hosted/election/meeting/agenda/state.h"
 

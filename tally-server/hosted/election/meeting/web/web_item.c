@@ -6,7 +6,6 @@
 #include "common/text/answer_names.h"
 #include "common/text/bounded.h"
 #include "common/text/number.h"
-#include "common/text/text.h"
 #include "tally-server/hosted/election/api/api.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/base/json.h"

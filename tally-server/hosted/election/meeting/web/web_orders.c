@@ -8,7 +8,6 @@
 #include "tally-server/hosted/election/meeting/web/web_orders.h"
 
 #include "common/base/clock.h"
-#include "common/text/text.h"
 #include "tally-server/hosted/election/api/api.h"
 #include "tally-server/hosted/election/base/format.h"
 #include "tally-server/hosted/election/meeting/actions/acceptance.h"

@@ -12,6 +12,7 @@
 #include "tally-server/hosted/election/online/online.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
 #include "tally-server/hosted/election/partners/peer.h"
+#include "tally-server/hosted/election/partners/wanted.h"
 
 /* The service's state in memory.  It is rebuilt from the files at the start of each round. */
 struct partners {
@@ -80,5 +81,8 @@ MUST_USE enum status agreement_put(struct json_t *doc, const struct online *o,
                                    struct fault *fault);
 /* True for the proposals that only home makes. */
 bool agreement_is_request(enum tx_type type);
+
+/* Call it before the conductor's step, so that trustees never lack a manifest's pictures. */
+online_step step_pictures;
 
 #endif

@@ -13,10 +13,8 @@
 #include "crypto/mem.h"
 #include "tally-server/hosted/election/mail/bounce_inbox.h"
 #include "tally-server/hosted/election/online/mail/compose.h"
-#include "tally-server/hosted/election/online/mail/kept_codes.h"
 #include "tally-server/hosted/election/online/mail/mail_id.h"
 #include "tally-server/hosted/election/online/mail/scrutineer.h"
-#include "tally-server/hosted/election/online/mail/subject.h"
 #include "tally-server/hosted/election/state/members.h"
 
 #include <stdlib.h>

@@ -47,7 +47,7 @@ bool outbox_is_held(const struct online *o, const struct bounce_pauses *pauses,
                     const struct queue_entry *e);
 
 /* Queues a mail to the organiser. `key` identifies the mail, and nothing is queued if that
- * identifier was used before. Its prefix selects the subject line (subject.c). */
+ * identifier was used before. Its prefix selects the subject line (compose.c). */
 MUST_USE enum status outbox_tell_organiser(const struct online *o, const char *key,
                                            const char *text, struct fault *fault);
 /* Like outbox_tell_organiser, but mails the server's operator, who is the organiser unless the

@@ -3,7 +3,7 @@
  *
  * It uses the election's own queue and limits, so the service sends whatever is left at the start.
  */
-#include "tally-server/hosted/election/online/nominations/mailer.h"
+#include "tally-server/hosted/election/host.h"
 
 #include "common/base/alloc.h"
 #include "common/base/cli.h"

@@ -6,6 +6,7 @@
 
 #include "common/audit/stated.h"
 #include "tally-server/hosted/election/online/online.h"
+#include "tally-server/hosted/election/state/envelopes.h"
 
 /* Accepts or refuses the waiting envelopes, follows the typing, and warns if time runs short. */
 online_step step_paper;
@@ -17,5 +18,9 @@ MUST_USE enum status paper_restored(const char **to_members, const struct online
 void paper_add_stated(struct stated *s, const struct election_dir *dir);
 /* The papers that were checked in, and neither typed nor marked as spoiled. */
 uint32_t paper_untyped(const struct election_dir *dir);
+
+/* Records the mistake and tells the member. The caller holds the election's lock. */
+MUST_USE enum status mistakes_record(const struct online *o, size_t member, bool wants_code,
+                                     struct fault *fault);
 
 #endif

@@ -4,7 +4,7 @@
  * Invariant: a proposal whose members all asked for it stays for SETTLED_MIN, so that no trustee
  * can keep the others from approving it by asking again and again.
  */
-#include "tally-server/hosted/election/online/service/count_requests.h"
+#include "tally-server/hosted/election/online/service/service.h"
 
 #include "common/base/clock.h"
 #include "common/rules/mixing.h"

@@ -2,7 +2,7 @@
  * expiry.c: cancels an election that never opens, after two warnings, and reminds the operator of
  * one that is never counted.
  */
-#include "tally-server/hosted/election/online/service/expiry.h"
+#include "tally-server/hosted/election/online/service/service.h"
 
 #include "common/base/clock.h"
 #include "common/words/words.h"

@@ -10,7 +10,6 @@
 #include "tally-server/hosted/election/conductor/objection.h"
 #include "tally-server/hosted/election/conductor/officials.h"
 #include "tally-server/hosted/election/online/joint/partners.h"
-#include "tally-server/hosted/election/online/joint/pictures.h"
 #include "tally-server/hosted/election/online/members/codes.h"
 #include "tally-server/hosted/election/online/members/sign_in.h"
 #include "tally-server/hosted/election/online/service/notices.h"

@@ -20,13 +20,10 @@
 #include "tally-server/hosted/election/online/members/turnout.h"
 #include "tally-server/hosted/election/online/paper/paper.h"
 #include "tally-server/hosted/election/online/service/amendments.h"
-#include "tally-server/hosted/election/online/service/count_requests.h"
-#include "tally-server/hosted/election/online/service/expiry.h"
 #include "tally-server/hosted/election/online/service/notices.h"
 #include "tally-server/hosted/election/online/service/propose.h"
 #include "tally-server/hosted/election/online/service/server_keys.h"
 #include "tally-server/hosted/election/online/service/test_ballot.h"
-#include "tally-server/hosted/election/online/service/watch.h"
 
 #include <signal.h>
 #include <string.h>

@@ -9,8 +9,6 @@
 #include "tally-server/hosted/election/online/paper/paper.h"
 #include "tally-server/hosted/election/online/service/restores.h"
 
-#include <stdlib.h>
-
 enum status statements_keep_things(const struct online *o, uint64_t things, struct fault *fault)
 {
 	return dir_put(&o->dir.work, fault, STATE_THINGS, "%llx", (unsigned long long)things);

@@ -15,12 +15,9 @@
 #include "tally-server/hosted/election/online/members/sign_in.h"
 #include "tally-server/hosted/election/online/paper/paper.h"
 #include "tally-server/hosted/election/online/service/amendments.h"
-#include "tally-server/hosted/election/online/service/count_requests.h"
 #include "tally-server/hosted/election/online/service/notices.h"
 #include "tally-server/hosted/election/online/service/restores.h"
 #include "tally-server/hosted/election/online/service/server_keys.h"
-#include "tally-server/hosted/election/online/service/status_page.h"
-#include "tally-server/hosted/election/online/service/watch.h"
 
 #include <string.h>
 

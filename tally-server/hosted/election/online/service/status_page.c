@@ -1,7 +1,7 @@
 /*
  * status_page.c: the stage and the next step first, then turnout and dates, and the rest folded.
  */
-#include "tally-server/hosted/election/online/service/status_page.h"
+#include "tally-server/hosted/election/online/service/service.h"
 
 #include "common/office/key_holders.h"
 #include "common/words/words.h"

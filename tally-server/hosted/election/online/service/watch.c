@@ -1,7 +1,7 @@
 /*
  * watch.c: derives an election's problems from its failed steps, its node and its partners.
  */
-#include "tally-server/hosted/election/online/service/watch.h"
+#include "tally-server/hosted/election/online/service/service.h"
 
 #include "common/words/words.h"
 #include "tally-server/hosted/election/conductor/count_guard.h"

@@ -39,4 +39,8 @@ MUST_USE enum status setup_replace_trustee(const struct online *o, unsigned int 
 /* The number of places on the roll for members who are added after the start. */
 uint32_t setup_vacant(const struct online *o, size_t members);
 
+/* Each returns true, and sets the warning, if no installed font has one of the characters. */
+bool unprintable_in_ballot(struct fault *warning, const struct online *o, const struct manifest *m);
+bool unprintable_in_letters(struct fault *warning, const struct online *o);
+
 #endif
