@@ -60,8 +60,10 @@ static enum status admit_kiosks(void *ctx, struct fault *fault)
 		             "spool = spool-%d\nreceipts = " TRIAL_RECEIPTS "\nslips = slips-%d\n"
 		             "[voice]\ncard = none\n", i, conductor.fingerprint, folder, i, i, i);
 		if (st == ST_OK && !dir_has(work, keys))
-			st = program_run(work, NULL, ARGV("voter-client", "keygen", "--out", folder,
-			                                  "--passphrase-file", LAYOUT_PASSPHRASE), fault);
+			st = program_run(work,
+			                 ARGV("voter-client", "keygen", "--out", folder, "--passphrase-file",
+			                      LAYOUT_PASSPHRASE),
+			                 fault);
 		if (st == ST_OK)
 			st = officials_admit(&conductor, (uint16_t)i, keys,
 			                     FORMAT("%s %d", talk_word("Rehearsal"), i + 1),
@@ -131,9 +133,10 @@ static enum status end_voting(struct conductor *c, struct fault *fault)
 		enum status st;
 
 		if (election_is_owing(c->chain.election, (unsigned int)i) &&
-		    ((st = program_run(&c->dir.work, NULL,
+		    ((st = program_run(&c->dir.work,
 		                       ARGV("voter-client", "close", "--config",
-		                            FORMAT(TRIAL_KIOSK_SETTINGS, i)), fault)) != ST_OK ||
+		                            FORMAT(TRIAL_KIOSK_SETTINGS, i)),
+		                       fault)) != ST_OK ||
 		     (st = conductor_refresh(c, fault)) != ST_OK))
 			return st;
 		if (election_is_owing(c->chain.election, (unsigned int)i))
@@ -167,8 +170,10 @@ static enum status publish(struct conductor *c, const struct trial *t, struct fa
 	       clock_mono_ms() < until_ms && conductor_refresh(c, fault) == ST_OK)
 		(void)usleep(5 * PAUSE_US);
 	program_watch(NULL);
-	st = program_run(&t->work, NULL, ARGV("voter-observer", "publish", "--replace", "--fingerprint",
-	                                      c->fingerprint, LAYOUT_ARCHIVE, t->out.path), fault);
+	st = program_run(&t->work,
+	                 ARGV("voter-observer", "publish", "--replace", "--fingerprint", c->fingerprint,
+	                      LAYOUT_ARCHIVE, t->out.path),
+	                 fault);
 	if (st == ST_OK && dir_has(&t->work, TRIAL_VOTES))
 		st = dir_publish(&t->out, fault, TRIAL_VOTES, &t->work, TRIAL_VOTES);
 	if (st == ST_OK &&

@@ -63,7 +63,7 @@ static void put_head(FILE *f, const struct page *p)
 {
 	const char *title = json_text(p->election, "title");
 
-	html_put_head(f, p->language, title[0] != '\0' ? title : "Kalpis");
+	html_put_branded_head(f, p->language, title[0] != '\0' ? title : "Kalpis", "", NULL);
 	(void)fputs("<main>", f);
 	put_if_known(f, p, WORDS("Organised by: %s"), p->election, "organisation");
 }

@@ -91,10 +91,9 @@ enum status __wrap_conductor_refresh(struct conductor *c, struct fault *f)
 	return ST_OK;
 }
 
-enum status __wrap_program_run(const struct dir *d, const struct passphrase *secret,
-                               const char *const argv[], struct fault *f)
+enum status __wrap_program_run(const struct dir *d, const char *const argv[], struct fault *f)
 {
-	(void)d, (void)secret, (void)f;
+	(void)d, (void)f;
 	return note("ran", argv[1]);
 }
 

@@ -52,8 +52,10 @@ static enum status admit_kiosk(void *ctx, struct fault *fault)
 	const struct dir *work = &c->dir.work;
 
 	if (!dir_has(work, "kiosk/kiosk.pub"))
-		succeed(program_run(work, NULL, ARGV("voter-client", "keygen", "--out", "kiosk",
-		                                     "--passphrase-file", LAYOUT_PASSPHRASE), fault),
+		succeed(program_run(work,
+		                    ARGV("voter-client", "keygen", "--out", "kiosk", "--passphrase-file",
+		                         LAYOUT_PASSPHRASE),
+		                    fault),
 		        fault);
 	succeed(dir_put(work, fault, "kiosk.ini", "[kiosk]\nnumber = 0\nmanifest = manifest.json\n"
 	                "fingerprint = %s\nkey = kiosk/kiosk.key\npassphrase_file = pass\n"
@@ -200,7 +202,7 @@ static void one_process_conducts_two_elections(void **state)
 
 	reach(ELECTIONS, PHASE_CLOSED);
 	for (size_t i = 0; i < ELECTIONS; i++)
-		succeed(program_run(&conductors[i].dir.work, NULL,
+		succeed(program_run(&conductors[i].dir.work,
 		                    ARGV("voter-client", "close", "--config", "kiosk.ini"), &fault),
 		        &fault);
 	request(TX_END);

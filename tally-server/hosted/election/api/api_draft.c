@@ -38,16 +38,6 @@
 
 enum { FORM_BYTES_MAX = 2 << 20, FILE_NAME_BYTES = 200, PARTNER_DAYS = 60 };
 
-/* Returns whether this setting comes from the organiser's draft, as opposed to the server's
- * operator. */
-static bool is_from_draft(enum answer which)
-{
-	return which == ANSWER_ORGANISER || which == ANSWER_ORGANISATION || which == ANSWER_MINIMUM ||
-	       which == ANSWER_ZONE || which == ANSWER_OPENS || which == ANSWER_CLOSES ||
-	       which == ANSWER_KEY_HOLDERS || which == ANSWER_PARTNERS ||
-	       (which >= ANSWER_TRUSTEE_1 && which < ANSWER_TRUSTEE_1 + ONLINE_TRUSTEES_MAX);
-}
-
 void api_draft_load(struct api *a)
 {
 	const struct election_dir *dir = &a->o->dir;
@@ -211,7 +201,7 @@ void api_draft_answer(struct api *a)
 	struct fault fault;
 
 	for (enum answer which = 0; which < ANSWERS; which++)
-		if (is_from_draft(which))
+		if (!answer_is_operators(which))
 			o->answer[which][0] = '\0';   /* an interrupted start may have saved it */
 	(void)snprintf(o->language, sizeof(o->language), "%s",
 	               api_is(d, "language", "") ? "en" : json_text(d, "language"));
@@ -727,7 +717,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 		st = dir_put(&a->o->dir.work, fault, STATE_REMIND_DIRECT, "%d",
 		             json_is_true(json_object_get(a->draft, "remind_with_link")));
 	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
-		if (is_from_draft(which))
+		if (!answer_is_operators(which))
 			st = answer_save(a->o, which, fault);
 	if (st != ST_OK || (st = statements_keep_things(a->o, things_of(a, b), fault)) != ST_OK ||
 	    (st = save_record(a, record, b->manifest, fault)) != ST_OK ||

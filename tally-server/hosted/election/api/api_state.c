@@ -412,11 +412,9 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 	const char *state = api_query(a, "delivery"), *typed = api_query(a, "q");
 	json_t *members = json_array();
 	char q[FOLD_BYTES];
-	size_t total = 0, len;
+	size_t total = 0;
 
 	(void)snprintf(q, sizeof(q), "%s", typed + strspn(typed, " "));
-	for (len = strlen(q); len > 0 && q[len - 1] == ' '; len--)
-		q[len - 1] = '\0';
 	for (size_t i = 0; i < d->members.count; i++) {
 		const struct member *who = &d->members.at[i];
 

@@ -10,6 +10,7 @@
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 const char *format_into(char out[static FORMAT_BYTES], const char *format, ...)
 {
@@ -29,4 +30,11 @@ void format_random_hex(char *out, size_t len)
 	rng_bytes(bytes, len);
 	hex_encode(out, bytes, len);
 	mem_wipe(bytes, len);
+}
+
+char *format_trim(char *text, const char *spaces)
+{
+	for (size_t len = strlen(text); len > 0 && strchr(spaces, text[len - 1]) != NULL;)
+		text[--len] = '\0';
+	return text + strspn(text, spaces);
 }

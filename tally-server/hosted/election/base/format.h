@@ -14,6 +14,8 @@ __attribute__((format(printf, 2, 3)))
 const char *format_into(char out[static FORMAT_BYTES], const char *format, ...);
 /* Writes `len` random bytes, at most FORMAT_BYTES, as 2 * len digits and a NUL. Leaves no copy. */
 void format_random_hex(char *out, size_t len);
+/* Cuts these characters off the end of the text, and returns it without those at its start. */
+char *format_trim(char *text, const char *spaces);
 
 /* A new buffer, and a string formatted in one. Both are valid until the enclosing block ends. The
  * body of an `if` or of a loop is a block even without braces. */

@@ -31,8 +31,3 @@ void html_put_branded_head(FILE *f, const char *language, const char *title,
 	html_put_text(f, title);
 	(void)fputs("</h1></header>\n", f);
 }
-
-void html_put_head(FILE *f, const char *language, const char *title)
-{
-	html_put_branded_head(f, language, title, "", NULL);
-}

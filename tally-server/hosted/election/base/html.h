@@ -11,9 +11,7 @@ struct brand;
 
 /* Escapes a text for an element's contents or a quoted attribute. */
 void html_put_text(FILE *f, const char *text);
-/* Begins a page, up to its heading. */
-void html_put_head(FILE *f, const char *language, const char *title);
-/* The same with a masthead. The organisation may be "", and the brand NULL. */
+/* Begins a page, up to its heading. The organisation may be "", and the brand NULL. */
 void html_put_branded_head(FILE *f, const char *language, const char *title,
                            const char *organisation, const struct brand *brand);
 

@@ -111,12 +111,11 @@ static int run_with_secret(const struct dir *dir, const struct passphrase *secre
 	return code;
 }
 
-enum status program_run(const struct dir *dir, const struct passphrase *secret,
-                        const char *const argv[], struct fault *fault)
+enum status program_run(const struct dir *dir, const char *const argv[], struct fault *fault)
 {
 	int code;
 
-	return program_run_for_code(dir, &code, secret, argv, fault);
+	return program_run_for_code(dir, &code, NULL, argv, fault);
 }
 
 enum status program_run_for_code(const struct dir *dir, int *code, const struct passphrase *secret,

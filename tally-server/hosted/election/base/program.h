@@ -14,15 +14,12 @@
 
 #include <sys/types.h>
 
-/*
- * Runs a program to its end, and appends its output to LAYOUT_LOG.  secret, unless NULL, is the
- * passphrase of its key, and is passed through a pipe.  ST_IO unless it exits with 0; fault then
- * has the program's message.
- */
-MUST_USE enum status program_run(const struct dir *dir, const struct passphrase *secret,
-                                 const char *const argv[], struct fault *fault);
-/* Like program_run, and sets *code to the exit code, or to -1 if the program did not exit
- * normally. */
+/* Runs a program to its end, and appends its output to LAYOUT_LOG.  ST_IO unless it exits with 0;
+ * fault then has the program's message. */
+MUST_USE enum status program_run(const struct dir *dir, const char *const argv[],
+                                 struct fault *fault);
+/* Like program_run, and sets *code to the exit code, or to -1 if the program did not exit normally.
+ * secret, unless NULL, is the passphrase of its key, and is passed through a pipe. */
 MUST_USE enum status program_run_for_code(const struct dir *dir, int *code,
                                           const struct passphrase *secret, const char *const argv[],
                                           struct fault *fault);

@@ -76,8 +76,10 @@ enum status nodes_create(const struct dir *work, unsigned int index, const char 
 	enum status st = ST_OK;
 
 	if (!dir_has(work, layout_name(NODE_PUBLIC_KEYS, index).text))
-		st = program_run(work, NULL, ARGV("tally-server", "keygen", "--out", folder.text,
-		                                  "--passphrase-file", LAYOUT_PASSPHRASE), fault);
+		st = program_run(work,
+		                 ARGV("tally-server", "keygen", "--out", folder.text, "--passphrase-file",
+		                      LAYOUT_PASSPHRASE),
+		                 fault);
 	if (st == ST_OK)
 		st = dir_put(work, fault, layout_name(NODE_SETTINGS, index).text,
 		             "[node]\nkey = %s/node.key\npassphrase_file = " LAYOUT_PASSPHRASE "\n"
@@ -218,8 +220,8 @@ void nodes_status(const struct dir *work, const char *key, char out[static NODES
 
 enum status nodes_export(const struct dir *work, struct fault *fault)
 {
-	return program_run(work, NULL, ARGV("tally-server", "export", CONTACT, "--replace", "--out",
-	                                    LAYOUT_ARCHIVE), fault);
+	return program_run(
+		work, ARGV("tally-server", "export", CONTACT, "--replace", "--out", LAYOUT_ARCHIVE), fault);
 }
 
 enum status nodes_submit_all(const struct dir *work, const char *const *txs, size_t count,

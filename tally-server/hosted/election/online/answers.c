@@ -358,7 +358,7 @@ static void load_answer(struct online *o, enum answer which)
 	text[0] = '\0';
 }
 
-static bool is_set_by_operator(enum answer which)
+bool answer_is_operators(enum answer which)
 {
 	return which < ANSWER_ORGANISER || which >= ANSWER_PAGE;
 }
@@ -411,7 +411,7 @@ void answers_load(struct online *o)
 
 	o->damaged = NULL;
 	for (enum answer a = 0; a < ANSWERS; a++)
-		if (o->hosted != NULL && is_set_by_operator(a))
+		if (o->hosted != NULL && answer_is_operators(a))
 			load_operators_answer(o, a);
 		else
 			load_answer(o, a);
@@ -450,7 +450,7 @@ enum status answer_try(struct online *o, enum answer which, const char *value, s
 	char earlier[TALK_LINE];
 	enum status st = ST_OK;
 
-	if (o->hosted != NULL && is_set_by_operator(which))
+	if (o->hosted != NULL && answer_is_operators(which))
 		return fault_set(fault, ST_DENIED, "only the server's operator can set \"%s\"", q->key);
 	if (!is_printable(value))
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");

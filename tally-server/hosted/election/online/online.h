@@ -165,6 +165,8 @@ extern const struct question QUESTIONS[ANSWERS];
  * o->damaged. */
 void answers_load(struct online *o);
 online_step step_answers;   /* fails if a saved setting is invalid */
+/* On a server, does this setting come from the operator, and not from the draft? */
+bool answer_is_operators(enum answer which);
 /* Checks an answer, and sets o->answer[which] if it is valid.  In a hosted election it refuses
  * whatever the operator decides. */
 MUST_USE enum status answer_try(struct online *o, enum answer which, const char *value,

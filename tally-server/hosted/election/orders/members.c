@@ -80,7 +80,8 @@ enum status order_add(struct order_call *c, struct fault *fault)
 	/* Asking again for a code that is waiting for its batch makes that request urgent. */
 	if (st == ST_OK && c->outcome.way == REISSUE_FIRST_CARD && order_flag(c, "now") &&
 	    (reissue_refresh(r, fault) != ST_OK ||
-	     reissue_resend(r, &c->outcome, r->delivery.members.count - 1, "", true, fault) != ST_OK))
+	     reissue_change(r, &c->outcome, r->delivery.members.count - 1, "", NULL, true, fault) !=
+	         ST_OK))
 		return ST_INTERNAL;   /* not a refusal, because the member has been added */
 	return st == ST_USAGE ? api_blame(a, "/like", st) : st == ST_LIMIT ? api_blame(a, "/name", st) :
 	       confirm_change(c, st, link_sentence(&c->outcome, members_signs_in(&who)));

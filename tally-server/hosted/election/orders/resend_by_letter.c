@@ -20,7 +20,8 @@ enum status order_resend_by_letter(struct order_call *c, struct fault *fault)
 		return fault_set(fault, ST_PHASE, "no voting link sent to this member has bounced");
 	if (!postal_from_text(postal, json_text(c->keys, "postal")))
 		return api_blame(c->api, "/postal", fault_set(fault, ST_FORMAT, "the answer is too long"));
-	if ((st = reissue_resend(r, &c->outcome, c->member, "", order_flag(c, "now"), fault)) != ST_OK)
+	if ((st = reissue_change(r, &c->outcome, c->member, "", NULL, order_flag(c, "now"), fault)) !=
+	    ST_OK)
 		return st == ST_NOT_FOUND ? api_blame(c->api, "/member", st) : st;
 	if (reissue_refresh(r, fault) != ST_OK ||
 	    (postal[0] != '\0' && order_readdress(c, fault) != ST_OK) ||

@@ -323,15 +323,13 @@ static bool write_out(const struct dir *dir, const char *const argv[])
 	return true;
 }
 
-enum status __wrap_program_run(const struct dir *dir, const struct passphrase *secret,
-                               const char *const argv[], struct fault *fault);
-enum status __wrap_program_run(const struct dir *dir, const struct passphrase *secret,
-                               const char *const argv[], struct fault *fault)
+enum status __wrap_program_run(const struct dir *dir, const char *const argv[],
+                               struct fault *fault);
+enum status __wrap_program_run(const struct dir *dir, const char *const argv[], struct fault *fault)
 {
 	struct sim_chain now = chain(dir);
 	bool is_done;
 
-	(void)secret;
 	sim_crash_point(argv[1]);
 	if (strcmp(argv[1], "close") == 0) {
 		now.is_kiosk_closed = true;

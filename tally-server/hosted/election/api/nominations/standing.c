@@ -69,13 +69,6 @@ static void note_change(const struct visit *v, json_t *entry, const char *state)
 
 /* --- standing --------------------------------------------------------------------------------- */
 
-static char *trim(char *text)
-{
-	for (size_t len = strlen(text); len > 0 && strchr(" \n", text[len - 1]) != NULL;)
-		text[--len] = '\0';
-	return text + strspn(text, " \n");
-}
-
 static enum status check_statement(const struct visit *v, const char *text, struct fault *fault)
 {
 	const size_t len = strlen(text), limit = nominations_word_limit(&v->n);
@@ -126,7 +119,7 @@ static enum status stand(struct visit *v, uint32_t post, struct fault *fault)
 	const bool needs_name = v->member != NULL && v->member->name[0] == '\0';
 	char *typed = api_text_plain(json_text(v->a->body, "statement"));
 	char *typed_name = api_text_plain(json_text(v->a->body, "name"));
-	const char *statement = trim(typed), *name = trim(typed_name);
+	const char *statement = format_trim(typed, " \n"), *name = format_trim(typed_name, " \n");
 	json_t *entry;
 	enum status st = find_or_add(&entry, v, post, fault);
 

@@ -59,16 +59,6 @@ struct parser {
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
-static char *trim(char *text)
-{
-	size_t len;
-
-	text += strspn(text, " ");
-	for (len = strlen(text); len > 0 && text[len - 1] == ' '; len--)
-		text[len - 1] = '\0';
-	return text;
-}
-
 /* Normalises, in place, the line ends, spaces and invisible characters that editors produce. No
  * replacement is longer than what it replaces. */
 static void normalise(char *text)
@@ -285,9 +275,9 @@ static enum status read_cap(struct meeting_question *q, const char *value, struc
 
 	if (!fits || names == NULL || !talk_number(&max, number, ""))
 		return chair_refuse(fault, "Write this setting like \"%s\".", "cap: 1 Acme: Ada; Ben");
-	st = meeting_add_cap(q, trim(name), max, fault);
+	st = meeting_add_cap(q, format_trim(name, " "), max, fault);
 	while (st == ST_OK && (name = strsep(&names, ";")) != NULL)
-		st = meeting_join_cap(q, trim(name), fault);
+		st = meeting_join_cap(q, format_trim(name, " "), fault);
 	return st;
 }
 
@@ -418,7 +408,7 @@ static enum status read_detail(struct parser *p, const struct line *l, struct fa
 		return meeting_add_name(p->q, l->marker.rest, fault);
 	}
 	if (p->q != NULL && is_pair && resembles_setting(l, word, value))
-		return apply_rule(p->q, trim(word), value, fault);
+		return apply_rule(p->q, format_trim(word, " "), value, fault);
 	if (role == UNCLEAR)
 		return chair_refuse(fault, "It is not clear whether \"%.60s\" is a name or a new question. "
 		                    "Begin a name with a hyphen, and end a question with a question mark.",
@@ -438,7 +428,7 @@ static unsigned int read_lines(struct meeting *h, char *text, struct fault *faul
 		enum status st;
 
 		number++;
-		l.text = trim(raw);
+		l.text = format_trim(raw, " ");
 		if ((follows_gap = l.text[0] == '\0' || l.text[0] == '#'))
 			continue;
 		if (l.text[0] == '>' && p.q != NULL) {

@@ -1,6 +1,6 @@
 /*
  * chair.c: passes the meeting's messages and questions to the chair's user interface (the "view": a
- * terminal or a browser), and checks the answers.
+ * terminal or a browser), and checks the answers and other texts that the chair types.
  */
 #include "tally-server/hosted/election/meeting/logic/chair.h"
 

@@ -40,19 +40,26 @@ enum status meeting_configure_kiosk(const struct meeting *h, const struct dir *f
 	               number, h->conductor->fingerprint);
 }
 
-/* The passphrase is stored beside the key, so that the kiosk starts without a prompt. */
-static enum status make_key(const struct meeting *h, const struct dir *folder, unsigned int number,
-                            struct fault *fault)
+enum status meeting_write_passphrase(const struct dir *folder, struct fault *fault)
 {
 	struct passphrase p;
-	const char *tx = FORMAT("machine-%u.tx", number);
 	enum status st;
 
 	passphrase_make_key(&p);
 	st = dir_write(folder, fault, LAYOUT_PASSPHRASE, p.text, p.len, FILE_PRIVATE);
 	mem_wipe(&p, sizeof(p));
+	return st;
+}
+
+/* The passphrase is stored beside the key, so that the kiosk starts without a prompt. */
+static enum status make_key(const struct meeting *h, const struct dir *folder, unsigned int number,
+                            struct fault *fault)
+{
+	const char *tx = FORMAT("machine-%u.tx", number);
+	enum status st = meeting_write_passphrase(folder, fault);
+
 	if (st == ST_OK)
-		st = program_run(&h->dir.work, NULL,
+		st = program_run(&h->dir.work,
 		                 ARGV("voter-client", "keygen", "--out",
 		                      dir_path(folder, MEETING_KIOSK).text, "--passphrase-file",
 		                      dir_path(folder, LAYOUT_PASSPHRASE).text),

@@ -18,5 +18,8 @@ MUST_USE enum status meeting_admit_laptops(struct meeting *h, struct fault *faul
 /* After the close, waits until the further laptops and the gateway have sent their closing
  * reports, or the chair decides to count without them. */
 MUST_USE enum status meeting_await_laptops(const struct meeting *h, struct fault *fault);
+/* Writes the passphrase for the keys of nodes, officials and devices. None of those keys can
+ * decrypt a vote. */
+MUST_USE enum status meeting_write_passphrase(const struct dir *folder, struct fault *fault);
 
 #endif

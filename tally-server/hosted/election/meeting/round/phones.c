@@ -161,8 +161,10 @@ static enum status make_key(const struct meeting *h, struct fault *fault)
 	/* On a server the gateway runs as another user, so its key has a passphrase of its own. */
 	const char *passphrase = h->is_hosted ? LAYOUT_GATEWAY_SECRET : LAYOUT_PASSPHRASE;
 
-	if (program_run(&h->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
-	                                         "--passphrase-file", passphrase), fault) == ST_OK)
+	if (program_run(&h->dir.work,
+	                ARGV("voter-gateway", "keygen", "--out", "gateway", "--passphrase-file",
+	                     passphrase),
+	                fault) == ST_OK)
 		return ST_OK;
 	fault_why(fault, "Voting on phones needs the package kalpis-gateway.");
 	return fault->st;
@@ -272,10 +274,11 @@ static enum status test_address(const struct meeting *h, struct fault *fault)
 	for (unsigned int i = 0; i < FETCHES && st != ST_OK; i++) {
 		(void)usleep(i * FETCH_PAUSE_MS * 1000);
 		fault->why[0] = '\0';
-		st = program_run(&h->dir.work, NULL,
+		st = program_run(&h->dir.work,
 		                 ARGV("/usr/bin/curl", "--disable", "--silent", "--show-error", "--fail",
 		                      "--max-time", "8", "--max-filesize", "1000000", "--output",
-		                      MEETING_FETCHED, url), fault);
+		                      MEETING_FETCHED, url),
+		                 fault);
 	}
 	if (st == ST_OK && is_own_manifest(&h->dir.work))
 		return ST_OK;

@@ -69,10 +69,12 @@ static enum status admit_kiosk(const struct meeting *h, struct fault *fault)
 	const struct dir *work = &h->dir.work;
 	enum status st;
 
-	if ((st = program_run(work, NULL, ARGV("voter-client", "keygen", "--out", MEETING_KIOSK,
-	                                       "--passphrase-file", LAYOUT_PASSPHRASE), fault)) !=
-	    ST_OK || (st = officials_admit(h->conductor, 0, MEETING_KIOSK_PUBLIC_KEY,
-	                                   talk_word("This laptop"), MEETING_KIOSK_TX, fault)) != ST_OK)
+	if ((st = program_run(work,
+	                      ARGV("voter-client", "keygen", "--out", MEETING_KIOSK,
+	                           "--passphrase-file", LAYOUT_PASSPHRASE),
+	                      fault)) != ST_OK ||
+	    (st = officials_admit(h->conductor, 0, MEETING_KIOSK_PUBLIC_KEY, talk_word("This laptop"),
+	                          MEETING_KIOSK_TX, fault)) != ST_OK)
 		return st;
 	return meeting_configure_kiosk(h, work, 0, fault);
 }
@@ -243,26 +245,14 @@ static enum status agree(const struct meeting *h, const struct proposal_request 
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
-/* Writes the passphrase for the keys of nodes, officials and devices. None of those keys can
- * decrypt a vote. */
-static enum status write_passphrase(const struct meeting *h, struct fault *fault)
-{
-	struct passphrase p;
-	enum status st;
-
-	passphrase_make_key(&p);
-	st = dir_write(&h->dir.work, fault, LAYOUT_PASSPHRASE, p.text, p.len, FILE_PRIVATE);
-	mem_wipe(&p, sizeof(p));
-	return st;
-}
-
 static enum status begin(struct meeting *h, bool is_placeholder, struct fault *fault)
 {
 	enum status st;
 
 	meeting_attach_conductor(h);
 	h->conductor->is_placeholder = is_placeholder;
-	if ((st = write_passphrase(h, fault)) != ST_OK || (st = write_definition(h, fault)) != ST_OK ||
+	if ((st = meeting_write_passphrase(&h->dir.work, fault)) != ST_OK ||
+	    (st = write_definition(h, fault)) != ST_OK ||
 	    (st = meeting_invite_phones(h, fault)) != ST_OK)
 		return st;
 	return advance(h, is_placeholder ? has_genesis : is_open, fault);
@@ -382,7 +372,7 @@ static enum status end_voting(const struct meeting *h, enum meeting_stage stage,
 	if (st != ST_OK || stage > ROUND_CLOSED)
 		return st;
 	if (!h->is_hosted)
-		st = program_run(&h->dir.work, NULL,
+		st = program_run(&h->dir.work,
 		                 ARGV("voter-client", "close", "--config", MEETING_KIOSK_SETTINGS), fault);
 	if (st == ST_OK && (h->laptops > 0 || h->origin[0] != '\0'))
 		st = meeting_await_laptops(h, fault);

@@ -31,9 +31,7 @@ static bool read_names(struct meeting_question *q, char *line, const char *separ
 	struct fault fault;
 
 	for (char *name; (name = strsep(&line, separator)) != NULL;) {
-		name += strspn(name, " ");
-		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
-			name[len - 1] = '\0';
+		name = format_trim(name, " ");
 		if (name[0] != '-' || name[1] == ' ')
 			name += meeting_skip_bullet(name) - name;
 		if (chair_explain(meeting_add_name(q, name, &fault), &fault) != ST_OK) {

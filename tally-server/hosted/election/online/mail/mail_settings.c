@@ -125,15 +125,6 @@ static enum status find_key(enum answer *out, const char *key, struct fault *fau
 	return ST_USAGE;
 }
 
-static char *trim(char *text)
-{
-	size_t len = strlen(text);
-
-	while (len > 0 && strchr(" \t\r\n", text[len - 1]) != NULL)
-		text[--len] = '\0';
-	return text + strspn(text, " \t");
-}
-
 static enum status read_lines(struct online *o, struct fault *fault)
 {
 	char line[2 * TALK_LINE];
@@ -141,12 +132,12 @@ static enum status read_lines(struct online *o, struct fault *fault)
 	enum status st = ST_OK;
 
 	for (int i = 0; st == ST_OK && i < LINES_MAX && fgets(line, sizeof(line), stdin) != NULL; i++) {
-		char *value = line, *key = trim(strsep(&value, "="));
+		char *value = line, *key = format_trim(strsep(&value, "="), " \t\r\n");
 
 		if (value == NULL && key[0] == '\0')
 			continue;
 		if ((st = find_key(&which, value == NULL ? "" : key, fault)) == ST_OK && value != NULL)
-			st = answer_try(o, which, trim(value), fault);
+			st = answer_try(o, which, format_trim(value, " \t\r\n"), fault);
 	}
 	mem_wipe(line, sizeof(line));
 	return st;

@@ -274,7 +274,7 @@ static enum status serve_requests(const struct reissue *r, const struct file_nam
 
 /* --- confirmations ---------------------------------------------------------------------------- */
 
-/* Mails the member the outcome of the request. st is the status that reissue_resend returned. */
+/* Mails the member the outcome of the request. st is the status that reissue_change returned. */
 static enum status tell_member(const struct reissue *r, size_t index, enum status st, uint64_t due,
                                struct fault *fault)
 {
@@ -337,8 +337,10 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 		return ST_OK;
 	}
 	renewals = dir_number(work, counter);
-	st = renewals >= RENEWALS_MAX && !r->has_voted[index] ? ST_QUOTA :
-	     reissue_resend(r, &outcome, index, "", is_reminder && r->o->hosted == NULL, fault);
+	st = renewals >= RENEWALS_MAX && !r->has_voted[index] ?
+	         ST_QUOTA :
+	         reissue_change(r, &outcome, index, "", NULL, is_reminder && r->o->hosted == NULL,
+	                        fault);
 	if (st != ST_OK && st != ST_VOTED && st != ST_QUOTA && st != ST_NOT_FOUND)
 		return st;
 	if ((st != ST_OK || !is_reminder) &&

@@ -334,12 +334,6 @@ static enum status redirect(const struct reissue *r, size_t index, const char *t
 	return st;
 }
 
-enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
-                           const char *address, bool is_urgent, struct fault *fault)
-{
-	return reissue_change(r, out, index, address, NULL, is_urgent, fault);
-}
-
 enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_t index,
                            const char *address, const char *identifier, bool is_urgent,
                            struct fault *fault)

@@ -58,11 +58,9 @@ MUST_USE enum status reissue_add_member(struct reissue *r, struct reissue_outcom
 bool reissue_is_removed(const struct reissue *r, size_t index);
 /* Sends the member's code again, or requests a new one. address is the new email address, or "" to
  * keep the old one; a replaced address gets a notice. Returns ST_VOTED if the member has voted, and
- * ST_QUOTA if no more codes may be replaced. */
-MUST_USE enum status reissue_resend(struct reissue *r, struct reissue_outcome *out, size_t index,
-                                    const char *address, bool is_urgent, struct fault *fault);
-/* Like reissue_resend, but also sets a checked identifier, unless that is NULL. Once voting has
- * opened, a member who signs in always gets a new card, so that the change is publicly counted. */
+ * ST_QUOTA if no more codes may be replaced. It also sets a checked identifier, unless that is
+ * NULL. Once voting has opened, a member who signs in always gets a new card, so that the change is
+ * publicly counted. */
 MUST_USE enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_t index,
                                     const char *address, const char *identifier, bool is_urgent,
                                     struct fault *fault);

@@ -328,7 +328,7 @@ static enum status run_publish(const struct online *o, const struct stated *stat
 		*next = colour;
 	}
 	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
-	st = program_run(&o->dir.work, NULL, argv, fault);
+	st = program_run(&o->dir.work, argv, fault);
 	zone_leave();
 	return st;
 }

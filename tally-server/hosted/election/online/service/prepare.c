@@ -175,7 +175,7 @@ enum status step_conduct(struct online *o, struct fault *fault)
 		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
 	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&
 	    !dir_has(&o->dir.work, ONLINE_GATEWAY_KEYS))
-		st = program_run(&o->dir.work, NULL,
+		st = program_run(&o->dir.work,
 		                 ARGV("voter-gateway", "keygen", "--out", LAYOUT_GATEWAY,
 		                      "--passphrase-file", LAYOUT_GATEWAY_SECRET),
 		                 fault);

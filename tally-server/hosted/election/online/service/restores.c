@@ -252,7 +252,7 @@ static bool attach(const struct dir *work, const char *const texts[], size_t cou
 
 	memcpy(&argv[5], texts, count * sizeof(*texts));
 	(void)dir_remove(work, STATE_ATTACHED);
-	return count > 0 && program_run(work, NULL, argv, &ignored) == ST_OK;
+	return count > 0 && program_run(work, argv, &ignored) == ST_OK;
 }
 
 static bool attach_listed(const struct dir *work, const struct file_names *files, bool tries_each)
