@@ -116,12 +116,19 @@ static bool is_two_way_ranking(const struct result_contest *c)
 	return is_single_seat_ranking(c) && !c->rule.has_reopen && result_order(c, 0, order) == 2;
 }
 
+/* slate.md 3.5: by votes alone, a new count elects those whom it protects anyway. */
+static bool has_no_margin(const struct result_contest *c)
+{
+	return c->waits_for != MANIFEST_NONE ||
+	       (c->previous != NULL && (manifest_is_ranked(c->contest) || c->rule.categories_len > 0));
+}
+
 /* outcomes.md 10.3, step 4, and 10.8. */
 bool result_has_no_bound(const struct result_contest *c)
 {
 	return c->ways > 0 && !is_two_way_ranking(c) &&
 	       (c->has_rounds || c->rule.has_reopen || c->rule.apportion.method != METHOD_NONE ||
-	        c->previous != NULL || c->waits_for != MANIFEST_NONE);
+	        has_no_margin(c));
 }
 
 /* All but the members. Without a `lead`, the answer is that of outcomes.md 10.3 alone. */
@@ -137,7 +144,7 @@ static struct doubt_contest describe(const struct result_contest *c, uint64_t le
 		.each_max = def->each_max,
 		.counts_len = c->ways,
 		.pairs = &c->pairs,
-		.has_no_bound = c->previous != NULL || c->waits_for != MANIFEST_NONE,
+		.has_no_bound = has_no_margin(c),
 		.first_round_lead = lead,
 		.minimum = def->publish_small ? 0 : c->result->manifest->publish_min,
 	};
@@ -152,7 +159,7 @@ static struct doubt_contest describe(const struct result_contest *c, uint64_t le
 	return d;
 }
 
-/* hall.md 4.5: after a missed majority, do the same options stand in the run-off? */
+/* outcomes.md 10.6: after a missed majority, do the same options stand in the run-off? */
 static bool keeps_run_off(const struct result_contest *c, const struct doubt_contest *d)
 {
 	const bool has_doubt = d->heads.doubtful + d->heads.extra > 0;
@@ -160,7 +167,7 @@ static bool keeps_run_off(const struct result_contest *c, const struct doubt_con
 	uint16_t order[LIMIT_OPTIONS];
 
 	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || manifest_is_ranked(c->contest) ||
-	    c->rule.categories_len > 0 || c->rule.budget.amount > 0)
+	    c->rule.categories_len > 0 || !manifest_allows_run_off(c->contest))
 		return true;
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
 		places -= c->outcome.is_elected[i];
@@ -180,8 +187,7 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 	struct doubt_contest d = describe(c, lead);
 
 	count_members(&d, c, which);
-	return c->state == RESULT_CALLED_OFF ||
-	       (doubt_is_harmless(&d) && (which != RESULT_DOUBT_SURPLUS || keeps_run_off(c, &d)));
+	return c->state == RESULT_CALLED_OFF || (doubt_is_harmless(&d) && keeps_run_off(c, &d));
 }
 
 bool result_withstands(const struct result_contest *c, uint64_t more, uint64_t fewer)

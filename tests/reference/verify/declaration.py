@@ -48,7 +48,7 @@ def _is_close(audit: Any, number: int) -> bool:
     has_no_rival = found and not c.rules and not c.quorums and \
         (c.is_ranked or c.needed == "most") and \
         len(found["elected"]) == len(c.options) - len(audit.passed_over(number))
-    return not has_no_rival and not d.is_harmless()
+    return not has_no_rival and not (d.is_harmless() and d.keeps_run_off())
 
 
 def _own_doubt(audit: Any, number: int) -> str:

@@ -7,6 +7,7 @@ from typing import Any
 
 from . import outcome, quorum, winners
 from .count import borda
+from .manifest_slate import allows_run_off
 
 NEVER, PERHAPS, ALWAYS = range(3)
 Standing = tuple[list[int], list[int], Callable[[int, int], bool]]   # winners, reach, stays ahead
@@ -49,6 +50,7 @@ class Doubt:
         post = winners.posts_of(audit).get(number)
         self.gone = post.left_out if post else audit.passed_over(number)
         self.is_first_count = not post or (post.counts == 1 and not post.waits_for)
+        self.is_waiting = bool(post and post.waits_for)
         self.groups = [g for g in audit.result() if g["contest"] == self.c.id]
         self.has_counts = all(g["counts"] for g in self.groups)
         self.standing = set(range(len(self.c.options))) - self.gone
@@ -79,8 +81,10 @@ class Doubt:
 
     def has_bound(self) -> bool:
         """Can it be shown to be close?"""
-        if not self.is_first_count or self.c.rules.keys() & {"reopen", "apportion"}:
+        if self.is_waiting or self.c.rules.keys() & {"reopen", "apportion"}:
             return False
+        if not self.is_first_count:   # slate.md 3.5
+            return not self.c.is_ranked and "categories" not in self.c.rules
         return not self.is_stv or (self._is_single_seat_ranking() and len(self.standing) == 2)
 
     def _has_safe_lead(self, m: Members) -> bool:
@@ -138,10 +142,11 @@ class Doubt:
                    all(stays_ahead(winner, i) for winner in elected) for i in running)
 
     def keeps_run_off(self) -> bool:
-        """hall.md 4.5."""
-        c, found = self.c, winners.outcomes(self.audit).get(self.c.id) if self.extra else None
-        if not found or found["kind"] != "decided" or c.is_ranked or \
-                c.rules.keys() & {"categories", "budget"}:
+        """10.6."""
+        c, has_doubt = self.c, self.members(False).swing > 0
+        found = winners.outcomes(self.audit).get(c.id) if has_doubt else None
+        if not found or found["kind"] != "decided" or c.is_ranked or "categories" in c.rules or \
+                not allows_run_off(c):
             return True
         places = 2 * c.seats - len(found["elected"])
         return not c.seats < places < len(self.standing) or all(

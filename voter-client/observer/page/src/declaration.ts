@@ -1,5 +1,5 @@
 /** Which outcomes are in doubt, and why (declaration.md §2). */
-import { doubtOf, hasBound, isHarmless, isTwoWayRanking } from "./doubt.ts";
+import { doubtOf, hasBound, isHarmless, isTwoWayRanking, keepsRunOff } from "./doubt.ts";
 import { exactly, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import type { Awaited } from "./provisional.ts";
@@ -33,7 +33,8 @@ export const hasNoRival = (r: Result): boolean =>
 function isClose(state: State, r: Result, index: number): boolean {
   if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0) return false;
   const d = r.counts.length > 0 && !hasNoRival(r) ? doubtOf(state, r, index) : null;
-  return d !== null && (hasBound(d) || isTwoWayRanking(r)) && !isHarmless(d);
+  if (d === null || !(hasBound(d) || isTwoWayRanking(r))) return false;
+  return !isHarmless(d) || !keepsRunOff(d, r);
 }
 
 /** Each post's gravest doubt, as far as the archives show it. `doubted` has the decisions that came

@@ -2,6 +2,7 @@
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
 import { extraBallots, lostBallots } from "./hall.ts";
+import { allowsRunOff } from "./manifest_slate.ts";
 import { requiredBy } from "./quorum.ts";
 import type { Quorum } from "./quorum.ts";
 import { computeOutcome, fromPlaces } from "./outcome.ts";
@@ -28,6 +29,7 @@ interface Doubt {
   readonly before: Pairs;
   readonly firstRoundLead?: number;
   readonly present?: Result["present"];
+  readonly allowsRunOff?: boolean;
 }
 
 type Reach = "never" | "perhaps" | "always";
@@ -181,7 +183,7 @@ export function doubtOf(state: State, r: Result, index: number, members = member
   const method = c.isRanked ? c.method : c.outcome || c.max === 1 ? "votes" : "order";
   return {
     ...c,
-    method: r.previous || r.waitsFor >= 0 ? "" : method,
+    method: r.waitsFor >= 0 || (r.previous && (c.isRanked || c.categories.length)) ? "" : method,
     rule: c.outcome ?? { ...c, seats, needed: "most", of: "votes", quorum: 0n },
     withdrawn: r.isWithdrawn,
     minimum: c.tooSmall === "publish" ? 0 : state.m.publishMin,
@@ -191,15 +193,16 @@ export function doubtOf(state: State, r: Result, index: number, members = member
     before: r.compared?.before ?? [],
     firstRoundLead: firstRoundLeadOf(r),
     present: r.present,
+    allowsRunOff: allowsRunOff(c),
   };
 }
 
-/** hall.md 4.5: whether, after a missed majority, the same options stand in the run-off. */
-function keepsRunOff(d: Doubt, { outcome }: Result): boolean {
-  const { seats, categories, budget } = d.rule;
-  if (outcome?.kind !== "decided" || d.method !== "votes") return true;
+/** outcomes.md 10.6: whether, after a missed majority, the same options stand in the run-off. */
+export function keepsRunOff(d: Doubt, { outcome }: Result): boolean {
+  const { seats, categories } = d.rule;
+  if (outcome?.kind !== "decided" || d.method !== "votes" || !d.allowsRunOff) return true;
   const places = 2 * seats - outcome.elected.length;
-  if (categories?.length || budget || places === seats || swing(d.heads) === 0) return true;
+  if (categories?.length || places === seats || swing(d.heads) === 0) return true;
   return d.counts.every(({ votes, isWeighted }) => {
     const m = isWeighted ? d.weight : d.heads;
     const order = votes.filter((_, i) => !d.withdrawn[i]).sort((a, b) => b - a);
@@ -211,7 +214,7 @@ function keepsRunOff(d: Doubt, { outcome }: Result): boolean {
 function areHarmless(state: State, results: readonly Result[], isSurplusOnly = false): boolean[] {
   const harmless = results.map((r, i) => {
     const d = doubtOf(state, r, i, (s, k, way) => membersOf(s, k, way, isSurplusOnly));
-    return !d || (isHarmless(d) && (!isSurplusOnly || keepsRunOff(d, r)));
+    return !d || (isHarmless(d) && keepsRunOff(d, r));
   });
   return results.map((r) => r.dependsOn.every((i) => harmless[i]));
 }
