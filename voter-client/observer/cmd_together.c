@@ -13,6 +13,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "common/explain/declaration_words.h"
 #include "common/explain/result_words.h"
 #include "common/office/office.h"
 #include "common/office/poster.h"
@@ -51,6 +52,7 @@ struct together {
 	size_t sums;
 	uint64_t live, roll, tests;
 	unsigned int yes, no, unsure, final, cancelled;
+	bool is_in_doubt;
 };
 
 /* --- the list of fingerprints ----------------------------------------------------------------- */
@@ -222,6 +224,7 @@ static bool add_contest(struct together *t, const struct result_contest *c)
 
 static bool add_up(struct together *t, const struct audit *a)
 {
+	struct declared_text alarm;
 	struct result *r;
 	bool is_added = true;
 
@@ -231,6 +234,10 @@ static bool add_up(struct together *t, const struct audit *a)
 	t->roll += r->sum.voters;
 	t->tests += r->sum.tests;
 	t->final++;
+	if ((alarm = declared_alarm(r, tongue)).state == DECLARED_IN_DOUBT) {
+		cli_words(words_in(tongue, "WARNING: "), "%s", alarm.text);
+		t->is_in_doubt = true;
+	}
 	for (uint16_t c = 0; c < r->contests_len && is_added; c++)
 		is_added = add_contest(t, &r->contests[c]);
 	result_free(r);
@@ -395,7 +402,9 @@ static int tell_all(const struct together *t)
 	}
 	if (opt.list == NULL || missing > 0 || t->unsure > 0)
 		return tell_unsure(t, missing);
-	if (t->prints == 1)
+	if (t->is_in_doubt)
+		tell(words_in(tongue, "YES: all checks passed. However, the result is IN DOUBT."));
+	else if (t->prints == 1)
 		tell(words_in(tongue, "YES: all checks passed for the only election on the list."));
 	else
 		tell(words_in(tongue, "YES: all %zu elections on the list are here, and all checks "
