@@ -366,15 +366,16 @@ static enum hint direction_hint(const uint8_t *cell, unsigned int width)
 	return width > 3 && high >= width && times[low] > times[high] ? HINT_AMBIGUOUS : HINT_NONE;
 }
 
-/* In a text file, an unquoted comma in a heading moves every later name to the right. */
+/* An unquoted comma in a heading moves every later name to the right. A spreadsheet program keeps
+ * that when it saves the file, and pads the rows. */
 static enum status check_last_column(const struct ballot_sheet *s)
 {
 	const struct ballot_column *last = &s->column[s->width - 1];
 
-	if (last->role != COLUMN_CANDIDATE || last->is_explicit)
-		return ST_OK;
+	while (last > s->column && last->role != COLUMN_CANDIDATE)
+		last--;
 	for (size_t at = s->first; at < s->end; at++)
-		if (s->table->row[at].fields == 0 || s->table->row[at].fields >= s->width)
+		if (last->is_explicit || s->table->row[at].count > last - s->column)
 			return ST_OK;
 	(void)ballot_file_refuse(s->file, s->fault, s->line, "the last column, \"%.60s\", is empty",
 	                         last->label);
@@ -392,9 +393,6 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 
 	if (check_last_column(s) != ST_OK)
 		return ST_FORMAT;
-	if (s->column[s->width - 1].role == COLUMN_CANDIDATE && s->column[s->width - 1].filled == 0)
-		ballot_file_note(s->file, "The last column is empty. If a name contains a comma, put it in "
-		                 "quotation marks, or the ranks go to the wrong candidates.");
 	if (s->file->options->best != BEST_UNSET || s->has_overvote_column)
 		return ST_OK;
 	take_sample(&g, s);
