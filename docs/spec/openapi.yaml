@@ -890,7 +890,7 @@ components:
             problems: {type: array, items: {$ref: "#/components/schemas/Problem"}}
             run_offs:
               type: array
-              description: Those that were drafted from it, oldest first. Only GET gives them.
+              description: Those that were drafted from it, by closing time. Only GET gives them.
               items: {$ref: "#/components/schemas/RunOff"}
             run_off_of:
               type: object
@@ -1859,6 +1859,7 @@ components:
             seats: {type: integer}
             options: {type: array, items: {type: integer}}
             keeps_majority: {type: boolean, description: Otherwise the most votes win it.}
+            min_votes: {type: integer, description: The fewest votes that win it.}
             holders:
               type: array
               description: Those of `options` who have won another post.

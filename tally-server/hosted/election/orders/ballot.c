@@ -251,38 +251,38 @@ static const json_t *run_offs_of(const struct order_call *c)
 	return json_object_get(json_object_get(c->api->request.head, "lookup"), "run_offs");
 }
 
+/* Returns what a run-off says about this question, or NULL if it does not have it. */
+static const json_t *question_in(const json_t *run_off, uint16_t contest)
+{
+	const json_t *question;
+	size_t i;
+
+	json_array_foreach(json_object_get(run_off, "questions"), i, question)
+		if (api_number(question, "question") == contest)
+			return question;
+	return NULL;
+}
+
 /* Returns those of a run-off's winners for this question who have not got their seat yet, or NULL
  * if it has no result for it. The caller releases the list. */
 static json_t *new_winners(const json_t *run_off, const struct result *r, uint16_t contest)
 {
+	const json_t *winners = json_object_get(question_in(run_off, contest), "winners"), *winner;
 	struct amendment a = { .kind = AMENDMENT_RUN_OFF, .contest = contest };
-	const json_t *question, *winner;
-	json_t *found = NULL;
-	size_t i, k;
+	json_t *found = winners != NULL ? json_array() : NULL;
+	size_t i;
 
-	json_array_foreach(json_object_get(run_off, "questions"), i, question) {
-		if (api_number(question, "question") != contest || found != NULL ||
-		    json_object_get(question, "winners") == NULL)
-			continue;
-		found = json_array();
-		json_array_foreach(json_object_get(question, "winners"), k, winner) {
-			a.option = (uint16_t)json_integer_value(winner);
-			if (amendments_can_win(r, &a))
-				json_append(found, api_integer(a.option));
-		}
+	json_array_foreach(winners, i, winner) {
+		a.option = (uint16_t)json_integer_value(winner);
+		if (amendments_can_win(r, &a))
+			json_append(found, api_integer(a.option));
 	}
 	return found;
 }
 
 static bool is_in_doubt(const json_t *run_off, uint16_t contest)
 {
-	const json_t *question;
-	size_t i;
-
-	json_array_foreach(json_object_get(run_off, "questions"), i, question)
-		if (api_number(question, "question") == contest && !api_is(question, "doubt", ""))
-			return true;
-	return false;
+	return !api_is(question_in(run_off, contest), "doubt", "");
 }
 
 /* The first run-off that elected somebody decides, whoever the order names. Once one has been
@@ -290,6 +290,7 @@ static bool is_in_doubt(const json_t *run_off, uint16_t contest)
 static enum status check_own_run_offs(const json_t **own, struct order_call *c, bool is_run_off,
                                       const struct result *r, struct fault *fault)
 {
+	const uint16_t contest = (uint16_t)api_number(c->keys, "question");
 	json_t *winners = NULL, *run_off;
 	bool is_counted = false, is_same;
 	size_t i;
@@ -298,7 +299,14 @@ static enum status check_own_run_offs(const json_t **own, struct order_call *c, 
 		if (json_array_size(winners) > 0)
 			break;
 		json_decref(winners);
-		winners = new_winners(run_off, r, (uint16_t)api_number(c->keys, "question"));
+		winners = new_winners(run_off, r, contest);
+		if (winners == NULL && question_in(run_off, contest) != NULL &&
+		    api_is(run_off, "phase", "final")) {
+			(void)fault_set(fault, ST_PHASE, "“%s” has already decided this",
+			                json_text(run_off, "title"));
+			fault_next(fault, "Announce the result first.");
+			return ST_PHASE;
+		}
 		is_counted |= winners != NULL;
 		*own = json_array_size(winners) > 0 ? run_off : NULL;
 	}

@@ -37,11 +37,14 @@ static json_t *summarise(const json_t *election, uint64_t id, bool is_own)
 	                 is_own ? json_incref(json_object_get(link, "questions")) : json_array());
 }
 
-/* Numbers can change when two copies of a server are merged, so the fingerprint decides. */
+/* Numbers can change when two copies of a server are merged, so the fingerprint decides. They are
+ * added in the order of their closing times, so that an older draft cannot overrule a result. */
 static unsigned int add_own(json_t *all, struct call *c, uint64_t first, const char *fingerprint)
 {
 	json_t *rows = store_rows(&c->store, "SELECT election FROM run_offs WHERE first = ? ORDER BY 1",
 	                          "n", first);
+	const size_t start = json_array_size(all);
+	uint64_t closes[RUN_OFFS_MAX];
 	unsigned int status = HTTP_OK;
 	struct record r;
 
@@ -56,8 +59,15 @@ static unsigned int add_own(json_t *all, struct call *c, uint64_t first, const c
 		election = json_loadb((const char *)c->response.body, c->response.len, 0, NULL);
 		if (fingerprint[0] != '\0' &&
 		    strcmp(json_text(json_object_get(election, "run_off_of"), "fingerprint"),
-		           fingerprint) == 0)
-			json_append(all, summarise(election, r.id, first == c->election.id));
+		           fingerprint) == 0) {
+			size_t at = json_array_size(all);
+
+			for (; at > start && closes[at - 1] > json_uint(election, "closes"); at--)
+				closes[at] = closes[at - 1];
+			closes[at] = json_uint(election, "closes");
+			(void)json_array_insert_new(all, at,
+			                            summarise(election, r.id, first == c->election.id));
+		}
 		json_decref(election);
 	}
 	json_decref(rows);

@@ -90,7 +90,8 @@ static bool has_same_majority(const json_t *a, const json_t *b)
 {
 	const bool is_most = api_is(a, "majority", "") || api_is(a, "majority", "most");
 
-	if (!api_is(a, "majority_text", json_text(b, "majority_text")))
+	if (!api_is(a, "majority_text", json_text(b, "majority_text")) ||
+	    api_number(a, "min_votes") != api_number(b, "min_votes"))
 		return false;
 	return is_most ? api_is(b, "majority", "") || api_is(b, "majority", "most") :
 	                 api_is(a, "majority", json_text(b, "majority")) &&

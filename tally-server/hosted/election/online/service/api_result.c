@@ -191,8 +191,11 @@ static void put_run_off(json_t *question, const struct result_contest *c)
 		json_append(holders, held_post(c, next.options[i]));
 	}
 	json_put(question, "run_off",
-	         json_pack("{so so so sb}", "seats", api_integer(seats), "options", options, "holders",
-	                   holders, "keeps_majority", next.keeps_majority));
+	         json_pack("{so so so sb so*}", "seats", api_integer(seats), "options", options,
+	                   "holders", holders, "keeps_majority", next.keeps_majority, "min_votes",
+	                   c->rule.min_votes > 0 && c->contest->type == CONTEST_CHOOSE ?
+	                       api_integer(c->rule.min_votes) :
+	                       NULL));
 }
 
 /* What a run-off needs to name this post and its candidates (run-off.md 1.1). */
