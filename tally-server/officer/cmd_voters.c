@@ -58,11 +58,13 @@ enum status read_register(struct voters *v, const struct manifest *m, struct fau
 enum status check_whole_list(const struct voters *v, const struct manifest *m, struct fault *fault)
 {
 	struct fault doubt;
+	const bool is_too_few = !opt.accepts_too_few && list_doubts_too_few(m, v->count, &doubt);
 
-	if (opt.accepts_too_few || !list_doubts_too_few(m, v->count, &doubt))
+	if (!is_too_few && (opt.accepts_weights || !list_doubts_voters(v, &doubt)))
 		return ST_OK;
 	*fault = doubt;
-	fault_next(fault, "%s To go on anyway, add --too-few.", doubt.next);
+	fault_next(fault, "%s To go on anyway, add %s.", doubt.next,
+	           is_too_few ? "--too-few" : "--revealing-weights");
 	return ST_FORMAT;
 }
 

@@ -34,6 +34,11 @@ struct officer_options opt = {
                          false }
 #define OPT_TOO_FEW { "too-few", 0, CLI_FLAG, &opt.accepts_too_few, NULL, \
                       "accept a list that is too short for a result", 0, 0, false }
+#define OPT_WEIGHTS \
+	{ \
+		"revealing-weights", 0, CLI_FLAG, &opt.accepts_weights, NULL, \
+			"accept weights that show how some members voted", 0, 0, false \
+	}
 #define OPT_COLUMN(which, what) \
 	{ which "-column", 0, CLI_TEXT, &opt.register_is.columns.named[what], "COLUMN", \
 	  "the heading or letter of the column with the " which ", or \"none\"", 0, 0, false }
@@ -157,17 +162,24 @@ static const struct cli_option GENESIS[] = {
 };
 
 static const struct cli_option ENROL[] = {
-	OPT_KEY, OPT_PASS, OPT_ARCHIVE, OPT_PRINT,
+	OPT_KEY,
+	OPT_PASS,
+	OPT_ARCHIVE,
+	OPT_PRINT,
 	{ "voters", 'v', CLI_TEXT, &opt.voters, "FILE",
 	  "the register: a spreadsheet, CSV, or one STYLE WEIGHT NOTE line per voter", 0, 0, false },
-	OPT_REGISTER, OPT_SAME_NOTES, OPT_TOO_FEW,
+	OPT_REGISTER,
+	OPT_SAME_NOTES,
+	OPT_TOO_FEW,
+	OPT_WEIGHTS,
 	{ "reserve", 'R', CLI_NUMBER, &opt.reserves, "NUMBER",
 	  "also make this many reserve cards, for voters who lose theirs", 1, 10000, false },
-	{ "codes", 0, CLI_TEXT, &opt.codes, "FILE",
-	  "reuse the codes of existing cards, one per line", 0, 0, false },
-	{ "one-file", 0, CLI_FLAG, &opt.is_one_file, NULL,
-	  "put all cards into one file, one per page", 0, 0, false },
-	OPT_OUT("a new folder for the cards and the roll's transactions"), OPT_END
+	{ "codes", 0, CLI_TEXT, &opt.codes, "FILE", "reuse the codes of existing cards, one per line",
+	  0, 0, false },
+	{ "one-file", 0, CLI_FLAG, &opt.is_one_file, NULL, "put all cards into one file, one per page",
+	  0, 0, false },
+	OPT_OUT("a new folder for the cards and the roll's transactions"),
+	OPT_END
 };
 
 static const struct cli_option CORRECT[] = {
@@ -183,7 +195,11 @@ static const struct cli_option CHECK_VOTERS[] = {
 	{ "manifest", 'm', CLI_TEXT, &opt.manifest, "FILE", "manifest.json", 0, 0, true },
 	{ "out", 'o', CLI_TEXT, &opt.out, "FILE",
 	  "write the voters to this file as STYLE WEIGHT NOTE lines", 0, 0, false },
-	OPT_REGISTER, OPT_SAME_NOTES, OPT_TOO_FEW, OPT_END
+	OPT_REGISTER,
+	OPT_SAME_NOTES,
+	OPT_TOO_FEW,
+	OPT_WEIGHTS,
+	OPT_END
 };
 
 static const struct cli_option CHECK_IN[] = {

@@ -48,7 +48,7 @@ struct officer_options {
 	uint64_t threshold;      /* 0: not said */
 	const char *voters;
 	struct voters_config register_is;
-	bool same_notes, accepts_too_few;
+	bool same_notes, accepts_too_few, accepts_weights;
 	const char *kiosk_keys;
 	const char *label;
 	const char *out;
@@ -100,7 +100,7 @@ enum tx_type step_of(const char *name);
 /* The list of --voters, and what was understood, printed. */
 MUST_USE enum status read_register(struct voters *v, const struct manifest *m,
                                    struct fault *fault);
-/* Refuses a list that is too short for the election's minimum, unless --too-few accepts it. */
+/* Refuses a list that is too short, or whose weights reveal votes, unless an option accepts it. */
 MUST_USE enum status check_whole_list(const struct voters *v, const struct manifest *m,
                                       struct fault *fault);
 

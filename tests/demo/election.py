@@ -366,9 +366,10 @@ class Election:
     def make_roll(self):
         """The transactions that enrol the voters in keys/voters."""
         enrol = self.program("tally-officer"), "enrol"
-        # Some tests have fewer voters than the minimum, and some run an earlier release.
-        too_few = ["--too-few"] * (b"--too-few" in subprocess.check_output([*enrol, "--help"]))
-        self.run(*enrol, *too_few, "--key",
+        # Some tests have few voters or rare weights, and some run an earlier release.
+        known = subprocess.check_output([*enrol, "--help"], text=True)
+        answers = [answer for answer in ("--too-few", "--revealing-weights") if answer in known]
+        self.run(*enrol, *answers, "--key",
                  self.path("keys", "registrar.key"), *self.secret(), "--archive", self.archive(),
                  "--fingerprint", self.fingerprint, "--voters", self.path("keys", "voters"),
                  "--out", self.path("enrolment"))

@@ -4,7 +4,6 @@
  */
 #include "tally-server/officer/guided/guided.h"
 
-#include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/define/paper_record.h"
 #include "common/prompt/answer.h"
@@ -209,18 +208,10 @@ static enum status ask_risk(const struct fault *doubt)
 static enum status ask_about_list(const struct voters *v, uint64_t members,
                                   const struct manifest *m)
 {
-	uint32_t *weights = alloc_zero(v->count + 1, sizeof(*weights));
 	struct fault doubt;
-	enum status st = weights == NULL ? ST_NO_MEMORY : ST_OK;
+	const enum status st = list_doubts_too_few(m, members, &doubt) ? ask_risk(&doubt) : ST_OK;
 
-	for (size_t i = 0; st == ST_OK && i < v->count; i++)
-		weights[i] = v->list[i].weight;
-	if (st == ST_OK && list_doubts_too_few(m, members, &doubt))
-		st = ask_risk(&doubt);
-	if (st == ST_OK && list_doubts_weights(weights, v->count, &doubt))
-		st = ask_risk(&doubt);
-	free(weights);
-	return st;
+	return st == ST_OK && list_doubts_voters(v, &doubt) ? ask_risk(&doubt) : st;
 }
 
 enum status guided_ask_members(struct members *out, const struct manifest *m,

@@ -3,6 +3,7 @@
  */
 #include "tally-server/officer/screening/list_doubts.h"
 
+#include "common/base/alloc.h"
 #include "common/count/outcome.h"
 
 #include <stdlib.h>
@@ -119,4 +120,18 @@ bool list_doubts_weights(uint32_t *weights, size_t count, struct fault *fault)
 	                "voted");
 	fault_next(fault, "If the vote must be secret, use weights that several members share.");
 	return true;
+}
+
+bool list_doubts_voters(const struct voters *v, struct fault *fault)
+{
+	uint32_t *weights = alloc_zero(v->count + 1, sizeof(*weights));
+	bool is_doubtful;
+
+	if (weights == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory") != ST_OK;
+	for (size_t i = 0; i < v->count; i++)
+		weights[i] = v->list[i].weight;
+	is_doubtful = list_doubts_weights(weights, v->count, fault);
+	free(weights);
+	return is_doubtful;
 }

@@ -362,6 +362,7 @@ def check(folder: str, officer: str, manifest: str, count: int, seed: int) -> in
 
         def run(*options: str) -> tuple[int, str, str]:
             p = subprocess.run([officer, "check-voters", "-m", manifest, "-o", out, "--too-few",
+                                "--revealing-weights",
                                 *options, path],
                                stdin=subprocess.DEVNULL, capture_output=True, text=True,
                                check=False)
