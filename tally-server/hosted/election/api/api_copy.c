@@ -237,6 +237,8 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 	                api_integer(open != NULL ? api_number(open, "seats") :
 	                                           api_number(counted, "tied_seats")),
 	                "options", options, "groups", groups);
+	/* It repeats the title with other rules. */
+	json_put(out, "as_written", json_pack("[s]", json_text(counted, "text")));
 	json_put(out, "min_votes", json_incref(json_object_get(missed, "min_votes")));
 	for (i = 0; keeps_majority(counted) && i < sizeof(MAJORITY) / sizeof(MAJORITY[0]); i++)
 		json_put(out, MAJORITY[i], json_incref(json_object_get(typed, MAJORITY[i])));

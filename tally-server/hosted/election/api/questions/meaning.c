@@ -96,8 +96,6 @@ void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 		(void)ballot_doubts_confirm(c, api_text_line(&a->o->form->plan, typed, "text"));
 		json_decref(typed);
 	}
-	if (dir_has(&a->o->dir.home, API_RUN_OFF)) /* it repeats the title with other rules */
-		c->as_written = c->title.in[0];
 	while (ballot_doubts_next(&d, c)) {
 		const char *field = d.is_about_title ? FORMAT("/questions/%zu/text", index) :
 		                                       FORMAT("/questions/%zu/options/%u", index, d.option);
