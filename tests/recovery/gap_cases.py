@@ -16,7 +16,7 @@ import subprocess
 import tempfile
 import time
 
-from testlib import expect
+from testlib import expect, write_file
 from testlib.meetings.server_meetings import Meeting
 from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
@@ -27,7 +27,8 @@ from testlib.servers.outages import set_clock_wrong
 from testlib.servers.partner_harness import OperatedServer, send
 from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, replace, start_election,
                                            vote, wait_open, withhold_newer)
-from testlib.servers.stale_cases import copy_folder, copy_state, recover, wait_stale
+from testlib.servers.stale_cases import (address_leads_to, copy_folder, copy_state, recover,
+                                         second_machine, send_backups_to, wait_stale)
 from accident_cases import (ALL, EARLY, LATE, LOST, MISSING, RESTORED, UNCHECKED, expect_result,
                             gap_question, minute, opened, result_text, say_none_did,
                             server_with_backup_host, server_with_second_disk, wait_for_result,
@@ -879,6 +880,55 @@ def an_answer_about_a_backup_does_not_cover_the_time_before_it(is_whole=False):
 
 def nor_a_rollback_of_the_whole_disk():
     an_answer_about_a_backup_does_not_cover_the_time_before_it(is_whole=True)
+
+
+def a_restore_mails_its_question():
+    with server_with_second_disk() as s:
+        e = opened(s)
+        s.lose()
+        restore(s, s.path("offsite"))
+        vote(s.start(), e, LATE)
+        mail = words(wait_mail(s, "operator@", RESTORED))
+        expect("server recover" in mail, False, "advice to tell the members again")
+        say_none_did(s, re.search(r"approve (\w{12}) --ballots-taken=no", mail)[1])
+        count(s, e)
+        expect(is_warned(s, e), False, "the warning")
+        verify_result(e, list(ALL.values()))
+
+
+def a_recovery_remembers_the_ballots_of_a_clone(gets_them=False):
+    """A clone without backups takes ballots while the original is cut off. The original makes a
+    later backup, sees the clone, and stops. Truly no machine has taken ballots since then."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        s.halt()   # the nodes of both machines use the same ports
+        with second_machine(s, disk) as clone:
+            write_file(clone.path("revoked"), "")
+            send_backups_to(clone, clone.path("revoked"))
+            vote(clone.start(), e, LATE)
+            clone.operate("backup", codes=range(1, 99))   # only the upload fails
+            clone.operate("election", "stop", str(e.id), "--yes")
+            s.pass_minutes(5)
+            s.start().deny_ballots()   # this stands for the original's unbroken record
+            s.pass_minutes(5)
+            s.wait_for_monitor()
+            s.operate("backup")
+            with address_leads_to(clone):
+                s.pass_minutes(1)
+                wait_stale(s)
+            clone.halt()
+            recover(s, "--ballots-taken=no")
+            if gets_them:
+                recover(s, f"{clone.home}/backup", "--ballots-taken=no")
+        wait_open(s, e)
+        expect(os.path.exists(f"{e.folder}/private/doubt-missing"), not gets_them, "the doubt")
+        expect_result(s, e, ALL if gets_them else EARLY, [LOST, UNCHECKED], approves=True)
+
+
+def the_clones_backup_brings_them():
+    """Nobody has answered the clone's own question, so the result still warns."""
+    a_recovery_remembers_the_ballots_of_a_clone(gets_them=True)
 
 
 def a_late_answer_takes_the_warning_off():

@@ -54,8 +54,6 @@ void count_hold_forget(const struct dir *home, uint64_t id)
 	struct gaps g;
 
 	(void)!withdraw_question(&hosted);
-	if (is_held(home, id))
-		(void)dir_remove(&work, DOUBTS_MISSING);
 	gaps_read(&g, &work);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
 		if (gap->is_open && gap->is_announced)   /* an undo discards that announcement */

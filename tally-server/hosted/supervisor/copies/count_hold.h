@@ -25,8 +25,8 @@ bool count_hold_is_uncounted(const struct dir *home, uint64_t id);
 void count_hold_break(const struct dir *home, uint64_t id);
 /* Deletes the record of an uncounted `end`, so that another can be counted. */
 MUST_USE enum status count_hold_drop_end(const struct dir *home, uint64_t id, struct fault *fault);
-/* After a recovery: drops the question about another copy, any note of its ballots, and any
- * refusal. The count stays held, and every gap stays open. */
+/* After a recovery: drops the question about another copy, and any refusal. The count stays held,
+ * and every doubt stays. */
 void count_hold_forget(const struct dir *home, uint64_t id);
 /* Records that another copy may have ballots that this one lacks. The count then needs approval. */
 void count_hold_note_missing(const struct dir *home, uint64_t id);

@@ -331,16 +331,27 @@ static enum status take_lost_time(const struct job *j, struct fault *fault)
 	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);
 }
 
+/* A state without further ballots cannot be the copy that was seen to have some. */
+static bool still_lacks_ballots(const struct history *h, const struct history *rival)
+{
+	return dir_has(&h->dir.work, DOUBTS_MISSING) && rival->lead.ballots == 0;
+}
+
 /* The kept record has no trace of the newer copy's own gaps, so their doubt is taken over. */
 static enum status take_doubts(const struct job *j, struct fault *fault)
 {
 	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
 	struct gaps g;
 
-	if (newer == j->kept || j->kept->progress > DECISION_HELD)
+	if (still_lacks_ballots(j->kept, j->left) || still_lacks_ballots(j->left, j->kept))
+		return dir_mark(&j->result.work, fault, DOUBTS_MISSING);
+	if (j->kept->progress > DECISION_HELD)
 		return ST_OK;
+	(void)dir_remove(&j->result.work, DOUBTS_MISSING);
 	gaps_read(&g, &newer->dir.work);
-	return gaps_warn_of_more(&g) ? dir_mark(&j->result.work, fault, DOUBTS_UNCONFIRMED) : ST_OK;
+	return newer != j->kept && gaps_warn_of_more(&g) ?
+	           dir_mark(&j->result.work, fault, DOUBTS_UNCONFIRMED) :
+	           ST_OK;
 }
 
 static enum status merge_chains(struct job *j, struct fault *fault)

@@ -260,6 +260,8 @@ static enum status note_loss(struct store *store, const struct dir *home, const 
 	     (st = count_guard_note_held_end(&work, entry.backup_min, fault)) != ST_OK))
 		return st;
 	count_hold_forget(home, r.id);
+	if (!count_hold_may_have_been_released(home, r.id)) /* the operator gives those ballots up */
+		(void)dir_remove(&work, DOUBTS_MISSING);
 	if (!r.is_started)
 		return draft_restore_announce(&work, NULL, entry.backup_min, fault);
 	if (!dir_has(&work, ".") || (over_min == 0 && r.service != RECORDS_ALWAYS))
