@@ -309,9 +309,12 @@ static void mail_question(const struct settings *s, uint64_t id, const struct au
 	(void)!dir_put(&s->home, NULL, told.text, "%llu", told_min);
 }
 
-static bool is_mailed(const struct gap *gap)
+/* A restore's gap holds no count, but a no still takes the warning off a result that is to come. */
+static bool is_mailed(const struct dir *home, uint64_t id, const struct gap *gap)
 {
-	return gap->holds_count && gap->order != GAP_HOLD_COUNT;
+	return gap->order == GAP_NO_ORDER &&
+	       (gap->holds_count ||
+	        (gap->is_open && gap->is_announced && gap->answer == GAP_UNKNOWN && is_held(home, id)));
 }
 
 static void mail_gaps(const struct settings *s, uint64_t id, bool is_waiting)
@@ -321,7 +324,7 @@ static void mail_gaps(const struct settings *s, uint64_t id, bool is_waiting)
 
 	gap_question_read(&g, &s->home, id);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (is_mailed(gap)) {
+		if (is_mailed(&s->home, id, gap)) {
 			gap_question_describe(&q, &s->home, id, gap);
 			mail_question(s, id, &q, is_waiting);
 		}
@@ -356,7 +359,8 @@ bool count_hold_is_due(const struct dir *home, uint64_t id)
 
 	gap_question_read(&g, home, id);
 	for (const struct gap *gap = g.at; gap < g.at + g.count; gap++)
-		if (is_mailed(gap) && !file_is_there(told_path(home, id, gap->absence.id, is_waiting).text))
+		if (is_mailed(home, id, gap) &&
+		    !file_is_there(told_path(home, id, gap->absence.id, is_waiting).text))
 			return true;
 	add_evidence(&e, &hosted, &g);
 	return is_waiting && (!dir_has(&hosted, COUNT_GUARD_WAITING) ||

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
+#include "common/text/bounded.h"
 #include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/base/json.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
@@ -67,6 +68,8 @@ static const char *consequence(const struct dir *home, uint64_t id, const struct
 		                 "have been lost.");
 	if (gap->order == GAP_HOLD_COUNT)
 		return talk_word("You have refused the count. To allow it without an answer, add --yes.");
+	if (gap->is_announced)
+		return talk_word("While that is unknown, its result says that ballots may be missing.");
 	return talk_word("Without a no, the result says that ballots may be missing. The count "
 	                 "first waits for a day, and until any backups can be reached. To "
 	                 "skip that wait, add --yes.");
@@ -92,13 +95,14 @@ void gap_question_describe(struct auto_question *out, const struct dir *home, ui
 	              "machine ran, ballots may be missing. To look for them and tell the members, "
 	              "run: %s"),
 		recover_command(gap).text);
+	bounded_append(loss, sizeof(loss), "", "\n\n");
 	(void)snprintf(out->id, sizeof(out->id), "%s", gap->absence.id);
-	(void)snprintf(out->text, sizeof(out->text), "%s %s\n\n%s\n\n%s\n\n%s",
+	(void)snprintf(out->text, sizeof(out->text), "%s %s\n\n%s\n\n%s%s",
 	               question(FORMAT_BUFFER, gap->from, gap->to), fact,
 	               gap->answer == GAP_YES ?
 	                   talk_word("Ballots are known to have been taken in that time.") :
 	                   denial,
-	               loss, consequence(home, id, gap));
+	               gap->is_announced ? "" : loss, consequence(home, id, gap));
 }
 
 static enum status choose(enum gap_answer *out)
