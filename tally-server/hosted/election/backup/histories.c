@@ -38,6 +38,7 @@ static enum status add_to_lead(void *ctx, const struct block_header *h, const st
 	if (tx->type == TX_DECISION && lead->decisions++ == 0)
 		lead->first_decision_min = h->time_min;
 	lead->ballots += tx->type == TX_BALLOT;
+	lead->replayed += replay_describe(tx) != NULL;
 	lead->has_count = lead->has_count || tx->type == TX_SHARE || tx->type == TX_MIX;
 	return ST_OK;
 }

@@ -14,6 +14,7 @@ struct histories_lead {
 	uint64_t first_decision_min;           /* of the first decline or lot */
 	uint64_t ballots, decisions;
 	uint64_t changes;                      /* to the roll or a card, and orders */
+	uint64_t replayed;                     /* the transactions that replay_run would submit */
 	bool has_count;                        /* a decryption share or a mix step */
 };
 

@@ -6,6 +6,7 @@
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/system/tools.h"
 
+#include <fnmatch.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -20,29 +21,17 @@ bool offsite_is_place(const char *place)
 	return place[0] == '/' || (place[0] != '-' && place[strcspn(place, ":/")] == ':');
 }
 
-static bool is_below(const char *folder, const char *const *tops)
+/* The patterns follow ReadWritePaths in kalpis-server.service. */
+enum status offsite_check_visible(const char *place, struct fault *fault)
 {
 	struct dir real;
 
-	if (dir_open(&real, folder, NULL) == ST_OK)
-		folder = real.path;
-	for (size_t i = 0; tops[i] != NULL; i++)
-		if (strncmp(folder, tops[i], strlen(tops[i])) == 0 &&
-		    strchr("/", folder[strlen(tops[i])]) != NULL)
-			return true;
-	return false;
-}
+	if (place[0] != '/')
+		return ST_OK;
+	const char *folder = dir_open(&real, place, NULL) == ST_OK ? real.path : place;
 
-enum status offsite_check_visible(const char *place, bool is_server, struct fault *fault)
-{
-	/* From PrivateTmp, ProtectHome and ProtectSystem in kalpis-online.service. */
-	static const char *const HIDDEN[] = {
-		"/home", "/root", "/run/user", "/tmp", "/var/tmp", "/usr", "/boot", "/efi", "/etc", NULL
-	};
-	/* From ReadWritePaths in kalpis-server.service. */
-	static const char *const WRITABLE[] = { "/mnt", "/srv", NULL };
-
-	if (place[0] != '/' || (is_server ? is_below(place, WRITABLE) : !is_below(place, HIDDEN)))
+	if (fnmatch("/mnt", folder, FNM_LEADING_DIR) == 0 ||
+	    fnmatch("/srv", folder, FNM_LEADING_DIR) == 0)
 		return ST_OK;
 	(void)fault_set(fault, ST_FORMAT, "the service is not allowed to write to %s", place);
 	fault_next(fault, "Give a folder on another server, or one under /mnt or /srv.");

@@ -18,9 +18,8 @@ struct offsite {
 
 /* Would rsync read `place` as a folder on another host, or as an absolute path? */
 bool offsite_is_place(const char *place);
-/* Refuses a local folder that the systemd unit hides, or makes read-only: that of `kalpis server`
- * if is_server, and otherwise that of `kalpis online`. */
-MUST_USE enum status offsite_check_visible(const char *place, bool is_server, struct fault *fault);
+/* Refuses a local folder that the systemd unit of `kalpis server` makes read-only. */
+MUST_USE enum status offsite_check_visible(const char *place, struct fault *fault);
 
 /* Returns the public SSH key that is used to log in to the backup server. Generates the key pair in
  * dir if there is none. */

@@ -38,25 +38,6 @@ const char *replay_describe(const struct tx *tx)
 	                                   FAULT_TEXT("the cancellation of a member's code");
 }
 
-static enum status count(void *ctx, const struct block_header *h, const struct tx *tx)
-{
-	struct replay_missing *sum = ctx;
-
-	(void)h;
-	sum->ballots += tx->type == TX_BALLOT;
-	sum->orders += replay_describe(tx) != NULL;
-	return ST_OK;
-}
-
-enum status replay_count(struct replay_missing *sum, const struct chains_copy *newest,
-                         const struct chains_copy *kept, struct fault *fault)
-{
-	const enum status st = chains_visit_missing(newest, kept, count, sum);
-
-	return st == ST_OK ? ST_OK :
-	       fault_set(fault, st, "%s cannot be read: %s", newest->archive.text, fault_reason(st));
-}
-
 struct replay {
 	const struct dir *work;
 	const struct chains_copy *newest;

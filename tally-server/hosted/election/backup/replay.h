@@ -8,16 +8,8 @@
 
 #include "tally-server/hosted/election/backup/chains.h"
 
-struct replay_missing {
-	uint64_t ballots;
-	uint64_t orders;   /* the transactions that replay_run would submit */
-};
-
 /* Returns the untranslated kind of an order, or NULL for a transaction that is not replayed. */
 const char *replay_describe(const struct tx *tx);
-/* Adds up what `newest` has and `kept` lacks. */
-MUST_USE enum status replay_count(struct replay_missing *sum, const struct chains_copy *newest,
-                                  const struct chains_copy *kept, struct fault *fault);
 /* Resets the stopped nodes in `work` to `kept`, and submits the missing orders of `newest`. The
  * nodes run meanwhile, without waiting ballots, and do not close the polls. No gateway may be
  * running. ST_DENIED names an order that the chain refuses. */

@@ -153,24 +153,3 @@ enum status sealed_file_public_key(uint8_t out[static SEALED_FILE_KEY_BYTES],
 	mem_wipe(seed, sizeof(seed));
 	return st;
 }
-
-enum status sealed_file_ask_new_key(char line[static TALK_LINE], const char *question)
-{
-	uint8_t key[SEALED_FILE_KEY_BYTES], typed[sizeof(key)];
-	char text[2 * sizeof(key) + 1];
-	enum status st;
-
-	rng_bytes(key, sizeof(key));
-	hex_encode(text, key, sizeof(key));
-	talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be opened "
-	         "without it.");
-	talk_say(TALK_LIST, "%s", text);
-	do
-		st = talk_ask(line, "%s", question);
-	while (st == ST_OK && (hex_decode_typed(typed, sizeof(typed), line, strlen(line)) != ST_OK ||
-	                       !mem_is_equal(typed, key, sizeof(key))));
-	mem_wipe(key, sizeof(key));
-	mem_wipe(typed, sizeof(typed));
-	mem_wipe(text, sizeof(text));
-	return st;
-}

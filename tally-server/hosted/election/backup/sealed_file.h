@@ -21,8 +21,5 @@ MUST_USE enum status sealed_file_read(const struct dir *dir, const char *to, FIL
 
 MUST_USE enum status sealed_file_public_key(uint8_t out[static SEALED_FILE_KEY_BYTES],
                                             const char *recovery_key, struct fault *fault);
-/* Generates and shows a new recovery key, and repeats the question until the user types that key
- * back. `line` then holds the key as it was typed. */
-MUST_USE enum status sealed_file_ask_new_key(char line[static TALK_LINE], const char *question);
 
 #endif

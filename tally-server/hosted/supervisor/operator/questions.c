@@ -301,7 +301,7 @@ static enum status test_backup(struct setup *u, struct fault *fault)
 		backups_warn_if_off(&u->s);
 		return ST_OK;
 	}
-	if (u->is_installed && (st = offsite_check_visible(to.place, true, fault)) != ST_OK)
+	if (u->is_installed && (st = offsite_check_visible(to.place, fault)) != ST_OK)
 		return st;
 	if ((st = offsite_test(&to, fault)) != ST_OK)
 		return refuse_destination(to.place, st, fault);
@@ -584,24 +584,28 @@ static enum status ask_all(struct setup *u, enum step first, enum step last, con
 
 static enum status make_recovery_key(struct setup *u, struct fault *fault)
 {
-	uint8_t key[SEALED_FILE_KEY_BYTES];
+	uint8_t key[SEALED_FILE_KEY_BYTES], typed[sizeof(key)];
 	char line[TALK_LINE];
 	enum status st = ST_OK;
 
+	rng_bytes(key, sizeof(key));
+	hex_encode(line, key, sizeof(key));
+	talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be opened "
+	                     "without it.");
 	if (u->is_asking) {
-		st = sealed_file_ask_new_key(line, talk_word("Paste the recovery key from where you keep "
-		                                             "it"));
-	} else {
-		rng_bytes(key, sizeof(key));
-		hex_encode(line, key, sizeof(key));
-		talk_say(TALK_PLAIN, "Keep this recovery key away from the server. Backups cannot be "
-		         "opened without it.");
-		if (printf("recovery_key=%s\n", line) < 0 || fflush(stdout) != 0)
-			st = fault_set(fault, ST_IO, "%s cannot be written: %s", "stdout", fault_reason(ST_IO));
+		talk_say(TALK_LIST, "%s", line);
+		do
+			st = talk_ask(line, "Paste the recovery key from where you keep it");
+		while (st == ST_OK &&
+		       (hex_decode_typed(typed, sizeof(typed), line, strlen(line)) != ST_OK ||
+		        !mem_is_equal(typed, key, sizeof(key))));
+	} else if (printf("recovery_key=%s\n", line) < 0 || fflush(stdout) != 0) {
+		st = fault_set(fault, ST_IO, "%s cannot be written: %s", "stdout", fault_reason(ST_IO));
 	}
 	if (st == ST_OK && (st = sealed_file_public_key(key, line, fault)) == ST_OK)
 		st = set_backup_key(u, key, fault);
 	mem_wipe(key, sizeof(key));
+	mem_wipe(typed, sizeof(typed));
 	mem_wipe(line, sizeof(line));
 	return st;
 }

@@ -33,7 +33,7 @@ struct staging {
 	struct election_dir orders;        /* the newest state with readable orders */
 	bool has_orders;                   /* false: there is none after the chosen part */
 	struct chains_copy kept, newest;
-	struct replay_missing missing;
+	struct histories_lead missing;
 	bool has_stores;                   /* `newest` has every ballot that got a receipt */
 	bool drops_orders;                 /* the later orders are only listed for the organiser */
 };
@@ -254,12 +254,14 @@ static enum status compare_meeting(struct staging *s, struct fault *fault)
 	for (unsigned int i = 1; st == ST_OK && s->has_orders; i++) {
 		const struct dir round = dir_child(later, FORMAT(MEETING_ROUND, i));
 		const struct dir restored = dir_child(&s->dir.home, FORMAT(MEETING_ROUND, i));
+		struct histories_lead lead = { .ballots = 0 };
 
 		if (!dir_has(&round, "."))
 			break;
 		if ((st = chains_gather(&s->newest, &round, &s->r->scratch, fault)) == ST_OK &&
 		    (st = chains_gather(&s->kept, &restored, &s->r->scratch, fault)) == ST_OK)
-			st = replay_count(&s->missing, &s->newest, &s->kept, fault);
+			st = histories_lead(&lead, &s->newest, &s->kept, fault);
+		s->missing.ballots += lead.ballots;
 		chains_free(&s->newest);
 		chains_free(&s->kept);
 	}
@@ -295,7 +297,7 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 		return advise_later(fault_set(fault, ST_PHASE, "that backup is from before the list of "
 		                              "voters that the partners have"), fault);
 	s->out->keeps_chain = takes_newest && s->has_stores;
-	return replay_count(&s->missing, newest, &s->kept, fault);
+	return histories_lead(&s->missing, newest, &s->kept, fault);
 }
 
 /* --- carrying it over ------------------------------------------------------------------------- */
@@ -330,7 +332,7 @@ static enum status install_chain(const struct staging *s, struct fault *fault)
 	                       dir_publish(work, fault, LAYOUT_ARCHIVE, work, s->kept.archive.text);
 
 	if (st != ST_OK || has_partners(s) || facts_is(work, FACT_ABANDONED) ||
-	    (!is_longer && s->missing.ballots + s->missing.orders == 0))
+	    (!is_longer && s->missing.ballots + s->missing.replayed == 0))
 		return st;
 	(void)dir_remove(work, HOSTED_NODES_OFF);
 	return staging_replay(work, s->drops_orders ? &s->kept : &s->newest, &s->kept, fault);
@@ -373,8 +375,8 @@ static bool has_counted(const struct dir *work)
 static enum status discount_recovered(const struct staging *s, struct fault *fault)
 {
 	const uint64_t lost = restore_log_dropped(&s->orders.work);
-	struct replay_missing back = { .ballots = 0 };
-	const enum status st = lost == 0 ? ST_OK : replay_count(&back, &s->kept, &s->newest, fault);
+	struct histories_lead back = { .ballots = 0 };
+	const enum status st = lost == 0 ? ST_OK : histories_lead(&back, &s->kept, &s->newest, fault);
 	const uint64_t still_lost = lost > back.ballots ? lost - back.ballots : 0;
 	const uint64_t logged = restore_log_dropped(&s->dir.work); /* an undo has an older log */
 
