@@ -5,7 +5,6 @@
 
 #include "common/audit/cache.h"
 #include "common/base/alloc.h"
-#include "common/base/cli.h"
 #include "common/office/office.h"
 #include "common/office/office_judge.h"
 
@@ -214,18 +213,6 @@ void kept_chain_release(const struct kept_chain *k)
 	e->is_usable = e->is_usable && election_height(k->audit.election) == k->copy.height;
 	e->is_lent = false;
 	sweep();
-}
-
-int kept_chain_precheck(const char *path)
-{
-	const struct kept_chain *chain = NULL;
-	struct fault fault = { 0 };
-	bool is_evidence;
-
-	if (kept_chain_verify(&chain, &is_evidence, path, NULL, &fault) != ST_OK || chain == NULL)
-		return cli_fault(&fault);
-	kept_chain_release(chain);
-	return cli_done(CLI_YES);
 }
 
 bool kept_chain_look(struct chain_copy *out, struct archive_place *place, const char *path, int fd)

@@ -39,9 +39,6 @@ MUST_USE enum status kept_chain_extend(const struct kept_chain *k, FILE *tail);
 const struct kept_chain *kept_chain_of(const struct audit *a);
 void kept_chain_release(const struct kept_chain *k);
 
-/* The command `precheck`, which fills this program's cache.  Returns its exit code. */
-int kept_chain_precheck(const char *path);
-
 /* Like election_check, but keeps the verdict, so that a mix step or a roll is not verified again
  * while it waits, nor a mix step when its block comes. */
 MUST_USE enum status kept_chain_check(const struct election_params *p, const struct tx *tx,

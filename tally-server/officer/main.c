@@ -4,7 +4,6 @@
 #include "tally-server/officer/officer.h"
 
 #include "common/base/sandbox.h"
-#include "common/desk/kept_chain.h"
 #include "common/member/role_program.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -401,11 +400,6 @@ static const struct cli_operand A_MANIFEST[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
-static const struct cli_operand AN_ARCHIVE[] = {
-	{ "FILE", CLI_TEXT, &opt.archive, 0, 0, false },
-	{ NULL, CLI_TEXT, NULL, 0, 0, false }
-};
-
 static const struct cli_operand A_DEFINITION[] = {
 	{ "DEFINITION", CLI_TEXT, &opt.definition, 0, 0, false },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
@@ -436,11 +430,6 @@ static const struct cli_operand TEXTS[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
-static int run_precheck(void)
-{
-	return kept_chain_precheck(opt.archive);
-}
-
 static const struct cli_command COMMANDS[] = {
 	{ "stick", "get guidance on your next step (the default in a terminal)",
 	  "Finds the election's USB drive, or starts a new election on an empty one.  Shows the state "
@@ -448,8 +437,6 @@ static const struct cli_command COMMANDS[] = {
 	  "The other commands are meant for scripts.",
 	  STICK, NULL, run_stick },
 	{ "joined", "do your next step; started by kalpis join", NULL, JOINED, NULL, run_joined },
-	{ "precheck", "verify the votes so far; started by kalpis join", NULL, NONE, AN_ARCHIVE,
-	  run_precheck },
 	{ "keygen", "make your key file and your card (public-key file)", NULL, KEYGEN, NULL,
 	  run_keygen },
 	{ "form", "write an empty election form (a spreadsheet)", NULL, FORM, NULL, run_form },

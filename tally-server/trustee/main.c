@@ -134,9 +134,17 @@ static const struct cli_operand A_FILE[] = {
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
+/* Verifying fills this program's cache, so that little is left to verify at the close. */
 static int run_precheck(void)
 {
-	return kept_chain_precheck(opt.file);
+	const struct kept_chain *chain = NULL;
+	struct fault fault = { 0 };
+	bool is_evidence;
+
+	if (kept_chain_verify(&chain, &is_evidence, opt.file, NULL, &fault) != ST_OK || chain == NULL)
+		return cli_fault(&fault);
+	kept_chain_release(chain);
+	return cli_done(CLI_YES);
 }
 
 static const struct cli_command COMMANDS[] = {

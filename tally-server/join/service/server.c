@@ -1,11 +1,13 @@
 /*
  * server.c: tends a trustee's node (service_impl.h).  It has tally-server start the node and submit
- * the others' transactions, and brings in the node's new blocks.
+ * the others' transactions, brings in the node's new blocks, and has the trustee's own program
+ * verify them during the vote.
  */
 #include "tally-server/join/service/service_impl.h"
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
+#include "common/desk/kept_chain.h"
 #include "common/desk/submission.h"
 #include "common/net/ports.h"
 #include "crypto/hash.h"
@@ -20,6 +22,7 @@
 #include <sys/file.h>
 #include <sys/inotify.h>
 #include <sys/param.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define SERVER_LOG "work/server.log"
@@ -39,6 +42,8 @@ static struct {
 	struct node_export export;
 	uint64_t look_ms, look_gap_ms, exported_ms, rests_ms;
 	struct fault export_trouble;
+	pid_t precheck;
+	uint64_t prechecked; /* the archive's size then */
 } node;
 
 static enum status run_server(pid_t *pid, const struct member *m, const char *const *argv,
@@ -318,6 +323,31 @@ static uint64_t follow_node(struct service *v)
 	return node.look_ms = now_ms + node.look_gap_ms;
 }
 
+/* The trustee's program has a verification cache of its own.  Each run reads the whole archive, so
+ * it runs only when the archive has grown by a share, a little more than the cache needs. */
+static void precheck(const struct snapshot *s)
+{
+	const struct workspace *d = &s->workspace;
+
+	if (d->params->phase != PHASE_OPEN ||
+	    d->chain.size <
+	        node.prechecked + node.prechecked / (AUDIT_CACHE_SHARE - 2) +
+	            2 * (uint64_t)KEPT_CACHE_BYTES ||
+	    (node.precheck != 0 && waitpid(node.precheck, NULL, WNOHANG) == 0))
+		return;
+	node.prechecked = d->chain.size;
+	/* After a failure, the trustee's program verifies more at the close. */
+	(void)!subprocess_start(&node.precheck,
+	                        &(struct subprocess){
+								.argv = ARGV("tally-trustee", "precheck",
+	                                         member_path(s->member, MEMBER_ARCHIVE).text),
+								.is_sibling = true,
+								.input = SUBPROCESS_NULL,
+								.orphan_signal = SIGKILL,
+								.group = SUBPROCESS_OWN_GROUP,
+							});
+}
+
 /* --- the service's part ---------------------------------------------------------------------- */
 
 /* Starts tally-server if it has something to do.  Returns when it may next have. */
@@ -367,6 +397,7 @@ uint64_t service_tend_server(struct service *v)
 	look_ms = v->server != 0 && node.job == JOB_START ? UINT64_MAX : follow_node(v);
 	if (v->server_trouble.st == ST_OK && node.export_trouble.st != ST_OK)
 		memcpy(&v->server_trouble, &node.export_trouble, sizeof(struct fault));
+	precheck(s);
 	return MIN(job_ms, look_ms);
 }
 

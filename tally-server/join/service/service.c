@@ -194,7 +194,6 @@ enum status service_serve(const struct member *member, struct fault *fault)
 		until_ms = earlier(until_ms, inhibitor_tend(v.now));
 		until_ms = earlier(until_ms, service_tend_result(v.now));
 		autostart_follow(v.now);
-		service_precheck(v.now);
 		if (v.trouble.st != ST_OK)
 			until_ms = earlier(until_ms, clock_mono_ms() + RESTART_MS);
 		tell_trouble(&v);

@@ -39,8 +39,6 @@ struct service {
 /* Tends a trustee's node, or keeps a gateway running. */
 uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
-/* Starts a program that verifies the votes so far, if one is due. */
-void service_precheck(const struct snapshot *s);
 /* Updates *m, which is v->member, if this computer has a new address. */
 uint64_t service_tend_address(struct service *v, struct member *m);
 /* Sets v->move_at_ms once the chain has a successor. */
