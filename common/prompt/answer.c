@@ -18,15 +18,20 @@
 
 enum { PROMPT_BYTES = QUESTION_BYTES, WORD_BYTES = QUESTION_WORD_BYTES };
 
-/* --- one keyword ----------------------------------------------------------------------------- */
+/* --- keywords -------------------------------------------------------------------------------- */
 
-/* Copies the contents of the last pair of brackets in text. */
-static void find_word(char out[static WORD_BYTES], const char *text)
+enum { WORDS_MAX = 12 };
+
+/* Copies the contents of each pair of brackets in text.  Returns how many there are. */
+static unsigned int find_words(char out[static WORDS_MAX][WORD_BYTES], const char *text)
 {
-	const char *from = strrchr(text, '[');
+	unsigned int len = 0;
 
-	(void)snprintf(out, WORD_BYTES, "%.*s", from == NULL ? 0 : (int)strcspn(from + 1, "]"),
-	               from == NULL ? "" : from + 1);
+	for (const char *at = strchr(text, '['); at != NULL && len < WORDS_MAX; at = strchr(at, '[')) {
+		at++;
+		(void)snprintf(out[len++], WORD_BYTES, "%.*s", (int)strcspn(at, "]"), at);
+	}
+	return len;
 }
 
 /* Removes the brackets around the last "[word]".  Others stay: they may be part of a name. */
@@ -63,37 +68,82 @@ bool answer_is_secret(char line[static TALK_LINE])
 	return true;
 }
 
-__attribute__((format(printf, 2, 0)))
-static enum status ask(bool *is_typed, const char *question, va_list args)
+/* Does the line begin with this keyword?  Sets *rest to the text after it. */
+static bool begins(const char *line, const char *word, const char **rest)
 {
-	char text[PROMPT_BYTES], marked[PROMPT_BYTES], line[TALK_LINE], word[WORD_BYTES],
-		english[WORD_BYTES];
+	char first[WORD_BYTES];
+	size_t words = 1, len = 0;
+
+	for (const char *at = word; *at != '\0'; at++)
+		words += *at == ' ';
+	for (size_t i = 0; i < words; i++) {
+		len += strspn(line + len, " ");
+		len += strcspn(line + len, " ");
+	}
+	(void)snprintf(first, sizeof(first), "%.*s", (int)len, line);
+	*rest = line + len + strspn(line + len, " ");
+	return is_same(first, word);
+}
+
+/* Without `rest`, only the last keyword counts, and it must be the whole answer. */
+__attribute__((format(printf, 3, 0))) static enum status ask(unsigned int *which, char *rest,
+                                                             const char *question, va_list args)
+{
+	char text[PROMPT_BYTES], marked[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
+		english[WORDS_MAX][WORD_BYTES];
+	const unsigned int end = find_words(english, question);
+	const unsigned int first = rest == NULL && end > 0 ? end - 1 : 0;
+	const char *after = "";
 	enum status st;
 
-	*is_typed = false;
-	find_word(english, question);
-	find_word(word, talk_word(question));
+	*which = 0;
+	if (find_words(word, talk_word(question)) != end)
+		memcpy(word, english, sizeof(word));
 	(void)vsnprintf(text, sizeof(text), talk_word(question), args);
 	memcpy(marked, text, sizeof(marked));
-	drop_brackets(text, word);
-	while ((st = question_ask_words(line, text, marked, &word, 1)) == ST_OK && line[0] != '\0') {
+	for (unsigned int i = end; i > first; i--)
+		drop_brackets(text, word[i - 1]);
+	while ((st = question_ask_words(line, text, marked, word + first, end - first)) == ST_OK &&
+	       line[0] != '\0') {
 		if (answer_is_secret(line))
 			continue;
-		*is_typed = is_same(line, word) || is_same(line, english);
-		if (*is_typed)
-			break;
-		talk_say(TALK_PLAIN, "Please type %s, or just press Enter.", word);
+		for (unsigned int i = first; i < end; i++)
+			if (rest == NULL ? is_same(line, word[i]) || is_same(line, english[i]) :
+			                   begins(line, word[i], &after) || begins(line, english[i], &after)) {
+				*which = i + 1;
+				if (rest != NULL)
+					(void)snprintf(rest, TALK_LINE, "%s", after);
+				return ST_OK;
+			}
+		if (rest == NULL)
+			talk_say(TALK_PLAIN, "Please type %s, or just press Enter.", end > 0 ? word[first] : "");
+		else
+			talk_say(TALK_PLAIN, "\"%s\" is not one of the choices.", line);
 	}
 	return st;
 }
 
 enum status answer_word(bool *is_typed, const char *question, ...)
 {
+	unsigned int which;
 	va_list args;
 	enum status st;
 
 	va_start(args, question);
-	st = ask(is_typed, question, args);
+	st = ask(&which, NULL, question, args);
+	va_end(args);
+	*is_typed = which != 0;
+	return st;
+}
+
+enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const char *question, ...)
+{
+	va_list args;
+	enum status st;
+
+	rest[0] = '\0';
+	va_start(args, question);
+	st = ask(which, rest, question, args);
 	va_end(args);
 	return st;
 }
@@ -130,73 +180,6 @@ enum status answer_order(bool *is_order, unsigned int names, unsigned int most)
 	if (st == ST_OK && *is_order)
 		answer_explain_ranking(&explanation, names);
 	notices_flush(&explanation);
-	return st;
-}
-
-/* --- several keywords ------------------------------------------------------------------------ */
-
-enum { WORDS_MAX = 12 };
-
-/* Copies the contents of each pair of brackets in text.  Returns how many there are. */
-static unsigned int find_words(char out[static WORDS_MAX][WORD_BYTES], const char *text)
-{
-	unsigned int len = 0;
-
-	for (const char *at = strchr(text, '['); at != NULL && len < WORDS_MAX; at = strchr(at, '[')) {
-		at++;
-		(void)snprintf(out[len++], WORD_BYTES, "%.*s", (int)strcspn(at, "]"), at);
-	}
-	return len;
-}
-
-/* Does the line begin with this keyword?  Sets *rest to the text after it. */
-static bool begins(const char *line, const char *word, const char **rest)
-{
-	char first[WORD_BYTES];
-	size_t words = 1, len = 0;
-
-	for (const char *at = word; *at != '\0'; at++)
-		words += *at == ' ';
-	for (size_t i = 0; i < words; i++) {
-		len += strspn(line + len, " ");
-		len += strcspn(line + len, " ");
-	}
-	(void)snprintf(first, sizeof(first), "%.*s", (int)len, line);
-	*rest = line + len + strspn(line + len, " ");
-	return is_same(first, word);
-}
-
-enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const char *question, ...)
-{
-	char text[PROMPT_BYTES], marked[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
-		english[WORDS_MAX][WORD_BYTES];
-	unsigned int len = find_words(english, question);
-	const char *after;
-	va_list args;
-	enum status st;
-
-	*which = 0;
-	rest[0] = '\0';
-	if (find_words(word, talk_word(question)) != len)
-		memcpy(word, english, sizeof(word));
-	va_start(args, question);
-	(void)vsnprintf(text, sizeof(text), talk_word(question), args);
-	va_end(args);
-	memcpy(marked, text, sizeof(marked));
-	for (unsigned int i = len; i > 0; i--)
-		drop_brackets(text, word[i - 1]);
-	while ((st = question_ask_words(line, text, marked, word, len)) == ST_OK && line[0] != '\0') {
-		if (answer_is_secret(line))
-			continue;
-		for (unsigned int i = 0; i < len && *which == 0; i++)
-			if (begins(line, word[i], &after) || begins(line, english[i], &after)) {
-				*which = i + 1;
-				(void)snprintf(rest, TALK_LINE, "%s", after);
-			}
-		if (*which != 0)
-			break;
-		talk_say(TALK_PLAIN, "\"%s\" is not one of the choices.", line);
-	}
 	return st;
 }
 

@@ -16,10 +16,11 @@
 #include "tally-server/join/hand_count/step.h"
 #include "tally-server/join/nearby/further_machine.h"
 #include "tally-server/join/invite.h"
+#include "tally-server/join/leave/leave.h"
+#include "tally-server/join/leave/request.h"
 #include "tally-server/join/nearby/pairing_dialogue.h"
 #include "tally-server/join/register_step.h"
 #include "tally-server/join/screen/public_view.h"
-#include "tally-server/join/session_stop.h"
 #include "tally-server/join/usb_export.h"
 
 #include <stdlib.h>
@@ -174,10 +175,28 @@ static enum status do_details(struct session *s, struct fault *fault)
 
 static enum status do_stop(struct session *s, struct fault *fault)
 {
+	enum leave_choice choice;
 	bool goes_on;
-	const enum status st = register_step_may_skip(&goes_on, s, fault);
+	enum status st = register_step_may_skip(&goes_on, s, fault);
 
-	return st == ST_OK && goes_on ? session_stop(s, fault) : st;
+	if (st != ST_OK || !goes_on)
+		return st;
+	screen_lend(&s->screen);
+	if ((st = leave_ask(&choice, &s->roles, fault)) != ST_OK || choice == LEAVE_NOT)
+		return st;
+	s->is_done = true;
+	for (size_t i = 0; i < s->roles.count; i++)
+		visit_finish(&s->of[i].visitor);
+	return leave_now(&s->roles, choice, fault);
+}
+
+static enum status do_keep(struct session *s, struct fault *fault)
+{
+	const enum status st = leave_request_withdraw(&s->roles, fault);
+
+	if (st == ST_OK)
+		notices_add(&s->messages, TALK_OK, "The request has been withdrawn. The keys are kept.");
+	return st;
 }
 
 static bool is_offered(const struct officials_view *v, const char *line, const char *word)
@@ -224,7 +243,7 @@ static enum status obey(struct session *s, const struct officials_view *v, const
 	if (is_offered(v, line, "stop"))
 		return do_stop(s, fault);
 	if (is_offered(v, line, "keep"))
-		return session_keep(s, fault);
+		return do_keep(s, fault);
 	if (is_offered(v, line, "watch")) {
 		do_watch(s);
 	} else if (is_offered(v, line, "save")) {

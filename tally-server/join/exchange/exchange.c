@@ -14,7 +14,6 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/join/exchange/admit.h"
-#include "tally-server/join/exchange/earlier.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -135,6 +134,42 @@ static enum status follow_plan(struct exchange *x)
 
 /* --- answering ------------------------------------------------------------------------------- */
 
+/* Writes the objects that have changed, or with NULL the whole index.  Returns the length. */
+static size_t encode_index(uint8_t out[static CHANGES_BYTES_MAX], const struct object_index *index,
+                           const bool *has_changed)
+{
+	if (has_changed != NULL)
+		return index_changes_write(out, index, has_changed);
+	index_write(out, index);
+	return INDEX_BYTES;
+}
+
+/* A member that is behind gets what this host had when it left that vote (further/move.c), which
+ * leads to the successor.  One that is ahead gets nothing. */
+static void send_other_index(const struct exchange *x, const struct link_event *e,
+                             const struct request *q)
+{
+	const unsigned int vote = q->earlier_votes + 1U;
+	uint8_t bytes[CHANGES_BYTES_MAX];
+	struct object_index index;
+	bool all[OBJECTS];
+
+	(void)member_read(&index, sizeof(index),
+	                  member_path(&x->member, VOTES_EARLIER_INDEX, vote).text);
+	index.generation = vote < votes_number(&x->member) ? GENERATION_AHEAD : GENERATION_BEHIND;
+	memset(all, true, sizeof(all));
+	(void)link_reply(x->link, &e->token, bytes,
+	                 encode_index(bytes, &index, q->kind == REQUEST_CHANGES ? all : NULL));
+}
+
+static struct member_path earlier_path(const struct member *m, const struct request *q)
+{
+	const unsigned int vote = q->earlier_votes + 1U;
+
+	return q->object == OBJECT_ARCHIVE ? member_path(m, VOTES_EARLIER_ARCHIVE, vote) :
+	                                     member_path(m, VOTES_EARLIER_BUNDLE, vote, q->object);
+}
+
 static bool is_in_my_vote(const struct exchange *x, const struct request *q)
 {
 	return q->earlier_votes + 1U == votes_number(&x->member);
@@ -205,9 +240,7 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 	if (q.kind != REQUEST_INDEX && q.kind != REQUEST_CHANGES)
 		return;
 	if (!is_in_my_vote(x, &q)) {
-		uint8_t index[CHANGES_BYTES_MAX];
-
-		(void)link_reply(x->link, &e->token, index, earlier_write_index(index, &x->member, &q));
+		send_other_index(x, e, &q);
 		return;
 	}
 	if (q.bundle_len > 0)
@@ -224,14 +257,10 @@ static size_t write_index(uint8_t out[static CHANGES_BYTES_MAX], const struct ex
 	const uint64_t seen = h->seen - x->first_generation;
 	bool has_changed[OBJECTS];
 
-	if (!h->wants_changes) {
-		index_write(out, &x->index);
-		return INDEX_BYTES;
-	}
 	for (size_t i = 0; i < OBJECTS; i++)
 		has_changed[i] = x->changed_in[i] > seen ||
 		                 seen > x->index.generation - x->first_generation;
-	return index_changes_write(out, &x->index, has_changed);
+	return encode_index(out, &x->index, h->wants_changes ? has_changed : NULL);
 }
 
 /* Answers the held requests that are due.  Returns the time until the next one is, or -1. */

@@ -19,6 +19,10 @@
 /* How long a request for an unchanged index is held.  It also paces idle members. */
 enum { EXCHANGE_HOLD_MS = 3000 };
 
+/* The generations of the answers to a member in another vote.  They are never held. */
+#define GENERATION_AHEAD UINT64_MAX /* the host has left the asker's vote */
+#define GENERATION_BEHIND (UINT64_MAX - 1)
+
 struct exchange {
 	struct member member;                /* constant */
 	const uint8_t *secret;               /* constant: the transport key */

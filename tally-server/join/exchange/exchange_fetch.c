@@ -12,7 +12,6 @@
 #include "common/net/client.h"
 #include "common/transport/network/votes.h"
 #include "tally-server/join/exchange/archive_part.h"
-#include "tally-server/join/exchange/earlier.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -116,7 +116,7 @@ static enum status carry_member(const struct move *v)
 	return st;
 }
 
-/* Keeps the vote that is left for members who are still in it (exchange/earlier.h). */
+/* Keeps the vote that is left for members who are still in it (exchange/exchange.c). */
 static enum status keep_earlier(const struct move *v)
 {
 	const struct snapshot *s = v->from;

@@ -8,7 +8,6 @@
 #include "common/base/subprocess.h"
 #include "common/desk/review/pages.h"
 #include "tally-server/join/roles_list.h"
-#include "tally-server/join/screen/status_json.h"
 #include "tally-server/join/screen/view.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /*
- * status_json.c: writes a situation as JSON (status_json.h).  Jansson's json_pack takes over the
+ * status_json.c: writes a situation as JSON (status.h).  Jansson's json_pack takes over the
  * values that it is given, and fails if one is NULL, so a lack of memory ends as a NULL result.
  */
-#include "tally-server/join/screen/status_json.h"
+#include "tally-server/join/screen/status.h"
 
 #include "common/base/clock.h"
 #include "common/text/hex.h"

@@ -6,7 +6,6 @@
 #include "common/transport/network/votes.h"
 #include "tally-server/join/further/move.h"
 #include "tally-server/join/service/autostart.h"
-#include "tally-server/join/service/result.h"
 #include "tally-server/join/service/service.h"
 #include "tally-server/join/service/service_impl.h"
 

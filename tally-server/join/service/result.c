@@ -1,7 +1,8 @@
 /*
- * result.c: saves the result folder in a child of the service (result.h).
+ * result.c: saves the result folder in a child of the service, so that it holds nothing up
+ * (service_impl.h).
  */
-#include "tally-server/join/service/result.h"
+#include "tally-server/join/service/service_impl.h"
 
 #include "common/base/clock.h"
 #include "tally-server/join/result_folder.h"
@@ -15,7 +16,6 @@ enum {
 	SIGNATURES_MS = 10000, /* the nodes' signatures follow a result, and would renew it at once */
 	TWIN_MS = 2000,        /* the trustee on an organiser's computer also needs the public page */
 	RETRY_MS = 60000,
-	FILES_MAX = 1 << 16,
 	NICENESS = 10 /* the screens of this computer come first */
 };
 

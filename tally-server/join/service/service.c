@@ -12,7 +12,6 @@
 #include "tally-server/join/replace.h"
 #include "tally-server/join/service/autostart.h"
 #include "tally-server/join/service/inhibitor.h"
-#include "tally-server/join/service/result.h"
 
 #include <poll.h>
 #include <signal.h>

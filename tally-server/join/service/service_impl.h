@@ -41,6 +41,10 @@ uint64_t service_tend_server(struct service *v);
 uint64_t service_tend_gateway(struct service *v);
 /* Updates *m, which is v->member, if this computer has a new address. */
 uint64_t service_tend_address(struct service *v, struct member *m);
+/* Keeps an official's result folder up to date, in children that the caller reaps. */
+uint64_t service_tend_result(const struct snapshot *s);
+/* Saves it once more, in a child that may outlive the service. */
+void service_save_result(const struct snapshot *s);
 /* Sets v->move_at_ms once the chain has a successor. */
 uint64_t service_tend_move(struct service *v);
 /* Stops the node, makes the next vote's folder, and starts its service.  The other children must
