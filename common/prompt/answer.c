@@ -116,7 +116,8 @@ __attribute__((format(printf, 3, 0))) static enum status ask(unsigned int *which
 				return ST_OK;
 			}
 		if (rest == NULL)
-			talk_say(TALK_PLAIN, "Please type %s, or just press Enter.", end > 0 ? word[first] : "");
+			talk_say(TALK_PLAIN, "Please type %s, or just press Enter.",
+			         end > 0 ? word[first] : "");
 		else
 			talk_say(TALK_PLAIN, "\"%s\" is not one of the choices.", line);
 	}

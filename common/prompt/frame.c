@@ -25,6 +25,7 @@ struct header {
 
 static uint32_t serial;
 static enum frame_reply_kind last_reply;
+static bool has_earlier;
 static int lent = -1; /* the socket, while this process has the terminal */
 
 static void use(int fd)
@@ -115,13 +116,20 @@ static uint32_t next_serial(void)
 	return serial = (uint32_t)getpid() << 10 | ((serial + 1) & 0x3ff);
 }
 
+void frame_set_earlier_question(bool exists)
+{
+	has_earlier = exists;
+	if (exists)
+		last_reply = REPLY_ANSWER;
+}
+
 void frame_pose(const struct question *q)
 {
 	frame_send(&(struct frame_record){
 		FRAME_ASK,
 		(int)q->form | (q->has_back ? FRAME_HAS_BACK : 0) |
 			(q->continues_list ? FRAME_CONTINUES_LIST : 0) |
-			(q->confirms_page ? FRAME_CONFIRMS_PAGE : 0),
+			(q->confirms_page ? FRAME_CONFIRMS_PAGE : 0) | (has_earlier ? FRAME_HAS_EARLIER : 0),
 		q->current,
 		{ q->heading != NULL ? q->heading : q->text, q->preset, q->text },
 		q->form == FORM_COMMAND ? 0 : next_serial(),

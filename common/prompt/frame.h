@@ -36,7 +36,8 @@ enum {
 	FRAME_FORM = 0xff,
 	FRAME_HAS_BACK = 0x100,
 	FRAME_CONTINUES_LIST = 0x200,
-	FRAME_CONFIRMS_PAGE = 0x400
+	FRAME_CONFIRMS_PAGE = 0x400,
+	FRAME_HAS_EARLIER = 0x800 /* REPLY_LEAVE leads to an earlier question */
 };
 enum { FRAME_TEXTS = 3, FRAME_PACKET_BYTES = 1 << 16 };
 
@@ -71,6 +72,7 @@ void frame_signal(enum frame_kind kind);
 /* For the window.  *out points into the packet, which needs room for one more byte. */
 void frame_decode(struct frame_record *out, char *packet, size_t len);
 
+void frame_set_earlier_question(bool exists);
 /* Shows a question, and does not wait.  Standard input becomes readable with the reply. */
 void frame_pose(const struct question *q);
 /* Reads one reply.  Returns false if the window has gone, or a signal has arrived. */

@@ -59,6 +59,17 @@ static enum status ask(char line[static TALK_LINE], const struct question *q)
 	return st == ST_OK && is_back(line) ? ST_AGAIN : st;
 }
 
+void prompt_allow_back(void)
+{
+	frame_set_earlier_question(true);
+}
+
+bool prompt_went_back(enum status st)
+{
+	frame_set_earlier_question(false);
+	return st != ST_OK && frame_was_left();
+}
+
 /* --- menus ----------------------------------------------------------------------------------- */
 
 static void send_items(const struct prompt_menu *m)
@@ -162,8 +173,11 @@ static bool interpret(struct prompt_menu *m)
 
 enum status prompt_menu(struct prompt_menu *m)
 {
+	char heading[QUESTION_BYTES];
 	const struct question q = { m->question,
 		                        FORM_MENU,
+		                        m->heading != NULL ? m->heading :
+		                                             question_heading(heading, m->question),
 		                        .current = m->current < m->count ? (int)m->current : -1,
 		                        .has_back = true,
 		                        .continues_list = m->continues_list,

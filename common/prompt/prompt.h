@@ -22,6 +22,11 @@ void prompt_name_election(const char *name);
  * mode should say only what has changed. */
 bool prompt_is_full(void);
 
+/* Between these two, the full screen offers Escape as Back at questions that have none of their
+ * own, such as talk_ask's.  They fail then, and the caller returns to its earlier question. */
+void prompt_allow_back(void);
+bool prompt_went_back(enum status st);
+
 struct prompt_item {
 	const char *label;
 	const char *value;      /* or NULL: shown beside the label */
@@ -42,6 +47,7 @@ struct prompt_menu {
 	 * current item. */
 	bool takes_text;
 	bool continues_list;   /* see prompt_field */
+	const char *heading;   /* or NULL: takes the place of the question on the full screen */
 	bool confirms_page;    /* the full screen asks only once the page has been read to its end */
 	enum prompt_verb verb; /* out */
 	char typed[TALK_LINE]; /* out */

@@ -34,6 +34,8 @@ struct question {
 	const void *context;
 };
 
+/* For a menu on the full screen: the text without a sentence such as "Type its number". */
+const char *question_heading(char out[static QUESTION_BYTES], const char *text);
 /* Like talk_ask. */
 MUST_USE enum status question_ask(char answer[static TALK_LINE], const struct question *q);
 /* The same for a text that offers keywords, which `marked` has in brackets.  On the full screen,

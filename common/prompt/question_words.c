@@ -41,22 +41,49 @@ static size_t sentence_len(const char *text)
 	return len;
 }
 
-/* Drops a final ", type [again]", which the menu makes unnecessary.  Otherwise it drops only the
- * brackets. */
+/* Returns what follows the sentence's first word, or NULL if that is none of these. */
+static const char *after_word(const char *sentence, const char *const *words)
+{
+	for (; *words != NULL; words++)
+		if (begins_with(sentence, *words))
+			return sentence + strlen(*words);
+	return NULL;
+}
+
+/* Makes "Start over" of "To start over, type [again]", in the languages in which that gives a
+ * command.  Any other sentence stays whole, and loses only its brackets. */
 static void write_label(char out[static QUESTION_BYTES], const char *sentence, const char *key)
 {
+	const char *verb = after_word(sentence, (const char *[]){ "To ", "Para ", "Pour ", NULL });
 	const char *at = strstr(sentence, key), *end = at + strlen(key), *comma = at;
 	const int bracket = key[0] == '[';
 	unsigned int words = 0;
 
 	for (; comma > sentence && !begins_with(comma, ", "); comma--)
 		words += *comma == ' ';
-	if (comma > sentence && words <= CLAUSE_WORDS_MAX && end[strspn(end, ".")] == '\0')
-		(void)bounded_printf(out, QUESTION_BYTES, "%.*s", (int)(comma - sentence), sentence);
+	if (verb != NULL && comma > verb && words <= CLAUSE_WORDS_MAX && end[strspn(end, ".")] == '\0')
+		(void)bounded_printf(out, QUESTION_BYTES, "%c%.*s",
+		                     *verb >= 'a' && *verb <= 'z' ? *verb - 'a' + 'A' : *verb,
+		                     (int)(comma - verb - 1), verb + 1);
 	else
 		(void)bounded_printf(out, QUESTION_BYTES, "%.*s%.*s%s", (int)(at - sentence), sentence,
 		                     (int)strlen(key) - 2 * bracket, key + bracket,
 		                     strcmp(end, ".") == 0 ? "" : end);
+}
+
+const char *question_heading(char out[static QUESTION_BYTES], const char *text)
+{
+	static const char *const TYPE[] = { "Type ", "Tippen ", "Escriba ", "Tapez ", NULL };
+
+	out[0] = '\0';
+	for (const char *at = text; *at != '\0'; at += strspn(at, " ")) {
+		const size_t len = sentence_len(at);
+
+		if (after_word(at, TYPE) == NULL)
+			bounded_append(out, QUESTION_BYTES, " ", "%.*s", (int)len, at);
+		at += len;
+	}
+	return out[0] != '\0' ? out : text;
 }
 
 static bool add_choice(struct choices *c, const char *sentence, const char *key, const char *answer)

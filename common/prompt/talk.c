@@ -65,8 +65,8 @@ static const struct {
 } SIGNS[] = {
 	/* Translators: the words at the left edge of what officials read; this one: it is done. */
 	[TALK_OK] = { WORDS("OK"), "\033[1;32m" },
-	/* Translators: something else must come first. */
-	[TALK_WAIT] = { WORDS("WAIT"), "\033[1;33m" },
+	/* Translators: a warning, or something else must come first. */
+	[TALK_WAIT] = { WORDS("NOTE"), "\033[1;33m" },
 	/* Translators: something is wrong. */
 	[TALK_STOP] = { WORDS("STOP"), "\033[1;37;41m" },
 	/* Translators: what the official does now. */
@@ -491,8 +491,10 @@ bool talk_number(unsigned long *out, const char *line, const char *unit)
 
 enum status talk_choose(unsigned int *out, unsigned int count, const char *question)
 {
-	const struct question q = { talk_word(question), .form = FORM_NUMBER, .current = (int)count };
-	char line[TALK_LINE];
+	char line[TALK_LINE], heading[QUESTION_BYTES];
+	const struct question q = { talk_word(question), FORM_NUMBER,
+		                        question_heading(heading, talk_word(question)),
+		                        .current = (int)count };
 
 	for (;;) {
 		unsigned long number = 0;

@@ -28,7 +28,7 @@ class Newcomers:
     def six_digits(self, question):
         person = next((p for p in self.town.people if question.startswith(p.name)), None)
         shown = person and person.is_at_work() and re.search(
-            r"(\d{3} \d{3})\n+WAIT +Wait until the organiser[^\n]*\n\Z", person.text)
+            r"(\d{3} \d{3})\n+NOTE +Wait until the organiser[^\n]*\n\Z", person.text)
         if shown and self.team.is_time_to(person, shown[1]):
             return shown[1]
         return "" if self.team.has_lasted(WAIT_S, question) else None

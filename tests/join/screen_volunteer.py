@@ -29,6 +29,12 @@ def sections(screen):
     return parts
 
 
+def sentence_of(label, word):
+    """A menu's row as line mode words it. Rows that are no command are whole sentences."""
+    answer = f"type {word}" if word else "press Enter"
+    return f"{label}." if answer in label else f"To {label[:1].lower()}{label[1:]}, {answer}."
+
+
 def read_dialogue(rows, has_menu_or_field):
     """The page, and then the question as one line."""
     lines = "\n".join(text for text, _ in rows).rstrip().split("\n")
@@ -46,8 +52,7 @@ def read_dialogue(rows, has_menu_or_field):
         elif (item := ITEM.fullmatch(text)) and item[1]:
             lines.append(f"  {item[1]}  {item[2]}")
         elif item:
-            question.append(f"{item[2]}, type {item[3]}." if item[3] else
-                            f"{item[2]}, press Enter.")
+            question.append(sentence_of(item[2], item[3]))
     page = re.sub(r"(?m)^(?= {6}\w+(?: \w+){4}$)", "  ", "\n".join(lines))
     return f"{page}\n{flat(' '.join(question)).rstrip('.')} > "
 

@@ -594,7 +594,7 @@ def a_destination_that_loses_its_mark_is_reported_but_puts_no_result_in_doubt():
         has(s.attempt("status")[1], "OK The last complete backup")
         os.unlink(*glob.glob(s.path("offsite", "kalpis-lineage-*")))
         s.operate("backup")
-        for fact in "earlier backups were missing", "WAIT The last complete backup":
+        for fact in "earlier backups were missing", "NOTE The last complete backup":
             has(s.attempt("status")[1], fact)
         expect(copy_state(s), "unchecked", "the server")
         expect_result(s, e, EARLY)

@@ -148,18 +148,27 @@ static void show_ballot(const struct manifest *m, uint16_t language, bool is_fol
 
 enum status pages_ballot(const struct manifest *m, bool *changes)
 {
-	pager_begin();
-	show_rules(m, false);
-	for (uint16_t l = 0; l < m->languages_len; l++) {
-		const enum status st = end_page(l + 2U, changes);
+	for (uint16_t page = 0;;) {
+		const bool is_last = page == m->languages_len;
+		enum status st;
 
-		if (st != ST_OK || (changes != NULL && *changes))
+		pager_begin();
+		if (page == 0) {
+			show_rules(m, false);
+		} else {
+			show_ballot(m, page - 1, false);
+			prompt_allow_back();
+		}
+		st = end_page(is_last ? 0 : page + 2U, changes);
+		if (page > 0 && prompt_went_back(st)) {
+			page--;
+			continue;
+		}
+		if (st != ST_OK || is_last || (changes != NULL && *changes))
 			return st;
 		talk_gap();
-		pager_begin();
-		show_ballot(m, l, false);
+		page++;
 	}
-	return end_page(0, changes);
 }
 
 static bool has_descriptions(const struct manifest *m)

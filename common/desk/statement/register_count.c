@@ -8,6 +8,7 @@
 #include "common/desk/statement/author.h"
 #include "common/desk/statement/findings.h"
 #include "common/prompt/answer.h"
+#include "common/prompt/prompt.h"
 #include "common/rules/check.h"
 #include "common/words/words.h"
 
@@ -208,11 +209,16 @@ enum status register_count_state(struct keyring *s, struct fault *fault)
 	}
 	if (file_is_there(findings_path(path, s->flow.home, d->manifest)))
 		return findings_state(s, fault);
-	introduce(d);
-	if ((st = ask_numbers(entries, &count, d->manifest)) != ST_OK)
-		return st == ST_AGAIN ? st : talk_interrupted(fault);
-	show_numbers(d->manifest, entries, count);
-	if ((st = author_sign(s, STATEMENT_REGISTER, entries, count, fault)) == ST_OK)
+	do {
+		*fault = (struct fault){ .st = ST_OK };
+		introduce(d);
+		if ((st = ask_numbers(entries, &count, d->manifest)) != ST_OK)
+			return st == ST_AGAIN ? st : talk_interrupted(fault);
+		show_numbers(d->manifest, entries, count);
+		prompt_allow_back();
+		st = author_sign(s, STATEMENT_REGISTER, entries, count, fault);
+	} while (prompt_went_back(st));
+	if (st == ST_OK)
 		talk_say(TALK_OK, "You have signed the register's count.");
 	return st;
 }

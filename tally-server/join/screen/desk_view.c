@@ -37,7 +37,7 @@ static void add_card_changes(struct notices *to, const struct workspace *d)
 		            day.card_changes[CARD_ADDED - 1], manifest_vacant_count(d->manifest));
 }
 
-static void add_for_registrar(struct notices *to, const struct role *r)
+static void add_for_registrar(struct notices *to, struct notices *advice, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
 
@@ -50,7 +50,7 @@ static void add_for_registrar(struct notices *to, const struct role *r)
 	if (d->params->phase == PHASE_OPEN)
 		add_card_changes(to, d);
 	else if (d->params->phase == PHASE_ENROL)
-		notices_add(to, TALK_PLAIN,
+		notices_add(advice, TALK_PLAIN,
 		            "Once the polls are open, the list of voters can no longer be corrected. To "
 		            "correct it now, type: more");
 }
@@ -165,7 +165,7 @@ static void add_samples(struct notices *to, const struct role *r)
 	add_document(to, r, name, WORDS("Print this vote's own sample ballots from this folder:"));
 }
 
-void desk_view_add(struct notices *to, const struct role *r)
+void desk_view_add(struct notices *to, struct notices *advice, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
 
@@ -183,7 +183,7 @@ void desk_view_add(struct notices *to, const struct role *r)
 	    d->manifest->previous.number != 0)
 		add_register(to, d);
 	if (next_is_registrar(r->now))
-		add_for_registrar(to, r);
+		add_for_registrar(to, advice, r);
 	if (next_is_admitted(r->now) && d->params->phase >= PHASE_ENDED)
 		add_closing_list(to, r);
 }

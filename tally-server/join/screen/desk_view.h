@@ -9,6 +9,6 @@
 
 /* Says what this role has to print next, and whether a reserve card can be handed out.  A voting
  * machine's closing list is copied to the visible folder first. */
-void desk_view_add(struct notices *to, const struct role *r);
+void desk_view_add(struct notices *to, struct notices *advice, const struct role *r);
 
 #endif

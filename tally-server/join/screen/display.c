@@ -271,6 +271,7 @@ static void ask(struct display *d, const struct frame_record *r)
 		.lines = d->page.count,
 		.current = form == FORM_NUMBER || r->number >= d->offered.count ? -1 : r->number,
 		.has_back = (r->style & FRAME_HAS_BACK) != 0,
+		.has_earlier = (r->style & FRAME_HAS_EARLIER) != 0,
 		.continues_list = (r->style & FRAME_CONTINUES_LIST) != 0,
 		.has_preset = r->text[1][0] != '\0',
 		.is_preset_selected = r->text[1][0] != '\0',
@@ -355,6 +356,16 @@ void display_apply(struct display *d, const struct frame_record *r)
 	} else {
 		apply_view(d, r);
 	}
+}
+
+const char *display_unfinished(const struct display *d)
+{
+	const struct shown_question *q = &d->q;
+
+	return d->state == DISPLAY_ASKING && q->has_back && !q->is_preset_selected &&
+	               !talk_is_secret(q->line.text) ?
+	           q->line.text :
+	           "";
 }
 
 /* New secret words are the only accented line of a page. */

@@ -65,7 +65,7 @@ struct shown_question {
 	struct shown_items items;
 	size_t lines; /* of the page, when it was asked */
 	int current;  /* -1: the field */
-	bool has_back, has_field, continues_list;
+	bool has_back, has_earlier, has_field, continues_list;
 	bool has_preset, is_preset_selected; /* typing replaces a selected text */
 	bool is_read;                        /* the end of the page has been on the screen */
 	struct line_edit line;
@@ -96,6 +96,8 @@ struct display {
 void display_apply(struct display *d, const struct frame_record *r);
 /* Call when the question has been answered, or is withdrawn. */
 void display_end_question(struct display *d);
+/* Returns the text in a field that has not been entered, or "". */
+const char *display_unfinished(const struct display *d);
 /* Prints what has been said since the last question, for a terminal without the full screen. */
 void display_print_rest(const struct display *d);
 

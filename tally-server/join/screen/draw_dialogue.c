@@ -180,6 +180,11 @@ static int shown_width(const char *keys)
 	return width;
 }
 
+static const char *escape_key(const struct shown_question *q)
+{
+	return q->has_back || q->has_earlier ? talk_word("[Esc] back") : talk_word("[Esc] leave");
+}
+
 static struct phrase keys_of(const struct shown_question *q, bool scrolls)
 {
 	const bool moves = q->current >= 0 && q->items.item[q->current].is_movable;
@@ -190,8 +195,7 @@ static struct phrase keys_of(const struct shown_question *q, bool scrolls)
 		bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", talk_word("[- +] move  [Del] delete"));
 	else if (scrolls)
 		bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", talk_word("[PgUp PgDn] scroll"));
-	bounded_append(keys.text, PHRASE_BYTES, "  ", "%s",
-	               q->has_back ? talk_word("[Esc] back") : talk_word("[Esc] leave"));
+	bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", escape_key(q));
 	if (q->form != FORM_HIDDEN && q->line.text[0] == '\0' &&
 	    shown_width(keys.text) + GAP + shown_width(talk_word("[?] help")) < canvas_columns())
 		bounded_append(keys.text, PHRASE_BYTES, "  ", "%s", talk_word("[?] help"));
@@ -213,7 +217,7 @@ static struct phrase draw_unread(struct display *d, struct pane_box box)
 	draw_button(below(box, box.rows - 1), talk_word("Read on"));
 	d->page_rows = text.rows - 1;
 	return phrase("%s  %s  %s", talk_word("[Enter] go on"), talk_word("[↑ ↓] more"),
-	              d->q.has_back ? talk_word("[Esc] back") : talk_word("[Esc] leave"));
+	              escape_key(&d->q));
 }
 
 struct phrase draw_dialogue(struct display *d, struct pane_box box)

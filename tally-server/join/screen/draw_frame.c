@@ -272,8 +272,10 @@ static bool has_verbatim(const struct pane *p)
 	return false;
 }
 
-/* Obstacles that have no room beside their computers come first.  Returns whether all fits. */
-static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacles)
+/* Obstacles that have no room beside their computers come first, and then the actions that have
+ * none below.  Returns whether all fits. */
+static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacles,
+                       const struct pane *actions)
 {
 	const struct shown_election *e = &d->now;
 	struct pane all = { .count = 0 };
@@ -281,6 +283,7 @@ static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacle
 
 	for (int i = 0; has_obstacles && i < e->computers; i++)
 		borrow(&all, &e->computer[i].obstacles);
+	borrow(&all, actions);
 	borrow(&all, &e->part[PART_PANEL]);
 	begin_panel(d, &box, e->panel_title.text);
 	if (e->turnout.text[0] != '\0')
@@ -303,33 +306,39 @@ static bool draw_panel(struct display *d, struct pane_box box, bool has_obstacle
 	return lines <= box.rows;
 }
 
-static void draw_action(const struct display *d, struct pane_box *box)
+/* Returns the messages that have no room, as borrowed lines. */
+static struct pane draw_action(const struct display *d, struct pane_box *box)
 {
-	const struct pane *action = &d->now.part[PART_ACTION];
+	const struct pane *all = &d->now.part[PART_ACTION];
+	struct pane action = *all, rest = { .count = 0 };
 	const bool has_typed = d->q.line.text[0] != '\0';
 	struct pane_box part = *box;
 
-	part.rows = MIN(rows_of(action), box->rows / 3) + has_typed;
+	while (action.count > 1 && rows_of(&action) > box->rows * 2 / 5)
+		rest = (struct pane){ all->line + --action.count, rest.count + 1 };
+	part.rows = MIN(rows_of(&action), box->rows / 2) + has_typed;
 	if (part.rows == 0)
-		return;
+		return rest;
 	box->rows -= part.rows + 1;
 	part.row += box->rows + 1;
 	draw_rule(part.row - 1, "├", "┤", "");
 	part.rows -= has_typed;
-	(void)pane_draw_in(action, part);
+	(void)pane_draw_in(&action, part);
 	part.row += part.rows;
 	if (has_typed)
 		draw_field(&d->q, part);
+	return rest;
 }
 
 static struct phrase draw_home(struct display *d, struct pane_box box)
 {
 	const struct shown_election *e = &d->now;
-	const int lines = rows_of(&e->part[PART_PANEL]), has_turnout = e->turnout.text[0] != '\0';
+	const struct pane actions = draw_action(d, &box);
+	const int lines = rows_of(&actions) + rows_of(&e->part[PART_PANEL]);
+	const int has_turnout = e->turnout.text[0] != '\0';
 	enum density density;
 	bool fits;
 
-	draw_action(d, &box);
 	if (d->overlay == OVERLAY_MENU) {
 		(void)place_computers(e, &box, box.rows - 1 - d->q.items.count, CHIP_ROWS);
 		begin_panel(d, &box, talk_word("What do you want to do?"));
@@ -339,7 +348,7 @@ static struct phrase draw_home(struct display *d, struct pane_box box)
 	}
 	density = place_computers(e, &box, box.rows - 1 - lines - has_turnout * (DIGIT_ROWS + 2),
 	                          box.rows - 1 - MIN(lines + has_turnout, box.rows / 3));
-	fits = draw_panel(d, box, density >= STATES_OF_TROUBLE);
+	fits = draw_panel(d, box, density >= STATES_OF_TROUBLE, &actions);
 	return phrase("%s%s%s%s%s", d->q.items.count > 0 ? talk_word("[Enter] menu") : "",
 	              d->q.items.count > 0 ? "  " : "", fits ? "" : talk_word("[↑ ↓] more"),
 	              fits ? "" : "  ", talk_word("[?] help"));

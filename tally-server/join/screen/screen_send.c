@@ -136,27 +136,41 @@ static void send_result(const struct officials_view *v)
 	send_preamble(v, false);
 }
 
-/* The one message of `next` that gets the action's place, or its count if none does. */
-static size_t find_action(const struct officials_view *v)
+/* The message of `next` that gets the action's place for lack of an action, or else its count. */
+static size_t find_wait(const struct officials_view *v)
 {
-	for (size_t i = 0; i < v->next.count; i++)
-		if (v->next.list[i].sign == TALK_NEXT)
-			return i;
 	for (size_t i = 0; i < v->next.count && (v->awaited.count == 0 || v->charts > 0); i++)
 		if (v->next.list[i].sign == TALK_WAIT)
 			return i;
 	return v->next.count;
 }
 
-static void send_other_steps(const struct officials_view *v, size_t action)
+/* Every action goes to the action's place.  Without one, that says what is awaited. */
+struct steps {
+	struct notices action, others, awaited;
+};
+
+static struct steps divide_steps(const struct officials_view *v)
 {
-	send_range(&v->next, 0, action);
-	send_range(&v->next, action + 1, v->next.count);
+	struct steps s = { .action.count = 0 };
+	size_t wait = find_wait(v);
+	bool has_own;
+
+	for (size_t i = 0; i < v->next.count; i++)
+		wait = v->next.list[i].sign == TALK_NEXT ? v->next.count : wait;
+	for (const struct notice *n = v->next.list; n < v->next.list + v->next.count; n++)
+		notices_add(n->sign == TALK_NEXT || n == v->next.list + wait ? &s.action : &s.others,
+		            n->sign, "%s", n->text);
+	has_own = s.action.count > 0;
+	for (const struct notice *n = v->awaited.list; n < v->awaited.list + v->awaited.count; n++)
+		notices_add(n->sign == TALK_NEXT || !has_own ? &s.action : &s.awaited, n->sign, "%s",
+		            n->text);
+	return s;
 }
 
 static void send_panel(const struct officials_view *v, const struct notices *messages)
 {
-	const size_t action = find_action(v);
+	struct steps steps = divide_steps(v);
 	const bool result_is_first = v->charts > 0 && messages->count > 0 &&
 	                             messages->list[0].sign == TALK_OK && !notices_have_stop(messages);
 	struct notices invitations = { .count = 0 };
@@ -180,7 +194,7 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 		send_text(STYLE_PLAIN, "");
 	send_notices(&invitations);
 	if (v->charts == 0) {
-		send_other_steps(v, action);
+		send_notices(&steps.others);
 		send_notices(&v->body);
 	} else {
 		send_result(v);
@@ -188,16 +202,15 @@ static void send_panel(const struct officials_view *v, const struct notices *mes
 	if (result_is_first)
 		send_notices(messages);
 	if (v->charts > 0)
-		send_other_steps(v, action);
-	if (action < v->next.count)
-		send_notices(&v->awaited);
+		send_notices(&steps.others);
+	send_notices(&steps.awaited);
 	send_notices(&v->margin);
 	send_range(&v->identity, 1, v->identity.count);
 	begin_part(PART_ACTION);
-	if (action < v->next.count)
-		send_range(&v->next, action, action + 1);
-	else
-		send_notices(&v->awaited);
+	send_notices(&steps.action);
+	notices_free(&steps.action);
+	notices_free(&steps.others);
+	notices_free(&steps.awaited);
 	notices_free(&invitations);
 }
 

@@ -14,6 +14,7 @@
 #include "common/explain/result_words.h"
 #include "common/net/ports.h"
 #include "common/prompt/platform.h"
+#include "common/prompt/prompt.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/transport/network/comparison.h"
@@ -93,6 +94,21 @@ static void add_chart(struct officials_view *v, size_t headline, const struct re
 		describe_counts(&chart->bars, c, way, l);
 }
 
+static void add_complaints(struct notices *to, const struct workspace *d, const char *tag)
+{
+	const struct audit *a = &d->audit;
+	char text[RESULT_TEXT];
+	uint32_t voters;
+
+	for (const struct audit_report *r = a->reports; r < a->reports + a->reports_len; r++)
+		if (complaints_is_current(&voters, a, r) && voters > 0) {
+			const struct person *machine = people_machine(&d->people, r->about.index + 1U);
+
+			add_remark(to,
+			           result_complaints_text(text, r, machine != NULL ? machine->name : "", tag));
+		}
+}
+
 static void add_result(struct notices *to, struct officials_view *v, const struct workspace *d)
 {
 	const struct result_locale l = { 0, words_user_language() };
@@ -108,7 +124,7 @@ static void add_result(struct notices *to, struct officials_view *v, const struc
 		return;
 	}
 	register_step_add_result(to, d, r);
-	result_complaints_lines(&(struct result_lines){ add_remark, to }, &d->audit, l.tag);
+	add_complaints(to, d, l.tag);
 	notices_add(to, declare_all(r).state == DECLARED_IN_DOUBT ? TALK_PLAIN : TALK_OK,
 	            "This computer has checked the election and counted this result:");
 	for (uint16_t i = 0; i < r->posts_len; i++) {
@@ -185,6 +201,14 @@ static void add_files(struct officials_view *v, const struct roles *all)
 		result_folder_describe(&v->awaited, main->now);
 	if (!platform()->has_shell)
 		return;
+	/* The frame is too narrow for a path and a fingerprint, and this command asks for that. */
+	if (prompt_is_full() && result_folder_is_due(main->now)) {
+		notices_add(to, TALK_PLAIN,
+		            "To verify the election, type this in the folder with the sheet to sign, or in "
+		            "a copy of it:");
+		notices_add(to, TALK_VERBATIM, "%s", "kalpis election.kalpis");
+		return;
+	}
 	hex_encode(fingerprint, main->now->workspace.manifest->election_id, 32);
 	notices_add(to, TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
 	notices_add(to, TALK_VERBATIM, "kalpis verify %s --fingerprint %s",
@@ -319,8 +343,10 @@ static void add_other_ways(struct officials_view *v, const struct member *m)
 			            all[i].host);
 }
 
-static void add_invitations(struct officials_view *v, const struct role *organiser)
+/* The organiser's own role as a trustee needs none, even before the roster has it. */
+static void add_invitations(struct officials_view *v, const struct roles *roles)
 {
+	const struct role *organiser = &roles->role[0];
 	const struct member *m = &organiser->member;
 	struct invitations all;
 	bool has_any = false;
@@ -330,7 +356,8 @@ static void add_invitations(struct officials_view *v, const struct role *organis
 		const unsigned int slot = slot_of_person(&organiser->now->workspace.people,
 		                                         row->of->person);
 
-		if (roster_has(&organiser->now->held.roster, slot))
+		if (roster_has(&organiser->now->held.roster, slot) ||
+		    slot == roles->role[roles->count - 1].member.slot)
 			continue;
 		if (all.slot[slot].expires_s <= clock_unix_s()) {
 			notices_add(&v->body, TALK_WAIT,
@@ -417,7 +444,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	if (!s->is_over)
 		add_rows(v, r);
 	if (invites)
-		add_invitations(v, first);
+		add_invitations(v, all);
 	add_obstacles(v, r, invites);
 	situation_say_awaited(&v->awaited, s, d);
 	if (v->body.count == before && v->awaited.count + s->obstacles == 0 && s->is_working)
@@ -444,7 +471,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 
 /* --- what this person can do ----------------------------------------------------------------- */
 
-static void add_next(struct notices *to, const struct role *r, const struct roles *all)
+static void add_next(struct officials_view *v, const struct role *r, const struct roles *all)
 {
 	static const char *const SENTENCES[] = {
 		[NEXT_DIALOGUE] = WORDS("It is your turn. When you are ready, type: go"),
@@ -453,12 +480,13 @@ static void add_next(struct notices *to, const struct role *r, const struct role
 		[NEXT_COUNT] = WORDS("To help with the count, type: count"),
 	};
 	const struct next next = next_of(r);
+	struct notices *to = &v->next;
 
 	if (next.has_request)
 		notices_add(to, TALK_NEXT,
 		            "You are asked for your approval. To read the request, type: "
 		            "more");
-	desk_view_add(to, r);
+	desk_view_add(to, &v->advice, r);
 	if (next.kind == NEXT_COUNT && next.is_advised && r->now->workspace.due.act == DUE_END)
 		notices_add(to, TALK_NEXT, "To end the voting, so that the count can begin, type: count");
 	else if (next.kind != NEXT_NOTHING && (next.is_advised || next.kind == NEXT_DIALOGUE))
@@ -604,7 +632,7 @@ struct officials_view *view_compose(const struct roles *all)
 	warnings_of_computer(&v->body, &v->advice, all);
 	for (size_t i = 0; i < all->count; i++)
 		if (role_is_sound(&all->role[i]))
-			add_next(&v->next, &all->role[i], all);
+			add_next(v, &all->role[i], all);
 	register_step_add_next(&v->next, all);
 	run_off_add_next(&v->next, all);
 	find_action(v);

@@ -214,13 +214,17 @@ static void await_child(struct window *w)
 
 static _Noreturn void run(struct window *w, const struct termios *usual)
 {
+	struct phrase unfinished;
 	int signal_number;
 
 	w->display.working_since_ms = clock_mono_ms();
 	serve(w);
+	unfinished = phrase("%s", display_unfinished(&w->display));
 	await_child(w);
 	canvas_close();
 	(void)tcsetattr(STDIN_FILENO, TCSAFLUSH, usual);
+	if (unfinished.text[0] != '\0')
+		talk_say(TALK_PLAIN, "You had not finished this line: %s", unfinished.text);
 	display_print_rest(&w->display);
 	(void)fflush(stdout);
 	if (w->child == 0 && WIFEXITED(w->status))

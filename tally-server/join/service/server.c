@@ -330,9 +330,8 @@ static void precheck(const struct snapshot *s)
 	const struct workspace *d = &s->workspace;
 
 	if (d->params->phase != PHASE_OPEN ||
-	    d->chain.size <
-	        node.prechecked + node.prechecked / (AUDIT_CACHE_SHARE - 2) +
-	            2 * (uint64_t)KEPT_CACHE_BYTES ||
+	    d->chain.size < node.prechecked + node.prechecked / (AUDIT_CACHE_SHARE - 2) +
+	                        2 * (uint64_t)KEPT_CACHE_BYTES ||
 	    (node.precheck != 0 && waitpid(node.precheck, NULL, WNOHANG) == 0))
 		return;
 	node.prechecked = d->chain.size;

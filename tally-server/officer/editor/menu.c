@@ -166,7 +166,8 @@ static enum status ask_below_page(struct menu *m)
 	const struct prompt_item replies[] = { { m->item[m->current].label, .word = talk_word("yes") },
 		                                   { talk_word("Correct something"),
 		                                     .word = translate_keyword(word, m, "change") } };
-	struct prompt_menu p = { m->question, replies, 2, .takes_text = true, .confirms_page = true };
+	struct prompt_menu p = { talk_word("Is all of it right?"), replies, 2, .takes_text = true,
+		                     .confirms_page = true };
 	const size_t confirmation = m->current;
 	unsigned long number = 0;
 	enum status st;
@@ -219,6 +220,7 @@ enum status menu_ask(struct menu *m)
 		prompt_page(m->title);
 		if ((st = ask_below_page(m)) != ST_AGAIN)
 			return st;
+		p.heading = talk_word("What do you want to correct?");
 	}
 	if (!m->is_replayed && m->title != NULL)
 		menu_page(m->title);

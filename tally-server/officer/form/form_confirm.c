@@ -171,6 +171,9 @@ static void say_people(struct lines *l, const struct form *f)
 	               words_count(words_locale(), "%u trustee (%u needed to count the votes)",
 	                           "%u trustees (any %u of them can count the votes)", f->trustees),
 	               f->trustees, f->plan.threshold);
+	if (f->trustees > 1 && f->plan.threshold == f->trustees)
+		(void)snprintf(text, sizeof(text),
+		               talk_word("%u trustees (all are needed to count the votes)"), f->trustees);
 	say_line(l, FORM_PART_TRUSTEES, 0, text);
 	for (unsigned int i = 0; i < f->trustees; i++) {
 		const struct form_person *t = &f->trustee[i];

@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
+#include "common/prompt/prompt.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
 
@@ -263,9 +264,28 @@ static enum status draft(struct keyring *s, const struct topic *t, struct fault 
 	return st;
 }
 
-enum status guided_propose(struct keyring *s, struct fault *fault)
+static enum status propose_new(struct keyring *s, struct fault *fault)
 {
 	const struct topic *t;
+	enum status st;
+
+	do {
+		*fault = (struct fault){ .st = ST_OK };
+		if ((st = choose_topic(&t, s->workspace)) != ST_OK || t == NULL)
+			return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was sent");
+		if (t->type == TX_CANCEL)
+			talk_say(TALK_PLAIN,
+			         "The opening time and the rules are signed, and cannot be changed. To correct "
+			         "them, cancel this election and start a new one, for which you can reuse your "
+			         "answers. To cancel, type the reason. To go back, press Enter.");
+		prompt_allow_back();
+		st = draft(s, t, fault);
+	} while (prompt_went_back(st));
+	return st == ST_AGAIN ? ST_OK : st; /* the user just pressed Enter */
+}
+
+enum status guided_propose(struct keyring *s, struct fault *fault)
+{
 	struct proposal p;
 	bool withdraws;
 	enum status st;
@@ -297,14 +317,7 @@ enum status guided_propose(struct keyring *s, struct fault *fault)
 			return st;
 		talk_say(TALK_OK, "Your request has been withdrawn.");
 	}
-	if ((st = choose_topic(&t, s->workspace)) != ST_OK || t == NULL)
-		return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was sent");
-	if (t->type == TX_CANCEL)
-		talk_say(TALK_PLAIN, "The opening time and the rules are signed, and cannot be changed. To "
-		         "correct them, cancel this election and start a new one, for which you can reuse "
-		         "your answers. To cancel, type the reason. To go back, press Enter.");
-	st = draft(s, t, fault);
-	return st == ST_AGAIN ? ST_OK : st;   /* the user just pressed Enter */
+	return propose_new(s, fault);
 }
 
 /* --- the registrar's proposals --------------------------------------------------------------- */

@@ -53,10 +53,11 @@ static void labels_and_reasons_are_translated(void **state)
 	                fault_reason(ST_DENIED));
 	talk_fault(&fault);
 	end_capture();
-	assert_string_equal(said, "OK      Sie haben zugestimmt.\n"
-	                          "MOMENT  Ich finde diese Datei nicht.\n"
-	                          "STOP    Das Papier kann nicht gemacht werden: Der Zugriff ist nicht "
-	                          "erlaubt.\n");
+	assert_string_equal(said,
+	                    "OK       Sie haben zugestimmt.\n"
+	                    "HINWEIS  Ich finde diese Datei nicht.\n"
+	                    "STOP     Das Papier kann nicht gemacht werden: Der Zugriff ist nicht "
+	                    "erlaubt.\n");
 	assert_int_equal(setenv("LC_ALL", "en_GB.UTF-8", 1), 0);
 	begin_capture();
 	talk_say(TALK_NEXT, "Keep the white stick. You go on yourself.");

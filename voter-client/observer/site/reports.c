@@ -142,7 +142,10 @@ static void block(const struct site *s, bool proofs, size_t count)
 			html_text(s, r->text);
 			html(s, "</blockquote>");
 		}
-		if (result_complaints_text(complaints, r, s->tag)[0] != '\0') {
+		if (r->has_about && r->about.index <= LIMIT_KIOSKS &&
+		    result_complaints_text(complaints, r,
+		                           bidi_isolate(s->day->kiosk[r->about.index].label).text,
+		                           s->tag)[0] != '\0') {
 			html(s, "<blockquote data-fact=\"complaints\">");
 			html_text(s, complaints);
 			html(s, "</blockquote>");
