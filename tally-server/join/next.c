@@ -12,30 +12,37 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-static struct member_path machine_file(const struct snapshot *s, unsigned int n, const char *end)
+struct member_path next_own_file(const struct member *m, unsigned int number, const char *end)
 {
 	char name[32];
 
-	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(PERSON_MACHINE), n, end);
-	return member_home_file(s->member, PROGRAM_PERSON, name);
+	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(slot_role(m->slot)), number,
+	               end);
+	return member_home_file(m, PROGRAM_PERSON, name);
 }
 
-unsigned int next_machine_number(const struct snapshot *s)
+/* A kiosk that replaced another has a higher number than its slot. */
+unsigned int next_key_number(const struct member *m)
 {
-	for (unsigned int n = s->workspace.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES)
-		if (file_is_there(machine_file(s, n, "key").text))
+	for (unsigned int n = slot_number(m->slot); n <= UINT8_MAX; n += PEOPLE_MACHINES)
+		if (file_is_there(next_own_file(m, n, "key").text))
 			return n;
 	return 0;
 }
 
+unsigned int next_machine_number(const struct snapshot *s)
+{
+	return s->member->slot >= SLOT_HOSTS ? next_key_number(s->member) : 0;
+}
+
 struct member_path next_machine_config(const struct snapshot *s)
 {
-	return machine_file(s, next_machine_number(s), "ini");
+	return next_own_file(s->member, next_machine_number(s), "ini");
 }
 
 struct member_path next_machine_receipts(const struct snapshot *s)
 {
-	return machine_file(s, next_machine_number(s), "receipts");
+	return next_own_file(s->member, next_machine_number(s), "receipts");
 }
 
 bool next_is_admitted(const struct snapshot *s)

@@ -28,7 +28,10 @@ const char *next_word(enum next_kind kind);
 /* Describes what the command `more` does now, untranslated.  NULL: it is not offered. */
 const char *next_more(const struct role *r);
 
-/* Returns the number of this kiosk's key, or 0 if it has none. */
+/* A file of the person's program, such as "trustee-2.key". */
+struct member_path next_own_file(const struct member *m, unsigned int number, const char *end);
+/* These return the number of this member's key, or this kiosk's; 0 if it has none. */
+unsigned int next_key_number(const struct member *m);
 unsigned int next_machine_number(const struct snapshot *s);
 /* Is this kiosk admitted to the election? */
 bool next_is_admitted(const struct snapshot *s);

@@ -22,19 +22,14 @@ static void drop_unlisted(struct roster *offered, const struct snapshot *s)
 	const struct bundle *b = &s->held.bundle[SLOT_ORGANISER];
 	struct people people = { .text = NULL };
 	struct bundle_file file;
-	struct reader r;
-	enum status st;
+	const bool is_pinned = s->held.pinned.len > 0;
+	const bool has_list = snapshot_find_file(&file, is_pinned ? s->held.pinned.bytes : b->files,
+	                                         is_pinned ? s->held.pinned.len : b->files_len,
+	                                         WORKFLOW_FILE_PEOPLE) &&
+	                      people_read(&people, file.is.bytes, file.is.len) == ST_OK;
 
-	if (s->held.pinned.len > 0)
-		reader_init(&r, s->held.pinned.bytes, s->held.pinned.len);
-	else
-		reader_init(&r, b->files, b->files_len);
-	while ((st = bundle_next_file(&r, &file)) == ST_OK && file.is.kind != WORKFLOW_FILE_PEOPLE)
-		continue;
-	if (st == ST_OK)
-		st = people_read(&people, file.is.bytes, file.is.len);
 	for (unsigned int i = 1; i < SLOTS; i++)
-		if (st != ST_OK || slot_person(&people, i) == NULL)
+		if (!has_list || slot_person(&people, i) == NULL)
 			memset(&offered->slot[i], 0, sizeof(offered->slot[i]));
 	people_free(&people);
 }

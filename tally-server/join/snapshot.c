@@ -42,6 +42,18 @@ void snapshot_free(struct snapshot *s)
 	free(s);
 }
 
+bool snapshot_find_file(struct bundle_file *out, const uint8_t *list, size_t len,
+                        enum workflow_file_kind kind)
+{
+	struct reader r;
+
+	reader_init(&r, list, len);
+	while (bundle_next_file(&r, out) == ST_OK)
+		if (out->is.kind == kind)
+			return true;
+	return false;
+}
+
 /* --- the workspace --------------------------------------------------------------------------- */
 
 static bool has_my_key(const struct snapshot *s)

@@ -32,6 +32,9 @@ bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee);
  * compared. */
 MUST_USE enum status snapshot_pin(struct snapshot *s);
 void snapshot_free(struct snapshot *s);
+/* Finds the first workflow file of this kind in a list of them. */
+bool snapshot_find_file(struct bundle_file *out, const uint8_t *list, size_t len,
+                        enum workflow_file_kind kind);
 
 /* Sends the late report, if any, of the gateway with this configuration file and number. */
 MUST_USE enum status snapshot_send_report(const struct snapshot *s, const char *config,

@@ -10,7 +10,6 @@
 #include "common/words/words.h"
 #include "tally-server/join/next.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,38 +17,20 @@ enum { SLIPS_MAX = 1 << 18, SLIP_BYTES_MAX = 1 << 16 };
 
 /* --- this computer's files ------------------------------------------------------------------- */
 
-static struct member_path own_file(const struct member *m, unsigned int number, const char *end)
-{
-	char name[32];
-
-	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(slot_role(m->slot)), number,
-	               end);
-	return member_home_file(m, PROGRAM_PERSON, name);
-}
-
-/* Returns 0 without a key.  A kiosk that replaced another has a higher number than its slot. */
-static unsigned int key_number(const struct member *m)
-{
-	for (unsigned int n = slot_number(m->slot); n <= UINT8_MAX; n += PEOPLE_MACHINES)
-		if (file_is_there(own_file(m, n, "key").text))
-			return n;
-	return 0;
-}
-
 /* A gateway's passphrase is stored beside its key, and nobody knows it. */
 bool stake_find_key(struct member_path *out, const struct member *m)
 {
-	const unsigned int number = key_number(m);
+	const unsigned int number = next_key_number(m);
 
-	*out = own_file(m, number, "key");
-	return number != 0 && !file_is_there(own_file(m, number, "pass").text);
+	*out = next_own_file(m, number, "key");
+	return number != 0 && !file_is_there(next_own_file(m, number, "pass").text);
 }
 
 /* The spool is sealed, but the slip of a ballot that waits has an ending and no signed fate
  * (formats-kiosk.md). */
 static unsigned int count_unsent_votes(const struct member *m)
 {
-	const struct member_path folder = own_file(m, key_number(m), "slips");
+	const struct member_path folder = next_own_file(m, next_key_number(m), "slips");
 	struct file_names names = { .count = 0 };
 	unsigned int count = 0;
 
@@ -71,18 +52,6 @@ static unsigned int count_unsent_votes(const struct member *m)
 	return count;
 }
 
-static bool has_file(const uint8_t *list, size_t len, enum workflow_file_kind kind)
-{
-	struct bundle_file file;
-	struct reader r;
-
-	reader_init(&r, list, len);
-	while (bundle_next_file(&r, &file) == ST_OK)
-		if (file.is.kind == kind)
-			return true;
-	return false;
-}
-
 /* --- the stake ------------------------------------------------------------------------------- */
 
 /* The others may have made block 0 since this computer last heard from them. */
@@ -92,16 +61,17 @@ static bool may_be_signed(const struct role *r)
 	const struct member_files *held = &r->now->held;
 	const struct file_bytes *own = &held->own[PROGRAM_PERSON];
 	const struct bundle *organiser = &held->bundle[SLOT_ORGANISER];
+	struct bundle_file file;
 
 	if (m->slot >= SLOT_HOSTS)
-		return key_number(m) != 0;
+		return next_key_number(m) != 0;
 	if (file_is_there(member_path(m, MEMBER_PINNED).text) ||
 	    file_is_there(member_path(m, MEMBER_OWN_ARCHIVE, PROGRAM_PERSON).text))
 		return true;
 	if (slot_is_trustee(m->slot))
-		return has_file(own->bytes, own->len, WORKFLOW_FILE_SIGNATURE);
-	return has_file(own->bytes, own->len, WORKFLOW_FILE_MANIFEST) ||
-	       has_file(organiser->files, organiser->files_len, WORKFLOW_FILE_MANIFEST);
+		return snapshot_find_file(&file, own->bytes, own->len, WORKFLOW_FILE_SIGNATURE);
+	return snapshot_find_file(&file, own->bytes, own->len, WORKFLOW_FILE_MANIFEST) ||
+	       snapshot_find_file(&file, organiser->files, organiser->files_len, WORKFLOW_FILE_MANIFEST);
 }
 
 static enum stake stake_of_finished(const struct workspace *d)
@@ -121,9 +91,10 @@ static enum stake stake_of_finished(const struct workspace *d)
 static bool may_have_further_vote(const struct snapshot *s)
 {
 	const struct file_bytes *own = &s->held.own[PROGRAM_PERSON];
+	struct bundle_file file;
 
 	return election_successor(s->workspace.audit.election) != NULL ||
-	       has_file(own->bytes, own->len, WORKFLOW_FILE_DRAFT);
+	       snapshot_find_file(&file, own->bytes, own->len, WORKFLOW_FILE_DRAFT);
 }
 
 static enum stake stake_of_role(const struct role *r)

@@ -14,17 +14,6 @@
 
 /* --- every member ---------------------------------------------------------------------------- */
 
-static bool find_people(struct bundle_file *out, const uint8_t *list, size_t len)
-{
-	struct reader r;
-
-	reader_init(&r, list, len);
-	while (bundle_next_file(&r, out) == ST_OK)
-		if (out->is.kind == WORKFLOW_FILE_PEOPLE)
-			return true;
-	return false;
-}
-
 static enum status pin(const struct member_files *held, const uint8_t *people, size_t people_len)
 {
 	struct bundle_file file;
@@ -67,8 +56,8 @@ void further_machine_follow(const struct snapshot *s)
 	unsigned int machines;
 
 	if (s->has_workspace && s->workspace.has_chain &&
-	    find_people(&pinned, s->held.pinned.bytes, s->held.pinned.len) &&
-	    find_people(&offered, b->files, b->files_len) &&
+	    snapshot_find_file(&pinned, s->held.pinned.bytes, s->held.pinned.len, WORKFLOW_FILE_PEOPLE) &&
+	    snapshot_find_file(&offered, b->files, b->files_len, WORKFLOW_FILE_PEOPLE) &&
 	    people_appends_machines(&machines, &pinned.is, &offered.is) &&
 	    is_in_time(&s->workspace, machines))
 		(void)pin(&s->held, offered.bytes, offered.len);
