@@ -116,11 +116,14 @@ static uint32_t next_serial(void)
 	return serial = (uint32_t)getpid() << 10 | ((serial + 1) & 0x3ff);
 }
 
-void frame_set_earlier_question(bool exists)
+bool frame_set_earlier_question(bool exists)
 {
+	const bool before = has_earlier;
+
 	has_earlier = exists;
 	if (exists)
 		last_reply = REPLY_ANSWER;
+	return before;
 }
 
 void frame_pose(const struct question *q)

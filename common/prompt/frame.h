@@ -72,7 +72,8 @@ void frame_signal(enum frame_kind kind);
 /* For the window.  *out points into the packet, which needs room for one more byte. */
 void frame_decode(struct frame_record *out, char *packet, size_t len);
 
-void frame_set_earlier_question(bool exists);
+/* Sets FRAME_HAS_EARLIER for the following questions, and returns whether it was set. */
+bool frame_set_earlier_question(bool exists);
 /* Shows a question, and does not wait.  Standard input becomes readable with the reply. */
 void frame_pose(const struct question *q);
 /* Reads one reply.  Returns false if the window has gone, or a signal has arrived. */

@@ -61,13 +61,12 @@ static enum status ask(char line[static TALK_LINE], const struct question *q)
 
 void prompt_allow_back(void)
 {
-	frame_set_earlier_question(true);
+	(void)frame_set_earlier_question(true);
 }
 
 bool prompt_went_back(enum status st)
 {
-	frame_set_earlier_question(false);
-	return st != ST_OK && frame_was_left();
+	return frame_set_earlier_question(false) && st != ST_OK && frame_was_left();
 }
 
 /* --- menus ----------------------------------------------------------------------------------- */

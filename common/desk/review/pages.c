@@ -160,7 +160,7 @@ enum status pages_ballot(const struct manifest *m, bool *changes)
 			prompt_allow_back();
 		}
 		st = end_page(is_last ? 0 : page + 2U, changes);
-		if (page > 0 && prompt_went_back(st)) {
+		if (prompt_went_back(st)) {
 			page--;
 			continue;
 		}

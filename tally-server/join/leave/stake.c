@@ -71,7 +71,8 @@ static bool may_be_signed(const struct role *r)
 	if (slot_is_trustee(m->slot))
 		return snapshot_find_file(&file, own->bytes, own->len, WORKFLOW_FILE_SIGNATURE);
 	return snapshot_find_file(&file, own->bytes, own->len, WORKFLOW_FILE_MANIFEST) ||
-	       snapshot_find_file(&file, organiser->files, organiser->files_len, WORKFLOW_FILE_MANIFEST);
+	       snapshot_find_file(&file, organiser->files, organiser->files_len,
+	                          WORKFLOW_FILE_MANIFEST);
 }
 
 static enum stake stake_of_finished(const struct workspace *d)

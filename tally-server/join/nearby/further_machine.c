@@ -56,7 +56,8 @@ void further_machine_follow(const struct snapshot *s)
 	unsigned int machines;
 
 	if (s->has_workspace && s->workspace.has_chain &&
-	    snapshot_find_file(&pinned, s->held.pinned.bytes, s->held.pinned.len, WORKFLOW_FILE_PEOPLE) &&
+	    snapshot_find_file(&pinned, s->held.pinned.bytes, s->held.pinned.len,
+	                       WORKFLOW_FILE_PEOPLE) &&
 	    snapshot_find_file(&offered, b->files, b->files_len, WORKFLOW_FILE_PEOPLE) &&
 	    people_appends_machines(&machines, &pinned.is, &offered.is) &&
 	    is_in_time(&s->workspace, machines))
