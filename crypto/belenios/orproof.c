@@ -246,32 +246,6 @@ enum status orproof_batch_end(struct orproof_batch *b, size_t *wrong)
 	return b->st;
 }
 
-static enum status verify(const struct orproof_key *k, const struct hash *prefix,
-                          const struct orproof_case *cases, size_t count,
-                          const struct belenios_proof *proofs, bool ask_members)
-{
-	struct orproof_batch b;
-	size_t wrong;
-
-	orproof_batch_begin(&b, k);
-	orproof_batch_add(&b, prefix, cases, count, proofs, ask_members);
-	return orproof_batch_end(&b, &wrong);
-}
-
-enum status orproof_verify_var(const struct orproof_key *k, const struct hash *prefix,
-                               const struct orproof_case *cases, size_t count,
-                               const struct belenios_proof *proofs)
-{
-	return verify(k, prefix, cases, count, proofs, false);
-}
-
-enum status orproof_verify_candidates_var(const struct orproof_key *k, const struct hash *prefix,
-                                          const struct orproof_case *cases, size_t count,
-                                          const struct belenios_proof *proofs)
-{
-	return verify(k, prefix, cases, count, proofs, true);
-}
-
 /* --- proving -------------------------------------------------------------------------------- */
 
 /*

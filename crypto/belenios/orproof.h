@@ -44,23 +44,9 @@ struct orproof_case {
 };
 
 /*
- * Is one of the cases true?  prefix has been given the text of the challenge up to the bar before
- * A_0; it is not changed.  ST_LIMIT: count outside 1..ORPROOF_CASES_MAX; ST_PROOF: false.  Public
+ * Verifies many proofs, which are worked out together: cases about one ciphertext (one pointer)
+ * share work, and so do all others where quad.h has a way.  Each proof is judged by itself.  Public
  * data.
- */
-MUST_USE enum status orproof_verify_var(const struct orproof_key *k, const struct hash *prefix,
-                                        const struct orproof_case *cases, size_t count,
-                                        const struct belenios_proof *proofs);
-/* The same for ciphertexts that may be candidates (decimal.h): ST_ELEMENT unless all are in the
- * group, whether or not the proof holds. */
-MUST_USE enum status orproof_verify_candidates_var(const struct orproof_key *k,
-                                                   const struct hash *prefix,
-                                                   const struct orproof_case *cases, size_t count,
-                                                   const struct belenios_proof *proofs);
-
-/*
- * The same for many proofs, which are worked out together: cases about one ciphertext (one pointer)
- * share work, and so do all others where quad.h has a way.  Each proof is judged by itself.
  */
 enum { ORPROOF_TOGETHER = POWER_SUMS_MAX / 2 };   /* cases */
 
@@ -90,7 +76,12 @@ struct orproof_batch {
 };
 
 void orproof_batch_begin(struct orproof_batch *b, const struct orproof_key *k);
-/* Proofs and ciphertexts are borrowed until the end.  ask_members: they may be candidates. */
+/*
+ * Is one of the cases true?  prefix has been given the text of the challenge up to the bar before
+ * A_0; it is not changed.  Proofs and ciphertexts are borrowed until the end.  ST_LIMIT: count
+ * outside 1..ORPROOF_CASES_MAX; ST_PROOF: false.  ask_members: the ciphertexts may be candidates
+ * (decimal.h): ST_ELEMENT unless all are in the group, whether or not the proof holds.
+ */
 void orproof_batch_add(struct orproof_batch *b, const struct hash *prefix,
                        const struct orproof_case *cases, size_t count,
                        const struct belenios_proof *proofs, bool ask_members);

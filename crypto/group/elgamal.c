@@ -105,17 +105,6 @@ void ciphertext_encode(const struct group *g, uint8_t *bytes, const struct ciphe
 	group_encode(g, bytes + group_element_len(g), &ct->b);
 }
 
-enum status ciphertext_decode_var(const struct group *g, struct ciphertext *out,
-                                  const uint8_t *bytes)
-{
-	enum status st;
-
-	if ((st = group_decode_var(g, &out->a, bytes)) != ST_OK ||
-	    (st = group_decode_var(g, &out->b, bytes + group_element_len(g))) != ST_OK)
-		ciphertext_zero(g, out);
-	return st;
-}
-
 enum status ciphertexts_decode_var(const struct group *g, struct ciphertext *out,
                                    const uint8_t *bytes, size_t len)
 {

@@ -51,10 +51,7 @@ bool ciphertext_is_equal(const struct group *g, const struct ciphertext *x,
 /* a || b, 2 * group_element_len bytes. */
 size_t ciphertext_len(const struct group *g);
 void ciphertext_encode(const struct group *g, uint8_t *bytes, const struct ciphertext *ct);
-/* ST_ELEMENT; *out is then ciphertext_zero. */
-MUST_USE enum status ciphertext_decode_var(const struct group *g, struct ciphertext *out,
-                                           const uint8_t *bytes);
-/* The same for len of them, one behind the other: together they cost less.  ST_ELEMENT. */
+/* Decodes len of them, one behind the other.  ST_ELEMENT. */
 MUST_USE enum status ciphertexts_decode_var(const struct group *g, struct ciphertext *out,
                                             const uint8_t *bytes, size_t len);
 

@@ -24,7 +24,6 @@ enum {
 	MIX_LIST_MAX = 4096,           /* ballots in a list */
 	MIX_WIDE_LIST_MAX = 1024,      /* the same if they have more than one ciphertext */
 	MIX_WIDTH_MAX = 8,             /* ciphertexts of one ballot */
-	MIX_BASES_MAX = MIX_LIST_MAX + 1,
 	MIX_HASH_BYTES = 32,
 	MIX_CIPHERTEXT_BYTES = 64,     /* alpha beta */
 	MIX_ROW_BYTES = 224,           /* with one ciphertext */

@@ -90,23 +90,6 @@ static void challenge_of(const struct group *g, struct scalar *out, const uint8_
 		challenge_modp(g, out, r, pk, m);
 }
 
-static void challenge(const struct group *g, struct scalar *out, const uint8_t *r,
-                      const struct element *pk, const struct content *m)
-{
-	uint8_t key[GROUP_ELEMENT_BYTES_MAX];
-
-	group_encode(g, key, pk);
-	challenge_of(g, out, r, key, m);
-}
-
-void schnorr_challenge(const struct group *g, struct scalar *out, const uint8_t *r,
-                       const struct element *pk, const struct signable *m)
-{
-	struct content content = framed(g, m);
-
-	challenge(g, out, r, pk, &content);
-}
-
 /* --- signing -------------------------------------------------------------------------------- */
 
 static void add_content(struct transcript *t, const void *statement)
@@ -202,6 +185,7 @@ static enum status claim_content(const struct group *g, struct schnorr_claim *ou
                                  const struct element *pk, const struct content *m,
                                  const uint8_t *sig, size_t sig_len)
 {
+	uint8_t key[GROUP_ELEMENT_BYTES_MAX];
 	enum status st;
 
 	if (group_is_identity(g, pk))
@@ -213,7 +197,8 @@ static enum status claim_content(const struct group *g, struct schnorr_claim *ou
 		return st;
 	if (group_is_identity(g, &out->r))
 		return ST_IDENTITY;
-	challenge(g, &out->c, sig, pk, m);
+	group_encode(g, key, pk);
+	challenge_of(g, &out->c, sig, key, m);
 	return ST_OK;
 }
 

@@ -71,9 +71,6 @@ MUST_USE enum status schnorr_claim(const struct group *g, struct schnorr_claim *
 MUST_USE enum status schnorr_claim_read(const struct group *g, struct schnorr_claim *out,
                                         const uint8_t *pk, const struct signable *m,
                                         const uint8_t *sig);
-/* The challenge alone.  r: the encoded R, group_element_len bytes. */
-void schnorr_challenge(const struct group *g, struct scalar *out, const uint8_t *r,
-                       const struct element *pk, const struct signable *m);
 
 MUST_USE enum status schnorr_verify_bytes(const struct group *g, const struct element *pk,
                                           const void *p, size_t len,

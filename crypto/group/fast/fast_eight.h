@@ -136,11 +136,6 @@ static WORDS_INLINE void eight_times(struct columns *out, const struct eight *a,
 	out->at[4] = eight_lows(eight_fold(eight_highs(a, b, 0, 3), c9), a, b, 0, 4);
 }
 
-static WORDS_INLINE struct words eight_low(struct words a, struct words b)
-{
-	return words_low(words_splat(0), a, b);
-}
-
 static WORDS_INLINE struct words eight_high(struct words a, struct words b)
 {
 	return words_high(words_splat(0), a, b);

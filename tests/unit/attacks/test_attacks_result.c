@@ -189,9 +189,8 @@ static void n58_a_share_of_any_other_sum_is_refused(void **state)
 		struct ballot b = attack_decode(t, &ballot);
 
 		memcpy(sums, y->opened, sizeof(sums));
-		for (size_t i = 0; i < ATTACK_M; i++)
-			assert_int_equal(ciphertext_decode_var(t->m->suite, &sums[i],
-			                                       b.body.ciphertexts + 64 * i), ST_OK);
+		assert_int_equal(ciphertexts_decode_var(t->m->suite, sums, b.body.ciphertexts, ATTACK_M),
+		                 ST_OK);
 		town_tx_free(&ballot);
 	}
 	assert_int_equal(attack_say_once(t, share_of(1, sums, COUNTS, end)), ST_PROOF);

@@ -153,7 +153,7 @@ static void decode_sums(struct ciphertext *sums)
 {
 	for (size_t k = 0; k < SUMS; k++) {
 		hex_exact(have, ciphertext_len(p.g), f->sum[k]);
-		assert_int_equal(ciphertext_decode_var(p.g, &sums[k], have), ST_OK);
+		assert_int_equal(ciphertexts_decode_var(p.g, &sums[k], have, 1), ST_OK);
 	}
 }
 

@@ -168,26 +168,23 @@ static void bytes_that_encode_no_ciphertext_are_refused(void **state)
 	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
 		uint8_t bytes[CIPHERTEXT_BYTES_MAX], again[CIPHERTEXT_BYTES_MAX];
 		size_t half = group_element_len(*g);
-		struct ciphertext ct, out, zero;
+		struct ciphertext ct, out;
 		struct scalar r;
 		struct keys k;
 
 		keygen(*g, &k);
 		encrypt(*g, &ct, &r, &k, 1);
-		ciphertext_zero(*g, &zero);
 		assert_int_equal(ciphertext_len(*g), 2 * half);
 		for (size_t which = 0; which < 2; which++) {
 			ciphertext_encode(*g, bytes, &ct);
 			memset(bytes + which * half, 0xff, half);
-			out = ct;
-			assert_int_equal(ciphertext_decode_var(*g, &out, bytes), ST_ELEMENT);
-			assert_true(ciphertext_is_equal(*g, &out, &zero));
+			assert_int_equal(ciphertexts_decode_var(*g, &out, bytes, 1), ST_ELEMENT);
 			ciphertext_encode(*g, bytes, &ct);
 			forge_element_identity(*g, bytes + which * half);
-			assert_int_equal(ciphertext_decode_var(*g, &out, bytes), ST_OK);
+			assert_int_equal(ciphertexts_decode_var(*g, &out, bytes, 1), ST_OK);
 		}
 		ciphertext_encode(*g, bytes, &ct);
-		assert_int_equal(ciphertext_decode_var(*g, &out, bytes), ST_OK);
+		assert_int_equal(ciphertexts_decode_var(*g, &out, bytes, 1), ST_OK);
 		assert_true(ciphertext_is_equal(*g, &out, &ct));
 		ciphertext_encode(*g, again, &out);
 		assert_memory_equal(again, bytes, ciphertext_len(*g));

@@ -74,12 +74,21 @@ static void prove(struct bench *t, uint64_t m0, uint64_t m1, size_t which)
 	                               which == 0 ? &t->r[0] : &t->r[1]), ST_OK);
 }
 
+static enum status judge(const struct bench *t, size_t count, bool ask_members)
+{
+	struct orproof_batch b;
+	size_t wrong;
+
+	orproof_batch_begin(&b, &t->key);
+	orproof_batch_add(&b, &t->prefix, t->cases, count, t->proofs, ask_members);
+	return orproof_batch_end(&b, &wrong);
+}
+
 static enum status verify(const struct bench *t)
 {
-	enum status st = orproof_verify_var(&t->key, &t->prefix, t->cases, CASES, t->proofs);
+	enum status st = judge(t, CASES, false);
 
-	assert_int_equal(orproof_verify_candidates_var(&t->key, &t->prefix, t->cases, CASES,
-	                                               t->proofs), st);
+	assert_int_equal(judge(t, CASES, true), st);
 	return st;
 }
 
@@ -135,8 +144,7 @@ static void in_the_tiny_group_every_true_case_is_accepted(void **state)
 
 				assert_int_equal(orproof_prove(&t.key, t.proofs, &t.prefix, t.cases,
 				                               4, which, &t.r[0]), ST_OK);
-				ok = orproof_verify_var(&t.key, &t.prefix, t.cases, 4,
-				                        t.proofs) == ST_OK;
+				ok = judge(&t, 4, false) == ST_OK;
 				if (which == m)
 					assert_true(ok);
 				else
@@ -257,11 +265,9 @@ static void a_case_cannot_be_left_out(void **state)
 	key_make(&t, group_belenios2048());
 	prove(&t, 0, 3, 2);
 	for (size_t count = 1; count < CASES; count++)
-		assert_int_equal(orproof_verify_var(&t.key, &t.prefix, t.cases, count, t.proofs),
-		                 ST_PROOF);
-	assert_int_equal(orproof_verify_var(&t.key, &t.prefix, t.cases, 0, t.proofs), ST_LIMIT);
-	assert_int_equal(orproof_verify_var(&t.key, &t.prefix, t.cases, ORPROOF_CASES_MAX + 1,
-	                                    t.proofs), ST_LIMIT);
+		assert_int_equal(judge(&t, count, false), ST_PROOF);
+	assert_int_equal(judge(&t, 0, false), ST_LIMIT);
+	assert_int_equal(judge(&t, ORPROOF_CASES_MAX + 1, false), ST_LIMIT);
 	assert_int_equal(orproof_prove(&t.key, t.proofs, &t.prefix, t.cases, ORPROOF_CASES_MAX + 1,
 	                               0, &t.r[0]), ST_LIMIT);
 }
@@ -286,8 +292,7 @@ static void who_is_no_member_is_refused_with_any_proof(void **state)
 			text[strlen(text) - 1]--;
 			assert_int_equal(decimal_candidate_read_var(t.g, to, text, strlen(text)),
 			                 ST_OK);
-			assert_int_equal(orproof_verify_candidates_var(&t.key, &t.prefix, t.cases,
-			                                               CASES, t.proofs), ST_ELEMENT);
+			assert_int_equal(judge(&t, CASES, true), ST_ELEMENT);
 		}
 	}
 }

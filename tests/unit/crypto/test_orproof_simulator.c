@@ -64,8 +64,12 @@ static int accepted(struct bench *t)
 	}
 	for (int n = 0; n < TRIES; n++) {
 		struct hash h = prefix(n);
+		struct orproof_batch b;
+		size_t wrong;
 
-		count += orproof_verify_var(&t->key, &h, t->cases, CASES, t->proofs) == ST_OK;
+		orproof_batch_begin(&b, &t->key);
+		orproof_batch_add(&b, &h, t->cases, CASES, t->proofs, false);
+		count += orproof_batch_end(&b, &wrong) == ST_OK;
 	}
 	return count;
 }

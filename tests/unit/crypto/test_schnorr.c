@@ -91,9 +91,10 @@ static void the_challenge_is_the_documented_one(void **state)
 	                             "\0\0\0\0" "\0\0\0\0" "\0\0\0\x02" "hi";
 	const struct group *g = group_ristretto255();
 	struct signable m = { .purpose = "ballot", .group = g, .body = "hi", .body_len = 2 };
-	uint8_t wide[64], r[32], pk[32];
+	uint8_t wide[64], r[32], pk[32], sig[64] = { 0 };
 	struct element key, nonce;
-	struct scalar k, want, have;
+	struct schnorr_claim have;
+	struct scalar k, want;
 	struct hash h;
 
 	schnorr_keygen(g, &k, &key);
@@ -108,8 +109,9 @@ static void the_challenge_is_the_documented_one(void **state)
 	hash_update(&h, frames, sizeof(frames) - 1);
 	hash512_final(&h, wide);
 	group_scalar_wide(g, &want, wide);
-	schnorr_challenge(g, &have, r, &key, &m);
-	assert_true(group_scalar_is_equal(g, &have, &want));
+	memcpy(sig, r, sizeof(r));
+	assert_int_equal(schnorr_claim(g, &have, &key, &m, sig, sizeof(sig)), ST_OK);
+	assert_true(group_scalar_is_equal(g, &have.c, &want));
 }
 
 /* --- forgeries ------------------------------------------------------------------------------ */
@@ -325,7 +327,9 @@ static void one_response_in_eleven_is_accepted(void **state)
 	for (uint64_t x = 1; x < SUITES_TINY_ORDER; x++)
 		for (uint64_t k = 0; k < SUITES_TINY_ORDER; k++) {
 			struct signature s = { .g = g, .len = schnorr_len(g) };
-			struct scalar nonce, c, want, z;
+			uint8_t pk[GROUP_ELEMENT_BYTES_MAX];
+			struct scalar nonce, want, z;
+			struct schnorr_claim claim;
 			struct element r;
 
 			s.m = (struct signable){ .purpose = "ballot", .group = g, .body = "b", .body_len = 1 };
@@ -334,8 +338,9 @@ static void one_response_in_eleven_is_accepted(void **state)
 			group_scalar_u64(g, &nonce, k);
 			group_mul_base(g, &r, &nonce);
 			group_encode(g, s.sig, &r);
-			schnorr_challenge(g, &c, s.sig, &s.pk, &s.m);
-			group_scalar_mul(g, &want, &c, &s.secret);
+			group_encode(g, pk, &s.pk);
+			assert_int_equal(schnorr_claim_read(g, &claim, pk, &s.m, s.sig), ST_OK);
+			group_scalar_mul(g, &want, &claim.c, &s.secret);
 			group_scalar_add(g, &want, &want, &nonce);
 			for (uint64_t i = 0; i < SUITES_TINY_ORDER; i++) {
 				bool is_it;
