@@ -60,7 +60,8 @@ static void save_mail(struct election *e)
 	static char text[PERSONAL_RESULT_BYTES];
 
 	o.conductor.chain.election = e;
-	personal_describe_result(text, &o, "https://vote.example.org/result/");
+	(void)snprintf(o.answer[ANSWER_ADDRESS], sizeof o.answer[0], "https://vote.example.org");
+	personal_describe_result(text, &o);
 	save("mail.txt", text, strlen(text));
 }
 
