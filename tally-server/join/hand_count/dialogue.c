@@ -12,6 +12,7 @@
 #include "common/paper/pdf.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
+#include "common/prompt/prompt.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -121,10 +122,12 @@ static enum status ask_spreadsheet(char path[static TALK_LINE], const struct job
 	    (platform()->chooser != NULL ||
 	     file_join(path, TALK_LINE, c->folder, "hand-count.xlsx") != ST_OK))
 		which = OTHER;
-	if (st == ST_OK && which == OTHER)
+	if (st == ST_OK && which == OTHER) {
+		prompt_allow_back();
 		st = platform_ask_spreadsheet(path, WORDS("Which file have the tellers filled in?"),
 		                              WORDS("Which file have the tellers filled in? Drag it here, "
 		                                    "or type its name"));
+	}
 	if (st != ST_OK || path[0] == '\0')
 		return st != ST_OK ? st : ST_AGAIN;
 	answer_file(path, NULL);
@@ -138,7 +141,9 @@ static enum status count_papers(int *code, const struct job *c)
 	enum status st;
 
 	do {
-		if ((st = ask_spreadsheet(path, c)) != ST_OK)
+		while (prompt_went_back(st = ask_spreadsheet(path, c)))
+			continue;
+		if (st != ST_OK)
 			return st;
 		(void)unlink(c->sheet);
 		*code = run_observer(c, path, NULL);

@@ -214,7 +214,7 @@ static enum status ask_about_list(const struct voters *v, uint64_t members,
 	return st == ST_OK && list_doubts_voters(v, &doubt) ? ask_risk(&doubt) : st;
 }
 
-enum status guided_ask_members(struct members *out, const struct manifest *m,
+static enum status ask_members(struct members *out, const struct manifest *m,
                                enum card_choice cards, struct fault *fault)
 {
 	uint64_t total = 0;
@@ -226,6 +226,8 @@ enum status guided_ask_members(struct members *out, const struct manifest *m,
 		                     "a bag.");
 	if (out->has_bag && (st = ask_numbers(out, &total, m, cards == CARDS_UNDECIDED)) != ST_OK)
 		return st == ST_AGAIN ? st : fault_set(fault, st, "no cards were made");
+	if (cards != CARDS_NAMED)
+		prompt_allow_back();
 	if (total == 0 && (st = ask_list(out, m, fault)) != ST_OK)
 		return st;
 	if (!m->rehearsal && (st = ask_about_list(&out->list, total + out->list.count, m)) != ST_OK)
@@ -233,6 +235,18 @@ enum status guided_ask_members(struct members *out, const struct manifest *m,
 	for (size_t i = 0; i < out->list.count; i++)
 		out->count[out->list.list[i].style]++;
 	return out->has_bag ? bag_fill(&out->bag, m, out->count, fault) : ST_OK;
+}
+
+enum status guided_ask_members(struct members *out, const struct manifest *m,
+                               enum card_choice cards, struct fault *fault)
+{
+	enum status st;
+
+	while (prompt_went_back(st = ask_members(out, m, cards, fault))) {
+		guided_free_members(out);
+		*fault = (struct fault){ .st = ST_OK };
+	}
+	return st;
 }
 
 const struct voters *guided_holders(const struct members *all)
