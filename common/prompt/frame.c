@@ -218,8 +218,10 @@ static enum status read_hidden(struct passphrase *out, int tty, passphrase_echo 
 
 		if (key < 0 || key == CTRL_D)
 			return ST_DENIED;
-		if (key == ESCAPE && !read_sequence(&rows, tty))
+		if (key == ESCAPE && !read_sequence(&rows, tty)) {
+			last_reply = has_earlier ? REPLY_LEAVE : last_reply;
 			return ST_FORMAT;
+		}
 		if (key == '\b' || key == DELETE)
 			erase_last(out);
 		else if (key == CTRL_U)
