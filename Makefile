@@ -154,7 +154,7 @@ LOG_SRC := $(wildcard tally-server/log/*.c)
 # Consensus, and the engines that carry out its decisions.
 ORDER_SRC := $(wildcard tally-server/consensus/*.c tally-server/engine/*.c tally-server/engine/*/*.c)
 # The signer's client side, linked into the node, and its server side, which holds the key.
-SIGNER_NODE := tally-server/signer/remote.c tally-server/signer/remote_start.c tally-server/signer/talk.c
+SIGNER_NODE := tally-server/signer/remote.c tally-server/signer/talk.c
 SIGNER_KEY  := $(addprefix tally-server/signer/,serve.c vote_log.c signer.c view_votes.c talk.c) $(LOG_SRC)
 $(eval $(call program,tally-server,tally-server/node/main.c $(filter-out tally-server/node/main.c,$(wildcard tally-server/node/*.c tally-server/node/*/*.c)) $(LOG_SRC) $(ORDER_SRC) $(SIGNER_NODE),$(ONLINE_AR),$(ONLINE_LIBS)))
 $(eval $(call program,tally-signer,tally-server/signer/main.c $(SIGNER_KEY),$(OFFLINE_AR),$(SIGNER_LIBS)))

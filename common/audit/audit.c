@@ -7,7 +7,6 @@
 
 #include "common/audit/audit_impl.h"
 #include "common/audit/audit_report.h"
-#include "common/audit/certified.h"
 #include "common/audit/figures.h"
 #include "common/base/alloc.h"
 #include "common/belenios/crew.h"
@@ -167,18 +166,12 @@ static enum status refuse_manifest(struct reading *r, const struct tx *tx, enum 
 static enum status read_manifest(struct reading *r, const struct archive_record *rec)
 {
 	struct audit *a = r->a;
-	struct reader in;
-	const uint8_t *item;
-	size_t len;
 	struct tx tx;
 	enum status st;
 
 	if ((st = block_body_check(&rec->header, rec->body, rec->body_len)) != ST_OK)
 		return refuse(r, AUDIT_BLOCKS, st, 0, CHAIN_NO_ITEM);
-	reader_init(&in, rec->body, rec->body_len);
-	if ((st = block_item_next(&in, &item, &len)) != ST_OK ||
-	    (st = tx_decode(&tx, item, len)) != ST_OK ||
-	    (st = tx.type == TX_GENESIS ? ST_OK : ST_FORMAT) != ST_OK)
+	if ((st = archive_genesis(&tx, rec)) != ST_OK)
 		return refuse(r, AUDIT_MANIFEST, st, 0, 0);
 	if ((st = manifest_load(&a->manifest, NULL, tx.payload, tx.payload_len)) != ST_OK)
 		return st == ST_NO_MEMORY || st == ST_VERSION ? st : refuse_manifest(r, &tx, st);
@@ -616,11 +609,7 @@ static void settle_empty(struct audit *a)
 
 unsigned int audit_cosigners(const struct audit *a, enum cosigned_head head)
 {
-	unsigned int count = 0;
-
-	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
-		count += trustee_in(a->cosigned[head - 1], i);
-	return count;
+	return (unsigned int)__builtin_popcount(a->cosigned[head - 1]);
 }
 
 /* As many as the reader asked for, of every head that is here. */

@@ -4,7 +4,7 @@
  * Invariant: a text or attachment is accepted only for a report that contains its hash.  Whether an
  * attachment is valid evidence is reported separately and never affects the audit's verdict.
  */
-#include "common/audit/audit_attachments.h"
+#include "common/audit/audit_impl.h"
 
 #include "common/base/reader.h"
 #include "common/rules/accuse.h"

@@ -5,10 +5,16 @@
 #define KALPIS_AUDIT_AUDIT_IMPL_H
 
 #include "common/audit/audit.h"
-#include "common/audit/audit_attachments.h"
 #include "common/audit/cache.h"
 #include "common/audit/certificate_batch.h"
 #include "common/audit/readahead.h"
+
+/* The sort keys of the last text and attachment read, to check that records are in order. */
+struct attachment_order {
+	bool has_text, has_attachment;
+	uint8_t text[32];       /* id of the last text's report */
+	uint8_t attachment[32]; /* SHA-256 of the last attachment */
+};
 
 struct closing {
 	bool said;   /* the kiosk has sent its close-of-poll report */
@@ -64,5 +70,23 @@ void audit_cache_save(struct reading *r);
 /* Called when the audit ends, even after a failure. If audit_cache_save started a cache file,
  * appends the hashes of the valid certificate batches and saves the file. */
 void audit_cache_end(struct reading *r);
+
+/*
+ * Has a quorum of nodes signed a disputed block: one that is invalid, or that a valid certificate
+ * or cosignature contradicts (certified.c)?  Anybody who passes on an archive can alter a block and
+ * keep the real signatures, which shows only that this copy is bad.  But if the nodes signed the
+ * disputed block or one of its descendants, their signatures are evidence of misbehaviour
+ * (protocol.md 10.2).
+ *
+ * Call this after a failure with r->is_whole or ST_FORK.  Reads on, and sets *out if there is a
+ * valid quorum certificate for the disputed block or a descendant.  The search stops silently at
+ * the first unreadable record.  Returns ST_OK or ST_NO_MEMORY.
+ */
+MUST_USE enum status certified_read(bool *out, const struct reading *r);
+
+/* Processes a report text or attachment (record kind 6 or 7).  Returns ST_ORDER if it is out of
+ * order, ST_HASH if no report contains its hash, and ST_FORMAT or ST_LIMIT if it is malformed. */
+MUST_USE enum status attachments_take(struct attachment_order *b, struct audit *a,
+                                      const struct archive_record *rec);
 
 #endif

@@ -2,7 +2,7 @@
  * certified.c: searches the rest of an archive for a quorum certificate that covers a disputed
  * block or one of its descendants.
  */
-#include "common/audit/certified.h"
+#include "common/audit/audit_impl.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -154,8 +154,7 @@ int cli_done(int code)
 
 struct parse {
 	const struct cli_command *command;
-	const char *called;                        /* "voter-observer verify" */
-	const char *typed;                         /* the same, or "kalpis verify" */
+	const char *typed; /* "voter-observer verify", or "kalpis verify" */
 	struct argp_option option[OPTIONS_MAX + 2];
 	bool seen[OPTIONS_MAX];
 	size_t operand;                            /* the next one to fill */
@@ -417,9 +416,9 @@ static error_t check_spelling(struct parse *p, int argc, char **argv)
 }
 
 /* argv[0] is what argp calls the command in its messages. */
-static int run_command(const struct cli_command *c, const char *called, int argc, char **argv)
+static int run_command(const struct cli_command *c, int argc, char **argv)
 {
-	struct parse p = { .command = c, .called = called, .typed = argv[0], .code = GOES_ON };
+	struct parse p = { .command = c, .typed = argv[0], .code = GOES_ON };
 	char doc[2048];
 	struct argp argp = { .options = p.option, .parser = on_key, .args_doc = p.usage, .doc = doc };
 	error_t wrong;
@@ -476,10 +475,9 @@ static int unknown_command(const struct cli_program *program, const char *name)
 	return cli_misuse(&fault);
 }
 
-static int start_command(const struct cli_program *program, const struct cli_command *c, int argc,
-                         char **argv)
+static int start_command(const struct cli_command *c, int argc, char **argv)
 {
-	char called[128], typed[128];
+	char typed[128];
 	char **words;
 	struct fault fault;
 	int code;
@@ -494,12 +492,11 @@ static int start_command(const struct cli_program *program, const struct cli_com
 		(void)fault_set(&fault, ST_NO_MEMORY, "no memory");
 		return cli_fault(&fault);
 	}
-	snprintf(called, sizeof(called), "%s %s", program->name, c->name);
 	snprintf(typed, sizeof(typed), "%s %s", program_alias, c->name);
 	words[0] = command_alias[0] != '\0' ? command_alias : typed;
 	for (int i = 0; i < argc; i++)
 		words[i + 1] = argv[i];
-	code = run_command(c, called, argc + 1, words);
+	code = run_command(c, argc + 1, words);
 	free(words);
 	return code;
 }
@@ -554,10 +551,10 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 	if (!settle_arithmetic())
 		return CLI_MISUSE;
 	if (c != NULL)
-		return start_command(program, c, argc - 2, argv + 2);
+		return start_command(c, argc - 2, argv + 2);
 	if (first != NULL && strcmp(first, "help") == 0 && argc == 3 &&
 	    find_command(program, argv[2]) != NULL)
-		return start_command(program, find_command(program, argv[2]), 1, only_help);
+		return start_command(find_command(program, argv[2]), 1, only_help);
 	if (first != NULL && is_help(first)) {
 		show_help(program, stdout);
 		return cli_done(CLI_YES);
@@ -569,10 +566,10 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 	if (otherwise == NULL && (first != NULL || (isatty(STDIN_FILENO) && isatty(STDOUT_FILENO))))
 		otherwise = find_command(program, program->at_terminal);
 	if (otherwise != NULL && (first == NULL || first[0] == '-'))
-		return start_command(program, otherwise, argc - 1, argv + 1);
+		return start_command(otherwise, argc - 1, argv + 1);
 	if (first != NULL && for_files != NULL &&
 	    (is_file(first) || (first[0] == '-' && is_file(argv[argc - 1]))))
-		return start_command(program, for_files, argc - 1, argv + 1);
+		return start_command(for_files, argc - 1, argv + 1);
 	if (first != NULL)
 		return unknown_command(program, first);
 	show_help(program, stderr);

@@ -14,6 +14,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -178,39 +179,26 @@ static enum status write_all(int fd, const uint8_t *p, size_t len)
 /* "folder" of "folder/name" and of "folder/name/"; "." of "name"; "/" of "/name". */
 static enum status folder_of(char out[static PATH_MAX], const char *path)
 {
-	size_t len = strlen(path);
-	const char *slash;
+	char copy[PATH_MAX];
 
-	while (len > 1 && path[len - 1] == '/')
-		len--;
-	slash = memrchr(path, '/', len);
-	len = slash == NULL ? 0 : (size_t)(slash - path);
-	if (len >= PATH_MAX)
+	if (strlen(path) >= sizeof(copy))
 		return ST_LIMIT;
-	if (slash == NULL)
-		snprintf(out, PATH_MAX, ".");
-	else if (len == 0)
-		snprintf(out, PATH_MAX, "/");
-	else
-		snprintf(out, PATH_MAX, "%.*s", (int)len, path);
+	memcpy(copy, path, strlen(path) + 1);
+	snprintf(out, PATH_MAX, "%s", dirname(copy));
 	return ST_OK;
 }
 
 enum status file_sync_folder(const char *path)
 {
 	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc;
+	bool is_synced;
 
 	if (fd < 0)
 		return file_status(errno);
-	rc = fsync(fd);
 	/* Some file systems cannot sync a folder and say so; there is nothing more to do there. */
-	if (rc != 0 && errno != EINVAL && errno != ENOTSUP) {
-		close(fd);
-		return ST_IO;
-	}
+	is_synced = fsync(fd) == 0 || errno == EINVAL || errno == ENOTSUP;
 	close(fd);
-	return ST_OK;
+	return is_synced ? ST_OK : ST_IO;
 }
 
 enum status file_temp(int *fd, char temp[static LIMIT_PATH_BYTES], const char *path)

@@ -32,11 +32,6 @@ struct terminal {
 	sigset_t mask_before;
 };
 
-static void passphrase_wipe(struct passphrase *p)
-{
-	mem_wipe(p, sizeof(*p));
-}
-
 /* --- files ------------------------------------------------------------------------------------ */
 
 /* Lines behind it that show nothing do no harm. */
@@ -220,7 +215,7 @@ static enum status read_keys(struct passphrase *out, struct terminal *t, struct 
 		if (key == KEY_BACKSPACE || key == KEY_DELETE) {
 			forget_last(out);
 		} else if (key == KEY_CTRL_U) {
-			passphrase_wipe(out);
+			mem_wipe(out, sizeof(*out));
 			too_long = false;
 		} else if (out->len == sizeof(out->text)) {
 			too_long = true;
@@ -273,7 +268,7 @@ enum status passphrase_ask_fd(struct passphrase *out, int tty, const char *promp
 	if (st == ST_OK && twice)
 		st = ask_again(out, tty);
 	if (st != ST_OK)
-		passphrase_wipe(out);
+		mem_wipe(out, sizeof(*out));
 	return st;
 }
 
@@ -283,7 +278,7 @@ enum status passphrase_ask_echo(struct passphrase *out, int tty, const char *pro
 	enum status st = ask_once(out, tty, prompt, echo);
 
 	if (st != ST_OK)
-		passphrase_wipe(out);
+		mem_wipe(out, sizeof(*out));
 	return st;
 }
 

@@ -75,15 +75,22 @@ const char *vote_type_name(enum vote_type type)
 	return "unknown";
 }
 
+/* What votes and certificates have in common: type, view, block. */
+static void subject_write(struct writer *w, enum vote_type type, uint64_t view,
+                          const uint8_t block[static 32])
+{
+	writer_u8(w, (uint8_t)type);
+	writer_u64(w, view);
+	writer_bytes(w, block, 32);
+}
+
 void vote_body(uint8_t out[static VOTE_BODY_BYTES], enum vote_type type, uint64_t view,
                const uint8_t block[static 32])
 {
 	struct writer w;
 
 	writer_init(&w, out, VOTE_BODY_BYTES);
-	writer_u8(&w, (uint8_t)type);
-	writer_u64(&w, view);
-	writer_bytes(&w, block, 32);
+	subject_write(&w, type, view, block);
 	assert(!w.failed && w.pos == VOTE_BODY_BYTES);
 }
 
@@ -99,15 +106,6 @@ void vote_message(struct signable *m, const struct committee *c,
 		.body = body,
 		.body_len = VOTE_BODY_BYTES,
 	};
-}
-
-/* What votes and certificates have in common: type, view, block. */
-static void subject_write(struct writer *w, enum vote_type type, uint64_t view,
-                          const uint8_t block[static 32])
-{
-	writer_u8(w, (uint8_t)type);
-	writer_u64(w, view);
-	writer_bytes(w, block, 32);
 }
 
 static enum status subject_read(struct reader *r, enum vote_type *type, uint64_t *view,

@@ -522,5 +522,3 @@ enum status store_put_cosignature(struct store *s, const struct cosignature *c)
 	store_db_bind_bytes(s->db, q, 4, hash, sizeof(hash));
 	return settle(s, store_db_finish(s->db, q));
 }
-
-/* --- a copy ----------------------------------------------------------------------------------- */

@@ -202,12 +202,12 @@ struct merkle_source store_recent_source(struct store *s);
 /* Is the file in order, as SQLite sees it: pages, rows, indexes?  ST_FORMAT.  Reads all of it. */
 MUST_USE enum status store_integrity(struct store *s);
 /*
- * Read every block from from on, and compare all there is: ids, links, bodies, leaves, subtrees,
+ * Read every block, and compare all there is: ids, links, bodies, leaves, subtrees,
  * certificates' places.  ST_HASH, ST_PARENT, ST_FORMAT: *height is where.  Call store_integrity
  * first: only that notices a certificate or tracker which a damaged page or index hides.
  * Signatures and the rules of the election are the audit's.
  */
-MUST_USE enum status store_check(struct store *s, uint64_t *height, uint64_t from);
+MUST_USE enum status store_check(struct store *s, uint64_t *height);
 
 enum store_export {
 	STORE_ENOUGH,     /* the F certificate of the newest block that has one */

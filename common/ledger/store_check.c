@@ -126,33 +126,6 @@ static enum status check_block(struct checking *c, uint64_t height)
 	return found == height ? ST_OK : ST_HASH;
 }
 
-/* Stand on the block before from, trusting the subtrees up to there no further than its root. */
-static enum status begin_at(struct checking *c, uint64_t from)
-{
-	uint8_t root[MERKLE_HASH_BYTES];
-	uint64_t size;
-	enum status st;
-
-	merkle_frontier_init(&c->frontier);
-	if (from == 0)
-		return ST_OK;
-	st = must_be(store_block(c->s, from - 1, &c->parent, NULL, NULL));
-	if (st != ST_OK)
-		return st;
-	block_id(c->parent_id, &c->parent);
-	size = c->parent.log_size;
-	c->frontier.size = size;
-	for (unsigned int k = 0; k <= MERKLE_DEPTH_MAX; k++) {
-		if ((size >> k & 1) == 0)
-			continue;
-		st = must_be(c->log.get(c->log.ctx, c->frontier.peak[k], k, (size >> k) - 1));
-		if (st != ST_OK)
-			return st;
-	}
-	merkle_frontier_root(&c->frontier, root);
-	return mem_is_equal(root, c->parent.log_root, sizeof(root)) ? ST_OK : ST_HASH;
-}
-
 /* Each is compared with its block as it is read. */
 static enum status check_certificates(struct checking *c)
 {
@@ -182,21 +155,18 @@ static enum status check_end(struct checking *c)
 	return st == ST_NOT_FOUND ? ST_OK : st == ST_OK ? ST_HASH : st;
 }
 
-enum status store_check(struct store *s, uint64_t *height, uint64_t from)
+enum status store_check(struct store *s, uint64_t *height)
 {
 	struct checking c = { .s = s, .log = store_merkle_source(s) };
 	uint8_t id[BLOCK_ID_BYTES];
 	struct block_header tip;
 	enum status st;
 
-	*height = from;
+	*height = 0;
+	merkle_frontier_init(&c.frontier);
 	if ((st = store_tip(s, &tip, id)) != ST_OK)
 		return st == ST_NOT_FOUND ? check_end(&c) : st;
-	if (from > tip.height)
-		return ST_OK;
-	if ((st = begin_at(&c, from)) != ST_OK)
-		return st;
-	for (*height = from; *height <= tip.height; (*height)++)
+	for (; *height <= tip.height; (*height)++)
 		if ((st = must_be(check_block(&c, *height))) != ST_OK)
 			return st;
 	*height = tip.height;

@@ -85,7 +85,7 @@ static enum status schema_digest(sqlite3 *sqlite, uint8_t out[static HASH256_BYT
 	struct hash h;
 	enum status st;
 
-	st = outcome(sqlite3_prepare_v2(sqlite, store_sql(STORE_Q_SCHEMA), -1, &q, NULL));
+	st = outcome(sqlite3_prepare_v2(sqlite, STORE_SQL[STORE_Q_SCHEMA], -1, &q, NULL));
 	if (st != ST_OK)
 		return st;
 	hash256_purpose(&h, "store-schema");
@@ -290,8 +290,8 @@ enum status store_db_open(struct store_db **out, const char *path, bool write)
 	    (st = check_schema(db->sqlite)) != ST_OK)
 		return st;
 	for (int i = 0; st == ST_OK && i < STORE_QUERIES; i++)
-		st = outcome(sqlite3_prepare_v3(db->sqlite, store_sql((enum store_query)i), -1,
-		                                SQLITE_PREPARE_PERSISTENT, &db->query[i], NULL));
+		st = outcome(sqlite3_prepare_v3(db->sqlite, STORE_SQL[i], -1, SQLITE_PREPARE_PERSISTENT,
+		                                &db->query[i], NULL));
 	return st;
 }
 

@@ -110,15 +110,8 @@ enum status store_export_tail(struct store *s, FILE *file, uint64_t first,
 	if ((st = export_blocks(s, &w, first, tip->height)) != ST_OK ||
 	    (st = export_sigs(s, &w)) != ST_OK)
 		return st;
-	switch (what) {
-	case STORE_ENOUGH:
-		st = export_newest(s, &w, tip->height);
-		break;
-	case STORE_ALL:
-	case STORE_CERTIFIED:
-		st = export_certificates(s, &w, tip->view);
-		break;
-	}
+	st = what == STORE_ENOUGH ? export_newest(s, &w, tip->height) :
+	                            export_certificates(s, &w, tip->view);
 	if (st == ST_OK)
 		st = export_cosignatures(s, &w, tip);
 	return st == ST_OK ? archive_write_end(&w) : st;

@@ -136,10 +136,9 @@ enum status store_height_of(struct store *s, uint64_t *height,
 	return st;
 }
 
-static enum status certified(struct store *s, enum store_query which, struct certified_head *out,
+static enum status certified(struct store *s, enum store_query q, struct certified_head *out,
                              uint64_t from, uint64_t to)
 {
-	const enum store_query q = which;
 	uint8_t id[BLOCK_ID_BYTES];
 	enum status st;
 

@@ -152,11 +152,10 @@ const char STORE_PRAGMAS_WRITE[] =
 	"PRAGMA synchronous = FULL;\n"
 	"PRAGMA journal_size_limit = 67108864;\n";
 
-static const char *const SQL[STORE_QUERIES] = {
+const char *const STORE_SQL[STORE_QUERIES] = {
 	[STORE_Q_TIP] = "SELECT id, header FROM block ORDER BY height DESC LIMIT 1",
-	[STORE_Q_BLOCK] =
-		"SELECT id, header, view, time_min, items, log_size, body FROM block "
-		"WHERE height = ?1",
+	[STORE_Q_BLOCK] = "SELECT id, header, view, time_min, items, log_size, body FROM block "
+					  "WHERE height = ?1",
 	[STORE_Q_HEADER] =
 		"SELECT id, header, view, time_min, items, log_size FROM block WHERE height = ?1",
 	[STORE_Q_HEIGHT] = "SELECT height FROM block WHERE id = ?1",
@@ -177,28 +176,24 @@ static const char *const SQL[STORE_QUERIES] = {
 	[STORE_Q_COSIGNATURE] = "SELECT bytes, hash FROM cosignature WHERE head = ?1 AND node = ?2",
 	[STORE_Q_ITEM_LEAF] =
 		"SELECT leaf, height, offset, length, type, id, tracker FROM item WHERE leaf = ?1",
-	[STORE_Q_ITEM_PREFIX] =
-		"SELECT leaf, height, offset, length, type, id, tracker FROM item "
-		"WHERE tracker NOT NULL AND substr(tracker, 1, 10) = ?1",
+	[STORE_Q_ITEM_PREFIX] = "SELECT leaf, height, offset, length, type, id, tracker FROM item "
+							"WHERE tracker NOT NULL AND substr(tracker, 1, 10) = ?1",
 	[STORE_Q_SUBTREE] = "SELECT hash FROM subtree WHERE level = ?1 AND number = ?2",
 	[STORE_Q_PUT_BLOCK] =
 		"INSERT INTO block (height, view, time_min, items, log_size, id, header, body) "
 		"VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
-	[STORE_Q_PUT_CERTIFICATE] =
-		"INSERT INTO certificate (view, type, height, bytes, hash) "
-		"VALUES (?1, ?2, ?3, ?4, ?5)",
+	[STORE_Q_PUT_CERTIFICATE] = "INSERT INTO certificate (view, type, height, bytes, hash) "
+								"VALUES (?1, ?2, ?3, ?4, ?5)",
 	[STORE_Q_PUT_SIG] = "INSERT INTO genesis_sig (trustee, sig) VALUES (?1, ?2)",
 	[STORE_Q_PUT_COSIGNATURE] =
 		"INSERT INTO cosignature (head, node, bytes, hash) VALUES (?1, ?2, ?3, ?4)",
-	[STORE_Q_PUT_ITEM] =
-		"INSERT INTO item (leaf, height, offset, length, type, id, tracker) "
-		"VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+	[STORE_Q_PUT_ITEM] = "INSERT INTO item (leaf, height, offset, length, type, id, tracker) "
+						 "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
 	[STORE_Q_PUT_SUBTREE] = "INSERT INTO subtree (level, number, hash) VALUES (?1, ?2, ?3)",
 	/* ANALYZE makes such tables, and only SQLite can. */
-	[STORE_Q_SCHEMA] =
-		"SELECT type, name, tbl_name, sql FROM sqlite_schema "
-		"WHERE type <> 'table' OR name NOT IN ('sqlite_stat1', 'sqlite_stat4') "
-		"ORDER BY type, name",
+	[STORE_Q_SCHEMA] = "SELECT type, name, tbl_name, sql FROM sqlite_schema "
+					   "WHERE type <> 'table' OR name NOT IN ('sqlite_stat1', 'sqlite_stat4') "
+					   "ORDER BY type, name",
 };
 
 void store_sql_transactions(char out[static STORE_VIEW_BYTES], unsigned int last)
@@ -210,9 +205,4 @@ void store_sql_transactions(char out[static STORE_VIEW_BYTES], unsigned int last
 		                       tx_type_name((enum tx_type)t));
 	assert(at + sizeof(TRANSACTIONS_END) <= STORE_VIEW_BYTES);
 	memcpy(out + at, TRANSACTIONS_END, sizeof(TRANSACTIONS_END));
-}
-
-const char *store_sql(enum store_query q)
-{
-	return SQL[q];
 }

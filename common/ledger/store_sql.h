@@ -52,6 +52,6 @@ enum store_query {
 	STORE_QUERIES             /* not a query: how many there are */
 };
 
-const char *store_sql(enum store_query q);
+extern const char *const STORE_SQL[STORE_QUERIES];
 
 #endif

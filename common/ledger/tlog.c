@@ -4,6 +4,7 @@
 #include "common/ledger/tlog.h"
 
 #include "common/base/file.h"
+#include "common/text/bounded.h"
 #include "crypto/base64.h"
 
 #include <assert.h>
@@ -57,14 +58,17 @@ size_t tlog_proof(char *out, uint64_t leaf, const uint8_t (*path)[MERKLE_HASH_BY
 
 /* --- names ------------------------------------------------------------------------------------ */
 
-/* folder/part; the folder is made if it is not there. */
-static enum status sub_folder(char out[static LIMIT_PATH_BYTES], const char *folder,
-                              const char *part)
+/* Makes the folders of a path, but for the first `known` bytes, which name one that is there. */
+static enum status make_folders(char *path, size_t known)
 {
-	enum status st = file_join(out, LIMIT_PATH_BYTES, folder, part);
+	enum status st = ST_OK;
 
-	if (st == ST_OK && (st = file_make_folder(out, FILE_PUBLIC)) == ST_EXISTS)
-		st = file_is_folder(out) ? ST_OK : ST_EXISTS;
+	for (char *end = path + known; st == ST_OK && (end = strchr(end + 1, '/')) != NULL;) {
+		*end = '\0';
+		if ((st = file_make_folder(path, FILE_PUBLIC)) == ST_EXISTS && file_is_folder(path))
+			st = ST_OK;
+		*end = '/';
+	}
 	return st;
 }
 
@@ -75,32 +79,20 @@ static enum status sub_folder(char out[static LIMIT_PATH_BYTES], const char *fol
 static enum status tile_path(char out[static LIMIT_PATH_BYTES], const char *folder,
                              const char *level, uint64_t index, unsigned int width)
 {
-	char at[LIMIT_PATH_BYTES], part[16];
+	char name[96];
 	uint64_t unit = 1;
-	enum status st = sub_folder(at, folder, "tile");
+	enum status st;
 
-	if (st == ST_OK && (st = sub_folder(out, at, level)) != ST_OK)
-		return st;
 	while (index / unit >= 1000)
 		unit *= 1000;
-	for (; st == ST_OK && unit > 1; unit /= 1000) {
-		memcpy(at, out, LIMIT_PATH_BYTES);
-		(void)snprintf(part, sizeof(part), "x%03u", (unsigned int)(index / unit % 1000));
-		st = sub_folder(out, at, part);
-	}
-	if (st != ST_OK)
-		return st;
-	memcpy(at, out, LIMIT_PATH_BYTES);
-	if (width == TLOG_TILE_WIDTH) {
-		(void)snprintf(part, sizeof(part), "%03u", (unsigned int)(index % 1000));
-		return file_join(out, LIMIT_PATH_BYTES, at, part);
-	}
-	(void)snprintf(part, sizeof(part), "%03u.p", (unsigned int)(index % 1000));
-	if ((st = sub_folder(out, at, part)) != ST_OK)
-		return st;
-	memcpy(at, out, LIMIT_PATH_BYTES);
-	(void)snprintf(part, sizeof(part), "%u", width);
-	return file_join(out, LIMIT_PATH_BYTES, at, part);
+	(void)snprintf(name, sizeof(name), "tile/%s", level);
+	for (; unit > 0; unit /= 1000)
+		bounded_append(name, sizeof(name), "/", "%s%03u", unit > 1 ? "x" : "",
+		               (unsigned int)(index / unit % 1000));
+	if (width != TLOG_TILE_WIDTH)
+		bounded_append(name, sizeof(name), "", ".p/%u", width);
+	st = file_join(out, LIMIT_PATH_BYTES, folder, name);
+	return st == ST_OK ? make_folders(out, strlen(folder)) : st;
 }
 
 /* --- tiles ------------------------------------------------------------------------------------ */

@@ -40,15 +40,10 @@ const char *keyfile_kind_name(enum keyfile_kind kind)
 	return kind >= KEYFILE_TRUSTEE && kind <= KEYFILE_KIOSK ? NAME[kind] : "unknown";
 }
 
-static void make_transport(struct keyfile *k)
-{
-	uint8_t public_key[X25519_KEY_BYTES];
-
-	x25519_keygen(public_key, k->curve_secret);
-}
-
 void keyfile_generate(struct keyfile *out, enum keyfile_kind kind, const struct group *suite)
 {
+	uint8_t unused[X25519_KEY_BYTES];
+
 	assert((kind == KEYFILE_TRUSTEE) == (suite != NULL));
 	*out = (struct keyfile){ .kind = kind, .suite = suite };
 	rng_bytes(out->sign_seed, sizeof(out->sign_seed));
@@ -61,13 +56,7 @@ void keyfile_generate(struct keyfile *out, enum keyfile_kind kind, const struct 
 	if (kind == KEYFILE_KIOSK)
 		rng_bytes(out->device_secret, sizeof(out->device_secret));
 	if (kind == KEYFILE_NODE || kind == KEYFILE_KIOSK)
-		make_transport(out);
-}
-
-static void keyfile_wipe(struct keyfile *k)
-{
-	if (k != NULL)
-		mem_wipe(k, sizeof(*k));
+		x25519_keygen(unused, out->curve_secret);
 }
 
 static enum status encode(const struct keyfile *k, uint8_t *plain, size_t *len)
@@ -251,7 +240,7 @@ enum status keyfile_load(struct keyfile *out, const char *path, enum keyfile_kin
 	else if ((st = open_sealed(plain, &len, sealed, sealed_len, kind, p)) == ST_OK)
 		st = decode(out, kind, plain, len);
 	if (st != ST_OK)
-		keyfile_wipe(out);
+		mem_wipe(out, sizeof(*out));
 	mem_secret_free(plain);
 	free(sealed);
 	return st;

@@ -7,23 +7,13 @@
 
 static const struct engine_kind *const KINDS[] = { &engine_kalpis, &engine_cometbft };
 
-static const struct engine_kind *find_kind(const char *name)
-{
-	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
-		if (strcmp(KINDS[i]->name, name) == 0)
-			return KINDS[i];
-	return NULL;
-}
-
 enum status engine_open(struct engine **out, const struct engine_config *cfg, struct fault *fault)
 {
-	const struct engine_kind *kind = find_kind(cfg->kind);
-
 	*out = NULL;
-	if (kind == NULL)
-		return fault_set(fault, ST_VERSION, "the consensus engine \"%s\" is not supported",
-		                 cfg->kind);
-	return kind->open(out, cfg, fault);
+	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
+		if (strcmp(KINDS[i]->name, cfg->kind) == 0)
+			return KINDS[i]->open(out, cfg, fault);
+	return fault_set(fault, ST_VERSION, "the consensus engine \"%s\" is not supported", cfg->kind);
 }
 
 void engine_close(struct engine *e)
@@ -76,5 +66,5 @@ void engine_info(const struct engine *e, struct engine_info *out)
 enum status engine_certificate(const struct engine *e, struct certificate *out,
                                enum vote_type type, uint64_t view)
 {
-	return e->kind->certificate(e, out, type, view);
+	return e->kind->certificate == NULL ? ST_NOT_FOUND : e->kind->certificate(e, out, type, view);
 }

@@ -113,6 +113,16 @@ struct engine;
  */
 MUST_USE enum status engine_open(struct engine **out, const struct engine_config *cfg,
                                  struct fault *fault);
+/* Opens one of a node's own logs in `folder`, and says in the log what was found.  With create, a
+ * missing one is begun without amnesia.  openings: how often it is known to have been opened. */
+struct wal;
+MUST_USE enum status engine_open_log(struct wal **out, const char *folder, const char *name,
+                                     const struct committee *c, uint8_t self, bool create,
+                                     uint64_t openings);
+
+/* Explains why the logs in this folder cannot be opened, and returns st. */
+enum status engine_refuse_logs(const char *folder, enum status st, struct fault *fault);
+
 /* Close without a shutdown protocol, as if the process had ended. e may be NULL. */
 void engine_close(struct engine *e);
 

@@ -23,7 +23,7 @@ struct engine_kind {
 	enum status (*message)(struct engine *e, enum status *use, uint8_t peer, const uint8_t *bytes,
 	                       size_t len);
 	uint64_t (*deadline)(const struct engine *e);
-	int (*fd)(const struct engine *e);
+	int (*fd)(const struct engine *e); /* may be NULL, as may certificate */
 	enum status (*tidy)(struct engine *e, bool anew);
 	void (*info)(const struct engine *e, struct engine_info *out);
 	enum status (*certificate)(const struct engine *e, struct certificate *out,
@@ -33,6 +33,9 @@ struct engine_kind {
 struct engine {
 	const struct engine_kind *kind;
 };
+
+/* Explains that an election's only node has lost state, and returns ST_INCOMPLETE. */
+enum status engine_refuse_alone(const struct engine_config *cfg, struct fault *fault);
 
 extern const struct engine_kind engine_kalpis;
 extern const struct engine_kind engine_cometbft;

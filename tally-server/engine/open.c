@@ -11,6 +11,7 @@
 #include "tally-server/engine/engine_impl.h"
 
 #include "common/base/alloc.h"
+#include "common/base/file.h"
 #include "common/base/file_version.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
@@ -18,37 +19,34 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static const char LOG[] = "wal.log";
-
 /* --- opening ---------------------------------------------------------------------------------- */
 
-static enum status fault_of_log(const struct kalpis *e, enum status st, struct fault *fault)
+enum status engine_refuse_logs(const char *folder, enum status st, struct fault *fault)
 {
 	if (st == ST_VERSION)
-		return file_version_refuse(fault, e->cfg.folder);
-	(void)fault_set(fault, st, "the logs in %s cannot be opened: %s", e->cfg.folder,
-	                status_text(st));
+		return file_version_refuse(fault, folder);
+	(void)fault_set(fault, st, "the logs in %s cannot be opened: %s", folder, status_text(st));
 	fault_next(fault, "See that the disk has room, and that all files in there belong to the user "
 	           "who runs the node.");
 	return st;
 }
 
-static enum status open_log(struct kalpis *e, bool create, uint64_t openings)
+enum status engine_open_log(struct wal **out, const char *folder, const char *name,
+                            const struct committee *c, uint8_t self, bool create, uint64_t openings)
 {
 	const struct wal_reach past = { .instance = openings };
 	uint8_t owner[WAL_OWNER_BYTES];
 	char path[LIMIT_PATH_BYTES];
 	struct wal_report report;
-	int len = snprintf(path, sizeof(path), "%s/%s", e->cfg.folder, LOG);
-	enum status st;
+	enum status st = file_join(path, sizeof(path), folder, name);
 
-	if (len < 0 || (size_t)len >= sizeof(path))
-		return ST_LIMIT;
-	wal_owner_node(owner, LOG, e->cfg.committee.election_id, e->cfg.self);
+	if (st != ST_OK)
+		return st;
+	wal_owner_node(owner, name, c->election_id, self);
 	if (create && (st = wal_create(path, owner)) != ST_OK && st != ST_EXISTS)
 		return st;
-	if ((st = wal_open_again(&e->log, &report, path, owner, &past)) == ST_OK)
-		wal_say(LOG, &report);
+	if ((st = wal_open(out, &report, path, owner, &past)) == ST_OK)
+		wal_say(name, &report);
 	return st;
 }
 
@@ -67,12 +65,13 @@ static enum status open_all(struct kalpis *e, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	create = !past.known && e->cfg.node.tip(e->cfg.node.ctx)->height == 0;
-	if ((st = open_log(e, create, past.log_instance)) != ST_OK)
-		return fault_of_log(e, st, fault);
+	if ((st = engine_open_log(&e->log, e->cfg.folder, "wal.log", &e->cfg.committee, e->cfg.self,
+	                          create, past.log_instance)) != ST_OK)
+		return engine_refuse_logs(e->cfg.folder, st, fault);
 	if ((st = s->open(s->ctx, create, wal_instance(e->log), fault)) != ST_OK)
 		return st;
 	if (wal_has_amnesia(e->log) && (st = s->set_amnesia(s->ctx)) != ST_OK)
-		return fault_of_log(e, st, fault);
+		return engine_refuse_logs(e->cfg.folder, st, fault);
 	return ST_OK;
 }
 
@@ -179,9 +178,9 @@ static enum status replay_all(struct kalpis *e, bool gap, enum status *sense)
 	return ST_OK;
 }
 
-static enum status refuse_lonely(const struct kalpis *e, struct fault *fault)
+enum status engine_refuse_alone(const struct engine_config *cfg, struct fault *fault)
 {
-	(void)fault_set(fault, ST_INCOMPLETE, "the logs in %s are not whole", e->cfg.folder);
+	(void)fault_set(fault, ST_INCOMPLETE, "the logs in %s are not whole", cfg->folder);
 	fault_why(fault, "This election has one node, and nobody can tell it what it forgot.");
 	fault_next(fault, "Restore the whole folder from the newest copy, or begin anew with a "
 	           "new manifest.");
@@ -211,13 +210,13 @@ static enum status start_core(struct kalpis *e, const struct engine_recovery *re
 		st = become_amnesiac(e, sense);
 	amnesia = has_amnesia(e);
 	if ((amnesia || sense != ST_OK || rec->gap) && is_alone)
-		return refuse_lonely(e, fault);
+		return engine_refuse_alone(&e->cfg, fault);
 	if (st == ST_OK)
 		st = replay_all(e, rec->gap, &sense);
 	/* What a log without sense still says is read, as far as it holds, by an amnesiac. */
 	if (st == ST_OK && sense != ST_OK && !amnesia) {
 		if (is_alone)
-			return refuse_lonely(e, fault);
+			return engine_refuse_alone(&e->cfg, fault);
 		if ((st = become_amnesiac(e, sense)) == ST_OK)
 			st = replay_all(e, rec->gap, &sense);
 	}

@@ -10,6 +10,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -141,23 +142,10 @@ enum status wal_sync(struct wal *w)
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
-static void find_folder(struct wal *w)
-{
-	const char *slash = strrchr(w->path, '/');
-
-	if (slash == NULL)
-		(void)snprintf(w->folder, sizeof(w->folder), ".");
-	else if (slash == w->path)
-		(void)snprintf(w->folder, sizeof(w->folder), "/");
-	else
-		(void)snprintf(w->folder, sizeof(w->folder), "%.*s", (int)(slash - w->path),
-		               w->path);
-}
-
 static enum status set_up(struct wal *w, const char *path,
                           const uint8_t owner[static WAL_OWNER_BYTES])
 {
-	char lock[LIMIT_PATH_BYTES];
+	char lock[LIMIT_PATH_BYTES], copy[LIMIT_PATH_BYTES];
 	int len;
 
 	memcpy(w->owner, owner, sizeof(w->owner));
@@ -166,7 +154,8 @@ static enum status set_up(struct wal *w, const char *path,
 		return ST_LIMIT;
 	(void)snprintf(w->path, sizeof(w->path), "%s", path);
 	(void)snprintf(lock, sizeof(lock), "%s.lock", path);
-	find_folder(w);
+	memcpy(copy, w->path, sizeof(copy));
+	(void)snprintf(w->folder, sizeof(w->folder), "%s", dirname(copy));
 	w->batch = malloc(WAL_BATCH_BYTES);
 	return w->batch == NULL ? ST_NO_MEMORY : file_lock(&w->lock, lock);
 }
@@ -285,14 +274,6 @@ static enum status open_steps(struct wal *w, struct wal_report *report, const ch
 }
 
 enum status wal_open(struct wal **out, struct wal_report *report, const char *path,
-                     const uint8_t owner[static WAL_OWNER_BYTES])
-{
-	static const struct wal_reach none = { 0, 0 };
-
-	return wal_open_again(out, report, path, owner, &none);
-}
-
-enum status wal_open_again(struct wal **out, struct wal_report *report, const char *path,
                            const uint8_t owner[static WAL_OWNER_BYTES],
                            const struct wal_reach *past)
 {
@@ -304,7 +285,7 @@ enum status wal_open_again(struct wal **out, struct wal_report *report, const ch
 	if (w == NULL)
 		return ST_NO_MEMORY;
 	w->fd = w->lock = -1;
-	st = open_steps(w, report, path, owner, past);
+	st = open_steps(w, report, path, owner, past != NULL ? past : &(struct wal_reach){ 0 });
 	if (st == ST_OK)
 		*out = w;
 	else
@@ -346,14 +327,12 @@ bool wal_has_amnesia(const struct wal *w)
 /* One of the log's own records: what wal_replay gives is the same after it. */
 static enum status turn_amnesia(struct wal *w, bool amnesia, uint8_t type)
 {
-	bool appended = w->appended;
 	enum status st;
 
 	if (w->amnesia == amnesia)
 		return ST_OK;
 	if ((st = wal_put(w, type, NULL, 0)) != ST_OK)
 		return st;
-	w->appended = appended;
 	w->amnesia = amnesia;
 	return ST_OK;
 }

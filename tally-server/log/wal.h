@@ -87,18 +87,15 @@ MUST_USE enum status wal_create(const char *path, const uint8_t owner[static WAL
  * whose log it is.  ST_AGAIN: another process has it; ST_ELECTION: sound, but another's;
  * ST_VERSION: a later release wrote it, and it is as it was; ST_DENIED, ST_IO, ST_NO_MEMORY.  ST_OK
  * with a report of what was found otherwise, damage included.
- */
-MUST_USE enum status wal_open(struct wal **out, struct wal_report *report, const char *path,
-                              const uint8_t owner[static WAL_OWNER_BYTES]);
-/*
- * The same of a log that somebody remembers had come so far.  One that has not is an older copy:
- * amnesia, which reaches the disk with this opening or not at all, so that no crash leaves a log
- * that counts on and looks like the newest.  Any log, also a new one, counts on from what is
+ *
+ * past, unless NULL: how far somebody remembers that it had come.  If it has not, it is an older
+ * copy: amnesia, which reaches the disk with this opening or not at all, so that no crash leaves a
+ * log that counts on and looks like the newest.  Any log, also a new one, counts on from what is
  * remembered: so the one whose place it took is older, should it come back.
  */
-MUST_USE enum status wal_open_again(struct wal **out, struct wal_report *report, const char *path,
-                                    const uint8_t owner[static WAL_OWNER_BYTES],
-                                    const struct wal_reach *past);
+MUST_USE enum status wal_open(struct wal **out, struct wal_report *report, const char *path,
+                              const uint8_t owner[static WAL_OWNER_BYTES],
+                              const struct wal_reach *past);
 /* A line for people, but for a sound log.  name: of the file. */
 void wal_say(const char *name, const struct wal_report *report);
 /* What was appended and not synced is lost.  NULL is allowed. */

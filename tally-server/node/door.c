@@ -52,6 +52,18 @@ static void refuse(struct node *n, const struct link_token *token, enum message_
 	reply(n, token, &r);
 }
 
+/* Answers with r and the bytes that w holds, unless st is a failure. */
+static void reply_written(struct node *n, const struct link_event *ev, struct message_response *r,
+                          const struct writer *w, enum status st)
+{
+	r->answer = ANSWER_OK;
+	r->bytes = w->buf;
+	if (st == ST_OK && (st = writer_end(w, &r->bytes_len)) == ST_OK)
+		reply(n, &ev->token, r);
+	else
+		refuse(n, &ev->token, r->kind, st);
+}
+
 static void not_yet(struct node *n, const struct link_token *token, enum message_kind kind)
 {
 	const struct message_response r = { .kind = kind, .answer = ANSWER_NOT_YET };
@@ -287,25 +299,15 @@ static void status(struct node *n, const struct link_event *ev)
 	reply(n, &ev->token, &r);
 }
 
-static void head(struct node *n, const struct link_event *ev)
+static void head(struct node *n, const struct link_event *ev, struct writer *w)
 {
-	struct message_response r = {
-		.kind = MESSAGE_HEAD, .answer = ANSWER_OK, .bytes = n->frame,
-		.tip = branch_tip(n->branch)->height,
-	};
+	struct message_response r = { .kind = MESSAGE_HEAD, .tip = branch_tip(n->branch)->height };
 	struct certified_head h;
-	struct writer w;
 	enum status st = store_certified(n->store, &h, 1, r.tip);
 
-	writer_init(&w, n->frame, LIMIT_FRAME_BULK);
-	if (st == ST_OK) {
-		certified_head_write(&w, &h);
-		st = writer_end(&w, &r.bytes_len);
-	}
 	if (st == ST_OK)
-		reply(n, &ev->token, &r);
-	else
-		refuse(n, &ev->token, MESSAGE_HEAD, st);
+		certified_head_write(w, &h);
+	reply_written(n, ev, &r, w, st);
 }
 
 /* One block more, unless that would be too much: false. */
@@ -329,82 +331,54 @@ static bool add_block(struct node *n, struct writer *w, uint64_t height, size_t 
 	return fits;
 }
 
-static void blocks(struct node *n, const struct link_event *ev, const struct message_request *req)
+static void blocks(struct node *n, const struct link_event *ev, struct writer *w,
+                   const struct message_request *req)
 {
 	size_t max = req->max_bytes < MESSAGE_BLOCKS_BYTES ? req->max_bytes : MESSAGE_BLOCKS_BYTES;
-	struct message_response r = {
-		.kind = MESSAGE_BLOCKS, .answer = ANSWER_OK, .bytes = n->frame,
-		.tip = branch_tip(n->branch)->height,
-	};
+	struct message_response r = { .kind = MESSAGE_BLOCKS, .tip = branch_tip(n->branch)->height };
 	uint64_t at = req->from_height;
 	struct certified_head h;
-	struct writer w;
 	enum status st;
 
-	writer_init(&w, n->frame, LIMIT_FRAME_BULK);
 	while (at <= r.tip && r.blocks < MESSAGE_BLOCKS_MAX &&
-	       add_block(n, &w, at, max, r.blocks == 0)) {
+	       add_block(n, w, at, max, r.blocks == 0)) {
 		r.blocks++;
 		at++;
 	}
 	st = r.blocks == 0 ? ST_NOT_FOUND : store_certificate_for(n->store, &h, at - 1);
-	if (st == ST_OK) {
-		certified_head_write(&w, &h);
-		st = writer_end(&w, &r.bytes_len);
-	}
 	if (st == ST_OK)
-		reply(n, &ev->token, &r);
-	else
-		refuse(n, &ev->token, MESSAGE_BLOCKS, st);
+		certified_head_write(w, &h);
+	reply_written(n, ev, &r, w, st);
 }
 
 /* The trustees' signatures under the manifest. */
-static void genesis(struct node *n, const struct link_event *ev)
+static void genesis(struct node *n, const struct link_event *ev, struct writer *w)
 {
-	struct message_response r = { .kind = MESSAGE_GENESIS, .answer = ANSWER_OK };
 	uint8_t sigs[LIMIT_TRUSTEES][STORE_GENESIS_SIG_BYTES];
 	size_t count;
 	enum status st = store_genesis_sigs(n->store, sigs, &count);
 
-	r.bytes = sigs[0];
-	if (st == ST_OK) {
-		r.bytes_len = count * sizeof(sigs[0]);
-		reply(n, &ev->token, &r);
-	} else {
-		refuse(n, &ev->token, MESSAGE_GENESIS, st);
-	}
+	if (st == ST_OK)
+		writer_bytes(w, sigs, count * sizeof(sigs[0]));
+	reply_written(n, ev, &(struct message_response){ .kind = MESSAGE_GENESIS }, w, st);
 }
 
 /* Who vouches for the end and the result, as far as it is known here. */
-static void vouchers(struct node *n, const struct link_event *ev)
+static void vouchers(struct node *n, const struct link_event *ev, struct writer *w)
 {
-	struct message_response r = {
-		.kind = MESSAGE_VOUCHERS, .answer = ANSWER_OK, .bytes = n->frame,
-	};
-	struct writer w;
-	enum status st;
-
-	writer_init(&w, n->frame, LIMIT_FRAME_BULK);
-	cosign_list(n, &w);
-	if ((st = writer_end(&w, &r.bytes_len)) == ST_OK)
-		reply(n, &ev->token, &r);
-	else
-		refuse(n, &ev->token, MESSAGE_VOUCHERS, st);
+	cosign_list(n, w);
+	reply_written(n, ev, &(struct message_response){ .kind = MESSAGE_VOUCHERS }, w, ST_OK);
 }
 
-static void clocks(struct node *n, const struct link_event *ev)
+static void clocks(struct node *n, const struct link_event *ev, struct writer *w)
 {
-	struct message_response r = { .kind = MESSAGE_CLOCKS, .answer = ANSWER_OK, .bytes = n->frame };
 	int32_t ahead_s[LIMIT_TRUSTEES];
-	struct writer w;
 
 	clocks_compare(n, ahead_s);
-	writer_init(&w, n->frame, LIMIT_FRAME_BULK);
 	for (uint32_t i = 0; i < n->committee.n; i++)
-		writer_u32(&w, ahead_s[i] == CLOCKS_UNKNOWN ? 0 :
-		               (uint32_t)(MESSAGE_CLOCK_LEVEL + ahead_s[i]));
-	if (writer_end(&w, &r.bytes_len) == ST_OK)
-		reply(n, &ev->token, &r);
+		writer_u32(w,
+		           ahead_s[i] == CLOCKS_UNKNOWN ? 0 : (uint32_t)(MESSAGE_CLOCK_LEVEL + ahead_s[i]));
+	reply_written(n, ev, &(struct message_response){ .kind = MESSAGE_CLOCKS }, w, ST_OK);
 }
 
 static void fate(struct node *n, const struct link_event *ev, const struct message_request *req)
@@ -449,6 +423,7 @@ static void voter(struct node *n, const struct link_event *ev, const struct mess
 void door_request(struct node *n, const struct link_event *ev)
 {
 	struct message_request req;
+	struct writer w;
 	enum status st = message_request_decode(&req, ev->bytes, ev->len);
 
 	if (st != ST_OK) {
@@ -456,6 +431,7 @@ void door_request(struct node *n, const struct link_event *ev)
 		refuse(n, &ev->token, ev->len == 0 ? MESSAGE_STATUS : (enum message_kind)ev->bytes[0], st);
 		return;
 	}
+	writer_init(&w, n->frame, LIMIT_FRAME_BULK);
 	switch (req.kind) {
 	case MESSAGE_SUBMIT:
 		submit(n, ev, &req);
@@ -467,10 +443,10 @@ void door_request(struct node *n, const struct link_event *ev)
 		status(n, ev);
 		break;
 	case MESSAGE_BLOCKS:
-		blocks(n, ev, &req);
+		blocks(n, ev, &w, &req);
 		break;
 	case MESSAGE_HEAD:
-		head(n, ev);
+		head(n, ev, &w);
 		break;
 	case MESSAGE_FATE:
 		fate(n, ev, &req);
@@ -479,13 +455,13 @@ void door_request(struct node *n, const struct link_event *ev)
 		voter(n, ev, &req);
 		break;
 	case MESSAGE_GENESIS:
-		genesis(n, ev);
+		genesis(n, ev, &w);
 		break;
 	case MESSAGE_VOUCHERS:
-		vouchers(n, ev);
+		vouchers(n, ev, &w);
 		break;
 	case MESSAGE_CLOCKS:
-		clocks(n, ev);
+		clocks(n, ev, &w);
 		break;
 	}
 }

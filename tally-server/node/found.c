@@ -437,17 +437,17 @@ static enum status replay_blocks(struct node *n, uint64_t *height)
 static enum status replay_all(struct node *n, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	uint64_t height = 0, unsound = 0;
-	struct integrity *sound;
-	enum status st, is_sound;
+	struct integrity check = { .path = path, .stop = n->stop };
+	uint64_t height = 0;
+	enum status st = settings_data(n->set, path, "chain.db");
 
-	if ((st = settings_data(n->set, path, "chain.db")) == ST_OK &&
-	    (st = integrity_begin(&sound, path, n->stop)) == ST_OK) {
+	if (st == ST_OK) {
+		integrity_begin(&check);
 		st = replay_blocks(n, &height);
 		/* A store that is damaged, or of a later release, is so whatever the rules say of it. */
-		if ((is_sound = integrity_end(sound, &unsound)) != ST_OK) {
-			st = is_sound;
-			height = unsound;
+		if (integrity_end(&check) != ST_OK) {
+			st = check.st;
+			height = check.height;
 		}
 	}
 	if (st == ST_VERSION)

@@ -4,23 +4,12 @@
  */
 #include "tally-server/node/integrity.h"
 
-#include "common/base/alloc.h"
-#include "common/base/limits.h"
 #include "common/base/thread.h"
 #include "common/ledger/store.h"
 
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-
-struct integrity {
-	char path[LIMIT_PATH_BYTES];
-	const volatile bool *stop;
-	pthread_t thread;
-	bool has_thread;
-	enum status st;
-	uint64_t height;
-};
 
 /* Keep waiting for a locked store unless asked to stop. The main thread logs the wait. */
 static bool keep_waiting(void *ctx)
@@ -43,39 +32,22 @@ static void *check_store(void *arg)
 	store_patience(store, keep_waiting, s);   /* called while the database is locked */
 	store_hold(store);   /* one read transaction for both checks */
 	if ((s->st = store_integrity(store)) == ST_OK)
-		s->st = store_check(store, &s->height, 0);
+		s->st = store_check(store, &s->height);
 	store_release(store);
 	store_close(store);
 	return NULL;
 }
 
-enum status integrity_begin(struct integrity **out, const char *path, const volatile bool *stop)
+void integrity_begin(struct integrity *s)
 {
-	struct integrity *s = alloc_zero(1, sizeof(*s));
-
-	*out = s;
-	if (s == NULL)
-		return ST_NO_MEMORY;
-	if (strlen(path) >= sizeof(s->path)) {
-		free(s);
-		return ST_LIMIT;
-	}
-	memcpy(s->path, path, strlen(path) + 1);
-	s->stop = stop;
 	s->has_thread = thread_start(&s->thread, check_store, s) == ST_OK;
-	return ST_OK;
 }
 
-enum status integrity_end(struct integrity *s, uint64_t *height)
+enum status integrity_end(struct integrity *s)
 {
-	enum status st;
-
 	if (s->has_thread)
 		(void)pthread_join(s->thread, NULL);
 	else
 		(void)check_store(s);
-	st = s->st;
-	*height = s->height;
-	free(s);
-	return st;
+	return s->st;
 }

@@ -8,17 +8,22 @@
 
 #include "crypto/status.h"
 
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdint.h>
 
-struct integrity;
+/* The caller sets the first two members. */
+struct integrity {
+	const char *path;          /* of the store, which must not be written meanwhile */
+	const volatile bool *stop; /* ends any wait for another program's lock on the file */
+	pthread_t thread;
+	bool has_thread;
+	enum status st;
+	uint64_t height;
+};
 
-/* Start checking the store at path, which must not be written meanwhile. Setting *stop ends any
- * wait for another program's lock on the file. */
-MUST_USE enum status integrity_begin(struct integrity **out, const char *path,
-                                     const volatile bool *stop);
-/* Wait for the check and free s. The result and *height are those of store_integrity and
- * store_check. */
-MUST_USE enum status integrity_end(struct integrity *s, uint64_t *height);
+void integrity_begin(struct integrity *s);
+/* Waits for the check. The result and s->height are those of store_integrity and store_check. */
+MUST_USE enum status integrity_end(struct integrity *s);
 
 #endif

@@ -7,7 +7,6 @@
  */
 #include "tally-server/node/node.h"
 
-#include "common/base/file.h"
 #include "common/base/log.h"
 
 #include <stdio.h>
@@ -16,18 +15,15 @@ enum { EVERY_MS = 60000 };
 
 void places_note(struct node *n, size_t kiosks)   /* places: connection slots */
 {
-	char path[LIMIT_PATH_BYTES], text[32];
-	int len = snprintf(text, sizeof(text), "%zu\n", kiosks);
+	char text[32];
 	enum status st;
 
-	if ((st = settings_data(n->set, path, "kiosks")) == ST_OK)
-		st = file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PRIVATE);
-	if (st != ST_OK)
+	(void)snprintf(text, sizeof(text), "%zu\n", kiosks);
+	if ((st = settings_write(n->set, "kiosks", text)) != ST_OK)
 		LOG_EVENT(LOG_LEVEL_WARN, "kiosks-not-noted", LOG_STATUS(st));
-	if (kiosks <= n->set->kiosk_connections)
-		return;
-	LOG_EVENT(LOG_LEVEL_WARN, "too-few-places", LOG_NUMBER("kiosks", kiosks),
-	          LOG_NUMBER("places", n->set->kiosk_connections));
+	if (kiosks > n->set->kiosk_connections)
+		LOG_EVENT(LOG_LEVEL_WARN, "too-few-places", LOG_NUMBER("kiosks", kiosks),
+		          LOG_NUMBER("places", n->set->kiosk_connections));
 }
 
 void places_look(struct node *n, uint64_t now_ms)   /* periodic check */

@@ -16,17 +16,6 @@
 #include "common/net/isolate.h"
 #include "crypto/rng.h"
 
-static enum status fault_of_logs(const struct node *n, enum status st, struct fault *fault)
-{
-	if (st == ST_VERSION)
-		return file_version_refuse(fault, n->set->data);
-	(void)fault_set(fault, st, "the logs in %s cannot be opened: %s", n->set->data,
-	                status_text(st));
-	fault_next(fault, "See that the disk has room, and that all files in there belong to the user "
-	           "who runs the node.");
-	return st;
-}
-
 /* --- opening --------------------------------------------------------------------------------- */
 
 /*
@@ -36,11 +25,8 @@ static enum status fault_of_logs(const struct node *n, enum status st, struct fa
  */
 static enum status ask_first(const struct node *n, struct fault *fault)
 {
-	char votes[LIMIT_PATH_BYTES];
-	enum status st = settings_data(n->set, votes, "votes.log");
-
-	if (st != ST_OK || n->is_first || !file_is_there(n->set->memory) || file_is_there(votes))
-		return st;
+	if (n->is_first || !file_is_there(n->set->memory) || settings_has(n->set, "votes.log"))
+		return ST_OK;
 	(void)fault_set(fault, ST_AMNESIA, "%s names other elections, but not this one",
 	                n->set->memory);
 	fault_why(fault, "If this key has voted here, and its line is mistyped or missing, the node "
@@ -72,36 +58,11 @@ static enum status signer_past(void *ctx, struct engine_past *out, struct fault 
 	return st;
 }
 
-static enum status open_pool_log(struct node *n, bool create)
-{
-	static const char name[] = "pool.log";
-	static const struct wal_reach none = { 0, 0 };
-	uint8_t owner[WAL_OWNER_BYTES];
-	char path[LIMIT_PATH_BYTES];
-	struct wal_report report;
-	enum status st;
-
-	wal_owner_node(owner, name, n->committee.election_id, n->self);
-	if ((st = settings_data(n->set, path, name)) != ST_OK)
-		return st;
-	if (create && (st = wal_create(path, owner)) != ST_OK && st != ST_EXISTS)
-		return st;
-	if ((st = wal_open_again(&n->pool_log, &report, path, owner, &none)) == ST_OK)
-		wal_say(name, &report);
-	return st;
-}
-
 /* The signer forgets its amnesia once it has passed the guard, and may then cosign a second `end`.
  * This file tells the service of `kalpis join`, which warns the trustees (protocol.md 9.4). */
 static enum status mark_amnesia(const struct node *n)
 {
-	char path[LIMIT_PATH_BYTES];
-	enum status st;
-
-	if (!isolate_is_asked())
-		return ST_OK;
-	st = settings_data(n->set, path, "amnesia");
-	return st == ST_OK ? file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE) : st;
+	return isolate_is_asked() ? settings_write(n->set, "amnesia", "") : ST_OK;
 }
 
 /* Open pool.log, then have the signer open the vote log and update the memory file. */
@@ -109,19 +70,20 @@ static enum status signer_open(void *ctx, bool create, uint64_t log_instance, st
 {
 	struct node *n = ctx;
 	struct remote_report report;
-	enum status st = open_pool_log(n, create);
+	enum status st = engine_open_log(&n->pool_log, n->set->data, "pool.log", &n->committee, n->self,
+	                                 create, 0);
 
 	if (st != ST_OK)
-		return fault_of_logs(n, st, fault);
+		return engine_refuse_logs(n->set->data, st, fault);
 	crash_point("logs-opened");
 	if ((st = remote_open(n->signer, &report, create, log_instance)) == ST_OK) {
 		wal_say("votes.log", &report.log);
 		st = remote_has_amnesia(n->signer) ? mark_amnesia(n) : ST_OK;
-		return st == ST_OK ? ST_OK : fault_of_logs(n, st, fault);
+		return st == ST_OK ? ST_OK : engine_refuse_logs(n->set->data, st, fault);
 	}
 	if (remote_is_gone(n->signer))
 		return remote_fault(n->signer, fault);
-	if (fault_of_logs(n, st, fault) == ST_VERSION)
+	if (engine_refuse_logs(n->set->data, st, fault) == ST_VERSION)
 		return st;
 	fault_why(fault, "The signer opens votes.log, and notes in %s that it did before it signs.",
 	          n->set->memory);

@@ -15,17 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static enum status open_memory(struct node *n, struct fault *fault)
-{
-	n->keys = mem_secret_alloc(sizeof(*n->keys));
-	n->asks = alloc_zero(1, sizeof(*n->asks));
-	n->frame = malloc(LIMIT_FRAME_BULK);
-	n->answer = malloc(LIMIT_RESPONSE);
-	if (n->keys == NULL || n->asks == NULL || n->frame == NULL || n->answer == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "no memory to start with");
-	return ST_OK;
-}
-
 /* What the signer told of itself. */
 enum status node_take_keys(struct node *n, struct fault *fault)
 {
@@ -111,7 +100,13 @@ enum status node_begin(struct node *n, const struct settings *set, struct fault 
 	n->set = set;
 	n->lock = -1;
 	n->evidence_open = true;
-	return open_memory(n, fault);
+	n->keys = mem_secret_alloc(sizeof(*n->keys));
+	n->asks = alloc_zero(1, sizeof(*n->asks));
+	n->frame = malloc(LIMIT_FRAME_BULK);
+	n->answer = malloc(LIMIT_RESPONSE);
+	if (n->keys == NULL || n->asks == NULL || n->frame == NULL || n->answer == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "no memory to start with");
+	return ST_OK;
 }
 
 enum status node_found(struct node *n, struct fault *fault)

@@ -8,7 +8,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/crash.h"
-#include "common/base/file.h"
 #include "common/rules/chain_store.h"
 
 #include <stdlib.h>
@@ -24,10 +23,8 @@ enum { VIEWS_SKIPPED = 64 * CONSENSUS_VIEWS };
 
 static void mark(const struct node *n, const char *name)
 {
-	char path[LIMIT_PATH_BYTES];
-
-	if (settings_data(n->set, path, name) == ST_OK && !file_is_there(path))
-		(void)!file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE);   /* the node tries again */
+	if (!settings_has(n->set, name))
+		(void)!settings_write(n->set, name, ""); /* the node tries again */
 }
 
 void repair_note_damage(const struct node *n)
@@ -44,14 +41,12 @@ void repair_note_damage(const struct node *n)
 
 void repair_note_rollback(const struct node *n)
 {
-	char path[LIMIT_PATH_BYTES];
 	uint8_t id[BLOCK_ID_BYTES];
 	struct block_header tip;
 	const enum status st = store_tip(n->store, &tip, id);
 
-	if ((st == ST_OK ? tip.height < branch_tip(n->branch)->height : st != ST_AGAIN) &&
-	    settings_data(n->set, path, REVERTED) == ST_OK)
-		(void)!file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE);
+	if (st == ST_OK ? tip.height < branch_tip(n->branch)->height : st != ST_AGAIN)
+		(void)!settings_write(n->set, REVERTED, "");
 }
 
 static void remove_data(const struct node *n, const char *name)

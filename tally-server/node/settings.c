@@ -6,6 +6,7 @@
 #include "common/base/file.h"
 #include "common/net/link.h"
 
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -83,17 +84,13 @@ static enum status set_memory(struct settings *s, struct fault *fault)
 /* The folder is written to as well: a new file takes the place of the old one. */
 static void set_metrics(struct settings *s)
 {
-	char *slash;
+	char copy[LIMIT_PATH_BYTES];
 
 	s->metrics = given(&s->conf, "log", "metrics");
 	if (s->metrics == NULL)
 		return;
-	(void)snprintf(s->metrics_folder, sizeof(s->metrics_folder), "%s", s->metrics);
-	slash = strrchr(s->metrics_folder, '/');
-	if (slash == NULL)
-		(void)snprintf(s->metrics_folder, sizeof(s->metrics_folder), ".");
-	else
-		slash[slash == s->metrics_folder] = '\0';
+	(void)snprintf(copy, sizeof(copy), "%s", s->metrics);
+	(void)snprintf(s->metrics_folder, sizeof(s->metrics_folder), "%s", dirname(copy));
 }
 
 enum status settings_load(struct settings *s, const char *path, struct fault *fault)
@@ -129,6 +126,21 @@ enum status settings_load(struct settings *s, const char *path, struct fault *fa
 void settings_free(struct settings *s)
 {
 	conf_free(&s->conf);
+}
+
+enum status settings_write(const struct settings *s, const char *name, const char *text)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = settings_data(s, path, name);
+
+	return st == ST_OK ? file_write(path, text, strlen(text), FILE_REPLACE, FILE_PRIVATE) : st;
+}
+
+bool settings_has(const struct settings *s, const char *name)
+{
+	char path[LIMIT_PATH_BYTES];
+
+	return settings_data(s, path, name) == ST_OK && file_is_there(path);
 }
 
 enum status settings_data(const struct settings *s, char out[static LIMIT_PATH_BYTES],

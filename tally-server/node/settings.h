@@ -55,6 +55,11 @@ void settings_free(struct settings *s);
 #define HOURS_WAITS "open.tx"
 #define HOURS_VOID "open.void"
 
+/* Replaces a private file in data. */
+MUST_USE enum status settings_write(const struct settings *s, const char *name, const char *text);
+/* Is there such a file in data? */
+bool settings_has(const struct settings *s, const char *name);
+
 /* "data/name".  ST_LIMIT. */
 MUST_USE enum status settings_data(const struct settings *s, char out[static LIMIT_PATH_BYTES],
                                    const char *name);

@@ -12,6 +12,7 @@
 #include "common/base/clock.h"
 #include "common/net/rules.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -44,7 +45,7 @@ static void take_job(struct node *n, struct work_job *job, const uint8_t *params
 			job->read[i] = NULL;
 		}
 		admit_outcome(n, item, job->results[i], &job->verdicts[i], params);
-		intake_drop(item);
+		free(item);
 	}
 }
 
@@ -58,7 +59,7 @@ static bool is_known(struct node *n, struct intake_item *item)
 	if (!branch_knows(n->branch, &v))
 		return false;
 	admit_outcome(n, item, ST_OK, &v, v.params);
-	intake_drop(item);
+	free(item);
 	return true;
 }
 

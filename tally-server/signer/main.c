@@ -11,14 +11,15 @@
 #include "common/base/writer.h"
 #include "common/office/office.h"
 #include "crypto/mem.h"
-#include "tally-server/signer/program.h"
 #include "tally-server/signer/serve.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -48,28 +49,19 @@ static enum status set_limits(void)
 	           ST_DENIED;
 }
 
-/* The folder that the log of votes is in. */
-static void find_folder(char out[static LIMIT_PATH_BYTES])
-{
-	const char *slash = strrchr(opt.log, '/');
-	int len = slash == NULL ? 1 : slash == opt.log ? 1 : (int)(slash - opt.log);
-
-	(void)snprintf(out, LIMIT_PATH_BYTES, "%.*s", len, slash == NULL ? "." : opt.log);
-}
-
 static enum status confine(void)
 {
-	char folder[LIMIT_PATH_BYTES];
-	const char *write[] = { folder, NULL }, *none[] = { NULL };
+	char log[LIMIT_PATH_BYTES];
+	const char *write[] = { NULL, NULL }, *none[] = { NULL };
 	enum status st;
 
-	find_folder(folder);
+	(void)snprintf(log, sizeof(log), "%s", opt.log);
+	write[0] = dirname(log);
 	st = sandbox_folders(write, none);
-	if (st == ST_NOT_FOUND) {
+	if (st == ST_NOT_FOUND)
 		log_fields(LOG_LEVEL_WARN, "no-landlock", NULL);
-	} else if (st != ST_OK) {
+	else if (st != ST_OK)
 		return st;
-	}
 	st = set_limits();
 	return st == ST_OK ? sandbox_calls() : st;
 }
@@ -195,8 +187,11 @@ int main(int argc, char **argv)
 		.summary = "Holds a node's signing key and prevents conflicting signatures.  Started by "
 		           "tally-server.",
 	};
+	/* For tests: another crash point for the signer than for the node (crash-points.md). */
+	const char *crash_at = getenv("KALPIS_CRASH_AT_SIGNER");
 
-	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
+	if (sandbox_start() != ST_OK || crypto_init() != ST_OK ||
+	    (crash_at != NULL && setenv("KALPIS_CRASH_AT", crash_at, 1) != 0))
 		return CLI_OS;
 	return cli_main(&program, argc, argv);
 }

@@ -6,8 +6,8 @@
 #include "tally-server/signer/remote.h"
 
 #include "common/base/alloc.h"
+#include "common/base/subprocess.h"
 #include "crypto/mem.h"
-#include "tally-server/signer/remote_impl.h"
 #include "tally-server/signer/talk.h"
 
 #include <poll.h>
@@ -56,6 +56,14 @@ static enum status read_fault(struct reader *r, struct fault *fault, enum status
 	return st;
 }
 
+static enum status refuse_start(const char *how, struct fault *fault)
+{
+	(void)fault_set(fault, ST_IO, "the signer does not start: it %s", how);
+	fault_why(fault, "It holds this node's key, in a process of its own.");
+	fault_next(fault, "tally-signer must stand in the same folder as tally-server.");
+	return ST_IO;
+}
+
 /* The signer speaks first: when the passphrase was typed, which may take a person's time. */
 static enum status read_hello(struct remote *r, struct remote_keys *keys, struct fault *fault)
 {
@@ -65,13 +73,8 @@ static enum status read_hello(struct remote *r, struct remote_keys *keys, struct
 	size_t len;
 	enum status st = talk_receive(r->fd, r->frame, TALK_BYTES_MAX, &len);
 
-	if (st != ST_OK) {
-		r->failed = true;
-		st = fault_set(fault, ST_IO, "the signer does not start: it %s", remote_how(r));
-		fault_why(fault, "It holds this node's key, in a process of its own.");
-		fault_next(fault, "tally-signer must stand in the same folder as tally-server.");
-		return st;
-	}
+	if (st != ST_OK)
+		return refuse_start(remote_how(r), fault);
 	reader_init(&in, r->frame, len);
 	st = ST_FORMAT;
 	if (reader_view(&in, &hello, TALK_HELLO_BYTES) == ST_OK &&
@@ -98,7 +101,7 @@ static enum status set_patience(struct remote *r)
 	       setsockopt(r->fd, SOL_SOCKET, SO_SNDTIMEO, &t, sizeof(t)) == 0 ? ST_OK : ST_IO;
 }
 
-enum status remote_with(struct remote **out, struct remote_keys *keys, int fd, pid_t pid,
+enum status remote_over(struct remote **out, struct remote_keys *keys, int fd, pid_t pid,
                         struct fault *fault)
 {
 	struct remote *r = alloc_zero(1, sizeof(*r));
@@ -123,9 +126,32 @@ enum status remote_with(struct remote **out, struct remote_keys *keys, int fd, p
 	return st;
 }
 
-enum status remote_over(struct remote **out, struct remote_keys *keys, int fd, struct fault *fault)
+enum status remote_start(struct remote **out, struct remote_keys *keys,
+                         const struct remote_config *cfg, struct fault *fault)
 {
-	return remote_with(out, keys, fd, 0, fault);
+	struct subprocess signer = {
+		.argv = ARGV(SIGNER_PROGRAM, "--key", cfg->key, "--memory", cfg->memory, "--log", cfg->log,
+		             cfg->passphrase_file == NULL ? NULL : "--passphrase-file",
+		             cfg->passphrase_file),
+		.is_sibling = true,
+		.orphan_signal = SIGKILL,
+	};
+	enum status st;
+	int fd[2];
+	pid_t pid;
+
+	*out = NULL;
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fd) != 0)
+		return fault_set(fault, ST_IO, "no socket for the signer");
+	signer.extra = (struct subprocess_stream)SUBPROCESS_FD(fd[1]); /* it becomes SIGNER_FD */
+	st = subprocess_start(&pid, &signer);
+	(void)close(fd[1]);
+	if (st == ST_OK)
+		return remote_over(out, keys, fd[0], pid, fault);
+	(void)close(fd[0]);
+	return st == ST_AGAIN || st == ST_NO_MEMORY ?
+	           fault_set(fault, ST_NO_MEMORY, "no process for the signer") :
+	           refuse_start("cannot be run", fault);
 }
 
 static void note_end(struct remote *r, int status)

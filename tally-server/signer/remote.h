@@ -19,12 +19,13 @@
 #include "common/wire/message.h"
 #include "tally-server/log/wal.h"
 
+#include <sys/types.h>
+
 enum { REMOTE_WAIT_MS = 60000 };
 
 struct remote;
 
 struct remote_config {
-	const char *program;              /* NULL: tally-signer, where this program is */
 	const char *key;
 	const char *passphrase_file;      /* NULL: the signer asks on the terminal */
 	const char *memory;
@@ -39,13 +40,15 @@ struct remote_keys {
 };
 
 /*
- * Start the signer.  On failure fault says why (it is the signer's own, if it could say it).
+ * Start the signer, which dies with this process.
+ * On failure fault says why (it is the signer's own, if it could say it).
  * *keys in memory of mem_secret_alloc.
  */
 MUST_USE enum status remote_start(struct remote **out, struct remote_keys *keys,
                                   const struct remote_config *cfg, struct fault *fault);
-/* The same over a socket that has a signer at its other end already. */
-MUST_USE enum status remote_over(struct remote **out, struct remote_keys *keys, int fd,
+/* The same over a socket that has a signer at its other end already.  Takes fd, also on failure.
+ * pid: the signer's, or 0 if it is no child of this process. */
+MUST_USE enum status remote_over(struct remote **out, struct remote_keys *keys, int fd, pid_t pid,
                                  struct fault *fault);
 /* The signer ends.  NULL is allowed. */
 void remote_close(struct remote *r);

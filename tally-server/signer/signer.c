@@ -269,15 +269,6 @@ enum status signer_create(const char *path, const struct committee *c, uint8_t s
 }
 
 enum status signer_open(struct signer **out, struct wal_report *report, const char *path,
-                        const struct sign_secret *secret, const struct committee *c,
-                        uint8_t self)
-{
-	static const struct wal_reach none = { 0, 0 };
-
-	return signer_open_again(out, report, path, secret, c, self, &none);
-}
-
-enum status signer_open_again(struct signer **out, struct wal_report *report, const char *path,
                               const struct sign_secret *secret, const struct committee *c,
                               uint8_t self, const struct wal_reach *past)
 {
@@ -303,7 +294,7 @@ enum status signer_open_again(struct signer **out, struct wal_report *report, co
 		goto out;
 	*s->secret = *secret;
 	owner_of(owner, c, self);
-	if ((st = wal_open_again(&s->log, report, path, owner, past)) == ST_OK)
+	if ((st = wal_open(&s->log, report, path, owner, past)) == ST_OK)
 		st = wal_replay(s->log, load_record, s);
 out:
 	if (st == ST_OK)

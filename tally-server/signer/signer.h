@@ -30,15 +30,11 @@ MUST_USE enum status signer_create(const char *path, const struct committee *c, 
  * Open the log for this process alone.  secret is copied into guarded memory; c is copied.
  * ST_KEY: not the key of node self; otherwise as wal_open: a log that is missing or damaged is
  * ST_OK and amnesia (report, signer_has_amnesia).  ST_FORMAT: sound records that are no votes.
+ * past, unless NULL: how far the log is remembered to have come (wal.h).
  */
 MUST_USE enum status signer_open(struct signer **out, struct wal_report *report, const char *path,
                                  const struct sign_secret *secret, const struct committee *c,
-                                 uint8_t self);
-/* The same of a log that is remembered to have come so far; one that has not: amnesia (wal.h). */
-MUST_USE enum status signer_open_again(struct signer **out, struct wal_report *report,
-                                       const char *path, const struct sign_secret *secret,
-                                       const struct committee *c, uint8_t self,
-                                       const struct wal_reach *past);
+                                 uint8_t self, const struct wal_reach *past);
 /*
  * Say in this file (memory_mark) how far the log has come, now and before each signature is given
  * out.  The signer closes it, also after a failure.

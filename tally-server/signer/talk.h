@@ -44,6 +44,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#define SIGNER_PROGRAM "tally-signer"
+
+enum { SIGNER_FD = 3 }; /* where it finds its end of the socket pair */
+
 enum talk_kind {
 	TALK_BEGIN = 1,       /* which election, which node: has this key signed there? */
 	TALK_OPEN = 2,        /* open the log of votes; from here on the signer is confined */

@@ -50,8 +50,8 @@ enum status vote_log_open(struct signer **out, struct wal_report *report, bool *
 	if (log->create && !past->known &&
 	    (st = signer_create(log->path, log->committee, log->self)) != ST_OK && st != ST_EXISTS)
 		return st;
-	if ((st = signer_open_again(out, report, log->path, log->secret, log->committee, log->self,
-	                            &past->votes)) != ST_OK)
+	if ((st = signer_open(out, report, log->path, log->secret, log->committee, log->self,
+	                      &past->votes)) != ST_OK)
 		return st;
 	*older = past->known && (report->found == WAL_OLDER ||
 	                         log->node_instance <= past->openings.node);

@@ -7,7 +7,7 @@
  *
  * Invariant: bind_ask refuses another election while this file says that its election is running.
  */
-#include "tally-server/trustee/binding.h"
+#include "tally-server/trustee/trustee.h"
 
 #include "common/base/file.h"
 #include "common/text/hex.h"
@@ -90,8 +90,7 @@ static enum status refuse_running(const struct binding *b, struct fault *fault)
 	return ST_CONFLICT;
 }
 
-static enum status check_rebinding(const uint8_t election_id[static 32], bool is_confirmed,
-                                   struct fault *fault)
+enum status bind_ask(const uint8_t election_id[static 32], bool is_confirmed, struct fault *fault)
 {
 	char print[OFFICE_FINGERPRINT_TEXT];
 	struct binding old;
@@ -107,16 +106,6 @@ static enum status check_rebinding(const uint8_t election_id[static 32], bool is
 	        FAULT_TEXT("\nnote         this key was already used to sign another election:\n"
 	                   "             %s"), print);
 	return is_confirmed ? ST_OK : ask_yes("Use the key for this election instead?", fault);
-}
-
-enum status bind_ask(const uint8_t election_id[static 32], struct fault *fault)
-{
-	return check_rebinding(election_id, false, fault);
-}
-
-enum status bind_check(const uint8_t election_id[static 32], struct fault *fault)
-{
-	return check_rebinding(election_id, true, fault);
 }
 
 enum status bind_election(const uint8_t election_id[static 32], struct fault *fault)

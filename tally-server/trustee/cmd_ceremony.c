@@ -43,22 +43,24 @@ static enum status work_new(struct work *w, const struct visit *s)
 	w->tx = alloc_zero(1, LIMIT_TX_BYTES);
 	if (w->self == NULL || w->deal == NULL || w->tx == NULL)
 		return ST_NO_MEMORY;
-	visit_self(s, w->self);
+	w->self->index = (uint8_t)s->index;
+	w->self->key = s->key->enc;
+	keyfile_ceremony_seed(w->self->seed, s->key, s->audit.manifest->election_id);
 	return ST_OK;
 }
 
-static enum status finish(struct work *w, const struct visit *s, enum tx_type type,
-                          const void *message, size_t len)
+enum status visit_sign(const struct visit *s, uint8_t *tx, size_t *tx_len, enum tx_type type,
+                       const void *message, size_t len)
 {
 	struct writer out;
 	enum status st;
 
-	writer_init(&out, w->tx, LIMIT_TX_BYTES);
+	writer_init(&out, tx, LIMIT_TX_BYTES);
 	tx_begin(&out, type);
 	tx_trustee_message_body(&out, (uint8_t)s->index, message, len);
-	if ((st = writer_end(&out, &w->tx_len)) != ST_OK)
+	if ((st = writer_end(&out, tx_len)) != ST_OK)
 		return st;
-	return act_sign(s->params, w->tx, &w->tx_len, LIMIT_TX_BYTES, &s->secret);
+	return act_sign(s->params, tx, tx_len, LIMIT_TX_BYTES, &s->secret);
 }
 
 static enum status say_commit(struct work *w, const struct visit *s)
@@ -69,7 +71,7 @@ static enum status say_commit(struct work *w, const struct visit *s)
 	if (st != ST_OK)
 		return st;
 	dkg_commit(&s->params->dkg, commit, (uint8_t)s->index, w->deal);
-	return finish(w, s, TX_DKG_COMMIT, commit, sizeof(commit));
+	return visit_sign(s, w->tx, &w->tx_len, TX_DKG_COMMIT, commit, sizeof(commit));
 }
 
 static enum status say_deal(struct work *w, const struct visit *s)
@@ -80,7 +82,7 @@ static enum status say_deal(struct work *w, const struct visit *s)
 
 	if (bytes != NULL && (st = dkg_deal_make(&s->params->dkg, w->deal, w->self)) == ST_OK) {
 		dkg_deal_encode(&s->params->dkg, bytes, w->deal);
-		st = finish(w, s, TX_DKG_DEAL, bytes, len);
+		st = visit_sign(s, w->tx, &w->tx_len, TX_DKG_DEAL, bytes, len);
 	}
 	free(bytes);
 	return st;
@@ -137,8 +139,22 @@ static enum status sign_keys(const struct work *w, const struct visit *s, uint8_
 	return dkg_signatures_make(p, bytes, w->self, &of);
 }
 
+/* x_j from the deals, compared with Y_j. */
+static enum status sum_share(struct work *w, const struct visit *s, struct scalar *x,
+                             struct dkg_result *keys)
+{
+	const struct dkg_deal *deals[DKG_MAX];
+	enum status st = read_deals(w, s);
+
+	for (size_t i = 0; i < DKG_MAX; i++)
+		deals[i] = w->on_chain[i];
+	if (st == ST_OK && (st = dkg_result_make(&s->params->dkg, keys, deals)) == ST_OK)
+		st = dkg_share_sum(&s->params->dkg, x, w->self, keys, deals);
+	return st;
+}
+
 /*
- * x_j from the deals, compared with Y_j: does this key file open its part?  key_proof has room for
+ * Does this key file open its part?  key_proof has room for
  * what a confirm carries in an election that Belenios verifies (dkg_key_proof_len, and
  * dkg_signatures_len behind it).
  */
@@ -146,22 +162,14 @@ static enum status check_share(struct work *w, const struct visit *s,
                                uint8_t key_proof[static TX_KEY_PROOF_BYTES])
 {
 	struct dkg_result *keys = alloc_zero(1, sizeof(*keys));
-	const struct dkg_deal *deals[DKG_MAX] = { NULL };
 	struct scalar *x = mem_secret_alloc(sizeof(*x));
-	enum status st = ST_NO_MEMORY;
+	enum status st = keys == NULL || x == NULL ? ST_NO_MEMORY : sum_share(w, s, x, keys);
 
-	if (keys == NULL || x == NULL || (st = read_deals(w, s)) != ST_OK)
-		goto out;
-	for (size_t i = 0; i < DKG_MAX; i++)
-		deals[i] = w->on_chain[i];
-	if ((st = dkg_result_make(&s->params->dkg, keys, deals)) == ST_OK)
-		st = dkg_share_sum(&s->params->dkg, x, w->self, keys, deals);
 	if (st == ST_OK)
 		st = dkg_key_prove(&s->params->dkg, key_proof, w->self, x,
 		                   &keys->share[s->index - 1]);
 	if (st == ST_OK)
 		st = sign_keys(w, s, key_proof + dkg_key_proof_len(&s->params->dkg), keys);
-out:
 	free(keys);
 	mem_secret_free(x);
 	return st;
@@ -204,7 +212,7 @@ static enum status say_complain(struct work *w, const struct visit *s)
 	if (bytes == NULL)
 		return ST_NO_MEMORY;
 	if ((st = write_list(w, s, bytes, list, count)) == ST_OK)
-		st = finish(w, s, TX_DKG_COMPLAIN, bytes, len);
+		st = visit_sign(s, w->tx, &w->tx_len, TX_DKG_COMPLAIN, bytes, len);
 	free(bytes);
 	return st;
 }
@@ -371,6 +379,19 @@ int run_ceremony(void)
 	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
 	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	return cli_done(CLI_YES);
+}
+
+enum status visit_share(const struct visit *s, struct scalar *x)
+{
+	struct dkg_result *keys = alloc_zero(1, sizeof(*keys));
+	struct work w;
+	enum status st = work_new(&w, s);
+
+	if (st == ST_OK)
+		st = keys == NULL ? ST_NO_MEMORY : sum_share(&w, s, x, keys);
+	work_free(&w);
+	free(keys);
+	return st;
 }
 
 enum status visit_try_key(const struct visit *s)

@@ -18,6 +18,8 @@
 #include "common/base/reader.h"
 #include "common/desk/keyring.h"
 #include "common/rules/mixing.h"
+#include "common/text/bounded.h"
+#include "common/text/hex.h"
 #include "crypto/ceremony/dkg.h"
 #include "crypto/ceremony/threshold.h"
 #include "crypto/mem.h"
@@ -59,11 +61,10 @@ static enum status opened_decode(struct opened *out, const uint8_t *bytes, size_
 /* what: "opening" or "opened". */
 static enum status opened_path(char *out, size_t cap, const struct visit *s, const char *what)
 {
-	int n = snprintf(out, cap, "%s.%s.%02x%02x%02x%02x", opt.key, what,
-	                 s->audit.manifest->election_id[0], s->audit.manifest->election_id[1],
-	                 s->audit.manifest->election_id[2], s->audit.manifest->election_id[3]);
+	char id[9];
 
-	return n < 0 || (size_t)n >= cap ? ST_LIMIT : ST_OK;
+	hex_encode(id, s->audit.manifest->election_id, 4);
+	return bounded_printf(out, cap, "%s.%s.%s", opt.key, what, id) ? ST_OK : ST_LIMIT;
 }
 
 static enum status refuse_others(struct fault *fault, enum status st, const char *path)
@@ -248,35 +249,6 @@ static enum status remember(const struct visit *s, const char *path, const uint8
 
 /* --- the share ------------------------------------------------------------------------------- */
 
-enum status visit_share(const struct visit *s, struct scalar *x)
-{
-	const struct election_params *p = s->params;
-	struct dkg_self *self = mem_secret_alloc(sizeof(*self));
-	struct dkg_deal *deals = alloc_zero(DKG_MAX, sizeof(*deals));
-	struct dkg_result *keys = alloc_zero(1, sizeof(*keys));
-	const struct dkg_deal *by[DKG_MAX] = { NULL };
-	enum status st = ST_NO_MEMORY;
-
-	if (self == NULL || deals == NULL || keys == NULL)
-		goto out;
-	visit_self(s, self);
-	for (unsigned int i = 1; i <= p->manifest->trustees_len; i++) {
-		if (p->deal[i - 1].bytes == NULL || trustee_in(p->excluded, i))
-			continue;
-		if ((st = dkg_deal_decode(&p->dkg, &deals[i - 1], p->deal[i - 1].bytes,
-		                          p->deal[i - 1].len)) != ST_OK)
-			goto out;
-		by[i - 1] = &deals[i - 1];
-	}
-	if ((st = dkg_result_make(&p->dkg, keys, by)) == ST_OK)
-		st = dkg_share_sum(&p->dkg, x, self, keys, by);
-out:
-	mem_secret_free(self);
-	free(deals);
-	free(keys);
-	return st;
-}
-
 static enum status make_message(const struct visit *s, uint8_t *message)
 {
 	const struct thdec *sums = s->params->sums;
@@ -304,18 +276,11 @@ static enum status make_tx(const struct visit *s, uint8_t **tx, size_t *tx_len,
 	size_t len = thdec_share_len(s->params->sums->g, s->params->sums->count) +
 	             thdec_factors_len(s->params->sums);
 	uint8_t *message = malloc(len);
-	struct writer w;
 	enum status st = ST_NO_MEMORY;
 
 	*tx = malloc(LIMIT_TX_BYTES);
-	if (message == NULL || *tx == NULL || (st = make_message(s, message)) != ST_OK)
-		goto out;
-	writer_init(&w, *tx, LIMIT_TX_BYTES);
-	tx_begin(&w, TX_SHARE);
-	tx_trustee_message_body(&w, (uint8_t)s->index, message, len);
-	if ((st = writer_end(&w, tx_len)) == ST_OK)
-		st = act_sign(s->params, *tx, tx_len, LIMIT_TX_BYTES, &s->secret);
-out:
+	if (message != NULL && *tx != NULL && (st = make_message(s, message)) == ST_OK)
+		st = visit_sign(s, *tx, tx_len, TX_SHARE, message, len);
 	free(message);
 	return st == ST_OK ? ST_OK :
 	       fault_set(fault, st, "the decryption share cannot be made: %s", fault_reason(st));

@@ -329,7 +329,7 @@ static enum status sign_manifest(const struct manifest *m, struct fault *fault)
 	/* The key first and then the question, as in every command. */
 	if ((st = office_key(&k, opt.key, KEYFILE_TRUSTEE, opt.passphrase_file, fault)) != ST_OK)
 		return st;
-	if ((st = bind_ask(m->election_id, fault)) == ST_OK &&
+	if ((st = bind_ask(m->election_id, false, fault)) == ST_OK &&
 	    (st = ask_yes("Is this the election you agreed to?", fault)) == ST_OK &&
 	    (st = ask_small_group(smallest, fault)) == ST_OK &&
 	    (st = manifest_sign(m, k, sig, fault)) == ST_OK)

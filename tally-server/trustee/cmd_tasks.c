@@ -19,7 +19,6 @@
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
-#include "tally-server/trustee/picture_page.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -231,7 +230,7 @@ static enum status agree_to_ballot(struct tasks *t, struct fault *fault)
 	smallest = consent_groups(&consent, NULL);
 	if (len > 0)
 		talk_say(TALK_PLAIN, "The ballot has changed since you last agreed to it.");
-	if ((st = bind_ask(m->election_id, fault)) != ST_OK ||
+	if ((st = bind_ask(m->election_id, false, fault)) != ST_OK ||
 	    (st = ask_yes("Do you agree to this ballot and these rules?", fault)) != ST_OK ||
 	    (st = ask_small_group(smallest, fault)) != ST_OK)
 		return st;

@@ -18,12 +18,11 @@ enum { ADVANCE_BYTES = 256 };
 enum status guided_key(const struct keyring *s, struct visit *v, struct fault *fault)
 {
 	const struct workspace *d = s->workspace;
-	struct fault none = { 0 };
 	uint8_t bound[32];
 	enum status st;
 
 	*v = (struct visit){ .key = s->key, .audit = d->audit, .params = d->params };
-	if (spare_is_used(s->path) && bound_election(bound, &none) != ST_OK) {
+	if (spare_is_used(s->path) && bound_election(bound, NULL) != ST_OK) {
 		/* A key restored from the spare copy is not bound to an election, so the trustee confirms
 		 * the fingerprint on the election's printed poster. */
 		if (d->transport.is_network && d->due.act <= DUE_CLOSE)

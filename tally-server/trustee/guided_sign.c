@@ -14,7 +14,6 @@
 #include "common/transport/network/comparison.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
-#include "tally-server/trustee/binding.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -117,12 +116,11 @@ static enum status commit(struct keyring *s, struct fault *fault)
 /* Warns and asks if this trustee has already signed a different manifest. */
 static enum status check_changed(bool *is_changed, const struct workspace *d, struct fault *fault)
 {
-	struct fault none = { 0 };
 	uint8_t bound[32];
 	bool reviews;
 	enum status st;
 
-	*is_changed = bound_election(bound, &none) == ST_OK &&
+	*is_changed = bound_election(bound, NULL) == ST_OK &&
 	              memcmp(bound, d->manifest->election_id, sizeof(bound)) != 0;
 	if (!*is_changed)
 		return ST_OK;
@@ -139,7 +137,7 @@ static enum status check_changed(bool *is_changed, const struct workspace *d, st
 	st = answer_word(&reviews, "To stop here, press Enter. To look at the new ballot, type [new]");
 	if (st == ST_OK && !reviews)
 		st = ST_AGAIN;
-	return st == ST_OK ? bind_check(d->manifest->election_id, fault) : st;
+	return st == ST_OK ? bind_ask(d->manifest->election_id, true, fault) : st;
 }
 
 /* From MINIMUM_SMALL on, a small group is unlikely, and guided_share asks if there is one. */

@@ -2,7 +2,7 @@
  * picture_page.c: matches the downloaded pictures to the manifest's hashes (docs/spec/remote.md
  * 5.3). It never decodes one.
  */
-#include "tally-server/trustee/picture_page.h"
+#include "tally-server/trustee/trustee.h"
 
 #include "common/base/file.h"
 #include "common/base/reader.h"

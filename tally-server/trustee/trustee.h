@@ -78,8 +78,10 @@ void print_election(const struct audit *a);
 
 /* The election this key is bound to: from --fingerprint or KEY.election. */
 MUST_USE enum status bound_election(uint8_t out[static 32], struct fault *fault);
-/* May it be bound to this one?  Asks when it is to another.  ST_CONFLICT: that one is not over. */
-MUST_USE enum status bind_ask(const uint8_t election_id[static 32], struct fault *fault);
+/* May it be bound to this one?  Asks when it is to another, unless the caller has asked already.
+ * ST_CONFLICT: that one is not over. */
+MUST_USE enum status bind_ask(const uint8_t election_id[static 32], bool is_confirmed,
+                              struct fault *fault);
 MUST_USE enum status bind_election(const uint8_t election_id[static 32], struct fault *fault);
 /* Remember whether the election that the key is bound to is over. */
 void bind_phase(const struct audit *a);
@@ -104,9 +106,10 @@ MUST_USE enum status approval_write(const struct visit *s, const struct proposal
 /* The same, after showing it and asking. ST_DENIED. */
 MUST_USE enum status approval_ask(struct visit *s, const struct proposal *p, struct fault *fault);
 
-/* The ceremony's view of one trustee. */
-struct dkg_self;
-void visit_self(const struct visit *s, struct dkg_self *self);
+/* Signs a trustee's message as a transaction, into tx (LIMIT_TX_BYTES). */
+MUST_USE enum status visit_sign(const struct visit *s, uint8_t *tx, size_t *tx_len,
+                                enum tx_type type, const void *message, size_t len);
+
 /* What was found while a step of the ceremony was made. */
 struct ceremony_findings {
 	trustee_set bad;             /* who dealt this trustee a bad share */
@@ -116,6 +119,7 @@ struct ceremony_findings {
 /* The transaction of the step that is due; the caller frees *tx.  ST_AGAIN when others are due. */
 MUST_USE enum status ceremony_make(const struct visit *s, uint8_t **tx, size_t *len,
                                    struct ceremony_findings *found, struct fault *fault);
+
 /* What this trustee knows for decrypt_policy.h: the archive, this laptop's key and its clock. */
 struct decrypt_view share_view(const struct audit *a, struct decrypt_conditions conditions);
 /* The conditions of a single command, from its options --key and --yes. */
@@ -163,5 +167,11 @@ int run_auto(void);
 int run_tasks(void);
 int run_report(void);
 int run_inspect(void);
+
+/* Lets the trustee see the pictures that a manifest signs.  Writes them as a web page into the
+ * folder of trustee_tasks.h, and says where that is.  ST_DENIED: one is missing or differs.  Does
+ * nothing if the manifest has none. */
+MUST_USE enum status picture_page_offer(const struct manifest *m, const char *folder,
+                                        struct fault *fault);
 
 #endif

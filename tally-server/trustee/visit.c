@@ -79,13 +79,6 @@ void visit_end(struct visit *s)
 	*s = (struct visit){ 0 };
 }
 
-void visit_self(const struct visit *s, struct dkg_self *self)
-{
-	self->index = (uint8_t)s->index;
-	self->key = s->key->enc;
-	keyfile_ceremony_seed(self->seed, s->key, s->audit.manifest->election_id);
-}
-
 /* --- people ---------------------------------------------------------------------------------- */
 
 /* Somebody may type a passphrase here: nothing but the answer is shown. */

@@ -96,7 +96,7 @@ static void look(const char *name)
 		must(store_certificate_for(s, &head, prng_below(&random_bytes, BLOCKS)) == ST_OK);
 	print("certificate_for", start, LOOKUPS);
 	start = clock_mono_us();
-	must(store_check(s, &height, 0) == ST_OK);
+	must(store_check(s, &height) == ST_OK);
 	print("check_block", start, BLOCKS);
 	f = tmpfile();
 	must(f != NULL);
@@ -126,7 +126,7 @@ static void sign(size_t batch)
 	must(committee_init(&c, 1, election, group_ristretto255(),
 	                    (const uint8_t (*)[32])&key) == ST_OK);
 	must(signer_create(path, &c, 0) == ST_OK);
-	must(signer_open(&s, &report, path, &secret, &c, 0) == ST_OK);
+	must(signer_open(&s, &report, path, &secret, &c, 0, NULL) == ST_OK);
 	start = clock_mono_us();
 	for (uint64_t i = 0; i < VOTES / batch; i++) {
 		for (size_t k = 0; k < batch; k++)
@@ -160,7 +160,7 @@ static struct remote *start_signer(const struct sign_secret *secret, const uint8
 		_exit(serve_run(s, fd[1]) == ST_OK ? 0 : 1);
 	}
 	close(fd[1]);
-	must(remote_over(&r, &keys, fd[0], NULL) == ST_OK);
+	must(remote_over(&r, &keys, fd[0], 0, NULL) == ST_OK);
 	return r;
 }
 

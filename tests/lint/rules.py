@@ -287,7 +287,7 @@ ENVIRONMENT = {
     "KALPIS_ADDRESS_FILTER": ["common/base/idle.c", "common/net/resolve.c"],
     "KALPIS_BOOT_TIME_MAX": ["common/base/clock.c"],
     "KALPIS_CRASH_AT": ["common/base/crash.c"],
-    "KALPIS_CRASH_AT_SIGNER": ["tally-server/signer/remote_start.c"],
+    "KALPIS_CRASH_AT_SIGNER": ["tally-server/signer/main.c"],
     "KALPIS_FRAME": ["common/prompt/frame.c"],
     "KALPIS_HANDOVER": ["tally-server/hosted/supervisor/copies/continuity.c"],
     "KALPIS_IMAGE": ["common/prompt/platform.c"],

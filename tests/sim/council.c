@@ -157,8 +157,8 @@ static enum status open_votes(void *ctx, bool create, uint64_t log_instance, str
 	(void)fault;
 	if (create && (st = signer_create(path, com, index_of(n))) != ST_OK && st != ST_EXISTS)
 		return st;
-	if ((st = signer_open_again(&n->signer, &report, path, signature_secret(index_of(n)), com,
-	                            index_of(n), &opened)) != ST_OK)
+	if ((st = signer_open(&n->signer, &report, path, signature_secret(index_of(n)), com,
+	                      index_of(n), &opened)) != ST_OK)
 		return st;
 	n->is_known = true;
 	n->log_opened = log_instance;

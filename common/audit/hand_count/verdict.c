@@ -10,6 +10,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum { PILES_TRIED_MAX = 1000 };
 
@@ -102,11 +103,6 @@ static bool is_waiting(const struct result_contest *c)
 
 /* --- trials, for the rules that have no bound ------------------------------------------------ */
 
-static uint64_t smaller(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 static enum status add_supporters(struct hand_totals *t, const struct manifest_contest *c,
                                   uint16_t option, uint32_t count)
 {
@@ -123,7 +119,7 @@ static enum status add_supporters(struct hand_totals *t, const struct manifest_c
 
 static uint32_t take_from_pile(struct hand_totals *t, size_t pile, uint32_t count)
 {
-	const uint32_t taken = (uint32_t)smaller(count, t->piles[pile].papers);
+	const uint32_t taken = (uint32_t)MIN(count, t->piles[pile].papers);
 
 	t->piles[pile].papers -= taken;
 	t->papers -= taken;
@@ -133,7 +129,7 @@ static uint32_t take_from_pile(struct hand_totals *t, size_t pile, uint32_t coun
 static void remove_supporters(struct hand_totals *t, const struct manifest_contest *c,
                               uint16_t option, uint32_t count)
 {
-	count = (uint32_t)smaller(count, t->papers - t->blank);
+	count = (uint32_t)MIN(count, t->papers - t->blank);
 	if (manifest_is_stv(c)) {
 		for (size_t i = 0; i < t->piles_len; i++)
 			if (t->piles[i].ranking.len > 0 && t->piles[i].ranking.option[0] == option)
@@ -141,8 +137,8 @@ static void remove_supporters(struct hand_totals *t, const struct manifest_conte
 		return;
 	}
 	for (uint16_t j = 0; manifest_is_compared(c) && j < c->options_len; j++)
-		t->pairs.before[option][j] -= (uint32_t)smaller(count, t->pairs.before[option][j]);
-	t->votes[option] -= smaller((uint64_t)count * c->each_max, t->votes[option]);
+		t->pairs.before[option][j] -= (uint32_t)MIN(count, t->pairs.before[option][j]);
+	t->votes[option] -= MIN((uint64_t)count * c->each_max, t->votes[option]);
 	t->papers -= count;
 }
 
@@ -171,8 +167,7 @@ static enum status try_one(bool *is_changed, const struct result_contest *c, siz
 static enum status find_margin(enum margin *out, const struct result_contest *c, uint32_t more,
                                uint32_t fewer)
 {
-	const size_t trials = 2 * (size_t)c->contest->options_len +
-	                      smaller(c->piles_len, PILES_TRIED_MAX);
+	const size_t trials = 2 * (size_t)c->contest->options_len + MIN(c->piles_len, PILES_TRIED_MAX);
 	bool is_close = !result_has_no_bound(c);
 	enum status st = ST_OK;
 

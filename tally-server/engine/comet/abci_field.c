@@ -145,11 +145,6 @@ size_t abci_begin(struct writer *w, uint32_t number)
 	return w->pos;
 }
 
-size_t abci_begin_frame(const struct writer *w)
-{
-	return w->pos;
-}
-
 /* The length is known only now, so the content is moved up to make room for the prefix. */
 void abci_end(struct writer *w, size_t begun)
 {

@@ -54,7 +54,5 @@ void abci_put_item(struct writer *w, uint32_t number, const void *bytes, size_t 
 /* Whatever is written between these two calls becomes a nested message, even if it is empty. */
 size_t abci_begin(struct writer *w, uint32_t number);
 void abci_end(struct writer *w, size_t begun);
-/* Like abci_begin, for a top-level message, which has a length prefix but no field number. */
-size_t abci_begin_frame(const struct writer *w);
 
 #endif

@@ -71,16 +71,15 @@ enum status abci_response_write(uint8_t *buf, size_t cap, size_t *len,
 {
 	const char *error = response->error;
 	struct writer w;
-	size_t frame, body;
+	size_t body;
 
 	writer_init(&w, buf, cap);
-	frame = abci_begin_frame(&w);
 	body = abci_begin(&w, error != NULL ? 1 : (uint32_t)response->kind + 1);
 	if (error != NULL)
 		abci_put_bytes(&w, 1, error, strlen(error));
 	else
 		write_body(&w, response);
 	abci_end(&w, body);
-	abci_end(&w, frame);
+	abci_end(&w, 0); /* the whole message has a length prefix too, but no field number */
 	return writer_end(&w, len);
 }

@@ -116,16 +116,6 @@ static _Noreturn void exec_child(const struct comet *c, pid_t parent)
 	_exit(127);
 }
 
-static enum status spawn(struct comet *c)
-{
-	pid_t parent = getpid(), pid = fork();
-
-	if (pid == 0)
-		exec_child(c, parent);
-	c->child.pid = pid > 0 ? pid : 0;
-	return pid > 0 ? ST_OK : ST_NO_MEMORY;
-}
-
 static void watch_process(struct comet *c)
 {
 	struct epoll_event ev = { .events = EPOLLIN };
@@ -138,10 +128,15 @@ static void watch_process(struct comet *c)
 
 static void start(struct comet *c, uint64_t now_ms)
 {
+	const pid_t parent = getpid();
 	enum status st;
+	pid_t pid;
 
 	(void)unlinkat(c->home, "rpc.sock", 0);
-	st = spawn(c);
+	if ((pid = fork()) == 0)
+		exec_child(c, parent);
+	st = pid > 0 ? ST_OK : ST_NO_MEMORY;
+	c->child.pid = pid > 0 ? pid : 0;
 	c->child.started_ms = now_ms;
 	LOG_EVENT(st == ST_OK ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR, "engine-started",
 	          LOG_TEXT("program", c->cfg.outside.program), LOG_STATUS(st));

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 enum {
@@ -88,11 +89,6 @@ static void wake_if_due(struct comet *c, uint64_t now_ms)
 		c->deadline_ms = at > c->wake_ms ? at : c->wake_ms;
 }
 
-static uint64_t sooner(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 /* Resume voting after a loss of state, once a block was decided since start-up. Any forgotten vote
  * was for that block or an earlier one, so later votes cannot contradict it. */
 static void check_fresh(struct comet *c)
@@ -133,8 +129,8 @@ static enum status comet_tick(struct engine *base)
 	calls_answer(c);   /* a full list of decided blocks may have room now */
 	c->deadline_ms = CONSENSUS_NEVER;
 	wake_if_due(c, now_ms);
-	c->deadline_ms = sooner(c->deadline_ms, sooner(c->resend_ms, c->status_ms));
-	c->deadline_ms = sooner(c->deadline_ms, sooner(child_deadline(c), reach_deadline(c)));
+	c->deadline_ms = MIN(c->deadline_ms, MIN(c->resend_ms, c->status_ms));
+	c->deadline_ms = MIN(c->deadline_ms, MIN(child_deadline(c), reach_deadline(c)));
 	return c->failed;
 }
 
@@ -188,17 +184,6 @@ static void comet_info(const struct engine *e, struct engine_info *out)
 	};
 }
 
-/* Blocks are delivered with their certificates, and this engine keeps no others. */
-static enum status comet_certificate(const struct engine *e, struct certificate *out,
-                                     enum vote_type type, uint64_t view)
-{
-	(void)e;
-	(void)out;
-	(void)type;
-	(void)view;
-	return ST_NOT_FOUND;
-}
-
 /* --- opening and closing ---------------------------------------------------------------------- */
 
 static enum status open_signer(struct comet *c, struct fault *fault)
@@ -217,18 +202,7 @@ static enum status open_signer(struct comet *c, struct fault *fault)
 	c->is_guarded = s->has_amnesia(s->ctx);   /* amnesia: the vote log was lost */
 	if ((!c->is_guarded && !c->has_random_key) || c->cfg.committee.n > 1)
 		return ST_OK;
-	(void)fault_set(fault, ST_INCOMPLETE, "the logs in %s are not whole", c->cfg.folder);
-	fault_why(fault, "This election has one node, and nobody can tell it what it forgot.");
-	fault_next(fault, "Restore the whole folder from the newest copy, or begin anew with a "
-	           "new manifest.");
-	return ST_INCOMPLETE;
-}
-
-static enum status watch(const struct comet *c, int fd)
-{
-	struct epoll_event ev = { .events = EPOLLIN, .data = { .fd = fd } };
-
-	return epoll_ctl(c->events, EPOLL_CTL_ADD, fd, &ev) == 0 ? ST_OK : ST_IO;
+	return engine_refuse_alone(&c->cfg, fault);
 }
 
 /* Check the keys and the program before any file is written. */
@@ -266,12 +240,12 @@ static enum status open_comet(struct comet *c, struct fault *fault)
 	    (st = open_signer(c, fault)) != ST_OK ||
 	    (st = socket_open(&c->socket, c->home, "app.sock", fault)) != ST_OK)
 		return st;
-	if ((st = watch(c, socket_fd(c->socket))) != ST_OK)
-		return fault_set(fault, st, "the engine cannot be waited for");
+	if (epoll_ctl(c->events, EPOLL_CTL_ADD, socket_fd(c->socket),
+	              &(struct epoll_event){ .events = EPOLLIN }) != 0)
+		return fault_set(fault, ST_IO, "the engine cannot be waited for");
 	c->engine_height = home_saved_height(c);
-	if (!c->is_guarded && !c->has_random_key)
-		return ST_OK;
-	LOG_EVENT(LOG_LEVEL_WARN, "guard-waits", LOG_TEXT("for", "a-new-block"));
+	if (c->is_guarded || c->has_random_key)
+		LOG_EVENT(LOG_LEVEL_WARN, "guard-waits", LOG_TEXT("for", "a-new-block"));
 	return ST_OK;
 }
 
@@ -320,5 +294,4 @@ const struct engine_kind engine_cometbft = {
 	.name = "cometbft", .open = comet_open, .close = comet_close, .start = comet_tick,
 	.tick = comet_tick, .peer_up = comet_peer_up, .message = comet_message,
 	.deadline = comet_deadline, .fd = comet_fd, .tidy = comet_tidy, .info = comet_info,
-	.certificate = comet_certificate,
 };

@@ -109,23 +109,23 @@ static unsigned int port_of(const struct comet *c, unsigned int i)
 	return address_port_peer(a, i, ADDRESS_FAST);
 }
 
-/* --- configuration files ---------------------------------------------------------------------- */
-
-static void put_validators(struct text *t, const struct comet *c)
+/* Writes a validator's address and public key, as members of a JSON object. */
+static void put_validator(struct text *t, const uint8_t key[static SIGN_KEY_BYTES])
 {
-	const struct manifest *m = c->cfg.outside.manifest;
-	char key[BASE64_CHARS(32)], address[HOME_ID_CHARS];
+	char public[BASE64_CHARS(SIGN_KEY_BYTES)], address[HOME_ID_CHARS];
 
-	for (uint16_t i = 0; i < m->trustees_len; i++) {
-		base64_encode(key, m->trustees[i].vote_key, 32);
-		address_of(address, m->trustees[i].vote_key);
-		for (char *p = address; *p != '\0'; p++)
-			if (*p >= 'a')
-				*p = (char)(*p - 'a' + 'A');
-		put(t, "%s{\"address\":\"%s\",\"pub_key\":{\"type\":\"tendermint/PubKeyEd25519\","
-		    "\"value\":\"%s\"},\"power\":\"1\",\"name\":\"\"}", i == 0 ? "" : ",", address, key);
-	}
+	base64_encode(public, key, SIGN_KEY_BYTES);
+	address_of(address, key);
+	for (char *p = address; *p != '\0'; p++)
+		if (*p >= 'a')
+			*p = (char)(*p - 'a' + 'A');
+	put(t,
+	    "\"address\":\"%s\",\"pub_key\":{\"type\":\"tendermint/PubKeyEd25519\","
+	    "\"value\":\"%s\"},",
+	    address, public);
 }
+
+/* --- configuration files ---------------------------------------------------------------------- */
 
 /* The genesis time is the same on every node, and in the past, because CometBFT would wait for a
  * future one. */
@@ -143,7 +143,11 @@ static enum status write_genesis(const struct comet *c)
 	    "\"validator\":{\"pub_key_types\":[\"ed25519\"]},\"version\":{\"app\":\"0\"},"
 	    "\"abci\":{\"vote_extensions_enable_height\":\"0\"}},\"validators\":[",
 	    chain, COMET_BLOCK_BYTES);
-	put_validators(&t, c);
+	for (uint16_t i = 0; i < c->cfg.outside.manifest->trustees_len; i++) {
+		put(&t, i == 0 ? "{" : ",{");
+		put_validator(&t, c->cfg.outside.manifest->trustees[i].vote_key);
+		put(&t, "\"power\":\"1\",\"name\":\"\"}");
+	}
 	put(&t, "],\"app_hash\":\"\"}\n");
 	return write_text(c, "config/genesis.json", &t);
 }
@@ -217,20 +221,14 @@ static enum status write_key(const struct comet *c, const char *name, bool is_vo
 	struct text t = { .len = 0 };
 	struct sign_secret secret;
 	uint8_t key[SIGN_KEY_BYTES];
-	char private[BASE64_CHARS(64)], public[BASE64_CHARS(32)], address[HOME_ID_CHARS];
+	char private[BASE64_CHARS(64)];
 	enum status st;
 
 	sign_from_seed(&secret, key, seed);
 	base64_encode(private, secret.bytes, sizeof(secret.bytes));
-	base64_encode(public, key, sizeof(key));
-	address_of(address, key);
-	for (char *p = address; *p != '\0'; p++)
-		if (*p >= 'a')
-			*p = (char)(*p - 'a' + 'A');
 	put(&t, "{");
 	if (is_vote)
-		put(&t, "\"address\":\"%s\",\"pub_key\":{\"type\":\"tendermint/PubKeyEd25519\","
-		    "\"value\":\"%s\"},", address, public);
+		put_validator(&t, key);
 	put(&t, "\"priv_key\":{\"type\":\"tendermint/PrivKeyEd25519\",\"value\":\"%s\"}}\n", private);
 	st = write_text(c, name, &t);
 	sign_secret_wipe(&secret);

@@ -99,6 +99,6 @@ bool branch_is_final(const struct branch *b, const uint8_t *tracker, const uint8
 /* Fill the job with the transactions of a block that waits for verdicts.  false: none does. */
 bool branch_fill(struct branch *b, struct work_job *job);
 /* Such a job is done. */
-void branch_judged(struct branch *b, const struct work_job *job);
+void branch_judged(struct branch *b, struct work_job *job);
 
 #endif

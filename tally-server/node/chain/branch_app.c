@@ -412,7 +412,7 @@ bool branch_fill(struct branch *b, struct work_job *job)
 	return true;
 }
 
-void branch_judged(struct branch *b, const struct work_job *job)
+void branch_judged(struct branch *b, struct work_job *job)
 {
 	struct branch_block *blk = branch_find(b, job->block);
 

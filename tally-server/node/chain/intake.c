@@ -49,13 +49,8 @@ void intake_free(struct intake *in)
 	if (in == NULL)
 		return;
 	while ((item = intake_take(in)) != NULL)
-		intake_drop(item);
+		free(item);
 	free(in);
-}
-
-void intake_drop(struct intake_item *item)
-{
-	free(item);
 }
 
 static size_t place_of(const struct intake *in, const uint8_t id[static TX_ID_BYTES])

@@ -44,9 +44,8 @@ void intake_free(struct intake *in);
  * brought it; ST_AGAIN: the queue is full; ST_NO_MEMORY.  May be ignored for what others say again.
  */
 enum status intake_put(struct intake *in, uint32_t source, const struct facts *f);
-/* The next in turn, no longer waiting; the caller frees it with intake_drop.  NULL: none. */
+/* The next in turn, no longer waiting; the caller frees it.  NULL: none. */
 struct intake_item *intake_take(struct intake *in);
-void intake_drop(struct intake_item *item);
 size_t intake_count(const struct intake *in);
 
 #endif

@@ -7,7 +7,7 @@
 #include "tally-server/node/chain/pool.h"
 
 #include "common/base/alloc.h"
-#include "common/ledger/amend.h"
+#include "common/ledger/report.h"
 #include "crypto/rng.h"
 
 #include <assert.h>
@@ -153,23 +153,11 @@ static uint32_t count_from(const struct pool *p, uint32_t source)
 	return count;
 }
 
-static enum status read_signer(struct report_party *by, const struct tx *tx)
-{
-	struct amend_report second;
-	struct tx_signed sig;
-	enum status st;
-
-	if (tx->type != TX_REPORT)
-		return tx_report_decode(by, &sig, tx);
-	st = amend_report_decode(&second, tx);
-	*by = second.by;
-	return st;
-}
-
 /* Who signed a report; 0 of any other transaction. */
 static enum status signer_of(uint8_t *out, const struct pool_entry *e)
 {
 	struct report_party by;
+	struct tx_signed sig;
 	struct tx tx;
 	enum status st;
 
@@ -177,7 +165,7 @@ static enum status signer_of(uint8_t *out, const struct pool_entry *e)
 	if (!tx_is_report(e->type))
 		return ST_OK;
 	if ((st = tx_decode(&tx, e->wire, e->wire_len)) != ST_OK ||
-	    (st = read_signer(&by, &tx)) != ST_OK)
+	    (st = tx_report_decode(&by, &sig, &tx)) != ST_OK)
 		return st;
 	if (party_slot(&by) >= PARTY_REPORTERS)
 		return ST_FORMAT;   /* kiosks report nobody */

@@ -52,38 +52,13 @@ static void *run(void *arg)
 	return NULL;
 }
 
-static enum status job_new(struct work_job *job)
-{
-	job->txs = alloc_zero(WORK_MAX, sizeof(*job->txs));
-	job->decoded = alloc_zero(WORK_MAX, sizeof(*job->decoded));
-	job->owner = alloc_zero(WORK_MAX, sizeof(*job->owner));
-	job->results = alloc_zero(WORK_MAX, sizeof(*job->results));
-	job->verdicts = alloc_zero(WORK_MAX, sizeof(*job->verdicts));
-	job->read = alloc_zero(WORK_MAX, sizeof(*job->read));
-	return job->txs != NULL && job->owner != NULL && job->results != NULL &&
-	       job->verdicts != NULL && job->read != NULL && job->decoded != NULL ?
-	       ST_OK : ST_NO_MEMORY;
-}
-
 /* What nobody took. */
 static void drop_read(struct work_job *job)
 {
-	for (size_t i = 0; job->read != NULL && i < job->len; i++) {
+	for (size_t i = 0; i < job->len; i++) {
 		free(job->read[i]);
 		job->read[i] = NULL;
 	}
-}
-
-static void job_free(struct work_job *job)
-{
-	params_unref(job->params);
-	drop_read(job);
-	free(job->read);
-	free(job->txs);
-	free(job->decoded);
-	free(job->owner);
-	free(job->results);
-	free(job->verdicts);
 }
 
 enum status work_new(struct work **out)
@@ -102,13 +77,12 @@ enum status work_new(struct work **out)
 	(void)pthread_cond_init(&w->changed, NULL);
 	if (w->fd < 0)
 		st = ST_IO;
-	else if ((st = job_new(&w->job)) == ST_OK && (st = checker_new(&w->checker)) == ST_OK)
+	else if ((st = checker_new(&w->checker)) == ST_OK)
 		st = thread_start(&w->thread, run, w);
 	if (st != ST_OK) {
 		if (w->fd >= 0)
 			(void)close(w->fd);
 		checker_free(w->checker);
-		job_free(&w->job);
 		free(w);
 		return st;
 	}
@@ -129,7 +103,8 @@ void work_free(struct work *w)
 	(void)pthread_cond_destroy(&w->changed);
 	(void)close(w->fd);
 	checker_free(w->checker);
-	job_free(&w->job);
+	params_unref(w->job.params);
+	drop_read(&w->job);
 	free(w);
 }
 

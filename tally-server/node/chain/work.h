@@ -27,15 +27,15 @@ enum {
 /* Everything but results, verdicts and read is set by the caller, who owns all of it. */
 struct work_job {
 	const struct election_params *params;   /* a reference, given back by work_take */
-	struct tx *txs;
-	const struct ballot **decoded;   /* as for checker_run_decoded */
-	void **owner;                 /* what each belongs to; not looked at */
+	struct tx txs[WORK_MAX];
+	const struct ballot *decoded[WORK_MAX]; /* as for checker_run_decoded */
+	void *owner[WORK_MAX];                  /* what each belongs to; not looked at */
 	size_t len;                   /* <= WORK_MAX */
 	uint8_t block[32];            /* the block they stand in; zero: none */
 	size_t ahead;                 /* the last so many stand in blocks that follow it */
-	enum status *results;
-	struct verdict *verdicts;
-	struct choices **read;        /* check.h; who takes one puts NULL in its place */
+	enum status results[WORK_MAX];
+	struct verdict verdicts[WORK_MAX];
+	struct choices *read[WORK_MAX]; /* check.h; who takes one puts NULL in its place */
 };
 
 struct work;

@@ -62,9 +62,7 @@ static void check_secret(const char *what, const char *path)
 /* The memory file lists the elections in which the node's key has signed (log/memory.h). */
 static void check_memory(const struct settings *s)
 {
-	char votes[LIMIT_PATH_BYTES];
-
-	if (settings_data(s, votes, "votes.log") != ST_OK || !file_is_there(votes))
+	if (!settings_has(s, "votes.log"))
 		return;
 	if (file_is_there(s->memory))
 		say(GOOD, "the node remembers in which elections its key was used");
@@ -173,22 +171,20 @@ static void check_node(const struct node_status *s, const struct committee *c)
 static void check_clocks(struct own *o)
 {
 	const struct message_request req = { .kind = MESSAGE_CLOCKS };
-	struct fault ignored = { 0 };
 	struct message_response r;
 	unsigned int off = 0;
 	int32_t ahead_s;
 
-	if (own_ask(o, &r, &req, CLOCKS_TIMEOUT_MS, &ignored) != ST_OK || r.answer != ANSWER_OK)
+	if (own_ask(o, &r, &req, CLOCKS_TIMEOUT_MS, NULL) != ST_OK || r.answer != ANSWER_OK)
 		return;
 	for (uint32_t i = 0; i < o->manifest->trustees_len; i++) {
 		const char *name = o->manifest->trustees[i].name;
-		const char *where = "behind";
+		const char *where;
 
 		if (!message_clock(&r, i, &ahead_s) || !clocks_is_off(ahead_s))
 			continue;
 		off++;
-		if (ahead_s > 0)
-			where = "ahead of";
+		where = ahead_s > 0 ? "ahead of" : "behind";
 		if (i == o->index)
 			say(RED, "this machine's clock is %d minutes %s those of the other nodes, which "
 			    "cannot count on this one.  Next: timedatectl set-ntp true", abs(ahead_s) / 60,

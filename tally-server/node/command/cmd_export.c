@@ -82,43 +82,35 @@ static enum status export_tlog(struct store *s, struct fault *fault)
 	return st;
 }
 
-static enum status export(const struct settings *set, struct fault *fault)
+/* Opens the store of opt.config for reading.  After a failure, *out is NULL. */
+static enum status open_store(struct store **out, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	struct store *s = NULL;
-	enum status st;
+	struct settings set;
+	enum status st = settings_load(&set, opt.config, fault);
 
-	if ((st = settings_data(set, path, "chain.db")) != ST_OK ||
-	    (st = store_open(&s, path, STORE_READ, fault)) != ST_OK)
-		return st;
-	if (opt.out != NULL)
-		st = export_archive(s, fault);
-	if (st == ST_OK && opt.tlog != NULL)
-		st = export_tlog(s, fault);
-	store_close(s);
+	*out = NULL;
+	if (st == ST_OK && (st = settings_data(&set, path, "chain.db")) == ST_OK)
+		st = store_open(out, path, STORE_READ, fault);
+	settings_free(&set);
 	return st;
 }
 
 enum status export_file(const char *path, struct fault *fault)
 {
-	char chain[LIMIT_PATH_BYTES];
-	struct settings set;
-	struct store *s = NULL;
-	enum status st = settings_load(&set, opt.config, fault);
+	struct store *s;
+	enum status st = open_store(&s, fault);
 
-	if (st == ST_OK && (st = settings_data(&set, chain, "chain.db")) == ST_OK &&
-	    (st = store_open(&s, chain, STORE_READ, fault)) == ST_OK &&
-	    (st = store_export_file(s, path, STORE_CERTIFIED, true)) != ST_OK)
+	if (st == ST_OK && (st = store_export_file(s, path, STORE_CERTIFIED, true)) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be written: %s", path, fault_reason(st));
 	store_close(s);
-	settings_free(&set);
 	return st;
 }
 
 int run_export(void)
 {
-	struct settings set;
 	struct fault fault = { 0 };
+	struct store *s;
 	enum status st;
 
 	words_use_locale();
@@ -127,9 +119,10 @@ int run_export(void)
 		fault_next(&fault, "Give --out FILE, --tlog FOLDER, or both.");
 		return cli_fault(&fault);
 	}
-	st = settings_load(&set, opt.config, &fault);
-	if (st == ST_OK)
-		st = export(&set, &fault);
-	settings_free(&set);
+	if ((st = open_store(&s, &fault)) == ST_OK && opt.out != NULL)
+		st = export_archive(s, &fault);
+	if (st == ST_OK && opt.tlog != NULL)
+		st = export_tlog(s, &fault);
+	store_close(s);
 	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }

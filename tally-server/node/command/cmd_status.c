@@ -4,7 +4,6 @@
 #include "tally-server/node/command/commands.h"
 
 #include "common/base/clock.h"
-#include "common/base/file.h"
 #include "common/rules/params.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -18,12 +17,11 @@ enum { STATUS_TIMEOUT_MS = 3000 };
 /* protocol.md 7.6: what became of an `open` signed before its hour.  NULL: none is there. */
 static const char *open_of(const struct node_status *s, const struct own *o)
 {
-	char waits[LIMIT_PATH_BYTES], gone[LIMIT_PATH_BYTES];
-
-	if (s->phase > PHASE_ENROL || settings_data(&o->set, waits, HOURS_WAITS) != ST_OK ||
-	    settings_data(&o->set, gone, HOURS_VOID) != ST_OK)
+	if (s->phase > PHASE_ENROL)
 		return NULL;
-	return file_is_there(waits) ? "waits" : file_is_there(gone) ? "void" : NULL;
+	return settings_has(&o->set, HOURS_WAITS) ? "waits" :
+	       settings_has(&o->set, HOURS_VOID)  ? "void" :
+	                                            NULL;
 }
 
 static void print_json(const struct node_status *s, const struct own *o, const char *head,

@@ -11,6 +11,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/ledger/receipt.h"
+#include "common/ledger/stretch.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -49,7 +50,7 @@ struct job {
 	size_t refused, final;
 	uint64_t next;                /* height to look at */
 	uint64_t oldest, span;        /* the lowest height looked at; the last look back's blocks */
-	struct submit_said *said;     /* where it is kept what became of each; NULL: it is printed */
+	enum status *said;            /* where it is kept what became of each; NULL: it is printed */
 };
 
 /* --- promises -------------------------------------------------------------------------------- */
@@ -69,64 +70,55 @@ static enum status check_promise(const struct job *j, const struct promise *p,
 	return sign_verify(j->own.committee.node_key[p->node], p->sig, &m);
 }
 
-static void print_item(const struct job *j, const struct item *it, const char *what)
+/* Prints a line about an item, or keeps `why` in j->said. */
+__attribute__((format(printf, 5, 6))) static void report(struct job *j, const struct item *it,
+                                                         enum status why, const char *what,
+                                                         const char *format, ...)
 {
 	char hex[2 * TX_ID_BYTES + 1];
-
-	hex_encode(hex, it->id, sizeof(it->id));
-	if (j->said == NULL)
-		printf("%s=%s file=%s", what, hex, it->file);
-}
-
-/* What follows print_item on the same line. */
-__attribute__((format(printf, 2, 3)))
-static void print_more(const struct job *j, const char *format, ...)
-{
 	va_list args;
 
+	if (j->said != NULL) {
+		j->said[it - j->items] = why;
+		return;
+	}
+	hex_encode(hex, it->id, sizeof(it->id));
+	printf("%s=%s file=%s", what, hex, it->file);
 	va_start(args, format);
-	if (j->said == NULL)
-		(void)vprintf(format, args);
+	(void)vprintf(format, args);
 	va_end(args);
 }
 
-static void keep(struct job *j, const struct item *it, enum status st)
+/* The same transaction once more is promised like the first: a duplicate is another one. */
+static void report_refused(struct job *j, const struct item *it, enum tx_type type, enum status why,
+                           const char *text)
 {
-	if (j->said != NULL)
-		j->said[it - j->items].why = st;
+	if ((why == ST_DUPLICATE || why == ST_ROLL) && type == TX_ROLL)
+		text = "Another roll is on the chain. Cards made with this one are worth nothing: hand out "
+			   "those of the other.";
+	else if (why == ST_DUPLICATE && type == TX_DEVICE)
+		text = "Another paper admitted this kiosk's number, or its keys.";
+	report(j, it, why, "refused", " why=%s text=%s\n", status_name(why), text);
 }
 
-/* The same transaction once more is promised like the first: a duplicate is another one. */
-static void print_refused(struct job *j, const struct item *it, enum tx_type type,
-                          const struct message_response *r)
+/* All zeros but `pending` if the node does not answer. */
+static struct node_status status_of(struct job *j)
 {
-	enum status why = r->answer == ANSWER_REFUSED ? r->status : ST_AGAIN;
+	const struct message_request req = { .kind = MESSAGE_STATUS };
+	struct message_response r;
 
-	keep(j, it, why);
-	print_item(j, it, "refused");
-	print_more(j, " why=%s text=", status_name(why));
-	if ((why == ST_DUPLICATE || why == ST_ROLL) && type == TX_ROLL)
-		print_more(j, "Another roll is on the chain. Cards made with this one are worth nothing: "
-		           "hand out those of the other.\n");
-	else if (why == ST_DUPLICATE && type == TX_DEVICE)
-		print_more(j, "Another paper admitted this kiosk's number, or its keys.\n");
-	else
-		print_more(j, "%.*s\n", (int)r->text_len, r->text_len > 0 ? r->text : "");
+	return own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, NULL) == ST_OK && r.answer == ANSWER_OK ?
+	           r.node :
+	           (struct node_status){ .pending = UINT32_MAX };
 }
 
 /*
  * A share that came when enough others were there: nodes bring the result by themselves, so the
  * last trustees may always be late (protocol.md 8.6).
  */
-static bool is_unneeded(struct job *j, enum tx_type type, const struct message_response *r)
+static bool is_unneeded(struct job *j, enum tx_type type, enum status why)
 {
-	const struct message_request req = { .kind = MESSAGE_STATUS };
-	struct fault ignored = { 0 };
-	struct message_response now;   /* what r borrows is gone after this */
-
-	return type == TX_SHARE && r->answer == ANSWER_REFUSED && r->status == ST_PHASE &&
-	       own_ask(&j->own, &now, &req, ASK_TIMEOUT_MS, &ignored) == ST_OK &&
-	       now.answer == ANSWER_OK && now.node.phase == PHASE_FINAL;
+	return type == TX_SHARE && why == ST_PHASE && status_of(j).phase == PHASE_FINAL;
 }
 
 static enum status submit_one(struct job *j, struct item *it, const uint8_t *wire, size_t len,
@@ -136,8 +128,8 @@ static enum status submit_one(struct job *j, struct item *it, const uint8_t *wir
 	struct message_response r;
 	struct facts f;
 	bool again = it->promised;
-	char text[MESSAGE_TEXT_MAX];
-	enum status st = facts_of(&f, j->own.manifest, wire, len);
+	char text[MESSAGE_TEXT_MAX + 1];
+	enum status why, st = facts_of(&f, j->own.manifest, wire, len);
 
 	if (st != ST_OK) {
 		(void)fault_set(fault, st, "%s is not a transaction for this election", it->file);
@@ -154,24 +146,22 @@ static enum status submit_one(struct job *j, struct item *it, const uint8_t *wir
 	if (again && r.answer != ANSWER_OK && (r.answer != ANSWER_REFUSED || r.status == ST_AGAIN))
 		return ST_OK;   /* busy just now: the first promise holds */
 	it->promised = r.answer == ANSWER_OK;
-	if (it->promised && !again) {
-		print_item(j, it, "promised");
-		print_more(j, "\n");
-	}
+	if (it->promised && !again)
+		report(j, it, ST_TIMEOUT, "promised", "\n");
 	if (it->promised)
 		return ST_OK;
-	memcpy(text, r.text, r.text_len);
-	if (is_unneeded(j, f.tx.type, &r)) {
-		keep(j, it, ST_OK);
-		print_item(j, it, "unneeded");
-		print_more(j, " text=Enough others had opened the sums: the result stands.\n");
+	why = r.answer == ANSWER_REFUSED ? r.status : ST_AGAIN;
+	/* What r borrows is gone after the next request. */
+	(void)snprintf(text, sizeof(text), "%.*s", (int)r.text_len, r.text_len > 0 ? r.text : "");
+	if (is_unneeded(j, f.tx.type, why)) {
+		report(j, it, ST_OK, "unneeded",
+		       " text=Enough others had opened the sums: the result stands.\n");
 		it->height = 1;   /* nothing is waited for */
 		j->final++;
 		return ST_OK;
 	}
-	r.text = text;
 	j->refused++;
-	print_refused(j, it, f.tx.type, &r);
+	report_refused(j, it, f.tx.type, why, text);
 	return ST_OK;
 }
 
@@ -211,30 +201,29 @@ static void found(struct job *j, const uint8_t id[static TX_ID_BYTES], uint64_t 
 			continue;
 		it->height = height;
 		j->final++;
-		keep(j, it, ST_OK);
-		print_item(j, it, "final");
-		print_more(j, " height=%" PRIu64 "\n", height);
+		report(j, it, ST_OK, "final", " height=%" PRIu64 "\n", height);
 		(void)fflush(stdout);
 	}
 }
 
-static enum status look_at_block(struct job *j, const uint8_t *bytes, size_t len)
+static enum status look_at_block(struct job *j, struct reader *blocks)
 {
 	struct block_header h;
 	struct facts f;
 	struct reader r;
-	const uint8_t *item;
-	size_t item_len;
+	const uint8_t *bytes;
+	size_t len;
 	enum status st;
 
-	reader_init(&r, bytes, len);
-	if ((st = block_header_read(&r, &h)) != ST_OK ||
-	    (st = block_body_check(&h, r.buf + r.pos, reader_left(&r))) != ST_OK)
+	if ((st = stretch_next(blocks, &h, &bytes, &len)) != ST_OK ||
+	    (st = block_body_check(&h, bytes, len)) != ST_OK)
 		return st;
-	while (h.height > 0 && block_item_next(&r, &item, &item_len) == ST_OK)
-		if (facts_of(&f, j->own.manifest, item, item_len) == ST_OK)
+	reader_init(&r, bytes, len);
+	while (h.height > 0 && block_item_next(&r, &bytes, &len) == ST_OK)
+		if (facts_of(&f, j->own.manifest, bytes, len) == ST_OK)
 			found(j, f.id, h.height);
-	return h.height == j->next ? ST_OK : ST_PARENT;
+	j->next++;
+	return ST_OK;
 }
 
 /* Blocks from j->next on, as many as come at once.  *none: there is none yet. */
@@ -243,11 +232,9 @@ static enum status look(struct job *j, bool *none, struct fault *fault)
 	const struct message_request req = {
 		.kind = MESSAGE_BLOCKS, .from_height = j->next, .max_bytes = MESSAGE_BLOCKS_BYTES,
 	};
-	struct certified_head head;
 	struct message_response r;
+	struct stretch blocks;
 	struct reader in;
-	const uint8_t *bytes;
-	size_t len;
 	enum status st = own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS + FILE_MS * (uint32_t)j->len, fault);
 
 	if (st != ST_OK)
@@ -255,16 +242,10 @@ static enum status look(struct job *j, bool *none, struct fault *fault)
 	*none = r.answer != ANSWER_OK || r.blocks == 0;
 	if (*none)
 		return ST_OK;
-	reader_init(&in, r.bytes, r.bytes_len);
-	for (uint32_t i = 0; st == ST_OK && i < r.blocks; i++) {
-		st = reader_vec32(&in, &bytes, &len, BLOCK_HEADER_BYTES + BLOCK_BODY_BYTES_MAX);
-		if (st == ST_OK && (st = look_at_block(j, bytes, len)) == ST_OK)
-			j->next++;
-	}
-	if (st == ST_OK && (st = certified_head_read(&in, &head)) == ST_OK &&
-	    (st = certified_head_check(&head, &j->own.committee)) == ST_OK &&
-	    head.header.height + 1 < j->next)
-		st = ST_CERTIFICATE;
+	st = stretch_open(&blocks, &r, j->next, &j->own.committee);
+	in = stretch_begin(&blocks);
+	while (st == ST_OK && reader_left(&in) > 0)
+		st = look_at_block(j, &in);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the node's blocks are invalid: %s",
 	                                       fault_reason(st));
 }
@@ -279,18 +260,6 @@ static enum status note_tip(struct job *j, struct fault *fault)
 	if (st == ST_OK && r.answer == ANSWER_OK)
 		j->next = j->oldest = r.node.height + 1;
 	return st;
-}
-
-/* All zeros but `pending` if the node does not answer. */
-static struct node_status status_of(struct job *j)
-{
-	const struct message_request req = { .kind = MESSAGE_STATUS };
-	struct fault ignored = { 0 };
-	struct message_response r;
-
-	return own_ask(&j->own, &r, &req, ASK_TIMEOUT_MS, &ignored) == ST_OK && r.answer == ANSWER_OK ?
-	           r.node :
-	           (struct node_status){ .pending = UINT32_MAX };
 }
 
 static bool is_settled(const struct job *j)
@@ -367,62 +336,46 @@ static enum status connect_own(struct job *j, struct fault *fault)
 	return st;
 }
 
-static int tell(const struct job *j, enum status st, const struct fault *fault, bool waiting)
+/* Submits opt.files and, with `waits`, waits for them.  It is no failure if the time runs out. */
+static enum status submit(struct job *j, bool waits, struct fault *fault)
 {
-	if (st == ST_TIMEOUT && waiting) {
-		printf("waiting=%zu\n", j->len - j->final - j->refused);
-		return cli_done(CLI_TEMPORARY);
-	}
-	if (st != ST_OK) {
-		int code = cli_fault(fault);
+	enum status st;
 
-		return st == ST_TIMEOUT || st == ST_AGAIN ? CLI_UNAVAILABLE : code;
+	j->len = opt.files.count;
+	if ((j->items = alloc_zero(j->len, sizeof(*j->items))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "no memory");
+	if ((st = connect_own(j, fault)) == ST_OK && (st = note_tip(j, fault)) == ST_OK &&
+	    (st = submit_all(j, false, fault)) == ST_OK && waits) {
+		fault->st = ST_OK;
+		if ((st = wait_final(j, fault)) == ST_TIMEOUT && fault->st == ST_OK)
+			st = ST_OK;
 	}
-	return cli_done(j->refused == 0 ? CLI_YES : CLI_NO);
+	own_close(&j->own);
+	free(j->items);
+	return st;
 }
 
-enum status submit_files(struct submit_said *said, struct fault *fault)
+enum status submit_files(enum status *said, struct fault *fault)
 {
-	struct job j = { .len = opt.files.count, .said = said };
-	enum status st = ST_NO_MEMORY;
-
-	for (size_t i = 0; i < j.len; i++)
-		said[i].why = ST_TIMEOUT;
-	j.items = alloc_zero(j.len + 1, sizeof(*j.items));
-	if (j.items == NULL)
-		(void)fault_set(fault, st, "no memory");
-	else if ((st = connect_own(&j, fault)) == ST_OK && (st = note_tip(&j, fault)) == ST_OK &&
-	         (st = submit_all(&j, false, fault)) == ST_OK && (st = wait_final(&j, fault)) ==
-	         ST_TIMEOUT && fault->st == ST_OK)
-		st = ST_OK;   /* said tells what is not final */
-	own_close(&j.own);
-	free(j.items);
-	return st;
+	for (size_t i = 0; i < opt.files.count; i++)
+		said[i] = ST_TIMEOUT;
+	return submit(&(struct job){ .said = said }, true, fault);
 }
 
 int run_submit(void)
 {
-	struct job j = { .len = opt.files.count };
 	struct fault fault = { 0 };
-	bool waiting = false;
+	struct job j = { .said = NULL };
 	enum status st;
-	int code;
 
 	words_use_locale();
-	j.items = alloc_zero(j.len, sizeof(*j.items));
-	if (j.items == NULL) {
-		(void)fault_set(&fault, ST_NO_MEMORY, "no memory");
-		return cli_fault(&fault);
+	if ((st = submit(&j, opt.wait_s > 0, &fault)) != ST_OK) {
+		const int code = cli_fault(&fault);
+
+		return st == ST_TIMEOUT || st == ST_AGAIN ? CLI_UNAVAILABLE : code;
 	}
-	if ((st = connect_own(&j, &fault)) == ST_OK && (st = note_tip(&j, &fault)) == ST_OK &&
-	    (st = submit_all(&j, false, &fault)) == ST_OK && opt.wait_s > 0) {
-		waiting = true;
-		fault.st = ST_OK;
-		st = wait_final(&j, &fault);
-		waiting = fault.st == ST_OK;
-	}
-	code = tell(&j, st, &fault, waiting);
-	own_close(&j.own);
-	free(j.items);
-	return code;
+	if (opt.wait_s == 0 || is_settled(&j))
+		return cli_done(j.refused == 0 ? CLI_YES : CLI_NO);
+	printf("waiting=%zu\n", j.len - j.final - j.refused);
+	return cli_done(CLI_TEMPORARY);
 }

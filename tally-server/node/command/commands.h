@@ -29,12 +29,9 @@ struct server_options {
 };
 extern struct server_options opt;
 
-/* What became of a file that was submitted. */
-struct submit_said {
-	enum status why;         /* ST_OK: it is final; ST_TIMEOUT: promised, but not final yet */
-};
-/* submit, for a program that says it in its own words.  said: one for each of opt.files. */
-MUST_USE enum status submit_files(struct submit_said *said, struct fault *fault);
+/* submit, for a program that says it in its own words.  said has what became of each of opt.files.
+ * ST_OK: it is final; ST_TIMEOUT: promised, but not final yet. */
+MUST_USE enum status submit_files(enum status *said, struct fault *fault);
 /* export, the same: into FILE, which is replaced. */
 MUST_USE enum status export_file(const char *path, struct fault *fault);
 

@@ -48,9 +48,7 @@ MUST_USE enum status server_clear_ports(const struct node_files *h, unsigned int
 /* Whether this server is running although its election is over.  Only then offer to stop it. */
 bool server_is_finished(void);
 bool server_is_responding(void);
-/* Stops this server, and returns whether its ports are free. */
-bool server_stop(const struct node_files *h);
-/* The same for the server with this configuration file and base port. */
+/* Stops the server with this configuration file, and returns whether its ports are free. */
 bool server_stop_at(const char *config_path, unsigned int base);
 void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the

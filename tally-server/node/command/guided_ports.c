@@ -53,7 +53,6 @@ static bool overlaps(const char *folder, unsigned int number, unsigned int base)
 static bool is_running(struct server *s, unsigned int number)
 {
 	const char *own = opt.config;
-	struct fault none = { 0 };
 	char name[32];
 	bool answers;
 
@@ -61,7 +60,7 @@ static bool is_running(struct server *s, unsigned int number)
 	if (file_join(s->config, sizeof(s->config), s->folder, name) != ST_OK)
 		return false;
 	opt.config = s->config;
-	answers = status_ask(&s->status, &none) == ST_OK;
+	answers = status_ask(&s->status, NULL) == ST_OK;
 	opt.config = own;
 	return answers;
 }
@@ -190,26 +189,20 @@ enum status server_clear_ports(const struct node_files *h, unsigned int base)
 
 bool server_is_finished(void)
 {
-	struct fault none = { 0 };
 	struct node_status now;
 
-	return status_ask(&now, &none) == ST_OK && now.phase >= PHASE_FINAL;
-}
-
-bool server_stop(const struct node_files *h)
-{
-	return server_stop_at(
-		h->config, h->workspace->manifest->trustees[h->workspace->me.number - 1].address.base);
+	return status_ask(&now, NULL) == ST_OK && now.phase >= PHASE_FINAL;
 }
 
 void server_offer_stop(const struct node_files *h)
 {
+	const struct workspace *d = h->workspace;
 	bool stops = false;
 
 	if (answer_word(&stops, "To stop the server, type [stop]. To go on, press Enter") != ST_OK ||
 	    !stops)
 		return;
-	if (server_stop(h))
+	if (server_stop_at(h->config, d->manifest->trustees[d->me.number - 1].address.base))
 		talk_say(TALK_OK, "The server has stopped. Its files are kept, and the same command "
 		         "starts it again.");
 	else

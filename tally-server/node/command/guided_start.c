@@ -104,14 +104,13 @@ enum status server_make_key(const struct node_files *h, const char *address, str
 static enum status write_files(const struct node_files *h, struct fault *fault)
 {
 	char text[2 * LIMIT_PATH_BYTES];
-	const char *interface = ports_loopback(
-		h->workspace->manifest->trustees[h->workspace->me.number - 1].address.host);
+	const unsigned int n = h->workspace->me.number;
+	const char *interface = ports_loopback(h->workspace->manifest->trustees[n - 1].address.host);
 	struct file_copy_source chain;
 	int len = snprintf(text, sizeof(text),
 	                   "[node]\nkey = server-%u.key\npassphrase_file = server-%u.pass\n"
 	                   "genesis = server-%u.genesis\ndata = server-%u.data\n",
-	                   h->workspace->me.number, h->workspace->me.number, h->workspace->me.number,
-	                   h->workspace->me.number);
+	                   n, n, n, n);
 	enum status st = ST_OK;
 
 	if (interface != NULL)
@@ -160,10 +159,9 @@ static enum status spawn(const struct node_files *h)
 
 bool server_is_responding(void)
 {
-	struct fault none = { 0 };
 	struct node_status now;
 
-	return status_ask(&now, &none) == ST_OK;
+	return status_ask(&now, NULL) == ST_OK;
 }
 
 /* Whether any other server should be running by now. */
@@ -181,13 +179,12 @@ bool server_is_in_sync(const struct node_files *h)
 	const struct workspace *d = h->workspace;
 	char address[ADDRESS_TEXT_MAX + 1];
 	uint64_t begun = clock_mono_ms();
-	struct fault none = { 0 };
 	struct node_status now = { .peers = 0 };
 	enum status st;
 
 	if (!has_others(d))
 		return true;
-	while ((st = status_ask(&now, &none)) == ST_OK &&
+	while ((st = status_ask(&now, NULL)) == ST_OK &&
 	       (now.peers == 0 || now.height < d->chain.height) && clock_mono_ms() - begun < SYNC_MS)
 		(void)usleep(POLL_EVERY_MS * 1000);
 	if (now.peers > 0 && now.height >= d->chain.height)

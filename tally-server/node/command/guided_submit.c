@@ -118,7 +118,7 @@ static void say_refused(const struct person *by, enum status why)
 		         by->name, fault_reason(why));
 }
 
-static void say_outcome(const struct submission *c, const struct submit_said *said)
+static void say_outcome(const struct submission *c, const enum status *said)
 {
 	const size_t count = c->count;
 	const uint64_t opens = c->opens;
@@ -126,10 +126,10 @@ static void say_outcome(const struct submission *c, const struct submit_said *sa
 	size_t final = 0, waiting = 0;
 
 	for (size_t i = 0; i < count; i++) {
-		final += said[i].why == ST_OK;
-		waiting += said[i].why == ST_TIMEOUT;
-		if (said[i].why != ST_OK && said[i].why != ST_TIMEOUT)
-			say_refused(c->by[i], said[i].why);
+		final += said[i] == ST_OK;
+		waiting += said[i] == ST_TIMEOUT;
+		if (said[i] != ST_OK && said[i] != ST_TIMEOUT)
+			say_refused(c->by[i], said[i]);
 	}
 	if (final > 0)
 		talk_say(TALK_OK,
@@ -154,7 +154,7 @@ static void say_outcome(const struct submission *c, const struct submit_said *sa
 
 static enum status deliver(struct submission *c, struct fault *fault)
 {
-	struct submit_said *said = alloc_zero(c->count + 1, sizeof(*said));
+	enum status *said = alloc_zero(c->count + 1, sizeof(*said));
 	enum status st = ST_OK;
 
 	if (said == NULL)
@@ -181,10 +181,9 @@ static enum status take_chain(const struct node_files *h, struct fault *fault)
 static void await_result(void)
 {
 	uint64_t begun = clock_mono_ms();
-	struct fault none = { 0 };
 	struct node_status now;
 
-	while (clock_mono_ms() - begun < RESULT_MS && status_ask(&now, &none) == ST_OK &&
+	while (clock_mono_ms() - begun < RESULT_MS && status_ask(&now, NULL) == ST_OK &&
 	       now.phase == PHASE_ENDED)
 		(void)usleep(POLL_EVERY_MS * 1000);
 }
@@ -210,7 +209,6 @@ static unsigned int not_closed(const struct workspace *d, bool says)
 static enum status await_machines(const struct node_files *h, struct fault *fault)
 {
 	struct workspace *d = h->workspace;
-	struct fault none = { 0 };
 	struct node_status now;
 	unsigned int left = not_closed(d, false);
 	enum status st = ST_OK;
@@ -225,7 +223,7 @@ static enum status await_machines(const struct node_files *h, struct fault *faul
 	while (left > 0 && st == ST_OK && clock_unix_min() <= d->due.not_before + CLOSE_GRACE_MIN) {
 		(void)fflush(stdout);
 		(void)usleep(POLL_EVERY_MS * 1000);
-		if (status_ask(&now, &none) != ST_OK || now.height <= d->chain.height)
+		if (status_ask(&now, NULL) != ST_OK || now.height <= d->chain.height)
 			continue;
 		st = take_chain(h, fault);
 		left = st == ST_OK ? not_closed(d, false) : left;
@@ -265,14 +263,13 @@ static enum status await_cosignatures(const struct node_files *h, struct fault *
 	const enum election_phase phase = election_phase(a->election);
 	const enum cosigned_head head = phase == PHASE_FINAL ? COSIGNED_RESULT : COSIGNED_END;
 	const uint64_t begun = clock_mono_ms();
-	struct fault none = { 0 };
 	struct node_status now;
 	enum status st = ST_OK;
 
 	if (phase != PHASE_ENDED && phase != PHASE_FINAL)
 		return ST_OK;
 	while (st == ST_OK && clock_mono_ms() - begun < COSIGNATURES_MS &&
-	       status_ask(&now, &none) == ST_OK && audit_cosigners(a, head) < now.peers + 1) {
+	       status_ask(&now, NULL) == ST_OK && audit_cosigners(a, head) < now.peers + 1) {
 		(void)usleep(EXPORT_EVERY_MS * 1000);
 		st = take_chain(h, fault);
 	}

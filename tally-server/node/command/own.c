@@ -84,12 +84,11 @@ struct own_ahead own_ask_ahead(struct own *o)
 	enum { TIMEOUT_MS = 3000 };
 	const struct message_request req = { .kind = MESSAGE_HEAD };
 	const uint64_t now = clock_unix_min();
-	struct fault ignored = { 0 };
 	struct certified_head head;
 	struct message_response r;
 	struct reader in;
 
-	if (own_ask(o, &r, &req, TIMEOUT_MS, &ignored) != ST_OK || r.answer != ANSWER_OK)
+	if (own_ask(o, &r, &req, TIMEOUT_MS, NULL) != ST_OK || r.answer != ANSWER_OK)
 		return (struct own_ahead){ 0 };
 	reader_init(&in, r.bytes, r.bytes_len);
 	if (certified_head_read(&in, &head) != ST_OK ||
@@ -101,11 +100,10 @@ struct own_ahead own_ask_ahead(struct own *o)
 
 enum status own_mark_running(const struct settings *set, uint32_t index)
 {
-	char path[LIMIT_PATH_BYTES], text[64];
-	int len = snprintf(text, sizeof(text), "%u\n", index);
-	enum status st = settings_data(set, path, "running");
+	char text[64];
 
-	return st != ST_OK ? st : file_write(path, text, (size_t)len, FILE_REPLACE, FILE_PRIVATE);
+	(void)snprintf(text, sizeof(text), "%u\n", index);
+	return settings_write(set, "running", text);
 }
 
 static enum status read_running(struct own *o, struct fault *fault)

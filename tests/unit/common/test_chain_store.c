@@ -144,10 +144,8 @@ static void the_archive_of_a_store_is_judged_as_the_towns_own(void **state)
 		else
 			assert_int_equal(a.lines[i].count, b.lines[i].count);
 	}
-	assert_int_equal(store_check(s, &height, 0), ST_OK);
+	assert_int_equal(store_check(s, &height), ST_OK);
 	assert_int_equal(height + 1, town->blocks);
-	for (uint64_t from = 0; from <= town->blocks; from++)
-		assert_int_equal(store_check(s, &height, from), ST_OK);
 	audit_free(&a);
 	audit_free(&b);
 	(void)fclose(f);

@@ -93,7 +93,7 @@ static void what_was_put_is_there_after_every_reopening(void **state)
 		assert_int_equal(store_tip(s, &h, id), ST_OK);
 		block_id(want, &b->header);
 		assert_memory_equal(id, want, 32);
-		assert_int_equal(store_check(s, &height, 0), ST_OK);
+		assert_int_equal(store_check(s, &height), ST_OK);
 		assert_int_equal(height, h.height);
 		store_close(s);
 		s = chainlet_store(path, STORE_WRITE);
@@ -328,7 +328,7 @@ static void a_block_that_does_not_fit_changes_nothing(void **state)
 		}
 	}
 	assert_int_equal(store_commit(s), ST_OK);
-	assert_int_equal(store_check(s, &height, 0), ST_OK);
+	assert_int_equal(store_check(s, &height), ST_OK);
 	assert_int_equal(height + 1, c.blocks);
 	assert_int_equal(store_put_block(s, &b->put), ST_PARENT);   /* twice */
 	store_close(s);

@@ -148,7 +148,7 @@ static void a_writer_killed_at_any_moment_leaves_a_chain(void **state)
 		s = chainlet_store(path, STORE_WRITE);
 		if (store_tip(s, &h, id) == ST_OK) {
 			assert_true(h.height >= promised);
-			assert_int_equal(store_check(s, &height, 0), ST_OK);
+			assert_int_equal(store_check(s, &height), ST_OK);
 			assert_int_equal(height, h.height);
 		}
 		store_close(s);
@@ -170,7 +170,7 @@ static void a_writer_that_closes_before_a_reader_empties_the_log(void **state)
 	store_close(writer);
 	assert_int_equal(stat(scratch_path("closed.db-wal"), &info), 0);
 	assert_int_equal(info.st_size, 0);
-	assert_int_equal(store_check(reader, &height, 0), ST_OK);
+	assert_int_equal(store_check(reader, &height), ST_OK);
 	assert_int_equal(height + 1, c.blocks);
 	store_close(reader);
 }
@@ -233,11 +233,11 @@ static void a_full_disk_puts_nothing_and_later_goes_on(void **state)
 		assert_true(h.height >= tip);
 		tip = h.height;
 		chainlet_fill(s, &c, 1, 5);
-		assert_int_equal(store_check(s, &height, 0), ST_OK);
+		assert_int_equal(store_check(s, &height), ST_OK);
 	}
 	store_close(s);
 	s = chainlet_store(path, STORE_READ);
-	assert_int_equal(store_check(s, &height, 0), ST_OK);
+	assert_int_equal(store_check(s, &height), ST_OK);
 	assert_int_equal(height + 1, c.blocks);
 	store_close(s);
 	free(b);
@@ -301,7 +301,7 @@ static enum status read_everything(const char *path, uint8_t digest[static 32])
 	if (st == ST_OK)
 		st = store_integrity(s);
 	if (st == ST_OK)
-		st = store_check(s, &height, 0);
+		st = store_check(s, &height);
 	if (st == ST_OK)
 		digest_store(s, digest);
 	store_close(s);

@@ -180,7 +180,7 @@ static void every_change_but_the_next_row_is_refused(void **state)
 		assert_int_equal(sqlite3_close(db), SQLITE_OK);
 	}
 	assert_int_equal(store_open(&s, path, STORE_WRITE, NULL), ST_OK);
-	assert_int_equal(store_check(s, &height, 0), ST_OK);
+	assert_int_equal(store_check(s, &height), ST_OK);
 	store_close(s);
 }
 
@@ -441,7 +441,7 @@ static void rows_changed_behind_the_guards_are_found(void **state)
 		st = store_open(&s, path, STORE_READ, NULL);
 		if (st != HANDS[i].open)
 			fail_msg("%s: %s when opened", HANDS[i].change, status_name(st));
-		if (st == ST_OK && store_check(s, &height, 0) != HANDS[i].check)
+		if (st == ST_OK && store_check(s, &height) != HANDS[i].check)
 			fail_msg("%s was not found", HANDS[i].change);
 		store_close(s);
 	}

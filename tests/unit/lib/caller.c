@@ -100,7 +100,7 @@ static void put_body(struct writer *w, const struct abci_request *r)
 
 static void put_request(struct writer *w, const struct abci_request *r)
 {
-	size_t frame = abci_begin_frame(w), body = abci_begin(w, (uint32_t)r->kind);
+	size_t frame = w->pos, body = abci_begin(w, (uint32_t)r->kind);
 
 	put_body(w, r);
 	abci_end(w, body);

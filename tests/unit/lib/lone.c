@@ -48,7 +48,7 @@ struct node *lone_with(struct town *t, struct election *e, size_t blocks)
 		assert_int_equal(town_put(town, n->store, i, NULL), ST_OK);
 	assert_int_equal(store_commit(n->store), ST_OK);
 	assert_int_equal(wal_create(lone_log_path(), LONE_OWNER), ST_OK);
-	assert_int_equal(wal_open(&n->pool_log, &report, lone_log_path(), LONE_OWNER), ST_OK);
+	assert_int_equal(wal_open(&n->pool_log, &report, lone_log_path(), LONE_OWNER, NULL), ST_OK);
 	n->frame = malloc(LIMIT_FRAME_BULK);
 	assert_non_null(n->frame);
 	assert_int_equal(pool_new(&n->pool), ST_OK);

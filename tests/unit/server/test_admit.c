@@ -237,7 +237,7 @@ static void what_comes_twice_is_promised_once_it_is_on_the_disk(void **state)
 	assert_int_equal(election_check(p, &first->facts.tx, &v), ST_OK);
 	branch_learn(n->branch, &v, NULL);
 	admit_outcome(n, first, ST_OK, &v, p->hash);
-	intake_drop(first);
+	free(first);
 	params_unref(p);
 	lone_check_all(n);
 	assert_int_equal(promises, 0);

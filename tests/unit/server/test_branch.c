@@ -240,9 +240,9 @@ static void what_stands_in_a_block_does_not_wait_after_it(void **state)
 static enum consensus_verdict judge_after(enum status result)
 {
 	struct block_header h = town.block[1].header;
-	struct verdict none[1] = { { .id = { 0 } } };
-	struct work_job job = { .len = 1, .results = &result, .verdicts = none };
+	static struct work_job job = { .len = 1 };
 
+	job.results[0] = result;
 	h.view += (uint64_t)result;   /* a block of its own */
 	block_id(job.block, &h);
 	assert_int_equal(app.put(app.ctx, &h, job.block, town.block[1].body, h.body_len), ST_OK);

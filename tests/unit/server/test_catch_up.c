@@ -255,7 +255,7 @@ static void open_node(const struct settings *set, int signer)
 	assert_non_null(node);
 	node->stop = &stop;
 	assert_int_equal(node_begin(node, set, &fault), ST_OK);
-	assert_int_equal(remote_over(&node->signer, node->keys, signer, &fault), ST_OK);
+	assert_int_equal(remote_over(&node->signer, node->keys, signer, 0, &fault), ST_OK);
 	assert_int_equal(node_take_keys(node, &fault), ST_OK);
 	assert_int_equal(found_folder(node, &fault), ST_OK);   /* locks the data folder */
 	assert_int_equal(node_found(node, &fault), ST_OK);   /* loads the chain */

@@ -71,7 +71,7 @@ static struct node *node_new(struct signer_thread *signer)
 		town_certify(&town, &cert, i, 3);
 		assert_int_equal(town_put(&town, n->store, i, i == 0 ? NULL : &cert), ST_OK);
 	}
-	assert_int_equal(remote_over(&n->signer, &keys, signer_thread_start(signer), &fault), ST_OK);
+	assert_int_equal(remote_over(&n->signer, &keys, signer_thread_start(signer), 0, &fault), ST_OK);
 	assert_int_equal(remote_begin(n->signer, &past, &n->committee, 0), ST_OK);
 	assert_int_equal(remote_open(n->signer, &report, true, 1), ST_OK);
 	return n;

@@ -402,7 +402,7 @@ static void rewrite_log(unsigned int nonsense, uint64_t view, bool compact)
 	hash_field(&h, outpost.town->m->election_id, 32);
 	hash_field_u8(&h, 0);
 	hash256_final(&h, owner);
-	assert_int_equal(wal_open(&w, &report, path_of("wal.log"), owner), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path_of("wal.log"), owner, NULL), ST_OK);
 	assert_int_equal(wal_replay(w, take_record, &t), ST_OK);
 	/* What comes from the last COMMIT on. */
 	for (t.next = compact ? t.count : 0; t.next > 0;)

@@ -81,7 +81,7 @@ static void write_log(void)
 	commit[8] = 1;
 	owner_of(owner);
 	must_ok(wal_create(scratch_path("wal.log"), owner));
-	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner));
+	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner, NULL));
 	must_ok(wal_append(log, ENGINE_RECORD, commit, sizeof(commit)));
 	must_ok(wal_sync(log));
 	wal_close(log);
@@ -95,7 +95,7 @@ static bool log_has_amnesia(void)
 	bool has;
 
 	owner_of(owner);
-	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner));
+	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner, NULL));
 	has = wal_has_amnesia(log);
 	wal_close(log);
 	return has;
@@ -254,7 +254,7 @@ static void write_compacted(uint64_t view)
 	certificate_write(&w, &cert);
 	owner_of(owner);
 	must_ok(wal_create(scratch_path("wal.log"), owner));
-	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner));
+	must_ok(wal_open(&log, &report, scratch_path("wal.log"), owner, NULL));
 	must_ok(wal_append(log, ENGINE_RECORD, record, w.pos));
 	must_ok(wal_sync(log));
 	wal_close(log);

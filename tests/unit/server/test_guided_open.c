@@ -59,8 +59,8 @@ enum status __wrap_answer_word(bool *is_typed, const char *question, ...)
 }
 
 /* No other node answers, so that nothing becomes final. */
-enum status __wrap_submit_files(struct submit_said *said, struct fault *fault);
-enum status __wrap_submit_files(struct submit_said *said, struct fault *fault)
+enum status __wrap_submit_files(enum status *said, struct fault *fault);
+enum status __wrap_submit_files(enum status *said, struct fault *fault)
 {
 	uint8_t *tx;
 	size_t len;
@@ -70,7 +70,7 @@ enum status __wrap_submit_files(struct submit_said *said, struct fault *fault)
 	assert_int_equal(file_read(opt.files.word[0], &tx, &len, LIMIT_TX_BYTES), ST_OK);
 	assert_int_equal(tx[0], refuses ? TX_CARD_CHANGE : TX_OPEN);
 	free(tx);
-	said[0].why = refuses ? ST_DUPLICATE : ST_TIMEOUT;
+	said[0] = refuses ? ST_DUPLICATE : ST_TIMEOUT;
 	submitted++;
 	return ST_OK;
 }

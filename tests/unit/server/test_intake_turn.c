@@ -4,6 +4,7 @@
 #include "tally-server/node/chain/intake.h"
 #include "tests/unit/lib/test.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static enum status put(struct intake *in, uint32_t source, uint32_t number)
@@ -33,14 +34,14 @@ static void what_a_kiosk_waits_for_comes_first_of_its_queue(void **state)
 		item = intake_take(in);
 		assert_non_null(item);
 		memcpy(&number, item->facts.id, sizeof(number));
-		intake_drop(item);
+		free(item);
 		taken++;
 	} while (number != INTAKE_PEER_COUNT_MAX - 1);
 	assert_int_equal(taken, 1);
 	/* The queue is whole. */
 	assert_int_equal(put(in, INTAKE_PEER + 2, 70000), ST_OK);
 	for (taken = 0; (item = intake_take(in)) != NULL; taken++)
-		intake_drop(item);
+		free(item);
 	assert_int_equal(taken, INTAKE_PEER_COUNT_MAX);
 	intake_free(in);
 }

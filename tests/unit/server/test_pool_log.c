@@ -33,7 +33,7 @@ static void load(struct node *n)
 
 	assert_int_equal(wal_sync(n->pool_log), ST_OK);
 	wal_close(n->pool_log);
-	assert_int_equal(wal_open(&n->pool_log, &report, lone_log_path(), LONE_OWNER), ST_OK);
+	assert_int_equal(wal_open(&n->pool_log, &report, lone_log_path(), LONE_OWNER, NULL), ST_OK);
 	assert_int_equal(pool_log_load(n), ST_OK);
 }
 

@@ -30,7 +30,7 @@ static struct sign_secret secret[NODES];
 static struct signer *open_signer(const char *path, struct wal_report *report)
 {
 	struct signer *s = NULL;
-	enum status st = signer_open(&s, report, path, &secret[SELF], &committee, SELF);
+	enum status st = signer_open(&s, report, path, &secret[SELF], &committee, SELF, NULL);
 
 	if (st != ST_OK)
 		fail_msg("%s: %s", path, status_name(st));
@@ -383,12 +383,14 @@ static void only_the_nodes_own_key_and_log_are_opened(void **state)
 	struct wal_report report;
 
 	signer_close(s);
-	assert_int_equal(signer_open(&s, &report, path, &secret[1], &committee, SELF), ST_KEY);
+	assert_int_equal(signer_open(&s, &report, path, &secret[1], &committee, SELF, NULL), ST_KEY);
 	assert_null(s);
-	assert_int_equal(signer_open(&s, &report, path, &secret[1], &committee, 1), ST_ELECTION);
-	assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &committee, NODES), ST_ROLE);
+	assert_int_equal(signer_open(&s, &report, path, &secret[1], &committee, 1, NULL), ST_ELECTION);
+	assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &committee, NODES, NULL),
+	                 ST_ROLE);
 	other.election_id[0] ^= 1;
-	assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &other, SELF), ST_ELECTION);
+	assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &other, SELF, NULL),
+	                 ST_ELECTION);
 	assert_int_equal(signer_create(path, &committee, SELF), ST_EXISTS);
 	s = open_signer(path, &report);
 	assert_int_equal(report.found, WAL_SOUND);
@@ -534,7 +536,7 @@ static void a_log_of_other_things_is_not_opened(void **state)
 		}
 		(void)unlink(path);
 		assert_int_equal(wal_create(path, owner), ST_OK);
-		assert_int_equal(wal_open(&w, &report, path, owner), ST_OK);
+		assert_int_equal(wal_open(&w, &report, path, owner, NULL), ST_OK);
 		assert_int_equal(wal_append(w, 1, bytes[0], VOTE_BYTES), ST_OK);
 		if (what == 0)        /* two blocks in one view */
 			assert_int_equal(wal_append(w, 1, bytes[1], VOTE_BYTES), ST_OK);
@@ -548,7 +550,7 @@ static void a_log_of_other_things_is_not_opened(void **state)
 			assert_int_equal(wal_append(w, 2, bytes[1], 7), ST_OK);
 		assert_int_equal(wal_sync(w), ST_OK);
 		wal_close(w);
-		assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &committee, SELF),
+		assert_int_equal(signer_open(&s, &report, path, &secret[SELF], &committee, SELF, NULL),
 		                 what == 5 ? ST_OK : ST_FORMAT);
 		signer_close(s);
 	}
@@ -603,7 +605,7 @@ static void sign_for_ever(const char *path, int said)
 	struct heard heard = { .count = 0 };
 	uint64_t view;
 
-	if (signer_open(&s, &report, path, &secret[SELF], &committee, SELF) != ST_OK ||
+	if (signer_open(&s, &report, path, &secret[SELF], &committee, SELF, NULL) != ST_OK ||
 	    report.found > WAL_CUT || signer_replay(s, hear, &heard) != ST_OK)
 		_exit(20);
 	view = heard.count == 0 ? signer_floor(s) + 1 : heard.vote[heard.count - 1].view + 1;

@@ -74,7 +74,7 @@ static struct pair start(const char *log, const char *memory)
 		be_signer(fd[1], log, memory);
 	}
 	close(fd[1]);
-	assert_int_equal(remote_over(&p.r, &keys, fd[0], &fault), ST_OK);
+	assert_int_equal(remote_over(&p.r, &keys, fd[0], 0, &fault), ST_OK);
 	assert_memory_equal(keys.sign_key, committee.node_key[SELF], 32);
 	assert_memory_equal(keys.curve_secret, curve, 32);
 	return p;
@@ -651,10 +651,11 @@ static void two_signers_never_have_one_log(void **state)
 	bool known;
 
 	p = open_pair(log, memory, 1, &report, &known);
-	assert_int_equal(signer_open(&other, &found, log, &secret[SELF], &committee, SELF),
+	assert_int_equal(signer_open(&other, &found, log, &secret[SELF], &committee, SELF, NULL),
 	                 ST_AGAIN);
 	stop(&p);
-	assert_int_equal(signer_open(&other, &found, log, &secret[SELF], &committee, SELF), ST_OK);
+	assert_int_equal(signer_open(&other, &found, log, &secret[SELF], &committee, SELF, NULL),
+	                 ST_OK);
 	signer_close(other);
 }
 
@@ -671,7 +672,7 @@ static enum status hear(const void *bytes, size_t len)
 	if (len > 0)
 		assert_int_equal(talk_send(fd[1], bytes, len), ST_OK);
 	close(fd[1]);
-	st = remote_over(&r, &keys, fd[0], &fault);
+	st = remote_over(&r, &keys, fd[0], 0, &fault);
 	assert_null(r);
 	assert_true(fault.what[0] != '\0');
 	return st;

@@ -60,7 +60,7 @@ static enum status see(void *ctx, uint8_t type, const uint8_t *payload, size_t l
 static struct wal *open_log(const char *path, struct wal_report *report)
 {
 	struct wal *w = NULL;
-	enum status st = wal_open(&w, report, path, OWNER);
+	enum status st = wal_open(&w, report, path, OWNER, NULL);
 
 	if (st != ST_OK)
 		fail_msg("%s: %s", path, status_name(st));
@@ -192,7 +192,7 @@ static void only_one_process_has_a_log(void **state)
 
 	assert_int_equal(wal_create(path, OWNER), ST_OK);
 	w = open_log(path, &report);
-	assert_int_equal(wal_open(&second, &report, path, OWNER), ST_AGAIN);
+	assert_int_equal(wal_open(&second, &report, path, OWNER, NULL), ST_AGAIN);
 	assert_null(second);
 	wal_close(w);
 	w = open_log(path, &report);
@@ -206,7 +206,7 @@ static void anothers_log_is_left_alone(void **state)
 	struct wal *w;
 
 	write_file(path, image, image_len);
-	assert_int_equal(wal_open(&w, &report, path, OTHER), ST_ELECTION);
+	assert_int_equal(wal_open(&w, &report, path, OTHER, NULL), ST_ELECTION);
 	w = open_log(path, &report);
 	assert_int_equal(report.found, WAL_SOUND);
 	expect_records(w, 0, RECORDS);
@@ -620,7 +620,7 @@ static void append_for_ever(const char *path, int said)
 	struct keep keep;
 	uint64_t i;
 
-	if (wal_open(&w, &report, path, OWNER) != ST_OK || report.found > WAL_CUT)
+	if (wal_open(&w, &report, path, OWNER, NULL) != ST_OK || report.found > WAL_CUT)
 		_exit(20);
 	for (i = report.records;; i++) {
 		size_t len = payload_of(payload, i);

@@ -41,7 +41,7 @@ static void make_image(void)
 	struct wal *w;
 
 	assert_int_equal(wal_create(path, OWNER), ST_OK);
-	assert_int_equal(wal_open(&w, &report, path, OWNER), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_OK);
 	begins[0] = WAL_HEAD_BYTES;
 	for (size_t i = 0; i < RECORDS; i++) {
 		memset(payload, (int)i + 1, sizeof(payload));
@@ -90,7 +90,7 @@ static void a_byte_flipped_before_unwritten_sectors_is_damage(void **state)
 		memset(bad + image_len, 0, 1024);
 		bad[at] ^= (uint8_t)(1 + prng_below(&random_bytes, 255));
 		write_file(path, bad, image_len + 1024);
-		assert_int_equal(wal_open(&w, &report, path, OWNER), ST_OK);
+		assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_OK);
 		assert_int_equal(report.found, WAL_DAMAGED);
 		assert_int_equal(report.damage_at, begins[record]);
 		assert_true(wal_has_amnesia(w));
@@ -100,7 +100,7 @@ static void a_byte_flipped_before_unwritten_sectors_is_damage(void **state)
 	/* The same tail behind a sound log is an unfinished write. */
 	memcpy(bad, image, image_len);
 	write_file(path, bad, image_len + 1024);
-	assert_int_equal(wal_open(&w, &report, path, OWNER), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_OK);
 	assert_int_equal(report.found, WAL_CUT);
 	assert_false(wal_has_amnesia(w));
 	expect_all(w);
@@ -115,7 +115,7 @@ static void amnesia_set_before_the_replay_does_not_hinder_it(void **state)
 	struct wal *w;
 
 	write_file(path, image, image_len);
-	assert_int_equal(wal_open(&w, &report, path, OWNER), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_OK);
 	assert_int_equal(wal_set_amnesia(w), ST_OK);
 	assert_int_equal(wal_sync(w), ST_OK);
 	expect_all(w);
@@ -128,7 +128,7 @@ static enum wal_found open_past(const char *path, struct wal_reach *past, bool *
 	struct wal_report report;
 	struct wal *w;
 
-	assert_int_equal(wal_open_again(&w, &report, path, OWNER, past), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path, OWNER, past), ST_OK);
 	*amnesia = wal_has_amnesia(w);
 	if (report.found != WAL_MISSING)
 		expect_all(w);
@@ -163,7 +163,7 @@ static void a_log_with_fewer_records_than_is_remembered_says_that_it_forgot(void
 	struct wal *w;
 
 	write_file(path, image, image_len);
-	assert_int_equal(wal_open(&w, &report, path, OWNER), ST_OK);
+	assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_OK);
 	past = wal_reach(w);
 	wal_close(w);
 	assert_int_equal(open_past(path, &past, &amnesia), WAL_SOUND);
@@ -231,7 +231,7 @@ static void a_log_of_a_later_release_is_refused_and_stays_as_it_is(void **state)
 			len += WAL_RECORD_OVERHEAD;
 		}
 		write_file(path, later, len);
-		assert_int_equal(wal_open(&w, &report, path, OWNER), ST_VERSION);
+		assert_int_equal(wal_open(&w, &report, path, OWNER, NULL), ST_VERSION);
 		assert_null(w);
 		assert_int_equal(file_read(path, &after, &len, sizeof(later)), ST_OK);
 		assert_memory_equal(after, later, len);

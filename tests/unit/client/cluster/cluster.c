@@ -368,7 +368,7 @@ static struct node *node_new(struct cluster *h, unsigned int self)
 	(void)snprintf(name, sizeof(name), "pool-%u.log", nodes);
 	(void)snprintf(path, sizeof(path), "%s", scratch_path(name));
 	assert_int_equal(wal_create(path, owner), ST_OK);
-	assert_int_equal(wal_open(&n->pool_log, &report, path, owner), ST_OK);
+	assert_int_equal(wal_open(&n->pool_log, &report, path, owner, NULL), ST_OK);
 	n->frame = malloc(LIMIT_FRAME_BULK);
 	n->answer = malloc(LIMIT_RESPONSE);
 	n->asks = alloc_zero(1, sizeof(*n->asks));

@@ -78,7 +78,7 @@ static enum status open_node(struct node *n, const struct settings *set, struct 
 	enum status st;
 
 	if ((st = node_begin(n, set, fault)) != ST_OK ||
-	    (st = remote_over(&n->signer, n->keys, fd, fault)) != ST_OK ||
+	    (st = remote_over(&n->signer, n->keys, fd, 0, fault)) != ST_OK ||
 	    (st = node_take_keys(n, fault)) != ST_OK || (st = found_folder(n, fault)) != ST_OK)
 		return st;
 	return node_found(n, fault);
