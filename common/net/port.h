@@ -26,6 +26,15 @@ struct port {
 /* The nodes of a manifest over the network, for a kiosk under its CURVE secret (32 bytes). */
 MUST_USE enum status port_kiosk(struct port *out, const struct manifest *m, const uint8_t *secret,
                                 struct fault *fault);
+/*
+ * For a gateway, with up to three connections to each node.
+ *
+ * A node answers four requests of a connection at a time, and under load waits 25 ms to verify
+ * ballots together.  One connection per node would therefore limit a gateway to about 300 ballots a
+ * second.  A node allows four connections per key; the fourth stays free for a restart.
+ */
+MUST_USE enum status port_gateway(struct port *out, const struct manifest *m, const uint8_t *secret,
+                                  struct fault *fault);
 /* For a reader.  addresses: where each node is, one for each trustee; NULL: as the cards say. */
 MUST_USE enum status port_reader(struct port *out, const struct manifest *m,
                                  const struct address *addresses, struct fault *fault);

@@ -6,11 +6,11 @@
 #include "voter-client/gateway/gateway.h"
 
 #include "common/base/alloc.h"
+#include "common/base/crash.h"
 #include "common/base/file.h"
 #include "common/base/log.h"
 #include "common/rules/check.h"
 #include "voter-client/gateway/intake.h"
-#include "voter-client/gateway/report.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -161,6 +161,73 @@ void gateway_free(struct gateway *g)
 	free(g);
 }
 
+/* --- the close-of-poll report ----------------------------------------------------------------- */
+
+/* After `close`, a gateway signs and submits its report (closing.h) without being asked
+ * (protocol.md 7.10).  If ballots arrive too late for that, it writes a proposal for the
+ * trustees. */
+
+bool gateway_has_reported(const struct gateway *g)
+{
+	return g->closing_state == CLOSING_DONE || g->closing_state == CLOSING_CANCELLED;
+}
+
+static void log_report(const struct gateway *g, enum closing_state state, const char *path,
+                       enum status st)
+{
+	const struct spool *spool = booth_spool(g->booth);
+	uint32_t lost = booth_lost(g->booth);
+	bool is_fine = st == ST_OK && lost == 0 && state != CLOSING_PAPER && state != CLOSING_LATE;
+	struct log_line line;
+
+	log_begin(&line, is_fine ? LOG_LEVEL_INFO : LOG_LEVEL_WARN,
+	          state == CLOSING_PAPER ? "closing-needs-trustees" :
+	          state == CLOSING_LATE  ? "closing-too-late" :
+	                                   "closing-done");
+	log_number(&line, "cast", spool_count_in(spool, SPOOL_CAST));
+	log_number(&line, "void", spool_count_in(spool, SPOOL_VOID));
+	log_number(&line, "lost", lost);
+	log_number(&line, "waiting", booth_pending(g->booth));
+	if (st == ST_OK)
+		log_text(&line, "file", path);
+	else
+		log_status(&line, st);
+	log_end(&line);
+}
+
+/* Call it about once a second when the polls have closed.  A step that fails is tried again. */
+static void report_step(struct gateway *g)
+{
+	uint32_t pending = booth_pending(g->booth);
+	char path[LIMIT_PATH_BYTES];
+	enum closing_state state;
+	enum status st;
+
+	if (gateway_has_reported(g) || g->closing_state == CLOSING_LATE)
+		return;
+	if (g->closing == NULL || pending != g->closing_pending) {
+		/* Start again: an earlier report may list ballots that are no longer pending. */
+		closing_free(g->closing);
+		if (closing_new(&g->closing, g->booth, g->c.key) != ST_OK)
+			return;
+		g->closing_pending = pending;
+	}
+	state = closing_step(g->closing, g->now_ms);
+	/* CLOSING_WAITS: a block is being read. CLOSING_PAPER: trustees must sign the report. */
+	if (state == g->closing_state || state == CLOSING_WAITS)
+		return;
+	g->closing_state = state;
+	if (state == CLOSING_TESTS || state == CLOSING_SIGNS) /* audits or report still being sent */
+		return;
+	crash_point("gateway-closed");
+	st = state == CLOSING_PAPER ?
+	         closing_write_paper(path, g->closing, g->report_folder) :
+	         closing_write_list(path, booth_spool(g->booth), g->report_folder, g->c.number);
+	if (state == CLOSING_PAPER && g->c.inbox != NULL)
+		st = closing_write_paper(path, g->closing, g->c.inbox);
+	log_report(g, state, path, st);
+}
+
 /* --- state ----------------------------------------------------------------------------------- */
 
 static const char *state_name(enum gateway_state state)
@@ -209,14 +276,11 @@ static enum gateway_state current_state(const struct gateway *g)
 static void warn_of_large_roll(const struct gateway *g)
 {
 	const struct roll *roll = election_roll(gateway_election(g));
-	struct log_line line;
 
 	if (roll == NULL || roll->count <= SPOOL_RECORDS_MAX)
 		return;
-	log_begin(&line, LOG_LEVEL_WARN, "more-voters-than-capacity");
-	log_number(&line, "voters", roll->count);
-	log_number(&line, "capacity", SPOOL_RECORDS_MAX);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "more-voters-than-capacity", LOG_NUMBER("voters", roll->count),
+	          LOG_NUMBER("capacity", SPOOL_RECORDS_MAX));
 }
 
 static void update_state(struct gateway *g)
@@ -224,15 +288,13 @@ static void update_state(struct gateway *g)
 	enum gateway_state state = current_state(g);
 	bool is_fault = state == GATEWAY_NO_NODES || state == GATEWAY_NOT_ADMITTED ||
 	                state == GATEWAY_CANNOT_WRITE;
-	struct log_line line;
 
 	if (state == g->state)
 		return;
 	g->state = state;
 	g->changed_ms = g->next_second_ms = g->now_ms;
-	log_begin(&line, is_fault ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "state");
-	log_text(&line, "now", state_name(state));
-	log_end(&line);
+	LOG_EVENT(is_fault ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "state",
+	          LOG_TEXT("now", state_name(state)));
 	if (state == GATEWAY_NOT_OPEN || state == GATEWAY_OPEN)
 		warn_of_large_roll(g);
 }

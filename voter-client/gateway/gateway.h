@@ -72,6 +72,8 @@ void gateway_free(struct gateway *g);
  * returns true. */
 void gateway_tick(struct gateway *g, uint64_t now_ms);
 bool gateway_has_work(const struct gateway *g);
+/* Is the close-of-poll report on the chain, or not needed because the election was cancelled? */
+bool gateway_has_reported(const struct gateway *g);
 /* The election's state after the last applied block. Returns NULL until the first certified block
  * has been read, or if memory ran out while the copy of the chain was reset. */
 const struct election *gateway_election(const struct gateway *g);

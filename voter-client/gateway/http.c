@@ -6,7 +6,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
-#include "common/http/peers.h"
 #include "common/http/static_file.h"
 #include "common/http/unix_socket.h"
 #include "voter-client/gateway/api.h"
@@ -349,16 +348,6 @@ void http_run(struct http *h, const struct http_site *site, uint64_t now_ms)
 	h->ballots_len = 0;
 }
 
-bool http_has_work(const struct http *h)
-{
-	return peers_has_work(&h->peers);
-}
-
-bool http_is_serving(const struct http *h)
-{
-	return peers_is_serving(&h->peers);
-}
-
 /* --- start and stop -------------------------------------------------------------------------- */
 
 static enum status start_on(struct http **out, int listener)
@@ -421,12 +410,7 @@ uint16_t http_port(const struct http *h)
 	return MHD_get_daemon_info(h->peers.daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
 }
 
-int http_descriptor(const struct http *h)
+const struct peers *http_peers(const struct http *h)
 {
-	return peers_descriptor(&h->peers);
-}
-
-struct http_figures http_figures(const struct http *h)
-{
-	return (struct http_figures){ h->peers.listed, h->peers.requests, h->peers.dropped };
+	return &h->peers;
 }

@@ -7,6 +7,7 @@
 #ifndef KALPIS_GATEWAY_HTTP_H
 #define KALPIS_GATEWAY_HTTP_H
 
+#include "common/http/peers.h"
 #include "voter-client/gateway/gateway.h"
 #include "voter-client/gateway/inbox.h"
 
@@ -20,12 +21,6 @@ struct http_site {
 	struct inbox inbox;
 };
 
-struct http_figures {
-	uint64_t connections;
-	uint64_t requests;               /* total since the server started */
-	uint64_t dropped;                /* connections closed to admit new ones */
-};
-
 struct http;
 
 /* address is numeric, IPv4 or IPv6; port 0 is any free one.  ST_FORMAT: the address is invalid.
@@ -36,12 +31,8 @@ MUST_USE enum status http_start_local(struct http **out, const char *path);
 void http_stop(struct http *h);
 uint16_t http_port(const struct http *h);
 
-/* Call http_run when this descriptor is readable, when http_has_work, and once a second. */
-int http_descriptor(const struct http *h);
-bool http_has_work(const struct http *h);
-/* Would http_stop interrupt a request or a response? */
-bool http_is_serving(const struct http *h);
+/* The server's connections. They tell when to call http_run, in place of peers_run. */
+const struct peers *http_peers(const struct http *h);
 void http_run(struct http *h, const struct http_site *site, uint64_t now_ms);
-struct http_figures http_figures(const struct http *h);
 
 #endif

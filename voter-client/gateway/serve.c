@@ -6,16 +6,17 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/base/file.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
 #include "common/base/subprocess.h"
 #include "common/net/isolate.h"
 #include "common/net/lookup.h"
-#include "voter-client/gateway/metrics.h"
-#include "voter-client/gateway/node_port.h"
+#include "voter-client/gateway/http.h"
 #include "voter-client/gateway/settings.h"
 #include "voter-client/gateway/vote_page.h"
 
+#include <inttypes.h>
 #include <libgen.h>
 #include <poll.h>
 #include <signal.h>
@@ -46,6 +47,7 @@ struct server {
 	uint64_t busy_ms;   /* when it last had a browser, a ballot or a state other than open */
 	const char *config;
 	struct http *http;
+	const struct peers *peers;           /* its connections */
 	struct instance *instance;           /* NULL: there is no election yet */
 	struct gateway_settings *settings;   /* the latest; same as the instance's until a reload */
 	struct timespec config_time;         /* the configuration file's modification time */
@@ -80,28 +82,6 @@ static void catch_signals(void)
 
 /* --- elections ------------------------------------------------------------------------------- */
 
-static void free_settings(struct gateway_settings *s)
-{
-	if (s != NULL)
-		gateway_settings_free(s);
-	free(s);
-}
-
-static enum status load_settings(struct gateway_settings **out, const char *path,
-                                 struct fault *fault)
-{
-	enum status st;
-
-	if ((*out = alloc_zero(1, sizeof(**out))) == NULL)
-		return fault_set(fault, ST_NO_MEMORY, "no memory");
-	if ((st = gateway_settings_load(*out, path, fault)) != ST_OK) {
-		free_settings(*out);
-		*out = NULL;
-	}
-	return st;
-}
-
-/* Does not free in->settings. */
 static void free_instance(struct instance *in)
 {
 	if (in == NULL)
@@ -109,10 +89,12 @@ static void free_instance(struct instance *in)
 	gateway_free(in->gateway);
 	if (in->port.close != NULL)
 		in->port.close(in->port.ctx);
+	gateway_settings_free(in->settings);
 	free(in);
 }
 
-static enum status start_instance(struct instance *in, const struct http *http, struct fault *fault)
+static enum status start_instance(struct instance *in, const struct peers *peers,
+                                  struct fault *fault)
 {
 	const struct gateway_settings *s = in->settings;
 	const struct gateway_config config = { .manifest = s->manifest, .key = s->key,
@@ -122,12 +104,12 @@ static enum status start_instance(struct instance *in, const struct http *http, 
 	struct log_line line;
 	enum status st;
 
-	if ((st = node_port_open(&in->port, s->manifest, s->key->curve_secret, fault)) != ST_OK ||
+	if ((st = port_gateway(&in->port, s->manifest, s->key->curve_secret, fault)) != ST_OK ||
 	    (st = gateway_new(&in->gateway, &config, fault)) != ST_OK)
 		return st;
 	if ((st = vote_page_policy(in->policy, s->manifest)) != ST_OK ||
 	    (st = in->port.watch(in->port.ctx, wake_ups)) != ST_OK ||
-	    (st = in->port.watch(in->port.ctx, http_descriptor(http))) != ST_OK)
+	    (st = in->port.watch(in->port.ctx, peers_descriptor(peers))) != ST_OK)
 		return fault_set(fault, st, "the gateway cannot start: %s", fault_reason(st));
 	log_begin(&line, LOG_LEVEL_INFO, "election");
 	log_hex(&line, "fingerprint", s->manifest->election_id, sizeof(s->manifest->election_id));
@@ -137,16 +119,20 @@ static enum status start_instance(struct instance *in, const struct http *http, 
 	return ST_OK;
 }
 
-static void drop_instance(struct server *server)
+/* Takes ownership of s, which may be NULL. */
+static void replace_settings(struct server *server, struct gateway_settings *s)
 {
-	struct gateway_settings *own = server->instance == NULL ? NULL : server->instance->settings;
+	if (server->instance == NULL || server->settings != server->instance->settings)
+		gateway_settings_free(server->settings);
+	server->settings = s;
+}
 
+/* Takes ownership of both, which may be NULL. */
+static void replace_instance(struct server *server, struct instance *in, struct gateway_settings *s)
+{
+	replace_settings(server, s);
 	free_instance(server->instance);
-	free_settings(own);
-	if (server->settings != own)
-		free_settings(server->settings);
-	server->instance = NULL;
-	server->settings = NULL;
+	server->instance = in;
 }
 
 /* Starts serving the election that s describes, and takes ownership of s. After a failure the
@@ -157,18 +143,15 @@ static enum status switch_to(struct server *server, struct gateway_settings *s, 
 	enum status st;
 
 	if (in == NULL) {
-		free_settings(s);
+		gateway_settings_free(s);
 		return fault_set(fault, ST_NO_MEMORY, "no memory");
 	}
 	in->settings = s;
-	if ((st = start_instance(in, server->http, fault)) != ST_OK) {
+	if ((st = start_instance(in, server->peers, fault)) != ST_OK) {
 		free_instance(in);
-		free_settings(s);
 		return st;
 	}
-	drop_instance(server);
-	server->instance = in;
-	server->settings = s;
+	replace_instance(server, in, s);
 	return ST_OK;
 }
 
@@ -177,25 +160,22 @@ static enum status reload(struct server *server, struct fault *fault)
 	const struct instance *in = server->instance;
 	struct gateway_settings *s, *running = in == NULL ? NULL : in->settings;
 	uint32_t waiting = in == NULL || running->may_discard ? 0 : booth_pending(in->gateway->booth);
-	enum status st = load_settings(&s, server->config, fault);
+	enum status st = gateway_settings_load(&s, server->config, fault);
 
 	if (st != ST_OK)
 		return st;
 	if (s->manifest == NULL && waiting == 0) {
-		drop_instance(server);
-		server->settings = s;
+		replace_instance(server, NULL, s);
 		return ST_OK;
 	}
 	if (s->manifest != NULL && running != NULL &&
 	    memcmp(s->manifest->election_id, running->manifest->election_id, 32) == 0) {
-		if (server->settings != running)
-			free_settings(server->settings);
-		server->settings = s;
+		replace_settings(server, s);
 		return ST_OK;
 	}
 	if (waiting == 0)
 		return switch_to(server, s, fault);
-	free_settings(s);
+	gateway_settings_free(s);
 	return fault_set(fault, ST_AGAIN, "ballots of the current election are still waiting");
 }
 
@@ -215,23 +195,73 @@ static void reload_and_log(struct server *server)
 	server->retry_ms = st == ST_OK ? 0 : clock_mono_ms() + RETRY_MS;
 }
 
+/* --- metrics ---------------------------------------------------------------------------------- */
+
+/* The metrics are totals and states, which identify no voter. They are written in Prometheus's
+ * text format, for its node exporter. */
+
+enum { METRICS_BYTES = 4096 };
+
+struct metric {
+	const char *name, *help;
+	uint64_t value;
+};
+
+static enum status save_metrics(const char *path, const struct gateway *g, const struct peers *http)
+{
+	const struct chainlink *link = booth_link(g->booth);
+	const struct spool *spool = booth_spool(g->booth);
+	bool is_healthy = g->state == GATEWAY_NOT_OPEN || g->state == GATEWAY_OPEN ||
+	                  g->state == GATEWAY_CLOSED || g->state == GATEWAY_CANCELLED;
+	const struct metric metrics[] = {
+		{ "healthy", "1 if it is admitted, reaches the nodes and can write", is_healthy },
+		{ "open", "1 if it accepts ballots", g->state == GATEWAY_OPEN },
+		{ "height", "newest block applied", chainview_height(chainlink_view(link)) },
+		{ "nodes_heard", "nodes that answered in the last minute",
+		  chainlink_heard(link, g->now_ms) },
+		{ "ballots_cast", "accepted ballots on the chain", spool_count_in(spool, SPOOL_CAST) },
+		{ "ballots_waiting", "accepted ballots not yet on the chain", booth_pending(g->booth) },
+		{ "ballots_void", "accepted ballots that the chain can never take",
+		  spool_count_in(spool, SPOOL_VOID) },
+		{ "ballots_room", "ballots that it can still accept in this election",
+		  SPOOL_RECORDS_MAX - spool_count(spool) },
+		{ "ballots_refused_total", "refused ballots", g->refused },
+		{ "openings", "openings held for a second device", g->openings.len },
+		{ "closing_done", "1 if its close-of-poll report is complete", gateway_has_reported(g) },
+		{ "closing_needs_trustees", "1 if trustees must sign its close-of-poll report",
+		  g->closing_state == CLOSING_PAPER },
+		{ "connections", "open HTTP connections", http->listed },
+		{ "connections_dropped_total", "connections closed to make room", http->dropped },
+		{ "requests_total", "HTTP requests", http->requests },
+	};
+	char text[METRICS_BYTES];
+	size_t len = 0;
+
+	for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]) && len < sizeof(text); i++) {
+		const struct metric *m = &metrics[i];
+
+		len += (size_t)snprintf(text + len, sizeof(text) - len,
+		                        "# HELP kalpis_gateway_%s %s\n# TYPE kalpis_gateway_%s %s\n"
+		                        "kalpis_gateway_%s %" PRIu64 "\n",
+		                        m->name, m->help, m->name,
+		                        strstr(m->name, "_total") != NULL ? "counter" : "gauge", m->name,
+		                        m->value);
+	}
+	return len < sizeof(text) ? file_write(path, text, len, FILE_REPLACE, FILE_PUBLIC) : ST_LIMIT;
+}
+
 /* --- the loop -------------------------------------------------------------------------------- */
 
 static void write_metrics(struct server *server, uint64_t now_ms)
 {
-	struct http_figures figures = http_figures(server->http);
-	struct log_line line;
 	enum status st;
 
 	if (server->settings->metrics[0] == '\0' || now_ms < server->metrics_ms)
 		return;
 	server->metrics_ms = now_ms + METRICS_MS;
-	st = gateway_metrics_write(server->settings->metrics, server->instance->gateway, &figures);
-	if (st != ST_OK && st != server->metrics_status) {
-		log_begin(&line, LOG_LEVEL_WARN, "metrics-not-written");
-		log_status(&line, st);
-		log_end(&line);
-	}
+	st = save_metrics(server->settings->metrics, server->instance->gateway, server->peers);
+	if (st != ST_OK && st != server->metrics_status)
+		LOG_EVENT(LOG_LEVEL_WARN, "metrics-not-written", LOG_STATUS(st));
 	server->metrics_status = st;
 }
 
@@ -261,10 +291,10 @@ static struct http_site site_of(const struct server *server)
 static void run_without_nodes(struct server *server)
 {
 	const struct http_site site = site_of(server);
-	struct pollfd ready[] = { { .fd = http_descriptor(server->http), .events = POLLIN },
-	                          { .fd = wake_ups, .events = POLLIN } };
+	struct pollfd ready[] = { { .fd = peers_descriptor(server->peers), .events = POLLIN },
+		                      { .fd = wake_ups, .events = POLLIN } };
 
-	(void)poll(ready, must_stop != 0 ? 1 : 2, http_has_work(server->http) ? 0 : IDLE_MS);
+	(void)poll(ready, must_stop != 0 ? 1 : 2, peers_has_work(server->peers) ? 0 : IDLE_MS);
 	http_run(server->http, &site, clock_mono_ms());
 	log_flush();
 }
@@ -275,12 +305,12 @@ static int wait_ms_of(struct server *server)
 {
 	const struct gateway *g = server->instance->gateway;
 
-	if (gateway_has_work(g) || http_has_work(server->http))
+	if (gateway_has_work(g) || peers_has_work(server->peers))
 		return 0;
 	if (clock_mono_ms() < server->alert_until_ms)
 		return TICK_MS;
 	if (server->settings->socket[0] == '\0' || g->state != GATEWAY_OPEN ||
-	    booth_pending(g->booth) > 0 || http_figures(server->http).connections > 0) {
+	    booth_pending(g->booth) > 0 || server->peers->listed > 0) {
 		server->busy_ms = g->now_ms;
 		return TICK_MS;
 	}
@@ -315,8 +345,10 @@ static enum status listen_for_browsers(struct server *server, const struct gatew
 	enum status st = s->socket[0] != '\0' ? http_start_local(&server->http, s->socket) :
 	                                        http_start(&server->http, s->address, s->port);
 
-	if (st == ST_OK)
+	if (st == ST_OK) {
+		server->peers = http_peers(server->http);
 		return ST_OK;
+	}
 	if (s->socket[0] != '\0')   /* the path has the election's name, which no log may show */
 		return fault_set(fault, ST_CONFIG, "the gateway cannot listen on its socket: %s",
 		                 fault_reason(st));
@@ -358,7 +390,7 @@ static void finish_requests(struct server *server)
 		return;
 	do
 		run_without_nodes(server);
-	while (http_is_serving(server->http) && clock_mono_ms() < deadline_ms);
+	while (peers_is_serving(server->peers) && clock_mono_ms() < deadline_ms);
 }
 
 /* Under `kalpis join`.  This cannot be undone, so a request to reload ends the gateway instead, and
@@ -367,7 +399,6 @@ static enum status confine(const char *config, const struct gateway_settings *s,
                            struct fault *fault)
 {
 	char own[LIMIT_PATH_BYTES], metrics[LIMIT_PATH_BYTES];
-	struct log_line line;
 	enum status st;
 
 	(void)snprintf(own, sizeof(own), "%s", config);
@@ -376,8 +407,7 @@ static enum status confine(const char *config, const struct gateway_settings *s,
 	             ARGV("/usr", "/lib", "/lib64", "/dev/urandom", "/etc/localtime", dirname(own),
 	                  s->status_folder, s->result_folder));
 	if (st == ST_NOT_FOUND) {
-		log_begin(&line, LOG_LEVEL_WARN, "no-landlock");
-		log_end(&line);
+		log_fields(LOG_LEVEL_WARN, "no-landlock", NULL);
 		return ST_OK;
 	}
 	return st == ST_OK ? ST_OK :
@@ -395,11 +425,11 @@ enum status serve_gateway(const char *config, struct fault *fault)
 		return fault_set(fault, st, "the gateway cannot start: %s", fault_reason(st));
 	catch_signals();
 	(void)has_new_config(&server);
-	if ((st = load_settings(&s, config, fault)) != ST_OK)
+	if ((st = gateway_settings_load(&s, config, fault)) != ST_OK)
 		return st;
 	if ((st = listen_for_browsers(&server, s, fault)) != ST_OK ||
 	    (isolate_is_asked() && (st = confine(config, s, fault)) != ST_OK))
-		free_settings(s);
+		gateway_settings_free(s);
 	else if (s->manifest == NULL)
 		server.settings = s;
 	else
@@ -431,6 +461,6 @@ enum status serve_gateway(const char *config, struct fault *fault)
 	if (st == ST_OK)
 		finish_requests(&server);
 	http_stop(server.http);
-	drop_instance(&server);
+	replace_instance(&server, NULL, NULL);
 	return st;
 }

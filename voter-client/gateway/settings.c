@@ -4,6 +4,7 @@
  */
 #include "voter-client/gateway/settings.h"
 
+#include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/office/gateway_conf.h"
 #include "common/office/office.h"
@@ -58,12 +59,10 @@ static enum status make_folder(struct gateway_settings *s, struct fault *fault)
 	return st;
 }
 
-enum status gateway_settings_load(struct gateway_settings *s, const char *path,
-                                  struct fault *fault)
+static enum status load(struct gateway_settings *s, const char *path, struct fault *fault)
 {
 	enum status st;
 
-	memset(s, 0, sizeof(*s));
 	conf_init(&s->conf, GATEWAY_KEYS);
 	if ((st = conf_load(&s->conf, path, fault)) != ST_OK)
 		return st;
@@ -87,9 +86,26 @@ enum status gateway_settings_load(struct gateway_settings *s, const char *path,
 	return make_folder(s, fault);
 }
 
+enum status gateway_settings_load(struct gateway_settings **out, const char *path,
+                                  struct fault *fault)
+{
+	enum status st;
+
+	if ((*out = alloc_zero(1, sizeof(**out))) == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "no memory");
+	if ((st = load(*out, path, fault)) != ST_OK) {
+		gateway_settings_free(*out);
+		*out = NULL;
+	}
+	return st;
+}
+
 void gateway_settings_free(struct gateway_settings *s)
 {
+	if (s == NULL)
+		return;
 	office_forget(s->key);
 	manifest_free(s->manifest);
 	conf_free(&s->conf);
+	free(s);
 }

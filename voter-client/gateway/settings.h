@@ -29,8 +29,8 @@ struct gateway_settings {
 	const char *inbox;
 };
 
-/* Call gateway_settings_free afterwards, also after a failure. */
-MUST_USE enum status gateway_settings_load(struct gateway_settings *s, const char *path,
+/* After a failure, *out is NULL. */
+MUST_USE enum status gateway_settings_load(struct gateway_settings **out, const char *path,
                                            struct fault *fault);
 void gateway_settings_free(struct gateway_settings *s);
 

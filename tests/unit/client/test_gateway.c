@@ -10,7 +10,6 @@
 #include "tests/unit/lib/test.h"
 #include "voter-client/gateway/http.h"
 #include "voter-client/gateway/intake.h"
-#include "voter-client/gateway/report.h"
 
 #include <arpa/inet.h>
 #include <poll.h>
@@ -391,7 +390,7 @@ static void of_two_ballots_through_two_gateways_one_counts(void **state)
 	assert_int_equal(in_spool(SPOOL_VOID), 1);
 	close_polls();
 	gateways_run(&g, 5000);
-	assert_true(report_is_done(g.gateway));
+	assert_true(gateway_has_reported(g.gateway));
 	assert_int_equal(booth_lost(g.gateway->booth), 0);
 	town_tx_free(&here);
 	town_tx_free(&there);
@@ -429,9 +428,9 @@ static void ballots_that_were_cut_off_count_once_trustees_sign(void **state)
 	                 ST_OK);
 	assert_int_equal(proposal_decode(&p, paper, len), ST_OK);
 	town_block_one(&g.town, acts_sign(&g.town, &p, SIGNERS));
-	for (int i = 0; i < 120 && !report_is_done(g.gateway); i++)
+	for (int i = 0; i < 120 && !gateway_has_reported(g.gateway); i++)
 		gateways_run(&g, 1000);
-	assert_true(report_is_done(g.gateway));
+	assert_true(gateway_has_reported(g.gateway));
 	assert_int_equal(in_spool(SPOOL_CAST), LATE);
 	free(paper);
 	town_tx_free(&ballot);
@@ -469,12 +468,12 @@ static void ballots_are_taken_until_a_minute_before_the_finish_time(void **state
 		assert_int_equal(post(API_BALLOT, &ballots[i]), 202);
 		gateways_run(&g, 20000);
 		assert_receipt(&ballots[i]);
-		assert_false(report_is_done(g.gateway));
+		assert_false(gateway_has_reported(g.gateway));
 	}
 	g.town.minutes = GATEWAYS_CLOSES + 4;
 	gateways_run(&g, 20000);
 	assert_refused(API_BALLOT, &ballots[2], 409, "phase");
-	assert_true(report_is_done(g.gateway));
+	assert_true(gateway_has_reported(g.gateway));
 	g.town.minutes = GATEWAYS_CLOSES + 3;
 	assert_refused(API_BALLOT, &ballots[2], 409, "phase");
 	for (uint32_t i = 0; i < 3; i++)
@@ -487,7 +486,7 @@ static void serve_until(struct http *h, const struct http_site *site, uint64_t r
 {
 	struct pollfd answer = { .fd = fd, .events = POLLIN };
 
-	for (int i = 0; http_figures(h).requests < requests && poll(&answer, 1, 5) == 0; i++) {
+	for (int i = 0; http_peers(h)->requests < requests && poll(&answer, 1, 5) == 0; i++) {
 		assert_true(i < 5000);
 		http_run(h, site, 0);
 	}
@@ -537,7 +536,7 @@ static int send_post(struct http *h, const struct http_site *site, const char *p
 	assert_true(dprintf(fd, "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %zu\r\n\r\n",
 	                    path, len) > 0);
 	assert_int_equal(write(fd, body, len), len);
-	serve_until(h, site, http_figures(h).requests + 1, -1);
+	serve_until(h, site, http_peers(h)->requests + 1, -1);
 	return fd;
 }
 
@@ -546,7 +545,7 @@ static int hold_request(struct http *h, const struct http_site *site, const uint
 {
 	const int fd = send_post(h, site, "/receipt", tracker, 32);
 
-	for (int i = 0; http_figures(h).connections > 0; i++) {
+	for (int i = 0; http_peers(h)->listed > 0; i++) {
 		assert_true(i < 5000 && poll(&(struct pollfd){ .fd = fd, .events = POLLIN }, 1, 5) == 0);
 		http_run(h, site, 0);
 	}
