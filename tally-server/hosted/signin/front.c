@@ -83,15 +83,12 @@ static void log_counts(struct front *f)
  * waiting for the counts. An error in the callback is not, because anybody can send one. */
 static void count(struct front *f, const struct visit *v)
 {
-	struct log_line line;
-
 	f->count[v->outcome] += v->kind == VISIT_CALLBACK;
 	if (f->has_warned[v->outcome] || v->error[0] != '\0' ||
 	    (v->outcome != OUTCOME_CLIENT_REFUSED && v->outcome != OUTCOME_PROVIDER_DOWN))
 		return;
 	f->has_warned[v->outcome] = true;
-	log_begin(&line, LOG_LEVEL_WARN, outcome_name(v->outcome));
-	log_end(&line);
+	log_fields(LOG_LEVEL_WARN, outcome_name(v->outcome), NULL);
 }
 
 /* --- the queue -------------------------------------------------------------------------------- */

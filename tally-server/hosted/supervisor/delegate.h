@@ -33,7 +33,7 @@ const json_t *delegate_facts(const struct call *c);
 /* Starts the election's background service. Returns its process id, or 0 on failure. */
 pid_t delegate_start_service(const struct settings *s, const struct dir *run,
                              const struct record *r);   /* run: the folder of sockets */
-/* The same for the mailer of a draft (mailers.h). */
+/* The same for the mailer of a draft. */
 pid_t delegate_start_mailer(const struct settings *s, const struct dir *run,
                             const struct record *r);
 

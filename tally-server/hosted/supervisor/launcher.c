@@ -64,7 +64,6 @@ static void link_to_front(const struct launcher *l, const char *name)
 {
 	const struct path socket = folders_socket(l->run, name), link = dir_path(l->run, NEW_LINK);
 	struct stat info;
-	struct log_line line;
 
 	if (lstat(socket.text, &info) == 0 && S_ISLNK(info.st_mode))
 		return;
@@ -72,8 +71,7 @@ static void link_to_front(const struct launcher *l, const char *name)
 	if (dir_make(l->run, NULL, name, FILE_PUBLIC) == ST_OK && symlink(TO_FRONT, link.text) == 0 &&
 	    rename(link.text, socket.text) == 0)
 		return;
-	log_begin(&line, LOG_LEVEL_ERROR, "link-failed");
-	log_end(&line);
+	log_fields(LOG_LEVEL_ERROR, "link-failed", NULL);
 }
 
 /* An election that the operator has stopped has only a notice among the static pages. */

@@ -9,9 +9,10 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/hosted/election/base/container.h"
 #include "tally-server/hosted/election/hosted.h"
+#include "tally-server/hosted/election/problems.h"
 #include "tally-server/hosted/supervisor/address_probe.h"
-#include "tally-server/hosted/supervisor/alerts.h"
 #include "tally-server/hosted/supervisor/bounces/mailbox.h"
 #include "tally-server/hosted/supervisor/clients/confined_smtp.h"
 #include "tally-server/hosted/supervisor/clock_guard.h"
@@ -19,13 +20,16 @@
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/names.h"
+#include "tally-server/hosted/supervisor/operator/notice.h"
 #include "tally-server/hosted/supervisor/operator/parts.h"
 #include "tally-server/hosted/supervisor/records.h"
 #include "tally-server/hosted/supervisor/services.h"
+#include "tally-server/hosted/supervisor/settings.h"
 #include "tally-server/hosted/supervisor/signed_address.h"
 #include "tally-server/hosted/supervisor/takedown.h"
 
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -37,6 +41,20 @@
 enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_EVERY_MIN = 4, STARTING_MIN = 2, PROBES_MAX = 16 };
 enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, DOWN_MIN = 3, DISK_RECOVERY_MS = 180000 };
 enum { HUNG_MIN = 3, HUNG_MS = 15000, VOTERS_PER_MIN = 1000, BEHIND_MIN = 10 };
+
+/* What one audience has been told. Times are minutes since 1970. All zeros at first. */
+struct alerts {
+	uint64_t told[PROBLEM_KINDS]; /* when each problem was last mailed */
+	uint64_t failed;              /* when sending last failed */
+};
+
+struct alerts_audience {
+	const char *addresses; /* separated by spaces */
+	const char *language;
+	const char *election; /* its name; NULL: the problems are the server's own */
+	uint64_t id;          /* the election's */
+	bool is_operator;
+};
 
 struct watched {
 	uint64_t id;                     /* 0: unused */
@@ -458,6 +476,85 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 
 /* --- mail ------------------------------------------------------------------------------------- */
 
+/* Lasting problems are mailed to the operator and to organisers. The mail goes straight to the mail
+ * server, so it needs neither the disk nor the election's service. */
+
+enum { TELL_AFTER_MIN = 5, TELL_CLOCK_MIN = 2, HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
+
+static bool concerns(const struct alerts_audience *to, enum problem_kind kind)
+{
+	if (kind == PROBLEM_MAIL_SERVER) /* this mail could arrive only after the repair */
+		return false;
+	if (!to->is_operator)
+		return problem_has(kind, PROBLEM_MAILS_ORGANISER);
+	return (problem_has(kind, PROBLEM_IS_FAILURE) || kind == PROBLEM_CERTIFICATE ||
+	        kind == PROBLEM_NAMES || kind == PROBLEM_MAIL_DOMAIN) &&
+	       (to->election == NULL || !problem_has(kind, PROBLEM_IS_SERVER_WIDE));
+}
+
+static bool is_due(enum problem_kind kind, uint64_t since, uint64_t told, uint64_t now)
+{
+	if (since == 0)
+		return false;
+	if (kind == PROBLEM_TIME_LOST)
+		return since > told;
+	return now >= since + (kind == PROBLEM_CLOCK ? TELL_CLOCK_MIN : TELL_AFTER_MIN) &&
+	       now >= told + (since > told ? HOUR_MIN : DAY_MIN);
+}
+
+/* Returns true if anybody got the mail, so that one bad address does not cause repeats. */
+static bool deliver(const struct settings *s, const struct alerts_audience *to, const char *text)
+{
+	const char *subject = FORMAT("%s: %s",
+	                             to->is_operator ?
+	                                 words_in(to->language, "The election server needs you") :
+	                                 words_in(to->language, "Your election needs attention"),
+	                             to->election != NULL ? to->election : s->domain);
+	char *addresses = strdup(to->addresses), *rest = addresses;
+	bool is_sent = false;
+
+	for (const char *address; (address = strsep(&rest, " ")) != NULL;)
+		is_sent = notice_send_to(s, address, subject, text, NULL) == ST_OK || is_sent;
+	free(addresses);
+	return is_sent;
+}
+
+/* Sends one mail with the problems that are due, if any. A problem is due after five minutes, and
+ * then daily. One that comes and goes is mailed at most once an hour. Problems that are almost due
+ * join the same mail. */
+static void send_alerts(struct alerts *a, const struct settings *s,
+                        const struct alerts_audience *to, const struct problems *list, uint64_t now)
+{
+	char text[(PROBLEM_KINDS + 1) * sizeof(struct fault)];
+	struct alerts next = *a;
+	bool is_any_due = false;
+	size_t len = 0;
+
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		if (concerns(to, k) && is_due(k, list->of[k].since, a->told[k], now + TELL_AFTER_MIN)) {
+			const struct fault f = problem_explain(list, k, to->is_operator, to->language);
+
+			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s\n%s%s%s\n\n", f.what, f.why,
+			                        f.why[0] == '\0' ? "" : "\n", f.next);
+			is_any_due = is_any_due || is_due(k, list->of[k].since, a->told[k], now);
+			next.told[k] = now;
+		}
+	if (!is_any_due || to->addresses[0] == '\0' || now - a->failed < TELL_AFTER_MIN)
+		return;
+	if (to->is_operator)
+		(void)snprintf(text + len, sizeof(text) - len, "%s",
+		               words_in(to->language, "On the server, run: sudo kalpis server status"));
+	else
+		(void)snprintf(text + len, sizeof(text) - len, "%s\n%s/#/elections/%llu",
+		               words_in(to->language, "Manage the election here:"), s->console,
+		               (unsigned long long)to->id);
+	container_adapt(text, sizeof(text));
+	if (deliver(s, to, text))
+		*a = next;
+	else
+		a->failed = now;
+}
+
 static bool was_disk_full(const struct monitor *m)
 {
 	return clock_mono_ms() < m->recovered_ms;
@@ -481,7 +578,7 @@ static void mail_server(struct monitor *m)
 	struct problems list = problems_lasting(&m->server, m->now);
 
 	omit_consequences(m, &list);
-	alerts_send(&m->to_operator, m->s, &to, &list, m->now);
+	send_alerts(&m->to_operator, m->s, &to, &list, m->now);
 }
 
 /* While the login fails, a mail about paused mail could arrive only after the repair. The service
@@ -495,14 +592,14 @@ static void mail_election(struct monitor *m, struct watched *w, struct problems 
 	if (m->mail.st != ST_OK || m->now < m->mail_repaired + STARTING_MIN)
 		list->of[PROBLEM_MAIL].since = 0;
 	omit_consequences(m, list);
-	alerts_send(&w->to_organisers, m->s, &to, list, m->now);
+	send_alerts(&w->to_organisers, m->s, &to, list, m->now);
 	to = (struct alerts_audience){ m->s->contact, words_locale(), to.election, w->id, true };
 	if (was_disk_full(m) || m->server.of[PROBLEM_DISK].since != 0) {
-		alerts_send(&m->to_operator, m->s, &to, list, m->now);
+		send_alerts(&m->to_operator, m->s, &to, list, m->now);
 		return;
 	}
 	w->to_operator.told[PROBLEM_ADDRESS] = m->address_told;
-	alerts_send(&w->to_operator, m->s, &to, list, m->now);
+	send_alerts(&w->to_operator, m->s, &to, list, m->now);
 	m->address_told = w->to_operator.told[PROBLEM_ADDRESS];
 }
 

@@ -65,11 +65,7 @@ static void accept_request(struct supervisor *s)
 
 static void log_exit(const char *event, int how)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, event);
-	log_number(&line, "wait-status", (uint64_t)how);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, event, LOG_NUMBER("wait-status", (uint64_t)how));
 }
 
 static void take_exit(struct supervisor *s, pid_t pid, int how)
@@ -222,13 +218,11 @@ static enum status halt(struct supervisor *s, struct fault *fault)
 static enum status update_services(struct supervisor *s, struct fault *fault)
 {
 	const enum copy_check_state before = s->state;
-	struct log_line line;
 
 	s->state = copy_check_state(s->services.home);
 	if (s->state == COPY_CHECK_STOPPED && before != s->state) {
 		s->stopped_ms = clock_mono_ms();
-		log_begin(&line, LOG_LEVEL_ERROR, "copy-stopped");
-		log_end(&line);
+		log_fields(LOG_LEVEL_ERROR, "copy-stopped", NULL);
 	}
 	if (s->state == COPY_CHECK_STOPPED)
 		return halt(s, fault);

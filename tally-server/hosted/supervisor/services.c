@@ -7,14 +7,18 @@
 #include "common/base/clock.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
+#include "tally-server/hosted/election/mail/mailer_state.h"
 #include "tally-server/hosted/supervisor/api/elections.h"
 #include "tally-server/hosted/supervisor/api/tokens.h"
+#include "tally-server/hosted/supervisor/bounces/mailbox.h"
+#include "tally-server/hosted/supervisor/child.h"
 #include "tally-server/hosted/supervisor/copies/presence_keeper.h"
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/delegate.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/partners/fetcher.h"
 #include "tally-server/hosted/supervisor/partners/partners.h"
+#include "tally-server/hosted/supervisor/records.h"
 #include "tally-server/hosted/supervisor/sites.h"
 #include "tally-server/hosted/supervisor/takedown.h"
 
@@ -55,6 +59,93 @@ enum status services_open(struct services *s, struct fault *fault)
 	json_decref(rows);
 	store_disconnect(&store);
 	return st;
+}
+
+/* --- the drafts' mailers ---------------------------------------------------------------------- */
+
+/* Drafts that have nominations need a mailer (election/mail/mailer_state.h). It ends within about a
+ * minute, and the drafts take turns, so few processes serve them all. */
+
+/* Returns the rows of the drafts that may send mail, in the order of their turns. */
+static json_t *read_drafts(const struct services *s, struct store *store)
+{
+	return store_rows(
+		store,
+		"SELECT id, kind, name, port FROM elections WHERE NOT is_started AND " TAKEDOWN_MAY_RUN
+		" ORDER BY id <= ?, id",
+		"n", s->last_mailed);
+}
+
+/* A draft keeps its slot during the delay after a failure. */
+static struct services_mailer *find_mailer(struct services *s, uint64_t id)
+{
+	struct services_mailer *unused = NULL;
+
+	for (struct services_mailer *e = s->mailer; e < s->mailer + SERVICES_MAILERS_MAX; e++) {
+		if (e->id == id)
+			return child_is_due(&e->child) ? e : NULL;
+		if (child_is_due(&e->child) && (unused == NULL || e->id == 0))
+			unused = e;
+	}
+	return unused;
+}
+
+static bool is_listed(const json_t *drafts, uint64_t id)
+{
+	for (size_t i = 0; i < json_array_size(drafts); i++)
+		if (json_uint(json_array_get(drafts, i), "id") == id)
+			return true;
+	return false;
+}
+
+static void start_mailer_if_due(struct services *s, const struct settings *settings,
+                                const struct record *r)
+{
+	const struct dir work = folders_work(s->home, r->id);
+	struct services_mailer *e = find_mailer(s, r->id);
+
+	if (e == NULL || !mailer_state_is_due(&work))
+		return;
+	s->last_mailed = e->id = r->id;
+	mailbox_expect(s->home);
+	child_begin(&e->child, delegate_start_mailer(settings, s->run, r));
+	if (e->child.pid != 0) /* without this file, a backup cannot pause it, and tries again */
+		(void)!dir_put(s->home, NULL, FORMAT(FOLDERS_MAILER, (unsigned long long)r->id), "%d",
+		               (int)e->child.pid);
+}
+
+/* Starts the mailers that are due among these drafts, and stops those of any others. */
+static void update_mailers(struct services *s, const struct settings *settings,
+                           const json_t *drafts)
+{
+	struct record r;
+
+	for (const struct services_mailer *e = s->mailer; e < s->mailer + SERVICES_MAILERS_MAX; e++)
+		if (e->child.pid != 0 && !is_listed(drafts, e->id))
+			child_stop(&e->child);
+	for (size_t i = 0; i < json_array_size(drafts); i++)
+		if (records_parse(&r, json_array_get(drafts, i)))
+			start_mailer_if_due(s, settings, &r);
+}
+
+/* Records the exit of a reaped child. Returns false if it was not a mailer. */
+static bool take_mailer_exit(struct services *s, pid_t pid, int how)
+{
+	struct services_mailer *e = s->mailer;
+
+	while (e < s->mailer + SERVICES_MAILERS_MAX && e->child.pid != pid)
+		e++;
+	if (e == s->mailer + SERVICES_MAILERS_MAX)
+		return false;
+	(void)dir_remove(s->home, FORMAT(FOLDERS_MAILER, (unsigned long long)e->id));
+	child_note_end(&e->child);
+	if (how == 0) {
+		*e = (struct services_mailer){ 0 };
+		return true;
+	}
+	LOG_EVENT(LOG_LEVEL_WARN, "mailer-ended", LOG_NUMBER("election", e->id),
+	          LOG_NUMBER("wait-status", (uint64_t)how));
+	return true;
 }
 
 /* --- starting -------------------------------------------------------------------------------- */
@@ -200,7 +291,7 @@ enum status services_update(struct services *s, struct fault *fault)
 	    (st = store_connect(&store, s->home, fault)) == ST_OK) {
 		s->has_backup = settings.backup[0] != '\0';
 		rows = read_demands(s, &store);
-		drafts = mailers_drafts(&s->mailers, &store);
+		drafts = read_drafts(s, &store);
 		if ((st = partners_copy(&settings, &sites, fault)) == ST_OK)
 			st = sites_write_list(&store, s->home, fault);
 	}
@@ -221,7 +312,7 @@ enum status services_update(struct services *s, struct fault *fault)
 		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0 && e->fetcher.pid == 0)
 			e->id = 0;
 	}
-	mailers_update(&s->mailers, &settings, s->run, drafts);
+	update_mailers(s, &settings, drafts);
 	json_decref(drafts);
 	json_decref(rows);
 	settings_release(&settings);
@@ -259,7 +350,7 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 			return true;
 		}
 	}
-	return mailers_take_exit(&s->mailers, s->home, pid, how);
+	return take_mailer_exit(s, pid, how);
 }
 
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing,
@@ -285,8 +376,12 @@ void services_count(const struct services *s, uint64_t *running, uint64_t *faili
 
 bool services_halt(struct services *s, bool is_forced)
 {
-	bool is_idle = mailers_halt(&s->mailers);
+	bool is_idle = true;
 
+	for (size_t i = 0; i < SERVICES_MAILERS_MAX; i++) {
+		child_stop(&s->mailer[i].child);
+		is_idle = is_idle && s->mailer[i].child.pid == 0;
+	}
 	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		e->is_wanted = false;
 		child_stop(&e->service);
@@ -305,6 +400,7 @@ void services_stop(struct services *s, uint64_t deadline_ms)
 		child_await(&s->entry[i].service, deadline_ms);
 		child_await(&s->entry[i].fetcher, deadline_ms);
 	}
-	mailers_await(&s->mailers, deadline_ms);
+	for (size_t i = 0; i < SERVICES_MAILERS_MAX; i++)
+		child_await(&s->mailer[i].child, deadline_ms);
 	dir_empty(s->home, FOLDERS_RUNNING);
 }

@@ -9,10 +9,9 @@
 #define KALPIS_SUPERVISOR_SERVICES_H
 
 #include "tally-server/hosted/supervisor/child.h"
-#include "tally-server/hosted/supervisor/mailers.h"
 #include "tally-server/hosted/supervisor/settings.h"
 
-enum { SERVICES_MAX = 512, SERVICES_FAILING_BYTES = 24 * SERVICES_MAX };
+enum { SERVICES_MAX = 512, SERVICES_FAILING_BYTES = 24 * SERVICES_MAX, SERVICES_MAILERS_MAX = 8 };
 
 struct services_entry {
 	uint64_t id;                       /* 0: unused */
@@ -28,7 +27,11 @@ struct services_entry {
 struct services {
 	const struct dir *home, *run;      /* run: the folder of sockets */
 	struct services_entry entry[SERVICES_MAX];
-	struct mailers mailers;
+	struct services_mailer {
+		uint64_t id;
+		struct child_slot child;
+	} mailer[SERVICES_MAILERS_MAX];
+	uint64_t last_mailed;              /* the draft whose mailer was started last */
 	uint64_t restarts;                 /* services that ended with an error */
 	bool has_backup;                   /* the settings name a backup target */
 };

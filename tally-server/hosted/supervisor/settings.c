@@ -7,18 +7,21 @@
 #include "common/base/punycode.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
+#include "common/text/number.h"
 #include "tally-server/hosted/election/backup/offsite.h"
 #include "tally-server/hosted/election/partners/partner_list.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/names.h"
 
+#include <arpa/inet.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/statvfs.h>
 
-enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000 };
+enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000, UNPRIVILEGED_PORT = 1024 };
 
-#define PATH_CHARACTERS SETTINGS_HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ/_"
+#define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
+#define PATH_CHARACTERS HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ/_"
 
 const struct conf_key SETTINGS_KEYS[] = {
 	{ "server", "domain", CONF_TEXT, NULL, 1, 253,
@@ -128,7 +131,8 @@ static bool are_organisers(const struct settings *s)
 	return true;
 }
 
-bool settings_is_path(const char *text)
+/* Is this empty, or an absolute path that a web server's configuration need not quote? */
+static bool is_path(const char *text)
 {
 	return text[0] == '\0' || (text[0] == '/' && text[strspn(text, PATH_CHARACTERS)] == '\0');
 }
@@ -138,8 +142,8 @@ static enum status check_domain(struct settings *s, struct fault *fault)
 	const size_t taken = format_origin(s->console, s, "") ? strlen(s->console) :
 	                     SETTINGS_ORIGIN_BYTES;
 
-	if (s->domain[strspn(s->domain, SETTINGS_HOST_CHARACTERS)] != '\0' ||
-	    strstr(s->console, "..") != NULL || s->domain[strlen(s->domain) - 1] == '.' ||
+	if (s->domain[strspn(s->domain, HOST_CHARACTERS)] != '\0' || strstr(s->console, "..") != NULL ||
+	    s->domain[strlen(s->domain) - 1] == '.' ||
 	    (s->is_local ? s->proxy.kind != PROXY_NONE : strchr(s->domain, '.') == NULL))
 		return refuse(s, "server", "domain",
 		              FAULT_TEXT("this is not a domain name like vote.example.org"), fault);
@@ -169,12 +173,12 @@ static enum status check(struct settings *s, struct fault *fault)
 	if (!are_organisers(s))
 		return refuse(s, "server", "organisers", FAULT_TEXT("give addresses like kim@example.org "
 		              "or domains like @example.org, separated by spaces"), fault);
-	if (!settings_is_path(s->certificate))
+	if (!is_path(s->certificate))
 		return refuse(s, "tls", "certificate", FAULT_TEXT("give a full path without spaces, like "
 		              "/etc/caddy/kalpis.pem"), fault);
 	if (!mail_any_address(address, s->from))
 		return refuse(s, "mail", "from", FAULT_TEXT("this is not an email address"), fault);
-	if (server[strspn(server, SETTINGS_HOST_CHARACTERS ":")] != '\0')
+	if (server[strspn(server, HOST_CHARACTERS ":")] != '\0')
 		return refuse(s, "mail", "server", FAULT_TEXT("give a name in lower case, like "
 		              "smtp.example.org or smtp.example.org:465"), fault);
 	if (!oauth_is_tenant(s->mail.oauth.tenant))
@@ -198,6 +202,92 @@ static enum status check(struct settings *s, struct fault *fault)
 	return check_domain(s, fault);
 }
 
+enum proxy_kind settings_proxy_kind(const char *name)
+{
+	static const char *const NAMES[PROXY_KINDS] = { [PROXY_NONE] = "none",
+		                                            [PROXY_NGINX] = "nginx",
+		                                            [PROXY_APACHE] = "apache",
+		                                            [PROXY_TRAEFIK] = "traefik",
+		                                            [PROXY_CADDY] = "caddy" };
+	enum proxy_kind kind = PROXY_NONE;
+
+	while (kind < PROXY_KINDS && strcasecmp(name, NAMES[kind]) != 0)
+		kind++;
+	return kind;
+}
+
+/* A prefix of length 0 is refused, because it would trust every client. */
+static bool is_network(const char *text, size_t len)
+{
+	const size_t address_len = strcspn(text, "/ ");
+	const char *address = FORMAT("%.*s", (int)address_len, text);
+	const bool is_ipv6 = strchr(address, ':') != NULL;
+	struct in6_addr parsed;
+	uint64_t bits;
+
+	return inet_pton(is_ipv6 ? AF_INET6 : AF_INET, address, &parsed) == 1 &&
+	       (address_len == len ||
+	        (number_decode(&bits, text + address_len + 1, len - address_len - 1,
+	                       is_ipv6 ? 128 : 32) == ST_OK &&
+	         bits > 0));
+}
+
+static bool are_networks(const char *list)
+{
+	size_t len = 0;
+
+	for (const char *at = list; *(at += strspn(at, " ")) != '\0'; at += len)
+		if (!is_network(at, len = strcspn(at, " ")))
+			return false;
+	return len > 0;
+}
+
+/* 0: the text is not HOST:PORT. */
+static unsigned int port_of(const char *text)
+{
+	const char *colon = text + strspn(text, HOST_CHARACTERS);
+	uint64_t port;
+
+	return colon > text && *colon == ':' &&
+	               number_decode(&port, colon + 1, strlen(colon + 1), UINT16_MAX) == ST_OK ?
+	           (unsigned int)port :
+	           0;
+}
+
+static enum status take_proxy(struct settings *s, struct fault *fault)
+{
+	const struct conf *conf = &s->conf;
+	struct proxy_settings *out = &s->proxy;
+
+	out->kind = settings_proxy_kind(conf_text(conf, "proxy", "kind"));
+	out->upstream = conf_text(conf, "proxy", "upstream");
+	out->port = port_of(out->upstream);
+	out->trusted = conf_text(conf, "proxy", "trusted");
+	out->certificate = conf_text(conf, "proxy", "certificate");
+	out->key = conf_text(conf, "proxy", "key");
+	if (out->key[0] == '\0')
+		out->key = out->certificate;
+	if (out->kind == PROXY_KINDS)
+		return refuse(s, "proxy", "kind",
+		              FAULT_TEXT("give one of these: nginx, apache, traefik, caddy, "
+		                         "none"),
+		              fault);
+	if (out->port < UNPRIVILEGED_PORT)
+		return refuse(s, "proxy", "upstream",
+		              FAULT_TEXT("give an address and a port above 1023, like "
+		                         "127.0.0.1:8438"),
+		              fault);
+	if (!are_networks(out->trusted))
+		return refuse(s, "proxy", "trusted",
+		              FAULT_TEXT("give addresses like 10.0.0.7 or networks like "
+		                         "10.0.0.0/24, separated by spaces"),
+		              fault);
+	if (!is_path(out->certificate) || !is_path(out->key))
+		return refuse(s, "proxy", is_path(out->certificate) ? "key" : "certificate",
+		              FAULT_TEXT("give a full path without spaces, like /etc/ssl/vote.pem"), fault);
+	return ST_OK;
+}
+
 static enum status take_bounces(struct settings *s, struct fault *fault)
 {
 	const struct conf *c = &s->conf;
@@ -213,7 +303,7 @@ static enum status take_bounces(struct settings *s, struct fault *fault)
 		s->bounces.oauth.tenant = "";
 	s->has_mailbox = server[0] != '\0' && strcmp(server, "local") != 0;
 	s->mail.return_path = server[0] != '\0' ? to : "";
-	if (server[strspn(server, SETTINGS_HOST_CHARACTERS ":")] != '\0')
+	if (server[strspn(server, HOST_CHARACTERS ":")] != '\0')
 		return refuse(s, "bounces", "server", FAULT_TEXT("give a name in lower case, like "
 		              "imap.example.org or imap.example.org:143"), fault);
 	if (!punycode_is_ascii(s->bounces.folder) || strpbrk(s->bounces.folder, "\"\\") != NULL)
@@ -264,8 +354,8 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->last_port = (unsigned int)conf_number(c, "ports", "last");
 	s->running_partner_max = conf_number(c, "partners", "running_each");
 	s->exceptions = conf_text(c, "partners", "exceptions");
-	return proxy_settings_take(&s->proxy, c, fault) == ST_OK && take_bounces(s, fault) == ST_OK ?
-	       check(s, fault) : ST_CONFIG;
+	return take_proxy(s, fault) == ST_OK && take_bounces(s, fault) == ST_OK ? check(s, fault) :
+	                                                                          ST_CONFIG;
 }
 
 enum status settings_read(struct settings *s, const char *home, struct fault *fault)

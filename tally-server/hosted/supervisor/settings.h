@@ -13,15 +13,12 @@
 #include "tally-server/hosted/election/mail/smtp.h"
 #include "tally-server/hosted/election/mail/throttle.h"
 #include "tally-server/hosted/supervisor/bounces/imap.h"
-#include "tally-server/hosted/supervisor/proxy_settings.h"
 
 #define SETTINGS_OWN_RUN "run"   /* with --home: the subfolder that replaces SETTINGS_RUN */
 
 #define SETTINGS_HOME "/var/lib/kalpis-server"
 #define SETTINGS_RUN  "/run/kalpis-server"   /* RUN: the web processes' sockets */
 #define SETTINGS_FILE "server.ini"
-
-#define SETTINGS_HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 
 enum {
 	SETTINGS_ORIGIN_BYTES = 64 + 1,   /* protocol.md 7.22 */
@@ -30,6 +27,18 @@ enum {
 };
 
 extern const struct conf_key SETTINGS_KEYS[];
+
+enum proxy_kind { PROXY_NONE, PROXY_NGINX, PROXY_APACHE, PROXY_TRAEFIK, PROXY_CADDY, PROXY_KINDS };
+
+/* The section [proxy], for a server behind the operator's own reverse proxy. Valid values need no
+ * quoting in any proxy's configuration. */
+struct proxy_settings {
+	enum proxy_kind kind;
+	const char *upstream;          /* HOST:PORT, at which the proxy reaches this server */
+	unsigned int port;             /* that PORT */
+	const char *trusted;           /* the proxy's addresses and networks, separated by spaces */
+	const char *certificate, *key; /* the proxy's files; they may be the same, or "" */
+};
 
 /* The strings point into conf or `console`. */
 struct settings {
@@ -76,8 +85,8 @@ void settings_release(struct settings *s);
  * name_max bytes. */
 void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
                      const char *name);
-/* Is this empty, or an absolute path that a web server's configuration need not quote? */
-bool settings_is_path(const char *text);
+/* PROXY_KINDS: there is no such kind. */
+enum proxy_kind settings_proxy_kind(const char *name);
 /* Would the disk still have its reserve after so many more bytes? */
 bool settings_has_room(const struct settings *s, uint64_t bytes);
 /* May this address create elections? True if the setting `organisers` covers it. */

@@ -126,12 +126,7 @@ int call_queue(struct call *c, const char *subject, unsigned int slots)
 
 unsigned int call_fail(struct call *c, const char *event, enum status st)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, event);
-	log_number(&line, "election", c->election.id);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, event, LOG_NUMBER("election", c->election.id), LOG_STATUS(st));
 	return call_refuse(c, HTTP_FAILED, "failed", WORDS("Something went wrong on the server."),
 	                   WORDS("Reload the page to see whether your change was made. If this happens "
 	                         "again, tell the server's operator."), NULL);

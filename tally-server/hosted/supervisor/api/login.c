@@ -133,7 +133,7 @@ unsigned int login_request(struct call *c)
 {
 	char address[MAIL_ADDRESS_BYTES];
 	const char *text, *outcome;
-	struct log_line line;
+	bool is_fine;
 	const unsigned int status = call_parse(c, "{ss!}", "address", &text);
 
 	if (status != 0)
@@ -150,10 +150,9 @@ unsigned int login_request(struct call *c)
 	(void)envelope_reply(&c->response, HTTP_ACCEPTED, NULL);
 	call_send(c);
 	outcome = send_link(c, address);
-	log_begin(&line, strcmp(outcome, "sent") == 0 || strcmp(outcome, "not-listed") == 0 ?
-	          LOG_LEVEL_INFO : LOG_LEVEL_WARN, "login-link");
-	log_text(&line, "outcome", outcome);
-	log_end(&line);
+	is_fine = strcmp(outcome, "sent") == 0 || strcmp(outcome, "not-listed") == 0;
+	LOG_EVENT(is_fine ? LOG_LEVEL_INFO : LOG_LEVEL_WARN, "login-link",
+	          LOG_TEXT("outcome", outcome));
 	return HTTP_ACCEPTED;
 }
 

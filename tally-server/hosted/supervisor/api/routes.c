@@ -167,18 +167,6 @@ static unsigned int dispatch(struct call *c)
 	return HTTP_WRONG_METHOD;
 }
 
-/* The path and the query could contain personal data, so neither is logged. */
-static void log_change(const struct call *c, unsigned int status)
-{
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_INFO, "change");
-	log_number(&line, "election", c->election.id);
-	log_number(&line, "revision", c->election.revision);
-	log_number(&line, "status", status);
-	log_end(&line);
-}
-
 int routes_answer(int socket, const struct dir *home, const struct dir *run)
 {
 	static struct call c;
@@ -197,8 +185,10 @@ int routes_answer(int socket, const struct dir *home, const struct dir *run)
 		call_send(&c);
 		is_change = c.election.id != 0 && strcmp(envelope_text(&c.request, "method"), "GET") != 0;
 	}
+	/* The path and the query could contain personal data, so neither is logged. */
 	if (is_change)
-		log_change(&c, status);
+		LOG_EVENT(LOG_LEVEL_INFO, "change", LOG_NUMBER("election", c.election.id),
+		          LOG_NUMBER("revision", c.election.revision), LOG_NUMBER("status", status));
 	call_close(&c);
 	return (int)(status / 100) + (is_change ? ROUTES_CHANGED : 0);
 }

@@ -151,7 +151,7 @@ static void update_counts(const struct checker *c, const struct settings *s,
 	struct fault ignored;
 
 	if (c->has_waiting && has_destination(s) && shared->has_reached)
-		(void)!backups_update(s, &ignored);   /* the monitor reports a failure */
+		(void)!backups_make(s, BACKUPS_ROUTINE, &ignored); /* the monitor reports a failure */
 	if (has_destination(s) && !shared->has_reached)
 		e.destination = DECISION_SILENT;
 	for (size_t i = 0; i < c->running && copy_check_state(&s->home) == COPY_CHECK_RUNNING; i++)

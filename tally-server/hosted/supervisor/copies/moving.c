@@ -107,7 +107,7 @@ enum status moving_leave(const struct settings *s, struct fault *fault)
 
 	if (st == ST_OK && stale_read(&s->home).cause != STALE_MOVED &&
 	    (st = stale_each_election(&s->home, STALE_RUNNING, check_closing, fault)) == ST_OK)
-		st = backups_make(s, fault);
+		st = backups_make(s, BACKUPS_COMMAND, fault);
 	if (st != ST_OK || (st = stale_set(s, STALE_MOVED, NULL, fault)) != ST_OK)
 		return st;
 	crash_point("move-stopped");
@@ -115,7 +115,7 @@ enum status moving_leave(const struct settings *s, struct fault *fault)
 	    (st = stale_each_election(&s->home, STALE_RUNNING, copy_spool, fault)) == ST_OK &&
 	    (st = backups_pack_final(s, fault)) == ST_OK &&
 	    (st = stale_each_election(&s->home, MAY_SIGN, check_partners, fault)) == ST_OK &&
-	    (st = backups_send_final(s, fault)) == ST_OK)
+	    (st = backups_make(s, BACKUPS_MOVE, fault)) == ST_OK)
 		explain(s);
 	else if (st != ST_EXISTS)
 		talk_say(TALK_STOP, "Voting has stopped, but the last backup is missing. Correct the "

@@ -531,7 +531,8 @@ static void back_up_result(const struct merging *m)
 	struct fault fault = { 0 };
 	struct settings s;
 
-	if (settings_read(&s, m->s->home.path, &fault) != ST_OK || backups_update(&s, &fault) != ST_OK)
+	if (settings_read(&s, m->s->home.path, &fault) != ST_OK ||
+	    backups_make(&s, BACKUPS_ROUTINE, &fault) != ST_OK)
 		talk_fault(&fault);
 	else if (memcmp(s.backup_key, m->own.key, sizeof(s.backup_key)) != 0)
 		talk_say(TALK_WAIT, "New backups need another recovery key than the one you gave. If you "

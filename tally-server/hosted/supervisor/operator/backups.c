@@ -10,6 +10,7 @@
 #include "common/base/log.h"
 #include "common/desk/talk.h"
 #include "tally-server/hosted/election/backup/election_files.h"
+#include "tally-server/hosted/election/backup/offsite.h"
 #include "tally-server/hosted/election/base/program.h"
 #include "tally-server/hosted/supervisor/copies/challenge.h"
 #include "tally-server/hosted/supervisor/copies/count_hold.h"
@@ -19,17 +20,15 @@
 #include "tally-server/hosted/supervisor/counts.h"
 #include "tally-server/hosted/supervisor/folders.h"
 #include "tally-server/hosted/supervisor/operator/checking.h"
-#include "tally-server/hosted/supervisor/operator/former_keys.h"
 #include "tally-server/hosted/supervisor/operator/packing.h"
 #include "tally-server/hosted/supervisor/operator/questions.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 enum { EVERY_MS = 60000, PAUSE_MAX_US = 500000, CONFIRM_MIN = 60, CHECK_MIN = 24 * 60 };
-
-enum purpose { ROUTINE, COMMAND, PURGE, MOVE };
 
 /* In the work folder: the time of the last check, and the number of parts that should be here. */
 static const char CHECKED[] = "checked", KEPT[] = "kept";
@@ -42,7 +41,7 @@ struct backup {
 	const struct settings *s;
 	struct parts parts;
 	struct packing packed;
-	enum purpose purpose;
+	enum backups_purpose purpose;
 	bool is_checking, is_sent;
 };
 
@@ -65,6 +64,70 @@ enum status backups_check_settings(const struct settings *s, struct fault *fault
 bool backups_have_begun(const struct dir *home)
 {
 	return dir_has(home, PARTS_WORK "/" PARTS_SENT) || dir_has(home, PARTS_WORK "/" PARTS_SAVED);
+}
+
+/* --- backups for earlier recovery keys -------------------------------------------------------- */
+
+/* In PARTS_WORK, with a folder's name. */
+#define RETIRED "retired-%s" /* its parts are deleted once another key has a complete backup */
+#define PRUNED "pruned-%s"   /* the destination has yet to follow */
+
+static enum status prune(const struct parts *former, const struct packing *packed,
+                         const struct dir *home, struct fault *fault)
+{
+	const bool is_retired = dir_has(&former->work, FORMAT(RETIRED, former->name)) &&
+	                        packed->skipped.st == ST_OK;
+	const char *pruned = FORMAT(PRUNED, former->name);
+	struct file_names names;
+	enum status st = parts_list(former, &names, fault);
+
+	if (st == ST_OK && is_retired)
+		st = dir_put(&former->work, fault, pruned, "%s", "");
+	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
+		const char *name = names.name[i], *current = packing_current(packed, home, name);
+
+		if (!is_retired && current != NULL &&
+		    (current[0] == '\0' || !generations_has_erased_data(name, current)))
+			continue;
+		if ((st = dir_put(&former->work, fault, pruned, "%s", "")) == ST_OK &&
+		    !dir_remove(&former->folder, name))
+			st = dir_refuse(&former->folder, fault, ST_IO, name);
+	}
+	file_names_free(&names);
+	return st;
+}
+
+/* After `packed` has been uploaded: deletes the parts of retired keys, and those of any other
+ * earlier key that hold erased data, here and at the destination. Needs the backup's lock. */
+static enum status prune_former_keys(const struct parts *p, const struct packing *packed,
+                                     const struct dir *home, const struct offsite *to,
+                                     struct fault *fault)
+{
+	struct file_names names = { 0 };
+	struct parts former = *p;
+	enum status st = dir_list(&p->work, ".", &names, PARTS_MAX);
+
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", p->work.path, fault_reason(st));
+	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
+		const char *name = names.name[i];
+
+		if (fnmatch("kalpis-server-????????????", name, 0) != 0 || strcmp(name, p->name) == 0)
+			continue;
+		(void)snprintf(former.name, sizeof(former.name), "%s", name);
+		former.folder = dir_child(&p->work, name);
+		if ((st = prune(&former, packed, home, fault)) != ST_OK ||
+		    !dir_has(&p->work, FORMAT(PRUNED, name)) ||
+		    (st = offsite_upload(to, name,
+		                         ARGV("-r", "--existing", "--ignore-existing", "--delete"),
+		                         fault)) != ST_OK)
+			continue;
+		(void)dir_remove(&p->work, FORMAT(PRUNED, name));
+		if (rmdir(former.folder.path) == 0)
+			(void)dir_remove(&p->work, FORMAT(RETIRED, name));
+	}
+	file_names_free(&names);
+	return st;
 }
 
 /* --- sending ---------------------------------------------------------------------------------- */
@@ -156,9 +219,9 @@ static enum status send_parts(const struct backup *b, struct fault *fault)
 		return st;
 	crash_point("server-parts-sent");
 	if ((st = destination_check(&mark, b->s, fault)) != ST_OK ||
-	    (st = offsite_upload(&to, b->parts.name, ARGV("-r", compare, "--delete-after"),
-	                         fault)) != ST_OK ||
-	    (st = former_keys_prune(&b->parts, &b->packed, &b->s->home, &to, fault)) != ST_OK)
+	    (st = offsite_upload(&to, b->parts.name, ARGV("-r", compare, "--delete-after"), fault)) !=
+	        ST_OK ||
+	    (st = prune_former_keys(&b->parts, &b->packed, &b->s->home, &to, fault)) != ST_OK)
 		return st;
 	return dir_put(&b->parts.work, fault, PARTS_SENT, "%s", b->packed.server.text);
 }
@@ -188,7 +251,8 @@ static enum status update_copy(struct backup *b, struct fault *fault)
 	struct fault fetching = { 0 };
 	const enum status recovered = recover_copy(b, &fetching);
 	enum status st = packing_run(&b->packed, &b->parts, b->s,
-	                             b->purpose == COMMAND ? PACKING_PINS : PACKING_ROUTINE, fault);
+	                             b->purpose == BACKUPS_COMMAND ? PACKING_PINS : PACKING_ROUTINE,
+	                             fault);
 
 	if (st != ST_OK ||
 	    (st = dir_put(&b->parts.work, fault, KEPT, "%zu",
@@ -202,21 +266,24 @@ static enum status back_up(struct backup *b, struct fault *fault)
 {
 	const struct dir *work = &b->parts.work;
 	const unsigned long long begun = clock_unix_min();
-	const bool is_by_hand = b->purpose == COMMAND || b->purpose == PURGE;   /* perhaps on a clone */
+	const bool is_by_hand = b->purpose == BACKUPS_COMMAND ||
+	                        b->purpose == BACKUPS_PURGE; /* perhaps on a clone */
 	char sent[PARTS_NAME_BYTES];
 	enum status st;
 
-	if ((b->purpose != MOVE && (st = stale_check(&b->s->home, fault)) != ST_OK) ||
+	if ((b->purpose != BACKUPS_MOVE && (st = stale_check(&b->s->home, fault)) != ST_OK) ||
 	    (is_by_hand && (st = challenge_check(b->s, fault)) != ST_OK) ||
 	    (st = lineage_create(b->s, fault)) != ST_OK)
 		return st;
-	b->is_checking = b->purpose == COMMAND || begun - dir_number(work, CHECKED) >= CHECK_MIN;
+	b->is_checking = b->purpose == BACKUPS_COMMAND ||
+	                 begun - dir_number(work, CHECKED) >= CHECK_MIN;
 	parts_clean(&b->parts, &b->s->home);
 	if ((st = update_copy(b, fault)) != ST_OK)
 		return st;
 	(void)dir_get(work, sent, sizeof(sent), PARTS_SENT);
-	if (b->purpose != ROUTINE || b->is_checking || strcmp(sent, b->packed.server.text) != 0 ||
-	    dir_has(work, PARTS_PROBLEM) || dir_has(work, DESTINATION_RESTARTED) ||
+	if (b->purpose != BACKUPS_ROUTINE || b->is_checking ||
+	    strcmp(sent, b->packed.server.text) != 0 || dir_has(work, PARTS_PROBLEM) ||
+	    dir_has(work, DESTINATION_RESTARTED) ||
 	    begun / CONFIRM_MIN != dir_number(work, PARTS_SAVED) / CONFIRM_MIN)
 		st = send_parts(b, fault);
 	if (st != ST_OK || (b->is_checking && (st = dir_mark(work, fault, CHECKED)) != ST_OK))
@@ -249,9 +316,10 @@ static enum status open_locked(struct parts *p, int *lock, const struct settings
 	return st;
 }
 
-/* Makes one backup. A routine one contacts the backup server only once an hour, as long as
- * nothing changes and the previous backup succeeded. */
-static enum status make(const struct settings *s, enum purpose purpose, struct fault *fault)
+/* A routine backup contacts the backup server only once an hour, as long as nothing changes and the
+ * previous backup succeeded. */
+enum status backups_make(const struct settings *s, enum backups_purpose purpose,
+                         struct fault *fault)
 {
 	struct backup b = { .s = s, .purpose = purpose };
 	int lock;
@@ -264,22 +332,7 @@ static enum status make(const struct settings *s, enum purpose purpose, struct f
 		(void)dir_remove(&b.parts.work, PARTS_PROBLEM);
 	free(b.packed.elections);
 	file_unlock(lock);
-	return purpose == PURGE && b.is_sent ? ST_OK : st;
-}
-
-enum status backups_make(const struct settings *s, struct fault *fault)
-{
-	return make(s, COMMAND, fault);
-}
-
-enum status backups_purge(const struct settings *s, struct fault *fault)
-{
-	return make(s, PURGE, fault);
-}
-
-enum status backups_update(const struct settings *s, struct fault *fault)
-{
-	return make(s, ROUTINE, fault);
+	return purpose == BACKUPS_PURGE && b.is_sent ? ST_OK : st;
 }
 
 static enum status pack_all(const struct parts *p, const struct settings *s, struct fault *fault)
@@ -315,11 +368,6 @@ enum status backups_pack_final(const struct settings *s, struct fault *fault)
 	return st;
 }
 
-enum status backups_send_final(const struct settings *s, struct fault *fault)
-{
-	return make(s, MOVE, fault);
-}
-
 /* A backup with the old key first shows that this is the newest copy, and the destination works. */
 enum status backups_replace_key(const struct settings *s, struct fault *fault)
 {
@@ -327,14 +375,14 @@ enum status backups_replace_key(const struct settings *s, struct fault *fault)
 	struct parts p;
 	enum status st;
 
-	if ((st = backups_purge(s, fault)) != ST_OK ||
+	if ((st = backups_make(s, BACKUPS_PURGE, fault)) != ST_OK ||
 	    (st = parts_open(&p, &s->home, s->backup_key, fault)) != ST_OK ||
-	    (st = former_keys_retire(&p, fault)) != ST_OK ||
+	    (st = dir_mark(&p.work, fault, FORMAT(RETIRED, p.name))) != ST_OK ||
 	    (st = questions_replace_key(&s->home, fault)) != ST_OK)
 		return st;
 	crash_point("server-key-replaced");
 	if ((st = settings_read(&changed, s->home.path, fault)) == ST_OK)
-		st = backups_make(&changed, fault);
+		st = backups_make(&changed, BACKUPS_COMMAND, fault);
 	settings_release(&changed);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "The backup now needs the new key. All backups for the old key are "
@@ -393,16 +441,6 @@ static uint64_t urgent_changes(const struct dir *home)
 	return stamp;
 }
 
-/* This only logs. The monitor reads PARTS_PROBLEM and alerts the operator. */
-static void log_failure(const struct fault *fault)
-{
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_ERROR, "backup-failed");
-	log_text(&line, "what", fault->what);
-	log_end(&line);
-}
-
 /* The supervisor reports every change in a running election. The pause limits the share of the time
  * that is spent on looking at them. */
 static void await_change(const struct dir *home, uint64_t stamp)
@@ -429,9 +467,10 @@ _Noreturn void backups_watch(const char *home)
 		const uint64_t stamp = has_backup ? urgent_changes(&s.home) : 0;
 		const bool was_failing = is_failing;
 
-		is_failing = has_backup && make(&s, ROUTINE, &fault) != ST_OK;
+		is_failing = has_backup && backups_make(&s, BACKUPS_ROUTINE, &fault) != ST_OK;
+		/* This only logs. The monitor reads PARTS_PROBLEM and alerts the operator. */
 		if (is_failing && !was_failing)
-			log_failure(&fault);
+			LOG_EVENT(LOG_LEVEL_ERROR, "backup-failed", LOG_TEXT("what", fault.what));
 		if (has_backup)
 			await_change(&s.home, stamp);
 		else

@@ -16,18 +16,21 @@ struct offsite backups_destination(const struct settings *s, const struct dir *w
 MUST_USE enum status backups_check_settings(const struct settings *s, struct fault *fault);
 bool backups_have_begun(const struct dir *home);   /* has this disk made or restored one? */
 
-/* Checks and repairs both copies of the backup, packs what has changed, and uploads it. If another
- * backup is under way, first waits up to ten minutes for it. An election that cannot be packed or
- * is damaged is an error, but does not hold up the others. */
-MUST_USE enum status backups_make(const struct settings *s, struct fault *fault);
-/* Makes a backup for the sake of what it deletes, and so ignores the other elections' errors. */
-MUST_USE enum status backups_purge(const struct settings *s, struct fault *fault);
-/* Makes a backup as the server does by itself: its parts are not kept for a day. */
-MUST_USE enum status backups_update(const struct settings *s, struct fault *fault);
+enum backups_purpose {
+	BACKUPS_ROUTINE, /* as the server makes it by itself */
+	BACKUPS_COMMAND, /* both copies are checked and repaired first, and its parts kept for a day */
+	BACKUPS_PURGE,   /* for the sake of what it deletes, so other elections' errors are ignored */
+	BACKUPS_MOVE     /* uploads what backups_pack_final has packed */
+};
+
+/* Packs what has changed, and uploads it. If another backup is under way, first waits up to ten
+ * minutes for it. An election that cannot be packed or is damaged is an error, but does not hold up
+ * the others. */
+MUST_USE enum status backups_make(const struct settings *s, enum backups_purpose purpose,
+                                  struct fault *fault);
 /* For a stopped copy (stale.h): waits for its processes, and packs its last state. Only a copy that
  * is moving can then upload that. */
 MUST_USE enum status backups_pack_final(const struct settings *s, struct fault *fault);
-MUST_USE enum status backups_send_final(const struct settings *s, struct fault *fault);
 /* Shows a new recovery key, makes a backup for it, and deletes those for the old one. */
 MUST_USE enum status backups_replace_key(const struct settings *s, struct fault *fault);
 /* Makes a backup every minute, with a check once a day. It makes one at once after an order about

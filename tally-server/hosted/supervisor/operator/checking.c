@@ -74,13 +74,10 @@ enum status checking_list(const struct parts *p, const struct offsite *from, boo
 
 static void log_damage(const char *name, bool is_repaired)
 {
-	struct log_line line;
-
-	log_begin(&line, LOG_LEVEL_WARN, "backup-damaged");
-	log_number(&line, "election", generations_parse(name).election);
-	log_number(&line, "packed", generations_parse(name).unix_s);
-	log_text(&line, "repaired", is_repaired ? "yes" : "no");
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_WARN, "backup-damaged",
+	          LOG_NUMBER("election", generations_parse(name).election),
+	          LOG_NUMBER("packed", generations_parse(name).unix_s),
+	          LOG_TEXT("repaired", is_repaired ? "yes" : "no"));
 }
 
 enum status checking_repair(const struct parts *p, const struct offsite *from, struct fault *fault)

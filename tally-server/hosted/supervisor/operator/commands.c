@@ -42,13 +42,13 @@ static const char *words[COMMANDS_WORDS_MAX];
 struct commands_options commands_options = { .days = 365, .port = 22, .reason = "",
                                              .words = { words, 0, COMMANDS_WORDS_MAX } };
 static const struct commands_options *const opt = &commands_options;
-static enum cli_exit verdict;
+static enum cli_exit verdict; /* the exit code of a command that has not failed */
 static bool is_move;
 
 static int finish(enum status st, struct fault *fault)
 {
 	container_adapt(fault->next, sizeof(fault->next));
-	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(fault);
+	return st == ST_OK ? cli_done((int)verdict) : cli_fault(fault);
 }
 
 static enum status open_home(struct dir *home, bool may_create, struct fault *fault)
@@ -142,7 +142,7 @@ int commands_setup(void)
 		                         "with the section [bounces]"));
 	if (opt->bounces)
 		return with_settings(ask_bounces);
-	if (opt->proxy != NULL && proxy_settings_kind(opt->proxy) == PROXY_KINDS)
+	if (opt->proxy != NULL && settings_proxy_kind(opt->proxy) == PROXY_KINDS)
 		return misuse(FAULT_TEXT("give one of these: nginx, apache, traefik, caddy, none"));
 	if (open_home(&home, true, &fault) != ST_OK)
 		return cli_fault(&fault);
@@ -357,8 +357,6 @@ static enum status recover(const struct settings *s, struct fault *fault)
 
 int commands_recover(void)
 {
-	int code;
-
 	if ((opt->operand != NULL) + opt->check + opt->overrule + (opt->rolled_back != NULL) > 1)
 		return misuse(FAULT_TEXT("give only one of PLACE, --check, --overrule and --rolled-back"));
 	if (opt->operand != NULL && !offsite_is_place(opt->operand))
@@ -372,7 +370,7 @@ int commands_recover(void)
 	if (opt->ballots_taken != NULL && (opt->check || opt->overrule || opt->rolled_back != NULL))
 		return misuse(FAULT_TEXT("--ballots-taken does not go with --check, --overrule or "
 		                         "--rolled-back"));
-	return (code = with_settings(recover)) == CLI_YES ? (int)verdict : code;
+	return with_settings(recover);
 }
 
 int commands_move(void)
@@ -392,7 +390,7 @@ static enum status back_up(const struct settings *s, struct fault *fault)
 		       parts_print(&p, fault) : st;
 	if (opt->watch)
 		backups_watch(s->home.path);
-	if ((st = backups_make(s, fault)) == ST_OK)
+	if ((st = backups_make(s, BACKUPS_COMMAND, fault)) == ST_OK)
 		talk_say(TALK_OK, "The backup at %s is up to date.", s->backup);
 	return st;
 }
@@ -506,18 +504,14 @@ int commands_election(void)
 	return misuse(FAULT_TEXT("give one of these: stop, resume, unpublish, erase"));
 }
 
-static bool is_healthy;
-
 static enum status show_status(const struct settings *s, struct fault *fault)
 {
-	return overview_status(s, &is_healthy, fault);
+	return overview_status(s, &verdict, fault);
 }
 
 int commands_status(void)
 {
-	const int code = with_settings(show_status);
-
-	return code == CLI_YES && !is_healthy ? CLI_NO : code;
+	return with_settings(show_status);
 }
 
 static enum status approve(const struct settings *s, struct fault *fault)
@@ -560,10 +554,8 @@ static enum status manage_partners(const struct settings *s, struct fault *fault
 
 int commands_partner(void)
 {
-	int code;
-
 	if (!partner_commands_is_valid(opt->operand, opt->words.count))
 		return misuse(FAULT_TEXT("give one of these: add HOST, check, list, remove HOST, withdraw "
 		                         "NAME"));
-	return (code = with_settings(manage_partners)) == CLI_YES ? (int)verdict : code;
+	return with_settings(manage_partners);
 }

@@ -207,7 +207,7 @@ static enum status purge_backups(const struct settings *s, uint64_t id, struct f
 	if (f == NULL || fclose(f) != 0 || !is_written)
 		return dir_refuse(&s->home, fault, file_status(errno), FOLDERS_LAST_ERASED);
 	if (s->backup[0] != '\0') {
-		if ((st = backups_purge(s, fault)) != ST_OK)
+		if ((st = backups_make(s, BACKUPS_PURGE, fault)) != ST_OK)
 			fault_why(fault, "The election may remain in the backups until the next one succeeds.");
 		return st;
 	}

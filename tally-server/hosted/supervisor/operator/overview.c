@@ -303,27 +303,28 @@ static bool show_elections(const struct settings *s, bool *is_reachable, const j
 	return is_healthy;
 }
 
-enum status overview_status(const struct settings *s, bool *is_healthy, struct fault *fault)
+enum status overview_status(const struct settings *s, enum cli_exit *verdict, struct fault *fault)
 {
 	json_t *rows;
 	struct fault stopped, owners = { 0 };
-	bool is_reachable;
+	bool is_healthy, is_reachable;
 	const enum status st = read_elections(&rows, s, fault);
 
+	*verdict = CLI_NO;
 	if (stale_check(&s->home, &stopped) != ST_OK) {
 		talk_fault(&stopped);
-		*is_healthy = false;
 		json_decref(rows);
 		return st;
 	}
-	*is_healthy = is_reachable = show_services(s);
-	*is_healthy = show_server(s) && *is_healthy;
+	is_healthy = is_reachable = show_services(s);
+	is_healthy = show_server(s) && is_healthy;
 	talk_gap();
-	*is_healthy = st == ST_OK && show_elections(s, &is_reachable, rows) && *is_healthy;
-	if (!(*is_healthy && is_reachable) && site_check_owners(&s->home, &owners) != ST_OK) {
+	is_healthy = st == ST_OK && show_elections(s, &is_reachable, rows) && is_healthy;
+	if (!(is_healthy && is_reachable) && site_check_owners(&s->home, &owners) != ST_OK) {
 		talk_gap();
 		talk_fault(&owners);
-		*is_healthy = false;
+	} else if (is_healthy) {
+		*verdict = CLI_YES;
 	}
 	json_decref(rows);
 	return st;

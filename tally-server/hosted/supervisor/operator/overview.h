@@ -5,11 +5,12 @@
 #ifndef KALPIS_OPERATOR_OVERVIEW_H
 #define KALPIS_OPERATOR_OVERVIEW_H
 
+#include "common/base/cli.h"
 #include "tally-server/hosted/election/backup/gaps.h"
 #include "tally-server/hosted/supervisor/settings.h"
 
-/* Prints the server's status. *is_healthy is false if something needs the operator's attention. */
-MUST_USE enum status overview_status(const struct settings *s, bool *is_healthy,
+/* Prints the server's status. *verdict is CLI_NO if something needs the operator. */
+MUST_USE enum status overview_status(const struct settings *s, enum cli_exit *verdict,
                                      struct fault *fault);
 /* Backups also succeed in a mount point whose disk is missing. Returns true after a warning. */
 bool overview_warn_of_destination(const struct settings *s);

@@ -494,7 +494,7 @@ static enum status look_for_proxy(struct setup *u, struct fault *fault)
 		talk_say(TALK_PLAIN, "Kalpis needs a proxy here: %s.", notice.what);
 	kind = strcmp(rival.program, "apache2") == 0 ? "apache" : rival.program;
 	u->asks_proxy = true;
-	u->is_given[PROXY] = proxy_settings_kind(kind) != PROXY_KINDS;
+	u->is_given[PROXY] = settings_proxy_kind(kind) != PROXY_KINDS;
 	return u->is_given[PROXY] ? set(u, index_of("proxy", "kind"), kind, fault) : ST_OK;
 }
 

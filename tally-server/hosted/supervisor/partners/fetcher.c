@@ -151,15 +151,10 @@ static void finish(struct fetcher *f, unsigned int server, enum wanted_kind kind
 {
 	struct job *j = &f->job[server][kind];
 	const enum status st = save(f, server, kind);
-	struct log_line line;
 
-	if (st != ST_OK && st != j->last) {
-		log_begin(&line, LOG_LEVEL_WARN, "fetch-failed");
-		log_number(&line, "election", f->id);
-		log_text(&line, "file", wanted_name(server, kind).text);
-		log_status(&line, st);
-		log_end(&line);
-	}
+	if (st != ST_OK && st != j->last)
+		LOG_EVENT(LOG_LEVEL_WARN, "fetch-failed", LOG_NUMBER("election", f->id),
+		          LOG_TEXT("file", wanted_name(server, kind).text), LOG_STATUS(st));
 	j->last = st;
 	j->pause_s += (kind == WANTED_ANSWER || kind == WANTED_ARCHIVE) && j->pause_s < SLOW_S;
 	release(f, server, kind);
@@ -252,7 +247,6 @@ enum status fetcher_ask(const struct settings *s, struct https_request *r, const
 {
 	struct envelope request = { 0 }, response = { 0 };
 	struct partner_list list;
-	struct log_line line;
 	enum status st;
 
 	partners_load(&list, s);
@@ -264,8 +258,7 @@ enum status fetcher_ask(const struct settings *s, struct https_request *r, const
 	}, clock_mono_ms() + r->timeout_ms + START_MS);
 	if (st != ST_OK || response.len > r->max_bytes) {
 		r->st = fault_set(&r->fault, ST_IO, "%s", fault_reason(ST_INTERNAL));
-		log_begin(&line, LOG_LEVEL_ERROR, "fetcher-ended");
-		log_end(&line);
+		log_fields(LOG_LEVEL_ERROR, "fetcher-ended", NULL);
 	} else if ((r->st = (enum status)envelope_number(&response, "st")) != ST_OK) {
 		(void)fault_set(&r->fault, r->st, "%s", envelope_text(&response, "what"));
 	} else {

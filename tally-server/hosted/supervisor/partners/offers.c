@@ -107,7 +107,6 @@ static unsigned int consider(struct call *c, const struct partner_list *list, co
                              const struct https_request *r)
 {
 	struct offer offer;
-	struct log_line line;
 	bool is_new = false;
 	const char *code = offer_decode(&offer, (const uint8_t *)r->response, r->len, NULL) != ST_OK ?
 	                   "invalid" : find_objection(&c->settings, list, &offer, origin);
@@ -115,9 +114,7 @@ static unsigned int consider(struct call *c, const struct partner_list *list, co
 	if (code == NULL)
 		code = record(c, &is_new, &offer, r->response);
 	if (code != NULL) {
-		log_begin(&line, LOG_LEVEL_WARN, "offer-refused");
-		log_text(&line, "code", code);
-		log_end(&line);
+		LOG_EVENT(LOG_LEVEL_WARN, "offer-refused", LOG_TEXT("code", code));
 		return reply(c, strcmp(code, "busy") == 0 ? HTTP_TOO_MANY : HTTP_FORBIDDEN, code);
 	}
 	(void)reply(c, HTTP_OK, WANTED_ACCEPTED);
