@@ -1,7 +1,7 @@
 /** The entry point of the scrutineer's page. Each step has fields, which are built once, and a
  * view, which is redrawn after every change. */
 import { browserAdvice } from "vote/browser.ts";
-import { button, el, p } from "vote/dom.ts";
+import { button, download, el, p } from "vote/dom.ts";
 import type { Child } from "vote/dom.ts";
 import { languageMenu } from "vote/language_menu.ts";
 import { language, say } from "vote/words.ts";
@@ -145,10 +145,8 @@ const expiry = (): string =>
   );
 
 function storageFields(): Child[] {
-  const save = (): void => {
-    const file = new Blob([JSON.stringify(stored.work)], { type: "application/json" });
-    el("a", { href: URL.createObjectURL(file), download: "scrutineer.json" }).click();
-  };
+  const save = (): void =>
+    download("scrutineer.json", JSON.stringify(stored.work), "application/json");
   const open = fileField("open", async ([file]) => {
     const work = file && readWork(decode(await bytesOf(file)) ?? "");
     if (work) replaceWork(work);

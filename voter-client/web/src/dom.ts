@@ -136,6 +136,11 @@ export function field(
   };
 }
 
+/** Offers the content as a file to save. */
+export function download(name: string, content: BlobPart, type = "application/octet-stream"): void {
+  el("a", { href: URL.createObjectURL(new Blob([content], { type })), download: name }).click();
+}
+
 /** A screen's content, and the buttons at its bottom. */
 export interface View {
   readonly body: readonly Child[];

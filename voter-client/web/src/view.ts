@@ -172,13 +172,11 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "same number":
       return check.sameNumber(s, screen.receipt, screen.mistyped);
     case "other number":
-      return check.otherNumber(s, screen.receipt);
     case "not mine":
-      return check.notMine(s, screen.receipt);
+    case "differs":
+      return check.alarm(s, screen.receipt, screen.name);
     case "checked":
       return voter && check.checked(s, voter.questions, screen.receipt);
-    case "differs":
-      return check.differs(s, screen.receipt);
     case "check failed":
     case "unknown check code":
       return check.checkFailed(s, screen.receipt, screen.name !== "check failed");

@@ -99,26 +99,23 @@ export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | nu
   };
 }
 
-export function otherNumber(s: Session, receipt: Receipt): View {
+/** The voter has reported that something is not as it should be. */
+export function alarm(s: Session, receipt: Receipt, name: "other number" | "not mine" | "differs") {
+  const title =
+    name === "not mine"
+      ? say("Someone else may have used your code")
+      : say("Your ballot may not say what you chose");
+  const advice = {
+    "other number": say(
+      "Tell the organiser now, and give both numbers. Leave the other device as it is.",
+    ),
+    "not mine": say("Tell the organiser now, and give this ballot number. Keep your voting code."),
+    differs: say(
+      "Tell the organiser now, and give this ballot number. Leave the other device as it is.",
+    ),
+  }[name];
   return {
-    body: [
-      band("no", say("Your ballot may not say what you chose")),
-      p(say("Tell the organiser now, and give both numbers. Leave the other device as it is.")),
-      number(receipt.tracker),
-      help(s),
-    ],
-    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
-  };
-}
-
-export function notMine(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      band("no", say("Someone else may have used your code")),
-      p(say("Tell the organiser now, and give this ballot number. Keep your voting code.")),
-      number(receipt.tracker),
-      help(s),
-    ],
+    body: [band("no", title), p(advice), number(receipt.tracker), help(s)],
     foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
   };
 }
@@ -143,22 +140,6 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
         ),
       ),
     ],
-  };
-}
-
-export function differs(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      band("no", say("Your ballot may not say what you chose")),
-      p(
-        say(
-          "Tell the organiser now, and give this ballot number. Leave the other device as it is.",
-        ),
-      ),
-      number(receipt.tracker),
-      help(s),
-    ],
-    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
   };
 }
 

@@ -1,5 +1,5 @@
 /** The screens after a ballot was sent. */
-import { band, button, card, el, fact, named, note, p } from "./dom.ts";
+import { band, button, card, download, el, fact, named, note, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import type { Polls } from "./polls.ts";
 import { ballotNumber } from "./receipt.ts";
@@ -22,13 +22,9 @@ export function resultLink({ offers }: Session): Child {
 export const number = (tracker: Uint8Array): Child =>
   fact(say("Ballot number"), ballotNumber(tracker));
 
-function download(name: string, type: string, content: BlobPart): void {
-  el("a", { href: URL.createObjectURL(new Blob([content], { type })), download: name }).click();
-}
-
 export function save({ bytes, tracker }: Receipt): HTMLElement {
   return button("save", "plain", say("Save receipt"), () =>
-    download(`${ballotNumber(tracker)}.receipt`, "application/octet-stream", bytes.slice()),
+    download(`${ballotNumber(tracker)}.receipt`, bytes.slice()),
   );
 }
 
@@ -37,7 +33,7 @@ function keepNumber({ m }: Polls, { tracker }: Receipt): HTMLElement {
   const line = `${say("Ballot number")} ${ballotNumber(tracker)}`;
   const use = say("Use your ballot number to check that your ballot counts.");
   return button("keep", "word", say("Save this number"), () =>
-    download(`${line}.txt`, "text/plain", `\ufeff${textOf(m.title)}\n${line}\n${use}\n`),
+    download(`${line}.txt`, `\ufeff${textOf(m.title)}\n${line}\n${use}\n`, "text/plain"),
   );
 }
 

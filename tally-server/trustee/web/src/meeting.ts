@@ -11,8 +11,7 @@ import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
 import type { Election, Screen } from "./screen.ts";
 import { Server } from "./server.ts";
-import type { Invitation, State } from "./server.ts";
-import { stopOf } from "./session.ts";
+import type { State } from "./server.ts";
 
 interface MeetingState extends State {
   readonly fingerprint: string | null;
@@ -68,23 +67,10 @@ export class Meeting extends MeetingKey {
     },
   );
 
-  /** Serves the meeting until the screen "meeting over" or "stop", then drops the unlocked key. */
-  async run(): Promise<void> {
-    try {
-      this.invitation = await this.invited();
-      await this.serve(await this.unlockStoredKey(this.invitation));
-      this.host.show({ name: "meeting over" });
-    } catch (error) {
-      this.host.show({ name: "stop", stop: stopOf(error) });
-    } finally {
-      this.module?.stop();
-    }
-  }
-
-  private async invited(): Promise<Invitation> {
-    const invitation = await this.server.invitation();
-    if (invitation === null) throw new Stop("unknown link");
-    return invitation;
+  protected async visit(): Promise<void> {
+    this.invitation = await this.invited();
+    await this.serve(await this.unlockStoredKey(this.invitation));
+    this.host.show({ name: "meeting over" });
   }
 
   private state(): Promise<MeetingState> {

@@ -2,11 +2,13 @@
 import { hex, unhex } from "verifier/bytes.ts";
 import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
-import type { SavedKey, UnlockProblem, Work } from "./screen.ts";
+import type { Attempt, SavedKey, Work } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 import { Unlocking } from "./unlocking.ts";
 
-export class MeetingKey extends Unlocking {
+const UNTRIED: Attempt = { problem: null, typed: "" };
+
+export abstract class MeetingKey extends Unlocking {
   /** The encrypted key file; null until it has been unlocked. */
   private file: Uint8Array | null = null;
 
@@ -34,37 +36,30 @@ export class MeetingKey extends Unlocking {
   }
 
   /** Unlocks the key that `askForKey` supplies, and calls it again after each failure. */
-  private async unlockWith(
-    askForKey: (problem: UnlockProblem | null, typed: string) => Promise<SavedKey>,
-  ): Promise<AsyncModule> {
-    let [problem, typed]: [UnlockProblem | null, string] = [null, ""];
-    for (;;) {
-      const key: SavedKey = await askForKey(problem, typed);
+  private async unlockWith(askForKey: (last: Attempt) => Promise<SavedKey>): Promise<AsyncModule> {
+    for (let last = UNTRIED; ; ) {
+      const key = await askForKey(last);
       this.busy("unlocking");
       const module = await this.restart();
-      [problem, typed] = [await this.open(module, key, false), key.words];
-      if (problem !== null) continue;
+      last = { problem: await this.open(module, key, false), typed: key.words };
+      if (last.problem !== null) continue;
       this.file = key.file;
       return module;
     }
   }
 
   /** Asks for the passphrase. Returns null if the trustee wants a new key instead. */
-  private askForWords(
-    isNew: boolean,
-    problem: UnlockProblem | null,
-    typed: string,
-  ): Promise<string | null> {
-    return this.ask((answer) => ({ name: "type words", isNew, problem, typed, answer }));
+  private askForWords(isNew: boolean, last: Attempt): Promise<string | null> {
+    return this.ask((answer) => ({ name: "type words", isNew, ...last, answer }));
   }
 
   /** Makes a key, and stores it in the browser once the trustee has retyped its passphrase. */
   private async join(name: string): Promise<AsyncModule> {
     await this.ask<null>((answer) => ({ name: "join", answer }));
     let file = await this.newKey(name);
-    const module = await this.unlockWith(async (problem, typed) => {
-      let words = await this.askForWords(true, problem, typed);
-      for (; words === null; words = await this.askForWords(true, null, ""))
+    const module = await this.unlockWith(async (last) => {
+      let words = await this.askForWords(true, last);
+      for (; words === null; words = await this.askForWords(true, UNTRIED))
         file = await this.newKey(name);
       return { file, words };
     });
@@ -77,14 +72,12 @@ export class MeetingKey extends Unlocking {
   protected async unlockStoredKey({ name }: Invitation): Promise<AsyncModule> {
     const stored = await this.host.store.get(this.entry);
     if (stored !== null)
-      return this.unlockWith(async (problem, typed) => ({
+      return this.unlockWith(async (last) => ({
         file: unhex(stored),
-        words: (await this.askForWords(false, problem, typed)) ?? "",
+        words: (await this.askForWords(false, last)) ?? "",
       }));
     const state = await this.server.state();
     if (state.phase === "keys" && this.taskIn(state) === "card") return this.join(name);
-    return this.unlockWith((problem, typed) =>
-      this.ask((answer) => ({ name: "key file", problem, typed, answer })),
-    );
+    return this.unlockWith((last) => this.ask((answer) => ({ name: "key file", ...last, answer })));
   }
 }

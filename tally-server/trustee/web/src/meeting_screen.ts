@@ -1,6 +1,6 @@
 /** The states of a trustee's phone at a meeting. Those with `answer` wait for the trustee. */
 import type { NewKey, Proposal } from "./module.ts";
-import type { Asks, Election, SavedKey, UnlockProblem } from "./screen.ts";
+import type { Asks, Attempt, Election, SavedKey } from "./screen.ts";
 
 /** The three trustees of a meeting, and the digest of their keys. */
 export interface Group {
@@ -11,18 +11,9 @@ export interface Group {
 export type MeetingScreen =
   | ({ readonly name: "join" } & Asks<null>)
   | ({ readonly name: "words"; readonly key: NewKey } & Asks<null>)
-  | ({
-      readonly name: "type words";
-      readonly isNew: boolean;
-      readonly problem: UnlockProblem | null;
-      readonly typed: string;
-    } & Asks<string | null>)
+  | ({ readonly name: "type words"; readonly isNew: boolean } & Attempt & Asks<string | null>)
   /** The browser no longer has the key. */
-  | ({
-      readonly name: "key file";
-      readonly problem: UnlockProblem | null;
-      readonly typed: string;
-    } & Asks<SavedKey>)
+  | ({ readonly name: "key file" } & Attempt & Asks<SavedKey>)
   | ({ readonly name: "same trustees"; readonly group: Group } & Asks<boolean>)
   | ({ readonly name: "same totals"; readonly election: Election } & Asks<boolean>)
   | ({

@@ -7,7 +7,7 @@ import { POLL_MS, Unlocking } from "./unlocking.ts";
 /** The other trustees settled the request while this one was being asked. */
 export class Settled extends Error {}
 
-export class Requests extends Unlocking {
+export abstract class Requests extends Unlocking {
   /** After "done", returns when the trustee is asked again, as happens after a tie. */
   async awaitRequest(): Promise<void> {
     const quiet = new Server(this.host, this.link, () => undefined);

@@ -1,6 +1,5 @@
 /** The dates that a waiting trustee is shown. They are unverified, and never justify signing. */
 import { say } from "vote/words.ts";
-import type { Facts } from "./module.ts";
 
 /** From online/schedule.c. Times are in seconds since 1970; 0: there is none. */
 export interface Schedule {
@@ -10,15 +9,6 @@ export interface Schedule {
   readonly announce_by: number;
   readonly awaited: readonly string[];
 }
-
-/** Earlier releases serve no schedule, so the deadlines then come from the chain. */
-export const scheduleOf = ({ membersClose, closes }: Facts): Schedule => ({
-  stage: "voting",
-  closes: 60 * (membersClose || closes),
-  typing_ends: membersClose && 60 * closes,
-  announce_by: 0,
-  awaited: [],
-});
 
 /** The dates that lie ahead, in order. `momentOf` formats minutes since 1970. */
 export function deadlines(s: Schedule, momentOf: (minutes: number) => string): string[] {

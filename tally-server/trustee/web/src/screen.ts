@@ -59,6 +59,13 @@ export interface SavedKey {
 }
 
 export type Asks<T> = { readonly answer: (value: T) => void };
+/** How the last attempt to unlock the key went. */
+export interface Attempt {
+  readonly problem: UnlockProblem | null;
+  /** The words of the failed attempt, to be corrected. */
+  readonly typed: string;
+}
+
 interface Compares {
   readonly election: Election;
   readonly line: string;
@@ -76,13 +83,8 @@ export type Screen =
   | ({ readonly name: "restored" } & Asks<boolean>)
   | ({ readonly name: "welcome" } & Asks<KeyChoice>)
   | ({ readonly name: "key"; readonly key: NewKey } & Asks<null>)
-  | ({
-      readonly name: "unlock";
-      readonly mayMakeKey: boolean;
-      readonly problem: UnlockProblem | null;
-      /** The words of the failed attempt, to be corrected. */
-      readonly typed: string;
-    } & Asks<SavedKey | "new" | "files" | "lost">)
+  | ({ readonly name: "unlock"; readonly mayMakeKey: boolean } & Attempt &
+      Asks<SavedKey | "new" | "files" | "lost">)
   /** For a trustee who uses tally-trustee. `statuses` are those of the last upload. */
   | ({
       readonly name: "files";

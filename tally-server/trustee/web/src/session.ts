@@ -11,7 +11,7 @@ import { Refusal } from "./module.ts";
 import type { AsyncModule } from "./module.ts";
 import { Requests, Settled } from "./requests.ts";
 import { Stop } from "./screen.ts";
-import type { Election, Reason, Screen } from "./screen.ts";
+import type { Election, Screen } from "./screen.ts";
 import type { Invitation, Objection, State } from "./server.ts";
 import { POLL_MS } from "./unlocking.ts";
 
@@ -19,25 +19,12 @@ import { POLL_MS } from "./unlocking.ts";
 const REPEAT_MS = 60_000;
 const CONFIRMATION_STEP = 3;
 const PROPOSALS = "open extend cancel notice decision kiosk-closing end mixers".split(" ");
-const REASONS: Record<string, Reason | undefined> = {
-  role: "not your key",
-  election: "other election",
-  early: "early end",
-  once: "second decryption",
-  "no-memory": "failed",
-};
 
 /** The trustee does not agree. Nothing was signed. */
 class Declined extends Error {
   constructor(readonly kind: Objection) {
     super(kind);
   }
-}
-
-export function stopOf(error: unknown): Stop {
-  if (error instanceof Stop) return error;
-  if (error instanceof Refusal) return new Stop(REASONS[error.status] ?? "invalid", error.message);
-  return new Stop("failed", String(error));
 }
 
 /** Requires that no trustee can decrypt alone, that one key can be lost, and, except in a
@@ -61,20 +48,11 @@ export class Session extends Requests {
   /** The proposals that the trustee has agreed to. */
   private readonly approved = new Set<string>();
 
-  /** Performs the tasks until the screen "done" or "stop", then drops the unlocked key. */
-  async run(): Promise<void> {
-    try {
-      this.busy("loading");
-      this.invitation = await this.server.invitation();
-      if (this.invitation === null) throw new Stop("unknown link");
-      await this.askAboutRestore(await this.server.state());
-      const module = await this.unlock(this.invitation);
-      await this.serve(module, this.invitation);
-    } catch (error) {
-      this.host.show({ name: "stop", stop: stopOf(error) });
-    } finally {
-      this.module?.stop();
-    }
+  protected async visit(): Promise<void> {
+    this.busy("loading");
+    this.invitation = await this.invited();
+    await this.askAboutRestore(await this.server.state());
+    await this.serve(await this.unlock(this.invitation), this.invitation);
   }
 
   // --- verification ---

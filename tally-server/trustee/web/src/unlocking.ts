@@ -1,9 +1,11 @@
 /** The first part of a trustee's session on this page: making a key, or unlocking one. */
 import { same, text } from "verifier/bytes.ts";
 import type { Catalogue } from "./consent.ts";
+import { Refusal } from "./module.ts";
 import type { AsyncModule } from "./module.ts";
 import { Stop } from "./screen.ts";
-import type { Election, KeyChoice, SavedKey, Screen, UnlockProblem, Work } from "./screen.ts";
+import type { Election, KeyChoice, Reason, SavedKey, Screen } from "./screen.ts";
+import type { UnlockProblem, Work } from "./screen.ts";
 import type { Opinion } from "./second_opinion.ts";
 import { Server } from "./server.ts";
 import type { Invitation, Link, Network, Objection, State } from "./server.ts";
@@ -37,7 +39,21 @@ function mayUpload(file: Uint8Array): boolean {
   return !isKeyFile(file) && (content.startsWith("{") || content.includes("\ufffd"));
 }
 
-export class Unlocking {
+const REASONS: Record<string, Reason | undefined> = {
+  role: "not your key",
+  election: "other election",
+  early: "early end",
+  once: "second decryption",
+  "no-memory": "failed",
+};
+
+function stopOf(error: unknown): Stop {
+  if (error instanceof Stop) return error;
+  if (error instanceof Refusal) return new Stop(REASONS[error.status] ?? "invalid", error.message);
+  return new Stop("failed", String(error));
+}
+
+export abstract class Unlocking {
   invitation: Invitation | null = null;
   protected readonly server: Server;
   protected module: AsyncModule | null = null;
@@ -55,6 +71,25 @@ export class Unlocking {
 
   async isForMeeting(): Promise<boolean> {
     return (await this.server.invitation())?.kind === "meeting";
+  }
+
+  /** Does the trustee's work until its last screen or "stop", then drops the unlocked key. */
+  async run(): Promise<void> {
+    try {
+      await this.visit();
+    } catch (error) {
+      this.host.show({ name: "stop", stop: stopOf(error) });
+    } finally {
+      this.module?.stop();
+    }
+  }
+
+  protected abstract visit(): Promise<void>;
+
+  protected async invited(): Promise<Invitation> {
+    const invitation = await this.server.invitation();
+    if (invitation === null) throw new Stop("unknown link");
+    return invitation;
   }
 
   protected ask<T>(screen: (answer: (value: T) => void) => Screen): Promise<T> {

@@ -4,7 +4,7 @@ import { browserAdvice } from "vote/browser.ts";
 import { band, button, el, field, heading, note, p } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
 import { say } from "vote/words.ts";
-import { deadlines, scheduleOf } from "./schedule.ts";
+import { deadlines } from "./schedule.ts";
 import type { Reason, Screen, Stop, Work } from "./screen.ts";
 import type { Unlocking } from "./unlocking.ts";
 import { momentOf, objectedView, objectView, smallGroupView } from "./view_consent.ts";
@@ -150,7 +150,7 @@ function waitingView(screen: Screen & { name: "waiting" }): View {
   const { opens } = election.m.day;
   const [hours, ...more] = [
     ...(opens * 60_000 > Date.now() ? [say("Voting opens on %s.", momentOf(opens))] : []),
-    ...deadlines(schedule ?? scheduleOf(election.facts), momentOf),
+    ...(schedule ? deadlines(schedule, momentOf) : []),
     ...(awaited.length > 0 ? [say("No answer yet from %s.", listOf(awaited))] : []),
   ];
   const keep = p(say("Keep your key file and your five words safe. You need them for the count."));

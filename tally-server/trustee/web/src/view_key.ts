@@ -1,10 +1,9 @@
 /** The screens before the key is unlocked. */
-import { text } from "verifier/bytes.ts";
-import { button, card, el, fact, field, heading, note, p } from "vote/dom.ts";
-import type { Child, View } from "vote/dom.ts";
+import { button, card, download, el, fact, field, heading, note, p } from "vote/dom.ts";
+import type { View } from "vote/dom.ts";
 import { say } from "vote/words.ts";
 import type { NewKey } from "./module.ts";
-import type { SavedKey, Screen, UnlockProblem } from "./screen.ts";
+import type { Asks, Attempt, SavedKey, Screen, UnlockProblem } from "./screen.ts";
 import type { Invitation } from "./server.ts";
 
 /** An upper bound on the size of a key file or a file to upload. */
@@ -12,11 +11,6 @@ const FILE_BYTES = 1 << 20;
 
 const bytesOf = async (file: File): Promise<Uint8Array> =>
   new Uint8Array(await file.slice(0, FILE_BYTES + 1).arrayBuffer());
-
-function save(name: string, bytes: Uint8Array): void {
-  const blob = new Blob([bytes as Uint8Array<ArrayBuffer>], { type: "application/octet-stream" });
-  el("a", { href: URL.createObjectURL(blob), download: name }).click();
-}
 
 const alert = (message = ""): HTMLElement => el("p", { class: "problem", role: "alert" }, message);
 
@@ -74,7 +68,7 @@ export function keyView(
   const problem = alert();
   let isSaved = false;
   const saveFile = (): void => {
-    save(fileName, key.file);
+    download(fileName, key.file.slice());
     isSaved = true;
     problem.textContent = "";
   };
@@ -114,8 +108,7 @@ function unlockProblem(problem: UnlockProblem | null): string | null {
 }
 
 export function wordsField(
-  problem: UnlockProblem | null,
-  typed: string,
+  { problem, typed }: Attempt,
   submit: (words: string) => unknown,
 ): ReturnType<typeof field> {
   const words = field(say("Type your five words"), unlockProblem(problem), submit);
@@ -129,19 +122,15 @@ export function wordsField(
 const keyInput = el("input", { type: "file", id: "file" });
 
 /** The fields for a key file and its words, and the button that submits them. */
-export function savedKeyForm(
-  problem: UnlockProblem | null,
-  typed: string,
-  answer: (key: SavedKey) => void,
-): { fields: Child[]; unlock: HTMLElement } {
+export function savedKeyForm(screen: Attempt & Asks<SavedKey>) {
   const missing = alert();
   const submit = async (words: string): Promise<void> => {
     const chosen = keyInput.files?.[0];
     const file = chosen === undefined ? null : await bytesOf(chosen).catch(() => null);
     if (file === null) missing.textContent = say("Choose your key file first.");
-    else answer({ file, words });
+    else screen.answer({ file, words });
   };
-  const words = wordsField(problem, typed, submit);
+  const words = wordsField(screen, submit);
   return {
     fields: [
       fileField(say("Choose your key file"), keyInput),
@@ -154,8 +143,8 @@ export function savedKeyForm(
 }
 
 export function unlockView(screen: Screen & { name: "unlock" }): View {
-  const { mayMakeKey, problem, typed, answer } = screen;
-  const { fields, unlock } = savedKeyForm(problem, typed, answer);
+  const { mayMakeKey, answer } = screen;
+  const { fields, unlock } = savedKeyForm(screen);
   return {
     body: [
       heading(say("Unlock your key")),
@@ -181,7 +170,7 @@ export function filesView(
   const input = el("input", { type: "file", id: "file", multiple: "" });
   const link = (path: string): HTMLElement =>
     path === "/chain" && chain !== null
-      ? button("chain", "word", path, () => chain().then((bytes) => bytes && save("chain", bytes)))
+      ? button("chain", "word", path, () => chain().then((b) => b && download("chain", b.slice())))
       : el("a", { href: server + path, download: "", target: "_blank", rel: "noreferrer" }, path);
   // tally-trustee writes OUT, OUT.2, OUT.3 and so on, and they must arrive in that order.
   const upload = async (): Promise<void> => {
@@ -200,7 +189,7 @@ export function filesView(
       el(
         "div",
         { class: "links" },
-        button("node", "word", "node.pub", () => save("node.pub", text(node))),
+        button("node", "word", "node.pub", () => download("node.pub", node)),
         ...["/state", "/manifest", "/chain", "/proposal"].map(link),
       ),
       fileField(say("Choose the files to send"), input),

@@ -51,8 +51,8 @@ function joinView({ answer }: Of<"join">, invitation: Invitation | null, server:
   };
 }
 
-function keyFileView({ problem, typed, answer }: Of<"key file">): View {
-  const { fields, unlock } = savedKeyForm(problem, typed, answer);
+function keyFileView(screen: Of<"key file">): View {
+  const { fields, unlock } = savedKeyForm(screen);
   return {
     body: [
       heading(say("This browser does not have your key")),
@@ -63,8 +63,8 @@ function keyFileView({ problem, typed, answer }: Of<"key file">): View {
   };
 }
 
-function typeWordsView({ isNew, problem, typed, answer }: Of<"type words">): View {
-  const words = wordsField(problem, typed, answer);
+function typeWordsView({ isNew, answer, ...last }: Of<"type words">): View {
+  const words = wordsField(last, answer);
   return {
     body: [heading(say("Unlock your key")), words.element],
     foot: [

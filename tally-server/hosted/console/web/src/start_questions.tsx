@@ -1,7 +1,7 @@
 /** The questions that the server may ask before an election or a meeting starts. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { Pick, Tick } from "./fields.tsx";
+import { Pick, Tick, toggled } from "./fields.tsx";
 import { useServer } from "./frame.tsx";
 import type { Problem } from "./types.ts";
 import { Inset } from "./ui.tsx";
@@ -9,9 +9,6 @@ import { say } from "./words.ts";
 
 /** Must the problem be solved before the start dialog? That dialog asks about the others. */
 export const isObstacle = (p: Problem): boolean => p.blocks === true && p.accept === undefined;
-
-const toggled = (all: readonly string[], one: string, isOn: boolean): string[] =>
-  isOn ? [...all, one] : all.filter((other) => other !== one);
 
 /** Returns the questions, and the order `start` with the answers so far. */
 export function useStartQuestions(

@@ -14,20 +14,12 @@ import type { OrderProps } from "./orders.tsx";
 export const nameOf = (member: Member): string =>
   member.name || member.address || member.identifier || `#${member.member}`;
 
-/** Says when a change to a voting link takes effect, and offers to apply it without waiting. */
-function Timing({
-  store,
-  isNow,
-  setNow,
-  left = store.election.state?.replacements_left ?? null,
-}: {
-  store: Store;
-  /** How many more changes are allowed; null if the dialog says that itself. */
-  left?: number | null;
-  isNow: boolean;
-  setNow: (isNow: boolean) => void;
-}) {
+/** Returns whether the change to a voting link is urgent, and the field that asks this and says
+ * when it takes effect. `showsLeft` adds how many more changes are allowed. */
+function useTiming(store: Store, showsLeft = true) {
+  const [isNow, setNow] = useState(false);
   const { phase, state, zone } = store.election;
+  const left = showsLeft ? (state?.replacements_left ?? null) : null;
   const later = [
     say(
       "Changes are made together every five minutes, and at once in the last hour, so that " +
@@ -35,7 +27,7 @@ function Timing({
     ),
     state?.next_batch ? say("The next time is %s.", momentOf(state.next_batch, zone)) : "",
   ].join(" ");
-  return (
+  const timing = (
     <>
       {phase === "open" && (
         <div class="tight">
@@ -53,6 +45,7 @@ function Timing({
       </Note>
     </>
   );
+  return { isNow, timing };
 }
 
 /** Shown only in an election with sign-in. */
@@ -70,7 +63,7 @@ const Identifier = (p: { store: Store; value: string; set: (text: string) => voi
 
 function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [address, setAddress] = useState(member.address);
-  const [isNow, setNow] = useState(false);
+  const { isNow, timing } = useTiming(p.store);
   const changed = address.trim() === member.address ? {} : { address: address.trim() };
   const [identifier, setIdentifier] = useState(member.identifier ?? "");
   const order = (): object => {
@@ -102,7 +95,7 @@ function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
                 "If it has been used by then, that vote counts, and no new link is sent.",
             )}
       </p>
-      <Timing store={p.store} isNow={isNow} setNow={setNow} />
+      {timing}
     </OrderDialog>
   );
 }
@@ -110,7 +103,7 @@ function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
 /** A code that came back may have been read, so the letter gets a new one. */
 function NewLetterDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [postal, setPostal] = useState(member.postal?.replaceAll("|", "\n") ?? "");
-  const [isNow, setNow] = useState(false);
+  const { isNow, timing } = useTiming(p.store);
   return (
     <OrderDialog
       {...p}
@@ -124,7 +117,7 @@ function NewLetterDialog({ member, ...p }: OrderProps & { member: Member }) {
             "You can print the letter once that change is made.",
         )}
       </p>
-      <Timing store={p.store} isNow={isNow} setNow={setNow} />
+      {timing}
     </OrderDialog>
   );
 }
@@ -158,7 +151,7 @@ function PostalDialog({ member, ...p }: OrderProps & { member: Member }) {
 }
 
 function RemoveDialog({ member, ...p }: OrderProps & { member: Member }) {
-  const [isNow, setNow] = useState(false);
+  const { isNow, timing } = useTiming(p.store);
   const order = () => ({ order: "remove", member: member.member, now: isNow });
   return (
     <OrderDialog
@@ -173,7 +166,7 @@ function RemoveDialog({ member, ...p }: OrderProps & { member: Member }) {
           ? say("Turnout and quorum are still counted out of %u.", p.store.election.members ?? 0)
           : say("Otherwise they no longer count towards the turnout or the quorum.")}
       </p>
-      <Timing store={p.store} isNow={isNow} setNow={setNow} />
+      {timing}
     </OrderDialog>
   );
 }
@@ -182,7 +175,7 @@ function RemoveDialog({ member, ...p }: OrderProps & { member: Member }) {
 function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");
-  const [isNow, setNow] = useState(false);
+  const { isNow, timing } = useTiming(p.store, false);
   const [identifier, setIdentifier] = useState("");
   const [postal, setPostal] = useState("");
   const [label, setLabel] = useState("");
@@ -221,7 +214,7 @@ function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
       )}
       {!address.trim() && !identifier && <PostalField value={postal} set={setPostal} />}
       {like && <p>{say("They get the same ballot as %s.", nameOf(like))}</p>}
-      <Timing store={p.store} isNow={isNow} setNow={setNow} left={null} />
+      {timing}
       <Note>
         {count("You can add %u more member.", "You can add %u more members.", vacant)}
       </Note>
