@@ -12,7 +12,6 @@
 #include "common/text/moment.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 /* Adds those of the packed members that the object lacks. Anything but an object is left alone. */
 static bool add(json_t *object, const char *layout, ...)
@@ -34,13 +33,6 @@ static bool add(json_t *object, const char *layout, ...)
 static bool has(const json_t *object, const char *key)
 {
 	return json_object_get(object, key) != NULL;
-}
-
-static bool has_word(const json_t *object, const char *key, const char *word)
-{
-	const char *value = json_string_value(json_object_get(object, key));
-
-	return value != NULL && strcmp(value, word) == 0;
 }
 
 /* formats-files.md 2.1 */
@@ -107,7 +99,7 @@ static bool complete_allocation(json_t *contest)
 	return (!has_winners || add(contest, "{ss}", "needed", "most")) &&
 	       (!json_is_object(budget) || add(contest, "{sI}", "seats", count_options(contest))) &&
 	       add(budget, "{ss}", "overrun", "skip") && add(lists, "{si}", "threshold", 0) &&
-	       (!has_word(lists, "method", "sainte-lague") ||
+	       (!jnode_has_word(lists, "method", "sainte-lague") ||
 	        add(lists, "{si}", "first_divisor", OUTCOME_DIVISOR_MIN));
 }
 
@@ -117,7 +109,8 @@ static bool complete_outcome(json_t *contest)
 	return !has(contest, "needed") ||
 	       (add(contest, "{ss}", "tie", "again") &&
 	        (has(contest, "apportion") || add(contest, "{si}", "seats", 1)) &&
-	        (has_word(contest, "needed", "most") || add(contest, "{ss}", "needed_of", "votes")));
+	        (jnode_has_word(contest, "needed", "most") ||
+	         add(contest, "{ss}", "needed_of", "votes")));
 }
 
 /* formats-files.md 2.4 */
@@ -125,7 +118,8 @@ static bool complete_marked(json_t *contest, bool has_weights)
 {
 	return add(contest, "{si sb ss}", "min", 0, "blank", false, "count",
 	           has_weights ? "weight" : "heads") &&
-	       (has_word(contest, "count", "heads") || add(contest, "{si}", "weight_decimals", 0)) &&
+	       (jnode_has_word(contest, "count", "heads") ||
+	        add(contest, "{si}", "weight_decimals", 0)) &&
 	       complete_allocation(contest) && complete_outcome(contest);
 }
 
@@ -167,7 +161,7 @@ static enum status complete(const struct jnode *root, uint32_t oldest)
 	if (st != ST_OK)
 		return st;
 	json_array_foreach(json_object_get(root->json, "contests"), i, contest)
-		if (!complete_contest(contest, has_word(root->json, "weights_reveal", "accepted")))
+		if (!complete_contest(contest, jnode_has_word(root->json, "weights_reveal", "accepted")))
 			return ST_NO_MEMORY;
 	if (!complete_election(root->json) ||
 	    json_object_set_new(root->json, "format", json_sprintf(

@@ -13,7 +13,6 @@
 #include "common/define/defaults.h"
 #include "common/define/manifest_load.h"
 #include "common/define/paper_record.h"
-#include "common/text/plain.h"
 #include "common/text/text.h"
 
 #include <stdlib.h>
@@ -24,6 +23,8 @@ static const char *const REQUIRED_KEYS[] = {
 	"units", NULL
 };
 
+static const char *const OFFICES[] = { "registrar", "officer", "registrar_deputy", "officer_deputy",
+	                                   NULL };
 static const char ENGINE_WITH_KEYS[] = "cometbft";
 
 /* What readers know, or will, and the kiosks of this program do not. */
@@ -34,9 +35,8 @@ static enum status refuse_for_now(const struct jnode *root)
 	for (size_t i = 0; i < json_array_size(list.json); i++) {
 		struct jnode item = jnode_item(&list, i);
 		struct jnode type = jnode_child(&item, "type");
-		const char *name = json_string_value(type.json);
 
-		if (name != NULL && strcmp(name, "write-in") == 0)
+		if (jnode_has_word(item.json, "type", "write-in"))
 			return jnode_refuse(&type, ST_DEFINITION, "write-in candidates are not supported, "
 			                    "because the names would have to be decrypted before counting");
 	}
@@ -131,8 +131,7 @@ static enum status read_card(json_t **out, const struct jnode *at, const struct 
 static enum status inline_trustees(const struct jnode *root, const struct card_source *cards)
 {
 	struct jnode list = jnode_child(root, "trustees");
-	const char *engine = json_string_value(json_object_get(root->json, "engine"));
-	bool needs_keys = engine != NULL && strcmp(engine, ENGINE_WITH_KEYS) == 0;
+	bool needs_keys = jnode_has_word(root->json, "engine", ENGINE_WITH_KEYS);
 	size_t len;
 	enum status st = jnode_list(&list, &len, LIMIT_TRUSTEES);
 
@@ -162,8 +161,6 @@ static enum status inline_official(const struct jnode *root, const char *key,
 /* hall.md 1.3: by default, `officials` lists the trustees with the name of an official. */
 static enum status complete_hall(json_t *root)
 {
-	static const char *const offices[] = { "officer", "registrar", "officer_deputy",
-		                                   "registrar_deputy" };
 	const json_t *trustees = json_object_get(root, "trustees");
 	json_t *hall = json_object_get(root, "hall"), *list;
 
@@ -175,8 +172,8 @@ static enum status complete_hall(json_t *root)
 		const json_t *name = json_object_get(json_array_get(trustees, i), "name");
 		bool is_official = false;
 
-		for (size_t k = 0; k < sizeof(offices) / sizeof(offices[0]); k++)
-			if (json_equal(name, json_object_get(json_object_get(root, offices[k]), "name")))
+		for (const char *const *key = OFFICES; *key != NULL; key++)
+			if (json_equal(name, json_object_get(json_object_get(root, *key), "name")))
 				is_official = true;
 		if (is_official && json_array_append_new(list, json_integer((json_int_t)i + 1)) != 0)
 			return ST_NO_MEMORY;
@@ -234,42 +231,29 @@ static enum status check_paper_length(struct manifest **m, const struct jnode *r
 		PAPER_RECORD_LINES_MAX, PAPER_RECORD_LENGTH_MAX_MM / 10);
 }
 
-static enum status compile_tree(struct manifest **out, const struct jnode *root,
-                                const struct card_source *cards, definition_defaults *complete)
+struct compilation {
+	struct manifest **out;
+	const struct card_source *cards;
+	definition_defaults *complete;
+};
+
+static enum status compile_tree(const struct jnode *root, void *compilation)
 {
-	static const char *const deputies[] = { "registrar_deputy", "officer_deputy" };
+	const struct compilation *c = compilation;
 	enum status st;
 
 	drop_answers(root);
 	if ((st = load_keys(root, IN_ELECTION, MANIFEST_FORMAT_NEWEST, REQUIRED_KEYS)) != ST_OK ||
-	    (st = refuse_for_now(root)) != ST_OK ||
-	    (st = complete(root)) != ST_OK ||
-	    (st = inline_trustees(root, cards)) != ST_OK ||
-	    (st = inline_official(root, "registrar", cards)) != ST_OK ||
-	    (st = inline_official(root, "officer", cards)) != ST_OK)
+	    (st = refuse_for_now(root)) != ST_OK || (st = c->complete(root)) != ST_OK ||
+	    (st = inline_trustees(root, c->cards)) != ST_OK)
 		return st;
-	for (size_t i = 0; i < sizeof(deputies) / sizeof(deputies[0]); i++)
-		if (json_object_get(root->json, deputies[i]) != NULL &&
-		    (st = inline_official(root, deputies[i], cards)) != ST_OK)
+	for (const char *const *key = OFFICES; *key != NULL; key++)
+		if (json_object_get(root->json, *key) != NULL &&
+		    (st = inline_official(root, *key, c->cards)) != ST_OK)
 			return st;
-	if ((st = complete_hall(root->json)) != ST_OK || (st = load_tree(out, root)) != ST_OK)
+	if ((st = complete_hall(root->json)) != ST_OK || (st = load_tree(c->out, root)) != ST_OK)
 		return st;
-	return check_paper_length(out, root);
-}
-
-static enum status compile_text(struct manifest **out, struct jnode *root, const char *text,
-                                size_t len, const struct card_source *cards,
-                                definition_defaults *complete)
-{
-	enum status st = jnode_parse(root, root->why, text, len);
-
-	if (st != ST_OK)
-		return st;
-	st = compile_tree(out, root, cards, complete);
-	json_decref(root->json);
-	if (st != ST_OK && st != ST_NO_MEMORY)
-		root->why->line = refusal_line(text, len, root->why->path);
-	return st;
+	return check_paper_length(c->out, root);
 }
 
 enum status definition_compile(struct manifest **out, struct refusal *why, const void *text,
@@ -282,46 +266,27 @@ enum status definition_compile_with(struct manifest **out, struct refusal *why, 
                                     size_t len, const struct card_source *cards,
                                     definition_defaults *complete)
 {
-	struct refusal local;
-	struct jnode root = { .why = why == NULL ? &local : why };
-	char *plain;
-	size_t plain_len;
-	enum status st;
-
 	*out = NULL;
 	if (len > LIMIT_MANIFEST_BYTES)
-		return jnode_refuse(&root, ST_LIMIT, "a definition has at most %d bytes",
-		                    LIMIT_MANIFEST_BYTES);
-	st = plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED);
-	if (st == ST_FORMAT)
-		return compile_text(out, &root, text, len, cards, complete);   /* it names byte and line */
-	if (st == ST_OK)
-		st = compile_text(out, &root, plain, plain_len, cards, complete);
-	free(plain);
-	return st == ST_NO_MEMORY ?
-	       jnode_refuse(&(struct jnode){ .why = why }, st, "there is not enough memory") : st;
+		return jnode_refuse(&(struct jnode){ .why = why }, ST_LIMIT,
+		                    "a definition has at most %d bytes", LIMIT_MANIFEST_BYTES);
+	return jnode_read(why, text, len, compile_tree, &(struct compilation){ out, cards, complete });
+}
+
+static enum status glance(const struct jnode *root, void *found)
+{
+	const char *suite = json_string_value(json_object_get(root->json, "suite"));
+	struct definition_glance *out = found;
+
+	out->is_rehearsal = json_is_true(json_object_get(root->json, "rehearsal"));
+	out->needs_engine_keys = jnode_has_word(root->json, "engine", ENGINE_WITH_KEYS);
+	out->suite = suite == NULL ? NULL : group_by_name(suite);
+	return ST_OK;
 }
 
 void definition_glance(struct definition_glance *out, const void *text, size_t len)
 {
-	struct jnode root = { .json = NULL };
-	const json_t *suite;
-	const char *engine;
-	char *plain;
-	size_t plain_len;
-
 	*out = (struct definition_glance){ .suite = NULL };
-	if (plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED) == ST_OK) {
-		if (jnode_parse(&root, NULL, plain, plain_len) == ST_OK) {
-			out->is_rehearsal = json_is_true(json_object_get(root.json, "rehearsal"));
-			suite = json_object_get(root.json, "suite");
-			engine = json_string_value(json_object_get(root.json, "engine"));
-			out->needs_engine_keys = engine != NULL && strcmp(engine, ENGINE_WITH_KEYS) == 0;
-			out->suite = json_is_string(suite) ? group_by_name(json_string_value(suite)) : NULL;
-		}
-		free(plain);
-	}
-	json_decref(root.json);
-	if (out->suite == NULL)
+	if (jnode_read(NULL, text, len, glance, out) != ST_OK || out->suite == NULL)
 		out->suite = group_ristretto255();
 }

@@ -90,6 +90,13 @@ struct jnode jnode_item(const struct jnode *at, size_t index)
 	                       .why = at->why };
 }
 
+bool jnode_has_word(const json_t *object, const char *key, const char *word)
+{
+	const char *value = json_string_value(json_object_get(object, key));
+
+	return value != NULL && strcmp(value, word) == 0;
+}
+
 static bool is_listed(const char *const *list, const char *name)
 {
 	for (; *list != NULL; list++)

@@ -37,6 +37,13 @@ enum {
 MUST_USE enum status jnode_parse(struct jnode *root, struct refusal *why, const void *bytes,
                                  size_t len);
 
+/*
+ * Parses a text that a person wrote, in any form that plain.h accepts, and passes its root to `read`.  A refusal gets its line.  It is in refusal.c.
+ */
+typedef enum status jnode_reader(const struct jnode *root, void *ctx);
+MUST_USE enum status jnode_read(struct refusal *why, const void *text, size_t len,
+                                jnode_reader *read, void *ctx);
+
 /* Always returns st.  In the language of faults; what a terminal would obey is shown as "?". */
 enum status jnode_refuse(const struct jnode *at, enum status st, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
@@ -44,6 +51,9 @@ enum status jnode_refuse(const struct jnode *at, enum status st, const char *for
 /* A member, absent or not; an element, which must exist. */
 struct jnode jnode_child(const struct jnode *at, const char *key);
 struct jnode jnode_item(const struct jnode *at, size_t index);
+
+/* Is the member this very string? */
+bool jnode_has_word(const json_t *object, const char *key, const char *word);
 
 /* A list without names. */
 extern const char *const JNODE_NO_KEYS[];

@@ -15,16 +15,6 @@ const char *const RULE_OVERRUN[] = { "skip", "stop", NULL };
 
 static const char *const SUBSET_KEYS[] = { "id", "name", "options", NULL };
 
-/* Loads an optional number.  If the JSON key is missing, sets *out to `absent`. */
-static enum status load_optional(uint32_t *out, const struct jnode *at, const char *key,
-                                 uint32_t min, uint32_t max, uint32_t absent)
-{
-	struct jnode node = jnode_child(at, key);
-
-	*out = absent;
-	return node.json == NULL ? ST_OK : jnode_uint(&node, out, min, max);
-}
-
 /* Loads the id, name and options of category or list number `index`. */
 static enum status load_subset(struct manifest_box *box, struct manifest_subset *all, size_t index,
                                bool has[static LIMIT_OPTIONS], const struct manifest_contest *c,
@@ -42,7 +32,7 @@ static enum status load_subset(struct manifest_box *box, struct manifest_subset 
 		return st;
 	for (size_t i = 0; i < index; i++)
 		if (strcmp(all[i].id, all[index].id) == 0)
-			return jnode_refuse(&id, ST_DEFINITION, "the id \"%s\" is used twice", all[i].id);
+			return load_refuse_twice(&id, all[i].id);
 	for (size_t i = 0; i < len; i++, next = (uint16_t)(option + 1)) {
 		struct jnode item = jnode_item(&options, i);
 		const char *text;
@@ -250,14 +240,13 @@ static enum status load_apportion(struct manifest_box *box, struct manifest_cont
 	static const char *const keys[] = { "method", "threshold", NULL };
 	static const char *const more[] = { "first_divisor", "lists", NULL };
 	struct jnode divisor = jnode_child(at, "first_divisor"), lists = jnode_child(at, "lists");
-	struct jnode threshold = jnode_child(at, "threshold");
 	struct outcome_apportion *how = &c->outcome.apportion;
 	unsigned int method;
 	enum status st;
 
 	if ((st = jnode_keys(at, keys, more)) != ST_OK ||
 	    (st = load_choice(&method, at, "method", RULE_APPORTION)) != ST_OK ||
-	    (st = jnode_uint(&threshold, &how->threshold, 0, OUTCOME_THRESHOLD_MAX)) != ST_OK)
+	    (st = load_number(&how->threshold, at, "threshold", 0, OUTCOME_THRESHOLD_MAX)) != ST_OK)
 		return st;
 	how->method = (enum outcome_method)(METHOD_DHONDT + method);
 	if (how->method == METHOD_SAINTE_LAGUE)

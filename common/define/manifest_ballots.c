@@ -10,8 +10,6 @@
 
 #include "common/base/fault.h"
 
-#include <string.h>
-
 _Static_assert((uint64_t)LIMIT_OPTIONS * LIMIT_EACH_MAX * 3 < UINT64_C(1) << 32,
                "n * each_max + 2 * max < 2^32: no sum wraps");
 _Static_assert((int)BALLOTLAYOUT_CIPHERTEXTS_MAX == (int)LIMIT_BALLOT_CIPHERTEXTS &&
@@ -218,21 +216,6 @@ enum status manifest_give_name(const struct manifest *m, uint16_t contest,
 	return c->choices == c->options ? ST_OK : name_choices(m, c);
 }
 
-static enum status load_each_max(struct manifest_contest *c, const struct jnode *at)
-{
-	struct jnode each_max = jnode_child(at, "each_max");
-
-	switch (c->type) {
-	case CONTEST_CHOOSE:
-	case CONTEST_RANKED:
-		c->each_max = 1;
-		return ST_OK;
-	case CONTEST_SCORE:
-		return jnode_uint(&each_max, &c->each_max, 1, LIMIT_EACH_MAX);
-	}
-	return ST_INTERNAL;
-}
-
 /* protocol-ballotproof.md 2.2: n, each_max, max >= 1; min <= max <= n * each_max. */
 static enum status load_rule(struct manifest_contest *c, const struct jnode *at)
 {
@@ -242,7 +225,7 @@ static enum status load_rule(struct manifest_contest *c, const struct jnode *at)
 	uint32_t sum;
 	enum status st;
 
-	if ((st = load_each_max(c, at)) != ST_OK ||
+	if ((st = load_optional(&c->each_max, at, "each_max", 1, LIMIT_EACH_MAX, 1)) != ST_OK ||
 	    (st = jnode_uint(&min, &c->min, 0, UINT32_MAX)) != ST_OK ||
 	    (st = jnode_uint(&max, &c->max, 1, UINT32_MAX)) != ST_OK ||
 	    (st = jnode_bool(&blank, &c->blank)) != ST_OK)

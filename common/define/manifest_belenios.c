@@ -17,31 +17,6 @@ _Static_assert((int)MANIFEST_BALLOT_TEXT_MAX + MANIFEST_BALLOT_TEXT_MAX / 1600 *
 
 static const char *const BELENIOS_KEYS[] = { "administrator", "credential_authority", NULL };
 
-static enum status load_name(struct manifest_box *box, const char **out, const struct jnode *at,
-                             const char *key)
-{
-	struct jnode node = jnode_child(at, key);
-	const char *text;
-	enum status st = jnode_text(&node, &text);
-
-	if (st != ST_OK)
-		return st;
-	*out = arena_text(&box->arena, text);
-	return *out == NULL ? ST_NO_MEMORY : ST_OK;
-}
-
-static bool is_for_belenios(enum contest_type type)
-{
-	switch (type) {
-	case CONTEST_CHOOSE:
-		return true;
-	case CONTEST_SCORE:
-	case CONTEST_RANKED:
-		return false;
-	}
-	return false;
-}
-
 static enum status check_contests(const struct manifest *m, const struct jnode *root)
 {
 	struct jnode list = jnode_child(root, "contests");
@@ -50,7 +25,7 @@ static enum status check_contests(const struct manifest *m, const struct jnode *
 		struct jnode item = jnode_item(&list, i);
 		struct jnode type = jnode_child(&item, "type");
 
-		if (!is_for_belenios(m->contests[i].type))
+		if (manifest_has_points(&m->contests[i]) || manifest_is_ranked(&m->contests[i]))
 			return jnode_refuse(&type, ST_DEFINITION,
 			                    "a Belenios election has only \"choose\" contests");
 	}

@@ -4,21 +4,6 @@
  */
 #include "common/define/manifest_load.h"
 
-static enum status load_name(struct manifest_box *box, const char **out, const struct jnode *root,
-                             const char *key)
-{
-	struct jnode node = jnode_child(root, key);
-	const char *text;
-	enum status st;
-
-	if (node.json == NULL)
-		return ST_OK;
-	if ((st = jnode_text(&node, &text)) != ST_OK)
-		return st;
-	*out = arena_text(&box->arena, text);
-	return *out == NULL ? ST_NO_MEMORY : ST_OK;
-}
-
 enum status load_claims(struct manifest_box *box, const struct jnode *root)
 {
 	static const char *const readers[] = { "organisers", NULL };

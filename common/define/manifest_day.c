@@ -15,25 +15,6 @@ enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, DECIMALS_MAX = 6, EA
 /* The supported consensus engines.  Format 1 always uses the first. */
 static const char *const ENGINES[] = { "kalpis", "cometbft", NULL };
 
-enum status load_choice(unsigned int *out, const struct jnode *parent, const char *key,
-                        const char *const *words)
-{
-	struct jnode node = jnode_child(parent, key);
-	const char *text;
-	enum status st;
-
-	*out = 0;
-	if (node.json == NULL)
-		return jnode_refuse(parent, ST_DEFINITION, "the key \"%s\" is missing", key);
-	if ((st = jnode_string(&node, &text, LIMIT_TEXT_BYTES)) != ST_OK)
-		return st;
-	for (; words[*out] != NULL; (*out)++)
-		if (strcmp(text, words[*out]) == 0)
-			return ST_OK;
-	return jnode_refuse(&node, ST_DEFINITION, "\"%s\" is not allowed here; use a value such as "
-	                    "\"%s\"", text, words[0]);
-}
-
 /* --- contests ------------------------------------------------------------------------------ */
 
 static enum status load_weight(struct manifest_box *box, struct manifest_contest *c,
@@ -125,14 +106,6 @@ static enum status check_one_root(const struct manifest *m, const struct jnode *
 
 /* --- the consensus engine and the archive -------------------------------------------------- */
 
-static enum status load_number(uint32_t *out, const struct jnode *parent, const char *key,
-                               uint32_t max)
-{
-	struct jnode node = jnode_child(parent, key);
-
-	return jnode_uint(&node, out, 0, max);
-}
-
 bool manifest_is_usual_engine(const struct manifest *m)
 {
 	return strcmp(m->engine, ENGINES[0]) == 0;
@@ -151,21 +124,14 @@ static enum status load_known_type(const struct manifest *m, const struct jnode 
 {
 	struct jnode node = jnode_child(contest, "type");
 	const char *name = json_string_value(node.json);
+	const bool is_ranked = jnode_has_word(contest->json, "type",
+	                                      manifest_type_name(CONTEST_RANKED));
 	enum contest_type type;
 
-	if (name == NULL)
+	if (is_ranked && m->format >= MANIFEST_FORMAT_3)
+		return load_known_rule(m, contest);
+	if (name == NULL || (!is_ranked && manifest_type_by_name(&type, name) == ST_OK))
 		return ST_OK;
-	if (manifest_type_by_name(&type, name) == ST_OK) {
-		switch (type) {
-		case CONTEST_CHOOSE:
-		case CONTEST_SCORE:
-			return ST_OK;
-		case CONTEST_RANKED:
-			if (m->format >= MANIFEST_FORMAT_3)
-				return load_known_rule(m, contest);
-			break;
-		}
-	}
 	return jnode_refuse(&node, ST_VERSION, "contests of the type \"%s\" are not supported in this "
 	                    "format", name);
 }
@@ -190,6 +156,28 @@ enum status load_known(const struct manifest *m, const struct jnode *root)
 	return ST_OK;
 }
 
+/* protocol.md 7.13, 7.18 */
+static enum status load_deadlines(struct manifest_day *d, const struct jnode *root)
+{
+	static const char *const words[] = { "automatic", NULL };
+	struct jnode closes = jnode_child(root, "closes"), closing = jnode_child(root, "closing");
+	unsigned int which;
+	enum status st;
+
+	if ((st = load_optional(&d->opens, root, "opens", 1, UINT32_MAX, 0)) != ST_OK ||
+	    (st = load_optional(&d->closes, root, "closes", 1, UINT32_MAX, 0)) != ST_OK)
+		return st;
+	if (d->opens != 0 && d->closes != 0 && d->closes <= d->opens)
+		return jnode_refuse(&closes, ST_DEFINITION, "the polls would close before they open");
+	if (closing.json == NULL || (st = load_choice(&which, root, "closing", words)) != ST_OK)
+		return st;
+	if (d->closes == 0)
+		return jnode_refuse(&closing, ST_DEFINITION,
+		                    "automatic closing needs a closing time: add \"closes\"");
+	d->closes_automatically = true;
+	return ST_OK;
+}
+
 enum status load_day(struct manifest_box *box, const struct jnode *root)
 {
 	static const char *const readers[] = { "anybody", "voters", "officials", NULL };
@@ -207,14 +195,13 @@ enum status load_day(struct manifest_box *box, const struct jnode *root)
 		return jnode_refuse(&minutes, ST_DEFINITION,
 		                    "trustees must be given at least %d minutes to respond, unless this is "
 		                    "a rehearsal", DKG_MINUTES_MIN);
-	if ((st = jnode_string(&engine, &name, LIMIT_ID_BYTES)) != ST_OK ||   /* checked by
+	if ((st = jnode_string(&engine, &name, LIMIT_ID_BYTES)) != ST_OK || /* checked by
 	                                                                       * load_known */
 	    (st = load_choice(&who, root, "archive_readers", readers)) != ST_OK ||
-	    (st = load_number(&d->archive_days, root, "archive_days", ARCHIVE_DAYS_MAX)) != ST_OK ||
-	    (st = load_number(&d->finish_minutes, root, "finish_minutes",
-	                      FINISH_MINUTES_MAX)) != ST_OK ||
-	    (st = load_deadlines(d, root)) != ST_OK ||
-	    (st = load_card_changes(box, root)) != ST_OK)
+	    (st = load_number(&d->archive_days, root, "archive_days", 0, ARCHIVE_DAYS_MAX)) != ST_OK ||
+	    (st = load_number(&d->finish_minutes, root, "finish_minutes", 0, FINISH_MINUTES_MAX)) !=
+	        ST_OK ||
+	    (st = load_deadlines(d, root)) != ST_OK || (st = load_card_changes(box, root)) != ST_OK)
 		return st;
 	box->m.engine = find_engine(name);
 	d->archive_readers = (enum manifest_readers)who;   /* readers[] is in enum order */

@@ -88,15 +88,14 @@ static enum status load_previous(struct manifest *m, const struct jnode *at)
 {
 	static const char *const keys[] = { "before", "draft", "first", "number", NULL };
 	static const char *const optional[] = { "run_off", NULL };
-	const struct jnode number = jnode_child(at, "number"), draft = jnode_child(at, "draft");
 	const struct jnode first = jnode_child(at, "first"), before = jnode_child(at, "before");
 	const struct jnode run_off = jnode_child(at, "run_off");
 	struct manifest_previous *p = &m->previous;
 	enum status st;
 
 	if ((st = jnode_keys(at, keys, optional)) != ST_OK ||
-	    (st = jnode_uint(&number, &p->number, 2, MANIFEST_VOTES_MAX)) != ST_OK ||
-	    (st = jnode_uint(&draft, &p->draft, 1, UINT16_MAX)) != ST_OK ||
+	    (st = load_number(&p->number, at, "number", 2, MANIFEST_VOTES_MAX)) != ST_OK ||
+	    (st = load_number(&p->draft, at, "draft", 1, UINT16_MAX)) != ST_OK ||
 	    (st = jnode_hex(&first, p->first, sizeof(p->first))) != ST_OK ||
 	    (st = jnode_hex(&before, p->before, sizeof(p->before))) != ST_OK)
 		return st;

@@ -115,13 +115,6 @@ static const char *find_key(const json_t *json, unsigned int object, enum manife
 	return found;
 }
 
-static bool has_word(const json_t *object, const char *key, const char *word)
-{
-	const char *value = json_string_value(json_object_get(object, key));
-
-	return value != NULL && strcmp(value, word) == 0;
-}
-
 /* An older key of a contest whose value needs the format that is searched for, or NULL. */
 static const char *find_value(const json_t *contest, const struct search *s)
 {
@@ -131,9 +124,9 @@ static const char *find_value(const json_t *contest, const struct search *s)
 		return NULL;
 	if (json_is_object(json_object_get(contest, "needed")))
 		return "needed";
-	if (json_is_object(quorum) || (quorum != NULL && has_word(contest, "type", "ranked")))
+	if (json_is_object(quorum) || (quorum != NULL && jnode_has_word(contest, "type", "ranked")))
 		return "quorum";
-	return has_word(contest, "order", "shuffled") ? "order" : NULL;
+	return jnode_has_word(contest, "order", "shuffled") ? "order" : NULL;
 }
 
 static enum status refuse_in(const struct jnode *at, unsigned int object, const struct search *s)

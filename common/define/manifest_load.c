@@ -37,6 +37,59 @@ enum status load_id(struct manifest_box *box, const char **out, const struct jno
 	return *out == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
+enum status load_number(uint32_t *out, const struct jnode *at, const char *key, uint32_t min,
+                        uint32_t max)
+{
+	struct jnode node = jnode_child(at, key);
+
+	return jnode_uint(&node, out, min, max);
+}
+
+enum status load_optional(uint32_t *out, const struct jnode *at, const char *key, uint32_t min,
+                          uint32_t max, uint32_t absent)
+{
+	struct jnode node = jnode_child(at, key);
+
+	*out = absent;
+	return node.json == NULL ? ST_OK : jnode_uint(&node, out, min, max);
+}
+
+enum status load_name(struct manifest_box *box, const char **out, const struct jnode *at,
+                      const char *key)
+{
+	struct jnode node = jnode_child(at, key);
+	const char *text;
+	enum status st;
+
+	if (node.json == NULL)
+		return ST_OK;
+	if ((st = jnode_text(&node, &text)) != ST_OK)
+		return st;
+	*out = arena_text(&box->arena, text);
+	return *out == NULL ? ST_NO_MEMORY : ST_OK;
+}
+
+enum status load_choice(unsigned int *out, const struct jnode *parent, const char *key,
+                        const char *const *words)
+{
+	struct jnode node = jnode_child(parent, key);
+	const char *text;
+	enum status st;
+
+	*out = 0;
+	if (node.json == NULL)
+		return jnode_refuse(parent, ST_DEFINITION, "the key \"%s\" is missing", key);
+	if ((st = jnode_string(&node, &text, LIMIT_TEXT_BYTES)) != ST_OK)
+		return st;
+	for (; words[*out] != NULL; (*out)++)
+		if (strcmp(text, words[*out]) == 0)
+			return ST_OK;
+	return jnode_refuse(&node, ST_DEFINITION,
+	                    "\"%s\" is not allowed here; use a value such as "
+	                    "\"%s\"",
+	                    text, words[0]);
+}
+
 static enum status read_long_text(const struct jnode *at, const char **out)
 {
 	enum status st = jnode_string(at, out, MANIFEST_LONG_TEXT_BYTES);
@@ -204,14 +257,6 @@ static enum status load_suite(struct manifest_box *box, const struct jnode *root
 	if (box->m.suite == NULL)
 		return jnode_refuse(&node, ST_DEFINITION, "the group \"%s\" is not allowed", name);
 	return group_is_here(box->m.suite) ? ST_OK : load_without_group(&box->m, root);
-}
-
-static enum status load_number(uint32_t *out, const struct jnode *root, const char *key,
-                               uint32_t min, uint32_t max)
-{
-	struct jnode node = jnode_child(root, key);
-
-	return jnode_uint(&node, out, min, max);
 }
 
 static enum status load_settings(struct manifest *m, const struct jnode *root)

@@ -17,6 +17,14 @@ struct manifest_box {
 	struct arena arena;
 };
 
+/* The number under a key.  If the key is missing, load_optional sets *out to `absent`. */
+MUST_USE enum status load_number(uint32_t *out, const struct jnode *at, const char *key,
+                                 uint32_t min, uint32_t max);
+MUST_USE enum status load_optional(uint32_t *out, const struct jnode *at, const char *key,
+                                   uint32_t min, uint32_t max, uint32_t absent);
+/* Copies the text in one language under a key, if the object has that key. */
+MUST_USE enum status load_name(struct manifest_box *box, const char **out, const struct jnode *at,
+                               const char *key);
 /* An id: [a-z0-9][a-z0-9-]*, at most LIMIT_ID_BYTES.  Copied. */
 MUST_USE enum status load_id(struct manifest_box *box, const char **out, const struct jnode *at);
 /* A text in every language and in no other.  Copied. */
@@ -51,8 +59,7 @@ MUST_USE enum status load_refuse_additions(const struct manifest *m, const struc
  * that is too new, where release 0.7.0 refused that key too. */
 MUST_USE enum status load_without_group(const struct manifest *m, const struct jnode *root);
 
-/* These two are a part of load_day, and the other three come after it. */
-MUST_USE enum status load_deadlines(struct manifest_day *d, const struct jnode *root);
+/* The first is a part of load_day, and the other three come after it. */
 MUST_USE enum status load_card_changes(struct manifest_box *box, const struct jnode *root);
 MUST_USE enum status load_claims(struct manifest_box *box, const struct jnode *root);
 MUST_USE enum status load_paper(struct manifest *m, const struct jnode *root);
@@ -65,10 +72,6 @@ MUST_USE enum status load_run_off(struct manifest_box *box, const struct jnode *
 MUST_USE enum status load_run_off_posts(uint64_t *set, const struct manifest *m,
                                         const struct jnode *list);
 
-/* manifest_quorum.c.  A fraction is {"at_least": [n, d]} or {"more_than": [n, d]}. */
-MUST_USE enum status load_fraction(struct quorum_share *share, const struct jnode *at);
-MUST_USE enum status load_quorums(const struct manifest *m, struct outcome_rule *o,
-                                  const struct jnode *at);
 /* Loads "seats".  After the contest's options. */
 MUST_USE enum status load_seats(const struct manifest *m, struct manifest_contest *c,
                                 const struct jnode *at);

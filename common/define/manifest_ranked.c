@@ -11,7 +11,6 @@
 #include "common/define/manifest_load.h"
 
 #include <stdio.h>
-#include <string.h>
 
 enum { RANKINGS_MAX = LIMIT_OPTIONS, COMPARED_MAX = 16, NAMES_BYTES = 4 * (LIMIT_TEXT_BYTES + 8) };
 

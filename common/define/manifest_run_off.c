@@ -61,11 +61,10 @@ static enum status load_link(struct manifest_box *box, const struct jnode *at)
 
 static enum status load_members(struct manifest_change *change, const struct jnode *at)
 {
-	const struct jnode added = jnode_child(at, "added"), removed = jnode_child(at, "removed");
 	enum status st;
 
-	if ((st = jnode_uint(&added, &change->added, 0, LIMIT_VOTERS)) != ST_OK ||
-	    (st = jnode_uint(&removed, &change->removed, 0, LIMIT_VOTERS)) != ST_OK)
+	if ((st = load_number(&change->added, at, "added", 0, LIMIT_VOTERS)) != ST_OK ||
+	    (st = load_number(&change->removed, at, "removed", 0, LIMIT_VOTERS)) != ST_OK)
 		return st;
 	if (change->added == 0 && change->removed == 0)
 		return jnode_refuse(at, ST_DEFINITION, "no member was added or removed");
@@ -104,19 +103,15 @@ static enum status load_change(struct manifest_box *box, struct manifest_change 
 		[CHANGE_MEMBERS] = { "added", "by", "change", "removed" },
 	};
 	static const char *const OPTIONAL[] = { "reason", NULL };
-	const struct jnode by = jnode_child(at, "by"), reason = jnode_child(at, "reason");
-	const struct jnode post = jnode_child(at, "post");
+	const struct jnode post = jnode_child(at, "post"), reason = jnode_child(at, "reason");
 	unsigned int kind;
-	const char *name;
 	enum status st;
 
 	if ((st = load_choice(&kind, at, "change", KINDS)) != ST_OK ||
 	    (st = jnode_keys(at, KEYS[kind], OPTIONAL)) != ST_OK ||
-	    (st = jnode_text(&by, &name)) != ST_OK ||
+	    (st = load_name(box, &change->by, at, "by")) != ST_OK ||
 	    (reason.json != NULL && (st = load_text(box, &change->reason, &reason)) != ST_OK))
 		return st;
-	if ((change->by = arena_text(&box->arena, name)) == NULL)
-		return ST_NO_MEMORY;
 	change->kind = (enum manifest_change_kind)kind;
 	if (change->kind == CHANGE_MEMBERS)
 		return load_members(change, at);

@@ -5,10 +5,8 @@
 #include "common/define/names.h"
 
 #include "common/define/jnode.h"
-#include "common/text/plain.h"
 #include "common/text/unicode.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -192,11 +190,12 @@ static enum status check_contests(const struct jnode *root, const char *key)
 	return st;
 }
 
-static enum status check_tree(const struct jnode *root)
+static enum status check_tree(const struct jnode *root, void *unused)
 {
 	struct jnode title = jnode_child(root, "title");
 	enum status st;
 
+	(void)unused;
 	if ((st = check_text(&title)) != ST_OK ||
 	    (st = check_all(root, "units", "name")) != ST_OK ||
 	    (st = check_contests(root, "contests")) != ST_OK)
@@ -206,18 +205,7 @@ static enum status check_tree(const struct jnode *root)
 
 enum status names_check(struct refusal *why, const void *text, size_t len)
 {
-	struct jnode root;
-	char *plain;
-	size_t plain_len;
-	enum status st = plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED);
-
-	if (st == ST_OK && (st = jnode_parse(&root, why, plain, plain_len)) == ST_OK) {
-		if ((st = check_tree(&root)) != ST_OK)
-			why->line = refusal_line(plain, plain_len, why->path);
-		json_decref(root.json);
-	}
-	free(plain);
-	return st;
+	return jnode_read(why, text, len, check_tree, NULL);
 }
 
 bool names_has_key(const void *text, size_t len, size_t contest, const char *key, const char *item)

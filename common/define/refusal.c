@@ -8,7 +8,11 @@
  */
 #include "common/define/refusal.h"
 
+#include "common/define/jnode.h"
+#include "common/text/plain.h"
+
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct walk {
@@ -141,4 +145,24 @@ unsigned int refusal_line(const char *text, size_t len, const char *path)
 	for (size_t i = 0; i < w.pos; i++)
 		line += text[i] == '\n';
 	return line;
+}
+
+enum status jnode_read(struct refusal *why, const void *text, size_t len, jnode_reader *read,
+                       void *ctx)
+{
+	struct jnode root = { .why = why };
+	char *plain;
+	size_t plain_len;
+	enum status st = plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED);
+
+	if (st == ST_OK) { /* otherwise the parser names the invalid byte and its line */
+		text = plain;
+		len = plain_len;
+	}
+	if (st != ST_NO_MEMORY && (st = jnode_parse(&root, why, text, len)) == ST_OK &&
+	    (st = read(&root, ctx)) != ST_OK && st != ST_NO_MEMORY && why != NULL)
+		why->line = refusal_line(text, len, why->path);
+	json_decref(root.json);
+	free(plain);
+	return st == ST_NO_MEMORY ? jnode_refuse(&root, st, "there is not enough memory") : st;
 }

@@ -21,9 +21,9 @@ CORE_SRC += $(patsubst %,common/ledger/%.c, \
 CORE_SRC += $(patsubst %,common/define/%.c, \
             arena card credential derived_keys jnode manifest manifest_allocation manifest_details \
             manifest_ballots manifest_belenios manifest_card_changes manifest_cards \
-            manifest_claims manifest_day manifest_deadlines manifest_gateways manifest_hall \
-            manifest_keys manifest_load manifest_outcome manifest_paper_ballots manifest_quorum \
-            manifest_ranked manifest_reopen manifest_run_off manifest_slate roll roll_change)
+            manifest_claims manifest_day manifest_gateways manifest_hall manifest_keys \
+            manifest_load manifest_outcome manifest_ranked manifest_reopen \
+            manifest_run_off manifest_slate roll roll_change)
 CORE_SRC += $(patsubst %,common/ballot/%.c, \
             ballot ballotsetup facts slip)
 CORE_SRC += $(patsubst %,crypto/proof/%.c, \
