@@ -23,15 +23,10 @@ static enum status home_path(char out[static LIMIT_PATH_BYTES], const char *name
 	                                                  file_join(out, LIMIT_PATH_BYTES, home, name);
 }
 
-static enum status lock_path(char out[static LIMIT_PATH_BYTES])
-{
-	return home_path(out, LOCK);
-}
-
 enum status image_lock(const char *config, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = lock_path(path);
+	enum status st = home_path(path, LOCK);
 
 	if (st == ST_OK)
 		st = file_write(path, config, strlen(config), FILE_REPLACE, FILE_PRIVATE);
@@ -41,7 +36,7 @@ enum status image_lock(const char *config, struct fault *fault)
 enum status image_unlock(struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
-	enum status st = lock_path(path);
+	enum status st = home_path(path, LOCK);
 
 	if (st == ST_OK && unlink(path) != 0)
 		st = file_status(errno);
@@ -52,14 +47,14 @@ bool image_is_locked(void)
 {
 	char path[LIMIT_PATH_BYTES];
 
-	return lock_path(path) == ST_OK && file_is_there(path);
+	return home_path(path, LOCK) == ST_OK && file_is_there(path);
 }
 
 enum status image_locked_config(char config[static LIMIT_PATH_BYTES], struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 	size_t len = 0;
-	enum status st = lock_path(path);
+	enum status st = home_path(path, LOCK);
 
 	if (st == ST_OK)
 		st = file_read_into(path, config, &len, LIMIT_PATH_BYTES - 1);

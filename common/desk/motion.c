@@ -100,22 +100,12 @@ static bool is_combined(const struct workspace *d, const struct proposal *p)
 	return false;
 }
 
-static bool has_signed(const struct proposal *p, unsigned int official, unsigned int deputy)
-{
-	for (size_t i = 0; i < p->by_len; i++)
-		if (p->by[i].signer == official || p->by[i].signer == deputy)
-			return true;
-	return false;
-}
-
 /* Would the chain accept the proposal, and are the officials' signatures on it valid?  If it needs
  * the registrar's signature, that must be present. */
 static bool is_valid(const struct workspace *d, const struct proposal *p)
 {
-	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
-
 	return act_judge(d->audit.election, p) == ST_OK && act_check_officials(d->params, p) == ST_OK &&
-	       (!needs.registrar || has_signed(p, ACT_REGISTRAR, ACT_REGISTRAR_DEPUTY));
+	       !act_lacks_official(d->manifest, p, true);
 }
 
 bool motion_read(struct proposal *out, const struct workspace *d, const struct held_file *s)
@@ -173,7 +163,7 @@ bool motion_awaits_trustee(const struct workspace *d, const struct proposal *p, 
 static bool awaits(const struct workspace *d, const struct proposal *p, const struct person *who)
 {
 	const struct act_needs needs = act_needs(d->manifest, (enum tx_type)p->tx[0]);
-	bool lacks_officer = needs.officer && !has_signed(p, ACT_OFFICER, ACT_OFFICER_DEPUTY);
+	bool lacks_officer = act_lacks_official(d->manifest, p, false);
 
 	switch (who->role) {
 	case PERSON_OFFICER:

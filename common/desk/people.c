@@ -24,11 +24,10 @@ const char *people_role_name(enum person_role role)
 /* Returns the text up to the next c or the end, NUL-terminated in place.  Advances *at past it. */
 static char *cut(char **at, char c)
 {
-	char *begin = *at, *end = strchr(begin, c);
+	char *begin = *at, *end = strchrnul(begin, c);
 
-	*at = end == NULL ? begin + strlen(begin) : end + 1;
-	if (end != NULL)
-		*end = '\0';
+	*at = end + (*end != '\0');
+	*end = '\0';
 	return begin;
 }
 

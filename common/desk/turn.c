@@ -49,9 +49,7 @@ static enum tx_type type_of(const struct workflow_file *s)
 
 	if (s->kind == WORKFLOW_FILE_TX && s->len > 0 && tx_is_known(s->bytes[0]))
 		return (enum tx_type)s->bytes[0];
-	return s->kind == WORKFLOW_FILE_APPROVAL && approval_file_read(&a, s) == ST_OK ?
-	           (enum tx_type)a.proposal.tx[0] :
-	           TX_GENESIS;
+	return approval_file_read(&a, s) == ST_OK ? (enum tx_type)a.proposal.tx[0] : TX_GENESIS;
 }
 
 /* Does the drive hold a transaction of this type by this person, or their approval of one? */

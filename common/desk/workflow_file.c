@@ -58,7 +58,7 @@ static enum status read_fields(struct workflow_file *out, struct reader *r)
 
 enum status workflow_file_decode(struct workflow_file *out, const void *bytes, size_t len)
 {
-	uint8_t sum[HASH256_BYTES], magic[sizeof(MAGIC)];
+	uint8_t sum[HASH256_BYTES];
 	struct workflow_file s;
 	struct reader r;
 	enum status st;
@@ -69,7 +69,7 @@ enum status workflow_file_decode(struct workflow_file *out, const void *bytes, s
 	if (memcmp(sum, (const uint8_t *)bytes + len - sizeof(sum), sizeof(sum)) != 0)
 		return ST_HASH;
 	reader_init(&r, bytes, len - sizeof(sum));
-	if ((st = reader_bytes(&r, magic, sizeof(magic))) != ST_OK ||
+	if ((st = reader_magic(&r, MAGIC, sizeof(MAGIC))) != ST_OK ||
 	    (st = read_fields(&s, &r)) != ST_OK || (st = reader_end(&r)) != ST_OK)
 		return st;
 	*out = s;

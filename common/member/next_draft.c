@@ -6,11 +6,9 @@
 #include "common/audit/hall.h"
 #include "common/base/clock.h"
 #include "common/desk/motion.h"
-#include "common/ledger/amend.h"
 #include "common/rules/genesis.h"
 #include "common/transport/network/replacement.h"
 #include "common/transport/network/votes.h"
-#include "common/words/words.h"
 
 #include <stdlib.h>
 #include <string.h>

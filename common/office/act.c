@@ -11,6 +11,7 @@
 #include "common/rules/mixing.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "crypto/sign.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -57,21 +58,11 @@ enum status proposal_encode(const struct proposal *p, uint8_t *out, size_t cap, 
 	return writer_end(&w, len);
 }
 
-static enum status read_magic(struct reader *r, const char *magic)
-{
-	char seen[sizeof(PROPOSAL_MAGIC)];
-	enum status st = reader_bytes(r, seen, sizeof(seen));
-
-	if (st != ST_OK)
-		return st;
-	return memcmp(seen, magic, sizeof(seen)) == 0 ? ST_OK : ST_FORMAT;
-}
-
 static enum status read_approval(struct reader *r, struct approval *out)
 {
 	enum status st;
 
-	if ((st = read_magic(r, APPROVAL_MAGIC)) != ST_OK ||
+	if ((st = reader_magic(r, APPROVAL_MAGIC, sizeof(APPROVAL_MAGIC))) != ST_OK ||
 	    (st = reader_bytes(r, out->election_id, sizeof(out->election_id))) != ST_OK ||
 	    (st = reader_bytes(r, out->proposal, sizeof(out->proposal))) != ST_OK ||
 	    (st = reader_u8(r, &out->signer)) != ST_OK)
@@ -124,7 +115,7 @@ enum status proposal_decode(struct proposal *out, const void *bytes, size_t len)
 
 	out->by_len = 0;
 	reader_init(&r, bytes, len);
-	if ((st = read_magic(&r, PROPOSAL_MAGIC)) != ST_OK ||
+	if ((st = reader_magic(&r, PROPOSAL_MAGIC, sizeof(PROPOSAL_MAGIC))) != ST_OK ||
 	    (st = reader_bytes(&r, out->election_id, sizeof(out->election_id))) != ST_OK ||
 	    (st = reader_vec32(&r, &out->tx, &out->tx_len, LIMIT_TX_BYTES)) != ST_OK)
 		return st;
@@ -367,6 +358,46 @@ static enum status judge_draft(struct election *e, const struct proposal *p)
 	return st;
 }
 
+/*
+ * A kiosk's close-of-poll report that arrived too late (protocol.md 7.10).  It must be signed by
+ * the admitted kiosk, which must not have closed already.
+ */
+static enum status judge_report(const struct election *e, const struct tx_closing *c)
+{
+	const struct election_params *p = election_params(e);
+	const struct signable m = check_message(p, TX_KIOSK_CLOSING, c->sig.body, c->sig.body_len);
+	struct params_device device;
+	enum status st;
+
+	if ((st = election_device(e, c->kiosk, &device)) == ST_OK &&
+	    !mem_is_equal(device.sign_key, c->kiosk_key, sizeof(device.sign_key)))
+		st = ST_ROLE;
+	if (st == ST_OK && election_has_closed(e, c->kiosk))
+		st = ST_DUPLICATE;
+	if (st == ST_OK)
+		st = sign_verify(c->kiosk_key, c->sig.sig, &m);
+	params_unref(p);
+	return st;
+}
+
+static enum status judge_closing(const struct election *e, const struct proposal *p)
+{
+	enum election_phase phase = election_phase(e);
+	struct tx_closing c;
+	struct tx tx;
+	uint8_t *wire;
+	enum status st;
+
+	if (!manifest_has_finish(election_manifest(e)) ||
+	    (phase != PHASE_CLOSED && phase != PHASE_ENDED))
+		return ST_PHASE;
+	if ((st = act_unsigned(&tx, &wire, election_manifest(e), p)) == ST_OK &&
+	    (st = tx_closing_decode(&c, &tx, election_manifest(e)->format)) == ST_OK)
+		st = judge_report(e, &c);
+	free(wire);
+	return st;
+}
+
 enum status act_judge(struct election *e, const struct proposal *p)
 {
 	enum tx_type type = (enum tx_type)p->tx[0];
@@ -377,7 +408,7 @@ enum status act_judge(struct election *e, const struct proposal *p)
 	if (!mem_is_equal(p->election_id, election_manifest(e)->election_id, sizeof(p->election_id)))
 		return ST_ELECTION;
 	if (type == TX_KIOSK_CLOSING)
-		return act_judge_closing(e, p);
+		return judge_closing(e, p);
 	if (type == TX_CANCEL || !is_step(type))
 		return judge_draft(e, p);
 	if (type == TX_END && manifest_has_finish(election_manifest(e)) &&
@@ -428,6 +459,16 @@ static const struct card *card_of(const struct manifest *m, unsigned int signer)
 	default:
 		return signer >= 1 && signer <= m->trustees_len ? &m->trustees[signer - 1] : NULL;
 	}
+}
+
+bool act_lacks_official(const struct manifest *m, const struct proposal *p, bool of_registrar)
+{
+	const struct act_needs needs = act_needs(m, (enum tx_type)p->tx[0]);
+
+	for (size_t i = 0; i < p->by_len; i++)
+		if (of_registrar ? is_registrar(p->by[i].signer) : is_officer(p->by[i].signer))
+			return false;
+	return of_registrar ? needs.registrar : needs.officer;
 }
 
 unsigned int act_official(const struct manifest *m, const uint8_t key[static SIGN_KEY_BYTES])

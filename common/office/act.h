@@ -69,6 +69,8 @@ struct act_needs {
 	bool trustees;             /* t of them */
 };
 struct act_needs act_needs(const struct manifest *m, enum tx_type type);
+/* Does it still need the signature of the registrar, or else of the officer?  A deputy will do. */
+bool act_lacks_official(const struct manifest *m, const struct proposal *p, bool of_registrar);
 /* Registrar, officer or a deputy, by the key; 0: none of them. */
 unsigned int act_official(const struct manifest *m, const uint8_t key[static SIGN_KEY_BYTES]);
 /* The name on the signer's card; "?" where there is nobody. */
@@ -104,11 +106,6 @@ MUST_USE enum status act_unsigned(struct tx *tx, uint8_t **wire, const struct ma
  * act_propose makes: ST_HASH when the body says anything else.
  */
 MUST_USE enum status act_judge(struct election *e, const struct proposal *p);
-/*
- * The same of a kiosk's closing, whose proposal ends with the kiosk's signature: it is registered,
- * has not closed, and stands behind it.  Part of act_judge.
- */
-MUST_USE enum status act_judge_closing(const struct election *e, const struct proposal *p);
 /* One approval of a judged proposal. */
 void act_approve(const struct election_params *params, const struct proposal *p,
                  unsigned int signer, const struct sign_secret *secret, struct approval *out);

@@ -8,11 +8,7 @@
 
 unsigned int trustee_count(trustee_set set)
 {
-	unsigned int count = 0;
-
-	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
-		count += trustee_in(set, i);
-	return count;
+	return (unsigned int)__builtin_popcount(set);
 }
 
 enum tx_type due_step(enum due_act act)

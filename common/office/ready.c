@@ -15,7 +15,6 @@
 #include "common/office/ready_lines.h"
 #include "common/words/words.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

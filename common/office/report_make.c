@@ -416,8 +416,8 @@ static enum status write_words(struct report_made *r, const struct tx *tx, const
 	return st;
 }
 
-enum status report_sign(struct report_made *r, const struct sign_secret *secret, struct audit *a,
-                        struct fault *fault)
+enum status report_sign(struct report_made *r, const struct sign_secret *secret,
+                        const struct audit *a, struct fault *fault)
 {
 	const struct election_params *p = election_params(a->election);
 	struct verdict v;
@@ -432,8 +432,8 @@ enum status report_sign(struct report_made *r, const struct sign_secret *secret,
 	return st == ST_OK ? ST_OK : refuse(fault, st);
 }
 
-enum status report_finish(struct report_made *r, const struct sign_secret *secret, struct audit *a,
-                          const char *out, struct fault *fault)
+enum status report_finish(struct report_made *r, const struct sign_secret *secret,
+                          const struct audit *a, const char *out, struct fault *fault)
 {
 	struct tx tx;
 	enum status st = report_sign(r, secret, a, fault);

@@ -65,12 +65,12 @@ MUST_USE enum status report_draft(struct report_made *r, const struct report_par
                                   struct fault *fault);
 /* Signs the draft, and tries it on the chain.  r->wire is then the whole transaction. */
 MUST_USE enum status report_sign(struct report_made *r, const struct sign_secret *secret,
-                                 struct audit *a, struct fault *fault);
+                                 const struct audit *a, struct fault *fault);
 /* Say on stdout what is about to be signed, and that it stays. */
 void report_show(const struct report_made *r, const struct audit *a);
 /* Sign it, try it on the chain, and write the file; and OUT.words with what it says. */
 MUST_USE enum status report_finish(struct report_made *r, const struct sign_secret *secret,
-                                   struct audit *a, const char *out, struct fault *fault);
+                                   const struct audit *a, const char *out, struct fault *fault);
 void report_free(struct report_made *r);
 
 #endif

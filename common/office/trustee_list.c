@@ -5,7 +5,6 @@
 
 #include "common/text/bounded.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

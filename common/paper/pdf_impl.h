@@ -54,8 +54,6 @@ double pdf_place(const struct pdf *p, double x, double wide);
 void pdf_set_colour(struct pdf *p, uint32_t colour);
 /* Draws the accent's stripe in the top margin. */
 void pdf_stripe(struct pdf *p);
-/* Fits the logo into a box at the margin. Returns its width, or 0 if there is none. */
-double pdf_logo(struct pdf *p, double y, double wide, double high);
 void pdf_open_surface(struct pdf *p, FILE *into);
 /* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);

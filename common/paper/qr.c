@@ -11,20 +11,10 @@
 /* The capacity of the largest QR code in its densest mode (digits only). */
 enum { QR_BYTES_MAX = 7089 };
 
-static QRecLevel level_of(enum qr_level level)
-{
-	switch (level) {
-	case QR_RECOVERS_7:
-		return QR_ECLEVEL_L;
-	case QR_RECOVERS_15:
-		return QR_ECLEVEL_M;
-	case QR_RECOVERS_25:
-		return QR_ECLEVEL_Q;
-	case QR_RECOVERS_30:
-		return QR_ECLEVEL_H;
-	}
-	return QR_ECLEVEL_H;
-}
+static const QRecLevel LEVELS[] = { [QR_RECOVERS_7] = QR_ECLEVEL_L,
+	                                [QR_RECOVERS_15] = QR_ECLEVEL_M,
+	                                [QR_RECOVERS_25] = QR_ECLEVEL_Q,
+	                                [QR_RECOVERS_30] = QR_ECLEVEL_H };
 
 static enum status take(struct qr *out, QRcode *made, int reason)
 {
@@ -49,7 +39,7 @@ enum status qr_text(struct qr *out, const char *text, enum qr_level level)
 	if (len > QR_BYTES_MAX)
 		return ST_LIMIT;
 	errno = 0;
-	made = QRcode_encodeString(text, 0, level_of(level), QR_MODE_8, 1);
+	made = QRcode_encodeString(text, 0, LEVELS[level], QR_MODE_8, 1);
 	return take(out, made, errno);
 }
 

@@ -1,6 +1,5 @@
 /*
- * piece.c: draws the elements that printed documents share: the election's fingerprint, the page
- * footer and the rehearsal warning.
+ * piece.c: draws the elements that printed documents share: the election's fingerprint and the rehearsal warning.
  */
 #include "common/print/piece.h"
 
@@ -47,14 +46,6 @@ void piece_rehearsal(struct pdf *p, const struct manifest *m, const char *langua
 {
 	if (m->rehearsal)
 		pdf_paragraph(p, &PDF_STRONG, words_in(language, "REHEARSAL: this is not an election."));
-}
-
-void piece_foot(char out[static PIECE_FOOT], const struct manifest *m)
-{
-	char print[OFFICE_FINGERPRINT_TEXT];
-
-	office_fingerprint_format(print, m->election_id);
-	(void)snprintf(out, PIECE_FOOT, "%s", print);
 }
 
 struct pdf_about *piece_brand(const struct brand *brand, struct pdf_about *about)

@@ -18,9 +18,6 @@ enum { PIECE_DIGITS = 65 };   /* buffer size: 64 hex digits and a NUL */
 void piece_digits(char out[static PIECE_DIGITS], const uint8_t fingerprint[static 32]);
 /* Prints "REHEARSAL: this is not an election." if the election is a rehearsal. */
 void piece_rehearsal(struct pdf *p, const struct manifest *m, const char *language);
-/* piece_foot writes the page footer, which identifies the election by its fingerprint. */
-enum { PIECE_FOOT = 160 };   /* buffer size */
-void piece_foot(char out[static PIECE_FOOT], const struct manifest *m);
 /* Gives a document the logo and colour of a brand, which may be NULL. Returns `about`. */
 struct pdf_about *piece_brand(const struct brand *brand, struct pdf_about *about);
 

@@ -14,6 +14,7 @@
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/office/key_holders.h"
+#include "common/office/office.h"
 #include "common/office/sign_in_name.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
@@ -545,7 +546,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		.tag = a->manifest->languages[options->language], .link = options->link,
 		.is_picture = options->kind != PDF_PAGES, .votes = options->votes,
 		.votes_len = options->votes_len };
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 	struct pdf_about about;
 	struct result *made = NULL;
 	enum status st;
@@ -560,7 +561,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 	s.has_summary = !s.is_picture &&
 	                result_has_summary(s.result, (struct result_locale){ s.language, s.tag });
 	risk_make(&s.risk, a->election, day, options->is_meeting);
-	piece_foot(foot, s.m);
+	office_fingerprint_format(foot, s.m->election_id);
 	about = (struct pdf_about){
 		.kind = options->kind, .size = options->size, .title = s.m->title.in[s.language],
 		.language = s.tag, .foot = foot, .minutes = (uint32_t)election_time(a->election) };

@@ -13,7 +13,6 @@
 #include "common/explain/result_rule_words.h"
 #include "common/office/consent.h"
 #include "common/office/key_holders.h"
-#include "common/office/office.h"
 #include "common/office/ready.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/pager.h"

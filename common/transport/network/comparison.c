@@ -7,7 +7,6 @@
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
-#include "common/words/words.h"
 #include "crypto/hash.h"
 
 #include <stdio.h>

@@ -21,7 +21,6 @@ MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c %/audit/hall.c,$(COR
               binding cmd_approve cmd_ceremony cmd_decrypt cmd_keys layers visit) \
               $(patsubst %,common/%.c, \
               audit/audit_explain base/cli_typed base/passphrase_make base/secret office/act \
-              office/act_closing \
               office/decrypt_policy office/draft office/due office/office rules/failure \
               define/names text/number text/plain \
               text/wordlist_french text/wordlist_german text/wordlist_spanish wire/keyfile \

@@ -9,6 +9,7 @@
 #include "common/base/alloc.h"
 #include "common/base/file.h"
 #include "common/desk/talk.h"
+#include "common/office/office.h"
 #include "common/print/piece.h"
 #include "common/words/words.h"
 #include "voter-client/observer/hand_count/hand_count.h"
@@ -94,7 +95,7 @@ static enum status save_pdf(struct hand_count *h, const char *name,
                             void (*draw)(struct pdf *, void *), const char *sentence,
                             struct fault *fault)
 {
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 	const struct pdf_about about = { .size = opt.is_letter ? PDF_LETTER : PDF_A4,
 		                             .title = h->m->title.in[h->locale.names],
 		                             .language = h->locale.tag,
@@ -103,7 +104,7 @@ static enum status save_pdf(struct hand_count *h, const char *name,
 	size_t len;
 	enum status st;
 
-	piece_foot(foot, h->m);
+	office_fingerprint_format(foot, h->m->election_id);
 	if ((st = pdf_make(&bytes, &len, &about, draw, h, fault)) == ST_OK)
 		st = save(name, bytes, len, FILE_REPLACE, sentence, fault);
 	free(bytes);
