@@ -34,11 +34,10 @@ bool moves_successor(const struct election *e, const struct proposal *p)
 	return moves;
 }
 
-/* Shows the drafted proposal, signs it as the officer or registrar, and writes it to opt.out. */
-static enum status finish(struct proposal *p, const struct election_params *params,
-                          const struct audit *a, bool is_registrar, struct fault *fault)
+/* Shows the drafted proposal, and signs it as the officer or registrar. */
+static enum status show_and_sign(struct proposal *p, const struct audit *a, bool is_registrar,
+                                 struct fault *fault)
 {
-	struct official o;
 	enum status st = show_proposal(a->election, p);
 
 	if (st != ST_OK)
@@ -46,10 +45,7 @@ static enum status finish(struct proposal *p, const struct election_params *para
 	if (!opt.may_move_up && moves_successor(a->election, p))
 		return fault_set(fault, ST_USAGE, "nothing was signed, because a successor would give up "
 		                 "another post for good. If everybody named above agrees, add --move-up");
-	if ((st = official_open(&o, params->manifest, GIVEN_KEY, is_registrar, fault)) == ST_OK)
-		official_sign(&o, params, p);
-	official_forget(&o);
-	return st != ST_OK ? st : proposal_save(p, opt.out, fault);
+	return official_sign_from(p, a->election, GIVEN_KEY, is_registrar, fault);
 }
 
 /* --- notices and decisions ------------------------------------------------------------------- */
@@ -127,45 +123,40 @@ static enum status prepare_run_off(uint8_t fingerprint[static ELECTION_ID_BYTES]
 	return st;
 }
 
-static int propose_amendment(enum tx_type type)
+static enum status propose_amendment(const struct audit *a, enum tx_type type, struct fault *fault)
 {
-	const struct election_params *params;
+	static uint8_t tx[LIMIT_TX_BYTES];
 	struct proposal p;
-	struct fault fault = { 0 };
-	struct audit a;
-	uint8_t *tx = malloc(LIMIT_TX_BYTES), run_off[ELECTION_ID_BYTES];
-	enum status st = open_election(&a, &params, &fault);
+	enum status st;
 
-	if (st == ST_OK && tx == NULL)
-		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 	opt.wish.texts = opt.files.word;   /* wish: the requested notice or decision */
 	opt.wish.texts_len = opt.files.count;
-	if (st == ST_OK && type == TX_DECISION)
-		st = prepare_run_off(run_off, a.election, &fault);
-	if (st == ST_OK)
-		st = draft_make(&p, tx, LIMIT_TX_BYTES, type, &opt.wish, a.election, &fault);
-	if (st == ST_OK)
-		st = finish(&p, params, &a, false, &fault);
-	close_election(&a, params);
-	free(tx);
-	if (st != ST_OK)
-		return cli_fault(&fault);
-	printf("proposal=%s\n", opt.out);
-	cli_say("Next: the trustees review and sign it: tally-trustee approve --key KEY --archive %s "
-	        "--out APPROVAL %s",
-	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.archive),
-	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
-	return cli_done(CLI_YES);
+	if ((st = draft_make(&p, tx, sizeof(tx), type, &opt.wish, a->election, fault)) == ST_OK)
+		st = show_and_sign(&p, a, false, fault);
+	return st == ST_OK ? save_for_trustees(&p, fault) : st;
+}
+
+static enum status propose_notice(const struct audit *a, struct fault *fault)
+{
+	return propose_amendment(a, TX_NOTICE, fault);
+}
+
+static enum status propose_decision(const struct audit *a, struct fault *fault)
+{
+	uint8_t run_off[ELECTION_ID_BYTES];
+	const enum status st = prepare_run_off(run_off, a->election, fault);
+
+	return st == ST_OK ? propose_amendment(a, TX_DECISION, fault) : st;
 }
 
 int run_notice(void)
 {
-	return propose_amendment(TX_NOTICE);
+	return with_election(propose_notice);
 }
 
 int run_decide(void)
 {
-	return propose_amendment(TX_DECISION);
+	return with_election(propose_decision);
 }
 
 /* --- cards ----------------------------------------------------------------------------------- */
@@ -187,38 +178,30 @@ static enum status find_reason(enum card_reason *out, struct fault *fault)
 	                 "added, paper or removed");
 }
 
-static enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
-                               struct fault *fault)
+static enum status change_card(const struct audit *a, struct fault *fault)
 {
 	struct card_change change = {
 		.old_card = opt.old_card, .envelope = opt.envelope, .issued = opt.issued,
 		.archive = opt.archive, .style = opt.style, .reserve = opt.reserve,
 		.card = (unsigned int)opt.card,
 	};
-	enum status st = find_reason(&change.reason, fault);
-
-	return st == ST_OK ? card_change_draft(p, tx, cap, a->election, &change, fault) : st;
-}
-
-int run_change_card(void)
-{
-	const struct election_params *params;
-	struct fault fault = { 0 };
 	struct proposal p;
-	struct audit a;
 	uint8_t tx[1024];
-	enum status st = open_election(&a, &params, &fault);
+	enum status st;
 
-	if (st == ST_OK)
-		st = change_card(&p, tx, sizeof(tx), &a, &fault);
-	if (st == ST_OK)
-		st = finish(&p, params, &a, true, &fault);
-	close_election(&a, params);
-	if (st != ST_OK)
-		return cli_fault(&fault);
+	if ((st = find_reason(&change.reason, fault)) != ST_OK ||
+	    (st = card_change_draft(&p, tx, sizeof(tx), a->election, &change, fault)) != ST_OK ||
+	    (st = show_and_sign(&p, a, true, fault)) != ST_OK ||
+	    (st = proposal_save(&p, opt.out, fault)) != ST_OK)
+		return st;
 	printf("proposal=%s\n", opt.out);
 	cli_say("Next: the officer reviews and signs it: tally-officer propose --combine %s --key "
 	        "officer.key",
 	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
-	return cli_done(CLI_YES);
+	return ST_OK;
+}
+
+int run_change_card(void)
+{
+	return with_election(change_card);
 }

@@ -88,8 +88,9 @@ static enum status write_part(struct correcting *c, struct proposal *p, struct f
 	return st;
 }
 
-static enum status propose_all(struct correcting *c, uint8_t *tx, struct fault *fault)
+static enum status propose_all(struct correcting *c, struct fault *fault)
 {
+	static uint8_t tx[LIMIT_TX_BYTES];
 	const struct group *g = c->params->manifest->suite;
 	const struct draft_change whole = {
 		.struck = c->struck, .struck_count = c->what.struck,
@@ -173,7 +174,7 @@ static enum status sign(struct correcting *c, struct fault *fault)
 	return st == ST_OK ? official_take(&c->by, m, c->ask->key, true, fault) : st;
 }
 
-static enum status correct(struct correcting *c, uint8_t *tx, struct fault *fault)
+static enum status correct(struct correcting *c, struct fault *fault)
 {
 	const struct manifest *m = c->params->manifest;
 	enum status st;
@@ -190,7 +191,7 @@ static enum status correct(struct correcting *c, uint8_t *tx, struct fault *faul
 	if ((st = sign(c, fault)) != ST_OK ||
 	    (st = folder_begin(&c->folder, opt.out, fault)) != ST_OK ||
 	    (st = make_cards(c, fault)) != ST_OK || (st = list_struck(c, fault)) != ST_OK ||
-	    (st = propose_all(c, tx, fault)) != ST_OK)
+	    (st = propose_all(c, fault)) != ST_OK)
 		return st;
 	return folder_name(&c->folder, fault);
 }
@@ -211,20 +212,16 @@ static void say_next(const struct correcting *c)
 
 static enum status correct_all(struct correcting *c, const struct audit *a, struct fault *fault)
 {
-	uint8_t *tx = malloc(LIMIT_TX_BYTES);
-	enum status st = tx == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") : ST_OK;
+	enum status st;
 
-	if (st == ST_OK) {
-		c->roll = election_roll(a->election);
-		st = correct(c, tx, fault);
-	}
+	c->roll = election_roll(a->election);
+	st = correct(c, fault);
 	folder_end(&c->folder);
 	official_forget(&c->by);
 	cards_free(&c->cards);
 	correction_free(&c->what);
 	voters_free(&c->issued);
 	free(c->struck);
-	free(tx);
 	return st;
 }
 
@@ -238,19 +235,19 @@ enum status correct_with(const struct audit *a, const struct election_params *pa
 	return correct_all(&c, a, fault);
 }
 
-int run_correct_roll(void)
+static enum status correct_roll(const struct audit *a, struct fault *fault)
 {
-	struct correcting c = { .folder = { .lock = -1 } };
-	struct fault fault = { 0 };
-	struct audit a;
-	enum status st = open_election(&a, &c.params, &fault);
+	struct correcting c = { .folder = { .lock = -1 }, .params = election_params(a->election) };
+	const enum status st = correct_all(&c, a, fault);
 
 	if (st == ST_OK)
-		st = correct_all(&c, &a, &fault);
+		say_next(&c);
 	voters_free(&c.voters);
-	close_election(&a, c.params);
-	if (st != ST_OK)
-		return cli_fault(&fault);
-	say_next(&c);
-	return cli_done(CLI_YES);
+	params_unref(c.params);
+	return st;
+}
+
+int run_correct_roll(void)
+{
+	return with_election(correct_roll);
 }

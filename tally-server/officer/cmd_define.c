@@ -2,6 +2,10 @@
  * cmd_define.c: keygen, check, define, genesis.
  */
 #include "tally-server/officer/differencing.h"
+#include "common/define/consequence.h"
+#include "common/office/legible.h"
+#include "common/text/hex.h"
+#include "common/words/words.h"
 #include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/officer.h"
 
@@ -32,23 +36,31 @@ int run_keygen(void)
 
 /* --- definition ------------------------------------------------------------------------------ */
 
-static enum status compile(struct manifest **out, struct fault *fault)
+void print_consequences(const struct manifest *m)
 {
-	uint8_t *text = NULL;
-	size_t len;
-	enum status st;
+	char text[CONSEQUENCE_TEXT];
 
-	*out = NULL;
-	st = define_read(out, opt.definition, defaults_for_new, fault);
-	if (st == ST_OK &&
-	    (st = office_read(&text, &len, opt.definition, LIMIT_MANIFEST_BYTES, fault)) == ST_OK)
-		st = ballot_doubts_check_definition(*out, text, len, fault);
-	free(text);
-	if (st != ST_OK) {
-		manifest_free(*out);
-		*out = NULL;
-	}
-	return st;
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+		for (unsigned int i = 0; consequence_paragraph(text, c, i, 0, words_locale()); i++)
+			if (text[0] != '\0')
+				cli_words(fault_word("note: "), "%s: %s", c->title.in[0], text);
+}
+
+/* Notes the languages and characters that a kiosk cannot show. */
+static void print_readable(const struct manifest *m)
+{
+	struct legible_gap gap;
+
+	(void)words_start();
+	for (uint16_t i = 0; i < m->languages_len; i++)
+		if (!words_has(m->languages[i]))
+			printf("note: kiosks have no translation for the language \"%s\": names and titles "
+			       "will be in it, and everything else in English\n",
+			       m->languages[i]);
+	if (!legible_check(&gap, m, legible_on_console, NULL))
+		printf("note: %zu text%s letters that a bare console cannot show, such as %s in \"%s\": "
+		       "start the kiosks in an xterm whose font has them\n",
+		       gap.texts, gap.texts == 1 ? " has" : "s have", gap.letter, gap.text);
 }
 
 static void print_manifest(const struct manifest *m)
@@ -58,8 +70,7 @@ static void print_manifest(const struct manifest *m)
 	size_t count = manifest_warnings(m, warnings);
 
 	office_fingerprint_format(print, m->election_id);
-	for (size_t i = 0; i < 32; i++)
-		(void)snprintf(hex + 2 * i, 3, "%02x", m->election_id[i]);
+	hex_encode(hex, m->election_id, sizeof(m->election_id));
 	printf("title=%s\nformat=%u\n", m->title.in[0], m->format);
 	printf("trustees=%u\nthreshold=%u\ncontests=%u\nstyles=%u\n", m->trustees_len, m->threshold,
 	       m->contests_len, m->styles_len);
@@ -72,32 +83,26 @@ static void print_manifest(const struct manifest *m)
 	cli_say("For the poster: %s", print);
 }
 
-int run_check(void)
-{
-	struct fault fault = { 0 };
-	struct manifest *m;
-
-	if (compile(&m, &fault) != ST_OK)
-		return cli_fault(&fault);
-	print_manifest(m);
-	manifest_free(m);
-	return cli_done(CLI_YES);
-}
-
+/* With --out, it also writes the manifest. */
 int run_define(void)
 {
 	struct fault fault = { 0 };
-	struct manifest *m;
+	struct manifest *m = NULL;
+	uint8_t *text = NULL;
+	size_t len;
 	enum status st;
 
-	if (compile(&m, &fault) != ST_OK)
-		return cli_fault(&fault);
-	st = office_write(opt.out, m->bytes, m->len, &fault);
-	if (st == ST_OK) {
+	if ((st = define_read(&m, opt.definition, defaults_for_new, &fault)) == ST_OK &&
+	    (st = office_read(&text, &len, opt.definition, LIMIT_MANIFEST_BYTES, &fault)) == ST_OK &&
+	    (st = ballot_doubts_check_definition(m, text, len, &fault)) == ST_OK && opt.out != NULL)
+		st = office_write(opt.out, m->bytes, m->len, &fault);
+	if (st == ST_OK)
 		print_manifest(m);
+	if (st == ST_OK && opt.out != NULL) {
 		printf("manifest=%s\n", opt.out);
 		cli_say("Next: every trustee reviews and signs it: tally-trustee sign-genesis");
 	}
+	free(text);
 	manifest_free(m);
 	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }

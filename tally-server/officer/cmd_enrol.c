@@ -36,8 +36,24 @@ static enum status say_roll(const struct manifest *m, const struct roll *roll, s
 	return st;
 }
 
-static enum status enrol(const struct election *e, struct fault *fault)
+static void say_next(void)
 {
+	if (opt.reserves > 0) {
+		printf("reserve=%s/" FOLDER_RESERVE "\n", opt.out);
+		cli_say("Next: seal each reserve card in an envelope and write its number on the outside;\n"
+		        "      to replace a lost card with one, use tally-officer change-card");
+	}
+	if (opt.voters != NULL) {
+		printf("cards=%s/cards%s\n", opt.out, opt.is_one_file ? "/" FOLDER_ALL : "");
+		cli_say("Next: print and hand out the cards, and submit the roll on a node:\n"
+		        "      tally-server submit --config node.ini %s/roll-*.tx",
+		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
+	}
+}
+
+static enum status enrol(const struct audit *a, struct fault *fault)
+{
+	const struct election *e = a->election;
 	const struct enrol_request request = {
 		.out = opt.out, .list_name = opt.voters, .codes = opt.codes, .reserves = opt.reserves,
 		.is_one_file = opt.is_one_file, .shows_progress = true,
@@ -56,45 +72,22 @@ static enum status enrol(const struct election *e, struct fault *fault)
 		st = enrol_make(&roll, e, &request, &voters, k, fault);
 	if (st == ST_OK && roll != NULL)
 		st = say_roll(election_manifest(e), roll, fault);
+	if (st == ST_OK)
+		say_next();
 	roll_free(roll);
 	voters_free(&voters);
 	office_forget(k);
 	return st;
 }
 
-static void say_next(void)
-{
-	if (opt.reserves > 0) {
-		printf("reserve=%s/" FOLDER_RESERVE "\n", opt.out);
-		cli_say("Next: seal each reserve card in an envelope and write its number on the outside;\n"
-		        "      to replace a lost card with one, use tally-officer change-card");
-	}
-	if (opt.voters != NULL) {
-		printf("cards=%s/cards%s\n", opt.out, opt.is_one_file ? "/" FOLDER_ALL : "");
-		cli_say("Next: print and hand out the cards, and submit the roll on a node:\n"
-		        "      tally-server submit --config node.ini %s/roll-*.tx",
-		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
-	}
-}
-
 int run_enrol(void)
 {
-	const struct election_params *params;
 	struct fault fault = { 0 };
-	struct audit a;
-	enum status st;
 
-	if (opt.voters == NULL && opt.reserves == 0) {
-		(void)fault_set(&fault, ST_USAGE, "no voters were given");
-		fault_next(&fault, "Give the list of voters with --voters, or a number of reserve cards "
-		           "with --reserve.");
-		return cli_misuse(&fault);
-	}
-	if ((st = open_election(&a, &params, &fault)) == ST_OK)
-		st = enrol(a.election, &fault);
-	close_election(&a, params);
-	if (st != ST_OK)
-		return cli_fault(&fault);
-	say_next();
-	return cli_done(CLI_YES);
+	if (opt.voters != NULL || opt.reserves > 0)
+		return with_election(enrol);
+	(void)fault_set(&fault, ST_USAGE, "no voters were given");
+	fault_next(&fault, "Give the list of voters with --voters, or a number of reserve cards "
+	                   "with --reserve.");
+	return cli_misuse(&fault);
 }

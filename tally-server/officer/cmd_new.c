@@ -90,20 +90,13 @@ static enum status gather(struct form *f, struct fault *fault)
 	return st;
 }
 
-static enum status write_definition(struct form *f, struct fault *fault)
+enum status write_plan(const struct plan *p, struct fault *fault)
 {
-	struct manifest *m = NULL;
 	char *text;
 	size_t len;
-	enum status st;
+	enum status st = plan_write(&text, &len, p);
 
-	form_complete(f);
-	if ((st = form_compile(&m, f, fault)) == ST_OK)
-		st = ballot_doubts_check_minimum(m, 0, fault);
-	manifest_free(m);
 	if (st != ST_OK)
-		return st;
-	if ((st = plan_write(&text, &len, &f->plan)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	text[len++] = '\n';   /* overwrites the terminating NUL */
 	st = office_write(opt.out, text, len, fault);
@@ -111,24 +104,24 @@ static enum status write_definition(struct form *f, struct fault *fault)
 	return st;
 }
 
-/* Without a terminal there is no summary, so notes say how each question is decided. */
-static void print_rules(const struct form *f)
+/* The caller frees *m, also after a failure. */
+static enum status write_definition(struct manifest **m, struct form *f, struct fault *fault)
 {
-	struct manifest *m = NULL;
-	struct fault ignored; /* write_definition has passed */
+	enum status st;
 
-	if (talk_is_terminal() || form_compile(&m, f, &ignored) != ST_OK)
-		return;
-	print_consequences(m);
-	manifest_free(m);
+	form_complete(f);
+	if ((st = form_compile(m, f, fault)) == ST_OK)
+		st = ballot_doubts_check_minimum(*m, 0, fault);
+	return st == ST_OK ? write_plan(&f->plan, fault) : st;
 }
 
-static void say_next(const struct form *f)
+static void say_next(const struct form *f, const struct manifest *m)
 {
 	printf("questions=%u\ntrustees=%u\nthreshold=%u\ndefinition=%s\n", f->plan.contests,
 	       f->trustees, f->plan.threshold, opt.out);
 	findings_print(&f->found, "");
-	print_rules(f);
+	if (!talk_is_terminal()) /* there was no summary, so say how each question is decided */
+		print_consequences(m);
 	cli_say("Next: put these card files in the same folder, then run: tally-officer check %s",
 	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
 	for (unsigned int i = 0; i < f->trustees; i++)
@@ -140,6 +133,7 @@ static void say_next(const struct form *f)
 int run_new(void)
 {
 	struct fault fault = { 0 };
+	struct manifest *m = NULL;
 	struct form *f;
 	enum status st;
 
@@ -155,11 +149,12 @@ int run_new(void)
 	while (st == ST_AGAIN && form_restart(&f) == ST_OK)
 		st = gather(f, &fault);
 	if (st == ST_OK && f != NULL)
-		st = write_definition(f, &fault);
+		st = write_definition(&m, f, &fault);
 	if (st != ST_OK && f != NULL)
 		findings_print(&f->found, opt.form == NULL ? "the form" : opt.form);
 	if (st == ST_OK && f != NULL)
-		say_next(f);
+		say_next(f, m);
+	manifest_free(m);
 	form_free(f);
 	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }

@@ -111,13 +111,6 @@ int run_print_cards(void)
 
 /* --- for a print shop ------------------------------------------------------------------------ */
 
-/* Drop the reserve cards, which come last and have no addressee. */
-static void leave_out_reserves(struct card_files *cards)
-{
-	while (cards->count > 0 && cards->list[cards->count - 1].style == MANIFEST_NONE)
-		mem_wipe(&cards->list[--cards->count], sizeof(*cards->list));
-}
-
 static enum status write_both(const struct manifest *m, const struct card_files *cards,
                               const struct addresses *a, struct fault *fault)
 {
@@ -149,9 +142,9 @@ int run_print_shop(void)
 	(void)words_start();
 	if ((st = open_manifest(&m, &fault)) == ST_OK &&
 	    (st = card_files_read(&cards, m, opt.cards, &fault)) == ST_OK) {
-		leave_out_reserves(&cards);
+		card_files_drop_reserves(&cards);
 		if ((st = addresses_read(&addresses, m, opt.voters, &opt.register_is, &opt.files, &cards,
-		                         &fault)) == ST_OK)
+		                         false, &fault)) == ST_OK)
 			st = write_both(m, &cards, &addresses, &fault);
 	}
 	if (st == ST_OK) {
@@ -167,16 +160,13 @@ int run_print_shop(void)
 
 /* --- the poster ------------------------------------------------------------------------------ */
 
-/* If st is ST_OK, write the public PDF. Frees bytes and returns the exit code. */
-static int finish(enum status st, uint8_t *bytes, size_t len, struct fault *fault)
+/* If st is ST_OK, writes the public PDF.  Frees bytes. */
+static enum status save_paper(enum status st, uint8_t *bytes, size_t len, struct fault *fault)
 {
-	if (st == ST_OK)
-		st = office_write(opt.out, bytes, len, fault);
+	if (st == ST_OK && (st = office_write(opt.out, bytes, len, fault)) == ST_OK)
+		printf("paper=%s\n", opt.out);
 	free(bytes);
-	if (st != ST_OK)
-		return cli_fault(fault);
-	printf("paper=%s\n", opt.out);
-	return cli_done(CLI_YES);
+	return st;
 }
 
 int run_print_poster(void)
@@ -191,44 +181,43 @@ int run_print_poster(void)
 	if ((st = open_manifest(&m, &fault)) == ST_OK)
 		st = print_poster(&bytes, &len, m, size_of_paper(), &fault);
 	manifest_free(m);
-	return finish(st, bytes, len, &fault);
+	return save_paper(st, bytes, len, &fault) == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }
 
 /* --- documents made from the chain ----------------------------------------------------------- */
 
+static enum status write_ceremony(const struct audit *a, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len = 0;
+	const enum status st = print_ceremony(&bytes, &len, a, size_of_paper(), fault);
+
+	return save_paper(st, bytes, len, fault);
+}
+
 int run_print_ceremony(void)
 {
-	const struct election_params *params;
-	struct fault fault = { 0 };
-	struct audit a;
-	uint8_t *bytes = NULL;
-	size_t len = 0;
-	enum status st;
-
 	(void)words_start();
-	if ((st = open_election(&a, &params, &fault)) == ST_OK)
-		st = print_ceremony(&bytes, &len, &a, size_of_paper(), &fault);
-	close_election(&a, params);
-	return finish(st, bytes, len, &fault);
+	return with_election(write_ceremony);
+}
+
+static enum status write_readiness(const struct audit *a, struct fault *fault)
+{
+	uint8_t *bytes;
+	size_t len = 0;
+	const enum status st = print_readiness(&bytes, &len, a->election, step_of(opt.files.word[0]),
+	                                       size_of_paper(), fault);
+
+	return save_paper(st, bytes, len, fault);
 }
 
 int run_print_ready(void)
 {
-	enum tx_type step = step_of(opt.files.word[0]);
-	const struct election_params *params;
 	struct fault fault = { 0 };
-	struct audit a;
-	uint8_t *bytes = NULL;
-	size_t len = 0;
-	enum status st;
 
-	if (!ready_has(step)) {
-		(void)fault_set(&fault, ST_USAGE, "there is no checklist for \"%.40s\"", opt.files.word[0]);
-		fault_next(&fault, "Choose open, close or end.");
-		return cli_misuse(&fault);
-	}
-	if ((st = open_election(&a, &params, &fault)) == ST_OK)
-		st = print_readiness(&bytes, &len, a.election, step, size_of_paper(), &fault);
-	close_election(&a, params);
-	return finish(st, bytes, len, &fault);
+	if (ready_has(step_of(opt.files.word[0])))
+		return with_election(write_readiness);
+	(void)fault_set(&fault, ST_USAGE, "there is no checklist for \"%.40s\"", opt.files.word[0]);
+	fault_next(&fault, "Choose open, close or end.");
+	return cli_misuse(&fault);
 }

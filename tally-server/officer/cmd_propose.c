@@ -1,5 +1,6 @@
 /*
- * cmd_propose.c: propose: what several must sign is prepared, and put together.
+ * cmd_propose.c: propose: what several must sign is prepared, and put together.  The command
+ * device admits a kiosk or a gateway.
  *
  * Invariant: nothing is written that the chain in the archive would not take, were it signed.
  */
@@ -16,24 +17,40 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum status open_election(struct audit *a, const struct election_params **p, struct fault *fault)
+int with_election(enum status (*command)(const struct audit *a, struct fault *fault))
 {
+	struct audit a = { .verdict = AUDIT_UNDECIDED };
+	struct fault fault = { 0 };
 	uint8_t print[32];
 	enum status st;
 
-	*a = (struct audit){ .verdict = AUDIT_UNDECIDED };
-	*p = NULL;
-	if ((st = office_fingerprint(print, opt.fingerprint, fault)) != ST_OK ||
-	    (st = office_archive(a, opt.archive, print, fault)) != ST_OK)
-		return st;
-	*p = election_params(a->election);
-	return ST_OK;
+	if ((st = office_fingerprint(print, opt.fingerprint, &fault)) == ST_OK &&
+	    (st = office_archive(&a, opt.archive, print, &fault)) == ST_OK)
+		st = command(&a, &fault);
+	audit_free(&a);
+	return st == ST_OK ? cli_done(CLI_YES) : cli_fault(&fault);
 }
 
-void close_election(struct audit *a, const struct election_params *p)
+static void say_transaction(void)
 {
-	params_unref(p);
-	audit_free(a);
+	printf("transaction=%s\n", opt.out);
+	cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
+}
+
+static enum status admit_device(const struct audit *a, struct fault *fault)
+{
+	const enum status st = device_admit(a->election, (uint16_t)opt.kiosk, opt.kiosk_keys, opt.label,
+	                                    GIVEN_KEY, opt.out, fault);
+
+	if (st == ST_OK)
+		say_transaction();
+	return st;
+}
+
+int run_device(void)
+{
+	return with_election(admit_device);
 }
 
 /* --- a proposal ------------------------------------------------------------------------------ */
@@ -149,8 +166,23 @@ static enum status propose_step(struct proposal *p, uint8_t *tx, enum tx_type ty
 	return ready_has(type) ? look(a, type, fault) : ST_OK;
 }
 
-static enum status propose(const struct audit *a, uint8_t *tx, struct fault *fault)
+enum status save_for_trustees(const struct proposal *p, struct fault *fault)
 {
+	const enum status st = proposal_save(p, opt.out, fault);
+
+	if (st != ST_OK)
+		return st;
+	printf("proposal=%s\n", opt.out);
+	cli_say("Next: the trustees review and sign it: tally-trustee approve --key KEY --archive %s "
+	        "--out APPROVAL %s",
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.archive),
+	        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
+	return ST_OK;
+}
+
+static enum status propose(const struct audit *a, struct fault *fault)
+{
+	static uint8_t tx[LIMIT_TX_BYTES];
 	enum tx_type type = step_of(opt.files.word[0]);
 	struct proposal p = { .by_len = 0 };
 	enum status st;
@@ -171,30 +203,18 @@ static enum status propose(const struct audit *a, uint8_t *tx, struct fault *fau
 		st = propose_step(&p, tx, type, a, fault);
 	if (st == ST_OK && (type == TX_EXTEND || type == TX_CANCEL || type == TX_MIXERS))
 		st = show_proposal(a->election, &p);
-	return st != ST_OK ? st : proposal_save(&p, opt.out, fault);
+	return st != ST_OK ? st : save_for_trustees(&p, fault);
 }
 
 /* --- put together ---------------------------------------------------------------------------- */
 
-static bool has_signed(const struct proposal *p, unsigned int official, unsigned int deputy)
-{
-	for (size_t i = 0; i < p->by_len; i++)
-		if (p->by[i].signer == official || p->by[i].signer == deputy)
-			return true;
-	return false;
-}
-
 /* An official whose signature is still missing signs now, after being shown what. */
-static enum status sign_missing(struct proposal *p, const struct election_params *params,
-                                struct audit *a, struct fault *fault)
+static enum status sign_missing(struct proposal *p, const struct audit *a, struct fault *fault)
 {
-	const struct act_needs needs = act_needs(params->manifest, (enum tx_type)p->tx[0]);
-	bool registrar = needs.registrar && !has_signed(p, ACT_REGISTRAR, ACT_REGISTRAR_DEPUTY);
-	bool officer = needs.officer && !has_signed(p, ACT_OFFICER, ACT_OFFICER_DEPUTY);
-	struct official o;
+	const bool registrar = act_lacks_official(a->manifest, p, true);
 	enum status st;
 
-	if (!registrar && !officer)
+	if (!registrar && !act_lacks_official(a->manifest, p, false))
 		return ST_OK;
 	if ((st = act_judge(a->election, p)) != ST_OK) {
 		(void)fault_set(fault, st, "the nodes would reject this: %s", fault_reason(st));
@@ -203,10 +223,7 @@ static enum status sign_missing(struct proposal *p, const struct election_params
 	}
 	if ((st = show_proposal(a->election, p)) != ST_OK)
 		return fault_set(fault, st, "%s cannot be shown: %s", opt.combine, fault_reason(st));
-	if ((st = official_open(&o, params->manifest, GIVEN_KEY, registrar, fault)) == ST_OK)
-		official_sign(&o, params, p);
-	official_forget(&o);
-	return st;
+	return official_sign_from(p, a->election, GIVEN_KEY, registrar, fault);
 }
 
 static trustee_set signers_of(const struct approval *approvals, size_t len)
@@ -247,8 +264,7 @@ static enum status check_signers(const struct manifest *m, const struct proposal
 	                 trustee_list_format(names, m, wanted & (trustee_set)~signers));
 }
 
-static enum status combine(const struct election_params *params, struct audit *a,
-                           struct fault *fault)
+static enum status combine(const struct audit *a, struct fault *fault)
 {
 	struct approvals approvals;
 	struct proposal p;
@@ -257,42 +273,22 @@ static enum status combine(const struct election_params *params, struct audit *a
 
 	if ((st = proposal_load(&p, &file, opt.combine, fault)) == ST_OK &&
 	    (st = approvals_read(&approvals, opt.files.word, opt.files.count, fault)) == ST_OK &&
-	    (st = check_signers(params->manifest, &p, signers_of(approvals.at, approvals.count),
-	                        fault)) == ST_OK &&
-	    (st = sign_missing(&p, params, a, fault)) == ST_OK)
+	    (st = check_signers(a->manifest, &p, signers_of(approvals.at, approvals.count), fault)) ==
+	        ST_OK &&
+	    (st = sign_missing(&p, a, fault)) == ST_OK)
 		st = proposal_finish(a->election, &p, opt.combine, &approvals, opt.out, fault);
+	if (st == ST_OK)
+		say_transaction();
 	free(file);
 	return st;
 }
 
 int run_propose(void)
 {
-	const struct election_params *params;
 	struct fault fault = { 0 };
-	struct audit a;
-	uint8_t *tx = malloc(LIMIT_TX_BYTES);
-	enum status st;
 
-	if (opt.combine == NULL && opt.files.count == 0) {
-		(void)fault_set(&fault, ST_USAGE, "no step to propose was given");
-		free(tx);
-		return cli_misuse(&fault);
-	}
-	st = open_election(&a, &params, &fault);
-	if (st == ST_OK && tx == NULL)
-		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK)
-		st = opt.combine == NULL ? propose(&a, tx, &fault) : combine(params, &a, &fault);
-	close_election(&a, params);
-	free(tx);
-	if (st != ST_OK)
-		return cli_fault(&fault);
-	printf("%s=%s\n", opt.combine == NULL ? "proposal" : "transaction", opt.out);
-	if (opt.combine == NULL)
-		cli_say("Next: the trustees review and sign it: tally-trustee approve --key KEY --archive "
-		        "%s --out APPROVAL %s", opt.archive, opt.out);
-	else
-		cli_say("Next: submit it on a node: tally-server submit --config node.ini %s",
-		        cli_typed((char[CLI_TYPED_BYTES]){ 0 }, opt.out));
-	return cli_done(CLI_YES);
+	if (opt.combine != NULL || opt.files.count > 0)
+		return with_election(opt.combine == NULL ? propose : combine);
+	(void)fault_set(&fault, ST_USAGE, "no step to propose was given");
+	return cli_misuse(&fault);
 }

@@ -35,7 +35,7 @@ static enum status open_key(struct keyfile **out, struct fault *fault)
 	                  opt.passphrase_file, fault);
 }
 
-static enum status report(struct audit *a, struct fault *fault)
+static enum status report(const struct audit *a, struct fault *fault)
 {
 	struct sign_secret secret;
 	struct report_party by;
@@ -55,6 +55,12 @@ static enum status report(struct audit *a, struct fault *fault)
 	}
 	if (st == ST_OK && made.has_words)
 		printf("words=%s.words\n", opt.out);
+	if (st == ST_OK) {
+		printf("transaction=%s\n", opt.out);
+		cli_say(
+			"Next: if it is correct, submit it on a node: tally-server submit --config node.ini %s",
+			opt.out);
+	}
 	sign_secret_wipe(&secret);
 	report_free(&made);
 	return st;
@@ -62,18 +68,5 @@ static enum status report(struct audit *a, struct fault *fault)
 
 int run_report(void)
 {
-	const struct election_params *params;
-	struct fault fault = { 0 };
-	struct audit a;
-	enum status st = open_election(&a, &params, &fault);
-
-	if (st == ST_OK)
-		st = report(&a, &fault);
-	close_election(&a, params);
-	if (st != ST_OK)
-		return cli_fault(&fault);
-	printf("transaction=%s\n", opt.out);
-	cli_say("Next: if it is correct, submit it on a node: tally-server submit --config node.ini "
-	        "%s", opt.out);
-	return cli_done(CLI_YES);
+	return with_election(report);
 }

@@ -445,7 +445,7 @@ static const struct cli_command COMMANDS[] = {
 	{ "import", "convert a Belenios or NIST SP 1500-20 file to a definition",
 	  "Give the names of the trustees' card files.  They do not have to exist yet.", IMPORT, CARDS,
 	  run_import },
-	{ "check", "check a definition for errors", NULL, NONE, A_DEFINITION, run_check },
+	{ "check", "check a definition for errors", NULL, NONE, A_DEFINITION, run_define },
 	{ "define", "turn a definition into the manifest that trustees sign", NULL, DEFINE,
 	  A_DEFINITION, run_define },
 	{ "genesis", "combine the manifest with all trustees' signatures",

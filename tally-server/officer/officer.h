@@ -88,11 +88,11 @@ extern struct officer_options opt;
 
 /* The manifest of --manifest; the caller frees *out with manifest_free. */
 MUST_USE enum status open_manifest(struct manifest **out, struct fault *fault);
-/* The archive of --archive, checked against --fingerprint. */
-MUST_USE enum status open_election(struct audit *a, const struct election_params **p,
-                                   struct fault *fault);
-void close_election(struct audit *a, const struct election_params *p);
+/* Runs a command on the archive of --archive, checked against --fingerprint.  Returns its exit code. */
+int with_election(enum status (*command)(const struct audit *a, struct fault *fault));
 
+/* Writes a proposal to --out, and says that the trustees approve it next. */
+MUST_USE enum status save_for_trustees(const struct proposal *p, struct fault *fault);
 /* What the officer will hear before the polls open, while the lists can still be changed. */
 MUST_USE enum status tell_roll(const struct roll *roll, struct fault *fault);
 /* The step that can be proposed under this name; TX_GENESIS: there is none. */
@@ -119,8 +119,9 @@ MUST_USE enum status correct_with(const struct audit *a, const struct election_p
 /* Would it move somebody up from a later post (slate.md 3.4)? True if that cannot be computed. */
 bool moves_successor(const struct election *e, const struct proposal *p);
 
-/* readable.c: what voters could not read at a kiosk: languages and letters. */
-void print_readable(const struct manifest *m);
+/* Writes a completed plan to --out, as a definition. */
+struct plan;
+MUST_USE enum status write_plan(const struct plan *p, struct fault *fault);
 /* Prints what it takes to win each contest, or that no winner is declared. */
 void print_consequences(const struct manifest *m);
 
@@ -128,7 +129,6 @@ int run_stick(void);
 int run_joined(void);
 int run_keygen(void);
 int run_define(void);
-int run_check(void);
 int run_import(void);
 int run_genesis(void);
 int run_form(void);

@@ -63,6 +63,20 @@ void official_sign(const struct official *o, const struct election_params *param
 	act_approve(params, p, o->signer, &o->secret, &p->by[p->by_len++]);
 }
 
+enum status official_sign_from(struct proposal *p, const struct election *e,
+                               const struct key_source *key, bool is_registrar, struct fault *fault)
+{
+	const struct election_params *params = election_params(e);
+	struct official o;
+	const enum status st = official_open(&o, params->manifest, key, is_registrar, fault);
+
+	if (st == ST_OK)
+		official_sign(&o, params, p);
+	official_forget(&o);
+	params_unref(params);
+	return st;
+}
+
 enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
                           uint8_t out[static CARD_BYTES_MAX], size_t *len, struct fault *fault)
 {

@@ -32,6 +32,11 @@ void official_forget(struct official *o);
 void official_sign(const struct official *o, const struct election_params *params,
                    struct proposal *p);
 
+/* Opens the key, signs, and forgets it. */
+MUST_USE enum status official_sign_from(struct proposal *p, const struct election *e,
+                                        const struct key_source *key, bool is_registrar,
+                                        struct fault *fault);
+
 /* Writes to out the contents of an official's public-key file ("card"), signed with k. */
 MUST_USE enum status official_card(enum card_role role, const char *name, const struct keyfile *k,
                                    uint8_t out[static CARD_BYTES_MAX], size_t *len,

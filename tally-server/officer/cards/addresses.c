@@ -197,10 +197,9 @@ static enum status parse_layout(struct reading *r, struct book *b, const struct 
 	return st;
 }
 
-static enum status read_addresses(struct addresses *out, const struct manifest *m, const char *path,
-                                  const struct voters_config *config, const struct cli_list *lines,
-                                  const struct card_files *cards, bool may_be_missing,
-                                  struct fault *fault)
+enum status addresses_read(struct addresses *out, const struct manifest *m, const char *path,
+                           const struct voters_config *config, const struct cli_list *lines,
+                           const struct card_files *cards, bool may_be_missing, struct fault *fault)
 {
 	struct reading r = { .may_be_missing = may_be_missing };
 	struct book *b = alloc_zero(1, sizeof(*b));
@@ -224,20 +223,6 @@ static enum status read_addresses(struct addresses *out, const struct manifest *
 	book_free(b);
 	free(b);
 	return st;
-}
-
-enum status addresses_read(struct addresses *out, const struct manifest *m, const char *path,
-                           const struct voters_config *config, const struct cli_list *lines,
-                           const struct card_files *cards, struct fault *fault)
-{
-	return read_addresses(out, m, path, config, lines, cards, false, fault);
-}
-
-enum status addresses_read_listed(struct addresses *out, const struct manifest *m, const char *path,
-                                  const struct voters_config *config, const struct cli_list *lines,
-                                  const struct card_files *cards, struct fault *fault)
-{
-	return read_addresses(out, m, path, config, lines, cards, true, fault);
 }
 
 void addresses_free(struct addresses *a)

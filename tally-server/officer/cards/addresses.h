@@ -23,17 +23,12 @@ struct addresses {
  * heading such as "Street", or several, as in "Postcode+Town".
  *
  * Returns ST_NOT_FOUND if a card's number is not in the register, and ST_DUPLICATE if it appears
- * twice. Call addresses_free even after a failure.
+ * twice.  With may_be_missing, such a card gets an empty address instead of ST_NOT_FOUND.  Call addresses_free even after a failure.
  */
 MUST_USE enum status addresses_read(struct addresses *out, const struct manifest *m,
                                     const char *path, const struct voters_config *config,
-                                    const struct cli_list *lines,
-                                    const struct card_files *cards, struct fault *fault);
-/* Like addresses_read, but a card whose number is not in the register gets an empty address. */
-MUST_USE enum status addresses_read_listed(struct addresses *out, const struct manifest *m,
-                                           const char *path, const struct voters_config *config,
-                                           const struct cli_list *lines,
-                                           const struct card_files *cards, struct fault *fault);
+                                    const struct cli_list *lines, const struct card_files *cards,
+                                    bool may_be_missing, struct fault *fault);
 void addresses_free(struct addresses *a);
 
 #endif

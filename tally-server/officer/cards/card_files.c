@@ -177,6 +177,12 @@ enum status card_files_read(struct card_files *out, const struct manifest *m, co
 	return st;
 }
 
+void card_files_drop_reserves(struct card_files *cards)
+{
+	while (cards->count > 0 && cards->list[cards->count - 1].style == MANIFEST_NONE)
+		mem_wipe(&cards->list[--cards->count], sizeof(*cards->list));
+}
+
 void card_files_free(struct card_files *c)
 {
 	if (c->list != NULL)

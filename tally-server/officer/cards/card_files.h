@@ -20,6 +20,8 @@ struct card_files {
  */
 MUST_USE enum status card_files_read(struct card_files *out, const struct manifest *m,
                                      const char *folder, struct fault *fault);
+/* Drops the reserve cards, which come last and have no addressee. */
+void card_files_drop_reserves(struct card_files *cards);
 /* Wipes the voting codes from memory, and frees the list. */
 void card_files_free(struct card_files *c);
 

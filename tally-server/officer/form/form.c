@@ -3,7 +3,6 @@
  * and leaves "Ballot" and "Rules" to form_ballot.c and form_rules.c.
  */
 #include "tally-server/officer/form/form_impl.h"
-#include "tally-server/officer/form/form_website.h"
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
@@ -12,7 +11,6 @@
 #include "common/table/book.h"
 #include "common/text/bounded.h"
 #include "common/text/moment.h"
-#include "tally-server/officer/form/form_paper_record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -288,6 +286,31 @@ static void check_repeats(const struct form_reading *r, const char *question)
 	}
 }
 
+/* Records an error for the current cell if the form asks for a paper record that cannot be had. */
+static void check_paper_record(const struct form_reading *r)
+{
+	const struct form *f = r->f;
+
+	if (!f->plan.has_paper_record)
+		return;
+	if (f->plan.has_weights)
+		form_mistake(r, "a paper record cannot be combined with weights, because a weight on a "
+		                "paper could identify its voter. Answer no to one of the two");
+	else if (f->plan.may_change)
+		form_mistake(r, "with a paper record, voters cannot change their vote, because the earlier "
+		                "paper could not be found in the box. Answer no to one of the two");
+	else if (f->plan.remote.gateways_len > 0)
+		form_mistake(r, "a paper record cannot be combined with voting from home, because the "
+		                "difference between the two counts would reveal those votes. Answer no "
+		                "here, or remove the website for voting");
+	else if (f->for_belenios)
+		form_mistake(r, "an election with a paper record cannot be checked with Belenios. Answer "
+		                "no to one of the two");
+	else if (f->workflow != FORM_NETWORK)
+		form_mistake(r, "a paper record needs an election that is set up with kalpis new, in a "
+		                "hall. Answer no here, or start a new election with that command");
+}
+
 static void read_election(struct form_reading *r)
 {
 	char question[FOLD_BYTES];
@@ -321,7 +344,7 @@ static void read_election(struct form_reading *r)
 	go_to(r, "website for voting");
 	form_check_remote(r);
 	go_to(r, "paper record");
-	form_check_paper_record(r);
+	check_paper_record(r);
 	r->f->plan.opens = moment(r, "polls open at", r->hours->opens);
 	if (form_is_midnight(r->hours->closes))   /* midnight at the end of the day */
 		(void)snprintf(r->hours->closes, FORM_MOMENT, "24:00");

@@ -69,7 +69,6 @@ struct form {
 	bool for_belenios;       /* the election must be verifiable with Belenios */
 	bool is_file;            /* read from a file, so corrections are made in that file */
 	bool is_further_vote;    /* only the title and the questions are used */
-	bool keeps_old_format;   /* this corrects a set-up that began without the key "hall" */
 	char file[LIMIT_PATH_BYTES];   /* if set, form_ask_name reads this file without asking */
 	bool has_machines;       /* also ask about servers and voting machines */
 	bool has_keys;           /* signing keys exist: trustees can only be renamed */

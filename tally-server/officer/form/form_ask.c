@@ -2,11 +2,13 @@
  * form_ask.c: terminal prompts for the settings that an election form lacks, and for corrections.
  */
 #include "tally-server/officer/form/form_ask.h"
+#include "common/define/minimum.h"
+#include "tally-server/officer/editor/menu.h"
+#include "tally-server/officer/form/form.h"
 #include "tally-server/officer/form/form_impl.h"
 
 #include "common/base/file.h"
 #include "common/define/defaults.h"
-#include "common/desk/people.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/platform.h"
 #include "common/prompt/saved_answers.h"
@@ -14,14 +16,10 @@
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/editor/editor.h"
-#include "tally-server/officer/form/form_late.h"
-#include "tally-server/officer/form/form_paper_record.h"
-#include "tally-server/officer/form/form_website.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 enum { FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
 enum { TRUSTEES_USUAL = 4 }; /* the fewest whose nodes can go on without one of them */
@@ -257,6 +255,44 @@ static enum status ask_finish(struct form *f, unsigned int flags)
 	f->plan.finish_minutes = minutes;
 	f->plan.has_finish = true;
 	return ST_OK;
+}
+
+enum { LATE_PLACES_MAX = 1000 };
+
+/* A hall keeps these places for members who were left off the list. */
+static enum status ask_late(struct form *f)
+{
+	talk_say(TALK_PLAIN, "A late place lets you add a forgotten member while the polls are open. "
+	                     "Keep them few: the trustees are warned that the officials could use "
+	                     "these places to vote themselves.");
+	return menu_number(&f->plan.late_voters, 0, LATE_PLACES_MAX, 0,
+	                   talk_word("How many late places? To keep the number, press Enter"));
+}
+
+/* Explains the option of a paper record (docs/spec/hall.md 1.4), and asks for it. */
+static enum status ask_paper_record(struct form *f)
+{
+	struct menu m = { .current = f->plan.has_paper_record };
+	size_t chosen = m.current;
+	enum status st;
+
+	talk_say(TALK_PLAIN, "With a paper record, each voter reads their choices on a paper and puts "
+	                     "it into a box. Anybody can then count the papers by hand.");
+	talk_say(TALK_PLAIN, "You need a receipt printer on a cable at every voting machine, a ballot "
+	                     "box, a stamp, and a poll worker at the box.");
+	talk_say(TALK_WAIT,
+	         "At least %u members must be entitled to vote. Otherwise the tellers could tell how "
+	         "they voted.",
+	         2 * (f->plan.publish_min > 0 ? f->plan.publish_min : minimum_for_plan(&f->plan, 0)));
+	(void)menu_add(&m, "no", talk_word("Vote without a paper record"));
+	(void)menu_add(&m, "yes", talk_word("Vote with a paper record"));
+	menu_question(&m,
+	              f->plan.has_paper_record ?
+	                  WORDS("For a paper record, press Enter. To vote without one, type [no]") :
+	                  WORDS("For a paper record, type [yes]. To vote without one, press Enter"));
+	st = menu_choose(&chosen, &m);
+	f->plan.has_paper_record = chosen == 1;
+	return st;
 }
 
 static enum status ask_minimum(struct form *f)
@@ -539,9 +575,9 @@ enum status form_ask_again(struct form *f, enum form_part part, uint16_t contest
 	case FORM_PART_WEBSITE:
 		return form_ask_website(f);
 	case FORM_PART_LATE:
-		return form_ask_late(f);
+		return ask_late(f);
 	case FORM_PART_PAPER_RECORD:
-		return form_ask_paper_record(f);
+		return ask_paper_record(f);
 	}
 	return ST_OK;
 }

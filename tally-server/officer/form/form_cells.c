@@ -4,7 +4,6 @@
  */
 #include "tally-server/officer/form/form_impl.h"
 
-#include "common/desk/talk.h"
 #include "common/text/clean.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -178,14 +177,9 @@ bool form_asks(const char *folded, const char *question)
 
 bool form_has_heading(const struct table *t, const char *word, size_t *row)
 {
-	char folded[FOLD_BYTES];
-
 	for (*row = 0; *row < t->rows && *row < 10; (*row)++)
-		for (unsigned int i = 0; i < t->row[*row].count; i++) {
-			form_word(folded, table_text(t, *row, i));
-			if (strcmp(folded, word) == 0)
-				return true;
-		}
+		if (form_column_of(t, *row, word) != TABLE_COLUMNS_MAX)
+			return true;
 	return false;
 }
 

@@ -17,13 +17,13 @@
 #include "common/words/words.h"
 #include "tally-server/officer/editor/editor.h"
 #include "tally-server/officer/form/ballot_doubts.h"
-#include "tally-server/officer/form/form_late.h"
-#include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+
+enum { USUAL_LATE_PLACES = 3 };
 
 /* A menu, whose first items are the settings that can be corrected. */
 struct lines {
@@ -525,7 +525,7 @@ static enum status correct(struct form *f, const struct lines *l, bool *is_wrong
 		menu_page(m->item[line < l->count ? line : m->current].label);
 	if (line == l->count)
 		return menu_chose(m, "seats") ? ask_seats(&f->plan) :
-		       menu_chose(m, "late")  ? form_ask_late(f) :
+		       menu_chose(m, "late")  ? form_ask_again(f, FORM_PART_LATE, 0) :
 		                                ST_OK;
 	if (m->verb == PROMPT_CHOOSE || m->verb == PROMPT_TYPED)
 		return form_ask_again(f, l->of[line].part, l->of[line].contest);
@@ -594,8 +594,8 @@ static enum status ask_change(struct form *f, const struct entered *e, bool *is_
 /* Only `kalpis new` has the screens that ask for the register's count (docs/spec/hall.md 1.2). */
 static bool is_hall(const struct form *f)
 {
-	return f->workflow == FORM_NETWORK && !f->keeps_old_format && !f->for_belenios &&
-	       f->plan.remote.gateways_len == 0 && f->plan.papers == 0;
+	return f->workflow == FORM_NETWORK && !f->for_belenios && f->plan.remote.gateways_len == 0 &&
+	       f->plan.papers == 0;
 }
 
 enum status form_confirm(struct form *f, bool *is_right)
@@ -606,7 +606,7 @@ enum status form_confirm(struct form *f, bool *is_right)
 
 	f->plan.is_hall = is_hall(f);
 	if (f->plan.is_hall)
-		f->plan.late_voters = FORM_USUAL_LATE_PLACES;
+		f->plan.late_voters = USUAL_LATE_PLACES;
 	for (st = st == ST_OK ? ST_AGAIN : st; st == ST_AGAIN;) {
 		if ((st = settle(f, entered)) == ST_OK)
 			st = ask_change(f, entered, &is_wrong);

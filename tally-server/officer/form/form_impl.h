@@ -192,4 +192,11 @@ void form_check_persons(struct form *f);
  * removes options, so call it once, after all other rules are known. */
 void form_settle(struct form *f);
 
+/* --- form_website.c --------------------------------------------------------------------------- */
+
+/* Reads the current row.  The other rows of the sheet must have been read. */
+void form_read_website(struct form_reading *r);
+/* ST_DENIED: the user quit. */
+MUST_USE enum status form_ask_website(struct form *f);
+
 #endif

@@ -23,7 +23,7 @@ static void read_role(const struct form_reading *r, struct plan_contest *c, uint
 	case RULE_ROLE_REOPENS:
 		if (c->rules.reopen > 0)
 			form_mistake(r, "only one option can re-open nominations");
-		form_make_reopen(c, option);
+		c->rules.reopen = option + 1U;
 		break;
 	}
 }

@@ -10,7 +10,6 @@
 #include "tally-server/officer/editor/texts.h"
 #include "tally-server/officer/form/form_slate.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 static void confirm(struct plan_contest *c, uint16_t option)
@@ -50,7 +49,7 @@ static bool follow_role(struct form *f, struct plan_contest *c, const struct bal
 	if (role == RULE_ROLE_ABSTAINS)
 		form_make_blank(f, c, d->option);
 	else if (role == RULE_ROLE_REOPENS)
-		form_make_reopen(c, d->option);
+		c->rules.reopen = d->option + 1U;
 	else
 		confirm(c, d->option);
 	return true;
@@ -81,7 +80,7 @@ static enum status ask_meaning(struct plan_contest *c, const struct ballot_doubt
 		return ST_OK; /* the doubt is still open */
 	}
 	if (st == ST_OK && chosen == REOPENS)
-		form_make_reopen(c, d->option);
+		c->rules.reopen = d->option + 1U;
 	else if (st == ST_OK && (chosen == WINS || !form_drop_abstention(c, d->option)))
 		confirm(c, d->option);
 	return st;

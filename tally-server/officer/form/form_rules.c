@@ -8,7 +8,6 @@
  */
 #include "tally-server/officer/form/form_impl.h"
 
-#include "common/define/format_number.h"
 #include "common/text/number.h"
 #include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_ask.h"

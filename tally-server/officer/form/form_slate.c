@@ -3,7 +3,6 @@
  */
 #include "tally-server/officer/form/form_slate.h"
 
-#include "common/define/format_number.h"
 #include "common/define/names.h"
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
@@ -121,11 +120,6 @@ bool form_drop_abstention(struct plan_contest *c, uint16_t option)
 		c->max = 1;
 	}
 	return true;
-}
-
-void form_make_reopen(struct plan_contest *c, uint16_t option)
-{
-	c->rules.reopen = option + 1U;
 }
 
 /* --- written rules ---------------------------------------------------------------------------- */

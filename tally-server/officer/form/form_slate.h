@@ -30,8 +30,6 @@ enum answer_meaning form_answer_meaning(const struct plan_contest *c, uint16_t o
 /* Replaces an abstention with the blank vote.  Returns false if it stays, because it is the only
  * option, or is a motion's third answer that counts like a vote against. */
 bool form_drop_abstention(struct plan_contest *c, uint16_t option);
-/* Lets this option leave seats vacant. */
-void form_make_reopen(struct plan_contest *c, uint16_t option);
 
 /* Sets what the rule states, unless it is in doubt or does not suit the contest.  Then it returns
  * ST_FORMAT, and changes nothing. */

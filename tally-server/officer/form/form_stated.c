@@ -7,7 +7,6 @@
 
 #include "common/text/bounded.h"
 #include "common/text/number.h"
-#include "common/words/words.h"
 #include "tally-server/officer/form/form_slate.h"
 
 #include <stdio.h>

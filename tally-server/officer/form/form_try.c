@@ -170,20 +170,7 @@ static enum status compile(struct manifest **out, struct refusal *why, const cha
 	return st;
 }
 
-static enum status try_text(struct manifest **out, const char *definition, size_t len,
-                            const struct form *f, struct fault *fault)
-{
-	struct refusal why = { "", "", 0 };
-	const enum status st = compile(out, &why, definition, len);
-
-	if (st != ST_OK && f != NULL)
-		locate_in_plan(&why, &f->plan);
-	if (st != ST_OK)
-		say_why(fault, st, &why, f);
-	return st;
-}
-
-enum status form_try_key(struct refusal *why, const struct form *f)
+static enum status compile_form(struct manifest **out, struct refusal *why, const struct form *f)
 {
 	char *text;
 	size_t len;
@@ -191,16 +178,26 @@ enum status form_try_key(struct refusal *why, const struct form *f)
 
 	*why = (struct refusal){ "", "", 0 };
 	if (st == ST_OK)
-		st = compile(NULL, why, text, len);
+		st = compile(out, why, text, len);
 	locate_in_plan(why, &f->plan);
 	free(text);
 	return st;
 }
 
+enum status form_try_key(struct refusal *why, const struct form *f)
+{
+	return compile_form(NULL, why, f);
+}
+
 enum status form_compile_text(struct manifest **out, const char *definition, size_t len,
                               struct fault *fault)
 {
-	return try_text(out, definition, len, NULL, fault);
+	struct refusal why = { "", "", 0 };
+	const enum status st = compile(out, &why, definition, len);
+
+	if (st != ST_OK)
+		say_why(fault, st, &why, NULL);
+	return st;
 }
 
 enum status form_try(const struct form *f, struct fault *fault)
@@ -210,13 +207,12 @@ enum status form_try(const struct form *f, struct fault *fault)
 
 enum status form_compile(struct manifest **out, const struct form *f, struct fault *fault)
 {
-	char *text;
-	size_t len;
-	enum status st = plan_write(&text, &len, &f->plan);
+	struct refusal why;
+	const enum status st = compile_form(out, &why, f);
 
-	if (st != ST_OK)
+	if (st == ST_NO_MEMORY)
 		return fault_set(fault, st, "not enough memory");
-	st = try_text(out, text, len, f, fault);
-	free(text);
+	if (st != ST_OK)
+		say_why(fault, st, &why, f);
 	return st;
 }

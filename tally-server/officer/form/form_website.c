@@ -2,7 +2,7 @@
  * form_website.c: the website for the result, from a form's row or a prompt.  It becomes the last
  * sentence of the introduction for voters (common/desk/website.h).
  */
-#include "tally-server/officer/form/form_website.h"
+#include "tally-server/officer/form/form_impl.h"
 
 #include "common/desk/website.h"
 #include "tally-server/officer/editor/texts.h"

@@ -215,7 +215,7 @@ static enum status get_election(char **people, size_t *len, const struct keyring
 		talk_say(TALK_PLAIN, "If you have several districts or languages, type \"form\" to get a "
 		                     "spreadsheet to fill in.");
 		st = guided_offer_answers(s->flow.home, kept);
-		return st == ST_OK ? guided_ask_election(people, len, NULL, kept, fault) : st;
+		return st == ST_OK ? guided_ask_election(people, len, kept, fault) : st;
 	}
 	if ((st = office_read(&bytes, len, path, WORKFLOW_FILE_PAYLOAD_MAX, fault)) == ST_OK &&
 	    (st = people_read(&prepared, bytes, *len)) == ST_OK)

@@ -15,12 +15,12 @@
 #include "tally-server/officer/papers/register_lines.h"
 
 /*
- * Ask for the ballot, and for the people involved unless they are known. *people is a text in the
+ * Ask for the ballot, and for the people involved. *people is a text in the
  * format of people.h, which the caller frees. kept is the file of saved answers (saved_answers.h).
  * ST_DENIED: the user quit.
  */
-MUST_USE enum status guided_ask_election(char **people, size_t *len, const struct people *known,
-                                         const char *kept, struct fault *fault);
+MUST_USE enum status guided_ask_election(char **people, size_t *len, const char *kept,
+                                         struct fault *fault);
 #define GUIDED_ANSWERS "answers" /* the file of saved answers, in the election's home folder */
 /* If the last election on this laptop was abandoned, offers to copy its answers to kept. */
 MUST_USE enum status guided_offer_answers(const char *home, const char *kept);
@@ -174,6 +174,8 @@ MUST_USE enum status guided_correct_roll(struct keyring *s, struct fault *fault)
 
 /* --- guided_propose.c ------------------------------------------------------------------------- */
 
+/* Signs with the open key, as the officer or the registrar, whichever the user is. */
+MUST_USE enum status guided_sign(struct proposal *p, const struct keyring *s, struct fault *fault);
 /* Offer to propose a notice, an extension, a cancellation or a decision to the trustees. */
 MUST_USE enum status guided_propose(struct keyring *s, struct fault *fault);
 /* Show the registrar's proposals, and ask the officer to sign them. Sets *was_due if any wait. */

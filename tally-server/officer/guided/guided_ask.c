@@ -151,7 +151,7 @@ static void keep_rules(struct form *f, const struct manifest *last)
 
 /* Ask all questions once. `last` is the vote that this one follows, or NULL.
  * *is_right is set if the user confirms the summary. */
-static enum status ask_all(struct form **form, const struct people *known, bool keeps_old_format,
+static enum status ask_all(struct form **form, const struct people *known,
                            const struct manifest *last, bool *is_right, struct fault *fault)
 {
 	struct form *f;
@@ -163,7 +163,6 @@ static enum status ask_all(struct form **form, const struct people *known, bool 
 	f->workflow = opt.flow.network != NULL ? FORM_NETWORK : FORM_DRIVE;
 	f->plan.rehearsal = opt.rehearse;
 	f->for_belenios = opt.for_belenios;
-	f->keeps_old_format = keeps_old_format;
 	if (opt.definition != NULL) {   /* the ballot is given, so ask only about people */
 		f->plan.contests = 1;
 		f->plan.has_finish = true;
@@ -204,8 +203,7 @@ static enum status check_definition(const char *definition, size_t len, struct f
 }
 
 static enum status ask_election(char **people, size_t *len, const struct people *known,
-                                bool keeps_old_format, const struct manifest *last,
-                                const char *kept, struct fault *fault)
+                                const struct manifest *last, const char *kept, struct fault *fault)
 {
 	struct form *form = NULL;
 	char *definition = NULL;
@@ -227,7 +225,7 @@ static enum status ask_election(char **people, size_t *len, const struct people 
 		talk_say(TALK_PLAIN, "Your earlier answers are filled in below. You can correct any of "
 		         "them at the end.");
 	while (st == ST_OK && !is_right) {
-		st = ask_all(&form, known, keeps_old_format, last, &is_right, fault);
+		st = ask_all(&form, known, last, &is_right, fault);
 		if (st == ST_OK || st == ST_DENIED || st == ST_NO_MEMORY)
 			continue;
 		findings_say(&form->found, fault);   /* the form has mistakes, or is not a form */
@@ -240,10 +238,9 @@ static enum status ask_election(char **people, size_t *len, const struct people 
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "no election was created");
 }
 
-enum status guided_ask_election(char **people, size_t *len, const struct people *known,
-                                const char *kept, struct fault *fault)
+enum status guided_ask_election(char **people, size_t *len, const char *kept, struct fault *fault)
 {
-	return ask_election(people, len, known, false, NULL, kept, fault);
+	return ask_election(people, len, NULL, NULL, kept, fault);
 }
 
 enum status guided_ask_ballot(struct manifest **out, const struct workspace *d, struct fault *fault)
@@ -254,24 +251,12 @@ enum status guided_ask_ballot(struct manifest **out, const struct workspace *d, 
 	enum status st = file_join(kept, sizeof(kept), d->home, "next-" GUIDED_ANSWERS);
 
 	if (st == ST_OK &&
-	    (st = ask_election(&text, &len, &d->people, false, d->manifest, kept, fault)) == ST_OK &&
+	    (st = ask_election(&text, &len, &d->people, d->manifest, kept, fault)) == ST_OK &&
 	    (st = people_read(&asked, text, len)) == ST_OK)
 		st = form_compile_text(out, asked.definition, asked.definition_len, fault);
 	people_free(&asked);
 	free(text);
 	return st;
-}
-
-/* The computers that have joined such a set-up may run a release that lacks format 9. */
-static bool began_without_hall(const struct people *known)
-{
-	struct manifest *m = NULL;
-	const bool is_hall = form_compile_text(&m, known->definition, known->definition_len,
-	                                       &(struct fault){ 0 }) == ST_OK &&
-	                     m->hall.is_set;
-
-	manifest_free(m);
-	return !is_hall;
 }
 
 /* Whether anybody besides the officer has made a key. If so, the list of people must be kept. */
@@ -314,8 +299,7 @@ enum status guided_change_now(struct keyring *s, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(kept, sizeof(kept), s->workspace->home, GUIDED_ANSWERS)) == ST_OK &&
-	    (st = ask_election(&people, &len, keeps_people ? known : NULL, began_without_hall(known),
-	                       NULL, kept, fault)) == ST_OK)
+	    (st = ask_election(&people, &len, keeps_people ? known : NULL, NULL, kept, fault)) == ST_OK)
 		st = workspace_change(s->workspace, people, len, fault);
 	free(people);
 	return st;

@@ -6,7 +6,6 @@
 
 #include "common/desk/motion.h"
 #include "common/office/report_make.h"
-#include "common/words/words.h"
 #include "crypto/sign.h"
 
 #include <stdio.h>

@@ -12,7 +12,6 @@
 #include "tally-server/officer/cards/bag.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 enum { CARD_BYTES = 1024, RESERVES_MAX = 1000000 };
 
@@ -44,22 +43,6 @@ static enum status draft(struct proposal *p, uint8_t tx[static CARD_BYTES], stru
 	return ST_AGAIN;
 }
 
-static enum status sign(struct change *c, struct fault *fault)
-{
-	struct workspace *d = c->s->workspace;
-	struct official o = { .signer = 0 };
-	uint8_t tx[CARD_BYTES];
-	struct proposal p;
-	enum status st = draft(&p, tx, c, fault);
-
-	if (st == ST_OK && (st = official_take(&o, d->manifest, c->s->key, true, fault)) == ST_OK) {
-		official_sign(&o, d->params, &p);
-		st = motion_add(d, &p, fault);
-	}
-	official_forget(&o);
-	return st == ST_OK ? workflow_save(&c->s->flow, fault) : st;
-}
-
 /* Makes more reserve cards first if what.card does not exist yet. */
 static enum status agree_and_sign(struct change *c, struct fault *fault)
 {
@@ -77,7 +60,11 @@ static enum status agree_and_sign(struct change *c, struct fault *fault)
 		st = guided_keep_lists(c->s, fault);
 	if (st == ST_OK && needs_more)
 		st = guided_cards(c->s, fault);
-	return st == ST_OK ? sign(c, fault) : st;
+	if (st != ST_OK || (st = draft(&p, tx, c, fault)) != ST_OK ||
+	    (st = guided_sign(&p, c->s, fault)) != ST_OK ||
+	    (st = motion_add(c->s->workspace, &p, fault)) != ST_OK)
+		return st;
+	return workflow_save(&c->s->flow, fault);
 }
 
 /* With a USB drive, changes wait for hours, so the registrar says which envelope she has put

@@ -4,7 +4,6 @@
 #include "tally-server/officer/guided/guided_next.h"
 
 #include "common/audit/succession/result_run_off.h"
-#include "common/base/file.h"
 #include "common/desk/motion.h"
 #include "common/ledger/amend.h"
 #include "common/member/evening.h"
@@ -14,8 +13,6 @@
 #include "common/member/role_program.h"
 #include "common/prompt/pager.h"
 #include "common/transport/network/votes.h"
-#include "common/words/words.h"
-#include "tally-server/officer/official.h"
 
 #include <string.h>
 
@@ -270,7 +267,6 @@ static enum status send(struct keyring *s, const struct manifest *m, struct faul
 	};
 	uint8_t tx[1 + 2 * TX_HASH_BYTES + 1];
 	struct proposal p = { .tx = tx };
-	struct official o = { .signer = 0 };
 	struct writer w;
 	enum status st;
 
@@ -281,10 +277,7 @@ static enum status send(struct keyring *s, const struct manifest *m, struct faul
 	if ((st = writer_end(&w, &p.tx_len)) != ST_OK ||
 	    (st = act_judge(d->audit.election, &p)) != ST_OK)
 		return fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));
-	if ((st = official_take(&o, d->manifest, s->key, false, fault)) == ST_OK)
-		official_sign(&o, d->params, &p);
-	official_forget(&o);
-	if (st == ST_OK && (st = motion_add(d, &p, fault)) == ST_OK)
+	if ((st = guided_sign(&p, s, fault)) == ST_OK && (st = motion_add(d, &p, fault)) == ST_OK)
 		st = workspace_add(d, WORKFLOW_FILE_DRAFT, m->bytes, m->len, fault);
 	return st;
 }

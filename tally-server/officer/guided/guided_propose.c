@@ -196,11 +196,23 @@ static enum status ask_texts(struct texts *t, const struct manifest *m, bool is_
 
 /* --- making the proposal --------------------------------------------------------------------- */
 
+enum status guided_sign(struct proposal *p, const struct keyring *s, struct fault *fault)
+{
+	const struct workspace *d = s->workspace;
+	struct official o;
+	const enum status st = official_take(&o, d->manifest, s->key, d->me.role == PERSON_REGISTRAR,
+	                                     fault);
+
+	if (st == ST_OK)
+		official_sign(&o, d->params, p);
+	official_forget(&o);
+	return st;
+}
+
 static enum status confirm_and_save(struct keyring *s, const struct topic *t, struct proposal *p,
                                     struct fault *fault)
 {
 	struct workspace *d = s->workspace;
-	struct official o = { .signer = 0 };
 	bool agrees = !moves_successor(d->audit.election, p);
 	enum status st;
 
@@ -217,10 +229,8 @@ static enum status confirm_and_save(struct keyring *s, const struct topic *t, st
 		talk_say(TALK_PLAIN, "You are also a trustee, so your words give your approval too.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
-	if (act_needs(d->manifest, t->type).officer &&
-	    (st = official_take(&o, d->manifest, s->key, false, fault)) == ST_OK)
-		official_sign(&o, d->params, p);
-	official_forget(&o);
+	if (act_needs(d->manifest, t->type).officer)
+		st = guided_sign(p, s, fault);
 	if (st != ST_OK || (st = motion_add(d, p, fault)) != ST_OK)
 		return st;
 	if (kept_words_has_two_roles())
@@ -328,18 +338,13 @@ static enum status countersign(struct keyring *s, struct proposal *p, struct fau
 	struct workspace *d = s->workspace;
 	size_t cap = p->tx_len + 1024, len;
 	uint8_t *tx = malloc(cap);
-	struct official o = { .signer = 0 };
 	enum status st = tx == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                 official_take(&o, d->manifest, s->key, false, fault);
+	                              guided_sign(p, s, fault);
 
-	if (st == ST_OK) {
-		official_sign(&o, d->params, p);
-		if ((st = motion_combine(d, p, tx, cap, &len)) != ST_OK)
-			(void)fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));
-		else
-			st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
-	}
-	official_forget(&o);
+	if (st == ST_OK && (st = motion_combine(d, p, tx, cap, &len)) != ST_OK)
+		(void)fault_set(fault, st, "this cannot be signed: %s", fault_reason(st));
+	if (st == ST_OK)
+		st = workspace_add(d, WORKFLOW_FILE_TX, tx, len, fault);
 	free(tx);
 	return st;
 }

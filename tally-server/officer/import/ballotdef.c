@@ -4,7 +4,6 @@
  */
 #include "tally-server/officer/import/ballotdef.h"
 
-#include "common/base/alloc.h"
 #include "common/base/fault.h"
 #include "common/define/jnode.h"
 #include "common/text/bounded.h"
@@ -39,11 +38,8 @@ static bool is_a(const struct jnode *at, const char *type)
 static bool find(struct jnode *out, const struct jnode *list, const char *id)
 {
 	for (size_t i = 0; id != NULL && i < json_array_size(list->json); i++) {
-		const char *there;
-
 		*out = jnode_item(list, i);
-		there = json_string_value(json_object_get(out->json, "@id"));
-		if (there != NULL && strcmp(there, id) == 0)
+		if (jnode_has_word(out->json, "@id", id))
 			return true;
 	}
 	return false;
@@ -428,16 +424,18 @@ static enum status read_styles(struct reading *r)
 
 /* --- the file -------------------------------------------------------------------------------- */
 
-static enum status read_all(struct reading *r)
+static enum status read_all(const struct jnode *root, void *reading)
 {
-	struct jnode version = jnode_child(&r->root, "Version"), name;
-	struct jnode list = jnode_child(&r->root, "Election");
+	struct reading *r = reading;
+	struct jnode version = jnode_child(root, "Version"), list = jnode_child(root, "Election"), name;
 	const char *number;
 	size_t count;
 	enum status st;
 
-	if (!is_a(&r->root, "BallotDefinition"))
-		return jnode_refuse(&r->root, ST_FORMAT, "this is not a NIST SP 1500-20 ballot "
+	r->root = *root;
+	if (!is_a(root, "BallotDefinition"))
+		return jnode_refuse(root, ST_FORMAT,
+		                    "this is not a NIST SP 1500-20 ballot "
 		                    "definition");
 	if ((st = jnode_string(&version, &number, 32)) != ST_OK)
 		return st;
@@ -459,26 +457,16 @@ static enum status read_all(struct reading *r)
 enum status ballotdef_read(struct plan *p, struct ballotdef_facts *facts, struct refusal *why,
                            const void *text, size_t len)
 {
-	struct refusal local;
-	struct reading *r = alloc_zero(1, sizeof(*r));
-	char *plain = NULL;
+	struct reading r = { .p = p, .facts = facts, .root = { .why = why } };
+	char *plain;
 	size_t plain_len;
-	enum status st = ST_NO_MEMORY;
+	enum status st = plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED);
 
 	*facts = (struct ballotdef_facts){ 0 };
-	if (r != NULL) {
-		*r = (struct reading){ .p = p, .facts = facts,
-		                       .root = { .why = why == NULL ? &local : why } };
-		st = plain_copy(&plain, &plain_len, text, len, PLAIN_COMPOSED);
-	}
 	if (st == ST_FORMAT)
-		st = jnode_refuse(&r->root, st, "this is not UTF-8 text");
-	if (st == ST_OK && (st = jnode_parse(&r->root, r->root.why, plain, plain_len)) == ST_OK) {
-		if ((st = read_all(r)) != ST_OK && st != ST_NO_MEMORY)
-			r->root.why->line = refusal_line(plain, plain_len, r->root.why->path);
-		json_decref(r->root.json);
-	}
+		return jnode_refuse(&r.root, st, "this is not UTF-8 text");
+	if (st == ST_OK)
+		st = jnode_read(why, plain, plain_len, read_all, &r);
 	free(plain);
-	free(r);
 	return st;
 }

@@ -88,21 +88,6 @@ static enum status refuse_ballotdef(const struct refusal *why, enum status st, s
 	return st;
 }
 
-static enum status write_plan(struct plan *p, struct fault *fault)
-{
-	char *text;
-	size_t len;
-	enum status st;
-
-	plan_complete(p);
-	if ((st = plan_write(&text, &len, p)) != ST_OK)
-		return fault_set(fault, st, "not enough memory");
-	text[len++] = '\n';   /* in place of the NUL */
-	st = office_write(opt.out, text, len, fault);
-	free(text);
-	return st;
-}
-
 static enum status import_ballotdef(struct plan *p, struct ballotdef_facts *facts,
                                     struct fault *fault)
 {
@@ -120,7 +105,10 @@ static enum status import_ballotdef(struct plan *p, struct ballotdef_facts *fact
 	p->threshold = (uint32_t)opt.threshold;
 	st = ballotdef_read(p, facts, &why, text, len);
 	free(text);
-	return st == ST_OK ? write_plan(p, fault) : refuse_ballotdef(&why, st, fault);
+	if (st != ST_OK)
+		return refuse_ballotdef(&why, st, fault);
+	plan_complete(p);
+	return write_plan(p, fault);
 }
 
 static int run_ballotdef(void)

@@ -7,10 +7,8 @@
 #include "common/define/jnode.h"
 #include "common/define/manifest.h"
 #include "common/define/names.h"
-#include "common/text/plain.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static const char *const TEMPLATE_KEYS[] = { "description", "name", "questions", NULL };
@@ -24,30 +22,8 @@ static const char EVERYBODY[] = "all";
 struct import {
 	const struct template_parties *parties;
 	struct template_facts *facts;
-	json_t *definition;
+	char **out;
 };
-
-/* A member.  Consumes value, NULL among them, which is memory that was not there. */
-static enum status put(json_t *object, const char *key, json_t *value)
-{
-	return json_object_set_new(object, key, value) == 0 ? ST_OK : ST_NO_MEMORY;
-}
-
-/* "q1", "a12". */
-static enum status put_id(json_t *object, const char *prefix, size_t index)
-{
-	char id[32];
-
-	(void)snprintf(id, sizeof(id), "%s%zu", prefix, index + 1);
-	return put(object, "id", json_string(id));
-}
-
-/* A text in the one language. */
-static enum status put_text(const struct import *im, json_t *object, const char *key,
-                            const char *text)
-{
-	return put(object, key, json_pack("{s:s}", im->parties->language, text));
-}
 
 /* --- questions ------------------------------------------------------------------------------- */
 
@@ -86,34 +62,28 @@ static enum status refuse_unclear(const struct jnode *list, size_t index)
 	return ST_OK;
 }
 
-static enum status import_answers(const struct import *im, json_t *contest, size_t *count,
-                                  const struct jnode *at)
+static enum status import_answers(json_t *options, const char *language, const struct jnode *at)
 {
 	struct jnode list = jnode_child(at, "answers");
-	json_t *options = json_array();
-	enum status st = put(contest, "options", options);
+	size_t count;
+	enum status st = jnode_list(&list, &count, LIMIT_OPTIONS);
 
-	if (st == ST_OK)
-		st = jnode_list(&list, count, LIMIT_OPTIONS);
-	for (size_t i = 0; i < *count && st == ST_OK; i++) {
+	for (size_t i = 0; i < count && st == ST_OK; i++) {
 		struct jnode item = jnode_item(&list, i);
 		const char *text;
-		json_t *option;
 
-		if ((st = jnode_text(&item, &text)) != ST_OK ||
-		    (st = refuse_unclear(&list, i)) != ST_OK)
-			return st;
-		option = json_object();
-		if (json_array_append_new(options, option) != 0)
-			return ST_NO_MEMORY;
-		if ((st = put_id(option, "a", i)) == ST_OK)
-			st = put_text(im, option, "name", text);
+		if ((st = jnode_text(&item, &text)) == ST_OK && (st = refuse_unclear(&list, i)) == ST_OK &&
+		    json_array_append_new(options,
+		                          json_pack("{so s{ss}}", "id", json_sprintf("a%zu", i + 1), "name",
+		                                    language, text)) != 0)
+			st = ST_NO_MEMORY;
 	}
 	return st;
 }
 
-static enum status import_rule(json_t *contest, size_t answers, const struct jnode *at)
+static enum status import_rule(json_t *contest, const struct jnode *at)
 {
+	const size_t answers = json_array_size(json_object_get(contest, "options"));
 	struct jnode min = jnode_child(at, "min"), max = jnode_child(at, "max");
 	struct jnode blank = jnode_child(at, "blank");
 	uint32_t least, most;
@@ -128,63 +98,47 @@ static enum status import_rule(json_t *contest, size_t answers, const struct jno
 		return jnode_refuse(&min, ST_DEFINITION, "min is %u, more than max, which is %u", least,
 		                    most);
 	if (most > answers)
-		return jnode_refuse(&max, ST_DEFINITION, "max (%u) is higher than the number of answers "
-		                    "(%zu)", most,
-		                    answers);
-	if ((st = put(contest, "min", json_integer(least))) == ST_OK &&
-	    (st = put(contest, "max", json_integer(most))) == ST_OK)
-		st = put(contest, "blank", json_boolean(has_blank));
-	return st;
+		return jnode_refuse(&max, ST_DEFINITION,
+		                    "max (%u) is higher than the number of answers "
+		                    "(%zu)",
+		                    most, answers);
+	return json_object_update_new(contest, json_pack("{si si sb}", "min", (int)least, "max",
+	                                                 (int)most, "blank", has_blank)) == 0 ?
+	           ST_OK :
+	           ST_NO_MEMORY;
 }
 
-static enum status import_question(const struct import *im, json_t *contest, size_t index,
+/* Appends a contest, and its id to `ids`. */
+static enum status import_question(json_t *contests, json_t *ids, const char *language,
                                    const struct jnode *at)
 {
 	struct jnode title = jnode_child(at, "question");
 	const char *text;
-	size_t answers = 0;
+	json_t *contest;
 	enum status st;
 
 	if ((st = refuse_kind(at)) != ST_OK ||
 	    (st = jnode_keys(at, QUESTION_KEYS, QUESTION_MORE_KEYS)) != ST_OK ||
-	    (st = jnode_text(&title, &text)) != ST_OK ||
-	    (st = put_id(contest, "q", index)) != ST_OK ||
-	    (st = put(contest, "type", json_string("choose"))) != ST_OK ||
-	    (st = put_text(im, contest, "title", text)) != ST_OK ||
-	    (st = import_answers(im, contest, &answers, at)) != ST_OK)
+	    (st = jnode_text(&title, &text)) != ST_OK)
 		return st;
-	return import_rule(contest, answers, at);
-}
-
-static enum status import_questions(const struct import *im, const struct jnode *root)
-{
-	struct jnode list = jnode_child(root, "questions");
-	json_t *contests = json_array();
-	enum status st = put(im->definition, "contests", contests);
-
-	if (st == ST_OK)
-		st = jnode_list(&list, &im->facts->questions, LIMIT_CONTESTS);
-	for (size_t i = 0; i < im->facts->questions && st == ST_OK; i++) {
-		struct jnode item = jnode_item(&list, i);
-		json_t *contest = json_object();
-
-		if (json_array_append_new(contests, contest) != 0)
-			return ST_NO_MEMORY;
-		st = import_question(im, contest, i, &item);
-	}
-	return st;
+	contest = json_pack("{so ss s{ss} s[]}", "id", json_sprintf("q%zu", at->index + 1), "type",
+	                    "choose", "title", language, text, "options");
+	if (json_array_append_new(contests, contest) != 0 ||
+	    json_array_append(ids, json_object_get(contest, "id")) != 0)
+		return ST_NO_MEMORY;
+	st = import_answers(json_object_get(contest, "options"), language, at);
+	return st == ST_OK ? import_rule(contest, at) : st;
 }
 
 /* --- what is around them --------------------------------------------------------------------- */
 
 /* Who administers: as the officer said, else as the template does, which may leave it out. */
 static enum status name_party(const char **out, const struct jnode *root, const char *key,
-                              const char *said, const char *option)
+                              const char *option)
 {
 	struct jnode member = jnode_child(root, key);
 
-	*out = said;
-	if (said != NULL)
+	if (*out != NULL)
 		return ST_OK;
 	if (member.json == NULL)
 		return jnode_refuse(root, ST_DEFINITION, "the key \"%s\" is missing; the name can be given "
@@ -192,102 +146,61 @@ static enum status name_party(const char **out, const struct jnode *root, const 
 	return jnode_text(&member, out);
 }
 
-static enum status import_about(const struct import *im, const struct jnode *root)
+/* It has one unit, called as the election, and one style of all contests.  NULL without memory. */
+static char *write_definition(const struct template_parties *p, const char *title, json_t *contests,
+                              json_t *ids)
 {
-	struct jnode name = jnode_child(root, "name");
+	json_t *trustees = json_array(), *definition = NULL;
+	char *text;
+
+	for (size_t i = 0; i < p->trustees_len; i++)
+		(void)json_array_append_new(trustees, json_string(p->trustees[i])); /* counted below */
+	if (json_array_size(trustees) == p->trustees_len)
+		definition =
+			json_pack("{si s{ss} s[s] ss s{ss ss} sI sO ss ss sO s[{ss s{ss}}] s[{ss ss sO}]}",
+		              "format", MANIFEST_FORMAT_NEWEST, "title", p->language, title, "languages",
+		              p->language, "suite", p->suite, "belenios", "administrator", p->administrator,
+		              "credential_authority", p->authority, "threshold", (json_int_t)p->threshold,
+		              "trustees", trustees, "registrar", p->registrar, "officer", p->officer,
+		              "contests", contests, "units", "id", EVERYBODY, "name", p->language, title,
+		              "styles", "id", EVERYBODY, "unit", EVERYBODY, "contests", ids);
+	text = json_dumps(definition, JSON_INDENT(2));
+	json_decref(definition);
+	json_decref(trustees);
+	return text;
+}
+
+static enum status import_all(const struct jnode *root, void *import)
+{
+	const struct import *im = import;
+	struct template_parties p = *im->parties;
+	struct jnode name = jnode_child(root, "name"), list = jnode_child(root, "questions");
 	struct jnode description = jnode_child(root, "description");
-	const char *title, *who, *registrar;
+	json_t *contests, *ids;
+	const char *title;
 	enum status st;
 
 	if ((st = jnode_keys(root, TEMPLATE_KEYS, TEMPLATE_MORE_KEYS)) != ST_OK ||
 	    (st = jnode_text(&name, &title)) != ST_OK ||
-	    (st = name_party(&who, root, "administrator", im->parties->administrator,
-	                     "--administrator")) != ST_OK ||
-	    (st = name_party(&registrar, root, "credential_authority", im->parties->authority,
-	                     "--credential-authority")) != ST_OK)
+	    (st = name_party(&p.administrator, root, "administrator", "--administrator")) != ST_OK ||
+	    (st = name_party(&p.authority, root, "credential_authority", "--credential-authority")) !=
+	        ST_OK)
 		return st;
 	if (!json_is_string(description.json))
 		return jnode_refuse(&description, ST_FORMAT, "this must be a string, \"...\"");
 	im->facts->has_description = json_string_length(description.json) > 0;
-	if ((st = put(im->definition, "format", json_integer(MANIFEST_FORMAT_NEWEST))) != ST_OK ||
-	    (st = put_text(im, im->definition, "title", title)) != ST_OK ||
-	    (st = put(im->definition, "languages", json_pack("[s]", im->parties->language))) != ST_OK ||
-	    (st = put(im->definition, "suite", json_string(im->parties->suite))) != ST_OK)
-		return st;
-	return put(im->definition, "belenios", json_pack("{s:s, s:s}", "administrator", who,
-	                                                 "credential_authority", registrar));
-}
+	contests = json_array();
+	ids = json_array();
+	st = jnode_list(&list, &im->facts->questions, LIMIT_CONTESTS);
+	for (size_t i = 0; i < im->facts->questions && st == ST_OK; i++) {
+		struct jnode item = jnode_item(&list, i);
 
-static enum status put_parties(const struct import *im)
-{
-	const struct template_parties *p = im->parties;
-	json_t *trustees = json_array();
-	enum status st = put(im->definition, "threshold", json_integer(p->threshold));
-
-	if (st != ST_OK) {
-		json_decref(trustees);
-		return st;
+		st = import_question(contests, ids, p.language, &item);
 	}
-	if ((st = put(im->definition, "trustees", trustees)) != ST_OK)
-		return st;
-	for (size_t i = 0; i < p->trustees_len; i++)
-		if (json_array_append_new(trustees, json_string(p->trustees[i])) != 0)
-			return ST_NO_MEMORY;
-	if ((st = put(im->definition, "registrar", json_string(p->registrar))) == ST_OK)
-		st = put(im->definition, "officer", json_string(p->officer));
-	return st;
-}
-
-/* One unit, called as the election, and one style of all contests. */
-static enum status put_style(const struct import *im)
-{
-	json_t *contests = json_array();
-	json_t *title = json_object_get(im->definition, "title");
-	const json_t *list = json_object_get(im->definition, "contests");
-	enum status st;
-
-	st = put(im->definition, "units",
-	         json_pack("[{s:s, s:O}]", "id", EVERYBODY, "name", title));
-	if (st == ST_OK)
-		st = put(im->definition, "styles",
-		         json_pack("[{s:s, s:s, s:O}]", "id", EVERYBODY, "unit", EVERYBODY, "contests",
-		                   contests));
-	for (size_t i = 0; i < json_array_size(list) && st == ST_OK; i++) {
-		const json_t *contest = json_array_get(list, i);
-
-		if (json_array_append(contests, json_object_get(contest, "id")) != 0)
-			st = ST_NO_MEMORY;
-	}
-	json_decref(contests);
-	return st;
-}
-
-static enum status import_all(const struct import *im, const struct jnode *root)
-{
-	enum status st;
-
-	if (im->definition == NULL)
-		return ST_NO_MEMORY;
-	if ((st = import_about(im, root)) != ST_OK ||
-	    (st = put_parties(im)) != ST_OK ||
-	    (st = import_questions(im, root)) != ST_OK)
-		return st;
-	return put_style(im);
-}
-
-static enum status import_text(char **out, const struct import *im, struct jnode *root,
-                               const char *text, size_t len)
-{
-	enum status st = jnode_parse(root, root->why, text, len);
-
-	if (st != ST_OK)
-		return st;
-	if ((st = import_all(im, root)) == ST_OK &&
-	    (*out = json_dumps(im->definition, JSON_INDENT(2))) == NULL)
+	if (st == ST_OK && (*im->out = write_definition(&p, title, contests, ids)) == NULL)
 		st = ST_NO_MEMORY;
-	json_decref(root->json);
-	if (st != ST_OK && st != ST_NO_MEMORY)
-		root->why->line = refusal_line(text, len, root->why->path);
+	json_decref(contests);
+	json_decref(ids);
 	return st;
 }
 
@@ -295,30 +208,16 @@ enum status template_import(char **out, size_t *len, struct template_facts *fact
                             struct refusal *why, const void *text, size_t text_len,
                             const struct template_parties *parties)
 {
-	struct refusal local;
-	struct jnode root = { .why = why == NULL ? &local : why };
-	struct import im = { .parties = parties, .facts = facts };
-	char *plain;
-	size_t plain_len;
-	enum status st, is_plain;
+	enum status st;
 
 	*out = NULL;
 	*len = 0;
 	*facts = (struct template_facts){ .questions = 0 };
 	if (text_len > LIMIT_MANIFEST_BYTES)
-		return jnode_refuse(&root, ST_LIMIT, "a template can be at most %d bytes long",
-		                    LIMIT_MANIFEST_BYTES);
-	st = is_plain = plain_copy(&plain, &plain_len, text, text_len, PLAIN_COMPOSED);
-	if (st != ST_NO_MEMORY) {   /* of what is not plain the parser names the byte and its line */
-		im.definition = json_object();
-		st = import_text(out, &im, &root, is_plain == ST_OK ? plain : text,
-		                 is_plain == ST_OK ? plain_len : text_len);
-		json_decref(im.definition);
-	}
-	free(plain);
-	if (st == ST_NO_MEMORY)
-		return jnode_refuse(&(struct jnode){ .why = why }, st, "not enough memory");
-	if (st == ST_OK)
+		return jnode_refuse(&(struct jnode){ .why = why }, ST_LIMIT,
+		                    "a template can be at most %d bytes long", LIMIT_MANIFEST_BYTES);
+	if ((st = jnode_read(why, text, text_len, import_all,
+	                     &(struct import){ parties, facts, out })) == ST_OK)
 		*len = strlen(*out);
 	return st;
 }

@@ -8,12 +8,15 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/progress.h"
+#include "common/define/credential.h"
 #include "common/text/text.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/addresses.h"
-#include "tally-server/officer/mail/holder.h"
+#include "tally-server/officer/mail/journal.h"
 #include "tally-server/officer/mail/sendmail.h"
 #include "tally-server/officer/officer.h"
+#include "tally-server/officer/papers/papers.h"
+#include "tally-server/officer/register/voters.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -82,6 +85,94 @@ static enum status list_reminded(struct mailing *x, struct fault *fault)
 	return ST_NOT_FOUND;
 }
 
+static uint64_t print_of(const struct manifest *m, const uint8_t *key)
+{
+	return credential_fingerprint(m->election_id, key, group_element_len(m->suite));
+}
+
+/* Finds the roll entry that now holds the card with this fingerprint, and returns the entry as it
+ * was when the polls opened.  Returns false if the card is not on the roll. */
+static bool find_first_entry(struct roll_entry *out, const struct roll *roll, const char *card)
+{
+	uint64_t print;
+
+	if (roll == NULL || credential_fingerprint_parse(&print, card) != ST_OK)
+		return false;
+	for (uint32_t i = 0; i < roll->count; i++) {
+		roll_at(roll, i, out);
+		if (print_of(roll->manifest, out->key) == print) {
+			roll_entry_read(out, roll->manifest->suite, roll->entries + i * roll->entry_len);
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool is_holder(const struct manifest *m, const struct voters *issued, const uint8_t *first,
+                      const char *voter)
+{
+	const uint64_t print = print_of(m, first);
+	bool was_enrolled = false;
+
+	for (size_t i = 0; i < issued->count; i++) {
+		if (strcmp(issued->list[i].note, voter) != 0)
+			continue;
+		if (issued->list[i].print == print)
+			return true;
+		was_enrolled = true;
+	}
+	return !was_enrolled && manifest_is_vacant_key(m, first);
+}
+
+static bool was_sent_to_another(const struct manifest *m, const struct print_card *card,
+                                const struct mail_journal *journal)
+{
+	char key[MAIL_KEY_TEXT];
+
+	for (size_t i = 0; i < journal->len; i++) {
+		const struct mail_entry *e = &journal->entries[i];
+
+		mail_journal_key(key, m, e->kind, e->number, card->code);
+		if (e->outcome != MAIL_FAILED && strcmp(key, e->key) == 0 &&
+		    strcmp(e->number, card->note) != 0)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Checks that the card belongs to the recipient, whose register number is card->note.  Reads the
+ * files given by --archive and --issued.  The chain does not name voters who were added late, so a
+ * late voter's card may go to anybody who was not enrolled.  It is refused if the journal shows a
+ * sent or deferred message with this card to somebody else.
+ */
+static enum status check_holder(const struct manifest *m, const struct print_card *card,
+                                const struct mail_journal *journal, struct fault *fault)
+{
+	struct audit a = { .verdict = AUDIT_UNDECIDED };
+	struct voters issued = { 0 };
+	struct roll_entry first;
+	enum status st;
+
+	if ((st = office_archive(&a, opt.archive, m->election_id, fault)) != ST_OK ||
+	    (st = voters_read_issued(&issued, m, opt.issued, fault)) != ST_OK)
+		goto out;
+	if (!find_first_entry(&first, election_roll(a.election), card->print)) {
+		st = fault_set(fault, ST_ROLL, "reserve card %u is not on the roll",
+		               (unsigned int)opt.card);
+		fault_next(fault, "Complete change-card, then run this again with a newer archive.");
+	} else if (!is_holder(m, &issued, first.key, card->note) ||
+	           was_sent_to_another(m, card, journal)) {
+		st = fault_set(fault, ST_ROLL, "reserve card %u belongs to another voter",
+		               (unsigned int)opt.card);
+		fault_next(fault, "Nothing was sent. Check --card and --envelope.");
+	}
+out:
+	voters_free(&issued);
+	audit_free(&a);
+	return st;
+}
+
 /* Selects the reserve card that --card names, for the voter that --envelope names. */
 static enum status choose_reserve(struct mailing *x, struct fault *fault)
 {
@@ -96,7 +187,7 @@ static enum status choose_reserve(struct mailing *x, struct fault *fault)
 		(void)snprintf(cards->list[0].note, PRINT_NOTE_BYTES, "%s", opt.envelope);
 		mem_wipe(cards->list + 1, (cards->count - 1) * sizeof(*cards->list));
 		cards->count = 1;
-		return holder_check(x->m, &cards->list[0], &x->journal, fault);
+		return check_holder(x->m, &cards->list[0], &x->journal, fault);
 	}
 	return fault_set(fault, ST_NOT_FOUND, "%s has no reserve card %u", opt.cards,
 	                 (unsigned int)opt.card);
@@ -113,8 +204,7 @@ static enum status list_cards(struct mailing *x, struct fault *fault)
 		return st;
 	if (opt.card > 0)
 		return choose_reserve(x, fault);
-	while (cards->count > 0 && cards->list[cards->count - 1].style == MANIFEST_NONE)
-		mem_wipe(&cards->list[--cards->count], sizeof(*cards->list));
+	card_files_drop_reserves(cards);
 	return ST_OK;
 }
 
@@ -147,8 +237,8 @@ static enum status list_recipients(struct mailing *x, struct fault *fault)
 {
 	const struct cli_list column = { .word = &mail_opt.column, .count = 1, .max = 1 };
 	struct addresses found;
-	enum status st = (mail_opt.reminder > 0 ? addresses_read_listed : addresses_read)(
-		&found, x->m, opt.voters, &opt.register_is, &column, &x->cards, fault);
+	enum status st = addresses_read(&found, x->m, opt.voters, &opt.register_is, &column, &x->cards,
+	                                mail_opt.reminder > 0, fault);
 
 	if (st == ST_OK && (x->to = alloc_zero(found.count, sizeof(*x->to))) == NULL)
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");

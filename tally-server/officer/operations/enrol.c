@@ -12,7 +12,6 @@
 #include "crypto/mem.h"
 #include "tally-server/officer/cards/cards.h"
 #include "tally-server/officer/cards/folder.h"
-#include "tally-server/officer/cards/vacant.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -113,6 +112,69 @@ static enum status enrol_all(struct enrolment *en, const struct voters *voters,
 
 /* --- the roll -------------------------------------------------------------------------------- */
 
+/* The places for late voters are shared by Adams's method (protocol.md 7.20). */
+struct style_share {
+	uint64_t voters;
+	uint64_t places;
+	uint32_t lowest_weight;
+};
+
+static void count_voters(struct style_share *shares, const struct cards *c)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		struct roll_entry e;
+
+		roll_entry_read(&e, c->m->suite, c->entries + i * c->entry_len);
+		if (shares[e.style].voters++ == 0 || e.weight < shares[e.style].lowest_weight)
+			shares[e.style].lowest_weight = e.weight;
+	}
+}
+
+/* The style with more voters per place wins. If neither has a place yet, the larger one wins. */
+static bool has_better_claim(const struct style_share *a, const struct style_share *b)
+{
+	if (a->voters == 0 || b->voters == 0 || (a->places == 0 && b->places == 0))
+		return a->voters > b->voters;
+	return a->voters * b->places > b->voters * a->places;
+}
+
+/*
+ * Appends an entry for each vacant place to c->entries, which must hold at least one voter.  Every
+ * ballot style with voters gets a place if there are enough, and the rest are shared in proportion.
+ * A place gets the lowest weight of any voter with its style, since officials could misuse the
+ * place.  Fails only with ST_NO_MEMORY.
+ */
+static enum status add_vacant_places(struct cards *c)
+{
+	const uint32_t count = manifest_vacant_count(c->m);
+	struct style_share shares[LIMIT_STYLES] = { { 0 } };
+	uint8_t *entries;
+	struct writer w;
+
+	if (count == 0)
+		return ST_OK;
+	if ((entries = realloc(c->entries, (c->count + count) * c->entry_len)) == NULL)
+		return ST_NO_MEMORY;
+	c->entries = entries;
+	count_voters(shares, c);
+	writer_init(&w, entries + c->count * c->entry_len, count * c->entry_len);
+	for (size_t i = 0; i < count; i++) {
+		uint16_t best = 0;
+
+		for (uint16_t s = 1; s < c->m->styles_len; s++)
+			if (has_better_claim(&shares[s], &shares[best]))
+				best = s;
+		shares[best].places++;
+		roll_entry_write(&w, c->m->suite,
+		                 &(struct roll_entry){ .key = c->m->vacant_keys +
+		                                              i * MANIFEST_VACANT_KEY_BYTES,
+		                                       .weight = shares[best].lowest_weight,
+		                                       .style = best });
+	}
+	c->cap = c->count += count;
+	return ST_OK;
+}
+
 /* Splits the sorted entries into chunks of one transaction each.  The caller frees *out. */
 static enum status cut(const struct enrolment *en, struct roll_chunk **out, size_t *len)
 {
@@ -173,7 +235,7 @@ static enum status write_roll(struct enrolment *en, struct fault *fault)
 	struct roll_chunk *chunks = NULL;
 	struct progress line;
 	size_t total = 0;
-	enum status st = tx == NULL ? ST_NO_MEMORY : vacant_add(&en->cards);
+	enum status st = tx == NULL ? ST_NO_MEMORY : add_vacant_places(&en->cards);
 
 	progress_announce(&line, fault_word("Making the roll"),
 	                  en->request->shows_progress && en->cards.count > SLOW_ROLL);

@@ -8,6 +8,7 @@
 #include "common/define/rule_words.h"
 #include "common/explain/reopen_words.h"
 #include "common/define/terms.h"
+#include "common/office/office.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
 
@@ -296,9 +297,9 @@ enum status print_ballot(uint8_t **out, size_t *len, const struct manifest *m, u
                          enum pdf_size size, struct fault *fault)
 {
 	struct sample s = { .m = m, .style = style };
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 
-	piece_foot(foot, m);   /* the page footer */
+	office_fingerprint_format(foot, m->election_id);
 	return pdf_make(out, len, &(struct pdf_about){
 		.needs_all_fonts = true,   /* voters must be able to read every name */
 		.size = size, .title = m->title.in[0], .language = m->languages[0], .foot = foot,

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/due.h"
+#include "common/office/office.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
 #include "crypto/hash.h"
@@ -115,11 +116,11 @@ enum status print_ceremony(uint8_t **out, size_t *len, const struct audit *a, en
 		             { 34, PDF_BEGIN, words_in(l, "Holds a key share") },
 		             { 78, PDF_BEGIN, words_in(l, "Signing key begins with") } },
 	};
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 	enum status st;
 
 	*out = NULL;
-	piece_foot(foot, a->manifest);   /* the page footer */
+	office_fingerprint_format(foot, a->manifest->election_id);
 	if (!c.params->has_key) {
 		st = fault_set(fault, ST_PHASE, "the election key has not been made yet");
 		fault_next(fault, "Print the record after the key ceremony.");

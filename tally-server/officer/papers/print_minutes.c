@@ -141,14 +141,14 @@ enum status print_minutes(uint8_t **out, size_t *len, const struct manifest *m, 
 		             { 52, PDF_BEGIN, words_in(l, "Agreed") },
 		             { 0, PDF_BEGIN, words_in(l, "Who") } },
 	};
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 	enum status st = office_open(&s.archive, archive, "Export the archive from a node: "
 	                             "tally-server export", fault);
 
 	*out = NULL;
 	if (st != ST_OK)
 		return st;
-	piece_foot(foot, m);   /* the page footer */
+	office_fingerprint_format(foot, m->election_id);
 	st = pdf_make(out, len, &(struct pdf_about){
 		.size = size, .title = words_in(l, TITLE), .language = l, .foot = foot,
 		.minutes = m->day.opens }, draw, &s, fault);

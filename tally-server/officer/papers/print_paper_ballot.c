@@ -8,6 +8,7 @@
 
 #include "common/define/rule_words.h"
 #include "common/define/terms.h"
+#include "common/office/office.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/date.h"
 #include "common/words/words.h"
@@ -261,9 +262,9 @@ enum status print_paper_ballot(uint8_t **out, size_t *len, const struct print_pa
 {
 	const struct manifest *m = paper->m;
 	struct print_paper context = *paper;
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 
-	piece_foot(foot, m);   /* the page footer */
+	office_fingerprint_format(foot, m->election_id);
 	return pdf_make(out, len, piece_brand(&paper->brand, &(struct pdf_about){
 		.size = paper->size, .title = m->title.in[0], .language = m->languages[0], .foot = foot }),
 		draw, &context, fault);

@@ -5,6 +5,7 @@
 #include "tally-server/officer/papers/papers.h"
 
 #include "common/base/clock.h"
+#include "common/office/office.h"
 #include "common/office/ready.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 
@@ -59,7 +60,7 @@ enum status print_readiness(uint8_t **out, size_t *len, const struct election *e
                             enum pdf_size size, struct fault *fault)
 {
 	struct readiness r = { .e = e, .step = step };
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 	enum status st;
 
 	*out = NULL;
@@ -69,7 +70,7 @@ enum status print_readiness(uint8_t **out, size_t *len, const struct election *e
 		fault_next(fault, "The election's current phase is \"%s\".",
 		           election_phase_name(election_phase(e)));
 	} else {
-		piece_foot(foot, election_manifest(e));   /* the page footer */
+		office_fingerprint_format(foot, election_manifest(e)->election_id);
 		st = pdf_make(out, len, &(struct pdf_about){
 			.size = size, .title = question(step), .language = "en", .foot = foot,
 			.minutes = (uint32_t)election_time(e) }, draw, &r, fault);

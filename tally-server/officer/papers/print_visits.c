@@ -6,10 +6,9 @@
 
 #include "common/base/clock.h"
 #include "common/desk/people.h"
+#include "common/office/office.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
-
-#include <stdio.h>
 
 static const char TITLE[] = WORDS("Who gets the white USB drive, in order");
 
@@ -54,15 +53,13 @@ struct sheet {
 
 static void say_visit(struct pdf *p, const struct sheet *s, const struct visit *v)
 {
-	char what[256];
-
 	for (size_t i = 0; i < s->people->count; i++) {
 		const struct person *who = &s->people->list[i];
 
 		if (who->role != v->role || (v->who == FIRST && who->number > 1))
 			continue;
-		(void)snprintf(what, sizeof(what), "%s", words_in(s->language, v->what));
-		pdf_row(p, &PDF_TEXT, (const char *[]){ who->name, what, who->phone });
+		pdf_row(p, &PDF_TEXT,
+		        (const char *[]){ who->name, words_in(s->language, v->what), who->phone });
 	}
 	if (v->who == ENOUGH)
 		pdf_format(p, &PDF_SOFT, words_in(s->language, "Any %u of these trustees are enough."),
@@ -108,9 +105,9 @@ enum status print_visits(uint8_t **out, size_t *len, const struct manifest *m,
 		.m = m, .people = people, .language = l,
 		.columns = { { 60, PDF_BEGIN, NULL }, { 0, PDF_BEGIN, NULL }, { 36, PDF_BEGIN, NULL } },
 	};
-	char foot[PIECE_FOOT];
+	char foot[OFFICE_FINGERPRINT_TEXT];
 
-	piece_foot(foot, m);   /* the page footer */
+	office_fingerprint_format(foot, m->election_id);
 	return pdf_make(out, len, &(struct pdf_about){
 		.size = size, .title = words_in(l, TITLE), .language = l, .foot = foot,
 		.minutes = m->day.opens }, draw, &s, fault);
