@@ -38,7 +38,8 @@ MUST_USE enum status jnode_parse(struct jnode *root, struct refusal *why, const 
                                  size_t len);
 
 /*
- * Parses a text that a person wrote, in any form that plain.h accepts, and passes its root to `read`.  A refusal gets its line.  It is in refusal.c.
+ * Parses a text that a person wrote, in any form that plain.h accepts, and passes its root to
+ * `read`.  A refusal gets its line.  It is in refusal.c.
  */
 typedef enum status jnode_reader(const struct jnode *root, void *ctx);
 MUST_USE enum status jnode_read(struct refusal *why, const void *text, size_t len,

@@ -62,7 +62,7 @@ enum status load_card_changes(struct manifest_box *box, const struct jnode *root
 	return st == ST_OK ? derive_vacant_keys(box) : st;
 }
 
-/* protocol.md 7.26: paper ballots must fit the other rules, and members have an earlier deadline. */
+/* protocol.md 7.26: paper ballots must fit the other rules; members get an earlier deadline. */
 enum status load_paper(struct manifest *m, const struct jnode *root)
 {
 	struct jnode changes = jnode_child(root, "card_changes");

@@ -1,5 +1,6 @@
 /*
- * piece.c: draws the elements that printed documents share: the election's fingerprint and the rehearsal warning.
+ * piece.c: draws the elements that printed documents share: the election's fingerprint and the
+ * rehearsal warning.
  */
 #include "common/print/piece.h"
 

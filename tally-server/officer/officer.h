@@ -88,7 +88,7 @@ extern struct officer_options opt;
 
 /* The manifest of --manifest; the caller frees *out with manifest_free. */
 MUST_USE enum status open_manifest(struct manifest **out, struct fault *fault);
-/* Runs a command on the archive of --archive, checked against --fingerprint.  Returns its exit code. */
+/* Runs a command on --archive, checked against --fingerprint, and returns the exit code. */
 int with_election(enum status (*command)(const struct audit *a, struct fault *fault));
 
 /* Writes a proposal to --out, and says that the trustees approve it next. */

@@ -20,12 +20,10 @@ SCRIPTS = ["Makefile", ".ci/*", "tests/*.mk", "tests/*/*.mk", "common/words/*.mk
 
 # The staircase: who may reach whom.  "-" takes away again.
 
-
 def steps(floor, names, below=()):
     """Rooms of one floor that stand on each other: each reaches itself and those named before it."""
     return {f"{floor}{name}/": [*below, *(f"{floor}{n}/" for n in names[:i + 1])]
             for i, name in enumerate(names)}
-
 
 COMMON_LAYERS = ["text", "base", "table", "words", "wire", "ledger", "belenios", "count", "define",
                  "ballot", "rules", "audit", "explain", "office"]
@@ -167,7 +165,7 @@ DOORS = [
                                   "common/define/jnode.c", "common/define/jnode.h",
                                   "common/define/card.c", "common/define/definition.c",
                                   "common/define/manifest_*.c",
-                                  "common/define/manifest_load.h",
+                                  "common/define/manifest_load.h", "common/define/refusal.c",
                                   "common/define/plan_rules.c", "common/define/plan_rules.h",
                                   "common/define/names.c", "common/define/defaults.c",
                                   "common/define/minimum.c", "tests/testlib/old_formats.c",

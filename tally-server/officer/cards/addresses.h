@@ -23,7 +23,8 @@ struct addresses {
  * heading such as "Street", or several, as in "Postcode+Town".
  *
  * Returns ST_NOT_FOUND if a card's number is not in the register, and ST_DUPLICATE if it appears
- * twice.  With may_be_missing, such a card gets an empty address instead of ST_NOT_FOUND.  Call addresses_free even after a failure.
+ * twice.  With may_be_missing, such a card gets an empty address instead of ST_NOT_FOUND.  Call
+ * addresses_free even after a failure.
  */
 MUST_USE enum status addresses_read(struct addresses *out, const struct manifest *m,
                                     const char *path, const struct voters_config *config,
