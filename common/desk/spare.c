@@ -31,6 +31,8 @@ enum { KEYFILE_MAX = 1 << 16, COMPUTER_BYTES = 512, NODE_BYTES = 4096, SPARES_MA
 static const char COMPUTER[] = ".computer", NODE[] = ".node";
 /* An empty file with this suffix says that the drive has NODE. */
 static const char NODE_IS_SAVED[] = ".node-saved";
+/* A file with this suffix says that the key was copied from the drive. */
+static const char FROM_SPARE[] = ".from-spare";
 /* The file with this suffix has the time at which the drive's copy was last read back. */
 static const char READ_BACK[] = ".read-back";
 enum { READ_BACK_S = 12 * 60 * 60 };
@@ -503,18 +505,9 @@ enum status spare_restore_node(const char *node, const struct spare_drive *drive
 	return st == ST_OK ? reader_end(&r) : st;
 }
 
-static enum status mark_path(const char *key, char out[static LIMIT_PATH_BYTES])
-{
-	int len = snprintf(out, LIMIT_PATH_BYTES, "%s.from-spare", key);
-
-	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
-}
-
 bool spare_is_used(const char *key)
 {
-	char path[LIMIT_PATH_BYTES];
-
-	return mark_path(key, path) == ST_OK && file_is_there(path);
+	return file_is_there(with_suffix(key, FROM_SPARE).text);
 }
 
 static enum status say_lost(const struct workspace *d, struct fault *fault)
@@ -575,7 +568,7 @@ static enum status find_spare(const struct keyring *s, char path[static LIMIT_PA
 
 enum status spare_take(const struct keyring *s, struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES], mark[LIMIT_PATH_BYTES], name[WORKFLOW_NAME];
+	char path[LIMIT_PATH_BYTES], name[WORKFLOW_NAME];
 	enum status st;
 
 	workflow_name(name, &s->workspace->me);
@@ -589,8 +582,8 @@ enum status spare_take(const struct keyring *s, struct fault *fault)
 	talk_say(TALK_OK, "Your spare key has been found.");
 	talk_say(TALK_PLAIN, "From now on, use only this laptop. If you find the old one, do not use "
 	         "it.");
-	if ((st = mark_path(s->path, mark)) != ST_OK ||
-	    (st = file_write(mark, "1\n", 2, FILE_REPLACE, FILE_PRIVATE)) != ST_OK ||
+	if ((st = file_write(with_suffix(s->path, FROM_SPARE).text, "1\n", 2, FILE_REPLACE,
+	                     FILE_PRIVATE)) != ST_OK ||
 	    (st = copy(path, s->path, FILE_SAME)) != ST_OK)
 		return fault_set(fault, st, "the key could not be copied to this laptop");
 	talk_say(TALK_OK, "Your key now works on this laptop. Unplug the red USB drive and lock it "

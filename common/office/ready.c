@@ -5,7 +5,6 @@
 #include "common/office/ready.h"
 
 #include "common/audit/ballot_audit/odds.h"
-#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/define/paper_record.h"
 #include "common/office/decrypt_policy.h"
@@ -13,11 +12,9 @@
 #include "common/office/expected_tally.h"
 #include "common/office/rare_weights.h"
 #include "common/office/ready_lines.h"
+#include "common/office/trustee_list.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
-
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static void mark_for_drive(struct ready *r)
 {
@@ -375,63 +372,49 @@ static void say_late_voters(struct ready *r, const struct election *e)
 
 /* --- trustees and kiosks --------------------------------------------------------------------- */
 
-/* The trustees' names, separated by commas; NULL without memory.  The caller frees the text. */
-static char *list_names(struct ready *r, const struct manifest *m, trustee_set set)
+/* The trustees' names, separated by commas. */
+static void list_names(char out[static TRUSTEE_LIST_TEXT], const struct manifest *m,
+                       trustee_set set)
 {
-	size_t len = 1, at = 0;
-	char *out;
-
-	for (unsigned int i = 1; i <= m->trustees_len; i++)
-		len += trustee_in(set, i) ? strlen(m->trustees[i - 1].name) + 2 : 0;
-	if ((out = alloc_zero(1, len)) == NULL) {
-		r->st = ST_NO_MEMORY;
-		return NULL;
-	}
+	out[0] = '\0';
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (trustee_in(set, i))
-			at += (size_t)snprintf(out + at, len - at, "%s%s", at == 0 ? "" : ", ",
-			                       m->trustees[i - 1].name);
-	return out;
+			bounded_append(out, TRUSTEE_LIST_TEXT, ", ", "%s", m->trustees[i - 1].name);
 }
 
 /* Warns that only t trustees (the decryption threshold) are left, so one of them can block the
  * tally without being identified. */
 static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trustee_set usable)
 {
-	char *names = list_names(r, m, usable);
+	char names[TRUSTEE_LIST_TEXT];
 
-	if (names == NULL)
-		return;
+	list_names(names, m, usable);
 	say(r, READY_RED, "there may be NO result: only the minimum of %u trustees is left; if one "
 	    "refuses or loses a key, nothing can be counted; consider cancelling. Remaining: %s",
 	    m->threshold, names);
 	in_words(r, "There may be NO result: only the minimum number of trustees (%u) is left. If one "
 	         "of them refuses or loses their key, the votes cannot be counted. It is safer to "
 	         "start again. The remaining trustees are: %s.", m->threshold, names);
-	free(names);
 }
 
 static void say_threshold(struct ready *r, const struct manifest *m, trustee_set usable)
 {
-	char *names = list_names(r, m, usable);
+	char names[TRUSTEE_LIST_TEXT];
 
-	if (names == NULL)
-		return;
+	list_names(names, m, usable);
 	say(r, READY_GOOD, "any %u of these %u trustees can decrypt the totals: %s", m->threshold,
 	    trustee_count(usable), names);
 	in_words(r, "Any %u of these %u trustees can count the votes: %s.",
 	         m->threshold, trustee_count(usable),
 	         names);
-	free(names);
 }
 
 /* Reports the trustees in `silent`, who have not confirmed that their secret share is valid. */
 static void say_unconfirmed(struct ready *r, const struct election *e, trustee_set silent)
 {
-	char *names = list_names(r, election_manifest(e), silent);
+	char names[TRUSTEE_LIST_TEXT];
 
-	if (names == NULL)
-		return;
+	list_names(names, election_manifest(e), silent);
 	if (election_awaits_lists(e)) {   /* they can still confirm or complain */
 		say(r, READY_RED, "an invalid key share can only be replaced before `open`, and some "
 		    "trustees have not checked theirs with tally-trustee ceremony: %s", names);
@@ -449,7 +432,6 @@ static void say_unconfirmed(struct ready *r, const struct election *e, trustee_s
 		in_words(r, "Do not rely on these trustees for the count, because they did not confirm "
 		         "their share of the key in time: %s.", names);
 	}
-	free(names);
 }
 
 /* Reports whether a trustee's spare (backup) key could decrypt.  Such a key has no record of what

@@ -102,12 +102,6 @@ static enum status is_locked_part(void *ctx, const char *name, xml_attributes at
 	return xml_is(name, "encryption-data") ? ST_DENIED : ST_OK;
 }
 
-static enum status no_end(void *ctx, const char *name)
-{
-	(void)ctx, (void)name;
-	return ST_OK;
-}
-
 /* Excel saves a password-protected workbook as an OLE compound file with a stream called
  * "EncryptedPackage", whose name is in UTF-16. */
 static bool is_locked(const void *bytes, size_t len)
@@ -135,8 +129,8 @@ static enum status read_zip(struct book *out, const void *bytes, size_t len, con
 		st = ST_NOT_FOUND;
 	}
 	if (st == ST_FORMAT && out->kind == BOOK_ODS && zip_has(&z, "META-INF/manifest.xml") &&
-	    book_walk(&z, "META-INF/manifest.xml", &(struct xml_reader){ is_locked_part, no_end, NULL,
-	                                                                 NULL }) == ST_DENIED)
+	    book_walk(&z, "META-INF/manifest.xml", &(struct xml_reader){ .begin = is_locked_part }) ==
+	        ST_DENIED)
 		st = ST_DENIED;
 	zip_end(&z);
 	if (st == ST_NOT_FOUND || (st == ST_OK && out->sheets == 0)) {

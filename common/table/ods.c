@@ -5,7 +5,6 @@
  * however many there are; the others are expanded.
  */
 #include "common/table/book_impl.h"
-#include "common/table/ods_styles.h"
 #include "common/table/value.h"
 #include "common/table/xml.h"
 
@@ -14,6 +13,95 @@
 #include <string.h>
 
 enum { REPEAT_MAX = 1 << 21 };
+
+/* --- styles that hide a sheet or strike text through (16.2) ----------------------------------- */
+
+enum { ODS_STYLE_BYTES = 64, PARENTS_MAX = 16 };
+
+struct ods_style {
+	char name[ODS_STYLE_BYTES];
+	char parent[ODS_STYLE_BYTES];
+	uint8_t strike; /* STRIKE_ALL, STRIKE_NONE, or 0 if unspecified */
+	bool is_hidden;
+};
+
+/* A list of styles, empty when zeroed.  It is too large for the stack. */
+struct ods_styles {
+	struct ods_style style[TABLE_STYLES_MAX];
+	size_t len;
+	bool is_open; /* the last style's properties are still being read */
+};
+
+static void copy_name(char out[static ODS_STYLE_BYTES], const char *name)
+{
+	(void)snprintf(out, ODS_STYLE_BYTES, "%.*s", ODS_STYLE_BYTES - 1, name == NULL ? "" : name);
+}
+
+/* Handles the start of an XML element outside the sheets. */
+static enum status ods_styles_read(struct ods_styles *s, struct table_usage *usage,
+                                   const char *name, xml_attributes attributes)
+{
+	const char *line;
+
+	if (xml_is(name, "style")) {
+		if (s->len == TABLE_STYLES_MAX)
+			return table_limit_exceeded(usage, TABLE_LIMIT_STYLES);
+		copy_name(s->style[s->len].name, xml_find(attributes, "name"));
+		copy_name(s->style[s->len++].parent, xml_find(attributes, "parent-style-name"));
+		s->is_open = true;
+	} else if (strstr(name, "-style") != NULL) { /* a number, list or default style */
+		s->is_open = false;
+	} else if (s->is_open && xml_is(name, "table-properties")) {
+		s->style[s->len - 1].is_hidden = !xml_boolean(attributes, "display", true);
+	} else if (s->is_open && xml_is(name, "text-properties") &&
+	           (line = xml_find(attributes, "text-line-through-style")) != NULL) {
+		s->style[s->len - 1].strike = strcmp(line, "none") == 0 ? STRIKE_NONE : STRIKE_ALL;
+	}
+	return ST_OK;
+}
+
+/* Compares styles or names.  Both work, because the name is a style's first member. */
+static int compare(const void *a, const void *b)
+{
+	return strncmp(a, b, ODS_STYLE_BYTES - 1);
+}
+
+static struct ods_style *find(const struct ods_styles *s, const char *name)
+{
+	return name == NULL || name[0] == '\0' ?
+	           NULL :
+	           bsearch(name, s->style, s->len, sizeof(s->style[0]), compare);
+}
+
+/* Call this once, after the last style and before the first lookup. */
+static void ods_styles_end(struct ods_styles *s)
+{
+	qsort(s->style, s->len, sizeof(s->style[0]), compare);
+	for (size_t i = 0; i < s->len; i++) {
+		const struct ods_style *from = &s->style[i];
+
+		for (int k = 0; k < PARENTS_MAX && from != NULL && from->strike == 0; k++)
+			from = find(s, from->parent);
+		s->style[i].strike = from == NULL ? 0 : from->strike;
+	}
+}
+
+/* Returns the named style's `strike` value, which may be inherited.  name may be NULL. */
+static uint8_t ods_styles_strike(const struct ods_styles *s, const char *name)
+{
+	const struct ods_style *style = find(s, name);
+
+	return style == NULL ? 0 : style->strike;
+}
+
+static bool ods_styles_hides(const struct ods_styles *s, const char *name)
+{
+	const struct ods_style *style = find(s, name);
+
+	return style != NULL && style->is_hidden;
+}
+
+/* --- sheets and rows -------------------------------------------------------------------------- */
 
 struct reading {
 	struct book *book;
@@ -131,9 +219,9 @@ static enum status begin_cell(struct reading *r, xml_attributes attributes)
 	take_value(r, attributes);
 	if (r->column >= TABLE_COLUMNS_MAX || (rows <= 1 && columns <= 1) || rows == 0 || columns == 0)
 		return ST_OK;
-	return table_merge(r->t, &(struct table_merge){
-		.row = r->row, .last_row = r->row + rows - 1, .column = (uint16_t)r->column,
-		.last_column = (uint16_t)(r->column + columns - 1) });
+	return table_merge(r->t, &(struct table_merge){ .row = r->row,
+	                                                .last_row = r->row + rows - 1,
+	                                                .column = (uint16_t)r->column });
 }
 
 /* Is this an integer displayed with leading zeros, such as the member number "0012"?  The zeros are

@@ -55,7 +55,7 @@ struct table_row {
 /* A range of merged cells.  Its content is in the first cell. */
 struct table_merge {
 	uint32_t row, last_row;          /* row numbers, from 1 */
-	uint16_t column, last_column;    /* column indices, from 0 */
+	uint16_t column;                 /* the first, from 0 */
 };
 
 struct table {

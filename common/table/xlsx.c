@@ -92,7 +92,6 @@ static enum status merge(struct reading *r, const char *area)
 	    !read_ref(&to, &m.last_row, colon + 1) || to > UINT16_MAX || from > to)
 		return ST_OK;   /* ignore a malformed range */
 	m.column = (uint16_t)from;
-	m.last_column = (uint16_t)to;
 	return table_merge(r->t, &m);
 }
 

@@ -8,12 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static enum status ignore_end(void *ctx, const char *name)
-{
-	(void)ctx, (void)name;
-	return ST_OK;
-}
-
 static bool ends_with(const char *text, const char *end)
 {
 	size_t len = strlen(text), end_len = strlen(end);
@@ -171,9 +165,9 @@ static void relations_of(char out[static XLSX_NAME_BYTES], const char *name)
 
 enum status xlsx_parts_read(struct xlsx *x, struct zipped *z)
 {
-	const struct xml_reader root = { root_relation, ignore_end, NULL, x };
-	const struct xml_reader book = { workbook, ignore_end, NULL, x };
-	const struct xml_reader relations = { relation, ignore_end, NULL, x };
+	const struct xml_reader root = { root_relation, NULL, NULL, x };
+	const struct xml_reader book = { workbook, NULL, NULL, x };
+	const struct xml_reader relations = { relation, NULL, NULL, x };
 	const struct xml_reader styles = { style, style_end, NULL, x };
 	char name[XLSX_NAME_BYTES];
 	enum status st;

@@ -78,7 +78,7 @@ static void on_end(void *ctx, const char *name)
 	struct xml *x = ctx;
 
 	x->depth--;
-	if (x->st == ST_OK)
+	if (x->st == ST_OK && x->reader->end != NULL)
 		note(x, x->reader->end(x->reader->ctx, local(name)));
 }
 

@@ -23,7 +23,7 @@ typedef const char *const *xml_attributes;
 /* The callbacks.  Any status other than ST_OK stops the parser and is returned to the caller. */
 struct xml_reader {
 	enum status (*begin)(void *ctx, const char *name, xml_attributes attributes);
-	enum status (*end)(void *ctx, const char *name);
+	enum status (*end)(void *ctx, const char *name); /* may be NULL */
 	enum status (*text)(void *ctx, const char *text, size_t len);
 	void *ctx;
 };

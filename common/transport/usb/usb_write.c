@@ -116,6 +116,15 @@ static bool is_same_copy(const struct chain_copy *a, const struct chain_copy *b)
 	return a->height == b->height && a->size == b->size && memcmp(a->tip, b->tip, 32) == 0;
 }
 
+static const struct chain_copy *find_copy(const struct file_set *s, const char *folder,
+                                          const struct chain_copy *chain)
+{
+	for (size_t i = 0; i < s->chains_len; i++)
+		if (is_below(s->chains[i].path, folder) && is_same_copy(&s->chains[i], chain))
+			return &s->chains[i];
+	return NULL;
+}
+
 /* Lists a copy that was just written, so that a later save skips it, or deletes it. */
 static enum status list_copy(struct file_set *s, const struct chain_copy *copy)
 {
@@ -136,9 +145,8 @@ static enum status write_chain(struct file_set *s, const char *folder, bool on_d
 	struct file_copy_source from;
 	enum status st;
 
-	for (size_t i = 0; i < s->chains_len; i++)
-		if (is_below(s->chains[i].path, folder) && is_same_copy(&s->chains[i], chain))
-			return ST_OK;
+	if (find_copy(s, folder, chain) != NULL)
+		return ST_OK;
 	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
 	if ((st = file_copy_open(&from, chain->path)) != ST_OK)
 		return st;
@@ -152,23 +160,14 @@ static enum status write_chain(struct file_set *s, const char *folder, bool on_d
 
 enum status usb_keep(struct file_set *s, struct chain_copy *chain)
 {
-	char name[NAME];
-	struct file_copy_source from;
-	enum status st;
+	const struct chain_copy *kept = find_copy(s, s->store, chain);
+	enum status st = kept != NULL ? ST_OK : file_make_folder(s->store, FILE_PUBLIC);
 
-	for (size_t i = 0; i < s->chains_len; i++)
-		if (is_below(s->chains[i].path, s->store) && is_same_copy(&s->chains[i], chain)) {
-			*chain = s->chains[i];
-			return ST_OK;
-		}
-	if ((st = file_make_folder(s->store, FILE_PUBLIC)) != ST_OK && st != ST_EXISTS)
-		return st;
-	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
-	if ((st = file_copy_open(&from, chain->path)) != ST_OK)
-		return st;
-	st = put(chain->path, s->store, name, &(unsigned int){ 1 }, &from);
-	(void)close(from.fd);
-	return st == ST_OK ? list_copy(s, chain) : st;
+	if (st == ST_OK || st == ST_EXISTS)
+		st = write_chain(s, s->store, false, chain);
+	if (st == ST_OK)
+		*chain = kept != NULL ? *kept : s->chains[s->chains_len - 1];
+	return st;
 }
 
 bool usb_is_older(const struct file_set *s, const struct chain_copy *chain)
@@ -248,10 +247,8 @@ static uint64_t missing_megabytes(const struct file_set *s, const struct chain_c
 
 	for (size_t i = 0; i < s->count; i++)
 		needed += s->items[i].is_gone || has_copy(s, i, true) ? 0 : s->items[i].len;
-	for (size_t i = 0; i < s->chains_len && chain != NULL; i++)
-		if (is_below(s->chains[i].path, s->folder) && is_same_copy(&s->chains[i], chain))
-			chain = NULL;
-	needed += chain == NULL ? 0 : chain->size;
+	if (chain != NULL && find_copy(s, s->folder, chain) == NULL)
+		needed += chain->size;
 	if (statvfs(s->folder, &disk) != 0)
 		return 0;
 	room = (uint64_t)disk.f_bavail * disk.f_frsize;

@@ -99,9 +99,7 @@ static enum status import_rule(json_t *contest, const struct jnode *at)
 		                    most);
 	if (most > answers)
 		return jnode_refuse(&max, ST_DEFINITION,
-		                    "max (%u) is higher than the number of answers "
-		                    "(%zu)",
-		                    most, answers);
+		                    "max (%u) is higher than the number of answers (%zu)", most, answers);
 	return json_object_update_new(contest, json_pack("{si si sb}", "min", (int)least, "max",
 	                                                 (int)most, "blank", has_blank)) == 0 ?
 	           ST_OK :
@@ -155,15 +153,18 @@ static char *write_definition(const struct template_parties *p, const char *titl
 
 	for (size_t i = 0; i < p->trustees_len; i++)
 		(void)json_array_append_new(trustees, json_string(p->trustees[i])); /* counted below */
+	/* clang-format off */
 	if (json_array_size(trustees) == p->trustees_len)
-		definition =
-			json_pack("{si s{ss} s[s] ss s{ss ss} sI sO ss ss sO s[{ss s{ss}}] s[{ss ss sO}]}",
-		              "format", MANIFEST_FORMAT_NEWEST, "title", p->language, title, "languages",
-		              p->language, "suite", p->suite, "belenios", "administrator", p->administrator,
-		              "credential_authority", p->authority, "threshold", (json_int_t)p->threshold,
-		              "trustees", trustees, "registrar", p->registrar, "officer", p->officer,
-		              "contests", contests, "units", "id", EVERYBODY, "name", p->language, title,
-		              "styles", "id", EVERYBODY, "unit", EVERYBODY, "contests", ids);
+		definition = json_pack(
+			"{si s{ss} s[s] ss s{ss ss} sI sO ss ss sO s[{ss s{ss}}] s[{ss ss sO}]}",
+			"format", MANIFEST_FORMAT_NEWEST, "title", p->language, title,
+			"languages", p->language, "suite", p->suite,
+			"belenios", "administrator", p->administrator, "credential_authority", p->authority,
+			"threshold", (json_int_t)p->threshold, "trustees", trustees,
+			"registrar", p->registrar, "officer", p->officer, "contests", contests,
+			"units", "id", EVERYBODY, "name", p->language, title,
+			"styles", "id", EVERYBODY, "unit", EVERYBODY, "contests", ids);
+	/* clang-format on */
 	text = json_dumps(definition, JSON_INDENT(2));
 	json_decref(definition);
 	json_decref(trustees);

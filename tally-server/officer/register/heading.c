@@ -429,14 +429,19 @@ static const char *const GONE[] = {
 	"utesluten", "tidigare", "fore detta", "utan rostratt", NULL
 };
 
+static bool begins_with_any(const char *folded, const char *const *stems)
+{
+	while (*stems != NULL && strncmp(folded, *stems, strlen(*stems)) != 0)
+		stems++;
+	return *stems != NULL;
+}
+
 /* True if the text starts with a stem from GONE, or is a short word such as "left". A stem in the
  * middle of a text is ignored, as it may mean something else. */
 static bool begins_gone(const char *folded)
 {
-	for (const char *const *stem = GONE; *stem != NULL; stem++)
-		if (strncmp(folded, *stem, strlen(*stem)) == 0)
-			return true;
-	return is_in("|left|dead|tot|baja|lid af|cessato|dod|", folded);
+	return begins_with_any(folded, GONE) ||
+	       is_in("|left|dead|tot|baja|lid af|cessato|dod|", folded);
 }
 
 bool heading_is_former_member(const char *text)
@@ -456,9 +461,8 @@ bool heading_is_ended(const char *text)
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
-	for (const char *const *stem = STEMS; *stem != NULL; stem++)
-		if (strncmp(folded, *stem, strlen(*stem)) == 0)
-			return strncmp(folded, "expiring", 8) != 0 && strncmp(folded, "expires", 7) != 0;
+	if (begins_with_any(folded, STEMS))
+		return strncmp(folded, "expiring", 8) != 0 && strncmp(folded, "expires", 7) != 0;
 	return begins_gone(folded);
 }
 
@@ -494,8 +498,5 @@ bool heading_is_of_non_voters(const char *text)
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
-	for (const char *const *stem = GUESTS; *stem != NULL; stem++)
-		if (strncmp(folded, *stem, strlen(*stem)) == 0)
-			return true;
-	return begins_gone(folded);
+	return begins_with_any(folded, GUESTS) || begins_gone(folded);
 }
