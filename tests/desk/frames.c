@@ -79,6 +79,32 @@ static void show_obstacle(struct screen *s, FILE *expected, enum obstacle_kind k
 	must(screen_read(s, line) == SCREEN_COMMAND);
 }
 
+/* A result that is longer than the screen, with three things to do. */
+static void show_actions(struct screen *s, FILE *expected)
+{
+	struct officials_view *v = calloc(1, sizeof(*v));
+	struct notices none = { .count = 0 };
+	char line[TALK_LINE];
+
+	must(v != NULL);
+	add_rows(v, PEOPLE, COMPUTER_RUNNING);
+	(void)snprintf(v->title, sizeof(v->title), "AGM %d", OBSTACLE_SLOW_DRIVE + 1);
+	for (int i = 1; i <= PAGE_LINES; i++)
+		notices_add(&v->body, TALK_PLAIN, "Outcome %d.", i);
+	v->chart[v->charts++].before = 1;
+	notices_add(&v->next, TALK_NEXT,
+	            "Before the sheet is printed, have the signatures in the "
+	            "register counted. Then type: register");
+	notices_add(&v->next, TALK_NEXT,
+	            "To record who has won the tie, for example by lot, type: more");
+	notices_add(&v->next, TALK_NEXT, "For a run-off on these computers, type: next");
+	write_notices(expected, &v->next);
+	must(fputc('\n', expected) != EOF && fflush(expected) == 0);
+	screen_show(s, v, &none);
+	view_free(v);
+	must(screen_read(s, line) == SCREEN_COMMAND);
+}
+
 static void show_obstacles(const char *path)
 {
 	FILE *expected = fopen(path, "we");
@@ -88,6 +114,7 @@ static void show_obstacles(const char *path)
 	screen_open(&s);
 	for (int kind = 0; kind <= OBSTACLE_SLOW_DRIVE; kind++)
 		show_obstacle(&s, expected, (enum obstacle_kind)kind);
+	show_actions(&s, expected);
 	must(fclose(expected) == 0);
 }
 

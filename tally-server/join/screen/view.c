@@ -439,6 +439,8 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	const struct workspace *d = &r->now->workspace;
 	const bool invites = first->member.slot == SLOT_ORGANISER && first->now->has_workspace;
 	const size_t before = v->body.count;
+	/* After the last signature, the computers make block 0. */
+	const bool is_signed = d->manifest != NULL && !d->has_chain && next_of(r).kind == NEXT_NOTHING;
 
 	add_result(&v->body, v, d);
 	if (!s->is_over)
@@ -447,7 +449,8 @@ static void add_body(struct officials_view *v, const struct roles *all)
 		add_invitations(v, all);
 	add_obstacles(v, r, invites);
 	situation_say_awaited(&v->awaited, s, d);
-	if (v->body.count == before && v->awaited.count + s->obstacles == 0 && s->is_working)
+	if (v->body.count == before && v->awaited.count + s->obstacles == 0 &&
+	    (s->is_working || is_signed))
 		notices_add(&v->awaited, TALK_WAIT, "The computers are working on the next step.");
 	if (v->step == TURN_STEPS && d->params->phase == PHASE_ENDED)
 		add_shares(v, d);
