@@ -5,7 +5,6 @@
 
 #include "common/define/jnode.h"
 #include "common/define/names.h"
-#include "common/define/plan_rules.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 
@@ -120,16 +119,251 @@ void plan_complete(struct plan *p)
 		p->threshold = p->trustees / 2U + 1;
 }
 
-/* --- writing --------------------------------------------------------------------------------- */
+/* --- writing the rules (docs/spec/outcomes.md) ------------------------------------------------ */
 
+/* Sets a member of a JSON object. If memory runs out, the member is left out, and
+ * definition_compile later reports it if it is required. */
+static void put(json_t *object, const char *key, json_t *value)
+{
+	(void)json_object_set_new(object, key, value);
+}
+
+static void put_number(json_t *object, const char *key, uint32_t value)
+{
+	if (value > 0)
+		put(object, key, json_integer(value));
+}
+
+static void put_string(json_t *object, const char *key, const char *value)
+{
+	if (value != NULL)
+		put(object, key, json_string(value));
+}
+
+static void put_flag(json_t *object, const char *key, bool is_set)
+{
+	if (is_set)
+		put(object, key, json_true());
+}
+
+static void put_quorum(json_t *contest, const char *key, uint32_t number, struct quorum_share share)
+{
+	if (share.denominator == 0)
+		put_number(contest, key, number);
+	else
+		put(contest, key,
+		    json_pack("{s:[I, I]}", share.is_more_than ? "more_than" : "at_least",
+		              (json_int_t)share.numerator, (json_int_t)share.denominator));
+}
+
+/* Returns a text's translations as a JSON object, which is empty if it has none. Where a
+ * translation is missing, the text in the first language that has one is used. */
 static json_t *text_of(const struct plan *p, const struct manifest_text *t)
 {
+	const char *first = NULL;
 	json_t *out = json_object();
 
+	for (uint16_t i = 0; i < p->languages && first == NULL; i++)
+		first = t->in[i];
 	for (uint16_t i = 0; i < p->languages; i++)
-		(void)json_object_set_new(out, p->language[i], json_string(t->in[i]));
+		put_string(out, p->language[i], t->in[i] == NULL ? first : t->in[i]);
 	return out;
 }
+
+/* Like put, but leaves out an empty object or array. */
+static void put_filled(json_t *object, const char *key, json_t *value)
+{
+	if (json_object_size(value) + json_array_size(value) > 0)
+		put(object, key, json_incref(value));
+	json_decref(value);
+}
+
+static void put_details(json_t *object, const struct plan *p, const struct manifest_details *d)
+{
+	put_filled(object, "description", text_of(p, &d->description));
+	put_string(object, "link", d->link);
+}
+
+static void put_option(json_t *option, const struct plan *p, const struct plan_option *o)
+{
+	put_details(option, p, &o->details);
+	if (o->person > 0)
+		put(option, "person", json_sprintf("person-%u", o->person));
+}
+
+static json_t *subset_of(const struct plan *p, const struct plan_contest *c,
+                         const struct plan_subset *s, json_t *id)
+{
+	json_t *options = json_array(), *out;
+
+	for (uint16_t i = 0; i < c->options; i++)
+		if (s->has[i])
+			(void)json_array_append_new(options, json_string(c->option[i].id));
+	out = json_pack("{s:o, s:o, s:o}", "id", id, "name", text_of(p, &s->name), "options", options);
+	put_number(out, "min", s->min);
+	put_number(out, "size", s->size);
+	if (s->has_max)
+		put(out, "max", json_integer(s->max));
+	return out;
+}
+
+static void put_subsets(json_t *object, const char *key, const char *prefix, const struct plan *p,
+                        const struct plan_contest *c, const struct plan_subsets *all)
+{
+	json_t *list = json_array();
+
+	prefix = all->id_prefix != NULL ? all->id_prefix : prefix;
+	for (unsigned int i = 0; i < all->len; i++)
+		(void)json_array_append_new(list, subset_of(p, c, &all->at[i],
+		                                            json_sprintf("%s-%u", prefix, i + 1)));
+	put_filled(object, key, list);
+}
+
+static json_t *apportion_of(const struct plan *p, const struct plan_contest *c)
+{
+	const struct plan_rules *r = &c->rules;
+	json_t *out = json_pack("{s:s}", "method", RULE_APPORTION[r->method - METHOD_DHONDT]);
+
+	put_number(out, "first_divisor", r->first_divisor);
+	put_number(out, "threshold", r->threshold);
+	put_subsets(out, "lists", "list", p, c, &r->lists);
+	return out;
+}
+
+static bool has_limits(const struct plan_rules *r)
+{
+	return r->categories.len > 0 || r->min_votes > 0 || r->has_needed || r->quorum > 0 ||
+	       r->quorum_share.denominator > 0 || r->quorum_weight > 0 ||
+	       r->quorum_weight_share.denominator > 0 || r->reopen > 0;
+}
+
+bool plan_lacks_candidates(const struct plan_contest *c)
+{
+	const struct plan_rules *r = &c->rules;
+	const uint32_t seats = r->seats == 0 && c->ranked != NULL ? c->max : r->seats;
+
+	return r->method == METHOD_NONE && seats + (r->reopen > 0) > (uint32_t)c->options + c->spares;
+}
+
+bool plan_is_compared(const struct plan_contest *c)
+{
+	return c->ranked != NULL && c->ranked->encoding == ENCODING_PAIRS;
+}
+
+const struct count_rule *plan_default_rule(bool is_ranked, bool is_compared)
+{
+	return is_ranked ? count_find(is_compared ? "schulze" : "stv") : NULL;
+}
+
+bool plan_declares_winners(const struct plan_contest *c)
+{
+	const struct plan_rules *r = &c->rules;
+
+	return c->ranked != NULL || r->seats > 0 || r->method != METHOD_NONE || r->budget > 0 ||
+	       has_limits(r);
+}
+
+/* Writes the rules that decide who wins. If the plan gives no number of seats, a contest with
+ * categories, a minimum of votes, a majority or a quorum gets as many seats as a voter may choose
+ * options, unless it has party lists or a budget. */
+static void put_outcome(json_t *contest, const struct plan *p, const struct plan_contest *c)
+{
+	const struct plan_rules *r = &c->rules;
+	const bool has_own_seats = r->method != METHOD_NONE || r->budget > 0;
+
+	put_number(contest, "seats",
+	           r->seats > 0 || has_own_seats || !has_limits(r) ? r->seats : c->max);
+	if (r->needed == NEEDED_OTHER)
+		put_quorum(contest, "needed", 0, r->needed_share);
+	else if (c->ranked == NULL && plan_declares_winners(c))
+		put(contest, "needed", json_string(RULE_NEEDED[r->needed]));
+	if (r->needed != NEEDED_MOST)
+		put(contest, "needed_of", json_string(RULE_NEEDED_OF[r->needed_of]));
+	if (r->is_tie_by_lot)
+		put(contest, "tie", json_string("lot"));
+	put_quorum(contest, "quorum", r->quorum, r->quorum_share);
+	put_quorum(contest, "quorum_weight", r->quorum_weight, r->quorum_weight_share);
+	put_number(contest, "min_votes", r->min_votes);
+	put_string(contest, "reopen", r->reopen == 0 ? NULL : c->option[r->reopen - 1].id);
+	put_flag(contest, "no_further_places", r->no_further_places);
+	put_subsets(contest, "categories", "category", p, c, &r->categories);
+	if (r->method != METHOD_NONE)
+		put(contest, "apportion", apportion_of(p, c));
+	if (r->budget > 0) {
+		json_t *budget = json_pack("{s:I}", "amount", (json_int_t)r->budget);
+
+		put_filled(budget, "unit", text_of(p, &r->unit));
+		put_string(budget, "overrun", RULE_OVERRUN[r->stops_at_overrun]);
+		put(contest, "budget", budget);
+	}
+}
+
+/* Adds c's rules, descriptions and links to `contest`, which must already have its options. */
+static void put_contest_rules(json_t *contest, const struct plan *p, const struct plan_contest *c)
+{
+	const json_t *options = json_object_get(contest, "options");
+
+	put_details(contest, p, &c->details);
+	put_outcome(contest, p, c);
+	put_string(contest, "count", c->rules.count);
+	if (c->ranked == NULL && (c->rules.count == NULL || strcmp(c->rules.count, "heads") != 0))
+		put_number(contest, "weight_decimals", p->weight_decimals);
+	put_number(contest, "ranks", c->rules.ranks);
+	put_string(contest, "order", c->order == ORDER_FIXED ? NULL : RULE_ORDER[c->order]);
+	if (c->rules.each_max > 1) {
+		put(contest, "type", json_string(manifest_type_name(CONTEST_SCORE)));
+		put_number(contest, "each_max", c->rules.each_max);
+	}
+	for (uint16_t i = 0; i < c->options; i++) {
+		json_t *option = json_array_get(options, i);
+
+		put_option(option, p, &c->option[i]);
+		put_number(option, "cost", c->option[i].cost);
+		put_number(option, "size", c->option[i].size);
+	}
+}
+
+static json_t *uncontested_of(const struct plan *p, const struct plan_contest *c)
+{
+	const struct plan_contest *next = c, *end = p->contest + p->contests;
+	json_t *options = json_array(), *out;
+
+	for (uint16_t i = 0; i < c->options; i++)
+		if (i + 1u != c->rules.reopen) {
+			json_t *option = json_pack("{s:s, s:o}", "id", c->option[i].id, "name",
+			                           text_of(p, &c->option[i].name));
+
+			put_option(option, p, &c->option[i]);
+			(void)json_array_append_new(options, option);
+		}
+	while (next < end && next->is_uncontested)
+		next++;
+	out = json_pack("{s:s, s:o, s:i, s:o, s:s*}", "id", c->id, "title", text_of(p, &c->title),
+	                "seats", (int)(c->rules.seats > 0 ? c->rules.seats : c->max), "options",
+	                options, "before", next < end ? next->id : NULL);
+	put_details(out, p, &c->details);
+	return out;
+}
+
+static void put_election_details(json_t *definition, const struct plan *p)
+{
+	json_t *uncontested = json_array();
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->is_uncontested)
+			(void)json_array_append_new(uncontested, uncontested_of(p, c));
+	put_filled(definition, "uncontested", uncontested);
+	put_string(definition, "if_declined", p->counts_again ? "count-again" : NULL);
+	put_details(definition, p, &(struct manifest_details){ .description = p->description });
+	put_string(definition, "organisation", p->claims.organisation);
+	put_string(definition, "operator", p->claims.operator);
+	put_string(definition, "voted_list", p->claims.has_voted_list ? "organisers" : NULL);
+	put_number(definition, "announce_by", p->claims.announce_by);
+	put_string(definition, "members_close",
+	           p->members_close == NULL && p->papers > 0 ? p->closes : p->members_close);
+}
+
+/* --- writing the ballot and the election ------------------------------------------------------ */
 
 /* Returns the JSON option for a late candidate's placeholder. Its name, "Free place N", is meant
  * for readers of the definition. */
@@ -138,8 +372,7 @@ static json_t *spare_of(const struct plan *p, unsigned int number)
 	json_t *name = json_object();
 
 	for (uint16_t i = 0; i < p->languages; i++)
-		(void)json_object_set_new(name, p->language[i], json_sprintf(
-			words_in(p->language[i], "Free place %u"), number));
+		put(name, p->language[i], json_sprintf(words_in(p->language[i], "Free place %u"), number));
 	return json_pack("{s:o, s:o, s:b}", "id", json_sprintf("free-%u", number), "name", name,
 	                 "spare", 1);
 }
@@ -172,8 +405,7 @@ static json_t *contest_of(const struct plan *p, const struct plan_contest *c)
 		out = json_pack("{s:s, s:s, s:s, s:i, s:o, s:o, s:o*}", "id", c->id, "type", "ranked",
 		                "rule", c->ranked->name, "seats", (int)c->max, "title",
 		                text_of(p, &c->title), "options", options, "as_written", as_written_of(c));
-		if (c->may_be_equal)
-			(void)json_object_set_new(out, "equal", json_true());
+		put_flag(out, "equal", c->may_be_equal);
 		return out;
 	}
 	return json_pack("{s:s, s:s, s:i, s:i, s:b, s:o, s:o, s:o*}", "id", c->id, "type", "choose",
@@ -197,8 +429,7 @@ static json_t *unit_of(const struct plan *p, uint16_t index)
 	json_t *out = json_pack("{s:s, s:o}", "id", p->unit[index].id, "name",
 	                        text_of(p, &p->unit[index].name));
 
-	if (index > 0)
-		(void)json_object_set_new(out, "merge_into", json_string(p->unit[0].id));
+	put_string(out, "merge_into", index > 0 ? p->unit[0].id : NULL);
 	return out;
 }
 
@@ -211,50 +442,33 @@ static json_t *remote_of(const struct plan *p)
 	return json_pack("{s:o, s:o}", "gateways", gateways, "help", text_of(p, &p->remote.help));
 }
 
-static json_t *card_changes_of(const struct plan *p)
-{
-	json_t *out = json_object();
-
-	if (p->late_voters > 0)
-		(void)json_object_set_new(out, "added", json_integer(p->late_voters));
-	if (p->lost_codes > 0)
-		(void)json_object_set_new(out, "lost", json_integer(p->lost_codes));
-	if (p->papers > 0)
-		(void)json_object_set_new(out, "paper", json_integer(p->papers));
-	if (p->removals > 0)
-		(void)json_object_set_new(out, "removed", json_integer(p->removals));
-	return out;
-}
-
 static void put_rules(json_t *out, const struct plan *p)
 {
+	json_t *changes = json_object();
+
 	if (p->administrator != NULL) {
-		(void)json_object_set_new(out, "suite", json_string("belenios-2048"));
-		(void)json_object_set_new(out, "belenios", json_pack(
-			"{s:s, s:s}", "administrator", p->administrator, "credential_authority", p->authority));
+		put_string(out, "suite", "belenios-2048");
+		put(out, "belenios",
+		    json_pack("{s:s, s:s}", "administrator", p->administrator, "credential_authority",
+		              p->authority));
 	}
-	if (p->opens != NULL)
-		(void)json_object_set_new(out, "opens", json_string(p->opens));
-	if (p->closes != NULL)
-		(void)json_object_set_new(out, "closes", json_string(p->closes));
-	if (p->closes_automatically)
-		(void)json_object_set_new(out, "closing", json_string("automatic"));
-	if (p->late_voters > 0 || p->lost_codes > 0 || p->papers > 0 || p->removals > 0)
-		(void)json_object_set_new(out, "card_changes", card_changes_of(p));
-	if (p->publish_min > 0)
-		(void)json_object_set_new(out, "publish_min", json_integer(p->publish_min));
+	put_string(out, "opens", p->opens);
+	put_string(out, "closes", p->closes);
+	put_string(out, "closing", p->closes_automatically ? "automatic" : NULL);
+	put_number(changes, "added", p->late_voters);
+	put_number(changes, "lost", p->lost_codes);
+	put_number(changes, "paper", p->papers);
+	put_number(changes, "removed", p->removals);
+	put_filled(out, "card_changes", changes);
+	put_number(out, "publish_min", p->publish_min);
 	if (p->has_finish)
-		(void)json_object_set_new(out, "finish_minutes", json_integer(p->finish_minutes));
-	if (p->logo != NULL)
-		(void)json_object_set_new(out, "logo", json_string(p->logo));
-	if (p->rehearsal)
-		(void)json_object_set_new(out, "rehearsal", json_true());
-	if (p->has_weights)
-		(void)json_object_set_new(out, "weights_reveal", json_string("accepted"));
-	if (p->may_change)
-		(void)json_object_set_new(out, "revote", json_string("last"));
+		put(out, "finish_minutes", json_integer(p->finish_minutes));
+	put_string(out, "logo", p->logo);
+	put_flag(out, "rehearsal", p->rehearsal);
+	put_string(out, "weights_reveal", p->has_weights ? "accepted" : NULL);
+	put_string(out, "revote", p->may_change ? "last" : NULL);
 	if (p->remote.gateways_len > 0)
-		(void)json_object_set_new(out, "remote", remote_of(p));
+		put(out, "remote", remote_of(p));
 }
 
 /* hall.md 1.5, 1.6. A run-off lists its contests before its uncontested posts. */
@@ -273,9 +487,7 @@ static json_t *previous_of(const struct plan *p)
 		for (uint16_t i = 0; i < p->contests; i++)
 			if ((v->run_off_posts >> i & 1) != 0 && p->contest[i].is_uncontested == is_uncontested)
 				(void)json_array_append_new(posts, json_string(p->contest[i].id));
-	(void)json_object_set_new(out, "run_off",
-	                          json_pack("{s:i, s:o}", "vote", (int)v->run_off_vote, "posts",
-	                                    posts));
+	put(out, "run_off", json_pack("{s:i, s:o}", "vote", (int)v->run_off_vote, "posts", posts));
 	return out;
 }
 
@@ -298,7 +510,7 @@ static json_t *write_all(const struct plan *p)
 		if (p->contest[i].is_uncontested)
 			continue;
 		contest = contest_of(p, &p->contest[i]);
-		plan_rules_add(contest, p, &p->contest[i]);
+		put_contest_rules(contest, p, &p->contest[i]);
 		(void)json_array_append_new(contests, contest);
 	}
 	out = json_pack("{s:i, s:o, s:o, s:i, s:o, s:s, s:s}", "format", MANIFEST_FORMAT_NEWEST,
@@ -307,17 +519,16 @@ static json_t *write_all(const struct plan *p)
 	                p->officer);
 	if (out != NULL) {
 		put_rules(out, p);
-		plan_rules_add_election(out, p);
+		put_election_details(out, p);
 	}
 	if (p->is_hall)
-		(void)json_object_set_new(out, "hall", json_object());
-	if (p->has_paper_record)
-		(void)json_object_set_new(out, "paper_record", json_true());
+		put(out, "hall", json_object());
+	put_flag(out, "paper_record", p->has_paper_record);
 	if (p->previous.number != 0)
-		(void)json_object_set_new(out, "previous", previous_of(p));
-	(void)json_object_set_new(out, "units", units);   /* These free the array if out is NULL. */
-	(void)json_object_set_new(out, "styles", styles);
-	(void)json_object_set_new(out, "contests", contests);
+		put(out, "previous", previous_of(p));
+	put(out, "units", units); /* These free the array if out is NULL. */
+	put(out, "styles", styles);
+	put(out, "contests", contests);
 	return out;
 }
 

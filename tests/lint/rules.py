@@ -166,7 +166,6 @@ DOORS = [
                                   "common/define/card.c", "common/define/definition.c",
                                   "common/define/manifest_*.c",
                                   "common/define/manifest_load.h", "common/define/refusal.c",
-                                  "common/define/plan_rules.c", "common/define/plan_rules.h",
                                   "common/define/names.c", "common/define/defaults.c",
                                   "common/define/minimum.c", "tests/testlib/old_formats.c",
                                   "tally-server/officer/import/template.c",
