@@ -90,7 +90,7 @@ static void fill_contests(struct plan *p)
 			fill(p, &c->option[k].name);
 			name = c->option[k].name.in[0];
 			/* Only these ids keep a lot, run-off or decline from carrying it (slate.md 1.5). */
-			answer = plan_declares_winners(c) ? names_answer(name) : "";
+			answer = p->counts_again || plan_declares_winners(c) ? names_answer(name) : "";
 			make_id(c->option[0].id, sizeof(c->option[0]), k, answer[0] ? answer : name, 'a');
 		}
 	}
