@@ -22,7 +22,7 @@ MODULE_SRC := $(sort $(filter-out %/main.c %/poster_words.c %/audit/hall.c,$(COR
               $(patsubst %,common/%.c, \
               audit/audit_explain base/cli_typed base/passphrase_make base/secret office/act \
               office/decrypt_policy office/draft office/due office/office rules/failure \
-              define/names text/number text/plain \
+              define/names text/bounded text/number text/plain \
               text/wordlist_french text/wordlist_german text/wordlist_spanish wire/keyfile \
               wire/pubfile) \
               $(patsubst %,crypto/%.c, \
