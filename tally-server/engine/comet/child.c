@@ -175,7 +175,8 @@ static void has_ended(struct comet *c, int how, uint64_t now_ms)
 	if (c->child.failures > 1)
 		c->engine_height = 0;
 	LOG_EVENT(LOG_LEVEL_ERROR, "engine-ended",
-	          LOG_NUMBER(WIFSIGNALED(how) ? "signal" : "code", (uint64_t)(WIFSIGNALED(how) ? WTERMSIG(how) : WEXITSTATUS(how))),
+	          LOG_NUMBER(WIFSIGNALED(how) ? "signal" : "code",
+	                     (uint64_t)(WIFSIGNALED(how) ? WTERMSIG(how) : WEXITSTATUS(how))),
 	          LOG_TEXT("log", LOG_NAME));
 }
 

@@ -292,7 +292,8 @@ static void say_untimely(struct branch_block *blk, uint64_t clock_min)
 	blk->told = true;
 	LOG_EVENT(LOG_LEVEL_WARN, "vote-withheld", LOG_NUMBER("height", h->height),
 	          LOG_NUMBER("view", h->view), LOG_NUMBER("node", h->proposer),
-	          LOG_NUMBER(is_ahead ? "minutes-ahead" : "minutes-behind", is_ahead ? h->time_min - clock_min : clock_min - h->time_min));
+	          LOG_NUMBER(is_ahead ? "minutes-ahead" : "minutes-behind",
+	                     is_ahead ? h->time_min - clock_min : clock_min - h->time_min));
 }
 
 /* The block could not be looked at: that is held against nobody. */
