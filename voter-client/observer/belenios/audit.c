@@ -89,29 +89,18 @@ enum status bel_refuse(struct bel_scan *s, enum bel_check check, enum status st,
 	return st;
 }
 
-enum status bel_load(struct bel_scan *s, uint8_t **out, const struct bel_blob *blob)
+enum status bel_load(struct bel_scan *s, const struct bel_blob *blob)
 {
-	enum status st;
-
-	*out = malloc((size_t)blob->len + 1);
-	if (*out == NULL)
-		return ST_NO_MEMORY;
-	if ((st = bel_blob_read(s->src, *out, blob)) != ST_OK) {
-		free(*out);
-		*out = NULL;
-	}
-	return st;
+	free(s->datum);
+	s->datum = malloc((size_t)blob->len + 1);
+	return s->datum == NULL ? ST_NO_MEMORY : bel_blob_read(s->src, s->datum, blob);
 }
 
 enum status bel_reason(struct bel_scan *s, enum status st, const struct bel_blob *blob)
 {
-	uint8_t *bytes;
-
-	if (st != ST_FORMAT || bel_load(s, &bytes, blob) != ST_OK)
+	if (st != ST_FORMAT || bel_load(s, blob) != ST_OK)
 		return st;
-	st = newer_reason(st, bytes, blob->len);
-	free(bytes);
-	return st;
+	return newer_reason(st, s->datum, blob->len);
 }
 
 /* --- one pass over the archive --------------------------------------------------------------- */
@@ -296,6 +285,7 @@ enum status bel_audit_run(struct bel_audit *out, const struct tar_source *src,
 	st = run(s);
 	if (out->failed_st != ST_OK)
 		st = ST_OK;
+	free(s->datum);
 	free(s->ballots);
 	free(s->last);
 	free(s->sums);

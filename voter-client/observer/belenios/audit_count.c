@@ -29,13 +29,11 @@ static enum status refuse_datum(struct bel_scan *s, const struct bel_found *f, s
 static enum status check_sized(struct bel_scan *s, const struct bel_found *f)
 {
 	struct bel_sized sized;
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &f->data[1])) != ST_OK)
+	if ((st = bel_load(s, &f->data[1])) != ST_OK)
 		return st;
-	st = bel_sized_decode(&sized, bytes, f->data[1].len);
-	free(bytes);
+	st = bel_sized_decode(&sized, s->datum, f->data[1].len);
 	if (st != ST_OK)
 		return refuse_datum(s, f, 1, BEL_TALLY, st, "the tally is not as Belenios writes it");
 	if (memcmp(sized.tally, f->data[0].hash, 32) != 0)
@@ -51,13 +49,11 @@ static enum status check_sums(struct bel_scan *s, const struct bel_found *f,
                               struct ciphertext *said)
 {
 	const struct bel_election *e = s->a->election;
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &f->data[0])) != ST_OK)
+	if ((st = bel_load(s, &f->data[0])) != ST_OK)
 		return st;
-	st = bel_tally_decode(said, e, bytes, f->data[0].len);
-	free(bytes);
+	st = bel_tally_decode(said, e, s->datum, f->data[0].len);
 	if (st != ST_OK)
 		return refuse_datum(s, f, 0, BEL_TALLY, st,
 		                    "the sums are not as Belenios writes them");
@@ -107,13 +103,12 @@ struct shares {
 /* Whose it is, and that its parts belong together. */
 static enum status load_owner(struct bel_scan *s, const struct bel_found *f, struct share *share)
 {
-	uint8_t payload[32], *bytes;
+	uint8_t payload[32];
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &f->data[1])) != ST_OK)
+	if ((st = bel_load(s, &f->data[1])) != ST_OK)
 		return st;
-	st = bel_owned_decode(&share->owner, payload, bytes, f->data[1].len);
-	free(bytes);
+	st = bel_owned_decode(&share->owner, payload, s->datum, f->data[1].len);
 	if (st != ST_OK)
 		return refuse_datum(s, f, 1, BEL_SHARES, st, "it is not said whose this is");
 	if (memcmp(payload, f->data[0].hash, 32) != 0)
@@ -127,7 +122,6 @@ static enum status load_owner(struct bel_scan *s, const struct bel_found *f, str
 static enum status load_share(struct bel_scan *s, const struct bel_found *f, struct share *share)
 {
 	const struct bel_election *e = s->a->election;
-	uint8_t *bytes;
 	enum status st;
 
 	if ((st = load_owner(s, f, share)) != ST_OK)
@@ -136,10 +130,9 @@ static enum status load_share(struct bel_scan *s, const struct bel_found *f, str
 	share->proofs = alloc_zero(e->choices + 1, sizeof(*share->proofs));
 	if (share->factors == NULL || share->proofs == NULL)
 		return ST_NO_MEMORY;
-	if ((st = bel_load(s, &bytes, &f->data[0])) != ST_OK)
+	if ((st = bel_load(s, &f->data[0])) != ST_OK)
 		return st;
-	st = bel_factors_decode(share->factors, share->proofs, e, bytes, f->data[0].len);
-	free(bytes);
+	st = bel_factors_decode(share->factors, share->proofs, e, s->datum, f->data[0].len);
 	return st == ST_OK ? ST_OK :
 	       refuse_datum(s, f, 0, BEL_SHARES, st,
 	                    "the partial decryption is not as Belenios writes one");
@@ -193,13 +186,11 @@ static enum status check_counts(struct shares *all, uint64_t *counts)
 	struct bel_scan *s = all->s;
 	const struct bel_election *e = s->a->election;
 	struct element factor;
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &s->result.data[0])) != ST_OK)
+	if ((st = bel_load(s, &s->result.data[0])) != ST_OK)
 		return st;
-	st = bel_result_decode(counts, e, bytes, s->result.data[0].len);
-	free(bytes);
+	st = bel_result_decode(counts, e, s->datum, s->result.data[0].len);
 	if (st != ST_OK)
 		return refuse_datum(s, &s->result, 0, BEL_COUNTS, st,
 		                    "the result is not as Belenios writes one");

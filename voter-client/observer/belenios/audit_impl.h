@@ -37,6 +37,7 @@ struct bel_scan {
 	size_t shares_len;
 	bool has_ended;                        /* EndBallots */
 	size_t shuffles;
+	uint8_t *datum;                        /* what bel_load read last */
 	struct ciphertext *sums;               /* election->choices: what the ballots give */
 };
 
@@ -47,8 +48,8 @@ void bel_held(struct bel_scan *s, enum bel_check check, uint64_t count, uint64_t
 enum status bel_refuse(struct bel_scan *s, enum bel_check check, enum status st, uint64_t height,
                        uint64_t offset, const char *format, ...)
 	__attribute__((format(printf, 6, 7)));
-/* A datum in memory; the caller frees. */
-MUST_USE enum status bel_load(struct bel_scan *s, uint8_t **out, const struct bel_blob *blob);
+/* Reads a datum into s->datum, in place of the one before. */
+MUST_USE enum status bel_load(struct bel_scan *s, const struct bel_blob *blob);
 /* Why a decoder refused a datum: st, or ST_VERSION where it is newer than we are (newer.h). */
 MUST_USE enum status bel_reason(struct bel_scan *s, enum status st, const struct bel_blob *blob);
 

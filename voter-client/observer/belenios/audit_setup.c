@@ -7,20 +7,18 @@
 #include "common/belenios/newer.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* The setup names the other three. */
 static enum status check_links(struct bel_scan *s, const struct bel_step *step)
 {
-	uint8_t said[3 * 32], *bytes;
+	uint8_t said[3 * 32];
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &step->data[3])) != ST_OK)
+	if ((st = bel_load(s, &step->data[3])) != ST_OK)
 		return st;
-	st = newer_reason(bel_setup_decode(said, bytes, step->data[3].len), bytes,
+	st = newer_reason(bel_setup_decode(said, s->datum, step->data[3].len), s->datum,
 	                  step->data[3].len);
-	free(bytes);
 	for (int i = 0; i < 3 && st == ST_OK; i++)
 		if (memcmp(said + 32 * i, step->data[i].hash, 32) != 0)
 			st = ST_HASH;
@@ -33,14 +31,12 @@ static enum status check_links(struct bel_scan *s, const struct bel_step *step)
 static enum status decode_election(struct bel_scan *s, const struct bel_step *step)
 {
 	uint64_t since = bel_clock(s);
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &step->data[0])) != ST_OK)
+	if ((st = bel_load(s, &step->data[0])) != ST_OK)
 		return st;
-	st = newer_reason(bel_election_decode(&s->a->election, bytes, step->data[0].len), bytes,
+	st = newer_reason(bel_election_decode(&s->a->election, s->datum, step->data[0].len), s->datum,
 	                  step->data[0].len);
-	free(bytes);
 	if (st != ST_OK)
 		return bel_refuse(s, BEL_ELECTION, st, 0, step->offset,
 		                  st == ST_VERSION ? "an election of newer rules, or in another group" :
@@ -60,14 +56,13 @@ static enum status decode_election(struct bel_scan *s, const struct bel_step *st
 
 static enum status decode_trustees(struct bel_scan *s, const struct bel_step *step)
 {
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &step->data[1])) != ST_OK)
+	if ((st = bel_load(s, &step->data[1])) != ST_OK)
 		return st;
-	st = newer_reason(bel_trustees_decode(&s->a->trustees, s->a->election, bytes,
-	                                      step->data[1].len), bytes, step->data[1].len);
-	free(bytes);
+	st = newer_reason(bel_trustees_decode(&s->a->trustees, s->a->election, s->datum,
+	                                      step->data[1].len),
+	                  s->datum, step->data[1].len);
 	return st == ST_OK ? ST_OK :
 	       bel_refuse(s, BEL_TRUSTEES, st, 0, step->offset,
 	                  st == ST_VERSION ? "trustees say what only newer versions write" :
@@ -77,13 +72,11 @@ static enum status decode_trustees(struct bel_scan *s, const struct bel_step *st
 
 static enum status decode_roll(struct bel_scan *s, const struct bel_step *step)
 {
-	uint8_t *bytes;
 	enum status st;
 
-	if ((st = bel_load(s, &bytes, &step->data[2])) != ST_OK)
+	if ((st = bel_load(s, &step->data[2])) != ST_OK)
 		return st;
-	st = bel_roll_decode(&s->a->roll, bytes, step->data[2].len);
-	free(bytes);
+	st = bel_roll_decode(&s->a->roll, s->datum, step->data[2].len);
 	if (st != ST_OK)
 		return bel_refuse(s, BEL_CREDENTIALS, st, 0, step->offset,
 		                  st == ST_DUPLICATE ? "a credential stands twice on the list" :

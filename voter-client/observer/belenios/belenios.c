@@ -6,7 +6,6 @@
 
 #include "voter-client/observer/observer.h"
 
-#include "common/base/clock.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 
@@ -17,28 +16,15 @@
 
 enum { WORD_COLUMNS = 15 };
 
-static uint64_t clock_ns(void)
-{
-	return clock_mono_us() * 1000;
-}
-
 const char *belenios_outcome_word(enum bel_outcome outcome)
 {
-	switch (outcome) {
-	case BEL_HELD:
-		return words_in(tongue, "ok");
-	case BEL_FAILED:
-		return words_in(tongue, "FAILED");
-	case BEL_MISSING:
-		return words_in(tongue, "missing");
-	case BEL_CANNOT:
-		return words_in(tongue, "could not check");
-	case BEL_NONE:
-		return words_in(tongue, "none here");
-	case BEL_NOT_RUN:
-		break;
-	}
-	return words_in(tongue, "not reached");
+	static const char *const OUTCOMES[] = {
+		[BEL_NOT_RUN] = WORDS("not reached"),    [BEL_HELD] = WORDS("ok"),
+		[BEL_FAILED] = WORDS("FAILED"),          [BEL_MISSING] = WORDS("missing"),
+		[BEL_CANNOT] = WORDS("could not check"), [BEL_NONE] = WORDS("none here"),
+	};
+
+	return words_in(tongue, OUTCOMES[outcome]);
 }
 
 /* A text of the election as it can be shown on a terminal, cut to fit, NUL-terminated. */
@@ -95,10 +81,10 @@ static void print_question(const struct bel_audit *a, size_t index)
 	printf("\n");
 	cli_words(label, "%s", text);
 	if (q->rule.blank)
-		print_count(words_in(tongue, "(blank)"), *counts++);
+		print_weighted(words_in(tongue, "(blank)"), *counts++, 0);
 	for (uint32_t i = 0; i < q->rule.answers; i++) {
 		(void)election_text(text, q->answers[i]);
-		print_count(text, counts[i]);
+		print_weighted(text, counts[i], 0);
 	}
 }
 
@@ -224,8 +210,9 @@ bool belenios_is_archive(const char *path)
 
 static enum status audit(struct bel_audit *a, struct fault *fault)
 {
-	const struct bel_audit_options o = { .fingerprint = opt.fingerprint, .clock_ns = clock_ns,
-	                                     .threads = crew_threads(opt.jobs) };
+	const struct bel_audit_options o = { .fingerprint = opt.fingerprint,
+		                                 .clock_ns = observer_clock_ns,
+		                                 .threads = crew_threads(opt.jobs) };
 	struct tar_source src;
 	enum status st;
 	int fd;
@@ -243,19 +230,6 @@ static enum status audit(struct bel_audit *a, struct fault *fault)
 	       fault_set(fault, st, "%s could not be read: %s", opt.archive, fault_reason(st));
 }
 
-static int exit_of(const struct bel_audit *a)
-{
-	switch (a->verdict) {
-	case BEL_GOOD:
-		return CLI_YES;
-	case BEL_PROBLEM:
-		return CLI_NO;
-	case BEL_UNDECIDED:
-		break;
-	}
-	return CLI_UNSURE;
-}
-
 int run_verify_belenios(void)
 {
 	struct fault fault = { 0 };
@@ -266,7 +240,7 @@ int run_verify_belenios(void)
 		bel_audit_free(&a);
 		return fault.st == ST_USAGE ? cli_misuse(&fault) : cli_fault(&fault);
 	}
-	code = exit_of(&a);
+	code = a.verdict == BEL_GOOD ? CLI_YES : a.verdict == BEL_PROBLEM ? CLI_NO : CLI_UNSURE;
 	if (!opt.json)
 		print_all(&a);
 	else if (print_belenios_json(&a) != ST_OK)
