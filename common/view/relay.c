@@ -3,7 +3,6 @@
  */
 #include "common/view/relay.h"
 
-#include "common/base/file.h"
 #include "common/base/subprocess.h"
 #include "common/rules/chain_store.h"
 

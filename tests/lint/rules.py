@@ -173,7 +173,7 @@ DOORS = [
                                   "voter-client/observer/json.c",
                                   "voter-client/observer/count/recount_json.c",
                                   "voter-client/observer/json_result.c",
-                                  "voter-client/observer/json_result.h", "tests/e2e/scripted.c",
+                                  "voter-client/observer/follow/tell.c", "tests/e2e/scripted.c",
                                   "voter-client/observer/belenios/json_belenios.c",
                                   "voter-client/observer/table_nist.c",
                                   "voter-client/observer/follow/series.c",

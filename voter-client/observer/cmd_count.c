@@ -5,9 +5,9 @@
 #include "voter-client/observer/observer.h"
 
 #include "common/prompt/text_file.h"
+#include "common/text/bounded.h"
 #include "voter-client/observer/count/recount.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -108,9 +108,8 @@ static enum status choose_rule(struct recount *r, struct fault *fault)
 	r->rule = count_find(opt.rule);
 	if (r->rule != NULL)
 		return ST_OK;
-	for (size_t i = 0, len = 0; COUNT_RULES[i] != NULL; i++, len = strlen(names))
-		(void)snprintf(names + len, sizeof(names) - len, "%s%s", i > 0 ? ", " : "",
-		               COUNT_RULES[i]->name);
+	for (size_t i = 0; COUNT_RULES[i] != NULL; i++)
+		bounded_append(names, sizeof(names), ", ", "%s", COUNT_RULES[i]->name);
 	return fault_set(fault, ST_FORMAT, "%s must be one of these: %s", "--rule", names);
 }
 

@@ -10,12 +10,10 @@
 #include "voter-client/observer/observer.h"
 
 #include "common/audit/dialect_record.h"
-#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/base/part.h"
 
 #include <stdio.h>
-#include <string.h>
 
 struct export {
 	struct part part;
@@ -33,11 +31,6 @@ static void take(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 {
 	(void)height;
 	dialect_record_take(ctx, a->election, tx);
-}
-
-static uint64_t clock_ns(void)
-{
-	return clock_mono_us() * 1000;
 }
 
 /* --- is there something to export? ----------------------------------------------------------- */
@@ -105,7 +98,8 @@ static enum status check_record(struct export *x, struct fault *fault)
 {
 	const struct election_params *p = election_params(x->chain.election);
 	const struct bel_audit_options o = {
-		.fingerprint = p->belenios->fingerprint, .clock_ns = clock_ns,
+		.fingerprint = p->belenios->fingerprint,
+		.clock_ns = observer_clock_ns,
 		.threads = crew_threads(opt.jobs),
 	};
 	bool is_final = election_phase(x->chain.election) == PHASE_FINAL;
@@ -133,18 +127,11 @@ static enum status refuse_there(struct fault *fault, enum status st)
 	return st;
 }
 
-static enum status name_record(struct export *x, struct fault *fault)
-{
-	enum status st = part_name(&x->part, opt.replace);
-
-	return st == ST_OK ? ST_OK : refuse_there(fault, st);
-}
-
 static enum status export(struct export *x, struct fault *fault)
 {
 	uint8_t print[32];
 	const struct audit_options o = {
-		.fingerprint = print, .clock_ns = clock_ns, .each = take, .ctx = &x->record,
+		.fingerprint = print, .clock_ns = observer_clock_ns, .each = take, .ctx = &x->record,
 	};
 	enum status st;
 
@@ -162,7 +149,7 @@ static enum status export(struct export *x, struct fault *fault)
 		return refuse_there(fault, st);
 	if ((st = check_record(x, fault)) != ST_OK)
 		return st;
-	return name_record(x, fault);
+	return (st = part_name(&x->part, opt.replace)) == ST_OK ? ST_OK : refuse_there(fault, st);
 }
 
 /* --- the command ----------------------------------------------------------------------------- */

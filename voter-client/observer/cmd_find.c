@@ -359,5 +359,5 @@ int run_find(void)
 	}
 	listing_free(&paper.listing);
 	audit_free(&a);
-	return st == ST_INCOMPLETE ? CLI_UNSURE : cli_done(code);
+	return cli_done(code);
 }

@@ -5,8 +5,8 @@
  * Invariant: nothing is printed until the whole archive has been verified, and no period is shown
  * with fewer ballots than publish_min.
  */
+#include "common/text/bounded.h"
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
-#include "voter-client/observer/site/site.h"
 
 #include "common/ledger/amend.h"
 #include "common/ledger/statement.h"
@@ -14,12 +14,14 @@
 #include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
+#include "voter-client/observer/site/site.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAMES_BYTES = 64 };
+enum { NAMES_BYTES = 5 * LIMIT_TRUSTEES };
 /* Markers in `lines`: our text, quoted text, and a report's index. */
 enum { OWN_TEXT = 'o', QUOTED = 't', REPORT = '\1' };
 
@@ -32,37 +34,37 @@ struct history {
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
+__attribute__((format(printf, 2, 3))) static void say(const struct history *h, const char *format,
+                                                      ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	(void)vfprintf(h->lines, format, args);
+	va_end(args);
+}
+
 static void begin(const struct history *h, uint64_t height)
 {
 	char time[MOMENT_TEXT];
 
 	moment_print(time, (uint32_t)election_time(h->a->election));
-	(void)fprintf(h->lines, "%c%s  ", OWN_TEXT, time);
-	(void)fprintf(h->lines, words_in(tongue, "block %llu"), (unsigned long long)height);
-	(void)fprintf(h->lines, ": ");
-}
-
-/* Format the signers' numbers, like "1, 3, 4". */
-static const char *signers(char out[static NAMES_BYTES], const struct tx_cosigned *by)
-{
-	int len = 0;
-
-	out[0] = '\0';
-	for (unsigned int i = 0; i < by->count && len < NAMES_BYTES - 8; i++)
-		len += snprintf(out + len, (size_t)(NAMES_BYTES - len), "%s%u", i == 0 ? "" : ", ",
-		                by->trustee[i]);
-	return out;
+	say(h, "%c%s  ", OWN_TEXT, time);
+	say(h, words_in(tongue, "block %llu"), (unsigned long long)height);
+	say(h, ": ");
 }
 
 static void say_signed(const struct history *h, const struct tx_cosigned *by)
 {
-	char names[NAMES_BYTES];
+	char names[NAMES_BYTES] = "";
 
-	(void)fprintf(h->lines, " ");
+	for (unsigned int i = 0; i < by->count; i++)
+		bounded_append(names, sizeof(names), ", ", "%u", by->trustee[i]);
+	say(h, " ");
 	if (by->count == 0)
-		(void)fprintf(h->lines, "%s", words_in(tongue, "This happened automatically."));
+		say(h, "%s", words_in(tongue, "This happened automatically."));
 	else
-		(void)fprintf(h->lines, words_in(tongue, "Signed by trustees %s."), signers(names, by));
+		say(h, words_in(tongue, "Signed by trustees %s."), names);
 }
 
 /* The number of voters among the roll's entries, without the vacant places for late voters. */
@@ -78,7 +80,7 @@ static void quote(const struct history *h, const struct amend_texts *t)
 {
 	uint16_t i = observer_names(h->a->manifest);
 
-	(void)fprintf(h->lines, "\n%c%.*s", QUOTED, (int)t->len[i], (const char *)t->text[i]);
+	say(h, "\n%c%.*s", QUOTED, (int)t->len[i], (const char *)t->text[i]);
 }
 
 /* --- events ---------------------------------------------------------------------------------- */
@@ -92,12 +94,12 @@ static void on_step(const struct history *h, const struct tx *tx)
 	struct tx_end end;
 
 	if (tx->type == TX_OPEN && tx_open_decode(&open, tx) == ST_OK) {
-		(void)fprintf(h->lines, words_in(tongue, "The polls opened, with %u voters on the roll."),
-		              voters_among(h, open.roll_count));
+		say(h, words_in(tongue, "The polls opened, with %u voters on the roll."),
+		    voters_among(h, open.roll_count));
 		say_signed(h, &open.by);
 		return;
 	}
-	(void)fprintf(h->lines, "%s", text);
+	say(h, "%s", text);
 	if (tx->type == TX_CLOSE && tx_step_decode(&step, tx) == ST_OK)
 		say_signed(h, &step.by);
 	if (tx->type == TX_END &&
@@ -110,8 +112,8 @@ static void on_enrol(const struct history *h, const struct tx *tx)
 	struct tx_roll roll;
 
 	if (tx_roll_decode(&roll, tx) == ST_OK)
-		(void)fprintf(h->lines, words_in(tongue, "The registrar signed the roll, part %u of %u."),
-		              roll.index + 1u, roll.total);
+		say(h, words_in(tongue, "The registrar signed the roll, part %u of %u."), roll.index + 1u,
+		    roll.total);
 }
 
 static void on_roll(const struct history *h, const struct tx *tx)
@@ -120,10 +122,11 @@ static void on_roll(const struct history *h, const struct tx *tx)
 	struct amend_roll c;
 
 	if (amend_roll_decode(&c, tx) == ST_OK)
-		(void)fprintf(h->lines, words_in(tongue, "The registrar and the officer corrected the "
-		                                 "roll: %zu removed, %zu added, %u voters in total."),
-		              c.struck_len / group_element_len(suite), c.added_len / roll_entry_len(suite),
-		              voters_among(h, c.count));
+		say(h,
+		    words_in(tongue, "The registrar and the officer corrected the "
+		                     "roll: %zu removed, %zu added, %u voters in total."),
+		    c.struck_len / group_element_len(suite), c.added_len / roll_entry_len(suite),
+		    voters_among(h, c.count));
 }
 
 static void on_card(const struct history *h, const struct tx *tx)
@@ -140,15 +143,17 @@ static void on_card(const struct history *h, const struct tx *tx)
 	if (amend_card_decode(&c, tx) != ST_OK)
 		return;
 	if (c.reason == CARD_PAPER)
-		(void)fprintf(h->lines, words_count(tongue, "%zu paper ballot was checked in.",
-		              "%zu paper ballots were checked in.", c.count), c.count);
+		say(h,
+		    words_count(tongue, "%zu paper ballot was checked in.",
+		                "%zu paper ballots were checked in.", c.count),
+		    c.count);
 	else if (c.reason == CARD_REMOVED)
-		(void)fprintf(h->lines, words_count(tongue, "%zu member was removed.",
-		              "%zu members were removed.", c.count), c.count);
+		say(h, words_count(tongue, "%zu member was removed.", "%zu members were removed.", c.count),
+		    c.count);
 	else if (c.count > 1)
-		(void)fprintf(h->lines, "%zu × %s", c.count, words_in(tongue, WHY[c.reason]));
+		say(h, "%zu × %s", c.count, words_in(tongue, WHY[c.reason]));
 	else
-		(void)fprintf(h->lines, "%s", words_in(tongue, WHY[c.reason]));
+		say(h, "%s", words_in(tongue, WHY[c.reason]));
 }
 
 static void on_notice_or_decision(const struct history *h, const struct tx *tx)
@@ -170,8 +175,7 @@ static void on_notice_or_decision(const struct history *h, const struct tx *tx)
 
 	if (amend_notice_decode(&n, tx, h->a->manifest->languages_len) != ST_OK)
 		return;
-	(void)fprintf(h->lines, "%s", words_in(tongue, tx->type == TX_NOTICE ? NOTICE[n.kind] :
-	                                               DECISION[n.kind]));
+	say(h, "%s", words_in(tongue, tx->type == TX_NOTICE ? NOTICE[n.kind] : DECISION[n.kind]));
 	say_signed(h, &n.by);
 	quote(h, &n.texts);
 }
@@ -182,7 +186,7 @@ static void on_cancel(const struct history *h, const struct tx *tx)
 
 	if (amend_cancel_decode(&c, tx, h->a->manifest->languages_len) != ST_OK)
 		return;
-	(void)fprintf(h->lines, "%s", words_in(tongue, "The election was cancelled."));
+	say(h, "%s", words_in(tongue, "The election was cancelled."));
 	say_signed(h, &c.by);
 	quote(h, &c.texts);
 }
@@ -199,12 +203,12 @@ static void on_statement(const struct history *h, const struct tx *tx)
 	for (size_t i = 0; i < s.count; i++)
 		sum += statement_entry_at(&s, i).count;
 	if (s.subject == STATEMENT_HAND_COUNT)
-		(void)fprintf(h->lines, words_in(tongue, "A hand count’s findings were stated by %s."), by);
+		say(h, words_in(tongue, "A hand count’s findings were stated by %s."), by);
 	else
-		(void)fprintf(h->lines,
-		              words_count(tongue, "A count of %llu signature was stated by %s.",
-		                          "A count of %llu signatures was stated by %s.", sum),
-		              sum, by);
+		say(h,
+		    words_count(tongue, "A count of %llu signature was stated by %s.",
+		                "A count of %llu signatures was stated by %s.", sum),
+		    sum, by);
 }
 
 static void on_next_vote(const struct history *h, const struct tx *tx)
@@ -215,7 +219,7 @@ static void on_next_vote(const struct history *h, const struct tx *tx)
 	if (amend_next_vote_decode(&n, tx, h->a->manifest->format) != ST_OK)
 		return;
 	hex_groups(fingerprint, n.successor, ELECTION_ID_BYTES);
-	(void)fprintf(h->lines, words_in(tongue, "The next vote has the fingerprint %s."), fingerprint);
+	say(h, words_in(tongue, "The next vote has the fingerprint %s."), fingerprint);
 	say_signed(h, &n.by);
 }
 
@@ -227,11 +231,11 @@ static void on_extend(const struct history *h, const struct tx *tx)
 	if (amend_extend_decode(&x, tx) != ST_OK)
 		return;
 	moment_print(until, x.closes);
-	(void)fprintf(h->lines, words_in(tongue, "The polls stay open until %s."), until);
+	say(h, words_in(tongue, "The polls stay open until %s."), until);
 	if (x.members_close != 0) {
 		moment_print(until, x.members_close);
 		(void)fputc(' ', h->lines);
-		(void)fprintf(h->lines, words_in(tongue, "The members’ deadline is %s."), until);
+		say(h, words_in(tongue, "The members’ deadline is %s."), until);
 	}
 	say_signed(h, &x.by);
 }
@@ -242,15 +246,14 @@ static void on_kiosk(const struct history *h, const struct tx *tx)
 	struct tx_device d;
 
 	if (tx->type == TX_DEVICE && tx_device_decode(&d, tx) == ST_OK)
-		(void)fprintf(h->lines,
-		              manifest_device_kind(h->a->manifest, d.label, d.label_len) == DEVICE_GATEWAY ?
-		              words_in(tongue, "The officer admitted gateway %u: \"%.*s\".") :
-		              words_in(tongue, "The officer admitted kiosk %u: \"%.*s\"."),
-		              d.kiosk, (int)d.label_len, (const char *)d.label);
+		say(h,
+		    manifest_device_kind(h->a->manifest, d.label, d.label_len) == DEVICE_GATEWAY ?
+		        words_in(tongue, "The officer admitted gateway %u: \"%.*s\".") :
+		        words_in(tongue, "The officer admitted kiosk %u: \"%.*s\"."),
+		    d.kiosk, (int)d.label_len, (const char *)d.label);
 	else if (tx->type == TX_KIOSK_CLOSING &&
 	         tx_closing_decode(&c, tx, h->a->manifest->format) == ST_OK)
-		(void)fprintf(h->lines, words_in(tongue, "The closing report of kiosk %u arrived."),
-		                                 c.kiosk);
+		say(h, words_in(tongue, "The closing report of kiosk %u arrived."), c.kiosk);
 }
 
 /* Describe a trustee's decryption share or mix step, the trustees' decision to continue the key
@@ -263,96 +266,65 @@ static void on_trustee(const struct history *h, const struct tx *tx)
 	struct tx_mix mix;
 
 	if (tx->type == TX_SHARE && tx_trustee_message_decode(&share, tx) == ST_OK) {
-		(void)fprintf(h->lines, words_in(tongue, "Trustee %u helped to decrypt the totals."),
-		              share.trustee);
+		say(h, words_in(tongue, "Trustee %u helped to decrypt the totals."), share.trustee);
 	} else if (tx->type == TX_ADVANCE && tx_advance_decode(&advance, tx) == ST_OK) {
-		(void)fprintf(h->lines, "%s", words_in(tongue, "The key ceremony continued without the "
-		                                       "trustees who had not responded."));
+		say(h, "%s",
+		    words_in(tongue, "The key ceremony continued without the "
+		                     "trustees who had not responded."));
 		say_signed(h, &advance.by);
 	} else if (tx->type == TX_MIX && tx_mix_decode(&mix, tx) == ST_OK) {
 		const struct election_params *p = election_params(h->a->election);
 
-		(void)fprintf(h->lines, words_in(tongue, "Trustee %u mixed the ballots."),
-		              mix_trustee(p->mixing.members, mix.layer));
+		say(h, words_in(tongue, "Trustee %u mixed the ballots."),
+		    mix_trustee(p->mixing.members, mix.layer));
 		params_unref(p);
 	} else if (tx->type == TX_MIXERS && mixing_decode(&mixers, h->a->manifest, tx) == ST_OK) {
-		(void)fprintf(h->lines, "%s", words_in(tongue, "The mixing of the ballots was restarted."));
+		say(h, "%s", words_in(tongue, "The mixing of the ballots was restarted."));
 		say_signed(h, &mixers.by);
 	}
 }
 
-/* Whether a transaction gets its own line. The genesis and ballot audits get none. Cast ballots are
- * summed by hour instead, and the key ceremony's messages are covered by one line when the election
- * key is complete. */
-static bool has_own_line(enum tx_type type)
+/* Its line is printed later, when its verdict is known. */
+static void on_report(const struct history *h, const struct tx *tx)
 {
-	switch (type) {
-	case TX_GENESIS:
-	case TX_DKG_COMMIT:
-	case TX_DKG_DEAL:
-	case TX_DKG_COMPLAIN:
-	case TX_DKG_CONFIRM:
-	case TX_BALLOT:
-	case TX_TEST:
-		return false;
-	case TX_ADVANCE:
-	case TX_ROLL:
-	case TX_DEVICE:
-	case TX_OPEN:
-	case TX_CLOSE:
-	case TX_END:
-	case TX_KIOSK_CLOSING:
-	case TX_SHARE:
-	case TX_RESULT:
-	case TX_EVIDENCE:
-	case TX_COMPLAINT:
-	case TX_INCIDENT:
-	case TX_ROLL_CHANGE:
-	case TX_CARD_CHANGE:
-	case TX_EXTEND:
-	case TX_NOTICE:
-	case TX_CANCEL:
-	case TX_REPORT:
-	case TX_DECISION:
-	case TX_MIXERS:
-	case TX_MIX:
-	case TX_STATEMENT:
-	case TX_NEXT_VOTE:
-		break;
-	}
-	return true;
+	(void)tx;
+	say(h, "%c%zu", REPORT, h->a->reports_len - 1);
 }
 
-static void on_event(const struct history *h, const struct tx *tx)
+static void on_result(const struct history *h, const struct tx *tx)
 {
-	if (tx->type == TX_OPEN || tx->type == TX_CLOSE || tx->type == TX_END)
-		on_step(h, tx);
-	else if (tx->type == TX_ROLL)
-		on_enrol(h, tx);
-	else if (tx->type == TX_ROLL_CHANGE)
-		on_roll(h, tx);
-	else if (tx->type == TX_CARD_CHANGE)
-		on_card(h, tx);
-	else if (tx->type == TX_DEVICE || tx->type == TX_KIOSK_CLOSING)
-		on_kiosk(h, tx);
-	else if (tx->type == TX_EXTEND)
-		on_extend(h, tx);
-	else if (tx->type == TX_NOTICE || tx->type == TX_DECISION)
-		on_notice_or_decision(h, tx);
-	else if (tx->type == TX_CANCEL)
-		on_cancel(h, tx);
-	else if (tx->type == TX_ADVANCE || tx->type == TX_SHARE || tx->type == TX_MIX ||
-	         tx->type == TX_MIXERS)
-		on_trustee(h, tx);
-	else if (tx->type == TX_STATEMENT)
-		on_statement(h, tx);
-	else if (tx->type == TX_NEXT_VOTE)
-		on_next_vote(h, tx);
-	else if (tx->type == TX_RESULT)
-		(void)fprintf(h->lines, "%s", words_in(tongue, "The result was put on record."));
-	else if (tx_is_report(tx->type))   /* printed later, when its verdict is known */
-		(void)fprintf(h->lines, "%c%zu", REPORT, h->a->reports_len - 1);
+	(void)tx;
+	say(h, "%s", words_in(tongue, "The result was put on record."));
 }
+
+/* The transactions that get their own line. The genesis and ballot audits get none. Cast ballots
+ * are summed by hour instead, and the key ceremony's messages are covered by one line when the
+ * election key is complete. */
+static void (*const ON_EVENT[UINT8_MAX + 1])(const struct history *h, const struct tx *tx) = {
+	[TX_OPEN] = on_step,
+	[TX_CLOSE] = on_step,
+	[TX_END] = on_step,
+	[TX_ROLL] = on_enrol,
+	[TX_ROLL_CHANGE] = on_roll,
+	[TX_CARD_CHANGE] = on_card,
+	[TX_DEVICE] = on_kiosk,
+	[TX_KIOSK_CLOSING] = on_kiosk,
+	[TX_EXTEND] = on_extend,
+	[TX_NOTICE] = on_notice_or_decision,
+	[TX_DECISION] = on_notice_or_decision,
+	[TX_CANCEL] = on_cancel,
+	[TX_ADVANCE] = on_trustee,
+	[TX_SHARE] = on_trustee,
+	[TX_MIX] = on_trustee,
+	[TX_MIXERS] = on_trustee,
+	[TX_STATEMENT] = on_statement,
+	[TX_NEXT_VOTE] = on_next_vote,
+	[TX_RESULT] = on_result,
+	[TX_EVIDENCE] = on_report,
+	[TX_COMPLAINT] = on_report,
+	[TX_INCIDENT] = on_report,
+	[TX_REPORT] = on_report,
+};
 
 static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
@@ -363,14 +335,15 @@ static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_
 	if (!h->has_key && election_phase(a->election) == PHASE_ENROL) {
 		h->has_key = true;
 		begin(h, height);
-		(void)fprintf(h->lines, "%s\n", words_in(tongue, "The trustees finished making the "
-		                                         "election key."));
+		say(h, "%s\n",
+		    words_in(tongue, "The trustees finished making the "
+		                     "election key."));
 	}
-	if (!has_own_line(tx->type))
+	if (ON_EVENT[tx->type] == NULL)
 		return;
 	begin(h, height);
-	on_event(h, tx);
-	(void)fprintf(h->lines, "\n");
+	ON_EVENT[tx->type](h, tx);
+	say(h, "\n");
 }
 
 /* --- printing -------------------------------------------------------------------------------- */
@@ -423,7 +396,7 @@ static void print_hours(const struct history *h)
 			(void)snprintf(label, sizeof(label), "%.16s – %.5s", from, to + 11);
 		else
 			(void)snprintf(label, sizeof(label), "%.16s – %.16s", from, to);
-		print_count(label, row[i].ballots);
+		print_weighted(label, row[i].ballots, 0);
 	}
 }
 

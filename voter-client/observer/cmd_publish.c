@@ -9,13 +9,13 @@
  * files.
  */
 #include "voter-client/observer/belenios/belenios.h"
-#include "common/base/derived.h"
 #include "voter-client/observer/earlier.h"
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 #include "voter-client/observer/site/site.h"
 #include "voter-client/observer/table.h"
 
 #include "common/base/clock.h"
+#include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/part.h"
 #include "common/base/progress.h"
@@ -523,7 +523,8 @@ int run_publish(void)
 		code = observed(&p.a);
 		observer_speak();   /* the pages are done; back to the user's language */
 		print_checks(&p.a);
-		print_verdict(&p.a, p.result);
+		print_findings(&p.a, p.result);
+		print_conclusion(&p.a, p.result);
 		printf("\npage=%s\narchive=%s\n", p.page, p.archive);
 	} else {
 		code = cli_fault(&fault);

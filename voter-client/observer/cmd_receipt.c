@@ -222,26 +222,20 @@ int run_receipt(void)
 	bool is_proof;
 	struct wanted wanted = { .receipt = &r };
 	const struct observe_hook hook = { .each = look_for, .ctx = &wanted, .hears_belenios = true };
-	struct audit a;
+	struct audit a = { .verdict = AUDIT_UNDECIDED };
 	uint8_t *bytes = NULL;
 	int code;
-	enum status st;
 
 	observer_speak();
 	if (is_slip()) {
 		opt.number = opt.file;
 		return run_find();
 	}
-	if (read_receipt(&r, &c, &is_proof, &bytes, &fault) != ST_OK) {
-		free(bytes);
-		return cli_fault(&fault);
-	}
-	if ((st = open_archive(&a, &hook, &fault)) != ST_OK) {
-		free(bytes);
-		audit_free(&a);
-		return st == ST_INCOMPLETE ? (void)cli_fault(&fault), CLI_UNSURE : cli_fault(&fault);
-	}
-	code = is_proof ? judge_counted(&a, &c) : judge_receipt(&a, &r, wanted.smart);
+	if (read_receipt(&r, &c, &is_proof, &bytes, &fault) != ST_OK ||
+	    open_archive(&a, &hook, &fault) != ST_OK)
+		code = cli_fault(&fault);
+	else
+		code = is_proof ? judge_counted(&a, &c) : judge_receipt(&a, &r, wanted.smart);
 	free(bytes);
 	audit_free(&a);
 	return cli_done(code);

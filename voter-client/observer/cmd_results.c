@@ -13,6 +13,7 @@
 #include "common/explain/result_blt.h"
 #include "common/explain/result_rule_words.h"
 #include "common/print/print.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -63,7 +64,7 @@ static enum status choose_language(uint16_t *out, const struct manifest *m, stru
 	if (*out != MANIFEST_NONE)
 		return ST_OK;
 	for (size_t i = 0; i < m->languages_len; i++)
-		(void)snprintf(all + strlen(all), sizeof(all) - strlen(all), " %s", m->languages[i]);
+		bounded_append(all, sizeof(all), "", " %s", m->languages[i]);
 	(void)fault_set(fault, ST_USAGE, "the election has no language \"%.100s\"", opt.language);
 	fault_next(fault, "Choose one of its languages:%s", all);
 	return ST_USAGE;
@@ -172,22 +173,6 @@ static enum status make_blt(uint8_t **out, size_t *len, const struct result *r, 
 	return st;
 }
 
-static enum status make_table(uint8_t **out, size_t *len, const struct result *r,
-                              const struct chronicle *day, enum format format, uint16_t language)
-{
-	switch (format) {
-	case FORMAT_XLSX:
-		return table_xlsx(out, len, r, language);
-	case FORMAT_NIST:
-		return table_nist(out, len, r, day);
-	case FORMAT_CSV:
-	case FORMAT_BLT:
-	case FORMATS:
-		break;
-	}
-	return table_csv(out, len, r, language);
-}
-
 static enum status write_table(const struct result *r, const struct chronicle *day,
                                struct fault *fault)
 {
@@ -203,8 +188,13 @@ static enum status write_table(const struct result *r, const struct chronicle *d
 	if (format == FORMAT_BLT) {
 		if ((st = make_blt(&bytes, &len, r, language, fault)) != ST_OK)
 			return st;
-	} else if ((st = make_table(&bytes, &len, r, day, format, language)) != ST_OK)
-		return fault_set(fault, st, "the table cannot be made: %s", fault_reason(st));
+	} else {
+		st = format == FORMAT_NIST ? table_nist(&bytes, &len, r, day) :
+		     format == FORMAT_XLSX ? table_xlsx(&bytes, &len, r, language) :
+		                             table_csv(&bytes, &len, r, language);
+		if (st != ST_OK)
+			return fault_set(fault, st, "the table cannot be made: %s", fault_reason(st));
+	}
 	if (opt.out != NULL)
 		st = office_write(opt.out, bytes, len, fault);
 	else

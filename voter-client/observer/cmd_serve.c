@@ -7,6 +7,7 @@
 #include "voter-client/observer/observer.h"
 
 #include "common/base/file.h"
+#include "common/base/scratch.h"
 #include "common/base/subprocess.h"
 
 #include <errno.h>
@@ -15,7 +16,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { FILES_MAX = LIMIT_LANGUAGES * (LIMIT_CONTESTS + 8), PORT_BYTES = 16 };
+enum { PORT_BYTES = 16 };
 
 static _Atomic pid_t running_page;
 static _Atomic bool is_stopping;
@@ -71,20 +72,6 @@ static int show(const char *folder)
 
 /* --- serving an archive or a folder ---------------------------------------------------------- */
 
-static void remove_folder(const char *folder)
-{
-	char path[LIMIT_PATH_BYTES];
-	struct file_names files;
-
-	if (file_list(&files, folder, FILES_MAX) != ST_OK)
-		return;
-	for (size_t i = 0; i < files.count; i++)
-		if (file_join(path, sizeof(path), folder, files.name[i]) == ST_OK)
-			(void)unlink(path);
-	file_names_free(&files);
-	(void)rmdir(folder);
-}
-
 /* Publish the archive into a temporary folder and serve that folder. The page is served even if
  * verification failed, because the page reports the failure. */
 static int show_archive(void)
@@ -107,7 +94,7 @@ static int show_archive(void)
 		shown = show(folder);
 		code = shown == CLI_YES ? code : shown;
 	}
-	remove_folder(folder);
+	scratch_remove(folder);
 	return code;
 }
 

@@ -154,9 +154,7 @@ static int tell_test(const struct audit *a, const struct ballot_test *t)
 	free(ballot);
 	print_card(a, t);
 	if (election_find(a->election, t->body.tracker, &b) != ST_OK ||
-	    memcmp(b.tracker, t->body.tracker, 32) != 0)
-		return CLI_YES;
-	if (b.fate == FATE_TESTED)
+	    memcmp(b.tracker, t->body.tracker, 32) != 0 || b.fate == FATE_TESTED)
 		return CLI_YES;
 	printf("\n");
 	tell(words_in(tongue, "NO: this ballot was cast, although it was opened as a test."));
@@ -222,14 +220,40 @@ static int tell_order(const struct audit *a)
 	return CLI_NO;
 }
 
+static int judge_opening(const struct audit *a, const uint8_t *bytes, size_t len)
+{
+	const enum election_phase phase = election_phase(a->election);
+	struct fault fault = { 0 };
+	struct ballot_test t;
+	const enum status st = check_opening(a, bytes, len, &t);
+
+	if (st == ST_OK) {
+		const int code = tell_test(a, &t);
+
+		if (code == CLI_NO && opt.evidence != NULL &&
+		    write_evidence(a, bytes, len, &fault) != ST_OK)
+			return cli_fault(&fault);
+		return code;
+	}
+	if (st == ST_FORMAT)
+		return refuse_file();
+	if (st == ST_PHASE && phase == PHASE_CANCELLED) {
+		tell(words_in(tongue, "The election was cancelled, so no ballots are counted."));
+		return CLI_UNSURE; /* the election key needed for the check is gone */
+	}
+	if ((st == ST_PHASE || st == ST_NOT_FOUND) && phase < PHASE_ENDED)
+		return tell_early(); /* the kiosk may have been registered later */
+	tell(words_in(tongue, "NO: the revealed test ballot is invalid: %s"), fault_reason(st));
+	return CLI_NO;
+}
+
 int run_tested(void)
 {
 	struct fault fault = { 0 };
 	const struct observe_hook none = { .each = NULL };
-	struct ballot_test t;
 	struct audit a;
 	uint8_t *bytes = NULL, number[BALLOT_PREFIX_BYTES];
-	size_t len;
+	size_t len = 0;
 	int code;
 	enum status st;
 
@@ -239,36 +263,14 @@ int run_tested(void)
 		fault_next(&fault, "Give the test's file NAME.opening, or use --card FINGERPRINT.");
 		return cli_misuse(&fault);
 	}
-	if ((st = open_archive(&a, &none, &fault)) == ST_OK && opt.card != NULL) {
-		code = tell_order(&a);
-		audit_free(&a);
-		return cli_done(code);
-	}
-	if (st == ST_OK &&
+	if ((st = open_archive(&a, &none, &fault)) == ST_OK && opt.file != NULL &&
 	    (st = office_read(&bytes, &len, opt.file, LIMIT_TX_BYTES, &fault)) == ST_NOT_FOUND &&
 	    base32_decode(number, sizeof(number), opt.file, strlen(opt.file)) == ST_OK)
 		fault_next(&fault, "To look up the number on a slip, use \"find\" instead of \"tested\".");
-	if (st != ST_OK) {
-		audit_free(&a);
-		return st == ST_INCOMPLETE ? (void)cli_fault(&fault), CLI_UNSURE : cli_fault(&fault);
-	}
-	st = check_opening(&a, bytes, len, &t);
-	if (st == ST_OK) {
-		code = tell_test(&a, &t);
-		if (code == CLI_NO && opt.evidence != NULL &&
-		    write_evidence(&a, bytes, len, &fault) != ST_OK)
-			code = cli_fault(&fault);
-	} else if (st == ST_FORMAT) {
-		code = refuse_file();
-	} else if (st == ST_PHASE && election_phase(a.election) == PHASE_CANCELLED) {
-		tell(words_in(tongue, "The election was cancelled, so no ballots are counted."));
-		code = CLI_UNSURE;   /* the election key needed for the check is gone */
-	} else if ((st == ST_PHASE || st == ST_NOT_FOUND) && election_phase(a.election) < PHASE_ENDED) {
-		code = tell_early();   /* the kiosk may have been registered later */
-	} else {
-		tell(words_in(tongue, "NO: the revealed test ballot is invalid: %s"), fault_reason(st));
-		code = CLI_NO;
-	}
+	if (st != ST_OK)
+		code = cli_fault(&fault);
+	else
+		code = opt.file != NULL ? judge_opening(&a, bytes, len) : tell_order(&a);
 	free(bytes);
 	audit_free(&a);
 	return cli_done(code);

@@ -15,7 +15,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 struct cards {
 	const struct audit *a;
@@ -250,12 +249,12 @@ int run_unused(void)
 {
 	struct fault fault = { 0 };
 	struct audit a;
-	int found;
-	enum status st;
+	int code;
 
 	observer_speak();
-	st = open_archive(&a, &(struct observe_hook){ .each = NULL }, &fault);
-	found = st == ST_OK ? cli_done(check_cards(&a, &fault)) : cli_fault(&fault);
+	code = open_archive(&a, &(struct observe_hook){ .each = NULL }, &fault) == ST_OK ?
+	           check_cards(&a, &fault) :
+	           cli_fault(&fault);
 	audit_free(&a);
-	return st == ST_INCOMPLETE ? CLI_UNSURE : found;
+	return cli_done(code);
 }

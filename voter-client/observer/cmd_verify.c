@@ -2,27 +2,21 @@
  * cmd_verify.c: verify.
  */
 #include "voter-client/observer/belenios/belenios.h"
-#include "common/words/words.h"
 #include "voter-client/observer/observer.h"
 
 #include "common/audit/cache.h"
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/words/words.h"
 #include "voter-client/observer/earlier.h"
 #include "voter-client/observer/result_page.h"
 #include "voter-client/observer/votes.h"
 
 #include <stdio.h>
 
-static uint64_t clock_ns(void)
+uint64_t observer_clock_ns(void)
 {
 	return clock_mono_us() * 1000;
-}
-
-static enum status observe(struct audit *a, struct fault *fault)
-{
-	return observe_each(a, &(struct observe_hook){ .takes_page = true },
-	                    fault);
 }
 
 /* Replaces a pipe by a temporary file with its contents.  Of anything but an archive, only the
@@ -49,7 +43,7 @@ static enum status make_seekable(FILE **f)
 static enum status check(struct audit *a, FILE *f, const uint8_t *fingerprint,
                          const struct observe_hook *hook)
 {
-	struct audit_options o = { .clock_ns = clock_ns,
+	struct audit_options o = { .clock_ns = observer_clock_ns,
 		                       .gamma = (unsigned int)opt.gamma,
 		                       .jobs = (unsigned int)opt.jobs,
 		                       .fingerprint = fingerprint,
@@ -195,7 +189,8 @@ int run_verify(void)
 		return run_verify_belenios();
 	if (votes_begin(&votes, opt.archive))
 		return votes_verify(&votes);
-	if (observe(&a, &fault) != ST_OK || observe_result(&r, &a, &fault) != ST_OK) {
+	if (observe_each(&a, &(struct observe_hook){ .takes_page = true }, &fault) != ST_OK ||
+	    observe_result(&r, &a, &fault) != ST_OK) {
 		audit_free(&a);
 		return cli_fault(&fault);
 	}

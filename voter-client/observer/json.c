@@ -1,11 +1,9 @@
 /*
  * json.c: what was found, as JSON for programs.
  */
-#include "voter-client/observer/json_result.h"
 #include "common/audit/ballot_audit/complaints.h"
+#include "common/define/jnode.h"
 #include "voter-client/observer/observer.h"
-
-#include "common/text/hex.h"
 
 #include <stdio.h>
 
@@ -39,34 +37,30 @@ static json_t *json_figures(const struct audit *a)
 {
 	json_t *list = json_array();
 
-	for (size_t i = 0; i < a->incidents_len; i++) {
-		const struct audit_incident *f = &a->incidents[i];
-		json_t *out = json_pack("{s:s, s:I, s:I}", "of", audit_figure_name(f->figure),
-		                        "said", (json_int_t)f->said, "found", (json_int_t)f->found);
-
-		if (f->figure == FIGURE_TESTS)
-			json_object_set_new(out, "kiosk", json_integer((json_int_t)f->kiosk));
-		json_array_append_new(list, out);
-	}
+	for (const struct audit_incident *f = a->incidents; f < a->incidents + a->incidents_len; f++)
+		json_array_append_new(list,
+		                      json_pack("{s:s, s:I, s:I, s:o*}", "of", audit_figure_name(f->figure),
+		                                "said", (json_int_t)f->said, "found", (json_int_t)f->found,
+		                                "kiosk",
+		                                f->figure == FIGURE_TESTS ? json_integer(f->kiosk) : NULL));
 	return json_pack("{s:o, s:I}", "list", list, "more", (json_int_t)a->incidents_more);
 }
 
 /* Nobody is named by a number alone: "trustee 2", "node 2", "kiosk 17". */
 static json_t *json_report(const struct audit_report *r)
 {
-	char by[PARTY_TEXT], about[PARTY_TEXT] = "", hex[2 * TX_ID_BYTES + 1];
+	char by[PARTY_TEXT], about[PARTY_TEXT];
 	uint32_t voters;
 	json_t *out;
 
 	party_text(by, &r->by);
-	if (r->has_about)
-		party_text(about, &r->about);
-	hex_encode(hex, r->tx, sizeof(r->tx));
 	out = json_pack("{s:s, s:s, s:s, s:I}", "type", tx_type_name(r->type),
 	                "weight", r->type == TX_EVIDENCE || r->is_proven ? "proof" : "claim", "by", by,
 	                "height", (json_int_t)r->height);
-	if (r->has_about)
+	if (r->has_about) {
+		party_text(about, &r->about);
 		json_object_set_new(out, "about", json_string(about));
+	}
 	if (r->type == TX_EVIDENCE || r->is_proven)
 		json_object_set_new(out, "kind", json_string(evidence_kind_name(r->kind)));
 	if (r->type != TX_EVIDENCE && r->text[0] != '\0')
@@ -76,7 +70,7 @@ static json_t *json_report(const struct audit_report *r)
 	if (r->type == TX_INCIDENT)
 		json_object_set_new(out, "category", json_string(incident_name(r->category)));
 	if (r->has_tx)
-		json_object_set_new(out, "transaction", json_string(hex));
+		json_object_set_new(out, "transaction", jnode_make_hex(r->tx, sizeof(r->tx)));
 	return out;
 }
 
@@ -118,56 +112,50 @@ static void json_add_beside(json_t *root, const struct audit *a)
 	json_object_set_new(root, "kiosks", kiosks);
 }
 
-static void json_add_failure(json_t *root, const struct audit *a)
+static json_t *json_failure(const struct audit *a)
 {
-	json_t *failure = json_pack("{s:s, s:s, s:I, s:I}", "check", audit_check_name(a->failed),
-	                            "reason", status_name(a->failed_st),
-	                            "height", (json_int_t)a->failed_height,
-	                            "offset", (json_int_t)a->failed_offset);
+	return json_pack("{s:s, s:s, s:I, s:I, s:o*}", "check", audit_check_name(a->failed), "reason",
+	                 status_name(a->failed_st), "height", (json_int_t)a->failed_height, "offset",
+	                 (json_int_t)a->failed_offset, "item",
+	                 a->failed_item != CHAIN_NO_ITEM ? json_integer(a->failed_item) : NULL);
+}
 
-	if (a->failed_item != CHAIN_NO_ITEM)
-		json_object_set_new(failure, "item", json_integer((json_int_t)a->failed_item));
-	json_object_set_new(root, "failure", failure);
+/* Prints and frees it. */
+static enum status dump(json_t *root)
+{
+	const int failed = json_dumpf(root, stdout, JSON_INDENT(1) | JSON_SORT_KEYS);
+
+	printf("\n");
+	json_decref(root);
+	return failed == 0 ? ST_OK : ST_IO;
 }
 
 enum status print_json(const struct audit *a, const struct result *r)
 {
 	static const char *const WORD[] = { [AUDIT_GOOD] = "yes", [AUDIT_PROBLEM] = "no",
 	                                    [AUDIT_UNDECIDED] = "cannot-tell" };
-	char id[65] = "", head[65];
-	json_t *root = json_object();
-	int failed;
+	json_t *root = json_pack(
+		"{s:s, s:o, s:I, s:o, s:o, s:{s:i, s:i}, s:o, s:o, s:o}", "verdict", WORD[a->verdict],
+		"fingerprint",
+		a->manifest == NULL ? json_string("") : jnode_make_hex(a->manifest->election_id, 32),
+		"blocks", (json_int_t)a->blocks, "head", jnode_make_hex(a->head_id, sizeof(a->head_id)),
+		"checks", json_checks(a), "vouched", "end", (int)audit_cosigners(a, COSIGNED_END), "result",
+		(int)audit_cosigners(a, COSIGNED_RESULT), "incidents", json_incidents(a), "figures",
+		json_figures(a), "reports", json_reports(a));
 
-	hex_encode(head, a->head_id, sizeof(a->head_id));
-	if (a->manifest != NULL)
-		hex_encode(id, a->manifest->election_id, 32);
-	json_object_set_new(root, "verdict", json_string(WORD[a->verdict]));
 	if (a->cause != CAUSE_NONE)
 		json_object_set_new(root, "cause", json_string(audit_cause_name(a->cause)));
-	json_object_set_new(root, "fingerprint", json_string(id));
-	json_object_set_new(root, "blocks", json_integer((json_int_t)a->blocks));
-	json_object_set_new(root, "head", json_string(head));
-	json_object_set_new(root, "checks", json_checks(a));
-	json_object_set_new(root, "vouched", json_pack(
-		"{s:i, s:i}", "end", (int)audit_cosigners(a, COSIGNED_END),
-		"result", (int)audit_cosigners(a, COSIGNED_RESULT)));
-	json_object_set_new(root, "incidents", json_incidents(a));
-	json_object_set_new(root, "figures", json_figures(a));
-	json_object_set_new(root, "reports", json_reports(a));
 	if (a->election != NULL)
 		json_object_set_new(root, "phase",
 		                    json_string(election_phase_name(election_phase(a->election))));
 	if (a->verdict == AUDIT_PROBLEM)
-		json_add_failure(root, a);
+		json_object_set_new(root, "failure", json_failure(a));
 	if (r != NULL)
 		json_result_add(root, r, opt.compares_rules);
 	if (r != NULL && !manifest_is_first(a->manifest) &&
 	    (r->contests_len > 0 || election_phase(a->election) == PHASE_CANCELLED))
 		json_add_beside(root, a);
-	failed = json_dumpf(root, stdout, JSON_INDENT(1) | JSON_SORT_KEYS);
-	printf("\n");
-	json_decref(root);
-	return failed == 0 ? ST_OK : ST_IO;
+	return dump(root);
 }
 
 static void json_add_party(json_t *root, const struct judgement *j, const struct manifest *m)
@@ -189,27 +177,20 @@ enum status print_evidence_json(const struct evidence *e, const struct weighed *
 {
 	const struct sighting *seen = &w->seen;
 	json_t *culprits = json_array(), *root;
-	char id[65];
-	int failed;
 
-	hex_encode(id, m->election_id, 32);
 	for (int i = 0; i < LIMIT_TRUSTEES; i++)
 		if ((seen->culprits >> i & 1) != 0)
 			json_array_append_new(culprits, json_integer(i + 1));
-	root = json_pack("{s:s, s:s, s:s, s:s, s:s, s:I, s:o, s:i, s:s, s:s, s:s}",
-	                 "verdict", is_proved ? "proved" : "cannot-tell",
-	                 "kind", evidence_kind_name(e->kind),
-	                 "weight", sighting_weight_name(seen->weight), "fingerprint", id,
-	                 "reason", status_name(seen->reason),
-	                 "height", (json_int_t)seen->height, "culprits", culprits,
-	                 "culprits_min", (int)seen->culprits_min,
-	                 "what", words->what, "why", words->why, "next", words->next);
+	root = json_pack("{s:s, s:s, s:s, s:o, s:s, s:I, s:o, s:i, s:s, s:s, s:s}", "verdict",
+	                 is_proved ? "proved" : "cannot-tell", "kind", evidence_kind_name(e->kind),
+	                 "weight", sighting_weight_name(seen->weight), "fingerprint",
+	                 jnode_make_hex(m->election_id, 32), "reason", status_name(seen->reason),
+	                 "height", (json_int_t)seen->height, "culprits", culprits, "culprits_min",
+	                 (int)seen->culprits_min, "what", words->what, "why", words->why, "next",
+	                 words->next);
 	if (w->is_accusation)
 		json_add_party(root, &w->by, m);
 	else if (e->kind != EVIDENCE_FORK)
 		json_object_set_new(root, "node", json_integer(e->node + 1));
-	failed = json_dumpf(root, stdout, JSON_INDENT(1) | JSON_SORT_KEYS);
-	printf("\n");
-	json_decref(root);
-	return failed == 0 ? ST_OK : ST_IO;
+	return dump(root);
 }

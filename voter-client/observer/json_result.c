@@ -1,7 +1,9 @@
 /*
  * json_result.c: renders the result model as JSON; voter-observer(1) describes the members.
  */
-#include "voter-client/observer/json_result.h"
+#include "voter-client/observer/observer.h"
+
+#include <jansson.h>
 
 #include "common/audit/hall.h"
 #include "common/audit/result_doubt.h"
@@ -429,11 +431,10 @@ static json_t *stated_entries(const struct hall_entries *x, enum statement_subje
 	char name[PARTY_TEXT];
 
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
-		(void)json_array_append_new(
-			list, json_pack("{s:s, s:o, s:o, s:o*}", "by", hall_author_name(name, &entry->by), key,
-		                    stated_value(entry->value, subject), "first",
-		                    stated_value(entry->first, subject), "papers",
-		                    subject == STATEMENT_REGISTER ? NULL : json_integer(entry->papers)));
+		append(list, json_pack("{s:s, s:o, s:o, s:o*}", "by", hall_author_name(name, &entry->by),
+		                       key, stated_value(entry->value, subject), "first",
+		                       stated_value(entry->first, subject), "papers",
+		                       subject == STATEMENT_REGISTER ? NULL : json_integer(entry->papers)));
 	return json_pack("{s:o, s:b, s:o}", key,
 	                 x->count == 0 ? json_null() : stated_value(x->leading, subject), "witnessed",
 	                 x->is_witnessed, "statements", list);
@@ -457,7 +458,7 @@ static json_t *registers(const struct result *r)
 		                (int)count.ballots[unit], "surplus",
 		                x.count == 0 ? json_null() : json_integer(count.surplus[unit]));
 		(void)json_object_update_new(one, stated_entries(&x, STATEMENT_REGISTER, "signatures"));
-		(void)json_array_append_new(list, one);
+		append(list, one);
 	}
 	return list;
 }
@@ -472,7 +473,7 @@ static json_t *hand_counts(const struct result *r)
 
 		hall_findings(&x, r->election, i);
 		(void)json_object_update_new(one, stated_entries(&x, STATEMENT_HAND_COUNT, "finding"));
-		(void)json_array_append_new(list, one);
+		append(list, one);
 	}
 	return list;
 }

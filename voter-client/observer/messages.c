@@ -45,37 +45,32 @@ uint16_t observer_names(const struct manifest *m)
 }
 
 /* Wrap text to 80 columns. The first line is indented by `first`, and the others by four. */
-static void put_lines(size_t first, const char *text)
+static void put_lines(size_t first, const char *format, va_list args)
 {
-	size_t left = strlen(text), take, skip;
+	char whole[TOLD_BYTES];
+	size_t take, skip;
 
-	while (left > 0) {
-		text_wrap(text, left, COLUMNS - first, &take, &skip);
+	(void)vsnprintf(whole, sizeof(whole), format, args);
+	for (const char *text = whole; *text != '\0'; text += take + skip, first = 4) {
+		text_wrap(text, strlen(text), COLUMNS - first, &take, &skip);
 		printf("%*s%.*s\n", (int)first, "", (int)take, text);
-		text += take + skip;
-		left -= take + skip;
-		first = 4;
 	}
 }
 
 void tell(const char *format, ...)
 {
-	char text[TOLD_BYTES];
 	va_list args;
 
 	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
+	put_lines(0, format, args);
 	va_end(args);
-	put_lines(0, text);
 }
 
 void tell_more(const char *format, ...)
 {
-	char text[TOLD_BYTES];
 	va_list args;
 
 	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
+	put_lines(4, format, args);
 	va_end(args);
-	put_lines(4, text);
 }

@@ -71,6 +71,8 @@ extern const char *tongue;
 void observer_speak(void);
 /* The language of an election's names, as an index: that one, where the election has it. */
 uint16_t observer_names(const struct manifest *m);
+/* For the durations of checks. */
+uint64_t observer_clock_ns(void);
 /* A sentence in lines that fit a terminal; tell_more: all of it indented, below a verdict. */
 __attribute__((format(printf, 1, 2)))
 void tell(const char *format, ...);
@@ -119,11 +121,10 @@ int observed(const struct audit *a);
 
 /* "ok", "FAILED", "missing", "not reached".  Static. */
 const char *outcome_word(enum audit_outcome outcome);
-/* The checks; the counts; who won, and the verdict.  r is what observe_result gave. */
+/* The checks and the counts.  r is what observe_result gave. */
 void print_checks(const struct audit *a);
 void print_result(const struct audit *a, const struct result *r);
-void print_verdict(const struct audit *a, const struct result *r);
-/* The two halves of print_verdict: notes and outcomes, and the verdict itself. */
+/* Notes and outcomes, and the verdict itself. */
 void print_findings(const struct audit *a, const struct result *r);
 void print_conclusion(const struct audit *a, const struct result *r);
 void print_outcomes(const struct result *r, const struct audit *a);
@@ -137,14 +138,15 @@ void print_title(const struct audit *a);
 void tell_archive(const char *path, const struct audit *a, int code);
 /* A fingerprint, or the id of a block, behind a label, in two lines: terminals have 80 columns. */
 void print_digits(const char *label, const uint8_t hash[static 32]);
-/* What stands beside a result of format 2 (protocol.md 10.3, 7.13). */
-void print_beside(const struct audit *a);
-/* The name of an option and its count, in columns as wide as the terminal shows them. */
-void print_count(const char *name, uint64_t count);
-/* The same with a point, as weights may have it. */
+/* The name of an option and its count, in columns as wide as the terminal shows them. The count
+ * may have a point, as weights may. */
 void print_weighted(const char *name, uint64_t count, unsigned int decimals);
 /* The same as one JSON object. */
 MUST_USE enum status print_json(const struct audit *a, const struct result *r);
+struct json_t;
+/* Adds what is known in the election's phase: nothing, the turnout, or the whole result. With
+ * compares_rules, each contest also lists whom the newest format would seat or unseat. */
+void json_result_add(struct json_t *root, const struct result *r, bool compares_rules);
 /* What a piece of evidence shows, of whichever kind. */
 struct weighed {
 	bool is_accusation;        /* of a kind that stands in transactions too: by says who */

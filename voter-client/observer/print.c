@@ -2,10 +2,10 @@
  * print.c: what was found, for people.  For programs: json.c.
  */
 #include "voter-client/observer/observer.h"
-#include "common/base/clock.h"
-#include "common/explain/declaration.h"
 #include "voter-client/observer/site/site.h"
 
+#include "common/base/clock.h"
+#include "common/explain/declaration.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -19,17 +19,14 @@ enum { CHECK_COLUMNS = 31, LINE_COLUMNS = 109, USUAL_COLUMNS = 80, WORD_COLUMNS 
 
 const char *outcome_word(enum audit_outcome outcome)
 {
-	switch (outcome) {
-	case AUDIT_HELD:
-		return words_in(tongue, "ok");
-	case AUDIT_FAILED:
-		return words_in(tongue, "FAILED");
-	case AUDIT_MISSING:
-		return words_in(tongue, "missing");
-	case AUDIT_NOT_RUN:
-		break;
-	}
-	return words_in(tongue, "not reached");
+	static const char *const WORD[] = {
+		[AUDIT_HELD] = WORDS("ok"),
+		[AUDIT_FAILED] = WORDS("FAILED"),
+		[AUDIT_MISSING] = WORDS("missing"),
+		[AUDIT_NOT_RUN] = WORDS("not reached"),
+	};
+
+	return words_in(tongue, WORD[outcome]);
 }
 
 /* Who says what of whom.  Only evidence is proof; the rest is the word of whoever signed it. */
@@ -305,10 +302,4 @@ void print_conclusion(const struct audit *a, const struct result *r)
 		tell("%s", yes_text(r));
 	else
 		print_unsure(a);
-}
-
-void print_verdict(const struct audit *a, const struct result *r)
-{
-	print_findings(a, r);
-	print_conclusion(a, r);
 }

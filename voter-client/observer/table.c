@@ -7,6 +7,8 @@
 #include "common/explain/declaration.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
+#include "common/table/xlsx_write.h"
+#include "common/text/csv_cell.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -19,7 +21,9 @@ static const char *const HEADING[] = {
 };
 
 struct table {
-	struct sheet *sheet;
+	struct xlsx_writer *book; /* NULL: the cells go to `csv` */
+	FILE *csv;
+	const char *before; /* separator before the next cell of a CSV file */
 	const struct result *result;
 	uint16_t language;
 	const char *tag;
@@ -45,17 +49,40 @@ struct row {
 
 /* --- cells ----------------------------------------------------------------------------------- */
 
-static void put_text(const struct table *t, const char *text)
+static FILE *next_cell(struct table *t)
 {
-	t->sheet->text(t->sheet, text == NULL ? "" : text);
+	(void)fputs(t->before, t->csv);
+	t->before = ",";
+	return t->csv;
 }
 
-static void put_number(const struct table *t, bool is_known, uint64_t n, unsigned int decimals)
+static void end_row(struct table *t)
 {
-	if (is_known)
-		t->sheet->number(t->sheet, n, decimals);
+	if (t->book != NULL)
+		xlsx_write_row_end(t->book);
 	else
+		(void)fputs("\r\n", t->csv);
+	t->before = "";
+}
+
+static void put_text(struct table *t, const char *text)
+{
+	if (t->book != NULL)
+		xlsx_write_text(t->book, text == NULL ? "" : text);
+	else if (text != NULL && text[0] != '\0')
+		csv_cell_put(next_cell(t), text, "");
+	else
+		(void)next_cell(t);
+}
+
+static void put_number(struct table *t, bool is_known, uint64_t n, unsigned int decimals)
+{
+	if (!is_known)
 		put_text(t, "");
+	else if (t->book != NULL)
+		xlsx_write_number(t->book, n, decimals);
+	else
+		xlsx_write_decimal(next_cell(t), n, decimals);
 }
 
 /* Write a cell that lists every district whose ballots are in the row, by name or by id, so that a
@@ -85,7 +112,7 @@ static void put_units(struct table *t, const struct row *row, bool is_named)
 	free(text);
 }
 
-static void put_turnout(const struct table *t, const struct row *row)
+static void put_turnout(struct table *t, const struct row *row)
 {
 	const struct result *r = t->result;
 	const struct result_group *g = row->group;
@@ -101,7 +128,7 @@ static void put_turnout(const struct table *t, const struct row *row)
 	put_number(t, is_shown, r->sum.voters_weight, t->weight_decimals);
 }
 
-static void put_outcome(const struct table *t, const struct row *row)
+static void put_outcome(struct table *t, const struct row *row)
 {
 	char text[64];
 
@@ -135,7 +162,7 @@ static void put_row(struct table *t, const struct row *row)
 	put_text(t, row->reason);
 	put_number(t, def->outcome.seats > 0, def->outcome.seats, 0);
 	put_text(t, t->date);
-	t->sheet->end_row(t->sheet);
+	end_row(t);
 }
 
 static void set_status(struct row *row, uint16_t option)
@@ -310,11 +337,18 @@ static void put_costs(struct table *t, const struct result_contest *c)
 	                          .count = result_spent(c) });
 }
 
-enum status table_write(struct sheet *s, const struct result *r, uint16_t language)
+/* Writes the heading and all rows to the book, or else to the CSV file. */
+static enum status write_rows(struct xlsx_writer *book, FILE *csv, const struct result *r,
+                              uint16_t language)
 {
 	const struct result_contest *const end = r->contests + r->posts_len;
-	struct table t = { .sheet = s, .result = r, .language = language,
-	                   .tag = r->manifest->languages[language], .st = ST_OK };
+	struct table t = { .book = book,
+		               .csv = csv,
+		               .before = "",
+		               .result = r,
+		               .language = language,
+		               .tag = r->manifest->languages[language],
+		               .st = ST_OK };
 
 	office_fingerprint_format(t.print, r->manifest->election_id);
 	(void)result_date(t.date, r->end_time);
@@ -325,7 +359,7 @@ enum status table_write(struct sheet *s, const struct result *r, uint16_t langua
 	}
 	for (size_t i = 0; i < sizeof(HEADING) / sizeof(HEADING[0]); i++)
 		put_text(&t, HEADING[i]);
-	s->end_row(s);
+	end_row(&t);
 	for (const struct result_contest *c = r->contests; c < end; c++)
 		for (uint16_t g = 0; g < c->groups_len; g++)
 			put_counts(&t, c, &c->groups[g]);
@@ -345,4 +379,41 @@ enum status table_write(struct sheet *s, const struct result *r, uint16_t langua
 			put_order_and_vacancies(&t, c);
 	}
 	return t.st;
+}
+
+/* RFC 4180 in UTF-8. Text is quoted and numbers are not. The file starts with a byte order mark,
+ * without which Excel assumes a legacy encoding. A text that begins with =, +, - or @ gets a
+ * leading apostrophe, so that spreadsheets do not evaluate it as a formula. */
+enum status table_csv(uint8_t **out, size_t *len, const struct result *r, uint16_t language)
+{
+	char *bytes = NULL;
+	FILE *f = open_memstream(&bytes, len);
+	enum status st;
+	bool failed;
+
+	*out = NULL;
+	if (f == NULL)
+		return ST_NO_MEMORY;
+	(void)fputs("\xef\xbb\xbf", f);
+	st = write_rows(NULL, f, r, language);
+	failed = ferror(f) != 0;
+	if (fclose(f) != 0 || failed)
+		st = ST_NO_MEMORY;
+	if (st == ST_OK)
+		*out = (uint8_t *)bytes;
+	else
+		free(bytes);
+	return st;
+}
+
+enum status table_xlsx(uint8_t **out, size_t *len, const struct result *r, uint16_t language)
+{
+	struct xlsx_writer book;
+	enum status st, made;
+
+	xlsx_write_begin(&book);
+	xlsx_write_sheet(&book, "Result");
+	made = write_rows(&book, NULL, r, language);
+	st = xlsx_write_end(&book, out, len);
+	return made == ST_OK ? st : made;
 }

@@ -11,9 +11,9 @@
 #include "voter-client/observer/table.h"
 
 #include "common/base/version.h"
+#include "common/define/jnode.h"
 #include "common/explain/declaration_words.h"
 #include "common/explain/result_words.h"
-#include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"
 
@@ -34,35 +34,29 @@ struct report {
 	const struct tally *tally;
 };
 
-static json_t *object(const char *type)
-{
-	return json_pack("{s:s+}", "@type", "ElectionResults.", type);
-}
+/* The first member of every object. */
+#define TYPE(name) "@type", "ElectionResults." name
 
 static void put(json_t *to, const char *name, json_t *value)
 {
 	(void)json_object_set_new(to, name, value);   /* fails only without memory */
 }
 
-static void put_text(json_t *to, const char *name, const char *text)
+static void append(json_t *list, json_t *value)
 {
-	put(to, name, json_string(text));
+	(void)json_array_append_new(list, value);
 }
 
 /* An InternationalizedText from a manifest text or, if that is NULL, by translating `words`. */
 static json_t *texts(const struct manifest *m, const struct manifest_text *text, const char *words)
 {
-	json_t *out = object("InternationalizedText"), *list = json_array();
+	json_t *list = json_array();
 
-	for (uint16_t i = 0; i < m->languages_len; i++) {
-		json_t *one = object("LanguageString");
-
-		put_text(one, "Language", m->languages[i]);
-		put_text(one, "Content", text != NULL ? text->in[i] : words_in(m->languages[i], words));
-		(void)json_array_append_new(list, one);
-	}
-	put(out, "Text", list);
-	return out;
+	for (uint16_t i = 0; i < m->languages_len; i++)
+		append(list,
+		       json_pack("{s:s, s:s, s:s}", TYPE("LanguageString"), "Language", m->languages[i],
+		                 "Content", text != NULL ? text->in[i] : words_in(m->languages[i], words)));
+	return json_pack("{s:s, s:o}", TYPE("InternationalizedText"), "Text", list);
 }
 
 /* --- reporting units ------------------------------------------------------------------------- */
@@ -79,10 +73,8 @@ static const char *place_name(char out[static NAME_BYTES], const struct report *
 {
 	unsigned int units = 0;
 
-	if (group == MANIFEST_NONE) {
-		(void)snprintf(out, NAME_BYTES, "%s", WHOLE);
-		return out;
-	}
+	if (group == MANIFEST_NONE)
+		return WHOLE;
 	for (size_t i = 0; i < r->tally->members_len; i++)
 		units += r->tally->members[i].group == group;
 	if (units < 2)
@@ -93,12 +85,8 @@ static const char *place_name(char out[static NAME_BYTES], const struct report *
 
 static json_t *place(const char *id, const char *type)
 {
-	json_t *out = object("ReportingUnit");
-
-	put_text(out, "@id", id);
-	put_text(out, "Type", "other");
-	put_text(out, "OtherType", type);
-	return out;
+	return json_pack("{s:s, s:s, s:s, s:s}", TYPE("ReportingUnit"), "@id", id, "Type", "other",
+	                 "OtherType", type);
 }
 
 static json_t *places(const struct report *r)
@@ -109,13 +97,13 @@ static json_t *places(const struct report *r)
 	put(whole, "Name", texts(r->m, &r->m->title, NULL));
 	put(whole, "VotersRegistered", json_integer(r->result->sum.voters));
 	put(whole, "VotersParticipated", json_integer(r->result->sum.live));
-	(void)json_array_append_new(list, whole);
+	append(list, whole);
 	for (uint16_t u = 0; u < r->m->units_len; u++) {
 		json_t *one = place(unit_name(name, r->m, u), "unit");
 
 		put(one, "Name", texts(r->m, &r->m->units[u].name, NULL));
-		(void)json_array_append_new(list, one);
-		(void)json_array_append_new(parts, json_string(name));
+		append(list, one);
+		append(parts, json_string(name));
 	}
 	put(whole, "ComposingGpUnitIds", parts);
 	for (uint16_t g = 0; g < r->tally->groups_len; g++) {
@@ -127,10 +115,9 @@ static json_t *places(const struct report *r)
 		units = json_array();
 		for (size_t i = 0; i < r->tally->members_len; i++)
 			if (r->tally->members[i].group == g)
-				(void)json_array_append_new(units, json_string(
-					unit_name(name, r->m, r->tally->members[i].unit)));
+				append(units, json_string(unit_name(name, r->m, r->tally->members[i].unit)));
 		put(one, "ComposingGpUnitIds", units);
-		(void)json_array_append_new(list, one);
+		append(list, one);
 	}
 	return list;
 }
@@ -152,23 +139,19 @@ static json_t *figure(uint64_t n, unsigned int decimals)
 /* A VoteCounts object. `other` is its OtherType, or NULL for a total. */
 static json_t *count(const struct report *r, uint16_t group, const char *other, json_t *value)
 {
-	json_t *out = object("VoteCounts");
 	char name[NAME_BYTES];
 
-	put_text(out, "GpUnitId", place_name(name, r, group));
-	put_text(out, "Type", other == NULL ? "total" : "other");
-	if (other != NULL)
-		put_text(out, "OtherType", other);
-	put(out, "Count", value);
-	return out;
+	return json_pack("{s:s, s:s, s:s, s:s*, s:o}", TYPE("VoteCounts"), "GpUnitId",
+	                 place_name(name, r, group), "Type", other == NULL ? "total" : "other",
+	                 "OtherType", other, "Count", value);
 }
 
 static void add_views(json_t *list, const struct report *r, const struct view *view,
                       unsigned int ways, uint16_t slot)   /* way: unweighted or weighted */
 {
 	for (unsigned int w = 0; w < ways; w++)
-		(void)json_array_append_new(list, count(r, view[w].group, w == 1 ? "weight" : NULL,
-		                                        figure(view[w].counts[slot], view[w].decimals)));
+		append(list, count(r, view[w].group, w == 1 ? "weight" : NULL,
+		                   figure(view[w].counts[slot], view[w].decimals)));
 }
 
 /* The VoteCounts of one slot (an option, or the blank votes): first the total, if the contest has
@@ -185,7 +168,7 @@ static json_t *slot_counts(const struct report *r, const struct result_contest *
 			continue;
 		hidden = count(r, c->groups[g].index, NULL, json_integer(0));
 		put(hidden, "IsSuppressedForPrivacy", json_true());
-		(void)json_array_append_new(list, hidden);
+		append(list, hidden);
 	}
 	return list;
 }
@@ -200,7 +183,7 @@ static json_t *round_counts(const struct report *r, const struct result_contest 
 		                    figure(result_cell(c, row, s).figure, c->table.decimals));
 
 		put(one, "Round", json_integer(s + 1));
-		(void)json_array_append_new(list, one);
+		append(list, one);
 	}
 	return list;
 }
@@ -223,19 +206,17 @@ static json_t *option_counts(const struct report *r, const struct result_contest
  * from blank ballots. */
 static json_t *undervotes(const struct report *r, const struct result_contest *c)
 {
-	json_t *list = json_array(), *one;
+	json_t *list = json_array();
 	char name[NAME_BYTES];
 
 	for (uint16_t i = 0; i < c->groups_len; i++) {
 		const struct result_group *g = &c->groups[i];
 		uint64_t left, of;
 
-		if (g->ways == 0 || !view_unused(&g->view[0], &left, &of))
-			continue;
-		one = object("OtherCounts");
-		put_text(one, "GpUnitId", place_name(name, r, g->index));
-		put(one, "Undervotes", figure(left, g->view[0].decimals));
-		(void)json_array_append_new(list, one);
+		if (g->ways > 0 && view_unused(&g->view[0], &left, &of))
+			append(list, json_pack("{s:s, s:s, s:o}", TYPE("OtherCounts"), "GpUnitId",
+			                       place_name(name, r, g->index), "Undervotes",
+			                       figure(left, g->view[0].decimals)));
 	}
 	return list;
 }
@@ -255,16 +236,16 @@ static void put_variation(json_t *to, const struct manifest_contest *c)
 {
 	switch (c->type) {
 	case CONTEST_CHOOSE:
-		put_text(to, "VoteVariation", choose_variation(c));
+		put(to, "VoteVariation", json_string(choose_variation(c)));
 		break;
 	case CONTEST_SCORE:
-		put_text(to, "VoteVariation", c->max == c->each_max * c->options_len ? "range" :
-		         "cumulative");
+		put(to, "VoteVariation",
+		    json_string(c->max == c->each_max * c->options_len ? "range" : "cumulative"));
 		break;
 	case CONTEST_RANKED:
-		put_text(to, "VoteVariation", c->rule->nist != NULL ? c->rule->nist : "other");
+		put(to, "VoteVariation", json_string(c->rule->nist != NULL ? c->rule->nist : "other"));
 		if (c->rule->nist == NULL)
-			put_text(to, "OtherVoteVariation", c->rule->name);
+			put(to, "OtherVoteVariation", json_string(c->rule->name));
 		break;
 	}
 }
@@ -277,23 +258,15 @@ static bool is_candidate(const struct result_contest *c, uint16_t option)
 
 static json_t *candidate_id(const struct manifest_contest *c, uint16_t option)
 {
-	char name[NAME_BYTES];
-
-	(void)snprintf(name, sizeof(name), "candidate-%s.%s", c->id, c->options[option].id);
-	return json_string(name);
+	return json_sprintf("candidate-%s.%s", c->id, c->options[option].id);
 }
 
-static json_t *selection(const char *type, const struct result_contest *c, const char *id,
-                         int order, json_t *counts)
+static json_t *selection(const struct report *r, const struct manifest_contest *c, const char *id,
+                         int order, json_t *counts, const char *words)
 {
-	json_t *out = object(type);
-	char name[NAME_BYTES];
-
-	(void)snprintf(name, sizeof(name), "%s.%s", c->contest->id, id);
-	put_text(out, "@id", name);
-	put(out, "SequenceOrder", json_integer(order));
-	put(out, "VoteCounts", counts);
-	return out;
+	return json_pack("{s:s, s:s++, s:i, s:o, s:o}", TYPE("BallotMeasureSelection"), "@id", c->id,
+	                 ".", id, "SequenceOrder", order, "VoteCounts", counts, "Selection",
+	                 texts(r->m, NULL, words));
 }
 
 /* A contest's ContestSelection list. Blank and exhausted votes are for no candidate, so they have
@@ -301,33 +274,23 @@ static json_t *selection(const char *type, const struct result_contest *c, const
 static json_t *selections(const struct report *r, const struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
-	json_t *list = json_array(), *one;
+	json_t *list = json_array();
 
-	if (def->blank) {
-		one = selection("BallotMeasureSelection", c, "", def->options_len + 1,
-		                slot_counts(r, c, 0));
-		put(one, "Selection", texts(r->m, NULL, WORDS("Blank votes")));
-		(void)json_array_append_new(list, one);
-	}
-	for (uint16_t i = 0; i < def->options_len; i++) {
-		if (!is_candidate(c, i))
-			continue;
-		one = selection("CandidateSelection", c, def->options[i].id, i + 1, option_counts(r, c, i));
-		put(one, "CandidateIds", json_pack("[o]", candidate_id(def, i)));
-		(void)json_array_append_new(list, one);
-	}
-	if (c->has_rounds) {
-		one = selection("BallotMeasureSelection", c, ".exhausted", def->options_len + 2,
-		                round_counts(r, c, ROW_EXHAUSTED));
-		put(one, "Selection", texts(r->m, NULL, WORDS("Exhausted")));
-		(void)json_array_append_new(list, one);
-	}
-	if (result_cell(c, ROW_SET_ASIDE, 0).is_shown) {
-		one = selection("BallotMeasureSelection", c, ".set-aside", def->options_len + 3,
-		                round_counts(r, c, ROW_SET_ASIDE));
-		put(one, "Selection", texts(r->m, NULL, WORDS("Used for vacant seats")));
-		(void)json_array_append_new(list, one);
-	}
+	if (def->blank)
+		append(list, selection(r, def, "", def->options_len + 1, slot_counts(r, c, 0),
+		                       WORDS("Blank votes")));
+	for (uint16_t i = 0; i < def->options_len; i++)
+		if (is_candidate(c, i))
+			append(list,
+			       json_pack("{s:s, s:s++, s:i, s:o, s:[o]}", TYPE("CandidateSelection"), "@id",
+			                 def->id, ".", def->options[i].id, "SequenceOrder", i + 1, "VoteCounts",
+			                 option_counts(r, c, i), "CandidateIds", candidate_id(def, i)));
+	if (c->has_rounds)
+		append(list, selection(r, def, ".exhausted", def->options_len + 2,
+		                       round_counts(r, c, ROW_EXHAUSTED), WORDS("Exhausted")));
+	if (result_cell(c, ROW_SET_ASIDE, 0).is_shown)
+		append(list, selection(r, def, ".set-aside", def->options_len + 3,
+		                       round_counts(r, c, ROW_SET_ASIDE), WORDS("Used for vacant seats")));
 	return list;
 }
 
@@ -337,18 +300,14 @@ static void add_candidates(json_t *list, const struct report *r, const struct re
 
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const enum result_status status = c->option[i].status;
-		json_t *one;
+		const bool has_left = status == RESULT_WITHDRAWN || status == RESULT_DECLINED;
+		const char *standing = status == RESULT_ELECTED && !is_in_doubt ? "winner" : NULL;
 
-		if (!is_candidate(c, i))
-			continue;
-		one = object("Candidate");
-		put(one, "@id", candidate_id(c->contest, i));
-		put(one, "BallotName", texts(r->m, &c->contest->options[i].name, NULL));
-		if (status == RESULT_ELECTED && !is_in_doubt)
-			put_text(one, "PostElectionStatus", "winner");
-		else if (status == RESULT_WITHDRAWN || status == RESULT_DECLINED)
-			put_text(one, "PostElectionStatus", "withdrawn");
-		(void)json_array_append_new(list, one);
+		if (is_candidate(c, i))
+			append(list, json_pack("{s:s, s:o, s:o, s:s*}", TYPE("Candidate"), "@id",
+			                       candidate_id(c->contest, i), "BallotName",
+			                       texts(r->m, &c->contest->options[i].name, NULL),
+			                       "PostElectionStatus", has_left ? "withdrawn" : standing));
 	}
 }
 
@@ -358,11 +317,9 @@ static json_t *count_status(const struct result_contest *c)
 		[RESULT_COMPLETE] = "completed", [RESULT_INCOMPLETE] = "in-process",
 		[RESULT_WITHHELD] = "in-process", [RESULT_CALLED_OFF] = "not-processed",
 	};
-	json_t *one = object("CountStatus");
 
-	put_text(one, "Type", "total");
-	put_text(one, "Status", STATUS[c->state]);
-	return json_pack("[o]", one);
+	return json_pack("[{s:s, s:s, s:s}]", TYPE("CountStatus"), "Type", "total", "Status",
+	                 STATUS[c->state]);
 }
 
 /* One contest as a CandidateContest. The archive does not say which options are people, so all
@@ -370,16 +327,11 @@ static json_t *count_status(const struct result_contest *c)
 static json_t *contest(const struct report *r, const struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
-	json_t *out = object("CandidateContest");
-	char name[NAME_BYTES];
+	json_t *out = json_pack("{s:s, s:s+, s:s, s:s, s:o, s:i, s:I}", TYPE("CandidateContest"), "@id",
+	                        "contest-", def->id, "ElectionDistrictId", WHOLE, "Name",
+	                        def->title.in[0], "BallotTitle", texts(r->m, &def->title, NULL),
+	                        "SequenceOrder", c->index + 1, "VotesAllowed", (json_int_t)def->max);
 
-	(void)snprintf(name, sizeof(name), "contest-%s", def->id);
-	put_text(out, "@id", name);
-	put_text(out, "ElectionDistrictId", WHOLE);
-	put_text(out, "Name", def->title.in[0]);
-	put(out, "BallotTitle", texts(r->m, &def->title, NULL));
-	put(out, "SequenceOrder", json_integer(c->index + 1));
-	put(out, "VotesAllowed", json_integer(def->max));
 	if (def->outcome.seats > 0)
 		put(out, "NumberElected", json_integer(def->outcome.seats));
 	put_variation(out, def);
@@ -391,32 +343,25 @@ static json_t *contest(const struct report *r, const struct result_contest *c)
 
 /* --- the report ------------------------------------------------------------------------------ */
 
-static void put_day(json_t *to, const char *name, uint64_t minutes)
-{
-	char text[RESULT_DATE];
-
-	put_text(to, name, result_date(text, minutes));
-}
-
 static json_t *election(const struct report *r, const struct chronicle *day)
 {
-	json_t *out = object("Election"), *ballots = object("BallotCounts");
+	json_t *out = json_pack("{s:s}", TYPE("Election"));
+	char date[RESULT_DATE];
 	json_t *candidates = json_array(), *contests = json_array();
 
-	put(out, "Name", texts(r->m, &r->m->title, NULL));
-	put_text(out, "Type", "other");
-	put_text(out, "OtherType", "not stated");
-	put_day(out, "StartDate", day->open_time);
-	put_day(out, "EndDate", r->result->end_time);
-	put_text(out, "ElectionScopeId", WHOLE);
-	put_text(ballots, "GpUnitId", WHOLE);
-	put_text(ballots, "Type", "total");
-	put(ballots, "BallotsCast", json_integer(r->result->sum.live));
-	put(out, "BallotCounts", json_pack("[o]", ballots));
 	for (uint16_t i = 0; i < r->result->posts_len; i++) {
 		add_candidates(candidates, r, &r->result->contests[i]);
-		(void)json_array_append_new(contests, contest(r, &r->result->contests[i]));
+		append(contests, contest(r, &r->result->contests[i]));
 	}
+	put(out, "Name", texts(r->m, &r->m->title, NULL));
+	put(out, "Type", json_string("other"));
+	put(out, "OtherType", json_string("not stated"));
+	put(out, "StartDate", json_string(result_date(date, day->open_time)));
+	put(out, "EndDate", json_string(result_date(date, r->result->end_time)));
+	put(out, "ElectionScopeId", json_string(WHOLE));
+	put(out, "BallotCounts",
+	    json_pack("[{s:s, s:s, s:s, s:I}]", TYPE("BallotCounts"), "GpUnitId", WHOLE, "Type",
+	              "total", "BallotsCast", (json_int_t)r->result->sum.live));
 	put(out, "Candidate", candidates);
 	put(out, "Contest", contests);
 	return out;
@@ -424,24 +369,18 @@ static json_t *election(const struct report *r, const struct chronicle *day)
 
 static json_t *fingerprint(const struct manifest *m)
 {
-	char hex[2 * ELECTION_ID_BYTES + 1];
-	json_t *out = object("ExternalIdentifier");
-
-	hex_encode(hex, m->election_id, ELECTION_ID_BYTES);
-	put_text(out, "Type", "other");
-	put_text(out, "OtherType", "fingerprint");
-	put_text(out, "Value", hex);
-	return json_pack("[o]", out);
+	return json_pack("[{s:s, s:s, s:s, s:o}]", TYPE("ExternalIdentifier"), "Type", "other",
+	                 "OtherType", "fingerprint", "Value",
+	                 jnode_make_hex(m->election_id, ELECTION_ID_BYTES));
 }
 
 /* Use the last block's time as GeneratedDate, so that the report is reproducible. */
-static void put_moment(json_t *to, const struct election *e)
+static json_t *moment(const struct election *e)
 {
-	char text[MOMENT_TEXT], stamp[MOMENT_TEXT];
+	char text[MOMENT_TEXT];
 
 	moment_print(text, (uint32_t)election_time(e));
-	(void)snprintf(stamp, sizeof(stamp), "%.10sT%.5s:00Z", text, text + 11);
-	put_text(to, "GeneratedDate", stamp);
+	return json_sprintf("%.10sT%.5s:00Z", text, text + 11);
 }
 
 static void add_note(void *ctx, const char *text)
@@ -487,16 +426,17 @@ static bool is_partial(const struct result *r)
 
 static json_t *report(const struct report *r, const struct chronicle *day)
 {
-	json_t *out = object("ElectionReport");
+	json_t *out = json_pack("{s:s}", TYPE("ElectionReport"));
 
-	put_text(out, "Format", r->m->units_len > 1 ? "precinct-level" : "summary-contest");
-	put_moment(out, r->result->election);
-	put_text(out, "Issuer", r->m->officer->name);
-	put_text(out, "IssuerAbbreviation", r->m->officer->name);
+	put(out, "Format", json_string(r->m->units_len > 1 ? "precinct-level" : "summary-contest"));
+	put(out, "GeneratedDate", moment(r->result->election));
+	put(out, "Issuer", json_string(r->m->officer->name));
+	put(out, "IssuerAbbreviation", json_string(r->m->officer->name));
 	put(out, "SequenceStart", json_integer(1));
 	put(out, "SequenceEnd", json_integer(1));
-	put_text(out, "Status", is_partial(r->result) ? "unofficial-partial" : "unofficial-complete");
-	put_text(out, "VendorApplicationId", "Kalpis " KALPIS_VERSION);
+	put(out, "Status",
+	    json_string(is_partial(r->result) ? "unofficial-partial" : "unofficial-complete"));
+	put(out, "VendorApplicationId", json_string("Kalpis " KALPIS_VERSION));
 	put(out, "IsTest", json_boolean(r->m->rehearsal));
 	put(out, "ExternalIdentifier", fingerprint(r->m));
 	put(out, "GpUnit", places(r));

@@ -10,7 +10,6 @@
 
 #include "common/ledger/archive.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 
 /* --- the chain before a block ----------------------------------------------------------------- */

@@ -110,7 +110,7 @@ static void only_a_node_that_stays_ahead_is_reported(void **state)
 	assert_false(has_alarm(wall));
 	notice_tick(&n, &s.copy, &v, &p, &r, later + NOTICE_MS);
 	assert_true(has_alarm(wall));
-	ballot_numbers_free(&n.numbers);
+	free(n.numbers.number);
 	stroll_free(&s);
 	attack_town_free(town);
 	scratch_remove();

@@ -5,15 +5,21 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
+#include "common/base/sandbox.h"
+#include "common/base/sibling.h"
+#include "common/base/subprocess.h"
+#include "common/net/gate.h"
+#include "common/net/lookup.h"
 #include "common/office/office.h"
 #include "common/office/poster.h"
 #include "common/words/words.h"
-#include "voter-client/observer/follow/confine.h"
 #include "voter-client/observer/follow/node_addresses.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 
 enum { READ_BLOCKS = 16, READ_SAY_MS = 5000, ONCE_INTERVAL_MS = 2000, LAST_LINES_MS = 5000 };
 
@@ -154,7 +160,7 @@ static int watch_nodes(struct copy *c, const struct vault *vault, const struct p
 	if (r.failed == ST_OK)
 		r.failed = presence_save(&r.presence, there);
 	code = conclude(&r, fault);
-	ballot_numbers_free(&r.notice.numbers);
+	free(r.notice.numbers.number);
 	series_free(&series);
 	reports_free(&r.reports);
 	lookout_free(r.w);
@@ -214,6 +220,39 @@ static int follow_calmly(const struct copy_source *from)
 static const char *in_tongue(const char *text)
 {
 	return words_in(words_user_language(), text);
+}
+
+enum { NICENESS = 5 };
+
+/* Keeps a monitor on an official's computer away from that person's files. From now on, this
+ * process and its children can write only to the copy and the page, which must exist. They can read
+ * only those, the source of the copy and the installed programs. Without Landlock, only Unix
+ * sockets are refused. Call it before any thread starts. */
+static enum status confine_monitor(const struct follow_options *o)
+{
+	char observer[LIMIT_PATH_BYTES], installed[LIMIT_PATH_BYTES], built[LIMIT_PATH_BYTES];
+	char given[LIMIT_PATH_BYTES], *slash;
+	enum status st;
+
+	(void)setpriority(PRIO_PROCESS, 0, NICENESS); /* it fails if that is a higher priority */
+	gate_use_loopback();
+	/* A later vote's manifest is vote-NUMBER.json, and has the earlier archives beside it. */
+	(void)snprintf(given, sizeof(given), "%s",
+	               o->archive != NULL  ? o->archive :
+	               o->manifest != NULL ? o->manifest :
+	                                     o->folder);
+	if ((slash = strrchr(given, '/')) != NULL && strncmp(slash, "/vote-", strlen("/vote-")) == 0)
+		*slash = '\0';
+	/* voter-observer writes the result page, and looks for its translations near itself. */
+	if ((st = sibling_path(observer, "voter-observer")) == ST_OK &&
+	    (st = sibling_path(installed, "../share/kalpis")) == ST_OK &&
+	    (st = sibling_path(built, "share/kalpis")) == ST_OK && (st = lookup_start()) == ST_OK &&
+	    (st = sandbox_protect_account()) == ST_OK)
+		st = sandbox_child(ARGV("/dev/null", o->folder, o->publish),
+		                   ARGV("/usr", "/lib", "/lib64", "/dev/urandom", "/etc/ld.so.cache",
+		                        "/etc/localtime", observer, installed, built, given),
+		                   true);
+	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
 static enum status enter_hall(struct fault *fault)

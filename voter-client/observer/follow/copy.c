@@ -3,7 +3,6 @@
  */
 #include "voter-client/observer/follow/copy.h"
 
-#include "common/audit/audit.h"
 #include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/file_version.h"

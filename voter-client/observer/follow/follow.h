@@ -76,7 +76,7 @@ void tell_evidence(const struct manifest *m, const struct evidence *e, const str
 void tell_dropped(uint64_t lines);
 /* A report that has come onto the chain. */
 void tell_report(const struct audit_report *r);
-/* How it ended; archive: NULL, or the file that was written; kept: evidence files in the folder. */
+/* How it ended; archive: the file that was written; kept: evidence files in the folder. */
 void tell_end(const struct follow_run *r, int code, const char *archive, size_t kept);
 
 int run_watch(void);

@@ -11,23 +11,13 @@
 
 const char *lookout_stand_name(enum lookout_stand s)
 {
-	switch (s) {
-	case STAND_UNHEARD:
-		return "unheard";
-	case STAND_AGREES:
-		return "agrees";
-	case STAND_BEHIND:
-		return "behind";
-	case STAND_AHEAD:
-		return "ahead";
-	case STAND_BACK:
-		return "gone-back";
-	case STAND_FORKED:
-		return "forked";
-	case STAND_FALSE:
-		return "false";
-	}
-	return "unknown";
+	static const char *const NAMES[] = {
+		[STAND_UNHEARD] = "unheard", [STAND_AGREES] = "agrees",  [STAND_BEHIND] = "behind",
+		[STAND_AHEAD] = "ahead",     [STAND_BACK] = "gone-back", [STAND_FORKED] = "forked",
+		[STAND_FALSE] = "false",
+	};
+
+	return NAMES[s];
 }
 
 /* --- life ------------------------------------------------------------------------------------ */

@@ -6,7 +6,6 @@
 #include "voter-client/observer/follow/lookout_impl.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 static void tell(struct lookout *w, const struct evidence *e, const struct sighting *seen,
                  uint32_t node, const char *path)

@@ -9,7 +9,6 @@
 #include "common/base/notify.h"
 
 #include <stdio.h>
-#include <string.h>
 
 enum {
 	POLL_MS = 100,

@@ -5,15 +5,41 @@
  */
 #include "voter-client/observer/follow/notice.h"
 
+#include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/base/derived.h"
 #include "common/base/file.h"
+#include "voter-client/observer/site/day.h"
 #include "voter-client/observer/site/site.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+static int compare(const void *a, const void *b)
+{
+	return memcmp(a, b, BALLOT_PREFIX_BYTES);
+}
+
+/* Adds the copy's further ballots. The copy must not be in the middle of a batch. */
+static enum status ballot_numbers_read(struct ballot_numbers *n, const struct copy *c)
+{
+	struct store_place item;
+	const size_t before = n->count;
+	enum status st = ST_OK;
+
+	if (n->number == NULL && (n->number = alloc_sparse(SITE_SLIPS_MAX, sizeof(*n->number))) == NULL)
+		return ST_NO_MEMORY;
+	while (!n->is_full && (st = store_item_by_leaf(c->store, &item, n->leaf)) == ST_OK) {
+		n->leaf++;
+		if (item.type == TX_BALLOT && !(n->is_full = n->count == SITE_SLIPS_MAX))
+			memcpy(n->number[n->count++], item.tracker, BALLOT_PREFIX_BYTES);
+	}
+	if (n->count > before)
+		qsort(n->number, n->count, sizeof(*n->number), compare);
+	return st == ST_NOT_FOUND ? ST_OK : st;
+}
 
 /* Report a write error once, until a write succeeds again. */
 static void note(struct notice *n, enum status st)
@@ -30,25 +56,6 @@ static const char *own_folder(const struct notice *n)
 }
 
 /* --- while people vote ----------------------------------------------------------------------- */
-
-static enum site_node_state node_state_of(enum lookout_stand s)   /* stand: a node's state */
-{
-	switch (s) {
-	case STAND_AGREES:
-		return SITE_AGREES;
-	case STAND_UNHEARD:
-		return SITE_SILENT;
-	case STAND_BEHIND:
-		return SITE_BEHIND;
-	case STAND_AHEAD:
-		return SITE_AHEAD;
-	case STAND_BACK:
-	case STAND_FORKED:
-	case STAND_FALSE:
-		break;
-	}
-	return SITE_SUSPECT;
-}
 
 /* When the chart is full, every other step is dropped. */
 static void record_turnout(struct notice *n, const struct site_live *live)
@@ -81,7 +88,7 @@ static void describe_state(struct site_live *out, struct notice *n, const struct
 	memcpy(out->step, n->step, sizeof(out->step));
 	out->steps = n->steps;
 	for (uint32_t i = 0; i < v->nodes; i++) {
-		out->node[i].state = node_state_of(v->stand[i]);
+		out->node[i].state = v->stand[i];
 		out->node[i].height = v->shown[i];
 		out->node[i].heard = presence_share(&p->node[i]);
 		out->node[i].longest_s = p->node[i].longest_ms / 1000;

@@ -12,7 +12,7 @@
 #ifndef KALPIS_FOLLOW_NOTICE_H
 #define KALPIS_FOLLOW_NOTICE_H
 
-#include "voter-client/observer/follow/ballot_numbers.h"
+#include "common/ballot/ballot.h"
 #include "voter-client/observer/follow/lookout.h"
 #include "voter-client/observer/follow/presence.h"
 #include "voter-client/observer/follow/reports.h"
@@ -21,6 +21,14 @@
 
 /* The time between rewrites of the page: after a change, and while nothing changes. */
 enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
+
+/* The numbers of cast ballots that the live page shows, read once each from the copy. */
+struct ballot_numbers {
+	uint8_t (*number)[BALLOT_PREFIX_BYTES]; /* sorted; whoever has the notice frees them */
+	size_t count;
+	bool is_full;  /* there are more than a page can embed */
+	uint64_t leaf; /* index of the next transaction to read */
+};
 
 struct notice {
 	const char *folder;          /* NULL without --publish */

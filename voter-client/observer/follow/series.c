@@ -9,6 +9,7 @@
 #include "common/base/derived.h"
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
+#include "common/define/jnode.h"
 #include "common/explain/declaration.h"
 #include "common/text/bounded.h"
 #include "common/text/hex.h"
@@ -126,13 +127,11 @@ static enum status publish_earlier(const struct series *s, unsigned int index)
 static json_t *describe(const struct manifest *m)
 {
 	json_t *title = json_object();
-	char print[65];
 
-	hex_encode(print, m->election_id, 32);
 	for (uint16_t i = 0; i < m->languages_len; i++)
 		(void)json_object_set_new(title, m->languages[i], json_string(m->title.in[i]));
-	return json_pack("{s:i, s:s, s:o}", "number", (int)manifest_vote_number(m), "fingerprint",
-	                 print, "title", title);
+	return json_pack("{s:i, s:o, s:o}", "number", (int)manifest_vote_number(m), "fingerprint",
+	                 jnode_make_hex(m->election_id, 32), "title", title);
 }
 
 static enum status put_list(const struct series *s, const struct manifest *m)

@@ -6,13 +6,13 @@
 #include "voter-client/observer/follow/follow.h"
 
 #include "common/base/clock.h"
+#include "common/define/jnode.h"
 #include "common/office/key_holders.h"
 #include "common/office/office.h"
-#include "common/text/hex.h"
-#include "common/text/text.h"
 
-#include <inttypes.h>
+#include <jansson.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const char *now_text(void)
@@ -24,49 +24,40 @@ static const char *now_text(void)
 }
 
 /* A string of JSON.  Bytes that are no UTF-8 (in a path) become '?'. */
-static void put_json(const char *text)
+static json_t *text_json(const char *text)
 {
-	bool is_utf8 = text_is_utf8(text, strlen(text));
+	json_t *out = json_string(text);
+	char *copy = out == NULL ? strdup(text) : NULL;
 
-	(void)putchar('"');
-	for (const char *p = text; *p != '\0'; p++) {
-		unsigned char c = (unsigned char)*p;
-
-		if (c == '"' || c == '\\')
-			printf("\\%c", c);
-		else if (c < 0x20 || c == 0x7f)
-			printf("\\u%04x", c);
-		else
-			(void)putchar(c >= 0x80 && !is_utf8 ? '?' : c);
-	}
-	(void)putchar('"');
+	for (char *p = copy; p != NULL && *p != '\0'; p++)
+		*p = (uint8_t)*p >= 0x80 ? '?' : *p;
+	out = out == NULL ? json_string(copy) : out;
+	free(copy);
+	return out;
 }
 
-static void begin_json(const char *event)
+/* One line: the event, the time, and these members, which it frees. */
+static void put_json(const char *event, json_t *members)
 {
-	printf("{\"event\":\"%s\",\"time\":\"%s\"", event, now_text());
-}
+	json_t *line = json_pack("{s:s, s:s}", "event", event, "time", now_text());
 
-static void key_json(const char *key, const char *text)
-{
-	printf(",\"%s\":", key);
-	put_json(text);
+	(void)json_object_update_new(line, members);
+	(void)json_dumpf(line, stdout, JSON_COMPACT);
+	(void)putchar('\n');
+	json_decref(line);
 }
 
 /* --- beginning ------------------------------------------------------------------------------- */
 
 void tell_begin(const struct copy *c)
 {
-	char print[OFFICE_FINGERPRINT_TEXT], hex[65];
+	char print[OFFICE_FINGERPRINT_TEXT];
 
 	if (follow_opt.json) {
-		hex_encode(hex, c->m->election_id, 32);
-		begin_json("begin");
-		key_json("title", c->m->title.in[0]);
-		printf(",\"fingerprint\":\"%s\",\"nodes\":%u,\"faults\":%u", hex, c->m->trustees_len,
-		       c->m->faults);
-		key_json("folder", c->folder);
-		printf("}\n");
+		put_json("begin",
+		         json_pack("{s:s, s:o, s:i, s:i, s:o}", "title", c->m->title.in[0], "fingerprint",
+		                   jnode_make_hex(c->m->election_id, 32), "nodes", c->m->trustees_len,
+		                   "faults", c->m->faults, "folder", text_json(c->folder)));
 		return;
 	}
 	office_fingerprint_format(print, c->m->election_id);
@@ -78,70 +69,45 @@ void tell_begin(const struct copy *c)
 
 void tell_reading(const struct copy *c, uint64_t height)
 {
-	if (follow_opt.json) {
-		begin_json("reading");
-		printf(",\"height\":%" PRIu64 "}\n", height);
-	} else {
+	if (follow_opt.json)
+		put_json("reading", json_pack("{s:I}", "height", (json_int_t)height));
+	else
 		printf(fault_word("Reading the copy in %s: block %llu.\n"), c->folder,
 		       (unsigned long long)height);
-	}
 }
 
 /* --- status ---------------------------------------------------------------------------------- */
 
 static void status_json(const struct manifest *m, const struct lookout_view *v)
 {
-	char head[65];
+	json_t *stands = json_array();
 
-	hex_encode(head, v->head, sizeof(v->head));
-	begin_json("status");
-	printf(",\"height\":%" PRIu64 ",\"head\":\"%s\",\"phase\":\"%s\",\"ballots\":%u,"
-	       "\"nodes\":%u,\"answered\":%u,\"agree\":%u,\"vouch\":%u,\"level\":%s,"
-	       "\"evidence\":%zu,\"stands\":[",
-	       v->height, head, election_phase_name(v->phase), v->ballots, v->nodes, v->answered,
-	       v->agree, v->vouch, v->is_level ? "true" : "false", v->evidence);
-	for (uint32_t i = 0; i < v->nodes; i++) {
-		printf("%s{\"node\":%u", i == 0 ? "" : ",", i + 1);
-		key_json("name", m->trustees[i].name);
-		printf(",\"stand\":\"%s\",\"height\":%" PRIu64 "}", lookout_stand_name(v->stand[i]),
-		       v->shown[i]);
-	}
-	printf("]}\n");
+	for (uint32_t i = 0; i < v->nodes; i++)
+		(void)json_array_append_new(stands, json_pack("{s:i, s:s, s:s, s:I}", "node", i + 1, "name",
+		                                              m->trustees[i].name, "stand",
+		                                              lookout_stand_name(v->stand[i]), "height",
+		                                              (json_int_t)v->shown[i]));
+	put_json("status",
+	         json_pack("{s:I, s:o, s:s, s:i, s:i, s:i, s:i, s:i, s:b, s:I, s:o}", "height",
+	                   (json_int_t)v->height, "head", jnode_make_hex(v->head, sizeof(v->head)),
+	                   "phase", election_phase_name(v->phase), "ballots", v->ballots, "nodes",
+	                   v->nodes, "answered", v->answered, "agree", v->agree, "vouch", v->vouch,
+	                   "level", v->is_level, "evidence", (json_int_t)v->evidence, "stands",
+	                   stands));
 }
 
 #define OPERATOR(m, node) key_holders_node_operator((char[KEY_HOLDERS_NAME]){ 0 }, (m), (node))
 
 /* What is to be said of a node that does not simply agree. */
-static void say_stand(const struct manifest *m, const struct lookout_view *v, uint32_t node)
-{
-	const char *name = OPERATOR(m, node);
-	unsigned long long shown = v->shown[node];
-
-	switch (v->stand[node]) {
-	case STAND_AGREES:
-		break;
-	case STAND_UNHEARD:
-		printf(fault_word(" Node %u (%s) does not answer."), node + 1, name);
-		break;
-	case STAND_BEHIND:
-		printf(fault_word(" Node %u (%s) is behind, at block %llu."), node + 1, name, shown);
-		break;
-	case STAND_AHEAD:
-		printf(fault_word(" Node %u (%s) has block %llu, which has not been downloaded yet."),
-		                  node + 1, name,
-		       shown);
-		break;
-	case STAND_BACK:
-		printf(fault_word(" Node %u (%s) HAS GONE BACK to block %llu."), node + 1, name, shown);
-		break;
-	case STAND_FORKED:
-		printf(fault_word(" Node %u (%s) SHOWED A CONFLICTING RECORD."), node + 1, name);
-		break;
-	case STAND_FALSE:
-		printf(fault_word(" Node %u (%s) SENT AN INVALID ANSWER."), node + 1, name);
-		break;
-	}
-}
+/* Each gets the node's number, its operator and its height. */
+static const char *const STANDS[] = {
+	[STAND_UNHEARD] = FAULT_TEXT(" Node %u (%s) does not answer."),
+	[STAND_BEHIND] = FAULT_TEXT(" Node %u (%s) is behind, at block %llu."),
+	[STAND_AHEAD] = FAULT_TEXT(" Node %u (%s) has block %llu, which has not been downloaded yet."),
+	[STAND_BACK] = FAULT_TEXT(" Node %u (%s) HAS GONE BACK to block %llu."),
+	[STAND_FORKED] = FAULT_TEXT(" Node %u (%s) SHOWED A CONFLICTING RECORD."),
+	[STAND_FALSE] = FAULT_TEXT(" Node %u (%s) SENT AN INVALID ANSWER."),
+};
 
 /* How many nodes show what is not here yet: where one of them is honest, the copy lags. */
 static uint32_t count_ahead(const struct lookout_view *v)
@@ -175,8 +141,9 @@ void tell_status(const struct manifest *m, const struct lookout_view *v)
 	if (v->phase == PHASE_FINAL)
 		printf(fault_word(" %u of %u nodes have cosigned the result."), v->vouch, v->nodes);
 	for (uint32_t i = 0; i < v->nodes; i++)
-		if (v->stand[i] != STAND_AHEAD || ahead <= m->faults)
-			say_stand(m, v, i);
+		if (v->stand[i] != STAND_AGREES && (v->stand[i] != STAND_AHEAD || ahead <= m->faults))
+			printf(fault_word(STANDS[v->stand[i]]), i + 1, OPERATOR(m, i),
+			       (unsigned long long)v->shown[i]);
 	printf("\n");
 }
 
@@ -194,28 +161,22 @@ void tell_evidence(const struct manifest *m, const struct evidence *e, const str
 		                  "kind)"));
 		return;
 	}
-	begin_json("evidence");
-	printf(",\"kind\":\"%s\",\"weight\":\"%s\",\"node\":%u,\"height\":%" PRIu64
-	       ",\"reason\":\"%s\"",
-	       evidence_kind_name(e->kind), sighting_weight_name(seen->weight), node + 1, seen->height,
-	       status_name(seen->reason));
-	key_json("what", words->what);
-	key_json("why", words->why);
-	key_json("next", words->next);
-	if (path != NULL)
-		key_json("file", path);
-	printf("}\n");
+	put_json("evidence",
+	         json_pack("{s:s, s:s, s:i, s:I, s:s, s:o, s:o, s:o, s:o*}", "kind",
+	                   evidence_kind_name(e->kind), "weight", sighting_weight_name(seen->weight),
+	                   "node", node + 1, "height", (json_int_t)seen->height, "reason",
+	                   status_name(seen->reason), "what", text_json(words->what), "why",
+	                   text_json(words->why), "next", text_json(words->next), "file",
+	                   path == NULL ? NULL : text_json(path)));
 }
 
 void tell_dropped(uint64_t lines)
 {
-	if (follow_opt.json) {
-		begin_json("dropped");
-		printf(",\"lines\":%" PRIu64 "}\n", lines);
-	} else {
+	if (follow_opt.json)
+		put_json("dropped", json_pack("{s:I}", "lines", (json_int_t)lines));
+	else
 		printf(fault_word("%s %llu lines were not read, and are missing above.\n"), now_text(),
 		       (unsigned long long)lines);
-	}
 }
 
 void tell_report(const struct audit_report *r)
@@ -224,11 +185,8 @@ void tell_report(const struct audit_report *r)
 
 	audit_report_text(text, r);
 	if (follow_opt.json) {
-		begin_json("report");
-		printf(",\"height\":%" PRIu64, r->height);
-		key_json("what", text);
-		key_json("text", r->text);
-		printf("}\n");
+		put_json("report", json_pack("{s:I, s:o, s:o}", "height", (json_int_t)r->height, "what",
+		                             text_json(text), "text", text_json(r->text)));
 		return;
 	}
 	printf(fault_word("%s REPORT in block %llu: %s\n"), now_text(), (unsigned long long)r->height,
@@ -238,19 +196,6 @@ void tell_report(const struct audit_report *r)
 }
 
 /* --- were the nodes always there? ------------------------------------------------------------ */
-
-static void presence_json(const struct presence *p)
-{
-	printf(",\"presence\":[");
-	for (uint32_t i = 0; i < p->nodes; i++) {
-		const struct presence_node *n = &p->node[i];
-
-		printf("%s{\"node\":%u,\"heard_s\":%" PRIu64 ",\"silent_s\":%" PRIu64 ",\"silences\":%"
-		       PRIu64 ",\"longest_s\":%" PRIu64 "}", i == 0 ? "" : ",", i + 1, n->heard_ms / 1000,
-		       n->silent_ms / 1000, n->silences, n->longest_ms / 1000);
-	}
-	printf("]");
-}
 
 static void tell_presence(const struct manifest *m, const struct presence *p)
 {
@@ -278,30 +223,30 @@ static void tell_presence(const struct manifest *m, const struct presence *p)
 
 /* --- the end --------------------------------------------------------------------------------- */
 
-static const char *end_name(enum follow_end end)
-{
-	switch (end) {
-	case FOLLOW_REACHED:
-		return "reached";
-	case FOLLOW_STOPPED:
-		return "stopped";
-	case FOLLOW_TIMED_OUT:
-		return "timed-out";
-	case FOLLOW_DEAD:
-		break;
-	}
-	return "election-failed";
-}
-
 static void end_json(const struct follow_run *r, int code, const char *archive, size_t kept)
 {
-	begin_json("end");
-	printf(",\"how\":\"%s\",\"exit\":%d,\"height\":%" PRIu64 ",\"evidence_files\":%zu",
-	       end_name(r->end), code, copy_height(r->copy), kept);
-	if (archive != NULL)
-		key_json("archive", archive);
-	presence_json(&r->presence);
-	printf("}\n");
+	static const char *const HOW[] = {
+		[FOLLOW_REACHED] = "reached",
+		[FOLLOW_STOPPED] = "stopped",
+		[FOLLOW_TIMED_OUT] = "timed-out",
+		[FOLLOW_DEAD] = "election-failed",
+	};
+	json_t *presence = json_array();
+
+	for (uint32_t i = 0; i < r->presence.nodes; i++) {
+		const struct presence_node *n = &r->presence.node[i];
+
+		(void)json_array_append_new(presence,
+		                            json_pack("{s:i, s:I, s:I, s:I, s:I}", "node", i + 1, "heard_s",
+		                                      (json_int_t)n->heard_ms / 1000, "silent_s",
+		                                      (json_int_t)n->silent_ms / 1000, "silences",
+		                                      (json_int_t)n->silences, "longest_s",
+		                                      (json_int_t)n->longest_ms / 1000));
+	}
+	put_json("end",
+	         json_pack("{s:s, s:i, s:I, s:I, s:o, s:o}", "how", HOW[r->end], "exit", code, "height",
+	                   (json_int_t)copy_height(r->copy), "evidence_files", (json_int_t)kept,
+	                   "archive", text_json(archive), "presence", presence));
 }
 
 static void say_verdict(const struct follow_run *r, int code, size_t kept)
@@ -348,8 +293,6 @@ void tell_end(const struct follow_run *r, int code, const char *archive, size_t 
 	}
 	tell_presence(r->copy->m, &r->presence);
 	say_verdict(r, code, kept);
-	if (archive == NULL)
-		return;
 	office_fingerprint_format(print, r->copy->m->election_id);
 	printf(fault_word("The copy, up to block %llu: %s\nCheck it: voter-observer verify %s "
 	                  "--fingerprint \"%s\"\n"), (unsigned long long)copy_height(r->copy), archive,

@@ -3,7 +3,6 @@
  */
 #include "voter-client/observer/sighting/sighting.h"
 
-#include "common/audit/audit.h"
 #include "common/ledger/checkpoint.h"
 #include "common/ledger/receipt.h"
 #include "common/ledger/stretch.h"
@@ -13,15 +12,7 @@
 
 const char *sighting_weight_name(enum sighting_weight weight)
 {
-	switch (weight) {
-	case SIGHTING_PROVES:
-		return "proof";
-	case SIGHTING_WITNESSES:
-		return "word";
-	case SIGHTING_OPEN:
-		return "open";
-	}
-	return "unknown";
+	return weight == SIGHTING_PROVES ? "proof" : weight == SIGHTING_WITNESSES ? "word" : "open";
 }
 
 /* --- answers --------------------------------------------------------------------------------- */
@@ -211,23 +202,12 @@ enum status sighting_judge(struct sighting *out, const struct evidence *e,
 	memset(out, 0, sizeof(*out));
 	if ((st = manifest_committee(&c, m)) != ST_OK)
 		return st;
-	st = ST_NOT_FOUND;
-	switch (e->kind) {
-	case EVIDENCE_FORK:
-	case EVIDENCE_ROLLBACK:
+	if (e->kind == EVIDENCE_FORK || e->kind == EVIDENCE_ROLLBACK)
 		st = judge_branches(&found, e, &c);
-		break;
-	case EVIDENCE_FALSE_ANSWER:
+	else if (e->kind == EVIDENCE_FALSE_ANSWER)
 		st = judge_answer(&found, e, m, &c, before);
-		break;
-	case EVIDENCE_DOUBLE_VOTE:
-	case EVIDENCE_UNSOUND_BLOCK:
-	case EVIDENCE_FALSE_MESSAGE:
-	case EVIDENCE_BREACH:
-	case EVIDENCE_TWO_FATES:
-	case EVIDENCE_CAST_AND_TESTED:
-		break;
-	}
+	else
+		st = ST_NOT_FOUND;
 	if (st == ST_OK)
 		*out = found;
 	return st;

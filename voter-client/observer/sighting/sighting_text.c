@@ -6,8 +6,8 @@
 #include "voter-client/observer/sighting/sighting.h"
 
 #include "common/base/clock.h"
+#include "common/text/bounded.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 
 enum { NODE_TEXT = 128, NODES_TEXT = 256 };
@@ -24,12 +24,10 @@ static void name_node(char out[static NODE_TEXT], const struct manifest *m, unsi
 /* "1, 3" of a set; empty for none. */
 static void name_nodes(char out[static NODES_TEXT], uint16_t nodes)
 {
-	size_t at = 0;
-
 	out[0] = '\0';
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
-		if ((nodes >> i & 1) != 0 && at < NODES_TEXT - 8)
-			at += (size_t)snprintf(out + at, NODES_TEXT - at, "%s%u", at == 0 ? "" : ", ", i + 1);
+		if ((nodes >> i & 1) != 0)
+			bounded_append(out, NODES_TEXT, ", ", "%u", i + 1);
 }
 
 static void tell_fork(struct fault *out, const struct sighting *f, const struct manifest *m)
@@ -122,24 +120,13 @@ static void tell_answer(struct fault *out, const struct evidence *e,
 void sighting_tell(struct fault *out, const struct evidence *e, const struct sighting *s,
                    const struct manifest *m)
 {
-	switch (e->kind) {
-	case EVIDENCE_FORK:
+	if (e->kind == EVIDENCE_FORK)
 		tell_fork(out, s, m);
-		return;
-	case EVIDENCE_ROLLBACK:
+	else if (e->kind == EVIDENCE_ROLLBACK)
 		tell_rollback(out, e, m);
-		return;
-	case EVIDENCE_FALSE_ANSWER:
+	else if (e->kind == EVIDENCE_FALSE_ANSWER)
 		tell_answer(out, e, s, m);
-		return;
-	case EVIDENCE_DOUBLE_VOTE:
-	case EVIDENCE_UNSOUND_BLOCK:
-	case EVIDENCE_FALSE_MESSAGE:
-	case EVIDENCE_BREACH:
-	case EVIDENCE_TWO_FATES:
-	case EVIDENCE_CAST_AND_TESTED:
-		break;
-	}
-	(void)fault_set(out, ST_NOT_FOUND, "this is evidence of another kind: %s",
-	                evidence_kind_name(e->kind));
+	else
+		(void)fault_set(out, ST_NOT_FOUND, "this is evidence of another kind: %s",
+		                evidence_kind_name(e->kind));
 }

@@ -26,16 +26,13 @@ static void block(const struct site *s, const struct listing_block *b)
 static void data(const struct site *s, const struct listing *l)
 {
 	html(s, "<template id=\"labels\">");
-	for (unsigned int type = TX_GENESIS; tx_is_known(type); type++) {
-		html(s, "\n");
-		html_text(s, words_in(s->tag, listing_label((enum tx_type)type)));
-	}
+	for (unsigned int type = TX_GENESIS; tx_is_known(type); type++)
+		html_fill(s, "\n%s", words_in(s->tag, listing_label((enum tx_type)type)));
 	html(s, "</template>\n<template id=\"listing\">\nservers");
 	for (unsigned int i = 0; i < s->m->trustees_len; i++) {
 		char name[KEY_HOLDERS_NAME];
 
-		html(s, "\t");
-		html_text(s, key_holders_node_operator(name, s->m, i));
+		html_fill(s, "\t%s", key_holders_node_operator(name, s->m, i));
 	}
 	for (uint64_t height = 0; height < l->count; height++)
 		block(s, &l->blocks[height]);
@@ -45,13 +42,11 @@ static void data(const struct site *s, const struct listing *l)
 void site_chain(const struct site *s)
 {
 	html_section(s, "chain");
-	html_text(s, words_in(s->tag, "The public record is a chain of signed blocks."));
-	html(s, "</h2>\n<p>");
-	html_text(s, words_in(s->tag, "Each block contains the hash of the one before it, so a "
-	                      "signature also covers all earlier blocks."));
-	html(s, "</p></header>\n<div>\n<div id=\"blocks\"><p>");
-	html_text(s, words_in(s->tag, "With the program voter-observer:"));
-	html(s, "</p>\n");
+	html_fill(s, "%s</h2>\n<p>%s</p></header>\n<div>\n<div id=\"blocks\"><p>%s</p>\n",
+	          words_in(s->tag, "The public record is a chain of signed blocks."),
+	          words_in(s->tag, "Each block contains the hash of the one before it, so a signature "
+	                           "also covers all earlier blocks."),
+	          words_in(s->tag, "With the program voter-observer:"));
 	html_command(s, "chain election.kalpis");
 	html(s, "</div>\n");
 	if (s->day->listing.count > 0)

@@ -9,20 +9,12 @@
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 
-static const char *outcome(const struct site *s, enum audit_outcome outcome)
-{
-	switch (outcome) {
-	case AUDIT_HELD:   /* HELD: passed */
-		return words_in(s->tag, "passed");
-	case AUDIT_FAILED:
-		return words_in(s->tag, "FAILED");
-	case AUDIT_MISSING:
-		return words_in(s->tag, "missing");
-	case AUDIT_NOT_RUN:
-		break;
-	}
-	return words_in(s->tag, "not reached");
-}
+static const char *const OUTCOMES[] = {
+	[AUDIT_HELD] = WORDS("passed"),
+	[AUDIT_FAILED] = WORDS("FAILED"),
+	[AUDIT_MISSING] = WORDS("missing"),
+	[AUDIT_NOT_RUN] = WORDS("not reached"),
+};
 
 static void checks(const struct site *s)
 {
@@ -33,21 +25,18 @@ static void checks(const struct site *s)
 	html(s, "<div class=\"block\" id=\"checks\"><h3>");
 	html_fact(s, "checks", words_in(s->tag, "The %u checks"), (unsigned int)AUDIT_CHECKS);
 	html_format(s, "</h3>\n<details%s><summary>", s->a->verdict == AUDIT_GOOD ? "" : " open");
-	html_text(s, words_in(s->tag, "See what each one shows"));
-	html(s, "</summary>\n<table class=\"checks\"><caption>");
-	html_text(s, words_in(s->tag, "Results of the publisher’s check with voter-observer"));
-	html(s, "</caption>\n");
+	html_fill(s, "%s</summary>\n<table class=\"checks\"><caption>%s</caption>\n",
+	          words_in(s->tag, "See what each one shows"),
+	          words_in(s->tag, "Results of the publisher’s check with voter-observer"));
 	html_columns(s, COLUMNS);
 	for (int i = 0; i < AUDIT_CHECKS; i++) {
 		const struct audit_line *line = &s->a->lines[i];
 
 		html_format(s, "<tr data-fact=\"check\"><th scope=\"row\">%d. <strong>%s</strong>: ",
 		            i + 1, audit_check_name((enum audit_check)i));
-		html_text(s, words_in(s->tag, audit_check_text((enum audit_check)i)));
-		html_format(s, "</th><td class=\"num share\">%s</td><td class=\"num share\">",
-		            html_number(text, s, line->count, 0));
-		html_text(s, outcome(s, line->outcome));
-		html(s, "</td></tr>\n");
+		html_fill(s, "%s</th><td class=\"num share\">%s</td><td class=\"num share\">%s</td></tr>\n",
+		          words_in(s->tag, audit_check_text((enum audit_check)i)),
+		          html_number(text, s, line->count, 0), words_in(s->tag, OUTCOMES[line->outcome]));
 	}
 	html(s, "</tbody></table></details></div>\n");
 }
@@ -58,11 +47,10 @@ void site_fingerprint(const struct site *s)
 
 	if (s->m == NULL)
 		return;
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, words_in(s->tag, "Is this your election?"));
-	html(s, "</h3>\n<p>");
-	html_say(s, words_in(s->tag, "Compare this fingerprint with the one that was announced. "
-	                     "If they differ, this page shows a different election."));
+	html_fill(s, "<div class=\"block\"><h3>%s</h3>\n<p>%s",
+	          words_in(s->tag, "Is this your election?"),
+	          words_in(s->tag, "Compare this fingerprint with the one that was announced. If they "
+	                           "differ, this page shows a different election."));
 	wordlist_text(words, manifest_poster_id(s->m));
 	html_format(s, "</p>\n<p class=\"poster\"><b data-fact=\"words\">%s</b></p>\n", words);
 	if (s->m->previous.number != 0) {
@@ -126,9 +114,7 @@ static void downloads(const struct site *s)
 	char name[SITE_NAME];
 
 	if (site_has_tables(s->a) && s->copy->base64 == NULL) {
-		html(s, "<div class=\"block\"><h3>");
-		html_text(s, words_in(s->tag, "Downloads"));
-		html(s, "</h3>\n<p>");
+		html_fill(s, "<div class=\"block\"><h3>%s</h3>\n<p>", words_in(s->tag, "Downloads"));
 		html_link(s, site_name(name, s->m, s->language, "results", "xlsx"),
 		          words_in(s->tag, "[The result for a spreadsheet]"));
 		html(s, "</p>\n<p>");
@@ -151,49 +137,35 @@ static void downloads(const struct site *s)
 	}
 }
 
-static void command(const struct site *s, const char *text, const char *typed)
-{
-	html(s, "<p>");
-	html_text(s, text);
-	html(s, "</p>\n");
-	html_command(s, typed);
-}
-
 /* No digits here: the page's own check rejects numbers that are not from the archive. */
 static void stand_alone_verifiers(const struct site *s)
 {
-	html(s, "<p>");
-	html_text(s, words_in(s->tag, "Two verifiers need no installation. Download one from the "
-	                              "Kalpis project’s release files, not from the organisers. "
-	                              "On a Mac or Linux, make the file executable."));
-	html(s, "</p>\n<p>");
-	html_text(s, words_in(s->tag, "On any computer with Python:"));
-	html(s, "</p>\n");
+	html_fill(s, "<p>%s</p>\n<p>%s</p>\n",
+	          words_in(s->tag, "Two verifiers need no installation. Download one from the Kalpis "
+	                           "project’s release files, not from the organisers. On a Mac or "
+	                           "Linux, make the file executable."),
+	          words_in(s->tag, "On any computer with Python:"));
 	html_command_of(s, "./kalpis-verify.pyz", "election.kalpis", "--fingerprint");
-	html(s, "<p>");
-	html_text(s, words_in(s->tag, "On Linux:"));
-	html(s, "</p>\n");
+	html_fill(s, "<p>%s</p>\n", words_in(s->tag, "On Linux:"));
 	html_command_of(s, "./kalpis-verify-linux-*", "election.kalpis", "");
 }
 
 void site_check(const struct site *s)
 {
 	html_section(s, "check");
-	html_say(s, words_in(s->tag, "You do not have to trust this page. Check the count yourself."));
-	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "The check runs on your own device, also offline, and uploads "
-	                             "nothing."));
-	html(s, "</p></header>\n<div>");
+	html_fill(s, "%s</h2>\n<p>%s</p></header>\n<div>",
+	          words_in(s->tag, "You do not have to trust this page. Check the count yourself."),
+	          words_in(s->tag, "The check runs on your own device, also offline, and uploads "
+	                           "nothing."));
 	site_checker(s);
 	site_fingerprint(s);
 	downloads(s);
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, words_in(s->tag, "With a program on your computer"));
-	html(s, "</h3>\n");
-	command(s, words_in(s->tag, "To run all checks and repeat the count:"),
-	        "verify election.kalpis");
-	command(s, words_in(s->tag, "To check that a ballot was counted:"),
-	        "find NUMBER --archive election.kalpis");
+	html_fill(s, "<div class=\"block\"><h3>%s</h3>\n",
+	          words_in(s->tag, "With a program on your computer"));
+	html_paragraph(s, NULL, words_in(s->tag, "To run all checks and repeat the count:"));
+	html_command(s, "verify election.kalpis");
+	html_paragraph(s, NULL, words_in(s->tag, "To check that a ballot was counted:"));
+	html_command(s, "find NUMBER --archive election.kalpis");
 	if (s->m == NULL || !manifest_is_belenios(s->m))   /* neither reads those ballots */
 		stand_alone_verifiers(s);
 	html(s, "</div>\n");
@@ -207,23 +179,19 @@ void site_sheet(const struct site *s)
 
 	office_fingerprint_format(print, s->m->election_id);
 	office_fingerprint_format(head, s->a->head_id);
-	html(s, "<section class=\"part only-print sheet\" aria-labelledby=\"h-sheet\">\n<h2 "
-	     "id=\"h-sheet\">");
-	html_text(s, words_in(s->tag, "Signed by those who ran the election"));
-	html(s, "</h2>\n<ul class=\"lines\" data-fact=\"signers\"><li>");
-	html_text(s, s->m->officer->name);
-	html(s, "</li><li>");
-	html_text(s, s->m->registrar->name);
+	html_fill(s,
+	          "<section class=\"part only-print sheet\" aria-labelledby=\"h-sheet\">\n<h2 "
+	          "id=\"h-sheet\">%s</h2>\n<ul class=\"lines\" data-fact=\"signers\"><li>%s</li><li>%s",
+	          words_in(s->tag, "Signed by those who ran the election"), s->m->officer->name,
+	          s->m->registrar->name);
 	for (unsigned int i = 0; i < s->m->trustees_len; i++) {
 		if (key_holders_is_server(s->m, i))
 			continue;
-		html(s, "</li><li>");
-		html_text(s, s->m->trustees[i].name);
+		html_fill(s, "</li><li>%s", s->m->trustees[i].name);
 	}
-	html(s, "</li></ul>\n<dl class=\"ids\"><dt>");
-	html_text(s, words_in(s->tag, "Fingerprint"));
+	html_fill(s, "</li></ul>\n<dl class=\"ids\"><dt>%s", words_in(s->tag, "Fingerprint"));
 	wordlist_text(words, s->m->election_id);
-	html_format(s, "</dt><dd data-fact=\"sheet-fingerprint\">%s<br>%s</dd><dt>", print, words);
-	html_text(s, words_in(s->tag, "Last block"));
+	html_fill(s, "</dt><dd data-fact=\"sheet-fingerprint\">%s<br>%s</dd><dt>%s", print, words,
+	          words_in(s->tag, "Last block"));
 	html_format(s, "</dt><dd data-fact=\"last-block\">%s</dd></dl>\n</section>\n", head);
 }

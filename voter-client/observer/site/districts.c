@@ -56,9 +56,8 @@ static void draw_district(const struct site *s, const struct result_group *g, un
 	draw_units(s, g->index);
 	html(s, "</th>");
 	if (g->ways == 0) {
-		html_format(s, "<td colspan=\"%u\">", len + has_blank);
-		html_text(s, words_in(s->tag, "not published"));
-		html(s, "</td></tr>\n");
+		html_fill(s, "<td colspan=\"%u\">%s</td></tr>\n", len + has_blank,
+		          words_in(s->tag, "not published"));
 		return;
 	}
 	for (uint16_t i = 0; i < len; i++)
@@ -92,16 +91,14 @@ static void draw_table(const struct site *s, const struct result_contest *c, uns
 	html_format(s, "<div class=\"scroll\" tabindex=\"0\" data-of=\"c%u\"><table class=\"matrix\">"
 	            "<caption>", c->index);
 	html_fact(s, "district-weight", "%s", result_caption(text, c, &kind, site_locale(s)));
-	html(s, "</caption><thead><tr data-fact=\"district-columns\"><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "District"));
+	html_fill(s, "</caption><thead><tr data-fact=\"district-columns\"><th scope=\"col\">%s",
+	          words_in(s->tag, "District"));
 	for (uint16_t i = 0; i < len; i++) {
 		html(s, "</th><th scope=\"col\">");
 		html_in(s, &manifest_slot_option(c->contest, order[i])->name);
 	}
-	if (c->contest->blank) {
-		html(s, "</th><th scope=\"col\">");
-		html_text(s, words_in(s->tag, "Blank"));
-	}
+	if (c->contest->blank)
+		html_fill(s, "</th><th scope=\"col\">%s", words_in(s->tag, "Blank"));
 	html(s, "</th></tr></thead>\n<tbody>\n");
 	for (uint16_t g = 0; g < c->groups_len; g++)
 		draw_district(s, &c->groups[g], way, order, len);

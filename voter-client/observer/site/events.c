@@ -24,8 +24,7 @@ static void begin_source(void *table, const char *heading, bool is_stated)
 
 	html_format(t->s, "%s<tbody%s><tr><th scope=\"rowgroup\" colspan=\"2\">",
 	            t->has_source ? "</tbody>" : "", is_stated ? " data-fact=\"stated\"" : "");
-	html_text(t->s, heading);
-	html(t->s, "</th></tr>\n");
+	html_fill(t->s, "%s</th></tr>\n", heading);
 	t->has_source = true;
 }
 
@@ -33,9 +32,7 @@ static void begin_row(void *table, const char *topic)
 {
 	struct table *t = table;
 
-	html(t->s, "<tr><th scope=\"row\">");
-	html_text(t->s, topic);
-	html(t->s, "</th><td>");
+	html_fill(t->s, "<tr><th scope=\"row\">%s</th><td>", topic);
 }
 
 static void put_sentence(void *table, const char *fact, const char *text)
@@ -48,9 +45,8 @@ static void draw_table(const struct site *s)
 	struct table t = { .s = s };
 	const struct result_events rows = { { put_sentence, end_row, &t }, begin_source, begin_row };
 
-	html(s, "<div class=\"card events\" id=\"events\"><h2>");
-	html_text(s, words_in(s->tag, "What happened during the election"));
-	html(s, "</h2>\n<table>");
+	html_fill(s, "<div class=\"card events\" id=\"events\"><h2>%s</h2>\n<table>",
+	          words_in(s->tag, "What happened during the election"));
 	result_events_list(&rows, s->result, site_locale(s));
 	html(s, "</tbody></table></div>\n");
 }
@@ -85,18 +81,15 @@ size_t site_notes(const struct site *s)
 
 static void draw_notes(const struct site *s)
 {
-	html(s, "<div class=\"card\" id=\"notes\"><h2>");
-	html_text(s, words_count(s->tag, "Note from the organiser", "Notes from the organiser",
-	                         site_notes(s)));
-	html(s, "</h2>\n");
+	html_fill(s, "<div class=\"card\" id=\"notes\"><h2>%s</h2>\n",
+	          words_count(s->tag, "Note from the organiser", "Notes from the organiser",
+	                      site_notes(s)));
 	for (size_t i = 0; i < s->a->reports_len; i++) {
 		const char *note = site_note(s, &s->a->reports[i]);
 
 		if (note == NULL)
 			continue;
-		html(s, "<blockquote class=\"text\" data-fact=\"note\">");
-		html_text(s, note);
-		html(s, "</blockquote>\n");
+		html_fill(s, "<blockquote class=\"text\" data-fact=\"note\">%s</blockquote>\n", note);
 	}
 	html(s, "</div>\n");
 }

@@ -5,7 +5,9 @@
 
 #include "common/words/words.h"
 
+#include <assert.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Texts never contain control characters, so two control characters can mark the beginning and end
@@ -28,37 +30,41 @@ void html_format(const struct site *s, const char *markup, ...)
 
 static void put(const struct site *s, char c, const char *href)
 {
-	switch (c) {
-	case '&':
-		html(s, "&amp;");
-		break;
-	case '<':
-		html(s, "&lt;");
-		break;
-	case '>':
-		html(s, "&gt;");
-		break;
-	case '"':
-		html(s, "&quot;");
-		break;
-	case '\'':
-		html(s, "&#39;");
-		break;
-	case LINK_BEGINS:
+	static const char *const ESCAPED[UINT8_MAX + 1] = {
+		['&'] = "&amp;",  ['<'] = "&lt;",   ['>'] = "&gt;",
+		['"'] = "&quot;", ['\''] = "&#39;", [LINK_ENDS] = "</a>",
+	};
+
+	if (c == LINK_BEGINS)
 		html_format(s, "<a href=\"%s\">", href);
-		break;
-	case LINK_ENDS:
-		html(s, "</a>");
-		break;
-	default:
+	else if (ESCAPED[(uint8_t)c] != NULL)
+		html(s, ESCAPED[(uint8_t)c]);
+	else
 		(void)fputc(c, s->out);
-	}
 }
 
 void html_text(const struct site *s, const char *text)
 {
 	for (; *text != '\0'; text++)
 		put(s, *text, "");
+}
+
+void html_fill(const struct site *s, const char *markup, ...)
+{
+	va_list args;
+
+	va_start(args, markup);
+	for (const char *at = markup; *at != '\0'; at++) {
+		if (*at != '%' || *++at == '%') {
+			(void)fputc(*at, s->out);
+		} else if (*at == 'u') {
+			html_format(s, "%u", va_arg(args, unsigned int));
+		} else {
+			assert(*at == 's');
+			html_text(s, va_arg(args, const char *));
+		}
+	}
+	va_end(args);
 }
 
 /* --- sentences ------------------------------------------------------------------------------- */
@@ -74,13 +80,6 @@ void html_say(const struct site *s, const char *text, ...)
 	html_text(s, sentence);
 }
 
-static void fact_span(const struct site *s, const char *fact, const char *text)
-{
-	html_format(s, "<span data-fact=\"%s\">", fact);
-	html_text(s, text);
-	html(s, "</span>");
-}
-
 void html_fact(const struct site *s, const char *fact, const char *text, ...)
 {
 	char sentence[RESULT_TEXT];
@@ -89,7 +88,7 @@ void html_fact(const struct site *s, const char *fact, const char *text, ...)
 	va_start(args, text);
 	(void)vsnprintf(sentence, sizeof(sentence), text, args);
 	va_end(args);
-	fact_span(s, fact, sentence);
+	html_fill(s, "<span data-fact=\"%s\">%s</span>", fact, sentence);
 }
 
 void html_link(const struct site *s, const char *href, const char *text, ...)
@@ -118,11 +117,8 @@ void html_in(const struct site *s, const struct manifest_text *text)
 {
 	bool is_marked = strcmp(page_language(s), s->m->languages[s->language]) != 0;
 
-	if (is_marked) {
-		html(s, "<span lang=\"");
-		html_text(s, s->m->languages[s->language]);
-		html(s, "\">");
-	}
+	if (is_marked)
+		html_fill(s, "<span lang=\"%s\">", s->m->languages[s->language]);
 	html_text(s, bidi_isolate(text->in[s->language]).text);
 	html(s, is_marked ? "</span>" : "");
 }
@@ -139,7 +135,7 @@ static void prose_add(void *ctx, const char *fact, const char *text)
 	html(p->s, p->is_open ? " " : "<p>");
 	p->is_open = true;
 	if (fact != NULL)
-		fact_span(p->s, fact, text);
+		html_fill(p->s, "<span data-fact=\"%s\">%s</span>", fact, text);
 	else
 		html_text(p->s, text);
 }
@@ -183,18 +179,13 @@ void html_section(const struct site *s, const char *id)
 
 void html_small(const struct site *s, const char *class, const char *text)
 {
-	if (text[0] == '\0')
-		return;
-	html_format(s, " <small class=\"%s\">", class);
-	html_text(s, text);
-	html(s, "</small>");
+	if (text[0] != '\0')
+		html_fill(s, " <small class=\"%s\">%s</small>", class, text);
 }
 
 void html_details(const struct site *s, const char *label)
 {
-	html(s, "<details class=\"fold\"><summary>");
-	html_text(s, label);
-	html(s, "</summary>\n");
+	html_fill(s, "<details class=\"fold\"><summary>%s</summary>\n", label);
 }
 
 static bool has_folds(const struct site *s)
@@ -218,22 +209,41 @@ void html_columns(const struct site *s, const char *const *names)
 	html(s, "<thead><tr>");
 	for (size_t i = 0; names[i] != NULL; i++) {
 		html(s, i == 0 ? "<th scope=\"col\">" : "<th scope=\"col\" class=\"num\">");
-		html_text(s, words_in(s->tag, names[i]));
-		html(s, "</th>");
+		html_fill(s, "%s</th>", words_in(s->tag, names[i]));
 	}
 	html(s, "</tr></thead>\n<tbody>\n");
 }
 
-static void put_word(const struct site *s, const char *word, size_t len)
+void html_hidden_columns(const struct site *s, const char *first, const char *second,
+                         bool has_shares)
 {
-	html_format(s, "<span>%.*s</span> ", (int)len, word);
+	html_fill(s, "<thead class=\"vh\"><tr><th scope=\"col\">%s</th><th scope=\"col\">%s</th>",
+	          first, second);
+	html_format(s, "%s</tr></thead>\n<tbody>\n", has_shares ? "<th scope=\"col\">%</th>" : "");
+}
+
+enum status html_render(char **out, size_t *len, struct site *s, void (*draw)(const struct site *s))
+{
+	bool failed;
+
+	*out = NULL;
+	s->tag = s->m == NULL ? "en" : s->m->languages[s->language];
+	if ((s->out = open_memstream(out, len)) == NULL)
+		return ST_NO_MEMORY;
+	draw(s);
+	failed = ferror(s->out) != 0;
+	if (fclose(s->out) == 0 && !failed)
+		return ST_OK;
+	free(*out);
+	*out = NULL;
+	return ST_NO_MEMORY;
 }
 
 static void put_words(const struct site *s, const char *typed)
 {
 	for (size_t len; *typed != '\0'; typed += len + strspn(typed + len, " ")) {
 		len = strcspn(typed, " ");
-		put_word(s, typed, len);
+		html_format(s, "<span>%.*s</span> ", (int)len, typed);
 	}
 }
 
@@ -249,7 +259,5 @@ void html_command_of(const struct site *s, const char *program, const char *type
 	put_words(s, program);
 	put_words(s, typed);
 	put_words(s, option);
-	html(s, "\"");
-	html_text(s, words_in(s->tag, "as announced"));
-	html(s, "\"</p>");
+	html_fill(s, "\"%s\"</p>", words_in(s->tag, "as announced"));
 }

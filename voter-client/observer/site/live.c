@@ -9,32 +9,22 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 enum { MINUTE_S = 60, HTML_COMMAND_BYTES = 320 };
 
 const char *site_phase(const struct site *s, enum election_phase phase)
 {
-	switch (phase) {
-	case PHASE_COMMIT:
-	case PHASE_DEAL:
-	case PHASE_COMPLAIN:
-	case PHASE_CONFIRM:
-	case PHASE_ENROL:
-		return words_in(s->tag, "The polls have not opened yet.");
-	case PHASE_OPEN:
-		return words_in(s->tag, "The polls are open.");
-	case PHASE_CLOSED:
-		return words_in(s->tag, "The polls have closed.");
-	case PHASE_ENDED:
-		return words_in(s->tag, "Voting has ended. The trustees have yet to decrypt the result.");
-	case PHASE_FINAL:
-		return words_in(s->tag, "The result is in, and is being checked.");
-	case PHASE_FAILED:
-	case PHASE_CANCELLED:
-		break;
-	}
-	return words_in(s->tag, "This election ended without a result.");
+	static const char *const TEXT[] = {
+		[PHASE_ENROL] = WORDS("The polls have not opened yet."),
+		[PHASE_OPEN] = WORDS("The polls are open."),
+		[PHASE_CLOSED] = WORDS("The polls have closed."),
+		[PHASE_ENDED] = WORDS("Voting has ended. The trustees have yet to decrypt the result."),
+		[PHASE_FINAL] = WORDS("The result is in, and is being checked."),
+	};
+
+	if (phase > PHASE_FINAL)
+		return words_in(s->tag, "This election ended without a result.");
+	return words_in(s->tag, TEXT[phase < PHASE_ENROL ? PHASE_ENROL : phase]);
 }
 
 enum { CLOCK_TEXT = WORDS_DATE + 16, DAY_MIN = 24 * 60 };
@@ -61,11 +51,10 @@ void site_live_why(const struct site *s)
 {
 	char text[CLOCK_TEXT];
 
-	if (s->live->phase < PHASE_FINAL) {
-		html_say(s, words_in(s->tag, "There is no result yet. The trustees decrypt it together "
-		                     "after voting has ended."));
-		html(s, " ");
-	}
+	if (s->live->phase < PHASE_FINAL)
+		html_fill(s, "%s ",
+		          words_in(s->tag, "There is no result yet. The trustees decrypt it together after "
+		                           "voting has ended."));
 	if (s->live->phase == PHASE_OPEN && s->live->closes > 0) {
 		html_say(s, words_in(s->tag, "The polls close: %s."),
 		         clock_text(text, s, (uint64_t)s->live->closes * MINUTE_S));
@@ -114,34 +103,25 @@ static void turnout(const struct site *s)
 
 /* --- nodes ----------------------------------------------------------------------------------- */
 
-static const char *state(const struct site *s, enum site_node_state state)
-{
-	switch (state) {
-	case SITE_AGREES:
-		return words_in(s->tag, "agrees");
-	case SITE_SILENT:
-		return words_in(s->tag, "does not answer");
-	case SITE_BEHIND:
-		return words_in(s->tag, "is behind");
-	case SITE_AHEAD:
-		return words_in(s->tag, "is ahead");
-	case SITE_SUSPECT:
-		break;
-	}
-	return words_in(s->tag, "sent conflicting or invalid data");
-}
+static const char *const STATES[] = {
+	[STAND_AGREES] = WORDS("agrees"),
+	[STAND_UNHEARD] = WORDS("does not answer"),
+	[STAND_BEHIND] = WORDS("is behind"),
+	[STAND_AHEAD] = WORDS("is ahead"),
+	[STAND_BACK] = WORDS("sent conflicting or invalid data"),
+	[STAND_FORKED] = WORDS("sent conflicting or invalid data"),
+	[STAND_FALSE] = WORDS("sent conflicting or invalid data"),
+};
 
 static void node_row(const struct site *s, unsigned int i)
 {
 	const struct site_live *l = s->live;
 	char text[HTML_NUMBER];
 
-	html(s, "<tr><th scope=\"row\"><div class=\"row\"><span>");
-	html_text(s, s->m->trustees[i].name);
-	html(s, l->node[i].state == SITE_AGREES ? "</span><span class=\"soft\">" :
-	     "</span><strong>");
-	html_text(s, state(s, l->node[i].state));
-	html(s, l->node[i].state == SITE_AGREES ? "</span>" : "</strong>");
+	html_fill(s, "<tr><th scope=\"row\"><div class=\"row\"><span>%s", s->m->trustees[i].name);
+	html(s, l->node[i].state == STAND_AGREES ? "</span><span class=\"soft\">" : "</span><strong>");
+	html_text(s, words_in(s->tag, STATES[l->node[i].state]));
+	html(s, l->node[i].state == STAND_AGREES ? "</span>" : "</strong>");
 	html_format(s, "</div></th><td class=\"num share\">%s</td>",
 	            l->node[i].height == 0 ? "–" : html_number(text, s, l->node[i].height, 0));
 	html_format(s, "<td class=\"num share\">%s %%</td><td class=\"num share\">",
@@ -159,7 +139,7 @@ unsigned int site_live_agreeing(const struct site_live *live)
 	unsigned int agree = 0;
 
 	for (unsigned int i = 0; i < live->nodes; i++)
-		agree += live->node[i].state == SITE_AGREES;
+		agree += live->node[i].state == STAND_AGREES;
 	return agree;
 }
 
@@ -179,13 +159,11 @@ static void nodes(const struct site *s)
 
 	html_section(s, "nodes");
 	site_live_agreement(s);
-	html(s, "</h2>\n<p>");
-	html_say(s, words_in(s->tag, "Each trustee runs one server, called a node. Most nodes must "
-	                     "agree on every ballot."));
-	html(s, "</p></header>\n<div><table>\n<caption>");
-	html_say(s, words_in(s->tag, "The status of each node, and how much of the time it has "
-	                             "answered"));
-	html(s, "</caption>\n");
+	html_fill(s, "</h2>\n<p>%s</p></header>\n<div><table>\n<caption>%s</caption>\n",
+	          words_in(s->tag, "Each trustee runs one server, called a node. Most nodes must agree "
+	                           "on every ballot."),
+	          words_in(s->tag, "The status of each node, and how much of the time it has "
+	                           "answered"));
 	html_columns(s, COLUMNS);
 	for (unsigned int i = 0; i < l->nodes; i++)
 		node_row(s, i);
@@ -198,12 +176,10 @@ static void links(const struct site *s)
 {
 	char name[SITE_NAME], typed[HTML_COMMAND_BYTES];
 
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, words_in(s->tag, "With a program on your computer"));
-	html(s, "</h3>\n<p>");
-	html_text(s, words_in(s->tag, "To watch the election without trusting this page, type this, "
-	                      "with the fingerprint from the poster:"));
-	html(s, "</p>\n");
+	html_fill(s, "<div class=\"block\"><h3>%s</h3>\n<p>%s</p>\n",
+	          words_in(s->tag, "With a program on your computer"),
+	          words_in(s->tag, "To watch the election without trusting this page, type this, with "
+	                           "the fingerprint from the poster:"));
 	(void)snprintf(typed, sizeof(typed), "watch %.300s", s->live->address);
 	html_command_of(s, "kalpis", typed, "--fingerprint");
 	html(s, "</div>\n<p>");
@@ -212,34 +188,28 @@ static void links(const struct site *s)
 	html(s, "</p>\n");
 }
 
+static void page(const struct site *s)
+{
+	site_head(s);
+	turnout(s);
+	nodes(s);
+	site_reports(s);
+	html_section(s, "check");
+	html_fill(s, "%s</h2></header>\n<div>",
+	          words_in(s->tag, "After the election, anybody can check the count."));
+	site_fingerprint(s);
+	if (s->live->address != NULL)
+		links(s);
+	html(s, "</div></section>\n</div>\n</main>\n");
+	if (s->live->address != NULL)
+		site_script(s);
+	html(s, "</body>\n</html>\n");
+}
+
 enum status site_live_make(char **out, size_t *len, const struct audit *a,
                            const struct site_live *live, uint16_t language)
 {
-	struct site s = { .a = a, .m = a->manifest, .live = live, .language = language,
-	                  .tag = a->manifest->languages[language] };
-	bool failed;
+	struct site s = { .a = a, .m = a->manifest, .live = live, .language = language };
 
-	*out = NULL;
-	if ((s.out = open_memstream(out, len)) == NULL)
-		return ST_NO_MEMORY;
-	site_head(&s);
-	turnout(&s);
-	nodes(&s);
-	site_reports(&s);
-	html_section(&s, "check");
-	html_say(&s, words_in(s.tag, "After the election, anybody can check the count."));
-	html(&s, "</h2></header>\n<div>");
-	site_fingerprint(&s);
-	if (live->address != NULL)
-		links(&s);
-	html(&s, "</div></section>\n</div>\n</main>\n");
-	if (live->address != NULL)
-		site_script(&s);
-	html(&s, "</body>\n</html>\n");
-	failed = ferror(s.out) != 0;
-	if (fclose(s.out) == 0 && !failed)
-		return ST_OK;
-	free(*out);
-	*out = NULL;
-	return ST_NO_MEMORY;
+	return html_render(out, len, &s, page);
 }

@@ -8,14 +8,7 @@
 #define KALPIS_OBSERVER_SITE_LIVE_H
 
 #include "common/audit/audit.h"
-
-enum site_node_state {
-	SITE_AGREES,
-	SITE_SILENT,         /* it does not answer */
-	SITE_BEHIND,
-	SITE_AHEAD,          /* its newest blocks are not verified yet */
-	SITE_SUSPECT         /* it rolled back, forked or sent invalid data */
-};
+#include "common/view/source_state.h"
 
 struct site_step {
 	uint64_t at;                 /* seconds since 1970 */
@@ -41,7 +34,7 @@ struct site_live {
 	uint32_t roll;               /* the number of voters */
 	uint32_t nodes;
 	struct {
-		enum site_node_state state;
+		enum lookout_stand state;
 		uint64_t height;             /* the height that it reports, or 0 */
 		unsigned int heard;          /* availability in thousandths */
 		uint64_t longest_s;          /* longest outage, or 0 */

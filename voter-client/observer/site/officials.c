@@ -3,22 +3,9 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/office/due.h"
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
-
-static bool has(trustee_set set, unsigned int trustee)
-{
-	return (set >> trustee & 1) != 0;
-}
-
-static unsigned int size_of(trustee_set set)
-{
-	unsigned int size = 0;
-
-	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
-		size += has(set, i);
-	return size;
-}
 
 /* Write one cell of a trustee's row. `all` is how many trustees took the step. Only a threshold of
  * trustees is needed, so a trustee who did not take it is shown neutrally, as "others did", unless
@@ -42,11 +29,10 @@ static void trustee_row(const struct site *s, unsigned int i)
 {
 	const struct chronicle *day = &s->day->chronicle;
 	const int all = s->m->day.closes_automatically ? 1 : 3;   /* opening, closing and end */
-	int steps = has(day->opened, i) + has(day->closed, i) + has(day->ended, i);
+	int steps = trustee_in(day->opened, i + 1) + trustee_in(day->closed, i + 1) +
+	            trustee_in(day->ended, i + 1);
 
-	html(s, "<tr><th scope=\"row\" data-fact=\"trustee\">");
-	html_text(s, s->m->trustees[i].name);
-	html(s, "</th>");
+	html_fill(s, "<tr><th scope=\"row\" data-fact=\"trustee\">%s</th>", s->m->trustees[i].name);
 	step_cell(s, "signed-rules", is_manifest_signed(s), 0);
 	if (steps == 0 || steps == all) {
 		step_cell(s, "signed-phases", steps == all, 1);
@@ -55,7 +41,7 @@ static void trustee_row(const struct site *s, unsigned int i)
 		html_say(s, words_in(s->tag, "%d of 3"), steps);
 		html(s, "</td>");
 	}
-	step_cell(s, "decrypted", has(s->sum.shared, i), size_of(s->sum.shared));
+	step_cell(s, "decrypted", trustee_in(s->sum.shared, i + 1), trustee_count(s->sum.shared));
 	html(s, "</tr>\n");
 }
 
@@ -89,12 +75,13 @@ static void totals(const struct site *s)
 {
 	char text[HTML_NUMBER];
 
-	html(s, "</tbody>\n<tfoot><tr><th scope=\"row\">");
-	html_text(s, words_in(s->tag, "Total"));
-	html_format(s, "</th><td data-fact=\"all-signed\">%u</td><td></td><td "
-	            "data-fact=\"all-decrypted\">%u</td></tr></tfoot>\n</table>\n<p class=\"after\" "
-	            "data-fact=\"officials\">", is_manifest_signed(s) ? s->m->trustees_len : 0,
-	            size_of(s->sum.shared));
+	html_fill(s,
+	          "</tbody>\n<tfoot><tr><th scope=\"row\">%s</th><td "
+	          "data-fact=\"all-signed\">%u</td><td></td><td "
+	          "data-fact=\"all-decrypted\">%u</td></tr></tfoot>\n</table>\n<p class=\"after\" "
+	          "data-fact=\"officials\">",
+	          words_in(s->tag, "Total"), is_manifest_signed(s) ? s->m->trustees_len : 0,
+	          trustee_count(s->sum.shared));
 	html_say(s, words_count(s->tag, "%s person could vote. The list of voters was kept by %s.",
 	                        "%s people could vote. The list of voters was kept by %s.",
 	                        s->sum.voters),
@@ -129,20 +116,17 @@ void site_officials(const struct site *s)
 		html_paragraph(s, NULL, words_in(s->tag, "The trustees that are named after this server "
 		                                 "are not people, and do not check each other. They are "
 		                                 "keys that the server holds and uses automatically."));
-	html(s, "<p>");
-	html_text(s, manifest_has_mixed(s->m) ?
-	          words_in(s->tag, "In the public record, they decrypted the totals, and rankings that "
-	                           "had been shuffled. No record can show what they did elsewhere.") :
-	          words_in(s->tag, "In the public record, they decrypted the totals. No record can "
-	                           "show what they did elsewhere."));
-	html(s, "</p></header>\n<div><table class=\"grid\">\n<caption>");
-	html_say(s, words_in(s->tag, "What each trustee did"));
-	html(s, "</caption>\n<thead><tr>");
-	for (size_t i = 0; i < sizeof(COLUMNS) / sizeof(*COLUMNS); i++) {
-		html(s, "<th scope=\"col\">");
-		html_text(s, words_in(s->tag, COLUMNS[i]));
-		html(s, "</th>");
-	}
+	html_fill(s,
+	          "<p>%s</p></header>\n<div><table class=\"grid\">\n<caption>%s</caption>\n<thead><tr>",
+	          manifest_has_mixed(s->m) ?
+	              words_in(s->tag, "In the public record, they decrypted the totals, and rankings "
+	                               "that had been shuffled. No record can show what they did "
+	                               "elsewhere.") :
+	              words_in(s->tag, "In the public record, they decrypted the totals. No record can "
+	                               "show what they did elsewhere."),
+	          words_in(s->tag, "What each trustee did"));
+	for (size_t i = 0; i < sizeof(COLUMNS) / sizeof(*COLUMNS); i++)
+		html_fill(s, "<th scope=\"col\">%s</th>", words_in(s->tag, COLUMNS[i]));
 	html(s, "</tr></thead>\n<tbody>\n");
 	for (unsigned int i = 0; i < s->m->trustees_len; i++)
 		trustee_row(s, i);

@@ -7,7 +7,6 @@
 #include "common/design/design.h"
 #include "common/words/words.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 static const char HEAD[] =
@@ -36,8 +35,7 @@ static const char SHAPES[] =
 static void tag(const struct site *s, const char *name, const char *text)
 {
 	html_format(s, "<meta %s content=\"", name);
-	html_text(s, text);
-	html(s, "\">\n");
+	html_fill(s, "%s\">\n", text);
 }
 
 /* The length of the folder part of the URL `link`, which may name either the published folder or a
@@ -101,9 +99,8 @@ unsigned int site_decisions_in(const struct election *e)
 
 void site_head(const struct site *s)
 {
-	html(s, "<!doctype html>\n<html lang=\"");
-	html_text(s, words_has(s->tag) ? s->tag : "en");
-	html(s, "\">\n<head>\n<meta charset=\"utf-8\">\n");
+	html_fill(s, "<!doctype html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n",
+	          words_has(s->tag) ? s->tag : "en");
 	site_policy(s);
 	html(s, HEAD);
 	site_headline(s);
@@ -117,9 +114,8 @@ void site_head(const struct site *s)
 	html_format(s, "</head>\n<body%s>\n",
 	            s->a->verdict == AUDIT_GOOD || s->live != NULL ? "" : " class=\"unsure\"");
 	html(s, SHAPES);
-	html(s, "<a class=\"skip vh\" href=\"#figures\">");
-	html_text(s, words_in(s->tag, "Skip to the figures"));
-	html(s, "</a>\n<main id=\"page\"");
+	html_fill(s, "<a class=\"skip vh\" href=\"#figures\">%s</a>\n<main id=\"page\"",
+	          words_in(s->tag, "Skip to the figures"));
 	if (s->m != NULL && s->m->hall.is_set)
 		html_format(s, " data-vote=\"%u\"", manifest_vote_number(s->m));
 	if (s->copy != NULL)
@@ -202,21 +198,10 @@ enum status site_make(char **out, size_t *len, const struct audit *a, const stru
 	                  .result = r, .has_result = r != NULL && r->contests_len > 0,
 	                  .language = language,
 	                  .tag = a->manifest == NULL ? "en" : a->manifest->languages[language] };
-	bool failed;
-
-	*out = NULL;
 	if (s.has_result) {
 		s.sum = r->sum;
 		s.has_summary = result_has_summary(r, site_locale(&s));
 		risk_make(&s.risk, r->election, &day->chronicle, publisher->is_meeting);
 	}
-	if ((s.out = open_memstream(out, len)) == NULL)
-		return ST_NO_MEMORY;
-	page(&s);
-	failed = ferror(s.out) != 0;
-	if (fclose(s.out) == 0 && !failed)
-		return ST_OK;
-	free(*out);
-	*out = NULL;
-	return ST_NO_MEMORY;
+	return html_render(out, len, &s, page);
 }

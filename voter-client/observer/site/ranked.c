@@ -32,11 +32,8 @@ void site_chart(const struct site *s, const struct result_contest *c)
 	char text[RESULT_TEXT];
 	struct result_bar bar;
 
-	html(s, "<table class=\"bars chart\"><thead class=\"vh\"><tr><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Choice"));
-	html(s, "</th><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Votes"));
-	html(s, "</th></tr></thead>\n<tbody>\n");
+	html(s, "<table class=\"bars chart\">");
+	html_hidden_columns(s, words_in(s->tag, "Choice"), words_in(s->tag, "Votes"), false);
 	for (uint16_t i = 0; i < c->table.options; i++) {
 		result_chart_bar(&bar, c, i, s->tag);
 		html_format(s, "<tr%s data-fact=\"chart\"><th scope=\"row\">",
@@ -72,8 +69,7 @@ static void draw_cell(const struct site *s, const struct result_contest *c, uint
 		html_say(s, "✗ %s", note);
 	} else if (note[0] != '\0') {
 		html(s, c->option[row].status == RESULT_ELECTED ? " <strong>✓ " : " <strong>");
-		html_text(s, note);
-		html(s, "</strong>");
+		html_fill(s, "%s</strong>", note);
 	}
 	html(s, "</td>");
 }
@@ -94,12 +90,11 @@ static void draw_row(const struct site *s, const struct result_contest *c, uint1
 
 void site_ranked(const struct site *s, const struct result_contest *c)
 {
-	html(s, "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"");
-	html_text(s, c->has_pairs ? words_in(s->tag, "Comparisons") : words_in(s->tag, "Rounds"));
+	html_fill(s, "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"%s",
+	          c->has_pairs ? words_in(s->tag, "Comparisons") : words_in(s->tag, "Rounds"));
 	html_format(s, "\"><table class=\"rounds%s\">\n<caption>", c->has_rounds ? " wraps" : "");
-	html_text(s, result_table_caption(c, site_locale(s)));
-	html(s, "</caption><thead><tr data-fact=\"columns\"><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Choice"));
+	html_fill(s, "%s</caption><thead><tr data-fact=\"columns\"><th scope=\"col\">%s",
+	          result_table_caption(c, site_locale(s)), words_in(s->tag, "Choice"));
 	for (uint16_t i = 0; i < c->table.columns; i++) {
 		html(s, "</th><th scope=\"col\">");
 		if (c->has_pairs)

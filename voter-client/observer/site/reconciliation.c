@@ -70,15 +70,15 @@ static void row_unknown(const struct waterfall *f, const char *name)
 {
 	const struct state_summary *sum = &f->s->sum;
 
-	html(f->s, "<tr data-fact=\"unreported\"><th scope=\"row\"><div class=\"row\">");
-	html_text(f->s, words_in(f->s->tag, name));
-	html(f->s, "<span class=\"gap\">");
+	html_fill(f->s,
+	          "<tr data-fact=\"unreported\"><th scope=\"row\"><div class=\"row\">%s<span "
+	          "class=\"gap\">",
+	          words_in(f->s->tag, name));
 	html_say(f->s, words_count(f->s->tag, "%u of %u kiosk has not closed",
 	                           "%u of %u kiosks have not closed", sum->kiosks),
 	         sum->kiosks - sum->closings, sum->kiosks);
-	html(f->s, "</span></div></th><td class=\"num none\">");
-	html_text(f->s, words_in(f->s->tag, "not reported"));
-	html(f->s, "</td></tr>\n");
+	html_fill(f->s, "</span></div></th><td class=\"num none\">%s</td></tr>\n",
+	          words_in(f->s->tag, "not reported"));
 }
 
 /* The rows that come from the kiosks' closing reports. */
@@ -158,13 +158,13 @@ static void turnout(const struct site *s)
 	html_say(s, words_in(s->tag, "Turnout: %s of %s eligible voters"),
 	         html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0));
 	html_format(s, "</th><td class=\"num\">%s %%</td></tr>", html_number(text, s, share, 1));
-	if (s->result->is_weighted && s->result->may_tell_weight) {
-		html(s, "<tr data-fact=\"weighted-turnout\"><th scope=\"row\">");
-		html_text(s, words_in(s->tag, "Turnout by weight"));
-		html_format(s, "</th><td class=\"num\">%s %%</td></tr>",
-		            html_number(text, s,
-		                        view_permille(s->result->voted_weight, s->sum.voters_weight), 1));
-	}
+	if (s->result->is_weighted && s->result->may_tell_weight)
+		html_fill(s,
+		          "<tr data-fact=\"weighted-turnout\"><th scope=\"row\">%s</th><td "
+		          "class=\"num\">%s %%</td></tr>",
+		          words_in(s->tag, "Turnout by weight"),
+		          html_number(text, s, view_permille(s->result->voted_weight, s->sum.voters_weight),
+		                      1));
 	html(s, "</tfoot>\n</table></div></section>\n");
 }
 
@@ -188,9 +188,8 @@ void site_reconciliation(const struct site *s)
 		html_text(s, words_in(s->tag, "A ballot that was used to audit a kiosk does not count."));
 	html(s, "</p></header>\n<div>");
 	site_register_districts(s);
-	html(s, "<table class=\"fall\">\n<caption>");
-	html_say(s, words_in(s->tag, "What happened to the ballots"));
-	html(s, "</caption>\n");
+	html_fill(s, "<table class=\"fall\">\n<caption>%s</caption>\n",
+	          words_in(s->tag, "What happened to the ballots"));
 	html_columns(s, COLUMNS);
 	rows_stated(&f);
 	row(&f, "recorded", WORDS("In the public record"),

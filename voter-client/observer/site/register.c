@@ -4,7 +4,6 @@
  */
 #include "voter-client/observer/site/register.h"
 
-#include "common/explain/result_events.h"
 #include "common/explain/result_papers.h"
 #include "common/explain/result_register.h"
 #include "common/words/words.h"
@@ -17,14 +16,10 @@ static bool applies(const struct site *s)
 
 static void draw_sentence(void *s, const char *fact, const char *text)
 {
-	if (text[0] == '\0')
-		return;
-	html(s, "<p>");
-	if (fact != NULL)
-		html_fact(s, fact, "%s", text);
-	else
-		html_text(s, text);
-	html(s, "</p>");
+	if (text[0] != '\0' && fact != NULL)
+		html_fill(s, "<p><span data-fact=\"%s\">%s</span></p>", fact, text);
+	else if (text[0] != '\0')
+		html_fill(s, "<p>%s</p>", text);
 }
 
 static void draw_warnings(const struct site *s, const struct declaration *all, bool are_doubts)
@@ -40,10 +35,10 @@ void site_alarm(const struct site *s)
 
 	if (!s->has_result || (all = declare_all(s->result)).state != DECLARED_IN_DOUBT)
 		return;
-	html(s, "<section class=\"alarm\" aria-labelledby=\"doubt\"><div class=\"wrap\">"
-	        "<h2 id=\"doubt\" data-fact=\"alarm\">");
-	html_text(s, words_in(s->tag, "This result is in doubt."));
-	html(s, "</h2>");
+	html_fill(s,
+	          "<section class=\"alarm\" aria-labelledby=\"doubt\"><div class=\"wrap\"><h2 "
+	          "id=\"doubt\" data-fact=\"alarm\">%s</h2>",
+	          words_in(s->tag, "This result is in doubt."));
 	draw_warnings(s, &all, true);
 	if (declared_has(&all, DECLARED_EXTRA_BALLOTS)) /* the numbers are far below */
 		html_paragraph(s, NULL,

@@ -23,22 +23,19 @@ static bool is_proof(const struct audit_report *r)
 static const char *party(char out[static NAME_BYTES], const struct site *s,
                          const struct report_party *p)
 {
-	switch (p->role) {
-	case PARTY_TRUSTEE:
-		(void)snprintf(out, NAME_BYTES, words_in(s->tag, "Trustee %u"), p->index);
-		return out;
-	case PARTY_NODE:
-		(void)snprintf(out, NAME_BYTES, words_in(s->tag, "Node %u"), p->index + 1u);
-		return out;
-	case PARTY_KIOSK:
-		(void)snprintf(out, NAME_BYTES, words_in(s->tag, "Kiosk %u"), p->index);
-		return out;
-	case PARTY_REGISTRAR:
+	static const char *const NUMBERED[] = {
+		[PARTY_TRUSTEE] = WORDS("Trustee %u"),
+		[PARTY_NODE] = WORDS("Node %u"),
+		[PARTY_KIOSK] = WORDS("Kiosk %u"),
+	};
+
+	if (p->role == PARTY_REGISTRAR)
 		return words_in(s->tag, "Registrar");
-	case PARTY_OFFICER:
-		break;
-	}
-	return words_in(s->tag, "Election officer");
+	if (NUMBERED[p->role] == NULL)
+		return words_in(s->tag, "Election officer");
+	(void)snprintf(out, NAME_BYTES, words_in(s->tag, NUMBERED[p->role]),
+	               p->index + (p->role == PARTY_NODE ? 1u : 0u));
+	return out;
 }
 
 static const char *offence_text(const struct site *s, enum evidence_kind kind)
@@ -63,27 +60,6 @@ static const char *offence_text(const struct site *s, enum evidence_kind kind)
 	return words_in(s->tag, "broke a rule");
 }
 
-static const char *category(const struct site *s, enum incident_category category)
-{
-	switch (category) {
-	case INCIDENT_EQUIPMENT:
-		return words_in(s->tag, "equipment");
-	case INCIDENT_POWER:
-		return words_in(s->tag, "power");
-	case INCIDENT_NETWORK:
-		return words_in(s->tag, "network");
-	case INCIDENT_ACCESS:
-		return words_in(s->tag, "access");
-	case INCIDENT_PAPERS:
-		return words_in(s->tag, "papers");
-	case INCIDENT_SECURITY:
-		return words_in(s->tag, "security");
-	case INCIDENT_OTHER:
-		break;
-	}
-	return words_in(s->tag, "other");
-}
-
 static void one(const struct site *s, const struct audit_report *r)
 {
 	char by[NAME_BYTES], about[NAME_BYTES];
@@ -97,7 +73,7 @@ static void one(const struct site *s, const struct audit_report *r)
 	}
 	if (r->type == TX_INCIDENT)
 		html_say(s, words_in(s->tag, "%s reports an incident (%s)."), who,
-		         category(s, r->category));
+		         words_in(s->tag, incident_name(r->category)));
 	else
 		html_say(s, r->type == TX_COMPLAINT ? words_in(s->tag, "%s made a complaint.") :
 		         words_in(s->tag, "%s made a report."), who);
@@ -105,10 +81,8 @@ static void one(const struct site *s, const struct audit_report *r)
 		html(s, " ");
 		html_say(s, words_in(s->tag, "About: %s."), party(about, s, &r->about));
 	}
-	if (r->type == TX_REPORT && r->text[0] == '\0' && !complaints_decode(&voters, r)) {
-		html(s, " ");
-		html_say(s, words_in(s->tag, "The text of this report is not in this archive."));
-	}
+	if (r->type == TX_REPORT && r->text[0] == '\0' && !complaints_decode(&voters, r))
+		html_fill(s, " %s", words_in(s->tag, "The text of this report is not in this archive."));
 }
 
 /* --- the lists ------------------------------------------------------------------------------- */
@@ -118,16 +92,16 @@ static void block(const struct site *s, bool proofs, size_t count)
 	const char *id = proofs ? "proofs" : "claims";
 	char complaints[RESULT_TEXT];
 
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, proofs ? words_in(s->tag, "Reports with proof") : words_in(s->tag, "Reports "
-	                                "without proof"));
+	html_fill(s, "<div class=\"block\"><h3>%s",
+	          proofs ? words_in(s->tag, "Reports with proof") :
+	                   words_in(s->tag, "Reports without proof"));
 	html_format(s, " (<span id=\"%s\" data-fact=\"%s\">%zu</span>)</h3>\n<p class=\"soft\">", id,
 	            id, count);
-	html_say(s, proofs ? words_in(s->tag, "Signatures prove who broke a rule. You do not have to "
-	                              "trust the person who reported it.") :
-	         words_in(s->tag, "These are signed statements. Nobody has checked whether they are "
-	                          "true."));
-	html(s, "</p>\n");
+	html_fill(s, "%s</p>\n",
+	          proofs ? words_in(s->tag, "Signatures prove who broke a rule. You do not have to "
+	                                    "trust the person who reported it.") :
+	                   words_in(s->tag, "These are signed statements. Nobody has checked whether "
+	                                    "they are true."));
 	if (count > 0)
 		html(s, "<ul class=\"said\">\n");
 	for (size_t i = 0; i < s->a->reports_len; i++) {
@@ -137,19 +111,13 @@ static void block(const struct site *s, bool proofs, size_t count)
 			continue;
 		html(s, "<li data-fact=\"report\">");
 		one(s, r);
-		if (r->text[0] != '\0') {
-			html(s, "<blockquote data-fact=\"report-text\">");
-			html_text(s, r->text);
-			html(s, "</blockquote>");
-		}
+		if (r->text[0] != '\0')
+			html_fill(s, "<blockquote data-fact=\"report-text\">%s</blockquote>", r->text);
 		if (r->has_about && r->about.index <= LIMIT_KIOSKS &&
 		    result_complaints_text(complaints, r,
 		                           bidi_isolate(s->day->kiosk[r->about.index].label).text,
-		                           s->tag)[0] != '\0') {
-			html(s, "<blockquote data-fact=\"complaints\">");
-			html_text(s, complaints);
-			html(s, "</blockquote>");
-		}
+		                           s->tag)[0] != '\0')
+			html_fill(s, "<blockquote data-fact=\"complaints\">%s</blockquote>", complaints);
 		html(s, "</li>\n");
 	}
 	html(s, count > 0 ? "</ul>\n</div>\n" : "</div>\n");
@@ -191,9 +159,8 @@ static void incidents(const struct site *s)
 
 	if (s->a->incidents_len == 0)
 		return;
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, words_in(s->tag, "Figures that do not match"));
-	html(s, "</h3>\n<ul class=\"said\">\n");
+	html_fill(s, "<div class=\"block\"><h3>%s</h3>\n<ul class=\"said\">\n",
+	          words_in(s->tag, "Figures that do not match"));
 	for (size_t i = 0; i < s->a->incidents_len; i++) {
 		html(s, "<li>");
 		html_fact(s, "mismatch", "%s", site_incident(text, s->m, &s->a->incidents[i], s->tag));
@@ -214,11 +181,8 @@ static void correction(const struct site *s, uint16_t unit)
 {
 	char text[RESULT_TEXT];
 
-	if (result_events_corrections(text, s->a, unit, site_locale(s))[0] == '\0')
-		return;
-	html(s, "<li data-fact=\"correction\">");
-	html_text(s, text);
-	html(s, "</li>\n");
+	if (result_events_corrections(text, s->a, unit, site_locale(s))[0] != '\0')
+		html_fill(s, "<li data-fact=\"correction\">%s</li>\n", text);
 }
 
 static void kiosk_anomalies(const struct site *s, unsigned int kiosk)
@@ -247,9 +211,8 @@ static void anomalies(const struct site *s)
 	if (!s->has_result || manifest_is_first(s->m))   /* format 1 */
 		return;
 	election_day(s->a->election, &day);
-	html(s, "<div class=\"block\"><h3>");
-	html_text(s, words_in(s->tag, "Corrections and late ballots"));
-	html(s, "</h3>\n<ul class=\"said\">\n");
+	html_fill(s, "<div class=\"block\"><h3>%s</h3>\n<ul class=\"said\">\n",
+	          words_in(s->tag, "Corrections and late ballots"));
 	for (uint16_t unit = 0; unit < s->m->units_len; unit++)
 		correction(s, unit);
 	html(s, "<li data-fact=\"late-ballots\">");
@@ -258,8 +221,7 @@ static void anomalies(const struct site *s)
 	html(s, "</li>\n");
 	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
 		kiosk_anomalies(s, k);
-	html(s, "</ul>");
-	html(s, "</div>\n");
+	html(s, "</ul></div>\n");
 }
 
 static void sentence(const struct site *s, size_t proofs, size_t claims)
@@ -269,10 +231,8 @@ static void sentence(const struct site *s, size_t proofs, size_t claims)
 		          site_notes(s) == 0 ?
 		              words_in(s->tag, "This copy of the record has no report of a problem.") :
 		              words_in(s->tag, "Apart from the organiser’s notes, there are no reports."));
-		if (s->a->incidents_len > 0 || (s->has_result && result_register_surplus(s->result) > 0)) {
-			html(s, " ");
-			html_say(s, words_in(s->tag, "However, some figures do not match."));
-		}
+		if (s->a->incidents_len > 0 || (s->has_result && result_register_surplus(s->result) > 0))
+			html_fill(s, " %s", words_in(s->tag, "However, some figures do not match."));
 		return;
 	}
 	if (proofs > 0)
@@ -285,10 +245,9 @@ static void sentence(const struct site *s, size_t proofs, size_t claims)
 		                            "proof.", "%zu reports were made without proof.",
 		                        claims), claims);
 	}
-	if (proofs == 0) {
-		html(s, " ");
-		html_say(s, words_in(s->tag, "No report in this copy proves a breach of the rules."));
-	}
+	if (proofs == 0)
+		html_fill(s, " %s",
+		          words_in(s->tag, "No report in this copy proves a breach of the rules."));
 }
 
 void site_reports(const struct site *s)

@@ -31,8 +31,7 @@ void html_declared(const struct site *s, const struct declared_text *said)
 		return;
 	html(s, said->state == DECLARED_IN_DOUBT ? "<p class=\"doubt\" data-fact=\"doubt\">" :
 	                                           "<p data-fact=\"provisional\">");
-	html_text(s, said->text);
-	html(s, "</p>\n");
+	html_fill(s, "%s</p>\n", said->text);
 }
 
 /* --- figures --------------------------------------------------------------------------------- */
@@ -64,10 +63,10 @@ static void bar_row(const struct site *s, const struct view *v, uint64_t votes)
 
 	if (v->whole == 0)
 		return;
-	html(s, "<tr class=\"line\" aria-hidden=\"true\"><td colspan=\"3\">");
-	html_format(s, "<svg class=\"bar\" aria-hidden=\"true\"><rect width=\"%u.%u%%\"/></svg>",
+	html_format(s,
+	            "<tr class=\"line\" aria-hidden=\"true\"><td colspan=\"3\"><svg class=\"bar\" "
+	            "aria-hidden=\"true\"><rect width=\"%u.%u%%\"/></svg></td></tr>\n",
 	            share / 10, share % 10);
-	html(s, "</td></tr>\n");
 }
 
 static void draw_row(const struct site *s, const struct result_contest *c, unsigned int way,
@@ -94,13 +93,9 @@ static void draw_lists(const struct site *s, const struct result_contest *c)
 
 	if (len == 0)
 		return;
-	html(s, "<table class=\"bars\"><caption>");
-	html_text(s, words_in(s->tag, "Lists, with the votes of all their candidates."));
-	html(s, "</caption><thead class=\"vh\"><tr><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "List"));
-	html(s, "</th><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Votes"));
-	html(s, "</th><th scope=\"col\">%</th></tr></thead>\n<tbody>\n");
+	html_fill(s, "<table class=\"bars\"><caption>%s</caption>",
+	          words_in(s->tag, "Lists, with the votes of all their candidates."));
+	html_hidden_columns(s, words_in(s->tag, "List"), words_in(s->tag, "Votes"), true);
 	for (uint16_t i = 0; i < len; i++) {
 		const struct outcome_list *list = &c->settled.list[order[i]];
 
@@ -135,18 +130,13 @@ static void draw_counts(const struct site *s, const struct result_contest *c, un
 	char text[RESULT_TEXT];
 
 	html(s, "<table class=\"bars\">");
-	if (result_caption(text, c, &c->view[way], site_locale(s))[0] != '\0') {
-		html(s, "<caption>");
-		html_fact(s, "weight", "%s", text);
-		html(s, "</caption>");
-	}
-	html(s, "<thead class=\"vh\"><tr><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Choice"));
-	html(s, "</th><th scope=\"col\">");
-	html_text(s, c->has_pairs ? words_in(s->tag, "Candidates placed lower") :
-	          manifest_has_points(c->contest) ? words_in(s->tag, "Points") :
-	          words_in(s->tag, "Votes"));
-	html(s, "</th><th scope=\"col\">%</th></tr></thead>\n<tbody>\n");
+	if (result_caption(text, c, &c->view[way], site_locale(s))[0] != '\0')
+		html_fill(s, "<caption><span data-fact=\"weight\">%s</span></caption>", text);
+	html_hidden_columns(s, words_in(s->tag, "Choice"),
+	                    c->has_pairs ? words_in(s->tag, "Candidates placed lower") :
+	                    manifest_has_points(c->contest) ? words_in(s->tag, "Points") :
+	                                                      words_in(s->tag, "Votes"),
+	                    true);
 	for (uint16_t i = 0; i < len; i++)
 		draw_row(s, c, way, rows[i]);
 	html(s, "</tbody></table>\n");
@@ -278,9 +268,8 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	            result_has_things(c) ? " data-options=\"things\"" : "",
 	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
 	html_in(s, &c->contest->title);
-	html_format(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">", c->index);
-	html_text(s, result_headline(text, c, l));
-	html(s, "</h2>\n");
+	html_fill(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">%s</h2>\n", c->index,
+	          result_headline(text, c, l));
 	html_declared(s, &note);
 	html(s, "<div class=\"decided\">");
 	result_contest_decisions(&(struct result_lines){ draw_decision, (void *)(uintptr_t)s }, c, l);
@@ -337,18 +326,15 @@ static void draw_outcomes(const struct site *s, uint16_t first)
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<nav class=\"card no-print\" aria-label=\"");
-	html_text(s, words_in(s->tag, "Results"));
-	html(s, "\"><ul class=\"also\">\n");
+	html_fill(s, "<nav class=\"card no-print\" aria-label=\"%s\"><ul class=\"also\">\n",
+	          words_in(s->tag, "Results"));
 	for (uint16_t i = first; i < s->m->posts_len; i++) {
 		const struct result_contest *c = result_post(s->result, i);
 
 		html_format(s, "<li><a href=\"#c%u\" data-of=\"c%u\" data-fact=\"summary\"><small>",
 		            c->index, c->index);
 		html_in(s, &c->contest->title);
-		html(s, "</small><b>");
-		html_text(s, result_headline(text, c, site_locale(s)));
-		html(s, "</b></a>");
+		html_fill(s, "</small><b>%s</b></a>", result_headline(text, c, site_locale(s)));
 		if (declare(c).state == DECLARED_IN_DOUBT)
 			html_small(s, "doubt", words_in(s->tag, "In doubt"));
 		html(s, "</li>\n");
@@ -381,8 +367,7 @@ static void draw_remarks(const struct site *s)
 	site_words_label(s);
 	html(s, "</small> <b data-fact=\"words\">");
 	wordlist_text(words, manifest_poster_id(s->m));
-	html_text(s, words);
-	html(s, "</b></p></div>\n");
+	html_fill(s, "%s</b></p></div>\n", words);
 }
 
 static void draw_earlier_post(const struct site *s, const struct result_contest *c,
@@ -390,11 +375,8 @@ static void draw_earlier_post(const struct site *s, const struct result_contest 
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<li data-fact=\"post\"><small>");
-	html_text(s, result_title(c, l).text);
-	html(s, "</small><b>");
-	html_text(s, result_headline(text, c, l));
-	html(s, "</b>");
+	html_fill(s, "<li data-fact=\"post\"><small>%s</small><b>%s</b>", result_title(c, l).text,
+	          result_headline(text, c, l));
 	if (declare(c).state == DECLARED_IN_DOUBT)
 		html_small(s, "doubt", words_in(s->tag, "In doubt"));
 	html(s, "</li>\n");
@@ -403,9 +385,8 @@ static void draw_earlier_post(const struct site *s, const struct result_contest 
 /* A run-off can change other posts too, so its page lists the earlier votes (run-off.md 3.6). */
 static void draw_evening(const struct site *s)
 {
-	html(s, "<div class=\"card\" id=\"evening\"><h2>");
-	html_text(s, words_in(s->tag, "The earlier votes, after this run-off"));
-	html(s, "</h2>\n");
+	html_fill(s, "<div class=\"card\" id=\"evening\"><h2>%s</h2>\n",
+	          words_in(s->tag, "The earlier votes, after this run-off"));
 	for (unsigned int i = 0; i < s->publisher.earlier.count; i++) {
 		const struct result *r = s->publisher.earlier.result[i];
 

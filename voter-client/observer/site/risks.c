@@ -25,9 +25,7 @@ static void draw_advice(const struct site *s, const struct risk_contest *d)
 static void draw_chance(const struct site *s, const struct risk_contest *d)
 {
 	if (d->kind == RISK_UNKNOWN) {
-		html(s, "<td><b>");
-		html_text(s, words_in(s->tag, "No estimate"));
-		html(s, "</b></td>");
+		html_fill(s, "<td><b>%s</b></td>", words_in(s->tag, "No estimate"));
 		return;
 	}
 	html_format(s, "<td><b data-fact=\"chance\">%u %%</b> <small>", d->caught);
@@ -62,24 +60,21 @@ static void draw_table(const struct site *s)
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<p id=\"tests\" data-fact=\"audits\">");
-	html_text(s, risk_tests(text, &s->risk, s->tag));
-	html(s, "</p>\n<table class=\"risk\"><caption>");
-	html_text(s, words_in(s->tag, "If kiosks had changed enough votes to alter an outcome, how "
-	                      "likely is it that these audits would have caught them?"));
-	html(s, "</caption><thead class=\"vh\"><tr><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Contest"));
-	html(s, "</th><th scope=\"col\">");
-	html_text(s, words_in(s->tag, "Chance of detection"));
-	html(s, "</th></tr></thead>\n<tbody>\n");
+	html_fill(s,
+	          "<p id=\"tests\" data-fact=\"audits\">%s</p>\n<table "
+	          "class=\"risk\"><caption>%s</caption>",
+	          risk_tests(text, &s->risk, s->tag),
+	          words_in(s->tag, "If kiosks had changed enough votes to alter an outcome, how likely "
+	                           "is it that these audits would have caught them?"));
+	html_hidden_columns(s, words_in(s->tag, "Contest"), words_in(s->tag, "Chance of detection"),
+	                    false);
 	for (uint16_t c = 0; c < s->result->contests_len; c++)
 		draw_row(s, &s->result->contests[c]);
-	html(s, "</tbody></table>\n<p class=\"soft\">");
-	html_text(s, words_in(s->tag, "A low figure is no sign of fraud: it means that few ballots "
-	                      "were audited, or that the result was close. The figures assume that a "
-	                      "kiosk cannot tell an audit from a real vote, that voters looked up "
-	                      "their tests, and that at least as many looked up a cast ballot."));
-	html(s, "</p>");
+	html_fill(s, "</tbody></table>\n<p class=\"soft\">%s</p>",
+	          words_in(s->tag, "A low figure is no sign of fraud: it means that few ballots were "
+	                           "audited, or that the result was close. The figures assume that a "
+	                           "kiosk cannot tell an audit from a real vote, that voters looked up "
+	                           "their tests, and that at least as many looked up a cast ballot."));
 }
 
 void site_risks(const struct site *s)
@@ -87,17 +82,13 @@ void site_risks(const struct site *s)
 	const struct risk_reason *reason;
 
 	html_section(s, "sure");
-	html_text(s, words_in(s->tag, "What the checks cannot show"));
-	html(s, "</h2>\n<p>");
-	html_text(s, words_in(s->tag, "The checks prove that the recorded ballots were counted "
-	                      "correctly. These questions need other evidence."));
-	html(s, "</p></header>\n<ol class=\"doubts\">\n");
+	html_fill(s, "%s</h2>\n<p>%s</p></header>\n<ol class=\"doubts\">\n",
+	          words_in(s->tag, "What the checks cannot show"),
+	          words_in(s->tag, "The checks prove that the recorded ballots were counted correctly. "
+	                           "These questions need other evidence."));
 	for (unsigned int i = 0; (reason = risk_reason(&s->risk, i)) != NULL; i++) {
-		html(s, "<li><h3>");
-		html_text(s, words_in(s->tag, reason->title));
-		html(s, "</h3><p>");
-		html_text(s, words_in(s->tag, reason->text));
-		html(s, "</p>");
+		html_fill(s, "<li><h3>%s</h3><p>%s</p>", words_in(s->tag, reason->title),
+		          words_in(s->tag, reason->text));
 		if (i == 0 && s->risk.has_stations)
 			draw_table(s);
 		html(s, "</li>\n");

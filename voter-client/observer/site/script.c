@@ -43,30 +43,19 @@ static void other_form(const struct site *s, const char *one, const char *many, 
 	if ((n == 1 && strcmp(one, many) != 0) ||
 	    strcmp(own, words_count(s->tag, one, many, 2)) == 0)
 		return;
-	html_format(s, "%u ", n);
-	html_text(s, many);
-	html(s, "\n");
-	html_text(s, own);
-	html(s, "\n");
+	html_fill(s, "%u %s\n%s\n", n, many, own);
 }
 
 /* Emit the script's messages as pairs of lines: the English key, then its translation. */
 static void translations(const struct site *s)
 {
 	html(s, "<template id=\"words\">\n");
-	for (size_t i = 0; site_said[i] != NULL; i++) {
-		html_text(s, site_said[i]);
-		html(s, "\n");
-		html_text(s, words_in(s->tag, site_said[i]));
-		html(s, "\n");
-	}
+	for (size_t i = 0; site_said[i] != NULL; i++)
+		html_fill(s, "%s\n%s\n", site_said[i], words_in(s->tag, site_said[i]));
 	for (size_t i = 0; site_counted[i][0] != NULL; i++)
-		for (unsigned int n = 1; n <= 2; n++) {
-			html_text(s, site_counted[i][n - 1]);
-			html(s, "\n");
-			html_text(s, words_count(s->tag, site_counted[i][0], site_counted[i][1], n));
-			html(s, "\n");
-		}
+		for (unsigned int n = 1; n <= 2; n++)
+			html_fill(s, "%s\n%s\n", site_counted[i][n - 1],
+			          words_count(s->tag, site_counted[i][0], site_counted[i][1], n));
 	for (size_t i = 0; site_counted[i][0] != NULL; i++)
 		for (unsigned int n = 0; n <= 1; n++)
 			other_form(s, site_counted[i][0], site_counted[i][1], n);
@@ -89,12 +78,10 @@ void site_script(const struct site *s)
 /* The placeholder into which the script inserts its form. */
 void site_checker(const struct site *s)
 {
-	html(s, "<div class=\"block no-print\" id=\"archive\"><h3>");
-	html_text(s, words_in(s->tag, "In your browser"));
-	html(s, "</h3>\n");
+	html_fill(s, "<div class=\"block no-print\" id=\"archive\"><h3>%s</h3>\n",
+	          words_in(s->tag, "In your browser"));
 	site_archive(s);
-	html(s, "<div id=\"verify\"><noscript><p>");
-	html_say(s, words_in(s->tag, "Checking in the browser needs JavaScript. Without it, use the "
-	                     "program described below."));
-	html(s, "</p></noscript></div></div>\n");
+	html_fill(s, "<div id=\"verify\"><noscript><p>%s</p></noscript></div></div>\n",
+	          words_in(s->tag, "Checking in the browser needs JavaScript. Without it, use the "
+	                           "program described below."));
 }

@@ -122,6 +122,8 @@ __attribute__((format(printf, 2, 3)))
 void html_format(const struct site *s, const char *markup, ...);
 /* Write text, escaped. */
 void html_text(const struct site *s, const char *text);
+/* Like html_format, but each %s is escaped. The only other conversions are %u and %%. */
+__attribute__((format(printf, 2, 3))) void html_fill(const struct site *s, const char *markup, ...);
 /* Write a manifest text, escaped and bidi-isolated. It gets a lang attribute if its language
  * differs from that of the page's own sentences. */
 void html_in(const struct site *s, const struct manifest_text *text);
@@ -160,6 +162,12 @@ void html_fold_end(const struct site *s);
 /* Write a table's header from a NULL-terminated list of column names. All columns but the first are
  * styled as numbers. */
 void html_columns(const struct site *s, const char *const *names);
+/* The same for screen readers only, and then the start of the body. has_shares adds a column. */
+void html_hidden_columns(const struct site *s, const char *first, const char *second,
+                         bool has_shares);
+/* Run `draw` with s->out set to a new buffer. The caller frees *out. Error: ST_NO_MEMORY. */
+MUST_USE enum status html_render(char **out, size_t *len, struct site *s,
+                                 void (*draw)(const struct site *s));
 
 /* --- script.c: the verifier in the page ------------------------------------------------------ */
 

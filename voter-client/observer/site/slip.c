@@ -103,8 +103,9 @@ static void openings(const struct site *s)
 /* The section is above the verdict, so it has no text that would push the result off a phone. */
 static void begin(const struct site *s, const char *heading, const char *attributes)
 {
-	html(s, "<section class=\"wrap\" id=\"slip\" aria-labelledby=\"h-slip\"><h2 id=\"h-slip\">");
-	html_text(s, heading);
+	html_fill(s,
+	          "<section class=\"wrap\" id=\"slip\" aria-labelledby=\"h-slip\"><h2 id=\"h-slip\">%s",
+	          heading);
 	html_format(s, "</h2>\n<div id=\"lookup\"%s><p>", attributes);
 }
 
@@ -114,8 +115,7 @@ void site_live_slip(const struct site *s)
 	char number[BALLOT_TRACKER_TEXT], typed[320];
 
 	begin(s, words_in(s->tag, "Has your ballot arrived?"), " data-slips data-live");
-	html_text(s, words_in(s->tag, "With a program on your computer"));
-	html(s, "</p>\n");
+	html_fill(s, "%s</p>\n", words_in(s->tag, "With a program on your computer"));
 	(void)snprintf(typed, sizeof(typed), "find NUMBER %.300s", l->address);
 	html_command_of(s, "kalpis", typed, "--fingerprint");
 	html(s, "</div>\n");
@@ -139,8 +139,7 @@ void site_slip(const struct site *s)
 	               s->risk.has_stations ? " data-slips" : "",
 	               s->result->is_annulled ? " data-annulled" : "");
 	begin(s, words_in(s->tag, "Was your ballot counted?"), attributes);
-	html_say(s, words_in(s->tag, "With the program voter-observer:"));
-	html(s, "</p>\n");
+	html_fill(s, "%s</p>\n", words_in(s->tag, "With the program voter-observer:"));
 	html_command(s, "find NUMBER --archive election.kalpis");
 	html(s, "</div>\n");
 	if (!s->day->is_full) {

@@ -53,9 +53,8 @@ static void put_redline(const struct site *s, const char *text, const struct red
 
 static void long_text(const struct site *s, const char *fact, const char *text)
 {
-	html_format(s, "<blockquote class=\"text\" data-fact=\"%s\" lang=\"", fact);
-	html_text(s, s->m->languages[s->language]);
-	html(s, "\">");
+	html_fill(s, "<blockquote class=\"text\" data-fact=\"%s\" lang=\"%s\">", fact,
+	          s->m->languages[s->language]);
 	while (*text != '\0') {
 		const size_t len = address_len(text);
 		struct redline mark;
@@ -111,8 +110,7 @@ void site_adopted(const struct site *s, const struct result_contest *c)
 		return;
 	html_format(s, "<details class=\"fold\"%s><summary>",
 	            strlen(text) > UNFOLDED_BYTES ? "" : " open");
-	html_text(s, words_in(s->tag, "Adopted text"));
-	html(s, "</summary>\n");
+	html_fill(s, "%s</summary>\n", words_in(s->tag, "Adopted text"));
 	long_text(s, "adopted", text);
 	html(s, "</details>\n");
 }

@@ -14,27 +14,20 @@
 
 static void begin_item(const struct site *s, const char *title, const char *risk)
 {
-	html(s, "<li><h3>");
-	html_text(s, title);
-	html(s, "</h3>\n");
+	html_fill(s, "<li><h3>%s</h3>\n", title);
 	html_paragraph(s, NULL, risk);
-}
-
-static void begin_labelled(const struct site *s, const char *kind, const char *label)
-{
-	html_format(s, "<p class=\"%s\"><b>", kind);
-	html_text(s, label);
-	html(s, "</b> ");
 }
 
 static void begin_recorded(const struct site *s)
 {
-	begin_labelled(s, "recorded", words_in(s->tag, "What the signed record shows:"));
+	html_fill(s, "<p class=\"recorded\"><b>%s</b> ",
+	          words_in(s->tag, "What the signed record shows:"));
 }
 
 static void begin_stated(const struct site *s)
 {
-	begin_labelled(s, "stated", words_in(s->tag, "What the publisher says (not checked):"));
+	html_fill(s, "<p class=\"stated\"><b>%s</b> ",
+	          words_in(s->tag, "What the publisher says (not checked):"));
 }
 
 static void end_item(const struct site *s, const char *of_one_operator)
@@ -42,8 +35,7 @@ static void end_item(const struct site *s, const char *of_one_operator)
 	html(s, "</p>\n");
 	if (s->publisher.has_one_operator && of_one_operator != NULL) {
 		begin_stated(s);
-		html_text(s, of_one_operator);
-		html(s, "</p>\n");
+		html_fill(s, "%s</p>\n", of_one_operator);
 	}
 	html(s, "</li>\n");
 }
@@ -73,18 +65,16 @@ static void shared_key(const struct site *s)
 	                    "of the key, each vote could be read, even years later. The servers should "
 	                    "erase them after the count, but nobody else can check that."));
 	holders(s);
-	html(s, " ");
-	html_text(s, words_in(s->tag, "It does not show who runs them. One person can own several of "
-	                      "these names."));
+	html_fill(s, " %s",
+	          words_in(s->tag, "It does not show who runs them. One person can own several of "
+	                           "these names."));
 	end_item(s, NULL);
 }
 
 /* An item whose whole text is a fact, because it names a host. */
 static void named_risk(const struct site *s, const char *title, const char *fact, const char *risk)
 {
-	html(s, "<li><h3>");
-	html_text(s, title);
-	html(s, "</h3>\n<p>");
+	html_fill(s, "<li><h3>%s</h3>\n<p>", title);
 	html_fact(s, fact, "%s", risk);
 	end_item(s, NULL);
 }
@@ -98,9 +88,9 @@ static void keys(const struct site *s)
 	                    "their keys and read each vote. The safeguard is to get it from somebody "
 	                    "other than the operator."));
 	holders(s);
-	html(s, " ");
-	html_text(s, words_in(s->tag, "It does not show who really held these keys, or which page or "
-	                      "program they used."));
+	html_fill(s, " %s",
+	          words_in(s->tag, "It does not show who really held these keys, or which page or "
+	                           "program they used."));
 	if (page != NULL) {
 		html(s, "</p>\n");
 		begin_stated(s);
@@ -204,8 +194,7 @@ void site_trust(const struct site *s)
 	if (s->m->remote.gateways_len == 0)
 		return;
 	html_section(s, "trust");
-	html_text(s, words_in(s->tag, "Whom you have to trust in an online election"));
-	html(s, "</h2>\n");
+	html_fill(s, "%s</h2>\n", words_in(s->tag, "Whom you have to trust in an online election"));
 	result_explain_remote(&sentences, s->result, site_locale(s));
 	html_paragraph(s, NULL, has_partners ?
 	               words_in(s->tag, "Anybody can check the count. But those who run the servers "

@@ -11,7 +11,6 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
-#include <string.h>
 
 /* One row, which covers the kiosks or hours from first to last. */
 struct stretch {
@@ -32,19 +31,23 @@ static bool is_enough(uint32_t least, uint64_t cast)
 	return cast > 0 && cast >= least;
 }
 
+static void merge(struct stretch *into, const struct stretch *next)
+{
+	into->last = next->last;
+	into->cast += next->cast;
+	into->tested += next->tested;
+	into->voided += next->voided;
+}
+
 /* Merge a kiosk or hour into the last row if that is still too small, or else start a new row. */
 static void put(struct stretches *all, uint32_t least, const struct stretch *one)
 {
 	struct stretch *last = all->len == 0 ? NULL : &all->row[all->len - 1];
 
-	if (last == NULL || is_enough(least, last->cast)) {
+	if (last == NULL || is_enough(least, last->cast))
 		all->row[all->len++] = *one;
-		return;
-	}
-	last->last = one->last;
-	last->cast += one->cast;
-	last->tested += one->tested;
-	last->voided += one->voided;
+	else
+		merge(last, one);
 }
 
 /* If the last row has fewer than `least` ballots, merge it into the row before. Also set all->most.
@@ -54,10 +57,7 @@ static bool settle(struct stretches *all, uint32_t least)
 	struct stretch *last = all->len == 0 ? NULL : &all->row[all->len - 1];
 
 	if (last != NULL && !is_enough(least, last->cast) && all->len > 1) {
-		last[-1].last = last->last;
-		last[-1].cast += last->cast;
-		last[-1].tested += last->tested;
-		last[-1].voided += last->voided;
+		merge(last - 1, last);
 		all->len--;
 	}
 	for (size_t i = 0; i < all->len; i++)
@@ -98,9 +98,8 @@ static void kiosk_rows(const struct site *s, const struct stretches *all)
 	                                       WORDS("Cast as votes"), NULL };
 	char cast[HTML_NUMBER], tested[HTML_NUMBER], voided[HTML_NUMBER];
 
-	html(s, "<table>\n<caption>");
-	html_say(s, words_in(s->tag, "Ballots by kiosk, from their signed closing reports"));
-	html(s, "</caption>\n");
+	html_fill(s, "<table>\n<caption>%s</caption>\n",
+	          words_in(s->tag, "Ballots by kiosk, from their signed closing reports"));
 	html_columns(s, COLUMNS);
 	for (size_t i = 0; i < all->len; i++) {
 		const struct stretch *row = &all->row[i];
@@ -115,13 +114,6 @@ static void kiosk_rows(const struct site *s, const struct stretches *all)
 		            html_number(voided, s, row->voided, 0), html_number(cast, s, row->cast, 0));
 	}
 	html(s, "</tbody></table>\n");
-}
-
-static void say_few(const struct site *s)
-{
-	html(s, "<p>");
-	html_say(s, words_in(s->tag, "There are too few ballots to list them by kiosk."));
-	html(s, "</p>\n");
 }
 
 static void kiosks(const struct site *s)
@@ -143,11 +135,11 @@ static void kiosks(const struct site *s)
 	if (settle(&all, s->m->publish_min))
 		kiosk_rows(s, &all);
 	else
-		say_few(s);
+		html_paragraph(s, NULL,
+		               words_in(s->tag, "There are too few ballots to list them by kiosk."));
 	if (silent > 0) {
-		html(s, "<p class=\"after\" data-fact=\"unclosed\"><span class=\"gap\">");
-		html_text(s, words_in(s->tag, "not reported"));
-		html(s, "</span> ");
+		html_fill(s, "<p class=\"after\" data-fact=\"unclosed\"><span class=\"gap\">%s</span> ",
+		          words_in(s->tag, "not reported"));
 		html_say(s, words_count(s->tag, "%s kiosk has not closed.", "%s kiosks have not closed.",
 		                        silent), html_number(text, s, silent, 0));
 		html(s, "</p>\n");
@@ -203,9 +195,8 @@ static void hours(const struct site *s)
 		return;
 	for (size_t i = 0; i < len; i++)
 		most = row[i].ballots > most ? row[i].ballots : most;
-	html(s, "<table>\n<caption>");
-	html_say(s, words_in(s->tag, "Ballots by the hour in which they were recorded (UTC)"));
-	html(s, "</caption>\n");
+	html_fill(s, "<table>\n<caption>%s</caption>\n",
+	          words_in(s->tag, "Ballots by the hour in which they were recorded (UTC)"));
 	html_columns(s, COLUMNS);
 	for (size_t i = 0; i < len; i++) {
 		html(s, "<tr data-fact=\"hour\"><th scope=\"row\"><div class=\"row\"><span>");

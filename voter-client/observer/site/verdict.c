@@ -99,9 +99,10 @@ void site_headline(const struct site *s)
 {
 	char text[RESULT_TEXT];
 
-	html_text(s, s->m == NULL ? words_in(s->tag, "An election") :
-	          bidi_isolate(s->m->title.in[s->language]).text);
-	html_text(s, words_in(s->tag, ": "));
+	html_fill(s, "%s%s",
+	          s->m == NULL ? words_in(s->tag, "An election") :
+	                         bidi_isolate(s->m->title.in[s->language]).text,
+	          words_in(s->tag, ": "));
 	if (s->has_result)
 		html_text(s, result_headline(text, &s->result->contests[0], site_locale(s)));
 	else
@@ -168,8 +169,7 @@ static void why_unsure(const struct site *s)
 		explain(s);
 		return;
 	}
-	html_say(s, words_in(s->tag, "No check has failed so far."));
-	html(s, " ");
+	html_fill(s, "%s ", words_in(s->tag, "No check has failed so far."));
 	if (s->a->is_cut)
 		html_say(s, words_in(s->tag, "However, the file is incomplete."));
 	else if (is_running(s))
@@ -201,9 +201,7 @@ static void why(const struct site *s)
 
 static void ask(const struct site *s, const char *question)
 {
-	html(s, "<div><dt>");
-	html_text(s, question);
-	html(s, "</dt><dd>");
+	html_fill(s, "<div><dt>%s</dt><dd>", question);
 }
 
 /* The check that failed, and why, in the language of the page. */
@@ -214,8 +212,7 @@ static void detail(const struct site *s)
 	html_say(s, words_in(s->tag, "Check %u, “%s”, failed at block %llu:"),
 	         (unsigned int)s->a->failed + 1, audit_check_name(s->a->failed),
 	         (unsigned long long)s->a->failed_height);
-	html(s, " ");
-	html_text(s, words_in(s->tag, status_text(s->a->failed_st)));
+	html_fill(s, " %s", words_in(s->tag, status_text(s->a->failed_st)));
 }
 
 static void answer_copy(const struct site *s)
@@ -228,13 +225,13 @@ static void answer_copy(const struct site *s)
 	explain(s);
 	html(s, "</dd></div>");
 	ask(s, words_in(s->tag, "Is the result in doubt?"));
-	html_text(s, words_in(s->tag, "Not because of this. This page shows no figures, because such a "
-	                      "copy could say anything."));
-	html(s, "</dd></div>");
+	html_fill(s, "%s</dd></div>",
+	          words_in(s->tag, "Not because of this. This page shows no figures, because such a "
+	                           "copy could say anything."));
 	ask(s, words_in(s->tag, "What now?"));
-	html_text(s, words_in(s->tag, "Download the archive again, preferably from another source, and "
-	                      "check that copy."));
-	html(s, " ");
+	html_fill(s, "%s ",
+	          words_in(s->tag, "Download the archive again, preferably from another source, and "
+	                           "check that copy."));
 	detail(s);
 	html(s, "</dd></div>");
 }
@@ -242,18 +239,17 @@ static void answer_copy(const struct site *s)
 static void answer_contradiction(const struct site *s)
 {
 	ask(s, words_in(s->tag, "What happened?"));
-	if (s->a->cause == CAUSE_CONTRADICTION) {
-		html_text(s, words_in(s->tag, "Somebody signed a statement that contradicts the rest of "
-		                      "the record. A faulty download cannot cause that, because signing "
-		                      "needs a secret key."));
-		html(s, " ");
-	}
+	if (s->a->cause == CAUSE_CONTRADICTION)
+		html_fill(s, "%s ",
+		          words_in(s->tag, "Somebody signed a statement that contradicts the rest of the "
+		                           "record. A faulty download cannot cause that, because signing "
+		                           "needs a secret key."));
 	detail(s);
 	html(s, "</dd></div>");
 	ask(s, words_in(s->tag, "Is the result wrong?"));
-	html_text(s, words_in(s->tag, "Nobody can say yet. It may be a technical error or fraud. This "
-	                      "page shows no figures until that is known."));
-	html(s, "</dd></div>");
+	html_fill(s, "%s</dd></div>",
+	          words_in(s->tag, "Nobody can say yet. It may be a technical error or fraud. This "
+	                           "page shows no figures until that is known."));
 	ask(s, words_in(s->tag, "What now?"));
 	html_say(s, words_in(s->tag, "Keep this file: it is evidence. Show it to an observer and to "
 	                     "the election officer, %s."),
@@ -282,9 +278,9 @@ static void answer_cancelled(const struct site *s)
 	         bidi_isolate(said->why[s->language]).text);
 	html(s, "</dd></div>");
 	ask(s, words_in(s->tag, "What now?"));
-	html_text(s, words_in(s->tag, "The election office will announce when and how the vote will be "
-	                      "repeated."));
-	html(s, "</dd></div>");
+	html_fill(s, "%s</dd></div>",
+	          words_in(s->tag, "The election office will announce when and how the vote will be "
+	                           "repeated."));
 }
 
 /* --- the banner ------------------------------------------------------------------------------ */
@@ -338,17 +334,15 @@ static void languages(const struct site *s)
 
 	if (s->m == NULL || s->m->languages_len < 2)
 		return;
-	html(s, "<nav class=\"languages no-print\" aria-label=\"");
-	html_text(s, words_in(s->tag, "Language"));
-	html(s, "\"><ul>");
+	html_fill(s, "<nav class=\"languages no-print\" aria-label=\"%s\"><ul>",
+	          words_in(s->tag, "Language"));
 	for (uint16_t i = 0; i < s->m->languages_len; i++) {
 		const char *tag = s->m->languages[i];
 
 		html_format(s, "<li><a href=\"%s\" lang=\"%s\" hreflang=\"%s\"%s>",
 		            site_name(name, s->m, i, "index", "html"), tag, tag,
 		            i == s->language ? " aria-current=\"page\"" : "");
-		html_text(s, words_name(tag));
-		html(s, "</a></li>");
+		html_fill(s, "%s</a></li>", words_name(tag));
 	}
 	html(s, "</ul></nav>");
 }
@@ -373,16 +367,12 @@ static void masthead(const struct site *s)
 		html_fact(s, "vote", words_in(s->tag, "Vote %u"), s->m->previous.number);
 		html(s, "</small>");
 	}
-	if (s->has_result) {
-		html(s, " <small data-fact=\"date\">");
-		html_text(s, words_local_date(day, s->tag, s->result->end_time));
-		html(s, "</small>");
-	}
-	if (s->m != NULL && s->m->rehearsal) {
-		html(s, " <strong class=\"tag\" data-fact=\"rehearsal\">");
-		html_text(s, words_in(s->tag, "REHEARSAL: this is not an election."));
-		html(s, "</strong>");
-	}
+	if (s->has_result)
+		html_fill(s, " <small data-fact=\"date\">%s</small>",
+		          words_local_date(day, s->tag, s->result->end_time));
+	if (s->m != NULL && s->m->rehearsal)
+		html_fill(s, " <strong class=\"tag\" data-fact=\"rehearsal\">%s</strong>",
+		          words_in(s->tag, "REHEARSAL: this is not an election."));
 	html(s, "</h1>");
 	languages(s);
 	html(s, "</div>\n");

@@ -14,7 +14,6 @@
 #include "voter-client/observer/site/register.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* FEW contests are shown large. With more than MANY contests or options, the votes do not fit. */
@@ -105,14 +104,11 @@ static void draw_head(const struct site *s, const char *headline)
 {
 	char closes[CLOCK_TEXT_BYTES];
 
-	html(s, "<!doctype html>\n<html lang=\"");
-	html_text(s, words_has(s->tag) ? s->tag : "en");
-	html(s, "\">\n<head>\n");
+	html_fill(s, "<!doctype html>\n<html lang=\"%s\">\n<head>\n",
+	          words_has(s->tag) ? s->tag : "en");
 	html(s, HEAD);
 	draw_renewal(s);
-	html(s, "<title>");
-	html_text(s, headline);
-	html(s, "</title>\n<style>\n");
+	html_fill(s, "<title>%s</title>\n<style>\n", headline);
 	html(s, design_tokens);
 	html(s, site_wall_style);
 	html(s, "</style>\n");
@@ -177,8 +173,8 @@ static void draw_turnout(const struct site *s)
 		         html_number(voted, s, l->turnout, 0), html_number(roll, s, l->roll, 0));
 		html(s, "</p>\n");
 	}
-	html(s, "<p class=\"t\">");
-	html_text(s, words_in(s->tag, "There is no result yet. It will appear here."));
+	html_fill(s, "<p class=\"t\">%s",
+	          words_in(s->tag, "There is no result yet. It will appear here."));
 	if (l->address != NULL) {
 		html(s, "</p>\n<p class=\"t\">");
 		site_live_agreement(s);
@@ -205,8 +201,7 @@ static void draw_votes(const struct site *s, const struct result_contest *c)
 		html_format(s, ": <strong>%s</strong></span> ",
 		            html_number(votes, s, result_votes(c, 0, order[i]), c->view[0].decimals));
 	}
-	html_text(s, result_caption(caption, c, &c->view[0], site_locale(s)));
-	html(s, "</p>");
+	html_fill(s, "%s</p>", result_caption(caption, c, &c->view[0], site_locale(s)));
 }
 
 static void draw_note(void *site, const char *text)
@@ -225,9 +220,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 		html_small(s, "doubt", words_in(s->tag, "In doubt"));
 	html(s, "<small>");
 	html_in(s, &c->contest->title);
-	html(s, "</small><div><b>");
-	html_text(s, result_headline(text, c, site_locale(s)));
-	html(s, "</b>");
+	html_fill(s, "</small><div><b>%s</b>", result_headline(text, c, site_locale(s)));
 	if (has_room || note.state != DECLARED_IN_DOUBT)
 		html_declared(s, &note);
 	result_notices(&(struct result_lines){ draw_note, (void *)(uintptr_t)s }, c, site_locale(s));
@@ -271,16 +264,12 @@ static void draw_address(const struct site *s, const char *address)
 					html_format(s, "M%d %dh1v1h-1z", x, y);
 		html(s, "\"/></svg>");
 	}
-	html(s, "<p>");
-	html_text(s, words_in(s->tag, "Check your slip here, on this hall’s network:"));
-	html(s, " <b>");
-	html_text(s, address);
-	html(s, "</b></p>");
+	html_fill(s, "<p>%s <b>%s</b></p>",
+	          words_in(s->tag, "Check your slip here, on this hall’s network:"), address);
 	html_paragraph(s, NULL, words_in(s->tag, "If the page does not open, switch off mobile data."));
-	html(s, "<p id=\"stale\" hidden>");
-	html_text(s, words_in(s->tag, "That computer does not answer, so this screen may be out of "
-	                              "date."));
-	html(s, "</p></aside>\n");
+	html_fill(s, "<p id=\"stale\" hidden>%s</p></aside>\n",
+	          words_in(s->tag, "That computer does not answer, so this screen may be out of "
+	                           "date."));
 }
 
 /* One vote has room for few outcomes. A doubt stays on the screen even if they do not fit. */
@@ -305,8 +294,8 @@ static void draw_earlier_vote(const struct site *s, const struct result *r)
 	for (uint16_t c = 0; fits && c < r->posts_len; c++) {
 		html(s, "<p>");
 		html_in(s, &result_post(r, c)->contest->title);
-		html_text(s, words_in(s->tag, ": "));
-		html_text(s, result_headline(text, result_post(r, c), site_locale(s)));
+		html_fill(s, "%s%s", words_in(s->tag, ": "),
+		          result_headline(text, result_post(r, c), site_locale(s)));
 		if (declare(result_post(r, c)).state == DECLARED_IN_DOUBT)
 			html_small(s, "doubt", words_in(s->tag, "In doubt"));
 		html(s, "</p>");
@@ -338,23 +327,18 @@ static void draw_foot(const struct site *s)
 	draw_earlier(s);
 	html(s, "<footer><p>");
 	/* The wall page has no verifier, so its footer says when or where to check the count. */
-	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
-	                                "count.") :
-	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
-	html(s, "</p><p>");
+	html_fill(s, "%s</p><p>",
+	          s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
+	                                             "count.") :
+	                            words_in(s->tag, "You can check this result yourself, on the "
+	                                             "election’s web page."));
 	site_words_label(s);
 	wordlist_text(words, manifest_poster_id(s->m));
 	html_format(s, " <b>%s</b></p></footer>\n</body>\n</html>\n", words);
 }
 
-static enum status draw_wall(char **out, size_t *len, struct site *s)
+static void draw_wall(const struct site *s)
 {
-	bool failed;
-
-	*out = NULL;
-	s->tag = s->m->languages[s->language];
-	if ((s->out = open_memstream(out, len)) == NULL)
-		return ST_NO_MEMORY;
 	if (s->live != NULL) {
 		draw_head(s, site_phase(s, s->live->phase));
 		draw_turnout(s);
@@ -362,30 +346,31 @@ static enum status draw_wall(char **out, size_t *len, struct site *s)
 		const struct declared_text alarm = declared_alarm(s->result, s->tag);
 
 		draw_head(s, alarm.state == DECLARED_IN_DOUBT ? alarm.text :
-		          s->result->is_annulled ? words_in(s->tag, "This election was annulled.") :
-		          words_in(s->tag, "The publisher has checked this count."));
+		             s->result->is_annulled ? words_in(s->tag, "This election was annulled.") :
+		                                      words_in(s->tag, "The publisher has checked this "
+		                                                       "count."));
 		draw_results(s);
 	}
 	draw_foot(s);
-	failed = ferror(s->out) != 0;
-	if (fclose(s->out) == 0 && !failed)
-		return ST_OK;
-	free(*out);
-	*out = NULL;
-	return ST_NO_MEMORY;
 }
 
 enum status site_wall_make(char **out, size_t *len, const struct audit *a,
                            const struct site_live *live, uint16_t language)
 {
 	assert(live != NULL);
-	return draw_wall(out, len, &(struct site){ .a = a, .m = a->manifest, .live = live,
-	                                           .language = language });
+	return html_render(out, len,
+	                   &(struct site){
+						   .a = a, .m = a->manifest, .live = live, .language = language },
+	                   draw_wall);
 }
 
 enum status site_wall_result(char **out, size_t *len, const struct result *r,
                              const struct site_publisher *publisher, uint16_t language)
 {
-	return draw_wall(out, len, &(struct site){ .m = r->manifest, .result = r,
-	                                           .publisher = *publisher, .language = language });
+	return html_render(out, len,
+	                   &(struct site){ .m = r->manifest,
+	                                   .result = r,
+	                                   .publisher = *publisher,
+	                                   .language = language },
+	                   draw_wall);
 }
