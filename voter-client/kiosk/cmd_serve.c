@@ -3,16 +3,20 @@
  */
 #include "voter-client/kiosk/kiosk.h"
 
+#include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/base/log.h"
 #include "common/desk/image.h"
 #include "common/desk/talk.h"
-#include "voter-client/kiosk/peripherals.h"
+#include "common/office/legible.h"
+#include "voter-client/kiosk/booth/booth.h"
 #include "voter-client/kiosk/cleaner.h"
 #include "voter-client/kiosk/full/face_full.h"
+#include "voter-client/kiosk/full/letters.h"
 #include "voter-client/kiosk/full/tty.h"
 #include "voter-client/kiosk/kiosk_conf.h"
 #include "voter-client/kiosk/run.h"
+#include "voter-client/kiosk/staff/staff.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -174,6 +178,77 @@ static enum status begin_practice(char code[static PRACTICE_BYTES], const struct
 		return fault_set(fault, st, "%s cannot be read: %s", kiosk_opt.practice, fault_reason(st));
 	tty_set_practice();
 	return ST_OK;
+}
+
+/* A running kiosk's optional parts: printer, event log and staff screen. Each is opened if
+ * kiosk.ini configures it, except that line mode has no staff screen. Invariant: peripherals_close
+ * releases whatever peripherals_open acquired, also after a failure. */
+
+struct peripherals {
+	struct printer printer; /* ctx NULL: none */
+	struct events *events;  /* NULL: none */
+	struct pin *pin;        /* NULL: there is no staff screen */
+	struct staff *staff;
+	struct legible_gap gap; /* characters that the screen cannot display */
+};
+
+static enum status open_staff(struct peripherals *a, const struct kiosk *k, struct booth_config *c,
+                              struct fault *fault)
+{
+	struct staff_config config = { .events = a->events,
+		                           .key = k->key,
+		                           .folder = k->spool,
+		                           .receipts = k->receipts,
+		                           .face = c->face,
+		                           .size = tty_size,
+		                           .offers_exit = image_is_locked() };
+	enum status st = pin_open(&a->pin, k->staff_pin, clock_mono_ms(), fault);
+
+	if (st != ST_OK)
+		return st;
+	if (!letters_check(&a->gap, k->manifest))
+		config.lacks = a->gap.letter;
+	config.pin = a->pin;
+	if ((st = staff_new(&a->staff, &config)) != ST_OK)
+		return fault_set(fault, st, "cannot reserve protected memory for secrets");
+	c->session.staff = staff_callbacks(a->staff);
+	return ST_OK;
+}
+
+/* Opens the parts and enters them in c.  c->face must already be open. */
+static enum status peripherals_open(struct peripherals *a, const struct kiosk *k,
+                                    struct booth_config *c, struct fault *fault)
+{
+	enum status st;
+
+	*a = (struct peripherals){ .events = NULL };
+	c->page = k->page;
+	if (k->events[0] != '\0') {
+		if ((st = events_open(&a->events, k->events, clock_unix_min, fault)) != ST_OK)
+			return st;
+		c->events = a->events;
+		events_add(a->events, EVENT_STARTED, ROLE_MACHINE, true, NULL);
+	}
+	if (k->manifest->hall.has_paper_record && !printer_suits_paper_record(&k->printer))
+		c->session.lacks_printer = true; /* hall.md 1.4 */
+	if (k->printer.device[0] != '\0') {
+		if ((st = printer_start(&a->printer, &k->printer, fault)) != ST_OK)
+			return st;
+		c->printer = &a->printer;
+	}
+	/* Line mode has no staff screen, since its user has a shell anyway. */
+	return k->staff_pin[0] == '\0' || c->face->keys == NULL ? ST_OK : open_staff(a, k, c, fault);
+}
+
+static void peripherals_close(struct peripherals *a)
+{
+	staff_free(a->staff);
+	pin_close(a->pin);
+	events_add(a->events, EVENT_STOPPED, ROLE_MACHINE, true, NULL);
+	events_close(a->events);
+	if (a->printer.ctx != NULL)
+		a->printer.free(a->printer.ctx);
+	*a = (struct peripherals){ .events = NULL };
 }
 
 static enum status serve(const struct kiosk *k, const struct port *port, enum run_end *end,

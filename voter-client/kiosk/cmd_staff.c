@@ -8,6 +8,7 @@
 #include "common/print/roll_width.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/booth/events.h"
+#include "voter-client/kiosk/device_key.h"
 #include "voter-client/kiosk/kiosk_conf.h"
 #include "voter-client/kiosk/printer/print_job.h"
 #include "voter-client/kiosk/staff/pin.h"
@@ -118,5 +119,21 @@ int run_pin(void)
 		return cli_fault(&fault);
 	printf("pin=%s\n", kiosk_opt.out);
 	cli_say("Next: add it to kiosk.ini: staff_pin = FILE");
+	return cli_done(CLI_YES);
+}
+
+/* The command `keygen`, which creates the kiosk's keys and a public-key file for the officer. */
+
+int run_keygen(void)
+{
+	char public_path[LIMIT_PATH_BYTES];
+	struct fault fault = { 0 };
+
+	if (device_key_make(public_path, kiosk_opt.out, "kiosk", kiosk_opt.passphrase_file, &fault) !=
+	    ST_OK)
+		return cli_fault(&fault);
+	cli_say("Next: give %s to the election officer, who registers this kiosk under a number "
+	        "(tally-officer device).",
+	        public_path);
 	return cli_done(CLI_YES);
 }

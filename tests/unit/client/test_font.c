@@ -194,14 +194,13 @@ static void missing_glyphs_are_reported_before_opening(void **state)
 {
 	struct manifest m = { .title = { { "Council", "Zoë" } }, .languages_len = 2 };
 	struct legible_gap gap;
-	struct fault fault = { 0 };
 
 	start(true, true);
-	assert_int_equal(letters_check(&gap, &m, &fault), ST_OK);
+	assert_true(letters_check(&gap, &m));
 	m.title.in[1] = "Łódź";
-	assert_int_equal(letters_check(&gap, &m, &fault), ST_NOT_FOUND);
-	assert_non_null(strstr(fault.what, "no letter Ł, as in \"Łódź\""));
-	assert_true(fault.why[0] != '\0' && fault.next[0] != '\0');
+	assert_false(letters_check(&gap, &m));
+	assert_string_equal(gap.letter, "Ł");
+	assert_string_equal(gap.text, "Łódź");
 }
 
 int main(void)

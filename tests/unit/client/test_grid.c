@@ -191,7 +191,7 @@ static void random_writing_keeps_every_cell_whole(void **state)
 	}
 }
 
-static void wrapped_text_is_cut_with_dots_or_goes_on(void **state)
+static void wrapped_text_is_cut_with_dots(void **state)
 {
 	struct flow_box box = { .row = 1, .column = 2, .columns = 8, .rows = 2 };
 	static const char text[] = "one two three four five";
@@ -204,15 +204,9 @@ static void wrapped_text_is_cut_with_dots_or_goes_on(void **state)
 	assert_string_equal(row(2), "  three...");
 	assert_string_equal(row(3), "");
 	grid_clear(&g, 20, 6);
-	box.goes_on = true;
-	box.skip = 1;
-	assert_int_equal(flow_put(&g, &box, GRID_NORMAL, text), 2);
-	assert_string_equal(row(1), "  three");
-	assert_string_equal(row(2), "  four");
 	box.rows = 9;
-	box.goes_on = false;
-	assert_int_equal(flow_put(&g, &box, GRID_NORMAL, text), 3);
-	assert_string_equal(row(3), "  five");
+	assert_int_equal(flow_put(&g, &box, GRID_NORMAL, text), 4);
+	assert_string_equal(row(4), "  five");
 }
 
 /* Who reads from the right finds the beginning there, and the dots at the end. */
@@ -239,7 +233,7 @@ int main(void)
 		cmocka_unit_test(a_cut_name_keeps_its_beginning),
 		cmocka_unit_test(a_wrapped_name_does_not_reorder_the_rest_of_its_line),
 		cmocka_unit_test(random_writing_keeps_every_cell_whole),
-		cmocka_unit_test(wrapped_text_is_cut_with_dots_or_goes_on),
+		cmocka_unit_test(wrapped_text_is_cut_with_dots),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,6 +6,7 @@
  */
 #include "common/text/text.h"
 #include "tests/unit/lib/test.h"
+#include "voter-client/kiosk/full/font.h"
 #include "voter-client/kiosk/full/tty.h"
 
 #include <poll.h>
@@ -43,7 +44,7 @@ static void draw(enum palette_contrast contrast, unsigned int size, const struct
 	tty_size(&columns, &rows);
 	grid_clear(&grid, columns, rows);
 	(void)snprintf(text, sizeof(text), "contrast %d of %d, size %u, %ux%u", (int)contrast,
-	               tty_has_contrasts() ? PALETTE_CONTRAST_COUNT : 1, tty_has_sizes() ? size : 0,
+	               tty_has_contrasts() ? PALETTE_CONTRAST_COUNT : 1, font_has_sizes() ? size : 0,
 	               columns, rows);
 	put(0, 2, GRID_TITLE, text);
 	if (p->kind == PRESS_TOUCH || p->kind == PRESS_RELEASE) {
@@ -85,7 +86,7 @@ static int sheet(void)
 		    contrast;
 		size = p.c == 's' ? (size + 1) % FONT_SIZES : size;
 		tty_set_contrast(contrast);
-		tty_set_size((uint8_t)size);
+		font_set_size((uint8_t)size);
 	}
 	tty_stop();
 	return 0;

@@ -71,26 +71,17 @@ static void add_box(const struct marking *k, const struct paper_record_line *lin
 
 static void add_line(void *ctx, const struct paper_record_line *line)
 {
+	static const char *const KINDS[] = { [PAPER_RECORD_TITLE] = "title",
+		                                 [PAPER_RECORD_TEXT] = "text",
+		                                 [PAPER_RECORD_QUESTION] = "label" };
 	const struct marking *k = ctx;
 
-	switch (line->kind) {
-	case PAPER_RECORD_TITLE:
-		sheet_add(k->out, "title", "%s", line->text);
-		break;
-	case PAPER_RECORD_TEXT:
-		sheet_add(k->out, "text", "%s", line->text);
-		break;
-	case PAPER_RECORD_RULE:
-		sheet_add(k->out, "line", "%s", "");
-		break;
-	case PAPER_RECORD_QUESTION:
-		sheet_add(k->out, "label", "%s", line->text);
-		break;
-	case PAPER_RECORD_OPTION:
-	case PAPER_RECORD_BLANK:
+	if (line->kind == PAPER_RECORD_OPTION || line->kind == PAPER_RECORD_BLANK)
 		add_box(k, line);
-		break;
-	}
+	else if (line->kind == PAPER_RECORD_RULE)
+		sheet_add(k->out, "line", "%s", "");
+	else
+		sheet_add(k->out, KINDS[line->kind], "%s", line->text);
 }
 
 void ballot_paper_write(struct sheet *out, const struct session *s)

@@ -153,14 +153,9 @@ void booth_tell(const struct booth *b, const char *key, const char *value)
 
 void booth_break(struct booth *b, const char *what, enum status st)
 {
-	struct log_line line;
-
 	b->is_broken = true;
 	b->is_mended = false;
-	log_begin(&line, LOG_LEVEL_ERROR, "kiosk-failed");
-	log_text(&line, "at", what);
-	log_status(&line, st);
-	log_end(&line);
+	LOG_EVENT(LOG_LEVEL_ERROR, "kiosk-failed", LOG_TEXT("at", what), LOG_STATUS(st));
 	events_add(b->c.events, EVENT_FAULT, ROLE_MACHINE, false, what);
 }
 

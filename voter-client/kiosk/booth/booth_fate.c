@@ -86,7 +86,6 @@ static enum status recover_one(struct booth *b, const struct spool_record *r)
 
 enum status booth_recover(struct booth *b, struct fault *fault)
 {
-	struct log_line line;
 	enum status st = ST_OK;
 	uint32_t sealed = spool_count_in(b->spool, SPOOL_SEALED);
 
@@ -103,11 +102,8 @@ enum status booth_recover(struct booth *b, struct fault *fault)
 	}
 	if (spool_count(b->spool) > 0)
 		booth_print_remember(b, spool_at(b->spool, spool_count(b->spool) - 1));
-	if (sealed > 0) {
-		log_begin(&line, LOG_LEVEL_WARN, "interrupted-ballot-void");
-		log_number(&line, "count", sealed);
-		log_end(&line);
-	}
+	if (sealed > 0)
+		LOG_EVENT(LOG_LEVEL_WARN, "interrupted-ballot-void", LOG_NUMBER("count", sealed));
 	return ST_OK;
 }
 
@@ -218,7 +214,6 @@ static bool is_missing(const struct booth *b, enum ballot_prospect prospect)
 static void give_up(struct booth *b, const struct spool_record *r, enum ballot_prospect why)
 {
 	bool is_lost = is_missing(b, why);
-	struct log_line line;
 	enum status st;
 
 	if (why == PROSPECT_LOST)
@@ -230,8 +225,7 @@ static void give_up(struct booth *b, const struct spool_record *r, enum ballot_p
 		booth_break(b, "void", st);
 		return;
 	}
-	log_begin(&line, LOG_LEVEL_WARN, "recorded-ballot-void");
-	log_end(&line);
+	log_fields(LOG_LEVEL_WARN, "recorded-ballot-void", NULL);
 }
 
 /* Does this ballot wait, and nobody stands before the kiosk for its receipt? */

@@ -14,22 +14,10 @@
 #include <string.h>
 #include <unistd.h>
 
-static const char *suffix_of(enum booth_paper paper)
-{
-	switch (paper) {
-	case PAPER_SLIP:
-		return "txt";
-	case PAPER_SECRET:
-		return "secret.txt";
-	case PAPER_RECEIPT:
-		return "receipt";
-	case PAPER_OPENING:
-		return "opening";
-	case PAPER_PROMISE:
-		return "evidence";
-	}
-	return "";
-}
+static const char *const SUFFIXES[] = {
+	[PAPER_SLIP] = "txt",        [PAPER_SECRET] = "secret.txt", [PAPER_RECEIPT] = "receipt",
+	[PAPER_OPENING] = "opening", [PAPER_PROMISE] = "evidence",
+};
 
 enum status booth_path(const struct booth *b, char out[static LIMIT_PATH_BYTES],
                        enum booth_paper paper, const uint8_t tracker[static 32])
@@ -38,7 +26,7 @@ enum status booth_path(const struct booth *b, char out[static LIMIT_PATH_BYTES],
 	char number[BALLOT_TRACKER_TEXT], name[64];
 
 	ballot_tracker_format(number, tracker);
-	(void)snprintf(name, sizeof(name), "%s.%s", number, suffix_of(paper));
+	(void)snprintf(name, sizeof(name), "%s.%s", number, SUFFIXES[paper]);
 	return file_join(out, LIMIT_PATH_BYTES, is_slip ? b->c.slips : b->c.receipts, name);
 }
 

@@ -11,7 +11,6 @@
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/wordlist.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 
 #include <assert.h>

@@ -7,6 +7,7 @@
 #include "voter-client/kiosk/full/draw_impl.h"
 
 #include "common/text/text.h"
+#include "common/words/words.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,8 +67,8 @@ static void draw_strip(struct drawing *d)
 		grid_fill(d->g, r, 0, 1, d->g->columns, GRID_STRIP);
 	if (d->s->at == AT_START && d->s->banner == NULL) /* its title is the election's */
 		return;
-	(void)draw_cut(d, d->l.strip, d->l.text, (uint16_t)(d->l.width - HELP_COLUMNS), GRID_STRIP_HERE,
-	               d->s->banner != NULL ? d->s->banner : here);
+	draw_cut(d, d->l.strip, d->l.text, (uint16_t)(d->l.width - HELP_COLUMNS), GRID_STRIP_HERE,
+	         d->s->banner != NULL ? d->s->banner : here);
 	draw_progress(d);
 }
 
@@ -152,40 +153,35 @@ static void point_down(struct drawing *d)
 		draw_text(d, d->l.title, column, GRID_FOCUS, text);
 }
 
-/* The voter's order: the focus rests on its summary, between the names and the buttons. */
-static void focus_status(struct drawing *d, uint16_t item)
+/* Gives rows that are drawn already the focus, if the item has it. */
+static bool focus_rows(struct drawing *d, uint16_t item, uint16_t row, uint16_t rows)
 {
 	const struct span span = { d->l.left, d->l.right };
 	const uint16_t columns = (uint16_t)(span.to - span.from + 1);
 
-	if (!draw_target(d, (struct draw_target){ .item = item, .row = d->l.status, .rows = 1,
-	                                          .column = span.from, .columns = columns }))
-		return;
-	grid_tint(d->g, d->l.status, span.from, 1, columns, GRID_FOCUS);
-	draw_focus(d, d->l.status, 1, span);
-	d->has_edges = false;     /* they would cover the frames of the buttons */
+	if (!draw_target(d, (struct draw_target){ .item = item,
+	                                          .row = row,
+	                                          .rows = rows,
+	                                          .column = span.from,
+	                                          .columns = columns }))
+		return false;
+	grid_tint(d->g, row, span.from, rows, columns, GRID_FOCUS);
+	draw_focus(d, row, rows, span);
+	return true;
 }
 
 /* A new contest: the focus rests on the question, on nobody's name. */
 static void focus_question(struct drawing *d)
 {
-	const struct span span = { d->l.left, d->l.right };
 	uint16_t item = 0;
 
 	if (find(d->s, PLACE_ASK, &item) == NULL)
 		return;
-	if (d->s->asks_below) {
-		focus_status(d, item);
-		return;
-	}
-	if (!draw_target(d, (struct draw_target){
-	         .item = item, .row = d->l.title, .rows = d->ask_rows, .column = span.from,
-	         .columns = (uint16_t)(span.to - span.from + 1) }))
-		return;
-	grid_tint(d->g, d->l.title, span.from, d->ask_rows, (uint16_t)(span.to - span.from + 1),
-	          GRID_FOCUS);
-	draw_focus(d, d->l.title, d->ask_rows, span);
-	point_down(d);
+	/* The voter's order: the focus rests on its summary, between the names and the buttons. */
+	if (d->s->asks_below && focus_rows(d, item, d->l.status, 1))
+		d->has_edges = false; /* they would cover the frames of the buttons */
+	if (!d->s->asks_below && focus_rows(d, item, d->l.title, d->ask_rows))
+		point_down(d);
 }
 
 /* --- the body -------------------------------------------------------------------------------- */
@@ -197,7 +193,10 @@ static void draw_time(struct drawing *d)
 
 	if (d->s->seconds == 0)
 		return;
-	hints_seconds(text, d->s);
+	(void)snprintf(text, sizeof(text),
+	               words_count(d->s->language, "%u second left", "%u seconds left",
+	                           d->s->seconds_left),
+	               d->s->seconds_left);
 	draw_text(d, d->top, d->l.text, GRID_STRONG, text);
 	full = (uint16_t)((uint32_t)(d->l.width - 2) * d->s->seconds_left / d->s->seconds);
 	for (uint16_t c = 0; c < d->l.width - 2; c++)
@@ -303,9 +302,9 @@ static void draw_status(struct drawing *d)
 		return;
 	if (d->s->asks_below)     /* room for the mark of the focus */
 		columns = (uint16_t)(columns - 1 - d->l.gap);
-	(void)draw_cut(d, row, d->l.text, columns,
-	               d->s->is_message || text[0] == '!' ? GRID_WARN : GRID_STRONG,
-	               draw_pick(text, d->s->status_brief, columns));
+	draw_cut(d, row, d->l.text, columns,
+	         d->s->is_message || text[0] == '!' ? GRID_WARN : GRID_STRONG,
+	         draw_pick(text, d->s->status_brief, columns));
 }
 
 static void draw_way(struct drawing *d, enum menu_place place, struct span span)
@@ -315,31 +314,27 @@ static void draw_way(struct drawing *d, enum menu_place place, struct span span)
 	struct draw_target t = { .row = d->l.buttons, .rows = 1, .column = span.from,
 	                         .columns = (uint16_t)(span.to - span.from + 1),
 	                         .page = DRAW_NOWHERE };
-	char text[DRAW_LABEL_BYTES];
+	char label[DRAW_LABEL_BYTES];
+	const char *text = label;
 
 	if (it == NULL && !(place == PLACE_NEXT && d->at->is_reading))
 		return;
 	t.item = item;
 	if (place == PLACE_NEXT && d->at->is_reading) {
-		hints_read_on(text, d, (uint16_t)(d->at->reading + 2),
+		hints_read_on(label, d, (uint16_t)(d->at->reading + 2),
 		              (uint16_t)(d->at->reading_pages + 1));
 		t.reads_on = true;
-		draw_button(d, d->l.buttons, span, text, GRID_STRONG, draw_target(d, t));
-		return;
-	}
-	if (place == PLACE_NEXT && draw_goes_through(d)) {
-		hints_page(text, d->s, &d->after, false);
+	} else if (place == PLACE_NEXT && draw_goes_through(d)) {
+		hints_page(label, d->s, &d->after, false);
 		t.page = d->at->page_after;
-		draw_button(d, d->l.buttons, span, text, GRID_STRONG, draw_target(d, t));
-		return;
+	} else if (it->command == CMD_NEXT && d->names_after > 0 && !d->s->asks_below &&
+	           !d->s->is_heard) {
+		text = hints_skip(label, d, it, columns);
+	} else {
+		text = draw_pick(it->text, it->brief, columns);
 	}
-	if (it->command == CMD_NEXT && d->names_after > 0 && !d->s->asks_below && !d->s->is_heard) {
-		draw_button(d, d->l.buttons, span, hints_skip(text, d, it, columns), GRID_STRONG,
-		            draw_target(d, t));
-		return;
-	}
-	draw_button(d, d->l.buttons, span, draw_pick(it->text, it->brief, columns),
-	            place == PLACE_NEXT ? GRID_STRONG : GRID_NORMAL, draw_target(d, t));
+	draw_button(d, d->l.buttons, span, text, place == PLACE_NEXT ? GRID_STRONG : GRID_NORMAL,
+	            draw_target(d, t));
 }
 
 /* At the right end of the keys' row.  Returns the first column that the keys must leave free. */
@@ -350,7 +345,8 @@ static uint16_t draw_page_count(struct drawing *d)
 
 	if (d->pages <= 1)
 		return column;
-	hints_page_count(text, d->s, d->page, d->pages);
+	/* Translators: "Page 2/6", as short as possible. */
+	(void)snprintf(text, sizeof(text), words_in(d->s->language, "Page %u/%u"), d->page, d->pages);
 	column = (uint16_t)(column - text_width(text, strlen(text)));
 	draw_text(d, d->l.keys, column, GRID_STRONG, text);
 	return (uint16_t)(column - 1);
@@ -391,16 +387,16 @@ static void draw_side(struct drawing *d)
 		return;
 	for (uint16_t r = d->l.title; r <= d->l.status; r++)
 		draw_text(d, r, (uint16_t)(d->l.right + 4), GRID_LINE, "│");
-	(void)draw_cut(d, d->l.title, column, room, GRID_TITLE, hints_so_far(d->s));
+	draw_cut(d, d->l.title, column, room, GRID_TITLE,
+	         words_in(d->s->language, "Your ballot so far"));
 	first = d->s->here < most ? 0 : (uint16_t)(d->s->here - most + 1);
 	for (uint16_t i = first; i < d->s->so_far_len && i < first + most; i++) {
 		bool is_here = i == d->s->here;
 
 		if (is_here)
 			draw_text(d, row, (uint16_t)(column - 2), GRID_STRONG, "•");
-		(void)draw_cut(d, row, column, room, is_here ? GRID_STRONG : GRID_NORMAL,
-		               d->s->so_far[i].text);
-		(void)draw_cut(d, (uint16_t)(row + 1), column, room, GRID_SOFT, d->s->so_far[i].value);
+		draw_cut(d, row, column, room, is_here ? GRID_STRONG : GRID_NORMAL, d->s->so_far[i].text);
+		draw_cut(d, (uint16_t)(row + 1), column, room, GRID_SOFT, d->s->so_far[i].value);
 		row = (uint16_t)(row + each);
 	}
 }
@@ -413,14 +409,8 @@ static void draw_too_small(struct grid *g, struct draw_place *out)
 
 	out->is_too_small = true;
 	if (g->columns > 0 && g->rows > 0)
-		(void)flow_put(g, &box, GRID_NORMAL, hints_too_small());
-}
-
-/* Where nothing can be done the cursor stands on the title, for those who have it read. */
-static void rest_cursor(struct drawing *d)
-{
-	d->at->row = d->l.title;
-	d->at->column = d->l.text;
+		(void)flow_put(g, &box, GRID_NORMAL,
+		               "This window is too small to vote in. It must have 40 columns and 12 rows.");
 }
 
 /* The keys follow the menu, whatever was drawn first. */
@@ -450,7 +440,9 @@ void draw_screen(struct grid *g, struct draw_place *out, const struct screen *s,
 		return;
 	}
 	layout_make(&d.l, g->columns, g->rows);
-	rest_cursor(&d);
+	/* Where nothing can be done the cursor stands on the title, for those who have it read. */
+	out->row = d.l.title;
+	out->column = d.l.text;
 	draw_strip(&d);
 	draw_photo(&d);
 	d.width = d.l.width;

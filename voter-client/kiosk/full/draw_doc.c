@@ -91,22 +91,6 @@ static uint16_t line_rows(const struct walk *w, const struct screen_line *line)
 	                  (is_beside(w, line->text) ? 0 : flow_rows(line->text, w->d->width)));
 }
 
-static enum grid_attr attr_of(enum line_role role)
-{
-	switch (role) {
-	case LINE_PLAIN:
-	case LINE_FACT:
-		break;
-	case LINE_STRONG:
-	case LINE_NUMBER:
-	case LINE_CONTEST:
-		return GRID_STRONG;
-	case LINE_WARN:
-		return GRID_WARN;
-	}
-	return GRID_NORMAL;
-}
-
 /* Draws a ballot number.  If the voter has to copy it by hand, it is spaced out: "3 W M K  P 6 H
  * N". */
 static void number(struct walk *w, const char *text)
@@ -189,7 +173,11 @@ static void all_lines(struct walk *w)
 		else if (line->role == LINE_NUMBER)
 			number(w, line->text);
 		else
-			flow(w, 0, attr_of(line->role), line->text);
+			flow(w, 0,
+			     line->role == LINE_PLAIN ? GRID_NORMAL :
+			     line->role == LINE_WARN  ? GRID_WARN :
+			                                GRID_STRONG,
+			     line->text);
 		if (line->role == LINE_CONTEST)
 			w->title = line->text;
 	}

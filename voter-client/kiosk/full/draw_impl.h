@@ -65,9 +65,9 @@ struct drawing {
 
 void draw_text(struct drawing *d, uint16_t row, uint16_t column, enum grid_attr attr,
                const char *text);
-/* At most `columns` wide; what is longer ends in "...".  Returns the columns used. */
-uint16_t draw_cut(struct drawing *d, uint16_t row, uint16_t column, uint16_t columns,
-                  enum grid_attr attr, const char *text);
+/* At most `columns` wide; what is longer ends in "...". */
+void draw_cut(struct drawing *d, uint16_t row, uint16_t column, uint16_t columns,
+              enum grid_attr attr, const char *text);
 /* Remember a target.  Returns whether it has the focus. */
 bool draw_target(struct drawing *d, struct draw_target t);
 /* The focus: a block of rows, with half rows above and below where there is room. */
@@ -149,7 +149,6 @@ struct hint { const char *key, *deed; };
 
 /* In the screen's language; returns how many. */
 size_t hints_keys(struct hint out[static HINTS_MAX], const struct drawing *d);
-const char *hints_too_small(void);
 /* "Names 6 to 10 of 40" */
 void hints_range(char out[static DRAW_LABEL_BYTES], const struct screen *s,
                  const struct hint_range *r);
@@ -159,11 +158,6 @@ void hints_page(char out[static DRAW_LABEL_BYTES], const struct screen *s,
 /* "Next: Mayor (skip 4 names)", as far as it fits. */
 const char *hints_skip(char out[static DRAW_LABEL_BYTES], const struct drawing *d,
                        const struct screen_item *next, uint16_t columns);
-/* "Page 2/6" */
-void hints_page_count(char out[static DRAW_LABEL_BYTES], const struct screen *s, unsigned int page,
-                      unsigned int pages);
-/* "place 10" */
-void hints_place(char out[static DRAW_LABEL_BYTES], const struct screen *s);
 /* "Read on: page 2 of 3" */
 void hints_read_on(char out[static DRAW_LABEL_BYTES], const struct drawing *d, uint16_t page,
                    uint16_t pages);
@@ -172,8 +166,5 @@ const char *hints_deed(char out[static DRAW_LABEL_BYTES], const struct screen *s
                        const struct screen_item *item);
 /* "↓ first name", or "↓ first answer" where there are no names. */
 const char *hints_first(const struct screen *s);
-/* "38 seconds left" */
-void hints_seconds(char out[static DRAW_LABEL_BYTES], const struct screen *s);
-const char *hints_so_far(const struct screen *s);
 
 #endif

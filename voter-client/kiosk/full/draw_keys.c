@@ -7,6 +7,7 @@
 #include "voter-client/kiosk/full/draw_impl.h"
 
 #include "common/text/text.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 
 #include <stdio.h>
@@ -91,7 +92,7 @@ static void mark_typo(struct drawing *d, uint16_t row, bool has_focus)
 	draw_text(d, row, (uint16_t)(column - 1), GRID_HOLE, " ");
 	draw_place(d, row, at, GRID_HOLE);
 	draw_text(d, row, (uint16_t)(column + 1), GRID_HOLE, " ");
-	hints_place(text, d->s);
+	(void)snprintf(text, sizeof(text), words_in(d->s->language, "^ letter %u"), d->s->wrong_at);
 	draw_text(d, (uint16_t)(row + 1), column, has_focus ? GRID_FOCUS : GRID_WARN, text);
 }
 
@@ -116,18 +117,6 @@ static void draw_code(struct drawing *d, uint16_t row)
 /* --- the on-screen keyboard ------------------------------------------------------------------- */
 
 /* The keyboard's grid: keys per row, columns per key, and the distance between rows. */
-struct key_grid { uint16_t per_row, columns, step; };
-
-static struct key_grid key_grid_of(const struct drawing *d, uint16_t top)
-{
-	struct key_grid r = { .per_row = CELLS, .columns = 6, .step = 2 };
-
-	if (d->l.kind == LAYOUT_SMALL)
-		return (struct key_grid){ .per_row = CELLS, .columns = 3, .step = 1 };
-	if (top + 2 * letter_rows(d->s) - 2 > d->bottom)
-		r.step = 1;
-	return r;
-}
 
 static void draw_letter(struct drawing *d, uint16_t item, uint16_t row, uint16_t column,
                         bool is_dense)
@@ -163,7 +152,9 @@ static void draw_letter(struct drawing *d, uint16_t item, uint16_t row, uint16_t
 /* Returns the first row below the keyboard. */
 static uint16_t draw_letters(struct drawing *d, uint16_t top)
 {
-	struct key_grid r = key_grid_of(d, top);
+	const bool is_small = d->l.kind == LAYOUT_SMALL;
+	const uint16_t columns = is_small ? 3 : 6;
+	const uint16_t step = is_small || top + 2 * letter_rows(d->s) - 2 > d->bottom ? 1 : 2;
 	uint16_t at = 0;
 
 	for (uint16_t i = 0; i < d->s->items_len; i++) {
@@ -172,13 +163,13 @@ static uint16_t draw_letters(struct drawing *d, uint16_t top)
 
 		if (it->kind != MENU_KEY && it->command != CMD_ERASE)
 			continue;
-		if (at % r.per_row + cell > r.per_row)
-			at = (uint16_t)((at / r.per_row + 1) * r.per_row);
-		draw_letter(d, i, (uint16_t)(top + at / r.per_row * r.step),
-		            (uint16_t)(d->l.text + at % r.per_row * r.columns), r.step == 1);
+		if (at % CELLS + cell > CELLS)
+			at = (uint16_t)((at / CELLS + 1) * CELLS);
+		draw_letter(d, i, (uint16_t)(top + at / CELLS * step),
+		            (uint16_t)(d->l.text + at % CELLS * columns), step == 1);
 		at = (uint16_t)(at + cell);
 	}
-	return (uint16_t)(top + (at + r.per_row - 1) / r.per_row * r.step);
+	return (uint16_t)(top + (at + CELLS - 1) / CELLS * step);
 }
 
 void draw_keypad(struct drawing *d)

@@ -16,16 +16,13 @@ void draw_text(struct drawing *d, uint16_t row, uint16_t column, enum grid_attr 
 	(void)grid_put(d->g, row, column, GRID_COLUMNS_MAX, attr, text, strlen(text));
 }
 
-uint16_t draw_cut(struct drawing *d, uint16_t row, uint16_t column, uint16_t columns,
-                  enum grid_attr attr, const char *text)
+void draw_cut(struct drawing *d, uint16_t row, uint16_t column, uint16_t columns,
+              enum grid_attr attr, const char *text)
 {
 	const struct flow_box box = { .row = row, .column = column, .columns = columns, .rows = 1 };
-	size_t width = text_width(text, strlen(text));
 
-	if (columns == 0)
-		return 0;
-	(void)flow_put(d->g, &box, attr, text);
-	return width < columns ? (uint16_t)width : columns;
+	if (columns > 0)
+		(void)flow_put(d->g, &box, attr, text);
 }
 
 const char *draw_pick(const char *text, const char *brief, uint16_t columns)
@@ -144,8 +141,7 @@ void draw_button(struct drawing *d, uint16_t row, struct span span, const char *
 		draw_text(d, row, span.from, GRID_NORMAL, "[");
 		draw_text(d, row, span.to, GRID_NORMAL, "]");
 	}
-	(void)draw_cut(d, row, (uint16_t)(span.from + inset), columns, has_focus ? GRID_FOCUS : attr,
-	               text);
+	draw_cut(d, row, (uint16_t)(span.from + inset), columns, has_focus ? GRID_FOCUS : attr, text);
 }
 
 /* --- large symbols, visible from a distance --------------------------------------------------- */

@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/full/controller.h"
+#include "voter-client/kiosk/full/font.h"
 #include "voter-client/kiosk/full/tty.h"
 
 /* Secret memory. */
@@ -27,7 +28,7 @@ static void follow_settings(struct full *f, const struct session_settings *set)
 	if (set->colours != f->colours)
 		tty_set_contrast((enum palette_contrast)set->colours);
 	if (set->size != f->size)
-		tty_set_size(set->size);
+		font_set_size(set->size);
 	f->colours = set->colours;
 	f->size = set->size;
 }
@@ -137,11 +138,19 @@ enum status face_full_open(struct face *out)
 	controller_init(&f->hand);
 	f->size = FONT_USUAL;
 	f->colours = PALETTE_DARK_ON_LIGHT;
-	*out = (struct face){ .ctx = f, .fd = TTY_FD, .keys = &f->keys,
-	                      .has_switches = &f->hand.fingers.has_switches, .show = full_show,
-	                      .next = full_next, .tell = full_tell, .forget = full_forget,
-	                      .end = full_end,
-	                      .can = { .sizes = tty_has_sizes(), .colours = tty_has_contrasts(),
-	                               .order = true, .statements = true, .confirms_test = true } };
+	*out = (struct face){ .ctx = f,
+		                  .fd = TTY_FD,
+		                  .keys = &f->keys,
+		                  .has_switches = &f->hand.fingers.has_switches,
+		                  .show = full_show,
+		                  .next = full_next,
+		                  .tell = full_tell,
+		                  .forget = full_forget,
+		                  .end = full_end,
+		                  .can = { .sizes = font_has_sizes(),
+		                           .colours = tty_has_contrasts(),
+		                           .order = true,
+		                           .statements = true,
+		                           .confirms_test = true } };
 	return ST_OK;
 }

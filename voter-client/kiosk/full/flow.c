@@ -50,22 +50,19 @@ uint16_t flow_put(struct grid *g, const struct flow_box *box, enum grid_attr att
                   const char *text)
 {
 	size_t len = strlen(text), take, skip;
-	uint16_t rows = 0, left = box->skip;
+	uint16_t rows = 0;
 
 	assert(box->columns >= 1);
 	do {
 		uint16_t row = (uint16_t)(box->row + rows);
 
 		text_wrap(text, len, box->columns, &take, &skip);
-		if (left > 0) {
-			left--;
-		} else if (!box->goes_on && rows + 1 == box->rows && take + skip < len) {
+		if (rows + 1 == box->rows && take + skip < len) {
 			put_cut(g, box, row, attr, text, take);
 			return box->rows;
-		} else {
-			(void)grid_put(g, row, box->column, box->columns, attr, text, take);
-			rows++;
 		}
+		(void)grid_put(g, row, box->column, box->columns, attr, text, take);
+		rows++;
 		text += take + skip;
 		len -= take + skip;
 	} while (len > 0 && rows < box->rows);

@@ -1,8 +1,7 @@
 /*
  * flow.h: wrapped text on a grid.
  *
- * Invariant: a text is never wider than its columns; what does not fit its rows ends in "...", or
- * goes on elsewhere.
+ * Invariant: a text is never wider than its columns; what does not fit its rows ends in "...".
  */
 #ifndef KALPIS_FULL_FLOW_H
 #define KALPIS_FULL_FLOW_H
@@ -19,8 +18,6 @@ struct flow_box {
 	uint16_t column;
 	uint16_t columns;     /* >= 1 */
 	uint16_t rows;        /* at most so many; >= 1 */
-	uint16_t skip;        /* rows of the text that are left out at its beginning */
-	bool goes_on;         /* what does not fit is shown elsewhere: no "..." */
 };
 /* Returns how many rows were used. */
 uint16_t flow_put(struct grid *g, const struct flow_box *box, enum grid_attr attr,

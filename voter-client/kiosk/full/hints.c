@@ -139,25 +139,16 @@ const char *hints_first(const struct screen *s)
 
 /* --- pages ----------------------------------------------------------------------------------- */
 
-const char *hints_too_small(void)
-{
-	return "This window is too small to vote in. It must have 40 columns and 12 rows.";
-}
-
 void hints_range(char out[static DRAW_LABEL_BYTES], const struct screen *s,
                  const struct hint_range *r)
 {
-	const char *l = s->language;
+	const char *format = WORDS("Names %u to %u of %u");
 
 	if (s->over == OVER_NONE && s->at == AT_REVIEW)
-		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Questions %u to %u of %u"), r->from,
-		               r->to, r->all);
+		format = WORDS("Questions %u to %u of %u");
 	else if (s->over == OVER_HELP || s->at == AT_START)
-		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Lines %u to %u of %u"), r->from, r->to,
-		               r->all);
-	else
-		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Names %u to %u of %u"), r->from, r->to,
-		               r->all);
+		format = WORDS("Lines %u to %u of %u");
+	(void)snprintf(out, DRAW_LABEL_BYTES, words_in(s->language, format), r->from, r->to, r->all);
 }
 
 void hints_page(char out[static DRAW_LABEL_BYTES], const struct screen *s,
@@ -192,18 +183,6 @@ const char *hints_skip(char out[static DRAW_LABEL_BYTES], const struct drawing *
 	return draw_pick(next->text, next->brief, columns);
 }
 
-void hints_page_count(char out[static DRAW_LABEL_BYTES], const struct screen *s, unsigned int page,
-                      unsigned int pages)
-{
-	/* Translators: "Page 2/6", as short as possible. */
-	(void)snprintf(out, DRAW_LABEL_BYTES, words_in(s->language, "Page %u/%u"), page, pages);
-}
-
-void hints_place(char out[static DRAW_LABEL_BYTES], const struct screen *s)
-{
-	(void)snprintf(out, DRAW_LABEL_BYTES, words_in(s->language, "^ letter %u"), s->wrong_at);
-}
-
 void hints_read_on(char out[static DRAW_LABEL_BYTES], const struct drawing *d, uint16_t page,
                    uint16_t pages)
 {
@@ -213,16 +192,4 @@ void hints_read_on(char out[static DRAW_LABEL_BYTES], const struct drawing *d, u
 		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Read on %u/%u"), page, pages);
 	else
 		(void)snprintf(out, DRAW_LABEL_BYTES, words_in(l, "Read on: page %u of %u"), page, pages);
-}
-
-void hints_seconds(char out[static DRAW_LABEL_BYTES], const struct screen *s)
-{
-	(void)snprintf(out, DRAW_LABEL_BYTES, words_count(s->language, "%u second left",
-	                                                  "%u seconds left", s->seconds_left),
-	               s->seconds_left);
-}
-
-const char *hints_so_far(const struct screen *s)
-{
-	return words_in(s->language, "Your ballot so far");
 }

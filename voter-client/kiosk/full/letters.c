@@ -30,15 +30,7 @@ static bool shows(void *ctx, const char *text, uint32_t *code)
 	return true;
 }
 
-enum status letters_check(struct legible_gap *gap, const struct manifest *m, struct fault *fault)
+bool letters_check(struct legible_gap *gap, const struct manifest *m)
 {
-	if (legible_check(gap, m, shows, NULL))
-		return ST_OK;
-	(void)fault_set(fault, ST_NOT_FOUND, "this screen has no letter %s, as in \"%s\"; %zu text%s "
-	                "such letters", gap->letter, gap->text, gap->texts,
-	                gap->texts == 1 ? " has" : "s have");
-	fault_why(fault, "Voters would see a box or a blank in place of it.");
-	fault_next(fault, "Install a font that has it (fonts-noto has most) and start the kiosk in an "
-	           "xterm, not on a bare console.");
-	return ST_NOT_FOUND;
+	return legible_check(gap, m, shows, NULL);
 }

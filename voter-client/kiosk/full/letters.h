@@ -8,9 +8,7 @@
 #include "common/base/fault.h"
 #include "common/office/legible.h"
 
-/* Call it after tty_start.  ST_NOT_FOUND if a character is missing: *gap then describes it, and
- * fault says what to do. */
-MUST_USE enum status letters_check(struct legible_gap *gap, const struct manifest *m,
-                                   struct fault *fault);
+/* Call it after tty_start. False if a character is missing: *gap then describes it. */
+bool letters_check(struct legible_gap *gap, const struct manifest *m);
 
 #endif

@@ -61,17 +61,6 @@ static enum press_wish command(struct session_event *event, enum session_command
 	return event_of(event, EV_COMMAND, c, 0);
 }
 
-static bool is_on_menu(const struct session *s, enum session_command c)
-{
-	struct menu m;
-
-	session_menu(s, &m);
-	for (uint16_t i = 0; i < m.len; i++)
-		if (m.item[i].command == c)
-			return true;
-	return false;
-}
-
 /* Esc is the harmless answer to a question, and else asks whether to stop. */
 static enum press_wish escape(struct session_event *event, const struct session *s)
 {
@@ -79,7 +68,7 @@ static enum press_wish escape(struct session_event *event, const struct session 
 	                                                 CMD_STOP };
 
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(harmless[0]); i++)
-		if (s->over != OVER_NONE && is_on_menu(s, harmless[i]))
+		if (s->over != OVER_NONE && session_offers(s, harmless[i]))
 			return command(event, harmless[i]);
 	if (s->over != OVER_NONE || s->at == AT_DECIDE || s->at == AT_END ||
 	    (s->at == AT_START && !s->c.may_leave))
@@ -192,7 +181,7 @@ static enum press_wish sideways(struct session_event *event, uint16_t *reading, 
 		return wish;
 	if (forward && s->at == AT_CONTEST)
 		return command(event, CMD_NEXT);
-	return !forward && is_on_menu(s, CMD_BACK) ? command(event, CMD_BACK) : PRESS_NOTHING;
+	return !forward && session_offers(s, CMD_BACK) ? command(event, CMD_BACK) : PRESS_NOTHING;
 }
 
 /* --- choosing -------------------------------------------------------------------------------- */
@@ -278,33 +267,15 @@ static enum session_command command_of(char c)
 /* Speed and volume go on while their key is held. */
 bool press_is_turn(const struct press *p, const struct session *s)
 {
-	enum session_command c;
+	const enum session_command c = p->kind == PRESS_CHAR ? command_of(p->c) : CMD_NONE;
 
-	switch (p->kind) {
-	case PRESS_LEFT:
-	case PRESS_RIGHT:
+	if (p->kind == PRESS_LEFT || p->kind == PRESS_RIGHT)
 		return !has_drawn_letters(s);
-	case PRESS_CHAR:
-		c = has_drawn_letters(s) ? CMD_NONE : command_of(p->c);
-		return c != CMD_NONE && c != CMD_SLOWER && c != CMD_FASTER && c != CMD_QUIETER &&
+	if (c != CMD_NONE)
+		return !has_drawn_letters(s) && c != CMD_SLOWER && c != CMD_FASTER && c != CMD_QUIETER &&
 		       c != CMD_LOUDER;
-	case PRESS_PAGE_UP:
-	case PRESS_PAGE_DOWN:
-	case PRESS_ESC:
-	case PRESS_HELP:
-		return true;
-	case PRESS_UP:
-	case PRESS_DOWN:
-	case PRESS_ENTER:
-	case PRESS_ERASE:
-	case PRESS_TOUCH:
-	case PRESS_RELEASE:
-	case PRESS_RESIZE:
-	case PRESS_OTHER:
-	case PRESS_COUNT:
-		break;
-	}
-	return false;
+	return p->kind == PRESS_PAGE_UP || p->kind == PRESS_PAGE_DOWN || p->kind == PRESS_ESC ||
+	       p->kind == PRESS_HELP;
 }
 
 static enum press_wish give(struct session_event *event, const struct session *s, uint32_t points)
@@ -357,7 +328,7 @@ static enum press_wish character(struct press_hand *hand, struct session_event *
 		return choose(event, reading, s, at);
 	if (points_of(c, s) > 0)
 		return give(event, s, points_of(c, s));
-	if ((wanted == CMD_FIND || wanted == CMD_DETAILS) && !is_on_menu(s, wanted))
+	if ((wanted == CMD_FIND || wanted == CMD_DETAILS) && !session_offers(s, wanted))
 		return PRESS_NOTHING;
 	return wanted == CMD_NONE ? PRESS_NOTHING : command(event, wanted);
 }
@@ -368,7 +339,7 @@ static enum press_wish help(struct session_event *event, const struct session *s
 {
 	if (s->over == OVER_HELP)
 		return command(event, CMD_CLOSE);
-	return is_on_menu(s, CMD_HELP) ? command(event, CMD_HELP) : PRESS_NOTHING;
+	return session_offers(s, CMD_HELP) ? command(event, CMD_HELP) : PRESS_NOTHING;
 }
 
 enum press_wish press_meaning(struct press_hand *hand, struct session_event *event,

@@ -128,20 +128,6 @@ void tty_set_contrast(enum palette_contrast wanted)
 	(void)bkgd((chtype)COLOR_PAIR(GRID_NORMAL + 1) | ' ');
 }
 
-bool tty_has_sizes(void)
-{
-	return font_has_sizes();
-}
-
-void tty_set_size(uint8_t size)
-{
-	static uint8_t now = FONT_USUAL;
-
-	if (size != now)
-		font_set_size(size);
-	now = size;
-}
-
 /* Whoever says "xterm" means eight colours, and has 256 since the last century. */
 static SCREEN *open_terminal(void)
 {
@@ -224,37 +210,19 @@ void tty_size(uint16_t *columns, uint16_t *rows)
 	*rows = (uint16_t)(LINES < GRID_ROWS_MAX ? LINES : GRID_ROWS_MAX);
 }
 
-/* Where there is no colour. */
-static attr_t attribute(enum grid_attr attr)
-{
-	switch (attr) {
-	case GRID_STRONG:
-	case GRID_WARN:
-	case GRID_CHOSEN:
-	case GRID_STRIP_HERE:
-		return A_BOLD;
-	case GRID_TITLE:
-		return A_BOLD | A_UNDERLINE;
-	case GRID_FOCUS:
-		return A_REVERSE;
-	case GRID_NORMAL:
-	case GRID_EDGE:
-	case GRID_HOLE:
-	case GRID_SOFT:
-	case GRID_LINE:
-	case GRID_STRIP:
-	case GRID_SIGN:
-	case GRID_CODE:
-	case GRID_ATTR_COUNT:
-		break;
-	}
-	return A_NORMAL;
-}
-
 static attr_t look_of(enum grid_attr attr)
 {
+	static const attr_t WITHOUT_COLOURS[GRID_ATTR_COUNT] = {
+		[GRID_STRONG] = A_BOLD,
+		[GRID_WARN] = A_BOLD,
+		[GRID_CHOSEN] = A_BOLD,
+		[GRID_STRIP_HERE] = A_BOLD,
+		[GRID_TITLE] = A_BOLD | A_UNDERLINE,
+		[GRID_FOCUS] = A_REVERSE,
+	};
+
 	if (!has_colours)
-		return attribute(attr);
+		return WITHOUT_COLOURS[attr];
 	return (attr_t)COLOR_PAIR(attr + 1) |
 	       (palette_of(contrast, depth, attr).is_bold ? A_BOLD : A_NORMAL);
 }
@@ -369,43 +337,24 @@ static struct press touch(void)
 
 static struct press press_of(int key)
 {
-	switch (key) {
-	case KEY_UP:
-		return (struct press){ .kind = PRESS_UP };
-	case KEY_DOWN:
-	case '\t':
-		return (struct press){ .kind = PRESS_DOWN };
-	case KEY_BTAB:
-		return (struct press){ .kind = PRESS_UP };
-	case KEY_LEFT:
-		return (struct press){ .kind = PRESS_LEFT };
-	case KEY_RIGHT:
-		return (struct press){ .kind = PRESS_RIGHT };
-	case KEY_ENTER:
-	case '\r':
-	case '\n':
-		return (struct press){ .kind = PRESS_ENTER };
-	case KEY_BACKSPACE:
-	case KEY_DC:
-	case '\b':
-	case KEY_DELETE:
-		return (struct press){ .kind = PRESS_ERASE };
-	case KEY_PPAGE:
-		return (struct press){ .kind = PRESS_PAGE_UP };
-	case KEY_NPAGE:
-		return (struct press){ .kind = PRESS_PAGE_DOWN };
-	case KEY_ESCAPE:
-		return (struct press){ .kind = PRESS_ESC };
-	case KEY_F(1):
-		return (struct press){ .kind = PRESS_HELP };
-	case KEY_MOUSE:
+	static const int KEYS[][2] = {
+		{ KEY_UP, PRESS_UP },           { KEY_BTAB, PRESS_UP },
+		{ KEY_DOWN, PRESS_DOWN },       { '\t', PRESS_DOWN },
+		{ KEY_LEFT, PRESS_LEFT },       { KEY_RIGHT, PRESS_RIGHT },
+		{ KEY_ENTER, PRESS_ENTER },     { '\r', PRESS_ENTER },
+		{ '\n', PRESS_ENTER },          { KEY_BACKSPACE, PRESS_ERASE },
+		{ KEY_DC, PRESS_ERASE },        { '\b', PRESS_ERASE },
+		{ KEY_DELETE, PRESS_ERASE },    { KEY_PPAGE, PRESS_PAGE_UP },
+		{ KEY_NPAGE, PRESS_PAGE_DOWN }, { KEY_ESCAPE, PRESS_ESC },
+		{ KEY_F(1), PRESS_HELP },       { KEY_RESIZE, PRESS_RESIZE },
+	};
+
+	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++)
+		if (KEYS[i][0] == key)
+			return (struct press){ .kind = (enum press_kind)KEYS[i][1] };
+	if (key == KEY_MOUSE)
 		return touch();
-	case KEY_RESIZE:
-		return (struct press){ .kind = PRESS_RESIZE };
-	default:   /* not an enum: every other key */
-		break;
-	}
-	/* What lies beyond ASCII comes in bytes: keys of another layout (session_layout.c). */
+	/* What lies beyond ASCII comes in bytes: keys of another layout (session_code.c). */
 	if ((key >= ' ' && key <= '~') || (key >= 0x80 && key <= 0xff))
 		return (struct press){ .kind = PRESS_CHAR, .c = (char)key };
 	return (struct press){ .kind = PRESS_OTHER };

@@ -25,10 +25,6 @@ void tty_set_practice(void);
 bool tty_has_contrasts(void);
 /* From the next tty_show on.  At first it is PALETTE_DARK_ON_LIGHT. */
 void tty_set_contrast(enum palette_contrast wanted);
-/* Can its letters grow and shrink?  Sizes go from 0 to FONT_SIZES - 1; at first it is FONT_USUAL.
- * tty_next tells of the new rows and columns. */
-bool tty_has_sizes(void);
-void tty_set_size(uint8_t size);
 /* Its size now, cut to what a grid can have. */
 void tty_size(uint16_t *columns, uint16_t *rows);
 /* Show a grid; the cursor on row, column. */

@@ -29,7 +29,6 @@ struct plain {
 	int to;
 	int facts;                /* where they go; -1: nowhere */
 	bool is_terminal;
-	bool is_for_program;
 	bool is_over;             /* the input has ended */
 	bool is_dead;             /* the output cannot be written */
 	bool skips;               /* the rest of a line that was too long */
@@ -43,6 +42,7 @@ struct plain {
 	size_t have;              /* bytes in buf */
 	size_t used;              /* of them, the line that was taken */
 	char buf[PLAIN_LINE_MAX];
+	struct plain_out talk; /* it puts into `out` */
 	size_t out_len;
 	char out[4096];
 	struct session before;    /* as it was when something was said last */
@@ -104,23 +104,6 @@ static void clear_terminal(struct plain *p)
 		put_text(p, "\033[H\033[2J\033[3J");
 }
 
-static void ask(struct plain *p, const struct session *s)
-{
-	const struct plain_out out = { .put = put, .ctx = p,
-	                               .is_for_program = p->is_for_program };
-
-	plain_ask(&out, s, &p->screen, p->first);
-}
-
-static bool is_same_question(const struct session *a, const struct session *b)
-{
-	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
-	       a->place == b->place && (a->at != AT_OUT || a->service == b->service) &&
-	       a->end == b->end && a->outcome == b->outcome && a->shows_details == b->shows_details &&
-	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language &&
-	       a->paper == b->paper;
-}
-
 /* Only in a contest does a line change something and leave the question as it was. */
 static bool is_refusal(const struct plain *p, const struct session *s)
 {
@@ -130,29 +113,27 @@ static bool is_refusal(const struct plain *p, const struct session *s)
 /* A new question, or one line about the last answer. */
 static void speak(struct plain *p, const struct session *s)
 {
-	const struct plain_out out = { .put = put, .ctx = p,
-	                               .is_for_program = p->is_for_program };
-	bool is_new = !p->has_before || !is_same_question(s, &p->before);
+	bool is_new = !p->has_before || !session_is_same_screen(s, &p->before);
 
 	if (is_new && p->has_before && p->before.at == AT_END && s->at != AT_END)
 		clear_terminal(p);
 	if (is_new) {
 		p->first = 0;
-		p->is_whole = p->is_for_program;
+		p->is_whole = p->talk.is_for_program;
 	}
 	if (p->screen.is_message || !is_new) {
-		if (p->is_for_program && is_refusal(p, s))
+		if (p->talk.is_for_program && is_refusal(p, s))
 			put_text(p, "! ");
-		plain_answer(&out, s, p->has_before ? &p->before : s, &p->screen);
+		plain_answer(&p->talk, s, p->has_before ? &p->before : s, &p->screen);
 	}
 	if (is_new)
-		ask(p, s);
+		plain_ask(&p->talk, s, &p->screen, p->first);
 }
 
 /* The polls close, or few minutes are left.  Programs have no use for that. */
 static bool is_hurry(const struct plain *p, const struct session *s)
 {
-	return !p->is_for_program && (s->notice == NOTICE_HURRY || s->notice == NOTICE_CLOSED) &&
+	return !p->talk.is_for_program && (s->notice == NOTICE_HURRY || s->notice == NOTICE_CLOSED) &&
 	       (p->before.notice != s->notice || p->before.notice_number != s->notice_number);
 }
 
@@ -162,7 +143,7 @@ static void plain_show(void *ctx, const struct session *s)
 	bool is_on_its_way = p->is_turning && p->language != s->set.language;
 
 	/* Time passes without a word, until it runs out. */
-	if (p->has_before && is_same_question(s, &p->before) && !p->has_acted && !is_hurry(p, s))
+	if (p->has_before && session_is_same_screen(s, &p->before) && !p->has_acted && !is_hurry(p, s))
 		return;
 	session_screen(s, &p->screen);
 	if (!is_on_its_way)
@@ -183,7 +164,7 @@ static void plain_tell(void *ctx, const char *key, const char *value)
 
 	if (p->facts >= 0 && len > 0 && write(p->facts, line, (size_t)len) != len)
 		p->facts = -1;
-	if (!p->is_for_program)
+	if (!p->talk.is_for_program)
 		return;
 	put_text(p, line);
 	flush(p);
@@ -252,20 +233,17 @@ static enum status next_line(struct plain *p, size_t *len)
 /* The next page of names; after the last the first. */
 static void more(struct plain *p, const struct session *s)
 {
-	const struct plain_out out = { .put = put, .ctx = p,
-	                               .is_for_program = p->is_for_program };
-
 	p->first = (uint16_t)(p->first + PLAIN_PAGE);
 	if (p->first >= manifest_named(votes_contest(s, s->place)))
 		p->first = 0;
-	plain_names(&out, s, &p->screen, p->first);
+	plain_names(&p->talk, s, &p->screen, p->first);
 }
 
 /* What the session must be told before a line can be looked at. */
 static bool clears_the_way(struct plain *p, const struct session *s,
                            struct session_event *event)
 {
-	bool is_done = s->at == AT_END && s->over == OVER_NONE && p->is_for_program;
+	bool is_done = s->at == AT_END && s->over == OVER_NONE && p->talk.is_for_program;
 
 	p->is_turning = p->is_turning && p->language != s->set.language;
 	/* The next language, until it is the right one. */
@@ -293,9 +271,6 @@ static bool shows_life(struct plain *p, const struct session *s, struct session_
 static bool answers(struct plain *p, const struct session *s, const struct session_event *event,
                     enum plain_wish wish, size_t len)
 {
-	const struct plain_out out = { .put = put, .ctx = p,
-	                               .is_for_program = p->is_for_program };
-
 	switch (wish) {
 	case PLAIN_EVENT:
 		p->is_whole = p->is_whole && event->kind != EV_ANSWER;
@@ -305,22 +280,22 @@ static bool answers(struct plain *p, const struct session *s, const struct sessi
 		p->is_turning = true;
 		return false;
 	case PLAIN_AGAIN:
-		ask(p, s);
+		plain_ask(&p->talk, s, &p->screen, p->first);
 		break;
 	case PLAIN_MORE:
 		more(p, s);
 		break;
 	case PLAIN_SPELL:
-		plain_spell(&out, s, &p->screen);
+		plain_spell(&p->talk, s, &p->screen);
 		break;
 	case PLAIN_HAS:
-		plain_has(&out, s, event->number);
+		plain_has(&p->talk, s, event->number);
 		break;
 	case PLAIN_NAMES:
-		plain_found(&out, s, p->buf, len);
+		plain_found(&p->talk, s, p->buf, len);
 		break;
 	case PLAIN_DOUBT:
-		plain_doubt(&out, s, event);
+		plain_doubt(&p->talk, s, event);
 		break;
 	}
 	prompt(p);
@@ -343,8 +318,11 @@ static enum status next_act(struct plain *p, const struct session *s, struct ses
 		}
 		if (!is_yes(p->buf, len) && shows_life(p, s, event))
 			return ST_OK;
-		wish = plain_parse(event, p->values, s, p->is_whole ? PLAIN_WHOLE :
-		                   p->is_for_program ? PLAIN_PROGRAM : PLAIN_PERSON, p->buf, len);
+		wish = plain_parse(event, p->values, s,
+		                   p->is_whole            ? PLAIN_WHOLE :
+		                   p->talk.is_for_program ? PLAIN_PROGRAM :
+		                                            PLAIN_PERSON,
+		                   p->buf, len);
 		if (answers(p, s, event, wish, len))
 			continue;
 		if (wish == PLAIN_EVENT || clears_the_way(p, s, event))
@@ -392,7 +370,7 @@ enum status plain_open(struct face *out, int in, int to, int facts)
 	p->to = to;
 	p->facts = facts;
 	p->is_terminal = isatty(in) == 1 && isatty(to) == 1;
-	p->is_for_program = !p->is_terminal && facts < 0;
+	p->talk = (struct plain_out){ put, p, .is_for_program = !p->is_terminal && facts < 0 };
 	*out = (struct face){ .ctx = p,
 		                  .fd = in,
 		                  .can.confirms_test = p->is_terminal && facts < 0,
@@ -401,6 +379,6 @@ enum status plain_open(struct face *out, int in, int to, int facts)
 		                  .tell = plain_tell,
 		                  .forget = plain_forget,
 		                  .end = plain_end,
-		                  .has_script = p->is_for_program || facts >= 0 };
+		                  .has_script = p->talk.is_for_program || facts >= 0 };
 	return ST_OK;
 }

@@ -424,13 +424,8 @@ static enum plain_wish parse_other(const struct reading *r, const struct word *f
 /* In other languages the word that calls a poll worker is the one for help. */
 static bool asks_for_help(const struct reading *r, const struct word *w)
 {
-	bool can_call = false;
-	struct menu m;
-
-	session_menu(r->s, &m);
-	for (uint16_t i = 0; i < m.len; i++)
-		can_call = can_call || m.item[i].command == CMD_CALL;
-	return is_text(w, "help") || (!can_call && is_text(w, plain_word(r->language, CMD_CALL)));
+	return is_text(w, "help") ||
+	       (!session_offers(r->s, CMD_CALL) && is_text(w, plain_word(r->language, CMD_CALL)));
 }
 
 enum plain_wish plain_parse(struct session_event *event, uint32_t *values,

@@ -78,19 +78,6 @@ static void say(struct talk *t, const char *text)
 		put(t, ".", 1);
 }
 
-static bool has_long_statement(const struct session *s)
-{
-	const struct manifest_contest *c = votes_contest(s, s->place);
-
-	for (uint16_t i = 0; i < c->options_len; i++) {
-		const char *text = c->options[i].details.description.in[s->set.language];
-
-		if (text != NULL && manifest_is_long_text(text))
-			return true;
-	}
-	return false;
-}
-
 /* Writes a text that may contain a description.  The lines of long texts are kept.  They are
  * indented, so that none can be mistaken for a refusal or a key=value line. */
 static void describe(struct talk *t, const char *text)
@@ -165,7 +152,7 @@ static void one_name(struct talk *t, unsigned int number, const struct screen_it
 		print(t, words_in(l, "%u %s, chosen"), number, item->text);
 	else
 		print(t, "%u %s", number, item->text);
-	if (item->detail != NULL && t->s->shows_details && has_long_statement(t->s))
+	if (item->detail != NULL && t->s->shows_details && session_has_long_statement(t->s))
 		describe(t, item->detail);
 	else
 		say(t, item->detail);
@@ -278,7 +265,7 @@ static void ask_contest(struct talk *t, uint16_t first)
 	for (uint16_t i = 0; i < t->screen->items_len; i++)
 		if (t->screen->item[i].command == CMD_DETAILS)
 			say_hint(t, CMD_DETAILS);
-	if (has_long_statement(t->s))
+	if (session_has_long_statement(t->s))
 		print(t, words_in(t->language, "For one statement, type %s and its number."),
 		      plain_word(t->language, CMD_DETAILS));
 	say_hint(t, t->s->from_review ? CMD_REVIEW : CMD_NEXT);
@@ -399,54 +386,26 @@ static void ask_any(struct talk *t)
 	end_line(t);
 }
 
-static void ask_main_screen(struct talk *t, uint16_t first)
-{
-	switch (t->s->at) {
-	case AT_LOOKUP:       /* too brief to announce */
-	case AT_OLD_CHECK:
-		break;
-	case AT_CREDENTIAL:
-		ask_code(t);
-		break;
-	case AT_BALLOT:
-		if (t->s->c.remote == NULL) {
-			ask_ballot(t);
-		} else {
-			ask_language(t);
-			ask_any(t);
-		}
-		break;
-	case AT_CONTEST:
-		ask_contest(t, first);
-		break;
-	case AT_REVIEW:
-		ask_review(t);
-		break;
-	case AT_DECIDE:
-		ask_decide(t);
-		break;
-	case AT_OUT:
-	case AT_START:
-	case AT_OLD_SLIP:
-	case AT_LOCKING:
-	case AT_CASTING:
-	case AT_TESTING:
-	case AT_OPENED:
-	case AT_END:
-	case AT_COUNT:
-		ask_any(t);
-		break;
-	}
-}
-
 void plain_ask(const struct plain_out *out, const struct session *s, const struct screen *screen,
                uint16_t first)
 {
 	struct talk t = talk_of(out, s, screen);
 
-	if (s->over == OVER_NONE)   /* over: the overlay */
-		ask_main_screen(&t, first);
-	else
+	const enum session_at at = s->over == OVER_NONE ? s->at : AT_COUNT; /* over: the overlay */
+
+	if (at == AT_BALLOT && s->c.remote != NULL)
+		ask_language(&t);
+	if (at == AT_CREDENTIAL)
+		ask_code(&t);
+	else if (at == AT_BALLOT && s->c.remote == NULL)
+		ask_ballot(&t);
+	else if (at == AT_CONTEST)
+		ask_contest(&t, first);
+	else if (at == AT_REVIEW)
+		ask_review(&t);
+	else if (at == AT_DECIDE)
+		ask_decide(&t);
+	else if (at != AT_LOOKUP && at != AT_OLD_CHECK) /* too brief to announce */
 		ask_any(&t);
 }
 

@@ -250,7 +250,6 @@ static void one_item(const struct session *s, struct screen *out, const struct m
 		break;
 	case MENU_BLANK:
 		words_blank(s, item);
-		item->word = "blank";
 		item->is_marked = votes_is_blank(s, s->place);
 		break;
 	case MENU_CONTEST:
@@ -271,7 +270,6 @@ static void one_item(const struct session *s, struct screen *out, const struct m
 		break;
 	case MENU_COMMAND:
 		words_command(s, out, item);
-		item->word = words_command_plain(m->command);
 		break;
 	}
 }
@@ -325,47 +323,16 @@ static void write_steps(const struct session *s, struct screen *out)
 
 static void write_base(const struct session *s, struct screen *out)
 {
-	if (words_remote_screen(s, out))
-		return;
-	switch (s->at) {
-	case AT_OUT:
-		words_out(s, out);
-		return;
-	case AT_START:
-		words_start_screen(s, out);
-		return;
-	case AT_CREDENTIAL:
-	case AT_OLD_SLIP:
-		words_code(s, out);
-		return;
-	case AT_BALLOT:
-		words_ballot(s, out);
-		return;
-	case AT_CONTEST:
-		words_contest(s, out);
-		return;
-	case AT_REVIEW:
-		words_review(s, out);
-		return;
-	case AT_DECIDE:
-		words_decide(s, out);
-		return;
-	case AT_OPENED:
-		words_opened(s, out);
-		return;
-	case AT_END:
-		words_end(s, out);
-		return;
-	case AT_LOOKUP:
-	case AT_OLD_CHECK:
-	case AT_LOCKING:
-	case AT_CASTING:
-	case AT_TESTING:
-		words_wait(s, out);
-		return;
-	case AT_COUNT:
-		break;
-	}
+	static void (*const WRITE[AT_COUNT])(const struct session *s, struct screen *out) = {
+		[AT_OUT] = words_out,        [AT_START] = words_start_screen, [AT_CREDENTIAL] = words_code,
+		[AT_LOOKUP] = words_wait,    [AT_BALLOT] = words_ballot,      [AT_OLD_SLIP] = words_code,
+		[AT_OLD_CHECK] = words_wait, [AT_CONTEST] = words_contest,    [AT_REVIEW] = words_review,
+		[AT_LOCKING] = words_wait,   [AT_DECIDE] = words_decide,      [AT_CASTING] = words_wait,
+		[AT_TESTING] = words_wait,   [AT_OPENED] = words_opened,      [AT_END] = words_end,
+	};
+
+	if (!words_remote_screen(s, out))
+		WRITE[s->at](s, out);
 }
 
 void session_screen(const struct session *s, struct screen *out)

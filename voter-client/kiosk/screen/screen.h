@@ -65,7 +65,6 @@ struct screen_item {
 	const char *standing;     /* the same in words: "2 of 5" */
 	bool is_flagged;          /* needs attention */
 	enum session_command command;
-	const char *word;         /* what --plain calls it: "next"; NULL: it has no use there */
 };
 
 /* A large sign, seen from afar.  It says nothing that the title does not say. */

@@ -93,8 +93,7 @@ unsigned int words_empty(const struct session *s);
 const char *words_reviewed(const struct session *s, struct screen *out, uint16_t place,
                            bool in_lines);
 
-/* A command's button: text, brief, detail and word. */
+/* A command's button: text, brief and detail. */
 void words_command(const struct session *s, struct screen *out, struct screen_item *item);
-const char *words_command_plain(enum session_command command);
 
 #endif

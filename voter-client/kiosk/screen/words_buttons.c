@@ -262,17 +262,3 @@ void words_command(const struct session *s, struct screen *out, struct screen_it
 	if (item->command == CMD_LOCK)
 		lock(s, out, item);
 }
-
-const char *words_command_plain(enum session_command command)
-{
-	static const char *const word[CMD_COUNT] = {
-		[CMD_YES] = "yes", [CMD_NO] = "no", [CMD_NEXT] = "next", [CMD_BACK] = "back",
-		[CMD_REVIEW] = "review", [CMD_LOCK] = "lock", [CMD_CAST] = "cast", [CMD_TEST] = "test",
-		[CMD_CHANGE] = "change", [CMD_AGAIN] = "vote", [CMD_STOP] = "stop", [CMD_STAY] = "no",
-		[CMD_OPEN] = "yes", [CMD_LEAVE] = "yes", [CMD_STILL] = "yes", [CMD_OK] = "ok",
-		[CMD_DONE] = "done", [CMD_ALL] = "all", [CMD_CALL] = "call", [CMD_DETAILS] = "details",
-		[CMD_CHECK] = "check", [CMD_ELSEWHERE] = "leave",
-	};
-
-	return word[command];
-}

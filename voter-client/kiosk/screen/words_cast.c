@@ -8,6 +8,7 @@
 
 #include "common/base/clock.h"
 #include "common/desk/website.h"
+#include "crypto/mem.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
@@ -143,22 +144,13 @@ static void say_slip(const struct session *s, struct screen *out)
 
 /* --- the ballot audit ------------------------------------------------------------------------- */
 
-static const char *or_nothing(const char *l, const char *choices)
+/* A contest's values as words, also if nothing is chosen. */
+static const char *choices_of(const struct session *s, struct screen *out, uint16_t place,
+                              const uint32_t *value)
 {
-	return choices == NULL ? words_in(l, "Nothing chosen") : choices;
-}
+	const char *choices = screen_choices(out, s, place, value);
 
-static void say_difference(const struct session *s, struct screen *out, uint16_t place)
-{
-	const char *l = screen_language(s);
-	uint32_t chosen[LIMIT_CHOICES + 1];
-
-	(void)votes_encrypted(s, place, chosen);
-	screen_say(out, LINE_CONTEST, screen_text(s, &votes_contest(s, place)->title));
-	screen_fact(out, words_in(l, "You chose"),
-	            or_nothing(l, screen_choices(out, s, place, chosen)));
-	screen_fact(out, words_in(l, "Recorded"),
-	            or_nothing(l, screen_choices(out, s, place, votes_opened(s, place))));
+	return choices == NULL ? words_in(screen_language(s), "Nothing chosen") : choices;
 }
 
 /* Lists the contests that differ, and on request the others. */
@@ -167,13 +159,16 @@ static void say_differences(const struct session *s, struct screen *out)
 	const char *l = screen_language(s);
 
 	for (uint16_t p = 0; p < votes_places(s); p++) {
-		if (session_differs(s, p)) {
-			say_difference(s, out, p);
-		} else if (s->sees_all) {
-			screen_say(out, LINE_CONTEST, screen_text(s, &votes_contest(s, p)->title));
-			screen_fact(out, words_in(l, "Recorded"),
-			            or_nothing(l, screen_choices(out, s, p, votes_opened(s, p))));
-		}
+		uint32_t chosen[LIMIT_CHOICES + 1];
+
+		if (!session_differs(s, p) && !s->sees_all)
+			continue;
+		(void)votes_encrypted(s, p, chosen);
+		screen_say(out, LINE_CONTEST, screen_text(s, &votes_contest(s, p)->title));
+		if (session_differs(s, p))
+			screen_fact(out, words_in(l, "You chose"), choices_of(s, out, p, chosen));
+		screen_fact(out, words_in(l, "Recorded"), choices_of(s, out, p, votes_opened(s, p)));
+		mem_wipe(chosen, sizeof(chosen));
 	}
 }
 
@@ -181,7 +176,7 @@ void words_recorded(const struct session *s, struct screen *out)
 {
 	for (uint16_t p = 0; p < votes_places(s); p++)
 		screen_fact(out, screen_text(s, &votes_contest(s, p)->title),
-		            or_nothing(screen_language(s), screen_choices(out, s, p, votes_opened(s, p))));
+		            choices_of(s, out, p, votes_opened(s, p)));
 }
 
 static void ask_choices(const struct session *s, struct screen *out)
@@ -253,17 +248,12 @@ static void say_failure(const struct session *s, struct screen *out)
 
 void words_opened(const struct session *s, struct screen *out)
 {
-	switch (s->test) {
-	case TEST_ASKED:
+	if (s->test == TEST_ASKED)
 		ask_choices(s, out);
-		break;
-	case TEST_CONFIRMED:
+	else if (s->test == TEST_CONFIRMED)
 		say_look_up(s, out);
-		break;
-	case TEST_FAILED:
+	else
 		say_failure(s, out);
-		break;
-	}
 	words_paper_advice(s, out);
 	say_slip(s, out);
 }

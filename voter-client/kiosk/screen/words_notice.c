@@ -255,6 +255,39 @@ static const struct message FIXED[NOTICE_COUNT] = {
 		WORDS("That is not possible here."), NULL },
 };
 
+static struct message closed(const struct session *s, struct screen *out)
+{
+	words_uncast(s, out);
+	return (struct message){ out->status, out->status_brief };
+}
+
+static struct message hurry(const struct session *s, struct screen *out)
+{
+	const unsigned int n = s->notice_number;
+
+	return (struct message){ screen_print(out,
+		                                  words_count(screen_language(s),
+		                                              "You have %u minute left to vote.",
+		                                              "You have %u minutes left to vote.", n),
+		                                  n),
+		                     NULL };
+}
+
+/* The messages that are not in FIXED. */
+static struct message (*const WRITTEN[NOTICE_COUNT])(const struct session *, struct screen *) = {
+	[NOTICE_CODE_SHORT] = code_short,
+	[NOTICE_CODE_STRANGE] = code_bad_character,
+	[NOTICE_CODE_WRONG] = code_wrong,
+	[NOTICE_UNKNOWN] = unknown,
+	[NOTICE_CLOSED] = closed,
+	[NOTICE_HURRY] = hurry,
+	[NOTICE_FULL] = full,
+	[NOTICE_POINTS_GONE] = points_gone,
+	[NOTICE_TOO_MANY] = too_many,
+	[NOTICE_EACH_FULL] = each_full,
+	[NOTICE_TOO_FEW] = too_few,
+};
+
 static struct message message_of(const struct session *s, struct screen *out)
 {
 	const struct message *fixed = &FIXED[s->notice];
@@ -263,63 +296,19 @@ static struct message message_of(const struct session *s, struct screen *out)
 	if ((s->notice == NOTICE_BLANK_FIRST || s->notice == NOTICE_CHOICES_FIRST) &&
 	    consequence_blank_abstains(votes_contest(s, s->place)))
 		return (struct message){ remove_first(s, out), words_in(l, "Remove your choices first.") };
-	switch (s->notice) {
-	case NOTICE_CODE_SHORT:
-		return code_short(s, out);
-	case NOTICE_CODE_STRANGE:
-		return code_bad_character(s, out);
-	case NOTICE_CODE_WRONG:
-		return code_wrong(s, out);
-	case NOTICE_UNKNOWN:
-		return unknown(s, out);
-	case NOTICE_CLOSED:
-		words_uncast(s, out);
-		return (struct message){ out->status, out->status_brief };
-	case NOTICE_HURRY:
-		return (struct message){
-			screen_print(out, words_count(l, "You have %u minute left to vote.",
-			                              "You have %u minutes left to vote.", s->notice_number),
-			             s->notice_number), NULL };
-	case NOTICE_FULL:
-		return full(s, out);
-	case NOTICE_POINTS_GONE:
-		return points_gone(s, out);
-	case NOTICE_TOO_MANY:
-		return too_many(s, out);
-	case NOTICE_EACH_FULL:
-		return each_full(s, out);
-	case NOTICE_TOO_FEW:
-		return too_few(s, out);
-	case NOTICE_OVER:
-	case NOTICE_OLD_BAD:
-	case NOTICE_PROOF_BAD:
-	case NOTICE_NO_SLIP:
-	case NOTICE_QUESTION:
-	case NOTICE_NO_POINTS:
-	case NOTICE_BLANK_FIRST:
-	case NOTICE_CHOICES_FIRST:
-	case NOTICE_SEE_ALL:
-	case NOTICE_NEWS:
-	case NOTICE_CHOSEN:
-	case NOTICE_ERASE:
-	case NOTICE_FIRST:
-	case NOTICE_LAST:
-	case NOTICE_NOT_UNDERSTOOD:
-		return (struct message){ words_in(l, fixed->text),
-		                         fixed->brief == NULL ? NULL : words_in(l, fixed->brief) };
-	case NOTICE_NONE:
-	case NOTICE_COUNT:
-		break;
-	}
-	return (struct message){ NULL, NULL };
+	if (WRITTEN[s->notice] != NULL)
+		return WRITTEN[s->notice](s, out);
+	return (struct message){ words_in(l, fixed->text),
+		                     fixed->brief == NULL ? NULL : words_in(l, fixed->brief) };
 }
 
 void words_notice(const struct session *s, struct screen *out)
 {
-	struct message m = message_of(s, out);
+	struct message m;
 
-	if (m.text == NULL)
+	if (s->notice == NOTICE_NONE)
 		return;
+	m = message_of(s, out);
 	out->status = m.text;
 	out->status_brief = m.brief;
 	out->is_message = true;

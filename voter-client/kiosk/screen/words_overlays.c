@@ -4,6 +4,8 @@
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
+#include <assert.h>
+
 #include "common/text/unicode.h"
 #include "voter-client/kiosk/session/votes.h"
 
@@ -153,42 +155,27 @@ static void find(const struct session *s, struct screen *out)
 		out->ask = out->ask_brief = words_in(l, "Go to which name?");
 }
 
+static void which_statement(const struct session *s, struct screen *out)
+{
+	out->title = words_in(screen_language(s), "Which statement do you want to read?");
+}
+
 void words_over(const struct session *s, struct screen *out)
 {
-	switch (s->over) {
-	case OVER_NONE:
-	case OVER_STAFF:
-		break;
-	case OVER_STOP:
-		stop_screen(s, out);
-		break;
-	case OVER_STILL:
-		still_there_screen(s, out);
-		break;
-	case OVER_TEST:
-		audit_intro_screen(s, out);
-		break;
-	case OVER_HELP:
-		help(s, out);
-		break;
-	case OVER_FIND:
-	case OVER_FOUND:
-		find(s, out);
-		break;
-	case OVER_READ:
-		out->title = words_in(screen_language(s), "Which statement do you want to read?");
-		break;
-	case OVER_STATEMENT:
-		words_statement(s, out);
-		break;
-	case OVER_CALL:
-		call_staff_screen(s, out);
-		break;
-	case OVER_PROOF:
-		card_check_screen(s, out);
-		break;
-	case OVER_CALLED:
-		staff_called_screen(s, out);
-		break;
-	}
+	static void (*const WRITE[OVER_STAFF])(const struct session *s, struct screen *out) = {
+		[OVER_STOP] = stop_screen,
+		[OVER_STILL] = still_there_screen,
+		[OVER_TEST] = audit_intro_screen,
+		[OVER_HELP] = help,
+		[OVER_FIND] = find,
+		[OVER_FOUND] = find,
+		[OVER_CALL] = call_staff_screen,
+		[OVER_PROOF] = card_check_screen,
+		[OVER_CALLED] = staff_called_screen,
+		[OVER_READ] = which_statement,
+		[OVER_STATEMENT] = words_statement,
+	};
+
+	assert(s->over != OVER_NONE && s->over != OVER_STAFF);
+	WRITE[s->over](s, out);
 }

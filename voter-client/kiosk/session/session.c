@@ -44,6 +44,16 @@ bool session_asks_paper(const struct session *s)
 	return s->at == AT_DECIDE && s->paper != BALLOT_PAPER_NONE && s->paper != BALLOT_PAPER_RIGHT;
 }
 
+bool session_is_same_screen(const struct session *a, const struct session *b)
+{
+	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
+	       a->place == b->place && a->in_order == b->in_order && a->end == b->end &&
+	       a->outcome == b->outcome && (a->at != AT_OUT || a->service == b->service) &&
+	       a->test == b->test && a->sees_all == b->sees_all &&
+	       a->shows_details == b->shows_details && a->paper == b->paper &&
+	       a->set.language == b->set.language && a->set.speaks == b->set.speaks;
+}
+
 bool session_has_voter(const struct session *s)
 {
 	return s->at != AT_OUT && s->at != AT_START &&
@@ -152,17 +162,6 @@ void session_begin_anew(struct session *s)
 	s->set = s->c.first;
 	session_enter(s, s->service != SERVICE_READY ? AT_OUT :
 	                 s->c.has_start ? AT_START : AT_CREDENTIAL);
-}
-
-/* The same voter once more: in their language, and with the code asked for again. */
-void session_vote_now(struct session *s)
-{
-	const struct session_settings set = s->set;
-
-	session_begin_anew(s);
-	s->set = set;
-	if (s->at == AT_START)
-		session_enter(s, AT_CREDENTIAL);
 }
 
 unsigned int session_finish(struct session *s, enum session_end end)
@@ -439,28 +438,12 @@ static unsigned int expire(struct session *s)
 {
 	if (session_is_checking(s))
 		return session_conclude(s, OUTCOME_USED);
-	switch (s->at) {
-	case AT_DECIDE:
+	if (s->at == AT_DECIDE)
 		return EFFECT_VOID | session_finish(s, END_VOIDED);
-	case AT_OPENED:
+	if (s->at == AT_OPENED)
 		return session_finish(s, s->test == TEST_FAILED ? END_TEST_FAILED : END_TEST_LEFT);
-	case AT_BALLOT:
-	case AT_OLD_SLIP:
-	case AT_CONTEST:
-	case AT_REVIEW:
+	if (s->at == AT_BALLOT || s->at == AT_OLD_SLIP || s->at == AT_CONTEST || s->at == AT_REVIEW)
 		return session_finish(s, s->tested ? END_TEST_LEFT : END_CLEARED);
-	case AT_OUT:
-	case AT_START:
-	case AT_CREDENTIAL:
-	case AT_LOOKUP:
-	case AT_OLD_CHECK:
-	case AT_LOCKING:
-	case AT_CASTING:
-	case AT_TESTING:
-	case AT_END:
-	case AT_COUNT:
-		break;
-	}
 	session_begin_anew(s);
 	return EFFECT_FORGET;
 }

@@ -349,6 +349,10 @@ size_t session_code_len(const struct session *s);
 uint32_t session_seconds_left(const struct session *s);
 /* Is a voter in front of it? */
 bool session_has_voter(const struct session *s);
+/* Do both ask the same question, so that it need not be said again? */
+bool session_is_same_screen(const struct session *a, const struct session *b);
+/* Is the command among what can be focused now? */
+bool session_offers(const struct session *s, enum session_command command);
 /* What can be focused now, in order. */
 void session_menu(const struct session *s, struct menu *out);
 /* The place in the menu where the focus is. */
@@ -374,6 +378,8 @@ size_t session_selections(const struct session *s, uint32_t *out);
 bool session_has_statement(const struct session *s, uint16_t option);
 /* Are the current contest's statements too long for its list, so that they open one at a time? */
 bool session_opens_statements(const struct session *s);
+/* Is any of them that long, whether or not the kiosk can open it? */
+bool session_has_long_statement(const struct session *s);
 
 /* Is the ballot still being sent from the last screen, so that leaving may lose it? */
 bool session_is_sending(const struct session *s);

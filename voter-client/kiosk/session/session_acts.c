@@ -324,60 +324,25 @@ static void move(struct session *s, const struct session_event *ev)
 
 static unsigned int act(struct session *s, const struct session_event *ev)
 {
-	switch (ev->kind) {
-	case EV_FOCUS_NEXT:
-	case EV_FOCUS_BEFORE:
-	case EV_FOCUS:
-	case EV_PAGE:
-	case EV_CARET:
+	if (is_move(ev->kind)) {
 		move(s, ev);
-		return 0;
-	case EV_SELECT:
+	} else if (ev->kind == EV_SELECT) {
 		return select_item(s);
-	case EV_TYPE:
+	} else if (ev->kind == EV_TYPE) {
 		begin_code(s, ev->value);
 		type(s, ev->number);
-		return 0;
-	case EV_ERASE:
+	} else if (ev->kind == EV_ERASE) {
 		session_erase_char(s);
-		return 0;
-	case EV_LINE:
+	} else if (ev->kind == EV_LINE) {
 		return session_type_line(s, ev->text, ev->text_len);
-	case EV_COMMAND:
+	} else if (ev->kind == EV_COMMAND) {
 		return session_run_command(s, ev->number);
-	case EV_OPTION:
-	case EV_POINTS:
-	case EV_ANSWER:
-	case EV_STATEMENT:
-		return mark(s, ev);
-	case EV_EDIT:
+	} else if (ev->kind == EV_EDIT) {
 		edit(s, ev->number);
-		return 0;
-	case EV_BAD_INPUT:
+	} else if (ev->kind == EV_BAD_INPUT) {
 		return s->over == OVER_NONE ? session_say(s, NOTICE_NOT_UNDERSTOOD, 0) : 0;
-	case EV_TICK:   /* events from the clock and the booth are handled in session.c */
-	case EV_SCAN:
-	case EV_SERVICE:
-	case EV_LEFT:
-	case EV_PAPER:
-	case EV_SLIP:
-	case EV_UNPRINTED:
-	case EV_DISMISS:
-	case EV_FOUND:
-	case EV_UNKNOWN:
-	case EV_OLD_GOOD:
-	case EV_OLD_BAD:
-	case EV_LOCKED:
-	case EV_SIGNED:
-	case EV_CAST:
-	case EV_REJECTED:
-	case EV_OPENED:
-	case EV_FAILED:
-	case EV_OUTCOME:
-	case EV_NEWS:
-	case EV_CHECKED:
-	case EV_COUNT:
-		break;
+	} else { /* events from the clock and the booth are handled in session.c */
+		return mark(s, ev);
 	}
 	return 0;
 }

@@ -29,7 +29,8 @@ const char *session_alphabet(const struct session *s)
 	return asks_belenios(s) ? BELENIOS_CHARS : KALPIS_CHARS;
 }
 
-size_t session_whole_len(const struct session *s)
+/* The length of a whole code, even on the screen that asks only for its last characters. */
+static size_t whole_len(const struct session *s)
 {
 	if (session_is_checking(s))
 		return SECOND_DEVICE_CODE_CHARS;
@@ -38,7 +39,7 @@ size_t session_whole_len(const struct session *s)
 
 size_t session_code_len(const struct session *s)
 {
-	return s->over == OVER_PROOF ? (size_t)SESSION_PROOF_CHARS : session_whole_len(s);
+	return s->over == OVER_PROOF ? (size_t)SESSION_PROOF_CHARS : whole_len(s);
 }
 
 bool session_is_typing(const struct session *s)
@@ -67,7 +68,8 @@ void session_forget_typed(struct session *s)
 }
 
 /* Maps lower case to upper case, O to 0, and I and L to 1.  Belenios codes are left unchanged. */
-char session_normal_char(const struct session *s, char c)
+/* A character's canonical form: upper case, with digits for the letters that resemble them. */
+static char normal_char(const struct session *s, char c)
 {
 	if (asks_belenios(s))
 		return c;
@@ -98,7 +100,7 @@ void session_type_char(struct session *s, uint32_t c)
 		memmove(s->typed + s->caret + 1, s->typed + s->caret, s->typed_len - s->caret);
 		s->typed_len++;
 	}
-	s->typed[s->caret++] = session_normal_char(s, (char)c);
+	s->typed[s->caret++] = normal_char(s, (char)c);
 	if (s->caret > s->typed_len)
 		s->typed_len = s->caret;
 	s->typed[s->typed_len] = '\0';
@@ -175,7 +177,9 @@ static bool refuse(struct session *s, enum session_notice notice, size_t at, siz
 }
 
 /* The secret code on a slip has the Kalpis format even in a Belenios election. */
-enum status session_parse_code(struct session *s, const char *text, size_t len, size_t *wrong_at)
+/* Parses a code of the expected kind into s->code or s->belenios_code. On failure *wrong_at is the
+ * position of the wrong character, from 1, or 0 if it cannot be located. */
+static enum status parse_code(struct session *s, const char *text, size_t len, size_t *wrong_at)
 {
 	*wrong_at = 0;
 	if (session_is_checking(s))
@@ -184,14 +188,88 @@ enum status session_parse_code(struct session *s, const char *text, size_t len, 
 	                          credential_code_parse(&s->code, wrong_at, text, len);
 }
 
+/* Recovers a scanned code when the scanner and the kiosk use different keyboard layouts. A barcode
+ * scanner sends key presses, which the kiosk maps to characters. If their layouts differ, Z may
+ * arrive as Y, or 1 as "&". Only the latest keys are used, so earlier input does not matter. */
+
+enum { KEYS = 41, LAYOUTS = 3 };
+
+/* US, German and French layouts in Latin-1: the same physical keys, without and with Shift. */
+static const char LAYOUT[LAYOUTS][2][KEYS + 1] = {
+	{ "1234567890-qwertyuiopasdfghjkl;zxcvbnm,./", "!@#$%^&*()_QWERTYUIOPASDFGHJKL:ZXCVBNM<>?" },
+	{ "1234567890\xdfqwertzuiopasdfghjkl\xf6yxcvbnm,.-", "!\"\xa7$%&/"
+	                                                     "()=?QWERTZUIOPASDFGHJKL\xd6YXCVBNM;:_" },
+	{ "&\xe9\"'(-\xe8_\xe7\xe0)azertyuiopqsdfghjklmwxcvbn,;:!", "1234567890\xb0"
+	                                                            "AZERTYUIOPQSDFGHJKLMWXCVBN?./"
+	                                                            "\xa7" },
+};
+
+/* Returns the next key in Latin-1.  A key outside ASCII arrives as two bytes of UTF-8. */
+static char next_key(const struct session *s, size_t *i)
+{
+	unsigned char c = (unsigned char)s->keys[(*i)++];
+
+	if ((c == 0xc2 || c == 0xc3) && *i < s->keys_len)
+		c = (unsigned char)(s->keys[(*i)++] + (c == 0xc3 ? 0x40 : 0));
+	return (char)c;
+}
+
+/* The character that the scanner sent, given that the kiosk received c. */
+static char meant(char c, size_t machine, size_t scanner)
+{
+	for (size_t shift = 0; shift < 2; shift++) {
+		const char *at = memchr(LAYOUT[machine][shift], c, KEYS);
+
+		if (at != NULL)
+			return LAYOUT[scanner][shift][at - LAYOUT[machine][shift]];
+	}
+	return c;
+}
+
+static bool try_pair(struct session *s, size_t machine, size_t scanner)
+{
+	size_t len = 0, whole = whole_len(s), wrong_at;
+	char text[sizeof(s->keys)];
+	const char *code;
+	bool is_code;
+
+	for (size_t i = 0; i < s->keys_len;) {
+		char c = meant(next_key(s, &i), machine, scanner);
+
+		if (c != '-' && c != ' ')
+			text[len++] = c;
+	}
+	code = text + (len > whole ? len - whole : 0);
+	is_code = len >= whole && parse_code(s, code, whole, &wrong_at) == ST_OK;
+	if (is_code) {
+		for (size_t i = 0; i < whole; i++)
+			s->typed[i] = normal_char(s, code[i]);
+		s->typed[whole] = '\0';
+		s->typed_len = s->caret = whole;
+	}
+	mem_wipe(text, sizeof(text));
+	return is_code;
+}
+
+/* Tries to decode the latest key presses as a whole code, under each pair of keyboard layouts of
+ * the scanner and the kiosk. On success, the code replaces the typed text. */
+static bool try_layouts(struct session *s)
+{
+	for (size_t machine = 0; machine < LAYOUTS; machine++)
+		for (size_t scanner = 0; scanner < LAYOUTS; scanner++)
+			if (try_pair(s, machine, scanner))
+				return true;
+	return false;
+}
+
 bool session_read_code(struct session *s)
 {
 	size_t bad_at = bad_character_at(s), wrong_at = 0;
 	enum status st = ST_FORMAT;
 
 	if (bad_at == 0 && s->typed_len == session_code_len(s))
-		st = session_parse_code(s, s->typed, s->typed_len, &wrong_at);
-	if (st != ST_OK && session_try_layouts(s))
+		st = parse_code(s, s->typed, s->typed_len, &wrong_at);
+	if (st != ST_OK && try_layouts(s))
 		st = ST_OK;
 	if (st != ST_OK && bad_at != 0)
 		return refuse(s, NOTICE_CODE_STRANGE, bad_at, bad_at);
@@ -209,7 +287,7 @@ bool session_read_code(struct session *s)
  * works. */
 bool session_read_proof(struct session *s)
 {
-	bool is_same = (session_try_layouts(s) || s->typed_len >= SESSION_PROOF_CHARS) &&
+	bool is_same = (try_layouts(s) || s->typed_len >= SESSION_PROOF_CHARS) &&
 	               mem_is_equal(s->typed + s->typed_len - SESSION_PROOF_CHARS, s->proof,
 	                            SESSION_PROOF_CHARS);
 

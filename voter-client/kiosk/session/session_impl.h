@@ -24,8 +24,6 @@ unsigned int session_say(struct session *s, enum session_notice notice, uint32_t
 void session_begin_anew(struct session *s);
 /* Shows the last screen.  Returns EFFECT_FORGET. */
 unsigned int session_finish(struct session *s, enum session_end end);
-/* Starts again for the same voter: keeps their language, and asks for the code. */
-void session_vote_now(struct session *s);
 void session_show_contest(struct session *s, uint16_t place);   /* place: as in votes.h */
 /* Shows the page on which the voter reviews a ranking. */
 void session_show_order(struct session *s);
@@ -79,27 +77,13 @@ void session_keep_focus(struct session *s, const struct menu_item *item);
 
 void session_forget_typed(struct session *s);   /* wipes the typed characters */
 void session_type_char(struct session *s, uint32_t c);
-/* The length of a whole code, even on the screen that asks only for its last characters. */
-size_t session_whole_len(const struct session *s);
 /* Empties the field, but remembers the keys, so that a code that did begin with them is found. */
 void session_drop_shortcut(struct session *s);
 void session_erase_char(struct session *s);
-/* A character's canonical form: upper case, with digits for the letters that resemble them. */
-char session_normal_char(const struct session *s, char c);
-/* Parses a code of the expected kind into s->code or s->belenios_code.  On failure *wrong_at is the
- * position of the wrong character, from 1, or 0 if it cannot be located. */
-MUST_USE enum status session_parse_code(struct session *s, const char *text, size_t len,
-                                        size_t *wrong_at);
 /* Checks the typed code.  If it is invalid, shows a message and returns false. */
 bool session_read_code(struct session *s);
 /* Checks the last characters of the card's code, with which a voter claims an abandoned ballot. */
 bool session_read_proof(struct session *s);
-
-/* --- session_layout.c ------------------------------------------------------------------------ */
-
-/* Tries to decode the latest key presses as a whole code, under each pair of keyboard layouts of
- * the scanner and the kiosk. On success, the code replaces the typed text. */
-bool session_try_layouts(struct session *s);
 
 /* --- session_set.c ---------------------------------------------------------------------------- */
 

@@ -399,6 +399,14 @@ uint16_t session_find_command(const struct menu *m, enum session_command command
 	return i;
 }
 
+bool session_offers(const struct session *s, enum session_command command)
+{
+	struct menu m;
+
+	session_menu(s, &m);
+	return session_find_command(&m, command) < m.len;
+}
+
 uint16_t session_find_place(const struct menu *m, enum menu_place place)
 {
 	for (uint16_t i = 0; i < m->len; i++)

@@ -5,11 +5,10 @@
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
-typedef void change(struct session *s);
-
-static void cycle(uint8_t *setting, unsigned int count)
+static void cycle(uint8_t *setting, unsigned int count, bool is_supported)
 {
-	*setting = (uint8_t)((*setting + 1u) % count);
+	if (is_supported)
+		*setting = (uint8_t)((*setting + 1u) % count);
 }
 
 static void raise(uint8_t *setting, unsigned int count)
@@ -24,113 +23,48 @@ static void lower(uint8_t *setting)
 		--*setting;
 }
 
-/* --- display ---------------------------------------------------------------------------------- */
-
-static void next_language(struct session *s)
+static bool change_audio(struct session *s, enum session_command command)
 {
-	s->set.language = (uint16_t)((s->set.language + 1) % s->c.manifest->languages_len);
+	struct session_settings *set = &s->set;
+
+	if (command == CMD_VOICE) {
+		set->speaks = !set->speaks;
+		set->is_hidden = set->is_hidden && set->speaks; /* a blank screen requires audio */
+	} else if (command == CMD_HIDE) {
+		set->is_hidden = !set->is_hidden && set->speaks;
+	} else if (command == CMD_SLOWER || command == CMD_QUIETER) {
+		lower(command == CMD_SLOWER ? &set->speed : &set->volume);
+	} else if (command == CMD_FASTER) {
+		raise(&set->speed, SETTING_SPEEDS);
+	} else if (command == CMD_LOUDER) {
+		raise(&set->volume, SETTING_VOLUMES);
+	} else if (command == CMD_MUTE) { /* if audio is off, the same key turns it on */
+		set->is_muted = set->speaks && !set->is_muted;
+		set->speaks = true;
+		set->is_hidden = set->is_hidden && !set->is_muted;
+	} else if (command == CMD_PAUSE) {
+		set->is_paused = !set->is_paused;
+	} else if (command == CMD_REPEAT) {
+		s->repeats++;
+	} else if (command == CMD_SPELL) {
+		s->spells++;
+	} else {
+		return false;
+	}
+	return true;
 }
-
-static void next_size(struct session *s)
-{
-	if (s->c.can.sizes)
-		cycle(&s->set.size, SIZE_COUNT);
-}
-
-static void next_colours(struct session *s)
-{
-	if (s->c.can.colours)
-		cycle(&s->set.colours, COLOURS_COUNT);
-}
-
-static void next_scan(struct session *s)
-{
-	cycle(&s->set.scan, SETTING_SCANS);
-}
-
-/* --- audio ------------------------------------------------------------------------------------ */
-
-static void speak(struct session *s)
-{
-	s->set.speaks = !s->set.speaks;
-	s->set.is_hidden = s->set.is_hidden && s->set.speaks;   /* a blank screen requires audio */
-}
-
-static void hide(struct session *s)
-{
-	s->set.is_hidden = !s->set.is_hidden && s->set.speaks;
-}
-
-static void slower(struct session *s)
-{
-	lower(&s->set.speed);
-}
-
-static void faster(struct session *s)
-{
-	raise(&s->set.speed, SETTING_SPEEDS);
-}
-
-static void quieter(struct session *s)
-{
-	lower(&s->set.volume);
-}
-
-static void louder(struct session *s)
-{
-	raise(&s->set.volume, SETTING_VOLUMES);
-}
-
-/* Toggles muting.  If audio is off, the same key turns it on. */
-static void mute(struct session *s)
-{
-	s->set.is_muted = s->set.speaks && !s->set.is_muted;
-	s->set.speaks = true;
-	s->set.is_hidden = s->set.is_hidden && !s->set.is_muted;
-}
-
-static void toggle_pause(struct session *s)
-{
-	s->set.is_paused = !s->set.is_paused;
-}
-
-static void repeat(struct session *s)
-{
-	s->repeats++;
-}
-
-static void spell(struct session *s)
-{
-	s->spells++;
-}
-
-/* --- dispatch --------------------------------------------------------------------------------- */
-
-static change *const DISPLAY[CMD_COUNT] = {
-	[CMD_LANGUAGE] = next_language,
-	[CMD_SIZE] = next_size,
-	[CMD_COLOURS] = next_colours,
-	[CMD_SCAN] = next_scan,
-};
-
-static change *const AUDIO[CMD_COUNT] = {
-	[CMD_VOICE] = speak,
-	[CMD_HIDE] = hide,
-	[CMD_SLOWER] = slower,
-	[CMD_FASTER] = faster,
-	[CMD_QUIETER] = quieter,
-	[CMD_LOUDER] = louder,
-	[CMD_MUTE] = mute,
-	[CMD_PAUSE] = toggle_pause,
-	[CMD_REPEAT] = repeat,
-	[CMD_SPELL] = spell,
-};
 
 bool session_change_setting(struct session *s, enum session_command command)
 {
-	change *it = DISPLAY[command] == NULL && s->c.can.voice ? AUDIO[command] : DISPLAY[command];
-
-	if (it != NULL)
-		it(s);
-	return it != NULL;
+	if (command == CMD_LANGUAGE)
+		s->set.language = (uint16_t)((s->set.language + 1) % s->c.manifest->languages_len);
+	else if (command == CMD_SIZE)
+		cycle(&s->set.size, SIZE_COUNT, s->c.can.sizes);
+	else if (command == CMD_COLOURS)
+		cycle(&s->set.colours, COLOURS_COUNT, s->c.can.colours);
+	else if (command == CMD_SCAN)
+		cycle(&s->set.scan, SETTING_SCANS, true);
+	else
+		return s->c.can.voice && change_audio(s, command);
+	return true;
 }

@@ -12,17 +12,22 @@ bool session_has_statement(const struct session *s, uint16_t option)
 	return d->description.in[0] != NULL || d->link != NULL;
 }
 
-bool session_opens_statements(const struct session *s)
+bool session_has_long_statement(const struct session *s)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
 
-	for (uint16_t i = 0; s->c.can.statements && i < manifest_named(c); i++) {
+	for (uint16_t i = 0; i < manifest_named(c); i++) {
 		const char *text = c->options[i].details.description.in[s->set.language];
 
 		if (text != NULL && manifest_is_long_text(text))
 			return true;
 	}
 	return false;
+}
+
+bool session_opens_statements(const struct session *s)
+{
+	return s->c.can.statements && session_has_long_statement(s);
 }
 
 unsigned int session_open_statement(struct session *s, uint32_t option)

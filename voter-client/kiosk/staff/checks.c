@@ -35,18 +35,8 @@ static void say(struct report *r, enum check_id id, enum ready_colour colour, co
 
 	check->colour = colour;
 	va_start(args, format);
-	(void)vsnprintf(check->text, sizeof(check->text), format, args);
+	(void)vsnprintf(check->text, sizeof(check->text), words_in(r->c->language, format), args);
 	va_end(args);
-}
-
-static const char *word(const struct report *r, const char *text)
-{
-	return words_in(r->c->language, text);
-}
-
-static void tell(struct report *r, enum check_id id, enum ready_colour colour, const char *text)
-{
-	say(r, id, colour, "%s", word(r, text));
 }
 
 const char *checks_name(const char *language, enum check_id id)
@@ -60,11 +50,6 @@ const char *checks_name(const char *language, enum check_id id)
 	};
 
 	return words_in(language, names[id]);
-}
-
-bool checks_is_good(const struct check *c)
-{
-	return c->colour == READY_GOOD;
 }
 
 /* --- the checks ------------------------------------------------------------------------------- */
@@ -84,13 +69,14 @@ static void check_paper(struct report *r)
 	enum printer_paper paper = r->out->health.paper;
 
 	if (paper == PRINTER_PAPERS && r->out->health.needs_ballot_papers)
-		tell(r, CHECK_PAPER, READY_RED, WORDS("no receipt printer on a cable"));
+		say(r, CHECK_PAPER, READY_RED, WORDS("no receipt printer on a cable"));
 	else if (paper == PRINTER_LOW && r->out->health.needs_ballot_papers)
-		say(r, CHECK_PAPER, READY_RED, "%s", word(r, papers[paper].text));
+		say(r, CHECK_PAPER, READY_RED, "%s", words_in(r->c->language, papers[paper].text));
 	else if (paper == PRINTER_PAPERS && r->out->health.needs_slips)
-		tell(r, CHECK_PAPER, READY_RED, WORDS("no printer: without a slip nobody can vote again"));
+		say(r, CHECK_PAPER, READY_RED, WORDS("no printer: without a slip nobody can vote again"));
 	else
-		say(r, CHECK_PAPER, papers[paper].colour, "%s", word(r, papers[paper].text));
+		say(r, CHECK_PAPER, papers[paper].colour, "%s",
+		    words_in(r->c->language, papers[paper].text));
 }
 
 static void check_chain(struct report *r)
@@ -99,22 +85,24 @@ static void check_chain(struct report *r)
 	unsigned int quorum = h->nodes - (h->nodes - 1) / 3;
 
 	if (!h->has_chain)
-		tell(r, CHECK_CLOCK, READY_NOTE, WORDS("unknown until the network is up"));
+		say(r, CHECK_CLOCK, READY_NOTE, WORDS("unknown until the network is up"));
 	else if (h->behind_min >= CLOCK_RED_MIN)
-		say(r, CHECK_CLOCK, READY_RED, word(r, WORDS("%u minutes behind")), h->behind_min);
+		say(r, CHECK_CLOCK, READY_RED, WORDS("%u minutes behind"), h->behind_min);
 	else if (h->ahead_min > 0)
-		say(r, CHECK_CLOCK, READY_RED, word(r, WORDS("%u minutes ahead")), h->ahead_min);
+		say(r, CHECK_CLOCK, READY_RED, WORDS("%u minutes ahead"), h->ahead_min);
 	else
-		tell(r, CHECK_CLOCK, READY_GOOD, WORDS("good"));
-	say(r, CHECK_LINE, h->heard < quorum ? READY_RED : h->heard < h->nodes ? READY_NOTE :
-	                                                                       READY_GOOD,
-	    word(r, WORDS("%u of %u servers")), h->heard, h->nodes);
+		say(r, CHECK_CLOCK, READY_GOOD, WORDS("good"));
+	say(r, CHECK_LINE,
+	    h->heard < quorum   ? READY_RED :
+	    h->heard < h->nodes ? READY_NOTE :
+	                          READY_GOOD,
+	    WORDS("%u of %u servers"), h->heard, h->nodes);
 	if (!h->has_chain)
-		tell(r, CHECK_REGISTRATION, READY_RED, WORDS("unknown until the network is up"));
+		say(r, CHECK_REGISTRATION, READY_RED, WORDS("unknown until the network is up"));
 	else if (!h->is_registered)
-		tell(r, CHECK_REGISTRATION, READY_RED, WORDS("this machine is not registered"));
+		say(r, CHECK_REGISTRATION, READY_RED, WORDS("this machine is not registered"));
 	else
-		tell(r, CHECK_REGISTRATION, READY_GOOD, WORDS("good"));
+		say(r, CHECK_REGISTRATION, READY_GOOD, WORDS("good"));
 }
 
 static void try_lock(struct report *r)
@@ -124,13 +112,15 @@ static void try_lock(struct report *r)
 
 	tenths = (ms + 99) / 100;
 	if (st == ST_PHASE)
-		tell(r, CHECK_LOCK, READY_NOTE, WORDS("not possible yet"));
+		say(r, CHECK_LOCK, READY_NOTE, WORDS("not possible yet"));
 	else if (st != ST_OK)
-		tell(r, CHECK_LOCK, READY_RED, WORDS("failed"));
+		say(r, CHECK_LOCK, READY_RED, WORDS("failed"));
 	else
-		say(r, CHECK_LOCK, ms >= LOCK_RED_MS ? READY_RED : ms >= LOCK_NOTE_MS ? READY_NOTE :
-		                                                                        READY_GOOD,
-		    word(r, WORDS("%u.%u seconds")), tenths / 10, tenths % 10);
+		say(r, CHECK_LOCK,
+		    ms >= LOCK_RED_MS  ? READY_RED :
+		    ms >= LOCK_NOTE_MS ? READY_NOTE :
+		                         READY_GOOD,
+		    WORDS("%u.%u seconds"), tenths / 10, tenths % 10);
 }
 
 static void check_disk(struct report *r)
@@ -139,17 +129,17 @@ static void check_disk(struct report *r)
 	uint64_t free_mb;
 
 	if (statvfs(r->c->folder, &disk) != 0) {
-		tell(r, CHECK_DISK, READY_RED, WORDS("failed"));
+		say(r, CHECK_DISK, READY_RED, WORDS("failed"));
 		return;
 	}
 	free_mb = (uint64_t)disk.f_bavail * disk.f_frsize >> 20;
 	if (free_mb >= DISK_NOTE_MB && r->out->sync_ms >= DRIVE_SLOW_MS)
-		tell(r, CHECK_DISK, READY_NOTE, WORDS("slow: votes take longer"));
+		say(r, CHECK_DISK, READY_NOTE, WORDS("slow: votes take longer"));
 	else if (free_mb >= DISK_NOTE_MB)
-		tell(r, CHECK_DISK, READY_GOOD, WORDS("good"));
+		say(r, CHECK_DISK, READY_GOOD, WORDS("good"));
 	else
 		say(r, CHECK_DISK, free_mb < DISK_RED_MB ? READY_RED : READY_NOTE,
-		    word(r, WORDS("only %u MB are free")), (unsigned int)free_mb);
+		    WORDS("only %u MB are free"), (unsigned int)free_mb);
 }
 
 static void check_screen(struct report *r)
@@ -157,13 +147,14 @@ static void check_screen(struct report *r)
 	uint16_t columns = r->c->columns, rows = r->c->rows;
 
 	if (columns < COLUMNS_MIN || rows < ROWS_MIN)
-		say(r, CHECK_SCREEN, READY_RED, word(r, WORDS("too small: %u x %u")), columns, rows);
+		say(r, CHECK_SCREEN, READY_RED, WORDS("too small: %u x %u"), columns, rows);
 	else if (r->c->lacks != NULL)
-		say(r, CHECK_SCREEN, READY_RED, word(r, WORDS("a name contains %s, which no font can "
-		                                              "show")),
+		say(r, CHECK_SCREEN, READY_RED,
+		    WORDS("a name contains %s, which no font can "
+		          "show"),
 		    r->c->lacks);
 	else
-		tell(r, CHECK_SCREEN, READY_GOOD, WORDS("good"));
+		say(r, CHECK_SCREEN, READY_GOOD, WORDS("good"));
 }
 
 static void check_keys(struct report *r)
@@ -171,10 +162,9 @@ static void check_keys(struct report *r)
 	unsigned int tried = (unsigned int)__builtin_popcount(*r->c->face->keys);
 
 	if (tried == FACE_KEYS)
-		say(r, CHECK_KEYS, READY_GOOD, word(r, WORDS("all %u tried")), FACE_KEYS);
+		say(r, CHECK_KEYS, READY_GOOD, WORDS("all %u tried"), FACE_KEYS);
 	else
-		say(r, CHECK_KEYS, READY_NOTE, word(r, WORDS("%u of %u tried: press each once")), tried,
-		    FACE_KEYS);
+		say(r, CHECK_KEYS, READY_NOTE, WORDS("%u of %u tried: press each once"), tried, FACE_KEYS);
 }
 
 static void check_sound(struct report *r)
@@ -182,15 +172,14 @@ static void check_sound(struct report *r)
 	const struct face_sound *lacks = &r->c->face->sound;
 
 	if (!r->c->face->can.voice)
-		tell(r, CHECK_SOUND, READY_NOTE, WORDS("this machine has no voice"));
+		say(r, CHECK_SOUND, READY_NOTE, WORDS("this machine has no voice"));
 	else if (lacks->mute != NULL)
-		say(r, CHECK_SOUND, READY_NOTE, word(r, WORDS("no voice speaks %s")),
-		    words_name(lacks->mute));
+		say(r, CHECK_SOUND, READY_NOTE, WORDS("no voice speaks %s"), words_name(lacks->mute));
 	else if (lacks->unrecorded > 0)
-		say(r, CHECK_SOUND, READY_NOTE, word(r, WORDS("%u names were not recorded")),
+		say(r, CHECK_SOUND, READY_NOTE, WORDS("%u names were not recorded"),
 		    (unsigned int)lacks->unrecorded);
 	else
-		tell(r, CHECK_SOUND, READY_GOOD, WORDS("good"));
+		say(r, CHECK_SOUND, READY_GOOD, WORDS("good"));
 }
 
 void checks_make(struct checks *out, const struct checks_config *c)
@@ -218,7 +207,7 @@ void checks_renew(struct checks *out, const struct checks_config *c)
 	check_sound(&r);
 	out->red = 0;
 	for (size_t i = 0; i < CHECK_COUNT; i++) {
-		out->good += checks_is_good(&out->check[i]);
+		out->good += out->check[i].colour == READY_GOOD;
 		out->red += out->check[i].colour == READY_RED;
 	}
 }

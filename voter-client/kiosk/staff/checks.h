@@ -51,6 +51,5 @@ const char *checks_name(const char *language, enum check_id id);
 void checks_make(struct checks *out, const struct checks_config *c);
 /* Repeats all checks except the slow ones. */
 void checks_renew(struct checks *out, const struct checks_config *c);
-bool checks_is_good(const struct check *c);
 
 #endif

@@ -13,38 +13,39 @@ enum { PIN_FIELD_LEN = 6 };
 
 /* --- buttons ---------------------------------------------------------------------------------- */
 
-struct button { const char *text, *brief, *detail, *word; };
+struct button {
+	const char *text, *brief, *detail;
+};
 
 static struct button button_of(const struct staff *d, const struct menu_item *m)
 {
 	static const struct button acts[] = {
-		[STAFF_PAUSE] = { WORDS("Pause voting"), NULL, WORDS("No new voter can start."), "pause" },
-		[STAFF_PRINT] = { WORDS("Print this report"), NULL, NULL, "print" },
-		[STAFF_REPRINT] = { WORDS("Print the last slip again"), WORDS("Last slip again"), NULL,
-		                    "slip" },
+		[STAFF_PAUSE] = { WORDS("Pause voting"), NULL, WORDS("No new voter can start.") },
+		[STAFF_PRINT] = { WORDS("Print this report"), NULL, NULL },
+		[STAFF_REPRINT] = { WORDS("Print the last slip again"), WORDS("Last slip again"), NULL },
 		[STAFF_LIST] = { WORDS("Print the closing list"), WORDS("Closing list"),
-		                 WORDS("Display it next to the poster."), "list" },
+		                 WORDS("Display it next to the poster.") },
 		[STAFF_CLOSE] = { WORDS("Close this machine"), NULL,
-		                  WORDS("Publishes its tests and totals."), "close" },
+		                  WORDS("Publishes its tests and totals.") },
 		[STAFF_VOID] = { WORDS("Cancel this ballot"), NULL,
-		                 WORDS("The voter has left. Their card still works."), "void" },
+		                 WORDS("The voter has left. Their card still works.") },
 		[STAFF_EXIT] = { WORDS("Unlock this computer"), NULL,
-		                 WORDS("Ends the voting screen, for example to switch off."), "unlock" },
+		                 WORDS("Ends the voting screen, for example to switch off.") },
 	};
 
 	if (m->command == CMD_STAFF_ACT && m->slot == STAFF_PAUSE && booth_is_paused(d->booth))
-		return (struct button){ WORDS("Resume voting"), NULL, NULL, "resume" };
+		return (struct button){ WORDS("Resume voting"), NULL, NULL };
 	if (m->command == CMD_STAFF_ACT)
 		return acts[m->slot];
 	if (m->command == CMD_ERASE)
-		return (struct button){ WORDS("Delete"), NULL, NULL, NULL };
+		return (struct button){ WORDS("Delete"), NULL, NULL };
 	if (m->command == CMD_SUBMIT)
-		return (struct button){ WORDS("Open"), NULL, NULL, "open" };
+		return (struct button){ WORDS("Open"), NULL, NULL };
 	if (d->at == STAFF_PIN)
-		return (struct button){ WORDS("Back"), NULL, NULL, "back" };
+		return (struct button){ WORDS("Back"), NULL, NULL };
 	if (d->at == STAFF_LEFT)
-		return (struct button){ WORDS("Back to the ballot"), NULL, NULL, "back" };
-	return (struct button){ WORDS("Back to voters"), NULL, NULL, "back" };
+		return (struct button){ WORDS("Back to the ballot"), NULL, NULL };
+	return (struct button){ WORDS("Back to voters"), NULL, NULL };
 }
 
 static void write_items(const struct staff *d, struct screen *out)
@@ -66,7 +67,6 @@ static void write_items(const struct staff *d, struct screen *out)
 		item->text = words_in(out->language, b.text);
 		item->brief = b.brief == NULL ? NULL : words_in(out->language, b.brief);
 		item->detail = b.detail == NULL ? NULL : words_in(out->language, b.detail);
-		item->word = b.word;
 	}
 }
 
@@ -109,12 +109,12 @@ static void say_checks(const struct staff *d, struct screen *out)
 	for (size_t i = 0; i < CHECK_COUNT; i++) {
 		const struct check *check = &d->checks.check[i];
 
-		if (!checks_is_good(check))
+		if (check->colour != READY_GOOD)
 			screen_fact(out, screen_print(out, "%s%s", check->colour == READY_RED ? "! " : "",
 			                              checks_name(l, (enum check_id)i)), check->text);
 	}
 	for (size_t i = 0; i < CHECK_COUNT; i++) {
-		if (!checks_is_good(&d->checks.check[i]))
+		if (d->checks.check[i].colour != READY_GOOD)
 			continue;
 		if (good == NULL)
 			good = screen_print(out, "%s", checks_name(l, (enum check_id)i));
@@ -153,24 +153,12 @@ static const char *polls_text(const struct staff *d, const char *l)
 		return words_in(l, "Voting is paused.");
 	if (!d->checks.health.has_chain)
 		return words_in(l, "The election is loading.");
-	switch (d->checks.health.phase) {
-	case PHASE_OPEN:
-		return words_in(l, "The polls are open.");
-	case PHASE_CLOSED:
-		return words_in(l, "The polls are closed.");
-	case PHASE_ENDED:
-	case PHASE_FINAL:
-	case PHASE_FAILED:
-	case PHASE_CANCELLED:
+	if (d->checks.health.phase < PHASE_OPEN)
+		return words_in(l, "The polls are not open yet.");
+	if (d->checks.health.phase > PHASE_CLOSED)
 		return words_in(l, "The election is over.");
-	case PHASE_COMMIT:
-	case PHASE_DEAL:
-	case PHASE_COMPLAIN:
-	case PHASE_CONFIRM:
-	case PHASE_ENROL:
-		break;
-	}
-	return words_in(l, "The polls are not open yet.");
+	return d->checks.health.phase == PHASE_OPEN ? words_in(l, "The polls are open.") :
+	                                              words_in(l, "The polls are closed.");
 }
 
 static void report_screen(const struct staff *d, struct screen *out)
@@ -228,27 +216,27 @@ void staff_screen(void *ctx, struct screen *out)
 
 /* --- printed reports -------------------------------------------------------------------------- */
 
-static void add_machine(struct sheet *out, const struct staff *d, const char *language)
+static void begin_sheet(struct sheet *out, const struct staff *d, const char *language)
 {
-	const unsigned int kiosk = booth_session(d->booth)->c.kiosk;
+	const struct session *s = booth_session(d->booth);
 
+	*out = (struct sheet){ .len = 0 };
+	sheet_add(out, "language", "%s", language);
+	sheet_add(out, "title", "%s", s->c.manifest->title.in[s->set.language]);
 	if (booth_place(d->booth) != NULL)
-		sheet_add(out, "head", words_in(language, "%s (machine %u)"), booth_place(d->booth), kiosk);
+		sheet_add(out, "head", words_in(language, "%s (machine %u)"), booth_place(d->booth),
+		          s->c.kiosk);
 	else
-		sheet_add(out, "head", words_in(language, "Machine %u"), kiosk);
+		sheet_add(out, "head", words_in(language, "Machine %u"), s->c.kiosk);
 }
 
 void staff_sheet(const struct staff *d, struct sheet *out, const char *language)
 {
-	const struct session *s = booth_session(d->booth);
 	const struct booth_health *h = &d->checks.health;
 	char time[CLOCK_TEXT_BYTES];
 
-	*out = (struct sheet){ .len = 0 };
 	clock_format_here(time, clock_unix_min());
-	sheet_add(out, "language", "%s", language);
-	sheet_add(out, "title", "%s", s->c.manifest->title.in[s->set.language]);
-	add_machine(out, d, language);
+	begin_sheet(out, d, language);
 	sheet_add(out, "text", "%s", time);
 	sheet_add(out, "line", "%s", "");
 	for (size_t i = 0; i < CHECK_COUNT; i++)
@@ -270,15 +258,11 @@ enum { LIST_LINES = 100 };
 
 bool staff_next_list(struct staff *d, struct sheet *out, const char *language)
 {
-	const struct session *s = booth_session(d->booth);
 	const char *at = d->list + d->list_at, *end;
 
 	if (*at == '\0')
 		return false;
-	*out = (struct sheet){ .len = 0 };
-	sheet_add(out, "language", "%s", language);
-	sheet_add(out, "title", "%s", s->c.manifest->title.in[s->set.language]);
-	add_machine(out, d, language);
+	begin_sheet(out, d, language);
 	for (unsigned int i = 0; i < LIST_LINES && (end = strchr(at, '\n')) != NULL; i++) {
 		sheet_add(out, "text", "%.*s", (int)(end - at), at);
 		at = end + 1;

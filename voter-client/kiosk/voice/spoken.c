@@ -65,15 +65,14 @@ void spoken_print(struct spoken *t, const char *format, ...)
 
 /* --- the focus ------------------------------------------------------------------------------- */
 
-static void points(struct spoken *t, const struct screen_item *item)
+static void points(struct spoken *t, const char *name, uint32_t count)
 {
 	const char *l = t->language;
 
-	if (item->points == 0)
-		spoken_print(t, words_in(l, "%s, no points."), item->text);
+	if (count == 0)
+		spoken_print(t, words_in(l, "%s, no points."), name);
 	else
-		spoken_print(t, words_count(l, "%s, %u point.", "%s, %u points.", item->points),
-		             item->text, item->points);
+		spoken_print(t, words_count(l, "%s, %u point.", "%s, %u points.", count), name, count);
 }
 
 /* Speaks an option on the page that reviews a ranking. */
@@ -99,7 +98,7 @@ static void option(struct spoken *t, const struct screen_item *item)
 	if (t->s->in_order) {
 		place(t, item);
 	} else if (item->has_points) {
-		points(t, item);
+		points(t, item->text, item->points);
 		spoken_print(t, t->screen->on_minus ? words_in(l, "To take 1 point back, %s.") :
 		                                      words_in(l, "To give 1 point, %s."), key);
 	} else {
@@ -236,10 +235,7 @@ static void say_action(struct spoken *t)
 		break;
 	case DEED_GIVEN:
 	case DEED_TAKEN_BACK:
-		if (here == 0)
-			spoken_print(t, words_in(l, "%s, no points."), name);
-		else
-			spoken_print(t, words_count(l, "%s, %u point.", "%s, %u points.", here), name, here);
+		points(t, name, here);
 		spoken_text(t, t->screen->warning);
 		if (!c->may_be_equal)
 			spoken_print(t, words_count(l, "%u is left.", "%u are left.", left), left);
@@ -331,17 +327,6 @@ static void settings(struct spoken *t, const struct session_settings *before)
 		                                words_in(l, "The screen is on."));
 	if (now->size != before->size || now->colours != before->colours || now->scan != before->scan)
 		spoken_text(t, t->screen->item[t->screen->focus].detail);
-}
-
-static bool is_same_screen(const struct session *a, const struct session *b)
-{
-	/* sees_all: a ballot audit shows every contest */
-	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
-	       a->place == b->place && a->in_order == b->in_order && a->end == b->end &&
-	       (a->at != AT_OUT || a->service == b->service) && /* AT_OUT: out of service */
-	       a->test == b->test && a->sees_all == b->sees_all && a->set.language == b->set.language &&
-	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details &&
-	       a->paper == b->paper;
 }
 
 /* Repeats the time-out warning when LAST_WARNING_S seconds are left. */
@@ -446,7 +431,7 @@ void spoken_say(const struct spoken_sink *sink, enum spoken_input input, const s
 	                    .language = now->c.manifest->languages[now->set.language] };
 
 	session_screen(now, screen);
-	if (before != NULL && is_same_screen(now, before) && now->repeats == before->repeats) {
+	if (before != NULL && session_is_same_screen(now, before) && now->repeats == before->repeats) {
 		changes(&t, before);
 	} else {
 		if (screen->is_message && now->notice != NOTICE_QUESTION)

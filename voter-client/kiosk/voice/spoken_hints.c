@@ -111,28 +111,13 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 
 const char *spoken_enter(const struct spoken *t)
 {
-	switch (t->input) {
-	case INPUT_KEYS:
-		break;
-	case INPUT_SWITCHES:
-		return words_in(t->language, "press the select switch");
-	case INPUT_ONE_SWITCH:
-		return words_in(t->language, "press your switch");
-	}
-	return words_in(t->language, "press Enter");
-}
+	static const char *const HOW[] = {
+		[INPUT_KEYS] = WORDS("press Enter"),
+		[INPUT_SWITCHES] = WORDS("press the select switch"),
+		[INPUT_ONE_SWITCH] = WORDS("press your switch"),
+	};
 
-static const char *next(const struct spoken *t)
-{
-	switch (t->input) {
-	case INPUT_KEYS:
-		break;
-	case INPUT_SWITCHES:
-		return words_in(t->language, "press the move switch");
-	case INPUT_ONE_SWITCH:
-		return words_in(t->language, "wait");
-	}
-	return words_in(t->language, "press the down arrow");
+	return words_in(t->language, HOW[t->input]);
 }
 
 static const char *up(const struct spoken *t, unsigned int steps)
@@ -144,13 +129,15 @@ static const char *up(const struct spoken *t, unsigned int steps)
 
 static const char *down(const struct spoken *t, unsigned int steps)
 {
-	if (steps == 1)
-		return next(t);
 	/* The number of steps depends on the page size, so switch users are not given one. */
 	if (t->input == INPUT_SWITCHES)
-		return words_in(t->language, "press the move switch until you hear it");
+		return steps == 1 ? words_in(t->language, "press the move switch") :
+		                    words_in(t->language, "press the move switch until you hear it");
 	if (t->input == INPUT_ONE_SWITCH)
-		return words_in(t->language, "wait until you hear it");
+		return steps == 1 ? words_in(t->language, "wait") :
+		                    words_in(t->language, "wait until you hear it");
+	if (steps == 1)
+		return words_in(t->language, "press the down arrow");
 	return words_count(t->language, "press the down arrow %u time", "press the down arrow %u times",
 	                   steps);
 }

@@ -19,34 +19,18 @@ static void offer_number(struct spoken *t)
 		             words_in(t->language, WORDS("S, as in sierra")));
 }
 
-/* The slip is cut off only once it says what became of the ballot. */
-static void say_slip(struct spoken *t)
-{
-	if (!t->s->c.prints_nothing)
-		spoken_text(t, words_in(t->language, "Leave your slip in the printer for now."));
-	offer_number(t);
-}
-
 static void lines(struct spoken *t)
 {
 	for (uint16_t i = 0; i < t->screen->lines_len; i++) {
 		const struct screen_line *line = &t->screen->line[i];
 
-		switch (line->role) {
-		case LINE_PLAIN:
-		case LINE_STRONG:
-		case LINE_WARN:
-		case LINE_CONTEST:
-			spoken_text(t, line->text);
-			break;
-		case LINE_FACT:
+		if (line->role == LINE_FACT) {
 			spoken_label(t, line->text);
 			spoken_text(t, line->value);
-			break;
-		case LINE_NUMBER:   /* without a slip, the voter must note it */
-			if (t->s->c.prints_nothing)
-				offer_number(t);
-			break;
+		} else if (line->role != LINE_NUMBER) {
+			spoken_text(t, line->text);
+		} else if (t->s->c.prints_nothing) { /* without a slip, the voter must note it */
+			offer_number(t);
 		}
 	}
 }
@@ -124,7 +108,8 @@ static void say_change(struct spoken *t)
 	uint16_t last = 0;
 
 	for (uint16_t i = 0; i < t->screen->items_len; i++)
-		if (t->screen->item[i].kind == MENU_OPTION || t->screen->item[i].kind == MENU_BLANK)
+		if (t->screen->item[i].kind == MENU_OPTION || t->screen->item[i].kind == MENU_BLANK ||
+		    t->screen->item[i].kind == MENU_CONTEST)
 			last = i;
 	spoken_key(t, key, sizeof(key), t->input == INPUT_KEYS ? last : 0);
 	spoken_print(t, words_in(t->language, "To change it, %s."), key);
@@ -207,9 +192,6 @@ static void contest(struct spoken *t)
 
 static void review(struct spoken *t)
 {
-	char key[2 * SPOKEN_LETTER_BYTES];
-	uint16_t last = 0;
-
 	spoken_text(t, screen_paper_advice(t->s));
 	spoken_text(t, words_in(t->language, "Check your ballot."));
 	if (!t->screen->is_message)
@@ -218,7 +200,6 @@ static void review(struct spoken *t)
 		if (t->screen->item[i].kind == MENU_CONTEST) {
 			spoken_label(t, t->screen->item[i].text);
 			spoken_text(t, t->screen->item[i].detail);
-			last = i;
 		}
 	if (t->screen->item[t->screen->focus].kind == MENU_CONTEST) {
 		spoken_focus(t);
@@ -226,8 +207,7 @@ static void review(struct spoken *t)
 		return;
 	}
 	spoken_hint(t, t->screen->focus);
-	spoken_key(t, key, sizeof(key), t->input == INPUT_KEYS ? last : 0);
-	spoken_print(t, words_in(t->language, "To change it, %s."), key);
+	say_change(t);
 }
 
 const char *spoken_paper_help(const char *language)
@@ -237,21 +217,19 @@ const char *spoken_paper_help(const char *language)
 	                "your choice can read it to you. You can also cast without that.");
 }
 
-static void ask_paper(struct spoken *t)
+static void decide(struct spoken *t)
 {
-	spoken_text(t, spoken_paper_help(t->language));
-	spoken_text(t, t->screen->status);
-	spoken_text(t, t->screen->title);
-	spoken_hints(t);
-	say_slip(t);
-}
+	const bool asks_paper = session_asks_paper(t->s);
 
-static void say_cast_or_audit(struct spoken *t)
-{
-	spoken_text(t, t->screen->title);
+	spoken_text(t, asks_paper ? spoken_paper_help(t->language) : t->screen->title);
 	spoken_text(t, t->screen->status);
+	if (asks_paper)
+		spoken_text(t, t->screen->title);
 	spoken_hints(t);
-	say_slip(t);
+	/* The slip is cut off only once it says what became of the ballot. */
+	if (!t->s->c.prints_nothing)
+		spoken_text(t, words_in(t->language, "Leave your slip in the printer for now."));
+	offer_number(t);
 }
 
 /* The time-out warning, reduced to its essential instruction. */
@@ -349,75 +327,22 @@ static void ask_code(struct spoken *t)
 		spoken_help(t);
 }
 
-static void say_main_screen(struct spoken *t)
-{
-	switch (t->s->at) {
-	case AT_START:
-		start(t);
-		break;
-	case AT_BALLOT:
-		if (t->s->c.remote == NULL)
-			ballot(t);
-		else
-			say_generic(t);
-		break;
-	case AT_CONTEST:
-		contest(t);
-		break;
-	case AT_REVIEW:
-		review(t);
-		break;
-	case AT_DECIDE:
-		if (session_asks_paper(t->s))
-			ask_paper(t);
-		else
-			say_cast_or_audit(t);
-		break;
-	case AT_CREDENTIAL:
-		ask_code(t);
-		break;
-	case AT_OUT:   /* AT_OUT: out of service */
-	case AT_LOOKUP:
-	case AT_OLD_SLIP:
-	case AT_OLD_CHECK:
-	case AT_LOCKING:
-	case AT_CASTING:
-	case AT_TESTING:
-	case AT_OPENED:
-	case AT_END:
-	case AT_COUNT:
-		say_generic(t);
-		break;
-	}
-}
-
 void spoken_screen(struct spoken *t)
 {
-	switch (t->s->over) {
-	case OVER_NONE:   /* over: the overlay */
-		say_main_screen(t);
-		break;
-	case OVER_STILL:   /* OVER_STILL: the inactivity warning */
-		say_still_there(t);
-		break;
-	case OVER_CALL:
-		say_call_staff(t);
-		break;
-	case OVER_FIND:
-		find(t);
-		break;
-	case OVER_HELP:
-		help(t);
-		break;
-	case OVER_STOP:
-	case OVER_TEST:
-	case OVER_FOUND:
-	case OVER_READ:
-	case OVER_STATEMENT:
-	case OVER_PROOF:
-	case OVER_CALLED:
-	case OVER_STAFF:
-		say_generic(t);
-		break;
-	}
+	static void (*const SCREENS[AT_COUNT])(struct spoken * t) = {
+		[AT_START] = start,     [AT_CREDENTIAL] = ask_code, [AT_BALLOT] = ballot,
+		[AT_CONTEST] = contest, [AT_REVIEW] = review,       [AT_DECIDE] = decide,
+	};
+	static void (*const OVERLAYS[OVER_STAFF + 1])(struct spoken * t) = {
+		[OVER_STILL] = say_still_there,
+		[OVER_CALL] = say_call_staff,
+		[OVER_FIND] = find,
+		[OVER_HELP] = help,
+	};
+	void (*say)(struct spoken * t) = t->s->over == OVER_NONE ? SCREENS[t->s->at] :
+	                                                           OVERLAYS[t->s->over];
+
+	if (say == NULL || (say == ballot && t->s->c.remote != NULL))
+		say = say_generic;
+	say(t);
 }

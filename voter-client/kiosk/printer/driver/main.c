@@ -107,13 +107,9 @@ static void print(struct driver *d, const char *id, bool is_whole)
 
 static void handle_request(struct driver *d, char *line)
 {
-	char *tab = strchr(line, '\t');
-	const char *text = tab == NULL ? "" : tab + 1;
-	enum strip_kind kind;
-
-	if (tab != NULL)
-		*tab = '\0';
-	kind = strip_kind_of(line);
+	char *rest = line;
+	const enum strip_kind kind = strip_kind_of(strsep(&rest, "\t"));
+	const char *text = rest == NULL ? "" : rest;
 	if (kind != STRIP_KINDS)
 		add(d, kind, text);
 	else if (strcmp(line, "language") == 0)

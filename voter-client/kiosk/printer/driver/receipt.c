@@ -13,7 +13,6 @@
 #include "common/base/clock.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 enum {
 	BAND_ROWS = 48,

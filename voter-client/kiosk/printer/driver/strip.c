@@ -179,31 +179,14 @@ static double draw_line(cairo_t *cr, double y, double width)
 static double draw_item(cairo_t *cr, PangoContext *pango, const struct strip_item *item, double y,
                         double width)
 {
-	double high = 0;
-
 	pango_context_set_language(pango, pango_language_from_string(item->language));
-	switch (item->kind) {
-	case STRIP_TITLE:
-	case STRIP_HEAD:
-	case STRIP_TEXT:
-	case STRIP_SMALL:
-	case STRIP_NUMBER:
-	case STRIP_LABEL:
-		high = draw_text(cr, pango, item, y, width);
-		break;
-	case STRIP_BOX:
-		high = draw_box(cr, pango, item, y, width);
-		break;
-	case STRIP_CODE:
-		high = draw_code(cr, item, y, width);
-		break;
-	case STRIP_LINE:
-		high = draw_line(cr, y, width);
-		break;
-	case STRIP_KINDS:
-		break;
-	}
-	return high + GAP;
+	if (item->kind == STRIP_BOX)
+		return draw_box(cr, pango, item, y, width) + GAP;
+	if (item->kind == STRIP_CODE)
+		return draw_code(cr, item, y, width) + GAP;
+	if (item->kind == STRIP_LINE)
+		return draw_line(cr, y, width) + GAP;
+	return draw_text(cr, pango, item, y, width) + GAP;
 }
 
 /* --- bitmaps ---------------------------------------------------------------------------------- */

@@ -157,16 +157,10 @@ static void handle_request(struct speaker *s, char *word[static WORDS_MAX])
 
 static void handle_line(struct speaker *s, char *line)
 {
-	char *word[WORDS_MAX] = { line };
+	char *word[WORDS_MAX];
 
-	for (size_t i = 1; i < WORDS_MAX; i++) {
-		char *tab = strchr(word[i - 1], '\t');
-
-		if (tab == NULL)
-			break;
-		*tab = '\0';
-		word[i] = tab + 1;
-	}
+	for (size_t i = 0; i < WORDS_MAX; i++)
+		word[i] = i + 1 < WORDS_MAX ? strsep(&line, "\t") : line;
 	handle_request(s, word);
 }
 
@@ -235,11 +229,6 @@ static void follow_default(struct speaker *s)
 	report_jack(s, is_private);
 }
 
-static void say_jack(struct speaker *s)
-{
-	report_jack(s, jack_is_in(s->jack));
-}
-
 /* The sound card was unplugged, and the headphones with it.  Its descriptor must be closed, or poll
  * would return at once for ever. */
 static void lose_jack(struct speaker *s)
@@ -269,7 +258,7 @@ static void listen(struct speaker *s, bool wait)
 	if ((pfd[1].revents & (POLLERR | POLLHUP | POLLNVAL)) != 0)
 		lose_jack(s);
 	else if (pfd[1].revents != 0)
-		say_jack(s);
+		report_jack(s, jack_is_in(s->jack));
 	if (pfd[0].revents == 0)
 		return;
 	n = read(STDIN_FILENO, s->in + s->have, sizeof(s->in) - s->have);
@@ -347,7 +336,7 @@ static int run(void)
 	/* Both lines go out together, so the kiosk never takes this card for one without a jack. */
 	printf("card %s\n", s->card != NULL ? "yes" : "no");
 	if (s->jack != NULL)
-		say_jack(s);
+		report_jack(s, jack_is_in(s->jack));
 	(void)fflush(stdout);
 	speak(s);
 	empty_queue(s);
