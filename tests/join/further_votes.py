@@ -47,7 +47,7 @@ class FurtherVotes:
             "What else do you vote on?": "", "a post, a motion or a poll?": "",
             "How many seats": "", "Which majority": "", "Do abstentions count": "",
             "First name on the ballot": MAYORS[0], "Next name": [MAYORS[1], ""],
-            "If it is right, press Enter": ""})
+            "If it is right, press Enter": "", "Is all of it right?": "yes"})
 
     def act(self):
         anna = self.town.organiser
