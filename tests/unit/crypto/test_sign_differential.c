@@ -97,13 +97,17 @@ static void a_new_table_is_not_evicted_first(void **state)
 	struct signer busy[TABLES - 1], late[2];
 	uint8_t sig[TABLES][SIGN_BYTES];
 
+	any_signer(&late[0]);
+	any_signer(&late[1]);
+	sign_bytes(&late[0].secret, sig[TABLES - 1], &message, 1);
+	for (size_t i = 0; i < (size_t)2 * TABLES; i++) {   /* evicts the entry that signing has made */
+		any_signer(&busy[0]);
+		sign_fast_note(busy[0].key);
+	}
 	for (size_t i = 0; i < TABLES - 1; i++) {
 		any_signer(&busy[i]);
 		sign_bytes(&busy[i].secret, sig[i], &message, 1);
 	}
-	any_signer(&late[0]);
-	any_signer(&late[1]);
-	sign_bytes(&late[0].secret, sig[TABLES - 1], &message, 1);
 	for (size_t round = 0; round < 4; round++)
 		for (size_t i = 0; i < TABLES - 1; i++)
 			if (!table_accepts(busy[i].key, sig[i], &message, 1))
@@ -321,20 +325,22 @@ static void threads_get_the_right_answers_while_tables_change(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(edge_cases_are_judged_the_same_again_and_again),
-		cmocka_unit_test(threads_get_the_right_answers_while_tables_change),
-		cmocka_unit_test(a_batch_is_valid_if_each_signature_is),
 		cmocka_unit_test(the_third_verification_uses_a_table),
 		cmocka_unit_test(a_new_table_is_not_evicted_first),
 		cmocka_unit_test(signatures_and_their_mutants_are_judged_the_same),
 		cmocka_unit_test(only_a_reduced_s_is_valid),
 		cmocka_unit_test(keys_and_points_with_torsion_are_judged_the_same),
+		cmocka_unit_test(edge_cases_are_judged_the_same_again_and_again),
+		cmocka_unit_test(threads_get_the_right_answers_while_tables_change),
+		cmocka_unit_test(a_batch_is_valid_if_each_signature_is),
 	};
-	size_t len = sizeof(tests) / sizeof(tests[0]) - (fast_avx2() == NULL ? 5 : 0);
+	/* The first five need AVX2, and a cache whose state does not depend on the threads' order. */
+	const size_t first = fast_avx2() == NULL ? 5 : 0;
+	const size_t len = sizeof(tests) / sizeof(tests[0]) - first;
 
 	if (crypto_init() != ST_OK)
 		return 1;
 	prng_seed(&prng, "test_sign_differential");
 	rounds = effort(10, 40);
-	return _cmocka_run_group_tests("test_sign_differential", tests, len, NULL, NULL);
+	return _cmocka_run_group_tests("test_sign_differential", tests + first, len, NULL, NULL);
 }
