@@ -143,7 +143,7 @@ static enum status propose_notice(const struct audit *a, struct fault *fault)
 
 static enum status propose_decision(const struct audit *a, struct fault *fault)
 {
-	uint8_t run_off[ELECTION_ID_BYTES];
+	static uint8_t run_off[ELECTION_ID_BYTES];   /* opt.wish points to it */
 	const enum status st = prepare_run_off(run_off, a->election, fault);
 
 	return st == ST_OK ? propose_amendment(a, TX_DECISION, fault) : st;

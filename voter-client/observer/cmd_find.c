@@ -342,13 +342,12 @@ int run_find(void)
 	struct paper paper;
 	struct audit a = { .verdict = AUDIT_UNDECIDED };
 	int code;
-	enum status st;
 
 	observer_speak();
 	if (read_paper(&paper, &fault) != ST_OK)
 		return cli_misuse(&fault);
 	ballot_tracker_format(text, paper.number);
-	if ((st = open_vote(&a, &paper, &fault)) != ST_OK) {
+	if (open_vote(&a, &paper, &fault) != ST_OK) {
 		code = cli_fault(&fault);
 	} else if (paper.is_whole && !paper.may_be_later) {
 		code = judge_slip(&a, &paper.slip, text);

@@ -452,7 +452,7 @@ static void add_body(struct officials_view *v, const struct roles *all)
 	if (v->body.count == before && v->awaited.count + s->obstacles == 0 &&
 	    (s->is_working || is_signed))
 		notices_add(&v->awaited, TALK_WAIT, "The computers are working on the next step.");
-	if (v->step == TURN_STEPS && d->params->phase == PHASE_ENDED)
+	if (d->manifest != NULL && v->step == TURN_STEPS && d->params->phase == PHASE_ENDED)
 		add_shares(v, d);
 	if (r->is_connected)
 		situation_say_margin(s->spare_nodes > 0 ? &v->margin : &v->body, s, d);
