@@ -6,6 +6,6 @@
 #ifndef KALPIS_BASE_VERSION_H
 #define KALPIS_BASE_VERSION_H
 
-#define KALPIS_VERSION "0.10.0"
+#define KALPIS_VERSION "0.11.0"
 
 #endif
