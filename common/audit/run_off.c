@@ -48,6 +48,18 @@ static bool is_among_best(const struct result_contest *c, unsigned int way, uint
 	return may_stand(c, way, option) && ahead < places;
 }
 
+static bool is_choice(const struct manifest_contest *c)
+{
+	switch (c->type) {
+	case CONTEST_CHOOSE:
+		return true;
+	case CONTEST_SCORE:
+	case CONTEST_RANKED:
+		break;
+	}
+	return false;
+}
+
 void run_off_find(struct run_off *out, const struct result_contest *c)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
@@ -56,6 +68,7 @@ void run_off_find(struct run_off *out, const struct result_contest *c)
 
 	ties_next(&tie, c);
 	*out = (struct run_off){ .len = tie.len, .seats = tie.seats, .is_for_tie = tie.len > 0 };
+	out->follows_choice = is_choice(c->contest);
 	memcpy(out->options, tie.options, sizeof(out->options));
 	/* The limits of categories would have to count the seats that are already filled. */
 	if (tie.len > 0 || seats == 0 || rule->categories_len > 0)
@@ -67,6 +80,7 @@ void run_off_find(struct run_off *out, const struct result_contest *c)
 	out->seats = seats;
 	out->keeps_majority = rule->needed != NEEDED_MOST &&
 	                      (rule->needed != NEEDED_HALF || rule->base != BASE_VOTES);
+	out->keeps_min_votes = rule->min_votes > 0 && out->follows_choice;
 }
 
 uint16_t run_off_waits_for(const struct result_contest *c)

@@ -12,8 +12,10 @@ struct run_off {
 	uint16_t options[LIMIT_OPTIONS]; /* in ballot order */
 	uint16_t len;                    /* 0 if no run-off can fill a seat */
 	uint32_t seats;
-	bool is_for_tie;     /* otherwise too few reached the votes needed */
-	bool keeps_majority; /* otherwise the most votes win it */
+	bool is_for_tie;      /* otherwise too few reached the votes needed */
+	bool follows_choice;  /* otherwise the first vote had points or rankings */
+	bool keeps_majority;  /* otherwise the most votes win it */
+	bool keeps_min_votes; /* not after a tie, nor a minimum in points, which it does not award */
 };
 
 /* Returns the number of seats that are open because too few options reached the majority or the

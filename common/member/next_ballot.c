@@ -28,18 +28,6 @@ static const char *const CONTEST_KEYS[] = {
 };
 static const char *const OPTION_KEYS[] = { "id", "description", "link", "picture", NULL };
 
-static bool is_choice(const struct manifest_contest *c)
-{
-	switch (c->type) {
-	case CONTEST_CHOOSE:
-		return true;
-	case CONTEST_SCORE:
-	case CONTEST_RANKED:
-		break;
-	}
-	return false;
-}
-
 static void apply_changes(struct run_off *next, const struct result_contest *c,
                           const struct next_changes *changes)
 {
@@ -69,7 +57,7 @@ bool next_ballot_find_run_off(struct run_off *out, const struct result_contest *
 	    rule->categories_len > 0 || run_off_has_ruling(c) || run_off_waits_for(c) != MANIFEST_NONE)
 		return false;
 	run_off_find(out, c);
-	if (out->len <= out->seats || (out->is_for_tie ? awaits_lot : !is_choice(c->contest)))
+	if (out->len <= out->seats || (out->is_for_tie ? awaits_lot : !out->follows_choice))
 		return false;
 	if (changes != NULL && c->rule.is_format10)
 		apply_changes(out, c, changes);
@@ -176,7 +164,6 @@ static json_t *contest_of(struct edit *e, const json_t *first, const struct resu
 {
 	static const char *const MAJORITY[] = { "needed", "needed_of", NULL };
 	static const char *const MINIMUM[] = { "min_votes", NULL };
-	const bool was_choice = is_choice(c->contest);
 	json_t *contest = json_object();
 
 	put(e, contest, "tie", json_string("again"));
@@ -185,10 +172,10 @@ static json_t *contest_of(struct edit *e, const json_t *first, const struct resu
 	put(e, contest, "type", json_string("choose"));
 	put(e, contest, "seats", json_integer(next->seats));
 	put(e, contest, "max", json_integer(next->seats));
-	put(e, contest, "min", json_integer(!was_choice || c->contest->min > 0));
-	put(e, contest, "blank", json_boolean(!was_choice || c->contest->blank));
+	put(e, contest, "min", json_integer(!next->follows_choice || c->contest->min > 0));
+	put(e, contest, "blank", json_boolean(!next->follows_choice || c->contest->blank));
 	put(e, contest, "needed", json_string(needs_half(c, e->changes) ? "half" : "most"));
-	if (!next->is_for_tie)
+	if (next->keeps_min_votes)
 		copy_keys(e, contest, first, MINIMUM);
 	if (next->keeps_majority)
 		copy_keys(e, contest, first, MAJORITY);

@@ -173,19 +173,6 @@ static json_t *held_post(const struct result_contest *c, uint16_t option)
 	return NULL;
 }
 
-/* Returns NULL without a minimum, and for one in points, which a run-off does not award. */
-static json_t *run_off_min_votes(const struct result_contest *c)
-{
-	switch (c->contest->type) {
-	case CONTEST_CHOOSE:
-		return c->rule.min_votes > 0 ? api_integer(c->rule.min_votes) : NULL;
-	case CONTEST_SCORE:
-	case CONTEST_RANKED:
-		break;
-	}
-	return NULL;
-}
-
 static void put_run_off(json_t *question, const struct result_contest *c)
 {
 	const uint32_t seats = amendments_open_seats(c);
@@ -206,7 +193,7 @@ static void put_run_off(json_t *question, const struct result_contest *c)
 	json_put(question, "run_off",
 	         json_pack("{so so so sb so*}", "seats", api_integer(seats), "options", options,
 	                   "holders", holders, "keeps_majority", next.keeps_majority, "min_votes",
-	                   run_off_min_votes(c)));
+	                   next.keeps_min_votes ? api_integer(c->rule.min_votes) : NULL));
 }
 
 /* What a run-off needs to name this post and its candidates (run-off.md 1.1). */
