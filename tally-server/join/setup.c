@@ -73,16 +73,15 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 {
 	const char *const *inside = ARGV(MEMBER_KEYS, MEMBER_NODE, MEMBER_WORK, MEMBER_OUT, MEMBER_IN);
 	char parent[LIMIT_PATH_BYTES];
-	static bool is_later; /* an organiser's second role must sort after her first */
+	static unsigned int suffix; /* counts up, so an organiser's second role sorts after her first */
 	uint16_t random;
 	enum status st = file_join(parent, sizeof(parent), home, MEMBER_FOLDER);
 
 	*m = (struct member){ .slot = SLOT_ORGANISER };
 	rng_bytes(&random, sizeof(random));
-	random = (uint16_t)(random >> 1 | is_later << 15);
-	is_later = true;
+	suffix = (suffix > 0 ? suffix : random / 2u) + 1;
 	if (st != ST_OK || snprintf(m->dir, sizeof(m->dir), "%s/%" PRIu64 "-%04x", parent,
-	                            clock_unix_s(), random) >= (int)sizeof(m->dir))
+	                            clock_unix_s(), suffix) >= (int)sizeof(m->dir))
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
 	if ((st = file_make_folder(parent, FILE_PRIVATE)) == ST_OK || st == ST_EXISTS)
 		st = file_make_folder(m->dir, FILE_PRIVATE);
