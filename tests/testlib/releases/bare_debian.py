@@ -18,6 +18,7 @@ from testlib.releases.released import PREVIOUS, make_previous
 THIS_RELEASE = platform.freedesktop_os_release()["VERSION_CODENAME"]
 RELEASE = os.environ.get("RELEASE") or THIS_RELEASE
 NAME = "vote.localhost"   # Caddy certifies such a name with its local authority
+BACKUP_HOST = "backup.test"   # on loopback too, but the set-up takes it for another host
 AUTHORITY = "var/lib/caddy/.local/share/caddy/pki/authorities/local"
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 PATIENCE = 600   # seconds
@@ -93,7 +94,7 @@ class Debian:
         """Creates the system, with systemd and a host name."""
         sh(f".ci/bare.sh new {RELEASE} {self.root} >/dev/null")
         self.prepare("apt-get update && apt-get install -y --no-install-recommends systemd-sysv")
-        self.write("etc/hosts", f"127.0.0.1 localhost {NAME} server\n")
+        self.write("etc/hosts", f"127.0.0.1 localhost {NAME} {BACKUP_HOST} server\n")
         self.write("etc/hostname", "server\n")
 
     def prepare(self, command):
