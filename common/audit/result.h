@@ -89,7 +89,7 @@ struct result_run_off {
 	uint32_t decision; /* the one on this chain that says so, from 1; or 0 */
 	uint32_t vote;     /* otherwise the vote of the evening that was verified, from 2 */
 	bool has_election; /* false: it was held without Kalpis */
-	bool is_in_doubt;  /* see declare_evening */
+	bool is_in_doubt, awaits_hand_count; /* see declare_evening */
 	uint8_t election[ELECTION_ID_BYTES];
 };
 

@@ -114,12 +114,15 @@ static unsigned int doubts(const struct result_contest *c)
 	return set;
 }
 
-/* Once the next vote is approved, nothing more can be stated. */
+/* Once the next vote is approved, nothing more can be stated, except in a run-off. */
 static bool awaits_hand_count(const struct result_contest *c)
 {
 	const struct result *r = c->result;
 	struct hall_entries findings;
 
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (c->run_off[i].awaits_hand_count && result_is_by_run_off(c, i))
+			return true;
 	if (!r->manifest->hall.has_paper_record || c->ways == 0 ||
 	    election_successor(r->election) != NULL)
 		return false;
@@ -164,17 +167,22 @@ struct declaration declare_all(const struct result *r)
 }
 
 /* Marks the seats of `earlier` that vote number `vote` has filled through `run_off`. */
-static void pass_on_doubts(struct result *earlier, const struct result *run_off, size_t vote)
+static void pass_on_state(struct result *earlier, const struct result *run_off, size_t vote)
 {
 	for (uint16_t k = 0; k < earlier->posts_len; k++) {
 		struct result_contest *c = &earlier->contests[k];
 		const uint16_t post = manifest_find_post(run_off->manifest, c->contest->id);
+		struct declaration d;
 
-		if (post >= run_off->posts_len ||
-		    declare(&run_off->contests[post]).state != DECLARED_IN_DOUBT)
+		if (post >= run_off->posts_len)
 			continue;
-		for (uint16_t i = 0; i < c->contest->options_len; i++)
-			c->run_off[i].is_in_doubt |= c->run_off[i].vote == vote;
+		d = declare(&run_off->contests[post]);
+		for (uint16_t i = 0; i < c->contest->options_len; i++) {
+			if (c->run_off[i].vote != vote)
+				continue;
+			c->run_off[i].is_in_doubt |= d.state == DECLARED_IN_DOUBT;
+			c->run_off[i].awaits_hand_count |= declared_has(&d, DECLARED_AWAITS_HAND_COUNT);
+		}
 	}
 }
 
@@ -186,7 +194,7 @@ static enum status apply_last(struct result *const *votes, size_t count)
 	while (st == ST_OK && from->manifest->previous.run_off_vote != 0) {
 		struct result *to = votes[from->manifest->previous.run_off_vote - 1];
 
-		pass_on_doubts(to, from, count);
+		pass_on_state(to, from, count);
 		from = to;
 	}
 	return st;

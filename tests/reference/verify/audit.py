@@ -54,6 +54,7 @@ class Audit:
         self.traces = {}                       # winners.py: each count in rounds
         self.slate = None                      # winners.py: the posts after all decisions
         self.doubtful_run_offs = set()         # run_offs.py: the posts whose run-offs are in doubt
+        self.uncounted_run_offs = set()        # and those whose run-offs await a hand count
         self.heads = {}                        # size and root of the log after end and result
 
     def run(self):

@@ -72,9 +72,13 @@ def doubt(audit: Any, number: int) -> str:
     return own or "earlier-post" * any(_own_doubt(audit, i) for i in posts)
 
 
-def _awaits_hand_count(audit: Any, number: int, post: Any) -> bool:
+def awaits_hand_count(audit: Any, number: int) -> bool:
     """2.2."""
-    m = audit.m
+    m, post = audit.m, winners.decided(audit).get(number)
+    if not post or post.is_annulled:
+        return False
+    if number in audit.uncounted_run_offs:
+        return True
     if not (m.has_hall and m.has_paper_record) or audit.state.next_vote or post.c.is_uncontested:
         return False
     leading, _, entries = hall.leading_finding(audit.state, number)
@@ -96,7 +100,7 @@ def _awaits_decision(audit: Any, number: int, post: Any) -> bool:
 def _state(audit: Any, number: int, post: Any) -> str:
     if reason := doubt(audit, number):
         return f"in-doubt reason={reason}"
-    if post and not post.is_annulled and _awaits_hand_count(audit, number, post):
+    if awaits_hand_count(audit, number):
         return "provisional reason=awaits-hand-count"
     if post and not post.is_annulled and _awaits_decision(audit, number, post):
         return "provisional reason=awaits-decision"

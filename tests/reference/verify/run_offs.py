@@ -75,6 +75,8 @@ class Evening:
             _decide(earlier, index, option)
             if declaration.doubt(self.votes[number - 1], key[1]):
                 earlier.doubtful_run_offs.add(index)
+            if declaration.awaits_hand_count(self.votes[number - 1], key[1]):
+                earlier.uncounted_run_offs.add(index)
             self.applied.append(
                 f"run-off-winner vote={vote} post={ident} option={option} won-in={won_in}")
 

@@ -4,6 +4,7 @@ import { doubtsOf } from "./declaration.ts";
 import type { Doubt } from "./declaration.ts";
 import type { Maths } from "./maths.ts";
 import { RUN_OFF } from "./notices.ts";
+import { awaitedOf } from "./provisional.ts";
 import { registerOf } from "./register_report.ts";
 import { nameIn, resultsOf } from "./results.ts";
 import type { Lot, Result } from "./results.ts";
@@ -14,6 +15,7 @@ import type { Notice, State } from "./state.ts";
 interface Won extends Notice {
   readonly vote: number;
   isDoubted?: boolean;
+  isUncounted?: boolean;
 }
 
 interface Vote {
@@ -43,12 +45,13 @@ function declared({ state, count, won }: Vote, language: string) {
   });
   const register = registerOf(state, results, (names) => nameIn(language, names));
   const doubted = won.filter((d) => d.isDoubted);
-  return { results, register, doubts: doubtsOf(state, results, register, doubted) };
+  const awaited = awaitedOf(state, results, register, won.filter((d) => d.isUncounted));
+  return { results, register, awaited, doubts: doubtsOf(state, results, register, doubted) };
 }
 
 /** 3.2, and 3.3 if `before` has the results of `from` without the winners of this `vote`. */
 function handOver(from: Vote, to: Vote, before: readonly Result[], vote: number): void {
-  const { results, doubts } = declared(from, "");
+  const { results, doubts, awaited } = declared(from, "");
   const { posts, hall } = from.state.m;
   for (const contest of to.state.m.countingOrder) {
     const c = to.state.m.posts[contest];
@@ -65,9 +68,10 @@ function handOver(from: Vote, to: Vote, before: readonly Result[], vote: number)
       to.count([...to.won, d])[contest]?.byRunOff.includes(d.option) === true;
     const isFull = before.length === 0 && openSeats(c, open) < (r.rule?.seats ?? r.seats);
     if (isFull || !winners.every(gains)) from.refused.add(c.id);
+    const state = { isDoubted: doubts[at] !== "", isUncounted: awaited[at] === "hand-count" };
     for (const d of winners)
       if (from.refused.has(c.id) || !gains(d)) from.refused.add(c.id);
-      else to.won.push({ ...d, isDoubted: doubts[at] !== "" });
+      else to.won.push({ ...d, ...state });
   }
 }
 

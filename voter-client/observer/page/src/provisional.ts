@@ -4,7 +4,7 @@ import { IDENTICAL } from "./hall_rules.ts";
 import { approvalOf } from "./motion.ts";
 import type { Register } from "./register_report.ts";
 import type { Result } from "./results.ts";
-import type { State } from "./state.ts";
+import type { Notice, State } from "./state.ts";
 
 export type Awaited = "" | "hand-count" | "decision";
 
@@ -29,10 +29,15 @@ function awaitsDecision({ m, decisions }: State, r: Result, index: number): bool
   return approvalOf(r) < 0 && (r.status.includes("level") || hasRunOff(c, r));
 }
 
-/** 2.2. An outcome that is in doubt may await something too. */
-export const awaitedOf = (state: State, results: readonly Result[], hall: Register | null) =>
+/** 2.2. An outcome that is in doubt may await something too. `uncounted` has the decisions that
+ * came from a run-off that awaits its hand count. */
+export const awaitedOf = (
+  state: State, results: readonly Result[], hall: Register | null, uncounted: readonly Notice[],
+) =>
   results.map((r, i): Awaited => {
     if (r.isAnnulled || r.isCalledOff) return "";
+    if (uncounted.some((d) => d.contest === i && r.byRunOff.includes(d.option)))
+      return "hand-count";
     const { authors = [], leading = 0, decisions = 0 } = hall?.handCounts[i] ?? {};
     const isCovered =
       authors.length > 0 &&

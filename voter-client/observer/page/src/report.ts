@@ -20,7 +20,6 @@ import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { openedText } from "./opened.ts";
 import { posterWords } from "./poster.ts";
-import { awaitedOf } from "./provisional.ts";
 import type { Awaited } from "./provisional.ts";
 import { nameIn, plainIn, textIn } from "./results.ts";
 import type { Result, NoticeText } from "./results.ts";
@@ -123,13 +122,13 @@ function figuresFor(maths: Maths, state: State, others: readonly State[], langua
   const later = others.slice(numberOf({ state }) - 1);
   const all = [...others.slice(0, numberOf({ state }) - 1), state, ...later];
   const counted = m.vacantKeys.size === 0 ? [] : [...(state.votes?.counted() ?? [])];
-  const { results, register, doubts } = declare(maths, state, later, language);
+  const { results, register, doubts, awaited } = declare(maths, state, later, language);
   return {
     results,
     earlier: earlierVotes(maths, state, all, language),
     areDoubtsHarmless: areDoubtsHarmless(state, results),
     doubts,
-    awaited: awaitedOf(state, results, register),
+    awaited,
     laterDecisions: later.reduce((n, s) => n + 1 + s.decisions.length + s.statements.length, 0),
     register,
     decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
