@@ -662,6 +662,7 @@ components:
           description: A JSON pointer into the draft, or `/members`, `/form` or `/agenda`.
         blocks: {type: boolean, description: The election cannot start like this.}
         as_written: {type: string, description: Add this text to the question's `as_written` to keep it.}
+        correction: {type: object, description: The question's keys that would make it agree with its title.}
         may_win_again: {type: string, description: Add this name to the item's `may_win_again` to keep it.}
         accept:
           type: string

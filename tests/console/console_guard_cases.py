@@ -88,6 +88,17 @@ def the_review_locates_mistakes_and_shows_the_option_that_is_added(o):
     expect("no statement for Re-open" in o.browser.text(), False, "a missing statement")
 
 
+def the_seats_of_a_title_can_be_adopted(o):
+    e = kim(o).create()
+    board = people("Ada", "Ben", "Cleo", "Dan", text="Committee (3 seats)")
+    e.put("/draft", draft(o.server, questions=[board]))
+    o.go(f"#/elections/{e.id}/ballot", "ballot")
+    o.sees("Ignore the title, and count as set")
+    o.look("title-differs")
+    o.press("f-questions-0-text-follow")
+    o.sees("There are 3 seats to fill.", ".phone")
+
+
 def a_member_who_is_listed_twice_keeps_one_vote(o):
     e = kim(o).create()
     e.put("/draft", draft(o.server))
@@ -252,6 +263,7 @@ def logging_out_does_not_wait_for_the_server(o):
 GUARDS = [the_trustees_card_gives_the_threshold_before_all_are_named,
           the_review_shows_statements_and_the_key_holders_addresses,
           the_review_locates_mistakes_and_shows_the_option_that_is_added,
+          the_seats_of_a_title_can_be_adopted,
           two_removals_of_questions_are_not_merged_into_one,
           a_motion_with_a_withheld_result_is_not_shown_as_lost,
           the_running_page_follows_the_schedule_and_the_plan,

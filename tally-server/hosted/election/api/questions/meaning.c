@@ -10,6 +10,10 @@
 #include "tally-server/officer/form/ballot_doubts.h"
 #include "tally-server/officer/form/form_slate.h"
 
+static const char *const BASES[] = {
+	[BASE_VOTES] = "votes", [BASE_BALLOTS] = "ballots", [BASE_CARDS] = NULL, [BASE_ROLL] = "members"
+};
+
 static bool has_text(const json_t *q)
 {
 	return !api_is(q, "majority_text", "");
@@ -82,6 +86,36 @@ static bool check_majority(struct api *a, size_t index, const json_t *q,
 	return true;
 }
 
+/* Returns the question's keys that would make it agree with its title, or NULL if none would. */
+static json_t *correction_of(const struct ballot_doubt *d, const struct plan_contest *c)
+{
+	static const char *const NAMES[] = { [NEEDED_MOST] = "most",
+		                                 [NEEDED_HALF] = "half",
+		                                 [NEEDED_TWO_THIRDS] = "two-thirds",
+		                                 [NEEDED_THREE_QUARTERS] = "three-quarters" };
+	const struct written_rule *r = &d->claim.rule;
+	struct quorum_share share;
+	json_t *keys;
+
+	if (d->kind != BALLOT_DOUBT_TITLE)
+		return NULL;
+	if (rule_has(r, RULE_PART_SEATS))
+		return json_pack("{so}", "seats", api_integer(r->value[RULE_PART_SEATS]));
+	if (c->ranked != NULL || r->value[RULE_PART_BASE] == BASE_CARDS)
+		return NULL;
+	keys = json_object();
+	if (rule_has(r, RULE_PART_BASE))
+		json_put(keys, "majority_of", json_string(BASES[r->value[RULE_PART_BASE]]));
+	if (rule_has(r, RULE_PART_SHARE) && rule_needed(&share, r) == NEEDED_OTHER) {
+		json_put(keys, "majority_text",
+		         json_sprintf("%s%s", r->share.is_more_than ? "> " : "", r->amount));
+	} else if (rule_has(r, RULE_PART_SHARE)) {
+		json_put(keys, "majority", json_string(NAMES[rule_needed(&share, r)]));
+		json_put(keys, "majority_text", json_string(""));
+	}
+	return keys;
+}
+
 void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 {
 	const json_t *q = json_array_get(candidates_questions(a), index);
@@ -99,18 +133,18 @@ void meaning_check(struct api *a, size_t index, struct plan_contest *c)
 	while (ballot_doubts_next(&d, c)) {
 		const char *field = d.is_about_title ? FORMAT("/questions/%zu/text", index) :
 		                                       FORMAT("/questions/%zu/options/%u", index, d.option);
+		json_t *problem;
 
-		if (d.kind != BALLOT_DOUBT_TITLE || has_majority)
-			json_put(api_add_problem(a, d.code, field, true, &d.fault), "as_written",
-			         api_string(d.text));
+		if (d.kind == BALLOT_DOUBT_TITLE && !has_majority)
+			continue;
+		problem = api_add_problem(a, d.code, field, true, &d.fault);
+		json_put(problem, "as_written", api_string(d.text));
+		json_put(problem, "correction", correction_of(&d, c));
 	}
 }
 
 json_t *meaning_majorities(const struct api *a)
 {
-	static const char *const BASES[] = {
-		[BASE_VOTES] = "votes", [BASE_BALLOTS] = "ballots", [BASE_ROLL] = "members"
-	};
 	json_t *all = json_array();
 	const json_t *q;
 	size_t i;

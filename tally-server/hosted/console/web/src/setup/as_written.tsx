@@ -13,21 +13,32 @@ export function AsWritten({ q, at, edit, part }: QuestionProps & { part: "text" 
   const doubts = useContext(Problems).filter(
     (p) => p.as_written !== undefined && p.field?.startsWith(`${at}/${part}`),
   );
-  const keep = (text: string): void => {
-    edit({ as_written: [...new Set([...(q.as_written ?? []), text])] });
+  const answer: QuestionProps["edit"] = (changes) => {
+    edit(changes);
     focusField(`${at}/text`);
   };
+  const keep = (text: string): void =>
+    answer({ as_written: [...new Set([...(q.as_written ?? []), text])] });
   return (
     <>
-      {doubts.map(({ code, what, next, field = "", as_written: text = "" }) => (
+      {doubts.map(({ code, what, next, field = "", as_written: text = "", correction }) => (
         <div key={field} class="tight">
           {part === "options" && !EXPLAINED.includes(code) && (
             <p class="inset warn" role="status">
               {what} {next}
             </p>
           )}
+          {correction && (
+            <Button id={idOf(`${field}/follow`)} look="btn small" act={() => answer(correction)}>
+              {say("Count as the title says")}
+            </Button>
+          )}
           <Button id={idOf(`${field}/keep`)} look="btn small" act={() => keep(text)}>
-            {part === "text" ? say("Keep it as written") : say('Keep "%s" as written', text)}
+            {part === "options"
+              ? say('Keep "%s" as written', text)
+              : code === "contradiction"
+                ? say("Ignore the title, and count as set")
+                : say("Keep it as written")}
           </Button>
         </div>
       ))}
