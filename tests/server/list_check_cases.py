@@ -64,6 +64,7 @@ def ended_memberships_are_questions(s):
             ("Ryhmä", "Member", "Friend", "status"), ("categorycode", "PT", "X", "status"),
             ("Inactive reason", "", "Moved away", "status"), ("SU member", "Full", "No", "status"),
             ("Tenancy", "Resident", "Moved out", "status"),
+            ("Notes", "left a message", "left Nov 2026", "status"),
             ("Dues paid", "TRUE", "FALSE", "status")]:
         cells = [stays, stays, gone] * 2
         f = with_column(s.checked, heading, cells)

@@ -154,7 +154,8 @@ const char *form_rule_words(char out[static RULE_WORDS_TEXT], const struct plan_
 	const struct manifest_contest shown = { .has_outcome = c->ranked == NULL,
 		                                    .outcome = { .needed = c->rules.needed,
 		                                                 .needed_share = c->rules.needed_share,
-		                                                 .base = c->rules.needed_of } };
+		                                                 .base = c->rules.needed_of,
+		                                                 .is_format10 = true } };
 	const size_t len = strlen(rule_words(out, &shown, language));
 
 	if (c->kind != PLAN_MOTION && !form_is_plain_motion(c)) {

@@ -23,7 +23,8 @@ static const struct {
 	  "|the|all|those|total|entire|whole|is|are|be|to|by|for|do|does|shall|will|who|which|that|"
 	  "to pass|to win|to carry|ballot|towards|number|rds|rd|ths|th|"
 	  "in person|in person or by proxy|at the meeting|at the general meeting|"
-	  "at a general meeting|at the membership meeting|at the agm|candidate with the|wer|erhalt|"
+	  "at a general meeting|at the membership meeting|at the agm|thereat|"
+	  "candidate with the|wer|erhalt|"
 	  "die|das|den|dem|alle|ist|sind|wird|werden|durch|zur annahme|tel|insgesamt|"
 	  "le|la|les|l|tous|toutes|est|sont|ne|n|aux|au|par|ensemble|e|eme|emes|totalite|"
 	  "el|los|las|todos|todas|es|son|se|por|parte|partes|ni|"
@@ -422,6 +423,10 @@ void rule_terms_find_seats(struct rule_term *terms, size_t count)
 		if (is_count && i > 1 && before == TERM_OPEN && next->kind == TERM_CLOSE &&
 		    terms[i - 2].kind != TERM_BASE && is_officers(&terms[i - 2]))
 			terms[i - 1].kind = TERM_ELECT;
+		/* "Auditors x2" */
+		if (next->kind == TERM_NUMBER && next->value > 1 && before != TERM_NUMBER &&
+		    is_among(&terms[i], "|x|×|") && (i + 2 == count || next[1].kind == TERM_CLOSE))
+			terms[i].kind = TERM_ELECT;
 	}
 }
 

@@ -159,12 +159,12 @@ static void put_invitation(struct writer *w, const struct mail_message *message,
 		line(w, "%s", message->note);
 	if (message->is_replacement)
 		line(w, "%s\n", words_in(tag, "This is a new code. Your earlier code no longer works."));
+	if (is_set(message->holder))
+		line(w, words_in(tag, "This code is for %s."), message->holder);
 	if (!is_for_html)
 		line(w, "%s", words_in(tag, "To vote, open this link:"));
 	put_link(w, m, 0, message->card->code);
 	writer_u8(w, '\n');
-	if (is_set(message->holder))
-		line(w, words_in(tag, "This code is for %s."), message->holder);
 	line(w, "%s", words_in(tag, "Do not forward this message: anyone who has it can vote in your "
 	                       "place."));
 	if (message->reminder != NULL)

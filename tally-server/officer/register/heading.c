@@ -456,14 +456,17 @@ bool heading_is_ended(const char *text)
 {
 	static const char *const STEMS[] = {
 		"expir", "cancel", "ended", "banned", "removed", "abgelaufen", "storniert", "beendet",
-		"annule", "resilie", "caducad", "vencid", "verlopen", "scadut", NULL
+		"annule", "resilie", "caducad", "vencid", "verlopen", "scadut", "has left", "left in ",
+		"leaver", NULL
 	};
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
 	if (begins_with_any(folded, STEMS))
 		return strncmp(folded, "expiring", 8) != 0 && strncmp(folded, "expires", 7) != 0;
-	return begins_gone(folded);
+	/* "left Nov 2026", but not "left a message" */
+	return begins_gone(folded) ||
+	       (strncmp(folded, "left ", 5) == 0 && strpbrk(folded, "0123456789") != NULL);
 }
 
 enum heading_answer heading_answer(const char *text)
