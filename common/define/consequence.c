@@ -72,18 +72,12 @@ static const char *share_of(char out[static SHARE_BYTES], const struct outcome_r
 		[NEEDED_TWO_THIRDS] = WORDS("at least two thirds"),
 		[NEEDED_THREE_QUARTERS] = WORDS("at least three quarters"),
 	};
-	static const char *const OF[] = {
-		[BASE_VOTES] = WORDS("of the votes cast"),
-		[BASE_BALLOTS] = WORDS("of all ballots, including blank ones"),
-		[BASE_CARDS] = WORDS("of the voting cards handed out"),
-		[BASE_ROLL] = WORDS("of all eligible voters"),
-	};
 	char other[RULE_WORDS_TEXT];
 	const int len = snprintf(out, SHARE_BYTES, "%s",
 	                         rule->needed != NEEDED_OTHER ? words_in(tag, SHARE[rule->needed]) :
 	                                                        rule_majority(other, rule, tag));
 
-	(void)snprintf(out + len, SHARE_BYTES - (size_t)len, " %s", words_in(tag, OF[rule->base]));
+	(void)snprintf(out + len, SHARE_BYTES - (size_t)len, " %s", rule_base(rule, tag));
 	return out;
 }
 

@@ -59,8 +59,7 @@ const char *rule_abstention(const struct manifest_contest *c, const char *langua
 	           words_in(language, "Leaving it blank has the same effect as a vote against.");
 }
 
-static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
-                       const char *l)
+const char *rule_base(const struct outcome_rule *rule, const char *language)
 {
 	static const char *const OF[] = {
 		[BASE_VOTES] = WORDS("of the votes cast"),
@@ -68,13 +67,20 @@ static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_ru
 		[BASE_CARDS] = WORDS("of the voting cards handed out"),
 		[BASE_ROLL] = WORDS("of all eligible voters"),
 	};
-	const char *of = rule->base == BASE_CARDS && rule->is_format10 ? WORDS("of those present") :
-	                                                                 OF[rule->base];
+
+	return words_in(language, rule->base == BASE_CARDS && rule->is_format10 ?
+	                              WORDS("of those present") :
+	                              OF[rule->base]);
+}
+
+static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
+                       const char *l)
+{
 	bool is_most = rule->needed == NEEDED_MOST;
 	char share[RULE_WORDS_TEXT];
 
 	say(out, words_in(l, "The rule: %s%s%s."), rule_majority(share, rule, l), is_most ? "" : " ",
-	    is_most ? "" : words_in(l, of));
+	    is_most ? "" : rule_base(rule, l));
 }
 
 const char *rule_words(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,

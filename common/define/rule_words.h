@@ -15,6 +15,8 @@ extern const char *const RULE_NEEDED_WORDS[];
 /* Names the rule's majority: "more than half", "at least 3/5". Returns out. */
 const char *rule_majority(char out[static RULE_WORDS_TEXT], const struct outcome_rule *rule,
                           const char *language);
+/* Names what that is a share of: "of the votes cast". */
+const char *rule_base(const struct outcome_rule *rule, const char *language);
 /* Reduces a share: forms store 25% as 250/1000. */
 struct quorum_share rule_lowest_terms(struct quorum_share s);
 /* Is the share the whole? It is then called "100 %". */

@@ -111,6 +111,7 @@ static bool is_repeated(const struct manifest *m, const struct hall_entries *x,
 {
 	for (const struct hall_entry *earlier = x->at; earlier < entry; earlier++)
 		if (earlier->value == entry->value && earlier->first == entry->first &&
+		    earlier->without_card == entry->without_card &&
 		    strcmp(hall_person(m, &earlier->by), hall_person(m, &entry->by)) == 0)
 			return true;
 	return false;
@@ -187,6 +188,31 @@ static void say_district(const struct result_sentences *to, const struct manifes
 	say_authors(to, m, x, tag);
 }
 
+/* The number that a majority of those present rests on, and every author who states another. */
+static void say_present(const struct result_sentences *to, const struct result *r,
+                        const struct hall_entries *x, uint16_t unit, const char *tag)
+{
+	const struct present p = present_in_district(r->election, unit,
+	                                             election_statements_seen(r->election));
+
+	end_paragraph(to);
+	if (p.least == p.most)
+		say(to, FACT,
+		    words_count(tag, "%u member counts as present.", "%u members count as present.",
+		                p.least),
+		    (unsigned int)p.least);
+	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++) {
+		const uint32_t n = entry->value + entry->without_card;
+
+		if (is_repeated(r->manifest, x, entry) || (n == p.least && n == p.most))
+			continue;
+		say(to, FACT,
+		    words_count(tag, "%s stated that %u was present.", "%s stated that %u were present.", n),
+		    bidi_isolate(hall_person(r->manifest, &entry->by)).text, n);
+		end_paragraph(to);
+	}
+}
+
 static unsigned int count_districts(const struct manifest *m)
 {
 	unsigned int count = 0;
@@ -204,7 +230,7 @@ bool result_register_is_long(const struct result *r)
 static bool needs_attention(const struct hall_entries *x, uint32_t ballots)
 {
 	for (const struct hall_entry *entry = x->at; entry < x->at + x->count; entry++)
-		if (entry->value != ballots || entry->first != ballots)
+		if (entry->value != ballots || entry->first != ballots || entry->without_card > 0)
 			return true;
 	return !x->is_witnessed;
 }
@@ -267,6 +293,8 @@ void result_register_numbers(const struct result_sentences *to, const struct res
 			say(to, FACT, words_in(l.tag, "District “%s”:"),
 			    bidi_isolate(m->units[unit].name.in[l.names]).text);
 		say_district(to, m, &x, count.ballots[unit], l.tag);
+		if (manifest_counts_present(m))
+			say_present(to, r, &x, unit, l.tag);
 		end_paragraph(to);
 	}
 	say_omitted(to, equal, uncompared, l.tag);

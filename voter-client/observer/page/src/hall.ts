@@ -95,6 +95,10 @@ function presentIn(s: State, unit: number, ballots: number, roll: number): [numb
   return [Math.min(...all), Math.max(...all)];
 }
 
+/** The same, by the district's whole roll. */
+export const presentInDistrict = (s: State, { unit, ballots }: District): [number, number] =>
+  presentIn(s, unit, ballots, s.voters.filter((v) => s.m.styles[v.style]?.unit === unit).length);
+
 /** 8.4, 8.5: the same for a contest's unweighted count, with each district's roll taken from the
  * largest of `rolls`. Null if no register narrows them. */
 export function presentOf(
@@ -182,11 +186,10 @@ function comparisonLines(s: State): string[] {
     const unit = s.m.units[d.unit]?.id ?? "";
     return `register unit=${unit} ballots=${d.ballots} signatures=${signatures}${authors(d)}`;
   });
-  const present = (countsPresent(s.m) ? districtsOf(s) : []).map(({ unit, ballots, settled }) => {
-    const roll = s.voters.filter(({ style }) => s.m.styles[style]?.unit === unit).length;
-    const [least, most] = presentIn(s, unit, ballots, roll);
-    const id = s.m.units[unit]?.id ?? "";
-    return `present unit=${id} least=${least} most=${most} final=${settled ? "yes" : "no"}`;
+  const present = (countsPresent(s.m) ? districtsOf(s) : []).map((d) => {
+    const [least, most] = presentInDistrict(s, d);
+    const id = s.m.units[d.unit]?.id ?? "";
+    return `present unit=${id} least=${least} most=${most} final=${d.settled ? "yes" : "no"}`;
   });
   const handCounts = s.m.contests.map(({ id }, i) => {
     const x = compare(s, Subject.handCount, i);

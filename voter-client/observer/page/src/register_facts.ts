@@ -41,11 +41,27 @@ function whoStated(d: District, author: Author): string {
     : say("%s, an official, stated the number of signatures.", name);
 }
 
+/** A person who has said the same in two roles appears once. */
+function distinct({ authors }: District): Author[] {
+  const key = (a: Author): string => [a.value, a.first, a.withoutCard, a.name].join();
+  return authors.filter((a, i) => authors.findIndex((one) => key(one) === key(a)) === i);
+}
+
+function presenceOf(d: District): string[] {
+  if (d.present === null) return [];
+  const [least, most] = d.present;
+  const all = counted("%u member counts as present.", "%u members count as present.", least);
+  return (least === most ? [say(all, least)] : []).concat(
+    distinct(d).flatMap(({ name, value, withoutCard }) => {
+      const n = value + withoutCard;
+      const own = counted("%s stated that %u was present.", "%s stated that %u were present.", n);
+      return n === least && n === most ? [] : say(own, isolate(name), n);
+    }),
+  );
+}
+
 function authorsOf(d: District): string[] {
-  const isSame = (a: Author, b: Author): boolean =>
-    a.name === b.name && a.value === b.value && a.first === b.first;
-  return d.authors
-    .filter((author, i) => d.authors.findIndex((one) => isSame(one, author)) === i)
+  return distinct(d)
     .flatMap((a) => [
       whoStated(d, a),
       ...(a.first === a.value ? [] : [say("%s had first stated %u.", isolate(a.name), a.first)]),
@@ -96,6 +112,7 @@ export function registerFacts(
     ...districts.flatMap((d) => [
       ...(districts.length > 1 ? [say("District “%s”:", d.name)] : []),
       ...numbersOf(d),
+      ...presenceOf(d),
     ]),
     ...(lost > 0 ? [say(hidden, lost)] : []),
   ].map((text) => required(exactly("register", text)));

@@ -1,8 +1,9 @@
 /** What a report says about the register: its numbers, who stated them, and which outcomes a
  * surplus leaves in doubt (hall.md §4). */
 import { doubtOf, hasBound, isSurplusHarmless, isTwoWayRanking } from "./doubt.ts";
-import { districtsOf, handCountsOf, lostBallots } from "./hall.ts";
+import { districtsOf, handCountsOf, lostBallots, presentInDistrict } from "./hall.ts";
 import type { HallEntry } from "./hall.ts";
+import { countsPresent } from "./hall_rules.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Names } from "./members.ts";
 import type { Result } from "./results.ts";
@@ -16,6 +17,7 @@ export interface Author {
   readonly value: number;
   readonly first: number;
   readonly count: number;
+  readonly withoutCard: number;
 }
 
 /** The findings about one contest's papers. `leading` is 0 if there are none. */
@@ -40,15 +42,18 @@ export interface Register {
     readonly leading: number;
     readonly isWitnessed: boolean;
     readonly authors: readonly Author[];
+    /** The fewest and the most members present, if some majority depends on that. */
+    readonly present: readonly [number, number] | null;
   }[];
 }
 
-function authorOf(m: Manifest, { by, value, first, count }: HallEntry): Author {
+function authorOf(m: Manifest, { by, value, first, count, withoutCard }: HallEntry): Author {
   const official = by.role === Role.officer ? m.officer : m.registrar;
   const isTrustee = by.role === Role.trustee;
   const name = (isTrustee ? m.trustees[by.index - 1] : official)?.name ?? "";
   const isWitness = isTrustee && !m.hall?.officials.includes(by.index);
-  return { name, isOrganiser: name === m.officer.name, isWitness, value, first, count };
+  const isOrganiser = name === m.officer.name;
+  return { name, isOrganiser, isWitness, value, first, count, withoutCard };
 }
 
 function doubtsOf(state: State, results: readonly Result[]): Register["doubts"] {
@@ -83,12 +88,13 @@ export function registerOf(
       decisions: Math.max(...entries.map((entry) => entry.decisions)),
     })),
     doubts: doubtsOf(state, results),
-    districts: districts.map(({ unit, ballots, leading, isWitnessed, entries }) => ({
-      name: nameOf(m.units[unit]?.name ?? new Map()),
-      ballots,
-      leading,
-      isWitnessed,
-      authors: entries.map((entry) => authorOf(m, entry)),
+    districts: districts.map((d) => ({
+      name: nameOf(m.units[d.unit]?.name ?? new Map()),
+      ballots: d.ballots,
+      leading: d.leading,
+      isWitnessed: d.isWitnessed,
+      authors: d.entries.map((entry) => authorOf(m, entry)),
+      present: countsPresent(m) ? presentInDistrict(state, d) : null,
     })),
   };
 }
