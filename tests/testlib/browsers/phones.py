@@ -89,8 +89,8 @@ class Voter:
         look("welcome")
         self.mark(contests, votes, look)
 
-    def mark(self, contests, votes, look=lambda state: None, button="start"):
-        self.activate(button, "question")
+    def mark(self, contests, votes, look=lambda state: None):
+        self.activate("start", "question")
         for contest in contests:
             self.answer(contest, votes[contest["id"]])
             look(contest["id"])
