@@ -110,14 +110,16 @@ static void draw_bar(const struct pane_line *line, const struct pane_box *box, i
 	(void)canvas_put(row, value, box->column + box->columns + 1 - value, line->style, line->value);
 }
 
-/* A command or a path is cut at the edge, and never at a space or hyphen. */
-static size_t fill_row(const char *text, size_t columns)
+/* A command is cut at the edge, and a path after a slash, but neither at a space or hyphen. */
+static size_t fill_row(const char *text, size_t columns, bool is_path)
 {
-	size_t len = 0;
+	size_t len = 0, folder = 0;
 
-	for (size_t step; (step = text_next(text + len, strlen(text + len))) > 0; len += step)
+	for (size_t step; (step = text_next(text + len, strlen(text + len))) > 0; len += step) {
 		if (len > 0 && text_width(text, len + step) > columns)
-			break;
+			return is_path && folder > 1 ? folder : len;
+		folder = text[len] == '/' ? len + 1 : folder;
+	}
 	return len;
 }
 
@@ -129,7 +131,9 @@ static int draw_text(const struct pane_line *line, const struct pane_box *box, i
 		[TALK_NEXT] = STYLE_ACCENT, [TALK_VERBATIM] = STYLE_PLAIN,
 	};
 	const bool is_verbatim = line->sign == TALK_VERBATIM;
-	const bool is_wide = is_verbatim && indent + canvas_width(line->text) > box->columns + 1 &&
+	const bool is_path = line->text[0] == '/';
+	const bool is_wide = is_verbatim && !is_path &&
+	                     indent + canvas_width(line->text) > box->columns + 1 &&
 	                     box->column + box->columns + 2 >= canvas_columns();
 	const int column = is_wide ? 0 : box->column + indent;
 	const int width = MAX(is_wide     ? canvas_columns() :
@@ -142,7 +146,7 @@ static int draw_text(const struct pane_line *line, const struct pane_box *box, i
 		(void)canvas_put(box->row + at, box->column, indent, LABELS[line->sign],
 		                 talk_label(line->sign));
 	do {
-		size_t take = is_verbatim ? fill_row(text, (size_t)width) : 0, skip = 0;
+		size_t take = is_verbatim ? fill_row(text, (size_t)width, is_path) : 0, skip = 0;
 		struct phrase part;
 
 		if (!is_verbatim)

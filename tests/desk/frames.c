@@ -79,7 +79,7 @@ static void show_obstacle(struct screen *s, FILE *expected, enum obstacle_kind k
 	must(screen_read(s, line) == SCREEN_COMMAND);
 }
 
-/* A result that is longer than the screen, with three things to do. */
+/* A result that is longer than the screen, with a warning above it and three things to do. */
 static void show_actions(struct screen *s, FILE *expected)
 {
 	struct officials_view *v = calloc(1, sizeof(*v));
@@ -89,9 +89,13 @@ static void show_actions(struct screen *s, FILE *expected)
 	must(v != NULL);
 	add_rows(v, PEOPLE, COMPUTER_RUNNING);
 	(void)snprintf(v->title, sizeof(v->title), "AGM %d", OBSTACLE_SLOW_DRIVE + 1);
+	notices_add(&v->body, TALK_WAIT, "Awaited:");
+	notices_add(&v->body, TALK_LIST, "    Una Varga");
+	notices_add(&v->body, TALK_VERBATIM, "/home/anna/%060d/SECRET-voting-cards.pdf", 0);
+	must(fprintf(expected, "Awaited: Una Varga /home/anna/\t") > 0);
 	for (int i = 1; i <= PAGE_LINES; i++)
 		notices_add(&v->body, TALK_PLAIN, "Outcome %d.", i);
-	v->chart[v->charts++].before = 1;
+	v->chart[v->charts++] = (struct view_chart){ .headline = 4, .before = 5 };
 	notices_add(&v->next, TALK_NEXT,
 	            "Before the sheet is printed, have the signatures in the "
 	            "register counted. Then type: register");

@@ -76,9 +76,9 @@ static bool add_absent_trustees(struct notices *to, const struct role *r)
 			has_any = true;
 		}
 	if (has_any)
-		notices_add(to, TALK_PLAIN,
-		            "A further vote needs every trustee. Switch that computer on, and if its "
-		            "window is closed, type: kalpis join");
+		notices_add(to, TALK_LIST, "    %s",
+		            talk_word("A further vote needs every trustee. Switch that computer on, and if "
+		                      "its window is closed, type: kalpis join"));
 	return has_any;
 }
 

@@ -90,13 +90,18 @@ static bool has_common_note(const struct officials_view *v)
 	return v->charts > 1;
 }
 
-/* Of the text before the outcomes, only warnings and its last line stay above them. */
+/* Of the text before the outcomes, only warnings and its last line stay above them.  A list or a
+ * path stays with the sentence that introduces it. */
 static void send_preamble(const struct officials_view *v, bool is_above)
 {
+	bool is_warning = false;
+
 	for (size_t i = 0; i < v->chart[0].headline; i++) {
 		const enum talk_sign sign = v->body.list[i].sign;
 
-		if ((sign == TALK_STOP || sign == TALK_WAIT || i + 1 == v->chart[0].headline) == is_above)
+		if (sign != TALK_LIST && sign != TALK_VERBATIM)
+			is_warning = sign == TALK_STOP || sign == TALK_WAIT;
+		if ((is_warning || i + 1 == v->chart[0].headline) == is_above)
 			send_range(&v->body, i, i + 1);
 	}
 }
