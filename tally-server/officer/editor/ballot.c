@@ -184,8 +184,12 @@ static enum status act(struct form *f, struct menu *m, size_t *current)
 	*current = SIZE_MAX;
 	if (menu_chose(m, "preview"))
 		return m->is_replayed ? ST_OK : editor_preview(f);
-	if (m->verb == PROMPT_CHOOSE && m->current < f->plan.contests)
+	if (m->verb == PROMPT_CHOOSE && m->current < f->plan.contests) {
+		/* In line mode, and so in its saved answers, Enter goes on to add a question. */
+		if (prompt_is_full() && !m->is_replayed)
+			*current = m->current;
 		return editor_question(f, &f->plan.contest[m->current]);
+	}
 	if (m->verb != PROMPT_CHOOSE && m->verb != PROMPT_TYPED) {
 		*current = m->current;
 		return editor_arrange(f, current, m->verb);
