@@ -277,6 +277,15 @@ static bool has_further_key(const struct workspace *d)
 	            d->me.role == PERSON_REGISTRAR && is_registrar && is_trustee);
 }
 
+static void say_saved(const struct workspace *d)
+{
+	const struct person *registrar = people_find(&d->people, PERSON_REGISTRAR, 1);
+
+	talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with you.");
+	if (registrar != NULL && strcmp(registrar->name, d->me.name) == 0)
+		talk_say(TALK_PLAIN, "You will need it again when you make the voting cards.");
+}
+
 enum status spare_make(const struct keyring *s, struct fault *fault)
 {
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
@@ -286,7 +295,8 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	    (s->node != NULL && (st = seal_node(s)) != ST_OK))
 		return fault_set(fault, st, "you do not have a spare key yet");
 	st = find_drive_for(s, red,
-	                    WORDS("Next, a spare copy of your key is saved on the red USB drive."));
+	                    WORDS("Next, a spare copy of your key is saved on a USB drive of your own. "
+	                          "These screens call it the red USB drive."));
 	if (st == ST_AGAIN) {
 		talk_say(TALK_WAIT, "You do not have a spare key yet. If you lose this laptop, you lose "
 		         "your key.");
@@ -297,8 +307,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	if (path_on(s->workspace, red, true, path) != ST_OK || !put_copy(s, path, true))
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
 	else if (!has_further_key(s->workspace))
-		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
-		         "you.");
+		say_saved(s->workspace);
 	return ST_OK;
 }
 
@@ -385,7 +394,8 @@ enum status spare_put(const struct keyring *s, const void *bytes, size_t len, st
 	if (st == ST_DENIED)
 		return fault_set(fault, st, "there is no backup of your lists");
 	if (st == ST_OK)
-		talk_say(TALK_OK, "Your lists of cards are backed up on the red USB drive.");
+		talk_say(TALK_OK, "An encrypted list of the cards, without their codes, is now on the red "
+		                  "USB drive. Unplug it and keep it with you.");
 	else
 		talk_say(TALK_WAIT, "No backup was made. If you lose this laptop, you will not be able to "
 		         "replace lost voting cards.");

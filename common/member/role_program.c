@@ -121,3 +121,8 @@ void role_program_note_choice(void)
 	    member_update(member_path(&self.member, ROLE_CHOICE).text, "1", 1) != ST_OK)
 		return; /* the next menu follows, and Enter leaves it */
 }
+
+enum status role_program_note_voting(struct fault *fault)
+{
+	return self.member.dir[0] == '\0' ? ST_OK : member_set_voting(&self.member, true, fault);
+}

@@ -63,8 +63,12 @@ void role_program_release(void);
 enum role_request role_program_wait(uint64_t until_ms);
 
 /* Creates ROLE_CHOICE in the member's folder, which tells `kalpis join` that the user has found
- * what they came for, so that no further menu follows.  Does nothing in other workflows. */
+ * what they came for, or has left, so that no further menu follows.  Does nothing in other
+ * workflows. */
 #define ROLE_CHOICE MEMBER_WORK "/choice"
 void role_program_note_choice(void);
+/* Sets MEMBER_IS_VOTING, which `kalpis join` clears once this program has ended.  Does nothing in
+ * other workflows. */
+MUST_USE enum status role_program_note_voting(struct fault *fault);
 
 #endif

@@ -265,10 +265,18 @@ static void say_text(enum talk_sign sign, const char *text)
 	talk_say(sign, "%s", text);
 }
 
+static void say_note(enum talk_sign sign, const char *text)
+{
+	say_text(sign == TALK_STOP ? TALK_WAIT : sign, text);
+}
+
+/* What the user has left undone with Escape is no error. */
 void talk_fault(const struct fault *fault)
 {
-	if (!frame_was_left() || !talk_is_interruption(fault))
+	if (!frame_was_left() || fault->st != ST_DENIED)
 		talk_fault_to(say_text, fault);
+	else if (!talk_is_interruption(fault))
+		talk_fault_to(say_note, fault);
 }
 
 /* --- input ----------------------------------------------------------------------------------- */

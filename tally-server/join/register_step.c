@@ -153,6 +153,21 @@ static bool add_outstanding(struct notices *to, const struct workspace *d)
 	       needs_settling(d);
 }
 
+/* The organiser's count is not among the trustees', even if she is one of them. */
+static void add_second_role(struct notices *to, const struct workspace *d)
+{
+	const unsigned int number = people_officer_trustee(&d->people);
+	const struct person *p = people_find(&d->people, PERSON_TRUSTEE, number);
+	struct report_party by;
+
+	if (p == NULL)
+		return;
+	by = author_of(p);
+	if (election_statements_by(d->audit.election, &by) == 0)
+		notices_add(to, TALK_NEXT,
+		            "%s has stated the count as the organiser, but not yet as a trustee.", p->name);
+}
+
 void register_step_add_next(struct notices *to, const struct roles *all)
 {
 	const struct workspace *d = own_desk(all);
@@ -162,6 +177,8 @@ void register_step_add_next(struct notices *to, const struct roles *all)
 	    d->due.act != DUE_NOTHING)
 		notices_add(to, TALK_OK, "Your count of the register is on record.");
 	(void)add_outstanding(to, d); /* its lines say so */
+	if (needs_settling(d))
+		add_second_role(to, d);
 	hand_count_step_add_next(to, all);
 }
 

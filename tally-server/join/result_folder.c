@@ -401,7 +401,9 @@ void result_folder_describe(struct notices *to, const struct snapshot *s)
 		if (member_read(&problem, sizeof(problem), member_path(s->member, PROBLEM).text))
 			notices_fault(to, &problem);
 		else
-			notices_add(to, TALK_WAIT, "The files of this result have not been saved yet.");
+			notices_add(to, TALK_WAIT,
+			            "The files of this result have not been saved yet. That happens by itself "
+			            "while this computer takes part.");
 		return;
 	}
 	add_place(to, path, s->workspace.audit.verdict == AUDIT_GOOD);

@@ -6,7 +6,6 @@
 
 #include "common/audit/hall.h"
 #include "common/base/clock.h"
-#include "common/base/derived.h"
 #include "common/desk/image.h"
 #include "common/desk/kept_words.h"
 #include "common/desk/motion.h"
@@ -28,14 +27,6 @@
 enum { SETTLE_MS = 30, ROUTINE_MS = 5000, MESSAGES_MS = 20000 };
 
 /* --- dialogues ------------------------------------------------------------------------------- */
-
-static enum status set_voting(const struct member *m, bool is_voting, struct fault *fault)
-{
-	return member_written(m,
-	                      derived_write(member_path(m, MEMBER_IS_VOTING).text, "1", is_voting,
-	                                    FILE_PRIVATE),
-	                      fault);
-}
 
 /* What ends in a confirmation soon gives way to the screen's own lines.  Anything else stays until
  * the next command or dialogue. */
@@ -83,7 +74,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 {
 	const struct role *r = &s->roles.role[i];
 	const bool is_unattended = request == ROLE_REQUEST_UNATTENDED;
-	enum status st = set_voting(&r->member, next_is_admitted(r->now), fault);
+	enum status st;
 
 	if (is_unattended) {
 		screen_begin_wait(&s->screen);
@@ -95,8 +86,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	if (!is_unattended || s->messages_until_ms != UINT64_MAX)
 		notices_free(&s->messages);
 	kept_words_set_two_roles(s->roles.count > 1);
-	if (st == ST_OK)
-		st = visit_run(&s->of[i].visitor, &r->member, role, request, fault);
+	st = visit_run(&s->of[i].visitor, &r->member, role, request, fault);
 	busy_end();
 	if (is_unattended || s->screen.is_full)
 		keep_messages(s, &r->member);
@@ -108,7 +98,7 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
 	s->is_done |= image_is_locked() &&
 	              (s->of[i].visitor.code != 0 || !kept_words_are_for(KEPT_FOR_NEXT_VOTE, NULL));
-	return st == ST_OK ? set_voting(&r->member, false, fault) : st;
+	return st == ST_OK ? member_set_voting(&r->member, false, fault) : st;
 }
 
 static struct occasion occasion_of(const struct snapshot *s, enum person_role role)
@@ -227,7 +217,7 @@ static enum status take_role(struct session *s, const struct member *m, struct f
 		return member_written(m, st, fault);
 	if ((st = watch_role(s, i, fault)) != ST_OK)
 		return st;
-	return (st = set_voting(m, false, fault)) == ST_OK ? service_renew(m, fault) : st;
+	return (st = member_set_voting(m, false, fault)) == ST_OK ? service_renew(m, fault) : st;
 }
 
 static void drop_last_role(struct session *s)

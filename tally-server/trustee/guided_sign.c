@@ -207,7 +207,7 @@ static enum status review_ballot(const struct workspace *d, bool signs, struct f
 		pager_begin_whole();
 	else
 		pager_begin();
-	talk_say(TALK_PLAIN, "Check the times and names now. Once all trustees have signed, a wrong "
+	talk_say(TALK_PLAIN, "Check the names and rules now. Once all trustees have signed, a wrong "
 	         "opening time or rule can only be fixed by cancelling the election.");
 	talk_gap();
 	if ((st = pages_ballot(d->manifest, NULL)) == ST_OK &&

@@ -318,8 +318,8 @@ static enum status ask_day(const struct keyring *s, unsigned int *what)
 	}
 	if (image_is_locked()) /* the menu below would let a voter set a new PIN */
 		return ST_OK;
-	talk_say(TALK_OK, "This voting machine is set up. It will close automatically when the polls "
-	         "close.");
+	talk_say(TALK_OK, "This voting machine is set up, but takes no votes until you start it. It "
+	         "will close automatically when the polls close.");
 	warn_of_letters(d->manifest);
 	if (asks_for_words)
 		talk_say(TALK_PLAIN, "The machine's secret words are in your envelope. Type them when you "
@@ -332,7 +332,7 @@ static enum status ask_day(const struct keyring *s, unsigned int *what)
 		st = answer_menu(what, ignored,
 		                 "To start it, type [start]. To set up its printer, "
 		                 "type [printer]. To set the PIN of the staff screen, type [pin]. "
-		                 "To stop, just press Enter");
+		                 "To do this later, just press Enter");
 	while (st == ST_OK && *what == START && lacks_printer(d));
 	return st;
 }
@@ -359,6 +359,8 @@ int run_stick(void)
 		st = set_pin(&s, &fault);
 	if (st == ST_OK && what == START && platform()->locks_kiosk)
 		st = lock_image(&s, config, &fault);
+	if (st == ST_OK && what == START)
+		st = role_program_note_voting(&fault);
 	if (st == ST_OK && bounded_printf(place, sizeof(place), "%s", s.workspace->me.name))
 		kiosk_opt.place = place;
 	code = keyring_end(&s, st, &fault);

@@ -164,12 +164,14 @@ static enum status ask_numbers(struct statement_entry entries[static LIMIT_UNITS
 	return *count > 0 ? ST_OK : ST_AGAIN;
 }
 
-static void show_numbers(const struct manifest *m, const struct statement_entry *entries,
+static void show_numbers(const struct workspace *d, const struct statement_entry *entries,
                          uint16_t count)
 {
+	const struct manifest *m = d->manifest;
+	bool is_open = false;
+
 	talk_gap();
-	talk_say(TALK_PLAIN, "You are about to put this on the public record, under your name. A later "
-	                     "correction is shown beside it.");
+	talk_say(TALK_PLAIN, "You are about to put this on the public record, under your name:");
 	for (const struct statement_entry *entry = entries; entry < entries + count; entry++) {
 		if (district_name(m, entry->index) != NULL)
 			talk_say(TALK_LIST, "District “%s”:", district_name(m, entry->index));
@@ -183,7 +185,21 @@ static void show_numbers(const struct manifest *m, const struct statement_entry 
 			                     "%u other members were present without a card.",
 			                     entry->without_card),
 			         entry->without_card);
+		if (hall_attendance(d->audit.election, entry->index, 0).is_final)
+			talk_say(TALK_WAIT, "Enough trustees have already stated the same count, so it is "
+			                    "final. Your numbers will change no outcome.");
+		else
+			is_open = true;
 	}
+	if (is_open && m->format >= MANIFEST_FORMAT_10)
+		talk_say(TALK_PLAIN,
+		         words_count(words_locale(),
+		                     "You can correct it until %u trustee has stated a count. Then it is "
+		                     "final.",
+		                     "You can correct it until %u trustees have stated the same numbers. "
+		                     "Then the count is final.",
+		                     m->threshold),
+		         m->threshold);
 }
 
 enum status register_count_state(struct keyring *s, struct fault *fault)
@@ -214,7 +230,7 @@ enum status register_count_state(struct keyring *s, struct fault *fault)
 		introduce(d);
 		if ((st = ask_numbers(entries, &count, d->manifest)) != ST_OK)
 			return st == ST_AGAIN ? st : talk_interrupted(fault);
-		show_numbers(d->manifest, entries, count);
+		show_numbers(d, entries, count);
 		prompt_allow_back();
 		st = author_sign(s, STATEMENT_REGISTER, entries, count, fault);
 	} while (prompt_went_back(st));

@@ -4,6 +4,7 @@
 #include "common/transport/network/member.h"
 
 #include "common/base/alloc.h"
+#include "common/base/derived.h"
 #include "common/base/nonstring.h"
 #include "common/text/hex.h"
 #include "common/transport/network/votes.h"
@@ -116,6 +117,13 @@ size_t member_list(struct member **out, const char *home)
 bool member_has_election(const struct member *m)
 {
 	return !mem_is_zero(m->workflow_id, sizeof(m->workflow_id));
+}
+
+enum status member_set_voting(const struct member *m, bool is_voting, struct fault *fault)
+{
+	return member_written(
+		m, derived_write(member_path(m, MEMBER_IS_VOTING).text, "1", is_voting, FILE_PRIVATE),
+		fault);
 }
 
 bool member_is_voting(const struct member *m)

@@ -97,6 +97,7 @@ size_t member_list(struct member **out, const char *home);
 bool member_has_election(const struct member *m);
 /* Is this a kiosk that voters are using?  It then does not fetch the growing archive. */
 bool member_is_voting(const struct member *m);
+MUST_USE enum status member_set_voting(const struct member *m, bool is_voting, struct fault *fault);
 /* Does another process hold this lock file? */
 bool member_is_locked(const struct member *m, const char *name);
 /* Like file_lock, but waits up to a minute. */

@@ -3,6 +3,7 @@
  */
 #include "tally-server/join/run_off/offer.h"
 
+#include "common/desk/statement/register_count.h"
 #include "common/explain/result_words.h"
 #include "common/member/evening.h"
 #include "common/member/next_ballot.h"
@@ -49,6 +50,8 @@ static void add_for_organiser(struct notices *to, const struct roles *all, const
 
 	if (awaits_lot(e->vote[e->count - 1]))
 		notices_add(to, TALK_NEXT, "To record who has won the tie, for example by lot, type: more");
+	if (register_count_is_awaited(&roles_main(all)->now->workspace))
+		return; /* `next` refuses until then */
 	if (next_ballot_has_any_run_off(r) && next_step_is_offered(all))
 		notices_add(to, TALK_NEXT, "For a run-off on these computers, type: next");
 	else if (next_ballot_has_any_run_off(e->vote[e->count - 1]))

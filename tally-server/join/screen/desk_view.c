@@ -165,6 +165,19 @@ static void add_samples(struct notices *to, const struct role *r)
 	add_document(to, r, name, WORDS("Print this vote's own sample ballots from this folder:"));
 }
 
+static void add_minutes(struct notices *to, const struct role *r)
+{
+	const unsigned int vote = r->now->workspace.manifest->previous.number;
+	char name[32] = "minutes.pdf", folder[LIMIT_PATH_BYTES], sentence[TALK_LINE];
+
+	if (vote != 0)
+		(void)snprintf(name, sizeof(name), "vote-%u-minutes.pdf", vote);
+	/* At the hidden path, the file has no number. */
+	(void)snprintf(sentence, sizeof(sentence), talk_word("Print %s from this folder:"),
+	               find_document(folder, &r->now->workspace, name) ? name : "minutes.pdf");
+	add_document(to, r, name, sentence);
+}
+
 void desk_view_add(struct notices *to, struct notices *advice, const struct role *r)
 {
 	const struct workspace *d = &r->now->workspace;
@@ -178,7 +191,7 @@ void desk_view_add(struct notices *to, struct notices *advice, const struct role
 	else if (r->member.slot == SLOT_ORGANISER && d->params->phase == PHASE_ENROL)
 		add_samples(to, r);
 	if (r->member.slot == SLOT_ORGANISER && d->due.act == DUE_NOTHING)
-		add_document(to, r, "minutes.pdf", WORDS("Print the minutes from this folder:"));
+		add_minutes(to, r);
 	if (next_is_registrar(r->now) && d->params->phase == PHASE_ENROL &&
 	    d->manifest->previous.number != 0)
 		add_register(to, d);

@@ -368,8 +368,10 @@ static void add_keys(struct pane *to, const struct shown_question *q)
 		         talk_word("To move the selected line up or down, press - or +. To delete it, "
 		                   "press Delete. To change it, press Enter."));
 	pane_add(to, STYLE_PLAIN,
-	         talk_word("Ctrl-C ends the program, which then says how to continue. It keeps every "
-	                   "line of a ballot that you have finished with Enter."));
+	         q->has_back ?
+	             talk_word("Ctrl-C ends the program, which then says how to continue. It keeps "
+	                       "every line of a ballot that you have finished with Enter.") :
+	             talk_word("Ctrl-C ends the program, which then says how to continue."));
 	pane_add(to, STYLE_PLAIN, "");
 }
 

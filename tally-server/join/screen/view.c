@@ -325,6 +325,9 @@ static void add_rows(struct officials_view *v, const struct role *r)
 		row->role = role_text(r, p->person);
 		(void)snprintf(row->name, sizeof(row->name), "%s", p->person->name);
 		situation_state_text(row->state, p);
+		if (p->state == COMPUTER_NOT_STARTED && !p->computer->is_here)
+			notices_add(&row->obstacles, TALK_WAIT, "Go to the machine \"%s\", and start it.",
+			            row->name);
 		v->rows++;
 	}
 }
@@ -585,6 +588,26 @@ static void add_commands(struct officials_view *v, const struct roles *all)
 	offer(v, true, "stop", WORDS("leave this screen, and stop taking part"));
 }
 
+/* Once nothing else is asked of the organiser.  It follows the folder with the sheet. */
+static void add_last_step(struct officials_view *v, const struct roles *all)
+{
+	const struct snapshot *s = all->role[0].now;
+	char folder[LIMIT_PATH_BYTES];
+
+	for (size_t i = 0; i < v->next.count; i++)
+		if (v->next.list[i].sign == TALK_NEXT || v->next.list[i].sign == TALK_WAIT)
+			return;
+	if (all->role[0].member.slot != SLOT_ORGANISER || !role_is_sound(&all->role[0]) ||
+	    !result_folder_is_due(s) || !result_folder_is_current(folder, s) ||
+	    s->workspace.audit.verdict != AUDIT_GOOD || next_step_is_under_way(&s->workspace))
+		return;
+	notices_add(&v->awaited, TALK_NEXT,
+	            next_step_is_offered(all) ?
+	                WORDS("Print and sign the sheet. Then type next for another vote, or stop to "
+	                      "finish.") :
+	                WORDS("Print and sign the sheet. To finish, type: stop"));
+}
+
 /* --- the whole view -------------------------------------------------------------------------- */
 
 struct officials_view *view_compose(const struct roles *all)
@@ -617,6 +640,8 @@ struct officials_view *view_compose(const struct roles *all)
 	}
 	v->step = turn_step(&main->now->workspace);
 	workflow_stage(v->stage, &main->now->workspace);
+	if (prompt_is_full() && role_is_sound(main) && next_step_may_succeed(main->now))
+		(void)snprintf(v->stage, sizeof(v->stage), "%s", talk_word("Preparing the next vote."));
 	add_identity(&v->identity, all);
 	if (!role_is_sound(main))
 		return v;
@@ -638,6 +663,7 @@ struct officials_view *view_compose(const struct roles *all)
 			add_next(v, &all->role[i], all);
 	register_step_add_next(&v->next, all);
 	run_off_add_next(&v->next, all);
+	add_last_step(v, all);
 	find_action(v);
 	return v;
 }

@@ -455,9 +455,12 @@ static enum status ask_officer(struct form *f, unsigned int phone_flags)
 
 static enum status ask_registrar(struct form *f)
 {
-	const enum status st = texts_edit(&f->registrar.name, f, 0,
-	                                  WORDS("Who keeps the list of voters?"));
+	enum status st;
 
+	if (saved_answers_peek(talk_word("Who keeps the list of voters?")) == NULL)
+		talk_say(TALK_PLAIN, "The keeper of the list makes the voting cards. An organiser who does "
+		                     "that too could vote with cards that nobody uses.");
+	st = texts_edit(&f->registrar.name, f, 0, WORDS("Who keeps the list of voters?"));
 	if (fold_is_same(f->registrar.name, talk_word("me")))
 		f->registrar.name = f->officer.name;
 	return st;

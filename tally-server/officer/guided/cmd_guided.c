@@ -8,6 +8,7 @@
 #include "common/base/file.h"
 #include "common/desk/statement/register_count.h"
 #include "common/member/role_program.h"
+#include "common/prompt/frame.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/guided/guided_next.h"
 
@@ -196,7 +197,8 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		return guided_change(s, &changes, fault);
 	if (d->me.role == PERSON_OFFICER)
 		return guided_propose(s, fault);
-	return (st = guided_cards(s, fault)) == ST_OK ? correct_roll(s, fault) : st;
+	st = guided_cards(s, fault);
+	return st == ST_OK && !frame_was_left() ? correct_roll(s, fault) : st;
 }
 
 /* Reads the election that `kalpis new` has prepared, or else asks for one.  The caller frees
@@ -299,6 +301,8 @@ int run_joined(void)
 		return cli_fault(&fault);
 	role_program_observe();
 	code = keyring_end(&s, run(&s, &fault), &fault);
+	if (frame_was_left())
+		role_program_note_choice();
 	role_program_release();
 	return code;
 }

@@ -279,7 +279,7 @@ enum status guided_change(struct keyring *s, bool *changes, struct fault *fault)
 	                                   "press Enter");
 
 	if (st != ST_OK)
-		return fault_set(fault, st, "nothing was changed");
+		return talk_interrupted(fault);
 	return *changes ? guided_change_now(s, fault) : ST_OK;
 }
 

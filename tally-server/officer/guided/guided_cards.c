@@ -297,15 +297,15 @@ static bool is_printed(struct receipt_job *job, const struct pack *k)
 	bool is_typed, has_warned = false;
 
 	if (!k->has_bag)
-		return answer_word(&is_typed, "To confirm that all cards have printed correctly, and to "
+		return answer_word(&is_typed, "To confirm that all cards have printed correctly and "
 		                              "delete them from this computer, type [printed]") == ST_OK &&
 		       is_typed;
 	while (answer_menu(&which, rest,
 	                   job->printed == k->cards.count ?
-	                       WORDS("To confirm that all cards have printed correctly, and to delete "
+	                       WORDS("To confirm that all cards have printed correctly and delete "
 	                             "them from this computer, type [printed]. To print them again, "
 	                             "type [receipt]") :
-	                       WORDS("To confirm that all cards have printed correctly, and to delete "
+	                       WORDS("To confirm that all cards have printed correctly and delete "
 	                             "them from this computer, type [printed]. To use a receipt "
 	                             "printer instead of the file, type [receipt]")) == ST_OK) {
 		if (which == RECEIPT) {

@@ -401,8 +401,7 @@ enum status guided_result(struct keyring *s, struct fault *fault)
 	if (!d->transport.is_network) /* there, the screen of `kalpis join` has it */
 		pages_result(d->audit.election);
 	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
-	    (st = save_minutes(d, fault)) == ST_OK &&
-	    !say_folder(d, WORDS("The minutes are in this folder:")))
+	    (st = save_minutes(d, fault)) == ST_OK && !d->transport.is_network)
 		talk_say(TALK_OK, "The result is on the white USB drive, in the folder \"1-to-print\": a "
 		         "sheet for the notice board, a spreadsheet for the press, and the minutes.");
 	if (st != ST_OK)

@@ -224,7 +224,7 @@ static enum status confirm_and_save(struct keyring *s, const struct topic *t, st
 		st = answer_word(&agrees, "If everybody named above has agreed to give up their other post "
 		                 "for good, type [agreed]. Otherwise press Enter");
 	if (!agrees)
-		return fault_set(fault, st == ST_OK ? ST_AGAIN : st, "nothing was sent");
+		return st == ST_OK ? ST_AGAIN : st;
 	if (kept_words_has_two_roles())
 		talk_say(TALK_PLAIN, "You are also a trustee, so your words give your approval too.");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
@@ -265,10 +265,10 @@ static enum status draft(struct keyring *s, const struct topic *t, struct fault 
 	} else if (st == ST_OK) {
 		st = ask_texts(&texts, d->manifest, is_naming(t));
 	}
-	if (st != ST_OK)
-		(void)fault_set(fault, st, "nothing was sent");
-	else if ((st = draft_make(&p, tx, LIMIT_TX_BYTES, t->type, &request, d->audit.election,
-	                          fault)) == ST_OK)
+	if (st == ST_NO_MEMORY)
+		(void)fault_set(fault, st, "not enough memory");
+	else if (st == ST_OK && (st = draft_make(&p, tx, LIMIT_TX_BYTES, t->type, &request,
+	                                         d->audit.election, fault)) == ST_OK)
 		st = confirm_and_save(s, t, &p, fault);
 	free(tx);
 	return st;
@@ -282,7 +282,7 @@ static enum status propose_new(struct keyring *s, struct fault *fault)
 	do {
 		*fault = (struct fault){ .st = ST_OK };
 		if ((st = choose_topic(&t, s->workspace)) != ST_OK || t == NULL)
-			return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was sent");
+			return st;
 		if (t->type == TX_CANCEL)
 			talk_say(TALK_PLAIN,
 			         "The opening time and the rules are signed, and cannot be changed. To correct "

@@ -273,8 +273,9 @@ static enum status offer_before_opening(struct keyring *s, struct fault *fault)
 
 	if (s->workspace->transport.is_network)
 		st = answer_menu(&which, rest,
-		                 "If the list of voters was wrong, type [correct]. For more "
-		                 "reserve cards, type [reserves]. Otherwise press Enter");
+		                 "To say that the list of voters was wrong, type [correct]. "
+		                 "To print more reserve cards, type [reserves]. To do something else, "
+		                 "press Enter");
 	else
 		st = offer_first(&which, WORDS("If the list of voters was wrong, type [correct]. Otherwise "
 		                               "press Enter"));
@@ -294,14 +295,15 @@ static enum status offer_while_open(struct keyring *s, struct fault *fault)
 
 	if (has_bag)
 		st = answer_menu(&which, rest,
-		                 "To exchange a damaged card, type [damaged]. For a member who is not on "
-		                 "the list, type [late]. For more reserve cards, type [reserves]. If a "
-		                 "voter has lost a card, type [lost] for advice. Otherwise press Enter");
+		                 "To exchange a damaged card, type [damaged]. To add a member who is not "
+		                 "on the list, type [late]. To print more reserve cards, type [reserves]. "
+		                 "To get advice if a voter has lost a card, type [lost]. To do something "
+		                 "else, press Enter");
 	else if (s->workspace->transport.is_network)
 		st = answer_menu(&which, rest,
-		                 "If a voter has lost a card, type [lost]. For a member who "
-		                 "is not on the list, type [late]. For more reserve cards, type "
-		                 "[reserves]. Otherwise press Enter");
+		                 "To help a voter who has lost a card, type [lost]. To add a member who is "
+		                 "not on the list, type [late]. To print more reserve cards, type "
+		                 "[reserves]. To do something else, press Enter");
 	else
 		st = offer_first(&which, WORDS("If a voter has lost a card, type [lost]. Otherwise press "
 		                               "Enter"));
@@ -331,5 +333,7 @@ enum status guided_correct_roll(struct keyring *s, struct fault *fault)
 		st = offer_before_opening(s, fault);
 	else if (check_is_of_phase(d->manifest, TX_CARD_CHANGE, d->params->phase))
 		st = offer_while_open(s, fault);
-	return st == ST_OK || fault->what[0] != '\0' ? st : fault_set(fault, st, "nothing was changed");
+	if (st == ST_OK || st == ST_DENIED || fault->what[0] != '\0')
+		return st;
+	return fault_set(fault, st, "nothing was changed");
 }
