@@ -430,10 +430,12 @@ bool display_draw(struct display *d)
 		keys = draw_help(d, box);
 	} else {
 		const bool has_code = d->code.text[0] != '\0';
+		const bool is_title_wrong = d->state == DISPLAY_WORKING &&
+		                            strcmp(d->title.text, talk_word("Your turn")) == 0;
 
 		(void)place_computers(&d->now, &box, has_code ? 0 : spare,
 		                      has_code ? 1 : CHIP_ROWS + spare);
-		begin_panel(d, &box, d->title.text);
+		begin_panel(d, &box, is_title_wrong ? "" : d->title.text);
 		box.columns -= has_code ? draw_qr(d->code.text, box) + GAP : 0;
 		if (d->state == DISPLAY_WORKING)
 			draw_work(d, box);

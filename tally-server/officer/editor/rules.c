@@ -464,11 +464,14 @@ static void list_majorities(struct menu *m, const struct step *s)
 	for (unsigned int i = 0; i < NEEDED_OTHER; i++)
 		(void)menu_add(m, NULL, talk_word(MAJORITIES[i]));
 	menu_add(m, "rule", talk_word("another rule"))->value = talk_word(
-		"such as 3/5 of all members, or 2/3 including abstentions");
+		"such as 3/5 of those present, or 2/3 including abstentions");
 	if (s->is_brief && may_rank(s->c))
 		(void)menu_add(m, "order", talk_word("voters rank the names"));
 	m->current = r->has_needed ? r->needed : s->c->kind == PLAN_MOTION ? NEEDED_HALF : NEEDED_MOST;
 	if (is_usual_majority(r)) {
+		if (s->is_brief && r->needed_of != BASE_BALLOTS)
+			notices_add(&m->above, TALK_PLAIN,
+			            "Abstentions do not count, unless you choose another rule.");
 		menu_question(m,
 		              WORDS("Which majority does \"%s\" need? Type its number, or press Enter for "
 		                    "%u"),
