@@ -368,8 +368,10 @@ static void add_keys(struct pane *to, const struct shown_question *q)
 		         talk_word("To move the selected line up or down, press - or +. To delete it, "
 		                   "press Delete. To change it, press Enter."));
 	pane_add(to, STYLE_PLAIN,
-	         talk_word("Ctrl-C ends the program, which then says how to continue. It keeps every "
-	                   "line of a ballot that you have finished with Enter."));
+	         q->has_back ?
+	             talk_word("Ctrl-C ends the program, which then says how to continue. It keeps "
+	                       "every line of a ballot that you have finished with Enter.") :
+	             talk_word("Ctrl-C ends the program, which then says how to continue."));
 	pane_add(to, STYLE_PLAIN, "");
 }
 
@@ -428,10 +430,12 @@ bool display_draw(struct display *d)
 		keys = draw_help(d, box);
 	} else {
 		const bool has_code = d->code.text[0] != '\0';
+		const bool is_title_wrong = d->state == DISPLAY_WORKING &&
+		                            strcmp(d->title.text, talk_word("Your turn")) == 0;
 
 		(void)place_computers(&d->now, &box, has_code ? 0 : spare,
 		                      has_code ? 1 : CHIP_ROWS + spare);
-		begin_panel(d, &box, d->title.text);
+		begin_panel(d, &box, is_title_wrong ? "" : d->title.text);
 		box.columns -= has_code ? draw_qr(d->code.text, box) + GAP : 0;
 		if (d->state == DISPLAY_WORKING)
 			draw_work(d, box);
