@@ -196,7 +196,9 @@ class StoredServers(Partners):
         self.set_clock(self.notes["time"] + 60)
         if from_backup:
             shutil.rmtree(self[0].home)
-            self[0].operate("restore", self[0].path("offsite"), typed=self.notes["recovery_key"])
+            said = self[0].operate("restore", self[0].path("offsite"),
+                                   typed=self.notes["recovery_key"])
+            self[0].upgrade_questions = re.findall(r"approve (\w{12})", said)
             stored.relocate(self.folder)
         for s, port in zip(self, self.notes["ports"]):
             s.port, s.host = port, f"localhost:{port}"
@@ -216,7 +218,8 @@ def continued(release, from_backup=False, count=4):
             p.unpack(from_backup)
             for s in p[:count]:
                 s.start()
-                s.upgrade_questions = s.denied   # they may be mailed before they are answered
+                # They may be mailed before they are answered.
+                s.upgrade_questions = [*s.upgrade_questions, *s.denied]
             yield p
         finally:
             p.stop()

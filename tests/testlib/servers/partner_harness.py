@@ -67,7 +67,7 @@ class OperatedServer(Server):
     A test of another subject than gaps sets `confirms_short_breaks`. The operator then answers no
     about each break of up to ten minutes, after a start, a restore or a recovery."""
     recovery_key, confirms_short_breaks = None, False
-    denied, upgrade_questions = (), ()   # ids: of the last deny_ballots, and of an upgrade's gap
+    denied, upgrade_questions = (), ()   # ids: of the last deny_ballots, and of expected gaps
 
     def inside(self):
         return contextlib.nullcontext()
