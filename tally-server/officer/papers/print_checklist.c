@@ -215,6 +215,10 @@ static void write_during(struct page *g)
 		           "does not sign again."),
 		     keeper);
 	}
+	if (manifest_counts_present(e->m))
+		line(g, LINE_STEP,
+		     WORDS("Count the members who are present but take no card. A majority of those "
+		           "present includes them."));
 	if (manifest_vacant_count(e->m) > 0)
 		line(g, LINE_CASE,
 		     WORDS("A member who is not on the list: %s types \"more\", and then \"late\". "
