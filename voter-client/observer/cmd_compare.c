@@ -3,10 +3,11 @@
  * prefix of another.
  *
  * Invariant: a fork is reported only if a quorum of nodes signed both branches. Anybody who passes
- * on a copy could forge an unsigned branch.
+ * on a copy could forge an unsigned branch. Two votes of a meeting share a poster, but are no fork.
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/define/vote_number.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -17,6 +18,8 @@ struct side {
 	const char *path;
 	uint64_t certified;          /* number of blocks covered by a certificate */
 	int code;                    /* the exit code of its verification */
+	unsigned int vote;           /* its number in a meeting; 0 without a valid manifest */
+	struct fault unchecked;      /* why its blocks were not verified; ST_OK if they were */
 	FILE *file;
 	struct archive_reader in;
 	struct archive_record rec;
@@ -43,6 +46,9 @@ static enum status check(struct side *s, const char *path, struct fault *fault)
 	if (st == ST_OK) {
 		s->code = observed(&a);
 		s->certified = a.lines[AUDIT_CERTIFICATES].count > 0 ? a.certified_height + 1 : 0;
+		s->vote = a.manifest != NULL ? manifest_vote_number(a.manifest) : 0;
+		if (a.cause == CAUSE_LATER_VOTE || a.cause == CAUSE_UNKNOWN)
+			(void)audit_explain(&s->unchecked, &a, path);
 		tell_archive(path, &a, s->code);
 	}
 	audit_free(&a);
@@ -90,6 +96,19 @@ static void walk(struct comparison *w, struct side side[static 2])
 
 static int tell_fork(const struct comparison *w, const struct side side[static 2])
 {
+	if (side[0].vote != side[1].vote && side[0].vote > 0 && side[1].vote > 0) {
+		tell(words_in(tongue, "CANNOT TELL: %s is vote %u, and %s is vote %u. Each vote of a "
+		              "meeting has its own archive. Compare two copies of the same vote."),
+		     side[0].path, side[0].vote, side[1].path, side[1].vote);
+		return CLI_UNSURE;
+	}
+	for (int i = 0; i < 2; i++)
+		if (side[i].unchecked.st != ST_OK) {
+			tell(words_in(tongue, "CANNOT TELL: %s."), side[i].unchecked.what);
+			tell_more("%s", side[i].unchecked.why);
+			tell_more("%s", side[i].unchecked.next);
+			return CLI_UNSURE;
+		}
 	for (int i = 0; i < 2; i++)
 		if (side[i].certified <= w->same) {
 			tell(words_in(tongue, "CANNOT TELL: the archives differ from block %llu on, but in %s "
