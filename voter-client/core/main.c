@@ -35,6 +35,7 @@ static const char HELP[] =
 	"checked, for example because no fingerprint was given.\n";
 
 #define GET_ARCHIVE "Next: download election.kalpis from the result page, and give its path.\n"
+#define GET_COPY "Next: download the archive again, from another server if you can.\n"
 
 static void print_counts(const struct result_contest *c, const struct result_group *g)
 {
@@ -135,6 +136,13 @@ static void print_names(const struct result *r)
 	(void)fputs(r->contests_len > 0 ? "\n" : "", stderr);
 }
 
+/* Like the names, advice goes to standard error. */
+static void advise(const char *text)
+{
+	(void)fflush(stdout);
+	(void)fputs(text, stderr);
+}
+
 static int print_result(const struct election *e)
 {
 	struct result *r;
@@ -154,7 +162,14 @@ static int print_result(const struct election *e)
 	result_free(r);
 	if (election_phase(e) == PHASE_CANCELLED)
 		puts("The election was cancelled, so it has no result.");
-	puts("YES: every check held.");
+	if (election_successor(e) == NULL) {
+		puts("YES: every check held.");
+		return CLI_YES;
+	}
+	advise("This program checks one vote at a time. A later run-off can fill seats that\n"
+	       "are open here. Next: check the next vote's archive, with the fingerprint\n"
+	       "from the line \"next-vote\" above.\n");
+	puts("YES: every check held. Another vote followed, and was not checked.");
 	return CLI_YES;
 }
 
@@ -164,17 +179,12 @@ static const char *why_undecided(const struct audit *a)
 		return "the election has rules that this program does not know";
 	if (a->cause == CAUSE_LATER_VOTE)
 		return "this claims to be a later vote, which only the earlier archives can show";
+	if (a->is_cut)
+		return "the file stops before its end";
 	for (int i = 0; i < AUDIT_CHECKS; i++)
 		if (i != AUDIT_FINGERPRINT && a->lines[i].outcome != AUDIT_HELD)
 			return "not everything is in this file";
 	return "no fingerprint was given. Add the one from the election's poster";
-}
-
-/* Like the names, advice goes to standard error. */
-static void advise(const char *text)
-{
-	(void)fflush(stdout);
-	(void)fputs(text, stderr);
 }
 
 static int answer(const struct audit *a)
@@ -194,12 +204,22 @@ static int answer(const struct audit *a)
 		if (a->cause == CAUSE_STRANGER)
 			advise("This archive does not have the fingerprint that you gave. Check your typing.\n"
 			       "If that is right, the archive belongs to another election.\n");
+		else if (a->cause == CAUSE_CHANGED || a->cause == CAUSE_FOREIGN)
+			advise("This copy has been altered or damaged.\n" GET_COPY);
+		else if (a->cause == CAUSE_OLD)
+			advise("This is an older copy, or its end is missing.\n" GET_COPY);
 		printf("NO: the check %s failed (%s), block %llu.\n", audit_check_name(a->failed),
 		       status_name(a->failed_st), (unsigned long long)a->failed_height);
 		return CLI_NO;
 	case AUDIT_UNDECIDED:
 		break;
 	}
+	if (a->cause == CAUSE_LATER_VOTE)
+		advise("This program checks one vote at a time, each with its own fingerprint.\n"
+		       "Next: check vote-1.kalpis with the poster's fingerprint. The line \"next-vote\"\n"
+		       "then gives the fingerprint of vote 2, and so on.\n");
+	else if (a->is_cut)
+		advise(GET_COPY);
 	printf("COULD NOT CHECK: %s.\n", why_undecided(a));
 	return CLI_UNSURE;
 }

@@ -12,6 +12,7 @@ if __name__ == "__main__":   # run() imports this file again, as a module of its
 
 from . import poster
 from .audit import CHECKS, Audit
+from .chain import CUT_OFF
 from .command import GET_ARCHIVE, read_archive
 from .errors import Missing, Refused
 from .figures import figures, words
@@ -20,6 +21,10 @@ from .run_offs import Evening
 from .succession import find_archives, follow
 from .summary import show_result
 
+GET_COPY = "Next: download the archive again, from another server if you can."
+ALL_VOTES = ("A later run-off can fill seats that are open here. Next: put the archives of all\n"
+             "votes in one folder, and name them vote-1.kalpis, vote-2.kalpis and so on.\n"
+             "Check one of them with the fingerprint from the poster.")
 SHOWS = {
     "manifest": "the election is defined as the documents allow; each card proves its keys",
     "fingerprint": "it is the election whose fingerprint was given",
@@ -72,6 +77,20 @@ def advise(audit):
     elif audit.reason in ("this is no archive", "there is no block"):
         print("\nThis file is empty, cut short or not an election archive. Nothing was checked.\n"
               + GET_ARCHIVE, file=sys.stderr)
+    elif audit.verdict == "no":
+        print(f"\nThis copy may have been damaged or altered.\n{GET_COPY}\n"
+              "If that copy fails too, keep both and show them to a trustee.", file=sys.stderr)
+    elif audit.missing.get("complete") == CUT_OFF:
+        print(f"\nThis copy is incomplete.\n{GET_COPY}", file=sys.stderr)
+
+
+def note_next_vote(audit: Audit) -> str:
+    """If another vote followed, prints advice and returns the words to add to the verdict."""
+    if audit.verdict != "yes" or not getattr(audit.state, "next_vote", None):
+        return ""
+    sys.stdout.flush()
+    print(f"\n{ALL_VOTES}", file=sys.stderr)
+    return "; another vote followed, and was not checked"
 
 
 def show(audit):
@@ -86,16 +105,19 @@ def show(audit):
 
 def conclude(audit):
     incomplete = ", ".join(audit.incomplete())
-    print(f"\n{audit.verdict.upper()}" + (f": {audit.check}: {audit.reason}" if audit.reason else "") +
-          (f"; incomplete: {incomplete}" if incomplete else ""))
+    why = f": {audit.check}: {audit.reason}" if audit.reason else ""
+    if audit.verdict != "no" and audit.missing.get("complete") == CUT_OFF:
+        why = f": complete: {CUT_OFF}"   # which explains whatever else is missing
+    print(f"\n{audit.verdict.upper()}{why}" + (f"; incomplete: {incomplete}" if incomplete else "")
+          + note_next_vote(audit))
     return {"yes": 0, "no": 1, "cannot tell": 3}[audit.verdict]
 
 
-def verify_votes(paths, fingerprint, gamma):
+def verify_votes(paths, loaded, fingerprint, gamma):
     """One verdict for all votes of a meeting (hall.md 5.7)."""
     votes, problem = [], None
     try:
-        for vote in follow(paths, fingerprint, gamma):
+        for vote in follow(paths, loaded, fingerprint, gamma):
             votes.append(vote)
     except (Refused, Missing) as e:
         problem = e
@@ -112,8 +134,7 @@ def verify_votes(paths, fingerprint, gamma):
     if problem:
         print(f"NO: {problem}" if isinstance(problem, Refused) else f"CANNOT TELL: {problem}")
         return 1 if isinstance(problem, Refused) else 3
-    unseen = f"; vote {len(paths) + 1} followed, and its archive is not here"
-    print(f"YES: votes 1 to {len(paths)}" + (unseen if audit.state.next_vote else ""))
+    print(f"YES: votes 1 to {len(paths)}" + note_next_vote(audit))
     return 0
 
 
@@ -132,9 +153,10 @@ def main():
     if args.fingerprint and args.second:
         parser.error("give only one fingerprint")
     fingerprint = args.fingerprint or args.second
-    paths = find_archives(args.archive, fingerprint)
+    data = read_archive(args.archive)
+    paths = find_archives(args.archive, data, fingerprint)
     if paths:
-        return verify_votes(paths, fingerprint, args.gamma)
-    audit = Audit(read_archive(args.archive), fingerprint, args.gamma).run()
+        return verify_votes(paths, {args.archive: data}, fingerprint, args.gamma)
+    audit = Audit(data, fingerprint, args.gamma).run()
     show(audit)
     return conclude(audit)

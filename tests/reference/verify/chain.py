@@ -8,6 +8,7 @@ from .errors import Missing, require
 from .hashing import h, leaf_hash, u8, u32, u64
 from .rules import BALLOT, FORMATS, NAMES, TEST, TYPES
 
+CUT_OFF = "the file stops before its end"
 MAGIC = b"KALPIS1\n"
 HEADER = 207
 BLOCK, SIGNATURES, CERTIFICATE, COSIGNATURE, END_OF_FILE, REPORT_TEXT, ATTACHMENT = range(1, 8)
@@ -151,4 +152,4 @@ def records(data, form):
             return
         yield kind, record
         before, count = kind, count + 1
-    raise Missing("the file stops before its end")
+    raise Missing(CUT_OFF)

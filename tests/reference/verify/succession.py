@@ -42,12 +42,10 @@ def check_follows(m: Any, earlier: Sequence[Any]) -> None:
                 "a run-off names a post that its vote does not have")
 
 
-def _peek(path: str) -> Any:
+def _peek(data: bytes) -> Any:
     """The manifest in an archive's first block, unverified, or None."""
-    if not os.path.isfile(path):
-        return None
     try:
-        kind, record = next(records(read_file(path), lambda: 1))
+        kind, record = next(records(data, lambda: 1))
         require(kind == BLOCK, "there is no block")
         block = Block(record)
         block.open_body()
@@ -60,10 +58,11 @@ def _first(m: Any) -> bytes:
     return bytes(m.previous.first if m.previous else m.id)
 
 
-def find_archives(given: str, fingerprint: bytes | list[int] | None) -> list[str]:
+def find_archives(given: str, data: bytes, fingerprint: bytes | list[int] | None) -> list[str]:
     """The paths of vote 1 to the last vote that has an archive beside the given one. The list is
-    empty unless there are several, and the fingerprint is that of the first."""
-    m = _peek(given)
+    empty unless there are several, and the fingerprint is that of the first. `data` is the given
+    archive, which may come from a result page."""
+    m = _peek(data)
     if not (fingerprint and m and m.format >= 9 and m.has_hall and
             poster.matches(fingerprint, _first(m))):
         return []
@@ -72,7 +71,9 @@ def find_archives(given: str, fingerprint: bytes | list[int] | None) -> list[str
              for n in range(1, VOTES_MAX + 1)]
 
     def is_ours(path: str) -> bool:
-        other = _peek(path)
+        if path == given:
+            return True
+        other = _peek(read_file(path)) if os.path.isfile(path) else None
         return os.path.exists(path) and (other is None or _first(other) == _first(m))
 
     while not is_ours(paths[-1]):
@@ -80,16 +81,19 @@ def find_archives(given: str, fingerprint: bytes | list[int] | None) -> list[str
     return paths if len(paths) > 1 and is_ours(paths[0]) else []
 
 
-def follow(paths: Sequence[str], fingerprint: Any, gamma: int) -> Iterator[tuple[str, Any]]:
+def follow(paths: Sequence[str], loaded: dict[str, bytes], fingerprint: Any,
+           gamma: int) -> Iterator[tuple[str, Any]]:
     """Yields each path and its audit, up to the first whose verdict is not yes. Raises Missing
-    if a link is missing, and Refused if a vote does not follow."""
+    if a link is missing, and Refused if a vote does not follow. `loaded` has, by path, the
+    archives that have been read already."""
     earlier: list[Any] = []
     for number, path in enumerate(paths, 1):
         if fingerprint is None:
             raise Missing(f"this copy of vote {number - 1} names no further vote; get a newer one")
         if not os.path.exists(path):
             raise Missing(f"the archive of vote {number} is missing; save it as {path}")
-        audit = Audit(read_file(path), fingerprint, gamma).run()   # type: ignore[no-untyped-call]
+        data = loaded[path] if path in loaded else read_file(path)
+        audit = Audit(data, fingerprint, gamma).run()   # type: ignore[no-untyped-call]
         if audit.m is not None:
             require(poster.matches(fingerprint, audit.m.id),
                     f"{path} is not vote {number} of this meeting")
