@@ -8,6 +8,7 @@
 #include "common/explain/declaration.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
+#include "common/text/wordlist.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -128,14 +129,37 @@ void print_digits(const char *label, const uint8_t hash[static 32])
 	       (int)text_width(label, strlen(label)), "", digits + half);
 }
 
+static void print_six_words(const uint8_t fingerprint[static 32])
+{
+	const char *w[WORDLIST_POSTER];
+
+	wordlist_poster(w, fingerprint);
+	printf("    %s %s %s %s %s %s\n", w[0], w[1], w[2], w[3], w[4], w[5]);
+}
+
 /* A digit that was mistyped, or another election's file, is no fraud. */
 static void print_stranger(const struct audit *a)
 {
 	tell(words_in(tongue, "NO: this is not the election whose fingerprint you gave. The file's "
 	              "fingerprint is:"));
-	print_digits("    ", a->manifest->election_id);
-	tell_more(words_in(tongue, "Compare it with the announced one, digit by digit. If you mistyped "
-	                   "it, run this again. Otherwise this file belongs to a different election."));
+	if (opt.fingerprint != NULL && poster_is_words(opt.fingerprint)) {
+		print_six_words(a->manifest->election_id);
+		if (manifest_vote_number(a->manifest) > 1) {
+			tell_more(words_in(tongue, "It names this fingerprint for the meeting's first vote:"));
+			print_six_words(manifest_poster_id(a->manifest));
+		}
+		tell_more(words_in(tongue, "Compare the words with the announced ones. If you mistyped "
+		                   "one, run this again. Otherwise this file belongs to a different "
+		                   "election."));
+	} else {
+		print_digits("    ", a->manifest->election_id);
+		tell_more(words_in(tongue, "Compare it with the announced one, digit by digit. If you "
+		                   "mistyped it, run this again. Otherwise this file belongs to a "
+		                   "different election."));
+	}
+	if (a->manifest->hall.is_set)
+		tell_more(words_in(tongue, "If the meeting held several votes, give the fingerprint of the "
+		                   "first, which is on the poster."));
 }
 
 static void print_failure(const struct audit *a)

@@ -5,6 +5,7 @@
 
 #include "common/explain/declaration_words.h"
 #include "common/text/bidi.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "voter-client/observer/result_page.h"
 
@@ -45,14 +46,37 @@ void votes_print_heading(const struct manifest *m)
 	     bidi_isolate(m->title.in[observer_names(m)]).text);
 }
 
+/* Does election.kalpis in the archive's folder claim to be a later vote of m's meeting? */
+static bool has_later(const struct manifest *m)
+{
+	const char *slash = strrchr(opt.archive, '/');
+	char path[LIMIT_PATH_BYTES];
+	struct manifest *other;
+	bool is_later;
+
+	if (!bounded_printf(path, sizeof(path), "%.*selection.kalpis",
+	                    slash == NULL ? 0 : (int)(slash + 1 - opt.archive), opt.archive))
+		return false;
+	other = succession_peek(path);
+	is_later = other != NULL && manifest_vote_number(other) > manifest_vote_number(m) &&
+	           memcmp(manifest_poster_id(other), manifest_poster_id(m), ELECTION_ID_BYTES) == 0;
+	manifest_free(other);
+	return is_later;
+}
+
 void votes_tell_unseen(const struct manifest *m)
 {
 	char name[SUCCESSION_NAME_BYTES];
 
-	tell(words_in(tongue, "Another vote followed, and was not checked. To include it, put its "
-	                      "archive %s in the same folder, and give the fingerprint from the "
-	                      "poster."),
-	     succession_name(name, manifest_vote_number(m) + 1));
+	if (has_later(m))
+		tell(words_in(tongue, "Another vote followed, and was not checked. To include it, run this "
+		                      "again with %s, and give the fingerprint from the poster."),
+		     "election.kalpis");
+	else
+		tell(words_in(tongue, "Another vote followed, and was not checked. To include it, put its "
+		                      "archive in the same folder, rename it to %s, and give the "
+		                      "fingerprint from the poster."),
+		     succession_name(name, manifest_vote_number(m) + 1));
 }
 
 /* --- verify ---------------------------------------------------------------------------------- */

@@ -470,8 +470,8 @@ const char *const site_said[] = {
 	WORDS("Look it up on the page of the election that is named on the slip."),
 	WORDS("The machine signed this slip."),
 	WORDS("No ballot has this number."),
-	WORDS("First check that the number is from this election. Each vote has its own "
-	      "page."),
+	WORDS("First check that the number is from this vote. If there was another vote, "
+	      "such as a run-off, look the number up on that vote’s own page."),
 	WORDS("Check the number again."),
 	WORDS("If your slip says VOID, no ballot was cast. If it says CAST, RECORDED or "
 	      "TEST, keep it and show it to the election officer, because the machine "
@@ -602,10 +602,11 @@ const char *const site_said[] = {
 	WORDS("Your browser has checked the count in the archive."),
 	WORDS("This page was made from another copy of the archive. Reports and "
 	      "cosignatures can differ between copies, so they were not compared."),
+	WORDS("If a run-off followed, choose its archive as well. If you already have, that "
+	      "file may be incomplete or damaged, so download it again."),
 	WORDS("Either this page or this archive is out of date."),
 	WORDS("One of them has a decision about the result that the other lacks. The result "
 	      "according to the archive is shown in the section on checking."),
-	WORDS("If a run-off followed, choose its archive as well."),
 	WORDS("The archive is valid, but this page shows a different election."),
 	WORDS("The figures on this page were not compared with the archive."),
 	WORDS("This page does not match the ballots."),

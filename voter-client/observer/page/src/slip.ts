@@ -172,7 +172,10 @@ export async function fateOf(
     shape: "unsure",
     title: say("No ballot has this number."),
     lines: [
-      say("First check that the number is from this election. Each vote has its own page."),
+      say(
+        "First check that the number is from this vote. If there was another vote, such as a " +
+          "run-off, look the number up on that vote’s own page.",
+      ),
       others.length === 0
         ? say("Check the number again.")
         : say("Did you mean %s?", others.map(grouped).join(" / ")),

@@ -142,6 +142,7 @@ function unsure(r: Report): Answer {
   }
   const missing = r.checks.filter((c) => c.outcome === "missing").map((c) => c.name);
   const lines = [say("Missing: %s.", missing.join(", "))];
+  if (r.cause === "older-copy") lines.unshift(causeText(r.cause));
   if (missing.includes("fingerprint") && r.fingerprint !== "") {
     lines.push(
       say(
@@ -215,6 +216,10 @@ export function answerWithPage(
     return { shape: "yes", title, lines };
   }
   if (page === "other decisions") {
+    const runOff = say(
+      "If a run-off followed, choose its archive as well. If you already have, that file may be " +
+        "incomplete or damaged, so download it again.",
+    );
     return {
       shape: "unsure",
       title: say("Either this page or this archive is out of date."),
@@ -224,7 +229,7 @@ export function answerWithPage(
             "according to the archive is shown in the section on checking.",
         ),
         ...decisionsOf(r.results, r.decisions),
-        ...(r.register ? [say("If a run-off followed, choose its archive as well.")] : []),
+        ...(r.register ? [runOff] : []),
       ],
     };
   }
