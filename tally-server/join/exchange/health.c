@@ -302,6 +302,7 @@ static void *watch(void *argument)
 	struct exchange *x = argument;
 	const struct member *m = &x->member;
 	struct node_watch node = { .client = NULL };
+	bool is_written = false;
 
 	for (;; (void)usleep(TICK_US)) {
 		struct health own;
@@ -322,12 +323,12 @@ static void *watch(void *argument)
 		memcpy(&contacts, &x->contacts, sizeof(contacts));
 		(void)pthread_mutex_unlock(&x->mutex);
 		/* NOLINTNEXTLINE(*-memory-comparison,cert-exp42-c,cert-flp37-c): static */
-		if (memcmp(&contacts, &written, sizeof(contacts)) == 0)
+		if (is_written && memcmp(&contacts, &written, sizeof(contacts)) == 0)
 			continue;
-		if (derived_write(member_path(m, MEMBER_CONTACTS).text, &contacts, sizeof(contacts),
-		                  FILE_PRIVATE) == ST_OK)
-			memcpy(&written, &contacts, sizeof(written));
-		else /* the disk may be full, and an old record must not pass for the present */
+		memcpy(&written, &contacts, sizeof(written));
+		is_written = derived_write(member_path(m, MEMBER_CONTACTS).text, &contacts,
+		                           sizeof(contacts), FILE_PRIVATE) == ST_OK;
+		if (!is_written) /* the disk may be full, and an old record must not pass for the present */
 			(void)unlink(member_path(m, MEMBER_CONTACTS).text);
 	}
 	return NULL;
