@@ -238,8 +238,7 @@ static void submit_if_due(struct service *v)
 		return;
 	v->server_saw = inputs_of(v->now);
 	hash256_init(&b.hash);
-	/* Release 0.8.0 also submits nothing until all nodes have started. */
-	if ((d->chain.height == 0 && !turn_is_unconnected(d)) || list_batch(&b, d) != ST_OK)
+	if (list_batch(&b, d) != ST_OK)
 		b.count = 0;
 	hash256_final(&b.hash, hash);
 	if (!is_late && (b.count == 0 || memcmp(hash, node.batch, sizeof(hash)) == 0))

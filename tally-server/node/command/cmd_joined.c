@@ -26,7 +26,7 @@ static enum status start(const struct node_files *h, struct fault *fault)
 	return st == ST_OK ? server_spawn(h, fault) : st;
 }
 
-/* Release 0.8.0 submits nothing until it has every server's file WORKFLOW_FILE_STARTED. */
+/* Release 0.10.0 submits nothing until it has every server's file WORKFLOW_FILE_STARTED. */
 static enum status serve(const struct node_files *h, struct fault *fault)
 {
 	char address[ADDRESS_TEXT_MAX + 1];
