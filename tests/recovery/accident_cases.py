@@ -272,6 +272,7 @@ def dropping_a_ballot_needs_consent_and_can_be_undone():
             expect(terminal.wait(), 0, terminal.screen)
         wait_mail(s, "member1@", "vote again")
         restore(s, "--election", e.id, "--undo", "--yes")
+        wait_open(s, e)   # a jump of the clock before that would be another gap
         expect_result(s, e, {**EARLY, 77: BEN}, [LOST])
 
 
