@@ -24,7 +24,7 @@ bench-vote-page: $(WEB_BUILT) | $(BUILD)/.has-test   ## measure the voting page:
 	$(Q)BUILD=$(BUILD) tests/bench/vote_page
 
 .PHONY: pictures
-pictures: test-build   ## make the manual's pictures again; with GALLERY=FOLDER, save every screen there instead
+pictures: all test-build $(WEB_TOOLS)   ## make the manual's pictures again; with GALLERY=FOLDER, save every screen there instead
 ifdef GALLERY
 	$(Q)BUILD=$(BUILD) tests/console/full_gallery --gallery "$(GALLERY)"
 else
