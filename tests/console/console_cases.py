@@ -366,8 +366,7 @@ def a_lot_settles_the_tie_and_the_list_is_deleted(o):
     o.open_dialog("lot-0", "lot")
     o.press("f-winners-2")
     o.close_dialog()
-    o.browser.wait("document.querySelectorAll('.tally')[0]"
-                   "?.querySelectorAll('.chip.yes').length === 2")
+    o.sees("Priya Nair and Sam Adeyemi are elected")
     o.open_dialog("delete", "delete")
     o.close_dialog()
     o.sees("The member list has been deleted.")

@@ -53,7 +53,8 @@ def before_the_vote(town):
     for person, line in lines.items():
         person.join(line)
     town.trustees[1].sees("type: open")
-    shoot_window(town.trustees[1], "opening", "goes on even if.*type: open")
+    shoot_window(town.trustees[1], "opening",
+                 "(voting machine +is connected.*){2}goes on even if.*type: open")
 
 
 def during_the_vote(town):
