@@ -104,14 +104,17 @@ static enum status correct_roll(struct keyring *s, struct fault *fault)
 	           st;
 }
 
-/* Might a statement be missing from the documents? `kalpis join` then starts this program only to
- * renew them, and nobody waits at its menu. */
+/* Might a statement or decision be missing from the documents? `kalpis join` then starts this
+ * program only to renew them, and nobody waits at its menu. */
 static bool lacks_statement(const struct workspace *d)
 {
 	char path[LIMIT_PATH_BYTES];
+	struct election_day day;
 	struct stat copy;
 
-	return hall_statements(d->audit.election) + d->audit.reports_len > 0 &&
+	election_day(d->audit.election, &day);
+	return (hall_statements(d->audit.election) + d->audit.reports_len > 0 ||
+	        (d->transport.is_network && day.decisions > 0)) &&
 	       file_join(path, sizeof(path), d->files.folder, RESULT_FOLDER_NAME "/election.kalpis") ==
 	           ST_OK &&
 	       stat(path, &copy) == 0 && (uint64_t)copy.st_size < d->chain.size;
