@@ -56,7 +56,7 @@ def state_minimum(question, screen, minimum):
                      screen.rpartition("Please check the election")[2])
     if minimum and line and "If it is right" in question:
         return f"change {line[1]}"
-    return str(minimum) if minimum and line and "minimum number of votes" in question else None
+    return str(minimum) if minimum and "minimum number of votes" in question else None
 
 
 class Stuck(Exception):
