@@ -133,9 +133,11 @@ class AudioVoter(Voter):
         while "headphones" not in self.seen:    # a poll worker leads them to a ready kiosk,
             self.read_screen(1)
         self.act("m")                           # and presses the key that turns audio on
-        while self.prompts == "":
-            self.hear()
         name = NAMES[self.words.language]
+        for _ in polling(lambda: f"an instruction; heard: {self.prompts}", 90, 0):
+            self.hear()
+            if name in self.prompts or "To start, " in self.prompts:   # the title comes first
+                break
         if self.words.language != "en":
             self.press(self.words.key(self.wait("%s: %s, then Enter.", name)))
             self.press("\r")
