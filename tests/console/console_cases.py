@@ -346,7 +346,7 @@ def a_tie_gives_a_run_off_which_people_hold_and_cancel(o):
 
 def a_bounced_invitation_becomes_a_letter(o):
     e = prepare(o.server.login(KIM), "Rule change", member_list("rower", 6), minimum=5)
-    e.order("start")
+    e.order("start", started_before=False)   # as in deny_an_earlier_start
     hand_in(o.server, report_on(last_mail(o.server, "rower2@")))
     wait_mail(o.server, KIM, "did not get the invitation")
     o.log_in()
