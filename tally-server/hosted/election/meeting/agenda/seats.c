@@ -8,6 +8,7 @@
  */
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 
+#include "common/define/names.h"
 #include "common/text/fold.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
@@ -25,9 +26,21 @@ const struct meeting_question *meeting_office(const struct meeting *h,
 	return q->office == 0 ? q : &h->question[q->office - 1];
 }
 
+/* A motion whose answers have other words than Yes and No is stored like an election. */
+static bool is_for_or_against(const struct meeting_question *q)
+{
+	unsigned int yes = 0, no = 0;
+
+	for (unsigned int i = 0; i < q->names; i++) {
+		yes += strcmp(names_answer(q->name[i]), "yes") == 0;
+		no += strcmp(names_answer(q->name[i]), "no") == 0;
+	}
+	return !q->is_motion && q->names == 2 && yes == 1 && no == 1;
+}
+
 bool meeting_elects(const struct meeting_question *q)
 {
-	if (q->has_things)
+	if (q->has_things || is_for_or_against(q))
 		return false;
 	return q->is_motion ? q->candidate[0] != '\0' :
 	       q->rules.budget == 0 && (q->rules.method == METHOD_NONE || q->rules.groups > 0);
@@ -257,7 +270,7 @@ uint32_t meeting_seat_holders(const struct meeting_question *q)
 {
 	uint32_t holders = 0;
 
-	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
+	for (unsigned int i = 0; i < q->names && !q->has_things && !is_for_or_against(q); i++)
 		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
 			holders |= 1u << i;
 	return holders;
