@@ -108,6 +108,7 @@ static enum status compare_with(uint64_t *changed, const struct result_contest *
 	rule.is_format7 = rule.is_format8 = rule.is_format10 = true;
 	in.outcome = &rule;
 	st = count_run(&other, c->contest->rule, &in);
+	*changed = 0;   /* a contest is counted again when somebody declines */
 	for (unsigned int i = 0; i < in.options; i++)
 		if (other.outcome.is_elected[i] != c->count.outcome.is_elected[i])
 			*changed |= UINT64_C(1) << i;
