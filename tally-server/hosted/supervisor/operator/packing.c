@@ -131,6 +131,13 @@ static void wait_after(const struct part_name *last, const struct dir *home)
 	json_decref(pins);
 }
 
+static pid_t find_group(const struct dir *home, unsigned long long id)
+{
+	const pid_t group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, id).path);
+
+	return group != 0 ? group : (pid_t)dir_number(home, FORMAT(FOLDERS_MAILER, id));
+}
+
 /* A damaged folder is packed too, because it may still be taking ballots. */
 static enum status pack_election(struct packing_election *e, const struct parts *p,
                                  const struct dir *home, const struct record *r,
@@ -156,15 +163,17 @@ static enum status pack_election(struct packing_election *e, const struct parts 
 	}
 	if ((st = election_files_note_checksums(&snapshot.folder, fault)) != ST_OK)
 		return st;
-	snapshot.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, id).path);
-	if (snapshot.group == 0)
-		snapshot.group = (pid_t)dir_number(home, FORMAT(FOLDERS_MAILER, id));
 	is_current = parts_is_current(&e->part, &snapshot, stage);
 	damaged = is_current && !was_damaged ? NULL : find_damage(FORMAT_BUFFER, &snapshot.folder);
 	if (!is_current || was_damaged != (damaged != NULL)) {
 		wait_after(&e->part, home);
-		st = parts_pack(p, &e->part, FORMAT("%llu", id), &snapshot, stage,
-		                damaged != NULL ? GENERATIONS_DAMAGED : GENERATIONS_PLAIN, fault);
+		for (int i = 0; i < 2; i++) { /* a service that starts meanwhile is not paused */
+			snapshot.group = find_group(home, id);
+			st = parts_pack(p, &e->part, FORMAT("%llu", id), &snapshot, stage,
+			                damaged != NULL ? GENERATIONS_DAMAGED : GENERATIONS_PLAIN, fault);
+			if (st != ST_AGAIN || find_group(home, id) == snapshot.group)
+				break;
+		}
 	}
 	e->had_opened = st == ST_OK && has_opened;
 	if (st == ST_OK && stage >= GENERATIONS_NO_KEY)
