@@ -15,8 +15,9 @@ FIRST = ["Alma", "Bodo", "Cora", "Dino", "Édda", "Finn", "Gus", "Hana", "Ivo", 
 LAST = ["Birk", "Crane", "Dietz", "O'Neill", "Müller", "Total", "Street", "van der Berg", "Lid"]
 OWN = ["Email", "E-mail Address", "E-Mail-Adresse", "Courriel", "Your email address", "Work email",
        "Contact"]
+SECOND = "E-mail 2"   # the member's own too, so it fills a missing address (api.md)
 OTHERS = ["Emergency contact email", "Parent email", "Email (next of kin)", "Billing email",
-          "E-mail 2", "Invited by"]
+          SECOND, "Invited by"]
 CURRENT = ["Current", "Honorary", "Life"]
 FORMER = ["Expired", "Cancelled", "Lapsed", "Dormant", "In arrears"]
 ROLES = ["member", "member", "owner", "Name", "unit", "voter", "email"]
@@ -74,7 +75,10 @@ class MemberList:
         address = f"{rng.choice(['m', 'no.', 'name.', 'total.', 'id.'])}{i}@example.org"
         is_identified = bool({"Name", "First name", "Member no."} & set(self.columns))
         gap = rng.choice(["name", "number", "address", "shared"] + [None] * 20) if i > 2 else None
-        if gap == "address" and is_identified:
+        moved = {}
+        if gap == "address" and is_identified and SECOND in self.columns:
+            moved = {self.own: "", SECOND: address}
+        elif gap == "address" and is_identified:
             address = ""
         if gap == "shared" and is_identified:
             address = self.members[1].address
@@ -85,7 +89,8 @@ class MemberList:
             self.own: address, "Name": f"{first} {last}".strip(), "First name": first,
             "Last name": last, "Member no.": "" if gap == "number" else f"M-{i + 100}",
             "Status": status, "Role": rng.choice(ROLES),
-            **{c: f"other{k}.{i}@example.net" for k, c in enumerate(OTHERS)}}, address, status)
+            **{c: f"other{k}.{i}@example.net" for k, c in enumerate(OTHERS)}, **moved},
+            address, status)
 
     def voters(self):
         return [m.address for m in self.members if m.status in CURRENT]
