@@ -1,5 +1,6 @@
 """mail.py: a mail server on loopback, and the parsing of its messages."""
 import asyncio
+import collections
 import concurrent.futures
 import email.contentmanager
 import email.policy
@@ -62,7 +63,7 @@ class MailServer:
         self.stalls = set()    # recipients whose message gets no reply, though it is delivered
         self.logins, self.discarded, self.stalled = 0, 0, 0
         self.messages, self.attempts, self.accepted = [], [], []
-        self.greetings, self.options = set(), {}
+        self.greetings, self.options = collections.Counter(), {}
         how = {"hostname": "localhost", "enable_SMTPUTF8": has_utf8}
         if password is not None:
             how.update(authenticator=self.authenticate, auth_required=True,
@@ -94,7 +95,7 @@ class MailServer:
 
     def authenticate(self, server, session, envelope, mechanism, login):
         self.logins += 1
-        self.greetings.add(session.host_name)
+        self.greetings[session.host_name] += 1
         if login.password.decode() == self.password and self.user in (None, login.login.decode()):
             return AuthResult(success=True)
         return AuthResult(success=False, handled=False, message=self.login_reply)
