@@ -137,8 +137,11 @@ class Home(Election):
     def take_ceremony_step(self):
         """Returns whether the election key is complete."""
         archive, out = self.archive(), self.paper("ceremony")
-        if self.trustee(0, "ceremony", archive, out, ok=(0, 75)).returncode == 0:   # 75: not due
+        step = self.trustee(0, "ceremony", archive, out, ok=(0, 65, 75))   # 75: not due
+        if step.returncode == 0:
             self.submit(out)
+        elif step.returncode == 65:   # the others have finished since the last look
+            expect("the key ceremony is over" in step.stderr, True, step.stderr)
         return self.ceremony_now() is None
 
     def officer(self, command, *words):
