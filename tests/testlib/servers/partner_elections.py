@@ -36,7 +36,7 @@ def run_scenarios(scenarios, **servers):
 def hold_another_election(p):
     """For a restore after which nothing is left to vote on."""
     p[0].mailbox.messages.clear()
-    e = SharedElection(p, 5, title="Next year").start().wait_open()
+    e = SharedElection(p, 5, title="Next year").start(started_before=False).wait_open()
     e.vote(5)
     e.close()
     expect(e.count_attended(), True, "a result")
@@ -55,8 +55,8 @@ class SharedElection:
         self.origins, self.refused_clause = {}, None
         self.mailed, self.mails_read = {}, 0
 
-    def start(self):
-        self.api.order("start")
+    def start(self, **answers):
+        self.api.order("start", **answers)
         self.origins = {self.p[0]: self.api.get()["origin"]}
         self.learn_origins()
         return self
