@@ -56,7 +56,8 @@ def state_minimum(question, screen, minimum):
                      screen.rpartition("Please check the election")[2])
     if minimum and line and "If it is right" in question:
         return f"change {line[1]}"
-    return str(minimum) if minimum and "minimum number of votes" in question else None
+    is_due = line or "Please check the election" not in screen   # a resumed prompt has no summary
+    return str(minimum) if minimum and is_due and "minimum number of votes" in question else None
 
 
 class Stuck(Exception):
