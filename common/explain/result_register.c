@@ -207,7 +207,8 @@ static void say_present(const struct result_sentences *to, const struct result *
 		if (is_repeated(r->manifest, x, entry) || (n == p.least && n == p.most))
 			continue;
 		say(to, FACT,
-		    words_count(tag, "%s stated that %u was present.", "%s stated that %u were present.", n),
+		    words_count(tag, "%s stated that %u was present.", "%s stated that %u were present.",
+		                n),
 		    bidi_isolate(hall_person(r->manifest, &entry->by)).text, n);
 		end_paragraph(to);
 	}
