@@ -38,7 +38,7 @@ TEXTS = {
 # Farida has more first choices than Delphine, who wins on transfers.
 RANKINGS = [[0, 2]] * 2 + [[0, 3]] * 4 + [[0, 1]] * 3 + [[0, 5]] + [[2, 0]] * 7 + [[5]] * 6 + \
     [[3, 2]] * 5 + [[1, 3]] * 2 + [[4, 0], [6, 2], [], []]
-BALLOTS = [[RANKINGS[i * 5 % 34], [] if i % 11 == 9 else [int(i % 8 == 7)], [int(i == 4)]]
+BALLOTS = [[RANKINGS[i * 5 % 34], [] if i % 11 == 9 else [int(i % 8 == 7)], [int(i % 5 == 4)]]
            for i in range(34)]
 
 
