@@ -106,7 +106,7 @@ static enum status correct_roll(struct keyring *s, struct fault *fault)
 
 /* Might a statement or decision be missing from the documents? `kalpis join` then starts this
  * program only to renew them, and nobody waits at its menu. */
-static bool lacks_statement(const struct workspace *d)
+static bool may_be_outdated(const struct workspace *d)
 {
 	char path[LIMIT_PATH_BYTES];
 	struct election_day day;
@@ -163,7 +163,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = guided_change(s, &changes, fault);
 	}
 	if (st == ST_OK && d->me.role == PERSON_OFFICER) {
-		had_result = d->has_chain && guided_has_result(d) && !lacks_statement(d);
+		had_result = d->has_chain && guided_has_result(d) && !may_be_outdated(d);
 		st = guided_countersign(s, &was_due, fault);
 	}
 	for (unsigned int i = 0; i < STEPS_MAX && st == ST_OK && turn_awaits_step(d, &d->me); i++) {

@@ -247,19 +247,27 @@ void meeting_drop_name(struct meeting_question *q, unsigned int index)
 	r->may_win_again = without_bit(r->may_win_again, index);
 }
 
-/* Beside "For" and "Against", an abstention is in no doubt: it is the blank vote. */
-static void drop_abstention(struct meeting_question *q)
+bool meeting_has_yes_and_no(const struct meeting_question *q)
 {
-	unsigned int yes = 0, no = 0, other = 0;
+	unsigned int yes = 0, no = 0;
 
 	for (unsigned int i = 0; i < q->names; i++) {
 		const char *answer = names_answer(q->name[i]);
 
 		yes += strcmp(answer, "yes") == 0;
 		no += strcmp(answer, "no") == 0;
-		other = answer_name_meaning(q->name[i]) == ANSWER_NAME_ABSTAINS ? i + 1 : other;
 	}
-	if (q->names != 3 || yes != 1 || no != 1 || other == 0 || other == q->rules.reopen)
+	return yes == 1 && no == 1;
+}
+
+/* Beside "For" and "Against", an abstention is in no doubt: it is the blank vote. */
+static void drop_abstention(struct meeting_question *q)
+{
+	unsigned int other = 0;
+
+	for (unsigned int i = 0; i < q->names; i++)
+		other = answer_name_meaning(q->name[i]) == ANSWER_NAME_ABSTAINS ? i + 1 : other;
+	if (q->names != 3 || !meeting_has_yes_and_no(q) || other == 0 || other == q->rules.reopen)
 		return;
 	chair_say(TALK_PLAIN, "The blank vote takes the place of \"%s\", which cannot win.",
 	          q->name[other - 1]);

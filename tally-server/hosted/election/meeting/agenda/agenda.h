@@ -28,6 +28,8 @@ MUST_USE enum status meeting_add_name(struct meeting_question *q, const char *na
                                       struct fault *fault);
 /* Removes an option, and a category that has no other. */
 void meeting_drop_name(struct meeting_question *q, unsigned int index);
+/* Does exactly one of its names mean yes, and exactly one no? */
+bool meeting_has_yes_and_no(const struct meeting_question *q);
 /* Marks the option with this name as re-opening nominations, and adds it if q lacks it. */
 MUST_USE enum status meeting_set_reopen(struct meeting_question *q, const char *name,
                                         struct fault *fault);

@@ -8,7 +8,6 @@
  */
 #include "tally-server/hosted/election/meeting/agenda/seats.h"
 
-#include "common/define/names.h"
 #include "common/text/fold.h"
 #include "tally-server/hosted/election/meeting/agenda/agenda.h"
 #include "tally-server/hosted/election/meeting/agenda/amendments.h"
@@ -29,13 +28,7 @@ const struct meeting_question *meeting_office(const struct meeting *h,
 /* A motion whose answers have other words than Yes and No is stored like an election. */
 static bool is_for_or_against(const struct meeting_question *q)
 {
-	unsigned int yes = 0, no = 0;
-
-	for (unsigned int i = 0; i < q->names; i++) {
-		yes += strcmp(names_answer(q->name[i]), "yes") == 0;
-		no += strcmp(names_answer(q->name[i]), "no") == 0;
-	}
-	return !q->is_motion && q->names == 2 && yes == 1 && no == 1;
+	return !q->is_motion && q->names == 2 && meeting_has_yes_and_no(q);
 }
 
 bool meeting_elects(const struct meeting_question *q)
@@ -270,7 +263,9 @@ uint32_t meeting_seat_holders(const struct meeting_question *q)
 {
 	uint32_t holders = 0;
 
-	for (unsigned int i = 0; i < q->names && !q->has_things && !is_for_or_against(q); i++)
+	if (q->has_things || is_for_or_against(q))
+		return 0;
+	for (unsigned int i = 0; i < q->names; i++)
 		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
 			holders |= 1u << i;
 	return holders;
