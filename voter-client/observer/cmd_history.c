@@ -376,6 +376,15 @@ static void print_lines(const struct audit *a, char *lines)
 	}
 }
 
+/* The events refer to trustees by these numbers. */
+static void print_trustees(const struct manifest *m)
+{
+	tell("%s", words_in(tongue, "Trustees"));
+	for (unsigned int i = 0; i < m->trustees_len; i++)
+		tell_more("%u  %s", i + 1, bidi_isolate(m->trustees[i].name).text);
+	printf("\n");
+}
+
 static void print_hours(const struct history *h)
 {
 	static struct site_hours row[SITE_HOURS];
@@ -416,6 +425,7 @@ static enum status tell_history(struct history *h, struct audit *a, struct fault
 	if (st == ST_OK) {
 		print_title(a);
 		printf("\n");
+		print_trustees(a->manifest);
 		print_lines(a, lines);
 		if (h->a != NULL)
 			print_hours(h);
