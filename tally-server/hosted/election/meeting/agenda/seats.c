@@ -25,15 +25,14 @@ const struct meeting_question *meeting_office(const struct meeting *h,
 	return q->office == 0 ? q : &h->question[q->office - 1];
 }
 
-/* A motion whose answers have other words than Yes and No is stored like an election. */
-static bool is_for_or_against(const struct meeting_question *q)
+bool meeting_is_for_or_against(const struct meeting_question *q)
 {
 	return !q->is_motion && q->names == 2 && meeting_has_yes_and_no(q);
 }
 
 bool meeting_elects(const struct meeting_question *q)
 {
-	if (q->has_things || is_for_or_against(q))
+	if (q->has_things || meeting_is_for_or_against(q))
 		return false;
 	return q->is_motion ? q->candidate[0] != '\0' :
 	       q->rules.budget == 0 && (q->rules.method == METHOD_NONE || q->rules.groups > 0);
@@ -263,7 +262,7 @@ uint32_t meeting_seat_holders(const struct meeting_question *q)
 {
 	uint32_t holders = 0;
 
-	if (q->has_things || is_for_or_against(q))
+	if (q->has_things || meeting_is_for_or_against(q))
 		return 0;
 	for (unsigned int i = 0; i < q->names; i++)
 		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')

@@ -11,6 +11,8 @@
 /* The first question of q's office. */
 const struct meeting_question *meeting_office(const struct meeting *h,
                                               const struct meeting_question *q);
+/* A motion whose answers have other words than Yes and No is stored like an election. */
+bool meeting_is_for_or_against(const struct meeting_question *q);
 /* Does q elect people to seats? Plain motions, budgets, closed lists and questions whose options
  * are not people do not. */
 bool meeting_elects(const struct meeting_question *q);

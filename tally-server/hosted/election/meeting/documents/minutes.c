@@ -135,7 +135,7 @@ static void put_times(const struct outline *o, const struct meeting_event *resul
 static void put_attendance(FILE *f, const struct meeting_question *q, const struct meeting_event *e,
                            uint64_t ballots)
 {
-	if (!q->is_motion && !q->has_things && q->rules.budget == 0)
+	if (!q->is_motion && !meeting_is_for_or_against(q) && !q->has_things && q->rules.budget == 0)
 		put_number(f, talk_word("Seats"), meeting_rules_seats(&q->rules, q->seats, q->names), 0);
 	put_number(f, talk_word("Members entitled to vote"), e->n[0], 0);
 	if (e->n[1] > 0)
