@@ -44,12 +44,12 @@ def backed_up_server(**how):
     return s
 
 
-def start_election(s, **changes):
+def start_election(s, is_asked=False, **changes):
     e = s.login().create()
     e.put("/draft", draft(s, **{"closes": in_days(s, 0.25), "format": 5, "minimum": 5,
                                 "questions": [people("Ada Quill", "Ben Stone")], **changes}))
     e.put("/files/members", member_list(12))
-    e.order("start")
+    e.order("start", **({"started_before": False} if is_asked else {}))
     e.origin = e.get()["origin"]
     return e
 
