@@ -6,12 +6,52 @@
  */
 #include "tally-server/node/command/guided.h"
 
+#include "common/base/file.h"
+#include "common/ledger/archive.h"
 #include "common/member/role_program.h"
 #include "common/net/isolate.h"
 #include "common/transport/network/replacement.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+/* Copies block 0 and its signatures. */
+static enum status copy_genesis(FILE *to, FILE *from)
+{
+	struct archive_reader in = { .offset = 0 };
+	struct archive_writer out;
+	struct archive_record r = { .kind = ARCHIVE_BLOCK };
+	enum status st = archive_read_begin(&in, from);
+
+	archive_write_begin(&out, to);
+	while (st == ST_OK && r.kind == ARCHIVE_BLOCK && (st = archive_read_next(&in, &r)) == ST_OK)
+		if (r.kind == ARCHIVE_GENESIS_SIGS || out.records == 0)
+			archive_write_record(&out, &r);
+	archive_read_end(&in);
+	return st == ST_OK ? archive_write_end(&out) : st;
+}
+
+/* The others may make blocks before a slow computer first starts its node. A node that began with
+ * those blocks would conclude that it had lost its logs. */
+static enum status begin_at_genesis(const struct node_files *h, struct fault *fault)
+{
+	char *bytes = NULL;
+	size_t len = 0;
+	FILE *from = fopen(h->workspace->chain.path, "rbe"), *to = open_memstream(&bytes, &len);
+	enum status st = from == NULL || to == NULL ? ST_IO : copy_genesis(to, from);
+
+	if (from != NULL)
+		(void)fclose(from);
+	if (to != NULL)
+		(void)fclose(to);
+	if (st == ST_OK)
+		st = file_write(h->genesis, bytes, len, FILE_SAME, FILE_PUBLIC);
+	free(bytes);
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the server's files cannot be written in %s",
+	                               h->workspace->home);
+}
 
 static enum status start(const struct node_files *h, struct fault *fault)
 {
@@ -23,6 +63,8 @@ static enum status start(const struct node_files *h, struct fault *fault)
 		return replacement_refuse(fault);
 	if (known.is_replacement)
 		st = server_require_guard(h, fault);
+	else if (h->workspace->params->phase < PHASE_OPEN && !file_is_there(h->genesis))
+		st = begin_at_genesis(h, fault);
 	return st == ST_OK ? server_spawn(h, fault) : st;
 }
 
