@@ -11,7 +11,8 @@ from hall import MENU, Hall
 from laptop import KEYS, PATIENCE_S, WIFI, WIFI_PASSWORD
 
 PIN = "275093"
-START = "Type the code"
+START = "your voting card"
+IN_KIOSK = r"\A[^\n]*(Town election|F1 Help)"
 LOCKED = "This voting machine is locked.*>\\Z"
 OTHER_KEYS = [*(f"f{n}" for n in range(1, 13)), *"""esc tab ret spc backspace delete insert home end
               pgup pgdn up down left right print sysrq scroll_lock pause menu kp_decimal power
@@ -62,6 +63,7 @@ def it_pairs_as_a_voting_machine(town):
     town.invite(*town.trustees, town.second)
     town.trustees[0].sees("Step [56] of 9")
     town.organiser.sees("Print this file now.*deleted from this computer")
+    town.second.sees("To start it")   # its approval would interrupt the organiser's next command
     pair(town)
     town.open_polls()
     town.check_clock(town.trustees[0], KIOSK)
@@ -75,7 +77,7 @@ def pair(town):
     laptop.answer("four digits", anna.sees(r"type these four: (\d+)")[1])
     laptop.shows("invitation has been accepted|Step [1-9] of 9")
     laptop.converse({"type same": lambda: compare(town), "they disappear": town.write_down_words,
-                     "Secret words": lambda: town.words}, "To start it, type start")
+                     "Secret words": lambda: town.words}, "Start it")
 
 
 def compare(town):
@@ -84,7 +86,7 @@ def compare(town):
 
 
 def start_voting(town):
-    town.laptop.converse({"To start it": "start", "Secret words": lambda: town.words,
+    town.laptop.converse({"Start it": "start", "Secret words": lambda: town.words,
                           "Passphrase": lambda: town.words, "New PIN": PIN, "The same again": PIN},
                          START)
 
@@ -94,8 +96,8 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
     town.printer = Printer()
     laptop.plug_in_printer(town.printer.device)
     wait_for("the serial port", lambda: b"attached to ttyUSB0" in read(laptop.path("journal.log")))
-    laptop.shows("To start it")
-    laptop.answer("To start it", "printer")
+    laptop.shows("Start it")
+    laptop.answer("Start it", "printer")
     laptop.converse(printer_answers(town.printer), "will now print slips.*type: go")
     laptop.type("go")
     laptop.uses_number_pad = True
@@ -105,8 +107,10 @@ def a_receipt_printer_is_found_and_the_machine_starts(town):
 def vote(town, mayor, meanwhile=lambda: None):
     """Returns the ballot number, if the machine has a printer."""
     laptop = town.laptop
+    laptop.keys(["ret"], "Type the code")
     laptop.write(town.cards[len(town.cast)])
-    laptop.shows("Choose 1")
+    laptop.keys(["ret"], "Is this your ballot")   # run_off.py has today's shorter sequence
+    laptop.keys(["ret"], "Choose 1")
     laptop.keys(["down"] * mayor + ["ret"], "You chose")
     meanwhile()
     laptop.keys(["right"], "Is this what you want")
@@ -129,10 +133,10 @@ def listen(laptop, recording, start):
 
 
 def a_voter_hears_the_ballot_and_gets_a_slip(town):
-    listen(town.laptop, "sound.wav", lambda: [town.laptop.press("m") for _ in range(3)])
+    listen(town.laptop, "sound.wav", lambda: town.laptop.press("m"))
     town.numbers = [vote(town, 2)]
-    wait_for("the slip", lambda: len(town.printer.papers) == 2, PATIENCE_S)
-    expect_in(str(codes(town.printer.papers[1], f"{town.root}/slip.png")), town.numbers[0])
+    wait_for("the slip", lambda: town.printer.papers, PATIENCE_S)
+    expect_in(str(codes(town.printer.papers[0], f"{town.root}/slip.png")), town.numbers[0])
 
 
 def a_pin_from_the_number_pad_opens_the_staff_screen_and_unlocks(town):
@@ -177,11 +181,11 @@ def no_key_combination_leaves_the_kiosk(town):
     for modifiers in MODIFIERS:
         for key in KEYS + OTHER_KEYS:
             laptop.press(*modifiers.split(), key)
-        laptop.shows(r"\A Town election")
+        laptop.shows(IN_KIOSK)
     for _ in range(10):
         laptop.press("ctrl", "alt", "delete")
     laptop.order("system_powerdown")
-    laptop.keys(["f1"], r"\A Town election")
+    laptop.keys(["f1"], IN_KIOSK)
     expect({"RESET", "SHUTDOWN", "SUSPEND"} & set(laptop.events), set(), "what happened")
     journal = read(laptop.path("journal.log")).decode()
     expect((journal.count("Started kalpis-menu"), "sysrq: " in journal.replace(

@@ -66,7 +66,7 @@ def the_organiser_types_the_ballot(town):
         "first voting machine": KIOSK, "And the next one": "", "What do you vote on": "Mayor",
         "What else do you vote on": "", "First name on the ballot": MAYORS[0],
         "Next name": [MAYORS[1], ""], "a post, a motion or a poll": "1", "How many seats": "",
-        "Which majority": "", "If it is right": "", "they disappear": town.write_down_words,
+        "Which majority": "", "Is all of it right": "", "they disappear": town.write_down_words,
         **answers(town)}, "organiser, trustee.*Send each line")
 
 
@@ -101,10 +101,10 @@ def save(town):
 def the_poster_is_copied_and_the_qr_code_can_be_read(town):
     laptop = town.laptop
     laptop.type("page")
-    address = laptop.shows(r"their slips at (\S+).*To leave it on")[1]
+    address = laptop.shows(r"their slips at (\S+).*Leave it on")[1]
     expect_in(str(qr.scan(laptop.picture(f"{town.root}/screen.png"))), address)
     laptop.type("")
-    laptop.shows(r"type: save.*> _\Z")
+    laptop.shows("type: save.*Enter menu")
     save(town)
     expect_in(pdf_text(*files_on(town, town.fat, "Town*/1-to-print/poster.pdf")), "Town election")
 
@@ -130,7 +130,7 @@ def after_a_restart_its_node_is_needed_and_votes(town):
     laptop, absent = town.laptop, town.others[-1]
     laptop.switch_on()
     laptop.answer("To continue the election", "")
-    laptop.shows("6 votes.*organiser, trustee is running")
+    laptop.shows("organiser, trustee is running.*6 votes")
     town.check_clock(town.others[0], ORGANISER)
     absent.lose_computer()
     town.vote(5)

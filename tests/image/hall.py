@@ -26,7 +26,7 @@ class WithLaptop(Town):
         self.words = self.printer = None
 
     def write_down_words(self):
-        self.words = re.search(r"\n {8}(\w+(?: \w+){4})\n", self.laptop.shown)[1]
+        self.words = re.search(r"secret words:\s+(\w+(?: \w+){4})\n", self.laptop.shown)[1]
         return ""
 
     def confirm_time(self, zone):

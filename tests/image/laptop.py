@@ -16,13 +16,15 @@ import socket
 import subprocess
 import time
 
-from testlib import expect, read, wait_for, write_file
+from testlib import ROOT, expect, read, wait_for, write_file
+from testlib.polls.ballot_papers import DRIVER
 from console_text import ConsoleReader
 from network import run
 
 PATIENCE_S = int(os.environ.get("PATIENCE") or 900)
 OVMF = "/usr/share/OVMF/OVMF_%s_4M.ms.fd"
 WIFI, WIFI_PASSWORD = "Gemeindesaal Süd", "zyklus-Yard/27"
+FRAME = re.compile(r"(?s)[^\n]*\n┌.*\n└[^\n]*(\n[^\n]*)?\Z")
 
 JOURNAL = "exec journalctl --follow --no-tail --output=short-monotonic >/dev/vport*p1"
 # The second radio and the network card move to their own namespace, so the laptop has no cable.
@@ -65,6 +67,14 @@ def fat_drive(path, label):
     return path
 
 
+def without_frame(text):
+    """The officials' full screen keeps its titles, the keys in its last row, and each ├."""
+    if not FRAME.match(text):
+        return text
+    text = re.sub(r"(?m)^[│┌└] ?|─+| *[│█┐┤┘]$", "", text)
+    return re.sub(r"\n\s*\n(.*)\Z", r"\n\1", text)
+
+
 def credentials(scripts):
     """QEMU's options that have the guest run each script as a service."""
     files = {"systemd.unit-dropin.multi-user.target":
@@ -91,10 +101,11 @@ class Laptop:
         self.disks = {name: read(fat_drive(self.path(name), "WINDOWS"))
                       for name in ("nvme", "sata")}
         shutil.copy(OVMF % "VARS", self.path("firmware"))
-        run("mcopy", "-i", f"{drive}@@1M", "::kalpis/root.squashfs", self.path("root"))
-        run("unsquashfs", "-d", self.path("fonts"), self.path("root"), "usr/share/consolefonts")
-        os.remove(self.path("root"))
-        self.reader = ConsoleReader(self.path("fonts/usr/share/consolefonts"))
+        run("mcopy", "-i", f"{drive}@@1M", "::kalpis/root.squashfs", self.path("packed"))
+        run("unsquashfs", "-d", self.path("root"), self.path("packed"))
+        os.remove(self.path("packed"))
+        self.reader = ConsoleReader(self.path("root/usr/share/consolefonts"))
+        DRIVER[:] = [f"{ROOT}/.ci/bare.sh", "in", self.path("root"), "voter-printer"]
 
     def path(self, name):
         return os.path.join(self.folder, name)
@@ -190,7 +201,8 @@ class Laptop:
     def text(self):
         self.order("screendump", filename="screen.ppm")
         if (pixels := read(self.path("screen.ppm"))) != self.pixels:
-            self.pixels, self.shown = pixels, self.reader.read(self.path("screen.ppm"))
+            self.pixels = pixels
+            self.shown = without_frame(self.reader.read(self.path("screen.ppm")))
         if not self.answered.endswith(self.shown):   # Enter alone only scrolls the screen
             self.answered = ""
         return self.shown
@@ -213,12 +225,14 @@ class Laptop:
 
     def new_prompt(self):
         """The question at the end of a screen that is no longer changing, unless it has been
-        answered."""
+        answered. On the full screen, it is the whole panel, with "type" before a menu's words."""
         before = self.shown
         found = re.search(r"(?:^|\n)(\S.*(?:\n  \S.*)*(?: >|phrase:|workers:|again:))\Z",
-                          self.text(), re.I)
+                          self.text(), re.I) or \
+            re.search(r"([^├]*)\n.*Enter go on.*\Z", self.shown)
         is_new = found and before == self.shown and not self.answered
-        return " ".join(found[1].split()) if is_new else None
+        return " ".join(re.sub(r"(?m)(?<=\S) {2,}(?=[a-z]+$)", " type ", found[1]).split()) \
+            if is_new else None
 
     def press(self, *keys):
         self.order("input-send-event", events=[
@@ -257,7 +271,12 @@ class Laptop:
             if self.shown == before != self.answered and before.endswith("press the space bar."):
                 self.answered = before
                 self.press("spc")
-            return end.search(self.shown) or next((p for p in answers if p in prompt), None)
+            if found := end.search(self.shown):
+                return found
+            question = max((p for p in answers if p in prompt), key=prompt.rfind, default=None)
+            if "> Read on" in prompt or (question is None and prompt.endswith("> Continue")):
+                return self.type("")
+            return question
         while isinstance(found := self.wait(repr(until), next_question), str):
             text = answers[found]
             text = text() if callable(text) else text.pop(0) if isinstance(text, list) else text
@@ -266,4 +285,4 @@ class Laptop:
 
     def number_of(self, item):
         """The number of the last item on the screen that begins with this text."""
-        return re.findall(rf"(\d+)  {re.escape(item)}", self.shown)[-1]
+        return re.findall(rf"(\d+)  +{re.escape(item)}", self.shown)[-1]

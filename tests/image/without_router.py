@@ -101,7 +101,7 @@ def the_organiser_pairs_with_everybody(town):
         "What do you vote on": "Mayor", "What else do you vote on": "",
         "First name on the ballot": MAYORS[0], "Next name": [MAYORS[1], ""],
         "a post, a motion or a poll": "1", "How many seats": "", "Which majority": "",
-        "If it is right": "", "they disappear": town.write_down_words, **answers(town)},
+        "Is all of it right": "", "they disappear": town.write_down_words, **answers(town)},
         "Type: pair")
     laptop.type("pair")
     for person in town.others:

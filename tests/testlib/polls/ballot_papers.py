@@ -22,6 +22,7 @@ from kiosk import Kiosk
 PAPER_RECORD = {"format": 9, "hall": {}, "paper_record": True}   # a definition's keys
 ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 MARGIN, EDGE, BOX_HIGH = 8, 3, 42   # in dots: left of a box, its frame, and its height
+DRIVER = [f"{PROGRAMS}/voter-printer"]   # must draw letters exactly as the tested kiosk's does
 
 
 class AsProgram:
@@ -114,7 +115,7 @@ def dots_of(paper, width):
 def specimens(width, groups):
     """For each character of a code, the dots of a large line that has only this character."""
     printer = Printer(dots=width)
-    subprocess.run([f"{PROGRAMS}/voter-printer", "--device", printer.device, "--width", str(width)],
+    subprocess.run([*DRIVER, "--device", printer.device, "--width", str(width)],
                    input="".join(f"number\t{'-'.join([c * 4] * groups)}\nprint\t1\n"
                                  for c in ALPHABET),
                    text=True, stdout=subprocess.DEVNULL, check=True, timeout=300)
