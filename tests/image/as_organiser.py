@@ -44,8 +44,8 @@ def choose(town):
 
 
 def answers(town):
-    return {"Secret words": lambda: town.words, "For page": "", "To go on, press Enter": "",
-            "type agree": "agree", CHOOSER: lambda: choose(town)}
+    return {"Secret words": lambda: town.words, "For page": "", "Correct something": "",
+            "To go on, press Enter": "", "type agree": "agree", CHOOSER: lambda: choose(town)}
 
 
 def a_clock_that_is_an_hour_ahead_is_corrected(town):

@@ -107,7 +107,7 @@ def the_organiser_pairs_with_everybody(town):
     for person in town.others:
         town.connect(person)
         laptop.answer(f"{person.name}: type its six digits", person.sees(SIX_DIGITS)[1])
-        last = laptop.shows(rf"{person.name}: type its six digits.*type these four: (\d+)")[1]
+        last = laptop.shows(rf"for {person.name}, now type these four: (\d+)")[1]
         person.sees("shows four digits.*?press Enter > ")
         person.enter(last)
         person.sees("invitation has been accepted")
