@@ -13,6 +13,7 @@
 #include "common/net/lookup.h"
 #include "common/prompt/answer.h"
 #include "common/prompt/busy.h"
+#include "common/prompt/frame.h"
 #include "common/prompt/platform.h"
 #include "common/transport/network/votes.h"
 #include "tally-server/join/further/next_step.h"
@@ -98,6 +99,9 @@ enum status session_visit(struct session *s, size_t i, enum person_role role,
 	/* No poll worker need be there when a kiosk ends.  If it stays, it takes no commands. */
 	s->is_done |= image_is_locked() &&
 	              (s->of[i].visitor.code != 0 || !kept_words_are_for(KEPT_FOR_NEXT_VOTE, NULL));
+	/* A kiosk has taken the terminal. On the Linux console, a last frame would hide its report. */
+	if (frame_is_open() && !s->is_done)
+		frame_signal(FRAME_RETURN);
 	return st == ST_OK ? member_set_voting(&r->member, false, fault) : st;
 }
 

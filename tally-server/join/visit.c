@@ -6,7 +6,6 @@
 #include "common/base/subprocess.h"
 #include "common/desk/kept_words.h"
 #include "common/desk/talk.h"
-#include "common/prompt/frame.h"
 #include "common/transport/network/votes.h"
 
 #include <errno.h>
@@ -146,8 +145,6 @@ enum status visit_run(struct visitor *v, const struct member *m, enum person_rol
 		watch_kiosk(v, m);
 	if (st == ST_OK && !stays(v))
 		visit_finish(v);
-	if (frame_is_open())
-		frame_signal(FRAME_RETURN); /* a kiosk has taken the terminal */
 	if (role == PERSON_MACHINE && votes_has_later(m))
 		v->code = 0;
 	visit_leave_signals(false, role);
