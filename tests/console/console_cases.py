@@ -55,6 +55,7 @@ def the_preview_follows_the_ballot_and_keeps_text_as_text(o):
     o.fill(f"{Q}-text", "Who shall join the committee?")
     o.fill(f"{Q}-options-0-name", CANDIDATES[0])
     o.paste(f"{Q}-options-1-name", "1.\t{}\n•\t{}\n{}".format(*CANDIDATES[1:]))
+    o.browser.wait(f"document.activeElement.id === '{Q}-options-4-name'")   # a timer moves it
     o.sees(MARKUP, ".phone")
     expect([o.value(f"{Q}-options-{i}-name") for i in range(4)], CANDIDATES, "the pasted names")
     o.press(f"{Q}-options-0-add")
