@@ -48,9 +48,7 @@ static enum status begin_at_genesis(const struct node_files *h, struct fault *fa
 	if (st == ST_OK)
 		st = file_write(h->genesis, bytes, len, FILE_SAME, FILE_PUBLIC);
 	free(bytes);
-	return st == ST_OK ? ST_OK :
-	                     fault_set(fault, st, "the server's files cannot be written in %s",
-	                               h->workspace->home);
+	return server_written(h, st, fault);
 }
 
 static enum status start(const struct node_files *h, struct fault *fault)

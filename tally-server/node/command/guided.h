@@ -54,6 +54,9 @@ void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */
 bool server_is_in_sync(const struct node_files *h);
+/* Returns st, the outcome of writing one of the server's files, and explains a failure. */
+MUST_USE enum status server_written(const struct node_files *h, enum status st,
+                                    struct fault *fault);
 /* For a key that was restored from a spare drive: makes its first start one under the guard of
  * consensus.md R15.  Later calls change nothing. */
 MUST_USE enum status server_require_guard(const struct node_files *h, struct fault *fault);

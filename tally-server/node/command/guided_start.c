@@ -101,6 +101,13 @@ enum status server_make_key(const struct node_files *h, const char *address, str
 
 /* --- running --------------------------------------------------------------------------------- */
 
+enum status server_written(const struct node_files *h, enum status st, struct fault *fault)
+{
+	return st == ST_OK ? ST_OK :
+	                     fault_set(fault, st, "the server's files cannot be written in %s",
+	                               h->workspace->home);
+}
+
 static enum status write_files(const struct node_files *h, struct fault *fault)
 {
 	char text[2 * LIMIT_PATH_BYTES];
@@ -123,9 +130,7 @@ static enum status write_files(const struct node_files *h, struct fault *fault)
 	}
 	if (st == ST_OK && !file_is_there(h->config))   /* keep manual changes */
 		st = file_write(h->config, text, (size_t)len, FILE_NEW, FILE_PUBLIC);
-	return st == ST_OK ? ST_OK :
-	                     fault_set(fault, st, "the server's files cannot be written in %s",
-	                               h->workspace->home);
+	return server_written(h, st, fault);
 }
 
 /* A key that is known to have been used, and has no logs, has amnesia.  The chain's height is no
@@ -140,9 +145,7 @@ enum status server_require_guard(const struct node_files *h, struct fault *fault
 
 	if (st == ST_OK && (st = memory_read(path, election, &is_known, &past)) == ST_OK && !is_known)
 		st = memory_write(path, election, &(struct memory){ .votes = 1, .node = 1 });
-	return st == ST_OK ? ST_OK :
-	                     fault_set(fault, st, "the server's files cannot be written in %s",
-	                               h->workspace->home);
+	return server_written(h, st, fault);
 }
 
 /* Start the server in its own session, so that it keeps running when this window is closed. */
