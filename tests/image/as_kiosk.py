@@ -135,7 +135,7 @@ def listen(laptop, recording, start):
 def a_voter_hears_the_ballot_and_gets_a_slip(town):
     listen(town.laptop, "sound.wav", lambda: town.laptop.press("m"))
     town.numbers = [vote(town, 2)]
-    wait_for("the slip", lambda: town.printer.papers, PATIENCE_S)
+    wait_for("the slip", lambda: len(town.printer.papers) == 1, PATIENCE_S)
     expect_in(str(codes(town.printer.papers[0], f"{town.root}/slip.png")), town.numbers[0])
 
 
