@@ -97,6 +97,7 @@ class Laptop:
         self.uses_number_pad = False
         self.qemu = self.monitor = self.pixels = None
         self.events, self.writes, self.shown, self.answered, self.saved = [], 0, "", "", 0
+        self.typed = "", ""   # the screen at the last answer, and that answer
         self.clock_changes, self.screen = [], (1366, 768)
         self.disks = {name: read(fat_drive(self.path(name), "WINDOWS"))
                       for name in ("nvme", "sata")}
@@ -223,6 +224,13 @@ class Laptop:
         wanted = re.compile(pattern.replace(" ", r"\s+"), re.S)
         return self.wait(repr(pattern), lambda: wanted.search(self.text()))
 
+    def shows_the_last_answer(self):
+        """On a slow guest, the typed line stays in its field for a while after Enter."""
+        asked, line = self.typed
+        before, now = ([row.strip() for row in screen.split("├")[-1].splitlines() if row.strip()]
+                       for screen in (asked, self.shown))
+        return len(now) > 2 and now[-3:-2] == before[-2:-1] and line.startswith(now[-2])
+
     def new_prompt(self):
         """The question at the end of a screen that is no longer changing, unless it has been
         answered. On the full screen, it is the whole panel, with "type" before a menu's words."""
@@ -230,7 +238,8 @@ class Laptop:
         found = re.search(r"(?:^|\n)(\S.*(?:\n  \S.*)*(?: >|phrase:|workers:|again:))\Z",
                           self.text(), re.I) or \
             re.search(r"([^├]*)\n.*Enter go on.*\Z", self.shown)
-        is_new = found and before == self.shown and not self.answered
+        is_new = found and before == self.shown and not self.answered and \
+            not self.shows_the_last_answer()
         return " ".join(re.sub(r"(?m)(?<=\S) {2,}(?=[a-z]+$)", " type ", found[1]).split()) \
             if is_new else None
 
@@ -254,7 +263,7 @@ class Laptop:
                        [KEYS[plain.index(c)]] if c in plain else ["shift", KEYS[shifted.index(c)]])
 
     def type(self, line):
-        self.answered = self.shown
+        self.answered, self.typed = self.shown, (self.shown, str(line))
         self.write(str(line))
         self.press("ret")
 
